@@ -5,7 +5,7 @@ import { encodeRun } from "../core/simulation/index.ts";
 import { type SimulationHost, showSimulation } from "./simulation/index.ts";
 import { startPlayground } from "./playground/playground-state.ts";
 
-/** At its beginning, or at the end of the `run` that was handed in for it. */
+/** Opens an exercise at its beginning or, if a `run` was handed in, at the end of that run. */
 export function openExercise(host: SimulationHost, id: string, run: string | undefined): void {
   const exercise = EXERCISES.find((known) => known.id === id);
   if (exercise === undefined) {

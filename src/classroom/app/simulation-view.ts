@@ -24,10 +24,16 @@ import type {
 } from "../../app/store/index.ts";
 import type { SimulatedViolation } from "../core/invariants/index.ts";
 
-/** The key that lessons and the playground's buttons write and read. A disc has room for one. */
+/**
+ * The key that lessons and the playground's buttons write and read. Its value is shown on each
+ * server.
+ */
 export const SHOWN_KEY = "x";
 
-/** The true state at an instant, updated a few times a second. Nodes have numbers; see `uuidOf`. */
+/**
+ * The simulated cluster at one instant, updated a few times a second. `groups`, `isolated` and
+ * `cuts` hold numeric node ids, which `uuidOf` converts.
+ */
 export interface SimulationState extends Pick<Network, "groups" | "isolated"> {
   readonly at: Instant;
   readonly setup: SimulationSetup;
@@ -36,11 +42,11 @@ export interface SimulationState extends Pick<Network, "groups" | "isolated"> {
   readonly inFlight: readonly SimulatedMessage[];
   /** Links that are cut, each in one direction. */
   readonly cuts?: Network["cuts"];
-  /** For every link without conditions of its own. */
+  /** The network's default conditions. A single link can override them. */
   readonly network: Pick<Network, "latency" | "jitter" | "loss">;
   readonly brokenRules: readonly FaultId[];
   readonly autopilot: boolean;
-  /** The newest requests of the viewer's client, oldest first. */
+  /** The newest requests of the user's client, oldest first. */
   readonly requests: readonly HostRequest[];
 }
 
@@ -54,7 +60,7 @@ export interface SimulatedNode extends Pick<
   /** The uuid of the candidate that it voted for in this term. */
   readonly votedFor: string | undefined;
   readonly timer: ElectionTimer | undefined;
-  /** Only for a candidate; its own vote counts as granted. */
+  /** A candidate's votes so far, including its own. Undefined for other roles. */
   readonly ballot: VoteCount | undefined;
   readonly commitIndex: number;
   readonly applied: number;
@@ -65,7 +71,7 @@ export interface SimulatedNode extends Pick<
   readonly followers: readonly FollowerProgress[];
   readonly isVoter: boolean;
   readonly isLearner: boolean;
-  /** As this node knows them; during a joint change the old voters count, too. */
+  /** The voters as this node knows them. During a joint change, `outgoing` holds the old voters. */
   readonly members?: { readonly voters: readonly NodeId[]; readonly outgoing: readonly NodeId[] };
   /** What its state machine holds. A crash empties it. */
   readonly keys: readonly { readonly key: string; readonly value: string }[];
@@ -87,7 +93,7 @@ export interface SimulatedEntry {
   readonly index: number;
   readonly term: number;
   readonly text: string;
-  /** Some server has committed it, whether or not any still knows that. */
+  /** Whether any server has ever committed this entry, even if all have forgotten that since. */
   readonly committed: boolean;
   /** A leader, or a running node's committed log, has an entry of another term at this index. */
   readonly conflicting: boolean;
@@ -129,12 +135,14 @@ export interface TimedExplanation {
     | "outcome"
     | "rebuilt"
     | "committed";
-  /** The server that it is about; "" for none. */
+  /** The server that the event is about, or "" if there is none. */
   readonly uuid: string;
   readonly text: string;
-  /** Without it, the sentence goes on with what holds at the instant in view. */
+  /**
+   * The reason for the event. If absent, the sentence continues with the cluster's current state.
+   */
   readonly why?: string | undefined;
-  /** The text is the whole sentence: nothing in the cluster explains it. */
+  /** True if `text` is a complete sentence, to which no reason or state is appended. */
   readonly standsAlone?: boolean;
   /** A second sentence, after a text that stands alone. */
   readonly sequel?: string;
@@ -142,7 +150,7 @@ export interface TimedExplanation {
   readonly request?: number;
   /** An action's label on the time strip. */
   readonly mark?: string;
-  /** The term that was won, and the entry that was added. */
+  /** `term` is set for a won election, and `index` for an added entry. */
   readonly term?: number;
   readonly index?: number;
 }
@@ -155,7 +163,9 @@ export interface RunHash {
   readonly until: Instant;
 }
 
-/** What it takes to play a run like a lesson, whichever instant is in view. */
+/**
+ * A run's captions, title and length. They describe the whole run, whichever instant is in view.
+ */
 export interface RunScript {
   readonly captions: readonly Caption[];
   readonly cover?: Cover | undefined;
@@ -167,19 +177,21 @@ export interface SimulationView extends SimulationPlayback {
   readonly script: RunScript;
   readonly state: SimulationState;
   readonly explanations: readonly TimedExplanation[];
-  /** Also those after the instant in view. */
+  /** Like `explanations`, but including the events after the instant in view. */
   readonly allExplanations: readonly TimedExplanation[];
-  /** Up to then, some or all explanations are missing. Undefined while all are kept. */
+  /**
+   * The time up to which explanations were dropped to save memory. Undefined while all are kept.
+   */
   readonly droppedUntil: Instant | undefined;
   readonly refusal: string | undefined;
-  /** The id of the message that the viewer selected. */
+  /** The id of the message that the user selected. */
   readonly chosenMessage: number | undefined;
   /** Describes the property that was violated, once a rule of Raft has been switched off. */
   readonly violation: string | undefined;
 }
 
 export interface HuntProgress {
-  /** Worlds tried, and the most that will be. */
+  /** How many runs the search has tried. It gives up after `of` runs. */
   readonly tried: number;
   readonly of: number;
   /** A run has been found and is being shortened. */
@@ -187,13 +199,13 @@ export interface HuntProgress {
 }
 
 export interface HuntResult extends FoundViolation {
-  /** Another property that it violates first. */
+  /** A violation of another property that comes earlier in the same run. */
   readonly earlierViolation: SimulatedViolation | undefined;
-  /** The instants at which something is told. The last one is that of the violation. */
+  /** The instants at which "Next step" stops. The last one is the instant of the violation. */
   readonly steps: readonly Instant[];
 }
 
-/** A write without a value takes the next letter, which only the engine knows in time. */
+/** An action by the user. A write may omit its value, and the engine then uses the next letter. */
 export type ViewerAction = Action | Omit<Extract<Action, { type: "write" }>, "value">;
 
 export interface SimulationControls extends PlaybackControls {
@@ -201,7 +213,9 @@ export interface SimulationControls extends PlaybackControls {
   restart(setup: SimulationSetup): void;
   /** Plays a run from its beginning or from `from`; returns a sentence if the text is invalid. */
   openRun(text: string, from?: Instant): string | undefined;
-  /** A speed that suits only the open run: a new cluster or a saved run gets the earlier one back. */
+  /**
+   * Sets the speed for this run only. Opening a new cluster or a saved run restores the old speed.
+   */
   setSpeedOfRun(speed: number): void;
   playFor(duration: Duration): void;
   setCaptions(captions: readonly Caption[]): void;
@@ -213,14 +227,14 @@ export interface SimulationControls extends PlaybackControls {
 }
 
 /**
- * The store declares only what the rest of the page reads of a simulation. `openSimulation` is its
- * only writer and puts the whole view there, so that both change in one update.
+ * Returns the full view of the open simulation. The store's type declares only the part that the
+ * rest of the page reads. The cast is safe because only `openSimulation` writes that field.
  */
 export function simulationOf({ simulation }: AppState): SimulationView | undefined {
   return simulation as SimulationView | undefined;
 }
 
-/** All controls of a simulated session, of which the store likewise declares a part. */
+/** Returns all controls of a simulated session. The store's type declares only some of them. */
 export function controlsOf(session: Session | undefined): SimulationControls | undefined {
   return session?.controls as SimulationControls | undefined;
 }

@@ -1,4 +1,4 @@
-/** Texts of the playground's More: server, cluster, network and run. */
+/** Texts of the playground's More panel: server, cluster, network and run. */
 import type { Instant } from "../../core/base/index.ts";
 import type { PaceName } from "../core/simulation/index.ts";
 import { formatCount, formatInstant } from "../../app/store/format.text.ts";
@@ -12,7 +12,10 @@ import type {
 export const moreText = {
   label: "More",
   groups: { server: "Server", cluster: "Cluster", network: "Network", run: "This run" },
-  /** With the action that must be offered for those words to appear. */
+  /**
+   * The summary of each closed group. A phrase with an action appears only if that action is
+   * offered.
+   */
   contents: {
     server: [
       ["Its state, freeze, read, write"],

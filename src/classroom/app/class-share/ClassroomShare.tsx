@@ -17,10 +17,10 @@ import { pageFileLoader, recordedRun, saveFile } from "../../../app/share/saving
 import "../../../app/share/share.css";
 import "./classroom-share.css";
 
-/** Returns the link when it is needed: a run that plays has another one at each moment. */
+/** Returns the current link. It is a function because the link of a playing run keeps changing. */
 type GetLink = () => string | undefined;
 
-/** Whatever is shared opens its captions in the student's view. */
+/** Rewrites a link so that each run with captions in it opens in the student's view. */
 export function studentsLink(link: string): string {
   return withEachRun(link, runTextForStudents);
 }
@@ -33,7 +33,10 @@ function useStudentsLink(given?: GetLink): GetLink {
   };
 }
 
-/** Copies an `<iframe>` of `link`, or of what is in view, and then says if nobody can see it. */
+/**
+ * A button that copies an `<iframe>` for `link`, or by default for what is in view. It warns if the
+ * frame won't work for other people.
+ */
 export function EmbedButton(props: { link?: GetLink; offersFile?: boolean }) {
   const { offersFile = true } = props;
   const link = useStudentsLink(props.link);
@@ -55,13 +58,14 @@ export function EmbedButton(props: { link?: GetLink; offersFile?: boolean }) {
 function frameWarning(link: string): string | undefined {
   const beginning = localPrefixOf(link);
   if (beginning !== undefined) return text.embed.isLocal(beginning);
-  // Our server names an exporter in every page, and allows frames only on request.
+  // The first meta tag shows that Raftglass's own server sent this page. That server forbids
+  // embedding unless it also sent the second tag.
   const has = (name: string): boolean => document.querySelector(`meta[name=${name}]`) !== null;
   const isForbidden = has("raftglass-exporter") && !has("raftglass-embed-from");
   return isForbidden ? text.embed.isForbidden : undefined;
 }
 
-/** Nothing, unless the page's links lead to the viewer's own computer. */
+/** Warns if the page's links work only on this computer. Otherwise it renders nothing. */
 export function LocalLinkWarning() {
   const beginning = localPrefixOf(window.location.href);
   return beginning === undefined ? null : <Warning text={text.link.isLocal(beginning)} />;
@@ -172,7 +176,7 @@ export function ClassroomShare() {
   );
 }
 
-/** A button, what it gives, and below both what it has to say. */
+/** One row of the dialog: a button with a hint beside it, and its warning or result below. */
 function ShareOption({ hint, children }: { hint: string; children: ReactNode }) {
   return (
     <div className="share-way">
@@ -182,11 +186,12 @@ function ShareOption({ hint, children }: { hint: string; children: ReactNode }) 
   );
 }
 
-/** Undefined for a run that is too long for a link. */
+/** The link to the lesson or run in view. Undefined if the run is too long for a link. */
 function classroomLink({ lesson, simulation, exercise }: AppState): string | undefined {
   const { href } = window.location;
   if (lesson !== undefined) return href;
-  // The address lags behind the run, and keeps its end while the past is in view.
+  // Take the run from the store. The one in the address bar is updated with a delay, and doesn't
+  // follow the playhead into the past.
   const run = simulation?.runText;
   return run === undefined ? undefined : withRun(href, run, exercise);
 }

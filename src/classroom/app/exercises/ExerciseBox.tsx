@@ -30,7 +30,10 @@ export function ExerciseTitle() {
   );
 }
 
-/** `isBrief`: something else needs the side column. `isBand`: it lies above the ring. */
+/**
+ * Shows the open exercise. `isBrief` shortens it, to leave room in the side column. `isBand` lays
+ * it out as a band above the ring.
+ */
 export function ExerciseBox({ isBrief, isBand = false }: { isBrief: boolean; isBand?: boolean }) {
   const exercise = useExercise();
   return exercise && <OpenExercise key={exercise.id} {...{ exercise, isBrief, isBand }} />;
@@ -45,10 +48,10 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
   const { judgement, conditions } = useJudgement(exercise, runText);
   const isPaused = useAppStore(({ simulation }) => simulation?.playing === false);
   const isDone = judgement?.type === "done";
-  /** A solved run ends where it was solved, so that whoever opens the link sees that moment. */
+  /** The link to hand in. Its run ends at `at`, so that it opens at the moment of the solution. */
   const link = (at: Microseconds): string =>
     withRun(window.location.href, runTextUntil(runText ?? "", at), id);
-  /** Puts the task away and keeps its cluster. */
+  /** Closes the exercise, but keeps its cluster open in the playground. */
   const leave = (): void => {
     store.getState().setExercise(undefined);
     if (runText !== undefined) setHash({ run: runText });
@@ -69,7 +72,7 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
           <strong>{exerciseText.verdict(judgement)}</strong>{" "}
           {judgement?.type === "refused" && judgement.reason}
         </p>
-        {/* Not a status for screen readers: it may change ten times a second. */}
+        {/* This list is not a live region, because it may change ten times a second. */}
         <ul>
           {conditions.map(({ text, isMet }) => (
             <li key={text} className={isMet ? "met" : undefined}>
@@ -108,7 +111,7 @@ interface ExerciseProgress {
   readonly conditions: readonly GoalCondition[];
 }
 
-/** Events that are judged at once, so that the page can do other things in between. */
+/** How many events are judged in one batch. Between batches the page can handle input. */
 const EVENTS_AT_ONCE = 300;
 
 /** Judges the open run of an exercise while it goes on. */
@@ -129,7 +132,8 @@ function useJudgement(exercise: Exercise, runText: string | undefined): Exercise
       const latest = { judgement: next, conditions };
       if (next === undefined) timer = window.setTimeout(goOn);
       else setProgress((old) => (JSON.stringify(old) === JSON.stringify(latest) ? old : latest));
-      // Not for a solved run that somebody else has handed in.
+      // Count the exercise as solved only if it was unsolved here before. Opening somebody else's
+      // solution doesn't count.
       if (next?.type === "open") wasOpen.current = true;
       if (next?.type === "done" && wasOpen.current) markSolved(exercise.id);
     };

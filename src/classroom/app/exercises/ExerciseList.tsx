@@ -1,4 +1,4 @@
-/** All exercises, from easy to hard, with those that the viewer has solved. */
+/** All exercises, from easy to hard, with those that the user has solved. */
 import { EXERCISES } from "../../core/exercises/index.ts";
 import { forgetOperatorView } from "../../../app/browser/index.ts";
 import { exerciseText } from "./exercises.text.ts";
@@ -7,7 +7,7 @@ import { Button } from "../../../app/ui/controls/index.ts";
 import { useSolvedExercises } from "./solved-exercises.ts";
 import "./exercises.css";
 
-/** `onChosen` runs before the exercise opens: a dialog closes itself there. */
+/** `onChosen` is called before the exercise opens, so that a surrounding dialog can close. */
 export function ExerciseList({ onChosen }: { onChosen?: () => void }) {
   const actions = useActions();
   const solved = useSolvedExercises();

@@ -5,7 +5,10 @@ import { useAppStore } from "../../../app/ui/page/index.ts";
 
 export type IsOffered = (type: Action["type"]) => boolean;
 
-/** Controls of the basic actions, which every exercise allows, need not ask. */
+/**
+ * Returns a test for whether an action is offered. Every exercise allows the basic actions, so
+ * their controls can skip the test.
+ */
 export function useIsOffered(): IsOffered {
   const exercise = useAppStore((state) => EXERCISES.find(({ id }) => id === state.exercise));
   return (type) => exercise === undefined || allows(exercise, type);

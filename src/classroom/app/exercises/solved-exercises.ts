@@ -1,9 +1,9 @@
-/** The exercises that the viewer has solved, in the browser's storage. */
+/** The exercises that the user has solved, in the browser's storage. */
 import { create } from "zustand";
 import { EXERCISES } from "../../core/exercises/index.ts";
 import { readStoredJson, writeStored } from "../../../app/browser/index.ts";
 
-/** Ids, without whatever else somebody wrote into the storage. */
+/** The ids of the solved exercises. Stored values that aren't a known id are ignored. */
 export const useSolvedExercises = create<readonly string[]>()(() => {
   const stored = readStoredJson("exercises");
   const ids: readonly unknown[] = Array.isArray(stored) ? stored : [];

@@ -18,7 +18,9 @@ const PICTURES = [FailurePicture, CopiesPicture, LeaderPicture, TermPicture];
 
 export function Introduction({ projector }: { projector: ProjectorView }) {
   const actions = useActions();
-  /** A projector shows one part at a time, and then the summary. */
+  /**
+   * The index of the part in view on a projector, which shows one at a time and then the summary.
+   */
   const [stop, setStop] = useState(0);
   const hasMore = projector.isOn && stop < text.parts.length;
   const { before, next } = placeInLecture(INTRODUCTION);
@@ -76,7 +78,7 @@ export function Introduction({ projector }: { projector: ProjectorView }) {
 
 const PRICES = ["tea 3", "pie 2"];
 const CHANGED = [...PRICES, "pie 5"];
-/** Distance of two rows, and of two entries. */
+/** The distance from one row of a picture to the next, and from one log entry to the next. */
 const ROW = 60;
 const ENTRY = 53;
 
@@ -146,7 +148,9 @@ function Indexes({ count }: { count: number }) {
   ));
 }
 
-/** The fourth entry is from term 2. */
+/**
+ * Draws one server and its log. The fourth entry has the colour of term 2, the others of term 1.
+ */
 function Row(props: { row: number; status: NodeStatus; entries: readonly string[] }) {
   const { row, status, entries } = props;
   return (

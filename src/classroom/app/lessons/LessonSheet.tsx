@@ -80,7 +80,7 @@ export function LessonSheet({ lesson: id }: { lesson: string }) {
   );
 }
 
-/** On the screen only. */
+/** The toolbar above the worksheet. It is not printed. */
 function SheetBar({ lesson: id }: { lesson: string }) {
   const actions = useActions();
   const leave = (): void => actions.setLesson(stepToGoOn(id));
@@ -119,7 +119,7 @@ function sheetLegend(parts: readonly SheetPart[]): readonly LegendItem[] {
   return items;
 }
 
-/** Prints a text and the number of the page below each page, in browsers that can. */
+/** Prints `text` and the page number at the foot of each page, if the browser supports that. */
 function usePageFooter(text: string): void {
   useEffect(() => {
     const sheet = new CSSStyleSheet();
@@ -137,7 +137,7 @@ function usePageFooter(text: string): void {
   }, [text]);
 }
 
-/** The picture or text of these steps shows how an earlier question came out. */
+/** Steps that start a new page, because their picture or text reveals an earlier answer. */
 const SPOILER_STEPS = new Set([
   "election/votes",
   "split-vote/nobody",
@@ -158,13 +158,13 @@ interface SheetPart {
   readonly prediction: Prediction;
   readonly paragraphs: PlannedStep["paragraphs"];
   readonly state: SimulationState;
-  /** On paper there is room for one of the two. */
+  /** Whether to print the ring or the logs. There is no room for both. */
   readonly view: Exclude<LessonView, "both">;
-  /** This part would give away an answer on the page before. */
+  /** Whether this part starts a new page, so that it doesn't give away an earlier answer. */
   readonly hasNewPage: boolean;
 }
 
-/** The parts of a lesson's sheet: each step with a question, as it stands when that is asked. */
+/** The parts of a worksheet: each step that has a question, at the moment when it is asked. */
 function sheetParts({ lesson, steps }: LessonPlan): readonly SheetPart[] {
   const first = steps.find(({ step }) => step.prediction !== undefined);
   return steps.flatMap((planned) => {
@@ -174,7 +174,7 @@ function sheetParts({ lesson, steps }: LessonPlan): readonly SheetPart[] {
     const actions = run.actions.filter(({ at }) => at <= pausesAt);
     const { world } = replay({ ...run, actions, until: pausesAt });
     const view = lesson.view === "both" ? (step.isAboutLogs ? "logs" : "picture") : lesson.view;
-    // A step opens with what came of the one before, which would answer an earlier question.
+    // A step's first paragraph recaps the previous step. Omit it, since it may reveal an answer.
     const hasRecap = planned !== first && step.continuesFrom === undefined;
     const paragraphs = planned.paragraphs.slice(hasRecap ? 1 : 0);
     const state = focusedOn(prediction.about ?? [], simulationState(world));

@@ -1,4 +1,7 @@
-/** Plans of the lessons, each computed on first use: the order of their steps, and their stops. */
+/**
+ * Finds the steps of lessons, their order, and their stops. A stop is a paragraph or question at
+ * which a step can wait for the reader. Each lesson's plan is computed on first use.
+ */
 import { type Instant, instant } from "../../../core/base/index.ts";
 import {
   LESSONS,
@@ -11,24 +14,24 @@ import { LECTURE_RUN, readAddress } from "../../../app/browser/index.ts";
 import type { LessonPlace } from "../../../app/store/index.ts";
 import { lessonText } from "./lessons.text.ts";
 
-/** What Raft is for, before the first lesson. */
+/** The introduction, which comes before the first lesson and explains what Raft is for. */
 export const INTRODUCTION: LessonPlace = { id: "introduction", step: "" };
 
-/** In the place of a step: the lesson's sheet to print. */
+/** The step id that stands for a lesson's printable worksheet. */
 const SHEET = "sheet";
 
 export function sheetPlaceOf(id: string): LessonPlace {
   return { id, step: SHEET };
 }
 
-/** Whether there is no simulation to open. */
+/** True for the introduction and for worksheets, which open no simulation. */
 export function needsNoSimulation({ id, step }: LessonPlace): boolean {
   return id === INTRODUCTION.id || (step === SHEET && planOf(id) !== undefined);
 }
 
 const plans = new Map<string, LessonPlan>();
 
-/** Undefined for an unknown lesson: the id may come from a link. */
+/** Returns a lesson's plan, or undefined if the id is unknown, as it may be in a link. */
 export function planOf(id: string): LessonPlan | undefined {
   const lesson = LESSONS.find((each) => each.id === id);
   if (lesson !== undefined && !plans.has(id)) plans.set(id, planLesson(lesson));
@@ -38,7 +41,7 @@ export function planOf(id: string): LessonPlan | undefined {
 export interface StepInLesson {
   readonly place: LessonPlace;
   readonly plan: LessonPlan;
-  /** From 0. */
+  /** The position of the step in its lesson, counted from 0. */
   readonly index: number;
   readonly planned: PlannedStep;
 }
@@ -65,7 +68,10 @@ export const STEPS: Places = LESSONS.flatMap(({ id, steps }) =>
   steps.map((step) => ({ id, step: step.id })),
 );
 
-/** `number` counts from 1, and is 0 outside the lecture. `before` is the end of the one before. */
+/**
+ * Finds a place in a lecture, with its neighbours. `number` counts from 1, and is 0 if the lecture
+ * lacks the place. `before` points to the end of the previous item.
+ */
 export function placeInLecture(
   place: LessonPlace | undefined,
   lecture: Places = readAddress().lecture,
@@ -77,11 +83,14 @@ export function placeInLecture(
   return { number: at + 1, count: lecture.length, before, next };
 }
 
-/** A step leads through the lecture if it is part of that, otherwise through the lessons. */
+/**
+ * Where Back and Next lead from a step: through the lecture if the step is part of one, and
+ * otherwise through all lessons.
+ */
 export function navigationOf({ place }: StepInLesson, lecture: Places = readAddress().lecture) {
   const isLed = placeInLecture(place, lecture).number > 0;
   const { next, before } = placeInLecture(place, isLed ? lecture : STEPS);
-  /** Those of the lecture, or else of this lesson. */
+  /** The steps that the bar lists: all of the lecture's, or else all of this lesson's. */
   const steps = isLed ? lecture : STEPS.filter(({ id }) => id === place.id);
   const { number } = placeInLecture(place, steps);
   return { steps, number, next, before: before ?? (isLed ? place : INTRODUCTION) };
@@ -96,7 +105,9 @@ export function titleOf({ id, step }: LessonPlace): string {
   return lesson?.steps.find((each) => each.id === step)?.title ?? step;
 }
 
-/** The title of a teacher's own lesson, or else its first words. Undefined for a plain run. */
+/**
+ * The title of a teacher's own lesson, or else its first caption. Undefined if the run has neither.
+ */
 export function titleOfRun(runText = ""): string | undefined {
   const run = decodeRun(runText);
   if (!run.ok) return undefined;
@@ -104,7 +115,7 @@ export function titleOfRun(runText = ""): string | undefined {
   return run.value.cover?.title || first?.text || first?.question?.question;
 }
 
-/** 4 for the fourth lesson. */
+/** The position of a lesson in the catalogue, counted from 1. */
 export function lessonNumber(id: string): number {
   return LESSONS.findIndex((lesson) => lesson.id === id) + 1;
 }
@@ -118,15 +129,17 @@ export function instantInStep(
   return instant(inMilliseconds(at));
 }
 
-/** "(c)" of "(c) S1 is back". */
+/**
+ * The part of the paper's figure that a step shows, such as "(c)" for the title "(c) S1 is back".
+ */
 export function figurePartOf({ step }: PlannedStep): string | undefined {
   return /^\(\w\)/.exec(step.title)?.[0];
 }
 
-/** "reading": it waits at a paragraph. */
+/** How far a step has got. In the state "reading" it waits at a paragraph for the user to go on. */
 export type StepState = "playing" | "reading" | "asking" | "answered" | "finished";
 
-/** Instants have fractions of a millisecond. */
+/** The tolerance for comparing instants, which can differ by fractions of a millisecond. */
 const CLOSE_MS = 0.5;
 
 export function hasReached(at: Instant, goal: Instant): boolean {
@@ -143,16 +156,19 @@ export function stepStateOf(planned: PlannedStep, at: Instant, isAnswered: boole
 }
 
 export interface StopPlace extends LessonPlace {
-  /** Opens the step at this stop, from 0. It is not part of the address. */
+  /** The index of the stop at which to open the step. It is not stored in the address. */
   readonly stop?: number;
 }
 
-/** The question; without one, the last paragraph, which stays until the step ends. */
+/** The index of a step's last stop: its question, or its last paragraph if it has no question. */
 export function lastStop({ step, paragraphs }: PlannedStep): number {
   return paragraphs.length - (step.prediction === undefined ? 1 : 0);
 }
 
-/** A projector has room for one paragraph, and a low phone for the text or the question. */
+/**
+ * How much of a step fits on the screen: one paragraph on a projector, either the text or the
+ * question on a short phone (`low`), and everything elsewhere.
+ */
 export type StepScreen = "projector" | "low" | "roomy";
 
 export function earliestStop(planned: PlannedStep, screen: StepScreen): number {
@@ -168,7 +184,7 @@ export function instantOfPlace(planned: PlannedStep, { part, stop }: StopPlace):
   return stop === undefined ? instantInStep(planned, part) : instantOfStop(planned, stop);
 }
 
-/** The paragraphs that have appeared on the way to a stop. */
+/** The paragraphs that have appeared by the time `at`, up to and including the one at `stop`. */
 export function paragraphsAt(planned: PlannedStep, at: Instant, stop: number): readonly string[] {
   return planned.paragraphs
     .slice(0, stop + 1)

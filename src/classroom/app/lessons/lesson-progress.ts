@@ -1,13 +1,13 @@
-/** The finished steps and the viewer's predictions, in the browser's storage. */
+/** The finished steps and the user's predictions, in the browser's storage. */
 import { create } from "zustand";
 import { readStoredJson, writeStored } from "../../../app/browser/index.ts";
 import { isObject } from "../../../core/base/index.ts";
 import { LESSONS, type Lesson, type LessonStep } from "../../core/lessons/index.ts";
 import type { LessonPlace } from "../../../app/store/index.ts";
 
-/** Both by "lesson/step". */
+/** What the user has done in the lessons. Both fields identify a step as "lesson/step". */
 interface LessonProgress {
-  /** In the order in which the viewer finished them. */
+  /** The finished steps, in the order in which they were finished. */
   readonly finished: readonly string[];
   readonly predicted: Readonly<Record<string, number>>;
 }
@@ -37,7 +37,7 @@ export function countFinished({ finished }: LessonProgress, lesson: string): num
   return finished.filter((key) => key.startsWith(`${lesson}/`)).length;
 }
 
-/** Predictions that were right. */
+/** Counts the questions of a lesson that the user answered correctly. */
 export function countRight({ predicted }: LessonProgress, { id, steps }: Lesson): number {
   return steps.filter(
     ({ id: step, prediction }) =>
@@ -45,14 +45,17 @@ export function countRight({ predicted }: LessonProgress, { id, steps }: Lesson)
   ).length;
 }
 
-/** The first unfinished step; a finished lesson begins again. */
+/** The first unfinished step of a lesson, or its first step if all are finished. */
 export function stepToGoOn(id: string, { finished } = useLessonProgress.getState()): LessonPlace {
   const steps = LESSONS.find((lesson) => lesson.id === id)?.steps ?? [];
   const next = steps.find((step) => !finished.includes(`${id}/${step.id}`));
   return { id, step: (next ?? steps[0])?.id ?? "" };
 }
 
-/** The next step of the lesson that the viewer has begun last, or else of the next one. */
+/**
+ * The step to continue with: in the lesson that the user worked on last, or else in the next
+ * unfinished lesson.
+ */
 export function placeToGoOn(progress: LessonProgress): LessonPlace {
   const isUnfinished = ({ id, steps }: Lesson): boolean =>
     countFinished(progress, id) < steps.length;

@@ -3,7 +3,7 @@ import { type Instant, countOf, displayText } from "../../../core/base/index.ts"
 import { formatCount, formatInstant } from "../../../app/store/format.text.ts";
 import { pageText } from "../../../app/ui/page.text.ts";
 
-/** Enough of a wrong name to recognise it. */
+/** How many characters of an unknown name an error message quotes. */
 const NAME_LENGTH = 40;
 
 export const lessonText = {
@@ -52,7 +52,7 @@ export const lessonText = {
   figureParts: "The figure of the Raft paper so far",
   now: "now",
 
-  /** Kinds of messages, in the order of the key. */
+  /** The legend's text for each kind of message, in the order of the legend. */
   kinds: {
     "pre-vote": "asks if it could win",
     "request-vote": "asks for a vote",
@@ -171,7 +171,7 @@ export const lessonSheetText = {
   print: "Print",
   leave: "Back to the lesson",
   student: "Name",
-  // Not the lesson's summary: it tells how the story ends.
+  // The worksheet doesn't open with the lesson's summary, which would give the ending away.
   opening: "Answer in order, and finish a page before you turn it: the story continues.",
   why: "Why?",
   youDecide: "you decide",

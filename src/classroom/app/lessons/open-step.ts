@@ -1,4 +1,7 @@
-/** Opens a lesson's simulation at the chosen step, tells when it is there, and leaves with it. */
+/**
+ * Opens a lesson's simulation at the chosen step, and reports when it is ready. Closes the lesson
+ * when another source replaces the simulation.
+ */
 import { useEffect } from "react";
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
@@ -42,14 +45,17 @@ export function useIsStepOpen(place: LessonPlace, state: SimulationState | undef
   );
 }
 
-/** Whether the viewer has opened another source. */
+/** Whether the user has opened another source. */
 function wasReplaced(session: Session | undefined): boolean {
   const { session: own } = openStepState.getState();
-  // By name, because the past of a source is another session.
+  // Compare names, not sessions: viewing the past of a source creates another session object.
   return own !== undefined && session?.name !== own.name;
 }
 
-/** The end of a lecture's last step, while the playground that Finish led to is open. */
+/**
+ * After Finish has led from a lecture to the playground, returns the end of the lecture's last
+ * step, so that Back can return there. Otherwise returns undefined.
+ */
 export function finishedStep({ lesson, session }: AppState): LessonPlace | undefined {
   const { session: own, requested } = openStepState.getState();
   if (lesson !== undefined || own === undefined || wasReplaced(session)) return undefined;
@@ -72,19 +78,22 @@ async function openStep(requested: LessonPlace, page: PageContextValue): Promise
   const isOpen = session !== undefined && session.name === store.getState().session?.name;
   openStepState.setState({ requested, previousState: "unknown" });
   if (!isOpen && !(await openCluster(found.plan.lesson.setup, requested, page))) return false;
-  // Leave the past first, or the live state that returns would be mistaken for the step's.
+  // Return to the live view first. That publishes a state, which must not be taken for the step's.
   store.getState().session?.playhead?.pauseLive();
   openStepState.setState({ previousState: simulationOf(store.getState())?.state });
   const { run, step } = found.planned;
   const controls = controlsOf(store.getState().session);
   controls?.setSpeed(step.speed ?? 1);
   controls?.openRun(encodeRun(run), instantOfPlace(found.planned, requested));
-  // The lesson's page plays it.
+  // Start paused. `useStep` decides when the step plays.
   controls?.pause();
   return true;
 }
 
-/** Opens a run of a lecture at its end or its first caption; without one, plays all of it. */
+/**
+ * Opens one of a lecture's runs: at its end if that is requested, or else at its first caption. A
+ * run without captions plays from start to end.
+ */
 async function openLectureRun(requested: LessonPlace, page: PageContextValue): Promise<boolean> {
   const { store } = page;
   const text = readAddress().lectureRuns[Number(requested.step) - 1];
@@ -106,7 +115,7 @@ async function openLectureRun(requested: LessonPlace, page: PageContextValue): P
   return true;
 }
 
-/** Opens the cluster without any actions; a run then replaces it. */
+/** Opens a simulation of `setup` without any actions. The caller then loads a run into it. */
 async function openCluster(
   setup: SimulationSetup,
   requested: LessonPlace,
@@ -121,7 +130,7 @@ async function openCluster(
   return isWanted(requested) && store.getState().session === session;
 }
 
-/** The viewer may have gone on meanwhile. */
+/** Whether `place` is still the latest request. The user may have moved on while it was opening. */
 const isWanted = (place: LessonPlace): boolean => openStepState.getState().requested === place;
 
 function failWith(errorMessage: string, { store }: PageContextValue): false {

@@ -1,4 +1,7 @@
-/** The picture of a test of somebody's own Raft: a sentence, ring and logs, findings, steps. */
+/**
+ * The screen that replays the tests of a student's own Raft, with ring, logs, findings and
+ * timeline.
+ */
 import { useEffect, useLayoutEffect, useRef, useState } from "react";
 import { type Instant, START } from "../../../core/base/index.ts";
 import {

@@ -1,4 +1,4 @@
-/** The bar above the picture of a test: which test it is, how it ended, and the ways out. */
+/** The top bar for a student's test: which test it is, how it ended, and links to other views. */
 import { useState } from "react";
 import { type TestRun, failedStepOf, openingOf, passOf } from "../../core/own-raft/index.ts";
 import { headerText } from "../../../app/header/header.text.ts";

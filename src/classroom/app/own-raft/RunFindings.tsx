@@ -1,4 +1,6 @@
-/** The finding with its proof, what the test said, and the rules checked and not checked. */
+/**
+ * The side column of a test: a finding with its proof, the failure message, and the checked rules.
+ */
 import { type ReactNode, useState } from "react";
 import { type Instant, displayText } from "../../../core/base/index.ts";
 import type { CheckReport } from "../../core/check/index.ts";
@@ -64,7 +66,7 @@ export function RunFindings(props: {
   );
 }
 
-/** The rules write the names of fields in backticks. */
+/** Renders the parts of a sentence that stand in backticks as code. */
 function withCode(sentence = ""): ReactNode {
   const parts = sentence.split("`");
   return parts.map((part, at) =>
@@ -102,7 +104,7 @@ function Proof(props: { proof: readonly MessageEvidence[]; at: Instant; nameOf: 
   );
 }
 
-/** Who said it, and the fields as the terminal has them. */
+/** Returns a heading for one line of a proof, and its fields as `raftglass check` prints them. */
 function evidenceWords(evidence: MessageEvidence, nameOf: NameOfNode): readonly [string, string] {
   const { message } = evidence;
   if (!("type" in message)) {

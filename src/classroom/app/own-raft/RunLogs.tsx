@@ -33,7 +33,7 @@ export function RunLogs(props: { cluster: TestCluster; marked: readonly NamedEnt
     indexes,
     FEWEST_COLUMNS,
   );
-  // The entries of a proof are in view, or else the newest.
+  // The index to scroll to: the last entry of the proof, or else the newest entry.
   const wanted = Math.max(
     ...(marked.length > 0
       ? indexes
@@ -76,7 +76,7 @@ export function RunLogs(props: { cluster: TestCluster; marked: readonly NamedEnt
   );
 }
 
-/** The term is shown only where the ring has no room for it. */
+/** The head of a log's row. CSS shows the term here only if the ring has no room for it. */
 function headOf({ name, term }: TestServer) {
   return (
     <>

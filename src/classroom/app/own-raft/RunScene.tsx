@@ -1,4 +1,4 @@
-/** The ring and the logs of a test at one instant, with their key. */
+/** The ring and the logs of a test at one instant, with their legend. */
 import { type Instant, distance } from "../../../core/base/index.ts";
 import type { MessageEvidence } from "../../../core/history/violations/violation.ts";
 import {
@@ -27,13 +27,13 @@ import { playgroundText } from "../playground/playground.text.ts";
 import { RunLogs, type TestCluster } from "./RunLogs.tsx";
 import { paperNameOf, ownRaftText as text } from "./own-raft.text.ts";
 
-/** A message stays in the ring this long after its line. */
+/** How long a message stays in the ring after it was logged. */
 const RECENT_MS = 20;
 const RECENT_LIMIT = 40;
 
 interface RingMessage extends SentMessage {
   readonly isProof: boolean;
-  /** The message is part of the proof, but the network may have been another then. */
+  /** True for an older message of a proof. The network may have changed since it was sent. */
   readonly isPast?: boolean;
 }
 
@@ -83,7 +83,8 @@ function clusterAt(run: TestRun, at: Instant): TestCluster {
   const all = (lastUntil(run.networks, at)?.groups ?? []).map((group) =>
     nodes.filter(({ uuid }) => group.includes(uuid)),
   );
-  // A test disconnects what it crashes. That needs no line of its own.
+  // Tests also disconnect the nodes that they crash. Put those in the largest group, so that no cut
+  // is drawn around them.
   const [largest = [], ...others] = all
     .map((group) => group.filter(({ facts }) => !facts.isStopped))
     .filter((group) => group.length > 0)
@@ -93,7 +94,10 @@ function clusterAt(run: TestRun, at: Instant): TestCluster {
   return { nodes, groups: groups.map((group) => group.map(({ id }) => id)), isolated: [] };
 }
 
-/** The messages of a proof, or else the last one in each direction. */
+/**
+ * The messages to draw: the proof's, or else the recent ones. Only the last message in each
+ * direction of a link is kept.
+ */
 function messagesAt(
   run: TestRun,
   at: Instant,
@@ -154,13 +158,13 @@ function RingMessages(props: {
     const edge = (radius * 1.4) / Math.max(1, distance(from, to));
     const start = pointBetween(from, to, edge);
     const end = pointBetween(to, from, edge);
-    // Nearer to its sender, so that a request and its reply both have room.
+    // Put the symbol nearer to the sender, so that a request and its reply don't overlap.
     const { x, y } = pointBetween(start, end, 0.25);
     const key = `path ${source} ${target}`;
     const path = isLost ? (
       <LostMessage key={key} line={[start, pointBetween(start, end, 0.6)]} layout={props.layout} />
     ) : (
-      // What is past is faint, like an arrow of the live graph that is no longer used.
+      // Older messages are faint, like unused arrows in the live graph.
       <path
         key={key}
         d={arrowPath([start, end], kindStyle(kind).hollow)}

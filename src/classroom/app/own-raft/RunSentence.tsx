@@ -1,4 +1,4 @@
-/** The one sentence about what just happened, and the list of the earlier ones. */
+/** The sentence about what just happened in a test, and the list of earlier events. */
 import { useState } from "react";
 import type { Instant } from "../../../core/base/index.ts";
 import {
@@ -25,13 +25,14 @@ export function RunSentence(props: {
   const { run, at, isPlaying, isEarlier } = props;
   const step = lastUntil(run.steps, at);
   const lead = lastUntil(run.leads, at);
-  // While it plays, nobody could read a sentence for each entry and vote.
+  // While playing, the only news of the nodes is a new leader. Entries and votes come too fast to
+  // read.
   const news = isPlaying
     ? lead && ({ ...lead, type: "role", status: "leader" } as const)
     : lastUntil(run.news, at);
   const latest = (news?.at ?? -1) > (step?.at ?? -1) ? news : step;
   const message = lastUntil(run.messages, at);
-  // The viewer has gone to this very message, and nothing came of it.
+  // Describe a message if the user has paused exactly on it, and nothing else happened then.
   const isAtMessage = !isPlaying && message?.at === at && latest?.at !== at;
   const [what, more] = isAtMessage
     ? messageSentence(message, namesIn(run))
@@ -52,7 +53,7 @@ export function RunSentence(props: {
   );
 }
 
-/** Newest first; each leads to its instant. The list stays while the viewer goes through it. */
+/** Lists earlier events, newest first. Clicking one seeks to it, and leaves the list unchanged. */
 export function EarlierNews({ run, at }: { run: TestRun; at: Instant }) {
   const actions = useActions();
   const [until, setUntil] = useState(at);

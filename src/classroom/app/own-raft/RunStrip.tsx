@@ -24,7 +24,7 @@ export function RunStrip({ run, at }: { run: TestRun; at: Instant }) {
     () => stretchedScale(items, [run.from, run.until], visibleWidth - 4),
     [items, run, visibleWidth],
   );
-  /** Only the items near this many widths of the strip are in the page. */
+  /** How far the strip is scrolled, in whole widths. Only the items near there are rendered. */
   const [page, setPage] = useState(0);
   const head = scale.xOf(at);
   useLayoutEffect(() => {
@@ -83,7 +83,8 @@ function itemsOf(run: TestRun): readonly StripItem[] {
       className: `step ${toneOf(step)}`,
     };
   });
-  // An old leader that is cut off still leads: the next one takes the lane that is free first.
+  // Leaders get two lanes, because an old leader that is cut off overlaps its successor. `ends`
+  // holds the time at which each lane becomes free.
   const ends: [number, number] = [0, 0];
   const leads = run.leads.map(({ at, until = run.until, node, term }): StripItem => {
     const row = ends[0] <= at || ends[0] <= ends[1] ? 0 : 1;

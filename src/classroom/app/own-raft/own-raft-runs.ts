@@ -1,4 +1,6 @@
-/** The tests in an open file of printed lines. They are known once it has been read. */
+/**
+ * Collects the tests in a file that a student's Raft has printed, while that file is being read.
+ */
 import type { CheckResult } from "../../core/check/index.ts";
 import type { Violation } from "../../../core/history/violations/violation.ts";
 import { type CheckedRuns, RunReader } from "../../core/own-raft/index.ts";
@@ -6,14 +8,17 @@ import type { Frame } from "../../../core/stream/protocol/index.ts";
 import type { RunsReader } from "../../../app/files/open/player.ts";
 import type { AppStore, Session } from "../../../app/store/index.ts";
 
-/** Other findings are about the file, not about a rule of Raft. */
+/** Whether a finding is a broken rule of Raft. The other findings are about the file itself. */
 function isViolation(finding: CheckResult): finding is Violation {
   return finding.title !== undefined && finding.proof !== undefined;
 }
 
 const noRunsYet = (): { checked?: CheckedRuns } => ({});
 
-/** `checked` is set just before the store gets the session's broken rules. */
+/**
+ * The holder of a session's checked tests. `checked` is set just before the store is updated with
+ * the broken rules, so selectors see it.
+ */
 export function runsOf(session: Session): { checked?: CheckedRuns } {
   return session.attachments.getOrCreate(noRunsYet);
 }
@@ -22,7 +27,7 @@ export function createRunsReader(): RunsReader {
   const reader = new RunReader();
   return {
     addFrame: (frame: Frame): void => reader.addFrame(frame),
-    /** The operator's view gets the same findings. */
+    /** Stores the checked tests, and passes their findings to the operator's view too. */
     finish(store: AppStore): void {
       const checked = reader.finish();
       const brokenRules = checked.report.findings.filter(isViolation);

@@ -1,4 +1,4 @@
-/** The words of the picture of a test. */
+/** Texts of the screen that shows a student's test. */
 import { countOf, displayText, listOf } from "../../../core/base/index.ts";
 import type {
   NodeGroups,

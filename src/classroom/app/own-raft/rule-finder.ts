@@ -15,16 +15,18 @@ export class RuleFinder {
   readonly #stopped = new Set<string>();
   #groups: readonly (readonly string[])[] = [];
 
-  /** The finder adds to both lists. Without `found` it checks no rules. */
+  /** Appends its results to `found` and `faults`. If `found` is undefined, no rules are checked. */
   constructor(found: Violation[] | undefined, faults: TestFault[]) {
     this.#faults = faults;
     this.rules =
       found &&
       new RaftRules(
         (violation) => {
-          // A card accuses, and an exporter's late or missing reports may explain a note.
+          // Skip mere notes unless the messages are in order: late or missing reports could explain
+          // them.
           if (violation.level === "noted" && !this.rules?.isInOrder) return;
-          // Other sources sample terms and roles at different instants.
+          // Trust only direct reports. Other sources sample terms and roles at different instants,
+          // which can look like a violation.
           if (this.rules?.isDirect) found.push(violation);
         },
         () => found.splice(0),

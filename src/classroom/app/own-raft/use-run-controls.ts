@@ -1,4 +1,4 @@
-/** Plays one test, and listens to the keys of its picture. */
+/** Playback and keyboard controls for a student's test. */
 import type { Instant } from "../../../core/base/index.ts";
 import type { TestRun } from "../../core/own-raft/index.ts";
 import { hasModifier } from "../../../app/keys/key-press.ts";

@@ -10,7 +10,7 @@ import {
 } from "../../../core/picture/theme/index.ts";
 import { type Segment, type RingLayout, pointBetween } from "./ring-layout.ts";
 
-/** From a server's timer to the end of an arrow, and to the middle of a cross. */
+/** The gaps between a server's timer ring and the end of an arrow, or the centre of a cross. */
 const ARROW_GAP = 6;
 const CROSS_GAP = 18;
 
@@ -38,7 +38,7 @@ export function arrowPath([from, to]: Segment, isReply = false, scale = 0.9): st
     .join("");
 }
 
-/** The point this far along a line, but not beyond its middle. */
+/** The point at distance `length` from `from` towards `to`, but never beyond the midpoint. */
 function pointAfter(from: Point, to: Point, length: number): Point {
   return pointBetween(from, to, Math.min(0.49, length / Math.max(1, distance(from, to))));
 }
@@ -87,7 +87,7 @@ export function LostMessage({ line: [start, end], layout }: { line: Segment; lay
   );
 }
 
-/** The same cross in a legend. */
+/** The cross of a lost message, as a symbol for legends. */
 export const CROSS = (
   <svg viewBox="-10 -10 20 20" aria-hidden="true">
     <Cross at={{ x: 0, y: 0 }} reach={5} />

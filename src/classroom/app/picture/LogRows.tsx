@@ -22,11 +22,11 @@ export function LogRows(props: {
   lastColumn?: string | undefined;
   hasConflicts?: boolean;
   hasCommitIndexes: boolean;
-  /** Follows the server's shape. */
+  /** Renders the head of a row, after the server's icon. */
   headOf: (node: SimulatedNode) => ReactNode;
-  /** Follows the entries. */
+  /** Renders extra marks in a row, after its entries. */
   marksOf?: (node: SimulatedNode, row: number) => ReactNode;
-  /** The marks in words. */
+  /** Describes a row's marks for screen readers. */
   noteOf?: (node: SimulatedNode) => string | undefined;
   onHead?: (node: SimulatedNode) => void;
 }) {
@@ -54,7 +54,7 @@ export function LogRows(props: {
 export function ServerLogs<Server extends DrawnServer>(props: {
   state: DrawnCluster<Server>;
   headings: ReactNode;
-  /** The cells in words. */
+  /** Describes a row's cells for screen readers. */
   textOf: (node: Server, row: number) => string;
   headOf: (node: Server) => ReactNode;
   cellsOf: (node: Server, row: number) => ReactNode;
@@ -73,7 +73,7 @@ export function ServerLogs<Server extends DrawnServer>(props: {
   return <LogTable corner={pictureText.index} headings={props.headings} rows={rows} />;
 }
 
-/** What the leader knows of a follower's log, and what it sends next. */
+/** Marks the leader's matchIndex and nextIndex for a follower in that follower's row. */
 export function ProgressMarks(props: {
   node: SimulatedNode;
   leader: SimulatedNode | undefined;
@@ -94,7 +94,7 @@ export function ProgressMarks(props: {
     ));
 }
 
-/** Keeps the column of that index at the right edge, until the returned function is called. */
+/** Keeps the column of `index` scrolled to the right edge. Returns a function that stops this. */
 export function keepInView(scroller: HTMLElement | null, index: number | undefined): () => void {
   const observer = new ResizeObserver(() => {
     if (scroller === null) return;

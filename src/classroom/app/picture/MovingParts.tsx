@@ -14,17 +14,20 @@ import type { RingProps } from "./RingDrawing.tsx";
 import { type Segment, pointBetween, em } from "./ring-layout.ts";
 
 interface MovingPartsProps extends RingProps {
-  /** Absent where the picture plays. */
+  /** Freezes the messages at this instant. If undefined, they follow the simulation's clock. */
   readonly fixedAt?: Instant | undefined;
-  /** Replies show whether they grant a vote. In a lesson that could give an answer away. */
+  /** Whether replies show if they grant a vote. Lessons omit that, as it could reveal an answer. */
   readonly hasVotes?: boolean;
   /** The id of the message whose fields are shown. */
   readonly chosen?: number | undefined;
-  /** A message was clicked, with either button. */
+  /** Called when a message is pressed, with any mouse button. */
   readonly onMessage?: ((id: number, event: MouseEvent) => void) | undefined;
 }
 
-/** From the edge of one shape to that of the other, or to the cross before a crashed server. */
+/**
+ * The route of each message in flight: from the sender's edge to the receiver's, or to the cross in
+ * front of a crashed receiver.
+ */
 function flightsOf({ state, layout }: MovingPartsProps) {
   const indexOf = new Map(state.nodes.map(({ uuid }, index) => [uuid, index]));
   return state.inFlight.flatMap((message) => {
@@ -59,7 +62,7 @@ export function MessageSign({ kind }: { kind: string }) {
   );
 }
 
-/** Points from a message that stands still towards its receiver. */
+/** A small arrow that shows the direction of a message while the simulation is paused. */
 function Heading({ kind, start, end }: { kind: string; start: Point; end: Point }) {
   const angle = Math.atan2(end.y - start.y, end.x - start.x);
   const tip = { x: 29 * Math.cos(angle), y: 29 * Math.sin(angle) };
@@ -96,7 +99,7 @@ export function MovingParts(props: MovingPartsProps & { hasTimers: boolean }) {
   );
 }
 
-/** An arc around each server shows the time that is left. */
+/** Draws an arc around each server for the time that is left on its election timer. */
 function ElectionTimers({ state, layout }: RingProps) {
   const { width, height, servers, timerRadius: r } = layout;
   return (
@@ -142,8 +145,8 @@ function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number])
   const last = placeAt(end);
   useLayoutEffect(() => {
     if (at !== undefined) return undefined;
-    // The animation goes on unseen until it is cancelled: its own end would cost the page another
-    // frame.
+    // After the message arrives, the animation runs on off screen until it is cancelled. Letting it
+    // finish would make the browser render an extra frame.
     const animation = element.current?.animate(
       { transform: [first, last, HIDDEN, HIDDEN], offset: [0, 0.5, 0.5, 1] },
       2 * duration,

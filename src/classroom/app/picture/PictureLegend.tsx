@@ -1,4 +1,4 @@
-/** The legend of a lesson's pictures, on the screen and on paper. */
+/** The legend below the ring and the logs, and the items that several screens put in it. */
 import type { ReactNode } from "react";
 import { VOTE_MARKS } from "../../../core/picture/theme/index.ts";
 import { VoteMark } from "../../../app/ui/controls/index.ts";

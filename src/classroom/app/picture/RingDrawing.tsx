@@ -13,7 +13,9 @@ import {
   statusOfServer,
 } from "./server-status.ts";
 
-/** With more servers, only those that lead have wires. */
+/**
+ * The largest cluster in which all pairs of servers get a wire. Beyond it, only leaders have wires.
+ */
 export const MOST_WIRED = 7;
 
 export interface RingProps<State = SimulationState> {
@@ -37,7 +39,8 @@ export function RingDrawing(props: RingDrawingProps) {
   return (
     <svg
       viewBox={`0 0 ${layout.width} ${layout.height}`}
-      // Not 100%: after a resize it would scale one frame before its labels and timers move.
+      // Sized in em. At 100%, the drawing would follow a resize one frame before the labels and
+      // timers.
       style={{ position: "absolute", width: em(layout.width), height: em(layout.height) }}
       role="img"
       aria-label={state.nodes.map((node) => serverSummary(node, ":")).join(". ")}
@@ -67,7 +70,10 @@ function heartbeatArrows(props: RingProps<DrawnCluster>): string {
     .join("");
 }
 
-/** Between running servers that reach each other: all, or those of leaders, which begin there. */
+/**
+ * The wires between running servers that reach each other. Unless `hasAll` is set, only leaders get
+ * wires. A leader's wire starts at the leader.
+ */
 function wiresOf({ state, layout }: RingProps<DrawnCluster>, hasAll: boolean): readonly Segment[] {
   const { nodes } = state;
   return nodes.flatMap((node, from) =>
@@ -88,7 +94,8 @@ export function cutOf(state: DrawnCluster, layout: RingLayout): readonly Segment
     return networkCut(servers, layout.timerRadius * 1.5)?.lines;
   };
   const groups = groupsOf(state);
-  // Where groups are interleaved, each one that sits together gets a line of its own.
+  // If the groups can't all be separated at once, draw a line for each group that can be separated
+  // from the rest.
   return (
     linesOf(groups) ??
     [...new Set(groups)].flatMap((one) => linesOf(groups.map((g) => Number(g === one))) ?? [])

@@ -12,9 +12,9 @@ export function ServerLabel(props: {
   index: number;
   className?: string;
   value?: string | undefined;
-  /** Lies on the shape. */
+  /** An element to lay over the server's shape, such as a button. */
   cover?: ReactNode;
-  /** Follows the role. */
+  /** Extra text after the server's role. */
   note?: ReactNode;
   children?: ReactNode;
 }) {

@@ -11,7 +11,7 @@ export function shownValueOf({ status, keys }: SimulatedNode): string | undefine
   return status === "running" ? keys.find(({ key }) => key === SHOWN_KEY)?.value : undefined;
 }
 
-/** A small disc leaves out the spaces, and then the key. */
+/** Shows "x = A". On a small disc it is shortened to "x=A", or just "A". */
 export function StoredValue(props: { value: string; radius: number; isLeader: boolean }) {
   const value = displayText(props.value, MOST_LETTERS);
   const room = (2 * props.radius) / LETTER;

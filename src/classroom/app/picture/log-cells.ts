@@ -1,4 +1,6 @@
-/** The logs of a lesson as cells: which entries are committed, asked about, new or on their way. */
+/**
+ * Turns simulated logs into cells: which entries are committed, asked about, replaced or in flight.
+ */
 import type { LessonEntry, PlannedStep } from "../../core/lessons/index.ts";
 import type {
   SimulatedEntry,
@@ -8,17 +10,19 @@ import type {
 } from "../simulation-view.ts";
 
 interface EntryCell extends SimulatedEntry {
-  /** "x = red", "no-op". */
+  /** The entry's command, such as "x = red" or "no-op". */
   readonly text: string;
   readonly state: "committed" | "open" | "asked";
-  /** The term of the entry that was here when the step began. */
+  /** If this entry replaced another during the lesson's step, the term of that other entry. */
   readonly replaced: number | undefined;
 }
 
 export interface LogRow {
   readonly node: SimulatedNode;
   readonly cells: readonly EntryCell[];
-  /** Indexes of entries on their way to this server; of a snapshot, the first one. */
+  /**
+   * The indexes of entries in flight to this server. For a snapshot, only the first missing index.
+   */
   readonly coming: readonly number[];
 }
 
@@ -57,7 +61,10 @@ function entriesIn({ body }: SimulatedMessage): readonly number[] {
   return "entries" in body ? body.entries.map(({ index }) => index) : [];
 }
 
-/** A step that asks about entries leaves out heartbeats, and the traffic of earlier entries. */
+/**
+ * Hides the messages that would distract from the entries in `about`: heartbeats, and the
+ * replication of earlier entries.
+ */
 export function focusedOn(about: readonly LessonEntry[], state: SimulationState): SimulationState {
   if (about.length === 0) return state;
   const first = Math.min(...about.map(({ index }) => index));
@@ -70,7 +77,10 @@ export function focusedOn(about: readonly LessonEntry[], state: SimulationState)
   return { ...state, inFlight };
 }
 
-/** A frame around adjacent entries that a question is about: rows from 0, and log indexes. */
+/**
+ * A frame around adjacent entries that a question is about. `top` and `bottom` are rows, counted
+ * from 0; `left` and `right` are log indexes.
+ */
 export interface AskedFrame {
   readonly top: number;
   readonly bottom: number;
@@ -108,13 +118,16 @@ export function columnCount(steps: readonly PlannedStep[]): number {
   return Math.max(1, ...ends);
 }
 
-/** The sign and the index of a server's matchIndex and nextIndex; none unless it is a follower. */
+/**
+ * The leader's matchIndex and nextIndex for `node`, as [symbol, index]. Empty unless it is a
+ * follower.
+ */
 export function progressMarks(node: SimulatedNode, leader: SimulatedNode | undefined) {
   const known = leader?.followers.find(({ uuid }) => uuid === node.uuid);
   return known ? Object.entries({ "●": known.matchIndex, "▲": known.nextIndex }) : [];
 }
 
-/** The marks that lie before the first index in view, each with its number. */
+/** The progress marks to the left of the first visible index, as text such as "●3". */
 export function marksBefore(first: number, node: SimulatedNode, leader: SimulatedNode | undefined) {
   return progressMarks(node, leader)
     .filter(([, index]) => index < first)

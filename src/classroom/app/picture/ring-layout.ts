@@ -2,7 +2,10 @@
 import { type Point, type Size, clamp } from "../../../core/base/index.ts";
 
 export interface RingLayout extends Size {
-  /** `brief` has smaller names; `name` has nothing else. */
+  /**
+   * How much the labels show. `brief` uses smaller text than `full`, and `name` shows only the
+   * name.
+   */
   readonly labels: "full" | "brief" | "name" | "none";
   readonly radius: number;
   readonly timerRadius: number;
@@ -25,7 +28,7 @@ export function ringLayout(
   const isCrowded = count > (isTight ? 5 : 7) || width < 340 || height < 230;
   const labels = count > 16 ? "none" : isCrowded ? "name" : isTight || count > 5 ? "brief" : "full";
   const isAbove = labels === "brief" && width < 440;
-  // Labels beside them would squeeze a triangle.
+  // With three servers in a narrow box, side labels would squeeze the ring, so they go below.
   const isBelow = isAbove && count === 3 && height >= 280;
   const outer = clamp(Math.min(width / 14.5, 12 + height / 15.5, (0.85 * height) / count), 4, 47);
   const nameWidth = 14 * Math.min(8, Math.max(...nodes.map(({ name }) => name.length))) + 10;
@@ -67,23 +70,25 @@ export function ringLayout(
   };
 }
 
-/** A line without the end that would pass behind the label of the server at the top. */
+/** Shortens a cut's line if it would pass behind the label of the top server. */
 export function clearOfTopLabel(line: Segment, { servers, sides }: RingLayout) {
   const [top, next] = servers;
   if (sides[0] !== "top" || !top || !next) return line;
-  // The line still has to pass between that server and the next.
+  // The shortened line must still reach between the top server and the next one.
   const limit = Math.min(top.y + 30, (top.y + next.y) / 2);
   const [end, start] = line[0].y < line[1].y ? line : [line[1], line[0]];
   if (end.x < top.x || end.y >= limit || start.y < next.y) return line;
   return [pointBetween(start, end, (start.y - limit) / (start.y - end.y)), start] as const;
 }
 
-/** Its sign tells the side of the line; it grows with the distance. */
+/** Which side of a line a point is on, given by the sign. The magnitude grows with its distance. */
 export function sideOf([from, to]: Segment, { x, y }: Point): number {
   return (to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x);
 }
 
-/** The share of the way at which it meets the first of the lines. */
+/**
+ * How far along `way` it first crosses one of `lines`, from 0 to 1. Undefined if it crosses none.
+ */
 export function firstCrossing(way: Segment, lines: readonly Segment[]): number | undefined {
   const [start, end] = way;
   const parts = (line: Segment, [a, b]: Segment): boolean => sideOf(line, a) * sideOf(line, b) <= 0;
@@ -97,7 +102,7 @@ export function pointBetween(from: Point, to: Point, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
-/** A length of the layout, for CSS. */
+/** Converts layout units to a CSS length. */
 export function em(length: number): string {
   return `${length / 16}em`;
 }

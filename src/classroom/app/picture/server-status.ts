@@ -1,9 +1,9 @@
-/** A server's status in the pictures of a lesson. */
+/** A server's role and status, as the ring and the logs show them. */
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
 import type { NetworkState, SimulatedNode, SimulationState } from "../simulation-view.ts";
 import { pictureText } from "./picture.text.ts";
 
-/** What ring and logs need of a server, simulated or recorded. */
+/** The fields of a simulated or recorded server that the ring and the logs need. */
 export interface DrawnServer extends Pick<
   SimulatedNode,
   "id" | "name" | "status" | "isLearner" | "members"
@@ -27,13 +27,16 @@ export function serverRoleText(node: DrawnServer): string {
   return pictureText.roles[role] ?? role;
 }
 
-/** "S1: leader, term 2". */
+/** Describes a server for screen readers, such as "S1: leader, term 2". */
 export function serverSummary(node: DrawnServer, separator: string): string {
   const term = node.term === undefined ? "" : `, ${pictureText.term(node.term)}`;
   return `${node.name}${separator} ${serverRoleText(node)}${term}`;
 }
 
-/** A new server's log is still empty, so the leader's configuration says that it is a learner. */
+/**
+ * Marks servers that have just joined as learners. Their own logs are still empty, so only the
+ * leader's configuration says what they are.
+ */
 export function withNewLearners(state: SimulationState): SimulationState {
   const isNewLearner = ({ id, uuid, log }: SimulatedNode): boolean =>
     log.length === 0 &&
@@ -48,12 +51,14 @@ export function withNewLearners(state: SimulationState): SimulationState {
   return { ...state, nodes };
 }
 
-/** The voters that this server knows. Undefined in a joint change: each list has its own count. */
+/**
+ * How many voters this server knows of. Undefined in a joint change, which has two sets of voters.
+ */
 export function voterCount({ members }: DrawnServer): number | undefined {
   return members?.outgoing.length === 0 ? members.voters.length : undefined;
 }
 
-/** Servers with the same number can reach each other. */
+/** A group number for each server. Servers on the same side of a partition get the same number. */
 export function groupsOf({ nodes, groups, isolated }: DrawnCluster): readonly number[] {
   return nodes.map(({ id }) => {
     if (isolated.includes(id)) return -id;
@@ -62,7 +67,7 @@ export function groupsOf({ nodes, groups, isolated }: DrawnCluster): readonly nu
   });
 }
 
-/** Without the servers that were removed. */
+/** The state to draw: removed servers are left out, and new learners are marked. */
 export function shownState(state: SimulationState): SimulationState {
   const { nodes } = withNewLearners(state);
   return { ...state, nodes: nodes.filter(({ status }) => status !== "removed") };

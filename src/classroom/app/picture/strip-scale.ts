@@ -58,7 +58,8 @@ export function stretchedScale(
     }
     return xs;
   };
-  // Even a crowded timeline shows which pauses were long.
+  // Search for the largest time scale that fits. Time always gets at least a quarter of the width,
+  // so that even a crowded strip shows which pauses were long.
   let low = visibleWidth / 4;
   let high = visibleWidth;
   const span = Math.max(1, until - from);

@@ -1,4 +1,7 @@
-/** The dock, laid out like the demo's: Pause at the left, then the actions, and the band above. */
+/**
+ * The playground's bottom bar, laid out like the demo's: Pause and the actions, below the time
+ * strip.
+ */
 import type { MouseEvent } from "react";
 import { useShallow } from "zustand/react/shallow";
 import { shortcutOf } from "../../../app/keys/key-table.ts";
@@ -15,7 +18,7 @@ import { type MoveName, makeMove, movesOf } from "./moves.ts";
 import { toggleSide, usePlayground } from "./playground-state.ts";
 import { playgroundText as text } from "./playground.text.ts";
 
-/** They follow Write and Read, in the order of the demo's buttons. */
+/** The action buttons after Write and Read, with their icons, in the same order as in the demo. */
 const BUTTONS: readonly (readonly [MoveName, ActionName])[] = [
   ["crash", "crash"],
   ["cut", "split"],
@@ -23,7 +26,7 @@ const BUTTONS: readonly (readonly [MoveName, ActionName])[] = [
   ["timeOut", "timeOut"],
 ];
 
-/** The sign of a button while it undoes its usual action. */
+/** The icon that a button gets while it undoes its usual action, by the type of the action. */
 const UNDOING: Readonly<Partial<Record<string, ActionName>>> = {
   restart: "restart",
   reconnect: "heal",

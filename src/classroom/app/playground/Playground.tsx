@@ -1,4 +1,7 @@
-/** The page of every simulation but a lesson step: a sentence, ring and logs, the actions. */
+/**
+ * The playground's screen, with sentence, ring, logs and actions. It shows every simulation except
+ * the steps of lessons.
+ */
 import { readAddress } from "../../../app/browser/index.ts";
 import { addressOfRun } from "../../../app/browser/links.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
@@ -35,7 +38,7 @@ import "./playground.css";
 
 setPictureColors();
 
-// As in sizes.css: the ring is above the logs.
+// The portrait layout, in which the ring is above the logs. The query matches sizes.css.
 const UPRIGHT = "(max-width: 999px) and (max-aspect-ratio: 1/1)";
 
 export function Playground() {
@@ -83,7 +86,7 @@ export function Playground() {
             {isExercise && <ExerciseBox isBrief={opened !== undefined} isBand={isBand} />}
             {opened === "more" && (
               <>
-                {/* On a phone, the dock and the bar have no room for these. */}
+                {/* On a phone, the time strip and Earlier move here for lack of room. */}
                 <div className="play-time line">
                   <TimeStrip hasFuture />
                   <SideButton side="earlier" className="quiet" />
@@ -107,7 +110,9 @@ export function Playground() {
   );
 }
 
-/** A frame adds nothing to the browser's history, so it has its own way back. */
+/**
+ * A button back to the lesson, for an embedded page, which adds nothing to the browser's history.
+ */
 function BackToLesson() {
   const actions = useActions();
   const name = useAppStore(({ session }) => session?.name);
@@ -120,7 +125,7 @@ function BackToLesson() {
   );
 }
 
-/** Opens what a frame shows in a tab of its own. */
+/** A link that opens the embedded run in a new tab. */
 function OpenOutside() {
   const runText = useAppStore(({ simulation }) => simulation?.runText ?? "");
   return (

@@ -1,4 +1,4 @@
-/** Who led when, and what was done. Clicking or dragging it goes to the past. */
+/** The playground's timeline of leaders and actions. Clicking or dragging it seeks. */
 import { useRef, useState } from "react";
 import { instant } from "../../../core/base/index.ts";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
@@ -45,7 +45,10 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
   );
 }
 
-/** While the simulation plays, selects a new state only once a simulated second, or for news. */
+/**
+ * Creates a selector that limits rendering. While playing, its result changes only once per
+ * simulated second, or when there is a new explanation.
+ */
 function createThrottledSelector(): (state: AppState) => AppState {
   let last: { readonly key: string; readonly state: AppState } | undefined;
   return (state) => {
@@ -85,7 +88,7 @@ function itemsOf(state: AppState, end: number): readonly StripItem[] {
   return [...bars, ...marks];
 }
 
-/** In the words of the live band, the longest first. */
+/** The possible labels of a stretch, longest first. They are worded as on the live timeline. */
 function labelsOf(
   { from, to, leaders }: Stretch,
   nameOf: (uuid: string) => string,

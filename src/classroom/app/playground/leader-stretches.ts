@@ -1,4 +1,4 @@
-/** Who led when: the stretches of the band. */
+/** Works out who led when, for the playground's time strip. */
 import type { TimedExplanation } from "../simulation-view.ts";
 
 /** A time in which the same servers led: one, several or none. */
@@ -9,8 +9,8 @@ export interface Stretch {
 }
 
 /**
- * The band begins with the first election that is told, since earlier sentences may not have been
- * kept. Nothing is known of the time after `played`, so no stretch reaches into it.
+ * Divides the run into stretches with the same leaders. They begin at the first election in
+ * `explanations`, since older explanations may have been dropped, and end at the time `played`.
  */
 export function stretchesOf(
   explanations: readonly TimedExplanation[],

@@ -18,7 +18,7 @@ export type MoveName = keyof typeof text.impossible;
 interface Move {
   /** The button's two words: "Write", "to S1". */
   readonly label: readonly [verb: string, target: string];
-  /** Undefined while it is impossible. */
+  /** The action to perform, or undefined if the move is impossible now. */
   readonly action: ViewerAction | undefined;
 }
 

@@ -22,7 +22,10 @@ import { type SimulationHost, showSimulation, simulatedTimeOf } from "../simulat
 import { isSameRun } from "./is-same-run.ts";
 import { continueStep, startPlayground } from "./playground-state.ts";
 
-/** By then every server knows that the first three entries are committed. */
+/**
+ * The time at which a new playground opens. By then every server knows that the first three entries
+ * are committed.
+ */
 const READY_AT = milliseconds(3_000);
 
 export function openPlayground(host: SimulationHost, start: PlaygroundStart): void {
@@ -41,7 +44,9 @@ export function openPlayground(host: SimulationHost, start: PlaygroundStart): vo
   continueStep(step && name && { step, name });
 }
 
-/** A run that is continued by hand waits for the teacher. */
+/**
+ * Holds the election timers at the end of a run, so that no election starts until the teacher acts.
+ */
 function withTimersHeld(text: string): string {
   const run = decodeRun(text);
   if (!run.ok) return text;
@@ -50,7 +55,10 @@ function withTimersHeld(text: string): string {
   return encodeRun({ ...run.value, actions: [...runUntil(run.value, until).actions, hold] });
 }
 
-/** Until then the open run acted by itself, to set up an exercise or the first leader. */
+/**
+ * The time at which the run's scripted opening ends, or 0 if it has none. The opening sets up an
+ * exercise, or elects the playground's first leader.
+ */
 export function endOfSetup(
   runText: string | undefined,
   exercise: string | undefined,
@@ -58,7 +66,7 @@ export function endOfSetup(
   const task = EXERCISES.find(({ id }) => id === exercise);
   const open = decodeRun(runText ?? "");
   if (!open.ok) return 0;
-  // An older link begins the same way, under its own rules.
+  // Links from older releases have the same opening but other rules, so compare under their rules.
   const { rules } = open.value.setup;
   const setup = { ...briskCluster(1), rules };
   const starts = task
@@ -68,7 +76,10 @@ export function endOfSetup(
   return own?.until ?? 0;
 }
 
-/** `node` leads. Links from earlier releases begin with any of the five. */
+/**
+ * The playground's opening: `node` is elected and gets two writes. New playgrounds elect node 1,
+ * but links from earlier releases may elect any of the five.
+ */
 export function firstRun(node: NodeId): Run {
   const setup = briskCluster(1);
   const actions: TimedAction[] = [

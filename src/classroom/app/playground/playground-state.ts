@@ -1,6 +1,6 @@
 /**
- * What the viewer has opened in the playground. The chosen server is the page's `selected` node,
- * and the chosen message is the simulation's `chosenMessage`.
+ * What the user has opened in the playground. The chosen server is the page's `selected` node, and
+ * the chosen message is the simulation's `chosenMessage`.
  */
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
@@ -11,13 +11,17 @@ import { type SimulationState, type TimedExplanation, simulationOf } from "../si
 export type SideColumn = "more" | "caption" | "earlier" | "state" | "message" | "given";
 
 interface PlaygroundState {
-  /** While none is open, an exercise shows its task there. */
+  /**
+   * The panel that is open in the side column. If none is, an exercise shows its full task there.
+   */
   readonly side: SideColumn | undefined;
-  /** The logs mark the leader's nextIndex and matchIndex. */
+  /** Whether the logs mark the leader's nextIndex and matchIndex. */
   readonly marksProgress?: boolean;
-  /** The questions about given logs are answered. */
+  /** Whether the answers to the questions about given logs are shown. */
   readonly showsAnswers?: boolean;
-  /** The step of a lesson that the simulation of this name continues. */
+  /**
+   * The lesson step from which the playground was opened, and the name of the resulting simulation.
+   */
   readonly continues?: { readonly step: LessonPlace; readonly name: SourceName } | undefined;
   /** Why the last action was impossible. */
   readonly refusal?: TimedExplanation | undefined;
@@ -63,7 +67,10 @@ export function closeSide(): void {
   playground.setState({ side: undefined });
 }
 
-/** The simulation's state, which is new many times a second: renders only when its key changes. */
+/**
+ * Returns the simulation's state, but renders again only when the result of `keyOf` changes. The
+ * state itself changes many times a second.
+ */
 export function useStateBy(
   keyOf: (state: SimulationState) => unknown,
 ): SimulationState | undefined {

@@ -25,16 +25,20 @@ export function targetOf(
   );
 }
 
-/** The target, if it has an election timer; else the server that is next to time out. */
+/**
+ * The server that "Time out" acts on: the selected one if it has an election timer, or else the one
+ * that is next to time out.
+ */
 export function timeOutTarget(
   state: SimulationState,
   selected: string | undefined,
 ): SimulatedNode | undefined {
   const waiting = state.nodes.filter(({ timer }) => timer !== undefined);
-  // While the timers are held, none is next.
+  // Held timers never run out, so fall back to the first server that has a timer.
   if (state.setup.holdsTimers === true)
     return waiting.find(({ uuid }) => uuid === selected) ?? waiting[0];
-  // Heartbeats restart the timers one after the other. The button's name should not follow that.
+  // Compare recently restarted timers by their full length. Heartbeats restart them one by one,
+  // which would make the name on the button flicker.
   const lately = state.at - 2 * inMilliseconds(state.setup.pace.heartbeat);
   const left = ({ timer }: SimulatedNode): number =>
     timer === undefined ? Infinity : timer.expiresAt - Math.max(timer.startedAt, lately);

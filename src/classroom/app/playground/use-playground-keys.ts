@@ -1,4 +1,6 @@
-/** The playground's keys. They come last, so that menus, captions and lectures can take a key. */
+/**
+ * The playground's keys. They are handled last, so that menus, captions and lectures take priority.
+ */
 import { hasModifier } from "../../../app/keys/key-press.ts";
 import { actionOf } from "../../../app/keys/key-table.ts";
 import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "../../../app/keys/keys.ts";
@@ -15,7 +17,9 @@ import { inspectMessage } from "./scene/inspect-message.ts";
 import { targetOf } from "./targets.ts";
 import { shownState } from "../picture/index.ts";
 
-/** These have a use of their own for Space and Enter, and for the arrows. */
+/**
+ * Elements that need keys themselves: `PRESSED` needs Space and Enter, and `SCROLLED` the arrows.
+ */
 const PRESSED = "a, button, summary, input:not([type=range])";
 const SCROLLED = ".playground-side *, .play-logs *, input";
 
@@ -59,7 +63,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
   });
 }
 
-/** Right and down go clockwise. */
+/** The server that an arrow key, Home or End selects. Right and down go clockwise. */
 function serverFor(key: string, state: SimulationState, selected: string | undefined) {
   const uuids = shownState(state).nodes.map(({ uuid }) => uuid);
   const at = uuids.indexOf(targetOf(state, selected)?.uuid ?? "");

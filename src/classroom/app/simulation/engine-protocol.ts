@@ -19,12 +19,12 @@ export type EngineRequest =
   | { readonly type: "advance"; readonly until: Microseconds; readonly wantsState: boolean }
   /** The page was paused at this time; drop anything simulated after it. */
   | { readonly type: "stop-at"; readonly at: Microseconds }
-  /** Without a time, the action happens where the engine is. */
+  /** Performs an action at `at`, or at the engine's current time if `at` is undefined. */
   | { readonly type: "act"; readonly at: Microseconds | undefined; readonly action: ViewerAction }
   | { readonly type: "step" }
   | { readonly type: "set-captions"; readonly captions: readonly Caption[] }
   | { readonly type: "set-cover"; readonly cover: Cover }
-  /** Drops everything after that time. */
+  /** Returns to the time `at`, and drops the rest of the run. */
   | ({ readonly type: "fork"; readonly at: Microseconds } & SavesRun)
   /** Asks for the true state at that time, without changing anything. */
   | { readonly type: "get-state"; readonly at: Microseconds }
@@ -32,7 +32,7 @@ export type EngineRequest =
   | { readonly type: "get-run"; readonly until: Microseconds }
   | { readonly type: "seek"; readonly at: Microseconds };
 
-/** Asks for the run that is being replaced, up to that time. */
+/** With `saveRunUntil`, the response includes the run that is being replaced, up to that time. */
 interface SavesRun {
   readonly saveRunUntil?: Microseconds;
 }
@@ -72,22 +72,24 @@ export interface EngineResponse {
   readonly explanations: readonly TimedExplanation[];
   readonly status: EngineStatus | undefined;
   readonly refusal: string | undefined;
-  /** False when the request was too long. Send it again to continue. */
+  /**
+   * False if the engine used up its budget of events first. Another request must continue the work.
+   */
   readonly isComplete: boolean;
-  /** Only when the request asked for it. */
+  /** The run that was asked for, or the one that the request has replaced. */
   readonly run: Run | undefined;
 }
 
 /** The connection to the engine: a worker in the page, a direct call in tests. */
 export interface EnginePort {
   send(request: NumberedRequest): void;
-  /** No response arrives after this. */
+  /** Stops the engine. No response arrives afterwards. */
   close(): void;
 }
 
 export type OpenPort = (deps: {
   readonly onResponse: (response: EngineResponse) => void;
-  /** The engine has crashed, with a sentence that says why. */
+  /** Called if the engine crashes, with a sentence that says why. */
   readonly onFailure: (sentence: string) => void;
 }) => EnginePort;
 

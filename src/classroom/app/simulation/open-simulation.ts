@@ -45,7 +45,7 @@ export interface SimulationHost extends OpenSimulationDeps {
   showInAddress(url: undefined): void;
 }
 
-/** Replaces the open source. `exercise`: the id of the one that the simulation belongs to. */
+/** Replaces the open source with a simulation. `exercise` is the id of its exercise, if any. */
 export function showSimulation(
   host: SimulationHost,
   start: SimulationStart,
@@ -64,7 +64,7 @@ export function restartSimulation({ store }: SimulationHost): void {
   if (setup !== undefined) controlsOf(store.getState().session)?.restart(setup);
 }
 
-/** Returns a sentence when the text is not a valid run. */
+/** Creates a simulation. Fails with an error message if the text of its run is invalid. */
 export function openSimulation(
   start: SimulationStart,
   deps: OpenSimulationDeps,
@@ -82,8 +82,8 @@ export function openSimulation(
       const both = [simulationOf(store.getState()), simulation];
       const hasCaptions = both.some((each) => each?.script.captions[0] !== undefined);
       store.getState().publishSimulation(simulation);
-      // The address keeps the live run, so that it survives reloading the page in the past.
-      // With captions, the text is that of the whole run anyway.
+      // Don't update the address while the past is in view, or a reload would lose the rest of the
+      // run. A run with captions is exempt, because its text always covers the whole run.
       const isLive = store.getState().session?.playhead === undefined;
       if (isLive || hasCaptions) address.update(simulation.runText, simulation.playing);
     },
@@ -96,13 +96,13 @@ export function openSimulation(
   return ok({ source: opened.source, controls, name });
 }
 
-/** The title has the current number of nodes each time it is read. */
+/** The simulation's name as a source. Its title, such as "5 nodes", is computed on each read. */
 function nameOf({ run }: RunStart, store: AppStore): SourceName {
   const { voters, learners } = run.setup;
   return {
     type: "simulation",
     get title() {
-      // Nodes can be added and removed while it runs.
+      // Count the current nodes, since the user can add and remove them.
       const nodes = simulationOf(store.getState())?.state.nodes;
       const present = nodes?.filter(({ status }) => status !== "removed").length;
       return countOf(present ?? voters + learners, "node");
@@ -115,15 +115,15 @@ function runStartOf(start: SimulationStart): Result<RunStart, string> {
   if ("setup" in start) return ok(newCluster(classroomSetup(start.setup)));
   const run = decodeRun(start.run);
   if (!run.ok) return { ok: false, error: `The link can't be opened. ${run.error}` };
-  // A link is paused at its first caption or else at its end, to show what it was made for.
+  // A link opens at its first caption, or else at its end, which is the moment that was shared.
   const at = run.value.captions?.[0]?.at ?? run.value.until;
   return ok({ run: run.value, at, isPlaying: start.isPlaying ?? false });
 }
 
 /**
- * The controls of a simulation while its past is in view. An action forks the run: it happens at
- * the instant in view, and everything after that is replaced. All other commands return to the live
- * simulation first. `session`: that of this simulation; undefined once another source is open.
+ * Wraps the controls so that they also work while the past is in view. An action there forks the
+ * run, replacing everything after that instant. Seeking or opening a run returns to the present
+ * first. `session` returns this simulation's session, or undefined once another source is open.
  */
 function forkOnAction(
   present: SimulationControls,
@@ -145,7 +145,7 @@ function forkOnAction(
     play: () => (past() ?? present).play(),
     pause() {
       past()?.pause();
-      // The simulation may be about to continue from there.
+      // Pause the live simulation too, since it may be about to start playing after a fork.
       present.pause();
     },
     step: () => void (past()?.step(1, "message") ?? present.step()),
@@ -157,7 +157,10 @@ function forkOnAction(
   };
 }
 
-/** Plays up to the same end as seen from the past, if that is still ahead. */
+/**
+ * Plays for `length`, counted from the instant in view. From the past, it jumps to the present and
+ * plays only what remains.
+ */
 function playFor(length: Duration, present: SimulationControls, session?: Session): void {
   if (session?.playhead === undefined) return present.playFor(length);
   const until = later(session.playheadTime(), length);

@@ -1,5 +1,5 @@
 /**
- * The true state at the past instant in view. Sends one request at a time; if the viewer moves on
+ * The true state at the past instant in view. Sends one request at a time; if the user moves on
  * meanwhile, the next request is for the latest instant.
  */
 import type { Microseconds } from "../../core/simulation/index.ts";
@@ -9,9 +9,9 @@ import type { EngineStatus } from "./engine-protocol.ts";
 import { simulatedTimeOf } from "./simulation-time.ts";
 
 export class PastState {
-  /** Undefined in the live view. */
+  /** The past instant that the user is viewing. Undefined in the live view. */
   view: PastView | undefined;
-  /** From the last response. */
+  /** The past status from the engine's latest response. */
   status: EngineStatus | undefined;
   readonly #request: (at: Microseconds) => void;
   #isPending = false;
@@ -40,7 +40,10 @@ export class PastState {
     this.status = undefined;
   }
 
-  /** The status in view. Captions, and so the link, can be edited while that is a past one. */
+  /**
+   * The past status if there is one, or else `present`. Captions and their link always come from
+   * `present`, because they can be edited while the past is in view.
+   */
   statusOr(present: EngineStatus): EngineStatus {
     const { status } = this;
     if (status === undefined) return present;

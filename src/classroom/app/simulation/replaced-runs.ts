@@ -18,9 +18,12 @@ export class ReplacedRuns {
     return taken?.run;
   }
 
-  /** `forkedAt`: the run was replaced from there on; undefined when all of it was. */
+  /**
+   * Saves a replaced run. `forkedAt` is where the new run branches off; undefined for an unrelated
+   * run.
+   */
   save(run: Run, forkedAt: Instant | undefined): void {
-    // Nothing has happened in it.
+    // A run in which no time has passed isn't worth saving.
     if (run.until === 0) return;
     const from = forkedAt === undefined ? -1 : simulatedTimeOf(forkedAt);
     const actionCount = run.actions.filter(({ at }) => at > from).length;

@@ -3,7 +3,7 @@ import type { EngineResponse, EngineRequest, OpenPort, EnginePort } from "./engi
 
 export class RequestQueue {
   readonly #port: EnginePort;
-  /** By request number. */
+  /** The callbacks of the unanswered requests, by request number. */
   readonly #waiting = new Map<number, (response: EngineResponse) => void>();
   #last = 0;
 

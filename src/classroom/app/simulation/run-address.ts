@@ -1,9 +1,11 @@
 /** Keeps the current run in the page's address, with a delay when it changes often. */
 import type { Close, BrowserEnvironment } from "../../../app/sources/index.ts";
 
-/** Browsers allow about a hundred changes of the address in 30 s. */
+/** The shortest time between changes of the address. Browsers allow about a hundred in 30 s. */
 const EVERY_MS = 400;
-/** Each change is costly for the browser, so one that only adds time to the run can wait. */
+/**
+ * The time between changes while the run merely plays on. Each change is costly for the browser.
+ */
 const WHILE_PLAYING_MS = 10_000;
 
 export function runAddress(
@@ -24,9 +26,9 @@ export function runAddress(
   };
 
   return {
-    /** The new text of the run; undefined when it is too long. */
+    /** Schedules `text` for the address. It is undefined if the run is too long for a link. */
     update(text: string | undefined, isPlaying = false): void {
-      // Every action makes the text longer.
+      // Every action makes the text longer, so the same length means that only time has passed.
       const isOnlyLater = isPlaying && text?.length === latest?.length;
       if (isOnlyLater && environment.now() < writtenAt + WHILE_PLAYING_MS) return;
       latest = text;

@@ -36,7 +36,7 @@ export class ScheduledDelivery {
     return instantOf(this.status?.script.captions.find(({ at }) => at > time)?.at ?? Infinity);
   }
 
-  /** Drops everything that is not due yet, because it will not happen. */
+  /** Drops everything that is still waiting for delivery, when a command has made it obsolete. */
   drop(): void {
     this.#frames = [];
     this.#place = 0;
@@ -44,13 +44,18 @@ export class ScheduledDelivery {
     this.#statuses = [];
   }
 
-  /** Removes everything after that instant, because it did not happen. */
+  /**
+   * Takes back everything that was delivered after `at`, because the run has returned to that time.
+   */
   cut(at: Instant): void {
     this.explanations.cut(at);
     this.#sink.onCut(at);
   }
 
-  /** Returns true for a new status. Stops early if a frame makes the simulation close. */
+  /**
+   * Delivers everything that is due by `now`, and returns whether that included a new status. It
+   * stops early if a frame causes the simulation to close.
+   */
   deliver(now: Microseconds, isClosed: () => boolean): boolean {
     let next = this.#frames[this.#place];
     while (next !== undefined && next.at <= now) {
@@ -91,7 +96,7 @@ export class ExplanationLog {
     this.droppedUntil = all.at(-this.#most - 1)?.at ?? this.droppedUntil;
   }
 
-  /** Drops everything after that instant; everything at all when it is before the beginning. */
+  /** Drops the explanations after `at`. A negative instant clears the log. */
   cut(at: Instant): void {
     this.entries = this.entries.filter((explanations) => explanations.at <= at);
     if (this.droppedUntil === undefined) return;

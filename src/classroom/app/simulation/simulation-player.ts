@@ -1,6 +1,6 @@
 /**
  * Plays one simulation up to its next caption: keeps the engine a little ahead of the clock,
- * delivers its results when they are due, and turns the viewer's commands into requests.
+ * delivers its results when they are due, and turns the user's commands into requests.
  */
 import {
   type Duration,
@@ -42,11 +42,14 @@ export interface RunStart {
   readonly isPlaying: boolean;
 }
 
-/** Interval between two deliveries. What moves has its own clock, and each wake-up costs. */
+/**
+ * The interval between deliveries. Animations run on their own, so a shorter one would only cost
+ * CPU.
+ */
 const TICK_MS = 34;
 /** How far ahead of the clock the engine works, in real time. */
 const AHEAD_MS = 100;
-/** Interval between two updates of the state, which people read. */
+/** The interval between requests for the cluster's full state, which labels and panels show. */
 const STATE_INTERVAL_MS = 100;
 const MAX_SPEED = 100;
 
@@ -85,7 +88,7 @@ export class SimulationPlayer {
       this.#publish();
     }),
   );
-  /** Set if it was playing before the viewer looked at the past, with the time to stop at. */
+  /** How to resume on leaving the past. Undefined if the player was paused before it went there. */
   #resumeAs: { readonly stopAt: Instant | undefined } | undefined;
 
   constructor({ run, at, isPlaying }: RunStart, deps: SimulationDeps, sink: Sink) {
@@ -170,7 +173,7 @@ export class SimulationPlayer {
 
   playFor(duration: Duration): void {
     this.#stopAt = later(this.now, duration);
-    // Stops exactly there, even if the engine has already simulated more.
+    // Hold the clock until the engine's next response. Its old limit may lie beyond the new stop.
     this.#allowClockUntil(0);
     this.play();
   }
@@ -272,7 +275,7 @@ export class SimulationPlayer {
     });
   }
 
-  /** Sends a request that invalidates what the engine has simulated ahead. */
+  /** Sends a command, which is a request that invalidates what the engine has simulated ahead. */
   #sendCommand(request: EngineRequest, forkedAt?: Instant, done?: () => void): void {
     if (request.type !== "stop-at") this.#refusal = undefined;
     if (this.#isClosed) return;
@@ -292,7 +295,9 @@ export class SimulationPlayer {
     this.#publish();
   }
 
-  /** The engine has reached the requested time, or needs another request to get to `at`. */
+  /**
+   * Handles the response to a command. If the engine hasn't reached `at` yet, asks it to continue.
+   */
   #onCommandResponse(response: EngineResponse, at: Microseconds = 0): void {
     this.#schedule(response);
     this.#refusal = response.refusal ?? this.#refusal;

@@ -15,7 +15,7 @@ import { SimulationPlayer, type RunStart, type SimulationDeps } from "./simulati
 
 export interface Simulation {
   readonly source: Source;
-  /** Commands go to the simulation that was opened last. Before that they do nothing. */
+  /** Controls the player that `source.open` created last. Until then, its commands do nothing. */
   readonly controls: SimulationControls;
 }
 

@@ -6,7 +6,7 @@ export function instantOf(time: Microseconds): Instant {
   return instant(inMilliseconds(time));
 }
 
-/** In whole microseconds. Rounding errors from the conversion to milliseconds are undone. */
+/** Converts an instant to whole microseconds. The small addend cancels floating-point error. */
 export function simulatedTimeOf(at: Instant): Microseconds {
   return Math.floor(at * 1_000 + 0.001);
 }

@@ -13,11 +13,14 @@ import { lessonNumber, titleOfRun } from "../lesson-plans.ts";
 
 const { lecture: text } = lessonListText;
 
-/** The runs are in the query, and nginx and Apache refuse a longer request line by default. */
+/**
+ * The length above which a link gets a warning. A lecture's runs are in the query string, and by
+ * default nginx and Apache refuse request lines of more than about 8 kB.
+ */
 const LONG_LINK = 8_000;
 
 export function LectureMaker() {
-  /** In the order in which they were chosen. */
+  /** The items of the lecture, in the order in which they were chosen. */
   const [chosen, setChosen] = useState<readonly LectureItem[]>([]);
   const toggle = (item: LectureItem): void =>
     setChosen(chosen.includes(item) ? chosen.filter((other) => other !== item) : [...chosen, item]);

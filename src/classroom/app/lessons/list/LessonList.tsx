@@ -1,4 +1,4 @@
-/** All lessons with the viewer's progress, in the whole window. */
+/** A full-window dialog that lists all lessons and the user's progress in them. */
 import { useState } from "react";
 import { LESSONS, type Lesson } from "../../../core/lessons/index.ts";
 import { Dialog } from "../../../../app/ui/Dialog.tsx";
@@ -93,7 +93,9 @@ export function LessonList() {
   );
 }
 
-/** The one way into the lessons, with the focus: Enter begins them, or goes on with them. */
+/**
+ * The main button, which starts or continues the lessons. It gets the focus, so Enter presses it.
+ */
 function Start({ place, onOpen }: { place: LessonPlace; onOpen: (place: LessonPlace) => void }) {
   const isFirst = place === INTRODUCTION;
   const { title = "", steps = [] } = LESSONS.find(({ id }) => id === place.id) ?? {};
@@ -108,7 +110,7 @@ function Start({ place, onOpen }: { place: LessonPlace; onOpen: (place: LessonPl
   );
 }
 
-/** A lesson in the list: its sign, what it is about, and how far the viewer has come. */
+/** A lesson's card in the list, with its picture, its summary and the user's progress. */
 function LessonCard({ lesson, onChoose }: { lesson: Lesson; onChoose: () => void }) {
   const { id, title, summary, steps } = lesson;
   const progress = useLessonProgress();

@@ -4,7 +4,7 @@ import type { NodeStatus } from "../../../../core/stream/cluster/index.ts";
 import { ServerShape } from "../../../../app/ui/log-grid/index.ts";
 import { termClass } from "../../../../app/ui/term-class.ts";
 
-/** By the lessons' ids; a lesson without a sign has an empty place. */
+/** The picture for each lesson id. A lesson that is missing here gets an empty space. */
 const SIGNS: Readonly<Record<string, ReactNode>> = {
   election: (
     <>
@@ -82,7 +82,7 @@ export function LessonSign({ lesson }: { lesson: string }) {
 function Server(props: { x: number; y?: number; status: NodeStatus; radius: number }) {
   const { x, y = 28, status, radius } = props;
   if (status !== "leader") return <ServerShape {...{ x, y, status, radius }} />;
-  // The usual shape is for larger pictures: here its ring would touch the disc.
+  // Draw the leader by hand: at this size, the outer ring of `ServerShape` would touch its disc.
   return (
     <g stroke="var(--leader)" strokeWidth={2.5}>
       <circle cx={x} cy={y} r={radius} fill="var(--background)" />
@@ -91,7 +91,9 @@ function Server(props: { x: number; y?: number; status: NodeStatus; radius: numb
   );
 }
 
-/** A row for each log, with a digit for the term of each entry. */
+/**
+ * Draws one row for each string in `terms`. Each digit is the term of an entry; a space is a gap.
+ */
 function Logs({ x, terms }: { x: number; terms: readonly string[] }) {
   const entries = terms.flatMap((log, row) =>
     log

@@ -1,4 +1,4 @@
-/** The bar above a lesson or the playground, with the way through a lesson or a lecture. */
+/** The top bar of lessons and the playground, with the controls for moving between steps. */
 import type { ReactNode } from "react";
 import { updateAddress } from "../../../../app/browser/index.ts";
 import { headerText } from "../../../../app/header/header.text.ts";
@@ -20,7 +20,7 @@ import {
 import { useLessonProgress } from "../lesson-progress.ts";
 
 export function ClassroomBar(props: {
-  /** The title, and buttons of its own. */
+  /** The screen's title, and any buttons that only this screen has. */
   children: ReactNode;
   leaveLabel: string;
   onProject: () => void;
@@ -121,7 +121,7 @@ function StepChoice({ found }: { found: StepInLesson }) {
   );
 }
 
-/** Back, next and leave, in the playground's bar. */
+/** A lecture's Back, Next and Leave buttons, shown in the bar while one of its runs is open. */
 export function LectureRun() {
   const actions = useActions();
   const { number, count, before, next } = placeInLecture(useAppStore((state) => state.lesson));

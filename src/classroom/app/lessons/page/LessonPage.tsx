@@ -46,7 +46,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
   };
   const { view } = found.plan.lesson;
   const { step } = found.planned;
-  /** The step in which the viewer has changed between picture and logs. */
+  /** The id of the step in which the user has switched between the ring and the logs. */
   const [swappedIn, setSwappedIn] = useState<string | undefined>(undefined);
   const isSwapped = swappedIn === step.id;
   const isOneAtATime = useMediaQuery(PHONE) || projector.isOn;
@@ -88,7 +88,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
   );
 }
 
-/** On a phone, the picture and the logs share a place. */
+/** Tabs that switch between the ring and the logs on a phone, which has room for only one. */
 function Tabs({ isLogs, onSwap }: { isLogs: boolean; onSwap: () => void }) {
   return (
     <div className="lesson-tabs">
@@ -102,7 +102,8 @@ function Tabs({ isLogs, onSwap }: { isLogs: boolean; onSwap: () => void }) {
   );
 }
 
-// As in narrow.css: picture and logs share a place; on a low phone, so do text and question.
+// These queries match narrow.css. A phone shows either the ring or the logs. A short phone also
+// shows either the text or the question.
 const PHONE = "(max-width: 599px)";
 const LOW_PHONE = `${PHONE} and (max-height: 839px)`;
 

@@ -7,7 +7,7 @@ import { lessonText } from "../lessons.text.ts";
 import type { StepInLesson } from "../lesson-plans.ts";
 import type { OpenStep } from "./use-step.ts";
 
-/** Pauses a step while it plays, and replays it once it waits. */
+/** Pauses or resumes a playing step. Once the step has stopped, it offers to replay it. */
 export function PlayButton({ open }: { open: OpenStep }) {
   const { isPaused, togglePause, replay } = open;
   const label = lessonText[togglePause === undefined ? "replay" : isPaused ? "resume" : "pause"];

@@ -1,4 +1,4 @@
-/** The picture of a step: the servers in a ring, their logs, or both, with a key. */
+/** The picture of a step: the servers in a ring, their logs, or both, with a legend. */
 import type { LessonView } from "../../../core/lessons/index.ts";
 import type { StepInLesson } from "../lesson-plans.ts";
 import { ClientLine, requestsAt } from "../picture/Clients.tsx";
@@ -11,7 +11,9 @@ import { PlayButton, TryButton } from "./StepButtons.tsx";
 import type { OpenStep } from "./use-step.ts";
 import { stepLegend } from "../picture/step-legend.tsx";
 
-/** A phone has no room for the key: a button opens it over the words. */
+/**
+ * The id of the popover that holds the legend on a phone, where it doesn't fit below the picture.
+ */
 export const KEY_POPOVER = "lesson-key";
 
 export function StepPicture(props: {
@@ -31,7 +33,7 @@ export function StepPicture(props: {
   const hasTimers = lessonView === "picture";
   const key = <PictureLegend items={stepLegend(planned, { hasPicture, hasLogs, hasTimers })} />;
   const about = planned.step.prediction?.about ?? [];
-  // A projector keeps no room for the entries of later steps.
+  // Reserve columns for the whole lesson, except on a projector, where space is short.
   const columns = columnCount(props.isProjected ? plan.steps.slice(0, index + 1) : plan.steps);
   return (
     <>

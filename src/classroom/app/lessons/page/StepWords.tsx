@@ -1,4 +1,4 @@
-/** The words of a step: what the picture has shown so far, the question, and the way on. */
+/** The text column of a step: its paragraphs so far, its question, and the navigation buttons. */
 import { useId } from "react";
 import type { Question } from "../../../core/simulation/index.ts";
 import { readAddress } from "../../../../app/browser/index.ts";
@@ -26,7 +26,7 @@ export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep
     <div className={`lesson-words${isAsked ? " is-asked" : ""}${isAnswered ? " is-answered" : ""}`}>
       <div className="lesson-read">
         <h2>{step.title}</h2>
-        {/* The reason takes the place of the text. */}
+        {/* Once the question is answered, its explanation replaces the text. */}
         {!isAnswered && (
           // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- in a frame it scrolls
           <div className="lesson-text" role="status" tabIndex={isEmbedded ? 0 : undefined}>
@@ -89,10 +89,10 @@ function onwardText(found: StepInLesson, { state }: OpenStep, chosen: number | u
   return lecture.length > 0 || next.id === found.plan.lesson.id ? onward.next : onward.nextLesson;
 }
 
-/** The question of a step: its answers, and after it was answered the right one with the reason. */
+/** A question with its choices. Once answered, it marks the right choice and gives the reason. */
 export function StepQuestion(props: {
   prediction: Question;
-  /** A teacher's words are shown as they were typed. */
+  /** Shows the text without formatting. Used for questions that a teacher has typed. */
   isPlain?: boolean;
   /** The part of the paper's figure, such as "(c)". */
   part?: string | undefined;

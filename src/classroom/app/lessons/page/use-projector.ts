@@ -1,4 +1,4 @@
-/** The classroom's projector view: it can be blanked, and hides the pointer while that rests. */
+/** The classroom's projector view. It can be blanked, and it hides the pointer when idle. */
 import { useEffect, useState } from "react";
 import { toggleProjector, useProjectedScreen } from "../../../../app/ui/projector.ts";
 

@@ -1,4 +1,7 @@
-/** Plays the open step up to its question and on after the answer, and leads to the next one. */
+/**
+ * Controls the open step: plays it up to its question, plays the rest after the answer, and moves
+ * to the next or previous step.
+ */
 import { useEffect, useEffectEvent, useState } from "react";
 import { type Instant, duration, since } from "../../../../core/base/index.ts";
 import { setHash } from "../../../../app/browser/index.ts";
@@ -28,7 +31,7 @@ export interface OpenStep {
   /** The step's simulation is being opened. */
   readonly isOpening: boolean;
   readonly at: Instant;
-  /** What the picture shows: the step before while this one is opened. */
+  /** The state to draw. While this step is opening, it is still the previous step's state. */
   readonly simulation: SimulationState | undefined;
   /** The text in view. */
   readonly paragraphs: readonly string[];
@@ -36,9 +39,9 @@ export interface OpenStep {
   readonly goBack: () => void;
   readonly replay: () => void;
   readonly isPaused: boolean;
-  /** Undefined while the step waits anyway. */
+  /** Pauses or resumes the step. Undefined unless the step is under way. */
   readonly togglePause: (() => void) | undefined;
-  /** Stays at the paragraph or question in view while the projector view goes on or off. */
+  /** Call this when toggling the projector view, to stay at the same paragraph or question. */
   readonly keepPlace: () => void;
 }
 
@@ -81,7 +84,7 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
   };
   const answer = (): void => {
     setAnswered(place);
-    // A reload shows the answer again.
+    // Note the answer in the address, so that it is still shown after a reload.
     setHash({ lesson: { ...found.place, part: "end" } });
     playTo(store.getState(), endsAt);
   };
@@ -118,7 +121,7 @@ function playTo(state: AppState, end: Instant): void {
   if (left > 0) controlsOf(state.session)?.playFor(duration(left));
 }
 
-/** The stop that the step plays to. */
+/** Returns the index of the stop that the step plays to, and a function that changes it. */
 function useStop(place: StopPlace, earliest: number, last: number) {
   const [chosen, setChosen] = useState<{ place: StopPlace; stop: number } | undefined>(undefined);
   const first = place.stop ?? (place.part === undefined ? 0 : last);
@@ -126,7 +129,7 @@ function useStop(place: StopPlace, earliest: number, last: number) {
   return [Math.max(earliest, current), (stop: number) => setChosen({ place, stop })] as const;
 }
 
-/** The viewer's pause. It ends when another place is opened. */
+/** Lets the user pause a playing step. The pause ends when another place is opened. */
 function usePause(place: StopPlace, state: StepState | undefined, end: Instant) {
   const { store } = usePage();
   const [pausedIn, setPausedIn] = useState<StopPlace | undefined>(undefined);

@@ -20,14 +20,15 @@ export function requestsAt(planned: PlannedStep, at: Instant): readonly ClientRe
 }
 
 const NARROW_BOX = 96;
-/** For more than ten letters. */
+/** The width of a client's box if its text has more than ten characters. */
 const WIDE_BOX = 112;
 
 /** A client beside the server that it has asked, with its request and the answer. */
 export function ClientFigure(props: { request: ClientRequest; index: number; layout: RingLayout }) {
   const { request, index, layout } = props;
   const at = layout.servers[index] ?? layout.center;
-  // Outwards, and to the left of the server at the top.
+  // The client goes on the outer side of its server. For the server at the top, it goes on the
+  // left.
   const side = at.x > layout.center.x + 1 ? 1 : -1;
   const near = at.x + side * (layout.timerRadius + 4);
   const far = near + side * (layout.width < 500 ? 24 : 48);
@@ -63,7 +64,7 @@ export function ClientBox(props: { at: Point; width: number; name: string; words
   );
 }
 
-/** The newest request of a client and its answer, below logs that take the picture's place. */
+/** A line of text with the newest request and its answer, for when only the logs are shown. */
 export function ClientLine(props: { state: SimulationState; request: ClientRequest | undefined }) {
   const { state, request } = props;
   const server = state.nodes.find(({ id }) => id === request?.node);

@@ -1,4 +1,7 @@
-/** The parts of the paper's figure that a lesson has shown so far; those to come are empty. */
+/**
+ * Thumbnails for the parts of a figure in the Raft paper. Parts that the lesson hasn't reached are
+ * empty.
+ */
 import type { LessonPlan } from "../../../core/lessons/index.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";

@@ -23,7 +23,7 @@ export function LessonRing(props: {
   requests: readonly ClientRequest[];
   hasTimers: boolean;
   hasValues?: boolean;
-  /** On paper: the instant of the picture. */
+  /** Freezes the messages at this instant, for a printed worksheet. */
   at?: Instant;
 }) {
   const state = shownState(props.state);

@@ -1,4 +1,4 @@
-/** The logs of a lesson, with what its step marks in them. */
+/** The logs in a lesson, with the votes, values or indexes that the current step highlights. */
 import type { CSSProperties } from "react";
 import type { LessonEntry, PlannedStep } from "../../../core/lessons/index.ts";
 import { SHOWN_KEY, type SimulatedNode, type SimulationState } from "../../simulation-view.ts";
@@ -21,7 +21,7 @@ export function LogGrid(props: {
   planned: PlannedStep;
   columns: number;
   hasCommands: boolean;
-  /** Whether these are committed is not shown. */
+  /** The entries that the question asks about. The grid hides whether they are committed. */
   about: readonly LessonEntry[];
 }) {
   const { planned, columns } = props;
@@ -84,7 +84,7 @@ function headOf(node: SimulatedNode) {
   );
 }
 
-/** The columns of these indexes. */
+/** The style that places an element over the columns of the log indexes `index` to `last`. */
 function columnSpan(index: number, last: number): CSSProperties {
   return { gridColumn: `${index + 1} / ${last + 2}` };
 }
@@ -94,7 +94,7 @@ function frameOf({ top, bottom, left, right }: AskedFrame) {
   return <span key={left} className="asked-frame" style={style} />;
 }
 
-/** Whom a server voted for: the candidate, or the leader that was elected with this vote. */
+/** The CSS class for a server's vote in the newest election: "given", "denied" or "asked". */
 function voteOf(node: SimulatedNode, state: SimulationState): string {
   const newest = Math.max(...state.nodes.map(({ term }) => term));
   const asking = state.nodes.find(

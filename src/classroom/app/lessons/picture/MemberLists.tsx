@@ -1,4 +1,7 @@
-/** How many members agree with each leader or candidate, in each list that counts for it. */
+/**
+ * Shows which voters agree with each leader or candidate. During a joint change, the old and the
+ * new voters are counted separately.
+ */
 import type { NodeId } from "../../../core/raft/index.ts";
 import type { SimulatedNode, SimulationState } from "../../simulation-view.ts";
 import { lessonText } from "../lessons.text.ts";
@@ -50,7 +53,9 @@ function lineOf(
   );
 }
 
-/** Has voted for the candidate, or has the newest entry of the leader. */
+/**
+ * Whether `member` has voted for the candidate `node`, or has the last entry of the leader `node`.
+ */
 function agrees(member: SimulatedNode, node: SimulatedNode): boolean {
   if (member.id === node.id) return true;
   if (node.ballot !== undefined) return node.ballot.granted.includes(member.uuid);

@@ -1,4 +1,4 @@
-/** The caption in view: its words in the place of the sentence, its question, and the way on. */
+/** Shows the current caption: its text, which replaces the sentence, its question, and Next. */
 import { shortcutOf } from "../../../../app/keys/key-table.ts";
 import { TIME_KEYS } from "../../../../app/keys/keys.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
@@ -22,7 +22,7 @@ import { moveOn } from "./caption-stops.ts";
 import { captionText } from "./captions.text.ts";
 import "./captions.css";
 
-/** So many characters fit the place of the sentence at every size. */
+/** The most characters of a caption that fit the sentence's usual space at every window size. */
 const SHORT = 70;
 
 export function CaptionButton({ className }: { className: string }) {
@@ -42,7 +42,7 @@ export function CaptionButton({ className }: { className: string }) {
   );
 }
 
-/** The caption reached, among all. A lecture counts its own items, so there it is shorter. */
+/** The number of the current caption, as "2 of 5". Beside a lecture's own count it is "(2/5)". */
 export function CaptionCount({ isLecture }: { isLecture: boolean }) {
   const count = useAppStore((state) => simulationOf(state)?.script.captions.length ?? 0);
   const number = useAppStore((state) => {
@@ -104,7 +104,7 @@ export function CaptionQuestion() {
   );
 }
 
-/** Absent where nothing follows. */
+/** The button that moves on from a caption. It is hidden if nothing follows. */
 function Onward({ label }: { label: string }) {
   const { goOn } = captionControls(usePage());
   const leadsOn = useAppStore((state) => {

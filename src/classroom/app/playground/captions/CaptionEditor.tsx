@@ -35,7 +35,8 @@ function CaptionForm({ at }: { at: Microseconds }) {
   const finish = (): void => {
     const question = questionOf(draft);
     if (!question.ok) return setRefusal(question.error);
-    // Its author knows the answer, and needs the actions to go on.
+    // Mark the question as answered for its author, since an open question hides the action
+    // buttons.
     markAnswered({ at, lastActionAt: script()?.lastActionAt });
     closeSide();
   };
@@ -107,7 +108,8 @@ function TitleField({ onKeyDown }: { onKeyDown: (event: KeyboardEvent) => void }
 
 function remove(store: AppStore, at: Microseconds): void {
   const all = () => simulationOf(store.getState())?.script.captions ?? [];
-  // A lecture's address takes the run as it is when the editor closes.
+  // Close the editor only once the caption is gone, because closing saves the run in a lecture's
+  // address.
   const stop = store.subscribe(() => {
     if (all().some((caption) => caption.at === at)) return;
     stop();
@@ -117,7 +119,7 @@ function remove(store: AppStore, at: Microseconds): void {
   store.getState().removeMarker(instantOf(at));
 }
 
-/** One empty field follows the last answer, up to the limit. */
+/** The fields for a question's answers. An empty field follows the last answer, up to the limit. */
 function AnswerFields(props: {
   draft: Draft;
   change: (changes: Partial<Draft>) => void;

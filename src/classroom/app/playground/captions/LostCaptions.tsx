@@ -1,4 +1,4 @@
-/** Says when captions have left the run, whatever removed them, and brings them back. */
+/** A notice that appears whenever captions are removed from the run, with a button to undo that. */
 import { useEffect, useState } from "react";
 import { setLectureRun } from "../../../../app/browser/links.ts";
 import { IconButton } from "../../../../app/ui/controls/index.ts";
@@ -12,7 +12,7 @@ import "./lost-captions.css";
 
 interface Loss {
   readonly count: number;
-  /** The last state that had them. */
+  /** The last view of the simulation that still had the captions. */
   readonly before: SimulationView;
 }
 
@@ -35,11 +35,12 @@ export function LostCaptions() {
   );
 }
 
-/** Returns a function that ends it. */
+/** Calls `onLoss` when captions disappear from the run. Returns a function that stops watching. */
 function watchCaptions(store: AppStore, onLoss: (loss: Loss | undefined) => void): () => void {
   let before = simulationOf(store.getState());
   const compare = (): void => {
-    // An edit counts as a whole when the editor closes. Undoing an earlier loss would discard it.
+    // While the editor is open, postpone the comparison. Also hide any earlier notice, since its
+    // Undo would discard the edit.
     if (playground.getState().side === "caption") return onLoss(undefined);
     const now = simulationOf(store.getState());
     if (now !== undefined && before !== undefined) {
@@ -65,7 +66,8 @@ function restore({ session, simulation, lesson }: AppState, before: SimulationVi
     if (lesson !== undefined) setLectureRun(lesson.step, before.runText);
     return;
   }
-  // The run is too long for a text: either it was replaced and saved, or only a caption is gone.
+  // The run was too long for a link, so its text is unavailable. If it was replaced, open the saved
+  // copy. Otherwise only captions were removed, so put them back.
   if (saved !== undefined && saved !== before.savedRuns[0]) controls?.openSavedRun(saved.id);
   else controls?.setCaptions(before.script.captions);
 }

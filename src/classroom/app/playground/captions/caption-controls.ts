@@ -1,4 +1,7 @@
-/** What the keys and buttons of a run with captions do; in a lecture they lead on to its items. */
+/**
+ * The commands for a run with captions: next, back, choose and edit. In a lecture, next and back
+ * continue to the neighbouring items.
+ */
 import { duration, since } from "../../../../core/base/index.ts";
 import { decodeRun } from "../../../core/simulation/index.ts";
 import { readAddress } from "../../../../app/browser/index.ts";
@@ -35,7 +38,7 @@ export function captionControls({ store, actions }: PageContextValue) {
   const go = (moveOf: (state: AppState) => CaptionMove, item: "next" | "before"): void => {
     const now = store.getState();
     const isOpening = now.lesson !== undefined && now.openedStep !== now.lesson;
-    // A press must not skip captions that are about to appear.
+    // Ignore the command while a run with captions is still opening, or they would be skipped.
     if (isOpening && hasCaptions(readAddress().lectureRuns[Number(now.lesson.step) - 1])) return;
     const move = isOpening ? undefined : moveOf(now);
     const place =
@@ -51,7 +54,7 @@ export function captionControls({ store, actions }: PageContextValue) {
       if (stop?.state !== "asking" || stop.caption.question?.choices[choice] === undefined) return;
       saveChoice(stop.caption.at, choice);
     },
-    /** Opens the editor for the caption at this instant, or for a new marker. */
+    /** Opens the editor for the caption at this instant, or for a new caption if there is none. */
     edit: (): void => {
       if (isStudentsView(store.getState())) return;
       const caption = editableOf(store.getState());
@@ -68,7 +71,7 @@ export function captionControls({ store, actions }: PageContextValue) {
   };
 }
 
-/** Starts from the state in view, so that no caption is passed before it has appeared. */
+/** The move for Next. It starts from the state in view, so that it can't skip an unseen caption. */
 function onwardMove(state: AppState): CaptionMove {
   const simulation = simulationOf(state);
   if (simulation === undefined) return undefined;
@@ -77,8 +80,8 @@ function onwardMove(state: AppState): CaptionMove {
 }
 
 /**
- * Starts from the clock. The state follows it only a few times a second, so it may still be that of
- * the caption which the run has just left, and going back from there would skip that caption.
+ * The move for Back, which starts from the clock's time. The state in view lags behind the clock.
+ * It may still be at the caption that the run has just left, which Back would then skip.
  */
 function backwardMove(state: AppState): CaptionMove {
   const simulation = simulationOf(state);

@@ -18,7 +18,7 @@ export function draftOf(caption?: Caption): Draft {
   return { ...asked, choices, text: caption?.text ?? "" };
 }
 
-/** Undefined without a question; a sentence while it is incomplete. */
+/** The draft's question, or undefined if it has none. Fails with a message if it is incomplete. */
 export function questionOf(draft: Draft): Result<Question | undefined, string> {
   const question = captionLine(draft.question);
   const filled = [...draft.choices.map(captionLine).entries()].filter(([, text]) => text !== "");
@@ -30,7 +30,10 @@ export function questionOf(draft: Draft): Result<Question | undefined, string> {
   return ok({ question, choices, answer, because: captionLine(draft.because) });
 }
 
-/** An empty draft removes the caption. An incomplete question leaves the one from before. */
+/**
+ * Applies a draft to the caption at `at`. An empty draft removes the caption. While the draft's
+ * question is incomplete, the previous question is kept.
+ */
 export function withDraft(all: readonly Caption[], at: Microseconds, draft: Draft): Caption[] {
   const asked = questionOf(draft);
   const question = asked.ok ? asked.value : all.find((each) => each.at === at)?.question;

@@ -1,4 +1,4 @@
-/** The caption that is being edited, the viewer's answers, and the caption in view. */
+/** The caption that is being edited, the user's answers, and the caption in view. */
 import { create } from "zustand";
 import type { Caption, Microseconds } from "../../../core/simulation/index.ts";
 import { useAppStore } from "../../../../app/ui/page/index.ts";
@@ -12,9 +12,9 @@ interface CaptionState {
   /** The instant of the caption that the editor shows. */
   readonly editedAt: Microseconds;
   readonly answered: Answered | undefined;
-  /** The viewer's choices, by the instant of the question. */
+  /** The user's choices, by the instant of the question. */
   readonly chosen: Readonly<Record<Microseconds, number>>;
-  /** The instant of the question that the viewer has put aside, to act instead. */
+  /** The instant of the question that the user has put aside, to act instead. */
   readonly triedAt: Microseconds | undefined;
 }
 
@@ -63,7 +63,7 @@ export function isStudentsView(state: AppState): boolean {
   return simulationOf(state)?.script.cover?.isForStudents === true;
 }
 
-/** Empty if the teacher gave none. */
+/** The title that the teacher gave the run, or "" if there is none. */
 export function lessonTitleOf(state: AppState): string {
   return simulationOf(state)?.script.cover?.title ?? "";
 }
@@ -82,7 +82,10 @@ export function editableOf(
   );
 }
 
-/** Renders again only when what `select` returns has changed. Nobody is asked while editing. */
+/**
+ * Selects from the caption in view, and renders again only when the result changes. The question of
+ * a caption that is being edited is not asked.
+ */
 export function useCaptionStop<T>(select: (stop: CaptionStop | undefined) => T): T {
   const state = useCaptionState();
   const isEditing = usePlayground(({ side }) => side === "caption");

@@ -1,4 +1,4 @@
-/** Where a run with captions stands, and where a clicker leads from there. */
+/** Works out which caption of a run is in view, and where Next and Back lead from there. */
 import {
   type Caption,
   type Microseconds,
@@ -7,7 +7,7 @@ import {
 } from "../../../core/simulation/index.ts";
 import type { RunScript } from "../../simulation-view.ts";
 
-/** The question whose answer is shown. It ends with the viewer's next action. */
+/** Identifies the question whose answer is shown. The user's next action hides the answer. */
 export interface Answered {
   readonly at: Microseconds;
   readonly lastActionAt: RunScript["lastActionAt"];
@@ -18,7 +18,10 @@ export interface CaptionStop {
   readonly state: "reading" | "asking" | "answered";
 }
 
-/** The caption in view: at its instant, and with its answer up to the next one. */
+/**
+ * The caption to show at the time `at`. A caption shows only at its own instant, but an answered
+ * question stays until the next caption.
+ */
 export function stopAt(
   { captions, lastActionAt }: RunScript,
   at: Microseconds,
@@ -32,7 +35,11 @@ export function stopAt(
   return { caption, state: caption.question === undefined ? "reading" : "asking" };
 }
 
-/** An answer stays in view while the run plays on, but those instants are free for new captions. */
+/**
+ * The caption to edit at the time `at`, or undefined to add a new one. An answered question stays
+ * in view while the run plays on, but is edited only at its own instant or where playback waits for
+ * the next caption.
+ */
 export function captionToEdit(
   { captions }: RunScript,
   at: Microseconds,
@@ -42,7 +49,7 @@ export function captionToEdit(
   return stop?.caption.at === at || isWaiting ? stop?.caption : undefined;
 }
 
-/** Undefined where the run has nothing more to show in that direction. */
+/** What Next or Back does. Undefined if the run has nothing more to show in that direction. */
 export type CaptionMove =
   | { readonly type: "answer" | "play" | "seek"; readonly to: Microseconds }
   | undefined;
@@ -54,7 +61,7 @@ export function moveOn(
   isPlaying: boolean,
 ): CaptionMove {
   const next = captions.find((each) => each.at > at)?.at;
-  // The answer waits just before the next caption, so that there is time to read its reason.
+  // After an answer, stop just before the next caption, to leave time for reading the explanation.
   if (stop?.state === "asking")
     return { type: "answer", to: next === undefined ? until : next - 1 };
   const isSkipped = isPlaying || stop?.state === "answered";
@@ -73,7 +80,10 @@ export function moveBack(
   return to && { type: "seek", to: to.at };
 }
 
-/** The run from the caption at that time up to the next one; without a caption, up to that time. */
+/**
+ * Encodes a run with only the caption at `at`, ending just before the next caption. If there is no
+ * caption at `at`, the run ends there.
+ */
 export function stepText(runText: string, at: Microseconds): string {
   const run = decodeRun(runText);
   if (!run.ok) return runText;

@@ -1,4 +1,7 @@
-/** Plays the open run like a lesson: its keys, its markers, and its stops in the past. */
+/**
+ * Makes a run with captions behave like a lesson: handles its keys, marks the captions on the
+ * timeline, and pauses at them during a replay.
+ */
 import { useEffect } from "react";
 import { LESSON_KEYS } from "../../../../app/keys/keys.ts";
 import { setLectureRun } from "../../../../app/browser/links.ts";
@@ -11,7 +14,10 @@ import { playground, usePlayground, closeSide } from "../playground-state.ts";
 import { captionControls, showAnswer } from "./caption-controls.ts";
 import { useCaptionStop, resetCaptions } from "./caption-state.ts";
 
-/** An open question hides the actions, the ≠ marks and the future of the time strip. */
+/**
+ * Runs the captions, and returns what is in view. While `isQuestionOpen`, the playground hides the
+ * actions, the conflict marks and the future part of the time strip.
+ */
 export function useCaptions(projector: ProjectorView) {
   const page = usePage();
   const { store, actions } = page;
@@ -40,7 +46,7 @@ export function useCaptions(projector: ProjectorView) {
         follow(store, now, before);
     });
   }, [store, name]);
-  // The address of a lecture holds its runs itself.
+  // A lecture's runs are stored in its address, so update the address when the editor closes.
   useEffect(
     () =>
       playground.subscribe(({ side }, before) => {
@@ -69,7 +75,7 @@ function follow(store: AppStore, now: AppState, before: AppState): void {
     captionsOf(before).map(({ at }) => instantOf(at)),
   );
   if (simulation?.playing !== true || earlier === undefined) return;
-  // Playing on from a question gives its answer away.
+  // Playing on from a question gives the answer away, so show the answer too.
   if (!earlier.playing) return showAnswer(store);
   // The live simulation stops at captions by itself; a replay of its past does not.
   const passed = captionsOf(now)
@@ -80,7 +86,10 @@ function follow(store: AppStore, now: AppState, before: AppState): void {
   now.session?.playhead?.seek(passed);
 }
 
-/** A caption is a marker with words. `outdated`: the instants of the captions so far. */
+/**
+ * Gives each caption a marker on the timeline. `outdated` lists the instants of the previous
+ * captions, whose markers are removed.
+ */
 function showAsMarkers(store: AppStore, outdated: readonly number[]): void {
   const { markers } = store.getState();
   const own = captionsOf(store.getState()).map(({ at, text, question }) => {

@@ -1,4 +1,4 @@
-/** The client beside the server that it has asked, while it waits and a little longer. */
+/** Draws the client beside the server that it asked, until shortly after it gets the answer. */
 import { useLayoutEffect, useRef, useState } from "react";
 import type { Point } from "../../../../core/base/index.ts";
 import { askedText, toldText } from "../../../../core/stream/clients/index.ts";
@@ -28,7 +28,9 @@ export function Client({ state, layout }: { state: SimulationState; layout: Ring
   );
 }
 
-/** The request that was made or answered last, if that was recent. Otherwise one that still waits. */
+/**
+ * The id of the request to show: the last one made or answered, if recent, or else a pending one.
+ */
 function shownRequestId(appState: AppState): number | undefined {
   const simulation = simulationOf(appState);
   if (simulation === undefined) return undefined;
@@ -82,7 +84,10 @@ function ClientAt(props: {
   );
 }
 
-/** The styles place the labels, so they are measured. The search runs only when one has moved. */
+/**
+ * Finds a free place for the client's box. CSS positions the labels, so they have to be measured.
+ * The search is repeated only when something has moved.
+ */
 function useFreePlace(layout: RingLayout, server: Point, cut: readonly Segment[]) {
   const box = useRef<HTMLParagraphElement>(null);
   const [found, setFound] = useState<{ key: string; at: Point }>();

@@ -10,7 +10,7 @@ import { simulatedName } from "../use-simulation.ts";
 import { useStateBy } from "../playground-state.ts";
 import { sendRetry } from "./client-moves.ts";
 
-/** `isShort`: there is room for only two rows. */
+/** The table of the client's requests. `isShort` limits it to two rows. */
 export function Requests({ isShort = false }: { isShort?: boolean }) {
   const { store, actions } = usePage();
   const state = useStateBy(({ requests, setup }) => [requests, setup.names]);
@@ -31,7 +31,10 @@ export function Requests({ isShort = false }: { isShort?: boolean }) {
   );
 }
 
-/** The newest request, after the last unanswered write or else after the one before it. */
+/**
+ * Picks two rows: the newest request, and the last earlier write that can be retried. Without such
+ * a write, picks the two newest requests.
+ */
 function twoOf(requests: readonly HostRequest[]): readonly HostRequest[] {
   const unanswered = requests.slice(0, -1).findLast(({ request }) => canRetry(request));
   return unanswered === undefined ? requests.slice(-2) : [unanswered, ...requests.slice(-1)];

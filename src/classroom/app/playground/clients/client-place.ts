@@ -2,16 +2,16 @@
 import { type Point, distance } from "../../../../core/base/index.ts";
 import { type RingLayout, type Segment, firstCrossing, pointBetween } from "../../picture/index.ts";
 
-/** A rectangle by its middle, in the units of the ring's layout. */
+/** A rectangle in layout units. `x` and `y` are its centre. */
 export interface Area extends Point {
   readonly width: number;
   readonly height: number;
 }
 
 interface Obstacles {
-  /** The servers, labels, crosses and buttons. */
+  /** The areas that servers, labels, crosses and buttons occupy. */
   readonly taken: readonly Area[];
-  /** The client belongs on its server's side of these lines. */
+  /** The lines of network cuts. The client should be on the same side of them as its server. */
   readonly cut: readonly Segment[];
 }
 
@@ -21,7 +21,10 @@ const GRID = 4;
 const GAP = 4;
 const BEST_ARROW = 36;
 const SHORTEST_ARROW = 14;
-/** What each flaw of a place costs, measured in length of the arrow. */
+/**
+ * The penalty for each flaw of a place. For scale, each unit by which the arrow misses its best
+ * length costs 1.
+ */
 const COSTS = {
   coveredUnit: 4,
   crossing: 80,
@@ -31,7 +34,7 @@ const COSTS = {
   move: 60,
 };
 
-/** From the edge of the box to the edge of the server. */
+/** The client's arrow, from the edge of its box to the edge of the server. */
 export function clientArrow(box: Point, server: Point, { timerRadius }: RingLayout): Segment {
   const toSide = (CLIENT_SIZE.width / 2 + GAP) / Math.abs(server.x - box.x);
   const toTop = (CLIENT_SIZE.height / 2 + GAP) / Math.abs(server.y - box.y);
@@ -40,7 +43,10 @@ export function clientArrow(box: Point, server: Point, { timerRadius }: RingLayo
   return [start, pointBetween(box, server, toServer)];
 }
 
-/** The box leaves `before` only for a much better place. */
+/**
+ * Finds the place with the lowest cost on a grid. Moving away from the previous place, `before`,
+ * has a cost too, so that the box rarely jumps.
+ */
 export function clientPlace(
   layout: RingLayout,
   server: Point,
@@ -82,7 +88,7 @@ function liesOnWires(box: Area, { servers }: RingLayout): boolean {
   return servers.some((at, index) => steps.some((step) => crosses([at, next(index, step)], box)));
 }
 
-/** No axis separates them: neither of the area's own two, nor the one across the line. */
+/** Whether a segment crosses a rectangle, by the separating axis test. */
 function crosses([from, to]: Segment, area: Area): boolean {
   const middle = pointBetween(from, to, 0.5);
   const dx = to.x - from.x;

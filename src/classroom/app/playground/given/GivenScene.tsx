@@ -1,4 +1,7 @@
-/** Given logs before anything has run: the two questions and, on request, their answers. */
+/**
+ * Shows logs that the user has typed in, before anything has run. It asks who can win the next
+ * election and which entries are safe, and answers on request.
+ */
 import type { CSSProperties } from "react";
 import {
   type CandidacyOutcome,
@@ -69,7 +72,7 @@ export function GivenScene() {
   const votes = (isAnswered && candidacies[chosen]?.votes) || [];
   const refusal = refusalWords(table, candidacies, chosen);
   const unsafe = majorityWarning(table);
-  // A click on a server asks about that server.
+  // If the user has selected a server, prefer the note on why that server can't win.
   const first = target?.uuid === selected ? refusal : unsafe;
   const warning = isAnswered ? (first ?? unsafe ?? refusal) : undefined;
   const shown = new Set(fatesOf(table.logs).flat());
@@ -120,7 +123,7 @@ export function GivenScene() {
   );
 }
 
-/** The replies that the chosen server would get, on the ring. */
+/** Draws the votes that the chosen server would get if it started an election. */
 function Replies(props: { layout: RingLayout; chosen: number; votes: CandidacyOutcome["votes"] }) {
   const { servers, timerRadius } = props.layout;
   const to = servers[props.chosen];

@@ -3,7 +3,7 @@ import { useAppStore } from "../../../../app/ui/page/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { givenText as text } from "./given.text.ts";
 
-/** Appears in the dock once the run has held its timers. More always has this switch. */
+/** The checkbox appears once the run has held its timers. The same switch is always under More. */
 export function HoldTimers() {
   const isHeld = useAppStore((state) => simulationOf(state)?.state.setup.holdsTimers);
   const controls = useAppStore((state) => controlsOf(state.session));

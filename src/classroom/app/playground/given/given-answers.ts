@@ -1,4 +1,6 @@
-/** The answers for given logs in the state that is in view, and their sentences. */
+/**
+ * Words the answers about logs that the user has typed in: who can win, and which entries are safe.
+ */
 import { listOf, plural } from "../../../../core/base/index.ts";
 import {
   type CandidacyOutcome,
@@ -19,7 +21,10 @@ const UNSAFE_FATES: readonly (readonly [EntryFate, string])[] = [
   ["lost", "Lost whoever wins:"],
 ];
 
-/** Whether the answers hold: nothing has happened to the given logs but crashes and cuts. */
+/**
+ * Whether the cluster is still as it was typed in, apart from crashes and cuts. Only then do the
+ * answers apply.
+ */
 export function isAsGiven({ at, setup, nodes }: SimulationState): boolean {
   if (setup.logs === undefined || at > 0 || setup.broken.length > 0) return false;
   const term = highestTermIn(setup.logs);
@@ -31,7 +36,7 @@ export function namedLogsOf({ nodes, setup }: SimulationState): NamedLogs {
   return { names: nodes.map(({ name }) => name), logs: setup.logs ?? [], crashed };
 }
 
-/** Servers that are down or cut off give no vote. */
+/** How an election would end for each server. Servers that are down or cut off don't vote. */
 export function candidaciesIn(state: SimulationState): readonly CandidacyOutcome[] {
   return candidaciesOf(state.setup.logs ?? [], (candidate, voter) => {
     const from = state.nodes[candidate];
@@ -41,7 +46,7 @@ export function candidaciesIn(state: SimulationState): readonly CandidacyOutcome
   });
 }
 
-/** The table with its names as they stand in a sentence. */
+/** Returns the table with each server's name in the form that sentences use. */
 function withSentenceNames({ names, logs }: NamedLogs): NamedLogs {
   return { names: names.map(nameInSentence), logs };
 }
@@ -61,7 +66,9 @@ export function answerWords(table: NamedLogs, candidacies: readonly CandidacyOut
   return [`${who} can win the next election.`, `${which} safe.`];
 }
 
-/** The entries that are not safe, by their fate. */
+/**
+ * Lists the entries that aren't safe: which survive the next election, may survive, or are lost.
+ */
 export function fateWords(table: NamedLogs): readonly Words[] {
   const { names, logs } = withSentenceNames(table);
   const fates = fatesOf(logs);
@@ -71,7 +78,8 @@ export function fateWords(table: NamedLogs): readonly Words[] {
       log.flatMap((term, at) => (fates[server]?.[at] === fate ? [{ term, index: at + 1 }] : [])),
     );
     const terms = [...new Set(entries.map(({ term }) => term))].toSorted((a, b) => a - b);
-    // The entries of one term and one fate are adjacent, because logs that share one agree before it.
+    // One range per term is enough. Logs that share an entry also share all earlier ones, so the
+    // entries of one term with the same fate are adjacent.
     const runs = terms.map((term) => {
       const indexes = entries.filter((entry) => entry.term === term).map(({ index }) => index);
       const first = Math.min(...indexes);
@@ -83,7 +91,7 @@ export function fateWords(table: NamedLogs): readonly Words[] {
   });
   const last = words.at(-1);
   if (down.length === 0 || last === undefined) return words;
-  // The fates count the servers that are down.
+  // The fates assume that crashed servers can return, so say that.
   return words.with(words.length - 1, [last[0], `${last[1]} ${listOf(down)} may still return.`]);
 }
 
@@ -115,7 +123,9 @@ export function refusalWords(
   return [`${names[server]} can’t win.`, reasons.join(" ")];
 }
 
-/** The lesson of Figure 8, where these logs hold it. */
+/**
+ * Warns of an entry that is on a majority but can still be lost, as in Figure 8 of the Raft paper.
+ */
 export function majorityWarning(table: NamedLogs): Words | undefined {
   const { names, logs } = withSentenceNames(table);
   for (const [server, { canWin, votes }] of candidaciesOf(logs).entries()) {

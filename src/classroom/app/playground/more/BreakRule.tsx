@@ -89,7 +89,7 @@ type Hunt =
   | { readonly type: "ended"; readonly problem: string }
   | ({ readonly type: "found"; readonly fault: Fault } & HuntResult);
 
-/** `controls` identifies the simulation. */
+/** The latest search for a violation. `controls` identifies the simulation that it belongs to. */
 const useHunts = create<{ controls?: SimulationControls; hunt?: Hunt | undefined }>()(() => ({}));
 
 function startHunt(fault: Fault, controls: SimulationControls): void {

@@ -9,14 +9,14 @@ import { type SideColumn, openSide } from "../playground-state.ts";
 
 export interface MoreChoice {
   readonly label: string;
-  /** Keeps the focus on a button whose label changes. */
+  /** A stable React key, so that the button keeps the focus when its label changes. */
   readonly id?: string;
   readonly hint: string;
   readonly action?: Action;
   readonly form?: ReactNode;
-  /** A form that takes the place of More. */
+  /** The side column that the button opens in place of More. */
   readonly side?: SideColumn;
-  /** The action that the form leads to. */
+  /** The action that the form performs. The button is hidden if an exercise doesn't allow it. */
   readonly needs?: Action["type"];
 }
 
@@ -63,7 +63,7 @@ export function Choices(props: {
   );
 }
 
-/** Passes on what was typed if it stands the check, and else says why not. */
+/** A form that validates its fields with `check`, then calls `onChecked` or shows the error. */
 export function CheckedForm<T>(props: {
   submit: string;
   check: (fields: Readonly<Record<string, FormDataEntryValue>>) => Result<T, string>;

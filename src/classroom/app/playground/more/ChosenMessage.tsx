@@ -13,7 +13,7 @@ import { inspectMessage } from "../scene/inspect-message.ts";
 import { FactList } from "./ServerState.tsx";
 import { type OpenSimulation, simulatedName, useSimulation } from "../use-simulation.ts";
 
-/** Alone in the side column, or at the top of More. */
+/** Shows the selected message, either alone in the side column or at the top of More. */
 export function ChosenMessage() {
   const { store } = usePage();
   const open = useSimulation();

@@ -34,11 +34,13 @@ export function Counterexample({
   const isPast = useAppStore(({ time }) => time !== undefined);
   const canStep = next !== undefined && !isPast;
   const earlierAt = instantOf(earlier?.at ?? 0);
-  /** The end of the step that plays, if the next one is to follow by itself. */
+  /**
+   * During "Play to the violation", the time at which the current step ends and the next starts.
+   */
   const goesOnAt = useRef<number>(undefined);
   const { store } = usePage();
   const play = (goesOn: boolean): void => {
-    // Just after a pause, the state is still behind the clock.
+    // Prefer the clock's time, because `state` lags behind it just after a pause.
     const now = store.getState().session?.liveTime() ?? state.at;
     const step = nextStep(steps, now);
     goesOnAt.current = goesOn ? step?.until : undefined;
@@ -47,7 +49,7 @@ export function Counterexample({
     controls.playFor(duration(step.until - now));
   };
   useEffect(() => {
-    // A pause anywhere else is the viewer's own.
+    // Continue only if playback stopped at the end of a step. Any other pause was the user's.
     if (!playing && !isPast && Math.abs(state.at - (goesOnAt.current ?? Infinity)) < 0.01)
       play(true);
   });
@@ -71,7 +73,7 @@ export function Counterexample({
       </div>
       <p className="hint">{text.stepsPlayed(next?.index ?? steps.length, steps.length)}</p>
       <p>{`${next ? text.ahead : text.happened}${violation.sentence}`}</p>
-      {/* More names the first violation of a run, which may be another one. */}
+      {/* Explain an earlier violation too, since that is the one that the More panel names. */}
       {earlier && <p>{text.earlierViolation(earlier, earlierAt, state.at >= earlierAt)}</p>}
     </section>
   );

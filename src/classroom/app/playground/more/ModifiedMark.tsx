@@ -4,7 +4,7 @@ import { brokenRulesText } from "../../broken-rules.text.ts";
 import { useAppStore } from "../../../../app/ui/page/index.ts";
 import "./more.css";
 
-// Also for More: wherever that is, this mark is too.
+// `More` relies on this import of more.css too: every screen with `More` also renders this mark.
 
 export function ModifiedMark() {
   const broken = useAppStore((state) => simulationOf(state)?.state.brokenRules);

@@ -1,4 +1,6 @@
-/** The network: its loss and latency, cuts without a pointer, and the messages in flight. */
+/**
+ * The network's controls under More: loss, latency, partitions, links and the messages in flight.
+ */
 import { type SubmitEvent, useId, useState } from "react";
 import { since } from "../../../../core/base/index.ts";
 import { inMilliseconds } from "../../../core/simulation/index.ts";
@@ -10,9 +12,9 @@ import { areApart, isWayCut, toggleOf } from "../scene/links.ts";
 import { splitGroups } from "../split-groups.ts";
 import { type OpenSimulation, existingNodes, simulatedName } from "../use-simulation.ts";
 
-/** Lost messages of a thousand. */
+/** The steps of the loss slider, in lost messages per thousand. */
 const LOSSES = [0, 10, 20, 50, 100, 150, 200, 300, 400, 500] as const;
-/** Multiples of the latency that the cluster began with. */
+/** The steps of the latency slider, as multiples of the cluster's initial latency. */
 const FACTORS = [0, 0.25, 0.5, 1, 2, 3, 5, 10, 20] as const;
 const MESSAGE_LIMIT = 20;
 
@@ -41,7 +43,8 @@ export function NetworkGroup({ simulation, controls }: OpenSimulation) {
         <Slider
           label={text.latency}
           textOf={(factor) => {
-            // A link or a lesson may have set other values than the scale has.
+            // Show the network's real latency, which a link or lesson may have set between two
+            // steps.
             const { latency: from, jitter: more } = factor === slower ? network : scaled(factor);
             return text.latencyValue(inMilliseconds(from), inMilliseconds(from + more));
           }}
@@ -78,7 +81,10 @@ function Partition({ simulation: { state }, controls }: OpenSimulation) {
   );
 }
 
-/** The links of one server, each as a whole and by direction. Pressed means cut. */
+/**
+ * Buttons that cut or mend one server's links, in both directions or one. A cut link's button is
+ * pressed.
+ */
 function Links({ simulation: { state }, controls }: OpenSimulation) {
   const isOffered = useIsOffered();
   const [chosen, choose] = useState("");
@@ -116,7 +122,7 @@ function Links({ simulation: { state }, controls }: OpenSimulation) {
   );
 }
 
-/** As a list, so that the keyboard can choose one. */
+/** Lists the messages in flight, so that one can be selected with the keyboard. */
 function InFlight({ simulation: { state }, controls }: OpenSimulation) {
   return (
     <>
@@ -144,7 +150,7 @@ function Slider(props: {
 }) {
   const { label, textOf, steps, onChange } = props;
   const id = useId();
-  // While the viewer drags, the thumb does not wait for the simulation's answer.
+  // While the user drags, the thumb does not wait for the simulation's answer.
   const [dragged, setDragged] = useState<number | undefined>(undefined);
   const value = dragged ?? props.value;
   const shown = textOf(value);

@@ -1,4 +1,7 @@
-/** What a simulation adds to the operator's view: its mark, the way back, and a node's menu. */
+/**
+ * What a simulation adds to the operator's view: the "modified Raft" mark, a button back to the
+ * playground, and a context menu for nodes.
+ */
 import { useEffect, useState } from "react";
 import { LESSON_KEYS } from "../../../../app/keys/keys.ts";
 import type { Point } from "../../../../core/base/index.ts";
@@ -46,7 +49,10 @@ export function OperatorTools() {
   );
 }
 
-/** A clicker leads through a lecture here, too. The arrows stay those of graph and timeline. */
+/**
+ * Lets a presenter's clicker (Page Up and Page Down) move through a lecture in the operator's view.
+ * The arrow keys are left to the graph and the timeline.
+ */
 function useClicker(): void {
   const { goOn, goBack } = captionControls(usePage());
   const isLed = placeInLecture(useAppStore(({ lesson }) => lesson)).number > 0;
@@ -69,7 +75,7 @@ export function NodeMenu({ stage }: { stage: StageControls }) {
   useEffect(() => listenToNodeMenu(store, stage, setAt), [store, stage]);
   const open = useSimulation();
   const isOffered = useIsOffered();
-  // A closed menu needs no updates.
+  // Subscribe to the store only while the menu is open.
   const state = useAppStore((state) => at && state);
   const server = open?.simulation.state.nodes.find(({ uuid }) => uuid === state?.selected);
   if (!at || !state || !open || !server) return null;

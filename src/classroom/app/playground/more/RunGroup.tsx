@@ -13,7 +13,7 @@ export function RunGroup({ simulation, controls }: OpenSimulation) {
   const { runText, savedRuns, state } = simulation;
   const run = decodeRun(runText ?? "");
   const actions = useActions();
-  // In the past, the run's text ends at the playhead.
+  // Replay is disabled while the past is in view, because `runText` then ends at the playhead.
   const isPast = useAppStore(({ time }) => time !== undefined);
   return (
     <>
@@ -37,7 +37,7 @@ export function RunGroup({ simulation, controls }: OpenSimulation) {
           ))}
         </ul>
       )}
-      {/* An action makes another run, whose hash is not known yet. */}
+      {/* The key resets the hash when an action changes the run. */}
       {run.ok && (
         <RunTrace key={encodeRun({ ...run.value, until: 0 })} run={run.value} controls={controls} />
       )}

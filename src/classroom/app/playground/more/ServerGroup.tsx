@@ -14,7 +14,7 @@ type ServerProps = OpenSimulation & { readonly server: SimulatedNode };
 export function ServerGroup(props: ServerProps) {
   const actions = useActions();
   const act = (action: Action): void => {
-    // A leader that is paused or removed would no longer be the target.
+    // Select the server, so that it stays the target even if the action ends its leadership.
     actions.select(props.server.uuid);
     props.controls.act(action);
   };

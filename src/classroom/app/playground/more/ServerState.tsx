@@ -1,4 +1,4 @@
-/** The state of Figure 2 of the paper: all of one server's, or a table of every server's. */
+/** Shows the state variables of Figure 2 of the Raft paper, for one server or as a table of all. */
 import { displayText } from "../../../../core/base/index.ts";
 import { Fact } from "../../../../app/ui/controls/index.ts";
 import { useAppStore } from "../../../../app/ui/page/index.ts";
@@ -38,7 +38,7 @@ export function ServerState() {
   return <FactList facts={facts} />;
 }
 
-/** Each is a title and its lines. */
+/** A definition list. Each fact is an array of a title followed by its lines. */
 export function FactList({ facts }: { facts: readonly (readonly string[])[] }) {
   return (
     <dl>

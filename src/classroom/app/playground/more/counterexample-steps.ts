@@ -2,14 +2,14 @@
 import { speedAfter } from "../../../../app/timeline/transport/speed-scale.ts";
 
 const REAL_STEP_MS = 1_500;
-/** A step plays a little further, so that all events of its instant have happened. */
+/** How far a step plays beyond its instant, so that all events of that instant have happened. */
 const AFTER_MS = 0.125;
 
 export function speedFor(simulatedMs: number): number {
   return speedAfter(simulatedMs / REAL_STEP_MS, 0);
 }
 
-/** Undefined after the last step. */
+/** The first step after `now`, with its end and its speed. Undefined after the last step. */
 export function nextStep(
   steps: readonly number[],
   now: number,

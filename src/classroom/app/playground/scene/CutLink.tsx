@@ -3,7 +3,9 @@ import { distance } from "../../../../core/base/index.ts";
 import { Cross, type Segment, arrowPath, pathOf, pointBetween } from "../../picture/index.ts";
 import type { DrawnWay } from "./links.ts";
 
-/** A direction that is cut keeps this far to its right, clear of the oncoming messages. */
+/**
+ * How far to the right a one-way cut is drawn, to keep it clear of messages going the other way.
+ */
 const LANE = 13;
 
 function laneOf([start, end]: Segment): Segment {
@@ -16,7 +18,10 @@ function laneOf([start, end]: Segment): Segment {
   ];
 }
 
-/** One direction ends in a cross, beside an arrow for the other one, which still works. */
+/**
+ * Draws a cut link as a dashed line with a cross. A one-way cut also gets an arrow for the
+ * direction that still works.
+ */
 export function CutLink({ way: { line, both } }: { way: DrawnWay }) {
   const [start, end] = both ? line : laneOf(line);
   const middle = pointBetween(start, end, 0.5);

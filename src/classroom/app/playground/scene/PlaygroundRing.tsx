@@ -37,7 +37,7 @@ import { reachesMajority } from "../sentence/cluster-summary.ts";
 import { isRunningLeader } from "../targets.ts";
 import { pictureText } from "../../picture/picture.text.ts";
 
-/** More cannot be followed by eye. */
+/** The most messages that are drawn at once. Nobody could follow more. */
 const MOST_MESSAGES = 60;
 
 interface PlayProps {
@@ -111,12 +111,15 @@ function MessageArrows({ state, layout }: RingProps) {
   );
 }
 
-/** Heartbeats follow the leader's wires, which stand still. */
+/**
+ * The messages that get an arrow. Heartbeats need none, since the leader's wires are arrows
+ * already.
+ */
 export function withoutHeartbeats({ inFlight }: SimulationState): SimulationState["inFlight"] {
   return inFlight.filter(({ kind }) => !kind.startsWith("heartbeat")).slice(0, MOST_MESSAGES);
 }
 
-/** Renders with each state, while the rest of the ring does not. */
+/** The moving parts. Unlike the rest of the ring, they render on every update of the simulation. */
 function TimersAndMessages({ layout, canAct }: { layout: RingLayout; canAct: boolean }) {
   const page = usePage();
   const chosen = useAppStore((appState) => simulationOf(appState)?.chosenMessage);
@@ -128,7 +131,7 @@ function TimersAndMessages({ layout, canAct }: { layout: RingLayout; canAct: boo
   };
   const onMessage = (id: number, event: MouseEvent): void => {
     event.stopPropagation();
-    // The browser would take the focus away from the fields again.
+    // Stop the browser from moving the focus away from the message's panel, which is about to open.
     event.preventDefault();
     inspectMessage(page.store.getState(), id);
   };
@@ -171,7 +174,10 @@ function Server(props: PlayProps & { layout: RingLayout; node: SimulatedNode; in
   );
 }
 
-/** Names the chosen server. A press aims the actions at the leader again. */
+/**
+ * Shows the selected server's name. Pressing it deselects the server, so actions go to the leader
+ * again.
+ */
 function DeselectButton({ server: { uuid, name } }: { server: SimulatedNode }) {
   const actions = useActions();
   if (!useAppStore(({ selected }) => selected === uuid)) return null;

@@ -1,4 +1,4 @@
-/** The ring, the logs and the client's requests, with their key. */
+/** The ring, the logs and the client's requests, with their legend. */
 import { type CSSProperties, useLayoutEffect, useRef, useState } from "react";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
@@ -32,12 +32,20 @@ import { isRunningLeader, newestLeader, targetOf } from "../targets.ts";
 
 const FEWEST_COLUMNS = 7;
 const MOST_COLUMNS = 200;
-/** An exercise is about whole logs: its entries get narrower until as many as Figure 7 has fit. */
+/**
+ * In an exercise, entries shrink until this many fit in view, like the leader's log in Figure 7 of
+ * the Raft paper.
+ */
 const MOST_IN_VIEW = 10;
-/** So is a run that has held its timers, as given logs and the steps of lessons do. */
+/**
+ * How many entries may shrink to fit in a run that has held its timers, such as one that began from
+ * given logs or a lesson.
+ */
 const MOST_IN_HELD_RUN = 16;
 
-/** Everything but heartbeats and timers. */
+/**
+ * The parts of the state whose changes make the scene render. Heartbeats and timers are left out.
+ */
 function keyOf(state: SimulationState): unknown {
   const { nodes, groups, isolated, cuts, requests } = state;
   const servers = nodes.map((node) => {
@@ -79,7 +87,7 @@ export function PlaygroundScene(props: { isQuestionOpen: boolean; isProjected: b
           target={target}
           hasConflicts={!isQuestionOpen}
         />
-        {/* The table would give the answer away. */}
+        {/* Hide the requests during a question, since they could give the answer away. */}
         <div className="play-requests">{!isQuestionOpen && <Requests isShort={isProjected} />}</div>
       </div>
       <SceneLegend state={state} hasConflicts={!isQuestionOpen} />
@@ -92,7 +100,7 @@ interface LogsProps {
   readonly hasConflicts: boolean;
 }
 
-/** Switches the marks in the logs on and off, and is their key. */
+/** Toggles the marks for matchIndex and nextIndex. While they are on, its label is their legend. */
 export function ProgressButton(props: { className?: string; leader?: string | undefined }) {
   const isOn = usePlayground(({ marksProgress }) => marksProgress === true);
   return (
@@ -107,7 +115,7 @@ export function ProgressButton(props: { className?: string; leader?: string | un
   );
 }
 
-/** `leader`: the one whose nextIndex and matchIndex are marked. */
+/** The playground's logs. If `leader` is given, its nextIndex and matchIndex are marked. */
 function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | undefined>) {
   const { state, target, leader, hasConflicts } = props;
   const actions = useActions();
@@ -168,7 +176,7 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
   );
 }
 
-/** How many columns have their left edge, where the marks are, under the heads of the rows. */
+/** Counts the columns whose left edge has scrolled under the row heads, which hides their marks. */
 function hiddenColumns(scroller: HTMLElement): number {
   const edge = scroller.querySelector(".log-head")?.getBoundingClientRect().right ?? 0;
   const columns = [...scroller.querySelectorAll("[data-index]")];

@@ -14,7 +14,10 @@ import { splitGroups } from "../split-groups.ts";
 import { isRunningLeader } from "../targets.ts";
 import { areApart } from "./links.ts";
 
-/** Cuts add up. The line counts as endless; undefined if all servers are on one side. */
+/**
+ * The groups after adding a cut along `line`, extended both ways. Undefined if all servers are on
+ * one side of it.
+ */
 export function groupsAfter(
   state: SimulationState,
   { servers, center }: RingLayout,
@@ -35,7 +38,10 @@ function sendsTo(node: SimulatedNode, other: SimulatedNode): boolean {
   return node.status === "running" && [...voters, ...outgoing].includes(other.id);
 }
 
-/** What leaders and candidates keep sending in vain. Each ends before a cut or a crashed server. */
+/**
+ * The lines for messages from leaders and candidates that can't arrive. Each line ends at a cut, or
+ * in front of a crashed server.
+ */
 export function lostMessages(
   state: SimulationState,
   layout: RingLayout,
@@ -43,7 +49,7 @@ export function lostMessages(
   const cut = cutOf(state, layout);
   const wayToCut = ([start, end]: Segment): Segment => {
     const length = distance(start, end);
-    // Not every way between two groups crosses a line.
+    // If the route crosses none of the drawn cuts, end it a little past its middle.
     const share = firstCrossing([start, end], cut) ?? 0.6;
     const edge = layout.timerRadius + 6;
     const at = (far: number): Point => pointBetween(start, end, far / length);
@@ -57,7 +63,7 @@ export function lostMessages(
       if (from === to || !start || !end) return [];
       const key = `${node.id} ${other.id}`;
       if (areApart(state, node, other)) return [{ key, line: wayToCut([start, end]) }];
-      // A link that is cut has a cross of its own.
+      // Skip links that are cut, because `CutLink` already draws a cross on them.
       const isInVain =
         other.status === "stopped" && sendsTo(node, other) && reaches(state, node, other);
       return isInVain ? [{ key, line: wayToCrashed([start, end], layout) }] : [];

@@ -3,10 +3,13 @@ import type { AppState } from "../../../../app/store/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { playground, openSide } from "../playground-state.ts";
 
-/** Without an id: the message that arrives after the chosen one, or else the first. */
+/**
+ * Shows the message `id`. The default is the next to arrive after the selected one, or else the
+ * first.
+ */
 export function inspectMessage(state: AppState, id = nextMessage(state)): void {
   const controls = controlsOf(state.session);
-  // The message would have arrived before anybody could read it.
+  // Pause, or the message would arrive before anybody could read it.
   controls?.pause();
   if (playground.getState().side !== "more") openSide("message");
   controls?.chooseMessage(id);

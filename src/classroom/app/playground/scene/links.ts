@@ -12,7 +12,7 @@ import {
 import { type SimulatedNode, type SimulationState, reaches } from "../../simulation-view.ts";
 import { isRunningLeader } from "../targets.ts";
 
-/** One direction of a link, or `both`. */
+/** The direction `from` → `to` of a link, or the whole link if `both` is set. */
 interface Way {
   readonly from: SimulatedNode;
   readonly to: SimulatedNode;
@@ -20,20 +20,22 @@ interface Way {
 }
 
 export interface DrawnWay extends Way {
-  /** From the edge of one server to that of the other. */
+  /** The link's line, from the edge of one server to the edge of the other. */
   readonly line: Segment;
 }
 
 /** A pointer this far from a link still hits it. */
 const REACH = 18;
-/** This share of a link, at each end, stands for the direction towards that end. */
+/**
+ * The fraction of a link, at each end, where a click toggles only the direction towards that end.
+ */
 const END = 0.2;
 
 export function isWayCut(state: SimulationState, { from, to, both }: Way): boolean {
   return !reaches(state, from, to) && !(both && reaches(state, to, from));
 }
 
-/** A partition or an isolation lies between them, whatever is done to their link. */
+/** Whether a partition or an isolation separates two servers, regardless of their own link. */
 export function areApart(
   { groups, isolated }: SimulationState,
   from: SimulatedNode,
@@ -42,7 +44,7 @@ export function areApart(
   return !reaches({ groups, isolated }, from, to);
 }
 
-/** Heals what is cut, and cuts what is not. */
+/** The action that heals a link if it is cut, and cuts it otherwise. */
 export function toggleOf(state: SimulationState, way: Way): Action {
   const ends = { from: way.from.id, to: way.to.id };
   if (isWayCut(state, way)) return { type: "heal-link", ...ends, both: way.both };
@@ -60,7 +62,7 @@ function cutPartOf(state: SimulationState, link: DrawnWay): DrawnWay | undefined
   return [link, ...directionsOf(link)].find((way) => isWayCut(state, way));
 }
 
-/** Those that the ring shows, as a wire or as cut. */
+/** The links that the ring draws, either as a wire or as a cut link. */
 function linksOf(state: SimulationState, layout: RingLayout): readonly DrawnWay[] {
   const { nodes } = state;
   return nodes.flatMap((from, first) =>
@@ -90,7 +92,10 @@ export function cutWays(state: SimulationState, layout: RingLayout): readonly Dr
   return linksOf(state, layout).flatMap((link) => cutPartOf(state, link) ?? []);
 }
 
-/** What a click there toggles. Without `hasEnds`, for a finger, a link is one target. */
+/**
+ * The link or direction that a click at `point` toggles. `hasEnds` lets the ends of a link pick one
+ * direction; it is off for touch.
+ */
 export function wayAt(
   state: SimulationState,
   layout: RingLayout,
@@ -118,8 +123,8 @@ export function wayAt(
 }
 
 /**
- * The links that a short stroke crosses. Undefined for a stroke across the ring: one that crosses
- * most of the ways between the servers on its two sides.
+ * The uncut links that a stroke crosses. Returns undefined if the stroke means a partition, because
+ * it crosses most of the connections between the servers on its two sides.
  */
 export function linksAcross(
   state: SimulationState,

@@ -5,7 +5,10 @@ interface Seated {
   readonly groups: readonly (readonly number[])[];
 }
 
-/** No line can part two sides that alternate around the ring. Only then do servers change seats. */
+/**
+ * Reorders the servers if the sides of a partition alternate around the ring, because no line could
+ * then separate them. Otherwise the order stays.
+ */
 export function seatedBySide<State extends Seated>(state: State): State {
   const { nodes, groups } = state;
   const seats = nodes.map(({ id }) => groups.findIndex((group) => group.includes(id)));

@@ -9,7 +9,7 @@ import { type SimulationState, controlsOf } from "../../simulation-view.ts";
 import { groupsAfter } from "./cuts.ts";
 import { type DrawnWay, linksAcross, toggleOf, wayAt } from "./links.ts";
 
-/** A shorter stroke is a click. */
+/** The shortest drag that counts as a stroke, in layout units. Anything shorter is a click. */
 const SHORTEST_STROKE = 20;
 
 export function useCutting(state: SimulationState, layout: RingLayout) {
@@ -17,7 +17,8 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
   const isOffered = useIsOffered();
   const from = useRef<Point | undefined>(undefined);
   const [line, setLine] = useState<Segment | undefined>(undefined);
-  // Where the pointer came onto a link: moving along it renders nothing.
+  // The point at which the pointer entered a link. It isn't updated along the link, to save
+  // renders.
   const [aim, setAim] = useState<Point | undefined>(undefined);
   const allowedAt = (point: Point, hasEnds = true): DrawnWay | undefined => {
     const way = wayAt(state, layout, point, hasEnds);

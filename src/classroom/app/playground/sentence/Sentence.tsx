@@ -1,4 +1,4 @@
-/** The one sentence about what just happened, and the list of the earlier ones. */
+/** The sentence about what just happened in the playground, and the list of earlier events. */
 import { useEffect, useState } from "react";
 import { Button, Select } from "../../../../app/ui/controls/index.ts";
 import { usePage, useAppStore } from "../../../../app/ui/page/index.ts";
@@ -23,7 +23,7 @@ export function Sentence() {
   );
 }
 
-/** Calls back whenever the words change. Returns a function that ends that. */
+/** Calls `onWords` whenever the sentence changes. Returns a function that unsubscribes. */
 function followWords(store: AppStore, onWords: (words: Words) => void): () => void {
   let shown: ShownSentence | undefined;
   let refused: string | undefined;
@@ -42,7 +42,7 @@ function followWords(store: AppStore, onWords: (words: Words) => void): () => vo
     refused = refusal;
     const failed = { at: state.at, kind: "action", uuid: "", text: text.refused, why } as const;
     const news = impossible ?? (why === undefined ? undefined : failed);
-    // What happens next may make it untrue, and so follows at once.
+    // Show a refusal only until the next event, which may make it untrue.
     const seen = explanations.findLast(({ at }) => at <= state.at);
     if (news !== undefined) shown = { news, since: now, seen, isWeak: true };
     let words = wordsOf(shown.news, state);
@@ -59,13 +59,13 @@ function followWords(store: AppStore, onWords: (words: Words) => void): () => vo
   return () => stops.forEach((stop) => stop());
 }
 
-/** Newest first; each leads to its instant. */
+/** Lists the events of the run, newest first. Clicking one seeks to it. */
 export function Earlier() {
   const { actions } = usePage();
   const all = useAppStore((state) => simulationOf(state)?.allExplanations) ?? [];
   const dropped = useAppStore((state) => simulationOf(state)?.droppedUntil);
   const nodes = useStateBy((state) => state.nodes.length)?.nodes ?? [];
-  // Tenths of a second can't tell events apart where a message takes less.
+  // If messages take less than 100 ms, show milliseconds so that events can be told apart.
   const isFast = useAppStore(
     (state) => (simulationOf(state)?.state.network.latency ?? 0) < 100_000,
   );
@@ -76,7 +76,7 @@ export function Earlier() {
   );
   const topics = [...new Set(Object.values(text.topicOf))].map((topic) => [topic, topic] as const);
   const servers = nodes.map((node) => [node.uuid, node.name] as const);
-  // Pressing a button twice while paused tells the same twice.
+  // Remove duplicates, which arise when a button is pressed twice while paused.
   const once = new Map(chosen.map((each) => [`${each.at} ${each.text}`, each]));
   const items = [...once.values()].map(({ at, text: what, why, sequel = "" }) => (
     <li key={`${at} ${what}`}>

@@ -1,4 +1,4 @@
-/** What holds in a cluster at one instant, in the present tense. */
+/** Sums up a simulated cluster's current state in a sentence: who leads, or why nobody does. */
 import { listOf, inWords } from "../../../../core/base/index.ts";
 import { quorumSize } from "../../../core/raft/index.ts";
 import { type SimulatedNode, type SimulationState, reaches } from "../../simulation-view.ts";
@@ -8,13 +8,13 @@ interface ClusterSummary {
   readonly kind: "calm" | "waiting" | "trouble";
   readonly what: string;
   readonly why: string;
-  /** The same in few words, to follow an action. */
+  /** A short form of the summary, to append to the sentence about an event. */
   readonly brief: string;
 }
 
 const runs = ({ status }: SimulatedNode): boolean => status === "running";
 
-/** The running voters that get a server's messages and can answer, with itself. */
+/** The running voters that `node` can exchange messages with, including itself. */
 function reachedBy(state: SimulationState, node: SimulatedNode): readonly SimulatedNode[] {
   const { voters = [], outgoing = [] } = node.members ?? {};
   return state.nodes.filter(
@@ -25,7 +25,10 @@ function reachedBy(state: SimulationState, node: SimulatedNode): readonly Simula
   );
 }
 
-/** Where only the way back is cut, a server reaches more others than it can count on. */
+/**
+ * Chooses "gets replies from" if only a sender's replies are cut off, since "reaches" would be
+ * wrong.
+ */
 function contactVerb(state: SimulationState, ...senders: readonly SimulatedNode[]): string {
   const losesReplies = (node: SimulatedNode): boolean =>
     state.nodes.some((other) => reaches(state, node, other) && !reaches(state, other, node));

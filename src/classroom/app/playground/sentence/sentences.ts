@@ -1,13 +1,18 @@
-/** Chooses the one sentence, and words it so that it is true of the state in view. */
+/**
+ * Chooses the sentence above the playground, and words it so that it is true of the state in view.
+ */
 import type { SimulationState, SimulationView, TimedExplanation } from "../../simulation-view.ts";
 import { reachesMajority, whyNoMajority, summarizeCluster } from "./cluster-summary.ts";
 import { hasCut } from "../moves.ts";
 import { isRunningLeader } from "../targets.ts";
 
-/** What happened, in bold, and the rest. */
+/** A sentence in two parts: what happened, which is shown in bold, and why. */
 export type Words = readonly [what: string, why: string];
 
-/** In real time. News stays at least the first; after the second, the situation follows. */
+/**
+ * How long an event's sentence is shown, in real time. It holds off ordinary events for `HOLD_MS`,
+ * and gives way to the cluster's summary after `STALE_MS`.
+ */
 const HOLD_MS = 3_000;
 const STALE_MS = 7_000;
 
@@ -16,7 +21,7 @@ const RANKS: Readonly<Record<TimedExplanation["kind"], number>> = {
   action: BY_HAND,
   stopped: BY_HAND,
   added: BY_HAND,
-  // An answer is told at once, or the sentence would still say that the client waits.
+  // An answer to the client has top rank, or the sentence would still say that the client waits.
   client: BY_HAND,
   outcome: 5,
   "election-won": 4,
@@ -33,13 +38,13 @@ const RANKS: Readonly<Record<TimedExplanation["kind"], number>> = {
 };
 
 export interface ShownSentence {
-  /** Undefined while the situation is shown. */
+  /** The event that the sentence describes. Undefined while it shows the cluster's summary. */
   readonly news: TimedExplanation | undefined;
-  /** The sentence tells why an action was impossible, and gives way to anything. */
+  /** True for a sentence about a refused action, which any new event replaces at once. */
   readonly isWeak?: boolean;
-  /** In real time. */
+  /** When the sentence appeared, in real time. */
   readonly since: number;
-  /** The newest explanation that has had its turn. */
+  /** The newest explanation that has already been shown or skipped. */
   readonly seen: TimedExplanation | undefined;
 }
 
@@ -49,9 +54,9 @@ export function nextShown(
   now: number,
 ): ShownSentence {
   const { state, playing, speed } = view;
-  // Explanations arrive more often than the state that the ring shows.
+  // Ignore explanations that are ahead of the state in the ring, which is updated less often.
   const all = view.explanations.filter(({ at }) => at <= state.at);
-  // The run has just opened, or the viewer went back in it.
+  // Start afresh if the run has just opened, or if the user has gone back in it.
   if (shown === undefined || (shown.seen !== undefined && !all.includes(shown.seen))) {
     const seen = all.findLast(({ at }) => at < state.at);
     return nextShown({ news: undefined, since: -Infinity, seen }, view, now);
@@ -65,7 +70,8 @@ export function nextShown(
   const isOver = age >= HOLD_MS || shown.isWeak === true;
   if (best !== undefined && (RANKS[best.kind] === BY_HAND || isOver || !playing)) {
     if (RANKS[best.kind] === BY_HAND && playing) return { news: best, since: now, seen: best };
-    // Nothing waits for a second turn, or it would be told long after it happened.
+    // The other new events are skipped, not queued, or they would be shown long after they
+    // happened. Only replaced entries are added to a change of leader.
     const lost = fresh.filter(({ kind, at }) => kind === "replaced" && at >= best.at);
     const also = lost.find(({ uuid }) => uuid === best.uuid) ?? lost.at(-1);
     const isBoth = also !== undefined && RANKS[best.kind] === RANKS["stepped-down"];
@@ -81,7 +87,8 @@ export function nextShown(
 export function wordsOf(news: TimedExplanation | undefined, state: SimulationState): Words {
   if (news?.standsAlone === true) return [`${news.text}.`, news.sequel ?? ""];
   const node = state.nodes.find(({ uuid }) => uuid === news?.uuid);
-  // Hopeless elections follow each other so closely that the situation never has its turn.
+  // Say right here that a candidate can't win. Its elections repeat too quickly for the cluster's
+  // summary ever to appear.
   const isAsking = news?.kind === "election-started" && node?.ballot !== undefined;
   if (isAsking && state.setup.broken.length === 0 && !reachesMajority(state, node)) {
     return [`${node.name} asks for votes but cannot win:`, `${whyNoMajority(state, node)}.`];
@@ -102,7 +109,9 @@ export function wordsOf(news: TimedExplanation | undefined, state: SimulationSta
   return [`${news.text}:`, `${rest}.`];
 }
 
-/** The first words of a fresh playground; undefined once anything is amiss. */
+/**
+ * The invitation to crash the leader in a new playground. Undefined once the cluster is disturbed.
+ */
 export function invitationOf(state: SimulationState): Words | undefined {
   const { kind, what } = summarizeCluster(state);
   const isFresh = state.nodes.every(({ term, status }) => term === 1 && status === "running");

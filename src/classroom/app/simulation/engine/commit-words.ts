@@ -1,4 +1,4 @@
-/** Says why a leader committed entries, in the words of a write's replay. */
+/** Says why a leader committed entries, with the same wording as the replay of a write. */
 import { inWords, plural } from "../../../../core/base/index.ts";
 import { commitSentence } from "../../../../core/stream/replicated-log/index.ts";
 import {
@@ -29,7 +29,7 @@ export function commitWords(fact: SteppedFact, leader: string): CommitWords {
   const voters = votersOf(membership);
   const holders = voters.filter((voter) => matchOf(fact, voter) >= index);
   const copies = holders.length;
-  // With a rule switched off, the copies may not exist, and the commit may not last.
+  // With a rule switched off, say only what the leader counted: the copies may not really exist.
   if (options.broken.length > 0) {
     const older = (termAt(log, index) ?? term) < term ? ", though it is from an older term" : "";
     const why = `it counted ${inWords(copies)} of ${inWords(voters.length)} ${plural(voters.length, "voter")} for that entry${older}`;
@@ -48,7 +48,10 @@ export function commitWords(fact: SteppedFact, leader: string): CommitWords {
   return { text: `${which} committed`, why, holders, membership };
 }
 
-/** " (no-op)". An index alone could be taken for that of a write which another leader added. */
+/**
+ * Describes the last committed entry, such as " (no-op)". Its index alone is ambiguous, because
+ * another leader may have added a write at the same index.
+ */
 function contentOfCommit({ log, commitIndex }: RaftNode): string {
   const data = entriesBetween(log, commitIndex, commitIndex)[0]?.data;
   if (data === undefined) return "";
@@ -56,8 +59,8 @@ function contentOfCommit({ log, commitIndex }: RaftNode): string {
 }
 
 /**
- * The membership whose majority decided. A commit can include a membership change, which the old
- * members decide. Only entries that the new members made possible are decided by them.
+ * The membership whose majority decided a commit. If the members changed in this step, that is the
+ * old membership, unless its majority doesn't reach the new commit index.
  */
 function decidedBy(fact: SteppedFact): Membership {
   const { before, output } = fact;

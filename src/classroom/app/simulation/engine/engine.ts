@@ -30,17 +30,23 @@ const BUDGETS = {
   /** Maximum number of events for one request, so that the response comes quickly. */
   advance: 4_000,
   seek: 40_000,
-  /** After a long seek forward, only the last events are reported, to protect the page. */
+  /**
+   * How many events are reported at the end of a long seek forward. All of them would flood the
+   * page.
+   */
   reported: 4_000,
 };
 /** Maximum number of messages in one response. */
 const MAX_FRAMES = 20_000;
-/** Longer text does not go into the page's address, unless it has captions to keep. */
+/** The longest run text that goes into the page's address. Runs with captions may be longer. */
 const ADDRESS_LIMIT = 8_000;
-/** With more actions the text is certainly too long. */
+/** A run with more actions than this is too long for the address, so it isn't even encoded. */
 const ACTIONS_IN_ADDRESS = 400;
 
-/** `ts` has the simulated time. It is removed before sending: a simulation has no date. */
+/**
+ * Makes the reporter put the simulated time in each message's `ts`. That field is removed before
+ * sending, because a simulation has no date.
+ */
 const WITH_TIME = { startedAt: 0 };
 
 export class Engine {
@@ -111,12 +117,12 @@ export class Engine {
     };
   }
 
-  /** Must run before the request replaces the run. */
+  /** The run to return with the response, if any. Call this before the request changes the run. */
   #requestedRun(request: EngineRequest): Run | undefined {
     const history = this.#history;
     if (request.type === "get-run") return history.runUntil(request.until);
     const lastCaption = history.captions.at(-1);
-    // An action drops the captions ahead of it, and those took work to write.
+    // An action drops all later captions, so return the old run for the page to save.
     if (request.type === "act" && (lastCaption?.at ?? 0) > (request.at ?? history.world.now)) {
       return history.whole;
     }
@@ -136,7 +142,7 @@ export class Engine {
     this.#monitorRules();
     this.#discardAfter = -1;
     this.#pushState();
-    // A run that was shared before any time passed still shows what was done in it.
+    // A run of length 0 can still have actions. Perform them, so that their effect is shown.
     if (run.until === 0 && run.actions[0]?.at === 0)
       this.#history.forward(0, Infinity, this.#onFact);
     return at === 0 || this.#seek(at);
@@ -150,7 +156,8 @@ export class Engine {
       isWrite ? { value: history.nextLetter, ...action } : action,
       this.#onFact,
     );
-    // While it is paused, a write that waits for the server's disk would not show.
+    // While paused, advance until the server has taken the write. Otherwise it could wait unseen
+    // behind the server's disk.
     if ((isWrite || action.type === "retry") && at === undefined && refusal === undefined)
       history.drainInbox(action.node, this.#onFact);
     this.#monitorRules();
@@ -164,9 +171,7 @@ export class Engine {
     this.#discardAfter = this.#history.world.now;
   }
 
-  /**
-   * Moves to the time in view. What was simulated ahead of it was never shown and can be undone.
-   */
+  /** Moves to the time that the page shows, undoing anything that was simulated ahead of it. */
   #moveTo(at: Microseconds, budget: number): void {
     if (at >= this.#history.world.now) this.#history.forward(at, budget, this.#onFact);
     else this.#returnTo(at);
@@ -248,12 +253,12 @@ export class Engine {
       this.#frames.push({ at: Math.round(ts * 1_000), wire: encode(message) });
     }
     if (sent.length === messages.length) return;
-    // The dropped messages may have reported changes of nodes.
+    // Send the full state, because the dropped messages may have reported changes of nodes.
     this.#pushState();
     this.#completeFrom = this.#frames[0]?.at ?? world.now;
   }
 
-  /** `history`: the current run, or an earlier state of it. */
+  /** The status at the time of `history`, which is the current run or an earlier copy of it. */
   #status(history: RunHistory): EngineStatus {
     const { world } = history;
     const violation = this.#earlierViolation ?? this.#monitor?.violation;

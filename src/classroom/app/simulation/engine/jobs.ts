@@ -60,7 +60,9 @@ export function huntViolation(
   return { ...found, earlierViolation: isSame ? undefined : first, steps: stepsOf(found.run) };
 }
 
-/** A longer run plays its rest as one step. */
+/**
+ * The most steps that a counterexample is divided into. The last step covers the rest of the run.
+ */
 const MAX_STEPS = 30;
 
 function stepsOf(run: Run): HuntResult["steps"] {

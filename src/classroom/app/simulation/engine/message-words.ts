@@ -5,20 +5,23 @@ import { parseCommand } from "../../../core/simulation/index.ts";
 export type NameOf = (node: NodeId) => string;
 type Field = readonly [name: string, ...lines: string[]];
 
-/** “RequestVote reply” for `request-vote-reply`. */
+/** The paper's name for a type of message, such as “RequestVote reply” for `request-vote-reply`. */
 export function rpcName(type: string): string {
   return type
     .replace(/-reply$/, " reply")
     .replace(/(?:^|-)(\w)/g, (_, first: string) => first.toUpperCase());
 }
 
-/** A heartbeat of the paper is an AppendEntries; etcd's is an RPC of its own. */
+/**
+ * The name of a message's RPC. In the paper a heartbeat is an AppendEntries; in etcd it is
+ * separate.
+ */
 export function rpcOf(message: RaftMessage): string {
   const isAppend = "entries" in message || "success" in message;
   return rpcName(isAppend ? message.type.replace("heartbeat", "append-entries") : message.type);
 }
 
-/** “S3's vote for S4”. */
+/** A title for a message, such as “S3's vote for S4”. */
 export function messageTitle(message: RaftMessage, name: NameOf): string {
   return `${name(message.from)}'s ${purposeOf(message)} ${name(message.to)}`;
 }
@@ -32,7 +35,7 @@ function purposeOf(message: RaftMessage): string {
   return `${type.startsWith("heartbeat") ? type.replace("-", " ") : rpcName(type)} to`;
 }
 
-/** What the paper calls the sender, where it is an argument. */
+/** The paper's name for the argument that identifies the sender, in the RPCs that have one. */
 const SENDERS: Partial<Record<RaftMessage["type"], string>> = {
   "request-vote": "candidateId",
   "pre-vote": "candidateId",
@@ -41,7 +44,7 @@ const SENDERS: Partial<Record<RaftMessage["type"], string>> = {
   "install-snapshot": "leaderId",
 };
 
-/** Every field that the message uses. One that the paper lacks keeps its own name. */
+/** Lists a message's fields under the paper's names. Fields that the paper lacks keep their own. */
 export function messageFields(message: RaftMessage, name: NameOf): readonly Field[] {
   const { type, from, to: _, term, ...rest } = message;
   const sender = SENDERS[type];
@@ -68,7 +71,10 @@ export function messageFields(message: RaftMessage, name: NameOf): readonly Fiel
   return [["term", `${term}`], ...fields];
 }
 
-/** Extensions of the paper hold a placeholder while they have nothing to say. */
+/**
+ * Whether a field holds only a placeholder. Fields that extend the paper do so when they don't
+ * apply.
+ */
 function isUnused(message: RaftMessage, key: string, value: unknown): boolean {
   if (key === "lastLogIndex") return "success" in message && message.success;
   return value === undefined || value === "" || (key === "transfer" && value === false);

@@ -1,4 +1,7 @@
-/** Tells what a fact means, in the past tense, so that it stays true: what happened, then why. */
+/**
+ * Turns the simulator's facts into sentences on what happened and why. They use the past tense, so
+ * that they stay true as the run goes on.
+ */
 import { countOf, listOf } from "../../../../core/base/index.ts";
 import {
   NOBODY,
@@ -62,7 +65,7 @@ function plainAction(text: string, mark: string): Narration {
   return { ...action(text, mark), standsAlone: true };
 }
 
-/** A read by one of the clients that run by themselves. */
+/** Describes an answered read of an automatic client. `requestWords` describes the user's reads. */
 function answeredRead(
   operation: Operation,
   name: NameOf,
@@ -74,7 +77,7 @@ function answeredRead(
   return { kind: "committed", text: `${name(node)} answered a read`, why: `${key} was ${result}` };
 }
 
-/** A restarted server that has no snapshot applies its log from the first entry. */
+/** Describes a restarted server that has rebuilt its values by applying its log from entry 1. */
 function rebuilt(
   fact: Extract<WorldFact, { type: "applied" }>,
   world: World,
@@ -125,7 +128,7 @@ function statusChange({ cause }: Extract<WorldFact, { type: "status" }>, name: s
   return stopped(`${name} crashed`, `crash ${name}`);
 }
 
-/** Other actions show in what they cause. */
+/** Describes an action. Returns undefined for one that is described elsewhere, such as a crash. */
 function acted(done: Action, name: NameOf): Narration | undefined {
   const who = "node" in done ? name(done.node) : "";
   const setting = settingWords(done, who);
@@ -232,7 +235,7 @@ function logChange(step: Step, name: NameOf, { clients }: World): Narration | un
   };
 }
 
-/** An AppendEntries that was overtaken ends before the log does, and must not shorten it. */
+/** Describes a follower that accepted an outdated AppendEntries, and kept its own later entries. */
 function keptTail(
   { input, output: { node, messages } }: Step,
   name: NameOf,
@@ -305,7 +308,10 @@ function memberChange({ before, output: { node } }: Step, name: NameOf): Narrati
   return { kind: "members", text: `${name(node.id)} changed the members`, why };
 }
 
-/** Names the voters among `known` and the one whose input decided, unless they are too many. */
+/**
+ * Lists the voters among `known` and the sender of the deciding message, as " (S1 and S2)". Returns
+ * "" for more than five.
+ */
 function votersAmong({ before, input, output }: Step, known: readonly NodeId[], name: NameOf) {
   const all = new Set([...known, input.type === "message" ? input.message.from : before.id]);
   const voters = new Set([before, output.node].flatMap((node) => votersOf(node.membership)));

@@ -15,7 +15,7 @@ import type { RunRecording } from "../../../../app/store/index.ts";
 import { RunHistory } from "./run-history.ts";
 import { instantOf } from "../simulation-time.ts";
 
-/** The size limits of a file. Opening it blocks the page, so that must not take long. */
+/** The size limits of a recording. They keep it quick to open, since opening blocks the page. */
 export const FILE_LIMITS = {
   // The page's timeline has the same limit.
   messages: 250_000,
@@ -24,7 +24,7 @@ export const FILE_LIMITS = {
   slice: 4_000,
 };
 
-/** The page shows this name for the source of the recording. */
+/** The name of the recording's source if a rule of Raft was switched off. */
 const MODIFIED = "Raftglass, modified Raft";
 
 /** A part of the file that begins with a keyframe, so that the file can start with any slice. */
@@ -35,7 +35,7 @@ interface Slice {
   readonly text: Blob;
 }
 
-/** Reports the written share of the run after each slice, from 0 to 1. */
+/** Records a run. After each slice, `onProgress` gets the fraction that is done, from 0 to 1. */
 export function recordRun(
   run: Run,
   onProgress: (share: number) => void,
@@ -60,7 +60,7 @@ export function recordRun(
       .takeMessages(history.world)
       .map((message) => lineOf(message, LINE.frame));
     slices.push({ from, messages: lines.length, text: new Blob([first, ...lines]) });
-    // The last slice always stays.
+    // Drop the oldest slices until the file fits, but always keep the newest.
     while (slices.length > 1 && isTooLarge()) slices.shift();
     first = lineOf(new ClusterReporter(reporterOptions).state(history.world), LINE.keyframe);
     onProgress(run.until === 0 ? 1 : history.world.now / run.until);
@@ -69,7 +69,7 @@ export function recordRun(
   const header = headerLine({ source: "simulation", title });
   return {
     file: new Blob([header, ...slices.map(({ text }) => text)], { type: "application/x-ndjson" }),
-    // Includes the initial state of the cluster.
+    // The extra message is the cluster's initial state.
     messages: 1 + sum(slices, ({ messages }) => messages),
     from: instantOf(slices[0]?.from ?? 0),
     until: instantOf(run.until),

@@ -1,16 +1,17 @@
-/** Tells what the viewer's client asked, what it was told, and what became of its write. */
+/** Tells what the user's client asked, what it was told, and what became of its write. */
 import { requestSentence } from "../../../../core/stream/clients/index.ts";
 import type { SimulationSetup, WorldFact } from "../../../core/simulation/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
 
-/** Undefined if the change makes no difference to the request's sentence. */
+/** Describes a new or changed request. Undefined if the change doesn't affect its sentence. */
 export function requestWords(
   { request, before }: Extract<WorldFact, { type: "request" }>,
   member: string,
   { readOnly, broken }: SimulationSetup,
 ): Omit<TimedExplanation, "at" | "uuid"> | undefined {
   const [headline, explanation] = requestSentence(request, member);
-  // With a lease or a rule switched off, a read may not wait for a majority as the explanation says.
+  // The explanation says that a read waits for a majority. That may be false with leases, or with a
+  // rule switched off.
   const maySkipMajority = request.kind === "read" && (readOnly !== "safe" || broken.length > 0);
   const sequel = maySkipMajority && request.obstacle === undefined ? "" : explanation;
   const words = { text: headline.slice(0, -1), sequel, standsAlone: true };

@@ -32,9 +32,11 @@ interface Checkpoint {
   readonly done: number;
 }
 
-/** Beyond this number, every second checkpoint is dropped. */
+/** The most checkpoints that are kept. Beyond that, every second one is dropped. */
 const CHECKPOINTS = 256;
-/** Events between two checkpoints, initially. They take a few milliseconds. */
+/**
+ * The initial number of events between checkpoints. Replaying that many takes a few milliseconds.
+ */
 const FIRST_INTERVAL = 512;
 
 export class RunHistory {
@@ -44,7 +46,9 @@ export class RunHistory {
   end: Microseconds;
   captions: readonly Caption[] = [];
   cover: Cover | undefined;
-  /** How far the viewer has been; `end` includes what was simulated ahead and never shown. */
+  /**
+   * The latest time that the user has seen. `end` can be later, since the engine simulates ahead.
+   */
   #seenUntil: Microseconds;
   #actions: TimedAction[];
   #done = 0;
@@ -150,7 +154,8 @@ export class RunHistory {
     }
     const ofLeader = refusalOfChange(this.world, action);
     if (ofLeader !== undefined) return ofLeader;
-    // A caption shows its moment as it was written: what is done afterwards comes after it.
+    // If there is a caption at this instant, act one microsecond later. The caption then keeps
+    // showing the state that it was written for.
     const { now } = this.world;
     if (this.captions.some(({ at }) => at === now)) {
       const { refusal } = worldAfter(this.world, action);
@@ -173,7 +178,9 @@ export class RunHistory {
     return String.fromCodePoint(65 + (writes.length % 26));
   }
 
-  /** Advances until that server, if it runs, has taken the inputs that now wait for its disk. */
+  /**
+   * Advances until a running server has processed the inputs that are now queued behind its disk.
+   */
   drainInbox(node: NodeId, onFact?: FactListener): void {
     const find = () =>
       this.world.hosts.find(({ id, status }) => id === node && status === "running");

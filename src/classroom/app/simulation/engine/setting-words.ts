@@ -1,4 +1,6 @@
-/** Tells the actions that the picture doesn't show at once, so that each press gets a sentence. */
+/**
+ * Describes actions with no immediate effect on the picture, so that every button gives feedback.
+ */
 import { countOf } from "../../../../core/base/index.ts";
 import { type Action, inMilliseconds } from "../../../core/simulation/index.ts";
 

@@ -31,7 +31,9 @@ import { instantOf } from "../simulation-time.ts";
 import { entryDataText } from "./message-words.ts";
 
 const MAX_MESSAGES = 500;
-/** Larger clusters get shorter logs, since nobody reads them all. */
+/**
+ * Clusters with more nodes than this send shorter logs to the page, since nobody reads them all.
+ */
 const LARGE_CLUSTER = 15;
 const MAX_LOG_ENTRIES = 200;
 const MAX_LOG_ENTRIES_IN_LARGE = 20;
@@ -109,7 +111,7 @@ function simulatedNode(
   };
 }
 
-/** The same uuid as in `defaultIdentity`. */
+/** The uuid of a simulated node. It must match the one that `defaultIdentity` gives. */
 export function uuidOf(id: NodeId): string {
   return `node-${id}`;
 }
