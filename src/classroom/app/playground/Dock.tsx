@@ -17,6 +17,7 @@ import { HoldTimers } from "./given/HoldTimers.tsx";
 import { type MoveName, makeMove, movesOf } from "./moves.ts";
 import { toggleSide, usePlayground } from "./playground-state.ts";
 import { playgroundText as text } from "./playground.text.ts";
+import { simulationOf } from "../simulation-view.ts";
 
 /** The action buttons after Write and Read, with their icons, in the same order as in the demo. */
 const BUTTONS: readonly (readonly [MoveName, ActionName])[] = [
@@ -31,6 +32,9 @@ const UNDOING: Readonly<Partial<Record<string, ActionName>>> = {
   restart: "restart",
   reconnect: "heal",
 };
+
+/** The most characters of a server's name that fit on one line with a button's verb. */
+const SHORT_NAME = 3;
 
 export function MoveKey({ name }: { name: MoveName }) {
   return (
@@ -94,8 +98,14 @@ export function Dock({ isQuestionOpen }: { isQuestionOpen: boolean }) {
   const controls = useTimeControls();
   const isPlaying = useAppStore(({ simulation, time }) => (time ?? simulation)?.playing === true);
   const speed = useAppStore(({ simulation, time }) => (time ?? simulation)?.speed ?? 1);
+  const hasLongNames = useAppStore((state) =>
+    simulationOf(state)?.state.nodes.some(({ name }) => name.length > SHORT_NAME),
+  );
   return (
-    <div className={`playground-dock${isQuestionOpen ? " is-asked" : ""}`}>
+    <div
+      className={`playground-dock${isQuestionOpen ? " is-asked" : ""}`}
+      data-long-names={hasLongNames}
+    >
       <PauseButton isPlaying={isPlaying} onClick={() => controls.toggle()} />
       <MoveButton name="write" sign="write" />
       <ReadButton className="move" onRead={(kind) => sendRead(store.getState(), kind)} />
