@@ -2,6 +2,9 @@
  * Speeds up unit tests. Vitest turns each use of an imported name into a call of a getter, and of
  * one more for each `index.ts` on the way. This plugin reads the names once, where they are
  * imported. That changes nothing, because we have no `export let` and no cycles of imports.
+ *
+ * On a 2 GHz Xeon, `npm run unit -- --maxWorkers 1 state-search/explore.long world/world.long` takes
+ * 18 to 22 s of processor time with the plugin, and 25 to 27 s without it (two runs each).
  */
 import type { Plugin } from "vite";
 
