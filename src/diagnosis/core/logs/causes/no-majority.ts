@@ -6,7 +6,7 @@ import { firstFrom, justAfter, between } from "../history/fact-index.ts";
 import type { TimedSign, Attempt, Period } from "../history/log-history.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { viewsAt } from "../history/views.ts";
-import { isProbable } from "../read/signs/sign.ts";
+import { isProbable } from "../read/sign.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { lacksLines } from "../read/unread-lines.ts";
 import { type Lookup, unlessLasting } from "../history/lookup.ts";

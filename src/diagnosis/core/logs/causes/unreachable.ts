@@ -6,7 +6,7 @@ import { firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
-import { isProbable, isHint } from "../read/signs/sign.ts";
+import { isProbable, isHint } from "../read/sign.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
 import { type Absence, blamedFor, partitionsIn } from "./failing-links.ts";

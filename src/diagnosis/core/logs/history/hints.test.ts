@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { TimedSign } from "../read/records/sign-record.ts";
-import type { Sign } from "../read/signs/sign.ts";
+import type { Sign } from "../read/sign.ts";
 import { tellingSigns } from "./hints.ts";
 
 const HINT: Sign = { kind: "certificate", basis: "hinted" };

@@ -2,7 +2,7 @@
 import { mapSome, only } from "../../../../core/base/index.ts";
 import { KINDS, type ProblemKind } from "../../../../core/problems/index.ts";
 import type { Coverage } from "../place/coverage.ts";
-import { type Sign, isHint } from "../read/signs/sign.ts";
+import { type Sign, isHint } from "../read/sign.ts";
 import { QUIET_MS } from "../read/times.ts";
 import { type TimedSign, plainSign } from "../read/records/sign-record.ts";
 import { around } from "./fact-index.ts";

@@ -4,7 +4,7 @@ import { changeBetween, changeBy } from "../../../../core/problems/index.ts";
 import { silenceTells } from "../place/coverage.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import { saidOf } from "../read/records/wording.ts";
-import { isProbable } from "../read/signs/sign.ts";
+import { isProbable } from "../read/sign.ts";
 import {
   CLOCK_ERROR_MS,
   NOTICED_MS,

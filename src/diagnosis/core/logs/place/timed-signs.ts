@@ -6,7 +6,7 @@ import { placeIn } from "../read/forms/turned-log.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import { addressBook, hostOf, isAddress, isLoopback } from "./members/addresses.ts";
 import type { Members, TimedFact } from "./members/members.ts";
-import { type Sign, FIRST_CLIENT_PORT } from "../read/signs/sign.ts";
+import { type Sign, FIRST_CLIENT_PORT } from "../read/sign.ts";
 import {
   type LoggedSign,
   type TimedSign,

@@ -5,7 +5,7 @@ import { type LoggedFact, startsUp } from "./log-fact.ts";
 import { besideElections } from "./records/fact-kinds.ts";
 import type { LineBlock } from "./search/line-block.ts";
 import { LINE_END } from "./search/word-search.ts";
-import type { Sign } from "./signs/sign.ts";
+import type { Sign } from "./sign.ts";
 
 type TimedFact = LoggedFact & { readonly at: number; readonly owner: unknown };
 

@@ -5,7 +5,7 @@
 import type { JsonObject } from "../../../../core/base/index.ts";
 import type { Program, Setup } from "../../../../core/problems/index.ts";
 import type { LogTime } from "./log-time.ts";
-import type { Sign, SignPattern } from "./signs/sign.ts";
+import type { Sign, SignPattern } from "./sign.ts";
 
 export type LogRole = "follower" | "pre-candidate" | "candidate" | "leader";
 

@@ -2,7 +2,7 @@
 import { extended } from "../../../../../core/base/index.ts";
 import { KINDS, type ProblemKind } from "../../../../../core/problems/index.ts";
 import { type TimedSign, plainSign } from "../../read/records/sign-record.ts";
-import { isHint, isProbable } from "../../read/signs/sign.ts";
+import { isHint, isProbable } from "../../read/sign.ts";
 import { EXIT_MS, NOTICE_MS } from "../../read/times.ts";
 import { withBlame, withLockout } from "./blame.ts";
 import { lifeAfter } from "./deaths.ts";

@@ -10,7 +10,7 @@ import {
 } from "../../../../../core/problems/index.ts";
 import { silenceTells, timeRangeAt } from "../../place/coverage.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
-import { isHint } from "../../read/signs/sign.ts";
+import { isHint } from "../../read/sign.ts";
 import { LOOP_MS, NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../../read/times.ts";
 import { linesOf } from "./condition-lines.ts";
 import { firstFrom } from "../fact-index.ts";

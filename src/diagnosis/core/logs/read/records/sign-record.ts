@@ -4,7 +4,7 @@
 import { LineRecord, type StoredLine, storeLine } from "./line-record.ts";
 import type { LinePlace } from "../log-fact.ts";
 import type { LogTime } from "../log-time.ts";
-import type { Sign } from "../signs/sign.ts";
+import type { Sign } from "../sign.ts";
 import type { Wording } from "./wording.ts";
 
 /** A sign of a problem, with the repeats that closely followed it. Its fields may be getters. */

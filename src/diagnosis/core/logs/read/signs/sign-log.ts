@@ -8,7 +8,7 @@ import { storeLine } from "../records/line-record.ts";
 import { type LoggedSign, SignRecord } from "../records/sign-record.ts";
 import { type Wording, saidOf, withoutNumbers, wordingOf } from "../records/wording.ts";
 import { CLOCK_ERROR_MS } from "../times.ts";
-import type { Sign } from "./sign.ts";
+import type { Sign } from "../sign.ts";
 
 interface SignLine extends Omit<LoggedSign, "count" | "isMixed" | "spanMs" | keyof Wording> {
   /** The whole line. `said` is only its message, with any error field appended. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { LogReader } from "../log-reader.ts";
 import { WordSearch } from "../search/word-search.ts";
 import { ANY_SYSTEM, SYSTEMS } from "../systems/index.ts";
-import { failedConnection, tellsOf } from "./sign.ts";
+import { failedConnection, tellsOf } from "../sign.ts";
 
 const timed = (line: string, second = 0) => {
   const time = new Date(Date.UTC(2026, 2, 10) + second * 1_000).toISOString();

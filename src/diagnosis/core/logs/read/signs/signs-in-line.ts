@@ -10,7 +10,7 @@ import { maskParsed } from "../masked-facts.ts";
 import { MARK } from "../search/line-block.ts";
 import { ANY_SYSTEM, type LineFacts, SYSTEMS, systemsFrom } from "../systems/index.ts";
 import type { UnwrappedLine } from "../unwrapped-line.ts";
-import { type Sign, type SignPattern, type ValueOf, failedConnection } from "./sign.ts";
+import { type Sign, type SignPattern, type ValueOf, failedConnection } from "../sign.ts";
 import type { Statement } from "../search/statement.ts";
 
 /** Matches a fatal log level, after which the process exits, in every known format. */

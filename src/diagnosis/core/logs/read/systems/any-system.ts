@@ -1,5 +1,5 @@
 /** Patterns for errors from the operating system or the Go runtime, which any program may log. */
-import { type SignPattern, lastWords, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, lastWords, tellsOf } from "../sign.ts";
 
 export const ANY_SYSTEM: readonly SignPattern[] = [
   tellsOf("disk-full", {

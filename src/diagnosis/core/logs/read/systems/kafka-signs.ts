@@ -1,5 +1,5 @@
 /** Patterns for the lines in which Kafka's controllers report a problem. */
-import { type SignPattern, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, tellsOf } from "../sign.ts";
 import { node } from "./facts.ts";
 
 /** The prefix of every Raft message, `[RaftManager id=1] `. A thread or class may precede it. */

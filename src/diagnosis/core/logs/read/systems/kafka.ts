@@ -1,6 +1,6 @@
 /** The lines of Kafka's controllers (KRaft) from 3.0 to 4.0. Members have numbers. */
 import type { LinePattern, LogFact, LogRole, LogSystem } from "../log-fact.ts";
-import { withWriter } from "../signs/sign.ts";
+import { withWriter } from "../sign.ts";
 import {
   type Facts,
   LOST_MAJORITY,

@@ -1,6 +1,6 @@
 /** Patterns for the lines in which nats-server reports a problem. */
 import { readDuration } from "../log-time.ts";
-import { type SignPattern, failedConnection, setting, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, failedConnection, setting, tellsOf } from "../sign.ts";
 
 /** The Raft group of JetStream's metadata. */
 export const META = "_meta_";

@@ -1,5 +1,5 @@
 /** Patterns for the lines in which ovsdb-server reports a problem. */
-import { type SignPattern, failedConnection, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, failedConnection, tellsOf } from "../sign.ts";
 
 const ANY_ADDRESS = String.raw`((?:tcp|ssl):\S+)`;
 /** A peer's address. Only clients, such as ovn-northd, connect to the ports 6640 to 6642. */

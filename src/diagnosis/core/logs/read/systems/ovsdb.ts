@@ -2,7 +2,7 @@
 import { type LinePattern, type LogSystem, lossIn } from "../log-fact.ts";
 import { LOST_MAJORITY, SHUTDOWN, STARTED, became, follows, line, lostLink } from "./facts.ts";
 import { ADDRESS, OVSDB_SIGNS, POLL, wasBusy } from "./ovsdb-signs.ts";
-import { FIRST_CLIENT_PORT } from "../signs/sign.ts";
+import { FIRST_CLIENT_PORT } from "../sign.ts";
 
 const LINES: readonly LinePattern[] = [
   line(/^local server ID is (\w+)/, ([, name = ""]) => [

@@ -1,5 +1,5 @@
 /** Patterns for the lines in which RabbitMQ reports a problem. */
-import { type Sign, type SignPattern, tellsOf } from "../signs/sign.ts";
+import { type Sign, type SignPattern, tellsOf } from "../sign.ts";
 
 /** A line's prefix: the log level, which 3.9 cuts to four letters, and the Erlang process id. */
 export const PROCESS = String.raw`^(?:\[\w{4}\] )?(?:<[\d.]+> )?`;

@@ -1,5 +1,5 @@
 /** Patterns for the lines in which Redpanda reports a problem. */
-import { type SignPattern, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, tellsOf } from "../sign.ts";
 import { node } from "./facts.ts";
 
 /** The `[shard 0]` prefix. Its number is padded on machines with more than ten cores. */

@@ -1,5 +1,5 @@
 /** Patterns for the lines in which TiKV reports a problem. */
-import { type SignPattern, failedConnection, tellsOf } from "../signs/sign.ts";
+import { type SignPattern, failedConnection, tellsOf } from "../sign.ts";
 
 const sample = (message: string, fields = ""): string =>
   `[2026/03/10 00:00:00.000 +00:00] [WARN] [a.rs:1] ["${message}"]${fields}`;

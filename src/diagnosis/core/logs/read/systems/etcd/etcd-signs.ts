@@ -9,7 +9,7 @@ import {
   setting,
   tellsOf,
   withWriter,
-} from "../../signs/sign.ts";
+} from "../../sign.ts";
 
 /** Builds an example line in zap's JSON format. `A` and `B` are member ids for the examples. */
 const zap = (msg: string, fields: object = {}, level = "warn"): string =>

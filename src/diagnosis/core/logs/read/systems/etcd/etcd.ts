@@ -7,7 +7,7 @@ import {
   lossIn,
 } from "../../log-fact.ts";
 import { readDuration } from "../../log-time.ts";
-import { addressIn } from "../../signs/sign.ts";
+import { addressIn } from "../../sign.ts";
 import { type Facts, type FactsOf, SHUTDOWN, STARTED, owned } from "../facts.ts";
 import { RAFT, messagePattern } from "./etcd-library.ts";
 import { productWithEtcd } from "./etcd-products.ts";

@@ -7,7 +7,7 @@ import {
   failedConnection,
   setting,
   tellsOf,
-} from "../../signs/sign.ts";
+} from "../../sign.ts";
 import { RETRY_MS } from "../../times.ts";
 
 /** The lines in which a Consul, Nomad or Vault server reports that it can't join. */
