@@ -207,7 +207,7 @@ async function judgeHandIn(handIn: HandIn, stop: AbortSignal): Promise<MarkedHan
   const judge = new Judge(exercise);
   for (;;) {
     const judgement = judge.follow(run.value, EVENTS_AT_ONCE);
-    if (judgement !== undefined) return mark(judgement, judge.actionsOfViewer(run.value));
+    if (judgement !== undefined) return mark(judgement, judge.studentActions(run.value));
     await setImmediate();
     if (stop.aborted) return undefined;
   }

@@ -98,7 +98,7 @@ export class Judge {
   /**
    * The student's actions in the run just judged, up to its goal, timed from when they took over.
    */
-  actionsOfViewer({ actions, until }: Run): Run["actions"] {
+  studentActions({ actions, until }: Run): Run["actions"] {
     const all = this.#judgement?.type === "done" ? this.#done : actions;
     const own = all.slice(this.#start.actions.length).filter(({ at }) => at <= until);
     return own.map(({ at, action }) => ({ at: at - this.#start.until, action }));

@@ -13,7 +13,7 @@ export {
 export { LESSONS } from "./catalogue.ts";
 export { after, all, answered, committed, leads, logTerms, termsOf } from "./condition.ts";
 export {
-  type ClientRequest,
+  type LessonRequest,
   type LessonPlan,
   type PlannedStep,
   type PlayedStep,

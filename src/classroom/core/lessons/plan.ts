@@ -40,7 +40,7 @@ export interface PlannedStep {
   /** Kinds of messages in flight at some time of the step. */
   readonly kinds: ReadonlySet<string>;
   /** The clients' requests since the start of the lesson, oldest first. */
-  readonly requests: readonly ClientRequest[];
+  readonly requests: readonly LessonRequest[];
   /** The run from the start of the lesson to the end of this step. */
   readonly run: Run;
   /** The states at the beginning and at the end of the step. */
@@ -53,7 +53,7 @@ interface Paragraph {
   readonly text: string;
 }
 
-export interface ClientRequest {
+export interface LessonRequest {
   readonly id: number;
   readonly node: NodeId;
   readonly calledAt: Microseconds;
@@ -160,7 +160,7 @@ export function playStep(
 }
 
 /** The requests after `fact` has happened. */
-function withFact(requests: readonly ClientRequest[], fact: WorldFact): readonly ClientRequest[] {
+function withFact(requests: readonly LessonRequest[], fact: WorldFact): readonly LessonRequest[] {
   if (fact.type !== "request") return requests;
   const { node, request, before, at } = fact;
   const { id, kind, key } = request;

@@ -1,6 +1,6 @@
 /** The clients in a lesson's picture, with their requests and the answers. */
 import type { Instant, Point } from "../../../../core/base/index.ts";
-import type { ClientRequest, PlannedStep } from "../../../core/lessons/index.ts";
+import type { LessonRequest, PlannedStep } from "../../../core/lessons/index.ts";
 import { inMilliseconds } from "../../../core/simulation/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import type { SimulationState } from "../../simulation-view.ts";
@@ -8,7 +8,7 @@ import type { RingLayout } from "../../picture/index.ts";
 import { pictureText } from "../../picture/picture.text.ts";
 
 /** The clients' open requests at an instant, and the answers that they got in this step. */
-export function requestsAt(planned: PlannedStep, at: Instant): readonly ClientRequest[] {
+export function requestsAt(planned: PlannedStep, at: Instant): readonly LessonRequest[] {
   return planned.requests
     .filter(({ calledAt, answer }) => {
       const isOver = answer !== undefined && answer.at <= planned.startsAt;
@@ -24,7 +24,7 @@ const NARROW_BOX = 96;
 const WIDE_BOX = 112;
 
 /** A client beside the server that it has asked, with its request and the answer. */
-export function ClientFigure(props: { request: ClientRequest; index: number; layout: RingLayout }) {
+export function ClientFigure(props: { request: LessonRequest; index: number; layout: RingLayout }) {
   const { request, index, layout } = props;
   const at = layout.servers[index] ?? layout.center;
   // The client goes on the outer side of its server. For the server at the top, it goes on the
@@ -65,7 +65,7 @@ export function ClientBox(props: { at: Point; width: number; name: string; words
 }
 
 /** A line of text with the newest request and its answer, for when only the logs are shown. */
-export function ClientLine(props: { state: SimulationState; request: ClientRequest | undefined }) {
+export function ClientLine(props: { state: SimulationState; request: LessonRequest | undefined }) {
   const { state, request } = props;
   const server = state.nodes.find(({ id }) => id === request?.node);
   return (

@@ -1,6 +1,6 @@
 /** The ring of a lesson, with its messages and clients. */
 import type { Instant } from "../../../../core/base/index.ts";
-import type { ClientRequest } from "../../../core/lessons/index.ts";
+import type { LessonRequest } from "../../../core/lessons/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import { ClientFigure } from "./Clients.tsx";
@@ -20,7 +20,7 @@ import { pictureText } from "../../picture/picture.text.ts";
 
 export function LessonRing(props: {
   state: SimulationState;
-  requests: readonly ClientRequest[];
+  requests: readonly LessonRequest[];
   hasTimers: boolean;
   hasValues?: boolean;
   /** Freezes the messages at this instant, for a printed worksheet. */
