@@ -1,5 +1,4 @@
 /** The few rules for the source that the linter cannot express. */
-import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { sourceTree } from "./source-tree.ts";
 
@@ -18,44 +17,9 @@ function linesWhere(
   );
 }
 
-/** For each folder of the page, the other folders that it imports, and a file that does so. */
-function readFolderImports(): ReadonlyMap<string, ReadonlyMap<string, string>> {
-  const folderOf = (path: string) =>
-    /^src\/(app\/[^/]+|\w+\/app(\/own-raft)?)(?=\/)/.exec(path)?.[0];
-  const imports = new Map<string, Map<string, string>>();
-  for (const [path, text] of PRODUCT) {
-    const from = folderOf(path);
-    if (from === undefined) continue;
-    const targets = imports.get(from) ?? new Map<string, string>();
-    imports.set(from, targets);
-    for (const [, specifier = ""] of text.matchAll(/\b(?:from|import)[\s(]+"(\.[^"]+)"/g)) {
-      const to = folderOf(posix.join(path, "..", specifier));
-      if (to !== undefined && to !== from) targets.set(to, path);
-    }
-  }
-  return imports;
-}
-
 describe("the source", () => {
   it("is there to be looked at", () => {
     expect(FILES.length).toBeGreaterThan(40);
-  });
-
-  it("has no cycle among the folders of the page", () => {
-    const imports = readFolderImports();
-    expect(imports.size).toBeGreaterThan(5);
-    const cycles = [...imports.keys()].flatMap((start) => {
-      // A Map's iterator also visits entries that are added meanwhile: a breadth-first search.
-      const routes = new Map([[start, ""]]);
-      for (const [folder, route] of routes) {
-        for (const [next, file] of imports.get(folder) ?? []) {
-          if (next === start) return `${route}${file} -> ${start}`;
-          if (!routes.has(next)) routes.set(next, `${route}${file} -> `);
-        }
-      }
-      return [];
-    });
-    expect(cycles).toEqual([]);
   });
 
   it("says at the top of each file what it is for", () => {

@@ -2,7 +2,7 @@
  * The timeline over an hour of 50 nodes with a million records, zoomed; and beside it what
  * anybody would write first: each change in the window a rectangle, each message counted.
  */
-import { EventLogHistory } from "../../src/core/history/fold/index.ts";
+import { EventLogHistory } from "../../src/core/history/builder/index.ts";
 import { instant, randomFrom } from "../../src/core/base/index.ts";
 import {
   type ClusterChange,
@@ -11,7 +11,7 @@ import {
   closeDraft,
   openDraft,
 } from "../../src/core/stream/cluster/index.ts";
-import { type TimeWindow, spanOf, windowWith } from "../../src/core/picture/axis/time-window.ts";
+import { type TimeWindow, spanOf, windowPlacing } from "../../src/core/picture/axis/time-window.ts";
 import { PALETTES } from "../../src/core/picture/theme/index.ts";
 import {
   composeTimeline,
@@ -177,7 +177,7 @@ window.timeline = {
       const around = chance() * HOUR_MS;
       // Each frame a little nearer: no two are the same.
       const span = spanMs * (1 + (frames - n) / frames);
-      const window = windowWith(Math.min(HOUR_MS - span / 2, around), 0.5, span);
+      const window = windowPlacing(Math.min(HOUR_MS - span / 2, around), 0.5, span);
       const began = performance.now();
       if (isOurs) drawOurs(window);
       else drawPlain(window);

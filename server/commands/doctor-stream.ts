@@ -1,6 +1,5 @@
 /** The doctor's steps over a WebSocket: the first frame, the dialect, pings and other clients. */
-import { countOf, displayText, duration } from "../../src/core/base/index.ts";
-import { formatDuration } from "../../src/core/stream/analysis/index.ts";
+import { countOf, displayText, duration, formatDuration } from "../../src/core/base/index.ts";
 import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
 import { type ExporterProbe, type ProbeResult, openProbe } from "../exporter/exporter-probe.ts";
 import type { DoctorStep } from "./doctor-step.ts";

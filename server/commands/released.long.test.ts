@@ -1,5 +1,5 @@
 /** Opens the files and links of earlier versions (tests/fixtures/released), and compares their output. */
-import { EventLogHistory } from "../../src/core/history/fold/index.ts";
+import { EventLogHistory } from "../../src/core/history/builder/index.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";

@@ -5,12 +5,8 @@
  */
 import { isUtf8 } from "node:buffer";
 import { WebSocket } from "ws";
-import { backoffDelay, duration, instant } from "../../src/core/base/index.ts";
-import {
-  HeartbeatPace,
-  formatDuration,
-  freshnessOf,
-} from "../../src/core/stream/analysis/index.ts";
+import { backoffDelay, duration, instant, formatDuration } from "../../src/core/base/index.ts";
+import { HeartbeatPace, freshnessOf } from "../../src/core/stream/analysis/index.ts";
 import { type Handover, type LinkEvents, Merger } from "../../src/core/stream/merge/index.ts";
 import { type DecodeResult, decode } from "../../src/core/stream/protocol/index.ts";
 import {

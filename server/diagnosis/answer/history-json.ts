@@ -78,7 +78,7 @@ export function recordingJson(report: Report, recording: RecordingHistory): obje
   const { nameOf, history, isOfLogs, unread } = recording;
   const time = timeFields(report.clock);
   return {
-    members: [...history.fold.tracks.nodes.values()].map(({ name }) => ({ name })),
+    members: [...history.builder.tracks.nodes.values()].map(({ name }) => ({ name })),
     leaders: leadershipsIn(recording).map(
       ({ uuid, term, begin, end, beganUnseen, cutOff, wentDown }) => ({
         name: nameOf(uuid),

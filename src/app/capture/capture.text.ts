@@ -1,6 +1,5 @@
 /** Texts of the Record button, and of the offer to reopen the last session. */
-import type { Duration } from "../../core/base/index.ts";
-import { formatDuration } from "../../core/stream/analysis/index.ts";
+import { type Duration, formatDuration } from "../../core/base/index.ts";
 import { formatBytes, formatCount } from "../store/format.text.ts";
 
 export const captureText = {

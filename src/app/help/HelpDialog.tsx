@@ -15,7 +15,7 @@ import {
   SEEK_KEYS,
   SLOW_MOTION_KEYS,
   TIMELINE_KEYS,
-  TIME_KEYS,
+  PLAYBACK_KEYS,
 } from "../keys/keys.ts";
 import { helpText } from "./help.text.ts";
 import { Dialog } from "../ui/Dialog.tsx";
@@ -26,7 +26,7 @@ const TABLES = {
   graph: GRAPH_KEYS,
   log: LOG_KEYS,
   sequence: SEQUENCE_KEYS,
-  time: TIME_KEYS,
+  time: PLAYBACK_KEYS,
   seek: SEEK_KEYS,
   timeline: TIMELINE_KEYS,
   page: PAGE_KEYS,
@@ -47,7 +47,7 @@ export type HelpScreen = keyof typeof TABLES | "comparison";
 /** Returns the lists of keys that the help shows, beginning with those of the current screen. */
 function listsOf(screen: HelpScreen): readonly KeyList[] {
   if (screen === "comparison") return COMPARISON_HELP;
-  const playback = screen === "playground" || screen === "ownRaft" ? TIME_KEYS : [];
+  const playback = screen === "playground" || screen === "ownRaft" ? PLAYBACK_KEYS : [];
   const others = (Object.keys(TABLES) as (keyof typeof TABLES)[]).filter((name) => name !== screen);
   return [
     [helpText.keys[screen], [...TABLES[screen], ...playback]],
@@ -56,7 +56,7 @@ function listsOf(screen: HelpScreen): readonly KeyList[] {
 }
 
 const COMPARISON_HELP: readonly KeyList[] = [
-  [helpText.keys.comparison, [...COMPARISON_KEYS, ...TIME_KEYS]],
+  [helpText.keys.comparison, [...COMPARISON_KEYS, ...PLAYBACK_KEYS]],
   [helpText.keys.comparisonSeek, COMPARISON_SEEK_KEYS],
   [helpText.keys.comparisonGraph, GRAPH_KEYS],
 ];

@@ -1,6 +1,5 @@
 /** Texts of the list of incidents and their figures. */
-import type { Duration, Instant } from "../../core/base/index.ts";
-import { formatDuration } from "../../core/stream/analysis/index.ts";
+import { type Duration, type Instant, formatDuration } from "../../core/base/index.ts";
 import { formatCount } from "../store/format.text.ts";
 
 export const incidentsText = {

@@ -4,7 +4,7 @@ import type { KeyTable } from "./key-table.ts";
 import * as allTables from "./keys.ts";
 
 const { PAGE_KEYS, ...partTables } = allTables;
-const { GRAPH_KEYS, SEQUENCE_KEYS, TIME_KEYS } = partTables;
+const { GRAPH_KEYS, SEQUENCE_KEYS, PLAYBACK_KEYS } = partTables;
 
 const keysOf = (table: KeyTable): string[] =>
   table.flatMap(([, , actions]) => Object.keys(actions));
@@ -14,7 +14,7 @@ test.each([
   ["graph", GRAPH_KEYS, ["Escape", " "]],
   ["sequence", SEQUENCE_KEYS, ["Escape"]],
 ] as const)("no key does two things at once on the %s", (_, table, allowed) => {
-  const all = [PAGE_KEYS, table, TIME_KEYS].flatMap(keysOf);
+  const all = [PAGE_KEYS, table, PLAYBACK_KEYS].flatMap(keysOf);
   const twice = all.filter((key, index) => all.indexOf(key) !== index);
   expect(new Set(twice)).toEqual(new Set(allowed));
 });
@@ -31,7 +31,7 @@ test("the demo's keys are the playground's, and do nothing else on the live page
     PAGE_KEYS,
     GRAPH_KEYS,
     SEQUENCE_KEYS,
-    TIME_KEYS,
+    PLAYBACK_KEYS,
     LOG_KEYS,
     SEEK_KEYS,
     TIMELINE_KEYS,

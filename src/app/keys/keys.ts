@@ -37,7 +37,7 @@ export const GRAPH_KEYS = [
  * The playback keys. They work while the graph, the sequence diagram, the playback buttons or the
  * timeline have the focus.
  */
-export const TIME_KEYS = [
+export const PLAYBACK_KEYS = [
   [["Space"], "Pause or play", { " ": "toggle" }],
   [[",", "."], "One message back or forward", { ",": "previousMessage", ".": "nextMessage" }],
   [
@@ -179,7 +179,7 @@ export const DEMO_KEYS = [
   ],
 ] as const satisfies KeyTable;
 
-/** The keys of the playground, outside text fields. All of `TIME_KEYS` work there too. */
+/** The keys of the playground, outside text fields. `PLAYBACK_KEYS` work there too. */
 export const PLAYGROUND_KEYS = [
   [["C", "U"], "Crash the server; restart the one that crashed last", { c: "crash", u: "restart" }],
   [["W"], "Write to the server", { w: "write" }],
@@ -199,7 +199,7 @@ export const PLAYGROUND_KEYS = [
   [["Esc"], "Close the side column, undo the choice, leave the projector", { Escape: "leave" }],
 ] as const satisfies KeyTable;
 
-/** The keys for viewing a test run of a student's own Raft. All of `TIME_KEYS` work there too. */
+/** The keys for viewing a test run of a student's own Raft. `PLAYBACK_KEYS` work there too. */
 export const OWN_RAFT_KEYS = [
   [
     ["←", "→"],
@@ -246,7 +246,7 @@ export const SLOW_MOTION_KEYS = [
   [["Esc"], "Leave slow motion", { Escape: "leave" }],
 ] as const satisfies KeyTable;
 
-/** The keys for two recordings side by side. All of `TIME_KEYS` work there too. */
+/** The keys for two recordings side by side. `PLAYBACK_KEYS` work there too. */
 export const COMPARISON_KEYS = [
   [
     ["N"],

@@ -2,8 +2,7 @@
  * Lays out the members' logs as bars that show who is behind. All positions are fractions of the
  * axis, from 0 to 1.
  */
-import { type Instant, clamp, duration } from "../../core/base/index.ts";
-import { formatWholeSeconds } from "../../core/stream/analysis/index.ts";
+import { type Instant, clamp, duration, formatWholeSeconds } from "../../core/base/index.ts";
 import type { Problem } from "../../core/stream/protocol/index.ts";
 import type { LogBar, LogBars } from "../../core/stream/replicated-log/index.ts";
 import { formatNumber } from "../store/format.text.ts";

@@ -4,7 +4,7 @@ import {
   type TimeBounds,
   spanOf,
   windowOver,
-  windowWith,
+  windowPlacing,
 } from "../../core/picture/axis/time-window.ts";
 import {
   type SequenceComposer,
@@ -129,7 +129,7 @@ export class MountedSequence implements SequenceControls {
   /** Zooms in until every event of the arrow can be told apart. */
   zoomTo({ first, last }: SelectedArrow): void {
     const span = Math.max(last - first, 1) * 1.5;
-    const next = windowWith((first + last) / 2, 0.5, span);
+    const next = windowPlacing((first + last) / 2, 0.5, span);
     setFolded(false);
     this.#moveWindow((bounds) => this.window.move(next, bounds));
   }

@@ -10,7 +10,7 @@ import {
   createEventMatcher,
   type TimeWindow,
 } from "../../core/picture/sequence/index.ts";
-import { type NodeTracks, type EventLogHistory, ABSENT } from "../../core/history/fold/index.ts";
+import { type NodeTracks, type EventLogHistory, ABSENT } from "../../core/history/builder/index.ts";
 import type { Replay } from "../../core/history/replay/index.ts";
 import { shortNodeNames } from "../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";

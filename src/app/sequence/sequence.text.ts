@@ -1,6 +1,5 @@
 /** Texts of the sequence diagram: the switch to it, its menu, legend, captions and search. */
-import { duration } from "../../core/base/index.ts";
-import { formatDuration } from "../../core/stream/analysis/index.ts";
+import { duration, formatDuration } from "../../core/base/index.ts";
 import { formatCount, formatNumber } from "../store/format.text.ts";
 
 export const sequenceText = {

@@ -9,7 +9,7 @@ import {
   panWindow,
   spanOf,
   panToShow,
-  windowWith,
+  windowPlacing,
   zoomWindow,
 } from "../../core/picture/axis/time-window.ts";
 import {
@@ -36,11 +36,13 @@ const OVERHANG = 0.9;
 
 /** Centres the window on an instant unless it is visible already, as it is when a viewer pauses. */
 export function windowShowing(window: TimeWindow, at: Instant): TimeWindow {
-  return isInWindow(window, at, WINDOW_MARGIN / 2) ? window : windowWith(at, 0.5, spanOf(window));
+  return isInWindow(window, at, WINDOW_MARGIN / 2)
+    ? window
+    : windowPlacing(at, 0.5, spanOf(window));
 }
 
 export class ViewWindow {
-  window: TimeWindow = windowWith(0, LIVE_SHARE, FIRST_SPAN_MS);
+  window: TimeWindow = windowPlacing(0, LIVE_SHARE, FIRST_SPAN_MS);
   isFollowing = true;
   /** Whether idle time is folded, so that rows are shown instead of a time axis. */
   isFolded = false;
@@ -106,7 +108,7 @@ export class ViewWindow {
   follow(now: Instant, isLive: boolean, isRunning: boolean, inSteps: boolean): void {
     if (this.isFollowing && isLive) {
       const at = inSteps ? Math.ceil(now / REDUCED_MOTION_STEP_MS) * REDUCED_MOTION_STEP_MS : now;
-      this.window = windowWith(at, LIVE_SHARE, spanOf(this.window));
+      this.window = windowPlacing(at, LIVE_SHARE, spanOf(this.window));
     } else if (!isLive && this.#playheadTime !== now) {
       // The playhead has moved in the past: keep it in view, unless the viewer has panned away
       // during playback.
@@ -145,11 +147,11 @@ export class ViewWindow {
 
   showAll(bounds: TimeBounds): void {
     const span = Math.max(1_000, bounds.to - bounds.from);
-    this.move(windowWith(bounds.from + span / 2, 0.5, span * (1 + WINDOW_MARGIN)), bounds);
+    this.move(windowPlacing(bounds.from + span / 2, 0.5, span * (1 + WINDOW_MARGIN)), bounds);
   }
 
   showBeginning(bounds: TimeBounds): void {
-    this.move(windowWith(bounds.from, 0, spanOf(this.window)), bounds);
+    this.move(windowPlacing(bounds.from, 0, spanOf(this.window)), bounds);
   }
 
   /** Where a point is along the window, from 0 to 1. */

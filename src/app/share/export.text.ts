@@ -1,6 +1,5 @@
 /** Texts of the panel that shares a link, an image, a video, a replay file, or data. */
-import type { Duration } from "../../core/base/index.ts";
-import { formatDuration } from "../../core/stream/analysis/index.ts";
+import { type Duration, formatDuration } from "../../core/base/index.ts";
 import { formatBytes, formatCount, formatInstant } from "../store/format.text.ts";
 import type { RunRecording } from "../store/index.ts";
 

@@ -1,6 +1,5 @@
 /** Texts around the steps of slow motion. The steps' own words come from `core/history/replay`. */
-import { duration } from "../../core/base/index.ts";
-import { formatDuration } from "../../core/stream/analysis/index.ts";
+import { duration, formatDuration } from "../../core/base/index.ts";
 
 export const slowMotionText = {
   name: "Slow motion",

@@ -1,9 +1,13 @@
 /** What the viewer knows of the logs that a session was made of. The diagnosis supplies it. */
 import type { Instant } from "../../core/base/index.ts";
 import type { NodeGap, TimelineGroups } from "../../core/picture/timeline/index.ts";
-import type { Evidence, Explanation, ReportedHealth } from "../../core/stream/protocol/index.ts";
-import type { Actions } from "./actions.ts";
-import type { AppState } from "./app-store.ts";
+import type { Cluster } from "../../core/stream/cluster/index.ts";
+import type {
+  Evidence,
+  Explanation,
+  Problem,
+  ReportedHealth,
+} from "../../core/stream/protocol/index.ts";
 
 /** A message or a node's change that the page shows, and whose log line can be looked up. */
 export interface ShownFact {
@@ -13,15 +17,29 @@ export interface ShownFact {
   readonly target?: string | undefined;
 }
 
+/** The cluster and its ongoing problems at the instant in view, and how the page writes times. */
+interface ClusterInView {
+  readonly cluster: Cluster;
+  readonly problems: readonly Problem[];
+  readonly formatInstant: (at: Instant) => string;
+}
+
 /** How the header and the timeline show all Raft groups at once. */
 export interface GroupsOverview {
   /** The verdict on all groups at an instant. */
-  readonly statusAt: (state: AppState, now: Instant) => ReportedHealth;
+  readonly statusAt: (view: ClusterInView, now: Instant) => ReportedHealth;
   readonly timeline: TimelineGroups;
 }
 
 /** A line's file and number, counting from 1. */
 export type LogLinePlace = Explanation["evidence"][number];
+
+/** The page's actions that are needed to show a log line. */
+export interface LogLineActions {
+  readonly setTab: (tab: "logs") => void;
+  readonly showLogLine: (line: LogLinePlace) => void;
+  readonly seek: (at: Instant) => void;
+}
 
 interface LogWarning {
   readonly text: string;
@@ -63,9 +81,9 @@ export interface SessionLogs {
   /** Converts a time in `answer` to an instant on the page's timeline. */
   readonly instantOf: (at: number) => Instant;
   /** Opens the log line that a message or a change was read from. */
-  readonly showLineOf: (actions: Actions, fact: ShownFact) => Promise<void>;
+  readonly showLineOf: (actions: LogLineActions, fact: ShownFact) => Promise<void>;
   /** Opens the panel of log lines, at the quoted one if there is one. */
-  readonly showQuote: (actions: Actions, quote?: Evidence) => Promise<void>;
+  readonly showQuote: (actions: LogLineActions, quote?: Evidence) => Promise<void>;
 }
 
 /**

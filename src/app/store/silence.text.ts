@@ -1,6 +1,5 @@
 /** The words for a time in which nothing arrived. The inbox notes them in the event log. */
-import { type Duration, duration } from "../../core/base/index.ts";
-import { formatDuration } from "../../core/stream/analysis/index.ts";
+import { type Duration, duration, formatDuration } from "../../core/base/index.ts";
 
 export const silenceText = {
   wasBehind: (span: Duration) => `This page was behind for ${inSeconds(span)}`,

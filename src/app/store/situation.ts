@@ -5,6 +5,7 @@ import { lastKnownCluster } from "../../core/stream/cluster/index.ts";
 import type { AppState } from "./app-store.ts";
 import { confirmedTime, lastConfirmation } from "./confirmation.ts";
 import { isPictureStale } from "./connection-phase.ts";
+import { instantFormat } from "./instant-format.ts";
 import { lastingDoubt, lastingProblems, sessionProblems } from "./problems.ts";
 import { type Session, problemsTime } from "./session.ts";
 import { splitInView } from "./split-in-view.ts";
@@ -12,12 +13,15 @@ import { splitInView } from "./split-in-view.ts";
 /** The situation at `now`, or the last known one if no message confirms it any more. */
 export function situationInView(state: AppState, now: Instant): Situation {
   const { session, usualPause } = state;
-  const status = session?.logs?.overview?.statusAt(state, now);
+  const lasting = lastingProblems(state, now);
+  const status = session?.logs?.overview?.statusAt(
+    { cluster: state.cluster, problems: lasting, formatInstant: instantFormat(state) },
+    now,
+  );
   const { origin } = state.cluster;
   const cluster =
     status && origin ? { ...state.cluster, origin: { ...origin, status } } : state.cluster;
   const grace = silenceLimits(usualPause).quiet;
-  const lasting = lastingProblems(state, now);
   const at = lastConfirmation(state, now);
   if (at !== undefined) {
     const known = isPictureStale(state, now) ? lastKnownCluster(cluster) : cluster;

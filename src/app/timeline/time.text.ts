@@ -1,6 +1,5 @@
 /** Texts of the playback controls and of the timeline. */
-import type { Duration, Instant } from "../../core/base/index.ts";
-import { formatDuration } from "../../core/stream/analysis/index.ts";
+import { type Duration, type Instant, formatDuration } from "../../core/base/index.ts";
 import {
   formatCount,
   formatInstant,

@@ -1,6 +1,6 @@
 /** Gives components the history of the current session, and moves the playhead to incidents. */
 import { type Instant, START, instant, memoizeWeak } from "../../core/base/index.ts";
-import { EventLogHistory } from "../../core/history/fold/index.ts";
+import { EventLogHistory } from "../../core/history/builder/index.ts";
 import type { Episode } from "../../core/history/episodes/index.ts";
 import {
   type Incident,

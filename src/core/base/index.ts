@@ -20,3 +20,4 @@ export { ADDRESSES_LIMIT, joinAddresses, parseAddresses, splitAddresses } from "
 export { MASK, maskField, maskForms, maskSecrets, mayHoldSecret } from "./secrets.ts";
 export { memoizeWeak } from "./memoize-weak.ts";
 export { cellsIn } from "./table-cells.ts";
+export { formatDuration, formatWholeSeconds } from "./format-duration.ts";

@@ -1,6 +1,5 @@
 /** Gives a finding its words and its next step. */
-import { capital, listOf, displayText, duration } from "../base/index.ts";
-import { formatDuration } from "../stream/analysis/index.ts";
+import { capital, listOf, displayText, duration, formatDuration } from "../base/index.ts";
 import type { Problem } from "../stream/protocol/index.ts";
 import { BACKGROUND, etcdPage } from "./commands.ts";
 import type { Case, KindOfProblem, Occurrence, Setup } from "./finding.ts";

@@ -5,7 +5,7 @@ import { createLayout } from "../../../src/core/picture/layout/index.ts";
 import { INITIAL_CAMERA, createSceneComposer } from "../../../src/core/picture/scene/index.ts";
 import type { EventLog } from "../../../src/core/stream/event-log/index.ts";
 import type { AppStore } from "../../../src/app/store/index.ts";
-import { EventLogHistory } from "../../../src/core/history/fold/index.ts";
+import { EventLogHistory } from "../../../src/core/history/builder/index.ts";
 import { connectionOf } from "../../../src/app/ui/status/index.ts";
 
 /** Summarises the picture; one composer for all calls, as in the page, must not change it. */

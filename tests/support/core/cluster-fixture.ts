@@ -1,5 +1,5 @@
 /** A cluster that tests feed with messages, with its event log and history. */
-import { EventLogHistory } from "../../../src/core/history/fold/index.ts";
+import { EventLogHistory } from "../../../src/core/history/builder/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import {
   EMPTY_CLUSTER,

@@ -1,5 +1,5 @@
 /** The page without its picture: it receives messages as in the browser, and makes its claims. */
-import { EventLogHistory } from "../../../src/core/history/fold/index.ts";
+import { EventLogHistory } from "../../../src/core/history/builder/index.ts";
 import { type Instant, instant, ok } from "../../../src/core/base/index.ts";
 import {
   episodesOf,

@@ -1,6 +1,5 @@
 /** Texts of the comparison with other exporters. */
-import type { Duration } from "../../../core/base/index.ts";
-import { formatDuration } from "../../../core/stream/analysis/index.ts";
+import { type Duration, formatDuration } from "../../../core/base/index.ts";
 import { formatCount } from "../../store/format.text.ts";
 
 export const exportersText = {

@@ -3,7 +3,7 @@ import { useCallback, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { displayText, requireValue } from "../../../core/base/index.ts";
 import { actionOf, shortcutOf } from "../../keys/key-table.ts";
-import { COMPARISON_KEYS, TIME_KEYS } from "../../keys/keys.ts";
+import { COMPARISON_KEYS, PLAYBACK_KEYS } from "../../keys/keys.ts";
 import { Button } from "../../ui/controls/index.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";
 import { type PaneApp, type TimeMarker, instantFormat } from "../../store/index.ts";
@@ -145,7 +145,7 @@ export function StepButton(props: {
   onClick: () => void;
 }) {
   const { step, onClick } = props;
-  const keys = shortcutOf([...COMPARISON_KEYS, ...TIME_KEYS], step);
+  const keys = shortcutOf([...COMPARISON_KEYS, ...PLAYBACK_KEYS], step);
   const title = `${sideBySideText[`${step}Hint`]} (${keys})`;
   return (
     <Button aria-keyshortcuts={keys} title={title} onClick={onClick}>

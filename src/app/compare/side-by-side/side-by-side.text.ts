@@ -1,7 +1,6 @@
 /** Texts of two recordings side by side. */
-import { countOf, duration } from "../../../core/base/index.ts";
+import { countOf, duration, formatDuration } from "../../../core/base/index.ts";
 import { DIVERGENCES_LIMIT, type LocatedInstant } from "../../../core/history/compare/index.ts";
-import { formatDuration } from "../../../core/stream/analysis/index.ts";
 import type { DivergenceView } from "./divergence-navigator.ts";
 import type { PairView } from "./pair-view.ts";
 

@@ -1,6 +1,6 @@
 /** Finds when the current problem-free period began. */
 import { type Instant, instant } from "../../../core/base/index.ts";
-import type { EventLogHistory } from "../../../core/history/fold/index.ts";
+import type { EventLogHistory } from "../../../core/history/builder/index.ts";
 import { isHandover } from "../../../core/history/episodes/index.ts";
 import { kindOf } from "../../../core/history/incidents/index.ts";
 import { standingOf } from "../../../core/stream/analysis/index.ts";

@@ -1,5 +1,5 @@
 /** Header, cards and figures of streams that leave something open. */
-import { STATUS_BY_PRIORITY, EventLogHistory } from "../../../core/history/fold/index.ts";
+import { STATUS_BY_PRIORITY, EventLogHistory } from "../../../core/history/builder/index.ts";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { PastObserver } from "../../../core/history/playhead/index.ts";

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { spanOf, windowWith } from "../../../core/picture/axis/time-window.ts";
+import { spanOf, windowPlacing } from "../../../core/picture/axis/time-window.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { type TimelineSituation, MovingWindow, RedrawInterval } from "./moving-window.ts";
 import { createTimelineState } from "./timeline-state.ts";
-import { EventLogHistory } from "../../../core/history/fold/index.ts";
+import { EventLogHistory } from "../../../core/history/builder/index.ts";
 
 const COLUMNS = 1_000;
 
@@ -22,9 +22,9 @@ function opened(hasNow = true) {
 
 it("shows all of a young source, and later the last minute, up to the present", () => {
   const { moving, at } = opened();
-  expect(moving.at(at(3_000))).toEqual(windowWith(-2_000, 0, 5_000));
-  expect(moving.at(at(20_000))).toEqual(windowWith(0, 0, 20_000));
-  expect(moving.at(at(600_000))).toEqual(windowWith(540_000, 0, 60_000));
+  expect(moving.at(at(3_000))).toEqual(windowPlacing(-2_000, 0, 5_000));
+  expect(moving.at(at(20_000))).toEqual(windowPlacing(0, 0, 20_000));
+  expect(moving.at(at(600_000))).toEqual(windowPlacing(540_000, 0, 60_000));
   // Less than a pixel: the same picture.
   expect(moving.at(at(600_010))).toEqual(moving.at(at(600_001)));
 });
@@ -43,22 +43,22 @@ it("stands still once the viewer looks back, until the picture is live again", (
   expect(paused.to).toBeCloseTo(20_900, -2);
   expect(moving.at(at(40_000, 20_900))).toEqual(paused);
   expect(moving.at(at(40_000, 3_000))).toEqual(paused);
-  expect(moving.at(at(50_000))).toEqual(windowWith(0, 0, 50_000));
+  expect(moving.at(at(50_000))).toEqual(windowPlacing(0, 0, 50_000));
 });
 
 it("stays where the viewer put it, in the past, until the picture is live again", () => {
   const { moving, at } = opened();
   moving.at(at(600_000));
-  moving.set(windowWith(100_000, 0, 50_000), 600_000);
+  moving.set(windowPlacing(100_000, 0, 50_000), 600_000);
   expect(moving.at(at(605_000)).from).toBe(100_000);
   expect(moving.at(at(610_000, 120_000)).from).toBe(100_000);
-  expect(moving.at(at(620_000))).toEqual(windowWith(570_000, 0, 50_000));
+  expect(moving.at(at(620_000))).toEqual(windowPlacing(570_000, 0, 50_000));
 });
 
 it("stands still where the viewer zooms in the past, with the present in view", () => {
   const { moving, at } = opened();
   moving.at(at(30_000, 10_000));
-  const zoomed = windowWith(5_000, 0, 26_000);
+  const zoomed = windowPlacing(5_000, 0, 26_000);
   moving.set(zoomed, 30_000);
   expect(moving.at(at(30_500, 10_000))).toEqual(zoomed);
   moving.set(zoomed, 30_500, true);
@@ -67,7 +67,7 @@ it("stands still where the viewer zooms in the past, with the present in view", 
 
 it("goes with the instant that is shown while that is played", () => {
   const { moving, at } = opened();
-  moving.set(windowWith(100_000, 0, 50_000), 600_000);
+  moving.set(windowPlacing(100_000, 0, 50_000), 600_000);
   for (let playhead = 120_000; playhead < 400_000; playhead += 1_000) {
     const { from, to } = moving.at(at(600_000, playhead));
     expect(from).toBeLessThanOrEqual(playhead);
@@ -78,7 +78,7 @@ it("goes with the instant that is shown while that is played", () => {
 it("that shows all goes on showing all, and is not fitted again for each message", () => {
   const { moving, at } = opened();
   moving.at(at(100_000));
-  moving.set(windowWith(-5_000, 0, 110_000), 100_000, true);
+  moving.set(windowPlacing(-5_000, 0, 110_000), 100_000, true);
   const spans = new Set<number>();
   for (let present = 100_000; present < 200_000; present += 100) {
     const { from, to } = moving.at(at(present));
@@ -95,8 +95,8 @@ it("shows all of a recording while it is read, until the viewer moves it", () =>
     const { from, to } = moving.at(at(read, 0));
     expect([from < 0, to > read]).toEqual([true, true]);
   }
-  moving.set(windowWith(1_000, 0, 5_000), 3_600_000);
-  expect(moving.at(at(3_600_000, 2_000))).toEqual(windowWith(1_000, 0, 5_000));
+  moving.set(windowPlacing(1_000, 0, 5_000), 3_600_000);
+  expect(moving.at(at(3_600_000, 2_000))).toEqual(windowPlacing(1_000, 0, 5_000));
 });
 
 it("moves to an incident that is out of view, and is longer only if it must be", () => {
@@ -114,7 +114,7 @@ it("moves to an incident that is out of view, and is longer only if it must be",
 
 it("moves once a second while live, and sleeps while nothing that is seen moves", () => {
   const { at } = opened();
-  const window = windowWith(0, 0, 180_000);
+  const window = windowPlacing(0, 0, 180_000);
   const live = new RedrawInterval();
   live.next(1_000, window, at(30_000));
   expect(live.next(2_000, window, at(31_000))).toBe(1_000);

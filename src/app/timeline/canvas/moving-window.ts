@@ -13,7 +13,7 @@ import {
   spanOf,
   panToShow,
   windowOver,
-  windowWith,
+  windowPlacing,
   zoomWindow,
 } from "../../../core/picture/axis/time-window.ts";
 import type { TimelineRange } from "../../../core/picture/timeline/index.ts";
@@ -106,7 +106,7 @@ function followed(
   const age = clamp(liveTime - bounds.from, LEAST_SPAN_MS, LIVE_SPAN_MS);
   const span = isMovedByViewer && window !== undefined ? spanOf(window) : age;
   const column = span / Math.max(1, columns);
-  return windowWith(Math.ceil(liveTime / column) * column, 1, span);
+  return windowPlacing(Math.ceil(liveTime / column) * column, 1, span);
 }
 
 function grown(window: TimeWindow, { bounds, liveTime }: TimelineSituation): TimeWindow {

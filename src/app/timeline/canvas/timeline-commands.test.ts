@@ -1,16 +1,16 @@
 import { describe, expect, it } from "vitest";
-import { spanOf, windowWith } from "../../../core/picture/axis/time-window.ts";
+import { spanOf, windowPlacing } from "../../../core/picture/axis/time-window.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { runCommand, commandOfKey } from "./timeline-commands.ts";
 import { createTimelineState, renameChosenMarker } from "./timeline-state.ts";
-import { EventLogHistory } from "../../../core/history/fold/index.ts";
+import { EventLogHistory } from "../../../core/history/builder/index.ts";
 
 /** A timeline over ten minutes, with the keys as its only input. */
 function opened() {
   const state = createTimelineState(new EventLogHistory(createEventLog()));
   const seeks: (number | "newest")[] = [];
   const loops: unknown[] = [];
-  let window = windowWith(100_000, 0, 100_000);
+  let window = windowPlacing(100_000, 0, 100_000);
   let playheadTime: number | undefined = 150_000;
   const press = (key: string, shift = false): void => {
     const gesture = commandOfKey({ key, shiftKey: shift });

@@ -1,6 +1,6 @@
-import { EventLogHistory } from "../../../core/history/fold/index.ts";
+import { EventLogHistory } from "../../../core/history/builder/index.ts";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { windowWith } from "../../../core/picture/axis/time-window.ts";
+import { windowPlacing } from "../../../core/picture/axis/time-window.ts";
 import { instant } from "../../../core/base/index.ts";
 import {
   type ClusterChange,
@@ -55,7 +55,7 @@ function composed(isExpected = false) {
       Infinity,
       () => isExpected,
     ),
-    window: windowWith(-10_000, 0, 60_000),
+    window: windowPlacing(-10_000, 0, 60_000),
     size: SIZE,
     liveTime: 40_000,
     markers: [],

@@ -1,13 +1,13 @@
 import { describe, expect, it } from "vitest";
 import { FakeHost } from "../../../../tests/support/app/fake-host.ts";
-import { fullWindow, spanOf, windowWith } from "../../../core/picture/axis/time-window.ts";
+import { fullWindow, spanOf, windowPlacing } from "../../../core/picture/axis/time-window.ts";
 import { problem } from "../../../../tests/support/core/problem-fixture.ts";
 import { createTimelineScene } from "../../../core/picture/timeline/index.ts";
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { listenToPointer } from "../../graph/stage/index.ts";
 import { timelineIntents } from "./timeline-pointer.ts";
 import { createTimelineState } from "./timeline-state.ts";
-import { EventLogHistory } from "../../../core/history/fold/index.ts";
+import { EventLogHistory } from "../../../core/history/builder/index.ts";
 
 const AXIS_Y = 100;
 const CRASH = problem("crash", "a", 0);
@@ -17,7 +17,7 @@ function opened() {
   const host = new FakeHost();
   const state = createTimelineState(new EventLogHistory(createEventLog()));
   const seen = {
-    window: windowWith(100_000, 0, 100_000),
+    window: windowPlacing(100_000, 0, 100_000),
     seeks: [] as (number | "live")[],
     hoverX: undefined as number | undefined,
     opened: [] as string[],
@@ -125,7 +125,7 @@ describe("the wheel on the timeline", () => {
   it("zooms around the pointer, from 5 ms to all of the history", () => {
     const { host, seen } = opened();
     host.act("wheel", 850, 20, { ...still, deltaY: -100_000 });
-    expect(seen.window).toEqual(windowWith(175_000, 0.75, 5));
+    expect(seen.window).toEqual(windowPlacing(175_000, 0.75, 5));
     host.act("wheel", 850, 20, { ...still, deltaY: 100_000 });
     expect(spanOf(seen.window)).toBeCloseTo(spanOf(fullWindow({ from: 0, to: 600_000 })));
     expect(seen.window.from).toBeLessThanOrEqual(0);
@@ -135,9 +135,9 @@ describe("the wheel on the timeline", () => {
   it("pans when it is turned sideways or with Shift", () => {
     const { host, seen } = opened();
     host.act("wheel", 850, 20, { ...still, deltaX: 250 });
-    expect(seen.window).toEqual(windowWith(125_000, 0, 100_000));
+    expect(seen.window).toEqual(windowPlacing(125_000, 0, 100_000));
     host.act("wheel", 850, 20, { ...still, deltaY: 250, shiftKey: true });
-    expect(seen.window).toEqual(windowWith(150_000, 0, 100_000));
+    expect(seen.window).toEqual(windowPlacing(150_000, 0, 100_000));
   });
 });
 

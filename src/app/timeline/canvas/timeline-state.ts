@@ -20,7 +20,7 @@ import {
 } from "../../../core/picture/timeline/index.ts";
 import type { TimeWindow } from "../../../core/picture/axis/time-window.ts";
 import type { Problem } from "../../../core/stream/protocol/index.ts";
-import type { EventLogHistory } from "../../../core/history/fold/index.ts";
+import type { EventLogHistory } from "../../../core/history/builder/index.ts";
 import type { Attachments } from "../../store/index.ts";
 
 export interface TimelineSource {

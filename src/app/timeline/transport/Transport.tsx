@@ -4,7 +4,7 @@
  */
 import { type ReactNode, type RefObject, useLayoutEffect, useState } from "react";
 import { shortcutOf } from "../../keys/key-table.ts";
-import { TIME_KEYS } from "../../keys/keys.ts";
+import { PLAYBACK_KEYS } from "../../keys/keys.ts";
 import { Button, Icon } from "../../ui/controls/index.ts";
 import { MenuButton } from "../../ui/MenuButton.tsx";
 import type { MenuGroup, MenuItem } from "../../ui/MenuList.tsx";
@@ -85,7 +85,7 @@ function Tools({ fitting, controls, tools, menu }: TransportProps) {
     const rewind = {
       id: "rewind",
       label: timeText.rewind,
-      keys: shortcutOf(TIME_KEYS, "rewind"),
+      keys: shortcutOf(PLAYBACK_KEYS, "rewind"),
       isChecked: speed.speed < 0,
       onChoose: () => controls.rewind(),
     };
@@ -131,7 +131,7 @@ function overflowItems(fitting: FittingControls, speed: SpeedProps, loop: LoopIt
   const step = (action: "previousMessage" | "nextMessage", by: 1 | -1): MenuItem => ({
     id: action,
     label: timeText[action],
-    keys: shortcutOf(TIME_KEYS, action),
+    keys: shortcutOf(PLAYBACK_KEYS, action),
     onChoose: () => controls.step(by, "message"),
   });
   const items: MenuItem[] = [];
@@ -197,7 +197,7 @@ function speedGroups({ time, speed, most = Infinity }: SpeedProps): readonly Men
         {
           id: "backwards",
           label: timeText.rewind,
-          keys: shortcutOf(TIME_KEYS, "rewind"),
+          keys: shortcutOf(PLAYBACK_KEYS, "rewind"),
           isChecked: speed < 0,
           onChoose: () => time.rewind(),
         },

@@ -1,14 +1,14 @@
 /** The buttons that play and step. */
 import type { StepUnit } from "../../../core/history/playhead/index.ts";
 import { type KeyAction, shortcutOf } from "../../keys/key-table.ts";
-import { TIME_KEYS } from "../../keys/keys.ts";
+import { PLAYBACK_KEYS } from "../../keys/keys.ts";
 import { timeText } from "../time.text.ts";
 import { Button, LabelledButton } from "../../ui/controls/index.ts";
 import type { TimeControls } from "./time-controls.ts";
 import { type ToolIcon, TransportIcon } from "./TransportIcon.tsx";
 import type { ComponentProps } from "react";
 
-type StepKeyAction = Extract<KeyAction<typeof TIME_KEYS>, `${"previous" | "next"}${string}`>;
+type StepKeyAction = Extract<KeyAction<typeof PLAYBACK_KEYS>, `${"previous" | "next"}${string}`>;
 
 const STEPS = {
   previousChange: ["first", -1, "change"],
@@ -42,7 +42,7 @@ export function TransportButtons(props: {
       <ToolButton
         icon={icon}
         label={label}
-        keys={shortcutOf(TIME_KEYS, action)}
+        keys={shortcutOf(PLAYBACK_KEYS, action)}
         // Uses `aria-disabled`, so that the button keeps the focus on reaching the newest instant.
         aria-disabled={isDisabled}
         onClick={() => !isDisabled && time.step(by, unit)}
@@ -56,8 +56,8 @@ export function TransportButtons(props: {
       <Button
         className="button play"
         aria-label={isPlaying ? pause : play}
-        aria-keyshortcuts={shortcutOf(TIME_KEYS, "toggle")}
-        title={`${isPlaying ? pause : play} (${shortcutOf(TIME_KEYS, "toggle")})`}
+        aria-keyshortcuts={shortcutOf(PLAYBACK_KEYS, "toggle")}
+        title={`${isPlaying ? pause : play} (${shortcutOf(PLAYBACK_KEYS, "toggle")})`}
         onClick={() => time.toggle()}
       >
         <TransportIcon icon={isPlaying ? "pause" : "play"} />

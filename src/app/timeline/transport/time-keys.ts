@@ -5,7 +5,7 @@
 import { useLayoutEffect } from "react";
 import { digitOf, hasModifier } from "../../keys/key-press.ts";
 import { type KeyAction, actionOf } from "../../keys/key-table.ts";
-import { SEEK_KEYS, TIMELINE_KEYS, TIME_KEYS } from "../../keys/keys.ts";
+import { SEEK_KEYS, TIMELINE_KEYS, PLAYBACK_KEYS } from "../../keys/keys.ts";
 import type { TimeControls } from "./time-controls.ts";
 
 const SKIP_MS = 5_000;
@@ -14,11 +14,11 @@ const FAR_SKIP_MS = 30_000;
 /** Says which area the focused element is in; undefined where the playback keys don't work. */
 type FocusAreaOf = (target: HTMLElement) => "picture" | "controls" | undefined;
 
-type TimeKeyActions<Table extends typeof TIME_KEYS | typeof SEEK_KEYS> = Readonly<
+type TimeKeyActions<Table extends typeof PLAYBACK_KEYS | typeof SEEK_KEYS> = Readonly<
   Record<KeyAction<Table>, (time: TimeControls, key: string) => void>
 >;
 
-const TIME_ACTIONS: TimeKeyActions<typeof TIME_KEYS> = {
+const TIME_ACTIONS: TimeKeyActions<typeof PLAYBACK_KEYS> = {
   toggle: (time) => time.toggle(),
   previousMessage: (time) => time.step(-1, "message"),
   nextMessage: (time) => time.step(1, "message"),
@@ -84,7 +84,7 @@ export function runTimeKey(
   time: TimeControls,
 ): boolean {
   const seek = area === "controls" ? seekActionOf(event) : undefined;
-  const anywhere = actionOf(TIME_KEYS, event);
+  const anywhere = actionOf(PLAYBACK_KEYS, event);
   if (seek !== undefined) SEEK_ACTIONS[seek](time, digitOf(event) ?? event.key);
   else if (anywhere !== undefined) TIME_ACTIONS[anywhere](time, event.key);
   return (seek ?? anywhere) !== undefined;
@@ -93,7 +93,7 @@ export function runTimeKey(
 /** A sign in the row of digits keeps its own meaning, such as "-" on a French keyboard's 6. */
 function seekActionOf(event: KeyboardEvent): KeyAction<typeof SEEK_KEYS> | undefined {
   const action = actionOf(SEEK_KEYS, event);
-  const other = actionOf(TIME_KEYS, event) ?? actionOf(TIMELINE_KEYS, event);
+  const other = actionOf(PLAYBACK_KEYS, event) ?? actionOf(TIMELINE_KEYS, event);
   return action === "seekTenth" && other !== undefined ? undefined : action;
 }
 

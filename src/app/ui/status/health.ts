@@ -1,11 +1,6 @@
 /** Describes the cluster's health for the header, for exported files and for embedding pages. */
-import { type Duration, type Instant, since } from "../../../core/base/index.ts";
-import {
-  type Health,
-  formatDuration,
-  healthOf,
-  type Situation,
-} from "../../../core/stream/analysis/index.ts";
+import { type Duration, type Instant, since, formatDuration } from "../../../core/base/index.ts";
+import { type Health, healthOf, type Situation } from "../../../core/stream/analysis/index.ts";
 import { statusLineText } from "./status-line.text.ts";
 import { lastConfirmation, type AppState, situationInView } from "../../store/index.ts";
 

@@ -1,4 +1,4 @@
-import { STATUS_BY_PRIORITY, EventLogHistory } from "../../../core/history/fold/index.ts";
+import { STATUS_BY_PRIORITY, EventLogHistory } from "../../../core/history/builder/index.ts";
 import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { Timeline } from "../../../core/picture/timeline/index.ts";

@@ -1,10 +1,15 @@
 /** Builds the header's text for the instant in view: when it is, what the state is, and why. */
-import { type Duration, type Instant, capital, since } from "../../../core/base/index.ts";
+import {
+  type Duration,
+  type Instant,
+  capital,
+  since,
+  formatDuration,
+  formatWholeSeconds,
+} from "../../../core/base/index.ts";
 import {
   type ClusterState,
   type WorstTrouble,
-  formatDuration,
-  formatWholeSeconds,
   freshnessOf,
   isFromLogs,
   type Situation,

@@ -1,10 +1,17 @@
 /** Looks for problems in a stream of frames, whether from a file or from a live exporter. */
-import { type Instant, START, countOf, instant, since } from "../../../core/base/index.ts";
+import {
+  type Instant,
+  START,
+  countOf,
+  instant,
+  since,
+  formatDuration,
+} from "../../../core/base/index.ts";
 import { MessageHistory } from "../../../core/history/intake/index.ts";
 import type { Incident } from "../../../core/history/incidents/index.ts";
 import { RaftRules, type TestResult } from "../rules/index.ts";
 import type { Violation } from "../../../core/history/violations/violation.ts";
-import { formatDuration, sourceFreshness } from "../../../core/stream/analysis/index.ts";
+import { sourceFreshness } from "../../../core/stream/analysis/index.ts";
 import { LEADER_KINDS, isInferred } from "../printed/index.ts";
 import {
   type Frame,
@@ -206,7 +213,7 @@ export class StreamCheck {
     if (message.type === "event" && this.#hasBeginning && LEADER_KINDS.has(message.details))
       this.#senders.add(message.source);
     if (message.type === "event") this.#roles.onEvent(message);
-    const { tracks } = this.#history.fold;
+    const { tracks } = this.#history.builder;
     this.#history.add(message, at, (change) => {
       const isOneInstance = this.#rules.instances?.reportsInOrder(change.after?.uuid ?? "") ?? true;
       if (!isOurs) this.#roles.check(change, tracks, isOneInstance);
@@ -236,14 +243,14 @@ export class StreamCheck {
     const isReported = !("type" in (proved?.proof?.at(-1)?.message ?? {}));
     const isProved = proved?.level === "wrong" && proved.at === begin && isReported;
     if (end - begin < HAND_OVER_MS || (this.#isJudgedByTerms && !isProved)) return;
-    const names = leaders.slice(0, 5).map((id) => this.#history.fold.tracks.nodes.get(id)?.name);
+    const names = leaders.slice(0, 5).map((id) => this.#history.builder.tracks.nodes.get(id)?.name);
     const span = `${incident.wasOutOfSight ? "at least " : ""}${formatDuration(since(begin, end))}`;
     const isThroughout = incident.beganUnseen === true && incident.cutOff === true;
     const isBrief = end - begin < LATE_REPORT_MS && !isThroughout;
     const mayBeLate = isBrief && !this.#rules.isInOrder && incident.sameTerm === undefined;
     // If members report terms, a role without one comes from a peer, and may belong to any term.
     const isHearsay =
-      this.#history.fold.tracks.hasTerms &&
+      this.#history.builder.tracks.hasTerms &&
       !this.#rules.isInOrder &&
       incident.sameTerm === undefined;
     let why = "";

@@ -15,7 +15,7 @@ import {
   decode,
   encode,
   numberOf,
-  own,
+  ownField,
   raftFacts,
   optionalText,
 } from "../../../core/stream/protocol/index.ts";
@@ -77,13 +77,13 @@ export function readLine(line: string): PrintedLine | undefined {
   const text = line.slice(line.indexOf("{"));
   const json = parseJson(text);
   if (!isObject(json)) return undefined;
-  if (TYPES.has(own(json, "type")) && isObject(own(json, "data"))) {
+  if (TYPES.has(ownField(json, "type")) && isObject(ownField(json, "data"))) {
     const [read] = decode(text);
     return { wire: text.trimEnd(), ...(read?.ok === true && { message: read.value }) };
   }
   const found = membersLine(json) ?? markLine(json) ?? nodeLine(json) ?? eventLine(json);
   if (found?.message === undefined) return undefined;
-  const instance = numberOf(own(json, "instance"));
+  const instance = numberOf(ownField(json, "instance"));
   const message = { ...found.message, ...timeOf(json) };
   return { ...found, message, ...(instance !== undefined && { instance }) };
 }
@@ -106,9 +106,9 @@ function markLine(json: JsonObject): PrintedLine | undefined {
 }
 
 function nodeLine(json: JsonObject): PrintedLine | undefined {
-  const name = readNodeName(own(json, "node"));
+  const name = readNodeName(ownField(json, "node"));
   if (name === undefined) return undefined;
-  const role = optionalText(own(json, "role"))?.toLowerCase();
+  const role = optionalText(ownField(json, "role"))?.toLowerCase();
   const state = role === "down" || role === "stopped" ? "inactive" : role;
   const facts: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(json)) {
@@ -157,8 +157,8 @@ function eventLine(json: JsonObject): PrintedLine | undefined {
  * `level`, which marks ordinary log output.
  */
 function unnamedKind(payload: JsonObject, fields: RaftFields): string | undefined {
-  if (!fields.has("term") || own(payload, "level") !== undefined) return undefined;
-  const [name = "message"] = KIND_KEYS.flatMap((key) => optionalText(own(payload, key)) ?? []);
+  if (!fields.has("term") || ownField(payload, "level") !== undefined) return undefined;
+  const [name = "message"] = KIND_KEYS.flatMap((key) => optionalText(ownField(payload, key)) ?? []);
   return name;
 }
 
@@ -177,7 +177,7 @@ const EARLIEST = 1e12;
 const LATEST = 4.1e12;
 
 function timeOf(json: JsonObject): { readonly ts?: number } {
-  const time = own(json, "ts") ?? own(json, "time");
+  const time = ownField(json, "ts") ?? ownField(json, "time");
   // oxlint-disable-next-line no-restricted-globals -- it only computes, and reads no clock
   const ts = numberOf(time) ?? Date.parse(optionalText(time) ?? "");
   if (!Number.isFinite(ts)) return {};

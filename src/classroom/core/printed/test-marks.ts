@@ -7,7 +7,7 @@ import {
   type EventMessage,
   type Message,
   numberOf,
-  own,
+  ownField,
   optionalText,
 } from "../../../core/stream/protocol/index.ts";
 
@@ -66,17 +66,19 @@ export function testMarkOf(message: Message): TestMark | undefined {
 }
 
 export function markIn(json: JsonObject): TestMark | undefined {
-  const node = readNodeName(own(json, "node") ?? own(json, "from"));
+  const node = readNodeName(ownField(json, "node") ?? ownField(json, "from"));
   if (node !== undefined) return nodeMarkIn(json, node);
   const keys = Object.keys(json).filter((key) => !EXTRA_FIELDS.has(key));
   const [key = "passed"] = keys;
-  const value = own(json, key);
+  const value = ownField(json, key);
   if (keys.length > 1 || value === undefined) return undefined;
   const text = displayText(readNodeName(value) ?? "", TEXT_LIMIT);
-  const passed = own(json, "passed");
+  const passed = ownField(json, "passed");
   switch (key) {
     case "test":
-      return readNodeNames(own(json, "members")).length > 0 ? { type: key, name: text } : undefined;
+      return readNodeNames(ownField(json, "members")).length > 0
+        ? { type: key, name: text }
+        : undefined;
     case "start":
     case "stop":
       return text === "" ? undefined : { type: key, node: readNodeName(value) ?? "" };
@@ -96,18 +98,19 @@ export function markIn(json: JsonObject): TestMark | undefined {
 }
 
 function nodeMarkIn(json: JsonObject, node: string): TestMark | undefined {
-  if (own(json, "role") !== undefined || own(json, "kind") !== undefined) return undefined;
-  const index = numberOf(own(json, "applied"));
-  const call = numberOf(own(json, "call"));
-  const command = own(json, "command");
-  const isReceived = own(json, "received");
+  if (ownField(json, "role") !== undefined || ownField(json, "kind") !== undefined)
+    return undefined;
+  const index = numberOf(ownField(json, "applied"));
+  const call = numberOf(ownField(json, "call"));
+  const command = ownField(json, "command");
+  const isReceived = ownField(json, "received");
   if (index !== undefined) {
-    const isSnapshot = own(json, "snapshot") === true;
+    const isSnapshot = ownField(json, "snapshot") === true;
     const what = command === undefined ? {} : { command: JSON.stringify(command) };
     return { type: "applied", node, index, ...what, isSnapshot };
   }
   if (call !== undefined && typeof isReceived === "boolean")
     return { type: "received", node, call, isReceived };
-  const isInstance = own(json, "instance") !== undefined && Object.keys(json).length === 2;
+  const isInstance = ownField(json, "instance") !== undefined && Object.keys(json).length === 2;
   return isInstance ? { type: "instance", node } : undefined;
 }

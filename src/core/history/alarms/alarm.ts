@@ -1,6 +1,12 @@
 /** An alarm is an incident that has lasted long enough. Each kind of incident says how long. */
-import { type Duration, type Instant, duration, median, since } from "../../base/index.ts";
-import { formatWholeSeconds } from "../../stream/analysis/index.ts";
+import {
+  type Duration,
+  type Instant,
+  duration,
+  median,
+  since,
+  formatWholeSeconds,
+} from "../../base/index.ts";
 import {
   type AlarmText,
   type Incident,

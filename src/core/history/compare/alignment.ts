@@ -1,6 +1,5 @@
 /** Aligns two recordings on one clock, and finds where an instant lies in each. */
-import { formatDuration } from "../../stream/analysis/index.ts";
-import { type Instant, duration, instant } from "../../base/index.ts";
+import { type Instant, duration, instant, formatDuration } from "../../base/index.ts";
 
 export interface RecordingSpan {
   /** When the recording begins, in Unix milliseconds; undefined if it does not say. */

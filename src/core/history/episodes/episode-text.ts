@@ -1,6 +1,6 @@
 /** Writes the card of an episode: its title and timed steps. `episode-sentence.ts` has its sentence. */
-import { type Instant, duration } from "../../base/index.ts";
-import { formatDuration, stopsWrites } from "../../stream/analysis/index.ts";
+import { type Instant, duration, formatDuration } from "../../base/index.ts";
+import { stopsWrites } from "../../stream/analysis/index.ts";
 import type { Explanation } from "../../stream/protocol/index.ts";
 import {
   type GroupContext,

@@ -6,7 +6,7 @@ import { type Origin, decode } from "../../stream/protocol/index.ts";
 import { captureFrames, createClusterFixture } from "../../../../tests/support/core/index.ts";
 import { episodesOf, episodeSentence, episodeSteps, episodeTitle } from "./index.ts";
 import { parseRecording } from "../../../../tests/support/core/parse-recording.ts";
-import { EventLogHistory } from "../fold/index.ts";
+import { EventLogHistory } from "../builder/index.ts";
 
 type Fixture = ReturnType<typeof createClusterFixture>;
 

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { OTHER_KINDS, SPANS_LIMIT } from "../fold/series.ts";
+import { OTHER_KINDS, SPANS_LIMIT } from "../builder/series.ts";
 import { duration, instant } from "../../base/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { captureFrames } from "../../../../tests/support/core/index.ts";

@@ -1,5 +1,5 @@
 /** Turns a series into lines to plot: messages a second, by kind, and active nodes. */
-import type { Series } from "../fold/index.ts";
+import type { Series } from "../builder/index.ts";
 
 interface PlotKind {
   readonly kind: string;

@@ -8,7 +8,7 @@ import {
   since,
   sumOf,
 } from "../../base/index.ts";
-import type { Leadership, EventLogHistory } from "../fold/index.ts";
+import type { Leadership, EventLogHistory } from "../builder/index.ts";
 import type { Incident } from "../incidents/index.ts";
 
 export interface SummaryFigures {

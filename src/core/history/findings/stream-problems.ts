@@ -23,7 +23,7 @@ import {
   habitsOf,
   originTraits,
 } from "../../stream/protocol/index.ts";
-import type { EventLogHistory } from "../fold/index.ts";
+import type { EventLogHistory } from "../builder/index.ts";
 import type { Absence, Incident } from "../incidents/index.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
 import type { StreamFindings } from "./stream-findings.ts";

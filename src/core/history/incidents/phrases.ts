@@ -1,6 +1,5 @@
 /** Phrases that the kinds of incident share. */
-import { type Duration, type Instant, listOf } from "../../base/index.ts";
-import { formatDuration } from "../../stream/analysis/index.ts";
+import { type Duration, type Instant, listOf, formatDuration } from "../../base/index.ts";
 import type { IncidentBase, MessageLosses, RankedStep, SentenceContext } from "./incident.ts";
 
 export const CAUSE_UNKNOWN = "The cause is unknown.";

@@ -1,6 +1,6 @@
 /**
  * Builds the history of a stream for the commands, which read each message once and don't store it.
- * Messages go through the same intake as in the page. Each change goes to the `HistoryFold` at
+ * Messages go through the same intake as in the page. Each change goes to the `HistoryBuilder` at
  * once, whereas the page reads the changes from its event log later.
  */
 import { type Instant, START, instant, ok } from "../../base/index.ts";
@@ -13,7 +13,7 @@ import {
 import { createEventLog } from "../../stream/event-log/index.ts";
 import type { Observer } from "../../stream/observer/index.ts";
 import { type DecodeResult, type Message, electionKindOf } from "../../stream/protocol/index.ts";
-import { HistoryFold } from "../fold/index.ts";
+import { HistoryBuilder } from "../builder/index.ts";
 import type { Incident } from "../incidents/index.ts";
 import { Intake, type IntakeListener, type IntakeOptions } from "./intake.ts";
 
@@ -34,7 +34,7 @@ const AS_REPORTED: Options = { isLiteral: true, shouldJudge: () => false };
 export class MessageHistory {
   readonly intake: Intake;
   readonly observer: Observer;
-  readonly fold: HistoryFold;
+  readonly builder: HistoryBuilder;
   readonly #afterMessage: IntakeListener["afterMessage"];
   #onChange: IntakeListener["onChange"];
   #seq = 0;
@@ -42,7 +42,7 @@ export class MessageHistory {
 
   constructor(onIncident?: (incident: Incident) => void, options: Options = AS_REPORTED) {
     const steps: IntakeListener = {
-      onSilence: (since, at) => this.fold.silence(this.#takeSeq(), since, at),
+      onSilence: (since, at) => this.builder.silence(this.#takeSeq(), since, at),
       onChange: (change) => this.#addChange(change),
       afterMessage: (message, at) => this.#addMessage(message, at),
     };
@@ -52,13 +52,13 @@ export class MessageHistory {
       options,
     );
     this.observer = this.intake.observer;
-    this.fold = new HistoryFold(onIncident);
+    this.builder = new HistoryBuilder(onIncident);
     this.#afterMessage = options.afterMessage;
     this.observer.setStatus({ type: "open", at: START });
   }
 
   /**
-   * Takes in one frame. `onChange` is called for each changed node, after the fold has the change.
+   * Takes in one frame. `onChange` is called for each changed node, after the builder has it.
    */
   receive(
     frame: readonly DecodeResult[],
@@ -77,18 +77,18 @@ export class MessageHistory {
   connection(at: Instant, state: "open" | "lost" | "ended"): void {
     this.#at = at;
     this.observer.setStatus({ type: state, at });
-    this.fold.connection(this.#takeSeq(), at, state);
+    this.builder.connection(this.#takeSeq(), at, state);
     // Events from before a gap say nothing about a partition after it.
     if (state !== "ended") this.intake.eventLog.forgetBefore(at);
   }
 
   /** Returns the history so far, including the changes of the last instant. */
-  read(): HistoryFold {
-    this.fold.advance(instant(this.#at + 0.001));
-    return this.fold;
+  read(): HistoryBuilder {
+    this.builder.advance(instant(this.#at + 0.001));
+    return this.builder;
   }
 
-  /** Hands out the next number. The fold uses these to order incidents that begin together. */
+  /** Hands out the next number. The builder uses these to order incidents that begin together. */
   #takeSeq(): number {
     const seq = this.#seq;
     this.#seq += 1;
@@ -97,11 +97,11 @@ export class MessageHistory {
 
   #addChange(change: ClusterChange): void {
     const { at, before, after } = change;
-    this.fold.origin = this.observer.known.origin;
-    if (isNews(change)) this.fold.change(this.#takeSeq(), change);
+    this.builder.origin = this.observer.known.origin;
+    if (isNews(change)) this.builder.change(this.#takeSeq(), change);
     const isRenamed =
       after?.commonName !== before?.commonName || after?.distinctName !== before?.distinctName;
-    if (after && isRenamed) this.fold.tracks.rename(after);
+    if (after && isRenamed) this.builder.tracks.rename(after);
     // Record when a node is cut off or reconnected: the search for a partition dates it by this.
     if (before && after && isIsolated(before) !== isIsolated(after))
       this.intake.eventLog.appendNote(at, { type: "change", change, ts: undefined, sentence: "" });
@@ -110,8 +110,8 @@ export class MessageHistory {
 
   #addMessage(message: Message, at: Instant): void {
     if (message.type === "event") {
-      this.fold.arrive(at);
-      if (electionKindOf(message.details)) this.fold.election(at, message);
+      this.builder.arrive(at);
+      if (electionKindOf(message.details)) this.builder.election(at, message);
     }
     this.#afterMessage?.(message, at);
   }

@@ -5,7 +5,7 @@ import { instant } from "../../base/index.ts";
 import type { Message } from "../../stream/protocol/index.ts";
 import type { ReplayStep } from "./replay.ts";
 import { replayElection } from "./replay-election.ts";
-import { EventLogHistory } from "../fold/index.ts";
+import { EventLogHistory } from "../builder/index.ts";
 
 const THREE = { b: "follower", c: "follower" };
 const FOUR = { ...THREE, d: "follower" };

@@ -19,8 +19,7 @@
  * is a candidate", "b asks c", "c votes yes", "b leads". The candidacy has moved before its
  * request, and the vote before the win that needed it.
  */
-import { countOf, duration } from "../../base/index.ts";
-import { formatDuration } from "../../stream/analysis/index.ts";
+import { countOf, duration, formatDuration } from "../../base/index.ts";
 import { type Cluster, countVoters } from "../../stream/cluster/index.ts";
 import type { EventLog } from "../../stream/event-log/index.ts";
 import type { NameOfUuid } from "../incidents/index.ts";

@@ -8,7 +8,7 @@ import {
 } from "../incidents/index.ts";
 import { type Episode, episodeSentence, episodesOf, incidentRow } from "../episodes/index.ts";
 import { incidentFigures, leadershipFigures } from "../figures/index.ts";
-import type { Leadership } from "../fold/index.ts";
+import type { Leadership } from "../builder/index.ts";
 
 export interface IncidentExport {
   readonly source: string;

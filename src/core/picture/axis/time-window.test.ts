@@ -8,11 +8,11 @@ import {
   spanOf,
   panToShow,
   windowOver,
-  windowWith,
+  windowPlacing,
   zoomWindow,
 } from "./time-window.ts";
 
-const window = (from: number, to: number) => windowWith(from, 0, to - from);
+const window = (from: number, to: number) => windowPlacing(from, 0, to - from);
 const bounds = fc
   .tuple(fc.nat(10_000_000), fc.nat(40_000_000))
   .map(([from, length]) => ({ from, to: from + length }));

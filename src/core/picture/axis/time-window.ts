@@ -28,7 +28,7 @@ export function spanOf({ from, to }: TimeWindow): number {
 }
 
 /** Returns a window of length `span` in which the instant `at` lies at the fraction `share`. */
-export function windowWith(at: number, share: number, span: number): TimeWindow {
+export function windowPlacing(at: number, share: number, span: number): TimeWindow {
   const from = at - span * share;
   return { from: instant(from), to: instant(from + span) };
 }
@@ -42,7 +42,7 @@ export function isInWindow(window: TimeWindow, at: number, margin = 0): boolean 
 /** Returns a window that shows a time range, with a margin at both ends. */
 export function windowOver(from: number, to: number, shortest = SHORTEST_MS): TimeWindow {
   const span = Math.max(shortest, (to - from) / (1 - 2 * WINDOW_MARGIN));
-  return windowWith((from + to) / 2, 0.5, span);
+  return windowPlacing((from + to) / 2, 0.5, span);
 }
 
 /** Returns a window that shows the whole history. */
@@ -61,19 +61,19 @@ export function zoomWindow(
   { shortest = SHORTEST_MS, longest = LONGEST_MS } = {},
 ): TimeWindow {
   const span = spanOf(window);
-  return windowWith(window.from + span * share, share, clamp(span / factor, shortest, longest));
+  return windowPlacing(window.from + span * share, share, clamp(span / factor, shortest, longest));
 }
 
 /** Moves the window by a share of its length. */
 export function panWindow(window: TimeWindow, share: number): TimeWindow {
-  return windowWith(window.from, -share, spanOf(window));
+  return windowPlacing(window.from, -share, spanOf(window));
 }
 
 /** Moves the window just enough to keep the instant `margin` away from both ends. */
 export function panToShow(window: TimeWindow, at: number, margin: number): TimeWindow {
   if (isInWindow(window, at, margin)) return window;
   const span = spanOf(window);
-  return windowWith(at, at < window.from + span / 2 ? margin : 1 - margin, span);
+  return windowPlacing(at, at < window.from + span / 2 ? margin : 1 - margin, span);
 }
 
 /**
@@ -85,5 +85,5 @@ export function keepInBounds(window: TimeWindow, bounds: TimeBounds, overhang: n
   const first = bounds.from - span * overhang;
   const last = bounds.to - span;
   const from = clamp(window.from, Math.min(first, last), Math.max(first, last + span * overhang));
-  return from === window.from ? window : windowWith(from, 0, span);
+  return from === window.from ? window : windowPlacing(from, 0, span);
 }

@@ -2,8 +2,7 @@
  * Writes short remarks beside the lanes of the sequence view: “goes down”, “candidate”, “wins”, and
  * clients' requests. Only changes that the source reported get one, and only where there is room.
  */
-import { type Instant, duration, instant } from "../../base/index.ts";
-import { formatDuration } from "../../stream/analysis/index.ts";
+import { type Instant, duration, instant, formatDuration } from "../../base/index.ts";
 import { statusOf } from "../../stream/cluster/index.ts";
 import type { KnownKind } from "../../stream/protocol/index.ts";
 import { OUTCOME, RECORD, type EventLog, type RequestNote } from "../../stream/event-log/index.ts";

@@ -7,7 +7,7 @@ import {
   STATUS_BY_PRIORITY,
   type EventLogHistory,
   withoutCutOff,
-} from "../../history/fold/index.ts";
+} from "../../history/builder/index.ts";
 import type { SequenceLane, LaneSegment, LaneStatus } from "./sequence-scene.ts";
 import type { TimeWindow } from "../axis/time-window.ts";
 

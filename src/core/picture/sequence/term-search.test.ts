@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createTimelineFixture } from "../../../../tests/support/core/timeline-fixture.ts";
-import { STATUS_BY_PRIORITY, EventLogHistory } from "../../history/fold/index.ts";
+import { STATUS_BY_PRIORITY, EventLogHistory } from "../../history/builder/index.ts";
 import { createEventMatcher } from "./event-matcher.ts";
 import { parseSearch } from "./sequence-search.ts";
 

@@ -14,7 +14,7 @@ import {
   type TimelineIncidents,
   firstEndingAfter,
 } from "./timeline-incidents.ts";
-import { LEADERS, type NodeTrack } from "../../history/fold/index.ts";
+import { LEADERS, type NodeTrack } from "../../history/builder/index.ts";
 import type { BandBar } from "./timeline-scene.ts";
 
 type NameOfLane = (lane: NodeTrack) => string;

@@ -4,7 +4,7 @@ import { composed, read } from "../../../../tests/support/core/composed-fixture.
 import { NOON, problem } from "../../../../tests/support/core/problem-fixture.ts";
 import { createTimelineFixture } from "../../../../tests/support/core/timeline-fixture.ts";
 import { type Problem, shiftProblem } from "../../stream/protocol/index.ts";
-import { windowWith } from "../axis/time-window.ts";
+import { windowPlacing } from "../axis/time-window.ts";
 import { labelStart, problemUnder } from "./compose-problems.ts";
 import type { TimelineInput } from "./compose-timeline.ts";
 import { instantText } from "./instant-text.ts";
@@ -13,7 +13,7 @@ import { problemsAt, timelineProblemsOf } from "./timeline-problems.ts";
 import type { TimelineScene } from "./timeline-scene.ts";
 
 /** From x = 80 on, a pixel is a second. */
-const WINDOW = windowWith(0, 0, 1_168_000);
+const WINDOW = windowPlacing(0, 0, 1_168_000);
 const NOW = 1_000_000;
 const LEFT = 80;
 

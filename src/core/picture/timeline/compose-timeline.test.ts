@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { windowWith } from "../axis/time-window.ts";
+import { windowPlacing } from "../axis/time-window.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { captureFrames } from "../../../../tests/support/core/index.ts";
 import { measureTimeline } from "./compose-timeline.ts";
@@ -11,7 +11,7 @@ import {
 import { adjacentIncident, timelineIncidentsOf } from "./timeline-incidents.ts";
 import { instantText } from "./instant-text.ts";
 import { ROW_PX } from "./timeline-rows.ts";
-import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/fold/index.ts";
+import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/builder/index.ts";
 import { topPriorityCode } from "./read-timeline.ts";
 
 function states(fixture: TimelineFixture, at: number, all: Readonly<Record<string, string>>): void {
@@ -202,7 +202,7 @@ describe("the band", () => {
   });
 
   it("names no leader for the time in which the source is silent", () => {
-    const window = windowWith(0, 0, 60_000);
+    const window = windowPlacing(0, 0, 60_000);
     const { bars, left, columns } = composed(many(3), 60_000, { window, confirmedTime: 30_000 });
     expect(bars.map(({ type, x1 }) => [type, x1])).toEqual([["leader", left + columns / 2]]);
   });
@@ -246,7 +246,7 @@ it("marks the lane of a node that is cut off, also in a pixel that it shares", (
 it("writes the time of day where it is known", () => {
   const fixture = many(3);
   const dayShift = (14 * 60 + 31) * 60_000 + 800;
-  const window = windowWith(0, 0, 60_000);
+  const window = windowPlacing(0, 0, 60_000);
   const scene = composed(fixture, 40_000, { dayShift, window, playhead: 12_345 });
   expect(scene.ticks.slice(0, 2).map(({ text }) => text)).toEqual(["14:31:10", "14:31:20"]);
   expect(scene.ticks[0]?.x).toBeCloseTo(scene.left + (9_200 / 60_000) * scene.columns);
@@ -260,7 +260,7 @@ describe("where memory begins", () => {
       const event = { type: "event" as const, source: "node-1", target: "node-2", details: "x" };
       fixture.receive({ at: 100 + n * 10, message: event });
     }
-    const window = windowWith(0, 0, 60_000);
+    const window = windowPlacing(0, 0, 60_000);
     const { memory, runs, bars } = composed(fixture, 50_100, { window });
     expect(memory.text).toBe("history begins 00:39");
     const first = Math.floor(memory.x);
@@ -291,6 +291,6 @@ it(
 
 it("draws what has not happened yet as nothing", () => {
   const fixture = many(3);
-  const { runs, liveX } = composed(fixture, 5_000, { window: windowWith(0, 0, 20_000) });
+  const { runs, liveX } = composed(fixture, 5_000, { window: windowPlacing(0, 0, 20_000) });
   for (const x1 of runs.x1.subarray(0, runs.count)) expect(x1).toBe(Math.ceil(liveX));
 });

@@ -3,8 +3,8 @@
  * source reported.
  */
 import { type DayShift, clockText } from "../axis/ticks.ts";
-import { compareNames, countOf, duration, groupBy } from "../../base/index.ts";
-import { formatDuration, noLeaderText } from "../../stream/analysis/index.ts";
+import { compareNames, countOf, duration, groupBy, formatDuration } from "../../base/index.ts";
+import { noLeaderText } from "../../stream/analysis/index.ts";
 import { type TimelineIncidents, rangeAt } from "./timeline-incidents.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import { problemLabel } from "../problems/problem-look.ts";
@@ -16,7 +16,7 @@ import {
   STATUS_BY_PRIORITY,
   isMemberCode,
   withoutCutOff,
-} from "../../history/fold/index.ts";
+} from "../../history/builder/index.ts";
 
 const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
 const CANDIDATE = STATUS_BY_PRIORITY.indexOf("candidate");

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { statusCodeOf } from "../../history/fold/node-tracks.ts";
+import { statusCodeOf } from "../../history/builder/node-tracks.ts";
 import { instant } from "../../base/index.ts";
 import {
   type Cluster,
@@ -26,7 +26,7 @@ import {
   EventLogHistory,
   type Track,
   isMemberCode,
-} from "../../history/fold/index.ts";
+} from "../../history/builder/index.ts";
 import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");

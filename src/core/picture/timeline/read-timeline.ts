@@ -7,7 +7,7 @@ import {
   type NodeTrack,
   type NodeTracks,
   type EventLogHistory,
-} from "../../history/fold/index.ts";
+} from "../../history/builder/index.ts";
 import type { ClusterSnapshot } from "../../stream/event-log/index.ts";
 
 const NO_MEMBER = (1 << ABSENT) | (1 << GHOST);

@@ -45,5 +45,4 @@ export {
   type Freshness,
   sourceFreshness,
 } from "./freshness.ts";
-export { formatDuration, formatWholeSeconds } from "./format-duration.ts";
 export { HeartbeatPace } from "./heartbeats.ts";

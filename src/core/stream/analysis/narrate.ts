@@ -1,5 +1,5 @@
 /** Describes the changes of a cluster in sentences. */
-import { type Instant, since } from "../../base/index.ts";
+import { type Instant, since, formatDuration } from "../../base/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
@@ -10,7 +10,6 @@ import {
   nameOf,
   hasSameStatus,
 } from "../cluster/index.ts";
-import { formatDuration } from "./format-duration.ts";
 
 export interface Narration {
   readonly text: string;

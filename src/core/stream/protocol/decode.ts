@@ -29,7 +29,7 @@ import {
 import { clientRequests } from "./client-request.ts";
 import { readOrigin } from "./origin.ts";
 import { raftFacts } from "./raft-facts.ts";
-import { finite, typeNameOf, own, optionalText } from "./read-field.ts";
+import { finite, typeNameOf, ownField, optionalText } from "./read-field.ts";
 
 /** The longest frame, in UTF-16 units. A state of 20,000 nodes has about 4 million. */
 export const FRAME_LIMIT = 16_777_216;
@@ -81,7 +81,7 @@ function decodeMessage(json: unknown, into: DecodeResult[], refuse: Refuse): voi
     into.push(refuse("not-a-message", sentence, json));
     return;
   }
-  // Read these fields directly, because `own()` is slow under load. That is safe:
+  // Read these fields directly, because `ownField()` is slow under load. That is safe:
   // `Object.prototype` has neither name.
   const { type, data } = json;
   if (type !== "event" && type !== "nodechange" && type !== "state") {
@@ -181,7 +181,7 @@ function stamp<M extends Message>(message: M, json: JsonObject): M {
 /** Attaches explanations and problems unparsed. They are validated when they are needed. */
 function explain<M extends NodeChangeMessage | StateMessage>(message: M, json: JsonObject): M {
   for (const key of ["explanations", "problems"] as const) {
-    const list = own(json, key);
+    const list = ownField(json, key);
     if (Array.isArray(list)) (message as Writable<StateMessage>)[key] = list.filter(isObject);
   }
   return stamp(message, json);
@@ -200,7 +200,7 @@ function decodeNodeChange(
   into: DecodeResult[],
   refuse: Refuse,
 ): void {
-  const said = own(data, "action");
+  const said = ownField(data, "action");
   const action = actionOf(said);
   if (action === undefined) {
     const sentence = (): string => {
@@ -213,7 +213,7 @@ function decodeNodeChange(
   const problems: Problems = { refusals: [], unlisted: 0 };
   // Errors quote the whole message, since it has only this one node.
   const refuseIt: Refuse = (reason, sentence) => refuse(reason, sentence, json);
-  const node = decodeNode(own(data, "node"), "data.node", problems, refuseIt);
+  const node = decodeNode(ownField(data, "node"), "data.node", problems, refuseIt);
   if (node !== undefined)
     into.push(accepted(explain({ type: "nodechange", action, node }, json), problems));
   into.push(...problems.refusals);
@@ -226,7 +226,7 @@ function decodeState(
   refuse: Refuse,
 ): void {
   // Go omits an empty list, or writes null.
-  const list = own(data, "nodes") ?? [];
+  const list = ownField(data, "nodes") ?? [];
   if (!Array.isArray(list)) {
     const sentence = (): string => `"nodes" of state must be an array; it is ${typeNameOf(list)}.`;
     into.push(refuse("wrong-shape", sentence, json));
@@ -255,8 +255,8 @@ function decodeState(
     return;
   }
   const message: Writable<StateMessage> = { type: "state", nodes };
-  if (own(data, "partial") === true) message.partial = true;
-  const origin = readOrigin(own(data, "origin") ?? own(json, "origin"));
+  if (ownField(data, "partial") === true) message.partial = true;
+  const origin = readOrigin(ownField(data, "origin") ?? ownField(json, "origin"));
   if (origin !== undefined) message.origin = origin;
   into.push(accepted(explain(message, json), problems));
   // The valid nodes were passed on above. Add an error for each invalid one.
@@ -291,7 +291,7 @@ function decodeNode(
     problem("wrong-shape", () => `${where} must be an object; it is ${typeNameOf(json)}.`);
     return undefined;
   }
-  const uuid = own(json, "uuid");
+  const uuid = ownField(json, "uuid");
   if (typeof uuid !== "string" || uuid === "") {
     const what = uuid === "" ? "empty" : typeNameOf(uuid);
     const reason = uuid === "" || uuid === undefined ? "empty-uuid" : "wrong-shape";
@@ -314,7 +314,7 @@ function decodeNode(
       );
     }
   }
-  const raft = raftFacts(own(json, "raft"), () => {
+  const raft = raftFacts(ownField(json, "raft"), () => {
     problems.hasLowNumber = true;
     // Even if no other fact is left, the node must not keep its previous number.
     node.raft = {};

@@ -3,7 +3,7 @@
  * according to the logs.
  */
 import { type JsonObject, isObject } from "../../base/index.ts";
-import { finite, own, optionalText } from "./read-field.ts";
+import { finite, ownField, optionalText } from "./read-field.ts";
 
 const TYPES = ["election", "started", "restarted", "lost-contact", "added", "removed"] as const;
 const CONFIDENCES = ["proven", "probable", "unknown"] as const;
@@ -54,21 +54,21 @@ interface ExplainedWarning extends ExplainedPlace {
 
 /** Parses one explanation. Returns undefined if a required field is missing. */
 export function readExplanation(json: JsonObject): Explanation | undefined {
-  const id = optionalText(own(json, "id"));
-  const said = own(json, "type");
+  const id = optionalText(ownField(json, "id"));
+  const said = ownField(json, "type");
   const type = TYPES.find((known) => known === said);
-  const at = finite(own(json, "at"));
+  const at = finite(ownField(json, "at"));
   if (id === undefined || type === undefined || at === undefined) return undefined;
-  const until = finite(own(json, "until"));
-  const term = finite(own(json, "term"));
+  const until = finite(ownField(json, "until"));
+  const term = finite(ownField(json, "term"));
   const [node, before, reason] = ["node", "before", "reason"].map((key) =>
-    optionalText(own(json, key)),
+    optionalText(ownField(json, key)),
   );
-  const tries = own(json, "tries");
+  const tries = ownField(json, "tries");
   const [all = 0, failed = 0] = ["all", "failed"].map((key) =>
-    isObject(tries) ? Math.floor(finite(own(tries, key)) ?? 0) : 0,
+    isObject(tries) ? Math.floor(finite(ownField(tries, key)) ?? 0) : 0,
   );
-  const warnings = listIn(own(json, "warnings")).filter(isObject).flatMap(readWarning);
+  const warnings = listIn(ownField(json, "warnings")).filter(isObject).flatMap(readWarning);
   return {
     id,
     type,
@@ -79,26 +79,26 @@ export function readExplanation(json: JsonObject): Explanation | undefined {
     ...(before !== undefined && { before }),
     ...(reason !== undefined && { reason }),
     ...(isObject(tries) && failed >= 0 && failed <= all && { tries: { all, failed } }),
-    candidates: stringsIn(own(json, "candidates")),
-    voters: stringsIn(own(json, "voters")),
-    confidence: CONFIDENCES.find((known) => known === own(json, "confidence")) ?? "unknown",
-    evidence: listIn(own(json, "evidence")).flatMap(readPlace),
+    candidates: stringsIn(ownField(json, "candidates")),
+    voters: stringsIn(ownField(json, "voters")),
+    confidence: CONFIDENCES.find((known) => known === ownField(json, "confidence")) ?? "unknown",
+    evidence: listIn(ownField(json, "evidence")).flatMap(readPlace),
     ...(warnings.length > 0 && { warnings }),
   };
 }
 
 function readWarning(json: JsonObject): readonly ExplainedWarning[] {
-  const text = optionalText(own(json, "text")) ?? "";
-  const count = finite(own(json, "count")) ?? 1;
+  const text = optionalText(ownField(json, "text")) ?? "";
+  const count = finite(ownField(json, "count")) ?? 1;
   return readPlace(json).map((place) => ({ ...place, text, count }));
 }
 
 export function readPlace(json: unknown): readonly ExplainedPlace[] {
   if (!isObject(json)) return [];
-  const file = optionalText(own(json, "file"));
-  const line = finite(own(json, "line"));
+  const file = optionalText(ownField(json, "file"));
+  const line = finite(ownField(json, "line"));
   if (file === undefined || line === undefined) return [];
-  return [{ file, line, ...(own(json, "isObject") === true && { isObject: true }) }];
+  return [{ file, line, ...(ownField(json, "isObject") === true && { isObject: true }) }];
 }
 
 export function listIn(value: unknown): readonly unknown[] {

@@ -37,7 +37,7 @@ export {
 export { type DecodeResult, FRAME_LIMIT, decode, EXCERPT_LENGTH } from "./decode.ts";
 export { type Dialect, encode, encodeSafely } from "./encode.ts";
 export { LOW_NUMBER, RAFT_NUMBERS, type RaftFacts, raftFacts } from "./raft-facts.ts";
-export { own, optionalText } from "./read-field.ts";
+export { ownField, optionalText } from "./read-field.ts";
 export {
   type NodeFlag,
   type NodeState,

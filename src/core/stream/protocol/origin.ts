@@ -1,7 +1,7 @@
 /** The `origin` of a stream: the system that its data comes from, and what follows from that. */
 import { ADDRESSES_LIMIT, copyString, isObject } from "../../base/index.ts";
 import type { Origin, Reach } from "./message.ts";
-import { own, optionalText } from "./read-field.ts";
+import { ownField, optionalText } from "./read-field.ts";
 import { readStatus } from "./source-status.ts";
 
 /** The origin kind of a Raft program's printed output, which reports every change. */
@@ -142,34 +142,34 @@ export function readOrigin(json: unknown): Origin | undefined {
     return copyString(text.slice(0, LENGTH_LIMIT));
   };
   const [kind, name, version, warning] = ["kind", "name", "version", "warning"].map((key) =>
-    short(own(json, key)),
+    short(ownField(json, key)),
   );
-  const doubt = short(own(json, "doubt"));
-  const listed = own(json, "notes");
+  const doubt = short(ownField(json, "doubt"));
+  const listed = ownField(json, "notes");
   const notes = Array.isArray(listed)
     ? listed.slice(0, NOTES_LIMIT).flatMap((each) => short(each) ?? [])
     : [];
-  const exporters = own(json, "exporters");
-  const reach = firstOf(own(json, "reach")).flatMap(readReach);
-  const witnesses = own(json, "witnesses");
-  const status = readStatus(own(json, "status"));
+  const exporters = ownField(json, "exporters");
+  const reach = firstOf(ownField(json, "reach")).flatMap(readReach);
+  const witnesses = ownField(json, "witnesses");
+  const status = readStatus(ownField(json, "status"));
   const origin: Origin = {
     ...(kind !== undefined && { kind }),
     ...(status && { status }),
     ...(name !== undefined && { name }),
     ...(version !== undefined && { version }),
     ...(warning !== undefined && { warning }),
-    ...(own(json, "zoneAssumed") === true && { zoneAssumed: true }),
-    ...(own(json, "yearAssumed") === true && { yearAssumed: true }),
-    ...(own(json, "inconclusive") === true && { inconclusive: true }),
-    ...(own(json, "abridged") === true && { abridged: true }),
-    ...(own(json, "afterGap") === true && { afterGap: true }),
-    ...(own(json, "overQuota") === true && { overQuota: true }),
+    ...(ownField(json, "zoneAssumed") === true && { zoneAssumed: true }),
+    ...(ownField(json, "yearAssumed") === true && { yearAssumed: true }),
+    ...(ownField(json, "inconclusive") === true && { inconclusive: true }),
+    ...(ownField(json, "abridged") === true && { abridged: true }),
+    ...(ownField(json, "afterGap") === true && { afterGap: true }),
+    ...(ownField(json, "overQuota") === true && { overQuota: true }),
     ...(reach.length > 0 && { reach }),
     ...(isObject(witnesses) && {
       witnesses: {
-        own: readUuids(own(witnesses, "own")),
-        heard: readUuids(own(witnesses, "heard")),
+        own: readUuids(ownField(witnesses, "own")),
+        heard: readUuids(ownField(witnesses, "heard")),
       },
     }),
     ...(doubt !== undefined && { doubt }),
@@ -198,9 +198,15 @@ function readUuids(json: unknown): readonly string[] {
 
 function readReach(json: unknown): readonly Reach[] {
   if (!isObject(json)) return [];
-  const from = own(json, "from");
+  const from = ownField(json, "from");
   return isUuid(from)
-    ? [{ from, hears: readUuids(own(json, "hears")), misses: readUuids(own(json, "misses")) }]
+    ? [
+        {
+          from,
+          hears: readUuids(ownField(json, "hears")),
+          misses: readUuids(ownField(json, "misses")),
+        },
+      ]
     : [];
 }
 

@@ -4,7 +4,7 @@
  */
 import { type JsonObject, isObject } from "../../base/index.ts";
 import { type ExplainedPlace, listIn, readPlace, stringsIn } from "./explanation.ts";
-import { finite, own, optionalText } from "./read-field.ts";
+import { finite, ownField, optionalText } from "./read-field.ts";
 
 /**
  * What a problem does to the cluster while it lasts, the worst first. `no-vote`: its members do not
@@ -117,44 +117,44 @@ const TEXT_LIMIT = 4_000;
 /** Parses one problem. Returns undefined if a required field is missing. */
 export function readProblem(json: JsonObject): Problem | undefined {
   const { id, kind, sentence, title, brief, label } = textsOf(json, TEXTS);
-  const from = finite(own(json, "from"));
-  const until = finite(own(json, "until"));
+  const from = finite(ownField(json, "from"));
+  const until = finite(ownField(json, "until"));
   if (id === undefined || kind === undefined || sentence === undefined || from === undefined)
     return undefined;
-  const next = own(json, "next");
-  const objects = (key: string): JsonObject[] => listIn(own(json, key)).filter(isObject);
-  const sides = listIn(own(json, "sides"))
+  const next = ownField(json, "next");
+  const objects = (key: string): JsonObject[] => listIn(ownField(json, key)).filter(isObject);
+  const sides = listIn(ownField(json, "sides"))
     .map((side) => stringsIn(side))
     .filter((side) => side.length > 0);
   return {
     id,
     kind,
-    effect: EFFECTS.find((known) => known === own(json, "effect")) ?? "risk",
-    members: stringsIn(own(json, "members")),
+    effect: EFFECTS.find((known) => known === ownField(json, "effect")) ?? "risk",
+    members: stringsIn(ownField(json, "members")),
     from,
-    ...(own(json, "beganUnseen") === true && { beganUnseen: true }),
+    ...(ownField(json, "beganUnseen") === true && { beganUnseen: true }),
     ...(until !== undefined && { until: Math.max(from, until) }),
-    count: finite(own(json, "count")) ?? 1,
-    confidence: own(json, "confidence") === "proven" ? "proven" : "probable",
+    count: finite(ownField(json, "count")) ?? 1,
+    confidence: ownField(json, "confidence") === "proven" ? "proven" : "probable",
     title: title ?? kind,
     brief: brief ?? title ?? kind,
     label: label ?? kind,
     sentence,
     next: { check: "", ...(isObject(next) && textsOf(next, ["check", "command", "url"])) },
     evidence: objects("evidence").map((each) => {
-      const at = finite(own(each, "at"));
+      const at = finite(ownField(each, "at"));
       const texts = textsOf(each, ["text", "quote", "note"]);
       return { ...readPlace(each)[0], text: "", ...texts, ...(at !== undefined && { at }) };
     }),
     links: objects("links").flatMap((each) => {
       const { from, to } = textsOf(each, ["from", "to"]);
-      const fault = LINK_FAULTS.find((known) => known === own(each, "fault"));
+      const fault = LINK_FAULTS.find((known) => known === ownField(each, "fault"));
       return from === undefined || to === undefined ? [] : { from, to, ...(fault && { fault }) };
     }),
     ...(sides.length > 1 && { sides }),
     lastSigns: objects("lastSigns").flatMap((each) => {
       const { member, ...seen } = textsOf(each, ["member", "seenBy"]);
-      const at = finite(own(each, "at"));
+      const at = finite(ownField(each, "at"));
       return member === undefined || at === undefined ? [] : { member, at, ...seen };
     }),
   };
@@ -168,7 +168,7 @@ function textsOf<Key extends string>(
 ): Partial<Record<Key, string>> {
   const texts: Partial<Record<Key, string>> = {};
   for (const key of keys) {
-    const text = optionalText(own(json, key));
+    const text = optionalText(ownField(json, key));
     if (text !== undefined) texts[key] = text.slice(0, TEXT_LIMIT);
   }
   return texts;

@@ -5,7 +5,7 @@
 import { isObject } from "../../base/index.ts";
 import { storedText } from "./client-request.ts";
 import { type NamedEntry, namedEntries } from "./entry-name.ts";
-import { finite, own, optionalText } from "./read-field.ts";
+import { finite, ownField, optionalText } from "./read-field.ts";
 
 /** The numeric facts, in display order. They are named as in Figure 2 of the Raft paper. */
 export const RAFT_NUMBERS = [
@@ -53,7 +53,7 @@ export const LOW_NUMBER = "A number in the source's raft is below -1, so it coun
 export function raftFacts(json: unknown, onLow?: () => void): RaftFacts | undefined {
   if (!isObject(json)) return undefined;
   const facts: { -readonly [K in keyof RaftFacts]: RaftFacts[K] } = {};
-  // Read the fields directly, because `own()` is slow under load. No inherited property is a
+  // Read the fields directly, because `ownField()` is slow under load. No inherited property is a
   // number.
   for (const name of RAFT_NUMBERS) {
     const value = finite(json[name]);
@@ -61,13 +61,13 @@ export function raftFacts(json: unknown, onLow?: () => void): RaftFacts | undefi
     if (value < LOWEST) onLow?.();
     else facts[name] = value;
   }
-  const votedFor = optionalText(own(json, "votedFor"));
+  const votedFor = optionalText(ownField(json, "votedFor"));
   if (votedFor !== undefined) facts.votedFor = votedFor;
-  const logTerms = optionalText(own(json, "logTerms"));
+  const logTerms = optionalText(ownField(json, "logTerms"));
   if (logTerms !== undefined && LOG_TERMS.test(logTerms)) facts.logTerms = logTerms;
   const lastEntries = json["lastEntries"];
   if (Array.isArray(lastEntries)) facts.lastEntries = namedEntries(lastEntries);
-  const snapshotIndex = finite(own(json, "snapshotIndex"));
+  const snapshotIndex = finite(ownField(json, "snapshotIndex"));
   if ((snapshotIndex ?? 0) < LOWEST) onLow?.();
   else if (snapshotIndex !== undefined) facts.snapshotIndex = snapshotIndex;
   const stored = storedText(json["stored"]);

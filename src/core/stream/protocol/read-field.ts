@@ -6,7 +6,7 @@
 import { type JsonObject } from "../../base/index.ts";
 
 /** Reads a property, ignoring inherited ones: even `{}` inherits `constructor` and `__proto__`. */
-export function own(object: JsonObject, name: string): unknown {
+export function ownField(object: JsonObject, name: string): unknown {
   return Object.hasOwn(object, name) ? object[name] : undefined;
 }
 

@@ -1,7 +1,7 @@
 /** Parses `origin.status`, the verdict on the cluster that a source has derived from log lines. */
 import { displayText, isObject } from "../../base/index.ts";
 import type { LastSign } from "./problem.ts";
-import { finite, own, optionalText } from "./read-field.ts";
+import { finite, ownField, optionalText } from "./read-field.ts";
 
 /** The states that a cluster can be in, the worst first. */
 export const STATES = [
@@ -39,19 +39,21 @@ const LIMITS = { members: 100, letters: 1_000 } as const;
 export function readStatus(json: unknown): ReportedHealth | undefined {
   if (!isObject(json)) return undefined;
   const [sentence, headline, trouble] = ["sentence", "headline", "trouble"].map((key) =>
-    safe(own(json, key)),
+    safe(ownField(json, key)),
   );
-  const state = STATES.find((each) => each === own(json, "state"));
+  const state = STATES.find((each) => each === ownField(json, "state"));
   if (state === undefined || sentence === undefined) return undefined;
-  const since = finite(own(json, "since"));
-  const at = finite(own(json, "at"));
-  const leaders = itemsOf(own(json, "leaders"))?.flatMap((name) => safe(name) ?? []);
-  const lastSigns = (itemsOf(own(json, "lastSigns")) ?? []).filter(isObject).flatMap((sign) => {
-    const member = safe(own(sign, "member"));
-    const seenBy = safe(own(sign, "seenBy"));
-    const time = finite(own(sign, "at"));
-    return member && time !== undefined ? { member, at: time, ...(seenBy && { seenBy }) } : [];
-  });
+  const since = finite(ownField(json, "since"));
+  const at = finite(ownField(json, "at"));
+  const leaders = itemsOf(ownField(json, "leaders"))?.flatMap((name) => safe(name) ?? []);
+  const lastSigns = (itemsOf(ownField(json, "lastSigns")) ?? [])
+    .filter(isObject)
+    .flatMap((sign) => {
+      const member = safe(ownField(sign, "member"));
+      const seenBy = safe(ownField(sign, "seenBy"));
+      const time = finite(ownField(sign, "at"));
+      return member && time !== undefined ? { member, at: time, ...(seenBy && { seenBy }) } : [];
+    });
   return {
     state,
     sentence,

@@ -1,6 +1,5 @@
 /** Says in words how a cluster has split, and no more than the evidence shows. */
-import { type Instant, since } from "../../base/index.ts";
-import { formatWholeSeconds } from "../analysis/format-duration.ts";
+import { type Instant, since, formatWholeSeconds } from "../../base/index.ts";
 import { type Cluster, type ClusterNode, isLeading, nameOf } from "../cluster/index.ts";
 import type { Split } from "./split.ts";
 

@@ -12,7 +12,6 @@ import {
   tallyAfter,
 } from "../../core/logs/index.ts";
 import { causesFirst } from "../../../core/stream/analysis/index.ts";
-import { instantFormat, lastingProblems } from "../../../app/store/index.ts";
 import type { GroupsOverview } from "../../../app/store/session-logs.ts";
 import { instantIn, timeIn } from "../log-times.ts";
 import { timelineGroupsOf } from "./timeline-groups.ts";
@@ -20,12 +19,12 @@ import { timelineGroupsOf } from "./timeline-groups.ts";
 export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOverview {
   return {
     timeline: timelineGroupsOf(history, groups),
-    statusAt(appState, now) {
-      const lasting = causesFirst(lastingProblems(appState, now));
+    statusAt({ cluster, problems, formatInstant }, now) {
+      const lasting = causesFirst(problems);
       const tally = cachedGroupTally(groups, changesUpTo(groups, timeIn(history, now)));
-      const standing = groupsStandingOf(groups, tally, appState.cluster, lasting);
-      const time = (at: number): string => instantFormat(appState)(instantIn(history, at));
-      const words = groupsStatusOf(standing, appState.cluster, lasting, time);
+      const standing = groupsStandingOf(groups, tally, cluster, lasting);
+      const time = (at: number): string => formatInstant(instantIn(history, at));
+      const words = groupsStatusOf(standing, cluster, lasting, time);
       const trouble = displayText(words.trouble, 300);
       return { ...words, trouble, state: standing.state, lastSigns: [] };
     },

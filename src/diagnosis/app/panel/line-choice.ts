@@ -2,23 +2,22 @@
 import type { LinePlace, LogHistory } from "../../core/logs/index.ts";
 import { START, instant } from "../../../core/base/index.ts";
 import type { Evidence } from "../../../core/stream/protocol/index.ts";
-import type { ShownFact } from "../../../app/store/session-logs.ts";
+import type { LogLineActions, ShownFact } from "../../../app/store/session-logs.ts";
 import { type TimedLine, lineOf } from "../raft-lines.ts";
-import type { Actions } from "../../../app/store/index.ts";
 
 /** Opens the log panel at the line behind a message or a change of role. */
-export function showLineOf(actions: Actions, history: LogHistory, fact: ShownFact): void {
+export function showLineOf(actions: LogLineActions, history: LogHistory, fact: ShownFact): void {
   openLine(actions, lineOf(history, fact));
 }
 
-export function showQuote(actions: Actions, history: LogHistory, quote?: Evidence): void {
+export function showQuote(actions: LogLineActions, history: LogHistory, quote?: Evidence): void {
   const { file = "", line, at } = quote ?? {};
   const member = history.members.find(({ files }) => files.includes(file))?.name;
   const isKnown = member !== undefined && line !== undefined && at !== undefined;
   openLine(actions, isKnown ? { file, line, at: instant(at), member } : undefined);
 }
 
-export function openLine(actions: Actions, line: TimedLine | undefined): void {
+export function openLine(actions: LogLineActions, line: TimedLine | undefined): void {
   if (line !== undefined) chooseLine(actions, line);
   // The button that opened the panel disappears, so the focus moves to its tab.
   document.querySelector<HTMLElement>('[data-tab="logs"]')?.focus();
@@ -26,7 +25,7 @@ export function openLine(actions: Actions, line: TimedLine | undefined): void {
 }
 
 /** Shows a line, the lines around it, and its time. */
-export function chooseLine(actions: Actions, line: TimedLine): void {
+export function chooseLine(actions: LogLineActions, line: TimedLine): void {
   actions.showLogLine(line);
   actions.seek(instant(Math.max(START, line.at)));
 }

@@ -1,6 +1,6 @@
 /** Shows the current caption: its text, which replaces the sentence, its question, and Next. */
 import { shortcutOf } from "../../../../app/keys/key-table.ts";
-import { TIME_KEYS } from "../../../../app/keys/keys.ts";
+import { PLAYBACK_KEYS } from "../../../../app/keys/keys.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { passFocusOn } from "../../../../app/ui/pass-focus-on.ts";
 import { usePage, useReturnFocus, useAppStore } from "../../../../app/ui/page/index.ts";
@@ -37,7 +37,7 @@ export function CaptionButton({ className }: { className: string }) {
   return (
     <Button className={className} onClick={edit}>
       {hasCaption ? captionText.edit : captionText.add}{" "}
-      <kbd translate="no">{shortcutOf(TIME_KEYS, "mark")}</kbd>
+      <kbd translate="no">{shortcutOf(PLAYBACK_KEYS, "mark")}</kbd>
     </Button>
   );
 }

@@ -1,6 +1,5 @@
 /** The incident for a member that started, restarted, lost contact, joined or left. */
-import { duration, instant } from "../../../base/index.ts";
-import { formatDuration } from "../../../stream/analysis/index.ts";
+import { duration, instant, formatDuration } from "../../../base/index.ts";
 import { type ClusterNode, nameOf } from "../../../stream/cluster/index.ts";
 import { type Explanation, originTraits } from "../../../stream/protocol/index.ts";
 import type { IncidentBase, IncidentKind, NameOfUuid } from "../incident.ts";

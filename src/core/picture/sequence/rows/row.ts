@@ -2,10 +2,9 @@
  * Defines a row of the sequence view, and its texts. A row holds messages, role changes, a step of
  * a client's request, or a pause that stands for idle time.
  */
-import { countOf, duration, instant } from "../../../base/index.ts";
-import type { EventLogHistory } from "../../../history/fold/index.ts";
+import { countOf, duration, instant, formatDuration } from "../../../base/index.ts";
+import type { EventLogHistory } from "../../../history/builder/index.ts";
 import type { ReplayStep, RoleChange, VoteTally } from "../../../history/replay/index.ts";
-import { formatDuration } from "../../../stream/analysis/index.ts";
 import type { NodeStatus } from "../../../stream/cluster/index.ts";
 import { RECORD, type EventLogEvent, type RequestNote } from "../../../stream/event-log/index.ts";
 import { requestKindOf } from "../../../stream/protocol/index.ts";

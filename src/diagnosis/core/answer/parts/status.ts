@@ -7,6 +7,7 @@ import {
   listOf,
   plural,
   duration,
+  formatWholeSeconds,
 } from "../../../../core/base/index.ts";
 import {
   type ClusterState,
@@ -15,7 +16,6 @@ import {
   causesFirst,
   clausesOf,
   leadersText,
-  formatWholeSeconds,
 } from "../../../../core/stream/analysis/index.ts";
 import {
   isCutOff,

@@ -2,7 +2,7 @@
  * Feeds a recording's entries to the history, and also keeps the votes, which the history drops.
  */
 import { type Instant, START, displayText, entryOf, instant } from "../../../../core/base/index.ts";
-import { INCIDENTS_LIMIT, LEADERSHIPS_LIMIT } from "../../../../core/history/fold/index.ts";
+import { INCIDENTS_LIMIT, LEADERSHIPS_LIMIT } from "../../../../core/history/builder/index.ts";
 import type { Incident } from "../../../../core/history/incidents/index.ts";
 import { MessageHistory } from "../../../../core/history/intake/index.ts";
 import { isLeading, majorityOf } from "../../../../core/stream/cluster/index.ts";
@@ -49,7 +49,7 @@ export class RecordingHistory {
   #at = START;
 
   readonly nameOf = (uuid: string): string =>
-    this.history.fold.tracks.nodes.get(uuid)?.name ?? displayText(uuid);
+    this.history.builder.tracks.nodes.get(uuid)?.name ?? displayText(uuid);
 
   add(entry: RecordingEntry): void {
     if (this.isFull) return;
@@ -61,7 +61,7 @@ export class RecordingHistory {
       if (!this.isOfLogs) this.#at = entry.at;
       this.history.connection(this.#at, entry.text === "lost" ? "lost" : "open");
     } else if (entry.type === "frame") this.#addFrame(decode(entry.text), entry.at);
-    const { leaderships, tracks } = this.history.fold;
+    const { leaderships, tracks } = this.history.builder;
     this.isFull =
       leaderships.count >= LEADERSHIPS_LIMIT - 1 ||
       this.outages.length >= INCIDENTS_LIMIT ||

@@ -2,7 +2,7 @@
 import { listOf, plural } from "../../../../core/base/index.ts";
 import { safeStep } from "../../../../core/problems/index.ts";
 import { programOf, setupOf, streamProblems } from "../../../../core/history/findings/index.ts";
-import { isMemberCode } from "../../../../core/history/fold/index.ts";
+import { isMemberCode } from "../../../../core/history/builder/index.ts";
 import { isLearner } from "../../../../core/stream/cluster/index.ts";
 import { type Problem, lastsAt } from "../../../../core/stream/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
@@ -69,7 +69,7 @@ function withStalls(
 ): readonly ReportProblem[] {
   const { counts, nodes } = history.observer.cluster;
   const { commits } = findings.detectors.replication.ledger;
-  const tracks = [...history.fold.tracks.nodes.values()];
+  const tracks = [...history.builder.tracks.nodes.values()];
   // A removed member has no report any more, so assume that it was a voter.
   const isVoter = (uuid: string): boolean => !isLearner(nodes.get(uuid) ?? { flags: [] });
   const votersAt = (at: number): number =>

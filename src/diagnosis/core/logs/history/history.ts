@@ -2,7 +2,7 @@
 import { extended, only } from "../../../../core/base/index.ts";
 import { coverageOf } from "../place/coverage.ts";
 import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
-import { endsOf } from "../place/members/member-ends.ts";
+import { endsOf } from "../place/member-ends.ts";
 import { signsOfGroup } from "../place/timed-signs.ts";
 import { doubtOfComplaints, hasOnlyComplaints } from "../read/filtered-lines.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";

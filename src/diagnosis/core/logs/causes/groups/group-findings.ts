@@ -15,8 +15,7 @@ import {
 } from "../../history/all-groups.ts";
 import type { Period } from "../../history/log-history.ts";
 import type { GroupLeaders, LostLead } from "./group-changes.ts";
-import { duration, during } from "../../../../../core/base/index.ts";
-import { formatWholeSeconds } from "../../../../../core/stream/analysis/index.ts";
+import { duration, during, formatWholeSeconds } from "../../../../../core/base/index.ts";
 import { firstFrom, between } from "../../history/fact-index.ts";
 
 const OF_METADATA = "This is about the metadata group.";

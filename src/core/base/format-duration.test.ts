@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { duration } from "../../base/index.ts";
+import { duration } from "./instant.ts";
 import { formatDuration } from "./format-duration.ts";
 
 test.each([

@@ -1,4 +1,4 @@
-export { HistoryFold, INCIDENTS_LIMIT } from "./history-fold.ts";
+export { HistoryBuilder, INCIDENTS_LIMIT } from "./history-builder.ts";
 export {
   ABSENT,
   CUT_OFF,

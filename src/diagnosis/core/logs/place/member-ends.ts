@@ -1,10 +1,10 @@
 /** Finds when each member last wrote a line, including lines that aren't about Raft. */
-import { groupBy } from "../../../../../core/base/index.ts";
-import { isAfterJump } from "../../read/clock-watch.ts";
-import { type Clocks, clockOffsetAt } from "../clocks/clocks.ts";
-import { writerOf } from "../../read/fact-log.ts";
-import type { ReadLogs } from "../../read/log-reader.ts";
-import type { LogMember, TimedFact } from "./members.ts";
+import { groupBy } from "../../../../core/base/index.ts";
+import { isAfterJump } from "../read/clock-watch.ts";
+import { type Clocks, clockOffsetAt } from "./clocks/clocks.ts";
+import { writerOf } from "../read/fact-log.ts";
+import type { ReadLogs } from "../read/log-reader.ts";
+import type { LogMember, TimedFact } from "./members/members.ts";
 
 /**
  * When each member's log ends. Non-Raft lines count only where no other member shares the source.

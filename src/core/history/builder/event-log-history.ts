@@ -25,7 +25,7 @@ import {
 } from "../episodes/index.ts";
 import type { Absence, Incident, Leadership } from "../incidents/index.ts";
 import type { Violation } from "../violations/violation.ts";
-import { HistoryFold } from "./history-fold.ts";
+import { HistoryBuilder } from "./history-builder.ts";
 import type { NodeTracks } from "./node-tracks.ts";
 import type { Series } from "./series.ts";
 import { LossCounters } from "./message-losses.ts";
@@ -50,7 +50,7 @@ export class EventLogHistory implements EventLogListener {
   readonly eventLog: EventLog;
   readonly losses: LossCounters;
   readonly #cursor: EventLogCursor;
-  #fold = new HistoryFold();
+  #builder = new HistoryBuilder();
   #cluster: Cluster | undefined;
   /** For each kind of message, by its number in the event log: whether it matters to elections. */
   readonly #isOfElection: boolean[] = [];
@@ -86,19 +86,19 @@ export class EventLogHistory implements EventLogListener {
    * log is cut back.
    */
   get tracks(): NodeTracks {
-    return this.#fold.tracks;
+    return this.#builder.tracks;
   }
 
   get series(): Series {
-    return this.#fold.series;
+    return this.#builder.series;
   }
 
   get leaderships(): readonly Leadership[] {
-    return this.#fold.leaderships.list.filter(({ end = Infinity }) => end >= this.from);
+    return this.#builder.leaderships.list.filter(({ end = Infinity }) => end >= this.from);
   }
 
   get absences(): readonly Absence[] {
-    return this.#fold.absences.list;
+    return this.#builder.absences.list;
   }
 
   /** The incidents, sorted by `begin`. Like the next three, it is the same list until something changes. */
@@ -126,11 +126,11 @@ export class EventLogHistory implements EventLogListener {
     } = this.reported;
     const { list: problems = NONE, staged = NONE } = this.reported.problems ?? {};
     const origin = this.#origin;
-    const fold = this.#fold;
+    const builder = this.#builder;
     const { from } = this;
     const of = [
-      fold,
-      fold.version,
+      builder,
+      builder.version,
       from,
       origin?.kind,
       explanations,
@@ -141,7 +141,7 @@ export class EventLogHistory implements EventLogListener {
     ];
     if (this.#made?.of.every((part, index) => part === of[index])) return this.#made.account;
     const seen = {
-      observed: fold.incidents,
+      observed: builder.incidents,
       absences: this.absences,
       leaderships: this.leaderships,
     };
@@ -179,12 +179,12 @@ export class EventLogHistory implements EventLogListener {
     end = Math.min(known.until, this.eventLog.next),
   ): this {
     this.#origin = known.cluster.origin;
-    this.#fold.origin = this.#origin;
+    this.#builder.origin = this.#origin;
     if (!this.#cursor.catchUp(known, end)) {
       this.#cursor.restart(known);
       this.#cursor.catchUp(known, end);
     }
-    this.#fold.advance(now);
+    this.#builder.advance(now);
     this.series.advance(now);
     this.#forget();
     if (known.cluster !== this.#cluster)
@@ -194,37 +194,37 @@ export class EventLogHistory implements EventLogListener {
   }
 
   onRestart({ seq, from, nodes }: InitialMembers): void {
-    this.#fold = new HistoryFold();
-    this.#fold.origin = this.#origin;
+    this.#builder = new HistoryBuilder();
+    this.#builder.origin = this.#origin;
     this.#notes = [];
     this.#notesHead = 0;
     this.#first = seq;
     this.tracksFrom = from;
     this.#cluster = undefined;
-    for (const after of nodes.values()) this.#fold.change(seq, { at: from, after });
+    for (const after of nodes.values()) this.#builder.change(seq, { at: from, after });
   }
 
   onNote(note: Note, seq: number): void {
     this.#notes.push(seq);
-    if (note.type === "change") this.#fold.change(seq, note.change);
+    if (note.type === "change") this.#builder.change(seq, note.change);
     else if (note.type === "connection")
-      this.#fold.connection(seq, note.at, note.state, note.knownUntil);
+      this.#builder.connection(seq, note.at, note.state, note.knownUntil);
   }
 
   onSilence(begin: Instant, end: Instant, seq: number): void {
     this.#notes.push(seq);
-    this.#fold.silence(seq, begin, end);
+    this.#builder.silence(seq, begin, end);
   }
 
   onEvent(index: number, seq: number): void {
     const { columns, kinds } = this.eventLog;
     const at = instant(columns.at[index] ?? 0);
     const kind = columns.kind[index] ?? 0;
-    this.#fold.arrive(at);
+    this.#builder.arrive(at);
     this.series.message(at, kinds.textOf(kind));
     this.#isOfElection[kind] ??= electionKindOf(kinds.textOf(kind)) !== undefined;
     const event = this.#isOfElection[kind] ? this.eventLog.eventAt(seq) : undefined;
-    if (event !== undefined) this.#fold.election(at, event);
+    if (event !== undefined) this.#builder.election(at, event);
   }
 
   #forget(): void {

@@ -1,5 +1,5 @@
 /**
- * Folds a stream's changes into its history: each node's status over time, who led, and the
+ * Builds a stream's history from its changes: each node's status over time, who led, and the
  * incidents. Changes of one instant are judged together, because a `state` lists its nodes one
  * after the other, and the cluster was never in the states in between.
  */
@@ -25,7 +25,7 @@ export const INCIDENTS_LIMIT = 10_000;
 
 type ElectionEvent = Pick<EventMessage, "source" | "target" | "details" | "outcome" | "latencyMs">;
 
-export class HistoryFold {
+export class HistoryBuilder {
   readonly tracks = new NodeTracks();
   readonly leaderships = new Leaderships();
   readonly absences = new Absences();

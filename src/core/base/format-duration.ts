@@ -1,5 +1,5 @@
 /** Formats a duration for people: “12 ms”, “1.4 s”, “2 min 5 s”, “3 h 20 min”. */
-import { type Duration, duration } from "../../base/index.ts";
+import { type Duration, duration } from "./instant.ts";
 
 export function formatDuration(span: Duration): string {
   const ms = Math.max(0, span);
