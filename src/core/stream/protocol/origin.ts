@@ -10,7 +10,7 @@ export const PRINTED_LINES = "printed lines";
 /** The origin kind of `raftglass demo --etcd`. It is an ordinary exporter, unlike the bridge. */
 export const REAL_ETCD = "real etcd";
 
-/** What a source can show. `docs/reference/export-api.md` prints this as a table. */
+/** What a source can show. `../README.md` has this as a table. */
 interface OriginTraits {
   /** One of our own bridges polls the nodes from outside the cluster. */
   readonly isBridge: boolean;
