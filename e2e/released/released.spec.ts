@@ -9,7 +9,7 @@ import { pageText } from "../../src/app/ui/page.text.ts";
 import { runText } from "../../src/classroom/app/simulation.text.ts";
 
 const pathOf = (name: string): string =>
-  fileURLToPath(new URL(`../../tests/fixtures/released/${name}`, import.meta.url));
+  fileURLToPath(new URL(`../../tests/fixtures/released/0.1.0-a/${name}`, import.meta.url));
 
 test("its links open, and a run says that it follows etcd", async ({ page, plain }) => {
   for (const { file, health } of [

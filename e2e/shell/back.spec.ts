@@ -86,7 +86,9 @@ test("a file opens again, though no address names it", async ({ plain }) => {
   const { page } = plain;
   const { start, list, playground, press, go } = screensOf(page);
   await plain.open();
-  await page.locator("input[type=file]").setInputFiles("tests/fixtures/released/demo.ndjson");
+  await page
+    .locator("input[type=file]")
+    .setInputFiles("tests/fixtures/released/0.1.0-a/demo.ndjson");
   await press(lessonListText.title, list);
   await press(lessonListText.playground.text, playground);
   await press(playgroundText.close, plain.health);

@@ -104,7 +104,7 @@ describe("the document on JSON is true of", () => {
 
   test("sim --judge", async () => {
     const links = new URL(
-      "../../tests/fixtures/released/b76b1fc9/links-to-judge.txt",
+      "../../tests/fixtures/released/0.1.0-b/links-to-judge.txt",
       import.meta.url,
     );
     const [ann = ""] = readFileSync(links, "utf8").split("\n");

@@ -4,7 +4,7 @@ import { Readable } from "node:stream";
 import { expect, test } from "vitest";
 import { runCommand } from "../../tests/support/server/run-command.ts";
 
-const SAMPLE = new URL("../../tests/fixtures/released/63861981/export.csv", import.meta.url);
+const SAMPLE = new URL("../../tests/fixtures/released/0.1.0-c/export.csv", import.meta.url);
 const ROWS = readFileSync(SAMPLE, "utf8").replace(/.*\r?\n/, "");
 
 /** Without line numbers. In `row`, `$1` is the time and `$2` the pod. */

@@ -32,7 +32,7 @@ import { checkText } from "../../tests/support/core/check-fixture.ts";
 import { takeOverSystemClock } from "../../tests/support/server/manual-clock.ts";
 import { parseRecording } from "../../tests/support/core/parse-recording.ts";
 
-const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/", import.meta.url));
+const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/0.1.0-a/", import.meta.url));
 const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");
 const linesOf = (name: string): string[] => released(name).trim().split("\n");
 const releasedJson = (name: string): Record<string, unknown> =>
@@ -123,7 +123,7 @@ describe("a link of 0.1.0", () => {
     const known = new Set(
       LESSONS.flatMap(({ id, steps }) => steps.map((step) => `${id}/${step.id}`)),
     );
-    const linked = ["lesson-steps.txt", "b76b1fc9/lesson-ids.txt"].flatMap(linesOf);
+    const linked = ["lesson-steps.txt", "../0.1.0-b/lesson-ids.txt"].flatMap(linesOf);
     expect(linked.filter((step) => !known.has(step))).toEqual([]);
   });
 
@@ -145,7 +145,7 @@ function optionsIn(help: string): readonly string[] {
 }
 
 describe("the command line of 0.1.0", () => {
-  const sections = ["cli-help.txt", "b76b1fc9/cli-help.txt", "63861981/cli-help.txt"].flatMap(
+  const sections = ["cli-help.txt", "../0.1.0-b/cli-help.txt", "../0.1.0-c/cli-help.txt"].flatMap(
     (file) =>
       released(file)
         .split(/^=== raftglass +/m)
@@ -303,15 +303,15 @@ describe("a report of 0.1.0", () => {
     );
   });
 
-  it("has the incidents and tenures of b76b1fc9, with their times of day", () => {
+  it("has the incidents and tenures of 0.1.0-b, with their times of day", () => {
     const first = Date.parse("2026-12-18T15:41:58.629Z");
     const dateAt = (at: number): string => new Date(first + at).toISOString();
     const json: unknown = JSON.parse(reportJson({ ...reportOf("demo.ndjson"), dateAt }));
-    const { episodes, tenures } = releasedJson("b76b1fc9/report.json");
+    const { episodes, tenures } = releasedJson("../0.1.0-b/report.json");
     expect(withoutSentences(json)).toMatchObject(withoutSentences({ episodes, tenures }) as object);
   });
 
-  it.each(["report.csv", "b76b1fc9/report.csv"])("has the columns and values of %s", (file) => {
+  it.each(["report.csv", "../0.1.0-b/report.csv"])("has the columns and values of %s", (file) => {
     const cells = (text: string): readonly string[] =>
       text
         .trim()
@@ -324,8 +324,8 @@ describe("a report of 0.1.0", () => {
   });
 });
 
-describe("what b76b1fc9 wrote", () => {
-  const LATER = join(FOLDER, "b76b1fc9/");
+describe("what 0.1.0-b wrote", () => {
+  const LATER = join(FOLDER, "../0.1.0-b/");
   /** That version also listed a vote that came after the election was decided. */
   const decidingVotes = (name: string, value: unknown): unknown =>
     name === "votes" && Array.isArray(value) ? value.slice(0, 2) : value;
@@ -349,7 +349,7 @@ describe("what b76b1fc9 wrote", () => {
   });
 
   it("link-shared-from-logs.txt holds the whole recording", async () => {
-    const packed = released("b76b1fc9/link-shared-from-logs.txt").replace(/^.*#recording=/, "");
+    const packed = released("../0.1.0-b/link-shared-from-logs.txt").replace(/^.*#recording=/, "");
     const text = inflateRawSync(Buffer.from(packed, "base64url")).toString("utf8");
     const file = join(await folderOf({ "link.ndjson": text }), "link.ndjson");
     const { code, out } = await runCommand(["check", file, "--json"]);
@@ -375,23 +375,25 @@ describe("what b76b1fc9 wrote", () => {
     expect(code).toBe(expectedCode);
     // The samples were made in their own folder.
     expect(documentsIn(out.replaceAll(LATER, ""))).toMatchObject(
-      documentsIn(released(`b76b1fc9/${file}`)),
+      documentsIn(released(`../0.1.0-b/${file}`)),
     );
   });
 
   it("logs.tar.gz has the leaders of its logs", async () => {
     const { out } = await runCommand(["history", join(LATER, "logs.tar.gz"), "--json"]);
-    const { leaders } = releasedJson("b76b1fc9/json-history-logs.json");
+    const { leaders } = releasedJson("../0.1.0-b/json-history-logs.json");
     expect(JSON.parse(out)).toMatchObject({ leaders, unread: 0 });
   });
 
   it("links to exercises are judged the same", async () => {
     const { code, out } = await runCommand(["sim", "--judge", join(LATER, "links-to-judge.txt")]);
-    expect([code, ...out.split("\n")]).toEqual([4, ...linesOf("b76b1fc9/judge.txt")]);
+    expect([code, ...out.split("\n")]).toEqual([4, ...linesOf("../0.1.0-b/judge.txt")]);
   });
 
   it("every fault is still there", async () => {
     const { out } = await runCommand(["sim", "--list-faults"]);
-    expect(out.match(/^\S+/gm)).toEqual(expect.arrayContaining(linesOf("b76b1fc9/fault-ids.txt")));
+    expect(out.match(/^\S+/gm)).toEqual(
+      expect.arrayContaining(linesOf("../0.1.0-b/fault-ids.txt")),
+    );
   });
 });

@@ -94,9 +94,9 @@ it.each(["etcd-3.5-json", "consul", "nats"])(
   },
 );
 
-it("the report of logs has the columns and rows of 63861981", () => {
+it("the report of logs has the columns and rows of 0.1.0-c", () => {
   const released = (name: string): string[] =>
-    readFileSync(`tests/fixtures/released/63861981/${name}`, "utf8").trim().split(/\r?\n/);
+    readFileSync(`tests/fixtures/released/0.1.0-c/${name}`, "utf8").trim().split(/\r?\n/);
   const { live } = opened({ "export.csv": released("export.csv") });
   const rows = reportCsv(incidentExportOf(live, { from: instant(0), to: live.liveTime() })).split(
     "\r\n",

@@ -35,7 +35,7 @@ it("the image holds the build, runs without root, and exposes the documented por
   const { engines } = JSON.parse(textOf("package.json")) as { readonly engines: { node: string } };
   // The oldest version that still gets security fixes for long; older ones go on working.
   for (const image of words("FROM")) expect(image).toMatch(/^node:24-slim/);
-  expect(engines.node).toMatch(/^>=20\./);
+  expect(engines.node).toMatch(/^\^20\./);
   expect(words("EXPOSE")).toEqual([`${EXPORT_PORT} ${PAGE_PORT}`]);
   expect(words("USER")).toEqual(["node"]);
   expect(words("ENTRYPOINT")).toEqual(['["node", "/raftglass/dist/server/cli.js"]']);

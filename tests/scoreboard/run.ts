@@ -6,7 +6,9 @@ import { disagreements } from "./judge-counts.ts";
 import { type Mark, scoreOf, worsened } from "./marks.ts";
 import { type Scores, readScores, tableOf, writeScores } from "./scores.ts";
 
-const RELEASE = "63861981";
+/** The release whose scores are shown beside this build's. */
+const RELEASE = "0.1.0-c";
+const RELEASE_COMMIT = "63861981";
 const FLAG = { type: "boolean" } as const;
 const OPTIONS = {
   beside: { type: "string" },
@@ -41,7 +43,7 @@ export async function main(
     );
   if (inputs.length === 0) throw new Error("No input has such a name.");
   if (flags.update && inputs.length < corpus.length) throw new Error("--update needs all inputs.");
-  const beside = flags.beside ?? (flags.differences ? RELEASE : undefined);
+  const beside = flags.beside ?? (flags.differences ? RELEASE_COMMIT : undefined);
   const build = await load(".");
   const otherBuild = beside === undefined ? undefined : await load(beside);
   const own = new Map<string, string>();
@@ -70,7 +72,7 @@ export async function main(
   console.log(`\nIn brackets: ${beside ?? (flags.check ? "the committed scores" : RELEASE)}.`);
   printTables(inputs, own, other);
   if (flags.update) writeScores("current", own);
-  if (flags.update && beside === RELEASE) writeScores(RELEASE, other);
+  if (flags.update && beside === RELEASE_COMMIT) writeScores(RELEASE, other);
   if (!flags.check || worse === 0) return 0;
   console.log(`\nWorse answers: ${worse}. Mend them, or run --update and say why in the commit.`);
   return 1;

@@ -10,11 +10,11 @@ const REPLAYS = [
   "src/app/slow-motion/pfsd-election.ndjson",
   "src/app/slow-motion/pfsd-partition.ndjson",
   "samples/pfsd.ndjson.gz",
-  "tests/fixtures/released/demo.ndjson",
-  "tests/fixtures/released/pfsd-go.ndjson",
-  "tests/fixtures/released/simulation.ndjson",
-  "tests/fixtures/released/798d5927/demo-etcd.ndjson.gz",
-  "tests/fixtures/released/798d5927/reconnected-leader.ndjson",
+  "tests/fixtures/released/0.1.0-a/demo.ndjson",
+  "tests/fixtures/released/0.1.0-a/pfsd-go.ndjson",
+  "tests/fixtures/released/0.1.0-a/simulation.ndjson",
+  "tests/fixtures/released/0.4.0/demo-etcd.ndjson.gz",
+  "tests/fixtures/released/0.4.0/reconnected-leader.ndjson",
 ].flatMap((path) => {
   const { live } = watchRun(new URL(`../../../${path}`, import.meta.url));
   return linkedReplays(live, path.replace(/.*\//, ""));

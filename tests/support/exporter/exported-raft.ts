@@ -15,8 +15,8 @@ const GO_LIBRARIES = "/usr/share/gocode";
 const NO_EXPORTER = "127.0.0.1:0";
 /** The files that the manual had owners copy, without the page, by the name of their program. */
 const RELEASES = {
-  v020: "tests/support/exporter/59fa4abb.tar.gz",
-  v030: "tests/support/exporter/f3b66b1d.tar.gz",
+  v020: "tests/support/exporter/0.2.0.tar.gz",
+  v030: "tests/support/exporter/0.3.0.tar.gz",
 };
 const NAMES = ["ash", "birch", "cedar", "dogwood", "elm"];
 /** How long the members get to apply a committed entry. */

@@ -1,4 +1,4 @@
-/** What only the page can open of the samples in released/b76b1fc9 and the next release. */
+/** What only the page can open of the samples in released/0.1.0-b and the next release. */
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
 import { toOperatorView } from "../support/classroom.ts";
@@ -9,7 +9,7 @@ import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
 
 const sample = (name: string): Promise<string> =>
   readFile(
-    fileURLToPath(new URL(`../../tests/fixtures/released/b76b1fc9/${name}`, import.meta.url)),
+    fileURLToPath(new URL(`../../tests/fixtures/released/0.1.0-b/${name}`, import.meta.url)),
     "utf8",
   );
 
@@ -52,9 +52,9 @@ test("its link to a run opens, and the solved exercise is remembered", async ({ 
   await expect(page.locator(".exercise-solved")).toHaveText([exerciseText.solved]);
 });
 
-test("the links of 63861981 show their caption and their problem", async ({ page, plain }) => {
-  await follow(plain, "../63861981/link-captions.txt");
+test("the links of 0.1.0-c show their caption and their problem", async ({ page, plain }) => {
+  await follow(plain, "../0.1.0-c/link-captions.txt");
   await expect(page.locator("body")).toContainText("S1 leads. Café_1 (100%)");
-  await follow(plain, "../63861981/link-with-problems.txt");
+  await follow(plain, "../0.1.0-c/link-with-problems.txt");
   await expect(page.locator("body")).toContainText("disk is full");
 });

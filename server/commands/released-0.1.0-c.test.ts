@@ -1,4 +1,4 @@
-/** Opens the samples in tests/fixtures/released/63861981. No sentence or inferred time is compared. */
+/** Opens the samples in tests/fixtures/released/0.1.0-c. No sentence or inferred time is compared. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
@@ -9,7 +9,7 @@ import { KINDS } from "../../src/core/problems/index.ts";
 import { runCommand } from "../../tests/support/server/run-command.ts";
 import { visibleNamesIn } from "../../tests/support/server/visible-names.ts";
 
-const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/63861981/", import.meta.url));
+const FOLDER = fileURLToPath(new URL("../../tests/fixtures/released/0.1.0-c/", import.meta.url));
 const released = (name: string): string => readFileSync(join(FOLDER, name), "utf8");
 const having = (...items: object[]): unknown =>
   expect.arrayContaining(items.map((item): unknown => expect.objectContaining(item)));
