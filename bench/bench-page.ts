@@ -14,7 +14,7 @@ export interface BenchPage {
   close(): Promise<void>;
 }
 
-export const SIZE = { width: 1280, height: 800 };
+const SIZE = { width: 1280, height: 800 };
 const LOOK_MS = 50;
 const PATIENCE_MS = 30_000;
 

@@ -13,7 +13,7 @@ import { type BenchPage, openPage } from "./bench-page.ts";
 import { connect } from "./devtools.ts";
 import { closeWithUs } from "./processes.ts";
 
-export interface WorkersMs {
+interface WorkersMs {
   readonly workers: number;
   readonly mains: number;
 }

@@ -14,11 +14,7 @@ import { MESSAGES, OPEN_RATIO, measureParsing, recordingOf } from "./million.ts"
 import { servePages } from "./pages-server.ts";
 import { median, percentile, whole } from "./table.ts";
 import { judgeDelay, judgeRatio } from "./targets.ts";
-// Names `window.raftglass` to the compiler.
-import type { PageProbe } from "../src/shell/probe.ts";
 import { sized } from "./form.ts";
-
-export type { PageProbe };
 
 const SEEK_MS = 50;
 const FOLDER = fileURLToPath(new URL("../../page/", import.meta.url));

@@ -1,8 +1,6 @@
 /**
  * A page that watches an exporter: ours, as it is built and served, or one of the bench beside it.
  */
-// Names `window.raftglass` to the compiler.
-import type { PageProbe } from "../src/shell/probe.ts";
 import type { BenchPage } from "./bench-page.ts";
 import type { MeasuredBrowser } from "./chromium.ts";
 import { NODES } from "./stream.ts";
@@ -12,9 +10,6 @@ export interface Sites {
   readonly app: string;
   readonly pages: string;
 }
-
-/** What the app shows of itself to who measures it. */
-export type { PageProbe };
 
 /** `ours` is the app; the others are pages of the bench. */
 export type Who = "ours" | "bare" | "events";

@@ -2,7 +2,7 @@
 import { below, bytesOf, oneOf, spoiled } from "./fuzz-chance.mjs";
 
 /** The bytes of one frame; a wrong `length` is said, whatever the payload has. */
-export function frameOf({ first, payload, mask, length = payload.length }) {
+function frameOf({ first, payload, mask, length = payload.length }) {
   const masked = mask === undefined ? 0 : 0x80;
   let head;
   if (length < 126) head = Buffer.from([first, masked | length]);

@@ -20,9 +20,9 @@ const WINDOWS = 6;
 const LATENCY_MS = 60;
 
 const asked = new URL(location.href).searchParams;
-export const ARROWS = Number(asked.get("arrows"));
+const ARROWS = Number(asked.get("arrows"));
 /** `pan` or `zoom`. */
-export const MOTION = asked.get("motion") ?? "pan";
+const MOTION = asked.get("motion") ?? "pan";
 
 export function sequenceScene() {
   const eventLog = createEventLog(ARROWS * WINDOWS);

@@ -68,13 +68,6 @@ export async function muteServer(): Promise<Mute> {
   return { ...(await listening(server)), called };
 }
 
-/** A port at which nothing listens. */
-export async function deadPort(): Promise<number> {
-  const server = await muteServer();
-  await server.close();
-  return server.port;
-}
-
 /** The built page's files. */
 export const PAGE = fileURLToPath(new URL("../../dist/page", import.meta.url));
 const TYPES: Readonly<Record<string, string>> = {

@@ -40,7 +40,7 @@ export function addBridge(program: Command, { io, installed, ended }: CommandCon
 }
 
 /** Adds the URLs and the options that say how to reach the cluster. */
-export function addClusterOptions(command: Command, kind: BridgeKind): void {
+function addClusterOptions(command: Command, kind: BridgeKind): void {
   addPollOption(command.argument("<URL...>", kind.urls));
   kind.addOptions(command);
 }

@@ -184,7 +184,7 @@ function firstSentence(text: string): string {
 
 // What `raftglass check` prints: the whole report, its JSON, or one line among several files.
 
-export function checkReportLines(source: string, checked: CheckReport): readonly string[] {
+function checkReportLines(source: string, checked: CheckReport): readonly string[] {
   const { frames, lastAt, nodes, leaders, wrong, noted, findings, tests } = checked;
   const parts = [
     countOf(frames, "frame"),
@@ -282,7 +282,7 @@ function failureLines(test: CheckedTest, names: CheckReport["names"]): readonly 
 }
 
 /** The report in one line: the kinds of violation, the notes, and what was not checked. */
-export function checkSummary(checked: CheckReport): string {
+function checkSummary(checked: CheckReport): string {
   const { findings, wrong, isOwnRaft, rules, notUnderstood, tests } = checked;
   const kindsOf = (level: string, isRule: boolean): string => {
     const found = findings.filter((each) => each.level === level);

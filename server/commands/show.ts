@@ -219,7 +219,7 @@ export interface FollowFlags extends ShowFlags, KubectlFlags {
   readonly follow?: boolean;
 }
 
-export async function follow(
+async function follow(
   words: readonly string[],
   flags: FollowFlags,
   folder: string,

@@ -11,7 +11,7 @@ interface NameBox {
   readonly bottom: number;
 }
 
-export interface PageProbe {
+interface PageProbe {
   readonly frames: number;
   readonly records: number;
   /** `records` without the notes of whose view the stream is, which depend on its timing. */

@@ -54,7 +54,7 @@ export interface TimedMessage {
   readonly message: Message;
 }
 
-export function readHost(run: string, host: number): readonly TimedMessage[] {
+function readHost(run: string, host: number): readonly TimedMessage[] {
   return readMessages(new URL(`host-${host}.ndjson.gz`, folderOf(run)));
 }
 

@@ -37,7 +37,6 @@ export {
   type SourceExtras,
   type SourceName,
   type TestFault,
-  problemsTime,
   testFaultAt,
   watchedUrl,
 } from "./session.ts";

@@ -13,7 +13,7 @@ export interface Certificates {
   readonly client: KeyPair;
 }
 
-export interface KeyPair {
+interface KeyPair {
   readonly cert: string;
   readonly key: string;
 }

@@ -5,7 +5,7 @@ import { sleep, processorTime } from "./servers.ts";
 import type { SocketMeter } from "./sockets.ts";
 
 /** A server that is watched. */
-export interface WatchedServer {
+interface WatchedServer {
   readonly name: string;
   readonly pid: number;
   /** Where it is asked. */

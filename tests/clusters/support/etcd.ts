@@ -23,7 +23,7 @@ export interface EtcdNode {
 }
 
 /** The address that the member advertises to clients, which a test closes. */
-export interface ClientGate extends Gate {
+interface ClientGate extends Gate {
   readonly url: string;
 }
 

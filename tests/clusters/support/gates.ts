@@ -19,7 +19,7 @@ export interface GateOptions {
   readonly passes?: (piece: GatePiece) => boolean;
 }
 
-export interface GatePiece {
+interface GatePiece {
   /** The beginning of what the client sent. */
   readonly greeting: string;
   readonly isToServer: boolean;

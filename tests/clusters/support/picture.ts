@@ -26,7 +26,7 @@ export interface ClusterAt {
 }
 
 /** The text of each node's state as the bridge sent it last, by uuid. */
-export type StateTexts = ReadonlyMap<string, string>;
+type StateTexts = ReadonlyMap<string, string>;
 
 export type Holds = (cluster: Cluster, texts: StateTexts) => boolean;
 

@@ -15,10 +15,7 @@ export interface FakeServer {
   readonly close: () => Promise<void>;
 }
 
-export type FakeAnswer = (
-  request: Pick<IncomingMessage, "headers">,
-  body: string,
-) => FakeReply | "never";
+type FakeAnswer = (request: Pick<IncomingMessage, "headers">, body: string) => FakeReply | "never";
 
 export interface FakeReply {
   readonly status?: number;

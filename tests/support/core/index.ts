@@ -1,8 +1,8 @@
 export { CAPTURE, captureFrames } from "./capture.ts";
-export { type SeededRandom, seededRandom } from "./seeded-random.ts";
+export { seededRandom } from "./seeded-random.ts";
 export { anyMessage } from "./messages.ts";
 export { mutatedBytes, mutatedJson } from "./mutation.ts";
-export { type DecodedCounts, decodeHostileFrames, prototypes } from "./hostile-frames.ts";
+export { decodeHostileFrames, prototypes } from "./hostile-frames.ts";
 export { createClusterFixture } from "./cluster-fixture.ts";
 export { LEADERLESS_MS, THREE_NODES, createAlarmFixture } from "./alarm-fixture.ts";
 export { SEED } from "./seed.ts";

@@ -3,7 +3,7 @@ import { randomFrom } from "../../../src/core/base/index.ts";
 import { type Step, TEST, appends, applies, asks } from "./lab-script.ts";
 
 /** How an index that counts from 1 is printed. */
-export const COUNTING = {
+const COUNTING = {
   fromOne: (index: number) => index,
   fromZero: (index: number) => index - 1,
   minusOneForNone: (index: number) => index || -1,

@@ -29,7 +29,7 @@ export function summaryText(outcome: NodeSummary): string {
   );
 }
 
-export function membershipText(membership: Membership): string {
+function membershipText(membership: Membership): string {
   const { voters, outgoing, learners, learnersNext, autoLeave } = membership;
   const lists =
     `voters${ids(voters)} outgoing${ids(outgoing)} ` +

@@ -101,7 +101,7 @@ export interface TrueSecond {
   readonly faults: readonly string[];
 }
 
-export interface Truth {
+interface Truth {
   readonly seed?: number | undefined;
   readonly schedule: readonly ScheduleEvent[];
   readonly seconds: readonly TrueSecond[];

@@ -46,7 +46,7 @@ export interface PlannedFault {
   readonly choice: number;
 }
 
-export interface Spell {
+interface Spell {
   readonly from: number;
   readonly writesPerSecond: number;
 }

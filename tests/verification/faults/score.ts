@@ -99,7 +99,7 @@ function gistOf({ state, problems }: Verdict): string {
   return [state, ...problems.map(({ kind }) => kind)].join();
 }
 
-export function mistakesIn(
+function mistakesIn(
   { code, state, leaders }: Pick<Verdict, "code" | "state" | "leaders">,
   truth: Pick<TrueSecond, "kind" | "leader" | "mayLead" | "writesAround">,
 ): readonly MistakeKind[] {

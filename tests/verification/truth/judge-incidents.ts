@@ -5,7 +5,7 @@ import { idOf } from "./node-name.ts";
 import type { LeaderlessClaim } from "./page.ts";
 import type { Truth } from "./truth.ts";
 
-export interface Moment {
+interface Moment {
   readonly ms: number;
   readonly truth: Truth;
   /** The time of the last fault or repair. */

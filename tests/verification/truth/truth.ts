@@ -8,7 +8,7 @@ import {
 } from "../../../src/classroom/core/simulation/index.ts";
 
 /** Nodes that take part. */
-export interface Side {
+interface Side {
   readonly nodes: ReadonlySet<NodeId>;
   /** How many more voters may fail; negative without a majority. */
   readonly spare: number;

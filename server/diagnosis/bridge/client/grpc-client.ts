@@ -4,7 +4,7 @@ import { type PeerCertificate, checkServerIdentity, createSecureContext } from "
 import type { Client } from "@grpc/grpc-js";
 import type { TlsKeys } from "./http-client.ts";
 
-export interface GrpcCall {
+interface GrpcCall {
   /** The method to call, as `/package.Service/Method`. */
   readonly path: string;
   /** The request, encoded as protobuf. May be empty. */

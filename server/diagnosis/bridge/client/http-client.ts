@@ -13,7 +13,7 @@ import {
 } from "./failure.ts";
 import type { Socket } from "node:net";
 
-export interface HttpRequest {
+interface HttpRequest {
   readonly path: string;
   /** JSON to send. A request with a body is a POST. */
   readonly body?: string;
@@ -22,7 +22,7 @@ export interface HttpRequest {
   readonly isLong?: boolean;
 }
 
-export interface HttpResponse {
+interface HttpResponse {
   readonly status: number;
   readonly text: string;
 }

@@ -57,7 +57,7 @@ export interface ReplicaGroup {
   readonly pending?: readonly string[];
 }
 
-export interface MetaGroup extends ReplicaGroup {
+interface MetaGroup extends ReplicaGroup {
   /** The number of servers in the group. */
   readonly size: number;
 }

@@ -30,7 +30,7 @@ export interface SilentMember {
   readonly isRefused: boolean;
 }
 
-export interface KnownCondition {
+interface KnownCondition {
   readonly condition: MemberCondition;
   /** The server whose report shows the condition. */
   readonly by: ServerReport;

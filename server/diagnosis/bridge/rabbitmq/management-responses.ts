@@ -38,7 +38,7 @@ export interface Overview {
 }
 
 /** Each node's addresses, by its name. Empty for a user who may not see the nodes. */
-export type NodeAddresses = ReadonlyMap<string, NodeAddress>;
+type NodeAddresses = ReadonlyMap<string, NodeAddress>;
 
 export interface NodeAddress {
   /** The address for clients, such as `amqp://host:5672`. */

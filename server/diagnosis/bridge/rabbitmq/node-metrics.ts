@@ -14,7 +14,7 @@ export interface ReadFigures extends MemberFigures {
 }
 
 /** When the first and the last of a series of requests were sent, on the process clock. */
-export interface RequestRun {
+interface RequestRun {
   readonly since: number;
   readonly lastAt: number;
 }

@@ -1,4 +1,4 @@
-export { type Account, type Evidence, accountOf } from "./account.ts";
+export { type Account, accountOf } from "./account.ts";
 export { cardsOf } from "./cards.ts";
 export { type Election, wasWatched } from "./elections.ts";
 export { type Episode, episodesOf } from "./episode.ts";

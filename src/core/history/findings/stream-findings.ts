@@ -41,6 +41,7 @@ type MustBeNone<Kinds extends never> = Kinds;
 /**
  * This fails to compile if a kind is in `STREAM_KINDS`, but no detector in the list finds it. Only
  * a split brain needs none: `stream-problems.ts` takes it from the incidents.
+ * @compileCheck
  */
 export type KindsWithoutDetector = MustBeNone<Exclude<StreamKind, DetectedKind | "split-brain">>;
 

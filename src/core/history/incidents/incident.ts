@@ -67,7 +67,7 @@ export interface IncidentKind<Own> {
 
 export type BandLook = "gap" | "leaderless" | "two-leaders" | "quorum-lost";
 
-export interface AlarmRule<Own> {
+interface AlarmRule<Own> {
   /** The alarm's name in a few words, such as “no majority”, given the cluster as it is now. */
   brief(cluster: Cluster): string;
   /**

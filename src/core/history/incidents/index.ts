@@ -13,7 +13,6 @@ export {
   type ClusterUpdate,
   type IncidentDetector,
   LATE_ROLE_MS,
-  awaitsRole,
   uuidOfChange,
 } from "./incident-detector.ts";
 export { Absences } from "./absences.ts";

@@ -39,7 +39,7 @@ export function unseenEndStep(at: Instant): RankedStep {
 }
 
 /** Counts a node's messages during a group of incidents, and how many of them were lost. */
-export function lossesIn(uuid: string, { group, now, lossesOf }: SentenceContext): MessageLosses {
+function lossesIn(uuid: string, { group, now, lossesOf }: SentenceContext): MessageLosses {
   return lossesOf?.(uuid, group.begin, group.end ?? now) ?? { total: 0, lost: 0 };
 }
 

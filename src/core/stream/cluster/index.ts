@@ -16,7 +16,6 @@ export {
   type KnownNodes,
   type Cluster,
   EMPTY_CLUSTER,
-  GHOST_LIMIT,
   showsMetadata,
 } from "./cluster.ts";
 export {
@@ -47,7 +46,6 @@ export {
   saysLeaderless,
   seesOnlyMinority,
   majorityOf,
-  tolerableFailures,
 } from "./voter-counts.ts";
 export { type CutName, lettersThatFit, nameCutter } from "./cut-names.ts";
 export { type Identity, distinctNames, identityAfter } from "./distinct-names.ts";

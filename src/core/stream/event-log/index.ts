@@ -19,4 +19,4 @@ export {
 export type { VoteFacts } from "./vote-facts.ts";
 export { type Edges, NEVER_ARRIVED, NO_EDGE, type TrafficCounts } from "./traffic.ts";
 export { FAILURE_LOOKBACK } from "./failures.ts";
-export { type FrameText, KeptFrames, type KeptMessage } from "./kept-frames.ts";
+export { type FrameText, KeptFrames } from "./kept-frames.ts";

@@ -32,7 +32,7 @@ export function elapsed(from: MessageTime, to: MessageTime): number {
 }
 
 /** What a member and a leader have exchanged in one term. */
-export interface Exchange {
+interface Exchange {
   /** When the last rounds of calls were sent, oldest first. */
   readonly calls: Instant[];
   answered?: MessageTime;

@@ -1,4 +1,4 @@
-export { type EntryId, type LogSlot, type MemberLog, type ReplicatedLogs, cellAt } from "./logs.ts";
+export { type EntryId, type MemberLog, type ReplicatedLogs, cellAt } from "./logs.ts";
 export { type TermRun, joined, overlay, termInRuns, within } from "./term-runs.ts";
 export type {
   LogBar,

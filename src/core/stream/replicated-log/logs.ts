@@ -78,7 +78,7 @@ export function cellAt(log: MemberLog, index: number, committed: readonly TermRu
 }
 
 /** Whether the committed entries leave no room for this one: terms never fall along a log. */
-export function isRuledOut({ index, term }: EntryId, committed: readonly TermRun[]): boolean {
+function isRuledOut({ index, term }: EntryId, committed: readonly TermRun[]): boolean {
   return committed.some((run) =>
     run.term > term ? run.first <= index : run.term < term && run.last >= index,
   );

@@ -4,9 +4,8 @@ export { explained, explanationsOf } from "./recording/explanations.ts";
 export { placesOf } from "./causes/evidence.ts";
 export { type HistoryChange, LiveHistory } from "./live/live-history.ts";
 export { isUndated, withoutYear, writeLogTime } from "./read/log-time.ts";
-export { logProbe } from "./read/members-logs.ts";
 export { looksLikeLog } from "./read/looks-like-log.ts";
-export { type LinePlace, LogReader, type PackedLog, type ReadLogs } from "./read/log-reader.ts";
+export { type LinePlace, LogReader, type ReadLogs } from "./read/log-reader.ts";
 export {
   type CauseKind,
   type LogHistory,
@@ -54,15 +53,13 @@ export { possibleWriters } from "./place/members/possible-writers.ts";
 export { isAddress } from "./place/members/addresses.ts";
 export { ENDS_TOO_SOON } from "./history/health-doubts.ts";
 export { between, firstFrom, lastBy, leadershipFrom } from "./history/fact-index.ts";
-export { buffersOf } from "./read/records/packed-records.ts";
-export { exceededLimit } from "./place/members/cluster-limits.ts";
 export {
   type GroupsStanding,
   type LogStatus,
   groupsStandingOf,
   statusAt,
 } from "./causes/status.ts";
-export { NOTICE_MS, QUIET_MS } from "./read/times.ts";
+export { NOTICE_MS } from "./read/times.ts";
 export { newerTermOf } from "./history/lost-leaders.ts";
 export { hasCauseNear, unexplainedLoss } from "./causes/unexplained.ts";
 export { ReadAhead, type ThreadEvent, type Threads, transferListOf } from "./files/read-ahead.ts";

@@ -9,7 +9,7 @@ import { type Outage, namesOf } from "./scene.ts";
 /** An API can't say why a process is gone. */
 export const GONE = { apiShows: ["unreachable"] } as const;
 
-export const pidOf = ({ server }: Member): number => requireValue(server, "it was started").pid;
+const pidOf = ({ server }: Member): number => requireValue(server, "it was started").pid;
 
 export const HEALTHY: Outage = {
   name: "healthy",

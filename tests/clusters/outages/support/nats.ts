@@ -5,7 +5,7 @@ import { requestOfNats } from "../../support/nats-request.ts";
 import { eventually } from "../../support/servers.ts";
 import { type Member, OutageCluster, type Settings, WRITE_MS, jsonAt, textAt } from "./cluster.ts";
 
-export const STREAM = { name: "ORDERS", subjects: ["orders"], storage: "file", num_replicas: 3 };
+const STREAM = { name: "ORDERS", subjects: ["orders"], storage: "file", num_replicas: 3 };
 
 /** Its settings: `cluster`, a name; `store`, a size; `http`, a port. */
 export class Nats extends OutageCluster {

@@ -10,7 +10,7 @@ import { NATS_OUTAGES } from "./nats-outages.ts";
 import { Nats } from "./nats.ts";
 import type { Outage, Scene } from "./scene.ts";
 
-export interface System {
+interface System {
   readonly name: string;
   readonly program: string;
   /** How long writes may fail while a source still says `healthy`. Only some have a bridge. */

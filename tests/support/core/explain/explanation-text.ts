@@ -5,7 +5,7 @@ import type { NodeId } from "../../../../src/classroom/core/raft/index.ts";
 export type NameOfNode = (node: NodeId) => string;
 
 /** The subject of an explanation. */
-export type ExplainedKind =
+type ExplainedKind =
   | "election-started"
   | "election-won"
   | "election-lost"

@@ -3,7 +3,7 @@ import { picker } from "../../truth/faults.ts";
 import { type FaultKind, type PlannedFault, type Schedule, deckOf } from "../schedule.ts";
 import { hashOf } from "../views/habits.ts";
 
-export const SOURCES = ["demo", "pfsd", "witnesses"] as const;
+const SOURCES = ["demo", "pfsd", "witnesses"] as const;
 export type SourceName = (typeof SOURCES)[number];
 
 export interface Lecture extends Schedule {

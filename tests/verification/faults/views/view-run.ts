@@ -38,7 +38,7 @@ export interface Second {
   readonly writes: boolean | null;
 }
 
-export interface ViewTruth {
+interface ViewTruth {
   readonly schedule: readonly Fault[];
   readonly reigns: readonly Reign[];
   readonly seconds: readonly Second[];

@@ -40,7 +40,10 @@ export function trackedIn(world: World): readonly TrackedRequest[] {
   return world.requests ?? NONE;
 }
 
-/** The newest requests made of each host, oldest first. */
+/**
+ * The newest requests made of each host, oldest first.
+ * @alias
+ */
 export const clientRequestsOf: (world: World) => readonly HostRequest[] = trackedIn;
 
 export function nextRequestId(world: World): number {
