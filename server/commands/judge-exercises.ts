@@ -6,7 +6,7 @@ import { type Result, fail, groupBy, listOf, ok } from "../../src/core/base/inde
 import {
   EXERCISES,
   Judge,
-  type Judgement,
+  type ExerciseResult,
   allows,
   refusalOf,
 } from "../../src/classroom/core/exercises/index.ts";
@@ -24,7 +24,7 @@ const LISTED_LINES = 20;
 const RHYTHM_MOMENTS = 3;
 const NO_RUN = "The link opens the task, but holds no run. Use “Copy link to hand in”.";
 
-type HandInResult = Judgement | { readonly type: "no-run"; readonly missing: string };
+type HandInResult = ExerciseResult | { readonly type: "no-run"; readonly missing: string };
 
 interface MarkedHandIn {
   readonly handIn: HandIn;

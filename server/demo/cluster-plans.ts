@@ -13,7 +13,7 @@ import { MEMBER_PLANS } from "./member-plans.ts";
 import {
   NO_LEADER,
   NO_LINKS,
-  type Plan,
+  type DemoPlan,
   isPossible,
   linkedTo,
   memberOf,
@@ -26,7 +26,7 @@ export function clusterPlan(
   action: DemoAction | StoryAction,
   cluster: DemoCluster,
   lastCrashed: DemoMember | undefined,
-): Plan {
+): DemoPlan {
   if (action === "restart")
     return lastCrashed ? MEMBER_PLANS.restart(lastCrashed, cluster) : refused("No member is down.");
   if (action === "heal") return heal(cluster);
@@ -42,7 +42,7 @@ export function clusterPlan(
   return planned(`${fault.sentence} ${sentence}`, ...fault.steps, ...steps);
 }
 
-export function retryPlan(action: RetryAction, request: number, cluster: DemoCluster): Plan {
+export function retryPlan(action: RetryAction, request: number, cluster: DemoCluster): DemoPlan {
   const asked = cluster.members.find(({ unanswered }) => unanswered.includes(request));
   if (asked === undefined) return refused("Only a recent write that got no answer can be retried.");
   const { id, name } = memberOf(cluster, cluster.leader) ?? asked;
@@ -52,12 +52,12 @@ export function retryPlan(action: RetryAction, request: number, cluster: DemoClu
   return planned(sentence, { type: "retry", node: id, request, keepsSerial });
 }
 
-function heal({ network }: DemoCluster): Plan {
+function heal({ network }: DemoCluster): DemoPlan {
   if (isWhole(network)) return refused("No link is cut.");
   return planned("All links are mended.", { type: "heal" });
 }
 
-function write(leader: DemoMember, cluster: DemoCluster): Plan {
+function write(leader: DemoMember, cluster: DemoCluster): DemoPlan {
   const leaders = cluster.members.filter(({ isLeading }) => isLeading).map(({ id }) => id);
   if (leaders.length < 2) return MEMBER_PLANS.write(leader, cluster);
   const sentence = `${namesOf(cluster, leaders)} claim to lead, and each gets a write.`;
@@ -65,7 +65,7 @@ function write(leader: DemoMember, cluster: DemoCluster): Plan {
 }
 
 /** Splits off the leader, together with one follower if the rest can still elect a new leader. */
-function cutOffLeader(cluster: DemoCluster): Plan {
+function cutOffLeader(cluster: DemoCluster): DemoPlan {
   if (cluster.network.groups.length > 0) return refused("The cluster is already split.");
   const voters = votersFromLeader(cluster);
   if (voters.length < 2) return NO_LINKS;
@@ -84,7 +84,7 @@ function cutOffLeader(cluster: DemoCluster): Plan {
  * Crashes followers until the leader is one short of a majority. When one of them restarts, only a
  * member with the old leader's longer log can be elected.
  */
-function crashFollowers(leader: DemoMember, cluster: DemoCluster): Plan {
+function crashFollowers(leader: DemoMember, cluster: DemoCluster): DemoPlan {
   const voters = votersFromLeader(cluster);
   if (voters.length < 2) return refused("A cluster of one has no followers.");
   const linked = linkedTo(cluster, leader.id);

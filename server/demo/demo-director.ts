@@ -9,7 +9,7 @@ import { clusterPlan, retryPlan } from "./cluster-plans.ts";
 import { hasOwnCut } from "./demo-network.ts";
 import type { DemoCluster, DemoMember, DemoStep, ScriptLine } from "./demo-script.ts";
 import { MEMBER_PLANS, linkPlan } from "./member-plans.ts";
-import { type Plan, isPossible, memberOf, refused } from "./plan.ts";
+import { type DemoPlan, isPossible, memberOf, refused } from "./plan.ts";
 
 /** The cluster on which the buttons act. */
 export interface DemoStage {
@@ -91,7 +91,7 @@ export class DemoDirector {
     };
   }
 
-  #plan(command: DemoCommand, cluster: DemoCluster): Plan {
+  #plan(command: DemoCommand, cluster: DemoCluster): DemoPlan {
     if ("request" in command) return retryPlan(command.action, command.request, cluster);
     if (!("member" in command))
       return clusterPlan(command.action, cluster, this.#lastCrashed(cluster));

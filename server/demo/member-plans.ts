@@ -5,7 +5,7 @@ import { DEMO_KEY, type DemoCluster, type DemoMember } from "./demo-script.ts";
 import {
   NO_LEADER,
   NO_LINKS,
-  type Plan,
+  type DemoPlan,
   linkedTo,
   memberOf,
   namesOf,
@@ -13,7 +13,7 @@ import {
   refused,
 } from "./plan.ts";
 
-type MemberPlanner = (member: DemoMember, cluster: DemoCluster) => Plan;
+type MemberPlanner = (member: DemoMember, cluster: DemoCluster) => DemoPlan;
 
 export const MEMBER_PLANS: Readonly<Record<MemberAction, MemberPlanner>> = {
   write({ id, name }, { nextValue }) {
@@ -65,7 +65,7 @@ export const MEMBER_PLANS: Readonly<Record<MemberAction, MemberPlanner>> = {
 };
 
 /** Heals a member's links. If a partition has cut it off, it moves to the other side. */
-function reconnect({ id, name }: DemoMember, cluster: DemoCluster): Plan {
+function reconnect({ id, name }: DemoMember, cluster: DemoCluster): DemoPlan {
   const { groups, isolated, cuts } = cluster.network;
   const steps: NetworkStep[] = [];
   if (isolated.includes(id) || cuts.some(({ from }) => from === id))
@@ -91,7 +91,7 @@ export function linkPlan(
   { id: from }: DemoMember,
   { id: to }: DemoMember,
   cluster: DemoCluster,
-): Plan {
+): DemoPlan {
   if (from === to) return refused("A link needs two different members.");
   const { network } = cluster;
   const link = `The link between ${namesOf(cluster, [from, to])}`;

@@ -3,15 +3,15 @@ import { listOf } from "../../src/core/base/index.ts";
 import { areLinked } from "./demo-network.ts";
 import type { DemoCluster, DemoMember, DemoStep } from "./demo-script.ts";
 
-export interface Plan {
+export interface DemoPlan {
   /** Empty if the action is impossible now. The sentence then says why. */
   readonly steps: readonly DemoStep[];
   readonly sentence: string;
 }
 
-export const planned = (sentence: string, ...steps: DemoStep[]): Plan => ({ steps, sentence });
-export const refused = (sentence: string): Plan => ({ steps: [], sentence });
-export const isPossible = ({ steps }: Plan): boolean => steps.length > 0;
+export const planned = (sentence: string, ...steps: DemoStep[]): DemoPlan => ({ steps, sentence });
+export const refused = (sentence: string): DemoPlan => ({ steps: [], sentence });
+export const isPossible = ({ steps }: DemoPlan): boolean => steps.length > 0;
 
 export const NO_LEADER = refused("There is no leader at the moment.");
 export const NO_LINKS = refused("A cluster of one has no links to cut.");

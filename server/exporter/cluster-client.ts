@@ -1,6 +1,6 @@
 /** Connects to the exporters of one cluster, and hands their merged stream to a recorder. */
 import { type Instant, backoffDelay, instant } from "../../src/core/base/index.ts";
-import { type LinkEvents, Merger, outsidersAmong } from "../../src/core/stream/merge/index.ts";
+import { type LinkHandlers, Merger, outsidersAmong } from "../../src/core/stream/merge/index.ts";
 import { type Past, mayRefuseQuery, withPast } from "../../src/core/stream/relay/index.ts";
 import { systemClock as clock } from "../shared/clock.ts";
 import {
@@ -127,7 +127,7 @@ export class ClusterClient {
     this.#merger.close();
   };
 
-  #connect(url: string, events: LinkEvents): () => void {
+  #connect(url: string, events: LinkHandlers): () => void {
     // A single exporter is recorded verbatim: its frames, or the lines of the recording that it
     // plays.
     const isVerbatim = this.#look === undefined && this.#urls.length === 1;

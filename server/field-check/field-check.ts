@@ -11,7 +11,7 @@ import {
   readOrigin,
 } from "../../src/core/stream/protocol/index.ts";
 import { specifiedForm } from "./go-dialect.ts";
-import { SHAPES, type Shape, expectationFor, fieldOf, resolved } from "./shapes.ts";
+import { SHAPES, type ObjectShape, expectationFor, fieldOf, resolved } from "./shapes.ts";
 import { meantName } from "./spelling.ts";
 
 /** What is wrong with one field, and what to do about it. */
@@ -26,13 +26,13 @@ export interface FieldRemark {
  */
 interface Place {
   readonly json: JsonObject;
-  readonly shape: Shape;
+  readonly shape: ObjectShape;
   readonly path: string;
   readonly parent?: Place | undefined;
 }
 
 export const REMARKS_LIMIT = 20;
-const MESSAGES: ReadonlyMap<unknown, Shape> = new Map([
+const MESSAGES: ReadonlyMap<unknown, ObjectShape> = new Map([
   ["state", SHAPES.StateMessage],
   ["nodechange", SHAPES.NodeChangeMessage],
   ["event", SHAPES.EventMessage],
@@ -91,7 +91,7 @@ export class FieldCheck {
     if (shape === SHAPES.RaftNode) this.#checkStateWords(json["state"]);
   }
 
-  #checkValue(value: unknown, shape: Shape, path: string, parent: Place): void {
+  #checkValue(value: unknown, shape: ObjectShape, path: string, parent: Place): void {
     const expected = expectationFor(value, shape);
     if (expected !== undefined) {
       this.#say(`\`${path}\` has an invalid value.`, `It must be ${expected}.`);

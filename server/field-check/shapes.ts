@@ -3,37 +3,37 @@ import schema from "../../clients/export-api/schema.json" with { type: "json" };
 import { isObject, requireValue } from "../../src/core/base/index.ts";
 
 /** The keywords of JSON Schema that are read here. */
-export interface Shape {
+export interface ObjectShape {
   readonly $ref?: string;
   readonly description?: string;
   readonly type?: string | readonly string[];
   readonly enum?: readonly string[];
   readonly minimum?: number;
   readonly pattern?: string;
-  readonly items?: Shape;
-  readonly properties?: Readonly<Record<string, Shape>>;
+  readonly items?: ObjectShape;
+  readonly properties?: Readonly<Record<string, ObjectShape>>;
   readonly required?: readonly string[];
   readonly dependentRequired?: Readonly<Record<string, readonly string[]>>;
   readonly additionalProperties?: boolean;
 }
 
-export const SHAPES: Readonly<Record<keyof typeof schema.$defs, Shape>> = schema.$defs;
+export const SHAPES: Readonly<Record<keyof typeof schema.$defs, ObjectShape>> = schema.$defs;
 
-const BY_REFERENCE: ReadonlyMap<string, Shape> = new Map(
+const BY_REFERENCE: ReadonlyMap<string, ObjectShape> = new Map(
   Object.entries(SHAPES).map(([name, shape]) => [`#/$defs/${name}`, shape]),
 );
 
-export function resolved(shape: Shape): Shape {
+export function resolved(shape: ObjectShape): ObjectShape {
   if (shape.$ref === undefined) return shape;
   return requireValue(BY_REFERENCE.get(shape.$ref), "the schema defines what it refers to");
 }
 
-export function fieldOf({ properties = {} }: Shape, name: string): Shape | undefined {
+export function fieldOf({ properties = {} }: ObjectShape, name: string): ObjectShape | undefined {
   return Object.hasOwn(properties, name) ? properties[name] : undefined;
 }
 
 /** Describes the expected value if `value` doesn't fit the shape. Nested values are not checked. */
-export function expectationFor(value: unknown, shape: Shape): string | undefined {
+export function expectationFor(value: unknown, shape: ObjectShape): string | undefined {
   // The schema lists several types only to allow null.
   const type = typeof shape.type === "string" ? shape.type : shape.type?.[0];
   if (type === "object") return isObject(value) ? undefined : "an object";

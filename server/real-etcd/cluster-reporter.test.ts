@@ -1,6 +1,6 @@
 /** What the stream says of cuts and of changes of members. No process runs. */
 import { expect, it } from "vitest";
-import { ClusterReporter } from "./cluster-reporter.ts";
+import { EtcdReporter } from "./cluster-reporter.ts";
 import { KnownEntries } from "./known-entries.ts";
 import { Member } from "./member.ts";
 
@@ -19,7 +19,7 @@ function watch() {
     member.state.role = number === 5 ? "leader" : "follower";
     return member;
   });
-  const reporter = new ClusterReporter({
+  const reporter = new EtcdReporter({
     members,
     entries,
     version: "3.5.16",

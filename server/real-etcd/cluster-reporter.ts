@@ -10,9 +10,9 @@ import {
 } from "../../src/core/stream/protocol/index.ts";
 import type { KnownEntries } from "./known-entries.ts";
 import { LinkEvents, isWireReply } from "./link-events.ts";
-import type { ClusterSurvey, MemberStatus } from "./member-client.ts";
+import type { ClusterSurvey, PolledStatus } from "./member-client.ts";
 import type { Member } from "./member.ts";
-import type { Loss, PeerLink } from "./peer-proxy.ts";
+import type { MessageLoss, PeerLink } from "./peer-proxy.ts";
 import type { WireMessage } from "./wire-decoder.ts";
 
 const UNDECODABLE =
@@ -35,7 +35,7 @@ const WITHOUT_ROLE = {
   up: "running",
 } as const;
 
-export interface ReporterOptions {
+export interface EtcdReporterOptions {
   readonly members: readonly Member[];
   readonly entries: KnownEntries;
   readonly version: string;
@@ -48,8 +48,8 @@ export interface ReporterOptions {
   readonly onWarning: (sentence: string) => void;
 }
 
-export class ClusterReporter {
-  readonly #options: ReporterOptions;
+export class EtcdReporter {
+  readonly #options: EtcdReporterOptions;
   /** The ids of the members, as the newest leader last listed them. Users may change them. */
   #roster: readonly string[];
   /** The ids of members whose logs say that they were removed. etcd never reuses an id. */
@@ -64,7 +64,7 @@ export class ClusterReporter {
   #reportedDoubt: string | undefined;
   #keptAliveAt = 0;
 
-  constructor(options: ReporterOptions) {
+  constructor(options: EtcdReporterOptions) {
     this.#options = options;
     this.#roster = options.members.map(({ uuid }) => uuid);
     for (const one of options.members)
@@ -173,7 +173,7 @@ export class ClusterReporter {
     this.#report(member, { requests: member.requests });
   }
 
-  onStatus(member: Member, { progress }: MemberStatus): void {
+  onStatus(member: Member, { progress }: PolledStatus): void {
     this.#report(member);
     if (progress.size === 0 || member !== this.leader) return;
     // Ignore the member list of an outdated leader, which may have missed a membership change.
@@ -217,7 +217,7 @@ export class ClusterReporter {
     to: Member,
     { calls, replies }: Record<"calls" | "replies", LinkEvents>,
     message: WireMessage,
-    loss: Loss | undefined,
+    loss: MessageLoss | undefined,
   ): void {
     const { changes } = from.state;
     from.state.onSent(message, to.uuid);

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Result, fail, ok, requireValue } from "../../src/core/base/index.ts";
 import type { ClientRequest, Message, StateMessage } from "../../src/core/stream/protocol/index.ts";
-import { ClusterReporter } from "./cluster-reporter.ts";
+import { EtcdReporter } from "./cluster-reporter.ts";
 import { clusterIdOf } from "./etcd-ids.ts";
 import {
   type EtcdPace,
@@ -81,7 +81,7 @@ export class EtcdCluster {
   readonly #token = randomUUID();
   readonly #members: Member[] = [];
   readonly #proxies: PeerProxy[] = [];
-  #reporting: ClusterReporter | undefined;
+  #reporting: EtcdReporter | undefined;
   #ticking: NodeJS.Timeout | undefined;
   #phase: "starting" | "running" | "closed" = "starting";
   #startProblem: string | undefined;
@@ -171,7 +171,7 @@ export class EtcdCluster {
       const problem = await this.#addMember(number, clientPort, peerPort);
       if (problem !== undefined) return problem;
     }
-    this.#reporting = new ClusterReporter({
+    this.#reporting = new EtcdReporter({
       members: this.#members,
       entries,
       version: this.program.version,
@@ -200,7 +200,7 @@ export class EtcdCluster {
     }
   }
 
-  get #reporter(): ClusterReporter {
+  get #reporter(): EtcdReporter {
     return requireValue(this.#reporting, "the cluster has its members");
   }
 

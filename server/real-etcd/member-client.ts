@@ -6,7 +6,7 @@ import type { Result } from "../../src/core/base/index.ts";
 import type { NodeRole } from "../../src/core/stream/protocol/index.ts";
 
 /** The member's own Raft state, read at one instant. */
-export interface MemberStatus {
+export interface PolledStatus {
   readonly id: string;
   readonly role: NodeRole;
   readonly term: number;
@@ -78,7 +78,7 @@ export interface MemberClient {
    * Fetches the member's Raft state, or undefined if it doesn't answer. A starting member doesn't
    * answer until it has found a leader.
    */
-  readonly status: () => Promise<MemberStatus | undefined>;
+  readonly status: () => Promise<PolledStatus | undefined>;
   /**
    * Fetches the member list and the alarms without adding an entry to the log, or undefined if the
    * member doesn't answer. `id` is that member's id.

@@ -5,7 +5,7 @@
  */
 import type { LogPosition, NodeRole, RaftFacts } from "../../src/core/stream/protocol/index.ts";
 import type { KnownEntries } from "./known-entries.ts";
-import type { MemberStatus } from "./member-client.ts";
+import type { PolledStatus } from "./member-client.ts";
 import { MESSAGE, type WireMessage } from "./wire-decoder.ts";
 
 export class MemberState {
@@ -22,7 +22,7 @@ export class MemberState {
   readonly #entries: KnownEntries;
   #votedFor: string | undefined;
   #commitIndex = 0;
-  #status: MemberStatus | undefined;
+  #status: PolledStatus | undefined;
   /**
    * The last term in which the member was a candidate. If it wins that term, its log still ends
    * where its vote request said.
@@ -75,7 +75,7 @@ export class MemberState {
     }
   }
 
-  onStatus(status: MemberStatus): void {
+  onStatus(status: PolledStatus): void {
     const { role, term, commitIndex } = status;
     this.#become(role, term);
     this.#status = status;

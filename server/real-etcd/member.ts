@@ -6,17 +6,17 @@ import type { ClientRequest, EventMessage } from "../../src/core/stream/protocol
 import { memberIdOf } from "./etcd-ids.ts";
 import type { MemberPlace } from "./etcd-program.ts";
 import type { KnownEntries } from "./known-entries.ts";
-import type { MemberClient, MemberStatus } from "./member-client.ts";
+import type { MemberClient, PolledStatus } from "./member-client.ts";
 import { MemberState } from "./member-state.ts";
 import { StoredValue } from "./stored-value.ts";
 import type { MemberProcess } from "./workspace.ts";
 
 /** `silent` means that the process runs, but has sent no message and no status for a while. */
-export type Condition = "down" | "starting" | "up" | "frozen" | "silent";
+export type ProcessState = "down" | "starting" | "up" | "frozen" | "silent";
 
 export interface MemberListener {
   onCondition(member: Member): void;
-  onStatus(member: Member, status: MemberStatus): void;
+  onStatus(member: Member, status: PolledStatus): void;
   onDelivered(event: EventMessage): void;
 }
 
@@ -41,7 +41,7 @@ export class Member {
    * The requests that the demo's client has sent to this member. A change replaces the whole list.
    */
   requests: readonly ClientRequest[] = [];
-  condition: Condition = "down";
+  condition: ProcessState = "down";
   /** `process` and `client` are undefined while the member is down. */
   process: MemberProcess | undefined;
   client: MemberClient | undefined;
@@ -159,7 +159,7 @@ export class Member {
     this.#listener.onCondition(this);
   }
 
-  #conditionNow(): Condition {
+  #conditionNow(): ProcessState {
     if (this.process === undefined) return "down";
     if (this.process.isFrozen()) return "frozen";
     if (!this.#hasSpoken) return "starting";

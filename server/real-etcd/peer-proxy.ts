@@ -22,14 +22,14 @@ import { WireDecoder, type WireFormat, type WireMessage } from "./wire-decoder.t
 
 export const LOOPBACK = "127.0.0.1";
 
-export type Loss = Exclude<DeliveryOutcome, "delivered">;
+export type MessageLoss = Exclude<DeliveryOutcome, "delivered">;
 
 /** One direction between two members. */
 export interface PeerLink {
   /** Why a message can't pass now; undefined if it can. */
-  obstacle(): Loss | undefined;
+  obstacle(): MessageLoss | undefined;
   /** Called for each decoded message. `loss` is undefined if the message was forwarded. */
-  onMessage(message: WireMessage, loss: Loss | undefined): void;
+  onMessage(message: WireMessage, loss: MessageLoss | undefined): void;
   onUndecodable(): void;
   /** Bytes came from the sender. */
   onSenderHeard(): void;
@@ -191,7 +191,7 @@ function passPost(exchange: Exchange, link: PeerLink, format: WireFormat): void 
   const obstacle = link.obstacle();
   const upstream = obstacle === undefined ? forward(exchange) : undefined;
   let message: WireMessage | undefined;
-  const report = (loss: Loss | undefined): void => {
+  const report = (loss: MessageLoss | undefined): void => {
     if (message !== undefined) link.onMessage(message, loss);
     message = undefined;
   };

@@ -6,7 +6,7 @@
 import type { RequestOutcome } from "../../src/core/stream/protocol/index.ts";
 import type { GuardedWrite, StoredPair } from "./member-client.ts";
 
-export interface Attempt {
+export interface WriteAttempt {
   readonly id: number;
   /** The id of the write's first attempt. */
   readonly first: number;
@@ -18,11 +18,11 @@ export interface Attempt {
 const SKIPPED = /^raftglass\/\d+\/skipped-(\d{1,15})$/;
 
 /** The receipts of all attempts at one write have this prefix, so one range reads them together. */
-export function receiptsPrefix({ first }: Attempt): string {
+export function receiptsPrefix({ first }: WriteAttempt): string {
   return `raftglass/${first}/`;
 }
 
-export function transactionOf(attempt: Attempt): GuardedWrite {
+export function transactionOf(attempt: WriteAttempt): GuardedWrite {
   const { id, serial, key, value } = attempt;
   const prefix = receiptsPrefix(attempt);
   const guard = `${prefix}serial-${serial}`;
@@ -46,7 +46,7 @@ export function attemptSkippedAs(key: string): number | undefined {
 /** What the receipts say became of an attempt. Undefined if it has left no receipt yet. */
 export function outcomeIn(
   receipts: readonly StoredPair[],
-  { id }: Attempt,
+  { id }: WriteAttempt,
 ): RequestOutcome | undefined {
   const own = receipts.find(({ value }) => value === `${id}`);
   if (own === undefined) return undefined;

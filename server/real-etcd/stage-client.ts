@@ -15,7 +15,7 @@ import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { CallFailure, MemberClient, StoredRange } from "./member-client.ts";
 import { type Member, TICK_MS } from "./member.ts";
 import { findNewestValue, readOutcome } from "./read-outcome.ts";
-import { type Attempt, transactionOf } from "./serial-numbers.ts";
+import { type WriteAttempt, transactionOf } from "./serial-numbers.ts";
 import type { WireEntry } from "./wire-decoder.ts";
 import { WriteOutcome } from "./write-outcome.ts";
 import { WriteResults } from "./write-results.ts";
@@ -69,7 +69,7 @@ export class StageClient {
     clearInterval(this.#ticking);
   }
 
-  async #write(member: Member, attempt: Attempt, isByUser: boolean): Promise<void> {
+  async #write(member: Member, attempt: WriteAttempt, isByUser: boolean): Promise<void> {
     const { id, first, key, value } = attempt;
     const write = new WriteOutcome(attempt, this.#cluster);
     const request: ClientRequest = {

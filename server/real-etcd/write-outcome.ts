@@ -9,10 +9,10 @@ import type {
 } from "../../src/core/stream/protocol/index.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { StoredPair } from "./member-client.ts";
-import { type Attempt, outcomeIn, receiptsPrefix } from "./serial-numbers.ts";
+import { type WriteAttempt, outcomeIn, receiptsPrefix } from "./serial-numbers.ts";
 
 export class WriteOutcome {
-  readonly attempt: Attempt;
+  readonly attempt: WriteAttempt;
   /** The position of the write's entry, once a message has carried it. */
   entry: LogPosition | undefined;
   readonly #cluster: EtcdCluster;
@@ -24,7 +24,7 @@ export class WriteOutcome {
   /** The write is known not to be among the committed entries up to this index. */
   #absentUpTo: number;
 
-  constructor(attempt: Attempt, cluster: EtcdCluster) {
+  constructor(attempt: WriteAttempt, cluster: EtcdCluster) {
     this.attempt = attempt;
     this.#cluster = cluster;
     this.#absentUpTo = cluster.entries.committed.index;

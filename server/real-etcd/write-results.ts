@@ -2,7 +2,7 @@
 import type { Result } from "../../src/core/base/index.ts";
 import type { DemoWrite } from "../../src/core/stream/protocol/index.ts";
 import type { CallFailure } from "./member-client.ts";
-import type { Attempt } from "./serial-numbers.ts";
+import type { WriteAttempt } from "./serial-numbers.ts";
 
 const WRITES_KEPT = 16;
 
@@ -10,7 +10,11 @@ export class WriteResults {
   writes: readonly DemoWrite[] = [];
 
   /** Adds or updates a write. `result` is absent while the client is still waiting. */
-  note({ id, key, value }: Attempt, member: string, result?: Result<unknown, CallFailure>): void {
+  note(
+    { id, key, value }: WriteAttempt,
+    member: string,
+    result?: Result<unknown, CallFailure>,
+  ): void {
     const write = `${key} = ${value}`;
     const sentence = result
       ? resultSentence(write, member, result)

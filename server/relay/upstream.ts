@@ -7,7 +7,7 @@ import { isUtf8 } from "node:buffer";
 import { WebSocket } from "ws";
 import { backoffDelay, duration, instant, formatDuration } from "../../src/core/base/index.ts";
 import { HeartbeatPace, freshnessOf } from "../../src/core/stream/analysis/index.ts";
-import { type Handover, type LinkEvents, Merger } from "../../src/core/stream/merge/index.ts";
+import { type Handover, type LinkHandlers, Merger } from "../../src/core/stream/merge/index.ts";
 import { type DecodeResult, decode } from "../../src/core/stream/protocol/index.ts";
 import {
   type ExporterLink,
@@ -342,7 +342,7 @@ export class Upstreams implements RelaySource {
     this.isOpen = false;
   }
 
-  #connect(url: string, events: LinkEvents): () => void {
+  #connect(url: string, events: LinkHandlers): () => void {
     const deps = this.#deps;
     const isWatched = (): boolean => url === this.#merger.watched;
     const onLost = (): void => {

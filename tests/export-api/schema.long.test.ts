@@ -4,7 +4,7 @@ import { cpSync, readFileSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { expect, it } from "vitest";
 import { FieldCheck } from "../../server/field-check/field-check.ts";
-import { SHAPES, type Shape, resolved } from "../../server/field-check/shapes.ts";
+import { SHAPES, type ObjectShape, resolved } from "../../server/field-check/shapes.ts";
 import { type JsonObject, isObject } from "../../src/core/base/index.ts";
 import {
   decode,
@@ -27,7 +27,7 @@ const EXAMPLES: readonly JsonObject[] = readdirSync("docs", { recursive: true, e
   .map((text) => JSON.parse(text) as JsonObject)
   .map((json) => ("type" in json ? json : { ...EVENT, data: { ...EVENT.data, payload: json } }));
 
-function absentIn(value: unknown, shape: Shape): readonly string[] {
+function absentIn(value: unknown, shape: ObjectShape): readonly string[] {
   const { items, properties = {} } = resolved(shape);
   if (items !== undefined) return absentIn((value as unknown[])[0], items);
   return Object.entries(properties).flatMap(([name, field]) =>

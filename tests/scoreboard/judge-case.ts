@@ -1,6 +1,6 @@
 /** Judges an answer by what is known of its input. */
 import { type Answer, type Said, type SaidProblem, isEffect, lasts } from "./answers.ts";
-import { type Mark, QUESTIONS, type Question, type Verdict } from "./marks.ts";
+import { type Mark, QUESTIONS, type Question, type Grade } from "./marks.ts";
 
 /** A problem is `KIND` or `KIND:MEMBER`, and `a|b` is either. */
 export interface CaseTruth {
@@ -50,7 +50,7 @@ export function* judgeCase(truth: CaseTruth, { said, text }: Answer): Generator<
   }
 }
 
-function verdictOf(said: string | undefined, either: string): Verdict {
+function verdictOf(said: string | undefined, either: string): Grade {
   if (said === undefined) return "unsaid";
   return either.split("|").includes(said) ? "right" : "false";
 }

@@ -13,13 +13,13 @@ export type Question = (typeof QUESTIONS)[number];
 
 /** The worst first. */
 const VERDICTS = ["false", "unsaid", "right"] as const;
-export type Verdict = (typeof VERDICTS)[number];
+export type Grade = (typeof VERDICTS)[number];
 
-export type Mark = readonly [question: Question, verdict: Verdict, statement: string];
+export type Mark = readonly [question: Question, verdict: Grade, statement: string];
 
 /** The first letter of the worst verdict for each question, or `-` if it doesn't arise. */
 export function scoreOf(marks: readonly Mark[]): string {
-  const worst = (question: Question): Verdict | undefined =>
+  const worst = (question: Question): Grade | undefined =>
     VERDICTS.find((verdict) => marks.some((mark) => mark[0] === question && mark[1] === verdict));
   return QUESTIONS.map((question) => worst(question)?.[0] ?? "-").join("");
 }

@@ -7,7 +7,7 @@ import {
   reportsIn,
   comparableStatus,
 } from "../../src/core/stream/merge/exporter-stream.ts";
-import { type LinkEvents, Merger } from "../../src/core/stream/merge/index.ts";
+import { type LinkHandlers, Merger } from "../../src/core/stream/merge/index.ts";
 import { joinPasts } from "../../src/core/stream/merge/joined-past.ts";
 import { type Frame, type Message, decode, encode } from "../../src/core/stream/protocol/index.ts";
 import { type Past, writePast } from "../../src/core/stream/relay/index.ts";
@@ -73,7 +73,7 @@ export function readMessages(file: URL): readonly TimedMessage[] {
 
 /** A recorded exporter, which greets a viewer at any time as the real one would. */
 class PlayedExporter {
-  viewer: LinkEvents | undefined;
+  viewer: LinkHandlers | undefined;
   isDead = false;
   readonly stream = new ExporterStream("", instant(0));
   readonly past: Frame[] = [];
@@ -97,7 +97,7 @@ class PlayedExporter {
     this.viewer?.onFrame({ at, wire: encode(message) });
   }
 
-  greet(viewer: LinkEvents, now: number, hasPast: boolean): void {
+  greet(viewer: LinkHandlers, now: number, hasPast: boolean): void {
     const at = instant(now);
     const start = -(this.stream.offset ?? 0);
     this.viewer = viewer;

@@ -9,7 +9,7 @@ import { type Instant, START, instant } from "../../core/base/index.ts";
 import {
   type ExporterState,
   type Handover,
-  type LinkEvents,
+  type LinkHandlers,
   Merger,
 } from "../../core/stream/merge/index.ts";
 import { joinPasts } from "../../core/stream/merge/joined-past.ts";
@@ -164,7 +164,7 @@ export class ClusterConnection implements OpenSource, ClusterExporters {
   /**
    * Opens the connection to one exporter for the merger, and returns the function that closes it.
    */
-  #connect(url: string, events: LinkEvents): Close {
+  #connect(url: string, events: LinkHandlers): Close {
     const options = { start: this.#start, asksPast: events.asksPast };
     const source = liveSource(url, this.#environment, options).open({
       onFrame: (frame) => {

@@ -1,7 +1,7 @@
 /** Puts the simulator through a schedule in virtual time, and records it through the real merger. */
 import type { NodeId, RaftNode } from "../../../src/classroom/core/raft/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
-import { type LinkEvents, Merger } from "../../../src/core/stream/merge/index.ts";
+import { type LinkHandlers, Merger } from "../../../src/core/stream/merge/index.ts";
 import { encode } from "../../../src/core/stream/protocol/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../../src/core/stream/recording/index.ts";
 import { WorldClock } from "../truth/world-clock.ts";
@@ -25,7 +25,7 @@ const REDIAL_MS = 2_000;
 
 interface Link {
   readonly machine: string;
-  readonly events: LinkEvents;
+  readonly events: LinkHandlers;
   /** Absent while it is not connected. */
   exporter: SimulatedExporter | undefined;
   dialAt: number;
@@ -85,7 +85,7 @@ class Recorder {
     for (const link of this.#links) this.#serve(link, moment);
   }
 
-  #connect(url: string, events: LinkEvents): () => void {
+  #connect(url: string, events: LinkHandlers): () => void {
     const machine = MEMBERS.find((each) => exporterUrl(each) === url)!;
     const link = { machine, events, exporter: undefined, dialAt: 0 };
     this.#links.add(link);

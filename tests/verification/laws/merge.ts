@@ -1,6 +1,6 @@
 /** Plays the streams of several exporters through the real merger, in virtual time. */
 import { instant } from "../../../src/core/base/index.ts";
-import { KeptPast, type LinkEvents, Merger } from "../../../src/core/stream/merge/index.ts";
+import { KeptPast, type LinkHandlers, Merger } from "../../../src/core/stream/merge/index.ts";
 import { joinPasts } from "../../../src/core/stream/merge/joined-past.ts";
 import { type Message, encode } from "../../../src/core/stream/protocol/index.ts";
 import { writePast } from "../../../src/core/stream/relay/index.ts";
@@ -108,7 +108,7 @@ class PlayedExporter {
   #past = new KeptPast();
   #lastAt = -Infinity;
   #keepsAlive = false;
-  #viewer: LinkEvents | undefined;
+  #viewer: LinkHandlers | undefined;
   #cancelDial = (): void => {};
 
   constructor(stream: Stream, clock: VirtualClock, isFrozen: (at: number) => boolean) {
@@ -120,7 +120,7 @@ class PlayedExporter {
   }
 
   /** Connects and reconnects until the returned function is called. */
-  connect(events: LinkEvents): () => void {
+  connect(events: LinkHandlers): () => void {
     this.#dial(events, CONNECT_MS);
     return () => {
       this.#cancelDial();
@@ -148,17 +148,17 @@ class PlayedExporter {
     if (this.#viewer !== undefined) this.#refuse(this.#viewer);
   }
 
-  #dial(events: LinkEvents, afterMs: number): void {
+  #dial(events: LinkHandlers, afterMs: number): void {
     this.#cancelDial = this.#clock.at(this.#clock.now + afterMs, () => this.#answer(events));
   }
 
-  #refuse(events: LinkEvents): void {
+  #refuse(events: LinkHandlers): void {
     this.#viewer = undefined;
     this.#dial(events, RETRY_MS);
     events.onLost();
   }
 
-  #answer(events: LinkEvents): void {
+  #answer(events: LinkHandlers): void {
     const at = instant(this.#clock.now);
     const state = this.#greeter.stateAt(at);
     if (state === undefined) return this.#refuse(events);

@@ -5,7 +5,7 @@ import {
   EXERCISES,
   type Exercise,
   Judge,
-  type Judgement,
+  type ExerciseResult,
   runTextUntil,
 } from "../../core/exercises/index.ts";
 import { type Microseconds, decodeRun } from "../../core/simulation/index.ts";
@@ -107,7 +107,7 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
 
 interface ExerciseProgress {
   /** Undefined until the first judgement. */
-  readonly judgement: Judgement | undefined;
+  readonly judgement: ExerciseResult | undefined;
   readonly conditions: readonly GoalCondition[];
 }
 

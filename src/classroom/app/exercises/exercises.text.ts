@@ -1,5 +1,5 @@
 /** Texts of an exercise. The tasks themselves are in `classroom/core/exercises`. */
-import type { Judgement, Level } from "../../core/exercises/index.ts";
+import type { ExerciseResult, Level } from "../../core/exercises/index.ts";
 import { secondsText } from "../seconds.text.ts";
 
 export const exerciseText = {
@@ -10,7 +10,7 @@ export const exerciseText = {
   kind: (level: Level, section: string) =>
     `${level.charAt(0).toUpperCase()}${level.slice(1)} · Raft paper, §${section}`,
   leave: "Leave the exercise",
-  verdict(judgement: Judgement | undefined): string {
+  verdict(judgement: ExerciseResult | undefined): string {
     if (judgement === undefined) return "Judging this run…";
     if (judgement.type === "done") return `Done at ${secondsText(judgement.at / 1_000)}`;
     return judgement.type === "open" ? "Not yet" : "Does not count.";

@@ -2,7 +2,7 @@
 import { type CSSProperties, useLayoutEffect, useRef } from "react";
 import {
   type LogColumn,
-  type NamedEntry,
+  type ProofEntry,
   type KnownNodeState,
   logColumns,
   termInRuns,
@@ -23,7 +23,7 @@ export type TestCluster = DrawnCluster<TestServer>;
 const FEWEST_COLUMNS = 4;
 const MOST_COLUMNS = 120;
 
-export function RunLogs(props: { cluster: TestCluster; marked: readonly NamedEntry[] }) {
+export function RunLogs(props: { cluster: TestCluster; marked: readonly ProofEntry[] }) {
   const { cluster, marked } = props;
   const { nodes } = cluster;
   const scroller = useRef<HTMLElement>(null);

@@ -22,7 +22,7 @@ import {
 import type { GoalCondition, Exercise, Goal } from "./exercise.ts";
 import { OFFERED_IN_VERSION_2, allows, refusalOf } from "./allowed-actions.ts";
 
-export type Judgement =
+export type ExerciseResult =
   | { readonly type: "done"; readonly at: Microseconds }
   /** The goal is not reached yet. `missing` is a sentence that says what is left to do. */
   | { readonly type: "open"; readonly missing: string }
@@ -54,7 +54,7 @@ export class Judge {
     this.#onFact(fact, world);
     if (fact.type === "acted") this.#refuse("autopilot");
   };
-  #judgement: Judgement | undefined;
+  #judgement: ExerciseResult | undefined;
 
   constructor(exercise: Exercise) {
     this.#exercise = exercise;
@@ -67,7 +67,7 @@ export class Judge {
   /**
    * Judges the run. Returns undefined if `maxSteps` events were not enough; call it again to go on.
    */
-  follow(run: Run, maxSteps = NEVER): Judgement | undefined {
+  follow(run: Run, maxSteps = NEVER): ExerciseResult | undefined {
     const exercise = underRules(this.#current, run.setup);
     if (exercise !== this.#exercise) {
       this.#exercise = exercise;

@@ -1,7 +1,7 @@
 export { termInRuns } from "./known-log.ts";
 export type { LogColumn } from "../../../core/stream/replicated-log/index.ts";
 export { logColumns } from "./log-columns.ts";
-export { type NamedEntry, proofEntries } from "./proof-entries.ts";
+export { type ProofEntry, proofEntries } from "./proof-entries.ts";
 export { type CheckedRuns, RunReader } from "./run-reader.ts";
 export {
   type KnownNodeState,

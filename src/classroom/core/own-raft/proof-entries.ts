@@ -2,7 +2,7 @@
 import type { MessageEvidence } from "../../../core/history/violations/violation.ts";
 import type { TestRun } from "./test-run.ts";
 
-export interface NamedEntry {
+export interface ProofEntry {
   readonly node: string;
   readonly index: number;
 }
@@ -10,13 +10,13 @@ export interface NamedEntry {
 export function proofEntries(
   run: TestRun,
   proof: readonly MessageEvidence[],
-): readonly NamedEntry[] {
+): readonly ProofEntry[] {
   return proof
     .map((evidence) => entryIn(run, evidence))
     .filter(({ index }) => Number.isSafeInteger(index) && index > 0);
 }
 
-function entryIn({ conventions }: TestRun, { message }: MessageEvidence): NamedEntry {
+function entryIn({ conventions }: TestRun, { message }: MessageEvidence): ProofEntry {
   if (!("type" in message))
     return { node: message.uuid, index: conventions.stateOf(message).raft?.lastLogIndex ?? 0 };
   const mark = conventions.markOf(message);

@@ -25,7 +25,7 @@ import { type Episode, episodesOf } from "./episode.ts";
 import { withReported } from "./reported-incidents.ts";
 import { isSplit } from "./subjects.ts";
 
-export interface Evidence {
+export interface AccountSources {
   readonly origin: Origin | undefined;
   /** What has ended before this instant is forgotten. */
   readonly from: number;
@@ -50,7 +50,7 @@ export interface Account {
   readonly episodes: readonly Episode[];
 }
 
-export function accountOf(evidence: Evidence): Account {
+export function accountOf(evidence: AccountSources): Account {
   const { origin, from, explanations, violations, problems } = evidence;
   const { isLogs, isDirect } = originTraits(origin);
   const isKept = ({ end }: Incident): boolean => (end ?? from) >= from;

@@ -8,7 +8,7 @@ import {
   type Leadership,
   beginsElection,
 } from "../incidents/index.ts";
-import type { Evidence } from "./account.ts";
+import type { AccountSources } from "./account.ts";
 import {
   type ElectionIncident,
   VOTING_MS,
@@ -19,7 +19,7 @@ import {
   withLoss,
   withWinner,
 } from "./hindsight.ts";
-import { NOTICE_MS, type Split, isFinding } from "./subjects.ts";
+import { NOTICE_MS, type SplitSubject, isFinding } from "./subjects.ts";
 
 export interface Election {
   /** The incident that tells it, with its candidacies and rounds if those were seen. */
@@ -39,7 +39,7 @@ export interface Election {
   /** How the leader before it was lost. */
   readonly lost: LeaderLoss | undefined;
   /** The partitions during it. */
-  readonly splits: readonly Split[];
+  readonly splits: readonly SplitSubject[];
   /** Who voted for the winner, if the source says that beside its messages. */
   readonly voters: readonly string[] | undefined;
 }
@@ -61,8 +61,8 @@ type Outcome = Pick<Election, "incident" | "to" | "winner" | "leadership">;
  */
 export function electionsOf(
   observed: readonly Incident[],
-  splits: readonly Split[],
-  evidence: Pick<Evidence, "leaderships" | "explanations" | "origin">,
+  splits: readonly SplitSubject[],
+  evidence: Pick<AccountSources, "leaderships" | "explanations" | "origin">,
 ): { readonly elections: readonly Election[]; readonly incidents: readonly Incident[] } {
   const leaderships = evidence.leaderships.toSorted((a, b) => a.begin - b.begin);
   const incidents = observed.map((incident) => withWinner(incident, leaderships));

@@ -23,7 +23,7 @@ import {
   mainIncident,
 } from "./episode-text.ts";
 import {
-  type Split,
+  type SplitSubject,
   beginTogether,
   isFinding,
   isOutageIncident,
@@ -103,7 +103,7 @@ function addsTo(first: Incident, main: Incident, cause: Incident): boolean {
 }
 
 /** Tells a split as a cause. The card has the time of its beginning, so this gives its length. */
-function splitText(split: Split, { now, nameOf }: GroupContext): string {
+function splitText(split: SplitSubject, { now, nameOf }: GroupContext): string {
   const { sides, members, confidence } = split.problem;
   const names = sides.map((side) => namesText(side.map(nameOf)));
   const length =

@@ -1,7 +1,7 @@
 /** Adds to an outage what only other evidence shows: why its leader was lost, and who won. */
 import { type Instant, firstIndexWhere, instant } from "../../base/index.ts";
 import type { Incident, LeaderLoss, Leadership } from "../incidents/index.ts";
-import { NOTICE_MS, type Split, isInMinority } from "./subjects.ts";
+import { NOTICE_MS, type SplitSubject, isInMinority } from "./subjects.ts";
 
 export type ElectionIncident = Extract<
   Incident,
@@ -59,7 +59,7 @@ export function countBefore(sorted: readonly { readonly begin: Instant }[], at: 
 export function lossBefore(
   incident: ElectionIncident,
   before: Leadership | undefined,
-  splits: readonly Split[],
+  splits: readonly SplitSubject[],
 ): LeaderLoss | undefined {
   if (incident.type === "election") return undefined;
   const { lost, begin } = incident;
@@ -92,12 +92,12 @@ export function lossBefore(
   );
   if (first < 0 || (splits[first]?.end ?? Infinity) < lastedUntil) return lost;
   // The sides may have changed while it stayed cut off.
-  const leadsInto = (split: Split | undefined, next: Split | undefined): boolean =>
+  const leadsInto = (split: SplitSubject | undefined, next: SplitSubject | undefined): boolean =>
     split?.cutOff === true &&
     isInMinority(split, uuid) &&
     (next?.begin ?? 0) - (split.end ?? 0) < NOTICE_MS;
   while (leadsInto(splits[first - 1], splits[first])) first -= 1;
-  const cut = splits[first] as Split;
+  const cut = splits[first] as SplitSubject;
   const isLate = cut.beganUnseen ?? (cut.begin < before.begin || undefined);
   const isProbable = cut.problem.confidence !== "proven";
   return {

@@ -24,9 +24,9 @@ export function isReported(incident: Incident): boolean {
   return isProblem(incident) && !incident.problem.isObserved;
 }
 
-export type Split = ProblemIncident & { readonly problem: { readonly sides: Sides } };
+export type SplitSubject = ProblemIncident & { readonly problem: { readonly sides: Sides } };
 
-export function isSplit(incident: Incident): incident is Split {
+export function isSplit(incident: Incident): incident is SplitSubject {
   return isFinding(incident) && incident.problem.sides !== undefined;
 }
 
@@ -40,7 +40,7 @@ export function isOutageIncident(incident: Incident): boolean {
 }
 
 /** Whether the member is known to be on a side without a majority. */
-export function isInMinority({ problem: { sides, effect } }: Split, uuid: string): boolean {
+export function isInMinority({ problem: { sides, effect } }: SplitSubject, uuid: string): boolean {
   const side = sides.find((each) => each.includes(uuid));
   return effect === "no-vote" && side !== undefined && 2 * side.length <= sides.flat().length;
 }

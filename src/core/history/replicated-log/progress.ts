@@ -10,7 +10,7 @@ import {
   impliedLeaderLog,
   wholeNumber,
 } from "../../stream/observer/index.ts";
-import { type Habits, committedIn } from "../../stream/protocol/index.ts";
+import { type ExporterHabits, committedIn } from "../../stream/protocol/index.ts";
 import { type LogBar, type LogBars, willCatchUp } from "../../stream/replicated-log/index.ts";
 import { TERMS_LIMIT } from "./runs.ts";
 
@@ -44,9 +44,9 @@ export class ReplicationProgress {
   #fastSince: Instant | undefined;
   #busyUntil = -Infinity;
   #lastAt: Instant | undefined;
-  readonly #habits: Habits;
+  readonly #habits: ExporterHabits;
 
-  constructor(habits: Habits) {
+  constructor(habits: ExporterHabits) {
     this.#habits = habits;
   }
 

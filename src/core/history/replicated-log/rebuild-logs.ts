@@ -30,7 +30,7 @@ import {
   impliedLeaderLog,
   wholeNumber,
 } from "../../stream/observer/index.ts";
-import { type Habits, committedIn } from "../../stream/protocol/index.ts";
+import { type ExporterHabits, committedIn } from "../../stream/protocol/index.ts";
 import {
   type SettledWrites,
   type MemberLog,
@@ -86,7 +86,7 @@ export class RebuiltMember {
   readonly snapshots = new MemberSnapshots();
 }
 
-export function rebuildLogs(facts: Iterable<ReplicationFact>, habits: Habits): RebuiltLogs {
+export function rebuildLogs(facts: Iterable<ReplicationFact>, habits: ExporterHabits): RebuiltLogs {
   const logs = new RebuiltLogs(habits);
   for (const fact of facts) logs.add(fact);
   return logs;
@@ -97,9 +97,9 @@ export class RebuiltLogs {
   committed: Runs = [];
   names = new KnownNames();
   #leaders = new LeaderLogs();
-  readonly #habits: Habits;
+  readonly #habits: ExporterHabits;
 
-  constructor(habits: Habits) {
+  constructor(habits: ExporterHabits) {
     this.#habits = habits;
   }
 

@@ -4,7 +4,7 @@
  */
 import { type Instant, firstIndexWhere } from "../../base/index.ts";
 import type { ReplicationFact, LogTape } from "../../stream/observer/index.ts";
-import type { Habits } from "../../stream/protocol/index.ts";
+import type { ExporterHabits } from "../../stream/protocol/index.ts";
 import { LateCommits } from "./late-commits.ts";
 import { CALM_MS, ReplicationProgress, TREND_MS } from "./progress.ts";
 import { type RebuiltLogs, rebuildLogs } from "./rebuild-logs.ts";
@@ -25,7 +25,7 @@ export class TapeReader {
   readonly #cuts: number;
 
   /** Begins some way before the fact with the number `target`. */
-  constructor(tape: LogTape, target: number, habits: Habits) {
+  constructor(tape: LogTape, target: number, habits: ExporterHabits) {
     this.progress = new ReplicationProgress(habits);
     const earlier = tape.chunks.slice(0, Math.max(0, chunkOf(tape, target) - RUN_UP) + 1);
     const { at = 0, first = 0, reports = [] } = earlier.at(-1) ?? {};

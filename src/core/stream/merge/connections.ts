@@ -11,7 +11,7 @@ import { isAbridged, readPast } from "../relay/index.ts";
 import { ExporterStream, SILENCE_MS, SKEW_MS, roleOf, saysUnreachable } from "./exporter-stream.ts";
 import { winnerOfMissedElection } from "./last-election.ts";
 
-export interface LinkEvents {
+export interface LinkHandlers {
   /** Whether to ask the exporter for its past. */
   readonly asksPast: boolean;
   onOpen(): void;
@@ -26,7 +26,7 @@ export interface ConnectionDeps {
   /** How long to wait for the first exporter before trying others, if less than the usual wait. */
   readonly headStartMs?: number;
   /** Connects, and reconnects with growing pauses, until the returned function is called. */
-  connect(url: string, events: LinkEvents): () => void;
+  connect(url: string, events: LinkHandlers): () => void;
 }
 
 export type ExporterState = "ready" | "connecting" | "unreachable" | "other-cluster" | "reserve";

@@ -6,7 +6,7 @@
 import type { Origin } from "./message.ts";
 import type { RaftFacts } from "./raft-facts.ts";
 
-export interface Habits {
+export interface ExporterHabits {
   /** A follower stores entries under its own term, so only their ids show whether two differ. */
   readonly relabelsEntries?: true;
   /** A restart resets the commit index to 0, but keeps `lastApplied`. */
@@ -25,8 +25,8 @@ export interface Habits {
   readonly process?: "pfsd";
 }
 
-const NONE: Habits = {};
-const PFSD: Habits = {
+const NONE: ExporterHabits = {};
+const PFSD: ExporterHabits = {
   relabelsEntries: true,
   forgetsCommitIndex: true,
   acceptsUnstored: true,
@@ -37,12 +37,15 @@ const PFSD: Habits = {
   process: "pfsd",
 };
 
-export function habitsOf(origin: Origin | undefined): Habits {
+export function habitsOf(origin: Origin | undefined): ExporterHabits {
   return origin?.kind === "pfsd" ? PFSD : NONE;
 }
 
 /** How far a member knows its log to be committed. An entry that it has applied is committed. */
-export function committedIn(raft: RaftFacts | undefined, habits: Habits): number | undefined {
+export function committedIn(
+  raft: RaftFacts | undefined,
+  habits: ExporterHabits,
+): number | undefined {
   const { commitIndex, lastApplied = 0 } = raft ?? {};
   return habits.forgetsCommitIndex && lastApplied > (commitIndex ?? Infinity)
     ? lastApplied

@@ -86,5 +86,5 @@ export {
   VALUE_LIMIT,
 } from "./client-request.ts";
 export { ORIGIN_FRAME } from "./printed-origin.ts";
-export { type Habits, committedIn, habitsOf } from "./habits.ts";
+export { type ExporterHabits, committedIn, habitsOf } from "./habits.ts";
 export { ENTRIES_LIMIT, type EntryName, type NamedEntry, entryName } from "./entry-name.ts";

@@ -12,7 +12,7 @@ type Election = LogHistory["elections"][number];
 
 /** From best to worst. A wrong guess says "probably"; WRONG is stated as proven. */
 export const VERDICTS = ["right", "probably", "not known", "wrong guess", "WRONG"] as const;
-type Verdict = (typeof VERDICTS)[number];
+type HistoryGrade = (typeof VERDICTS)[number];
 
 export interface Row {
   readonly system: string;
@@ -20,7 +20,7 @@ export interface Row {
   readonly elections: number;
   /** What the history says otherwise than the truth; empty if all agrees. */
   readonly differences: readonly string[];
-  readonly verdict: Verdict;
+  readonly verdict: HistoryGrade;
   /** The reasons, and events that are missing. */
   readonly reasons: readonly string[];
 }
@@ -69,7 +69,7 @@ function judgeFault(fault: FaultTruth, truth: Truth, history: LogHistory): Row {
   };
 }
 
-function worst(verdicts: readonly Verdict[]): Verdict {
+function worst(verdicts: readonly HistoryGrade[]): HistoryGrade {
   return VERDICTS[Math.max(...verdicts.map((verdict) => VERDICTS.indexOf(verdict)))] ?? "right";
 }
 
@@ -77,7 +77,7 @@ function verdictOn(
   { at, term, cause, culprit, confidence }: Election,
   marks: readonly CauseMark[],
   { leaders }: Truth,
-): Verdict {
+): HistoryGrade {
   if (confidence === "unknown" || cause === undefined) return "not known";
   // An election may begin during a cut and be won only because the cut ends, so it has both causes.
   const wonAt = leaders.find((leader) => leader.term === term)?.from ?? at;

@@ -7,14 +7,14 @@ import { type Answer, type AnswerProblem, type Source, answerOf } from "./answer
 import type { OutageRun } from "./systems.ts";
 import { type Cause, type Moment, type OutageTruth, stateAt } from "./truth.ts";
 
-export interface Verdict {
+export interface OutageGrade {
   /** Empty if it is right. */
   readonly mistakes: readonly string[];
   /** What the API can't show. `all`: the row doesn't count towards the score. */
   readonly hidden?: "cause" | "all";
 }
 
-export interface OutageRow extends Verdict {
+export interface OutageRow extends OutageGrade {
   readonly outage: string;
   readonly source: Source;
   readonly moment: Moment;
@@ -61,7 +61,7 @@ export async function judgeOutage(
   return { system: `${truth.system} ${truth.version}`, rows, instants, falselyHealthy };
 }
 
-export function verdictOf(moment: Moment, source: Source, answer: Answer): Verdict {
+export function verdictOf(moment: Moment, source: Source, answer: Answer): OutageGrade {
   const { cause, isBroken } = moment;
   const shown = source === "bridge" ? cause?.apiShows : undefined;
   const hidden = shown && (shown.length === 0 && isBroken ? "all" : "cause");

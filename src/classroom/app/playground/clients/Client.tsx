@@ -8,7 +8,7 @@ import { useAppStore } from "../../../../app/ui/page/index.ts";
 import { inMilliseconds } from "../../../core/simulation/index.ts";
 import { type RingLayout, type Segment, arrowPath, cutOf, em } from "../../picture/index.ts";
 import { type SimulationState, simulationOf } from "../../simulation-view.ts";
-import { type Area, CLIENT_SIZE, clientArrow, clientPlace } from "./client-place.ts";
+import { type ClientArea, CLIENT_SIZE, clientArrow, clientPlace } from "./client-place.ts";
 import { pictureText } from "../../picture/picture.text.ts";
 
 const KEPT_CLEAR = ".ring-server, .ring-label > *, .lost-cross, .cut-name > *, .let-go";
@@ -102,7 +102,7 @@ function useFreePlace(layout: RingLayout, server: Point, cut: readonly Segment[]
   return { box, at: found?.at ?? layout.center };
 }
 
-function takenIn(ring: HTMLElement): readonly Area[] {
+function takenIn(ring: HTMLElement): readonly ClientArea[] {
   const unit = Number.parseFloat(getComputedStyle(ring).fontSize) / 16;
   const origin = ring.getBoundingClientRect();
   return [...ring.querySelectorAll(KEPT_CLEAR)]

@@ -3,14 +3,14 @@ import { type Point, distance } from "../../../../core/base/index.ts";
 import { type RingLayout, type Segment, firstCrossing, pointBetween } from "../../picture/index.ts";
 
 /** A rectangle in layout units. `x` and `y` are its centre. */
-export interface Area extends Point {
+export interface ClientArea extends Point {
   readonly width: number;
   readonly height: number;
 }
 
 interface Obstacles {
   /** The areas that servers, labels, crosses and buttons occupy. */
-  readonly taken: readonly Area[];
+  readonly taken: readonly ClientArea[];
   /** The lines of network cuts. The client should be on the same side of them as its server. */
   readonly cut: readonly Segment[];
 }
@@ -75,21 +75,21 @@ export function clientPlace(
   return best;
 }
 
-function arrowCost(arrow: Segment, taken: readonly Area[]): number {
+function arrowCost(arrow: Segment, taken: readonly ClientArea[]): number {
   const length = distance(...arrow);
   if (length < SHORTEST_ARROW) return COSTS.noArrow;
   const crossed = taken.filter((area) => crosses(arrow, area));
   return Math.abs(length - BEST_ARROW) + COSTS.crossing * crossed.length;
 }
 
-function liesOnWires(box: Area, { servers }: RingLayout): boolean {
+function liesOnWires(box: ClientArea, { servers }: RingLayout): boolean {
   const next = (index: number, step: number) => servers[(index + step) % servers.length] ?? box;
   const steps = [1, Math.floor(servers.length / 2)];
   return servers.some((at, index) => steps.some((step) => crosses([at, next(index, step)], box)));
 }
 
 /** Whether a segment crosses a rectangle, by the separating axis test. */
-function crosses([from, to]: Segment, area: Area): boolean {
+function crosses([from, to]: Segment, area: ClientArea): boolean {
   const middle = pointBetween(from, to, 0.5);
   const dx = to.x - from.x;
   const dy = to.y - from.y;
@@ -101,7 +101,7 @@ function crosses([from, to]: Segment, area: Area): boolean {
   );
 }
 
-function overlap(one: Area, other: Area): number {
+function overlap(one: ClientArea, other: ClientArea): number {
   const width = (one.width + other.width) / 2 - Math.abs(one.x - other.x);
   const height = (one.height + other.height) / 2 - Math.abs(one.y - other.y);
   return Math.max(0, width) * Math.max(0, height);

@@ -7,7 +7,13 @@ import { type TimedExplanation, simulationOf } from "../../simulation-view.ts";
 import { playground, useStateBy } from "../playground-state.ts";
 import { SideButton } from "../Dock.tsx";
 import { playgroundText as text } from "../playground.text.ts";
-import { type ShownSentence, type Words, invitationOf, nextShown, wordsOf } from "./sentences.ts";
+import {
+  type PlaygroundSentence,
+  type Words,
+  invitationOf,
+  nextShown,
+  wordsOf,
+} from "./sentences.ts";
 
 export function Sentence() {
   const { store } = usePage();
@@ -25,7 +31,7 @@ export function Sentence() {
 
 /** Calls `onWords` whenever the sentence changes. Returns a function that unsubscribes. */
 function followWords(store: AppStore, onWords: (words: Words) => void): () => void {
-  let shown: ShownSentence | undefined;
+  let shown: PlaygroundSentence | undefined;
   let refused: string | undefined;
   let last = "";
   const update = (impossible?: TimedExplanation): void => {

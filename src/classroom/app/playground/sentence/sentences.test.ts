@@ -12,7 +12,7 @@ import { EXERCISES, briskCluster, startOf } from "../../../core/exercises/index.
 import type { TimedExplanation } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";
 import { firstRun, endOfSetup } from "../open-playground.ts";
-import { type ShownSentence, invitationOf, nextShown, wordsOf } from "./sentences.ts";
+import { type PlaygroundSentence, invitationOf, nextShown, wordsOf } from "./sentences.ts";
 import { narrate } from "../../simulation/engine/narrate.ts";
 
 function played(run: Run) {
@@ -127,7 +127,7 @@ test("a sentence stays three seconds unless the viewer acts, and the weightiest 
     [6_500, "added"],
   ] as const;
   const all = news.map(([at, kind]) => ({ at: instant(at), kind, uuid: "", text: kind }));
-  let shown: ShownSentence | undefined;
+  let shown: PlaygroundSentence | undefined;
   const texts = [0, 100, 3_000, 3_100, 6_100, 6_500, 13_500].map((now) => {
     const explanations: readonly TimedExplanation[] = all.filter(({ at }) => at <= now);
     const view = { explanations, state: { ...state, at: instant(now) }, playing: true, speed: 1 };
@@ -148,7 +148,7 @@ test("a sentence stays three seconds unless the viewer acts, and the weightiest 
 test("a lost write is told within three seconds, and never before the ring shows it", () => {
   const { state, explanations } = after(16_000, CUT, WRITE, [9_000, { type: "heal" }]);
   const lostAt = explanations.find(({ text }) => text === "S1 lost entry 4")?.at ?? Infinity;
-  let shown: ShownSentence | undefined;
+  let shown: PlaygroundSentence | undefined;
   let toldAt = Infinity;
   for (let now = 11_000; now < 19_000; now += 100) {
     // All explanations are there already; the state lags behind them.

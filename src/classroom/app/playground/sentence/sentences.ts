@@ -37,7 +37,7 @@ const RANKS: Readonly<Record<TimedExplanation["kind"], number>> = {
   "election-lost": 0,
 };
 
-export interface ShownSentence {
+export interface PlaygroundSentence {
   /** The event that the sentence describes. Undefined while it shows the cluster's summary. */
   readonly news: TimedExplanation | undefined;
   /** True for a sentence about a refused action, which any new event replaces at once. */
@@ -49,10 +49,10 @@ export interface ShownSentence {
 }
 
 export function nextShown(
-  shown: ShownSentence | undefined,
+  shown: PlaygroundSentence | undefined,
   view: Pick<SimulationView, "explanations" | "state" | "playing" | "speed">,
   now: number,
-): ShownSentence {
+): PlaygroundSentence {
   const { state, playing, speed } = view;
   // Ignore explanations that are ahead of the state in the ring, which is updated less often.
   const all = view.explanations.filter(({ at }) => at <= state.at);

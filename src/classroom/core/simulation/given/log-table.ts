@@ -12,7 +12,7 @@ import {
 } from "../inputs/given-logs.ts";
 import { CRASHED, INDEX_LABEL, NO_ENTRY } from "./labels.ts";
 import { namelessQuestion, quoted, sentences } from "./notes.ts";
-import { type Layout, type PastedRow, countsUp, linesIn } from "./pasted-rows.ts";
+import { type TableLayout, type PastedRow, countsUp, linesIn } from "./pasted-rows.ts";
 import { layoutByColumns } from "./server-columns.ts";
 import { layoutByRows } from "./server-rows.ts";
 
@@ -78,7 +78,7 @@ export function writeLogTable({ names, logs, crashed = [] }: NamedLogs): string 
   return lines.map((line, at) => (crashed.includes(at) ? `${line} (crashed)` : line)).join("\n");
 }
 
-function layoutOf(text: string): Result<Layout, string> {
+function layoutOf(text: string): Result<TableLayout, string> {
   const lines = linesIn(text);
   for (const grid of gridsOf(lines)) {
     const columns = layoutByColumns(grid, lines);
@@ -90,7 +90,7 @@ function layoutOf(text: string): Result<Layout, string> {
 }
 
 /** Finds a doubtful row that breaks a rule of Raft when it is added to the certain logs. */
-function strayRowIn({ servers, doubtful }: Layout, logs: GivenLogs): PastedRow | undefined {
+function strayRowIn({ servers, doubtful }: TableLayout, logs: GivenLogs): PastedRow | undefined {
   const plain = servers.filter((row) => !doubtful.includes(row));
   const breakRule = (rows: readonly PastedRow[]): boolean =>
     brokenRuleIn(

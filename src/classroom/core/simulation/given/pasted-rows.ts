@@ -30,7 +30,7 @@ export interface PastedTable {
 }
 
 /** The logs of a table, whichever way it is laid out. */
-export interface Layout {
+export interface TableLayout {
   readonly servers: readonly PastedRow[];
   /** The row of indexes. */
   readonly header: PastedRow | undefined;

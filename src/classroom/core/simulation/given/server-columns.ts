@@ -21,7 +21,13 @@ import {
   isServerName,
 } from "./labels.ts";
 import { columnsNote, skippedNote } from "./notes.ts";
-import { type Layout, type PastedRow, type PastedText, countsUp, isBorder } from "./pasted-rows.ts";
+import {
+  type TableLayout,
+  type PastedRow,
+  type PastedText,
+  countsUp,
+  isBorder,
+} from "./pasted-rows.ts";
 
 /** Headings such as "Term 1" or "e2" count entries, not servers. */
 const ENTRY_SERIES = /^(?:term|entry|index|idx|slot|pos|position|col|column|[eit#])?[-_= ]?\d+$/i;
@@ -30,7 +36,7 @@ const ENTRY_SERIES = /^(?:term|entry|index|idx|slot|pos|position|col|column|[eit
 export function layoutByColumns(
   grid: Grid,
   lines: readonly PastedText[],
-): Result<Layout, string> | undefined {
+): Result<TableLayout, string> | undefined {
   const { heading, body } = withCorner(withIndexesFirst(grid));
   const rows = entryRowsIn(body);
   const hasIndexes = hasIndexColumn(heading, rows);

@@ -5,7 +5,7 @@ import type { NarrowedTable } from "./further-columns.ts";
 import { CORNER_LABEL, INDEX_LABEL, NAME_LABEL, ROLE_NAME, isIndexLabel } from "./labels.ts";
 import { columnsNote, linesOf, quoted, skippedNote } from "./notes.ts";
 import {
-  type Layout,
+  type TableLayout,
   type PastedRow,
   type PastedText,
   countsUp,
@@ -14,11 +14,11 @@ import {
 } from "./pasted-rows.ts";
 import { hasServerName, isCaption, isStateRow, kindsOf } from "./titles.ts";
 
-interface SortedRows extends Pick<Layout, "servers" | "header" | "doubtful"> {
+interface SortedRows extends Pick<TableLayout, "servers" | "header" | "doubtful"> {
   readonly titles: readonly PastedRow[];
 }
 
-export function layoutByRows({ lines, further }: NarrowedTable): Result<Layout, string> {
+export function layoutByRows({ lines, further }: NarrowedTable): Result<TableLayout, string> {
   const table = pastedTableOf(lines);
   if (!table.ok) return table;
   const { rows, borders, emptyRows } = table.value;

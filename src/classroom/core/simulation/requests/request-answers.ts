@@ -6,7 +6,7 @@ import type { WorldDraft } from "../world/draft.ts";
 import { type Host, isAlive } from "../world/host.ts";
 import { areLinked } from "../world/network.ts";
 import { type StateMachine, storedValue } from "../world/state-machine.ts";
-import { type Commit, type World, hostOf } from "../world/world.ts";
+import { type SimulatedCommit, type World, hostOf } from "../world/world.ts";
 import { type TrackedRequest, trackedIn, updateRequest } from "../world/tracked-request.ts";
 import { confirmedBy } from "./write-outcomes.ts";
 
@@ -17,7 +17,7 @@ export function waitingRequestOf(world: World, client: Client): TrackedRequest |
   );
 }
 
-export function noteConfirmed(draft: WorldDraft, client: Client, entry: Commit): void {
+export function noteConfirmed(draft: WorldDraft, client: Client, entry: SimulatedCommit): void {
   const write = waitingRequestOf(draft, client);
   if (write !== undefined) noteAnswer(draft, confirmedBy(draft, write, entry), { answer: "ok" });
 }

@@ -4,7 +4,7 @@ import { commandIn, commandText } from "../world/operation.ts";
 import type { WorldDraft } from "../world/draft.ts";
 import { isAlive } from "../world/host.ts";
 import type { StateMachine } from "../world/state-machine.ts";
-import type { Commit, World } from "../world/world.ts";
+import type { SimulatedCommit, World } from "../world/world.ts";
 import {
   type TrackedRequest,
   type WriteEntry,
@@ -26,7 +26,11 @@ const FATES: readonly Fate[] = [
 ];
 
 /** Records that a leader has appended the write. A deposed leader's entry may be lost at once. */
-export function noteAppended(draft: WorldDraft, write: TrackedRequest, { index, term }: Commit) {
+export function noteAppended(
+  draft: WorldDraft,
+  write: TrackedRequest,
+  { index, term }: SimulatedCommit,
+) {
   const fate = term < (draft.newest?.term ?? 0) ? "lost" : "uncommitted";
   updateRequest(draft, withEntries(draft, write, [...write.entries, { index, term, fate }]));
 }
@@ -59,7 +63,7 @@ export function noteApplied(
  * Whether committing another entry rules out this write's entry: it takes the same index, or has a
  * later term. Only broken rules or lost disks displace an entry that was committed itself.
  */
-function isDisplaced(own: WriteEntry, committed: Commit): boolean {
+function isDisplaced(own: WriteEntry, committed: SimulatedCommit): boolean {
   if (own.index === committed.index) return true;
   return own.term < committed.term && (own.index > committed.index || !isCommitted(own));
 }
@@ -74,7 +78,11 @@ function noteEffect(draft: WorldDraft, client: number): void {
 }
 
 /** Marks the write as committed, because its host has applied an entry with its serial number. */
-export function confirmedBy(world: World, write: TrackedRequest, entry: Commit): TrackedRequest {
+export function confirmedBy(
+  world: World,
+  write: TrackedRequest,
+  entry: SimulatedCommit,
+): TrackedRequest {
   if (write.entries.some(isCommitted)) return write;
   const { index, term } = entry;
   return withEntries(world, write, [...write.entries, { index, term, fate: "shared" }]);
@@ -96,7 +104,7 @@ export function noteDiskWrite(draft: WorldDraft): void {
   if (draft.requests !== undefined) changeFates(draft, ({ fate }) => fate);
 }
 
-function isInALog({ hosts }: World, { index, term }: Commit): boolean {
+function isInALog({ hosts }: World, { index, term }: SimulatedCommit): boolean {
   return hosts.some(
     (host) =>
       host.status !== "removed" &&
@@ -105,7 +113,7 @@ function isInALog({ hosts }: World, { index, term }: Commit): boolean {
   );
 }
 
-function hasCopy(world: World, entry: Commit): boolean {
+function hasCopy(world: World, entry: SimulatedCommit): boolean {
   const isIn = (log: Log): boolean =>
     entry.index < log.snapshot.index || termAt(log, entry.index) === entry.term;
   const carries = (message: RaftMessage): boolean => {
@@ -165,6 +173,6 @@ function isCommitted({ fate }: WriteEntry): boolean {
   return fate !== "uncommitted" && fate !== "lost";
 }
 
-function isSame(one: Commit, other: Commit): boolean {
+function isSame(one: SimulatedCommit, other: SimulatedCommit): boolean {
   return one.index === other.index && one.term === other.term;
 }

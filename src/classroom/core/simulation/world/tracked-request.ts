@@ -3,7 +3,7 @@ import { type ClientRequest, REQUESTS_LIMIT } from "../../../../core/stream/prot
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Operation } from "./operation.ts";
 import { type WorldDraft, emitFact } from "./draft.ts";
-import type { Commit, World } from "./world.ts";
+import type { SimulatedCommit, World } from "./world.ts";
 
 /** A request with the host that was asked. */
 export interface HostRequest {
@@ -24,7 +24,7 @@ export interface TrackedRequest extends HostRequest {
   readonly due?: { readonly index: LogIndex; readonly value: string | undefined };
 }
 
-export interface WriteEntry extends Commit {
+export interface WriteEntry extends SimulatedCommit {
   /**
    * What became of the entry. A `shared` entry belongs to another attempt with the same serial
    * number, and has confirmed this attempt too.

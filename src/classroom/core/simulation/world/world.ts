@@ -25,7 +25,7 @@ export interface World {
   readonly nextClient: number;
   readonly autopilot?: Autopilot;
   /** The last entry of each term that any host has committed. No host reads it. */
-  readonly commits?: readonly Commit[];
+  readonly commits?: readonly SimulatedCommit[];
   /** The state machine that has got furthest, and the term of its last entry. No host reads it. */
   readonly newest?: { readonly term: number; readonly machine: StateMachine };
   readonly requests?: readonly TrackedRequest[];
@@ -33,7 +33,7 @@ export interface World {
   readonly writes?: number;
 }
 
-export interface Commit {
+export interface SimulatedCommit {
   readonly index: number;
   readonly term: number;
 }

@@ -3,7 +3,7 @@ import { displayText } from "../../../../core/base/index.ts";
 import type { Evidence, NextStep } from "../../../../core/stream/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import type { Answer } from "../answer.ts";
-import type { Episode } from "../parts/episodes.ts";
+import type { AnswerEpisode } from "../parts/episodes.ts";
 import { placeText, quoteHead } from "../parts/places.ts";
 import type { Unexplained } from "../parts/unexplained.ts";
 import { type Numbered, type MemberTable, sectionsOf } from "./sections.ts";
@@ -109,7 +109,7 @@ function evidenceLines(evidence: Evidence, lead: string, clock: AnswerClock): re
   return [`${lead}${safe(head)}`, ...wrapped(quote, `${blank(lead)}  `)];
 }
 
-function episodeLines({ sentences, places }: Episode, time: string): readonly string[] {
+function episodeLines({ sentences, places }: AnswerEpisode, time: string): readonly string[] {
   const lead = `  ${time}  `;
   const list = places.map(
     (place, index) => safe(placeText(place)) + (index < places.length - 1 ? "," : ""),

@@ -18,7 +18,7 @@ import type { Report, ReportElection, ReportEvent, Place } from "../report.ts";
 import { type PlaceRange, placeRanges, timesText } from "./places.ts";
 import { leaderNamed, namedLeaderText } from "./leaders.ts";
 
-export interface Episode {
+export interface AnswerEpisode {
   readonly at: number;
   /** In a terminal, each sentence begins a new line. */
   readonly sentences: readonly string[];
@@ -29,7 +29,7 @@ export interface Episode {
 }
 
 export interface AnswerHistory {
-  readonly episodes: readonly Episode[];
+  readonly episodes: readonly AnswerEpisode[];
   /** The totals, such as “1 leader, 124 failed elections”. */
   readonly summary: string;
 }
@@ -81,7 +81,10 @@ export function linesOf(all: readonly { place?: Place | undefined }[], { logs }:
  * Episodes for leaders that are known only from an announcement or a step-down. One is left out if
  * the preceding episode of failed elections already mentions it.
  */
-function ofNamedLeaders(report: Report, failures: readonly Episode[]): readonly Episode[] {
+function ofNamedLeaders(
+  report: Report,
+  failures: readonly AnswerEpisode[],
+): readonly AnswerEpisode[] {
   const news = (report.logs?.namedLeaders ?? []).filter(
     ({ how }) => how === "announced" || how === "stepped down",
   );
@@ -129,15 +132,18 @@ function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
   });
 }
 
-function ofProblem({ from, sentence, evidence: [first] }: Problem): Episode {
+function ofProblem({ from, sentence, evidence: [first] }: Problem): AnswerEpisode {
   const { file, line } = first ?? {};
   const places = file === undefined || line === undefined ? [] : [{ ...first, file, line }];
   return { at: from, sentences: [sentence], places };
 }
 
 /** Merges consecutive restarts of one member, so that a crash loop doesn't fill the history. */
-function withRestartsJoined(episodes: readonly Episode[], { clock }: Report): readonly Episode[] {
-  const rows: [Episode, ...Episode[]][] = [];
+function withRestartsJoined(
+  episodes: readonly AnswerEpisode[],
+  { clock }: Report,
+): readonly AnswerEpisode[] {
+  const rows: [AnswerEpisode, ...AnswerEpisode[]][] = [];
   for (const episode of episodes) {
     const row = rows.at(-1);
     if (episode.restarted !== undefined && row?.[0].restarted === episode.restarted)
@@ -158,7 +164,7 @@ function withRestartsJoined(episodes: readonly Episode[], { clock }: Report): re
  * The episode for a win. If the leader is known only from a member that started or rejoined, its
  * election may have been long before, and the episode says that it wasn't seen.
  */
-function ofWin(election: ReportElection, { logs, leaders }: Report): Episode {
+function ofWin(election: ReportElection, { logs, leaders }: Report): AnswerEpisode {
   const { at, term, winner, confidence, reason, evidence } = election;
   const leadership = logs && leadershipFrom(leaders, at);
   if (!leadership?.beganUnseen || leadership.from !== at) return ofElection(election);
@@ -171,7 +177,7 @@ function ofWin(election: ReportElection, { logs, leaders }: Report): Episode {
 /**
  * The episode for one election. `news` replaces "No winner was logged" if a leader was announced.
  */
-function ofElection(election: ReportElection, news?: string): Episode {
+function ofElection(election: ReportElection, news?: string): AnswerEpisode {
   const { at, term, candidates, votes, winner, reason, evidence } = election;
   const inTerm = term === undefined ? "" : ` in term ${term}`;
   const voters = votes
@@ -191,7 +197,7 @@ function ofElection(election: ReportElection, news?: string): Episode {
   };
 }
 
-function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
+function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerEpisode {
   const { clock, end, isOfLogs, problems } = report;
   const { at, lastAt, elections, attempts } = run;
   const [first = run.win?.election] = elections;
@@ -235,7 +241,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): Episode {
   };
 }
 
-function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report): Episode {
+function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report): AnswerEpisode {
   const counted: readonly Pick<ReportElection, "at" | "winner">[] =
     report.leaderChanges
       ?.map(({ begin, uuid }) => ({ at: begin, winner: report.nameOf(uuid) }))
@@ -253,9 +259,9 @@ function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report
   return { at, sentences, places: placeRanges(wins.flatMap(({ evidence }) => evidence)) };
 }
 
-function ofEvent(event: ReportEvent, { clock }: Report): Episode | [] {
+function ofEvent(event: ReportEvent, { clock }: Report): AnswerEpisode | [] {
   const { type, name, at, until = at, wasShutDown, evidence: places } = event;
-  const told = (what: string): Episode => ({ at, sentences: [`${name} ${what}.`], places });
+  const told = (what: string): AnswerEpisode => ({ at, sentences: [`${name} ${what}.`], places });
   if (event.sentence !== undefined) return { at, sentences: [event.sentence], places };
   if (type === "started") return [];
   if (event.wasLeader === true) return told("left the cluster while it was leader");

@@ -10,7 +10,7 @@ import {
   wavesIn,
 } from "../../logs/index.ts";
 import type { Report } from "../report.ts";
-import { type AnswerHistory, type Episode, answerHistoryIn, linesOf } from "./episodes.ts";
+import { type AnswerHistory, type AnswerEpisode, answerHistoryIn, linesOf } from "./episodes.ts";
 import { placeRanges } from "./places.ts";
 import { partText } from "./groups-status.ts";
 
@@ -71,7 +71,7 @@ export function groupsHistoryIn(report: Report, groups: AllGroups): AnswerHistor
   };
 }
 
-function ofWave(wave: readonly GroupChange[], report: Report, groups: AllGroups): Episode {
+function ofWave(wave: readonly GroupChange[], report: Report, groups: AllGroups): AnswerEpisode {
   const { clock, logs } = report;
   const { at = 0, group, leader, former } = wave[0] ?? {};
   const last = [...new Map(wave.map((win) => [win.group, win])).values()];

@@ -3,17 +3,17 @@ import { during, groupBy } from "../../../../core/base/index.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, AT_ONCE_MS } from "../read/times.ts";
 import { lastBy } from "../history/fact-index.ts";
 import { lostPeers, isAnswer, lastEnd, overlapping } from "../history/links.ts";
-import type { HowDown, TimedSign, Period, Link } from "../history/log-history.ts";
+import type { HowDown, TimedSign, Period, FailedLink } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
 import { sidesOf } from "../../../../core/problems/index.ts";
 import type { Sides } from "../../../../core/stream/protocol/index.ts";
 
 /** A period in which a member was down, or was blamed for a failing link. */
-export interface Absence extends Period {
+export interface UnreachablePeriod extends Period {
   readonly member: string;
   readonly signs: readonly TimedSign[];
   readonly how?: HowDown | undefined;
-  readonly link?: Link;
+  readonly link?: FailedLink;
 }
 
 /** What is known of one end of a failing link. */
@@ -38,14 +38,17 @@ export function endToBlame(witness: LinkEnd, peer: LinkEnd): "witness" | "peer" 
 }
 
 /** Blames `member` for a failing link, until the link recovers or the member has a leader again. */
-function absenceOf(member: string, link: Link, lookup: Lookup): Absence {
+function absenceOf(member: string, link: FailedLink, lookup: Lookup): UnreachablePeriod {
   const { from, signs } = link;
   const until = Math.min(link.until, lookup.next(`joins ${member}`, signs.at(-1)?.lastAt ?? from));
   return { member, from, until, signs, link };
 }
 
 /** Blames one member for each failing link. `links` must be sorted by time. */
-export function blamedFor(links: readonly Link[], lookup: Lookup): readonly Absence[] {
+export function blamedFor(
+  links: readonly FailedLink[],
+  lookup: Lookup,
+): readonly UnreachablePeriod[] {
   const early = links.map((link) => ({ ...link, from: link.from - CLOCK_ERROR_MS }));
   const steps = lostPeers(early);
   const towards = groupBy(links, ({ peer }) => peer);
@@ -86,7 +89,7 @@ export function blamedFor(links: readonly Link[], lookup: Lookup): readonly Abse
   });
 }
 
-function peerRuns({ peer, from, until }: Link, late: number, lookup: Lookup): boolean {
+function peerRuns({ peer, from, until }: FailedLink, late: number, lookup: Lookup): boolean {
   const early = from + CLOCK_ERROR_MS;
   if ([early, late].some((at) => lookup.statusAt(peer, at)?.life === "down")) return false;
   const logs = Math.min(
@@ -99,7 +102,9 @@ function peerRuns({ peer, from, until }: Link, late: number, lookup: Lookup): bo
 }
 
 /** Finds the partitions that cut off two or more members. `blamedFor` handles single members. */
-export function partitionsIn(lookup: Lookup): readonly { sides: Sides; absences: Absence[] }[] {
+export function partitionsIn(
+  lookup: Lookup,
+): readonly { sides: Sides; absences: UnreachablePeriod[] }[] {
   const isDown = (name: string, at: number): boolean => lookup.statusAt(name, at)?.life === "down";
   const links = lookup.history.links.filter(
     ({ peer, from, fault, signs }) =>
@@ -109,14 +114,14 @@ export function partitionsIn(lookup: Lookup): readonly { sides: Sides; absences:
       !isDown(peer, from + CLOCK_ERROR_MS),
   );
   const onsets = overlapping(links, ({ from, until }) => Math.min(until, from + RETRY_MS));
-  const taken = new Set<Link>();
+  const taken = new Set<FailedLink>();
   return onsets.flatMap((burst) => {
     const together = mostAtOnce(burst.filter((link) => !taken.has(link)));
     const at = together.at(-1)?.from ?? 0;
     const sides = sidesAt(together, at, lookup);
     if (sides.slice(0, -1).flat().length < 2) return [];
     const places = new Map(sides.flatMap((side, place) => side.map((name) => [name, place])));
-    const across = (link: Link): Absence | readonly [] => {
+    const across = (link: FailedLink): UnreachablePeriod | readonly [] => {
       const order = (places.get(link.by) ?? NaN) - (places.get(link.peer) ?? NaN);
       return order && !taken.has(link)
         ? absenceOf(order < 0 ? link.by : link.peer, link, lookup)
@@ -139,7 +144,7 @@ export function partitionsIn(lookup: Lookup): readonly { sides: Sides; absences:
 }
 
 /** The largest set of links that are failing at the same moment. `links` must be sorted by time. */
-function mostAtOnce(links: readonly Link[]): readonly Link[] {
+function mostAtOnce(links: readonly FailedLink[]): readonly FailedLink[] {
   const ends = links.map(({ until }) => until).toSorted((a, b) => a - b);
   let over = 0;
   let most = 0;
@@ -158,7 +163,7 @@ function mostAtOnce(links: readonly Link[]): readonly Link[] {
  * Groups the members into the sides of a partition. The largest side is last, and the leader's wins
  * a tie. A side on which nobody logs a failure is left out, because it may be down.
  */
-function sidesAt(links: readonly Link[], at: number, lookup: Lookup): Sides {
+function sidesAt(links: readonly FailedLink[], at: number, lookup: Lookup): Sides {
   const members = [...new Set(links.flatMap(({ by, peer }) => [by, peer]))];
   const hasLog = (name: string): boolean => lookup.endOf(name) > -Infinity;
   const witnesses = new Set(links.map(({ by }) => by));

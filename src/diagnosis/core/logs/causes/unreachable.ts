@@ -9,7 +9,7 @@ import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts
 import { isProbable, isHint } from "../read/sign.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
-import { type Absence, blamedFor, partitionsIn } from "./failing-links.ts";
+import { type UnreachablePeriod, blamedFor, partitionsIn } from "./failing-links.ts";
 
 export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
   const partitions = partitionsIn(lookup);
@@ -33,7 +33,7 @@ export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
   return [...single, ...split];
 }
 
-function downtimes(lookup: Lookup): readonly Absence[] {
+function downtimes(lookup: Lookup): readonly UnreachablePeriod[] {
   const shutdownSigns = [...lookup.signs("sealed"), ...lookup.signs("unreachable")]
     .filter(({ peer }) => peer === undefined)
     .toSorted((a, b) => a.at - b.at);
@@ -62,14 +62,17 @@ function downtimes(lookup: Lookup): readonly Absence[] {
 }
 
 /** Splits the absences in two if the member was unreachable long before it went down. */
-function splitAtDowntime(absences: readonly Absence[], lookup: Lookup): (readonly Absence[])[] {
+function splitAtDowntime(
+  absences: readonly UnreachablePeriod[],
+  lookup: Lookup,
+): (readonly UnreachablePeriod[])[] {
   const { member, from: at = -Infinity, how } = absences.find((each) => each.how) ?? {};
   const noticed = (absences[0]?.from ?? 0) + NOTICE_MS;
   // Where members log at a steady pace, a stop is only certain once a line is overdue.
   const isOverdue = how === "stopped" && lookup.history.habits.paceMs !== undefined;
   if (at <= noticed || (isOverdue && lookup.last(`writes ${member}`, at) <= noticed))
     return [absences];
-  const part = (from: number, until: number): readonly Absence[] =>
+  const part = (from: number, until: number): readonly UnreachablePeriod[] =>
     absences
       .filter((absence) => absence.from < until && absence.until > from)
       .map((absence) => ({
@@ -84,7 +87,7 @@ function splitAtDowntime(absences: readonly Absence[], lookup: Lookup): (readonl
 }
 
 function findingOf(
-  absences: readonly Absence[],
+  absences: readonly UnreachablePeriod[],
   lookup: Lookup,
   isSplit = false,
 ): readonly ProblemFinding[] {
@@ -167,7 +170,7 @@ function silenceOf(member: string, from: number, lookup: Lookup): number | undef
 
 /** Whether a member that may be running is unreachable for the cluster, not just for `others`. */
 function losesVote(
-  { member, from, until, signs }: Absence,
+  { member, from, until, signs }: UnreachablePeriod,
   others: readonly string[],
   lookup: Lookup,
 ): boolean {
@@ -205,7 +208,7 @@ function notJoined(finding: ProblemFinding, from: number, lookup: Lookup): Probl
 }
 
 /** The failing link of an absence, but only if a running member reports it outright. */
-function linkOf({ link, signs, until }: Absence, lookup: Lookup): readonly FailingLink[] {
+function linkOf({ link, signs, until }: UnreachablePeriod, lookup: Lookup): readonly FailingLink[] {
   if (link === undefined || signs.every(({ sign }) => isProbable(sign))) return [];
   const late = lookup.lastMoment(until);
   if (lookup.statusAt(link.by, late)?.life === "down") return [];

@@ -1,6 +1,6 @@
 /** Lists every attempt to get elected, with its outcome, and the runs of those that failed. */
 import { entryOf, groupBy } from "../../../../core/base/index.ts";
-import type { LogMember, Members } from "../place/members/members.ts";
+import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
@@ -21,7 +21,7 @@ export function failedAmong(attempts: readonly Attempt[]): number {
  */
 export function attemptsOf(
   { facts, signs, leaders }: Pick<LogHistory, "facts" | "signs" | "leaders">,
-  named: Members["named"],
+  named: LogMembers["named"],
 ): readonly Attempt[] {
   const all: Attempt[] = [];
   const latest = new PerMember((): { attempt?: Attempt; line?: TimedFact } => ({}));

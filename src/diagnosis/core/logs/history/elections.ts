@@ -1,6 +1,6 @@
 /** Finds the elections in logs: by term, or by the leader that each one produced. */
 import { entryOf, groupBy, only } from "../../../../core/base/index.ts";
-import type { LogMember, Members } from "../place/members/members.ts";
+import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { AT_ONCE_MS, CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
 import { firstFrom, justAfter, between, leadershipFrom } from "./fact-index.ts";
@@ -11,7 +11,7 @@ export type PlainElection = Omit<LogElection, keyof Reason>;
 
 const SHARED_LISTS = 100;
 
-type Named = Members["named"];
+type Named = LogMembers["named"];
 
 export function findElections(
   all: readonly LogLeadership[],
@@ -190,7 +190,7 @@ function isLateVote({ fact, at, time }: TimedFact, won: LogLeadership | undefine
 function leadershipWithoutTerm(
   facts: readonly TimedFact[],
   leaders: readonly LogLeadership[],
-  named: Members["named"],
+  named: LogMembers["named"],
 ): LogLeadership | undefined {
   const at = facts[0]?.at ?? 0;
   const next = leadershipFrom(leaders, at);

@@ -21,7 +21,7 @@ export function justAfter(at: number): number {
  */
 type Topic = KeptFact["type"] | Trouble | "stall" | "closed" | "membership";
 
-export interface Moment {
+export interface Timestamped {
   readonly at: number;
 }
 
@@ -135,12 +135,12 @@ const lastFound = new Int32Array(1_021);
 const NEAR = 16;
 
 /** The index of the first item at or after `time`, in a list sorted by time. */
-export function firstFrom(sorted: readonly Moment[], time: number): number {
+export function firstFrom(sorted: readonly Timestamped[], time: number): number {
   const { length } = sorted;
   const guess = Math.min(length, lastFound[length % lastFound.length] as number);
-  let from = guess > NEAR && (sorted[guess - NEAR] as Moment).at < time ? guess - NEAR : 0;
+  let from = guess > NEAR && (sorted[guess - NEAR] as Timestamped).at < time ? guess - NEAR : 0;
   let to = Math.min(length, guess + NEAR);
-  if (to < length && (sorted[to] as Moment).at < time) to = length;
+  if (to < length && (sorted[to] as Timestamped).at < time) to = length;
   while (from < to) {
     const middle = (from + to) >>> 1;
     if ((sorted[middle]?.at ?? time) >= time) to = middle;
@@ -160,21 +160,31 @@ export function leadershipFrom<Item extends { from: number }>(all: readonly Item
 }
 
 /** Cuts a time range out of a list that is sorted by time. `until` is exclusive. */
-export function between<Item extends Moment>(all: readonly Item[], from: number, until: number) {
+export function between<Item extends Timestamped>(
+  all: readonly Item[],
+  from: number,
+  until: number,
+) {
   return all.slice(firstFrom(all, from), firstFrom(all, until));
 }
 
 /** The last item at or before that time. */
-export function lastBy<Item extends Moment>(sorted: readonly Item[], at: number): Item | undefined {
+export function lastBy<Item extends Timestamped>(
+  sorted: readonly Item[],
+  at: number,
+): Item | undefined {
   return sorted.length === 0 ? undefined : sorted[firstFrom(sorted, justAfter(at)) - 1];
 }
 
 /** The time of the first item after `at`, or Infinity if there is none. */
-export function timeAfter(sorted: readonly Moment[], at: number): number {
+export function timeAfter(sorted: readonly Timestamped[], at: number): number {
   return sorted[firstFrom(sorted, justAfter(at))]?.at ?? Infinity;
 }
 
 /** The items within the clocks' margin of error of `at`. */
-export function around<Item extends Moment>(sorted: readonly Item[], at: number): readonly Item[] {
+export function around<Item extends Timestamped>(
+  sorted: readonly Item[],
+  at: number,
+): readonly Item[] {
   return between(sorted, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS);
 }

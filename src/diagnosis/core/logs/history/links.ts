@@ -15,7 +15,7 @@ import {
 } from "../read/times.ts";
 import { dropTimesIn } from "./dropped-peers.ts";
 import { around, firstFrom, between } from "./fact-index.ts";
-import type { Link, MemberEvent, Period, TimedSign } from "./log-history.ts";
+import type { FailedLink, MemberEvent, Period, TimedSign } from "./log-history.ts";
 import type { Happening, Lookup } from "./lookup.ts";
 
 /**
@@ -26,7 +26,7 @@ export const isAnswer = (timed?: TimedSign): boolean => timed?.sign.detail === "
 /**
  * Whether calls got no answer, as in a partition. A dead process's host refuses or closes instead.
  */
-export function isSilent({ fault }: Pick<Link, "fault">): boolean {
+export function isSilent({ fault }: Pick<FailedLink, "fault">): boolean {
   return fault === "timed out" || fault === "no route";
 }
 
@@ -53,13 +53,13 @@ export function overlapping<Each extends { from: number; until?: number | undefi
 interface Step {
   readonly at: number;
   count: number;
-  readonly link: Link;
+  readonly link: FailedLink;
 }
 
 /**
  * How many peers each member has lost, over time. A link counts for both ends, whoever reported it.
  */
-export function lostPeers(links: readonly Link[]): ReadonlyMap<string, readonly Step[]> {
+export function lostPeers(links: readonly FailedLink[]): ReadonlyMap<string, readonly Step[]> {
   const steps = new Map<string, Step[]>();
   const pairs = groupBy(links, ({ by, peer }) => (by < peer ? `${by}\n${peer}` : `${peer}\n${by}`));
   for (const episode of [...pairs.values()].flatMap((own) => overlapping(own))) {
@@ -81,7 +81,7 @@ export function lostPeers(links: readonly Link[]): ReadonlyMap<string, readonly 
 }
 
 /** All failed links, sorted by start time. */
-export function linksIn(lookup: Lookup): readonly Link[] {
+export function linksIn(lookup: Lookup): readonly FailedLink[] {
   const removals = lookup.signs("removed").filter(({ peer }) => peer === undefined);
   const removedAt = new Map(removals.map(({ by, at }) => [by, at]));
   const closings = lookup.signs("unreachable").filter(({ sign }) => sign.detail === "closes");
@@ -112,7 +112,7 @@ export function linksIn(lookup: Lookup): readonly Link[] {
     const [{ by, peer = "" }] = all;
     const answers = isAnswer(all[0]) ? [] : (links.get(`${by}\n${peer}\ntrue`) ?? []);
     if (all.every(({ sign }) => sign.basis === "supporting")) return [];
-    const own: Link[] = [];
+    const own: FailedLink[] = [];
     let first = 0;
     for (const [index, sign] of all.entries()) {
       const answer = answers[firstFrom(answers, sign.lastAt)];
@@ -130,7 +130,7 @@ export function linksIn(lookup: Lookup): readonly Link[] {
   return found.toSorted((a, b) => a.from - b.from);
 }
 
-function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): Link {
+function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): FailedLink {
   const first = signs[0] as TimedSign;
   const { by, peer = "" } = first;
   const from = silentSince(first, lookup);

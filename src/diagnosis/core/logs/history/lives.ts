@@ -2,7 +2,7 @@
  * Works out when each member was running and when it was down. A member's own lines show that it
  * runs; after they end, only what others log about it counts.
  */
-import type { LogMember, Members } from "../place/members/members.ts";
+import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { type KeptFact, startsUp } from "../read/log-fact.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
@@ -18,7 +18,7 @@ export interface Downtime {
 }
 
 export interface LifeSources extends Pick<LogHistory, "facts" | "ends" | "endUndated" | "habits"> {
-  readonly members: Members;
+  readonly members: LogMembers;
   readonly index: FactIndex;
   /** Members whose logs can't be fetched, so the end of their logs means nothing. */
   readonly unfetched: ReadonlySet<LogMember>;

@@ -174,7 +174,7 @@ export interface Period {
 }
 
 /** A period in which the member `by` could not reach `peer`. */
-export interface Link extends Period {
+export interface FailedLink extends Period {
   readonly by: string;
   readonly peer: string;
   readonly began: When;
@@ -312,7 +312,7 @@ export interface LogHistory extends Pick<LogEvidence, AsPlaced>, Pick<ReadLogs, 
   readonly events: readonly MemberEvent[];
   readonly conditions: readonly Condition[];
   /** Which links failed, in the order of time. */
-  readonly links: readonly Link[];
+  readonly links: readonly FailedLink[];
   readonly gaps: readonly MemberGap[];
   /** The Raft groups that this history doesn't cover, those with the most elections first. */
   readonly otherGroups: readonly string[];

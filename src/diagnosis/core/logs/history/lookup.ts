@@ -10,7 +10,7 @@ import { besideElections } from "../read/records/fact-kinds.ts";
 import { NOTICE_MS } from "../read/times.ts";
 import {
   type FactIndex,
-  type Moment,
+  type Timestamped,
   firstLeadershipFrom,
   justAfter,
   lastBy,
@@ -64,7 +64,7 @@ export class Lookup {
   readonly #statuses: ReadonlyMap<string, readonly number[]>;
   readonly #signs: ReadonlyMap<string, readonly TimedSign[]>;
   readonly #index: FactIndex;
-  readonly #moments = new Map<string, readonly Moment[]>();
+  readonly #moments = new Map<string, readonly Timestamped[]>();
   #heard?: ReadonlyMap<string, readonly TimedFact[]>;
   #about?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
   #complaints?: ReadonlyMap<string | undefined, readonly TimedSign[]>;
@@ -203,11 +203,11 @@ export class Lookup {
     return lastBy(this.#momentsOf(event), upTo)?.at ?? -Infinity;
   }
 
-  #momentsOf(event: string): readonly Moment[] {
+  #momentsOf(event: string): readonly Timestamped[] {
     return entryOf(this.#moments, event, () => this.#find(event));
   }
 
-  #find(event: string): readonly Moment[] {
+  #find(event: string): readonly Timestamped[] {
     const { facts, signs, statuses, members } = this.history;
     if (event === "start")
       return besideElections(facts).filter(({ fact }) => eventOf(fact) === event);

@@ -1,5 +1,5 @@
 /** Finds the leader that each election replaced, even if its own election is not in the logs. */
-import type { LogMember, Members } from "../place/members/members.ts";
+import type { LogMember, LogMembers } from "../place/members/members.ts";
 import type { Habits } from "../read/log-fact.ts";
 import { AT_ONCE_MS, CLOCK_ERROR_MS, RETRY_MS, STARTING_MS } from "../read/times.ts";
 import type { PlainElection } from "./elections.ts";
@@ -9,7 +9,7 @@ import { type LogHistory, type LogLeadership, type TimedFact, latestEnd } from "
 
 interface LeaderSources extends Pick<LogHistory, "facts" | "leaders" | "habits" | "voters"> {
   readonly index: FactIndex;
-  readonly members: Members;
+  readonly members: LogMembers;
 }
 
 const LEADERS_ONLY = new Set(["late-heartbeat", "resigned"]);

@@ -1,7 +1,7 @@
 /** Tracks who is a member of the cluster, and who has a vote. */
 import { groupBy, only } from "../../../../core/base/index.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
-import { type LogMember, type Members, othersIn } from "../place/members/members.ts";
+import { type LogMember, type LogMembers, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, QUIET_MS } from "../read/times.ts";
@@ -13,7 +13,7 @@ export class Roster {
   readonly isWhole: boolean;
   readonly present: Set<LogMember>;
   readonly learners = new Set<LogMember>();
-  readonly #named: Members["named"];
+  readonly #named: LogMembers["named"];
   readonly #ends: LogHistory["ends"];
   /** The full member lists that were not replaced immediately. */
   readonly #lists: ReadonlyMap<TimedFact, ReadonlySet<LogMember>>;
@@ -208,7 +208,7 @@ function wereAllAsked(all: readonly LogMember[], signs: readonly TimedSign[]): b
 /**
  * Whether a member may be counted twice: as the writer of a log that lacks its id, and by that id.
  */
-function mayCountTwice(facts: readonly TimedFact[], { all, named }: Members): boolean {
+function mayCountTwice(facts: readonly TimedFact[], { all, named }: LogMembers): boolean {
   if (all.every(({ files }) => files.length > 0)) return false;
   const unnamed = new Set(all.filter(({ files }) => files.length > 0));
   for (const { fact, owner } of facts) {
@@ -224,7 +224,7 @@ function mayCountTwice(facts: readonly TimedFact[], { all, named }: Members): bo
  */
 function settledLists(
   facts: readonly TimedFact[],
-  named: Members["named"],
+  named: LogMembers["named"],
 ): ReadonlyMap<TimedFact, ReadonlySet<LogMember>> {
   const lists = new Map<TimedFact, ReadonlySet<LogMember>>();
   const latest = new Map<LogMember, TimedFact>();

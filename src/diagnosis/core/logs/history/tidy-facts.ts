@@ -1,7 +1,7 @@
 /** Corrects facts that mean something else in the context of the lines around them. */
 import { mapSome } from "../../../../core/base/index.ts";
 import { addressBook } from "../place/members/addresses.ts";
-import type { LogMember, Members } from "../place/members/members.ts";
+import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { type Habits, startsUp } from "../read/log-fact.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
@@ -22,7 +22,7 @@ const ADDRESS = /^(.+):\d+$/;
 /** Applies all corrections. `facts` must be sorted by time, and the result is too. */
 export function tidyFacts(
   facts: readonly TimedFact[],
-  members: Members,
+  members: LogMembers,
   habits: Habits,
 ): readonly TimedFact[] {
   const roles = withNoticedRoles(facts);
@@ -92,7 +92,7 @@ function withConfirmedLeaders(facts: readonly TimedFact[]): readonly TimedFact[]
  */
 function withoutFalseLeaders(
   facts: readonly TimedFact[],
-  { named }: Members,
+  { named }: LogMembers,
 ): readonly TimedFact[] {
   const logs = new PerMember(() => new OwnTerm());
   const refuted = new Set<TimedFact>();
@@ -234,7 +234,7 @@ function firstOfStart(
 }
 
 /** Resolves addresses to members, and drops failures that say nothing about a member. */
-function withTruePeers(facts: readonly TimedFact[], members: Members): readonly TimedFact[] {
+function withTruePeers(facts: readonly TimedFact[], members: LogMembers): readonly TimedFact[] {
   if (!besideElections(facts).some(({ fact }) => fact.isAddress)) return facts;
   const ownerOf = addressBook(
     new Map(members.all.flatMap((member) => member.names.map((name) => [name, member] as const))),

@@ -9,13 +9,13 @@ import { type Clocks, type RunClocks, alignClocks } from "./clocks/clocks.ts";
 import { exchangesOf } from "./clocks/exchanges.ts";
 import { timed } from "./clocks/one-clock.ts";
 import { type StepBack, outerStepsOf } from "./clocks/steps-back.ts";
-import { type LogMember, type Members, type TimedFact, findMembers } from "./members/members.ts";
+import { type LogMember, type LogMembers, type TimedFact, findMembers } from "./members/members.ts";
 import { quietHostsIn } from "./members/quiet-hosts.ts";
 import { type RaftGroup, raftGroupsOf } from "./raft-groups.ts";
 import { type PlacedSigns, signsOf } from "./timed-signs.ts";
 
 export interface LogEvidence extends PlacedSigns {
-  readonly members: Members;
+  readonly members: LogMembers;
   /** The files of the members of any cluster in the logs. */
   readonly usedFiles: ReadonlySet<string>;
   /** The group's name as it appears in the facts. */

@@ -5,7 +5,7 @@ import { groupSegments, segmentsOf } from "../read/records/segments.ts";
 import { MembersLogs } from "../read/members-logs.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
-import { type MemberFact, type Members, findMembers, othersIn } from "./members/members.ts";
+import { type MemberFact, type LogMembers, findMembers, othersIn } from "./members/members.ts";
 import { SameNames } from "./members/same-names.ts";
 import { productOf } from "../read/products.ts";
 import { besideElections, distinctFacts } from "../read/records/fact-kinds.ts";
@@ -20,9 +20,9 @@ export interface RaftGroup {
   /** True for a stream, queue or region. One answer covers all such groups of a cluster. */
   readonly isOneOfMany: boolean;
   /** The members of all groups in this group's cluster. */
-  readonly cluster: Members["all"];
+  readonly cluster: LogMembers["all"];
   /** The group's members, with their facts from all groups. */
-  readonly members: Members;
+  readonly members: LogMembers;
 }
 
 /** All Raft groups in the logs, those with the most elections first. */
@@ -69,7 +69,7 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
  * Narrows the members to the stores with logs and this region's peers. A TiKV store has a different
  * id in each region, so a store without a log would otherwise be counted many times.
  */
-function withPeersOf(region: readonly MemberFact[], members: Members): Members {
+function withPeersOf(region: readonly MemberFact[], members: LogMembers): LogMembers {
   const peers = new Set(region.flatMap(({ fact }) => othersIn(fact).map(members.named)));
   const all = members.all.filter((member) => member.files.length > 0 || peers.has(member));
   return { ...members, all };
@@ -132,13 +132,13 @@ function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[
 }
 
 /** Members that mention each other but never the rest form a separate cluster. */
-function clustersOf(members: Members): readonly Members[] {
+function clustersOf(members: LogMembers): readonly LogMembers[] {
   const { all, facts, named } = members;
   // A separate cluster needs the logs of at least two members, or that of its only voter.
   const soleVoters = new Set(
     facts.filter(({ fact }) => fact.role && fact.isSole).map(({ owner }) => owner),
   );
-  const isCluster = (some: Members["all"]): boolean =>
+  const isCluster = (some: LogMembers["all"]): boolean =>
     writersAmong(some) > 1 || some.some((member) => soleVoters.has(member));
   if (writersAmong(all) + soleVoters.size < 4) return [members];
   if (segmentsOf(facts).some(({ group }) => group !== undefined)) return [members];
@@ -156,7 +156,7 @@ function clustersOf(members: Members): readonly Members[] {
   }));
 }
 
-function writersAmong(members: Members["all"]): number {
+function writersAmong(members: LogMembers["all"]): number {
   return members.filter(({ files }) => files.length > 0).length;
 }
 

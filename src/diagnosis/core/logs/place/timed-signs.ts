@@ -5,7 +5,7 @@ import { writerOf } from "../read/fact-log.ts";
 import { placeIn } from "../read/forms/turned-log.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import { addressBook, hostOf, isAddress, isLoopback } from "./members/addresses.ts";
-import type { Members, TimedFact } from "./members/members.ts";
+import type { LogMembers, TimedFact } from "./members/members.ts";
 import { type Sign, FIRST_CLIENT_PORT } from "../read/sign.ts";
 import {
   type LoggedSign,
@@ -28,7 +28,7 @@ export interface PlacedSigns {
 /** Attributes and dates the signs in the logs. Signs from before `since` may be left out. */
 export function signsOf(
   { signs: logged, turned }: Pick<ReadLogs, "signs" | "turned">,
-  members: Members,
+  members: LogMembers,
   facts: readonly TimedFact[],
   since = -Infinity,
 ): PlacedSigns {

@@ -19,7 +19,7 @@ import {
 import { timeOfDay } from "../../read/log-time.ts";
 import type { LogMember } from "../../place/members/members.ts";
 
-export interface Cause {
+export interface ElectionCause {
   readonly cause: CauseKind;
   readonly culprit?: LogMember | undefined;
   /** The event before the election: "etcd-a was shut down". */
@@ -54,7 +54,7 @@ export function causeBy(
   what: string,
   evidence: readonly (LinePlace & Partial<TimedFact>)[],
   detail = evidence.find(({ fact }) => fact?.why)?.fact?.why,
-): Cause | undefined {
+): ElectionCause | undefined {
   if (evidence.length === 0) return undefined;
   const whole = `${culprit.name} ${basis === "inferred" ? "probably " : ""}${what}`;
   return {
@@ -80,7 +80,7 @@ function soonAfter({ leader, at, index }: LossContext, ms: number): number {
  * Finds what the logs say happened to the leader. If it stayed leader (`ledOn`), only a cause that
  * a line states outright is accepted.
  */
-export function leaderFate(loss: LossContext, ledOn: boolean): Cause | undefined {
+export function leaderFate(loss: LossContext, ledOn: boolean): ElectionCause | undefined {
   const { leader, from, at, index } = loss;
   const next = index.next(leader, at)?.at ?? at;
   if (!index.hasEvents(Math.min(from, at), next + QUIET_MS)) return undefined;
@@ -89,7 +89,7 @@ export function leaderFate(loss: LossContext, ledOn: boolean): Cause | undefined
     .find((cause) => cause !== undefined && (cause.basis === "stated" || !ledOn));
 }
 
-function transferred(loss: LossContext): Cause | undefined {
+function transferred(loss: LossContext): ElectionCause | undefined {
   const { leader, at, index } = loss;
   // A transfer to the leader itself began its leadership, and did not end it.
   const candidates = loss.candidates.filter((one) => one !== leader);
@@ -117,15 +117,15 @@ function removed(
   what: string,
   from: number,
   loss: LossContext,
-): Cause | undefined {
+): ElectionCause | undefined {
   const changes = loss.index.events(member, "membership", from, loss.at);
   const lines = changes.slice(changes.findLastIndex(({ fact }) => fact.type === "added") + 1);
   return causeBy(member, "removed", "stated", `${what} removed from the cluster`, lines);
 }
 
-function left(loss: LossContext): Cause | undefined {
+function left(loss: LossContext): ElectionCause | undefined {
   const { leader, from, at, index } = loss;
-  const said = (topic: "shutdown" | "sealed", what: string): Cause | undefined =>
+  const said = (topic: "shutdown" | "sealed", what: string): ElectionCause | undefined =>
     causeBy(leader, "shutdown", "stated", what, index.events(leader, topic, from, at));
   const isBack = index.events(leader, "started", justAfter(from), at).length > 0;
   // A leader that starts the election itself, without a restart, has not finished shutting down.
@@ -137,7 +137,14 @@ function left(loss: LossContext): Cause | undefined {
 /**
  * Detects that the leader stopped: its log is silent until a restart, or its connections closed.
  */
-function stopped({ leader, from, at, index, starts, history }: LossContext): Cause | undefined {
+function stopped({
+  leader,
+  from,
+  at,
+  index,
+  starts,
+  history,
+}: LossContext): ElectionCause | undefined {
   const closed = index.events(leader, "closed", from, at + STARTING_MS);
   const start = during(starts, from, at).find(
     (each) => each.member === leader && (each.from > -Infinity || each.until >= at),
@@ -177,7 +184,7 @@ const STALLS = [
 ] as const;
 
 /** Detects that the leader stalled. A stall is logged only when it is over, with its duration. */
-function stalled({ leader, from, at, index }: LossContext): Cause | undefined {
+function stalled({ leader, from, at, index }: LossContext): ElectionCause | undefined {
   const msOf = ({ fact }: TimedFact): number => fact.forMs ?? 0;
   const lines = index
     .events(leader, "stall", from, at + QUIET_MS)
@@ -200,7 +207,7 @@ const STEPPED_DOWN = "lost contact with the majority and stepped down";
  * Detects that the leader stepped down. A leader that is cut off does so at about the time its
  * followers time out, so its line may come just after the election began.
  */
-function steppedDown(loss: LossContext): Cause | undefined {
+function steppedDown(loss: LossContext): ElectionCause | undefined {
   const { leader, from, at, index } = loss;
   const alone = index.events(leader, "lost-majority", from, soonAfter(loss, 2 * CLOCK_ERROR_MS));
   if (alone.length > 0) return causeBy(leader, "lost-majority", "stated", STEPPED_DOWN, alone);
@@ -209,7 +216,10 @@ function steppedDown(loss: LossContext): Cause | undefined {
 }
 
 /** Explains an election that nobody won while the leader stayed. The fault is the candidate's. */
-export function candidateCutOff(candidate: LogMember, loss: LossContext): Cause | undefined {
+export function candidateCutOff(
+  candidate: LogMember,
+  loss: LossContext,
+): ElectionCause | undefined {
   const { leader, at, index, history } = loss;
   const near = [at - NOTICED_MS, at + NOTICED_MS] as const;
   const links = during(history.links, ...near).filter(isSilent);
@@ -243,7 +253,7 @@ export function candidateCutOff(candidate: LogMember, loss: LossContext): Cause 
  * Detects that members lost contact with the leader. One member's report shows only that a link
  * failed, so the leader is blamed only if a second member agrees or its loss `isConfirmed`.
  */
-export function unreachable(loss: LossContext, isConfirmed: boolean): Cause | undefined {
+export function unreachable(loss: LossContext, isConfirmed: boolean): ElectionCause | undefined {
   const { leader, from, at, index, history } = loss;
   // Timeouts are logged late, but a connection that closed after the election didn't cause it.
   const evidence = index
@@ -268,7 +278,7 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): Cause | un
  * Finds an event just before the election that may explain it, but proves nothing: slow applying of
  * entries, a new member or a clock jump.
  */
-export function circumstance(loss: LossContext): Cause | undefined {
+export function circumstance(loss: LossContext): ElectionCause | undefined {
   const { leader, at, candidates, index } = loss;
   const { events, clockJumps } = loss.history;
   const from = Math.max(loss.from, at - NOTICE_MS / 2);
@@ -289,7 +299,12 @@ export function circumstance(loss: LossContext): Cause | undefined {
 }
 
 /** Detects that only heartbeats were lost: the leader was running, and got the vote request. */
-export function heartbeatsLost({ leader, at, index, candidates }: LossContext): Cause | undefined {
+export function heartbeatsLost({
+  leader,
+  at,
+  index,
+  candidates,
+}: LossContext): ElectionCause | undefined {
   // If a candidate's log lacks its candidacy, it may also lack a transfer, which looks the same.
   const lacksCandidacy = (candidate: LogMember): boolean =>
     candidate.files.length > 0 &&
@@ -309,7 +324,7 @@ export function heartbeatsLost({ leader, at, index, candidates }: LossContext): 
 /**
  * The last resort when no line explains the election: the leader's log ends while it still leads.
  */
-export function fellSilent({ leader, at, index, history }: LossContext): Cause | undefined {
+export function fellSilent({ leader, at, index, history }: LossContext): ElectionCause | undefined {
   // A log that we can't fetch, or can't date, may well continue.
   if (history.endUndated.has(leader)) return undefined;
   if (history.coverage.get(leader.name)?.lacks === "unfetched") return undefined;

@@ -14,7 +14,7 @@ import type { Problem } from "../../../../../core/stream/protocol/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
 import type { ProblemFinding } from "../../../../../core/problems/index.ts";
 import { diagnosisFrom } from "../log-problems.ts";
-import type { Cause, LossContext } from "./causes.ts";
+import type { ElectionCause, LossContext } from "./causes.ts";
 import type { PlainElection } from "../../history/elections.ts";
 import { firstFrom, justAfter } from "../../history/fact-index.ts";
 import {
@@ -42,7 +42,7 @@ type Sources = IndexedHistory & Pick<LossContext, "starts">;
 interface Turn {
   readonly election: PlainElection;
   readonly before: LogLeadership | undefined;
-  cause?: Cause | undefined;
+  cause?: ElectionCause | undefined;
 }
 
 /** Adds a reason to each election, in place. `findings` are the problems of single members. */
@@ -112,7 +112,11 @@ function byProblem(
   return { reason: problem.sentence, brief: problem.title, confidence: "probable", evidence };
 }
 
-function causeOf(turn: Turn, previous: Turn | undefined, sources: Sources): Cause | undefined {
+function causeOf(
+  turn: Turn,
+  previous: Turn | undefined,
+  sources: Sources,
+): ElectionCause | undefined {
   const { election, before } = turn;
   const { index, history, lookup, starts } = sources;
   const { at, candidates, winner, votes } = election;
@@ -185,7 +189,7 @@ function returned(
   { candidates, term }: PlainElection,
   loss: LossContext,
   { members }: Sources,
-): Cause | undefined {
+): ElectionCause | undefined {
   const { leader, at, index } = loss;
   const own = index.own(leader, at - NOTICED_MS, at + 1);
   const said = own.filter(({ fact }) => fact.type === "outdated" || fact.type === "was-requested");
@@ -209,7 +213,7 @@ function returnedMeanwhile(
   before: LogLeadership,
   loss: LossContext,
   { history, index, lookup, members }: Sources,
-): Cause | undefined {
+): ElectionCause | undefined {
   if (first === undefined || winner === undefined || winner === first) return undefined;
   const line = newerTermOf(before, history)?.line;
   if (line === undefined || line.at < at) return undefined;
@@ -225,7 +229,7 @@ function returnedMeanwhile(
 function deposedAfterRefusal(
   { leader, from, at, index }: LossContext,
   { members }: Sources,
-): Cause | undefined {
+): ElectionCause | undefined {
   const refusals = new Map<LogMember, TimedFact>();
   for (const line of index.own(leader, from, at)) {
     const { fact } = line;
@@ -243,7 +247,7 @@ function deposedAfterRefusal(
  * Detects that the leader stepped down on seeing a newer term. Nobody is blamed, because the sender
  * of that term may only have been following another leader.
  */
-function sawNewerTerm(before: LogLeadership, { history }: Sources): Cause | undefined {
+function sawNewerTerm(before: LogLeadership, { history }: Sources): ElectionCause | undefined {
   const said = newerTermOf(before, history);
   return said && { cause: "newer-term", what: said.clause, basis: "stated", evidence: [said.line] };
 }
@@ -257,7 +261,7 @@ function disconnected(
     candidates,
   }: Pick<LossContext, "from" | "at" | "candidates"> & Partial<LossContext>,
   { history: { facts }, members }: Sources,
-): Cause | undefined {
+): ElectionCause | undefined {
   const until = firstFrom(facts, justAfter(at));
   const near = facts.slice(Math.max(firstFrom(facts, from), until - NEAR_LIMIT), until);
   const said = near.filter(({ fact }) => fact.isDisconnected);
@@ -279,7 +283,7 @@ function disconnected(
 }
 
 /** Detects that the cluster started, or that a majority including the leader restarted. */
-function clusterStarted({ election, before }: Turn, sources: Sources): Cause | undefined {
+function clusterStarted({ election, before }: Turn, sources: Sources): ElectionCause | undefined {
   const { at, candidates } = election;
   const { starts, index, history } = sources;
   const recent = during(starts, Math.max(before?.from ?? -Infinity, at - REPEAT_MS), at + 1).filter(
@@ -312,7 +316,7 @@ function clusterStarted({ election, before }: Turn, sources: Sources): Cause | u
   return { cause: "cluster-started", what, basis: "stated", evidence };
 }
 
-function reasonOf(found: Cause, { at }: PlainElection, sources: Sources): Reason {
+function reasonOf(found: ElectionCause, { at }: PlainElection, sources: Sources): Reason {
   const { cause, culprit, what, detail, basis, evidence } = found;
   // A cause is proven only if no other one can hide in lines that were not read.
   const doubt = sources.isTimeGuessed

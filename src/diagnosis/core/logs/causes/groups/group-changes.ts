@@ -12,7 +12,7 @@ import {
   RETRY_MS,
 } from "../../read/times.ts";
 import type { TimedFact } from "../../history/log-history.ts";
-import type { Members } from "../../place/members/members.ts";
+import type { LogMembers } from "../../place/members/members.ts";
 import { type Lookup, mayOutvote } from "../../history/lookup.ts";
 import type { AllGroups, GroupChange, GroupComplaint } from "../../history/all-groups.ts";
 
@@ -80,7 +80,10 @@ function serverEventsOf(
 }
 
 /** The servers that hold each group: those that log about it, or are named as its leader. */
-export function holdersIn(facts: readonly TimedFact[], { named }: Members): AllGroups["holders"] {
+export function holdersIn(
+  facts: readonly TimedFact[],
+  { named }: LogMembers,
+): AllGroups["holders"] {
   const holders = new Map<string, Set<string>>();
   for (const { fact, owner, group = "" } of facts) {
     const own = entryOf(holders, group, () => new Set<string>());
@@ -148,7 +151,7 @@ export class GroupLeaders {
     if (type === "ends" || this.#lookup.statusAt(name, at)?.life === "down") server.left.clear();
   }
 
-  #add(timed: TimedFact, { named }: Members): void {
+  #add(timed: TimedFact, { named }: LogMembers): void {
     const { fact, owner, at, group: name = "" } = timed;
     const group = entryOf(this.#groups, name, (): GroupState => ({ name }));
     const leads = group.last?.leader === owner.name;

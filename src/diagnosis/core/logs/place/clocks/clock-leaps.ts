@@ -5,7 +5,7 @@
 import type { ClockRun } from "./clock-runs.ts";
 import { boundsOf, type Bounds } from "./clocks.ts";
 import { type Exchanges, eachExchange } from "./exchanges.ts";
-import type { MemberFact, Members } from "../members/members.ts";
+import type { MemberFact, LogMembers } from "../members/members.ts";
 import { CLOCK_ERROR_MS } from "../../read/times.ts";
 import { entryOf } from "../../../../../core/base/index.ts";
 
@@ -31,7 +31,7 @@ interface Contradiction extends Pair {
 
 /** Splits `runs` at each jump. If it is unclear which of two clocks jumped, neither is split. */
 export function splitAtLeaps(
-  { facts }: Members,
+  { facts }: LogMembers,
   exchanges: Exchanges,
   runs: readonly ClockRun[],
 ): readonly ClockRun[] {

@@ -1,7 +1,7 @@
 /** Finds evidence of clock offsets other than votes that both ends logged. */
 import { entryOf, firstIndexWhere, groupBy, mapSome } from "../../../../../core/base/index.ts";
 import { type KeptFact, startsUp } from "../../read/log-fact.ts";
-import type { MemberFact, Members } from "../members/members.ts";
+import type { MemberFact, LogMembers } from "../members/members.ts";
 import type { ClockRun } from "./clock-runs.ts";
 import { PerMember } from "../members/per-member.ts";
 
@@ -39,7 +39,7 @@ const NEAREST = 8;
 const ENOUGH = 500;
 
 /** Collects the evidence of offsets between clocks. `runs` has the clock run of each fact. */
-export function clockSignsOf(members: Members, runs: readonly ClockRun[]): readonly ClockSign[] {
+export function clockSignsOf(members: LogMembers, runs: readonly ClockRun[]): readonly ClockSign[] {
   const { facts, named } = members;
   const byTime = mapSome(runs, (run, index) => {
     const logged = facts[index];
@@ -106,7 +106,7 @@ class Signs {
 /**
  * Adds a sign wherever one member becomes a candidate or the leader, and another logs noticing it.
  */
-function addSameEvents(signs: Signs, facts: readonly RunFact[], named: Members["named"]): void {
+function addSameEvents(signs: Signs, facts: readonly RunFact[], named: LogMembers["named"]): void {
   const keyOf = (group: string | undefined, name: string, role: string | undefined): string =>
     `${role === "leader" ? "+" : "?"}${name}\n${group ?? ""}`;
   const events = groupBy(
@@ -133,7 +133,7 @@ function addSameEvents(signs: Signs, facts: readonly RunFact[], named: Members["
 }
 
 /** Adds the clock drift that members report. Only the member whose clock is ahead logs it. */
-function addDrifts(signs: Signs, { facts, named }: Members, runs: readonly ClockRun[]): void {
+function addDrifts(signs: Signs, { facts, named }: LogMembers, runs: readonly ClockRun[]): void {
   const latest = new PerMember((member) => runs.findLastIndex((run) => run.member === member));
   const runFactAt = (index: number): RunFact | undefined => {
     const logged = facts[index];

@@ -7,7 +7,7 @@ import type { ClockRun } from "./clock-runs.ts";
 import { clockSignsOf } from "./clock-signs.ts";
 import { type ClockSet, type MemberClock, joinClocks } from "./join-clocks.ts";
 import { type Exchanges, eachExchange } from "./exchanges.ts";
-import type { LogMember, MemberFact, Members } from "../members/members.ts";
+import type { LogMember, MemberFact, LogMembers } from "../members/members.ts";
 import { JUMP_MS } from "../../read/times.ts";
 
 /** Each member's clock; if it jumped, the clock before the first jump. */
@@ -35,7 +35,7 @@ export function clockOffsetAt(
  * offsets.
  */
 export function alignClocks(
-  members: Members,
+  members: LogMembers,
   exchanges: Exchanges,
   runs: readonly ClockRun[],
   byHand?: ReadonlyMap<string, number>,

@@ -1,7 +1,7 @@
 /**
  * Finds vote requests and votes that both ends logged. They bound the offset between two clocks.
  */
-import type { LogMember, MemberFact, Members } from "../members/members.ts";
+import type { LogMember, MemberFact, LogMembers } from "../members/members.ts";
 import { isBallot } from "../../read/records/fact-kinds.ts";
 import { PerMember } from "../members/per-member.ts";
 
@@ -36,7 +36,7 @@ function rounds(): (term: number, group: string | undefined) => number {
   };
 }
 
-export function exchangesOf({ facts, named }: Members): Exchanges {
+export function exchangesOf({ facts, named }: LogMembers): Exchanges {
   const links = new PerMember(() => new PerMember((): Sent => ({ requested: [], voted: [] })));
   const sentBy = (from: LogMember, to: LogMember): Sent => links.of(from).of(to);
   const roundOf = rounds();

@@ -1,5 +1,5 @@
 /** Converts the facts of all members to one clock, and sorts them by time. */
-import type { MemberFact, Members, TimedFact } from "../members/members.ts";
+import type { MemberFact, LogMembers, TimedFact } from "../members/members.ts";
 import { PerMember } from "../members/per-member.ts";
 import { perClock } from "./clock-runs.ts";
 import { JUMP_MS } from "../../read/times.ts";
@@ -13,7 +13,7 @@ const RUNS_LIMIT = 12;
  * which are common with whole seconds, are sorted by term.
  */
 export function timed(
-  { facts }: Members,
+  { facts }: LogMembers,
   offsetOf: (fact: TimedFact, index: number) => number,
 ): readonly TimedFact[] {
   const clockOf = perClock(() => ({ at: -Infinity }));

@@ -41,7 +41,7 @@ export interface TimedFact extends MemberFact {
   readonly at: number;
 }
 
-export interface Members {
+export interface LogMembers {
   /** All members, sorted by name. */
   readonly all: readonly LogMember[];
   readonly facts: readonly MemberFact[];
@@ -67,7 +67,7 @@ interface MemberClues {
   readonly anonymous?: ReadonlySet<string>;
 }
 
-export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {}): Members {
+export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {}): LogMembers {
   const { known = [] } = clues;
   const settled = known.flatMap(({ names }) => names);
   const logged = withoutAmbiguousNames(withoutBystanders(all), clues.ends, settled);
@@ -170,7 +170,7 @@ function joinUnnamed(
 /**
  * Returns a lookup by name. As a closure in `findMembers`, it would keep all its lists in memory.
  */
-function finderIn(byName: ReadonlyMap<string, LogMember>): Members["named"] {
+function finderIn(byName: ReadonlyMap<string, LogMember>): LogMembers["named"] {
   const strangers = new Map<string, LogMember>();
   const strangerOf = (name: string): LogMember =>
     entryOf(strangers, name, () => ({ name, names: [name], files: [] }));
