@@ -129,7 +129,7 @@ function useStop(place: StopPlace, earliest: number, last: number) {
   return [Math.max(earliest, current), (stop: number) => setChosen({ place, stop })] as const;
 }
 
-/** Lets the user pause a playing step. The pause ends when another place is opened. */
+/** Lets the user pause a playing step. Going elsewhere in the lesson ends the pause. */
 function usePause(place: StopPlace, state: StepState | undefined, end: Instant) {
   const { store } = usePage();
   const [pausedIn, setPausedIn] = useState<StopPlace | undefined>(undefined);

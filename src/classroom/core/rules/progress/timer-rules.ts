@@ -1,5 +1,6 @@
 /**
- * Finds election timers restarted by a refused vote. Only a leader or a granted vote may do that.
+ * Finds nodes that restart their election timer when they refuse a vote. A node should restart it
+ * only when it hears from the leader, grants a vote or starts an election.
  */
 import { since } from "../../../../core/base/index.ts";
 import type { NodeReport } from "../../../../core/stream/protocol/index.ts";

@@ -72,7 +72,7 @@ export function findElections(
     }
   });
   const answers = besideElections(facts).filter(({ fact }) => fact.type === "pre-voted");
-  /** Finds the members without a log whose pre-votes show in other members' answers. */
+  /** Finds who asked for pre-votes but has no log file here, from the others' replies. */
   const askers = (from: number, to: number): readonly LogMember[] =>
     between(answers, from - NOTICE_MS, to + NOTICE_MS).flatMap(({ fact, at }) => {
       const asker = named(fact.other ?? "");

@@ -293,8 +293,8 @@ export class OpenLeadership {
   }
 
   /**
-   * When the leader's connections closed, or else `before`. That dates an exit better than a
-   * timeout.
+   * The time at which a peer saw its connection to the leader close, or `before` if none did.
+   * A closed connection dates the leader's exit more exactly than a timeout does.
    */
   #closedBy(before: number): number {
     const { index, lives } = this.#sources;

@@ -56,7 +56,10 @@ export interface CandidateLine extends FoundMessage {
 export class MessageFinder {
   readonly #context: FileContext;
   readonly #sample: LabelledLine[] = [];
-  /** Rises with each Raft message that has an unknown prefix, and falls with each that has none. */
+  /**
+   * Positive while this file's Raft lines tend to have an unknown prefix. Each line with such a
+   * prefix adds one, and each without subtracts one.
+   */
   #prefixed = 0;
   #searches = 0;
   #smallBlocks = 0;

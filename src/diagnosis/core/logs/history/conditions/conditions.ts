@@ -135,7 +135,10 @@ function overAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup: Loo
   );
 }
 
-/** The time of a restart that ended the problem, as the new process runs without it (rule 2). */
+/**
+ * The time of the member's next start, if its log then goes on without the problem (rule 2).
+ * Otherwise infinite.
+ */
 function cleanStartAfter(line: BlamedSign, next: BlamedSign | undefined, lookup: Lookup): number {
   const { member, by, sign } = line;
   if (member !== by || !(sign.isFatal || sign.isLasting || sign.detail === "alone"))
