@@ -84,6 +84,7 @@ test.each([4, 20])("a gap after %i failed elections ends no outage", (length) =>
     ],
   });
   expect(text).toContain("m1 probably had no contact with a majority.");
+  expect(text).toMatch(/tried to get elected .*, until 09:01:\d\d or later/);
   expect(text).not.toMatch(/majority from \S+ to 09:01:\d\d(?! or later)/);
 });
 

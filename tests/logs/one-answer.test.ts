@@ -124,7 +124,7 @@ describe("a leader that meets a newer term", () => {
       ...wins(609, 1, 9),
     ];
     const answer = answerTo({ s1 });
-    expect(told(answer).at(-1)).toContain("s1 stepped down because s3 had a newer term.");
+    expect(told(answer).at(-1)).toContain("s1 stepped down because s3 had a newer term (at ");
     expect(answer.unexplained).toBeUndefined();
   });
 
@@ -136,7 +136,9 @@ describe("a leader that meets a newer term", () => {
       became(62, A, "candidate", 8),
       became(62.1, A, "leader", 8),
     ];
-    expect(told(answerTo({ a })).at(-1)).toContain(`a stepped down because ${B} had a newer term.`);
+    expect(told(answerTo({ a })).at(-1)).toContain(
+      `a stepped down because ${B} had a newer term (at `,
+    );
   });
 
   test("has it told where the lines end before an election", () => {

@@ -17,6 +17,7 @@ import type { Problem } from "../../../../core/stream/protocol/index.ts";
 import type { Report, ReportElection, ReportEvent, Place } from "../report.ts";
 import { type PlaceRange, placeRanges, timesText } from "./places.ts";
 import { leaderNamed, namedLeaderText } from "./leaders.ts";
+import { SKIPPED_TERMS } from "../../logs/history/open-leadership.ts";
 
 export interface AnswerEpisode {
   readonly at: number;
@@ -217,17 +218,21 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerEpiso
   const highest = terms.at(-1);
   const inTerm = count === 1 && lowest !== undefined ? `, in term ${lowest}` : "";
   const inTerms = lowest === highest ? inTerm : `, in terms ${lowest} to ${highest}`;
+  // If the next leader's term is far higher, the lines of later tries may have been cut out.
+  const nextLeadership = leadershipFrom(report.leaders, lastAt);
+  const mayGoOn = isOfLogs && (nextLeadership?.term ?? 0) > (highest ?? Infinity) + SKIPPED_TERMS;
   // Without the candidates' own lines, or where terms are skipped, some tries may be missing.
   const mayLack =
     attempts.every(({ stage }) => stage === "hearsay") ||
     (highest ?? 0) - (lowest ?? 0) >= 2 * count;
   const often = `${mayLack ? "at least " : ""}${timesText(count)}`;
   const isOver =
-    leadershipFrom(report.leaders, lastAt) !== undefined ||
+    nextLeadership !== undefined ||
     during(problems, lastAt).some(({ until = Infinity }) => lastAt < until && until <= end);
   const isLast =
     isOfLogs && !isOver && end - lastAt <= Math.max(1_000, (2 * (lastAt - at)) / count);
-  const until = lastAt === at ? "" : `, until ${isLast ? "the logs end" : clock.time(lastAt)}`;
+  const lastTime = `${clock.time(lastAt)}${mayGoOn ? " or later" : ""}`;
+  const until = lastAt === at ? "" : `, until ${isLast ? "the logs end" : lastTime}`;
   const tried = `${listOf(names) || "Members"} tried to get elected ${often}${inTerms}${until}.`;
   const outcome = news ?? "No winner was logged.";
   const lost = attempts.filter((attempt) => attempt.outcome === "lost").length;

@@ -17,7 +17,7 @@ import type { LogHistory, LogLeadership, TimedFact } from "./log-history.ts";
 import type { Roster } from "./roster.ts";
 
 /** If more terms than this pass without a line about their elections, lines are missing. */
-const SKIPPED_TERMS = 2;
+export const SKIPPED_TERMS = 2;
 
 export interface LeadershipSources
   extends LifeSources, Pick<LogHistory, "begins" | "uncovered" | "signs"> {

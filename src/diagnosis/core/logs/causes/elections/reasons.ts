@@ -1,6 +1,7 @@
 /** Explains why each election began, as far as the logs show, and cites the lines. */
 import { during } from "../../../../../core/base/index.ts";
 import { sharedText } from "../../read/records/shared-names.ts";
+import { timeOfDay } from "../../read/log-time.ts";
 import { lacksLines } from "../../read/unread-lines.ts";
 import {
   AT_ONCE_MS,
@@ -249,7 +250,10 @@ function deposedAfterRefusal(
  */
 function sawNewerTerm(before: LogLeadership, { history }: Sources): ElectionCause | undefined {
   const said = newerTermOf(before, history);
-  return said && { cause: "newer-term", what: said.clause, basis: "stated", evidence: [said.line] };
+  if (said === undefined) return undefined;
+  // The election that this explains may come a whole timeout later.
+  const detail = `at ${timeOfDay(said.line.at, said.line.time)}`;
+  return { cause: "newer-term", what: said.clause, basis: "stated", detail, evidence: [said.line] };
 }
 
 /** Detects that a member logged the loss of its leader, in a line that doesn't name the leader. */
