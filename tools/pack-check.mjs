@@ -22,7 +22,7 @@ import { WebSocket } from "ws";
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 /** What may be in the package. */
 const PACKED = [
-  /^package\.json$|^LICENSE$|^(README|CHANGELOG|CONTRIBUTING|bench\/README)\.md$/,
+  /^package\.json$|^LICENSE$|^(README|CHANGELOG|CONTRIBUTING|SECURITY|bench\/README)\.md$/,
   /^(clients|docs|deploy|samples|dist\/(server|page|exporter))\/[^.]/,
 ];
 /** What npm runs on the machine of whoever installs the package. */
