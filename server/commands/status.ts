@@ -172,7 +172,7 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
     lasting[0];
   if (first === undefined) {
     const lead = verdict === "healthy" ? {} : leadIn(unexplained);
-    const others = open === "" ? earlierText(problems) : "";
+    const others = open === "" ? `${earlierText(problems)} ${removalText(answer)}`.trim() : "";
     return { verdict, headline: status.sentence, cause: open, ...lead, others, limits };
   }
   const rest = lasting.filter((each) => each !== first);
@@ -268,6 +268,18 @@ function earlierText(ended: readonly Problem[]): string {
   if (last === undefined) return "";
   const lead = ended.length === 1 ? "Earlier" : `The last of ${ended.length} earlier problems`;
   return `${lead}: ${last.sentence}`;
+}
+
+/**
+ * Repeats the end of the history if that is a removal. It explains why there are fewer members, and
+ * why the last errors about one of them are no problem.
+ */
+function removalText({ history, members }: Answer): string {
+  const last = history.episodes.at(-1);
+  if (last?.removed === undefined) return "";
+  // The history omits additions that may be replays of old ones, so the member may be back.
+  const isBack = members.some(({ name }) => name === last.removed);
+  return isBack ? "" : `Last in the history: ${last.sentences.join(" ")}`;
 }
 
 /**

@@ -1,5 +1,8 @@
 /** A guess or a next step needs a line that supports it, and none that contradicts it. */
 import { describe, expect, test } from "vitest";
+import { shortAnswerOf } from "../../server/commands/status.ts";
+import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
+import { wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
 import {
   type LogLines,
   historyOfLines,
@@ -34,6 +37,16 @@ describe("an address that the leader has dropped", () => {
     const logs = { "s1.log": [...DROPS, ...late.map((second) => fails(second))] };
     expect(lastingIn(logs)).toEqual([]);
     expect(textOf(logs)).toContain("s3 was removed.");
+  });
+
+  test("is told by `status`, unless something has happened since", () => {
+    const othersIn = (lines: string[]) => {
+      const logs = readLines({ "s1.log": lines });
+      return shortAnswerOf(answerOf(reportOfLogs(wholeHistoryOf(logs), logs)), false).others;
+    };
+    expect(othersIn(DROPS)).toContain("Last in the history: s3 was removed.");
+    expect(othersIn([...DROPS, changes(30, "AddVoter", 1, 2, 3)])).not.toContain("removed");
+    expect(othersIn([...DROPS, stands(40, 1), enters(41, 1, "leader")])).not.toContain("removed");
   });
 
   test("is one again once it is added", () => {

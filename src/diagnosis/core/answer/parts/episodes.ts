@@ -27,6 +27,8 @@ export interface AnswerEpisode {
   readonly places: readonly PlaceRange[];
   /** The member's name, if the episode is just that member's restart. */
   readonly restarted?: string;
+  /** The member's name, if the episode is its removal from the cluster. */
+  readonly removed?: string;
 }
 
 export interface AnswerHistory {
@@ -269,8 +271,11 @@ function ofEvent(event: ReportEvent, { clock }: Report): AnswerEpisode | [] {
   const told = (what: string): AnswerEpisode => ({ at, sentences: [`${name} ${what}.`], places });
   if (event.sentence !== undefined) return { at, sentences: [event.sentence], places };
   if (type === "started") return [];
-  if (event.wasLeader === true) return told("left the cluster while it was leader");
-  if (type === "added" || type === "removed") return told(`was ${type}`);
+  if (type === "added") return told("was added");
+  if (type === "removed") {
+    const how = event.wasLeader === true ? "left the cluster while it was leader" : "was removed";
+    return { ...told(how), removed: name };
+  }
   if (type === "lost-contact") {
     const end = until > at ? `, until ${clock.time(until)}` : "";
     return told(`probably had no contact with a majority${end}`);
