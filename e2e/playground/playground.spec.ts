@@ -139,3 +139,21 @@ test("the pointer chooses, crashes, restarts, cuts and drops", async ({ plain })
   await button(page, "Drop it").click();
   await expect(sentence(page)).toHaveText(/^S.'s [\w ]+ S. was dropped\.\s*$/);
 });
+
+test("on a phone, the actions show names such as node-1 whole", async ({ page, plain }) => {
+  const cutOff = () =>
+    page
+      .locator(".move :is(span, bdi)")
+      .evaluateAll((all) =>
+        all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent),
+      );
+  await page.setViewportSize({ width: 390, height: 664 });
+  await plain.visit("#run=!2,('pace':'classroom'),!!500000,'time-out-now',1**,6000000e");
+  await expect(button(page, "Write to node-1")).toBeVisible();
+  expect(await cutOff()).toEqual([]);
+  for (const name of ["Cut off node-1", "Reconnect node-1", "Choose node-1", "Crash node-1"]) {
+    await button(page, name).click();
+    if (name !== "Choose node-1") await expect(button(page, name)).toBeHidden();
+    expect(await cutOff()).toEqual([]);
+  }
+});
