@@ -2,6 +2,7 @@
  * Renders a sentence on a card. Sources write times in UTC, so if the page shows local time, "UTC"
  * is added after each time in the sentence.
  */
+import { memo } from "react";
 import { WholeNames } from "../ui/controls/index.ts";
 import { keepUnits } from "../store/format.text.ts";
 import { useAppStore } from "../ui/page/index.ts";
@@ -10,11 +11,12 @@ import { instantFormat } from "../store/index.ts";
 const BARE_TIME =
   /\b(?:since|from|to|at|until) (?:[\d-]{10} )?\d\d:\d\d:\d\d(?!\w|[.:]\d| UTC| log time)/g;
 
-export function CardText({ text }: { text: string }) {
+// Memoized, because each seek renders up to 200 cards whose sentences stay the same.
+export const CardText = memo(function CardText({ text }: { text: string }) {
   const isLocal = /^UTC./.test(useAppStore(instantFormat).zone);
   return (
     <bdi dir="ltr">
       <WholeNames text={keepUnits(isLocal ? text.replaceAll(BARE_TIME, "$& UTC") : text)} />
     </bdi>
   );
-}
+});

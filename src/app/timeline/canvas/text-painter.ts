@@ -96,8 +96,11 @@ function writeBand(
   context.textAlign = "start";
   for (const { type, x0, x1, texts, strip = scene.band } of scene.bars) {
     const from = x0 + (type === "leader" ? 12 : 8);
-    const text = texts.find((each) => context.measureText(each).width <= x1 - from - 4);
-    if (text === undefined || text === "" || strip.height < SIZE) continue;
+    const room = x1 - from - 4;
+    // A long recording has hundreds of bars without any room, and measuring text is slow.
+    if (room <= 0 || strip.height < SIZE) continue;
+    const text = texts.find((each) => context.measureText(each).width <= room);
+    if (text === undefined || text === "") continue;
     if (type === "leader" && strip === scene.band)
       taken.push({ x0, x1: from + context.measureText(text).width });
     if (type === "gap") {
