@@ -31,10 +31,21 @@ type Rule = (earlier: Incident) => boolean;
 /** `recent` are the incidents that are placed so far. The newest that fits the first rule wins. */
 export function causeOf(incident: Incident, recent: readonly Incident[]): Incident | undefined {
   for (const rule of rulesFor(incident)) {
-    const fitting = recent.filter(rule).toSorted((a, b) => a.begin - b.begin);
-    if (fitting.length > 0) return fitting.at(-1);
+    const cause = newestFitting(recent, rule);
+    if (cause !== undefined) return cause;
   }
   return undefined;
+}
+
+/**
+ * Of those that begin together, the last in the list wins. The list is nearly in the order of time,
+ * so searching from its end spares most calls of the rule.
+ */
+function newestFitting(recent: readonly Incident[], rule: Rule): Incident | undefined {
+  return recent.reduceRight<Incident | undefined>((newest, each) => {
+    const isNewer = newest === undefined || each.begin > newest.begin;
+    return isNewer && rule(each) ? each : newest;
+  }, undefined);
 }
 
 /** Incidents are placed in this order. A cause goes first, since it may be noticed after its effect. */
