@@ -4,7 +4,7 @@
  */
 import { type Instant, parseJson, isObject } from "../../base/index.ts";
 import { type Cluster, snapshotFrame } from "../cluster/index.ts";
-import { type StateMessage, redactFrame } from "../protocol/index.ts";
+import { RecentTexts, type StateMessage, redactFrame } from "../protocol/index.ts";
 
 /** Files are written in this version; newer ones can't be read. */
 export const RECORDING_VERSION = 1;
@@ -56,13 +56,30 @@ export function headerLine(header: RecordingHeader): string {
 export function createLineWriter(
   use: "output" | "input" = "output",
 ): (at: Instant, kind: LineKind, text: string) => string {
+  const quoteMasked = createMaskingQuoter();
   let last = 0;
   return (at, kind, text) => {
     const now = Math.max(last, Math.round(at * 1_000));
     const interval = (now - last) / 1_000;
     last = now;
-    const written = use === "input" || kind === LINE.binary ? text : redactFrame(text);
-    return `[${interval},"${kind}",${JSON.stringify(written)}]\n`;
+    const isVerbatim = use === "input" || kind === LINE.binary;
+    const quoted = isVerbatim ? JSON.stringify(text) : quoteMasked(text);
+    return `[${interval},"${kind}",${quoted}]\n`;
+  };
+}
+
+/**
+ * Creates a function that masks a text's secrets, and quotes it as JSON. That costs more than taking
+ * the frame in, so a text that repeats, such as a heartbeat, is only done once.
+ */
+function createMaskingQuoter(): (text: string) => string {
+  const known = new RecentTexts<string>();
+  return (text) => {
+    const cached = known.get(text);
+    if (cached !== undefined) return cached;
+    const quoted = JSON.stringify(redactFrame(text));
+    known.set(text, quoted);
+    return quoted;
   };
 }
 

@@ -214,3 +214,12 @@ describe("what a few bytes in a link may stand for", () => {
     expect(parseRecording(text)).toEqual({ ok: false, error });
   });
 });
+
+it("masks a frame each time that it repeats, and gives each line its own time", () => {
+  const wire = JSON.stringify({ type: "event", data: { event: { details: "password=hunter22" } } });
+  const write = createLineWriter();
+  const first = write(instant(1), LINE.frame, wire);
+  expect(first).not.toContain("hunter22");
+  expect(write(instant(3), LINE.frame, wire)).toBe(first.replace("[1,", "[2,"));
+  expect(createLineWriter("input")(instant(1), LINE.frame, wire)).toContain("hunter22");
+});
