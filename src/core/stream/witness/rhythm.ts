@@ -8,6 +8,8 @@ const ROUND_MS = 100;
 const PAUSES = { least: 3, most: 16 };
 /** Something has stopped when it is missing for this many of its usual pauses. */
 const MISSED_PAUSES = 4;
+/** Raft has few kinds of message, but an exporter may give each message a name of its own. */
+const NAMES_LIMIT = 16;
 
 export class Rhythm {
   lastAt = -Infinity;
@@ -41,5 +43,26 @@ export class Rhythm {
 
   hasStopped(at: number, leastMs = EVIDENCE_MS): boolean {
     return this.usualPause !== undefined && at - this.lastAt >= this.patience(leastMs);
+  }
+}
+
+/** A rhythm for each name of message. Names are only compared, so they need have no meaning. */
+export class NamedRhythms {
+  readonly #rhythms = new Map<string, Rhythm>();
+
+  add(name: string, at: number): void {
+    const rhythms = this.#rhythms;
+    if (!rhythms.has(name)) {
+      if (rhythms.size === NAMES_LIMIT) rhythms.clear();
+      rhythms.set(name, new Rhythm());
+    }
+    rhythms.get(name)?.add(at);
+  }
+
+  /** The rhythms of the names that have been regular in `other`. */
+  sharedWith(other: NamedRhythms): readonly Rhythm[] {
+    return [...this.#rhythms].flatMap(([name, rhythm]) =>
+      other.#rhythms.get(name)?.usualPause === undefined ? [] : rhythm,
+    );
   }
 }
