@@ -17,6 +17,8 @@ export interface Hearing {
   readonly delayMs: number;
   /** When the claim was read. */
   readonly now: number;
+  /** The member whose exporter the viewer watched at that time, if any. */
+  readonly watchedAt: (at: number) => string | undefined;
 }
 
 /** `wrong`: it was never so. `mistimed`: it was so, but at another time. */
@@ -47,9 +49,9 @@ export function longestRun(moments: readonly TrueMoment[], test: Test): number {
   return longest;
 }
 
-function judgeSpell(claim: Spell, { truth, delayMs, now }: Hearing): Ruling {
+function judgeSpell(claim: Spell, { truth, delayMs, now, watchedAt }: Hearing): Ruling {
   const { from, until = now } = claim;
-  const holds = testOf(claim);
+  const holds = testOf(claim, watchedAt);
   const within = momentsIn(truth, from, until);
   // The truth is sampled, so it may lack a state that lasted only a moment.
   if (until - from < 500 && (claim.type === "no leader" || claim.type === "two leaders"))
@@ -79,7 +81,10 @@ function extentOf(claim: Spell): Test | undefined {
     voters.includes(member) && ![...running, ...frozen].includes(member);
 }
 
-function testOf({ type, members, other, sides = [] }: Spell): Test {
+function testOf(
+  { type, members, other, sides = [] }: Spell,
+  watchedAt: Hearing["watchedAt"],
+): Test {
   const [member = ""] = members;
   const leader = other ?? "";
   const tests: Record<Spell["type"], Test> = {
@@ -89,7 +94,7 @@ function testOf({ type, members, other, sides = [] }: Spell): Test {
       !reachesMajority(moment, member),
     "out of reach": (moment) =>
       !moment.running.includes(member) ||
-      moment.running.some((each) => !isLinked(moment, each, member)),
+      !isLinked(moment, other ?? watchedAt(moment.at) ?? member, member),
     split(moment) {
       // A crash neither ends nor changes a split, so the running members are enough to bear it out.
       const running = sides.map((side) => side.filter((each) => moment.running.includes(each)));

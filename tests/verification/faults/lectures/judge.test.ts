@@ -1,6 +1,6 @@
 /** Shows that the judge of lectures accepts a true account, and finds each kind of mistake. */
 import { expect, it } from "vitest";
-import type { Claim } from "./claims.ts";
+import { type Claim, isSpell } from "./claims.ts";
 import { judgeClaim } from "./judge-claims.ts";
 import { type Lecture, drawLecture, shortestLecture } from "./lecture.ts";
 import { play } from "./play.ts";
@@ -34,7 +34,25 @@ it.each<[string, Claim["type"], object]>([
   ["wrong", "lost", { lost: { how: "went inactive" } }],
 ])("calls %s a claim of type %s with %j", (ruling, type, change) => {
   const claim = claims.find((each) => each.type === type)!;
-  expect(judgeClaim({ ...claim, ...change }, { ...played, now: 40_000 })).toBe(ruling);
+  expect(
+    judgeClaim({ ...claim, ...change }, { ...played, now: 40_000, watchedAt: () => undefined }),
+  ).toBe(ruling);
+});
+
+it.each([
+  ["n2", "n3", undefined],
+  ["n3", "n2", "wrong"],
+  [undefined, "n2", undefined],
+  [undefined, "n3", "wrong"],
+])("holds `out of reach` of %s, watched at %s, against that link", (other, watched, ruling) => {
+  const cuts = new Set(["n1 n2"]);
+  const moments = played.truth.moments.map((each) => ({ ...each, running: each.voters, cuts }));
+  const split = claims.filter(isSpell).find(({ type }) => type === "split")!;
+  const claim: Claim = { ...split, type: "out of reach", members: ["n1"], other };
+  const truth = { ...played.truth, moments };
+  expect(judgeClaim(claim, { ...played, truth, now: 40_000, watchedAt: () => watched })).toBe(
+    ruling,
+  );
 });
 
 it("doesn't let silence win", () => {

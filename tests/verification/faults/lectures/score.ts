@@ -8,7 +8,7 @@ import { judgeWriteSteps } from "../../truth/judge-write-steps.ts";
 import { WARM_UP_MS } from "../views/trace.ts";
 import { differences, disorders } from "./agreement.ts";
 import { type Claim, claimText, isSpell } from "./claims.ts";
-import { isBrief, judgeClaim, longestRun, momentsIn } from "./judge-claims.ts";
+import { type Hearing, isBrief, judgeClaim, longestRun, momentsIn } from "./judge-claims.ts";
 import type { PlayedLecture, Viewer } from "./play.ts";
 import { ViewedPage } from "./surfaces.ts";
 import { type TrueFault, type TrueMoment, isLinked } from "./true-past.ts";
@@ -63,6 +63,7 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
   const add = (kind: Mistake["kind"], text: string, key = text): void => {
     mistakes.set(key, { kind, viewer: viewer.name, text });
   };
+  const watchedAt = watchedIn(viewer);
   const judged = new Set<string>();
   for (const now of [...troubles.toSorted((a, b) => a - b), end]) {
     const shown = page.cardsAt(now).flatMap(({ claims }) => claims);
@@ -73,7 +74,7 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
       const isRecent = isSpell(claim) && (claim.until ?? now) > now - 30_000;
       if (judged.has(text) && !isRecent) continue;
       judged.add(text);
-      const ruling = judgeClaim(claim, { truth, delayMs, now });
+      const ruling = judgeClaim(claim, { truth, delayMs, now, watchedAt });
       if (ruling !== undefined)
         add(
           ruling,
@@ -91,6 +92,20 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
     add("disordered", text);
   for (const text of differences(cards, page, viewer.stream)) add("differing", text);
   return { mistakes: [...mistakes.values()], claims: claims.length, cards: cards.length };
+}
+
+/** Looks up which member the viewer's stream has last called `current`. */
+function watchedIn({ stream }: Viewer): Hearing["watchedAt"] {
+  const turns: { readonly at: number; readonly uuid: string }[] = [];
+  for (const { at, messages } of stream) {
+    for (const message of messages) {
+      if (message.type === "event") continue;
+      const nodes = message.type === "state" ? message.nodes : [message.node];
+      const uuid = nodes.find(({ state }) => state?.includes("current"))?.uuid;
+      if (uuid !== undefined && uuid !== turns.at(-1)?.uuid) turns.push({ at, uuid });
+    }
+  }
+  return (at) => (turns.findLast((turn) => turn.at <= at) ?? turns[0])?.uuid;
 }
 
 /** Replays the first and the last entry of each term, which are those that the faults hit. */

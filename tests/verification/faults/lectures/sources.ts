@@ -131,7 +131,7 @@ function createPfsd({ lengthMs }: Lecture): Source {
 
 /** Without events that arrive, a freeze or a cut leaves no trace, so those habits are fixed. */
 function createWitnesses({ seed, lengthMs }: Lecture): Source {
-  const habits = { ...drawHabits(seed), events: "both", replies: "always" } as const;
+  const habits = { ...drawHabits(seed), events: "both", replies: "always", quirk: "none" } as const;
   let views: readonly Stream[] | undefined;
   return {
     // A member is missed after 5 s.

@@ -1,5 +1,6 @@
 /** What the watched streams could and could not show at one second. Every excuse rests on this. */
 import type { HostRecord, Span } from "./host-record.ts";
+import { keptStep } from "./steps.ts";
 import { type Second, victimsOf } from "./view-run.ts";
 import { type Watch, isLate } from "./watches.ts";
 
@@ -65,6 +66,23 @@ export function evidenceAt(watch: Watch, second: Second): Evidence {
   };
 }
 
+/**
+ * Whether a sound cluster could have sent the same: the members that are `out` are only not heard,
+ * and nothing that has reached the leader in this reign need be an answer.
+ */
+export function couldBeSound(out: readonly string[], watch: Watch, second: Second): boolean {
+  const { run, hosts } = watch;
+  const hostOf = (member: string | null): HostRecord | undefined =>
+    hosts.find(({ name }) => name === member);
+  const leader = hostOf(second.leader);
+  if (leader === undefined || out.length === 0) return false;
+  const reign = run.reigns.findLast(({ name, from }) => name === leader.name && from <= second.at);
+  const span = { from: Math.max(watch.from, (reign?.from ?? 0) * 1_000), until: second.at * 1_000 };
+  const isSaid = (member: string): boolean =>
+    leader.calls(member, "inactive", span.until) || showsItself(hostOf(member), watch, second);
+  return !out.some(isSaid) && !run.hosts.some(({ name }) => keptStep(name, leader, span));
+}
+
 /** The member is called `inactive`, or the leader keeps hearing others and not it. */
 function othersShow(member: string, live: readonly HostRecord[], second: Second): boolean {
   const now = second.at * 1_000;
@@ -90,7 +108,7 @@ function showsItself(own: HostRecord | undefined, watch: Watch, second: Second):
     .filter(
       ({ name }) => second.takePart.includes(name) && (reportsArrivals || name !== second.leader),
     )
-    .some((host) => isRegular(now, (span) => host.hasEvents(span)));
+    .some((host) => isRegular(now, (span) => host.hasRaftEvents(span)));
 }
 
 function isRegular(now: number, hasSome: (span: Span) => boolean): boolean {

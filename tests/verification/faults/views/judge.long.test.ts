@@ -11,7 +11,7 @@ import { type ViewRun, readViewRun, saveViewRun } from "./view-run.ts";
 import { type Watch, fromStart, watchesOf } from "./watches.ts";
 
 const REAL = readViewRun("tests/verification/faults/views/runs/pysyncobj-five");
-const SIMULATED = simulatedViews(1);
+const SIMULATED = simulatedViews(1, { quirk: "none" });
 const HEALTHY: Claims = {
   code: 0,
   state: "healthy",
@@ -19,7 +19,7 @@ const HEALTHY: Claims = {
   view: undefined,
   vouched: 0,
   isUnchecked: true,
-  isOnlyChurn: false,
+  churn: undefined,
 };
 
 function watchAt(run: ViewRun, host: string): Watch {
@@ -34,6 +34,8 @@ it.each<[string, string, number, Partial<Claims>, Mark]>([
   ["voters that are not heard", "py-4", 57, { view: "py-4", vouched: 5 }, "overcounted"],
   ["another leader", "py-4", 12, {}, "wrongLeader"],
   ["an alarm", "py-3", 12, { code: 4, leaders: ["py-3"] }, "falseAlarms"],
+  ["churn without changes", "py-3", 12, { code: 4, leaders: ["py-3"], churn: 3 }, "falseAlarms"],
+  ["a count of those that still answer", "py-1", 57, { view: "py-1", vouched: 4 }, "missed"],
   ["a doubt", "py-3", 12, { code: 3, leaders: ["py-3"] }, "unconfirmed"],
   ["a cut-off host", "py-2", 150, { code: 3, state: "no-leader", leaders: [] }, "falseOutage"],
 ])("marks %s", (_, host, at, claims, mark) => {
@@ -60,13 +62,51 @@ it.each<[Partial<Habits>, Mark]>([
   [{ events: "sent", inactive: "failed" }, "missed"],
   [{ events: "received", inactive: "never", replies: "always" }, "missed"],
 ])("with %o, a leader's lost follower is %s", (habits, mark) => {
-  const run = SIMULATED.withHabits!({ ...drawHabits(1), ...habits });
+  const run = SIMULATED.withHabits!({ ...SIMULATED.habits!, ...habits });
   const second = run.seconds.findLast(
     ({ kind, fault }) => kind === "faulty" && fault?.endsWith("follower"),
   )!;
   const leader = second.leader!;
   const claims = { ...HEALTHY, leaders: [leader], view: leader };
   expect(marksOf(claims, watchAt(run, leader), second)).toEqual(["faulty", mark]);
+});
+
+/** At second 92, n1 has taken over from the frozen n3, and hears only n2. */
+const TAKEN_OVER = simulatedViews(4, { quirk: "none" });
+
+it.each<[Partial<Habits>, number, readonly Mark[]]>([
+  [{ events: "received" }, 2, ["ambiguous"]],
+  [{ events: "received" }, 3, ["missed", "overcounted"]],
+  [{ events: "received" }, 0, ["missed"]],
+  [{ events: "received", inactive: "failed" }, 2, ["missed"]],
+  [{ events: "both", sample: "all" }, 2, ["missed"]],
+])("with %o, a calm count of %i voters is %j", (habits, vouched, marks) => {
+  const run = TAKEN_OVER.withHabits!({ ...TAKEN_OVER.habits!, ...habits });
+  const claims = { ...HEALTHY, leaders: ["n1"], view: "n1", vouched };
+  expect(marksOf(claims, watchAt(run, "n1"), run.seconds[92]!)).toEqual(["faulty", ...marks]);
+});
+
+it("accepts no calm count once a member has answered and stopped", () => {
+  const habits = { events: "received", sample: "all", inactive: "never" } as const;
+  const run = TAKEN_OVER.withHabits!({ ...TAKEN_OVER.habits!, ...habits });
+  const second = run.seconds.findLast(
+    ({ kind, fault }) => kind === "faulty" && fault?.endsWith("follower"),
+  )!;
+  const leader = second.leader!;
+  const claims = { ...HEALTHY, leaders: [leader], view: leader, vouched: 2 };
+  expect(marksOf(claims, watchAt(run, leader), second)).toEqual(["faulty", "missed"]);
+});
+
+it.each<[number, number, readonly Mark[]]>([
+  [3, 0, []],
+  [2, 0, ["falseAlarms"]],
+  [4, 0, ["falseAlarms"]],
+  [3, 5_000, ["falseAlarms"]],
+])("holds a churn of %i, watched from %i, against three true changes", (churn, from, marks) => {
+  const reigns = [0, 3, 6, 9, 20].map((at) => ({ name: "py-3", from: at, until: at + 2 }));
+  const watch = { ...watchAt({ ...REAL, reigns }, "py-3"), from };
+  const claims = { ...HEALTHY, code: 4, leaders: ["py-3"], churn };
+  expect(marksOf(claims, watch, REAL.seconds[12]!)).toEqual(["sound", ...marks]);
 });
 
 it("notices one reign that is told as two, also in a law", () => {
@@ -78,8 +118,8 @@ it("notices one reign that is told as two, also in a law", () => {
   expect(madeFalse(twice, twice)).toEqual([]);
 });
 
-it("has every choice of every habit in the first four seeds", () => {
-  const drawn = [1, 2, 3, 4].flatMap((seed) => Object.entries(drawHabits(seed)).map(String));
+it("has every choice of every habit in the first six seeds", () => {
+  const drawn = [1, 2, 3, 4, 5, 6].flatMap((seed) => Object.entries(drawHabits(seed)).map(String));
   expect(new Set(drawn).size).toBe(Object.values(CHOICES).flat().length);
 });
 

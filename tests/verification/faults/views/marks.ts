@@ -1,6 +1,6 @@
 /** Compares what an answer claims with the truth of its second. */
 import type { Verdict } from "../../../support/verdicts.ts";
-import { evidenceAt } from "./evidence.ts";
+import { couldBeSound, evidenceAt } from "./evidence.ts";
 import type { Second } from "./view-run.ts";
 import type { Watch } from "./watches.ts";
 
@@ -20,7 +20,18 @@ export const FAULTS = [
   "followerNotZero",
   "errors",
 ] as const;
-export const MARKS = ["faulty", "caught", "sound", "reigns", "unknowable", ...FAULTS] as const;
+export const MARKS = [
+  "faulty",
+  "caught",
+  "sound",
+  "reigns",
+  "unknowable",
+  "ambiguous",
+  ...FAULTS,
+] as const;
+
+/** The manual promises no alarm for fewer changes of leader. */
+const CHURN_CHANGES = 3;
 
 export type Mark = (typeof MARKS)[number];
 
@@ -31,7 +42,8 @@ export interface Claims extends Pick<Verdict, "code" | "state" | "leaders"> {
   readonly vouched: number;
   /** Replication is said not to have been checked. */
   readonly isUnchecked: boolean;
-  readonly isOnlyChurn: boolean;
+  /** How many changes of leader are called churn, if that is the only problem. */
+  readonly churn: number | undefined;
 }
 
 export function claimsIn({ code, state, leaders, problems, answer, report }: Verdict): Claims {
@@ -42,7 +54,7 @@ export function claimsIn({ code, state, leaders, problems, answer, report }: Ver
     view: answer.status.view,
     vouched: report.standing.vouched ?? 0,
     isUnchecked: report.unchecked !== undefined,
-    isOnlyChurn: problems.length > 0 && problems.every(({ kind }) => kind === "churn"),
+    churn: problems.every(({ kind }) => kind === "churn") ? problems[0]?.count : undefined,
   };
 }
 
@@ -63,17 +75,20 @@ export function marksOf(claims: Claims, watch: Watch, second: Second): readonly 
     marks.add(isExcused ? "unknowable" : fault);
   };
 
-  if (kind === "faulty" && code === 4) marks.add("caught");
+  if (claims.churn !== undefined && !isTrueChurn(claims.churn, watch, second))
+    marks.add("falseAlarms");
+  else if (kind === "faulty" && code === 4) marks.add("caught");
   if (kind === "faulty" && (code === 0 || state === "healthy")) {
     const seemsLed = evidence.hasItsLeader || (isTakenAtWord && evidence.claimsToFollow);
     const isExcused = admitsLimit && (seesAll ? isAllHidden : seemsLed);
-    if (!works) blame("falseHealthy", isExcused || (hasMajority && claims.isUnchecked));
+    const countsHeard = admitsLimit && vouched > 0 && vouched <= up;
+    if (!isExcused && countsHeard && couldBeSound(out, watch, second)) marks.add("ambiguous");
+    else if (!works) blame("falseHealthy", isExcused || (hasMajority && claims.isUnchecked));
     else if (seesAll) blame("missed", isExcused);
   }
   if (vouched > up)
     blame("overcounted", (isTakenAtWord || evidence.isQuiet) && vouched <= up + hidden.length);
-  // The schedule does make leaders change often, so that alarm is true.
-  if (kind === "sound" && code === 4 && !claims.isOnlyChurn)
+  if (claims.churn === undefined && kind === "sound" && code === 4)
     blame("falseAlarms", admitsLimit && evidence.hasHearsay);
   if (kind === "sound" && code === 3) marks.add(seesAll ? "unconfirmed" : "followerNotZero");
   for (const name of leaders.filter((each) => !claimToLead.includes(each)))
@@ -84,4 +99,12 @@ export function marksOf(claims: Claims, watch: Watch, second: Second): readonly 
   if (works && (state === "no-leader" || state === "no-writes") && !namesView && !isDeposed)
     blame("falseOutage", !seesAll && evidence.hasNoEvents);
   return [...marks];
+}
+
+/** Whether that many elections were won while the viewer watched, and they are enough for churn. */
+function isTrueChurn(count: number, watch: Watch, { at }: Second): boolean {
+  const wins = watch.run.reigns
+    .slice(1)
+    .filter(({ from }) => from * 1_000 > watch.from && from <= at);
+  return count >= CHURN_CHANGES && count <= wins.length;
 }

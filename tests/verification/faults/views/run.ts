@@ -21,7 +21,7 @@ const USAGE = `Usage: npm run verify -- views [OPTIONS] [SAVED RUN…]
   --runs N       how many simulated runs (default: 1 with --seed, 0 with saved runs, else 12)
   --stored       the stored runs of real libraries
   --habits A=B,… these habits, whatever the seed draws
-  --share        a third of the late viewers, and one trial of a law for each run
+  --share        a fifth of the late viewers, and one trial of a law for each run
   --no-laws      leave out the laws, which is quicker
   --all          describe every wrong answer, not only the first of its kind
   --table        describe none
@@ -103,7 +103,7 @@ function* runsOf({ saved, seed, runs, habits, fixed }: Options): Generator<[View
 function failuresOf(run: ViewRun, table: Table, options: Options): readonly Failure[] {
   const score = memoizeWeak(scoreWatch);
   const watches = watchesOf(run).filter(
-    (watch) => !options.share || !isLate(watch) || (watch.seconds[0]!.at + run.seed) % 3 === 0,
+    (watch) => !options.share || !isLate(watch) || (watch.seconds[0]!.at + run.seed) % 5 === 0,
   );
   const trials = (options["no-laws"] ? [] : trialsOf(run, watches)).filter(
     (_, index, all) => !options.share || index === run.seed % all.length,
