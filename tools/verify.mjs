@@ -100,6 +100,13 @@ const CHECKS = {
     whole: "--stored --seed 1 --runs 200",
     isVirtual: true,
   },
+  mocks: {
+    what: "the verdicts on small written streams of sound and of faulty clusters",
+    run: `${RUN_TS_LARGE_HEAP} tests/verification/mocks/run.ts`,
+    share: "--seed 1 --runs 60",
+    whole: "--seed 1 --runs 1000",
+    isVirtual: true,
+  },
   lectures: {
     what: "every claim of cards, band, history and slow motion, in random lectures",
     run: `${RUN_TS_LARGE_HEAP} tests/verification/faults/run.ts --lectures`,
