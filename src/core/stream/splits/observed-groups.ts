@@ -95,6 +95,33 @@ function areApart(
   return Math.min(...both.map(newestTime)) - Math.max(...both.map(oldestTime)) >= EVIDENCE_MS;
 }
 
+/**
+ * Whether random events may have left this group apart. On a real side, somebody leads, campaigns
+ * or sends to that side at a steady pace, unless the members' terms differ.
+ */
+export function mayBeChance(
+  group: MemberGroup,
+  members: readonly ClusterNode[],
+  paths: readonly MemberPath[],
+  at: Instant,
+): boolean {
+  const terms = new Set(members.flatMap(({ raft }) => raft?.term ?? []));
+  const inner = paths.filter(({ from, to }) => group.includes(from) && group.includes(to));
+  return (
+    terms.size < 2 &&
+    group.every((index) => members[index]?.role === "follower") &&
+    !inner.some(({ sentAt }) => isSteady(sentAt, at))
+  );
+}
+
+/** Whether the newest rounds came as from a timer, and the next is not overdue. */
+function isSteady(sentAt: readonly number[], at: Instant): boolean {
+  const times = sentAt.slice(0, LEAST_ROUNDS + 1);
+  if (times.length <= LEAST_ROUNDS) return false;
+  const pauses = times.map((time, index) => (times[index - 1] ?? at) - time);
+  return Math.max(...pauses) < 1.5 * Math.min(...pauses.slice(1));
+}
+
 export function pathsAcross(
   groups: readonly MemberGroup[],
   paths: readonly MemberPath[],
