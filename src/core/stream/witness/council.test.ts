@@ -1,0 +1,265 @@
+/** One example for each rule by which the council weighs its witnesses. */
+import { describe, expect, it } from "vitest";
+import { DaemonScript, beats, daemon } from "../../../../tests/support/core/daemon-script.ts";
+import { Council, type Seat } from "./council.ts";
+
+type Host = DaemonScript | ((second: number) => Seat);
+
+const refuses: Host = () => ({ witness: undefined, lostAt: 0, hangs: false });
+const hangs: Host = () => ({ witness: undefined, lostAt: undefined, hangs: true });
+
+/** The exporter's socket closes at second 5. */
+function lost(own: string): Host {
+  const witness = daemon(own).witnessAt(0);
+  return (second) => ({ witness, lostAt: second < 5 ? undefined : 5_000, hangs: false });
+}
+
+function seatsAt(second: number, hosts: readonly Host[]): readonly Seat[] {
+  return hosts.map((host) =>
+    host instanceof DaemonScript
+      ? { witness: host.witnessAt(second), lostAt: undefined, hangs: false }
+      : host(second),
+  );
+}
+
+function convenes(...hosts: Host[]): boolean {
+  return new Council().convene(seatsAt(1, hosts), 1_000);
+}
+
+/** The ruling on a member at that second. A witness's report is given as "follower, says b". */
+function ruling(uuid: string, until: number, ...hosts: Host[]): string | undefined {
+  const council = new Council();
+  const rulings = beats(0, until).map((second) => {
+    council.convene(seatsAt(second, hosts), second * 1_000);
+    return council.ruleOn(uuid);
+  });
+  const last = rulings.at(-1);
+  return typeof last === "object" ? `${last.peers.get(uuid)?.state.role}, says ${last.own}` : last;
+}
+
+/** The conclusion at that second, while `a` leads `b` and `c`. */
+function conclusion(second: number, ...hosts: Host[]): ReturnType<Council["conclude"]> {
+  const council = new Council();
+  council.convene(seatsAt(second, hosts), second * 1_000);
+  return council.conclude(new Map(Object.entries({ a: "leader", b: "follower", c: "follower" })));
+}
+
+const ofFive = (own: string, leader = "a"): DaemonScript => daemon(own, leader, "abcde");
+const stands = (): DaemonScript => daemon("b").says(5, "b", "candidate");
+const wins = (): DaemonScript => daemon("b").lists(5, "b");
+const SILENT = "unreachable|silent";
+
+describe("the council", () => {
+  it("needs the views of two members", () => {
+    expect(convenes(daemon("a"), daemon("b"))).toBe(true);
+    expect(convenes(daemon("a"), daemon("a"))).toBe(false);
+  });
+
+  it("doesn't sit with an exporter that knows more than one daemon", () => {
+    expect(convenes(daemon("a"), daemon("b").says(1, "c", "current|follower"))).toBe(false);
+  });
+
+  it("sits with a daemon that says that it stops", () => {
+    expect(convenes(daemon("a"), daemon("b").says(1, "b", "inactive"))).toBe(true);
+  });
+
+  it("sits with a daemon that has yet to join, and ignores its word", () => {
+    expect(ruling("c", 1, daemon("a"), daemon("c", "c", "c"))).toBe("follower, says a");
+  });
+
+  it("puts a member's own report first", () => {
+    expect(ruling("b", 6, daemon("a").says(1, "b", "inactive"), stands())).toBe(
+      "candidate, says b",
+    );
+  });
+
+  it("counts a member as heard while its messages arrive", () => {
+    const a = (): DaemonScript => daemon("a").calls("c", beats(0, 2));
+    expect(conclusion(6, a(), daemon("b")).witnesses?.heard).toEqual(["a", "b", "c"]);
+    expect(conclusion(20, a(), daemon("b")).witnesses?.heard).toEqual(["a", "b"]);
+  });
+
+  it("counts a quiet follower for 5 s, and a quiet candidate for 15 s", () => {
+    const heardAt = (second: number, b: DaemonScript): readonly string[] | undefined =>
+      conclusion(second, daemon("a"), b.gets("a", beats(0, 5))).witnesses?.heard;
+    expect(heardAt(9, daemon("b"))).toContain("b");
+    expect(heardAt(10, daemon("b"))).not.toContain("b");
+    expect(heardAt(19, stands())).toContain("b");
+    expect(heardAt(20, stands())).not.toContain("b");
+  });
+
+  it("takes no evidence from a member that is not up", () => {
+    const { witnesses } = conclusion(1, ofFive("a"), ofFive("d").gets("c", [1]));
+    expect(witnesses).toEqual({ own: ["a"], heard: ["a"] });
+  });
+
+  it("dates an unwatched leader from when it was first named", () => {
+    const hosts = (): Host[] => [stands(), daemon("c", "").says(9, "a", "leader")];
+    expect(conclusion(10, ...hosts()).reach).toBeUndefined();
+    expect(conclusion(12, ...hosts()).reach?.[0]?.misses).toEqual(["b"]);
+  });
+});
+
+describe("a member whose exporter is lost", () => {
+  it("gets a moment to show that it runs", () => {
+    expect(ruling("c", 6, daemon("a"), lost("c"))).toBeUndefined();
+    expect(ruling("c", 7, daemon("a"), lost("c"))).toBe("unreachable");
+  });
+
+  it("gets no such moment once an election begins", () => {
+    expect(ruling("a", 6, stands(), lost("a"))).toBe("unreachable");
+  });
+
+  it("is up while its messages arrive", () => {
+    expect(ruling("c", 7, daemon("a").calls("c", beats(0, 7)), lost("c"))).toBe("follower, says a");
+  });
+
+  it("is not up for a message that was in flight", () => {
+    expect(ruling("c", 7, daemon("a").calls("c", [5.1]), lost("c"))).toBe("unreachable");
+  });
+
+  it("is down if the leader says so, whichever other exporter hangs", () => {
+    expect(ruling("c", 6, daemon("a").says(5, "c", "inactive"), lost("c"), hangs)).toBe("inactive");
+  });
+
+  it("is back when a sitting leader withdraws its word", () => {
+    const a = daemon("a").says(5, "c", "inactive").says(8, "c", "follower");
+    expect(ruling("c", 9, a, lost("c"))).toBe("follower, says a");
+  });
+
+  it("stays down when a follower withdraws its word", () => {
+    const b = daemon("b").says(5, "c", "inactive").says(8, "c", "follower");
+    expect(ruling("c", 9, b, lost("c"))).toBe("inactive");
+  });
+
+  it("stays down when a new leader starts with a clean list", () => {
+    const b = daemon("b").says(5, "c", "inactive").lists(8, "b");
+    expect(ruling("c", 9, b, lost("c"))).toBe("inactive");
+  });
+
+  it("leads while it is followed and has no rival", () => {
+    expect(ruling("a", 9, daemon("b"), lost("a"))).toBe("leader, says b");
+    expect(ruling("a", 9, daemon("b"), daemon("c", "c"), lost("a"))).toBe("unreachable");
+  });
+
+  it("leads beside a rival while a follower hears it", () => {
+    const c = daemon("c").gets("a", beats(0, 9));
+    expect(ruling("a", 9, wins().says(5, "a", "inactive"), c, lost("a"))).toBe("leader, says c");
+  });
+});
+
+describe("a member whose exporter was never connected", () => {
+  it("is what the leader says, rather than a follower", () => {
+    expect(ruling("c", 2, daemon("b"), daemon("a").says(1, "c", "inactive"))).toBe("inactive");
+    expect(ruling("c", 2, daemon("b").says(1, "c", "inactive"), daemon("a"))).toBe(
+      "follower, says a",
+    );
+    expect(ruling("c", 2, daemon("b"), daemon("a"))).toBe("follower, says a");
+  });
+
+  it("is up if one of two leaders reaches it", () => {
+    expect(ruling("c", 2, daemon("a").says(1, "c", "inactive"), daemon("b", "b"))).toBe(
+      "follower, says b",
+    );
+  });
+
+  it("is down on a follower's word, unless another hears it", () => {
+    const b = (): DaemonScript => ofFive("b").says(1, "d", "inactive");
+    expect(ruling("d", 2, b(), ofFive("c"))).toBe("inactive");
+    expect(ruling("d", 2, b(), ofFive("c").gets("d", [2]))).toBe("follower, says c");
+  });
+
+  it("may be frozen if an exporter hangs", () => {
+    expect(ruling("c", 2, daemon("a").says(1, "c", "inactive"), daemon("b"), hangs)).toBe(
+      "unreachable",
+    );
+  });
+
+  it("may run in an unseen majority, unless an exporter of that refuses", () => {
+    const hosts = (): Host[] => [ofFive("a").says(1, "cde", "inactive"), ofFive("b")];
+    expect(ruling("c", 2, ...hosts())).toBe("unreachable");
+    expect(ruling("c", 2, ...hosts(), refuses)).toBe("inactive");
+  });
+
+  it("is unreachable after a moment if the failed exporter must be its own", () => {
+    expect(ruling("c", 1, daemon("a"), daemon("b"), refuses)).toBe("follower, says a");
+    expect(ruling("c", 2, daemon("a"), daemon("b"), refuses)).toBe("unreachable");
+    expect(ruling("c", 2, daemon("a"), daemon("b"), hangs)).toBe("unreachable");
+  });
+
+  it("is up if the failed exporter may be another's, or if it is heard", () => {
+    expect(ruling("c", 2, ofFive("a"), ofFive("b"), refuses)).toBe("follower, says a");
+    expect(ruling("c", 2, daemon("a").calls("c", [2]), daemon("b"), refuses)).toBe(
+      "follower, says a",
+    );
+  });
+
+  it("has no known role for a minority without a leader", () => {
+    expect(ruling("d", 2, ofFive("b", ""), ofFive("c", ""))).toBe("unasked");
+    expect(ruling("d", 2, ofFive("b"), ofFive("c"))).toBe("follower, says b");
+  });
+
+  it("leads on a follower's word, until another has won", () => {
+    expect(ruling("a", 6, daemon("b", "b"), daemon("c"))).toBe("leader, says c");
+    expect(ruling("a", 6, wins(), daemon("c"))).toBe("follower, says b");
+  });
+
+  it("no longer leads once its heartbeats have ended", () => {
+    expect(ruling("a", 6, stands(), daemon("c").gets("a", beats(0, 4)))).toBe("follower");
+  });
+
+  it("doesn't lead for a name that has outlasted a candidacy", () => {
+    const c = daemon("c").gets("a", [1]).says(4, "c", "candidate").says(5, "c", "follower");
+    expect(ruling("a", 6, stands(), c)).toBe("follower");
+  });
+});
+
+describe("a leader whose stream is quiet", () => {
+  it("leads while nobody moves on", () => {
+    expect(ruling("a", 20, daemon("a").calls("b", beats(0, 3)), daemon("b"))).toBe(
+      "leader, says a",
+    );
+  });
+
+  it("is silent if its regular traffic ended before an election", () => {
+    expect(ruling("a", 5, daemon("a").calls("b", beats(0, 3)), stands())).toBe(SILENT);
+    expect(ruling("a", 5, daemon("a"), stands().gets("a", beats(0, 3)))).toBe(SILENT);
+  });
+
+  it("gets more time if its traffic is slow", () => {
+    expect(ruling("a", 5, daemon("a").calls("b", beats(0, 3, 1)), stands())).toBe("leader, says a");
+  });
+
+  it("is silent without known traffic only once it has had a successor for a moment", () => {
+    expect(ruling("a", 9, daemon("a"), stands())).toBe("leader, says a");
+    expect(ruling("a", 5, daemon("a"), wins())).toBe("leader, says a");
+    expect(ruling("a", 6, daemon("a"), wins())).toBe(SILENT);
+    expect(ruling("a", 6, daemon("a"), daemon("c").lists(5, "b"))).toBe(SILENT);
+  });
+
+  it("leads while another member hears it", () => {
+    expect(ruling("a", 9, daemon("a"), wins(), daemon("c").gets("a", beats(0, 9)))).toBe(
+      "leader, says a",
+    );
+  });
+
+  it("leads if it has nobody left to call", () => {
+    expect(ruling("a", 9, daemon("a").says(3, "bc", "inactive"), wins())).toBe("leader, says a");
+  });
+
+  it("is not silent for a rival that was there at first sight", () => {
+    const b = new DaemonScript("b").lists(5, "b");
+    expect(ruling("a", 9, daemon("a"), b)).toBe("leader, says a");
+  });
+
+  it("stays silent when its successor falls", () => {
+    expect(ruling("a", 12, daemon("a"), wins().says(8, "b", "candidate"))).toBe(SILENT);
+  });
+
+  it("gets a moment to learn of its successor when it wakes", () => {
+    const a = (): DaemonScript => daemon("a").sends("b", beats(9, 12));
+    expect(ruling("a", 10, a(), wins())).toBe(SILENT);
+    expect(ruling("a", 11, a(), wins())).toBe("leader, says a");
+    expect(ruling("a", 10, a(), wins().says(8, "b", "candidate"))).toBe("leader, says a");
+  });
+});
