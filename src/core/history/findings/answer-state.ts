@@ -29,6 +29,8 @@ import {
  * leader's exporter reports it as out of reach.
  */
 const PROMPT_MS = 2_000;
+/** A deposed leader reports another role within this time. pfsd keeps its role for up to 6 s. */
+const STEP_DOWN_MS = 7_000;
 
 type AnswerState =
   /** The stream would not show the member's replies. */
@@ -126,7 +128,7 @@ export function updateAttendance(subject: Subject): ContactTimes {
 
 export function answerStateOf(subject: Subject, times: ContactTimes): AnswerState {
   if (!wouldShowReplies(subject)) return "unobservable";
-  if (hasStoppedCalling(subject.led)) return "leader-refused";
+  if (deposerOf(subject) !== undefined) return "leader-refused";
   // A member that came back in a later term can only refuse this leader, so don't wait for it.
   if (isBackInLaterTerm(subject, times)) return "silent";
   if (awaitsCall(subject, times)) return "awaiting-call";
@@ -136,12 +138,12 @@ export function answerStateOf(subject: Subject, times: ContactTimes): AnswerStat
 }
 
 export function judgementOf(state: AnswerState, subject: Subject, times: ContactTimes): Judgement {
-  const { node, led } = subject;
+  const { node } = subject;
   if (state === "silent") return { finding: silenceFinding(subject, times) };
   if (state === "awaiting-call") return { doubt: { reason: "uncalled", member: node.uuid } };
   if (state === "awaiting-answer") return { doubt: { reason: "unanswered", member: node.uuid } };
-  if (state === "leader-refused" && led.refusal !== undefined)
-    return { doubt: { reason: "later term", member: led.refusal.member } };
+  const deposer = state === "leader-refused" ? deposerOf(subject) : undefined;
+  if (deposer !== undefined) return { doubt: { reason: "later term", member: deposer } };
   return state === "answering" ? PROVEN : UNCHECKED;
 }
 
@@ -157,8 +159,27 @@ function wouldShowReplies({ node, scan, led }: Subject): boolean {
   return isInOtherTerm || originTraits(scan.cluster.origin).includesPeerReports;
 }
 
-function hasStoppedCalling({ refusal, called }: LeaderTerm): boolean {
-  return refusal !== undefined && (called?.at ?? 0) - refusal.at < PROMPT_MS / 2;
+/** The member whose higher term has made the leader stop calling, if there is one. */
+function deposerOf(subject: Subject): string | undefined {
+  const { refusal, called, challenge } = subject.led;
+  if (refusal !== undefined && (called?.at ?? 0) - refusal.at < PROMPT_MS / 2)
+    return refusal.member;
+  return hasYielded(subject) ? challenge?.member : undefined;
+}
+
+/**
+ * Whether the leader has answered a candidate of a later term, and called nobody since. The stream
+ * may lack the refusal itself. A deaf member asks for votes too, but then the calls go on.
+ */
+function hasYielded({ member, scan: { cluster, now }, led }: Subject): boolean {
+  const { challenge, called } = led;
+  if (challenge === undefined || called === undefined) return false;
+  const term = cluster.nodes.get(challenge.member)?.raft?.term ?? 0;
+  if (term <= led.term || elapsed(challenge.time, now) >= STEP_DOWN_MS) return false;
+  // A member that came back just then has had no call to answer.
+  if (member.isBack && elapsed(member.since, challenge.time) < PROMPT_MS) return true;
+  // Calls that ended well before are the cause of the candidacy, and not its effect.
+  return elapsed(called, challenge.time) < PROMPT_MS && elapsed(called, now) >= PROMPT_MS;
 }
 
 function isBackInLaterTerm(subject: Subject, times: ContactTimes): boolean {
