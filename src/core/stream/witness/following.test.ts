@@ -98,6 +98,10 @@ describe("a leader misses", () => {
     expect(missedAt(10, a, ledUntil("b", 10), ledUntil("c", 2))).toBe("");
   });
 
+  it("no follower that has only just named it", () => {
+    expect(missedAt(10, ledUntil("b", 10), daemon("c", "").says(9, "a", "leader"))).toBe("");
+  });
+
   it("nobody for a pause that all shared", () => {
     expect(missedAt(10, ledUntil("b", 2).gets("a", [10]), ledUntil("c", 2))).toBe("");
   });
