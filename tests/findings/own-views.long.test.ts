@@ -37,6 +37,19 @@ describe("real libraries", () => {
   });
 });
 
+it.each([
+  ["answer-taken-for-request", 4],
+  ["one-report-ends-view", 4],
+  ["idle-after-writes", 0],
+  ["request-taken-for-answer", 0],
+  ["request-taken-for-reply", 0],
+  ["sparse-calls-invent-silence", 0],
+  ["unanswered-heartbeats", 0],
+])("the written stream %s exits with %i", (name, code) => {
+  const verdict = verdictOn(name);
+  expect([verdict.code, verdict.answer.problems.length > 0]).toEqual([code, code === 4]);
+});
+
 /** The verdicts on a, which leads b and c. `round` gives each second's events, as “a>b kind”. */
 function watch(seconds: number, round: (second: number) => readonly string[], current = "a") {
   const nodes = ["a", "b", "c"].map((uuid) => ({

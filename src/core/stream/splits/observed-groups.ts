@@ -97,7 +97,7 @@ function areApart(
 
 /**
  * Whether random events may have left this group apart. On a real side, somebody leads, campaigns
- * or sends to that side at a steady pace, unless the members' terms differ.
+ * or sends to all of that side at a steady pace, unless the members' terms differ.
  */
 export function mayBeChance(
   group: MemberGroup,
@@ -106,11 +106,13 @@ export function mayBeChance(
   at: Instant,
 ): boolean {
   const terms = new Set(members.flatMap(({ raft }) => raft?.term ?? []));
-  const inner = paths.filter(({ from, to }) => group.includes(from) && group.includes(to));
+  const steady = paths.filter(({ to, sentAt }) => group.includes(to) && isSteady(sentAt, at));
+  const callsAll = (sender: number): boolean =>
+    steady.filter(({ from }) => from === sender).length >= Math.max(1, group.length - 1);
   return (
     terms.size < 2 &&
     group.every((index) => members[index]?.role === "follower") &&
-    !inner.some(({ sentAt }) => isSteady(sentAt, at))
+    !group.some(callsAll)
   );
 }
 
