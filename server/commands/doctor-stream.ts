@@ -68,17 +68,37 @@ function bad(found: string, advice: string): DoctorStep {
   return { step: "first frame", verdict: "bad", found, advice };
 }
 
-/** Waits for an event, at most `waitMs`, and describes the exporter's format. */
-export async function checkDialect(probe: ExporterProbe, waitMs: number): Promise<DoctorStep> {
-  const texts = (): readonly string[] => probe.frames.filter((text) => typeof text === "string");
-  await probe.waitUntil(() => texts().some((text) => /"type"\s*:\s*"event"/.test(text)), waitMs);
-  const decoded = texts().flatMap((text) => decode(text));
+/** The longest time to listen after the first event. */
+const SAMPLE_MS = 5_000;
+
+/**
+ * Waits for an event, and then listens on, each for at most `waitMs`. The first event is usually a
+ * heartbeat, which has few fields to get wrong.
+ */
+export async function collectFrames(probe: ExporterProbe, waitMs: number): Promise<void> {
+  let searched = 0;
+  let hasEvent = false;
+  await probe.waitUntil(() => {
+    const fresh = probe.frames.slice(searched);
+    searched = probe.frames.length;
+    hasEvent = fresh.some((frame) => /"type"\s*:\s*"event"/.test(String(frame)));
+    return hasEvent || probe.isFull;
+  }, waitMs);
+  if (hasEvent) await probe.waitUntil(() => probe.isFull, Math.min(waitMs, SAMPLE_MS));
+}
+
+/** Describes the format of the frames that have come. */
+export function checkDialect({ frames }: ExporterProbe): DoctorStep {
+  const texts = frames.filter((frame) => typeof frame === "string");
+  const decoded = texts.flatMap((text) => decode(text));
   const messages = decoded.flatMap((item) => (item.ok ? [item.value] : []));
-  const refused = decoded.length - messages.length;
-  const words = [styleOf(texts()), ...extrasOf(messages)].join(", ");
+  const binary = frames.length - texts.length;
+  const total = decoded.length + binary;
+  const refused = total - messages.length;
+  const words = [styleOf(texts), ...extrasOf(messages)].join(", ");
   const count = countOf(messages.length, "message");
   if (refused > 0) {
-    const found = `${words}; ${refused} of ${decoded.length} messages can't be understood.`;
+    const found = `${words}; ${refused} of ${total} messages can't be understood.`;
     const advice = "raftglass check lists them, with the reasons.";
     return { step: "dialect", verdict: "bad", found, advice };
   }

@@ -165,6 +165,27 @@ describe("raftglass doctor", () => {
     expect(steps[step]).toContain(found);
   });
 
+  it.each([
+    [
+      "a misspelt field",
+      FLAT.replace('"heartbeat"', '"append-entries","payload":{"prev_log_index":1}'),
+      "Did you mean `data.payload.prevLogIndex`?",
+    ],
+    ["a binary frame", Buffer.of(1), "1 of 2002 messages can't be understood."],
+  ])("finds %s that comes after many heartbeats", async (_what, late, found) => {
+    const url = await exporter({
+      serve(viewer) {
+        viewer.send(STATE);
+        for (let count = 0; count < 2_000; count++) viewer.send(FLAT);
+        setTimeout(() => {
+          viewer.send(late);
+          viewer.close(1000);
+        }, 300);
+      },
+    });
+    expect((await runCommand(["doctor", url])).out).toContain(found);
+  });
+
   it("calls an exporter without news neither bad nor good", async () => {
     const url = await exporter({ serve: () => {} });
     const { code, steps } = await examine(url);

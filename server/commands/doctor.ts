@@ -11,6 +11,7 @@ import {
   checkPing,
   checkSecondClient,
   checkWithoutOrigin,
+  collectFrames,
 } from "./doctor-stream.ts";
 
 export interface DoctorFlags {
@@ -87,7 +88,8 @@ async function* examine(
     const first = await checkFirstFrame(probe, flags.wait * 1_000);
     yield probe.frameCount > 0 ? first : withLogAdvice(first, target.host);
     if (probe.frameCount > 0) {
-      const dialect = await checkDialect(probe, flags.wait * 1_000);
+      await collectFrames(probe, flags.wait * 1_000);
+      const dialect = checkDialect(probe);
       // "noted" means here that the exporter has sent nothing but states without nodes.
       yield dialect.verdict === "noted" ? withLogAdvice(dialect, target.host) : dialect;
       yield* checkFields(probe);

@@ -14,7 +14,7 @@ export type ProbeResult =
 const HANDSHAKE_MS = 5_000;
 const FRAME_BYTES_LIMIT = 67_108_864;
 /** At most this many frames and bytes are kept. */
-const FRAMES_LIMIT = 1_000;
+const FRAMES_LIMIT = 20_000;
 const BYTES_LIMIT = 67_108_864;
 
 /** Opens a test connection, with `origin` as its Origin header if given. `stop` closes it. */
@@ -68,6 +68,11 @@ export class ExporterProbe {
       this.closedWith = `code ${code}`;
       this.#checkCondition();
     });
+  }
+
+  /** Whether further frames are no longer kept. */
+  get isFull(): boolean {
+    return this.frameCount > this.frames.length;
   }
 
   /** Resolves when `isSo` holds, the connection ends, or the time is over. */
