@@ -47,13 +47,16 @@ export function addCheck(program: Command, { io, ended }: CommandContext): void 
   program
     .command("check")
     .description("report what is wrong in a recording, or in an exporter's stream")
-    .argument("<FILE|URL...>", "a recording (- reads it from stdin), or ws://…; several files")
+    .argument(
+      "<FILE|URL...>",
+      "recordings (- reads one from stdin), or a cluster's exporters: ws://…",
+    )
     .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S)
     .option("--json", "print one JSON object")
     .addHelpText("after", CHECK_EXAMPLES)
     .action(async (targets: readonly string[], flags: CheckFlags) => {
-      const { checkAll } = await import("../commands/check.ts");
-      ended(await checkAll(targets, flags, io));
+      const { check } = await import("../commands/check.ts");
+      ended(await check(targets, flags, io));
     });
 }
 

@@ -17,11 +17,12 @@ export class FieldFindings {
     this.#start ??= at;
   }
 
-  add(frame: Frame): void {
+  /** Of several exporters with the same mistake, only the first `sender` is named. */
+  add(frame: Frame, sender = ""): void {
     this.#start ??= frame.at;
     const at = instant(Math.max(0, frame.at - this.#start));
     for (const { found, advice } of this.#fields.add(frame.wire)) {
-      const sentence = `${found} ${advice}`;
+      const sentence = `${sender && `${sender}: `}${found} ${advice}`;
       this.#findings.push({ level: "noted", kind: "field", at, sentence, nodes: [] });
     }
   }

@@ -20,12 +20,13 @@ import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import type { RecordingEntry } from "../../src/core/stream/recording/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { baseUrlOf, connectToExporter } from "../exporter/exporter-client.ts";
-import { addressesAmong, exporterUrl, hideSecrets, isBareName } from "../http/address.ts";
+import { addressesAmong, exporterUrls, hideSecrets, isBareName } from "../http/address.ts";
 import { STDIN, recordingName } from "../recording/log-files.ts";
 import type { OpenFailure } from "../recording/input-files.ts";
 import { readEntries } from "../recording/recording-reader.ts";
 import { systemClock } from "../shared/clock.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
+import { checkCluster } from "./check-cluster.ts";
 import { FieldFindings } from "./check-fields.ts";
 import { openBytes } from "./open-files.ts";
 
@@ -35,15 +36,41 @@ export interface CheckFlags {
   readonly json?: boolean;
 }
 
-/** `target` is the path of a recording, `-` for stdin, or the URL of an exporter. */
-export async function check(target: string, flags: CheckFlags, io: Io): Promise<ExitCode> {
-  const isLive = addressesAmong([target]) !== undefined && !isBareName(target);
-  const live = isLive ? exporterUrl(target) : undefined;
-  if (live?.ok === false) return exitWith(io, live.error, EXIT.usage);
-  const source = live === undefined ? recordingName(target) : baseUrlOf(live.value);
-  const checked = await (live === undefined
-    ? checkFile(target, io)
-    : checkLive(live.value, flags.for, io));
+/** `targets` are the paths of recordings, `-` for stdin, or the exporters of one cluster. */
+export async function check(
+  targets: readonly string[],
+  flags: CheckFlags,
+  io: Io,
+): Promise<ExitCode> {
+  const addresses = addressesAmong(targets) ?? [];
+  if (!addresses.every(isBareName)) return checkExporters(addresses, flags, io);
+  if (targets.length > 1) return checkFiles(targets, flags, io);
+  const [path = ""] = targets;
+  return printReport(recordingName(path), await checkFile(path, io), flags, io);
+}
+
+async function checkExporters(
+  addresses: readonly string[],
+  flags: CheckFlags,
+  io: Io,
+): Promise<ExitCode> {
+  const urls = exporterUrls(addresses);
+  if (!urls.ok) return exitWith(io, urls.error, EXIT.usage);
+  const source = urls.value.map(baseUrlOf).join(", ");
+  io.err(`Listening to ${source} for ${flags.for} s. Ctrl-C ends it earlier.`);
+  const [first = "", second] = urls.value;
+  const checked = await (second === undefined
+    ? checkLive(first, flags.for, io)
+    : checkCluster(urls.value, flags.for, io));
+  return printReport(source, checked, flags, io);
+}
+
+function printReport(
+  source: string,
+  checked: Result<CheckReport, OpenFailure>,
+  flags: CheckFlags,
+  io: Io,
+): ExitCode {
   if (!checked.ok) return exitWith(io, checked.error.sentence);
   if (flags.json === true) io.out(checkJson(source, checked.value));
   else for (const line of checkReportLines(source, checked.value)) io.out(line);
@@ -94,7 +121,6 @@ function checkLive(
   seconds: number,
   io: Io,
 ): Promise<Result<CheckReport, OpenFailure>> {
-  io.err(`Listening to ${baseUrlOf(url)} for ${seconds} s. Ctrl-C ends it earlier.`);
   return new Promise((resolve) => {
     const check = new StreamCheck();
     const fields = new FieldFindings();
@@ -141,17 +167,12 @@ function checkLive(
 
 const WIDTH_LIMIT = 60;
 
-/**
- * Checks several files, and prints a line for each. A single target gets the full report, and may
- * also be stdin or an exporter.
- */
-export async function checkAll(
+/** Checks several files, and prints a line for each. */
+async function checkFiles(
   targets: readonly string[],
   flags: CheckFlags,
   io: Io,
 ): Promise<ExitCode> {
-  const [only = ""] = targets;
-  if (targets.length === 1) return check(only, flags, io);
   const width = Math.min(WIDTH_LIMIT, Math.max(...targets.map(({ length }) => length)));
   // Suppress the notes on how each file was read, which would interrupt the table.
   const quiet = { ...io, err: (): void => {} };
@@ -218,7 +239,7 @@ function checkReportLines(source: string, checked: CheckReport): readonly string
 
 function noViolationText({ findings, isOwnRaft, rules }: CheckReport): string {
   const hasNotes = findings.some(
-    ({ kind, section }) => section !== undefined || kind === "no-leader" || kind === "field",
+    ({ kind, section }) => section !== undefined || ["no-leader", "field", "gap"].includes(kind),
   );
   if (!isOwnRaft)
     return hasNotes ? "Nothing is proved wrong, but see the notes." : "Nothing is wrong.";

@@ -1,11 +1,17 @@
 /** Connects to the exporters of one cluster, and hands their merged stream to a recorder. */
-import { type Instant, backoffDelay, instant } from "../../src/core/base/index.ts";
+import { type Instant, backoffDelay, instant, listOf } from "../../src/core/base/index.ts";
 import { type LinkHandlers, Merger, outsidersAmong } from "../../src/core/stream/merge/index.ts";
-import { type Past, mayRefuseQuery, withPast } from "../../src/core/stream/relay/index.ts";
+import {
+  type Past,
+  mayRefuseQuery,
+  readPast,
+  withPast,
+} from "../../src/core/stream/relay/index.ts";
 import { systemClock as clock } from "../shared/clock.ts";
 import {
   type ConnectionEnd,
   type ConnectionProblem,
+  type ExporterHandlers,
   type RecorderHandlers,
   baseUrlOf,
   connectToExporter,
@@ -30,6 +36,11 @@ interface ClusterOptions {
      */
     onNone(failed: readonly ConnectionProblem[]): void;
   };
+  /**
+   * Gives the handlers that see an exporter's own frames, before they are merged. With it, the
+   * stream has no past, so that both cover the same time.
+   */
+  readonly tap?: (url: string) => ExporterHandlers;
 }
 
 /**
@@ -53,6 +64,7 @@ export class ClusterClient {
   readonly #urls: readonly string[];
   readonly #handlers: RecorderHandlers;
   readonly #look: ClusterOptions["look"];
+  readonly #tap: ClusterOptions["tap"];
   readonly #merger: Merger;
   readonly #stalls = measureDelay(clock);
   readonly #opened = new Set<string>();
@@ -64,10 +76,15 @@ export class ClusterClient {
   #hasBegun = false;
   #isClosed = false;
 
-  constructor(urls: readonly string[], handlers: RecorderHandlers, { look }: ClusterOptions = {}) {
+  constructor(
+    urls: readonly string[],
+    handlers: RecorderHandlers,
+    { look, tap }: ClusterOptions = {},
+  ) {
     this.#urls = urls;
     this.#handlers = handlers;
     this.#look = look;
+    this.#tap = tap;
     this.#cancelDeadline = look && clock.after(look.patienceMs, () => this.#giveUp());
     this.#merger = new Merger(urls[0] ?? "", {
       now,
@@ -95,6 +112,11 @@ export class ClusterClient {
   /** The exporters whose streams were merged. */
   get merged(): readonly string[] {
     return this.usable.filter((url) => this.#merger.mergedUrls.has(url));
+  }
+
+  /** Says whose streams were merged. */
+  get viewNote(): string {
+    return `This is the view from ${listOf([...new Set(this.merged.map(baseUrlOf))])}.`;
   }
 
   /** Notes for the user about unused or missing exporters. They are complete after `close`. */
@@ -132,6 +154,7 @@ export class ClusterClient {
     // plays.
     const isVerbatim = this.#look === undefined && this.#urls.length === 1;
     const isWatched = (): boolean => url === this.#merger.watched;
+    const tap = this.#tap?.(url);
     let failures = 0;
     let hasLines = false;
     let asksPast = events.asksPast && !isVerbatim;
@@ -140,6 +163,7 @@ export class ClusterClient {
         asksPast ? withPast(url) : url,
         {
           onOpen: (lines) => {
+            tap?.onOpen(lines);
             hasLines = lines;
             this.#opened.add(url);
             this.#ends.delete(url);
@@ -147,13 +171,16 @@ export class ClusterClient {
             if (isVerbatim) this.#begin(now(), lines);
           },
           onText: (wire) => {
+            if (tap !== undefined && readPast(wire) === undefined) tap.onText(wire);
             if (hasLines) this.#handlers.onText(wire);
             else events.onFrame({ at: now(), wire });
           },
           onBinary: (bytes) => {
+            tap?.onBinary(bytes);
             if (isWatched()) this.#begin(now()).onBinary(bytes);
           },
           onTooLong: (bytes) => {
+            tap?.onTooLong(bytes);
             if (isWatched()) this.#begin(now()).onTooLong(bytes);
           },
           onClose: (end) => {
@@ -162,6 +189,7 @@ export class ClusterClient {
               stop = dial();
               return;
             }
+            tap?.onClose(end);
             failures += 1;
             const wait = Math.max(MIN_RETRY_MS, backoffDelay(failures, Math.random()));
             stop = clock.after(wait, () => {
@@ -189,7 +217,7 @@ export class ClusterClient {
   }
 
   #tellPast(past: Past, at: Instant): void {
-    if (this.#look === undefined || this.#hasBegun) return;
+    if (this.#look === undefined || this.#tap !== undefined || this.#hasBegun) return;
     for (const frame of past.frames) {
       const time = at - past.now + frame.at;
       this.#begin(time).onText(frame.wire, time);

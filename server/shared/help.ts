@@ -117,6 +117,7 @@ message numbers; and frames that can't be understood.
 Examples:
   raftglass check run.ndjson                    a recording
   raftglass check ws://pfsd-1:10100 --for 60    an exporter, for a minute
+  raftglass check ws://a:10100 ws://b:10100     the exporters of one cluster, merged
   raftglass check run.ndjson --json | jq .wrong how many things are wrong
   raftglass check submissions/*/run.ndjson      a line for each file
 

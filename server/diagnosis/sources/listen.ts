@@ -1,5 +1,5 @@
 /** Records the past of a cluster's exporters, and some seconds more, into a temporary file. */
-import { type Result, fail, listOf, ok } from "../../../src/core/base/index.ts";
+import { type Result, fail, ok } from "../../../src/core/base/index.ts";
 import type { ConnectionProblem } from "../../exporter/exporter-client.ts";
 import type { OpenedBytes } from "../../recording/input-files.ts";
 import { createLineSink } from "../../recording/recording-writer.ts";
@@ -54,14 +54,13 @@ export async function listenToExporters(
   void untilStopped(io.stop).then(() => recorder.stop());
   const { sentence, frames } = await recorder.done;
   cancelTimer();
-  const { merged = [], notes = [] } = client ?? {};
+  const { merged = [], notes = [], viewNote = "" } = client ?? {};
   // The problems are in the order of the URLs. An exporter that failed at first may have come back.
   const lasting = problems.filter((_, index) => !merged.includes(urls[index] ?? ""));
-  const view = `This is the view from ${listOf([...new Set(merged.map(baseUrlOf))])}.`;
   if (sentence === undefined && frames > 0)
     return ok({
       recording,
-      notes: urls.length > 1 ? [...new Set([view, ...findingsOf(lasting), ...notes])] : notes,
+      notes: urls.length > 1 ? [...new Set([viewNote, ...findingsOf(lasting), ...notes])] : notes,
       stoppedAt: recorder.age,
       isPartial: recorder.lacksFrames,
       isBrokenOff: recorder.isBrokenOff,
@@ -80,7 +79,7 @@ function findingsOf(problems: readonly ConnectionProblem[]): readonly string[] {
 /**
  * Says why no exporter could be read. The problem of a server that may be an exporter comes first.
  */
-function failureText(problems: readonly ConnectionProblem[], source: string): string {
+export function failureText(problems: readonly ConnectionProblem[], source: string): string {
   const first = problems.find(({ mayBeExporter }) => mayBeExporter) ?? problems[0];
   if (first === undefined) return `No message came from ${source}.`;
   const others = findingsOf(problems.filter((each) => each !== first));

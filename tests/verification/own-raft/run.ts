@@ -85,7 +85,7 @@ async function rulesBrokenIn(file: string): Promise<readonly BrokenRule[]> {
     data: () => {},
     stop: new AbortController().signal,
   };
-  await check(file, { for: 0, json: true }, io);
+  await check([file], { for: 0, json: true }, io);
   const { findings, notUnderstood } = JSON.parse(json) as {
     readonly findings: readonly BrokenRule[];
     readonly notUnderstood: readonly string[];

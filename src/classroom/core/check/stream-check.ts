@@ -14,6 +14,7 @@ import type { Violation } from "../../../core/history/violations/violation.ts";
 import { sourceFreshness } from "../../../core/stream/analysis/index.ts";
 import { LEADER_KINDS, isInferred } from "../printed/index.ts";
 import {
+  type DecodeResult,
   type Frame,
   type Message,
   ORIGIN_FRAME,
@@ -73,7 +74,10 @@ export class StreamCheck {
   /** When the last frame came, or the connection opened if that was later. */
   #quietSince: Instant | undefined;
   #lostAt: Instant | undefined;
-  #lastSeq: number | undefined;
+  /** The uuids in the last full `state` of a merged stream, as one text for comparing. */
+  #mergedMembers = "";
+  /** The last `seq` of each sender. The only sender of a stream has the empty name. */
+  readonly #lastSeqs = new Map<string, number>();
 
   addFrame({ at: when, wire }: Frame): void {
     // This frame is our own; the program did not print it.
@@ -83,32 +87,46 @@ export class StreamCheck {
       this.#rules.add({ type: "state", nodes: [], origin: { kind: PRINTED_LINES } }, START);
       return;
     }
-    const at = this.#sinceFirstFrame(when);
-    this.#frames += 1;
-    this.#checkSilence(at);
-    this.#quietSince = at;
+    const at = this.#onArrival(when);
     for (const decoded of decode(wire)) {
+      this.#checkForm(decoded, at, "");
       if (decoded.ok) this.#applyMessage(decoded.value, at);
-      else {
-        this.#refusals += 1;
-        this.#addProblem("refusal", at, decoded.error.sentence);
-      }
     }
   }
 
+  /** Checks the form of a frame as one of several exporters sent it, since merging hides mistakes. */
+  addSentFrame({ at: when, wire }: Frame, sender: string): void {
+    const at = this.#onArrival(when);
+    for (const decoded of decode(wire)) this.#checkForm(decoded, at, sender);
+  }
+
+  /** Checks what a frame of those exporters' merged stream says about the cluster. */
+  addMergedFrame({ at: when, wire }: Frame): void {
+    const at = this.#sinceFirstFrame(when);
+    for (const decoded of decode(wire))
+      if (decoded.ok) this.#applyMessage(this.#continued(decoded.value), at);
+  }
+
+  /** One of several exporters can't be read. That is only noted: its member may have been stopped. */
+  onSenderLost(when: Instant, sender: string, sentence: string): void {
+    const at = this.#sinceFirstFrame(when);
+    this.#lastSeqs.delete(sender);
+    this.#findings.add({ level: "noted", kind: "gap", at, sentence, nodes: [] });
+  }
+
   /** Reports a binary frame, which the Export API does not allow. */
-  addBinaryFrame(when: Instant, bytes: number): void {
+  addBinaryFrame(when: Instant, bytes: number, sender = ""): void {
     this.#frames += 1;
     this.#refusals += 1;
     const sentence = `A binary frame of ${bytes} bytes came; messages travel in text frames.`;
-    this.#addProblem("refusal", this.#sinceFirstFrame(when), sentence);
+    this.#addProblem("refusal", this.#sinceFirstFrame(when), sentence, sender);
   }
 
-  addTooLongFrame(when: Instant, bytes: number): void {
+  addTooLongFrame(when: Instant, bytes: number, sender = ""): void {
     this.#frames += 1;
     this.#refusals += 1;
     const sentence = `A frame of ${bytes} bytes came; Raftglass reads none that long.`;
-    this.#addProblem("refusal", this.#sinceFirstFrame(when), sentence);
+    this.#addProblem("refusal", this.#sinceFirstFrame(when), sentence, sender);
   }
 
   /** The connection was lost: everything known is out of date. */
@@ -117,7 +135,8 @@ export class StreamCheck {
     this.#checkSilence(at);
     this.#lostAt = at;
     this.#quietSince = undefined;
-    this.#lastSeq = undefined;
+    this.#lastSeqs.clear();
+    this.#mergedMembers = "";
     this.#history.connection(at, "lost");
     this.#rules.reset();
   }
@@ -190,6 +209,33 @@ export class StreamCheck {
     };
   }
 
+  /**
+   * The rules forget everything at a full `state`, which may begin another cluster. But the merger
+   * also sends one whenever a contact changes, so one with the same members counts as an update.
+   */
+  #continued(message: Message): Message {
+    if (message.type !== "state" || message.partial === true) return message;
+    const before = this.#mergedMembers;
+    this.#mergedMembers = JSON.stringify(message.nodes.map(({ uuid }) => uuid).toSorted());
+    const isSame = before === this.#mergedMembers && !beginsCluster(message);
+    return isSame ? { ...message, partial: true } : message;
+  }
+
+  /** Counts a frame, and returns its time since the first. */
+  #onArrival(when: Instant): Instant {
+    const at = this.#sinceFirstFrame(when);
+    this.#frames += 1;
+    this.#checkSilence(at);
+    this.#quietSince = at;
+    return at;
+  }
+
+  #checkForm(decoded: DecodeResult, at: Instant, sender: string): void {
+    if (decoded.ok) return this.#checkSequence(decoded.value, at, sender);
+    this.#refusals += 1;
+    this.#addProblem("refusal", at, decoded.error.sentence, sender);
+  }
+
   #addViolation(violation: Violation): void {
     const [voter] = violation.nodes;
     if (violation.kind === "two-votes" && voter !== undefined) this.#doubleVoters.add(voter);
@@ -199,7 +245,6 @@ export class StreamCheck {
   #applyMessage(message: Message, at: Instant): void {
     const isOurs = message.type === "nodechange" && isInferred(message.node);
     if (!isOurs) this.#messages += 1;
-    this.#checkSequence(message, at);
     this.#rules.add(message, at);
     if (message.type === "state") this.#origin = message.origin ?? this.#origin;
     // Start a new history for each cluster: consecutive tests reuse the same node names.
@@ -275,19 +320,19 @@ export class StreamCheck {
     this.#findings.add({ level: "noted", kind: "no-leader", at, sentence, nodes: [] });
   }
 
-  #checkSequence({ seq, type }: Message, at: Instant): void {
+  #checkSequence({ seq, type }: Message, at: Instant, sender: string): void {
     // A state without `seq` begins another exporter's stream.
-    if (seq === undefined && type === "state") this.#lastSeq = undefined;
+    if (seq === undefined && type === "state") this.#lastSeqs.delete(sender);
     if (seq === undefined) return;
-    const last = this.#lastSeq;
-    this.#lastSeq = seq;
+    const last = this.#lastSeqs.get(sender);
+    this.#lastSeqs.set(sender, seq);
     if (last === undefined || seq === last + 1) return;
     const missing = seq - last - 1;
     const sentence =
       missing > 0
         ? `${countOf(missing, "message is", "messages are")} missing before seq ${seq}.`
         : `seq went back from ${last} to ${seq}: the exporter began again, or repeats itself.`;
-    this.#addProblem("gap", at, sentence);
+    this.#addProblem("gap", at, sentence, sender);
   }
 
   #checkSilence(at: Instant): void {
@@ -303,7 +348,8 @@ export class StreamCheck {
     this.#addProblem("gap", this.#quietSince, sentence);
   }
 
-  #addProblem(kind: CheckResult["kind"], at: Instant, sentence: string): void {
+  #addProblem(kind: CheckResult["kind"], at: Instant, text: string, sender = ""): void {
+    const sentence = sender === "" ? text : `${sender}: ${text}`;
     this.#findings.add({ level: "wrong", kind, at, sentence, nodes: [] });
   }
 
