@@ -78,6 +78,8 @@ const LEAST_LETTERS = 8;
 /** The fewest letters that a name is cut to, when it gets only the width `NARROWEST`. */
 const FEWEST_LETTERS = 5;
 const SMALLEST_FONT = 0.7;
+/** If at most this share of the names find no place, they try again, also inside the ring. */
+const GAPS_SHARE = 0.2;
 
 interface Neighbours {
   readonly near: readonly number[];
@@ -87,6 +89,7 @@ interface Neighbours {
 
 export function placeLabels(requests: readonly LabelRequest[], area: LabelArea): SceneLabel[] {
   const placed: SceneLabel[] = [];
+  const unplaced: LabelRequest[] = [];
   const near = nodesInView(area);
   const required = new Set(requests.filter(({ isRequired }) => isRequired).map(({ node }) => node));
   for (const request of requests) {
@@ -102,6 +105,17 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
       place(sides, VARIANTS) ??
       (request.leastDetail ? place(sides, VARIANTS, { ...request, leastDetail: "" }) : undefined) ??
       (request.isPicked ? labelAt(request, area, sides[0] ?? "below") : undefined);
+    if (label === undefined) unplaced.push(request);
+    else placed.push(label);
+  }
+  // A few gaps among the names look like a fault. In a crowd, more names would only hide the wires.
+  if (unplaced.length > GAPS_SHARE * requests.length) return placed;
+  for (const request of unplaced) {
+    const sides = sidesFor(request, area);
+    const neighbours = { near, required, placed };
+    const label =
+      placeLabel(request, area, neighbours, sides, IN_GAPS) ??
+      placeLabel(request, area, neighbours, sides.slice(2), IN_GAPS);
     if (label !== undefined) placed.push(label);
   }
   return placed;
@@ -346,3 +360,10 @@ const ON_KEPT_SIDE: readonly Variant[] = [
   ...[1, 0.85].map((font) => ({ width: Infinity, hasDetail: true, isWhole: true, font })),
   ...[Infinity, 130].map((width) => ({ width, hasDetail: true, font: 0.85 })),
 ];
+
+/** The variants for a name that is left over. A small step often clears its neighbour's corner. */
+const IN_GAPS: readonly Variant[] = [0, 0.25, 0.5, 1].map((lines) => ({
+  width: Infinity,
+  isWhole: true,
+  lines,
+}));

@@ -123,7 +123,7 @@ function place(
  * needs few different sprites.
  */
 export function packetSize({ radius, count }: Scene["nodes"]): number {
-  const size = count > CIRCLE_LIMIT ? clamp(radius * 0.175, 3, 5.2) : clamp(radius / 4, 3, 13);
+  const size = count > CIRCLE_LIMIT ? clamp(radius / 3, 3, 5.2) : clamp(radius / 4, 3, 13);
   return Math.round(size * 4) / 4;
 }
 

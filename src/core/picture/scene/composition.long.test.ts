@@ -6,6 +6,7 @@ import { EMPTY_CLUSTER, reduce } from "../../stream/cluster/index.ts";
 import { createEventLog } from "../../stream/event-log/index.ts";
 import { type Box, createLayout } from "../layout/index.ts";
 import { INITIAL_CAMERA } from "./camera.ts";
+import { packetSize } from "./compose-packets.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 
 /** The stage on a phone, and in windows of 1280x720 and 1920x1080. */
@@ -142,3 +143,20 @@ test.each(STAGE_SIZES)("of 25 nodes each voter has its name at $width x $height"
   const names = labels.map(({ name }) => name);
   for (let n = 1; n <= 15; n++) expect(names).toContain(`node-${n}`);
 });
+
+test.each([900, 920, 940, 1_280])(
+  "up to 30 nodes have names and packets of 8 px, %i px wide",
+  (width) => {
+    for (let count = 16; count <= 30; count++) {
+      const uuids = Array.from({ length: count }, (_, n) => `node-${n + 1}`);
+      const { eventLog, layout, become, at } = createPictureFixture(uuids);
+      const size = { width, height: 516 };
+      become(0, "node-1", "leader");
+      layout.resize(size);
+      const { labels, nodes } = createSceneComposer(eventLog)(at(20_000, { size })).scene;
+      const unnamed = uuids.filter((uuid) => !labels.some(({ name }) => name === uuid));
+      expect.soft(unnamed, `${count} nodes`).toEqual([]);
+      expect.soft(2 * packetSize(nodes)).toBeGreaterThanOrEqual(8);
+    }
+  },
+);
