@@ -93,3 +93,20 @@ test("they stay on the first screen, and each row opens what was sent", async ({
     await page.keyboard.press("Escape");
   }
 });
+
+test("invalid frames leave a sign in the header, which leads to their reasons", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const sign = page.getByRole("button", { name: /invalid message/ });
+  exporter.greeting = [STATE, NODECHANGE];
+  await raftglass.open(exporter.address);
+  await expect(raftglass.health).toContainText("node-1 leads");
+  await expect(sign).toHaveCount(0);
+  for (let count = 0; count < 8; count++) exporter.send("junk");
+  await expect(sign).toHaveAccessibleName("8 invalid messages");
+  await expect(raftglass.health).toContainText("node-1 leads");
+  await sign.click();
+  await expect(page.getByText("The frame is not JSON").first()).toBeInViewport();
+});

@@ -5,6 +5,7 @@ import { pageText } from "../ui/page.text.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 import { Button, Icon, Logo } from "../ui/controls/index.ts";
 import { MoreMenu } from "./MoreMenu.tsx";
+import { RefusalsButton } from "./RefusalsButton.tsx";
 import { Status } from "./Status.tsx";
 import type { StageControls } from "../store/index.ts";
 import { HostField } from "./HostField.tsx";
@@ -66,6 +67,7 @@ export function Header(props: {
         </div>
       ) : (
         <div className="header-end line">
+          <RefusalsButton />
           {showsDemo && <LocalExporterOffer />}
           <OverflowButton className="button header-learn" action={learn} />
           <OverflowButton
