@@ -18,6 +18,8 @@ test.each([
 test.each([
   ["AppendEntries", "append-entries"],
   ["AppendEntriesResponse", "append-entries-reply"],
+  ["append-entries-result", "append-entries-reply"],
+  ["RequestVoteResult", "request-vote-reply"],
   ["request_vote", "request-vote"],
   ["RequestVoteArgs", "request-vote"],
   ["HEART BEAT.resp", "heartbeat-reply"],
