@@ -13,6 +13,7 @@ import {
   type ElectionIncident,
   VOTING_MS,
   countBefore,
+  cutFoundLater,
   lackBefore,
   lossBefore,
   reignBefore,
@@ -82,7 +83,11 @@ export function electionsOf(
       Math.max(0, countBefore(splits, before?.begin ?? 0) - 1),
       countBefore(splits, (to ?? Infinity) + NOTICE_MS),
     );
-    const lost = lossBefore(seen, before, during) ?? lackBefore(seen, before, lacks);
+    const shown = lossBefore(seen, before, during) ?? lackBefore(seen, before, lacks);
+    const mayBeFoundLater =
+      evidence.origin?.witnesses !== undefined &&
+      (shown === undefined || shown.how === "stepped down");
+    const lost = (mayBeFoundLater ? cutFoundLater(seen, before, during) : undefined) ?? shown;
     const after = endBefore(all, index, lost?.at);
     const incident = withLoss(seen, lost, all[index - 1]?.to);
     amended.set(seen, incident);

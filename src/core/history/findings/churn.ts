@@ -14,7 +14,9 @@ export interface LeaderChange {
 
 /** The most changes in memory; the oldest is dropped first. */
 const CHANGES_LIMIT = 10_000;
-const UNCOUNTED = "Changes that a crash, a cut or a handover explains are not counted.";
+/** A source may miss the cause: to a follower, a crashed leader looks like one that has stalled. */
+const UNCOUNTED =
+  "A change is left out only if a crash, a cut or a handover was seen to explain it.";
 const KEY = "churn";
 
 export class Churn extends Findings<"churn"> {

@@ -27,6 +27,8 @@ interface VoteCounts {
   /** How many vote requests were seen, and how many replies were seen to arrive. */
   votesAsked: number;
   votesAnswered: number;
+  /** A leader that had stepped down was seen to exchange a vote with another member. */
+  hasFormerTakenPart?: true;
 }
 
 /** How long after a win its votes may still be reported. Each member reports separately. */
@@ -292,7 +294,13 @@ function noteVote(election: OngoingElection, vote: SeenVote): void {
   else if (arrivesAt !== undefined) election.rounds.receiveVote(source, target, arrivesAt);
 }
 
-function countVote(counts: VoteCounts, { isAnswer, arrivesAt }: SeenVote): void {
+function countVote(
+  counts: VoteCounts & Beginning,
+  { source, target, isAnswer, arrivesAt }: SeenVote,
+): void {
+  const { lost } = counts;
+  if (isAnswer && lost?.how === "stepped down" && [source, target].includes(lost.uuid))
+    counts.hasFormerTakenPart = true;
   if (!isAnswer) counts.votesAsked += 1;
   else if (arrivesAt !== undefined) counts.votesAnswered += 1;
 }
