@@ -4,6 +4,7 @@ import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { expect, it, onTestFinished } from "vitest";
 import { WebSocket } from "ws";
+import { decode } from "../../src/core/stream/protocol/index.ts";
 import { addressIn, runCommand } from "../support/server/run-command.ts";
 import { schemaErrors } from "./schema-errors.ts";
 
@@ -40,4 +41,21 @@ it("shows a sound cluster in valid messages, until Enter stops a member", async 
   const degraded = await runCommand(["status", url]);
   expect([degraded.code, degraded.out]).toEqual([4, expect.stringContaining("node-3")]);
   expect(schemaErrors(messages)).toEqual([]);
+});
+
+it("reports a write and a value with the code that the guide adds", async () => {
+  const blocks = readFileSync("docs/guides/exporter.md", "utf8").match(/(?<=```js\n).*?(?=```)/gs);
+  const words = ["--input-type=module", "--eval", blocks!.join("\n")];
+  const exporter = spawn(process.execPath, words, { env: { ...process.env, EXPORT_PORT: "0" } });
+  onTestFinished(() => void exporter.kill());
+  const url = addressIn(String(await once(exporter.stdout, "data")).trim(), "ws");
+  const viewer = new WebSocket(url);
+  onTestFinished(() => viewer.terminate());
+  const wire = String((await once(viewer, "message"))[0]);
+  expect(schemaErrors([JSON.parse(wire)])).toEqual([]);
+  const own = {
+    raft: { stored: "x = 7", logTerms: "1:1 3:2", lastEntries: [{ label: "x = 7" }] },
+    requests: [{ value: "7", answer: "ok", outcome: "committed" }],
+  };
+  expect(decode(wire)).toMatchObject([{ value: { nodes: [own, {}, {}] } }]);
 });
