@@ -4,6 +4,7 @@ import {
   type Incident,
   type LOSS_TEXTS,
   LATE_ROLE_MS,
+  isOneChange,
   kindOf,
 } from "../../core/history/incidents/index.ts";
 import { leadersOf } from "../../core/stream/cluster/index.ts";
@@ -63,7 +64,7 @@ export function lastElection(state: AppState, now: Instant): LastElection | unde
     } = last;
     if (transferredTo === winner)
       return { ...election, at, lost: { uuid, how: "stepped down", transferredTo } };
-    return { ...election, at, stillClaimed: uuid };
+    return { ...election, at, stillClaimed: isOneChange(last) ? undefined : uuid };
   }
   const lost = last.type === "leaderless" || last.type === "leader-change" ? last.lost : undefined;
   if (lost === undefined || lost.how === "went out of sight") return election;

@@ -40,3 +40,4 @@ export {
   namesText,
   roundsToZero,
 } from "./phrases.ts";
+export { isOneChange } from "./kinds/two-leaders.ts";
