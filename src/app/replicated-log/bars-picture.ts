@@ -69,7 +69,7 @@ export function barsPicture(
     const own = bar.commitIndex;
     return {
       index: formatNumber(bar.end),
-      standing: isWorded ? "" : standingOf(bar, isStale),
+      standing: isWorded ? "" : standingOf(bar, view, isStale),
       end: place(bar.end),
       tail: place(Math.min(bar.end, commitIndex ?? Infinity)),
       commit: own === undefined || own < head - span ? undefined : place(own),
@@ -103,9 +103,14 @@ export function barsPicture(
  * The text inside a member's bar. A member that is down or not reporting is only “up to date when
  * last seen”, because its present state is unknown.
  */
-function standingOf({ behind, endsInOlderTerm }: LogBar, isStale: boolean): string {
+function standingOf(
+  { end, behind, endsInOlderTerm }: LogBar,
+  { isHeadCurrent }: LogBars,
+  isStale: boolean,
+): string {
   if (behind > 0) return text.behind(behind);
   if (endsInOlderTerm === true) return text.olderTerm;
+  if (!isHeadCurrent) return text.atIndex(end);
   return isStale ? text.lastSeen : text.upToDate;
 }
 

@@ -54,7 +54,7 @@ it.each<[string, readonly RaftFacts[], object]>([
   ],
   [
     "match indexes",
-    [log(9), { matchIndex: 4 }],
+    [{ lastLogIndex: 9 }, { matchIndex: 4 }],
     { measure: "matchIndex", bars: [{ end: 9 }, { end: 4 }] },
   ],
   ["nine members", Array.from({ length: 9 }, () => log(1)), { type: "cells" }],

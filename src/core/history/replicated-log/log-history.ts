@@ -52,7 +52,10 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
     const isBusy = reader?.progress.isBusy(at) === true;
     this.#barsAt = isBusy ? at : -Infinity;
     if (reader !== undefined && !isBusy && hasCells(reader))
-      return this.#view.update({ type: "cells", ...reader.logs.logs(at) });
+      return this.#view.update({
+        type: "cells",
+        ...reader.partialLogs.addedTo(reader.logs.logs(at)),
+      });
     const bars = (reader?.progress ?? this.#progressBeforeTape(at))?.bars(at);
     return this.#view.update(bars === undefined ? NONE : { type: "bars", ...bars });
   }
@@ -147,18 +150,9 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
 /** Whether the logs can be drawn as cells, which needs a small cluster and the terms of entries. */
 function hasCells({ logs: { members } }: TapeReader): boolean {
   if (members.size > CELL_MEMBERS_LIMIT) return false;
-  const all = [...members.values()];
-  const hasOnlyIndex = all.some(
-    ({ lastIndex, report }) =>
-      lastIndex === undefined &&
-      (report?.raft.matchIndex ?? report?.raft.commitIndex) !== undefined,
-  );
-  return (
-    !hasOnlyIndex &&
-    all.some(
-      ({ lastIndex, labels, report }) =>
-        labels.length > 0 || (lastIndex === 0 && report?.raft.lastLogTerm === 0),
-    )
+  return [...members.values()].some(
+    ({ lastIndex, labels, report }) =>
+      labels.length > 0 || (lastIndex === 0 && report?.raft.lastLogTerm === 0),
   );
 }
 

@@ -134,9 +134,18 @@ export class ReplicationProgress {
       omitted: all.length - bars.length,
       commitIndex,
       head,
+      isHeadCurrent: this.#showsMajority(measure, ends),
       span: roundUp(widest),
       entriesPerSecond,
     };
+  }
+
+  #showsMajority(measure: Sample["measure"], ends: Sample["ends"]): boolean {
+    const voters = [...this.#reports.values()].filter(({ isVoter }) => isVoter);
+    const shown = voters.filter(({ member, role }) => role !== "out" && ends.has(member));
+    // Only a leader keeps match indexes current.
+    if (measure === "matchIndex" && !shown.some(({ role }) => role === "leader")) return false;
+    return 2 * shown.length > voters.length;
   }
 
   #before(at: number): Sample | undefined {

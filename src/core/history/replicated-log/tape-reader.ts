@@ -6,6 +6,7 @@ import { type Instant, firstIndexWhere } from "../../base/index.ts";
 import type { ReplicationFact, LogTape } from "../../stream/observer/index.ts";
 import type { ExporterHabits } from "../../stream/protocol/index.ts";
 import { LateCommits } from "./late-commits.ts";
+import { PartialLogs } from "./partial-logs.ts";
 import { CALM_MS, ReplicationProgress, TREND_MS } from "./progress.ts";
 import { type RebuiltLogs, rebuildLogs } from "./rebuild-logs.ts";
 
@@ -17,6 +18,7 @@ const RUN_UP = 2;
 
 export class TapeReader {
   readonly logs: RebuiltLogs;
+  readonly partialLogs: PartialLogs;
   readonly progress: ReplicationProgress;
   readonly lateCommits = new LateCommits();
   /** The number of the next fact. */
@@ -32,6 +34,7 @@ export class TapeReader {
     for (const chunk of earlier)
       if (at - chunk.at <= CALM_MS + TREND_MS) this.progress.jumpTo(chunk.at, chunk.reports);
     this.logs = rebuildLogs(reports, habits);
+    this.partialLogs = new PartialLogs(this.logs);
     this.next = first;
     this.#tape = tape;
     this.#cuts = tape.cuts;
@@ -53,6 +56,7 @@ export class TapeReader {
     const fact = chunk?.facts[this.next - chunk.first];
     if (fact === undefined) return undefined;
     this.next += 1;
+    this.partialLogs.add(fact);
     this.logs.add(fact);
     this.lateCommits.add(fact, this.logs);
     this.progress.add(fact);

@@ -23,6 +23,8 @@ export interface MemberLog {
   /** The member's entries, as runs with the term of the leader that appended them. */
   readonly runs: readonly TermRun[];
   readonly lastIndex: number;
+  /** The log is known only up to `lastIndex`, and may go on. */
+  readonly isPartial?: true;
   /** The member's own commit index, which may trail the others' and may fall at a restart. */
   readonly commitIndex: number | undefined;
   /**

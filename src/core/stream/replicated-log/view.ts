@@ -34,6 +34,8 @@ export interface LogBars {
   /** The axis counts back from `head`, over `span` entries. */
   readonly head: number;
   readonly span: number;
+  /** A majority's indexes are in sight. Otherwise the others may have committed beyond `head`. */
+  readonly isHeadCurrent: boolean;
   readonly entriesPerSecond: number;
 }
 
