@@ -17,6 +17,7 @@ import {
   parseNodeState,
 } from "../protocol/index.ts";
 import { Council, mayBeSeated } from "../witness/index.ts";
+import { completedReport } from "./completed-report.ts";
 import {
   type ExporterStream,
   isHearsayIn,
@@ -93,7 +94,9 @@ export class MergedStream {
     const { at } = frame;
     const isWatched = stream === this.#deps.watched();
     const understood = messages.flatMap((each) => (each.ok ? each.value : []));
-    const news = understood.flatMap((message) => this.#newsIn(stream, message, at));
+    const news = understood.flatMap((message) =>
+      this.#withTimers(this.#newsIn(stream, message, at), stream, message),
+    );
     const isSame =
       news.length === understood.length && news.every((each, i) => each === understood[i]);
     if (isWatched && isSame && !this.#hasSkipped) return this.#send(frame, messages);
@@ -235,6 +238,20 @@ export class MergedStream {
     }));
   }
 
+  /** A timer holds only for the time of its message, so it is passed on at once and never kept. */
+  #withTimers(
+    news: readonly Message[],
+    stream: ExporterStream,
+    message: Message,
+  ): readonly Message[] {
+    if (message.type === "event" || news.includes(message)) return news;
+    const timers: Message[] = [];
+    for (const { uuid, electionTimer } of reportsIn(message))
+      if (electionTimer !== undefined && this.#nodes.shown.get(uuid)?.source === stream)
+        timers.push({ ...this.#change({ uuid, electionTimer }), ...stampOf(message) });
+    return timers.length === 0 ? news : [...news, ...timers];
+  }
+
   #convene(at: Instant): void {
     this.#hasCouncil =
       mayBeSeated(this.#deps.watched().witness) &&
@@ -271,15 +288,15 @@ export class MergedStream {
   }
 
   /** Shows the member as the council rules, and returns the change, if there is one. */
-  #applyRuling(uuid: string, at: Instant): readonly Message[] {
+  #applyRuling(uuid: string, sources: readonly ExporterStream[], at: Instant): readonly Message[] {
     const ruling = this.#council.ruleOn(uuid);
     if (ruling === undefined) return [];
     const shown = this.#nodes.shown.get(uuid);
     const isWord = typeof ruling === "string";
     const source = isWord
-      ? (shown?.source ?? this.#deps.sources().find(({ nodes }) => nodes.has(uuid)))
+      ? (shown?.source ?? sources.find(({ nodes }) => nodes.has(uuid)))
       : this.#seats.streamOf(ruling);
-    const said = source?.nodes.get(uuid) ?? { uuid };
+    const said = completedReport(source?.nodes.get(uuid) ?? { uuid }, sources, this.#nodes);
     const report = isWord ? withState(said, ruling) : said;
     if (source === undefined || report === shown?.report) return [];
     this.#nodes.set(report, source, at);
@@ -307,15 +324,17 @@ export class MergedStream {
       this.#nodes.shown.delete(uuid);
       return shown ? [{ type: "nodechange", action: "delete", node: { uuid } }] : [];
     }
-    if (this.#hasCouncil) return this.#applyRuling(uuid, at);
+    if (this.#hasCouncil) return this.#applyRuling(uuid, sources, at);
     const source = this.#nodes.choose(uuid, sources, at, speaker);
-    const report = source?.nodes.get(uuid);
+    const said = source?.nodes.get(uuid);
+    const report = said && completedReport(said, sources, this.#nodes);
     if (source === undefined || report === undefined || report === shown?.report) return [];
     if (report.state === "unknown" && saysUnreachable(shown?.report)) return [];
     const isLoss = saysUnreachable(report) && roleOf(shown?.report) !== undefined;
     if (isLoss && this.#deps.isAwaited(uuid)) return [];
     this.#nodes.set(report, source, at);
-    return [this.#change(report, shown ? "update" : "add")];
+    const isSame = report !== said && JSON.stringify(report) === JSON.stringify(shown?.report);
+    return isSame ? [] : [this.#change(report, shown ? "update" : "add")];
   }
 
   #isMember(uuid: string, sources: readonly ExporterStream[]): boolean {
@@ -427,11 +446,12 @@ export class MergedStream {
   }
 }
 
-/** A member's name and address with another state. A learner stays one. */
+/** A member with another state, and without its own Raft facts. A learner stays one. */
 function withState(report: NodeReport, state: string): NodeReport {
-  const { raft: _raft, electionTimer: _timer, ...fields } = report;
+  const { raft, ...fields } = report;
+  const isLeadersWord = raft?.matchIndex !== undefined && Object.keys(raft).length === 1;
   const isLearner = parseNodeState(report.state ?? "").flags.includes("learner");
-  return { ...fields, state: isLearner ? `${state}|learner` : state };
+  return { ...(isLeadersWord ? report : fields), state: isLearner ? `${state}|learner` : state };
 }
 
 function stampOf({ ts }: Message): { readonly ts?: number } {
