@@ -1,11 +1,9 @@
 /** Finds where the page and the commands contradict each other, or the stream that they have read. */
-import { instant } from "../../../src/core/base/index.ts";
-import { fakePage } from "../../support/app/fake-session.ts";
 import type { Verdict } from "../../support/verdicts.ts";
 import { type Answers, SHIFT_MS, claimsOf, isStall } from "./answers.ts";
 import type { Violation } from "./comparisons.ts";
 import { Indexes } from "./indexes.ts";
-import { wireOf } from "./stream.ts";
+import { lookAt } from "./pictures.ts";
 import { type PageView, pageViewOf } from "./page-view.ts";
 
 export function contradictionsIn(answers: Answers): readonly Violation[] {
@@ -70,21 +68,9 @@ function falseStalls(
   });
 }
 
-/** Sends the stream to a live page, and looks at it once a second. */
 function pageViews({ stream, seconds }: Answers): readonly PageView[] {
-  const page = fakePage(undefined, 65_536);
-  let next = 0;
-  return seconds.map((second) => {
-    for (let line = stream[next]; line && line.at <= second.at; line = stream[next]) {
-      const at = instant(line.at);
-      if (line.gap === undefined) page.inbox.onFrame({ at, wire: wireOf(line) });
-      else if (line.gap === "lost") page.advance(at, "lost");
-      else page.inbox.onStatus({ type: "open", at });
-      next += 1;
-    }
-    page.advance(second.at);
-    return pageViewOf(page.store.getState());
-  });
+  const times = seconds.map(({ at }) => at);
+  return lookAt(stream, times, ({ store }) => pageViewOf(store.getState()));
 }
 
 function around<Moment extends { readonly at: number }>(

@@ -29,3 +29,14 @@ it.each([
   const named = { ...run, name: `fixtures/exporter-runs/${runName}` };
   expect(tryLaw(law, named, 20_260_101).violations).toEqual([]);
 });
+
+it.each([
+  ["more-hosts", "own-views/three-killed", "the dead, and requests"],
+  ["late-exporter", "own-views/three-killed", "a dead leader's last heartbeat"],
+  ["more-fields", "pfsd-runs/one-write", "cells beside match indexes"],
+])("%s holds on the hosts of %s: %s", (lawName, folder) => {
+  const law = LAWS.find(({ name }) => name === lawName)!;
+  const run = runsIn(`tests/fixtures/${folder}`).at(-1)!;
+  const named = { ...run, name: `fixtures/${folder}/${run.name}` };
+  expect(tryLaw(law, named, 20_260_101).violations).toEqual([]);
+});

@@ -38,6 +38,7 @@ import {
 } from "./comparisons.ts";
 import { contradictionsIn } from "./contradictions.ts";
 import { merged, spanOf } from "./merge.ts";
+import { deadStayDead, nothingVanishes, withOwnLog, withRequest } from "./pictures.ts";
 import { type Run, type Stream, endOf, startingAt } from "./stream.ts";
 
 export interface Trial {
@@ -50,6 +51,8 @@ export interface Law {
   readonly name: string;
   /** It is about several exporters of one run. */
   readonly needsPeers?: true;
+  /** It plays whole pages, so CI's share gives it only some of those runs. */
+  readonly isSlow?: true;
   /** Another seed gives another change. */
   readonly isRandom?: true;
   readonly tryOn: (run: Run, random: SeededRandom) => Trial;
@@ -188,6 +191,20 @@ function addingExporter({ streams, start }: Run, random: SeededRandom): Trial {
   );
 }
 
+/** Compares one host with all. It is one that ran to the end, so it has seen the others fail. */
+function namingAllHosts({ streams, start }: Run, random: SeededRandom): Trial {
+  const span = spanOf(streams);
+  const hosts = streams.map((stream, index) => withRequest(stream, index + 1));
+  const one = random.oneOf(hosts.filter((host) => endOf(host) >= span.until));
+  const compare = allOf(nothingVanishes, deadStayDead(hosts));
+  return trialOf(new Answers(merged([one], span), start), merged(hosts, span), compare);
+}
+
+function addingMatchIndex({ streams: [stream = []], start }: Run): Trial {
+  const original = new Answers(withOwnLog(stream, "nothing"), start);
+  return trialOf(original, withOwnLog(stream, "matchIndex"), nothingVanishes);
+}
+
 const startingLate: Change = (stream, random) => {
   const share = random.below(900) / 1_000;
   const begin = stream[0]?.at ?? 0;
@@ -221,6 +238,8 @@ export const LAWS: readonly Law[] = [
     tryOn: changingExporters(withOneDelayed, sameAnswer),
   },
   { name: "add-exporter", needsPeers: true, isRandom: true, tryOn: addingExporter },
+  { name: "more-hosts", needsPeers: true, isSlow: true, isRandom: true, tryOn: namingAllHosts },
+  { name: "more-fields", tryOn: addingMatchIndex },
   { name: "no-origin", tryOn: tryWithoutOrigin },
   ...FACTS.map((fact) => ({
     name: `no-${fact}`,

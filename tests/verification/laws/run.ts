@@ -29,6 +29,8 @@ const OPTIONS = {
 
 /** In a share, each run gets one in so many laws. */
 const SHARE = 10;
+/** A slow law about several exporters gets one in so many of their runs. */
+const SLOW_SHARE = 4;
 
 /** A row of the table. */
 class Tally {
@@ -61,9 +63,10 @@ export function main(args: readonly string[]): number {
     // The answers to a run are kept for as long as the run is, so each gets a short-lived copy.
     const run = { ...recorded };
     for (const [law, tally] of tallies) {
-      // Few runs have several exporters, so the laws about those get them all.
-      const isInShare =
-        law.needsPeers || (place + laws.indexOf(law) + (seeds[0] ?? 0)) % SHARE === 0;
+      // Few runs have several exporters, so the laws about those get them all, unless slow.
+      const ofPeers = law.isSlow ? SLOW_SHARE : 1;
+      const turn = place + laws.indexOf(law) + (seeds[0] ?? 0);
+      const isInShare = turn % (law.needsPeers ? ofPeers : SHARE) === 0;
       if (!appliesTo(law, run) || (isShare && !isInShare)) continue;
       for (const seed of law.isRandom ? seeds : seeds.slice(0, 1)) {
         const { original, violations } = tryLaw(law, run, seed);
