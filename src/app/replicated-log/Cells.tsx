@@ -15,7 +15,7 @@ import { watchWrite } from "../slow-motion/index.ts";
 import { CellName, LogCell, LogTable } from "../ui/log-grid/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import { usePage } from "../ui/page/index.ts";
-import type { Brace, Cell, CellsPicture } from "./cells-picture.ts";
+import { type Brace, type Cell, type CellsPicture, drawnCell } from "./cells-picture.ts";
 import { COLUMNS, headingOf } from "./columns.ts";
 import { memberRow } from "./member-row.tsx";
 import { logText as text } from "./replicated-log.text.ts";
@@ -51,7 +51,11 @@ export function Cells({ picture }: { picture: CellsPicture }) {
           ...memberRow(row),
           label: [row.label, row.behind].filter(Boolean).join(", "),
           cells: row.cells.map((cell, at) => (
-            <LogCell key={positions[at]} look={cell} {...propsOf(cell, line, at)}>
+            <LogCell
+              key={positions[at]}
+              look={drawnCell(cell, row.behind)}
+              {...propsOf(cell, line, at)}
+            >
               {cell.name !== undefined && (
                 <>
                   {" "}

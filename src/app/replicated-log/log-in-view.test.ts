@@ -28,7 +28,7 @@ it("draws a peer's entries up to its index, and leaves the rest unseen", () => {
 });
 
 it("says how far a peer is behind, if its entries are out of view", () => {
-  const rows = rowsAfter(["leader"], { ...LOG, lastLogIndex: 32 }, ...MATCHED);
+  const rows = rowsAfter(["leader"], { ...LOG, lastLogIndex: 33, commitIndex: 32 }, ...MATCHED);
   expect(rows?.slice(1)).toEqual(["30 behind", "31 behind"]);
 });
 
