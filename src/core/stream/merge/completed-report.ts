@@ -23,7 +23,7 @@ export function completedReport(
     if (other === report) continue;
     for (const name of NODE_FIELDS)
       if (completed[name] === undefined && other[name] !== undefined)
-        completed = { ...completed, [name]: other[name] };
+        completed = Object.assign({}, completed, { [name]: other[name] });
     // The member's own word on its log says more than the leader's.
     const matchIndex = raft?.lastLogIndex === undefined ? other.raft?.matchIndex : undefined;
     if (matchIndex !== undefined && leadsAlone(source, shown))

@@ -93,10 +93,12 @@ export class MergedStream {
   add(stream: ExporterStream, frame: Frame, messages: readonly DecodeResult[]): void {
     const { at } = frame;
     const isWatched = stream === this.#deps.watched();
-    const understood = messages.flatMap((each) => (each.ok ? each.value : []));
-    const news = understood.flatMap((message) =>
-      this.#withTimers(this.#newsIn(stream, message, at), stream, message),
-    );
+    const understood = messages.filter((each) => each.ok).map(({ value }) => value);
+    // This runs for every frame, and loops are much faster than `flatMap`.
+    const news: Message[] = [];
+    for (const message of understood)
+      for (const each of this.#withTimers(this.#newsIn(stream, message, at), stream, message))
+        news.push(each);
     const isSame =
       news.length === understood.length && news.every((each, i) => each === understood[i]);
     if (isWatched && isSame && !this.#hasSkipped) return this.#send(frame, messages);
