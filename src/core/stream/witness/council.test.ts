@@ -263,3 +263,81 @@ describe("a leader whose stream is quiet", () => {
     expect(ruling("a", 10, a(), wins().says(8, "b", "candidate"))).toBe("leader, says a");
   });
 });
+
+describe("a leader's withdrawal of `inactive`", () => {
+  it("counts only after a moment, in which it may yet step down", () => {
+    const a = (): DaemonScript => daemon("a").says(5, "c", "inactive").says(8, "c", "follower");
+    expect(ruling("c", 8, a(), lost("c"))).toBe("inactive");
+    expect(ruling("c", 8.25, a(), lost("c"))).toBe("follower, says a");
+  });
+
+  it("doesn't count just after its election", () => {
+    const b = daemon("b").says(5, "c", "inactive").says(8, "b", "leader");
+    expect(ruling("c", 9, b.says(8.1, "c", "follower"), lost("c"))).toBe("inactive");
+  });
+});
+
+describe("a stranger whose `inactive` is withdrawn", () => {
+  const forgets = (host: DaemonScript, members = "c"): DaemonScript =>
+    host.says(3, members, "inactive").says(5, members, "follower");
+  const a = (): DaemonScript => daemon("a", "").gets("b", [1]);
+  const b = (): DaemonScript => forgets(daemon("b", "").gets("a", [1]));
+
+  it("stays down while its exporter refuses", () => {
+    expect(ruling("c", 6, daemon("a", ""), b(), refuses)).toBe("inactive");
+  });
+
+  it("stays down in an election, if every stream would show its messages", () => {
+    expect(ruling("c", 6, a(), b())).toBe("inactive");
+    expect(ruling("c", 6, daemon("a", ""), b())).toBe("follower, says a");
+  });
+
+  it("is up when it is heard, or the election is over", () => {
+    expect(ruling("c", 6, a().gets("c", [6]), b())).toBe("follower, says a");
+    expect(ruling("c", 6, a().says(6, "a", "leader"), b())).toBe("follower, says a");
+  });
+
+  it("is up on a sitting leader's word", () => {
+    expect(ruling("c", 6, forgets(daemon("a")), daemon("b"), refuses)).toBe("follower, says a");
+  });
+
+  it("is no longer missed once its exporter has connected", () => {
+    const witness = daemon("c", "").witnessAt(0);
+    const c: Host = (second) => ({
+      witness: second === 5 ? witness : undefined,
+      lostAt: undefined,
+      hangs: false,
+    });
+    expect(ruling("c", 6, a(), b(), c)).toBe("follower, says a");
+  });
+
+  it("still counts towards an unseen majority", () => {
+    const first = ofFive("a", "").gets("b", [1]).says(3, "de", "inactive");
+    expect(ruling("c", 6, first, forgets(ofFive("b", "").gets("a", [1])))).toBe("unreachable");
+  });
+});
+
+describe("a follower whose stream is quiet", () => {
+  const givesUp = (second = 6): DaemonScript => daemon("a").says(second, "b", "inactive");
+  const b = (): DaemonScript => daemon("b").gets("a", beats(0, 3));
+  const UP = "follower, says b";
+
+  it("is silent 5 s after its last report, once another has given up on it", () => {
+    expect(ruling("b", 9, givesUp(), b().says(5, "b", "follower"))).toBe(UP);
+    expect(ruling("b", 10, givesUp(), b().says(5, "b", "follower"))).toBe(SILENT);
+  });
+
+  it("is up if that word is older than its report, or was withdrawn", () => {
+    expect(ruling("b", 9, givesUp(2), b())).toBe(UP);
+    expect(ruling("b", 9, givesUp().says(7, "b", "follower"), b())).toBe(UP);
+  });
+
+  it("is up while a third member hears it", () => {
+    expect(ruling("b", 9, givesUp(), b(), daemon("c").gets("b", [7]))).toBe(UP);
+  });
+
+  it("is up if it never had regular traffic, or stands for election", () => {
+    expect(ruling("b", 9, givesUp(), daemon("b"))).toBe(UP);
+    expect(ruling("b", 9, givesUp(), b().says(1, "b", "candidate"))).toBe("candidate, says b");
+  });
+});

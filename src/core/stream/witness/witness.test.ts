@@ -102,3 +102,84 @@ it("a daemon has stopped when it says so, unless its stream goes on", () => {
   expect(witnessOf([last]).hasStopped).toBe(true);
   expect(witnessOf([last, event("a", "c")]).hasStopped).toBe(false);
 });
+
+describe("a daemon's members", () => {
+  it("make no view before a whole list has come", () => {
+    const witness = new Witness();
+    witness.read({ type: "state", nodes: NODES, partial: true }, 0);
+    expect(witness.isOwnView).toBe(false);
+  });
+
+  it("outlast an empty list", () => {
+    expect(witnessOf([{ type: "state", nodes: [] }]).isOwnView).toBe(true);
+  });
+
+  it("don't put it outside if none has been `current`", () => {
+    const witness = new Witness();
+    witness.read({ type: "state", nodes: [{ uuid: "a", state: "leader" }] }, 0);
+    expect(witness.isOutside).toBe(false);
+  });
+
+  it("vote unless they are learners, also if they come without a state", () => {
+    const added: Message = { type: "nodechange", action: "update", node: { uuid: "d" } };
+    expect(witnessOf([report("c", "learner"), added]).voters).toEqual(["a", "b", "d"]);
+  });
+
+  it("may be candidates at first sight", () => {
+    expect(witnessOf([report("d", "candidate")]).isOwnView).toBe(true);
+  });
+
+  it("return when `inactive` is withdrawn, and not for a change of role", () => {
+    const out = [report("a", "leader|inactive"), report("a", "follower|inactive")];
+    expect(witnessOf(out).peers.get("a")?.returnedAt).toBe(-Infinity);
+    expect(witnessOf([...out, report("a", "follower")]).peers.get("a")?.returnedAt).toBe(3_000);
+  });
+});
+
+describe("the leader that a daemon names", () => {
+  const CANDIDACY = [report("b", "current|candidate"), report("b", "current|follower")];
+
+  it("is not followed while it is inactive", () => {
+    expect(witnessOf([report("a", "leader|inactive")]).followed).toBeUndefined();
+  });
+
+  it("is never the daemon itself", () => {
+    const witness = new Witness();
+    witness.read(report("b", "current|leader"), 0);
+    expect(witness.namesLeaders).toBe(false);
+  });
+
+  it("is lost to a candidate, and if it is no member", () => {
+    expect(witnessOf([report("b", "current|candidate")]).hasLost("a", 1_000)).toBe(true);
+    expect(witnessOf([]).hasLost("d", 0)).toBe(true);
+  });
+
+  it("needs no confirmation in a stream without arrivals", () => {
+    expect(witnessOf(CANDIDACY).hasLost("a", 3_000)).toBe(false);
+  });
+
+  it("is neither lost nor regained by a repeated report", () => {
+    const again = report("a", "leader");
+    expect(witnessOf([event("a", "b"), again]).hasLost("a", 3_000)).toBe(false);
+    expect(witnessOf([...fiveOf("beat"), again]).hasLost("a", 10_000)).toBe(true);
+  });
+
+  it("has its rhythms learnt anew after a candidacy", () => {
+    const { traffic, peers } = witnessOf([...fiveOf("beat"), ...CANDIDACY]);
+    expect(traffic.usualPause).toBeUndefined();
+    expect(peers.get("a")?.exchanges.lastAt).toBe(-Infinity);
+  });
+});
+
+it.each([
+  ["b", "b"],
+  ["client", "b"],
+  ["b", "client"],
+])("an event from %s to %s is no traffic with a peer", (source, target) => {
+  expect(witnessOf([event(source, target)]).traffic.lastAt).toBe(-Infinity);
+});
+
+it("a list that changes a state is a sign of life", () => {
+  const nodes = NODES.with(2, { uuid: "c", state: "inactive" });
+  expect(witnessOf([{ type: "state", nodes }]).spokeAt).toBe(1_000);
+});
