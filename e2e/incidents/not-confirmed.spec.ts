@@ -52,3 +52,36 @@ test("a voter that is sent a snapshot leaves health unconfirmed, without an alar
   await expect(raftglass.health).toContainText("3 of 3 voters up · tolerates 1 failure");
   await expect(page.getByRole("article")).toHaveCount(0);
 });
+
+test("a count of the voters heard has no warning colour, card or advice", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const states = { a: "current|leader", b: "follower", c: "follower" };
+  const nodes = Object.entries(states).map(([uuid, state]) => ({ uuid, state }));
+  exporter.greeting = [JSON.stringify({ type: "state", data: { nodes } })];
+  await raftglass.open(exporter.address);
+  await raftglass.complete();
+  const colours = async () => {
+    const parts = page
+      .locator(".status, .status-headline")
+      .or(raftglass.summary)
+      .or(raftglass.pill);
+    return parts.evaluateAll((all) =>
+      all.map((part) => getComputedStyle(part)).map((style) => style.color + style.backgroundColor),
+    );
+  };
+  await expect(raftglass.health).toContainText("3 of 3 voters up");
+  const calm = await colours();
+
+  const beats = [event("a", "b", "heartbeat"), event("a", "c", "heartbeat")];
+  const round = [later(500), ...beats, later(500), event("b", "a", "put")];
+  exporter.send(...Array.from({ length: 20 }, () => round).flat());
+  // The new name shows that the page has read all of this.
+  exporter.send(update({ uuid: "a", commonName: "first" }));
+  await expect(raftglass.health).toContainText(/first leads.*2 of 3 voters heard/);
+  expect(await colours()).toEqual(calm);
+  await expect(raftglass.summary).not.toContainText(/answer|host|firewall/);
+  await expect(page.getByRole("article")).toHaveCount(0);
+});
