@@ -102,7 +102,8 @@ it("a cut just after the election explains nothing", () => {
 
 it.each([
   ["leader", 19_000, 4_000, "quiet"],
-  ["candidate", 28_000, 4_000, "live"],
+  // It may be waiting for its next round, or be frozen while the others elect a leader.
+  ["candidate", 28_000, 4_000, "quiet"],
   ["candidate", 28_000, 60_000, "silent"],
 ])("the stream of a %s at %i, after a pause of %i ms, is %s", (_role, until, pause, expected) => {
   const [stream = []] = cutOff(20_000, 22_000, 23_000);

@@ -138,21 +138,8 @@ export function sourceFreshness(
   cluster?: Cluster,
 ): Freshness {
   if (mayBeIdle(usual, cluster) || cluster?.origin?.abridged) return "live";
-  if (cluster === undefined) return freshnessOf(age, usual);
-  if (isFromLogs(cluster)) return age < QUIET_LOGS_MS ? "live" : "quiet";
-  const freshness = freshnessOf(age, usual);
-  return freshness === "quiet" && age < SILENT.least && awaitsElection(cluster)
-    ? "live"
-    : freshness;
-}
-
-/**
- * Whether the stream is that of one daemon which knows no leader. Its pace was that of heartbeats,
- * but now it has nothing to report between two rounds of voting.
- */
-function awaitsElection({ counts, nodes }: Cluster): boolean {
-  if (counts.leaders > 0 || counts.exporters !== 1) return false;
-  return [...nodes.values()].some(({ view }) => view?.isOwn);
+  if (cluster === undefined || !isFromLogs(cluster)) return freshnessOf(age, usual);
+  return age < QUIET_LOGS_MS ? "live" : "quiet";
 }
 
 /**
