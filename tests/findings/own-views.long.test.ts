@@ -82,6 +82,12 @@ describe("mocks", () => {
       expect(sentence).toMatch(/^Healthy: .* 3 of 3 voters up/);
   });
 
+  it("count all voters that have just answered a rare call", () => {
+    const round = [...BEATS, "b>a ack", "c>a ack"];
+    const verdicts = watch(41, (second) => (second % 10 === 0 ? round : []));
+    expect(verdicts.at(-1)!.sentence).toContain("3 of 3 voters up");
+  });
+
   it("raise no alarm with replies of random followers", () => {
     const pick = picker(1);
     const verdicts = watch(300, () => [...BEATS, `${pick(0, 1) ? "b" : "c"}>a ack`]);

@@ -96,9 +96,14 @@ describe("a view", () => {
     expect(viewsOf(daemon("a").sends("b", beats(0, 3)))).toEqual([OWN]);
   });
 
-  it("is not worked out anew for each event", () => {
+  it("counts a peer as soon as it is heard", () => {
     const a = daemon("a").calls("b", beats(0, 3)).calls("c", [3.1]);
-    expect(viewsOf(a).at(-1)).toMatchObject({ heard: 2 });
+    expect(viewsOf(a).at(-1)).toMatchObject({ heard: 3 });
+  });
+
+  it("is not worked out anew for each event", () => {
+    const a = daemon("a").calls("c", [0.1]).calls("b", [1, 5, 5.2]);
+    expect(viewsOf(a).at(-1)).toMatchObject({ heard: 3 });
   });
 
   it("is steady after 10 s of traffic both ways, and stays so", () => {

@@ -31,6 +31,7 @@ describe("a daemon's own view", () => {
   it.each([
     ["c", "unknown", "follower"],
     ["c", "unreachable", "follower"],
+    ["c", "current|follower", "follower"],
     ["b", "follower", "current|follower"],
   ])("is suspended only while %s is %s", (uuid, odd, usual) => {
     expect(witnessOf([report(uuid, odd)]).isOwnView).toBe(false);
@@ -48,8 +49,8 @@ describe("a daemon's own view", () => {
 
   it.each([
     ["two events between peers", [event("a", "c"), event("a", "c")]],
-    ["a peer's term", [report("c", "follower", { raft: { term: 1 } })]],
-    ["a second `current`", [report("c", "current|follower")]],
+    ["two peers' terms", ["a", "c"].map((uuid) => report(uuid, "follower", { raft: { term: 1 } }))],
+    ["two slips of any kind", [event("a", "c"), report("c", "current|follower")]],
     ["a candidate that no event has shown", [report("c", "candidate")]],
     ["65 members", Array.from({ length: 62 }, (_, n) => report(`n${n}`, "follower"))],
   ])("ends with %s", (_, messages) => {
