@@ -8,6 +8,9 @@
  */
 import type { Plugin } from "vite";
 
+/** The comments and imports at the top of a file, as Vite prints them. Only these are parsed. */
+const HEAD = /^(?:\s|\/\/.*|\/\*[^]*?\*\/|import [^;]*";)*/;
+
 export const boundImports: Plugin = {
   name: "raftglass-bound-imports",
   // By then the types are gone.
@@ -15,7 +18,8 @@ export const boundImports: Plugin = {
   transform(code, id) {
     if (!/\.tsx?$/.test(id)) return undefined;
     let bound = code;
-    for (const statement of this.parse(code).body.toReversed()) {
+    const head = HEAD.exec(code)?.[0] ?? "";
+    for (const statement of this.parse(head).body.toReversed()) {
       if (statement.type !== "ImportDeclaration") continue;
       const { source, specifiers, start, end } = statement;
       const names = specifiers.flatMap((each) =>
