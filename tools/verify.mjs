@@ -167,7 +167,8 @@ ${Object.entries(CHECKS)
   all          every long check, which takes hours
     --share         only a small part of each, as in CI, without unit and history
     --virtual-time  only those that a busy machine can't fail
-    --real-time     only the others`;
+    --real-time     only the others
+    NAME…           only these checks or, with --except, all others`;
 
 /** Returns the command's exit code. */
 function runCommand(command, args = [], env = {}) {
@@ -196,8 +197,10 @@ function runCheck({ before = [], run, env }, args) {
 function runAll(options) {
   const size = options.includes("--share") ? "share" : "whole";
   const only = options.find((option) => option.endsWith("-time"));
+  const named = options.filter((option) => Object.hasOwn(CHECKS, option));
   const failed = [];
   for (const [name, check] of Object.entries(CHECKS)) {
+    if (named.length > 0 && named.includes(name) === options.includes("--except")) continue;
     const clock = check.isVirtual ? "--virtual-time" : "--real-time";
     if (check[size] === undefined || (only !== undefined && only !== clock)) continue;
     console.log(`\n== ${check.what}: npm run verify -- ${name} ${check[size]}`);
@@ -211,12 +214,16 @@ function runAll(options) {
   return failed.length === 0 ? 0 : 1;
 }
 
+function isOptionOfAll(word) {
+  return /^--(share|except|(virtual|real)-time)$/.test(word) || Object.hasOwn(CHECKS, word);
+}
+
 const [name = "--help", ...args] = process.argv.slice(2);
 if (name === "--help") {
   console.log(USAGE);
 } else if (Object.hasOwn(CHECKS, name)) {
   process.exitCode = runCheck(CHECKS[name], args);
-} else if (name === "all" && args.every((arg) => /^--(share|(virtual|real)-time)$/.test(arg))) {
+} else if (name === "all" && args.every(isOptionOfAll)) {
   process.exitCode = runAll(args);
 } else {
   console.error(USAGE);

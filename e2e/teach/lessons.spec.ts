@@ -45,28 +45,34 @@ test("a clicker leads from the start page's lesson through all of its steps", as
   await expect(page).toHaveURL(/#lesson=election\/return\/end$/);
 });
 
-test("a step plays up to its question, and on after the answer", async ({ plain }) => {
-  const { page } = plain;
-  await open(plain, "old-terms/c");
-  const question = lesson(page).getByRole("group", { name: /Is it committed/ });
-  await expect(lesson(page).getByText("led term 3")).toBeVisible();
-  await expect(question).toBeVisible();
-  await expect(lesson(page).getByRole("img", { name: /S3, follower, term 4: 1, 2/ })).toBeVisible();
-  await page.keyboard.press("1");
-  await expect(lesson(page).getByRole("radio", { name: /^1 Yes/ })).toBeChecked();
-  await lesson(page).getByRole("button", { name: onward.chosen }).click();
-  await expect(lesson(page).getByText(lessonText.wrongAnswer)).toBeVisible();
-  await expect(lesson(page).getByText(/^A leader counts copies only/)).toBeVisible();
-  await page.reload();
-  await expect(lesson(page).getByText(/^A leader counts copies only/)).toBeVisible();
+test(
+  "a step plays up to its question, and on after the answer",
+  { tag: "@smoke" },
+  async ({ plain }) => {
+    const { page } = plain;
+    await open(plain, "old-terms/c");
+    const question = lesson(page).getByRole("group", { name: /Is it committed/ });
+    await expect(lesson(page).getByText("led term 3")).toBeVisible();
+    await expect(question).toBeVisible();
+    await expect(
+      lesson(page).getByRole("img", { name: /S3, follower, term 4: 1, 2/ }),
+    ).toBeVisible();
+    await page.keyboard.press("1");
+    await expect(lesson(page).getByRole("radio", { name: /^1 Yes/ })).toBeChecked();
+    await lesson(page).getByRole("button", { name: onward.chosen }).click();
+    await expect(lesson(page).getByText(lessonText.wrongAnswer)).toBeVisible();
+    await expect(lesson(page).getByText(/^A leader counts copies only/)).toBeVisible();
+    await page.reload();
+    await expect(lesson(page).getByText(/^A leader counts copies only/)).toBeVisible();
 
-  await lesson(page).getByRole("button", { name: onward.next }).click();
-  await expect(page).toHaveURL(/#lesson=old-terms\/d$/);
-  await page.goBack();
-  await expect(lesson(page).getByRole("heading", { name: "(c) S1 is back" })).toBeVisible();
-  await lesson(page).getByRole("combobox").selectOption({ index: 5 });
-  await expect(page).toHaveURL(/#lesson=old-terms\/e$/);
-});
+    await lesson(page).getByRole("button", { name: onward.next }).click();
+    await expect(page).toHaveURL(/#lesson=old-terms\/d$/);
+    await page.goBack();
+    await expect(lesson(page).getByRole("heading", { name: "(c) S1 is back" })).toBeVisible();
+    await lesson(page).getByRole("combobox").selectOption({ index: 5 });
+    await expect(page).toHaveURL(/#lesson=old-terms\/e$/);
+  },
+);
 
 test("the browser's Back leads to the step before, and from the first one out", async ({
   plain,
