@@ -10,6 +10,11 @@ export interface Block {
   readonly batch: number;
 }
 
+interface Traffic {
+  readonly changing: boolean;
+  readonly members: number;
+}
+
 /** Messages in a block: twenty frames even where a hundred go into one. */
 const MESSAGES = 2_000;
 /** Of so many messages one is a change of role: dozens a second, far more than in any cluster. */
@@ -19,10 +24,10 @@ const CHANGE_EVERY = 1_000;
  * `batch` messages go into a frame: one as it is, more as an array. Where roles change, a follower
  * stands for election and gives up by turns, so that each change is one.
  */
-export function blockOf(batch: number, { changing }: { changing: boolean }): Block {
+export function blockOf(batch: number, traffic: Traffic): Block {
   const frames: Buffer[] = [];
   for (let first = 0; first < MESSAGES; first += batch) {
-    const texts = Array.from({ length: batch }, (_, i) => messageText(first + i, changing));
+    const texts = Array.from({ length: batch }, (_, i) => messageText(first + i, traffic));
     frames.push(frameOf(batch === 1 ? (texts[0] ?? "") : `[${texts.join(",")}]`));
   }
   const starts = [0];
@@ -30,8 +35,9 @@ export function blockOf(batch: number, { changing }: { changing: boolean }): Blo
   return { bytes: Buffer.concat(frames), starts, batch };
 }
 
-function messageText(number: number, changing: boolean): string {
-  if (!changing || number % CHANGE_EVERY !== CHANGE_EVERY >> 1) return eventText(number);
+function messageText(number: number, { changing, members }: Traffic): string {
+  if (!changing || number % CHANGE_EVERY !== CHANGE_EVERY >> 1)
+    return eventText(number, "append-entries", members);
   const change = Math.floor(number / CHANGE_EVERY);
   const node = 1 + (Math.floor(change / 2) % 4);
   const role = change % 2 === 0 ? "candidate" : "follower";

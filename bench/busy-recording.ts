@@ -1,16 +1,17 @@
 /**
- * A recording of five busy members, shaped like one of the Go exporter: each call and each reply has
+ * A recording of busy members, shaped like one of the Go exporter: each call and each reply has
  * its own id and payload, so no text repeats, and the members report their indexes ten times a second.
  */
 const START = Date.UTC(2026, 0, 5);
-const MEMBERS = ["n1", "n2", "n3", "n4", "n5"] as const;
-const [LEADER, ...FOLLOWERS] = MEMBERS;
+const LEADER = "n1";
 const TERM = 2;
 /** The leader sends new entries this often. Every tenth round also has heartbeats and reports. */
 const ROUND_MS = 10;
 const ENTRIES_A_ROUND = 5;
 
-export function busyRecording(messages: number): string {
+export function busyRecording(messages: number, size: number): string {
+  const followers = Array.from({ length: size - 1 }, (_, n) => `n${n + 2}`);
+  const members = [LEADER, ...followers];
   const lines = [JSON.stringify({ format: "raftglass-recording", version: 1, start: START })];
   let lastAt = 0;
   let at = 0;
@@ -35,16 +36,16 @@ export function busyRecording(messages: number): string {
     });
   };
 
-  const exporters = FOLLOWERS.map((uuid) => `ws://${uuid}:10100/`);
-  const nodes = MEMBERS.map((uuid) => reportOf(uuid, index));
+  const exporters = followers.map((uuid) => `ws://${uuid}:10100/`);
+  const nodes = members.map((uuid) => reportOf(uuid, index));
   send("state", { nodes, origin: { kind: "hashicorp/raft", exporters } });
   for (let round = 1; lines.length <= messages; round++) {
     at = round * ROUND_MS;
-    for (const uuid of FOLLOWERS) call(uuid, "append-entries", ENTRIES_A_ROUND);
+    for (const uuid of followers) call(uuid, "append-entries", ENTRIES_A_ROUND);
     index += ENTRIES_A_ROUND;
     if (round % 10 !== 0) continue;
-    for (const uuid of FOLLOWERS) call(uuid, "heartbeat", 0);
-    for (const uuid of MEMBERS)
+    for (const uuid of followers) call(uuid, "heartbeat", 0);
+    for (const uuid of members)
       send("nodechange", { action: "update", node: reportOf(uuid, index) });
   }
   return `${lines.slice(0, 1 + messages).join("\n")}\n`;

@@ -15,6 +15,11 @@ export interface Cost {
 
 export type Words = readonly [program: string, ...string[]];
 
+export function ownCpuMs(): number {
+  const { user, system } = process.cpuUsage();
+  return (user + system) / 1_000;
+}
+
 /** Of all processes that this one has waited for. */
 function childrenCpuMs(): number {
   const fields = readFileSync("/proc/self/stat", "utf8").replace(/.*\) /, "").split(" ");

@@ -30,13 +30,14 @@ const ROLES = ["follower", "candidate", "leader", "inactive|follower"];
 const PORTS = 7;
 const REPLY_MS = 2;
 
+const members = Number(process.argv[2]);
 let lastIndex = 0;
 let stream: Duplex | undefined;
 const server = new WebSocketServer({ host: "127.0.0.1", port: 0, perMessageDeflate: false });
 server.on("connection", (socket, request) => {
   stream = request.socket;
   // Behind the library's back: it makes one system call a frame, or joins what was copied before.
-  stream.write(frameOf(stateText()));
+  stream.write(frameOf(stateText(members)));
   socket.on("error", () => undefined);
 });
 server.on("listening", () => {
@@ -84,7 +85,7 @@ async function write(bytes: Buffer): Promise<void> {
 }
 
 async function blast(messages: number, batch: number): Promise<Sent> {
-  const block = blockOf(batch, { changing: true });
+  const block = blockOf(batch, { changing: true, members });
   const frames = messages / batch;
   const began = now();
   for (const piece of piecesOf(block, frames, batch === 1 ? TOGETHER : 4)) await write(piece);
@@ -92,7 +93,7 @@ async function blast(messages: number, batch: number): Promise<Sent> {
 }
 
 async function flood(perSecond: number, batch: number, seconds: number): Promise<Sent> {
-  const block = blockOf(batch, { changing: false });
+  const block = blockOf(batch, { changing: false, members });
   const announced = new Map<string, AnnouncedNode>();
   const began = now();
   const endless = piecesOf(block, Infinity, 1);

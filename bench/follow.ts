@@ -102,7 +102,8 @@ function whenShown(text: string): Promise<number> {
 
 export async function benchFollow(): Promise<void> {
   const all: Followed[] = [];
-  const busy = sized({ tiny: [5], short: [5, 5_000], full: [5, 500, 5_000, 50_000] }).map(busyEtcd);
+  const lengths = [5, 500, 5_000, 50_000];
+  const busy = sized({ tiny: [5], short: [5, 5_000], round: lengths, full: lengths }).map(busyEtcd);
   for (const logs of [...busy, QUIET_PFSD])
     all.push(await follow(logs, sized({ tiny: 1, short: 4, full: 20 })));
   const shortest = median(all[0]?.delays ?? []);

@@ -6,7 +6,7 @@ import { COMMAND, type Cost, TICK_MS, type Words, run } from "./command-cost.ts"
 import { sized } from "./form.ts";
 import { MEMBERS, bundleFiles, electionLines, logOf } from "./log-files.ts";
 import { median, seconds, whole } from "./table.ts";
-import { judgeAmount, judgeRatio, results } from "./targets.ts";
+import { type Figure, judgeAlone, judgeAmount, judgeRatio } from "./targets.ts";
 
 export const FILE_BYTES = sized({ tiny: 1e6, full: 100e6 });
 export const RUNS = sized({ tiny: 1, short: 1, full: 3 });
@@ -62,12 +62,12 @@ function viewer(files: readonly string[]): readonly Words[] {
 }
 
 function compareWithLnav(name: string, ours: Cost, lnav: Cost | undefined): void {
+  const figure: Figure = [ours.wallMs, "ms", ours.cpuMs];
   if (lnav === undefined) {
-    const figure = `${whole(ours.wallMs)} ms`;
-    results.push({ what: name, figure, ratio: "lnav is not installed" });
+    judgeAlone(name, figure, "lnav is not installed");
     return;
   }
-  judgeRatio(name, [ours.wallMs, "ms"], [lnav.wallMs, "lnav"], TARGETS.lnav);
+  judgeRatio(name, figure, [lnav.wallMs, "lnav"], TARGETS.lnav);
   console.log(`${name}: ${seconds(ours.cpuMs)} of processor time, lnav ${seconds(lnav.cpuMs)}.`);
 }
 

@@ -77,15 +77,16 @@ export async function benchLogs(): Promise<void> {
 function judgePage(all: readonly Opened[], commandMs: number): void {
   const of = (value: (opened: Opened) => number): number => median(all.map(value));
   const wallMs = of((opened) => opened.wallMs);
+  const cpuMs = of((opened) => opened.cpuMs);
   const memoryMb = of((opened) => opened.memoryMb);
   judgeRatio(
     "three logs in the page",
-    [wallMs, "ms"],
+    [wallMs, "ms", cpuMs],
     [commandMs, "the command"],
     ["≤", LIMITS.timesCommand],
   );
   judgeAmount("three logs in the page: added memory", [memoryMb, "MB"], ["≤", LIMITS.memoryMb]);
-  const cpu = seconds(of(({ cpuMs }) => cpuMs));
+  const cpu = seconds(cpuMs);
   const still = seconds(of(({ stillMs }) => stillMs));
   console.log(`\nLogs in the page: ${cpu} of processor time, at most ${still} without a frame.`);
 }

@@ -3,6 +3,7 @@ import { type ChildProcess, fork, spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
 import type { Answer, ExporterRequest, Sent } from "./exporter-requests.ts";
+import { NODES } from "./stream.ts";
 
 export interface Exporter {
   readonly url: string;
@@ -10,8 +11,8 @@ export interface Exporter {
   close(): void;
 }
 
-export async function startExporter(): Promise<Exporter> {
-  const child = fork(fileURLToPath(new URL("exporter.js", import.meta.url)));
+export async function startExporter(members = NODES.length): Promise<Exporter> {
+  const child = fork(fileURLToPath(new URL("exporter.js", import.meta.url)), [`${members}`]);
   const over = ended(child);
   const next = async (): Promise<Answer> => {
     const [answer] = (await Promise.race([once(child, "message"), over])) as [Answer];

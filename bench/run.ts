@@ -1,9 +1,4 @@
-/**
- * `npm run bench`: every figure beside a peer or a bare limit. Each benchmark has a process of its
- * own, so that one that crashes takes its browsers with it and the others still run.
- */
-import { fork } from "node:child_process";
-import { once } from "node:events";
+/** `npm run bench`: every figure beside a peer or a bare limit, or beside another commit's. */
 import { writeFileSync } from "node:fs";
 import { availableParallelism, cpus, loadavg, totalmem } from "node:os";
 import { fileURLToPath } from "node:url";
@@ -14,7 +9,7 @@ import { benchEtcdPuts } from "./etcd-puts.ts";
 import { benchEveryday } from "./everyday.ts";
 import { benchExporterCost } from "./exporter-cost.ts";
 import { servePages } from "./pages-server.ts";
-import { closeWithUs, startCommand, startExporter } from "./processes.ts";
+import { startCommand, startExporter } from "./processes.ts";
 import { benchFollow } from "./follow.ts";
 import { benchFlood } from "./flood.ts";
 import { benchFanOut } from "./relay-fan-out.ts";
@@ -32,8 +27,10 @@ import { benchToPicture } from "./to-picture.ts";
 import { benchOneFile } from "./one-file.ts";
 import { benchWeight } from "./weight.ts";
 import { openChromium } from "./chromium.ts";
-import { type Result, results } from "./targets.ts";
-import { formatResults, isFailure, verdictOf } from "./verdicts.ts";
+import { results } from "./targets.ts";
+import { findCommit } from "./other-commit.ts";
+import { BESIDE_PEERS, type Plan, againstCommit } from "./plans.ts";
+import { type Outcome, type Row, formatResults, isFailure } from "./verdicts.ts";
 import { FORM } from "./form.ts";
 import type { Sites } from "./viewer.ts";
 
@@ -65,7 +62,16 @@ const ALIASES = new Map([
   ["tape", "timeline"],
   ["diagram", "sequence"],
 ]);
-const REPORT = fileURLToPath(new URL(`../../bench-${FORM}.md`, import.meta.url));
+/** These import the code that they measure. The others drive the built product. */
+const BUNDLE_SOURCES = new Set([
+  "one-file",
+  "etcd-puts",
+  "time",
+  "drawing",
+  "timeline",
+  "sequence",
+  "simulation",
+]);
 
 async function startPages(): Promise<string> {
   return (await servePages(fileURLToPath(new URL("../pages", import.meta.url)))).url;
@@ -84,16 +90,7 @@ async function runOne(name: string): Promise<number> {
   return 0;
 }
 
-async function runInChild(name: string): Promise<readonly Result[] | "crashed"> {
-  const child = fork(fileURLToPath(import.meta.url), [name, `--${FORM}`]);
-  closeWithUs(child);
-  const received: Result[] = [];
-  child.on("message", (all: Result[]) => received.push(...all));
-  const [code] = (await once(child, "close")) as [number | null];
-  return code === 0 && received.length > 0 ? received : "crashed";
-}
-
-async function describeMachine(): Promise<string> {
+async function describeMachine({ title }: Plan): Promise<string> {
   const load = loadavg()[0]?.toFixed(2);
   const chromium = await openChromium({ uncapped: false });
   await chromium.close();
@@ -101,36 +98,54 @@ async function describeMachine(): Promise<string> {
     `Raftglass ${version} on ${cpus()[0]?.model}, ${availableParallelism()} cores, ` +
     `${(totalmem() / 2 ** 30).toFixed(0)} GB of memory, Node ${process.versions.node}, ` +
     `Chromium ${chromium.version.split("/").at(-1)}.\n` +
-    `The ${FORM} form, with a load of ${load} at the start.`
+    `${title}, with a load of ${load} at the start.`
   );
 }
 
-async function runAll(names: readonly string[]): Promise<number> {
+async function runAll(names: readonly string[], plan: Plan): Promise<number> {
   const began = performance.now();
-  const machine = await describeMachine();
-  const byBench = new Map<string, readonly Result[] | "crashed">();
-  const report = (): string => `${machine}\n\n${formatResults(byBench)}\n`;
-  const failed: string[] = [];
-  const crashed: string[] = [];
+  const machine = await describeMachine(plan);
+  const byBench = new Map<string, Outcome>();
+  const report = (): string => `${machine}\n\n${formatResults(plan.columns, byBench)}\n`;
   for (const name of names) {
     const before = performance.now();
-    const outcome = await runInChild(name);
-    if (outcome === "crashed") crashed.push(name);
-    else if (outcome.some((result) => isFailure(verdictOf(name, result)))) failed.push(name);
-    byBench.set(name, outcome);
-    // A run that is interrupted keeps what it has measured.
-    writeFileSync(REPORT, report());
+    for await (const outcome of plan.run(name)) {
+      byBench.set(name, outcome);
+      // A run that is interrupted keeps what it has measured.
+      writeFileSync(plan.report, report());
+    }
     console.log(`\n${name} took ${((performance.now() - before) / 1_000).toFixed(0)} s.`);
   }
-  console.log(`\n## Results\n\n${report()}\nSaved in ${REPORT}.`);
+  console.log(`\n## Results\n\n${report()}\nSaved in ${plan.report}.`);
+  const namesWith = (test: (row: Row) => boolean): string[] =>
+    [...byBench].filter(([, rows]) => rows !== "crashed" && rows.some(test)).map(([name]) => name);
+  const failed = namesWith(({ verdict }) => isFailure(verdict));
+  const unclear = namesWith(({ verdict }) => verdict === "unclear");
+  const crashed = names.filter((name) => byBench.get(name) === "crashed");
   const minutes = ((performance.now() - began) / 60_000).toFixed(1);
   console.log(`\n${names.length - crashed.length} of ${names.length} ran, in ${minutes} minutes.`);
   if (crashed.length > 0) console.log(`CRASHED: ${crashed.join(", ")}.`);
   if (FORM === "tiny") console.log("At this size the figures mean nothing.");
-  else if (failed.length > 0) console.log(`A limit is BROKEN or missing in ${failed.join(", ")}.`);
-  else if (crashed.length === 0) console.log("Every limit holds.");
-  // The short form has too few runs to fail by its figures.
-  return crashed.length > 0 || (FORM === "full" && failed.length > 0) ? 1 : 0;
+  else if (failed.length > 0) console.log(`FAILED: ${failed.join(", ")}.`);
+  else if (unclear.length > 0) console.log(`Still UNCLEAR: ${unclear.join(", ")}.`);
+  else if (crashed.length === 0) console.log("Nothing failed.");
+  return crashed.length > 0 || (plan.failsByFigures && failed.length > 0) ? 1 : 0;
+}
+
+function refuse(...lines: readonly string[]): never {
+  console.error(lines.join("\n"));
+  process.exit(2);
+}
+
+function planAgainst(commit: string, names: readonly string[]): Plan {
+  const hash = findCommit(commit) ?? refuse(`--against needs a commit, and "${commit}" is none.`);
+  const bundling = names.filter((name) => BUNDLE_SOURCES.has(name));
+  try {
+    return againstCommit(hash, bundling.length > 0);
+  } catch (error) {
+    const hint = `If it lacks what the benchmarks import, leave out ${bundling.join(", ")}.`;
+    return refuse(`${commit} can't be built. ${String(error)}`, bundling.length > 0 ? hint : "");
+  }
 }
 
 // Browsers and servers are ended by the listeners of "exit", which a signal alone would skip.
@@ -139,15 +154,18 @@ process.once("SIGTERM", () => process.exit(143));
 process.once("SIGHUP", () => process.exit(129));
 
 const known = Object.keys(BENCHES);
-const named = process.argv
-  .slice(2)
-  .filter((word) => word !== `--${FORM}`)
-  .map((name) => ALIASES.get(name) ?? name);
+const words = process.argv.slice(2).filter((word) => word !== `--${FORM}`);
+const againstAt = words.indexOf("--against");
+const against = againstAt === -1 ? undefined : (words.splice(againstAt, 2)[1] ?? "");
+const named = words.length > 0 ? words.map((name) => ALIASES.get(name) ?? name) : known;
 const unknown = named.find((name) => !known.includes(name));
 if (unknown !== undefined) {
-  console.error(`There is no bench ${unknown}. There are ${known.join(", ")}.`);
-  console.error("Either --short or --tiny makes them quicker.");
-  process.exit(2);
+  refuse(
+    `There is no bench ${unknown}. There are ${known.join(", ")}.`,
+    "Either --short or --tiny makes them quicker, and --against COMMIT looks for slowdowns.",
+  );
 }
 const isForked = process.send !== undefined;
-process.exit(await (isForked ? runOne(named[0] ?? "") : runAll(named.length > 0 ? named : known)));
+if (isForked) process.exit(await runOne(named[0] ?? ""));
+const chosen = against === undefined ? BESIDE_PEERS : planAgainst(against, named);
+process.exit(await runAll(named, chosen));

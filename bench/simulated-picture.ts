@@ -23,6 +23,7 @@ const SIZES = [
 const PACES: readonly PaceName[] = sized({
   tiny: ["paper"],
   short: ["paper"],
+  round: ["paper", "classroom"],
   full: ["paper", "classroom"],
 });
 /** Of what time has passed, and of the frames that five nodes have. */

@@ -1,14 +1,25 @@
 /**
- * The messages of the benchmarks' exporter: five nodes, in the dialect of pfsd, empty fields
- * included.
+ * The messages of the benchmarks' exporter: five nodes unless it is asked for more, in the dialect
+ * of pfsd, empty fields included.
  */
 const NO_NODE = { uuid: "", commonName: "", state: "", addr: "" };
 const NO_EVENT = { source: "", target: "", details: "" };
 
-export const NODES = [1, 2, 3, 4, 5].map((number) => ({
-  uuid: `0c66f5e${number}-3b31-46a0-b259-bb3c8f998cda`,
-  name: `node-${number}`,
-}));
+interface Member {
+  readonly uuid: string;
+  readonly name: string;
+}
+
+function memberAt(index: number): Member {
+  const uuid = `0${(0xc_66_f5_e1 + index).toString(16)}-3b31-46a0-b259-bb3c8f998cda`;
+  return { uuid, name: `node-${index + 1}` };
+}
+
+function membersOf(size: number): readonly Member[] {
+  return Array.from({ length: size }, (_, index) => memberAt(index));
+}
+
+export const NODES = membersOf(5);
 
 /** What a node was last said to be. */
 export interface AnnouncedNode {
@@ -17,8 +28,8 @@ export interface AnnouncedNode {
   readonly address: string;
 }
 
-export function stateText(): string {
-  const nodes = NODES.map(({ uuid, name }, index) => ({
+export function stateText(members = NODES.length): string {
+  const nodes = membersOf(members).map(({ uuid, name }, index) => ({
     uuid,
     commonName: name,
     state: index === 0 ? "current|leader" : "follower",
@@ -37,9 +48,9 @@ export function changeText(node: number, role: string, address: string): string 
 }
 
 /** Raft's traffic: the leader asks each follower in turn, and each answers. */
-export function eventText(number: number, word = "append-entries"): string {
+export function eventText(number: number, word = "append-entries", members = NODES.length): string {
   const leader = nodeAt(0).uuid;
-  const follower = nodeAt(1 + ((number >> 1) % 4)).uuid;
+  const follower = memberAt(1 + ((number >> 1) % (members - 1))).uuid;
   const isReply = number % 2 === 1;
   const source = isReply ? follower : leader;
   const target = isReply ? leader : follower;
@@ -48,10 +59,8 @@ export function eventText(number: number, word = "append-entries"): string {
   return JSON.stringify({ type: "event", data: { node: NO_NODE, event } });
 }
 
-export function nodeAt(index: number): (typeof NODES)[number] {
-  const node = NODES[index % NODES.length];
-  if (node === undefined) throw new Error("There are five nodes.");
-  return node;
+export function nodeAt(index: number): Member {
+  return memberAt(index % NODES.length);
 }
 
 /** A text frame of a WebSocket server: not masked, in one piece. */

@@ -22,6 +22,7 @@ const FOLDER = fileURLToPath(new URL("../../page/", import.meta.url));
 interface Measured {
   readonly firstMs: number;
   readonly openMs: number;
+  readonly cpuMs: number;
 }
 
 /** The page as it starts without a cluster, in a browser that has never seen it. */
@@ -32,14 +33,16 @@ async function measure(site: string, path: string, count: number): Promise<Measu
   await page.goto(site);
   await page.until(() => document.querySelector('input[type="file"]') !== null);
   await sleep(sized({ tiny: 200, full: 1_000 }));
+  const cpuBefore = chromium.cpuMs();
   await chooseFiles(page, [path]);
   await page.until(() => window.delays.length === 2);
+  const cpuMs = chromium.cpuMs() - cpuBefore;
   const [firstMs = Number.NaN, openMs = Number.NaN] = await page.evaluate(() => window.delays);
   const seeks = count === 0 ? [] : await seek(page, count);
   await page.close();
   if (count > 0) judgeDelay("seek by a click, p99", percentile(seeks, 0.99), SEEK_MS);
   await chromium.close();
-  return { firstMs, openMs };
+  return { firstMs, openMs, cpuMs };
 }
 
 /** Clicks on the timeline at places of chance; milliseconds to the frame that shows the instant. */
@@ -80,7 +83,12 @@ export async function benchTimePage(): Promise<void> {
       all.push(await measure(site.url, path, run === 0 ? sized({ tiny: 3, full: 100 }) : 0));
     }
     const of = (key: keyof Measured): number => median(all.map((each) => each[key]));
-    judgeRatio("open", [of("openMs"), "ms"], [median(bare), "parsing"], ["≤", OPEN_RATIO]);
+    judgeRatio(
+      "open",
+      [of("openMs"), "ms", of("cpuMs")],
+      [median(bare), "parsing"],
+      ["≤", OPEN_RATIO],
+    );
     console.log(`\nThe page drew the recording's first frame after ${whole(of("firstMs"))} ms.`);
   } finally {
     site.close();

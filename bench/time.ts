@@ -13,6 +13,7 @@ import { INITIAL_CAMERA, createSceneComposer } from "../src/core/picture/scene/i
 import { createEventLog } from "../src/core/stream/event-log/index.ts";
 import { type Session, createAppStore, Attachments } from "../src/app/store/index.ts";
 import { openPlayhead } from "../src/app/playback/index.ts";
+import { ownCpuMs } from "./command-cost.ts";
 import { HOUR_MS, MESSAGES, OPEN_RATIO, measureParsing, recordingOf } from "./million.ts";
 import { median, percentile, whole } from "./table.ts";
 import { judgeAmount, judgeRatio } from "./targets.ts";
@@ -128,19 +129,22 @@ async function fileOf(folder: string, text: string): Promise<Blob> {
   return openAsBlob(path);
 }
 
-/** Milliseconds: all of it shown, its first frame shown, and parsing alone. */
+/** Milliseconds: all of it shown, its processor time, its first frame shown, and parsing alone. */
 async function measured(file: Blob, text: string, runs: number) {
   const bare: number[] = [];
   const whole: number[] = [];
+  const cpu: number[] = [];
   const first: number[] = [];
   for (let run = 0; run < runs; run++) {
     bare.push(measureParsing(text));
     const began = performance.now();
+    const cpuBefore = ownCpuMs();
     const { firstMs } = await opened(file);
     whole.push(performance.now() - began);
+    cpu.push(ownCpuMs() - cpuBefore);
     first.push(firstMs);
   }
-  return { open: median(whole), first: median(first), bare: median(bare) };
+  return { open: median(whole), cpu: median(cpu), first: median(first), bare: median(bare) };
 }
 
 export async function benchTime(): Promise<void> {
@@ -172,8 +176,8 @@ async function benchIn(folder: string, runs: number): Promise<void> {
   seeks(all, 50);
   const seeking = seeks(all, SEEKS);
   const p99 = percentile(seeking, 0.99);
-  judgeRatio("open", [plain.open, "ms"], [plain.bare, "parsing"], ["≤", OPEN_RATIO]);
-  judgeRatio("open, if no text repeats", [own.open, "ms"], [own.bare, "parsing"]);
+  judgeRatio("open", [plain.open, "ms", plain.cpu], [plain.bare, "parsing"], ["≤", OPEN_RATIO]);
+  judgeRatio("open, if no text repeats", [own.open, "ms", own.cpu], [own.bare, "parsing"]);
   judgeRatio("seek, p99", [p99, "ms"], [plain.bare, "parsing"], ["≤", LIMITS.seekRatio]);
   judgeAmount("memory per message", [bytes, "bytes"], ["≤", LIMITS.bytes]);
   console.log(`\nThe recording's first frame was read after ${whole(plain.first)} ms.`);

@@ -1,49 +1,64 @@
 /** Holds results against their aims and limits, and formats the table that ends a run. */
 import { FORM } from "./form.ts";
-import { LIMITS } from "./limits.ts";
+import type { Slowdown } from "./slowdown.ts";
 import { type Result, type Target, formatNumber } from "./targets.ts";
 
-type RowVerdict = "ok" | "aim missed" | "limit broken" | "no limit" | "not judged";
+type RowVerdict = Slowdown["verdict"] | "aim missed" | "limit broken" | "not judged";
 
-function limitOf(bench: string, { what, limit }: Result): Target | undefined {
-  return limit ?? LIMITS[bench]?.[what];
+export interface Row {
+  readonly cells: readonly string[];
+  readonly verdict: RowVerdict;
 }
 
-function holds(value: number, [sign, bound]: Target): boolean {
+/** Of one benchmark. */
+export type Outcome = readonly Row[] | "crashed";
+
+export const RESULT_HEAD = ["what", "figure", "ratio", "aim", "limit"];
+
+export function holds(value: number, [sign, bound]: Target): boolean {
   const bySign = { "<": value < bound, "≤": value <= bound, "≥": value >= bound };
   return Number.isFinite(value) && bySign[sign];
 }
 
-export function verdictOf(bench: string, result: Result): RowVerdict {
-  const { value, aim } = result;
-  const limit = limitOf(bench, result);
-  if (value === undefined || FORM === "tiny") return "not judged";
-  if (limit === undefined) return "no limit";
-  if (!holds(value, limit)) return "limit broken";
-  return aim === undefined || holds(value, aim) ? "ok" : "aim missed";
+function verdictOf({ value, aim, limit }: Result): RowVerdict {
+  if (value === undefined) return "not judged";
+  if (limit !== undefined) return holds(value, limit) ? "ok" : "limit broken";
+  if (!Number.isFinite(value)) return "not measured";
+  if (aim === undefined) return "not judged";
+  return holds(value, aim) ? "ok" : "aim missed";
 }
 
-/** A row without a limit fails too, or renaming it would hide its regressions. */
 export function isFailure(verdict: RowVerdict): boolean {
-  return verdict === "limit broken" || verdict === "no limit";
+  return verdict === "limit broken" || verdict === "slower" || verdict === "not measured";
 }
 
-function cellsOf(bench: string, result: Result): readonly string[] {
-  const { what, figure, ratio, aim } = result;
-  const targets = [aim, limitOf(bench, result)].map((target) =>
-    target === undefined ? "" : `${target[0]} ${formatNumber(target[1])}`,
-  );
-  const verdict = verdictOf(bench, result);
-  return [what, figure, ratio, ...targets, isFailure(verdict) ? `**${verdict}**` : verdict];
+export function formatTarget(target: Target | undefined): string {
+  return target === undefined ? "" : `${target[0]} ${formatNumber(target[1])}`;
+}
+
+export function rowOf(result: Result): Row {
+  const { what, figure, ratio, aim, limit } = result;
+  const cells = [what, figure, ratio, formatTarget(aim), formatTarget(limit)];
+  return { cells, verdict: verdictOf(result) };
+}
+
+function formatVerdict(verdict: RowVerdict): string {
+  if (FORM === "tiny") return "not judged";
+  return isFailure(verdict) ? `**${verdict}**` : verdict;
 }
 
 /** The table is not padded, so that it fits into the README. */
-export function formatResults(byBench: ReadonlyMap<string, readonly Result[] | "crashed">): string {
+export function formatResults(
+  columns: readonly string[],
+  byBench: ReadonlyMap<string, Outcome>,
+): string {
   const rows = [...byBench].flatMap(([name, all]) =>
     all === "crashed"
-      ? [[`\`${name}\``, "", "", "", "", "", "**crashed**"]]
-      : all.map((result, row) => [row === 0 ? `\`${name}\`` : ""].concat(cellsOf(name, result))),
+      ? [[`\`${name}\``, ...columns.map(() => ""), "**crashed**"]]
+      : all.map(({ cells, verdict }, row) =>
+          [row === 0 ? `\`${name}\`` : ""].concat(cells, formatVerdict(verdict)),
+        ),
   );
-  const head = ["benchmark", "what", "figure", "ratio", "aim", "limit", "result"];
+  const head = ["benchmark", ...columns, "result"];
   return [head, head.map(() => "---"), ...rows].map((row) => `| ${row.join(" | ")} |`).join("\n");
 }

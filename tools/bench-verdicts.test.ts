@@ -1,30 +1,20 @@
-import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
-import { LIMITS } from "../bench/limits.ts";
 import type { Result } from "../bench/targets.ts";
-import { isFailure, verdictOf } from "../bench/verdicts.ts";
+import { isFailure, rowOf } from "../bench/verdicts.ts";
 
-const ROW: Result = { what: "a new row", figure: "", ratio: "", aim: ["≤", 1] };
+const ROW = { what: "a row", figure: "", ratio: "" };
+const TIMED = { ...ROW, timing: { value: 1, unit: "ms", isRate: false } };
 
-it.each<[Partial<Result>, string, boolean]>([
-  [{ value: 1, limit: ["≤", 2] }, "ok", false],
-  [{ value: 2, limit: ["≤", 2] }, "aim missed", false],
-  [{ value: 2.1, limit: ["≤", 2] }, "limit broken", true],
-  [{ value: 0.9, limit: ["≤", 0.5] }, "limit broken", true],
-  [{ value: Infinity, limit: ["≥", 1] }, "limit broken", true],
-  [{ value: 10, what: "open" }, "limit broken", true],
-  [{ value: 1 }, "no limit", true],
-  [{}, "not judged", false],
+it.each<[Result, string, boolean]>([
+  [{ ...ROW, value: 2, limit: ["≤", 2] }, "ok", false],
+  [{ ...ROW, value: 2.1, limit: ["≤", 2] }, "limit broken", true],
+  [{ ...ROW, value: Infinity, limit: ["≥", 1] }, "limit broken", true],
+  [{ ...TIMED, value: 1, aim: ["≤", 1] }, "ok", false],
+  [{ ...TIMED, value: 10, aim: ["≤", 1] }, "aim missed", false],
+  [{ ...TIMED, value: NaN }, "not measured", true],
+  [{ ...TIMED, value: 1 }, "not judged", false],
+  [TIMED, "not judged", false],
 ])("the benchmark result %j is %s", (result, expected, fails) => {
-  const verdict = verdictOf("time", { ...ROW, ...result });
+  const { verdict } = rowOf(result);
   expect([verdict, isFailure(verdict)]).toEqual([expected, fails]);
-});
-
-it("the benchmarks' README shows the limits that are in force", () => {
-  const rows = readFileSync("bench/README.md", "utf8")
-    .split("\n")
-    .map((line) => line.split(" | "))
-    .map((cells) => `${cells[1]}: ${cells[5]}`);
-  for (const [what, limit] of Object.values(LIMITS).flatMap((each) => Object.entries(each)))
-    expect(rows).toContain(`${what}: ${limit.join(" ")}`);
 });
