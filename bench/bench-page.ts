@@ -23,7 +23,7 @@ interface Evaluated {
   readonly exceptionDetails?: { readonly exception?: { readonly description?: string } };
 }
 
-export async function openPage(devtools: Devtools): Promise<BenchPage> {
+export async function openPage(devtools: Devtools, pixelRatio: number): Promise<BenchPage> {
   const context = await devtools.send<{ browserContextId: string }>("Target.createBrowserContext");
   const { targetId } = await devtools.send<{ targetId: string }>("Target.createTarget", {
     url: "about:blank",
@@ -35,7 +35,7 @@ export async function openPage(devtools: Devtools): Promise<BenchPage> {
     flatten: true,
   });
   const send = <T>(method: string, params?: object) => devtools.send<T>(method, params, sessionId);
-  const metrics = { ...SIZE, deviceScaleFactor: 1, mobile: false };
+  const metrics = { ...SIZE, deviceScaleFactor: pixelRatio, mobile: false };
   await send("Emulation.setDeviceMetricsOverride", metrics);
   await send("Page.enable");
   await send("Runtime.enable");

@@ -1,5 +1,5 @@
 /** The DevTools protocol: commands with answers, over one WebSocket for all pages. */
-import { once } from "node:events";
+import { EventEmitter, once } from "node:events";
 import { WebSocket } from "ws";
 
 export interface Devtools {
@@ -7,6 +7,8 @@ export interface Devtools {
   send<T = unknown>(method: string, params?: object, session?: string): Promise<T>;
   /** Calls with every exception that a page did not catch. */
   onFailure(session: string, listener: (words: string) => void): void;
+  /** Waits for the browser's next event of this name, and returns its parameters. */
+  next<T>(method: string): Promise<T>;
   close(): void;
 }
 
@@ -35,6 +37,7 @@ export async function connect(address: string): Promise<Devtools> {
   const socket = new WebSocket(address, { perMessageDeflate: false, maxPayload: 2 ** 28 });
   const pending = new Map<number, Pending>();
   const failures = new Map<string, (words: string) => void>();
+  const events = new EventEmitter();
   let last = 0;
   socket.on("message", (data: Buffer) => {
     const { id, result, error, method, sessionId, params } = JSON.parse(
@@ -44,6 +47,7 @@ export async function connect(address: string): Promise<Devtools> {
     if (id !== undefined) pending.delete(id);
     if (error !== undefined) asked?.reject(new Error(error.message));
     else asked?.resolve(result);
+    if (method !== undefined) events.emit(method, params);
     if (method === "Runtime.exceptionThrown" && sessionId !== undefined) {
       failures.get(sessionId)?.(params?.exceptionDetails?.exception?.description ?? "unknown");
     }
@@ -71,6 +75,11 @@ export async function connect(address: string): Promise<Devtools> {
         socket.send(JSON.stringify({ id: last, method, params, sessionId }));
       }),
     onFailure: (session, listener) => void failures.set(session, listener),
+    async next<T>(method: string) {
+      const signal = AbortSignal.timeout(PATIENCE_MS);
+      const [params] = (await once(events, method, { signal })) as [T];
+      return params;
+    },
     close: () => socket.close(),
   };
 }

@@ -1,6 +1,8 @@
 /**
- * Measures frames a second on a slow laptop: the demo's election and a drag, with the processor
- * throttled. Beside them force-graph, with the same stream and the same moves of the pointer.
+ * Measures the demo's election and a drag with the main thread throttled: the frames that reach the
+ * screen, and how long that thread is busy. The throttle spares the compositor, so frames alone
+ * would flatter a page that leaves its animations to it. Beside them force-graph, with the same
+ * stream and the same moves of the pointer.
  */
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -17,6 +19,7 @@ type Scene = "election" | "drag";
 type Viewer = "ours" | "peer";
 
 const SLOWDOWN = sized({ tiny: 1, full: 4 });
+const PIXEL_RATIOS = sized({ tiny: [1], full: [1, 2] });
 const LEAST_SHARE = 0.8;
 const WARM_UP_MS = sized({ tiny: 0, full: 3_000 });
 /** Covers the crash, the election and the new leader's first heartbeats. */
@@ -35,12 +38,14 @@ async function findLeader(exporter: string): Promise<string | undefined> {
     ?.uuid;
 }
 
-/** Runs in the page. */
-async function countFramesPerSecond(ms: number): Promise<number> {
-  const began = performance.now();
-  let frames = 0;
-  for (; performance.now() - began < ms; frames++) await new Promise(requestAnimationFrame);
-  return (frames * 1_000) / (performance.now() - began);
+/** The browser's clock and the main thread's time in tasks so far, both in seconds. */
+async function readClocks(page: BenchPage): Promise<{ now: number; busy: number }> {
+  const { metrics } = await page.send<{ metrics: readonly { name: string; value: number }[] }>(
+    "Performance.getMetrics",
+  );
+  const valueOf = (metric: string): number =>
+    metrics.find(({ name }) => name === metric)?.value ?? NaN;
+  return { now: valueOf("Timestamp"), busy: valueOf("TaskDuration") };
 }
 
 /** Runs in the page. The peer puts the node to be dragged in the middle. */
@@ -77,7 +82,8 @@ async function crashLeader(demo: string): Promise<void> {
 }
 
 interface Measured {
-  readonly perSecond: number;
+  readonly framesPerSecond: number;
+  readonly busyMsPerSecond: number;
   /** Whether the leader changed, or the node followed the pointer. */
   readonly hasHappened: boolean;
 }
@@ -87,13 +93,14 @@ async function measure(
   chromium: MeasuredBrowser,
   pages: string,
   scene: Scene,
+  pixelRatio: number,
   who: Viewer,
 ): Promise<Measured> {
   const options = ["--no-chaos", "--export-port", "0", "--allow-origin", pages];
   const demo = await startCommand("demo", ...options);
   const { exporter = "" } = demo;
   const leader = (await findLeader(exporter)) ?? "";
-  const page = await chromium.newPage();
+  const page = await chromium.newPage(pixelRatio);
   if (who === "ours") {
     // Only a first visit makes the offline copy.
     await page.goto(`${demo.url}?offline=off`);
@@ -107,35 +114,59 @@ async function measure(
   const from = await page.evaluate(pointAt, leader);
   if (scene === "drag")
     await page.send("Input.dispatchMouseEvent", { type: "mouseMoved", ...from });
+  await page.send("Performance.enable");
+  const trace = await chromium.traceFrames();
   await page.send("Emulation.setCPUThrottlingRate", { rate: SLOWDOWN });
-  const [perSecond] = await Promise.all([
-    page.evaluate(countFramesPerSecond, WATCHED_MS),
+  const before = await readClocks(page);
+  await Promise.all([
+    sleep(WATCHED_MS),
     scene === "drag" ? dragAround(page, from) : crashLeader(demo.url),
   ]);
+  const after = await readClocks(page);
+  await page.send("Emulation.setCPUThrottlingRate", { rate: 1 });
   const hasDragged =
     who === "ours"
       ? (await page.evaluate(pointAt, leader)).x !== from.x
       : await page.evaluate(() => document.querySelector("[data-dragged]") !== null);
   const hasElected = ((await findLeader(exporter)) ?? leader) !== leader;
+  const frames = (await trace.stop()).filter((at) => at >= before.now && at < after.now);
   await page.close();
   demo.close();
-  return { perSecond, hasHappened: scene === "drag" ? hasDragged : hasElected };
+  const seconds = after.now - before.now;
+  return {
+    framesPerSecond: frames.length / seconds,
+    busyMsPerSecond: (1_000 * (after.busy - before.busy)) / seconds,
+    hasHappened: scene === "drag" ? hasDragged : hasElected,
+  };
+}
+
+function judgeRuns(what: string, runs: readonly Record<Viewer, Measured>[]): void {
+  const frames = (who: Viewer): number => median(runs.map((run) => run[who].framesPerSecond));
+  const busy = (who: Viewer): number => median(runs.map((run) => run[who].busyMsPerSecond));
+  judgeRatio(
+    `${what}: shown, compositor not slowed`,
+    [frames("ours"), "frames/s"],
+    [frames("peer"), "force-graph"],
+    ["≥", LEAST_SHARE],
+  );
+  judgeRatio(`${what}: main thread busy`, [busy("ours"), "ms/s"], [busy("peer"), "force-graph"]);
 }
 
 export async function benchThrottled(pages: string): Promise<void> {
   const chromium = await openChromium({ uncapped: false });
   for (const scene of ["election", "drag"] as const) {
-    const runs: Record<Viewer, Measured>[] = [];
-    for (let run = 0; run < sized({ tiny: 1, short: 1, full: 3 }); run++) {
-      const ours = await measure(chromium, pages, scene, "ours");
-      runs.push({ ours, peer: await measure(chromium, pages, scene, "peer") });
+    const checks: boolean[] = [];
+    for (const pixelRatio of PIXEL_RATIOS) {
+      const runs: Record<Viewer, Measured>[] = [];
+      for (let run = 0; run < sized({ tiny: 1, short: 1, full: 3 }); run++) {
+        const ours = await measure(chromium, pages, scene, pixelRatio, "ours");
+        const peer = await measure(chromium, pages, scene, pixelRatio, "peer");
+        runs.push({ ours, peer });
+        checks.push(ours.hasHappened && peer.hasHappened);
+      }
+      judgeRuns(`${scene}, pixel ratio ${pixelRatio}`, runs);
     }
-    const of = (who: Viewer): number => median(runs.map((run) => run[who].perSecond));
-    judgeRatio(scene, [of("ours"), "frames/s"], [of("peer"), "force-graph"], ["≥", LEAST_SHARE]);
-    judgeChecks(
-      `the ${scene} took place`,
-      runs.map(({ ours, peer }) => ours.hasHappened && peer.hasHappened),
-    );
+    judgeChecks(`the ${scene} took place`, checks);
   }
   await chromium.close();
 }
