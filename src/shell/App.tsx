@@ -58,7 +58,6 @@ export function App({ store, actions, mountStage, now }: AppProps) {
 function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
   const actions = useActions();
   const stageOnly = useAppStore((state) => state.stageOnly);
-  const announcement = useAppStore((state) => state.announcement);
   const hasLesson = useAppStore((state) => state.lesson !== undefined);
   const { isEmbedded } = readAddress();
   const screen = useAppStore((state) => selectScreen(state, isEmbedded));
@@ -96,10 +95,18 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
       <OpeningNotice />
       {panes !== undefined && <SideBySide panes={panes} />}
       <PageError screen={screen} />
-      <div className="hidden" role="status" aria-label={pageText.announcements}>
-        {announcement}
-      </div>
+      <Announcement />
     </>
+  );
+}
+
+/** What a screen reader is told. It is apart, so that news doesn't render the whole page again. */
+function Announcement() {
+  const announcement = useAppStore((state) => state.announcement);
+  return (
+    <div className="hidden" role="status" aria-label={pageText.announcements}>
+      {announcement}
+    </div>
   );
 }
 
