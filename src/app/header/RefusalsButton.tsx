@@ -26,7 +26,7 @@ export function RefusalsButton() {
       onClick={show}
     >
       <Icon name="warning" />
-      <span>{label}</span>
+      <span className="refusals-label">{label}</span>
     </Button>
   );
 }

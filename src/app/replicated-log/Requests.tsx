@@ -9,7 +9,7 @@ import { useAppStore, usePage } from "../ui/page/index.ts";
 import "./requests.css";
 
 /** This ignores the playhead, so that seeking doesn't make the table come and go. */
-function hasRequests({ session, demo }: AppState): boolean {
+export function hasRequests({ session, demo }: AppState): boolean {
   return (
     demo !== undefined ||
     (session !== undefined && requestsOf(session.journal.observer.cluster).length > 0)
@@ -18,10 +18,8 @@ function hasRequests({ session, demo }: AppState): boolean {
 
 export function Requests() {
   const { store } = usePage();
-  const isShown = useAppStore(hasRequests);
   const requests = useAppStore(useShallow((state) => requestsOf(reportsInView(state))));
   const send = useAppStore(({ demo, slowMotion }) => (slowMotion ? undefined : demo?.send));
-  if (!isShown) return null;
   return (
     <div className="log-requests">
       <RequestTable
