@@ -1,8 +1,11 @@
 /** The graph of the demo, beside the truth of its simulation. */
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { FakeCanvas, FakeImageData } from "../../tests/support/app/fake-canvas.ts";
 import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
 import { simulatedPage } from "../../tests/support/app/split-fixture.ts";
 import { timeoutOf } from "../classroom/core/simulation/world/host.ts";
+import { ScenePainter } from "../app/graph/paint/index.ts";
+import { backdropKey } from "../app/graph/stage/backdrop-key.ts";
 import { stageSession } from "../app/graph/stage/staged-session.ts";
 import { createLayout } from "../core/picture/layout/index.ts";
 import { composeTimers } from "../core/picture/scene/compose-timers.ts";
@@ -47,6 +50,37 @@ test("each ring shows the time that its member really has left", { tags: "long" 
   }
   expect(shortestInSplit).toBeGreaterThan(90);
   expect(shortestInSplit).toBeLessThan(Infinity);
+});
+
+test("a scene whose key is unchanged has the same pixels", { tags: "long" }, () => {
+  vi.stubGlobal("ImageData", FakeImageData);
+  vi.stubGlobal("Path2D", String);
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const { app, environment } = watchDemo(5, 1);
+  vi.stubGlobal("document", { createElement: () => new FakeCanvas() });
+  const { session } = app.store.getState();
+  if (session === undefined) throw new Error("there is no session");
+  const viewport = createViewport(() => true);
+  const staged = stageSession(session, { layout: createLayout(), viewport });
+  const canvas = new FakeCanvas();
+  const painter = new ScenePainter(canvas as unknown as HTMLCanvasElement);
+  painter.resize(SURROUNDINGS.size.width, SURROUNDINGS.size.height, 0.5);
+  let before: { key: string | undefined; pixels: Buffer } | undefined;
+  const sparedPaints: boolean[] = [];
+  // A write, a crash and an election.
+  for (let ms = 0; ms < 12_000; ms += 40) {
+    environment.pass(40);
+    const state = { ...app.store.getState(), cluster: session.journal.observer.cluster };
+    const { scene, backdropChanged } = staged.compose(state, SURROUNDINGS, Infinity);
+    if (!backdropChanged) continue;
+    painter.paint(scene, true, true);
+    const key = backdropKey(scene);
+    const pixels = Buffer.from(canvas.pixels.slice().buffer);
+    if (key !== undefined && key === before?.key) sparedPaints.push(pixels.equals(before.pixels));
+    before = { key, pixels };
+  }
+  expect(sparedPaints.length).toBeGreaterThan(5);
+  expect(sparedPaints).not.toContain(false);
 });
 
 test("a reported cut is drawn at once and without a break, before any sentence names it", () => {
