@@ -1,4 +1,5 @@
 //! Reports what a Raft program does to Raftglass. Copy this file into yours.
+//! It compiles with Rust 1.63 or later.
 //!
 //! No call waits, fails or panics: if lines come faster than they are written, or nobody listens,
 //! they are dropped and counted.
@@ -148,8 +149,9 @@ fn write(target: &str, queue: &Receiver<String>, dropped: &AtomicU64) {
 
 fn connect(target: &str) -> Option<Box<dyn Write>> {
     if target == "-" { return Some(Box::new(stdout())); }
-    let Some(address) = target.strip_prefix("tcp:") else {
-        return File::create(target).ok().map(|file| Box::new(file) as Box<dyn Write>);
+    let address = match target.strip_prefix("tcp:") {
+        Some(address) => address,
+        None => return File::create(target).ok().map(|file| Box::new(file) as Box<dyn Write>),
     };
     let address = address.to_socket_addrs().ok()?.next()?;
     let stream = TcpStream::connect_timeout(&address, Duration::from_secs(1)).ok()?;
