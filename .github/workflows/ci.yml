@@ -4,23 +4,27 @@ on:
   push:
     branches: [main]
   pull_request:
+  # These two run all tests: every Monday, and on request.
+  schedule:
+    - cron: "17 3 * * 1"
+  workflow_dispatch:
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
   linux:
-    name: All tests on Linux
+    name: Tests on Linux
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     # .ci/run installs Debian's browsers and servers, which needs root. The runner itself is Ubuntu,
     # whose packages differ, and its user is not root.
     container:
-      image: node:20-bookworm
+      image: node:24-bookworm
       # The init process reaps the servers that tests kill. Browsers need the shared memory.
       options: --init --shm-size=2g
     steps:
@@ -30,7 +34,10 @@ jobs:
       # The checks of installing clone the checkout, which Git refuses if another user owns it.
       - name: Take ownership of the checkout and the home folder
         run: chown -R root:root "$GITHUB_WORKSPACE" "$HOME"
-      - run: bash .ci/run
+      - if: github.event_name == 'push' || github.event_name == 'pull_request'
+        run: bash .ci/run
+      - if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: bash .ci/run --all
 
   quick:
     name: Quick tests on ${{ matrix.os }}
