@@ -9,6 +9,7 @@ import {
   createExporterPage,
 } from "./src/app/share/page-file.ts";
 import { exporterFiles } from "./tools/exporter-files.ts";
+import { licenseTexts } from "./tools/license-texts.ts";
 import { offlineFiles } from "./tools/offline-files.ts";
 
 /**
@@ -54,6 +55,8 @@ const classroomFile: Plugin = {
   },
 };
 
+const LICENSES = "licenses.md";
+
 /** How long a plugin took is no warning. */
 const QUIET = { bundlerTimings: false };
 
@@ -64,6 +67,7 @@ export default defineConfig({
     react(),
     policyInPage,
     executableProgram,
+    licenseTexts(LICENSES),
     offlineFiles("src/app/offline/service-worker.ts"),
     classroomFile,
     exporterFiles(createExporterPage),
@@ -121,7 +125,7 @@ export default defineConfig({
     assetsInlineLimit: 0,
     reportCompressedSize: false,
     // Of the packages that are bundled: their licences ask for it.
-    license: { fileName: "licenses.md" },
+    license: { fileName: LICENSES },
     rolldownOptions: { checks: QUIET },
   },
   // As modules, workers load the decompressors only when a file needs them.

@@ -27,6 +27,8 @@ const PACKED = [
 ];
 /** What npm runs on the machine of whoever installs the package. */
 const INSTALL_SCRIPTS = new Set(["preinstall", "install", "postinstall"]);
+/** The full text of every licence that we bundle has these words. A mere name or link doesn't. */
+const DISCLAIMER = /\bAS\s+IS\b/;
 const WAIT_MS = 180_000;
 
 if (!existsSync(join(ROOT, "dist/server/cli.js")) || !existsSync(join(ROOT, "dist/page"))) {
@@ -86,6 +88,16 @@ for (const file of [about.types, "clients/export-api/schema.json", "samples/expo
 }
 const bundled = ["page", "server"].flatMap((part) => {
   const text = readFileSync(join(installed, "dist", part, "licenses.md"), "utf8");
+  const withoutTerms = text
+    .split(/^## (?=\S+ - \d)/m)
+    .slice(1)
+    .filter((entry) => !DISCLAIMER.test(entry))
+    .map((entry) => entry.split("\n")[0]);
+  assert.deepEqual(
+    withoutTerms,
+    [],
+    `the ${part} has each licence's text (tools/license-texts.ts)`,
+  );
   // A package may have two: "(MIT AND Zlib)".
   return Array.from(text.matchAll(/^## .+? \((.+)\)$/gm), ([, license]) =>
     license.replace(/[()]/g, "").split(" AND "),
