@@ -4,14 +4,13 @@ import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { etcdLine } from "../../tests/support/app/logs-fixture.ts";
-import { runCommand } from "../../tests/support/server/run-command.ts";
+import { runCommand, unwrapped } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 
 const outage = (name: string): string =>
   fileURLToPath(new URL(`../../tests/fixtures/logs/outages/${name}`, import.meta.url));
 const printed = async (...words: readonly string[]): Promise<string> =>
   (await runCommand(["history", ...words])).out;
-const unwrapped = (text: string): string => text.replace(/\s+/g, " ");
 const piped = (text: string, ...flags: readonly string[]) =>
   runCommand(["history", "-", ...flags], { input: Readable.from([text]) });
 

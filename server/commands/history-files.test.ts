@@ -5,7 +5,12 @@ import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { needsSymlinks } from "../../tests/support/server/platform.ts";
-import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import {
+  addressIn,
+  runCommand,
+  startCommand,
+  unwrapped,
+} from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 
 const LOGS = fileURLToPath(new URL("../../tests/fixtures/logs", import.meta.url));
@@ -50,7 +55,9 @@ describe("a folder", () => {
         `${folder}/pipe was skipped. It is a pipe, a socket or a device.`,
         `${folder}/up was skipped. It is a link to a folder around this one.`,
       ]);
-      expect((await runCommand(["history", folder])).out).toContain("gone.log was skipped.");
+      expect(unwrapped((await runCommand(["history", folder])).out)).toContain(
+        "gone.log was skipped.",
+      );
       expect((await runCommand(["check", folder, "--json"])).out).toContain(
         '"notes":["gone.log was',
       );

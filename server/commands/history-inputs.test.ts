@@ -8,7 +8,7 @@ import { gunzipSync, gzipSync } from "node:zlib";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { type WebSocket, WebSocketServer } from "ws";
 import { startRefusingServer } from "../../tests/support/server/refusing-server.ts";
-import { runCommand, startCommand } from "../../tests/support/server/run-command.ts";
+import { runCommand, startCommand, unwrapped } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { keepAlive } from "../../tests/support/core/messages.ts";
 import { encode } from "../../src/core/stream/protocol/index.ts";
@@ -285,7 +285,7 @@ describe("logs", () => {
     writeFileSync(join(folder, name), bytes);
     const { code, out, err } = await runCommand(["history", folder]);
     expect([code, out]).toEqual([0, expect.stringContaining("etcd-b, term 3")]);
-    expect(out).toContain(`${name} was skipped.`);
+    expect(unwrapped(out)).toContain(`${name} was skipped.`);
     expect(err).toContain(`${name} was skipped.`);
     expect((await runCommand(["history", join(folder, name)])).code).toBe(1);
   });

@@ -62,8 +62,8 @@ export function startServer({
 }
 
 /** A folder that vanishes with the test. */
-export async function freeFolder(): Promise<string> {
-  const folder = await mkdtemp(join(tmpdir(), "raftglass-cluster-"));
+export async function freeFolder(parent: string = tmpdir()): Promise<string> {
+  const folder = await mkdtemp(join(parent, "raftglass-cluster-"));
   onTestFinished(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
   return folder;
 }

@@ -32,7 +32,8 @@ export interface SshdOptions {
 
 /** `steady` and `flaky` let us in, `locked` wants a password, and `absent` has no sshd. */
 export async function startSshd(options: SshdOptions = {}): Promise<SshHosts> {
-  const folder = await freeFolder();
+  // The path of ssh's control socket must be under about 90 bytes, and TMPDIR may be longer.
+  const folder = await freeFolder("/tmp");
   const at = (name: string): string => join(folder, name);
   const [port = 0, flakyPort = 0, closedPort = 0] = await freePorts(3);
   for (const name of ["home", "bin", "busybox"]) mkdirSync(at(name));

@@ -59,6 +59,11 @@ export async function runCommand(
   return { code, out: running.out.join("\n"), err: running.err.join("\n") };
 }
 
+/** The output as one line. Where it wraps depends on the length of the paths in it. */
+export function unwrapped(output: string): string {
+  return output.replaceAll(/\s+/g, " ");
+}
+
 /** The first address of that scheme in the line. */
 export function addressIn(line: string, scheme: string): string {
   return new RegExp(`${scheme}://\\S+`).exec(line)?.[0] ?? "";
