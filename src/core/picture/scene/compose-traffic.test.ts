@@ -60,6 +60,13 @@ describe("an arrow", () => {
     ]);
   });
 
+  it("gets its colour back when time goes backwards, though no message lies in between", () => {
+    const { send, arrowsAt } = cluster();
+    send(0, "a", "b");
+    expect(arrowsAt(20_000)).toEqual(["a → b unused"]);
+    expect(arrowsAt(5_000)).toEqual(["a → b heartbeat 1.5"]);
+  });
+
   it("turns grey at once when one of its nodes goes down, unless it is used again", () => {
     const { call, send, become, arrowsAt } = cluster();
     call(0);

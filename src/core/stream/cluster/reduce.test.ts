@@ -36,6 +36,18 @@ function statesOf(cluster: Cluster): Record<string, string> {
   return Object.fromEntries([...cluster.nodes].map(([uuid, node]) => [uuid, words(node)]));
 }
 
+it("dates the lack of a majority from its beginning, until the majority is back", () => {
+  const messages = [
+    state(...["a", "b", "c"].map((uuid) => ({ uuid, state: "follower" }))),
+    update({ uuid: "b", state: "inactive" }),
+    update({ uuid: "c", state: "inactive" }),
+    update({ uuid: "a", state: "candidate" }),
+    update({ uuid: "b", state: "follower" }),
+  ];
+  const since = messages.map((_, at) => after(messages.slice(0, at + 1)).noMajoritySince);
+  expect(since).toEqual([undefined, undefined, 2, 2, undefined]);
+});
+
 describe("state replaces the membership", () => {
   it("drops the nodes that are absent from it, ghosts too", () => {
     const cluster = after([
