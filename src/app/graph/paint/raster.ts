@@ -72,6 +72,34 @@ export function createRaster(
   return { pixels, width, height, tiles: createTiles(width, height), log };
 }
 
+/** Copies a rectangle of the raster. What lies outside the raster is transparent. */
+export function cutOut(
+  raster: Raster,
+  x: number,
+  y: number,
+  across: number,
+  down: number,
+): Uint32Array {
+  const { pixels, width, height } = raster;
+  const part = new Uint32Array(across * down);
+  const left = Math.max(0, x);
+  const right = Math.min(width, x + across);
+  if (left >= right) return part;
+  for (let row = Math.max(0, y); row < Math.min(height, y + down); row++) {
+    part.set(
+      pixels.subarray(row * width + left, row * width + right),
+      (row - y) * across + left - x,
+    );
+  }
+  return part;
+}
+
+export function areSamePixels(a: Uint32Array, b: Uint32Array | undefined): boolean {
+  if (a.length !== b?.length) return false;
+  for (let at = 0; at < a.length; at++) if (a[at] !== b[at]) return false;
+  return true;
+}
+
 /** Converts a palette's `#rrggbb` to an opaque pixel. */
 export function pixelOf(hex: string): number {
   const value = Number.parseInt(hex.slice(1, 7), 16);

@@ -250,3 +250,21 @@ describe("the painter", () => {
     expect([canvas.width, canvas.height]).toEqual([1, 1]);
   });
 });
+
+it("copies a part again only if its pixels have changed, also at the picture's edge", () => {
+  const { painter } = screen();
+  const cover = Object.assign(new FakeCanvas(), { style: {} });
+  const isCopiedWithNodeAt = (x: number, y: number): boolean => {
+    const before = cover.put;
+    painter.paint(sceneOf({ ...NOTHING, nodes: [{ x, y, statusCode: 0, marks: 0 }] }), true);
+    painter.copy(
+      { left: -5, top: -5, right: 30, bottom: 30 },
+      cover as unknown as HTMLCanvasElement,
+    );
+    return cover.put > before;
+  };
+  expect(isCopiedWithNodeAt(200, 140)).toBe(true);
+  expect(isCopiedWithNodeAt(190, 140)).toBe(false);
+  expect(isCopiedWithNodeAt(20, 20)).toBe(true);
+  expect(isCopiedWithNodeAt(21, 20)).toBe(true);
+});
