@@ -110,7 +110,7 @@ const CHECKS = {
   lectures: {
     what: "every claim of cards, band, history and slow motion, in random lectures",
     run: `${RUN_TS_LARGE_HEAP} tests/verification/faults/run.ts --lectures`,
-    share: "--seed 1 --runs 3",
+    share: "--seed 1 --runs 30 --compare",
     whole: "--seed 1 --runs 200",
     isVirtual: true,
   },

@@ -22,7 +22,12 @@ const claims = new ViewedPage(played.viewers[0]!.stream)
   .flatMap((card) => card.claims);
 
 it("finds no mistake in what the page says, and one card for each fault", () => {
-  expect(scoreLecture(played)).toMatchObject({ mistakes: [], cards: 2, faults: 2 });
+  expect(scoreLecture(played)).toMatchObject({
+    mistakes: [],
+    cards: 2,
+    faults: 2,
+    coverage: { staged: 2, told: 2 },
+  });
 });
 
 it.each<[string, Claim["type"], object]>([
@@ -57,11 +62,16 @@ it.each([
 
 it("doesn't let silence win", () => {
   const { viewers } = play({ ...LECTURE, faults: [] });
-  const { mistakes } = scoreLecture({ truth: played.truth, delayMs: played.delayMs, viewers });
+  const { mistakes, coverage } = scoreLecture({
+    truth: played.truth,
+    delayMs: played.delayMs,
+    viewers,
+  });
   const untold = mistakes
     .filter(({ kind }) => kind === "untold")
     .map(({ text }) => text.split(" ")[0]);
   expect(untold).toEqual(expect.arrayContaining(["freeze", "won"]));
+  expect(coverage).toEqual({ staged: 2, told: 0 });
 });
 
 it("shrinks a lecture to the faults that it takes", () => {

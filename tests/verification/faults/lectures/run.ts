@@ -5,6 +5,15 @@ import { ExportedRaft } from "../../../support/exporter/exported-raft.ts";
 import { ETCD_KINDS, runEtcd } from "../etcd-cluster.ts";
 import { buildMember, runReal } from "../real-cluster.ts";
 import { scoreClients } from "./client-lecture.ts";
+import {
+  type Comparison,
+  type TalliesBySeed,
+  compareScores,
+  percentTold,
+  readScore,
+  tallyOf,
+  writeScore,
+} from "./committed-score.ts";
 import { FAULTS, LECTURE_KINDS, type Lecture, drawLecture, shortestLecture } from "./lecture.ts";
 import { type PlayedLecture, play } from "./play.ts";
 import { lectureOf } from "./real-lecture.ts";
@@ -16,36 +25,50 @@ const USAGE = `Usage: npm run verify -- lectures [OPTIONS]
   --runs N     how many lectures (default: 30)
   --faults N   how many faults each has (default: ${FAULTS})
   --shrink N   for how many failures the shortest lecture is searched (default: 3)
+  --compare    judge by the committed score of these seeds, in place of the aims
+  --update     write their score, to be committed
   --hashicorp  real hashicorp/raft processes, in place of the simulator; needs a build
-  --etcd PATH  the cluster of demo --etcd, in place of the simulator; needs a build`;
+  --etcd PATH  the cluster of demo --etcd, in place of the simulator; needs a build
+
+--compare and --update are for simulated lectures of ${FAULTS} faults, and shrink none.`;
 
 const OPTIONS = {
   seed: { type: "string", default: `${randomInt(1, 1e9)}` },
   runs: { type: "string", default: "30" },
   faults: { type: "string", default: `${FAULTS}` },
   shrink: { type: "string", default: "3" },
+  compare: { type: "boolean", default: false },
+  update: { type: "boolean", default: false },
   hashicorp: { type: "boolean", default: false },
   etcd: { type: "string" },
   help: { type: "boolean", default: false },
 } as const;
 
 const CARDS_PER_FAULT = 1.2;
+const VERDICTS: Readonly<Record<Comparison["verdict"], string>> = {
+  same: "The score is the committed one.",
+  better: "The score is better. Repeat this with --update, and commit score.json.",
+  worse: "The score is worse than the committed one. --seed N --runs 1 shrinks a lecture.",
+  unscored: "Only seeds in score.json can be compared. --update adds others.",
+};
 
-/** Returns the exit code: 1 if an aim is missed. */
+/** Returns the exit code: 1 if an aim is missed, or with `--compare` if the score has changed. */
 export async function judgeLectures(args: readonly string[]): Promise<number> {
   const { values } = parseArgs({ args: [...args], options: OPTIONS });
-  const { etcd, hashicorp, help } = values;
+  const { etcd, hashicorp, compare, update, help } = values;
+  const isReal = hashicorp || etcd !== undefined;
+  const usesScore = compare || update;
   const numbers = [values.seed, values.runs, values.faults, values.shrink].map(Number);
   const [first = 0, runs = 0, faults = 0, shrinks = 0] = numbers;
   if (
     help ||
+    (usesScore && (isReal || faults !== FAULTS)) ||
     !numbers.every((each) => Number.isInteger(each) && each >= 0) ||
     runs * faults === 0
   ) {
     console.log(USAGE);
     return help ? 0 : 2;
   }
-  const isReal = hashicorp || etcd !== undefined;
   const kinds = LECTURE_KINDS.filter(
     (kind) => !etcd || kind === "three-sides" || ETCD_KINDS.includes(kind),
   );
@@ -59,9 +82,23 @@ export async function judgeLectures(args: readonly string[]): Promise<number> {
     if (score.mistakes[0] === undefined) continue;
     failures += 1;
     describe(`--seed ${seed} --runs 1 (${isReal ? "real" : lecture.source})`, played, score);
-    if (!isReal && failures <= shrinks) describeShortest(lecture, score.mistakes[0]);
+    if (!isReal && !usesScore && failures <= shrinks) describeShortest(lecture, score.mistakes[0]);
   }
-  return printTable(scores) ? 0 : 1;
+  printTable(scores);
+  const hasFewCards = cardsPerFault(scores) <= CARDS_PER_FAULT;
+  if (!usesScore) return failures === 0 && hasFewCards ? 0 : 1;
+  const found = Object.fromEntries(scores.map((score, index) => [first + index, tallyOf(score)]));
+  const isAccepted = settleScore(found, update);
+  if (!hasFewCards) console.log("There are too many cards for each fault.");
+  return isAccepted && hasFewCards ? 0 : 1;
+}
+
+/** Returns whether the file now has this score. A gain that isn't in it could be lost unnoticed. */
+function settleScore(found: TalliesBySeed, shouldWrite: boolean): boolean {
+  const { verdict, changes } = compareScores(readScore(), found);
+  if (shouldWrite) writeScore(found);
+  console.log(["", ...changes, shouldWrite ? "Wrote score.json." : VERDICTS[verdict]].join("\n"));
+  return shouldWrite || verdict === "same";
 }
 
 function scoreSimulated(lecture: Lecture, played: PlayedLecture): LectureScore {
@@ -101,23 +138,30 @@ function describeShortest(lecture: Lecture, { kind }: Mistake): void {
   describe("The shortest lecture that shows it", played, scoreSimulated(shortest, played));
 }
 
-/** Returns whether all aims are met. */
-function printTable(scores: readonly LectureScore[]): boolean {
-  const sumOf = (key: "claims" | "clientClaims" | "cards" | "faults"): number =>
-    scores.reduce((sum, score) => sum + (score[key] ?? 0), 0);
+function totalOf(
+  scores: readonly LectureScore[],
+  key: "claims" | "clientClaims" | "cards" | "faults",
+): number {
+  return scores.reduce((sum, score) => sum + (score[key] ?? 0), 0);
+}
+
+function cardsPerFault(scores: readonly LectureScore[]): number {
+  return totalOf(scores, "cards") / totalOf(scores, "faults");
+}
+
+function printTable(scores: readonly LectureScore[]): void {
   const mistakes = scores.flatMap((score) => score.mistakes);
   const flawless = scores.filter((score) => score.mistakes.length === 0).length;
-  const cardsPerFault = sumOf("cards") / sumOf("faults");
   console.log(
-    `\n${scores.length} lectures, ${flawless} without a mistake; ${sumOf("claims")} claims about the past, ` +
-      `${sumOf("clientClaims")} about requests and values`,
+    `\n${scores.length} lectures, ${flawless} without a mistake; ${totalOf(scores, "claims")} claims about the past, ` +
+      `${totalOf(scores, "clientClaims")} about requests and values`,
   );
   for (const [kind, what] of Object.entries(MISTAKES))
     console.log(
       `${String(mistakes.filter((each) => each.kind === kind).length).padStart(6)}  ${what} (aim: 0)`,
     );
   console.log(
-    `${cardsPerFault.toFixed(2).padStart(6)}  cards for each fault (aim: at most ${CARDS_PER_FAULT})`,
+    `${cardsPerFault(scores).toFixed(2).padStart(6)}  cards for each fault (aim: at most ${CARDS_PER_FAULT})`,
   );
-  return mistakes.length === 0 && cardsPerFault <= CARDS_PER_FAULT;
+  console.log(`${percentTold(scores.map(tallyOf)).toFixed(1).padStart(6)}  % of faults told`);
 }

@@ -36,6 +36,8 @@ export interface LectureScore {
   /** The cards of the viewer who saw it all. */
   readonly cards: number;
   readonly faults: number;
+  /** How many faults were staged, visible or not, and how many of them that viewer's cards tell. */
+  readonly coverage: { readonly staged: number; readonly told: number };
 }
 
 const VISIBLE_MS = 7_000;
@@ -46,6 +48,7 @@ export function scoreLecture(lecture: PlayedLecture): LectureScore {
     mistakes: scores.flatMap(({ mistakes }) => mistakes),
     claims: scores.reduce((sum, { claims }) => sum + claims, 0),
     cards: scores[0]!.cards,
+    coverage: scores[0]!.coverage,
     // A removed member is replaced later, which is a change of its own.
     faults: lecture.truth.faults.reduce((sum, { kind }) => sum + (kind === "remove" ? 2 : 1), 0),
   };
@@ -91,7 +94,12 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
   for (const text of viewer.name === "late" ? [] : falseWriteSteps(page, lecture))
     add("disordered", text);
   for (const text of differences(cards, page, viewer.stream)) add("differing", text);
-  return { mistakes: [...mistakes.values()], claims: claims.length, cards: cards.length };
+  const staged = truth.faults.filter(({ members }) => members.length > 0);
+  const told = staged.filter((fault) =>
+    fault.members.every((member) => tells(claims, fault, member, delayMs)),
+  );
+  const coverage = { staged: staged.length, told: told.length };
+  return { mistakes: [...mistakes.values()], claims: claims.length, cards: cards.length, coverage };
 }
 
 /** Looks up which member the viewer's stream has last called `current`. */
@@ -137,12 +145,7 @@ function* untold(
     const moments = momentsIn(truth, Math.max(from, fault.from), Math.min(until, fault.until));
     for (const member of fault.members) {
       if (longestRun(moments, (moment) => shows(fault, member, moment)) <= VISIBLE_MS) continue;
-      const isTold = claims.some(
-        (claim) =>
-          namesIn(claim).includes(member) &&
-          claim.from <= fault.until &&
-          (isSpell(claim) ? (claim.until ?? Infinity) : claim.from + delayMs) >= fault.from,
-      );
+      const isTold = tells(claims, fault, member, delayMs);
       if (!isTold && (fault.kind !== "remove" || fault.from > from))
         yield `${fault.kind} ${member} at ${fault.from / 1_000}`;
     }
@@ -161,6 +164,21 @@ function* untold(
     );
     if (!isTold && !isBrief(event, truth, delayMs)) yield `${type} ${member} at ${at / 1_000}`;
   }
+}
+
+/** Whether a claim names the member during the fault. */
+function tells(
+  claims: readonly Claim[],
+  fault: TrueFault,
+  member: string,
+  delayMs: number,
+): boolean {
+  return claims.some(
+    (claim) =>
+      namesIn(claim).includes(member) &&
+      claim.from <= fault.until &&
+      (isSpell(claim) ? (claim.until ?? Infinity) : claim.from + delayMs) >= fault.from,
+  );
 }
 
 function namesIn(claim: Claim): readonly (string | undefined)[] {

@@ -1,0 +1,55 @@
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { folderOf } from "../../../support/server/temporary.ts";
+import {
+  type Comparison,
+  type Tally,
+  compareScores,
+  readScore,
+  tallyOf,
+  writeScore,
+} from "./committed-score.ts";
+
+const FLAWED: Tally = { staged: 10, told: 8, wrong: 2 };
+const FLAWLESS: Tally = { staged: 10, told: 10 };
+const COMMITTED = { 1: FLAWED, 2: FLAWLESS };
+
+it.each<[Partial<Tally>, Comparison["verdict"]]>([
+  [{}, "same"],
+  [{ wrong: 3 }, "worse"],
+  [{ clients: 1 }, "worse"],
+  [{ wrong: 0, mistimed: 1 }, "worse"],
+  [{ wrong: 0, told: 7 }, "worse"],
+  [{ wrong: 3, told: 10 }, "worse"],
+  [{ staged: 11 }, "worse"],
+  [{ wrong: 1 }, "better"],
+  [{ told: 9 }, "better"],
+])("calls a change to %j %s", (change, verdict) => {
+  const found = { ...COMMITTED, 1: { ...FLAWED, ...change } };
+  expect(compareScores(COMMITTED, found).verdict).toBe(verdict);
+});
+
+it("names the figures and the seeds that have changed", () => {
+  expect(compareScores(COMMITTED, { 1: FLAWED, 2: FLAWED }).changes).toEqual([
+    "wrong: from 2 to 4 (seeds: 2)",
+    "% of faults told: from 90 to 80 (seeds: 2)",
+  ]);
+});
+
+it("compares the totals of the seeds that were played", () => {
+  expect(compareScores(COMMITTED, { 1: FLAWLESS, 2: FLAWED }).verdict).toBe("same");
+  expect(compareScores(COMMITTED, { 2: FLAWLESS }).verdict).toBe("same");
+  expect(compareScores(COMMITTED, { 3: FLAWLESS }).verdict).toBe("unscored");
+});
+
+it("counts the mistakes by kind", () => {
+  const wrong = { kind: "wrong", viewer: "first", text: "" } as const;
+  const mistakes = [wrong, { ...wrong, kind: "untold" }, wrong] as const;
+  expect(tallyOf({ coverage: FLAWLESS, mistakes })).toEqual({ ...FLAWLESS, wrong: 2, untold: 1 });
+});
+
+it("rewrites only the seeds that were played", async () => {
+  const file = join(await folderOf({ "score.json": JSON.stringify(COMMITTED) }), "score.json");
+  writeScore({ 1: FLAWLESS }, file);
+  expect(readScore(file)).toEqual({ 1: FLAWLESS, 2: FLAWLESS });
+});
