@@ -22,7 +22,12 @@ if (process.getuid?.() === 0) FLAGS.push("--no-sandbox");
 const WITH_WINDOWS = ["**/notifications.spec.ts", "**/installed-app.spec.ts"];
 
 const launch = (path: string | undefined) => ({
-  launchOptions: { args: FLAGS, ...(path !== undefined && { executablePath: path }) },
+  launchOptions: {
+    args: FLAGS,
+    // Scrollbars take room on most computers, so the layout must be tested with them.
+    ignoreDefaultArgs: ["--hide-scrollbars"],
+    ...(path !== undefined && { executablePath: path }),
+  },
 });
 
 const NO_FIREFOX = "No Firefox was found, so it is left out: install firefox-esr.";
