@@ -14,9 +14,10 @@ function watch() {
   const members = [1, 2, 3, 4, 5].map((number) => {
     const name = `etcd-${number}`;
     const place = { name, dataFolder: "", clientUrl: "", peerUrl: "", advertisedUrl: name };
-    const member = new Member(number, place, { token: "", entries }, listener);
+    const member = new Member(number, place, { token: "", entries, electionMs: 5_000 }, listener);
     member.condition = "up";
     member.state.role = number === 5 ? "leader" : "follower";
+    member.state.term = 2;
     return member;
   });
   const reporter = new EtcdReporter({
@@ -32,7 +33,7 @@ function watch() {
     const progress = new Map(listed.map(({ uuid }) => [uuid, {}]));
     reporter.onStatus(members[4]!, { ...STATUS, role: "leader", progress });
   };
-  return { members, reporter, list };
+  return { members, entries, reporter, list };
 }
 
 it("cuts nobody else off when a member crashes during a split", () => {
@@ -77,4 +78,20 @@ it("names an added member once etcd knows its name", () => {
   expect(reporter.state().nodes[5]).toMatchObject({ commonName: "6a", state: "unknown|learner" });
   reporter.onSurvey({ members: [{ id: "6a", name: "sixth", learner: false }], alarms: [] });
   expect(reporter.state().nodes[5]).toMatchObject({ commonName: "sixth", state: "unknown" });
+});
+
+it("drops a removed member that is cut off, whatever its term", () => {
+  const { members, reporter, list } = watch();
+  members[0]!.state.role = "candidate";
+  members[0]!.state.term = 9;
+  list(members.slice(1));
+  expect(reporter.state().nodes).toHaveLength(4);
+});
+
+it("ignores the list of a leader whose successor has committed", () => {
+  const { members, entries, reporter, list } = watch();
+  entries.addEntry({ index: 8, term: 3 });
+  entries.addCommit(3, 8);
+  list(members.slice(1));
+  expect(reporter.state().nodes).toHaveLength(5);
 });

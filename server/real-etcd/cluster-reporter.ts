@@ -177,7 +177,8 @@ export class EtcdReporter {
     this.#report(member);
     if (progress.size === 0 || member !== this.leader) return;
     // Ignore the member list of an outdated leader, which may have missed a membership change.
-    if (this.members.some(({ state }) => state.term > member.state.term)) return;
+    // Only a commit shows that: a candidate that is cut off has a higher term, too.
+    if (this.#options.entries.committed.term > member.state.term) return;
     this.#setRoster([...progress.keys()]);
   }
 

@@ -230,8 +230,14 @@ export class EtcdCluster {
       peerUrl: `http://${LOOPBACK}:${peerPort}`,
       advertisedUrl: `http://${LOOPBACK}:${advertisedPort}`,
     };
+    const { electionMs } = this.#options.pace ?? TEACHING_PACE;
     this.#members.push(
-      new Member(number, place, { token: this.#token, entries: this.entries }, this.#listener),
+      new Member(
+        number,
+        place,
+        { token: this.#token, entries: this.entries, electionMs },
+        this.#listener,
+      ),
     );
     return undefined;
   }

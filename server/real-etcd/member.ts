@@ -50,6 +50,7 @@ export class Member {
   /** Whether we have killed the member's latest process, which may take a moment to exit. */
   isKilled = false;
   readonly #listener: MemberListener;
+  readonly #electionTicks: number;
   #unconfirmed: EventMessage[] = [];
   #hasSpoken = false;
   #quietTicks = 0;
@@ -61,7 +62,11 @@ export class Member {
   constructor(
     number: number,
     place: MemberPlace,
-    cluster: { readonly token: string; readonly entries: KnownEntries },
+    cluster: {
+      readonly token: string;
+      readonly entries: KnownEntries;
+      readonly electionMs: number;
+    },
     listener: MemberListener,
   ) {
     this.number = number;
@@ -69,6 +74,7 @@ export class Member {
     this.uuid = memberIdOf(place.advertisedUrl, cluster.token);
     this.state = new MemberState(this.uuid, cluster.entries);
     this.#listener = listener;
+    this.#electionTicks = cluster.electionMs / TICK_MS;
   }
 
   get isDown(): boolean {
@@ -163,6 +169,9 @@ export class Member {
     if (this.process === undefined) return "down";
     if (this.process.isFrozen()) return "frozen";
     if (!this.#hasSpoken) return "starting";
-    return this.#quietTicks > SILENT_TICKS ? "silent" : "up";
+    // Until it serves clients, a member answers no poll. Without a leader, its only signs of life
+    // are its vote requests, which are up to two election timeouts apart.
+    const pause = this.isServing ? 0 : 2 * this.#electionTicks;
+    return this.#quietTicks > pause + SILENT_TICKS ? "silent" : "up";
   }
 }
