@@ -107,7 +107,9 @@ export interface ClientRequest {
   /** What the client was told. Absent while it waits. */
   answer?: "ok" | "refused" | "none";
   /** What kept the node from answering. */
-  obstacle?: "down" | "frozen" | "no-leader" | "no-majority";
+  obstacle?: "down" | "frozen" | "no-leader" | "no-majority" | "starting";
+  /** The error that the node sent to the client, in its own words. */
+  error?: string;
   /** What happened. It may change after the answer. */
   outcome?:
     | "uncommitted"

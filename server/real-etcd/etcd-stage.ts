@@ -24,8 +24,9 @@ export class EtcdStage implements DemoStage {
     this.#cluster = cluster;
     this.#tell = tell;
     this.#client = new StageClient(cluster, ({ number, isServing }, kind) => {
-      // A member that has just started needs a leader even to answer a local read.
-      const asksOthers = kind !== "local-read" || !isServing;
+      // etcd serves no client, not even a local read, until the entry that announces it commits.
+      if (!isServing) return obstacleAt(this.cluster(), number, false) ?? "starting";
+      const asksOthers = kind !== "local-read";
       // Blame the other members only if we see them all: an unseen one may lead, or complete a
       // majority.
       return obstacleAt(this.cluster(), number, asksOthers && cluster.seesAllMessages);

@@ -34,9 +34,11 @@ export interface ClusterSurvey {
 
 export interface CallFailure {
   readonly text: string;
+  /** etcd's own error, without the names of its packages. A timeout has none, as it says no cause. */
+  readonly reason?: string;
   /**
-   * Only `refused` guarantees that the request had no effect. `error` means that etcd sent an
-   * error.
+   * `refused` means that the request had no effect, except that etcd applies the write which
+   * exceeds its quota. `error` is any other error that etcd sent.
    */
   readonly kind: "refused" | "timeout" | "error" | "unknown";
 }

@@ -15,7 +15,8 @@ import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { CallFailure, MemberClient, StoredRange } from "./member-client.ts";
 import { type Member, TICK_MS } from "./member.ts";
 import { findNewestValue, readOutcome } from "./read-outcome.ts";
-import { type WriteAttempt, transactionOf } from "./serial-numbers.ts";
+import { sendWrite } from "./send-write.ts";
+import type { WriteAttempt } from "./serial-numbers.ts";
 import type { WireEntry } from "./wire-decoder.ts";
 import { WriteOutcome } from "./write-outcome.ts";
 import { WriteResults } from "./write-results.ts";
@@ -82,7 +83,7 @@ export class StageClient {
     };
     const call = this.#list({ member, request, write });
     if (isByUser) this.results.note(attempt, member.place.name);
-    const result = await this.#send(call, (client) => client.write(transactionOf(attempt)));
+    const result = await this.#send(call, (client) => sendWrite(client, attempt));
     if (isByUser) this.results.note(attempt, member.place.name, result);
     if (result.ok) write.onReceipts(result.value.pairs);
     this.#publish();
@@ -110,13 +111,13 @@ export class StageClient {
     const result = member.client && !member.isDown ? await send(member.client) : fail(DOWN);
     if (result.ok) call.request = { ...request, answer: "ok" };
     else {
-      const { kind } = result.error;
+      const { kind, reason } = result.error;
       const hadNoEffect = kind === "refused" || (kind === "error" && request.kind !== "write");
       const obstacle = atFirst ?? this.#obstacleAt(member, request.kind);
       call.request = {
         ...request,
         answer: hadNoEffect ? "refused" : "none",
-        ...(obstacle && { obstacle }),
+        ...(reason ? { error: reason } : obstacle && { obstacle }),
       };
     }
     return result;

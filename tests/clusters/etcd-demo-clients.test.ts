@@ -171,3 +171,16 @@ it.concurrent("follows what others write, a handover and a freeze", async (conte
   await expect.poll(() => leader.isDown).toBe(false);
   await untilAllHold("x = 2");
 });
+
+it.concurrent("keeps a member up that restarts while cut off, and says that it is starting", async (context) => {
+  const { cluster, press, until } = await openDemo(context);
+  const follower = cluster.members.find((each) => each !== cluster.leader)!;
+  const member = follower.uuid;
+  for (const action of ["cut-off", "crash", "restart"] as const) await press({ action, member });
+  await context.expect.poll(() => follower.state.role).toMatch(/candidate/);
+  const conditions = new Set<string>();
+  const watching = setInterval(() => conditions.add(follower.condition), 50);
+  context.onTestFinished(() => clearInterval(watching));
+  await until(await press({ action: "local-read", member }), { obstacle: "starting" });
+  context.expect([...conditions]).toEqual(["up"]);
+});

@@ -52,7 +52,9 @@ it("tells etcd's quota alarm, and a removed leader, as what they are", async () 
   await post("maintenance/alarm", { action: "ACTIVATE", memberID: id, alarm: "NOSPACE" });
   await expect.poll(() => verdict()?.sentence).toContain("the database is over its quota");
   const write = transactionOf({ id: 1, first: 1, serial: 1, key: "x", value: "1" });
-  expect(await leader.client?.write(write)).toMatchObject({ error: { kind: "refused" } });
+  expect(await leader.client?.write(write)).toMatchObject({
+    error: { kind: "refused", reason: "database space exceeded" },
+  });
   await post("maintenance/alarm", { action: "DEACTIVATE", memberID: id, alarm: "NOSPACE" });
   await expect.poll(() => verdict()?.state).toBe("healthy");
 

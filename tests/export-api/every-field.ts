@@ -24,6 +24,7 @@ const NODE = {
       retryOf: 1,
       answer: "none",
       obstacle: "no-majority",
+      error: "leader changed",
       outcome: "uncommitted",
       index: 5,
       term: 3,

@@ -13,6 +13,7 @@ const GATEWAY_ERROR = objectWith({ message: TEXT });
 const REFUSALS: ReadonlySet<number> = new Set([400, 401, 403, 404, 429]);
 /** etcd's error for a write that Raft did not accept, such as during a leadership transfer. */
 const DROPPED = "raft proposal dropped";
+const PACKAGE_NAMES = /^(?:(?:etcdserver|mvcc): )+/;
 const RANGE_PATH = "/v3/kv/range";
 
 export function createDemoClient(url: string): MemberClient {
@@ -35,7 +36,8 @@ export function createDemoClient(url: string): MemberClient {
     const said = validate(GATEWAY_ERROR, parseJson(text))?.message;
     const why = said ? displayText(said, MAX_TEXT_LENGTH) : statusFailure(status, text).text;
     if (why.includes("timed out")) return fail({ text: why, kind: "timeout" });
-    return fail({ text: why, kind: REFUSALS.has(status) || why === DROPPED ? "refused" : "error" });
+    const kind = REFUSALS.has(status) || why === DROPPED ? "refused" : "error";
+    return fail({ text: why, kind, ...(said && { reason: why.replace(PACKAGE_NAMES, "") }) });
   };
   return {
     async status() {

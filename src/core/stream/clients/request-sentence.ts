@@ -1,4 +1,5 @@
 /** Tells a client's request in a headline and a sentence that explains it. */
+import { displayText } from "../../base/index.ts";
 import type { ClientRequest } from "../protocol/index.ts";
 import { OBSTACLE_TEXT, pairText, shown } from "./request-text.ts";
 
@@ -6,8 +7,8 @@ export type RequestSentence = readonly [headline: string, explanation: string];
 
 /** `member` is the name of the member that was asked. */
 export function requestSentence(request: ClientRequest, member: string): RequestSentence {
-  const { kind, answer, obstacle } = request;
-  const why = obstacle === undefined ? "" : `${member} ${OBSTACLE_TEXT[obstacle]}. `;
+  const { kind, answer } = request;
+  const why = reasonOf(request, member);
   if (answer === "refused") {
     const what = kind === "write" ? `write ${pairText(request)}` : "read";
     if (request.retryOf !== undefined)
@@ -15,6 +16,12 @@ export function requestSentence(request: ClientRequest, member: string): Request
     return [`The ${what} was refused.`, `${why}The client can safely ask again.`];
   }
   return kind === "write" ? ofWrite(request, member, why) : ofRead(request, member, why);
+}
+
+/** Why a request failed. The member's own words outrank what the source has observed. */
+function reasonOf({ error, obstacle }: ClientRequest, member: string): string {
+  if (error !== undefined) return `${member} said “${displayText(error)}”. `;
+  return obstacle === undefined ? "" : `${member} ${OBSTACLE_TEXT[obstacle]}. `;
 }
 
 function ofWrite(request: ClientRequest, member: string, why: string): RequestSentence {
@@ -44,15 +51,10 @@ function ofWrite(request: ClientRequest, member: string, why: string): RequestSe
     const again = retryOf === undefined ? "" : " again";
     return [`The client asks ${member} to write ${pair}${again}.`, "It waits for an answer."];
   }
+  const got = request.error === undefined ? "got no answer" : "got an error";
   if (outcome === "committed")
-    return [
-      `${pair} was committed after all${asEntry}.`,
-      "Its client got no answer, and doesn’t know.",
-    ];
-  return [
-    `The write ${pair} got no answer.`,
-    `${why}The client can’t tell whether it will commit.`,
-  ];
+    return [`${pair} was committed after all${asEntry}.`, `Its client ${got}, and doesn’t know.`];
+  return [`The write ${pair} ${got}.`, `${why}The client can’t tell whether it will commit.`];
 }
 
 function ofRead(request: ClientRequest, member: string, why: string): RequestSentence {
@@ -62,6 +64,7 @@ function ofRead(request: ClientRequest, member: string, why: string): RequestSen
       ? "A proper read needs a leader with a majority."
       : "A local read doesn’t ask the majority.";
   if (answer === undefined) return [`The client asks ${member} for ${shown(key)}.`, rule];
+  if (answer === "none" && request.error) return ["The read got an error.", why.trim()];
   if (answer === "none") return [`${member} didn’t answer the read.`, why.trim()];
   if (outcome === "stale")
     return [`${member} answered with an old value.`, kind === "read" ? "" : rule];

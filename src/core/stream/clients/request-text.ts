@@ -26,7 +26,7 @@ export function askedText(request: ClientRequest): string {
 export function toldText(request: ClientRequest): TonedText {
   const { kind, answer } = request;
   if (answer === undefined) return { text: "waiting…", tone: "plain" };
-  if (answer === "none") return { text: "? no answer", tone: "unsure" };
+  if (answer === "none") return { text: request.error ? "? error" : "? no answer", tone: "unsure" };
   if (answer === "refused") return { text: "✕ refused", tone: "bad" };
   if (kind === "write") return { text: "✓ saved", tone: "good" };
   return { text: pairText(request), tone: "plain" };
@@ -36,6 +36,7 @@ export function toldText(request: ClientRequest): TonedText {
 export const OBSTACLE_TEXT: Readonly<Record<RequestObstacle, string>> = {
   down: "was down",
   frozen: "was frozen",
+  starting: "was still starting",
   "no-leader": "had no leader",
   "no-majority": "had no majority",
 };
@@ -54,6 +55,7 @@ export function happenedText(request: ClientRequest): TonedText {
     return { text: `stale${missed}`, tone: "bad" };
   }
   if (outcome === "unlogged") return { text: "in no log", tone: "plain" };
+  if (request.error) return { text: `“${shown(request.error)}”`, tone: "plain" };
   if (obstacle !== undefined) return { text: `it ${OBSTACLE_TEXT[obstacle]}`, tone: "plain" };
   return { text: answer === undefined ? "" : "unknown", tone: "plain" };
 }

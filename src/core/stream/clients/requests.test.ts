@@ -90,6 +90,7 @@ test(`any field may hold anything (seed ${SEED})`, () => {
     "answer",
     "outcome",
     "obstacle",
+    "error",
     "index",
   );
   const fields = fc.dictionary(name, fc.oneof(fc.jsonValue(), fc.constant("y".repeat(500))), {
@@ -108,4 +109,15 @@ test(`any field may hold anything (seed ${SEED})`, () => {
     }),
     { seed: SEED },
   );
+});
+
+test("quotes the member's own error, and doesn't call it no answer", () => {
+  const failed = { ...WRITE, obstacle: "frozen", error: "leader changed" } as const;
+  expect(requestSentence({ ...failed, kind: "read", answer: "refused" }, "a")).toEqual([
+    "The read was refused.",
+    "a said “leader changed”. The client can safely ask again.",
+  ]);
+  expect(happenedText({ ...failed, answer: "refused" }).text).toBe("“leader changed”");
+  expect(toldText({ ...failed, answer: "none" }).text).toBe("? error");
+  expect(requestSentence({ ...failed, answer: "none" }, "a")[0]).toContain("got an error");
 });

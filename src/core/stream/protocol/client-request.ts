@@ -28,7 +28,7 @@ const OUTCOMES = [
 ] as const;
 
 /** What kept the member from answering. */
-const OBSTACLES = ["down", "frozen", "no-leader", "no-majority"] as const;
+const OBSTACLES = ["down", "frozen", "no-leader", "no-majority", "starting"] as const;
 
 export type RequestOutcome = (typeof OUTCOMES)[number];
 export type RequestObstacle = (typeof OBSTACLES)[number];
@@ -45,6 +45,8 @@ export interface ClientRequest {
   /** What the client was told. Absent while it waits. */
   readonly answer?: (typeof ANSWERS)[number];
   readonly obstacle?: RequestObstacle;
+  /** The error that the member sent to the client, in its own words. */
+  readonly error?: string;
   /** What happened. Absent if the source doesn't know. */
   readonly outcome?: RequestOutcome;
   /** The index and term of a write's entry. */
@@ -78,6 +80,7 @@ function clientRequest(json: unknown): ClientRequest | undefined {
     retryOf: wholeNumber(json["retryOf"]),
     answer: oneOf(ANSWERS, json["answer"]),
     obstacle: oneOf(OBSTACLES, json["obstacle"]),
+    error: storedText(json["error"], key) || undefined,
     outcome: oneOf(OUTCOMES, json["outcome"]),
     index: wholeNumber(json["index"]),
     term: wholeNumber(json["term"]),
