@@ -17,9 +17,11 @@ const NEVER_SAVED = /^assets\/(?:reading-worker|decode-(?:xz|zstd))-/;
 const NOT_REPLAYED =
   /^assets\/(?:open-)?(?:worker|lesson|simulation|playground|exercise|operator|class|own)/i;
 
-/** CSS that shows “Loading…” until the app has rendered something. */
-const LOADING_STYLE =
-  ".page-loading{padding-top:40vh;text-align:center}.page-loading:not(:only-child){display:none}";
+/** What to do if the app doesn't start. A phone's preview of a file runs no scripts. */
+const ADVICE = {
+  file: "Open this file in a browser on a computer, or put it on a website, such as the course's.",
+  served: "Check that the server can be reached, and reload.",
+};
 
 export const CLASSROOM_FILE = "raftglass-classroom.html";
 
@@ -96,8 +98,7 @@ async function createPage(content: PageContent, load: LoadPageFile): Promise<Blo
     '<meta name="color-scheme" content="light dark" />',
     `<title>${escapeHtml(title)} · Raftglass</title><link rel="icon" href="data:," />`,
     ...(await Promise.all(sheets.map(styleOf))),
-    `<style nonce="${nonce}">${LOADING_STYLE}</style>`,
-    '</head><body><div id="app"><p class="page-loading">Loading…</p></div>',
+    `</head><body><div id="app">${notStarted(mayConnect)}</div>`,
     opens,
     `<script type="text/plain" data-file="${LICENSES}">${licenses}</script>`,
     ...[...scripts].map(([path, code]) => storedScript(path, renameImports(code))),
@@ -105,6 +106,17 @@ async function createPage(content: PageContent, load: LoadPageFile): Promise<Blo
     "</script></body></html>\n",
   ];
   return new Blob([html.join("\n")], { type: "text/html" });
+}
+
+/** The HTML that stands until the app has rendered something. index.html has its own. */
+function notStarted(isServed: boolean): string {
+  const advice = isServed ? ADVICE.served : ADVICE.file;
+  const remedy = isServed ? "Allow it for this page, and reload." : advice;
+  return (
+    `<div class="not-started"><noscript><p>Raftglass needs JavaScript. ${remedy}</p></noscript>` +
+    `<span>Loading…</span><p>The page's script has not started yet. ${advice} ` +
+    "The page needs at least Safari 16.4 or Chrome 111, or a current Firefox.</p></div>"
+  );
 }
 
 function isFirstLoaded(path: string): boolean {
