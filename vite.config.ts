@@ -11,6 +11,7 @@ import {
 import { exporterFiles } from "./tools/exporter-files.ts";
 import { licenseTexts } from "./tools/license-texts.ts";
 import { offlineFiles } from "./tools/offline-files.ts";
+import { OLDEST_BROWSERS } from "./tools/oldest-browsers.ts";
 
 /**
  * A page on any static server keeps the policy: the built page carries it in itself, and the
@@ -119,7 +120,7 @@ export default defineConfig({
     },
   },
   build: {
-    target: "es2022",
+    target: Object.entries(OLDEST_BROWSERS).map(([name, version]) => `${name}${version}`),
     // A page that replays offline holds its scripts in itself, so they can't be preloaded.
     modulePreload: false,
     assetsInlineLimit: 0,

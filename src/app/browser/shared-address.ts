@@ -21,7 +21,8 @@ export function localPrefixOf(link: string): string | undefined {
 export function placeInLink(link: string): string {
   const { searchParams, hash } = new URL(link);
   const query = new URLSearchParams([...searchParams].filter(([name]) => OF_LECTURE.has(name)));
-  return `${query.size > 0 ? "?" : ""}${query.toString()}${hash}`;
+  const parameters = query.toString();
+  return parameters === "" ? hash : `?${parameters}${hash}`;
 }
 
 /** Returns the URL for an iframe that shows the link's step, without the rest of its lecture. */

@@ -5,6 +5,7 @@ import type { Actions, StageControls, Theme, AppState, AppStore } from "../store
 import { afreshText } from "../afresh/afresh.text.ts";
 import { canStartAfresh, startAfresh } from "../afresh/start-afresh.ts";
 import { headerText } from "./header.text.ts";
+import { isVisible } from "../ui/is-visible.ts";
 import { MenuButton } from "../ui/MenuButton.tsx";
 import type { MenuGroup } from "../ui/MenuList.tsx";
 import { usePage } from "../ui/page/index.ts";
@@ -43,7 +44,7 @@ export function MoreMenu(props: MoreMenuProps) {
 function overflowGroups(store: AppStore): readonly MenuGroup[] {
   // The buttons for the incidents and the timeline make room for the demo's buttons. If they are
   // hidden for another reason, such as slow motion, their actions don't apply.
-  const showsDemoButtons = document.querySelector(".demo-actions")?.checkVisibility() === true;
+  const showsDemoButtons = isVisible(document.querySelector(".demo-actions"));
   const items = hiddenActions(store).filter(
     ({ id }) => showsDemoButtons || (id !== "incidents" && id !== "timeline"),
   );
@@ -59,7 +60,7 @@ function afreshGroups(store: AppStore): readonly MenuGroup[] {
 const ZOOM_STEP = 1.3;
 
 function zoomGroups(stage: StageControls | undefined): readonly MenuGroup[] {
-  const isShown = document.getElementById("graph")?.checkVisibility({ visibilityProperty: true });
+  const isShown = isVisible(document.getElementById("graph"));
   if (stage === undefined || !isShown) return [];
   const { zoom } = pictureText;
   const items = [

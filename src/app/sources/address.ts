@@ -59,7 +59,7 @@ function parseUrl(typed: string, scheme: string): Result<string, string> {
   if (scheme !== "ws" && scheme !== "wss") {
     return fail(`${displayText(scheme, 24)}:// is not a WebSocket; use ws:// or wss://.`);
   }
-  if (!URL.canParse(typed)) {
+  if (!isUrl(typed)) {
     return fail(`“${displayText(typed)}” is not a complete address; write it ${EXAMPLE}.`);
   }
   const url = new URL(typed);
@@ -92,7 +92,7 @@ function parseHostAndPort(typed: string): Result<string, string> {
   const number = /^[0-9]{1,6}$/.test(port) ? Number(port) : 0;
   if (number < 1 || number > 65_535) return fail(badPort(port));
   const url = `ws://${host}:${number}/`;
-  if (host === "" || !URL.canParse(url)) {
+  if (host === "" || !isUrl(url)) {
     // Quote the host as it was typed, without the IPv6 brackets that `split` may have added.
     const given = typed.includes(host) ? host : typed;
     return fail(
@@ -124,7 +124,7 @@ export function hostAndPort(url: string): string {
 }
 
 function parseHost(url: string): string {
-  if (!URL.canParse(url)) return displayText(url);
+  if (!isUrl(url)) return displayText(url);
   const { hostname, port, protocol } = new URL(url);
   return displayText(`${hostname}:${port === "" ? (protocol === "wss:" ? 443 : 80) : port}`, 80);
 }
@@ -135,7 +135,7 @@ export function withoutToken(list: string): string {
 }
 
 function removeToken(url: string): string {
-  if (!URL.canParse(url)) return url;
+  if (!isUrl(url)) return url;
   const address = new URL(url);
   const secrets = [...address.searchParams].filter(([name, value]) => {
     const parameter = `?${name}=${encodeURIComponent(value)}`;
@@ -146,5 +146,14 @@ function removeToken(url: string): string {
 }
 
 export function isLoopbackUrl(url: string): boolean {
-  return URL.canParse(url) && addressSpaceOf(new URL(url).hostname) === "loopback";
+  return isUrl(url) && addressSpaceOf(new URL(url).hostname) === "loopback";
+}
+
+/** Like `URL.canParse`, which needs Safari 17 or Chrome 120. */
+export function isUrl(text: string, base?: string | URL): boolean {
+  try {
+    return Boolean(new URL(text, base));
+  } catch {
+    return false;
+  }
 }

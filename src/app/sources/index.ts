@@ -6,6 +6,7 @@ export {
   validExporters,
   exportersIn,
   withoutToken,
+  isUrl,
 } from "./address.ts";
 export { browserEnvironment } from "./browser-environment.ts";
 export type { BrowserEnvironment } from "./environment.ts";

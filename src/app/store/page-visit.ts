@@ -1,6 +1,12 @@
 /** Decides what the page does when it is opened: connect, ask, or wait. */
 import { joinAddresses, splitAddresses } from "../../core/base/index.ts";
-import { exportersIn, isLoopbackUrl, parseExporters, withoutToken } from "../sources/index.ts";
+import {
+  exportersIn,
+  isLoopbackUrl,
+  isUrl,
+  parseExporters,
+  withoutToken,
+} from "../sources/index.ts";
 
 export interface PageVisit {
   /** The address's `?exporter=`. Like every URL here, it may be a list of several. */
@@ -70,7 +76,7 @@ function decideUnframedVisit(visit: PageVisit): VisitDecision {
 function isFromElsewhere({ fetchSite, referrer, ownOrigin }: PageVisit): boolean {
   if (fetchSite === "cross-site" || fetchSite === "same-site") return true;
   if (referrer === "") return false;
-  return !URL.canParse(referrer) || new URL(referrer).origin !== ownOrigin;
+  return !isUrl(referrer) || new URL(referrer).origin !== ownOrigin;
 }
 
 /** Whether nothing says how the page was opened. It may then be a link that hides its origin. */

@@ -52,6 +52,6 @@ export function OverflowButton(props: { action: OverflowAction } & ComponentProp
 export function hiddenActions(store: AppStore): readonly OverflowAction[] {
   const mounted = store.attachments.getOrCreate(createMountedActions);
   return ACTION_IDS.flatMap((id) => mounted.get(id) ?? [])
-    .filter(({ button }) => !button.checkVisibility())
+    .filter(({ button }) => button.getClientRects().length === 0)
     .map(({ action }) => action);
 }

@@ -1,5 +1,6 @@
 /** Fetches a recording from a URL, and explains why that is impossible or failed. */
 import { type Result, fail, ok, displayText } from "../../../core/base/index.ts";
+import { isUrl } from "../../sources/index.ts";
 
 const URL_LENGTH = 2_000;
 const STALL_MS = 20_000;
@@ -12,7 +13,7 @@ export function parseRecordingUrl(text: string, page: string): Result<URL, strin
   if (text.length > URL_LENGTH) {
     return fail(`The address of the recording is longer than ${URL_LENGTH} characters.`);
   }
-  const url = URL.canParse(text, page) ? new URL(text, page) : undefined;
+  const url = isUrl(text, page) ? new URL(text, page) : undefined;
   if (url === undefined) return fail(`“${displayUrl}” is not a valid address.`);
   if (url.protocol === "file:") {
     return fail(`A page can't read the file ${displayUrl} by itself. Drop it on the page.`);
