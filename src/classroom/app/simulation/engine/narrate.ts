@@ -35,9 +35,11 @@ export function narrate(fact: WorldFact, world: World): readonly TimedExplanatio
   const name: NameOf = (id) => nameOfHost(world, id);
   let all: readonly (Narration | undefined)[] = [];
   if (fact.type === "stepped") {
-    all = [roleChange(fact, name), logChange(fact, name, world), answer(fact, name)];
+    const changes = [roleChange(fact, name), logChange(fact, name, world)];
+    // A leader that is removed commits its removal first, and steps down because of that.
+    all = [...(ledThisTerm(fact) ? changes.toReversed() : changes), answer(fact, name)];
     all = [...all, ...snapshotsSent(fact, name), memberChange(fact, name), keptTail(fact, name)];
-  } else if (fact.type === "status") all = [statusChange(fact, name(fact.host))];
+  } else if (fact.type === "status") all = [statusChange(fact, world)];
   else if (fact.type === "acted" && fact.refusal === undefined) {
     all = [
       acted(fact.action, name),
@@ -115,7 +117,11 @@ function delayed(done: Action, name: NameOf, { network }: World): Narration | un
   return plainAction(`${title} was delayed by ${done.by / 1_000} ms`, "delay");
 }
 
-function statusChange({ cause }: Extract<WorldFact, { type: "status" }>, name: string): Narration {
+function statusChange(
+  { cause, host }: Extract<WorldFact, { type: "status" }>,
+  world: World,
+): Narration {
+  const name = nameOfHost(world, host);
   const stopped = (text: string, mark: string): Narration => ({ kind: "stopped", text, mark });
   if (cause === "restart") {
     const why = "it began as a follower, and had to rebuild its values from its disk";
@@ -125,7 +131,20 @@ function statusChange({ cause }: Extract<WorldFact, { type: "status" }>, name: s
   if (cause === "resume") return action(`${name} was thawed`, `thaw ${name}`);
   if (cause === "join") return action(`${name} started with an empty log`, `add ${name}`);
   if (cause === "removal") return stopped(`${name} left the cluster`, `remove ${name}`);
-  return stopped(`${name} crashed`, `crash ${name}`);
+  return { ...stopped(`${name} crashed`, `crash ${name}`), why: unsavedWords(world, host) };
+}
+
+/** Names the entries that a crashed server had only in its memory. */
+function unsavedWords(world: World, id: NodeId): string | undefined {
+  const host = hostOf(world, id);
+  if (host === undefined) return undefined;
+  const { log } = host.raft;
+  const first = log.entries.find(({ index, term }) => termAt(host.disk, index) !== term);
+  return first && `it lost ${entries(first.index, lastIndex(log))}, which had not reached its disk`;
+}
+
+function ledThisTerm({ before, output }: Step): boolean {
+  return before.role === "leader" && before.term === output.node.term;
 }
 
 /** Describes an action. Returns undefined for one that is described elsewhere, such as a crash. */
@@ -212,7 +231,7 @@ function logChange(step: Step, name: NameOf, { clients }: World): Narration | un
     const isByHand = clients.some(({ isOneOff, pending }) => isOneOff && pending?.node === node.id);
     return isByHand ? written(step, name) : undefined;
   }
-  if (node.commitIndex > before.commitIndex && node.role === "leader") {
+  if (node.commitIndex > before.commitIndex && (node.role === "leader" || ledThisTerm(step))) {
     const { text, why } = commitWords(step, who);
     return { kind: "committed", text, why };
   }

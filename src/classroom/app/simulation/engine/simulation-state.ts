@@ -1,5 +1,6 @@
 /** The true state of a world, as the panels and the picture show it. */
 import {
+  type Log,
   type NodeId,
   type RaftNode,
   entriesBetween,
@@ -90,7 +91,7 @@ function simulatedNode(
     ballot: votesOf(host),
     commitIndex: raft.commitIndex,
     applied: machine.applied,
-    snapshotIndex: raft.log.snapshot.index,
+    snapshotIndex: heldLog(host).snapshot.index,
     log: logOf(host, world, expectedTerm, maxEntries),
     followers:
       raft.role === "leader" && status === "running"
@@ -143,20 +144,28 @@ function votesOf({ status, raft }: Host): VoteCount | undefined {
   };
 }
 
+/** A crashed server has lost its memory, so its log is what its disk holds. */
+function heldLog({ status, disk, raft }: Host): Log {
+  return status === "stopped" ? disk : raft.log;
+}
+
 function logOf(
-  { raft }: Host,
+  host: Host,
   world: World,
   expectedTerm: ExpectedTerm,
   maxEntries: number,
 ): readonly SimulatedEntry[] {
-  const last = lastIndex(raft.log);
-  return entriesBetween(raft.log, last - maxEntries + 1, last).map((entry) => {
+  const { raft } = host;
+  const log = heldLog(host);
+  const last = lastIndex(log);
+  return entriesBetween(log, last - maxEntries + 1, last).map((entry) => {
+    const isInMemory = termAt(raft.log, entry.index) === entry.term;
     const good = expectedTerm(entry.index);
     return {
       index: entry.index,
       term: entry.term,
       text: entryDataText(entry.data, (id) => nameOfHost(world, id)),
-      committed: entry.index <= raft.commitIndex || wasCommitted(world, entry),
+      committed: (isInMemory && entry.index <= raft.commitIndex) || wasCommitted(world, entry),
       conflicting: good !== undefined && good !== entry.term,
     };
   });
