@@ -104,6 +104,10 @@ export interface ClientRequest {
   value?: string;
   /** The id of the first attempt. */
   retryOf?: number;
+  /** The serial number by which members recognise a copy of this write. */
+  serial?: number;
+  /** The write was repeated because the members had forgotten its serial number. */
+  forgotten?: boolean;
   /** What the client was told. Absent while it waits. */
   answer?: "ok" | "refused" | "none";
   /** What kept the node from answering. */

@@ -54,7 +54,7 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
   await test.step("its retry is applied again only without its serial number", async () => {
     await press(page, "Write to S1");
     for (const [action, happened, value] of [
-      ["retry", "applied only once", "x = D"],
+      ["retry", "skipped: entry 6", "x = D"],
       ["retry-as-new", "applied again", "x = C"],
     ] as const) {
       await choose(page, "Retry x = C", action);
@@ -62,6 +62,9 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
       await expect(row("retry x = C")).toContainText(happened);
       await expect(values).toHaveText([value, value, value]);
     }
+    await expect(row("write x = C")).toContainText("#3");
+    await expect(page.locator('.log-serial[data-serial="#3"]')).toHaveCount(6);
+    await expect(page.locator(".entry-cell.skipped")).toHaveCount(3);
   });
 
   await test.step("a write to a leader that is cut off gets no answer", async () => {

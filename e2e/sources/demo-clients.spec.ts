@@ -27,7 +27,7 @@ test("an unanswered write commits and is retried, and a late viewer sees that", 
   page,
 }) => {
   await playLateCommitAndRetry(stage);
-  await stage.rows.filter({ hasText: "only once" }).getByRole("button").click();
+  await stage.rows.filter({ hasText: "skipped" }).getByRole("button").click();
   await expect(page.locator(".step-strip")).toContainText("skipped it");
   await page.keyboard.press("Escape");
   await expect(stage.rows.last()).toContainText("applied again");

@@ -88,7 +88,10 @@ export async function playLateCommitAndRetry(stage: DemoStage): Promise<void> {
     await stage.page.getByRole("menuitem", { name: how }).click();
   };
   await retry("With its serial number");
-  await expect(stage.rows.last()).toContainText(/saved\s*applied only once/);
+  await expect(stage.rows.last()).toContainText(/#\d+.*saved\s*skipped: entry \d+/);
+  await expect(
+    stage.page.getByRole("gridcell", { name: /serial number \d+, skipped/ }),
+  ).toHaveCount(3);
   await stage.expectValue(newer.value, 3);
   await retry("Without its serial number");
   await expect(stage.rows.last()).toContainText(/saved\s*applied again/);

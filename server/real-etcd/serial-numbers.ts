@@ -3,7 +3,7 @@
  * that also stores a receipt: a key with its serial number. If that receipt exists already, the
  * transaction only records that it was skipped.
  */
-import type { RequestOutcome } from "../../src/core/stream/protocol/index.ts";
+import type { ClientRequest } from "../../src/core/stream/protocol/index.ts";
 import type { GuardedWrite, StoredPair } from "./member-client.ts";
 
 export interface WriteAttempt {
@@ -43,13 +43,34 @@ export function attemptSkippedAs(key: string): number | undefined {
   return id === undefined ? undefined : Number(id);
 }
 
-/** What the receipts say became of an attempt. Undefined if it has left no receipt yet. */
-export function outcomeIn(
+export function receiptOf(
   receipts: readonly StoredPair[],
   { id }: WriteAttempt,
-): RequestOutcome | undefined {
-  const own = receipts.find(({ value }) => value === `${id}`);
-  if (own === undefined) return undefined;
-  if (SKIPPED.test(own.key)) return "skipped";
-  return receipts.some(({ revision }) => revision < own.revision) ? "repeated" : "committed";
+): StoredPair | undefined {
+  return receipts.find(({ value }) => value === `${id}`);
+}
+
+export type Verdict = Pick<ClientRequest, "outcome" | "forgotten">;
+
+/**
+ * All receipts of one write that the client has seen. It remembers them, because anyone may delete
+ * them from the store, and the members then take a retry for a new write.
+ */
+export class SeenReceipts {
+  readonly #byRevision = new Map<number, StoredPair>();
+
+  add(receipts: readonly StoredPair[]): void {
+    for (const receipt of receipts) this.#byRevision.set(receipt.revision, receipt);
+  }
+
+  /** What became of an attempt. Undefined if it has left no receipt yet. */
+  verdictOn(attempt: WriteAttempt): Verdict | undefined {
+    const receipts = [...this.#byRevision.values()];
+    const own = receiptOf(receipts, attempt);
+    if (own === undefined) return undefined;
+    if (SKIPPED.test(own.key)) return { outcome: "skipped" };
+    const earlier = receipts.filter(({ revision }) => revision < own.revision);
+    if (earlier.some(({ key }) => key === own.key)) return { outcome: "repeated", forgotten: true };
+    return { outcome: earlier.length > 0 ? "repeated" : "committed" };
+  }
 }

@@ -3,12 +3,8 @@
  * the client's answer and what really happened.
  */
 import { type Result, fail } from "../../src/core/base/index.ts";
-import { canRetry } from "../../src/core/stream/clients/index.ts";
-import {
-  type ClientRequest,
-  REQUESTS_LIMIT,
-  type RequestObstacle,
-} from "../../src/core/stream/protocol/index.ts";
+import { keptRequests } from "../../src/core/stream/clients/index.ts";
+import { type ClientRequest, type RequestObstacle } from "../../src/core/stream/protocol/index.ts";
 import type { ClientStep } from "../demo/demo-script.ts";
 import { attemptIn } from "./entry-names.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
@@ -31,11 +27,6 @@ interface Call {
 type CallResult = Result<StoredRange, CallFailure>;
 type FindObstacle = (member: Member, kind: ClientRequest["kind"]) => RequestObstacle | undefined;
 
-/**
- * How many of a member's newest requests are kept. Older ones stay only while they are pending or
- * can be retried.
- */
-const NEWEST_KEPT = 4;
 const DOWN: CallFailure = { kind: "refused", text: "it is down" };
 
 export class StageClient {
@@ -59,10 +50,12 @@ export class StageClient {
       const { key, value } = step;
       void this.#write(member, { id, first: id, serial: id, key, value }, isByUser);
     } else if (step.type === "retry") {
-      const before = this.#calls.find(({ request }) => request.id === step.request)?.write?.attempt;
-      if (before === undefined) return;
-      const serial = step.keepsSerial ? before.serial : id;
-      void this.#write(member, { ...before, id, serial }, isByUser);
+      const before = this.#calls.find(({ request }) => request.id === step.request);
+      if (before?.write === undefined) return;
+      const { attempt } = before.write;
+      before.request = { ...before.request, serial: attempt.serial };
+      const serial = step.keepsSerial ? attempt.serial : id;
+      void this.#write(member, { ...attempt, id, serial }, isByUser, before.write);
     } else void this.#read(member, id, step.type, step.key);
   }
 
@@ -70,15 +63,20 @@ export class StageClient {
     clearInterval(this.#ticking);
   }
 
-  async #write(member: Member, attempt: WriteAttempt, isByUser: boolean): Promise<void> {
-    const { id, first, key, value } = attempt;
-    const write = new WriteOutcome(attempt, this.#cluster);
+  async #write(
+    member: Member,
+    attempt: WriteAttempt,
+    isByUser: boolean,
+    earlier?: WriteOutcome,
+  ): Promise<void> {
+    const { id, first, serial, key, value } = attempt;
+    const write = new WriteOutcome(attempt, this.#cluster, earlier);
     const request: ClientRequest = {
       id,
       kind: "write",
       key,
       value,
-      ...(first !== id && { retryOf: first }),
+      ...(first !== id && { retryOf: first, serial }),
       ...(!isByUser && { background: true }),
     };
     const call = this.#list({ member, request, write });
@@ -125,10 +123,7 @@ export class StageClient {
 
   #list(call: Call): Call {
     const own = [...this.#calls.filter(({ member }) => member === call.member), call];
-    const open = own
-      .slice(0, -NEWEST_KEPT)
-      .filter(({ request }) => request.answer === undefined || canRetry(request));
-    const kept = [...open, ...own.slice(-NEWEST_KEPT)].slice(-REQUESTS_LIMIT);
+    const kept = keptRequests(own);
     this.#calls = [...this.#calls.filter(({ member }) => member !== call.member), ...kept];
     this.#publish();
     return call;

@@ -9,29 +9,34 @@ import type {
 } from "../../src/core/stream/protocol/index.ts";
 import type { EtcdCluster } from "./etcd-cluster.ts";
 import type { StoredPair } from "./member-client.ts";
-import { type WriteAttempt, outcomeIn, receiptsPrefix } from "./serial-numbers.ts";
+import { SeenReceipts, type Verdict, type WriteAttempt, receiptsPrefix } from "./serial-numbers.ts";
 
 export class WriteOutcome {
   readonly attempt: WriteAttempt;
   /** The position of the write's entry, once a message has carried it. */
   entry: LogPosition | undefined;
   readonly #cluster: EtcdCluster;
+  /** Shared by all attempts at the write. */
+  readonly #receipts: SeenReceipts;
   /** The outcome once it can no longer change: the receipt was found, or the entry is lost. */
-  #final: RequestOutcome | undefined;
+  #final: Verdict | undefined;
   /** The store's revision at the last search for the write's receipt. */
   #searchedRevision = 0;
   #isSearching = false;
   /** The write is known not to be among the committed entries up to this index. */
   #absentUpTo: number;
 
-  constructor(attempt: WriteAttempt, cluster: EtcdCluster) {
+  /** `earlier` is the attempt that this one retries. */
+  constructor(attempt: WriteAttempt, cluster: EtcdCluster, earlier?: WriteOutcome) {
+    this.#receipts = earlier ? earlier.#receipts : new SeenReceipts();
     this.attempt = attempt;
     this.#cluster = cluster;
     this.#absentUpTo = cluster.entries.committed.index;
   }
 
   onReceipts(receipts: readonly StoredPair[]): void {
-    this.#final ??= outcomeIn(receipts, this.attempt);
+    this.#receipts.add(receipts);
+    this.#final ??= this.#receipts.verdictOn(this.attempt);
   }
 
   /** Looks for the write's receipt, if a member's store has changed since the last search. */
@@ -49,9 +54,10 @@ export class WriteOutcome {
     this.onReceipts(range?.pairs ?? []);
   }
 
-  facts(answer: ClientRequest["answer"]): Pick<ClientRequest, "outcome" | "index" | "term"> {
-    const outcome = this.#final ?? this.#outcomeInLogs(answer);
-    if (outcome === "lost") this.#final = outcome;
+  facts(answer: ClientRequest["answer"]): Verdict & Partial<LogPosition> {
+    if (this.#final !== undefined) return { ...this.#final, ...this.entry };
+    const outcome = this.#outcomeInLogs(answer);
+    if (outcome === "lost") this.#final = { outcome };
     return { ...(outcome && { outcome }), ...this.entry };
   }
 

@@ -119,6 +119,7 @@ it.concurrent("tells a write that commits after all, and its retries", async (co
   await until(await press({ action: "write" }), { answer: "ok" });
   await until(await press({ action: "retry", request }), {
     retryOf: request,
+    serial: request,
     answer: "ok",
     outcome: "skipped",
   });
@@ -128,6 +129,9 @@ it.concurrent("tells a write that commits after all, and its retries", async (co
     outcome: "repeated",
   });
   expect(await realX(leader)).toEqual(["2", 4]);
+  await until(request, { serial: request });
+  await etcdctl(leader, ["del", "", "--prefix"]);
+  await until(await press({ action: "retry", request }), { outcome: "repeated", forgotten: true });
 });
 
 it.concurrent("follows what others write, a handover and a freeze", async (context) => {

@@ -22,6 +22,8 @@ const NODE = {
       key: "x",
       value: "1",
       retryOf: 1,
+      serial: 1,
+      forgotten: true,
       answer: "none",
       obstacle: "no-majority",
       error: "leader changed",

@@ -66,7 +66,9 @@ export function moreActions(
 }
 
 function retries({ send }: DemoRemote, cluster: Cluster): readonly MenuGroup[] {
-  const write = requestsOf(cluster).findLast(({ request }) => canRetry(request))?.request;
+  const write = requestsOf(cluster).findLast(
+    ({ request, isOfRemoved }) => canRetry(request) && !isOfRemoved,
+  )?.request;
   if (write === undefined) return [];
   const group = actionGroup(["retry", "retry-as-new"], (action) =>
     send({ action, request: write.id }),

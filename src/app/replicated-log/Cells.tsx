@@ -136,6 +136,8 @@ function cellText(cell: Cell, behind: string | undefined): string {
     ["committed", "open", "stored"].includes(state) && text.term(term),
     name,
     text.states[state],
+    cell.serial !== undefined && text.serial(cell.serial),
+    cell.isSkipped && text.skipped,
     behind,
     isDoomed && text.braces.doomed.rest,
     replaced !== undefined && text.overwrote(replaced),

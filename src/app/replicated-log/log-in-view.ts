@@ -5,8 +5,10 @@ import {
   type ReplicatedLogHistory,
   isOpeningNoOp,
 } from "../../core/stream/replicated-log/index.ts";
+import { requestsOf } from "../../core/stream/clients/index.ts";
 import { type AppState, lastingProblems, splitInView } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
+import { reportsInView } from "../store/reports-in-view.ts";
 import { type BarsPicture, barsPicture } from "./bars-picture.ts";
 import { type CellsPicture, cellsPicture } from "./cells-picture.ts";
 
@@ -20,6 +22,7 @@ export function logInView(state: AppState): LogInView | undefined {
     cluster: step?.cluster ?? state.cluster,
     // A write's replay doesn't group the rows by side, so that each member keeps its row.
     split: step?.write ? undefined : splitInView(state),
+    requests: requestsOf(reportsInView(state)),
     isLastKnown: step === undefined && (state.isLastKnown || state.greyed),
   };
   if (step?.write) return cellsPicture(step.write.logs, context, step.write);

@@ -8,6 +8,7 @@ import {
   nameCutter,
   statusOf,
 } from "../../core/stream/cluster/index.ts";
+import type { MemberRequest } from "../../core/stream/clients/index.ts";
 import type { Split } from "../../core/stream/splits/index.ts";
 import { nodeLabel, shortLabel } from "../ui/controls/index.ts";
 import type { logText } from "./replicated-log.text.ts";
@@ -16,6 +17,7 @@ export interface LogContext {
   readonly cluster: Cluster;
   readonly split: Split | undefined;
   readonly isLastKnown: boolean;
+  readonly requests?: readonly MemberRequest[];
 }
 
 export interface LogSentence {

@@ -1,7 +1,7 @@
 /** Replays the writes of the open source. The page loads this on first use. */
 import type { WriteReplay } from "../../core/history/replay/index.ts";
 import { type WonElection, replayWrite } from "../../core/history/write-replay/index.ts";
-import { requestsOf } from "../../core/stream/clients/index.ts";
+import { requestsOf, serialMarksOf } from "../../core/stream/clients/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import type { Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
@@ -18,10 +18,7 @@ export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | u
     cluster,
     elections,
     nameOf,
-    isSkipped: requestsOf(cluster).some(
-      ({ request: { outcome, index, term } }) =>
-        outcome === "skipped" && index === entry.index && term === entry.term,
-    ),
+    isSkipped: serialMarksOf(requestsOf(cluster), entry).isSkipped === true,
   });
 }
 

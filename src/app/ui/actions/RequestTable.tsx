@@ -12,7 +12,7 @@ import { RetryButton } from "./ActionMenus.tsx";
 import { requestTableText as text } from "./actions.text.ts";
 import "./request-table.css";
 
-type Row = Pick<MemberRequest, "request" | "name">;
+type Row = Pick<MemberRequest, "request" | "name" | "isOfRemoved">;
 
 interface RequestActions {
   readonly onRetry?: ((request: ClientRequest, action: RetryAction) => void) | undefined;
@@ -44,15 +44,15 @@ export function RequestTable({
         </tr>
       </thead>
       <tbody>
-        {rowsOf(requests).map(({ request, name }) => (
-          <RequestRow key={`${name} ${request.id}`} request={request} name={name} {...actions} />
+        {rowsOf(requests).map((row) => (
+          <RequestRow key={`${row.name} ${row.request.id}`} {...row} {...actions} />
         ))}
       </tbody>
     </table>
   );
 }
 
-function RequestRow({ request, name, onRetry, onReplay }: Row & RequestActions) {
+function RequestRow({ request, name, isOfRemoved, onRetry, onReplay }: Row & RequestActions) {
   const { index, term } = request;
   const asked = `${name}: ${askedText(request)}`;
   const told = toldText(request);
@@ -72,7 +72,7 @@ function RequestRow({ request, name, onRetry, onReplay }: Row & RequestActions) 
       <td>
         <div>
           <span data-tone={happened.tone}>{happened.text}</span>
-          {onRetry && canRetry(request) && (
+          {onRetry && canRetry(request) && !isOfRemoved && (
             <RetryButton write={pairText(request)} onRetry={(action) => onRetry(request, action)} />
           )}
         </div>

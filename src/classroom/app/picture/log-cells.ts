@@ -1,6 +1,7 @@
 /**
  * Turns simulated logs into cells: which entries are committed, asked about, replaced or in flight.
  */
+import { type SerialMarks, serialMarksOf } from "../../../core/stream/clients/index.ts";
 import type { LessonEntry, PlannedStep } from "../../core/lessons/index.ts";
 import type {
   SimulatedEntry,
@@ -9,7 +10,7 @@ import type {
   SimulationState,
 } from "../simulation-view.ts";
 
-interface EntryCell extends SimulatedEntry {
+interface EntryCell extends SimulatedEntry, SerialMarks {
   /** The entry's command, such as "x = red" or "no-op". */
   readonly text: string;
   readonly state: "committed" | "open" | "asked";
@@ -39,6 +40,7 @@ export function logRows(
       const isAsked = about.some((each) => each.index === index && each.term === term);
       return {
         ...entry,
+        ...serialMarksOf(state.requests, entry),
         text: text.replace("=", " = "),
         state: isAsked ? "asked" : entry.committed ? "committed" : "open",
         replaced: old === term ? undefined : old,

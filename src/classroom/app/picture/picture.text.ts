@@ -12,6 +12,8 @@ export const pictureText = {
   frozen: "frozen",
   votesShort: (granted: number, voters: number | undefined) =>
     voters === undefined ? `${granted}` : `${granted}/${voters}`,
+  serial: (serial: number, isSkipped = false) =>
+    `serial number ${serial}${isSkipped ? ", skipped" : ""}`,
   client: "client",
   networkCut: "network cut",
   index: "index",

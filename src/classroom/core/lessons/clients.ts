@@ -99,13 +99,13 @@ export const CLIENTS: Lesson = {
     },
     {
       id: "twice",
-      title: "A retry without a serial number",
+      title: "A retry without its serial number",
       text: [
         "A client that gets no answer tries another server.",
         "The write x = B was committed, and then another client’s x = C.",
         once(
           logEnd(6, 3),
-          "The first client sent **x = B** again, to S3. Nothing marks it as a **retry**.",
+          "The first client sent **x = B** again, to S3. Its **serial number** (#) is new, so nothing marks it as a retry.",
         ),
       ],
       actions: [retryOfB(false)],
@@ -121,10 +121,10 @@ export const CLIENTS: Lesson = {
     },
     {
       id: "once",
-      title: "A retry with a serial number",
+      title: "A retry with its serial number",
       text: [
         "We go back to before the retry, when x was C.",
-        "A client gives each command a **serial number**. Each state machine remembers every client’s latest one.",
+        "Each state machine remembers every client’s latest **serial number** and its answer.",
         once(logEnd(6, 3), "The client sent **x = B** again, with the same number."),
       ],
       actions: [retryOfB(true)],
@@ -135,8 +135,8 @@ export const CLIENTS: Lesson = {
         choices: ["It is refused", "It sets x to B", "It is confirmed but skipped"],
         answer: 2,
         because:
-          "Every state machine knows that number from entry 3, and skips the copy. The client " +
-          "learns that its write is saved. It took effect **exactly once**.",
+          "Every state machine knows #2 from entry 3, and skips entry 6. The client " +
+          "gets the remembered answer. Its write took effect **exactly once**.",
       },
     },
   ],

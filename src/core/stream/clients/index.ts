@@ -1,3 +1,12 @@
 export { requestSentence } from "./request-sentence.ts";
-export { type TonedText, askedText, happenedText, pairText, toldText } from "./request-text.ts";
+export {
+  type TonedText,
+  askedText,
+  happenedText,
+  pairText,
+  serialText,
+  toldText,
+} from "./request-text.ts";
 export { type MemberRequest, canRetry, requestsOf, storedValueOf } from "./requests.ts";
+export { keptRequests } from "./kept-requests.ts";
+export { type SerialMarks, serialMarksOf } from "./serial-marks.ts";

@@ -28,16 +28,10 @@ function ofWrite(request: ClientRequest, member: string, why: string): RequestSe
   const { answer, outcome, index, retryOf } = request;
   const pair = pairText(request);
   const asEntry = index === undefined ? "" : ` as entry ${index}`;
-  if (outcome === "repeated")
-    return [
-      `${pair} was applied again.`,
-      "Without the same serial number, a retry looks like a new command.",
-    ];
+  if (outcome === "repeated") return [`${pair} was applied again.`, whyRepeated(request)];
+  // Other attempts may have been applied more than once, so this speaks only of its own copy.
   if (outcome === "skipped")
-    return [
-      `${pair} was applied only once.`,
-      "The members knew its serial number, and skipped the second copy.",
-    ];
+    return [`This copy of ${pair} was skipped.`, "The members had seen its serial number before."];
   if (outcome === "lost") {
     const told = answer === "ok" ? "Yet its client was told" : "Its client was never told";
     return [`The write ${pair} was lost.`, `${told} that it was saved.`];
@@ -55,6 +49,13 @@ function ofWrite(request: ClientRequest, member: string, why: string): RequestSe
   if (outcome === "committed")
     return [`${pair} was committed after all${asEntry}.`, `Its client ${got}, and doesn’t know.`];
   return [`The write ${pair} ${got}.`, `${why}The client can’t tell whether it will commit.`];
+}
+
+function whyRepeated({ forgotten, serial }: ClientRequest): string {
+  if (forgotten) return "The members had forgotten its serial number.";
+  return serial === undefined
+    ? "The members took it for a new command."
+    : "It had been applied under another serial number, so it looked new.";
 }
 
 function ofRead(request: ClientRequest, member: string, why: string): RequestSentence {

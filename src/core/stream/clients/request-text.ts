@@ -17,9 +17,14 @@ export function pairText({ kind, key, value }: ClientRequest): string {
   return kind === "write" ? shown(key) : `${shown(key)} is not set`;
 }
 
+export const serialText = (serial: number): string => `#${serial}`;
+
 export function askedText(request: ClientRequest): string {
-  const { kind, key, retryOf } = request;
-  if (kind === "write") return `${retryOf === undefined ? "write" : "retry"} ${pairText(request)}`;
+  const { kind, key, retryOf, serial } = request;
+  if (kind === "write") {
+    const asked = `${retryOf === undefined ? "write" : "retry"} ${pairText(request)}`;
+    return serial === undefined ? asked : `${asked} ${serialText(serial)}`;
+  }
   return `${kind === "read" ? "read" : "local read"} ${shown(key)}`;
 }
 
@@ -48,7 +53,7 @@ export function happenedText(request: ClientRequest): TonedText {
   if (outcome === "uncommitted") return { text: "not committed", tone: answer ? "bad" : "plain" };
   if (outcome === "lost") return { text: "lost", tone: "bad" };
   if (outcome === "repeated") return { text: "applied again", tone: "bad" };
-  if (outcome === "skipped") return { text: "applied only once", tone: "plain" };
+  if (outcome === "skipped") return { text: `skipped${entry}`, tone: "plain" };
   if (outcome === "current") return { text: "up to date", tone: "plain" };
   if (outcome === "stale") {
     const missed = latest === undefined ? "" : `: ${shown(key)} was ${shown(latest)}`;

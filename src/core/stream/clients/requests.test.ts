@@ -121,3 +121,23 @@ test("quotes the member's own error, and doesn't call it no answer", () => {
   expect(toldText({ ...failed, answer: "none" }).text).toBe("? error");
   expect(requestSentence({ ...failed, answer: "none" }, "a")[0]).toContain("got an error");
 });
+
+test("a removed member keeps what can't change of its requests", () => {
+  const saved = { ...WRITE, answer: "ok", outcome: "committed" };
+  const open = { ...WRITE, id: 2, answer: "none" };
+  const requests = [saved, { ...open, outcome: "uncommitted" }, { ...WRITE, id: 3 }];
+  const cluster = after([state({ requests }), update({}).replace("update", "delete")]);
+  expect(requestsOf(cluster).map(({ request }) => request)).toEqual([saved, open]);
+  expect(requestsOf(after([state({ requests })], cluster))).toHaveLength(3);
+  const disconnected = markStale(after([state({ requests })]));
+  expect(requestsOf(after([state({ uuid: "b" })], disconnected))).toEqual([]);
+});
+
+test.each<[Partial<ClientRequest>, string]>([
+  [{ outcome: "skipped" }, "This copy of x = 7 was skipped."],
+  [{ outcome: "repeated" }, "applied under another serial number"],
+  [{ outcome: "repeated", forgotten: true }, "had forgotten its serial number"],
+])("a retry with %j says: %s", (facts, words) => {
+  const retry = { ...WRITE, id: 2, retryOf: 1, serial: 1, ...facts };
+  expect(requestSentence(retry, "a").join(" ")).toContain(words);
+});

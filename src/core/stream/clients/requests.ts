@@ -13,18 +13,24 @@ import { type ClientRequest, VALUE_LIMIT } from "../protocol/index.ts";
 export interface MemberRequest extends SeenRequest {
   readonly uuid: string;
   readonly name: string;
+  /** Its member has left the cluster, so the demos no longer retry it. */
+  readonly isOfRemoved?: true;
 }
 
 const listed = new WeakMap<Cluster, readonly MemberRequest[]>();
 
-/** The requests of all members, oldest first. */
+/** The requests of all members, including removed ones, oldest first. */
 export function requestsOf(cluster: Cluster): readonly MemberRequest[] {
   const known = listed.get(cluster);
   if (known !== undefined) return known;
   const all: MemberRequest[] = [];
-  for (const node of cluster.nodes.values()) {
+  const gone = cluster.removed?.filter(({ uuid }) => !cluster.nodes.get(uuid)?.isDescribed) ?? [];
+  for (const node of [...gone, ...cluster.nodes.values()]) {
     if (node.requests === undefined) continue;
-    for (const seen of node.requests) all.push({ ...seen, uuid: node.uuid, name: nameOf(node) });
+    const member = { uuid: node.uuid, name: nameOf(node) };
+    const isOfRemoved = gone.includes(node);
+    for (const seen of node.requests)
+      all.push({ ...seen, ...member, ...(isOfRemoved && { isOfRemoved }) });
   }
   all.sort((a, b) => a.request.id - b.request.id);
   listed.set(cluster, all);

@@ -42,6 +42,10 @@ export interface ClientRequest {
   readonly value?: string;
   /** The id of the first attempt, if this write is a retry. */
   readonly retryOf?: number;
+  /** The serial number of this attempt. The demos report it once a write has been retried. */
+  readonly serial?: number;
+  /** A `repeated` write had been applied under the same number, which the members had forgotten. */
+  readonly forgotten?: true;
   /** What the client was told. Absent while it waits. */
   readonly answer?: (typeof ANSWERS)[number];
   readonly obstacle?: RequestObstacle;
@@ -78,6 +82,8 @@ function clientRequest(json: unknown): ClientRequest | undefined {
   const optional = {
     value: storedText(json["value"], key),
     retryOf: wholeNumber(json["retryOf"]),
+    serial: wholeNumber(json["serial"]),
+    forgotten: oneOf([true], json["forgotten"]),
     answer: oneOf(ANSWERS, json["answer"]),
     obstacle: oneOf(OBSTACLES, json["obstacle"]),
     error: storedText(json["error"], key) || undefined,

@@ -82,7 +82,9 @@ function press(cluster: SimulatedCluster, shown: Cluster, truth: ClientTruth, pi
   const anyone = oneOf(world.hosts.filter(({ status }) => status !== "removed"))!;
   const node = (oneOf([leaderOf(world), anyone, anyone]) ?? anyone).id;
   const type = oneOf(PRESSES)!;
-  const unanswered = oneOf(requestsOf(shown).filter(({ request }) => canRetry(request)));
+  const unanswered = oneOf(
+    requestsOf(shown).filter(({ request, isOfRemoved }) => canRetry(request) && !isOfRemoved),
+  );
   if (type === "read" || type === "local-read") {
     truth.onAsked({ kind: type, node }, world);
     cluster.act({ type, node, key: "x" });

@@ -1,6 +1,6 @@
 /** Holds the page's table of requests, and the members' values, against what is true at that moment. */
 import { termAt } from "../../../../src/classroom/core/raft/index.ts";
-import type { World } from "../../../../src/classroom/core/simulation/index.ts";
+import { type World, hostOf } from "../../../../src/classroom/core/simulation/index.ts";
 import {
   type MemberRequest,
   requestsOf,
@@ -61,10 +61,26 @@ export class ClientJudge {
     if (answer !== real.answer || value !== (real.value ?? real.result)) yield "wrong answer";
     if (obstacle !== undefined && !real.obstacles?.includes(obstacle)) yield "wrong obstacle";
     const isTrue = kind === "write" ? isTrueOfWrite : isTrueOfRead;
-    if (!isTrue(request, real, truth, world)) yield "wrong outcome";
+    // A removed member reports no more, so the page claims no outcome that could still change.
+    const isUnknown =
+      request.outcome === undefined && hostOf(world, real.node)?.status === "removed";
+    if (!isUnknown && !isTrue(request, real, truth, world)) yield "wrong outcome";
+    if (!hasTrueSerial(request, real, truth)) yield "wrong serial number";
     if (kind === "write" && answer === "ok" && !isSafe(request, world))
       yield "confirmed write lost";
   }
+}
+
+/** Every retry shows a number: that of the first request whose command had the same client. */
+function hasTrueSerial(
+  { serial, retryOf, forgotten, index = 0 }: ClientRequest,
+  { client }: TrueRequest,
+  { requests, committed }: ClientTruth,
+): boolean {
+  if (forgotten && !committed.some((entry) => entry.client === client && entry.index < index))
+    return false;
+  if (serial === undefined) return retryOf === undefined;
+  return client === undefined || serial === requests.find((each) => each.client === client)?.id;
 }
 
 function isTrueOfRead(

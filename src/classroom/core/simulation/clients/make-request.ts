@@ -14,9 +14,10 @@ import {
   firstAttemptOf,
   nextRequestId,
   trackedIn,
+  updateRequest,
 } from "../world/tracked-request.ts";
 
-type Asked = Pick<ClientRequest, "kind" | "key" | "value" | "retryOf" | "background">;
+type Asked = Pick<ClientRequest, "kind" | "key" | "value" | "retryOf" | "serial" | "background">;
 
 /**
  * Sends a request to a host, and returns an error sentence if the host is down. `inherited` is what
@@ -26,7 +27,7 @@ export function makeRequest(
   draft: WorldDraft,
   node: NodeId,
   asked: Asked,
-  inherited: Pick<TrackedRequest, "operation" | "hadEffect"> = {},
+  inherited: Pick<TrackedRequest, "operation" | "clients" | "effects"> = {},
 ): string | undefined {
   const { kind, key } = asked;
   const request = { id: nextRequestId(draft), ...asked };
@@ -41,6 +42,7 @@ export function makeRequest(
   const client = addClient(draft, operation, kind === "local-read");
   if (kind === "write") {
     addRequest(draft, { ...tracked, operation, request: { ...request, outcome: "unlogged" } });
+    noteAttempt(draft, firstAttemptOf(tracked), operation.client);
   } else {
     const machine = draft.newest?.machine;
     const due = machine && { index: machine.applied, value: storedValue(machine, key) };
@@ -57,13 +59,27 @@ export function retryRequest(
 ): string | undefined {
   const earlier = trackedIn(draft).find(({ request }) => request.id === retry.request);
   if (earlier?.request.kind !== "write") return `Request ${retry.request} is not a recent write.`;
-  const { operation, hadEffect = false } = earlier;
-  const { key, value = "", answer } = earlier.request;
+  const { operation, clients = [], effects = [] } = earlier;
+  const { id, key, value = "", answer, serial = id } = earlier.request;
   if (answer === undefined) return "The client still waits for an answer.";
   if (answer === "ok") return "The client knows that this write is saved.";
   const asked = { kind: "write", key, value, retryOf: firstAttemptOf(earlier) } as const;
-  const serial = retry.keepsSerial && operation && { operation };
-  return makeRequest(draft, retry.node, asked, { hadEffect, ...serial });
+  // A serial number is shown as the id of the request that first used it.
+  if (earlier.request.serial === undefined)
+    updateRequest(draft, { ...earlier, request: { ...earlier.request, serial } });
+  if (retry.keepsSerial && operation !== undefined)
+    return makeRequest(draft, retry.node, { ...asked, serial }, { clients, effects, operation });
+  const renumbered = { ...asked, serial: nextRequestId(draft) };
+  return makeRequest(draft, retry.node, renumbered, { clients, effects });
+}
+
+/** Tells all attempts at a write about the client of the newest. */
+function noteAttempt(draft: WorldDraft, first: number, client: number): void {
+  for (const attempt of trackedIn(draft)) {
+    const { clients = [] } = attempt;
+    if (firstAttemptOf(attempt) === first && !clients.includes(client))
+      updateRequest(draft, { ...attempt, clients: [...clients, client] });
+  }
 }
 
 function newOperation(draft: WorldDraft, asked: Asked): Omit<Operation, "node"> {

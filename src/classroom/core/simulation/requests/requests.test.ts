@@ -121,3 +121,34 @@ test("the list is bounded, and an unanswered write outlasts newer requests", () 
   expect(clientRequestsOf(world).map(({ request }) => request.id)).toEqual([1, 18, 19, 20, 21]);
   expect(play(...Array.from({ length: 20 }, () => write(1))).rows).toHaveLength(8);
 });
+
+const requestsAfter = (...steps: readonly (Action | number)[]) =>
+  clientRequestsOf(play(...steps).world).map(({ request }) => request);
+
+test("only a retried write shows serial numbers, which outlast newer requests", () => {
+  const retries = [retry(2, false), 1, retry(2), 1];
+  const reads = Array.from({ length: 9 }, () => localRead(2));
+  const requests = requestsAfter(...UNANSWERED, HEAL, write(1, "B"), 1, ...retries, ...reads);
+  expect(requests.slice(0, 4).map(({ serial, outcome }) => [serial, outcome])).toEqual([
+    [1, "committed"],
+    [undefined, "committed"],
+    [3, "repeated"],
+    [1, "skipped"],
+  ]);
+});
+
+test("a number is called forgotten only if it had been applied", () => {
+  const others = Array.from({ length: 270 }, () => [write(2, "B"), 0.02]).flat();
+  const expired = requestsAfter(...UNANSWERED, HEAL, 1, ...others, 1, retry(1), 1).at(-1);
+  expect(expired).toMatchObject({ serial: 1, outcome: "repeated", forgotten: true });
+  const lost = [...UNANSWERED, ...on(2, "time-out-now"), 1];
+  const unseen = requestsAfter(...lost, retry(2, false), 1, retry(2), 1).at(-1);
+  expect(unseen).toMatchObject({ serial: 1, outcome: "repeated" });
+  expect(unseen).not.toHaveProperty("forgotten");
+});
+
+test("a retry is repeated even if the attempt that took effect is no longer listed", () => {
+  const others = Array.from({ length: 7 }, () => write(1, "B"));
+  const requests = requestsAfter(...UNANSWERED, retry(1, false), ...others, HEAL, 1);
+  expect(requests[0]).toMatchObject({ id: 2, outcome: "repeated" });
+});

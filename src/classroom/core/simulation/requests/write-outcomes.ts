@@ -8,7 +8,6 @@ import type { SimulatedCommit, World } from "../world/world.ts";
 import {
   type TrackedRequest,
   type WriteEntry,
-  firstAttemptOf,
   trackedIn,
   updateRequest,
 } from "../world/tracked-request.ts";
@@ -48,15 +47,14 @@ export function noteApplied(
   if (requests === undefined) return;
   const client = commandIn(entry)?.client;
   const hasEffect = machine.values !== before.values;
-  changeFates(draft, (own, { operation, hadEffect }) => {
-    if (!isSame(own, entry) || operation?.client !== client) {
+  if (hasEffect && client !== undefined) noteEffect(draft, entry, client);
+  changeFates(draft, (own, write) => {
+    if (!isSame(own, entry) || write.operation?.client !== client) {
       return isDisplaced(own, entry) ? "lost" : own.fate;
     }
     if (isCommitted(own)) return own.fate;
-    if (!hasEffect) return "skipped";
-    return hadEffect === true ? "repeated" : "committed";
+    return hasEffect ? outcomeOfApplied(write, own) : "skipped";
   });
-  if (hasEffect && client !== undefined) noteEffect(draft, client);
 }
 
 /**
@@ -68,13 +66,32 @@ function isDisplaced(own: WriteEntry, committed: SimulatedCommit): boolean {
   return own.term < committed.term && (own.index > committed.index || !isCommitted(own));
 }
 
-function noteEffect(draft: WorldDraft, client: number): void {
-  const applied = trackedIn(draft).find(({ operation }) => operation?.client === client);
-  if (applied === undefined) return;
+function noteEffect(draft: WorldDraft, { index, term }: SimulatedCommit, client: number): void {
+  const effect = { index, term, client };
   for (const attempt of trackedIn(draft)) {
-    if (firstAttemptOf(attempt) !== firstAttemptOf(applied)) continue;
-    updateRequest(draft, { ...attempt, hadEffect: true });
+    const { clients = [], effects = [] } = attempt;
+    if (clients.includes(client) && !effects.some((each) => isSame(each, effect)))
+      updateRequest(draft, { ...attempt, effects: [...effects, effect] });
   }
+}
+
+/** What an applied entry did, whichever attempt at the write it came from. */
+function outcomeOfApplied(
+  { effects = [] }: TrackedRequest,
+  entry: SimulatedCommit,
+): "committed" | "repeated" | "skipped" {
+  const [first = entry] = effects;
+  if (isSame(first, entry)) return "committed";
+  return effects.some((each) => isSame(each, entry)) ? "repeated" : "skipped";
+}
+
+/** Whether the entry took effect although an earlier one with its serial number had done so. */
+function wasForgotten(
+  { effects = [], operation }: TrackedRequest,
+  entry: SimulatedCommit,
+): boolean {
+  const own = effects.filter(({ client }) => client === operation?.client);
+  return own.slice(1).some((each) => isSame(each, entry));
 }
 
 /** Marks the write as committed, because its host has applied an entry with its serial number. */
@@ -148,13 +165,16 @@ function withEntries(
   const [first] = entries.toSorted((a, b) => FATES.indexOf(a.fate) - FATES.indexOf(b.fate));
   if (first === undefined) return write;
   const { index, term, fate } = first;
-  const { request } = write;
-  let outcome = fate === "shared" ? "committed" : fate;
+  const { forgotten: _, ...request } = write.request;
+  let outcome = fate === "shared" ? outcomeOfApplied(write, first) : fate;
   // An entry that can no longer commit is only called lost once it has vanished from the logs.
   if (fate === "lost" && (isInALog(world, first) || isStillOnItsWay(world, write)))
     outcome = "uncommitted";
   const isKnown = request.outcome === outcome && request.index === index && request.term === term;
-  return { ...write, entries, request: isKnown ? request : { ...request, outcome, index, term } };
+  if (isKnown) return { ...write, entries };
+  const forgotten = outcome === "repeated" && wasForgotten(write, first);
+  const facts = { outcome, index, term, ...(forgotten && { forgotten }) };
+  return { ...write, entries, request: { ...request, ...facts } };
 }
 
 /** Whether a copy of a forwarded write is still undelivered, and so may reach another leader. */

@@ -1,5 +1,6 @@
 /** The record of the user's requests. It is only for display: no host reads it. */
-import { type ClientRequest, REQUESTS_LIMIT } from "../../../../core/stream/protocol/index.ts";
+import { keptRequests } from "../../../../core/stream/clients/index.ts";
+import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { Operation } from "./operation.ts";
 import { type WorldDraft, emitFact } from "./draft.ts";
@@ -18,8 +19,10 @@ export interface TrackedRequest extends HostRequest {
   readonly entries: readonly WriteEntry[];
   /** The host has passed the write on to its leader. */
   readonly isForwarded?: boolean;
-  /** This write, or another attempt of it, has been applied. */
-  readonly hadEffect?: boolean;
+  /** The clients of all attempts at this write, including attempts that are no longer listed. */
+  readonly clients?: readonly number[];
+  /** The entries by which any of those attempts took effect, in order. */
+  readonly effects?: readonly (SimulatedCommit & { readonly client: number })[];
   /** For a read: the last applied index and the key's value at the time when the read began. */
   readonly due?: { readonly index: LogIndex; readonly value: string | undefined };
 }
@@ -32,8 +35,6 @@ export interface WriteEntry extends SimulatedCommit {
   readonly fate: "uncommitted" | "committed" | "repeated" | "skipped" | "shared" | "lost";
 }
 
-/** How many of a host's newest requests are always kept. */
-const NEWEST = 4;
 const NONE: readonly TrackedRequest[] = [];
 
 export function trackedIn(world: World): readonly TrackedRequest[] {
@@ -56,18 +57,9 @@ export function firstAttemptOf({ request }: HostRequest): number {
 
 export function addRequest(draft: WorldDraft, added: TrackedRequest): void {
   const all = [...trackedIn(draft), added];
-  const older = all.filter(({ node }) => node === added.node).slice(0, -NEWEST);
-  // Drop a script's writes before the user's, which the user may want to retry.
-  const open = older
-    .filter(isOpen)
-    .toSorted((a, b) => Number(!a.request.background) - Number(!b.request.background));
-  const kept = new Set(open.slice(NEWEST - REQUESTS_LIMIT));
-  draft.requests = all.filter((each) => !older.includes(each) || kept.has(each));
+  const kept = keptRequests(all.filter(({ node }) => node === added.node));
+  draft.requests = all.filter((each) => each.node !== added.node || kept.includes(each));
   emitFact(draft, { type: "request", node: added.node, request: added.request });
-}
-
-function isOpen({ request: { kind, answer } }: HostRequest): boolean {
-  return answer === undefined || (kind === "write" && answer === "none");
 }
 
 /** Replaces the request with the same id, and emits a fact if its `request` field has changed. */
