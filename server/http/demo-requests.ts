@@ -76,6 +76,9 @@ export function createDemoHandler(demo: DemoControls): DemoHandler {
       return refuse(403, "The demo takes actions only from its own page.");
     if (!isWithinRate())
       return refuse(429, `The demo takes at most ${RATE.perSecond} actions a second.`);
+    // If a body that names a member were ignored, `crash` would hit the leader instead.
+    if (Number(headers["content-length"] ?? 0) > 0 || headers["transfer-encoding"] !== undefined)
+      return refuse(400, "The demo takes no body. Put parameters into the URL: ?member=UUID.");
     const command = readDemoCommand(action, new URLSearchParams(url.slice(path.length)));
     if (!command.ok) return refuse(400, command.error);
     const { isDone, sentence } = demo.perform(command.value);
