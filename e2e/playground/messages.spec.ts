@@ -56,7 +56,7 @@ test("keyboard alone: a message is opened, delayed and dropped", async ({ page, 
   });
 });
 
-test("a link is cut and mended by click, stroke and keyboard", async ({ page, plain }) => {
+test("a link is selected by click or stroke, and then cut or mended", async ({ page, plain }) => {
   const { mouse, keyboard } = page;
   const sentence = page.locator(".playground-said p");
   // Nothing has been sent yet, so no message lies on a link.
@@ -68,6 +68,21 @@ test("a link is cut and mended by click, stroke and keyboard", async ({ page, pl
   if (left === null || right === null) throw new Error("The ring is not shown.");
   const x = (left.x + left.width + right.x) / 2;
   const y = left.y + left.height / 2;
+  await test.step("neither clicking away nor dragging a server cuts anything", async () => {
+    const chip = page.getByRole("button", { name: "Deselect" });
+    await page.getByRole("button", { name: "Choose node-4" }).click();
+    await expect(chip).toContainText("node-4");
+    await mouse.click(x, y);
+    await expect(chip).toBeHidden();
+    await mouse.click(x, y);
+    await expect(chip).toContainText("node-3 ⇄ node-4");
+    await chip.click();
+    await mouse.move(left.x + left.width / 2, left.y + 5);
+    await mouse.down();
+    await mouse.move(x, y + 60, { steps: 3 });
+    await mouse.up();
+    await expect(page.getByRole("button", { name: "Heal" })).toBeDisabled();
+  });
   for (const [at, words] of [
     [x, "between node-3 and node-4 was cut."],
     [x, "between node-3 and node-4 was mended."],
@@ -75,12 +90,15 @@ test("a link is cut and mended by click, stroke and keyboard", async ({ page, pl
     [x, "from node-4 to node-3 was mended."],
   ] as const) {
     await mouse.click(at, y);
+    await keyboard.press("x");
+    await keyboard.press("Escape");
     await expect(sentence).toContainText(words);
   }
   await mouse.move(x, y - 25);
   await mouse.down();
   await mouse.move(x, y + 25, { steps: 2 });
   await mouse.up();
+  await page.getByRole("button", { name: "Cut link" }).click();
   await expect(sentence).toHaveText("The link between node-3 and node-4 was cut.");
   await openGroup(page, "network");
   const way = page.getByRole("button", { name: "node-2 → node-1", exact: true });

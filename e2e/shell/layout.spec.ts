@@ -175,7 +175,7 @@ test("a small window shows the demo's graph or its log, whole", async ({ page })
   await expect(action("Split")).toBeEnabled();
 
   await test.step("a link leads to the buttons, where an arrow key stays in the present", async () => {
-    for (const key of ["Tab", "Tab", "Enter", "Tab"]) await page.keyboard.press(key);
+    for (const key of ["Tab", "Tab", "Enter", "Tab", "Tab"]) await page.keyboard.press(key);
     await expect(action("Crash the leader")).toBeFocused();
     await page.keyboard.press("ArrowLeft");
   });

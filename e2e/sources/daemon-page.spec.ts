@@ -55,7 +55,7 @@ test("starting afresh outlasts a reload, and hides no dead member", async ({ pag
   await expect(page).toHaveURL(/election=/);
   const olderElection = page.url();
 
-  await page.getByRole("banner").getByRole("button", { name: "More", exact: true }).click();
+  await page.getByRole("banner").getByRole("button", { name: "Page menu", exact: true }).click();
   await page.getByRole("menuitem", { name: "Start afresh" }).click();
   const expectAfresh = async (): Promise<void> => {
     await expect(health).toContainText("2 of 3");

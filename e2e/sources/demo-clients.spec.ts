@@ -51,11 +51,15 @@ test("a finger or the keyboard aims at any member or link", async ({ page }) => 
   const from = await stage.raftglass.pointOf(a);
   const to = await stage.raftglass.pointOf(b);
   await page.touchscreen.tap((from.x + to.x) / 2, (from.y + to.y) / 2);
+  await stage.press("Cut link");
   await expect(stage.sentence).toContainText("is cut");
   expect((await choices()).cutLinks?.flat().toSorted()).toEqual([a, b].toSorted());
 
   await page.touchscreen.tap(from.x, from.y);
-  const name = await stage.buttons.getByRole("button", { name: "Details of" }).innerText();
+  const name = await stage.buttons
+    .getByRole("button", { name: "Deselect" })
+    .locator("bdi")
+    .innerText();
   await expect(page.locator(".replicated-log")).toBeVisible();
   expect(await stage.buttons.boundingBox()).toEqual(place);
   await stage.press("More", "Mend its link");

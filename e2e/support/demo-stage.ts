@@ -108,7 +108,7 @@ export async function playStaleReadAndLoss(stage: DemoStage): Promise<void> {
   await expect(stage.raftglass.health).toContainText(successor, ELECTION);
   await stage.press("More", successor.exec(await stage.raftglass.health.innerText())?.[1]);
   const newer = await stage.write("saved");
-  await stage.press("Stop acting");
+  await stage.press("Deselect");
 
   await stage.press("More", lost.member);
   await stage.press("Read", "Local read");
@@ -122,7 +122,7 @@ export async function playStaleReadAndLoss(stage: DemoStage): Promise<void> {
   await expect(rows.last()).toContainText(`${lost.member}: read x? no answer`);
 
   await stage.press("Heal");
-  await stage.press("Stop acting");
+  await stage.press("Deselect");
   await expect(lost.row).toContainText(/no answer\s*lost/, ELECTION);
   await stage.expectValue(newer.value, 5);
 

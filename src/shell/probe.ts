@@ -26,6 +26,8 @@ interface PageProbe {
   /** The texts in the graph: each member's value by its name, and the clients' boxes. */
   readonly values: Readonly<Record<string, string>>;
   readonly clients: readonly string[];
+  /** How many links are marked as cut. */
+  readonly cuts: number;
   /** Resolves when nothing moves and everything is drawn. */
   idle(): Promise<void>;
 }
@@ -72,6 +74,9 @@ export function publishProbe({ store, stage }: RunningApp): void {
     get names() {
       stage()?.drawIfMoving();
       return (stage()?.lastScene?.labels ?? []).map(({ name, box }) => ({ name, ...box }));
+    },
+    get cuts() {
+      return stage()?.lastScene?.cuts.length ?? 0;
     },
     get values() {
       const { values = [], nodes } = stage()?.lastScene ?? {};

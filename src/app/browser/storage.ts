@@ -21,6 +21,9 @@ const STORAGE = {
   "replicated-log": "localStorage",
   /** Whether the viewer has folded the latest messages away. */
   latest: "localStorage",
+  /** The hints that the viewer has followed, which are not shown again. */
+  "hint.keys": "localStorage",
+  "hint.entry": "localStorage",
   plots: "localStorage",
   memory: "localStorage",
   keep: "localStorage",

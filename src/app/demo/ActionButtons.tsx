@@ -1,15 +1,21 @@
-/** The buttons that act on the demo's cluster, or on the member that is selected. */
+/** The buttons that act on the demo's cluster, or on the member or link that is selected. */
 import type { ReactNode } from "react";
-import { nameOf } from "../../core/stream/cluster/index.ts";
 import type { DemoAction, MemberAction } from "../../core/stream/protocol/index.ts";
 import { shortcutOf } from "../keys/key-table.ts";
 import { DEMO_KEYS } from "../keys/keys.ts";
-import { ActionButton, ReadButton, actionText } from "../ui/actions/index.ts";
-import { Button } from "../ui/controls/index.ts";
+import { linkCommand } from "../store/index.ts";
+import {
+  ActionButton,
+  ReadButton,
+  SelectionChip,
+  actionText,
+  selectionText,
+} from "../ui/actions/index.ts";
 import { MenuButton } from "../ui/MenuButton.tsx";
 import { useActions, useAppStore, usePage } from "../ui/page/index.ts";
 import { demoText as text } from "./demo.text.ts";
 import { moreActions, possibleOn } from "./more-actions.ts";
+import { defaultReader, selectionName } from "./targets.ts";
 import { useDemoKeys } from "./use-demo-keys.ts";
 import { useDemoRemote } from "./use-demo-remote.ts";
 import "./demo.css";
@@ -29,6 +35,8 @@ export function ActionButtons({ path }: { path: string }) {
   const member = useAppStore(
     ({ selected }) => demo?.members?.find(({ uuid }) => uuid === selected)?.uuid,
   );
+  const link = useAppStore(({ selectedLink }) => selectedLink?.ends);
+  const linkToggle = demo && link && linkCommand(demo, link);
   const can = (action: DemoAction): boolean => demo?.possible.includes(action) === true;
   const canAim = (action: MemberAction): boolean => possibleOn(demo, member).includes(action);
   const obstacleTo = (action: DemoAction): string => (demo ? text[action].needs : text.unreachable);
@@ -38,11 +46,14 @@ export function ActionButtons({ path }: { path: string }) {
     else store.getState().showNotice(text.unreachable);
   };
   const aim = (action: MemberAction): void => {
-    if (member !== undefined) demo?.send({ action, member });
+    const target = member ?? defaultReader(store.getState());
+    if (demo && target !== undefined) demo.send({ action, member: target });
+    else store.getState().showNotice(text.unreachable);
   };
   useDemoKeys((key) => {
     const isForCluster = key === "heal" || (key === "restart" && !canAim("restart"));
-    if (member === undefined || isForCluster) press(key);
+    if (key === "split" && linkToggle) demo.send(linkToggle);
+    else if (member === undefined || isForCluster) press(key);
     else aim(key === "split" && canAim("reconnect") ? "reconnect" : AIMED[key]);
   });
   const clusterButton = (action: DemoAction, object?: string): ReactNode => {
@@ -57,7 +68,10 @@ export function ActionButtons({ path }: { path: string }) {
         title={can(action) ? `${hint} (${shortcut})` : obstacleTo(action)}
         aria-label={object && `${verb} ${object}`}
         aria-disabled={!can(action)}
-        onClick={() => press(action)}
+        onClick={({ detail }) => {
+          // The first half of a double click may have put another button under the pointer.
+          if (detail < 2 || action === "write") press(action);
+        }}
       >
         <span>
           {verb} <span className="demo-object">{object}</span>
@@ -90,10 +104,28 @@ export function ActionButtons({ path }: { path: string }) {
       {text.more.label}
     </MenuButton>
   );
+  if (linkToggle) {
+    const isCut = linkToggle.action === "mend-link";
+    return (
+      <div className="demo-actions is-aimed at-link" role="group" aria-label={text.group}>
+        <Selection />
+        <ActionButton
+          action={isCut ? "heal" : "split"}
+          shortcut={shortcutOf(DEMO_KEYS, "split")}
+          onClick={() => demo.send(linkToggle)}
+        >
+          {selectionText.toggleLink(isCut).join(" ")}
+        </ActionButton>
+        {clusterButton("heal")}
+        {more}
+      </div>
+    );
+  }
   if (member === undefined) {
     return (
       <div className="demo-actions" role="group" aria-label={text.group}>
         {clusterButton("write")}
+        <ReadButton onRead={aim} />
         {clusterButton("crash", text.theLeader)}
         {clusterButton("restart", demo?.lastCrashed)}
         {clusterButton(can("heal") ? "heal" : "split")}
@@ -103,40 +135,25 @@ export function ActionButtons({ path }: { path: string }) {
   }
   return (
     <div className="demo-actions is-aimed" role="group" aria-label={text.group}>
-      <SelectedMember uuid={member} />
+      <Selection />
       {memberButton("write")}
       <ReadButton onRead={aim} />
       {memberButton(canAim("restart") ? "restart" : "crash")}
       {memberButton(canAim("reconnect") ? "heal" : "split")}
-      {more}
       {clusterButton("heal")}
+      {more}
     </div>
   );
 }
 
-function SelectedMember({ uuid }: { uuid: string }) {
+function Selection() {
   const actions = useActions();
-  const name = useAppStore(({ cluster }) =>
-    nameOf(cluster.nodes.get(uuid) ?? { uuid, commonName: "" }),
-  );
+  const name = useAppStore(selectionName);
   const deselect = (): void => {
     actions.select(undefined);
     actions.leaveInspector();
     // This button is about to disappear.
     document.getElementById("graph")?.focus({ preventScroll: true });
   };
-  return (
-    <div className="demo-member">
-      <Button
-        aria-label={text.detailsOf(name)}
-        title={text.detailsOf(name)}
-        onClick={() => actions.showInspector()}
-      >
-        <bdi translate="no">{name}</bdi>
-      </Button>
-      <Button aria-label={text.deselect(name)} title={text.deselect(name)} onClick={deselect}>
-        ✕
-      </Button>
-    </div>
-  );
+  return <SelectionChip name={name} onDeselect={deselect} />;
 }

@@ -57,12 +57,7 @@ export function moreActions(
     label: text.more.details,
     onChoose: () => actions.showInspector(),
   };
-  const heal = { id: "heal", label: text.heal.verb, onChoose: () => demo.send({ action: "heal" }) };
-  return [
-    { items: [...own.items, details] },
-    { items: demo.possible.includes("heal") ? [...links, heal] : links },
-    ...shared,
-  ];
+  return [{ items: [...own.items, details] }, { items: links }, ...shared];
 }
 
 function retries({ send }: DemoRemote, cluster: Cluster): readonly MenuGroup[] {

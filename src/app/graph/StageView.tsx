@@ -6,8 +6,9 @@ import { pictureText } from "./picture.text.ts";
 import { usePage, useAppStore, useConnection } from "../ui/page/index.ts";
 import { useConnectionFailure } from "../ui/use-status-line.ts";
 import { Canvas, MarkedText } from "../ui/controls/index.ts";
-import { LegendRow } from "./legend/LegendRow.tsx";
+import { LegendRow, ResetLayout } from "./legend/LegendRow.tsx";
 import { NodeTip } from "./NodeTip.tsx";
+import { useKeyHint } from "./use-key-hint.ts";
 import { useSelectionText } from "./use-selection-text.ts";
 
 export function StageView<Mounted extends MountedStage>(props: {
@@ -21,6 +22,7 @@ export function StageView<Mounted extends MountedStage>(props: {
 }) {
   const { mountStage, onStage, stage } = props;
   const stageOnly = useAppStore((state) => state.stageOnly);
+  const keyHint = useKeyHint();
   useReportShown();
   return (
     <div className="stage">
@@ -29,6 +31,7 @@ export function StageView<Mounted extends MountedStage>(props: {
         className="stage-host"
         aria-roledescription="graph"
         aria-label={pictureText.name}
+        {...keyHint}
         mount={mountStage}
         onMounted={onStage}
       >
@@ -38,6 +41,7 @@ export function StageView<Mounted extends MountedStage>(props: {
       {stage !== undefined && <NodeTip stage={stage} />}
       <EmptyNote connectionAdvice={props.connectionAdvice} />
       {props.children}
+      {stageOnly && stage !== undefined && <ResetLayout stage={stage} />}
       {!stageOnly && stage !== undefined && <LegendRow stage={stage} />}
     </div>
   );

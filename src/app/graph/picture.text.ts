@@ -30,6 +30,7 @@ export const pictureText = {
     unused: "no longer used",
     lost: "lost",
     timer: "election timer",
+    empty: "empty: no entry applied yet",
     failing: "connection fails",
     hindered: "cut off, or no majority",
     innerRing: "inner ring: voters",

@@ -1,7 +1,7 @@
 /** The menu ⋯: settings of the page, and whatever the header has no room for. */
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
-import type { Actions, StageControls, Theme, AppState, AppStore } from "../store/index.ts";
+import type { Actions, StageControls, AppState, AppStore } from "../store/index.ts";
 import { afreshText } from "../afresh/afresh.text.ts";
 import { canStartAfresh, startAfresh } from "../afresh/start-afresh.ts";
 import { headerText } from "./header.text.ts";
@@ -12,10 +12,10 @@ import { usePage } from "../ui/page/index.ts";
 import { Icon } from "../ui/controls/index.ts";
 import { pictureText } from "../graph/picture.text.ts";
 import { hiddenActions } from "../ui/OverflowButton.tsx";
-import { isProjected, toggleProjector } from "../ui/projector.ts";
+import { projectorItem, themeGroup } from "./look-items.ts";
+import { toggleProjector } from "../ui/projector.ts";
 
 const text = headerText.more;
-const THEMES: readonly Theme[] = ["system", "light", "dark"];
 
 interface MoreMenuProps {
   readonly stage: StageControls | undefined;
@@ -82,13 +82,7 @@ function pageGroups(state: AppState, actions: Actions, props: MoreMenuProps): re
           keys: shortcutOf(PAGE_KEYS, "toggleStageOnly"),
           onChoose: () => actions.setStageOnly(true),
         },
-        {
-          id: "projector",
-          label: text.projector,
-          keys: shortcutOf(PAGE_KEYS, "toggleProjector"),
-          isChecked: isProjected(),
-          onChoose: toggleProjector,
-        },
+        projectorItem(toggleProjector),
         {
           id: "panel",
           label: text.panel,
@@ -97,15 +91,7 @@ function pageGroups(state: AppState, actions: Actions, props: MoreMenuProps): re
         },
       ],
     },
-    {
-      title: text.theme,
-      items: THEMES.map((one) => ({
-        id: one,
-        label: text.themes[one],
-        isChecked: one === theme,
-        onChoose: () => actions.setTheme(one),
-      })),
-    },
+    themeGroup(theme, actions),
     {
       items: [
         ...(session?.name.type === "live"

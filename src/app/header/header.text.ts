@@ -18,7 +18,7 @@ export const headerText = {
     recordingState: (state: string) => `recording ${state}`,
   },
   more: {
-    name: "More",
+    name: "Page menu",
     theme: "Theme",
     themes: { system: "As the system", light: "Light", dark: "Dark" },
     projector: "Projector",

@@ -25,8 +25,8 @@ export const helpText = {
       "Drag a node to pin it, double-click to unpin it. Drag the background to move the picture; " +
       "the wheel or two fingers zoom.",
     playground:
-      "Click a message to see its fields. Click a link to cut or heal it; near a server, only " +
-      "the direction towards it. Drag a line across the ring to split the cluster.",
+      "Click a message to see its fields. Click a link to select it, or near a server only " +
+      "the direction towards it; X then cuts or mends it. Drag a line across the ring to split the cluster.",
   },
   observed: {
     title: "Reported and observed",

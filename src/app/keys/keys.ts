@@ -174,7 +174,7 @@ export const DEMO_KEYS = [
   [["C", "U"], "Crash the selected member or the leader; restart it", { c: "crash", u: "restart" }],
   [
     ["X", "H"],
-    "Cut off the selected member, or split the cluster; heal it",
+    "Cut off the selected member, cut the selected link, or split the cluster; heal all cuts",
     { x: "split", h: "heal" },
   ],
 ] as const satisfies KeyTable;
@@ -183,20 +183,24 @@ export const DEMO_KEYS = [
 export const PLAYGROUND_KEYS = [
   [["C", "U"], "Crash the server; restart the one that crashed last", { c: "crash", u: "restart" }],
   [["W"], "Write to the server", { w: "write" }],
-  [["X", "H"], "Cut the server off, or reconnect it; heal all cuts", { x: "cut", h: "heal" }],
+  [
+    ["X", "H"],
+    "Cut the server off or cut the selected link, and undo that; heal all cuts",
+    { x: "cut", h: "heal" },
+  ],
   [["I"], "Pause, and show the fields of the next message", { i: "inspectMessage" }],
   [["N"], "Mark the leader's nextIndex and matchIndex in the logs", { n: "toggleProgress" }],
   [["Del"], "Drop the open message, or the next to arrive", { Delete: "drop", Backspace: "drop" }],
   [["T"], "Let an election timer run out", { t: "timeOut" }],
   [
     ["←", "→", "Home", "End"],
-    "Choose another server",
+    "Select another server",
     { ...arrows("", "choose"), Home: "choose", End: "choose" },
   ],
   [["Enter"], "Show the server's state", { Enter: "inspect" }],
   [["Menu"], "More actions; Shift and F10 too", { ContextMenu: "more", "Shift+F10": "more" }],
   [["P"], "Projector view", { p: "toggleProjector" }],
-  [["Esc"], "Close the side column, undo the choice, leave the projector", { Escape: "leave" }],
+  [["Esc"], "Close the side column, clear the selection, leave the projector", { Escape: "leave" }],
 ] as const satisfies KeyTable;
 
 /** The keys for viewing a test run of a student's own Raft. `PLAYBACK_KEYS` work there too. */

@@ -1,4 +1,5 @@
 /** Texts of the playground's More panel: server, cluster, network and run. */
+import { selectionText } from "../../app/ui/actions/index.ts";
 import type { Instant } from "../../core/base/index.ts";
 import type { PaceName } from "../core/simulation/index.ts";
 import { formatCount, formatInstant } from "../../app/store/format.text.ts";
@@ -113,11 +114,11 @@ const linkOf = ({ from, to, both }: NamedWay): string =>
 
 export const networkText = {
   links: "Cut or mend a link of",
-  way: ({ from, to, both }: NamedWay) => `${from.name} ${both ? "⇄" : "→"} ${to.name}`,
+  way: ({ from, to, both }: NamedWay) => selectionText.link(from.name, to.name, !both),
   toggle: (way: NamedWay, isCut: boolean) => `${isCut ? "Mend" : "Cut"} the ${linkOf(way)}`,
   isCut: (way: NamedWay) => `The ${linkOf(way)} is cut.`,
   cut: "Cut these off",
-  heal: "Heal all",
+  select: (way: NamedWay) => `Select the ${linkOf(way)}`,
   loss: "Loss",
   lossValue: (permille: number) => `${permille / 10} %`,
   latency: "Latency",

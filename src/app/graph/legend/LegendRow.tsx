@@ -103,7 +103,7 @@ function SharedNames() {
 }
 
 /** The button that undoes dragging and zooming. It shows only after either. */
-function ResetLayout({ stage }: { stage: StageControls }) {
+export function ResetLayout({ stage }: { stage: StageControls }) {
   const isRearranged = useSyncExternalStore(
     (listener) => stage.subscribe(listener),
     () => stage.isRearranged,

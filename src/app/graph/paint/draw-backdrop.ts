@@ -85,6 +85,11 @@ export function paintSceneLines(strokes: Strokes, scene: Scene, edges = paintEdg
   for (const { from, to } of restingLinks(scene)) {
     strokes.line(wireBetween(scene.nodes, from, to), faint);
   }
+  if (scene.selectedLink !== undefined) {
+    const { from, to } = scene.selectedLink;
+    const band = { stroke: palette.ink, strokeAlpha: 0.5, width: 8 };
+    strokes.line(wireBetween(scene.nodes, from, to), band);
+  }
   edges(strokes, scene);
   const headScale = headScaleOf(scene.nodes.radius);
   for (const arrow of scene.arrows) {

@@ -1,7 +1,7 @@
 /** Turns gestures and keys on the stage into actions: select, pin, and move the camera. */
 import type { Point, Size } from "../../../core/base/index.ts";
 import type { NodePair } from "../../../core/picture/layout/index.ts";
-import { type Actions, type AppStore, linkCommand } from "../../store/index.ts";
+import { type Actions, type AppStore, hasSelection } from "../../store/index.ts";
 import { bindKeys } from "../../keys/key-table.ts";
 import { GRAPH_KEYS } from "../../keys/keys.ts";
 import { type PointerIntents, listenToPointer } from "./pointer.ts";
@@ -12,7 +12,8 @@ interface IntentDeps {
   readonly actions: Actions;
   readonly staged: () => StagedSession | undefined;
   readonly size: () => Size;
-  readonly hover: (uuid: string | undefined, isOnLink: boolean) => void;
+  readonly hover: (uuid: string | undefined, isClickable: boolean) => void;
+  readonly isEmbedded: boolean;
   /** The picture must be drawn again. */
   readonly onChange: () => void;
   /** Node positions have changed and should be saved. */
@@ -40,7 +41,11 @@ interface Clicks {
 
 export function createIntents(deps: IntentDeps): StageIntents {
   const clicks: Clicks = { last: undefined, previous: undefined };
-  return { ...createMoveIntents(deps, clicks), ...createSelectIntents(deps, clicks) };
+  return {
+    sharesScrolling: deps.isEmbedded,
+    ...createMoveIntents(deps, clicks),
+    ...createSelectIntents(deps, clicks),
+  };
 }
 
 type MoveIntents = Pick<
@@ -143,11 +148,13 @@ function createSelectIntents(deps: IntentDeps, clicks: Clicks): SelectIntents {
     actions.leaveInspector();
   };
   const atEnd = (last: boolean): string | undefined => staged()?.nodeAtEnd(store.getState(), last);
-  /** Only the links of a demo's present can be cut. */
-  const linkToCut = (at: Point): NodePair | undefined => {
+  /** Only the links of a demo's present can be selected. */
+  const linkAt = (at: Point): NodePair | undefined => {
     const { demo, time, slowMotion } = store.getState();
     return demo && !time && !slowMotion ? staged()?.linkUnder(at) : undefined;
   };
+  /** A clicked node has no tooltip until the pointer has left it, since that would cover arrows. */
+  let dismissed: string | undefined;
   return {
     click(at) {
       const { demo, panelOpen } = store.getState();
@@ -156,17 +163,24 @@ function createSelectIntents(deps: IntentDeps, clicks: Clicks): SelectIntents {
       clicks.last = uuid;
       clearTimeout(clicks.waiting);
       if (uuid === undefined) {
-        const link = linkToCut(at);
-        return link && demo ? demo.send(linkCommand(demo, link)) : deselect();
+        const ends = linkAt(at);
+        actions.clickBesideNodes(ends && { ends, isOneWay: false });
+        return actions.leaveInspector();
       }
+      dismissed = uuid;
+      hover(undefined, true);
       actions.select(uuid);
       // In a demo the click aims the buttons, and the panel would take the place of the log.
       if (demo !== undefined && !panelOpen) return;
       if (staged()?.layout.pins.has(uuid) !== true) return inspectClicked(deps);
       clicks.waiting = setTimeout(() => inspectClicked(deps), DOUBLE_CLICK_MS);
     },
-    hover: (at) =>
-      hover(at && staged()?.nodeUnder(at), at !== undefined && linkToCut(at) !== undefined),
+    hover(at) {
+      const uuid = at && staged()?.nodeUnder(at);
+      if (uuid !== dismissed) dismissed = undefined;
+      const link = at && !hasSelection(store.getState()) ? linkAt(at) : undefined;
+      hover(uuid === dismissed ? undefined : uuid, (uuid ?? link) !== undefined);
+    },
     selectTowards(dx, dy) {
       const { selected } = store.getState();
       actions.select(staged()?.nodeTowards(selected, dx, dy));

@@ -3,6 +3,7 @@ import { START } from "../../../core/base/index.ts";
 import type { Layout } from "../../../core/picture/layout/index.ts";
 import type { PictureInput } from "../../../core/picture/scene/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
+import { cutLinksAt } from "../../store/cut-history.ts";
 import type { AppState } from "../../store/index.ts";
 import { reportsInView } from "../../store/reports-in-view.ts";
 import { drawnSplit } from "../../store/split-in-view.ts";
@@ -16,8 +17,8 @@ function momentOf(state: AppState): Moment {
   const { session, slowMotion, cluster, greyed, isLastKnown } = state;
   const at = session?.playheadTime() ?? START;
   const step = slowMotion?.replay.steps[slowMotion.step];
-  // The demo only says which links are cut now.
-  const cutLinks = state.time === undefined ? state.demo?.cutLinks : undefined;
+  const cutLinks =
+    state.time === undefined ? state.demo?.cutLinks : session && cutLinksAt(session, at);
   return step === undefined
     ? { at, cluster, cutLinks, greyed, isLastKnown }
     : {

@@ -10,6 +10,8 @@ interface PointerPress {
 }
 
 export interface PointerIntents {
+  /** The wheel without Ctrl, and a single finger, are left to scroll a surrounding page. */
+  readonly sharesScrolling?: boolean;
   /** Starts a drag, and says what it moves: an item, or the ground (the default), which pans. */
   grab?(at: Point, press: PointerPress): "item" | "ground";
   drag?(to: Point): void;
@@ -72,6 +74,7 @@ export function listenToPointer(
   });
   const onWheel = (event: WheelEvent): void => {
     if (!isGround(event)) return;
+    if (intents.sharesScrolling === true && !event.ctrlKey) return;
     event.preventDefault();
     const { deltaX, deltaY, deltaMode, shiftKey } = event;
     const unit = WHEEL_UNITS[deltaMode] ?? 1;
@@ -97,7 +100,7 @@ class Gesture {
   /** Where the drag began; undefined when nothing can be dragged. */
   #start: Point | undefined;
   #press: PointerPress = { isFinger: false, hasShift: false };
-  #grabbed: "item" | "ground" = "ground";
+  #grabbed: "item" | "ground" | "page" = "ground";
   #isDragging = false;
 
   constructor(intents: PointerIntents) {
@@ -151,11 +154,12 @@ class Gesture {
     if (!this.#isDragging) {
       if (distance(to, last) < (this.#press.isFinger ? FINGER_DRAG_DISTANCE : DRAG_DISTANCE))
         return;
-      this.#grabbed = this.#intents.grab?.(last, this.#press) ?? "ground";
+      const isScroll = this.#press.isFinger && this.#intents.sharesScrolling === true;
+      this.#grabbed = isScroll ? "page" : (this.#intents.grab?.(last, this.#press) ?? "ground");
       this.#isDragging = true;
     }
     if (this.#grabbed === "item") this.#intents.drag?.(to);
-    else this.#intents.pan(to.x - last.x, to.y - last.y);
+    else if (this.#grabbed === "ground") this.#intents.pan(to.x - last.x, to.y - last.y);
   }
 
   #pinch(id: number, from: Point, to: Point): void {

@@ -1,13 +1,22 @@
 /** What the viewer has selected, hidden or marked in the open source. */
 import type { Instant } from "../../../core/base/index.ts";
 import type { Loop } from "../../../core/history/playhead/index.ts";
+import type { NodePair } from "../../../core/picture/layout/index.ts";
 import type { TimeMarker } from "../playhead.ts";
 import type { Session } from "../session.ts";
 import type { Slice } from "./slice.ts";
 
+interface SelectedLink {
+  readonly ends: NodePair;
+  /** Only the direction from the first end to the second is meant. */
+  readonly isOneWay: boolean;
+}
+
 export interface SelectionState {
   /** The selected node's uuid. */
   readonly selected: string | undefined;
+  /** The link that the button for cutting acts on. A node and a link are never both selected. */
+  readonly selectedLink: SelectedLink | undefined;
   /** Kinds of message that the picture leaves out; they are still received. */
   readonly hiddenKinds: ReadonlySet<string>;
   /** The viewer's own markers and those of a recording, sorted by time. */
@@ -18,6 +27,11 @@ export interface SelectionState {
 
 export interface SelectionActions {
   select: (uuid: string | undefined) => void;
+  /**
+   * Handles a click beside the nodes. It clears the selection, and only if there was none does it
+   * select the link that it hit, because links cover most of the room between the nodes.
+   */
+  clickBesideNodes: (link: SelectedLink | undefined) => void;
   toggleKind: (kind: string) => void;
   /** Hides every other kind; shows all again if they are hidden already. */
   onlyKind: (kind: string) => void;
@@ -29,10 +43,15 @@ export interface SelectionActions {
 
 export const SELECTION_RESET: SelectionState = {
   selected: undefined,
+  selectedLink: undefined,
   hiddenKinds: new Set(),
   markers: [],
   timeRange: undefined,
 };
+
+export function hasSelection({ selected, selectedLink }: SelectionState): boolean {
+  return selected !== undefined || selectedLink !== undefined;
+}
 
 interface Used {
   readonly session: Session | undefined;
@@ -40,7 +59,9 @@ interface Used {
 
 export const createSelectionSlice: Slice<SelectionState & SelectionActions, Used> = (set, get) => ({
   ...SELECTION_RESET,
-  select: (selected) => set({ selected }),
+  select: (selected) => set({ selected, selectedLink: undefined }),
+  clickBesideNodes: (link) =>
+    set({ selected: undefined, selectedLink: hasSelection(get()) ? undefined : link }),
   toggleKind(kind) {
     const hiddenKinds = new Set(get().hiddenKinds);
     if (!hiddenKinds.delete(kind)) hiddenKinds.add(kind);

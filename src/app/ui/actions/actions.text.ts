@@ -37,3 +37,10 @@ export const requestTableText = {
   retry: "Retry",
   replay: "Watch this write in slow motion",
 };
+
+export const selectionText = {
+  deselect: (name: string) => `Deselect ${name}`,
+  link: (from: string, to: string, isOneWay: boolean) => `${from} ${isOneWay ? "→" : "⇄"} ${to}`,
+  /** The two words of the button that acts on the selected link. */
+  toggleLink: (isCut: boolean) => [isCut ? "Mend" : "Cut", "link"] as const,
+};

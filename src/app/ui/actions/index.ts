@@ -1,4 +1,5 @@
 export { ActionButton, type ActionName } from "./ActionButton.tsx";
 export { ReadButton, actionGroup } from "./ActionMenus.tsx";
 export { RequestTable } from "./RequestTable.tsx";
-export { actionText } from "./actions.text.ts";
+export { SelectionChip } from "./SelectionChip.tsx";
+export { actionText, selectionText } from "./actions.text.ts";

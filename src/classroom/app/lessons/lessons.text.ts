@@ -12,7 +12,6 @@ export const lessonText = {
   leave: "Close the lesson",
   step: "Step",
   stepOf: (step: number, steps: number) => `${step} of ${steps}`,
-  projector: "Projector",
   picture: "Picture",
   logs: "Logs",
   replay: "Watch again",
@@ -55,8 +54,8 @@ export const lessonText = {
   /** The legend's text for each kind of message, in the order of the legend. */
   kinds: {
     "pre-vote": "asks if it could win",
-    "request-vote": "asks for a vote",
-    "append-entries": "sends entries",
+    "request-vote": "RequestVote",
+    "append-entries": "AppendEntries",
     heartbeat: "heartbeat",
     "install-snapshot": "sends a snapshot",
     "write-request": "passes a write on",

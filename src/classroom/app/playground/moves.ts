@@ -1,6 +1,7 @@
 /** What each button and key of the playground does now, and to which server. */
 import type { HostActionType } from "../../core/simulation/index.ts";
 import type { AppState } from "../../../app/store/index.ts";
+import { selectionText } from "../../../app/ui/actions/index.ts";
 import {
   type SimulatedNode,
   type SimulationState,
@@ -10,6 +11,7 @@ import {
   simulationOf,
 } from "../simulation-view.ts";
 import { playgroundText as text } from "./playground.text.ts";
+import { isWayCut, selectedWay, toggleOf } from "./scene/links.ts";
 import { newestLeader, targetOf, timeOutTarget } from "./targets.ts";
 import { showRefusal } from "./playground-state.ts";
 
@@ -32,6 +34,7 @@ export function movesOf(appState: AppState): Readonly<Record<MoveName, Move>> | 
     action: node && { type, node: node.id },
   });
   const target = targetOf(state, selected);
+  const way = selectedWay(state, appState.selectedLink);
   const crashed = state.nodes.filter(({ status }) => status === "stopped");
   const crashOf = ({ uuid }: SimulatedNode): number =>
     explanations.findLastIndex((each) => each.kind === "stopped" && each.uuid === uuid);
@@ -44,7 +47,9 @@ export function movesOf(appState: AppState): Readonly<Record<MoveName, Move>> | 
     crash: on(target?.status === "stopped" ? "restart" : "crash", target),
     restart: on("restart", latest),
     write: writeTo(target?.uuid === selected ? target : newestLeader(state)),
-    cut: on(target && state.isolated.includes(target.id) ? "reconnect" : "isolate", target),
+    cut: way
+      ? { label: selectionText.toggleLink(isWayCut(state, way)), action: toggleOf(state, way) }
+      : on(target && state.isolated.includes(target.id) ? "reconnect" : "isolate", target),
     heal: { label: [text.verbs.heal, ""], action: hasCut(state) ? { type: "heal" } : undefined },
     drop: { label: text.drop, action: next && { type: "drop-message", id: next.id } },
     timeOut: on("time-out-now", timeOutTarget(state, selected)),

@@ -5,6 +5,7 @@ import { hasModifier } from "../../../app/keys/key-press.ts";
 import { actionOf } from "../../../app/keys/key-table.ts";
 import { PLAYGROUND_KEYS, TIMELINE_KEYS } from "../../../app/keys/keys.ts";
 import { needsOperatorView, passKeyOn } from "../../../app/keys/pass-key-on.ts";
+import { hasSelection } from "../../../app/store/index.ts";
 import { TEXT_FIELDS, useKeys, usePage } from "../../../app/ui/page/index.ts";
 import { useTimeControls } from "../../../app/timeline/transport/time-controls.ts";
 import { runTimeKey } from "../../../app/timeline/transport/time-keys.ts";
@@ -49,7 +50,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     else if (name === "toggleProgress") toggleProgress();
     else if (name === "leave") {
       if (playground.getState().side !== undefined) closeSide();
-      else if (selected !== undefined) actions.select(undefined);
+      else if (hasSelection(store.getState())) actions.select(undefined);
       else if (projector.isOn) projector.toggle();
       else return false;
     } else if (!canAct || state === undefined) return false;

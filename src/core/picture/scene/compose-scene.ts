@@ -12,7 +12,7 @@ import type { EventLog } from "../../stream/event-log/index.ts";
 import { type ProblemLine, composeLabels } from "./compose-labels.ts";
 import { clientFlights, composeClients } from "./compose-clients.ts";
 import { type ValueInput, composeValues } from "./compose-values.ts";
-import { composeCuts } from "./cut-links.ts";
+import { composeCuts, linkBetween } from "./cut-links.ts";
 import { composeDivide } from "./compose-divide.ts";
 import { composeLinks } from "./compose-links.ts";
 import { composeNodes } from "./compose-nodes.ts";
@@ -47,6 +47,7 @@ export interface PictureInput extends TrafficInput, ValueInput {
   readonly hasTimers?: boolean;
   /** The links that the demo's user has cut. */
   readonly cutLinks?: readonly NodePair[] | undefined;
+  readonly selectedLink?: NodePair | undefined;
 }
 
 /** What the graph shows of ongoing problems. The folder `picture/problems` builds it. */
@@ -174,6 +175,7 @@ class SceneComposer {
       picture.cutLinks === last.cutLinks &&
       picture.hasTimers === last.hasTimers &&
       picture.selected === last.selected &&
+      picture.selectedLink === last.selectedLink &&
       picture.hovered === last.hovered &&
       picture.reducedMotion === last.reducedMotion &&
       picture.standsStill === last.standsStill &&
@@ -202,6 +204,7 @@ class SceneComposer {
     const namesAt = composeLabels(this.#scene, picture, camera.scale, middle);
     this.#scene.failing = picture.problems?.composeLinks(this.#scene, picture);
     this.#scene.cuts = composeCuts(this.#scene, layout, picture.cutLinks);
+    this.#scene.selectedLink = picture.selectedLink && linkBetween(layout, picture.selectedLink);
     const clientsAt = composeClients(this.#scene, picture);
     this.#labelsAt = Math.min(namesAt, clientsAt, this.#scene.divide?.nextAt ?? Infinity);
   }

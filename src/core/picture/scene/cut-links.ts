@@ -29,18 +29,24 @@ export function composeCuts(
     color: PALETTES[theme].alarm,
     size: detailSizeOf(board.size * 0.8),
   });
-  return pairs.flatMap(([a, b]) => {
-    const from = layout.indexOf(a);
-    const to = layout.indexOf(b);
-    if (from === undefined || to === undefined || scene.divide?.lineBetween(from, to) !== undefined)
+  return pairs.flatMap((pair) => {
+    const link = linkBetween(layout, pair);
+    if (link === undefined || scene.divide?.lineBetween(link.from, link.to) !== undefined)
       return [];
-    const line = straightLink(scene.nodes, { from, to });
+    const line = straightLink(scene.nodes, link);
     const at =
       SHARES.map((share) => pointOn(line, share)).find((spot) => board.isFree(plate, spot, [])) ??
       pointOn(line, 0.5);
     board.put(plate, at);
-    return { ...plate, ...at, box: boxAround(plate, at, 1), from, to };
+    return { ...plate, ...at, box: boxAround(plate, at, 1), ...link };
   });
+}
+
+/** The link between two members, if both are drawn. */
+export function linkBetween(layout: Layout, [a, b]: NodePair): Link | undefined {
+  const from = layout.indexOf(a);
+  const to = layout.indexOf(b);
+  return from === undefined || to === undefined ? undefined : { from, to };
 }
 
 /** The nearest link or arrow between two members, if one is drawn close enough to be hit. */

@@ -57,3 +57,4 @@ export {
 export { replyDelayMs, replyWaitMs } from "./replies.ts";
 export { SWEEP_MS, sweepLook } from "./transient-effects.ts";
 export { linkUnder } from "./cut-links.ts";
+export { EMPTY, isEmpty } from "./compose-values.ts";

@@ -215,6 +215,7 @@ export interface Scene {
   clients: readonly SceneClient[];
   /** The marks on the links that the demo's user has cut. */
   cuts: readonly (PlacedPlate & Link)[];
+  selectedLink?: Link | undefined;
   /** The lines between the sides of a network split, if there is one. */
   divide?: Divide | undefined;
   /** The connections that fail, if any are drawn. */

@@ -1,4 +1,5 @@
 /** Holds the page's table of requests, and the members' values, against what is true at that moment. */
+import { isEmpty } from "../../../../src/core/picture/scene/index.ts";
 import { termAt } from "../../../../src/classroom/core/raft/index.ts";
 import { type World, hostOf } from "../../../../src/classroom/core/simulation/index.ts";
 import {
@@ -41,6 +42,7 @@ export class ClientJudge {
       const claim = `${nameOf(id)} holds ${shown}`;
       this.claims.add(claim);
       if (shown !== (pair && `x = ${pair.value}`)) this.mistakes.add(`wrong value: ${claim}`);
+      if (node && pair && isEmpty(node)) this.mistakes.add(`not empty: ${claim}`);
       for (const asked of this.#truth.requests.filter((each) => each.node === id).slice(-LISTED))
         if (!rows.some(({ request }) => request.id === asked.id))
           this.mistakes.add(`no row: request ${asked.id}`);

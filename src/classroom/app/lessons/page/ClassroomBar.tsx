@@ -2,9 +2,16 @@
 import type { ReactNode } from "react";
 import { updateAddress } from "../../../../app/browser/index.ts";
 import { headerText } from "../../../../app/header/header.text.ts";
-import { shortcutOf } from "../../../../app/keys/key-table.ts";
-import { LESSON_KEYS } from "../../../../app/keys/keys.ts";
-import { Button, IconButton, Logo, Select, StepDots } from "../../../../app/ui/controls/index.ts";
+import { projectorItem, themeGroup } from "../../../../app/header/look-items.ts";
+import { MenuButton } from "../../../../app/ui/MenuButton.tsx";
+import {
+  Button,
+  Icon,
+  IconButton,
+  Logo,
+  Select,
+  StepDots,
+} from "../../../../app/ui/controls/index.ts";
 import { pageText } from "../../../../app/ui/page.text.ts";
 import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
 import type { LessonPlace } from "../../../../app/store/index.ts";
@@ -27,6 +34,7 @@ export function ClassroomBar(props: {
 }) {
   const actions = useActions();
   const isSharing = useAppStore((state) => state.isSharing);
+  const theme = useAppStore((state) => state.theme);
   const list = (): void => actions.setListingLessons(true);
   return (
     <header className="lesson-bar">
@@ -39,9 +47,8 @@ export function ClassroomBar(props: {
         <b translate="no">{pageText.name}</b>
       </Button>
       {props.children}
-      <Button className="button quiet wide-only" onClick={props.onProject}>
-        {lessonText.projector}{" "}
-        <kbd translate="no">{shortcutOf(LESSON_KEYS, "toggleProjector")}</kbd>
+      <Button className="button quiet wide-only" onClick={list}>
+        {lessonListText.title}
       </Button>
       <Button
         className="button quiet"
@@ -50,9 +57,15 @@ export function ClassroomBar(props: {
       >
         {headerText.share}
       </Button>
-      <Button className="button quiet wide-only" onClick={list}>
-        {lessonListText.title}
-      </Button>
+      <MenuButton
+        name={headerText.more.name}
+        title={headerText.more.name}
+        className="icon-button wide-only"
+        isDetached
+        groups={() => [{ items: [projectorItem(props.onProject)] }, themeGroup(theme, actions)]}
+      >
+        <Icon name="more" />
+      </MenuButton>
       <IconButton icon="close" label={props.leaveLabel} onClick={() => actions.leaveClassroom()} />
     </header>
   );

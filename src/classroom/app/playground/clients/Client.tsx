@@ -11,7 +11,7 @@ import { type SimulationState, simulationOf } from "../../simulation-view.ts";
 import { type ClientArea, CLIENT_SIZE, clientArrow, clientPlace } from "./client-place.ts";
 import { pictureText } from "../../picture/picture.text.ts";
 
-const KEPT_CLEAR = ".ring-server, .ring-label > *, .lost-cross, .cut-name > *, .let-go";
+const KEPT_CLEAR = ".ring-server, .ring-label > *, .lost-cross, .cut-name > *";
 
 export function Client({ state, layout }: { state: SimulationState; layout: RingLayout }) {
   const id = useAppStore(shownRequestId);

@@ -76,7 +76,6 @@ function Partition({ simulation: { state }, controls }: OpenSimulation) {
         </label>
       ))}
       <Button type="submit">{text.cut}</Button>
-      <Button onClick={() => controls.act({ type: "heal" })}>{text.heal}</Button>
     </form>
   );
 }

@@ -34,7 +34,7 @@ export function CutLink({ way: { line, both } }: { way: DrawnWay }) {
   );
 }
 
-/** An arrow for each direction that a click would cut or heal. */
+/** An arrow for each direction that is selected, or that a click would select. */
 export function AimedLink({ way: { line, both } }: { way: DrawnWay }) {
   const back = both ? arrowPath([line[1], line[0]]) : "";
   return <path className="aimed-link" d={arrowPath(line) + back} />;

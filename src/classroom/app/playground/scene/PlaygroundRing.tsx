@@ -28,7 +28,7 @@ import { openSide } from "../playground-state.ts";
 import { AimedLink, CutLink } from "./CutLink.tsx";
 import { lostMessages } from "./cuts.ts";
 import { inspectMessage } from "./inspect-message.ts";
-import { cutWays, isWayCut } from "./links.ts";
+import { cutWays } from "./links.ts";
 import { seatedBySide } from "./seats.ts";
 import { useCutting } from "./use-cutting.ts";
 import { hasCut, movesOf } from "../moves.ts";
@@ -52,11 +52,10 @@ export function PlaygroundRing({
   canAct,
   renderMore,
 }: PlayProps & { renderMore?: (layout: RingLayout) => ReactNode }) {
-  const controls = useAppStore((appState) => controlsOf(appState.session));
   const [ref, layout] = useRingLayout(state.nodes);
-  const { line, aimed, handlers } = useCutting(state, layout);
+  const { line, aimed, selected, handlers } = useCutting(state, layout);
   const cuts = cutWays(state, layout);
-  const title = aimed && networkText.toggle(aimed, isWayCut(state, aimed));
+  const title = aimed && networkText.select(aimed);
   return (
     <Ring
       ref={ref}
@@ -65,6 +64,8 @@ export function PlaygroundRing({
       attributes={canAct ? { ...handlers, title } : undefined}
       arrows={
         <>
+          {canAct && selected && <path className="selected-link" d={pathOf([selected.line])} />}
+          {canAct && selected?.both === false && <AimedLink way={selected} />}
           {cuts.map((way) => (
             <CutLink key={`${way.from.id} ${way.to.id}`} way={way} />
           ))}
@@ -85,15 +86,9 @@ export function PlaygroundRing({
         <Server key={node.id} {...{ state, target, canAct, layout, node, index }} />
       )}
     >
-      {target && <DeselectButton server={target} />}
       {hasCut(state) && (
         <div className="cut-name">
           <b>{pictureText.networkCut}</b>
-          {canAct && (
-            <Button className="button" onClick={() => controls?.act({ type: "heal" })}>
-              {text.verbs.heal} <MoveKey name="heal" />
-            </Button>
-          )}
         </div>
       )}
     </Ring>
@@ -171,24 +166,6 @@ function Server(props: PlayProps & { layout: RingLayout; node: SimulatedNode; in
     >
       {node.status === "stopped" && canAct && <Restart node={node} />}
     </ServerLabel>
-  );
-}
-
-/**
- * Shows the selected server's name. Pressing it deselects the server, so actions go to the leader
- * again.
- */
-function DeselectButton({ server: { uuid, name } }: { server: SimulatedNode }) {
-  const actions = useActions();
-  if (!useAppStore(({ selected }) => selected === uuid)) return null;
-  return (
-    <Button
-      className="button primary let-go"
-      aria-label={text.letGo(name)}
-      onClick={() => actions.select(undefined)}
-    >
-      <bdi translate="no">{name}</bdi> ✕
-    </Button>
   );
 }
 

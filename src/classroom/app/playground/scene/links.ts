@@ -1,5 +1,6 @@
-/** The links between two servers: which are cut, and what a click or a stroke does to them. */
+/** The links between two servers: which are cut, and which a click or a stroke selects. */
 import { type Point, distance } from "../../../../core/base/index.ts";
+import type { AppState } from "../../../../app/store/index.ts";
 import type { Action } from "../../../core/simulation/index.ts";
 import {
   MOST_WIRED,
@@ -27,7 +28,7 @@ export interface DrawnWay extends Way {
 /** A pointer this far from a link still hits it. */
 const REACH = 18;
 /**
- * The fraction of a link, at each end, where a click toggles only the direction towards that end.
+ * The fraction of a link, at each end, where a click selects only the direction towards that end.
  */
 const END = 0.2;
 
@@ -87,13 +88,38 @@ function linksOf(state: SimulationState, layout: RingLayout): readonly DrawnWay[
   );
 }
 
+/** The selected link or direction, unless one of its servers is gone or a partition has hidden it. */
+export function selectedWay(
+  state: SimulationState,
+  link: AppState["selectedLink"],
+): Way | undefined {
+  if (link === undefined) return undefined;
+  const [from, to] = link.ends.map((end) =>
+    state.nodes.find(({ uuid, status }) => uuid === end && status !== "removed"),
+  );
+  return from && to && !areApart(state, from, to) ? { from, to, both: !link.isOneWay } : undefined;
+}
+
+export const keyOfWay = (way: Way | undefined) => way && `${way.from.id} ${way.to.id} ${way.both}`;
+
+export function drawnWay(
+  state: SimulationState,
+  layout: RingLayout,
+  way: Way,
+): DrawnWay | undefined {
+  return linksOf(state, layout)
+    .flatMap(directionsOf)
+    .map((direction) => ({ ...direction, both: way.both }))
+    .find((drawn) => keyOfWay(drawn) === keyOfWay(way));
+}
+
 export function cutWays(state: SimulationState, layout: RingLayout): readonly DrawnWay[] {
   if (state.cuts?.[0] === undefined) return [];
   return linksOf(state, layout).flatMap((link) => cutPartOf(state, link) ?? []);
 }
 
 /**
- * The link or direction that a click at `point` toggles. `hasEnds` lets the ends of a link pick one
+ * The link or direction that a click at `point` selects. `hasEnds` lets the ends of a link pick one
  * direction; it is off for touch.
  */
 export function wayAt(

@@ -1,19 +1,33 @@
-/** The pointer in the ring: a click toggles a link, and a stroke cuts what it crosses. */
+/** The pointer in the ring: a click selects a link, and a stroke across the cluster splits it. */
 import { type MouseEvent, type PointerEvent, useRef, useState } from "react";
 import { type Point, distance } from "../../../../core/base/index.ts";
-import type { Action } from "../../../core/simulation/index.ts";
-import { useAppStore } from "../../../../app/ui/page/index.ts";
+import { hasSelection } from "../../../../app/store/index.ts";
+import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import type { RingLayout, Segment } from "../../picture/index.ts";
 import { type SimulationState, controlsOf } from "../../simulation-view.ts";
 import { groupsAfter } from "./cuts.ts";
-import { type DrawnWay, linksAcross, toggleOf, wayAt } from "./links.ts";
+import {
+  type DrawnWay,
+  drawnWay,
+  keyOfWay,
+  linksAcross,
+  selectedWay,
+  toggleOf,
+  wayAt,
+} from "./links.ts";
 
 /** The shortest drag that counts as a stroke, in layout units. Anything shorter is a click. */
 const SHORTEST_STROKE = 20;
 
 export function useCutting(state: SimulationState, layout: RingLayout) {
   const controls = useAppStore((appState) => controlsOf(appState.session));
+  const actions = useActions();
+  const isSelecting = !useAppStore(hasSelection);
+  const selected = selectedWay(
+    state,
+    useAppStore((appState) => appState.selectedLink),
+  );
   const isOffered = useIsOffered();
   const from = useRef<Point | undefined>(undefined);
   const [line, setLine] = useState<Segment | undefined>(undefined);
@@ -24,16 +38,19 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
     const way = wayAt(state, layout, point, hasEnds);
     return way && isOffered(toggleOf(state, way).type) ? way : undefined;
   };
-  const aimed = aim && allowedAt(aim);
+  const aimed = aim && isSelecting ? allowedAt(aim) : undefined;
   const wayUnder = (event: PointerEvent): DrawnWay | undefined =>
-    event.target instanceof Element && event.target.closest("button, .message")
-      ? undefined
-      : allowedAt(pointOf(event), event.pointerType !== "touch");
-  const actionsOf = (event: PointerEvent): readonly Action[] => {
+    isOnControl(event) ? undefined : allowedAt(pointOf(event), event.pointerType !== "touch");
+  const release = (event: PointerEvent): void => {
+    // A stroke that splits nothing may be a click that slipped, so it counts as one.
     const ways = line ? linksAcross(state, layout, line) : [wayUnder(event) ?? []].flat();
-    if (ways !== undefined) return ways.map((way) => toggleOf(state, way));
+    if (ways !== undefined) {
+      const way = ways.find((each) => isOffered(toggleOf(state, each).type));
+      actions.clickBesideNodes(way && { ends: [way.from.uuid, way.to.uuid], isOneWay: !way.both });
+      return;
+    }
     const groups = line && groupsAfter(state, layout, line);
-    return groups === undefined ? [] : [{ type: "partition", groups }];
+    if (groups && isOffered("partition")) controls?.act({ type: "partition", groups });
   };
   const end = (): void => {
     from.current = undefined;
@@ -43,12 +60,12 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
   const handlers = {
     onContextMenu: (event: MouseEvent): void => event.preventDefault(),
     onPointerDown: (event: PointerEvent): void => {
-      from.current = event.button === 0 ? pointOf(event) : undefined;
+      from.current = event.button === 0 && !isOnControl(event) ? pointOf(event) : undefined;
     },
     onPointerMove: (event: PointerEvent): void => {
       const to = pointOf(event);
       const way = event.buttons === 0 ? wayUnder(event) : undefined;
-      if (keyOf(way) !== keyOf(aimed)) setAim(way && to);
+      if (isSelecting && keyOfWay(way) !== keyOfWay(aimed)) setAim(way && to);
       if (from.current === undefined || event.buttons !== 1) return;
       if (!isOffered("partition") && !isOffered("cut-link")) return;
       const isLong = distance(from.current, to) >= SHORTEST_STROKE;
@@ -56,16 +73,17 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
       setLine(isLong ? [from.current, to] : undefined);
     },
     onPointerUp: (event: PointerEvent): void => {
-      const actions = from.current === undefined ? [] : actionsOf(event);
-      for (const action of actions) if (isOffered(action.type)) controls?.act(action);
+      if (from.current !== undefined) release(event);
       end();
     },
     onPointerLeave: end,
   };
-  return { line, aimed, handlers };
+  return { line, aimed, selected: selected && drawnWay(state, layout, selected), handlers };
 }
 
-const keyOf = (way: DrawnWay | undefined) => way && `${way.from.id} ${way.to.id} ${way.both}`;
+function isOnControl({ target }: PointerEvent): boolean {
+  return target instanceof Element && target.closest("button, .message") !== null;
+}
 
 function pointOf({ currentTarget, clientX, clientY }: PointerEvent): Point {
   const unit = Number.parseFloat(getComputedStyle(currentTarget).fontSize) / 16;
