@@ -10,7 +10,7 @@ import { type Session, instantFormat, type FeedChoice, SELECTED_NODE } from "../
 import { FeedList } from "./FeedList.tsx";
 import { eventsText } from "./events.text.ts";
 import { nodeFromOption, nodeToOption, showFromOption, showToOption } from "./feed-choice.ts";
-import { type FeedFilter, createFeedIndex } from "./feed-index.ts";
+import { type FeedFilter, countRowsFrom, createFeedIndex } from "./feed-index.ts";
 
 export function EventsTab() {
   const session = useAppStore((state) => state.session);
@@ -87,7 +87,7 @@ function ListState(props: MessagesProps & { listed: number }) {
         {isTimeRange
           ? eventsText.timeRange(format(timeRange.from), format(timeRange.to))
           : isPaused
-            ? eventsText.paused(Math.max(0, eventLog.next - pausedAt))
+            ? eventsText.paused(countRowsFrom(eventLog, pausedAt))
             : eventsText.listed(listed, stored)}
       </p>
     </div>

@@ -94,6 +94,15 @@ export function createFeedIndex(eventLog: EventLog, filter: FeedFilter): FeedInd
   };
 }
 
+/** How many rows an unfiltered list has gained since the record `from`. */
+export function countRowsFrom(eventLog: EventLog, from: number): number {
+  const { first, next, columns } = eventLog;
+  let rows = Math.max(0, next - from);
+  for (let seq = Math.max(first, from); seq < next; seq += 1)
+    if (columns.record[eventLog.indexOf(seq)] === RECORD.confirmation) rows -= 1;
+  return rows;
+}
+
 /**
  * Builds the test of whether a record is listed. It is rebuilt at each catch-up, because the event
  * log assigns a number to the wanted kind or node only when that first occurs.
