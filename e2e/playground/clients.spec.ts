@@ -42,7 +42,7 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
     }
     await press(page, "Deselect S5");
     await press(page, "Write to S1");
-    await expect(page.locator(".play-client")).toContainText("x = C");
+    await expect(page.locator(".ring-client")).toContainText("x = C");
     await talk(page);
     await expect(row("write x = C")).toContainText(/no answer\s*not committed/);
     await expect(values).toHaveText(["x = B", "x = B"]);
@@ -98,4 +98,21 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
   await moreButton(page).click();
   await page.getByText(requestTableText.name).click();
   await expect(row("local read x")).toBeVisible();
+});
+
+test("every server has room for its client, also on a phone", async ({ page, plain }) => {
+  await begin(plain);
+  await press(page, "Pause");
+  for (const size of [
+    { width: 1_280, height: 720 },
+    { width: 390, height: 664 },
+  ]) {
+    await page.setViewportSize(size);
+    for (const name of ["S1", "S2", "S3", "S4", "S5"]) {
+      await press(page, `Choose ${name}`);
+      await press(page, `Write to ${name}`);
+      await expect(page.locator(".playground-said p")).toContainText(name);
+      await expect(page.locator(".ring-client")).toBeInViewport({ ratio: 1 });
+    }
+  }
 });

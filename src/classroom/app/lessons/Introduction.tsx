@@ -1,6 +1,7 @@
 /** Explains the purpose of Raft in one minute: for newcomers, before the first lesson. */
 import { useState } from "react";
 import { LESSON_KEYS } from "../../../app/keys/keys.ts";
+import type { Point } from "../../../core/base/index.ts";
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
 import { useActions, useStepKeys } from "../../../app/ui/page/index.ts";
@@ -9,7 +10,6 @@ import { INTRODUCTION, STEPS, placeInLecture } from "./lesson-plans.ts";
 import { LessonBar } from "./page/ClassroomBar.tsx";
 import { RichText } from "./page/RichText.tsx";
 import type { ProjectorView } from "./page/use-projector.ts";
-import { ClientBox } from "./picture/Clients.tsx";
 import { ServerShape } from "../../../app/ui/log-grid/index.ts";
 import { pictureText } from "../picture/picture.text.ts";
 
@@ -87,7 +87,7 @@ const ENTRY = 53;
 function FailurePicture() {
   return (
     <>
-      <ClientBox at={{ x: 129, y: 28 }} width={140} name={text.cafe} words={text.question} />
+      <Cafe at={{ x: 129, y: 28 }} width={140} name={text.cafe} words={text.question} />
       <path className="client-line" strokeDasharray="6 5" d="M129 56v38" />
       <path className="introduction-cross" d="M120 98l18 18m0-18-18 18" />
       <ServerShape x={129} y={172} status="inactive" radius={38} />
@@ -113,7 +113,7 @@ function CopiesPicture() {
 function LeaderPicture() {
   return (
     <>
-      <ClientBox at={{ x: 96, y: 28 }} width={103} name={text.cafe} words={text.change} />
+      <Cafe at={{ x: 96, y: 28 }} width={103} name={text.cafe} words={text.change} />
       <path className="client-line" d="M42 28H18V70" />
       <path className="client-tip" d="M18 80l-7-11h14z" />
       <text x={44} y={76} fontWeight={700} className="role-leader">
@@ -174,6 +174,19 @@ function Term({ term, x, width }: { term: number; x: number; width: number }) {
       <rect x={x} y={24} width={width} height={24} rx={4} />
       <text x={x + width / 2} y={41} fontSize={13}>
         {pictureText.term(term)}
+      </text>
+    </g>
+  );
+}
+
+function Cafe(props: { at: Point; width: number; name: string; words: string }) {
+  const { at, width } = props;
+  return (
+    <g className="client" textAnchor="middle" transform={`translate(${at.x} ${at.y})`}>
+      <rect x={-width / 2} y={-24} width={width} height={48} rx={6} />
+      <text y={-5}>{props.name}</text>
+      <text y={15} fontWeight={700}>
+        {props.words}
       </text>
     </g>
   );

@@ -8,7 +8,7 @@ import {
   crossStroke,
   headScaleOf,
 } from "../../../core/picture/theme/index.ts";
-import { type Segment, type RingLayout, pointBetween } from "./ring-layout.ts";
+import { type Segment, type RingLayout, curveOf, pointBetween } from "./ring-layout.ts";
 
 /** The gaps between a server's timer ring and the end of an arrow, or the centre of a cross. */
 const ARROW_GAP = 6;
@@ -31,8 +31,8 @@ export function RestingLinks({ lines }: { lines: readonly Segment[] }) {
 }
 
 /** The outline of a straight arrow. A reply is dashed, with an open head. */
-export function arrowPath([from, to]: Segment, isReply = false, scale = 0.9): string {
-  const curve = { ...from, spanX: to.x - from.x, spanY: to.y - from.y, bow: 0, isLoop: false };
+export function arrowPath(line: Segment, isReply = false, scale = 0.9): string {
+  const curve = curveOf(line);
   return arrowPolygons({ curve, isReply, width: 2, state: "used" }, scale)
     .map((corners) => `M${corners.map(({ x, y }) => `${x} ${y}`).join("L")}Z`)
     .join("");

@@ -14,7 +14,6 @@ export const pictureText = {
     voters === undefined ? `${granted}` : `${granted}/${voters}`,
   serial: (serial: number, isSkipped = false) =>
     `serial number ${serial}${isSkipped ? ", skipped" : ""}`,
-  client: "client",
   networkCut: "network cut",
   index: "index",
   snapshot: (until: number) => `snapshot: 1 to ${until}`,

@@ -102,6 +102,10 @@ export function pointBetween(from: Point, to: Point, share: number): Point {
   return { x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
 }
 
+export function curveOf([from, to]: Segment) {
+  return { ...from, spanX: to.x - from.x, spanY: to.y - from.y, bow: 0, isLoop: false };
+}
+
 /** Converts layout units to a CSS length. */
 export function em(length: number): string {
   return `${length / 16}em`;

@@ -30,6 +30,8 @@ export const CLIENTS: Lesson = {
     ),
     {
       id: "find-leader",
+      client: "client 1",
+      opensWithClient: true,
       title: "A client looks for the leader",
       text: [
         "A new client picks any server.",
@@ -48,6 +50,7 @@ export const CLIENTS: Lesson = {
     },
     {
       id: "timeout",
+      client: "client 1",
       title: "No answer comes",
       text: [
         "So far, x was A on all five servers.",
@@ -87,6 +90,7 @@ export const CLIENTS: Lesson = {
     },
     {
       id: "another",
+      client: "client 2",
       title: "Another client writes",
       text: [
         "The first client still doesn’t know that x became B.",
@@ -99,6 +103,7 @@ export const CLIENTS: Lesson = {
     },
     {
       id: "twice",
+      client: "client 1",
       title: "A retry without its serial number",
       text: [
         "A client that gets no answer tries another server.",
@@ -108,6 +113,8 @@ export const CLIENTS: Lesson = {
           "The first client sent **x = B** again, to S3. Its **serial number** (#) is new, so nothing marks it as a retry.",
         ),
       ],
+      isAboutLogs: true,
+      hasValues: true,
       actions: [retryOfB(false)],
       until: all(committed(6, ...SURVIVORS), answered),
       prediction: {
@@ -121,12 +128,15 @@ export const CLIENTS: Lesson = {
     },
     {
       id: "once",
+      client: "client 1",
       title: "A retry with its serial number",
       text: [
         "We go back to before the retry, when x was C.",
         "Each state machine remembers every client’s latest **serial number** and its answer.",
         once(logEnd(6, 3), "The client sent **x = B** again, with the same number."),
       ],
+      isAboutLogs: true,
+      hasValues: true,
       actions: [retryOfB(true)],
       until: all(committed(6, ...SURVIVORS), answered),
       continuesFrom: "another",

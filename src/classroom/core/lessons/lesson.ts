@@ -30,6 +30,10 @@ export interface LessonStep {
   readonly isAboutLogs?: true;
   /** Shows which members of its configuration agree with each leader or candidate. */
   readonly hasMembers?: true;
+  /** The name of the client that makes this step's requests, in a lesson that has several. */
+  readonly client?: string;
+  /** Shows the client before its request arrives, for a question about what that will cause. */
+  readonly opensWithClient?: true;
   /** Simulated time per real time; 1 by default. */
   readonly speed?: number;
   /** Performed in order, each when its condition is met. */

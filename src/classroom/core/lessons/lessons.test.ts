@@ -147,8 +147,17 @@ test("a retry overwrites a later write only without its serial number", () => {
   expect(new Set(valuesAfter("after-all"))).toEqual(new Set(["B"]));
   expect(new Set(valuesAfter("twice"))).toEqual(new Set(["B"]));
   expect(new Set(valuesAfter("once"))).toEqual(new Set(["C"]));
-  const answers = stepOf("clients", "once").requests.map(({ answer }) => answer?.text);
-  expect(answers).toEqual(["✓ saved", "? no answer", "✓ saved", "✓ saved"]);
+  const answers = stepOf("clients", "once").requests.map(({ answer }) => answer?.request.answer);
+  expect(answers).toEqual(["ok", "none", "ok", "ok"]);
+  const serials = ["twice", "once"].map((id) => stepOf("clients", id).requests[3]?.request.serial);
+  expect(serials).toEqual([4, 2]);
+});
+
+test("the lesson's two clients have names, and the first is there for its question", () => {
+  const { requests, pausesAt } = stepOf("clients", "find-leader");
+  expect(requests[0]?.shownAt).toBeLessThanOrEqual(pausesAt);
+  const names = stepOf("clients", "once").requests.map(({ client }) => client);
+  expect(names).toEqual(["client 1", "client 1", "client 2", "client 1"]);
 });
 
 test("adding two voters in one step gives two leaders in a term, a joint change only one", () => {

@@ -3,7 +3,7 @@
  * happens. The result is the same on every machine, so any step can be opened as a run.
  */
 import { assert } from "../../../core/base/index.ts";
-import { pairText, toldText } from "../../../core/stream/clients/index.ts";
+import type { ClientRequest } from "../../../core/stream/protocol/index.ts";
 import {
   type WorldFact,
   type FactListener,
@@ -54,17 +54,13 @@ interface Paragraph {
 }
 
 export interface LessonRequest {
-  readonly id: number;
   readonly node: NodeId;
-  readonly calledAt: Microseconds;
-  /** "x = red" for a write, "x?" for a read. */
-  readonly text: string;
-  /** How the request ended; absent while the client waits. `hasArrived` is false if it gave up. */
-  readonly answer?: {
-    readonly at: Microseconds;
-    readonly text: string;
-    readonly hasArrived: boolean;
-  };
+  readonly client: string | undefined;
+  /** When its client appears in the picture. */
+  readonly shownAt: Microseconds;
+  readonly request: ClientRequest;
+  /** When the request ended, and how; absent while the client waits. */
+  readonly answer?: { readonly at: Microseconds; readonly request: ClientRequest };
 }
 
 /** Steps and their actions start at multiples of this. */
@@ -100,7 +96,7 @@ function planStep({ id, setup }: Lesson, step: LessonStep, from?: PlannedStep): 
   let requests = from?.requests ?? [];
   let askedAt: Microseconds | undefined;
   const onFact = (fact: WorldFact): void => {
-    requests = withFact(requests, fact);
+    requests = withFact(requests, fact, step, start.world.now);
   };
   const { world, actions } = playStep(name, step, start, onFact, (seen, time) => {
     for (const { message } of seen.network.inFlight) kinds.add(message.type);
@@ -160,13 +156,17 @@ export function playStep(
 }
 
 /** The requests after `fact` has happened. */
-function withFact(requests: readonly LessonRequest[], fact: WorldFact): readonly LessonRequest[] {
+function withFact(
+  requests: readonly LessonRequest[],
+  fact: WorldFact,
+  { client, opensWithClient }: LessonStep,
+  startsAt: Microseconds,
+): readonly LessonRequest[] {
   if (fact.type !== "request") return requests;
   const { node, request, before, at } = fact;
-  const { id, kind, key } = request;
-  const text = kind === "write" ? pairText(request) : `${key}?`;
-  const all = before === undefined ? [...requests, { id, node, calledAt: at, text }] : requests;
+  const shownAt = opensWithClient ? startsAt : at;
+  const all = before === undefined ? [...requests, { node, client, shownAt, request }] : requests;
   if (request.answer === before?.answer) return all;
-  const answer = { at, text: toldText(request).text, hasArrived: request.answer !== "none" };
-  return all.map((each) => (each.id === id ? { ...each, answer } : each));
+  const answer = { at, request };
+  return all.map((each) => (each.request.id === request.id ? { ...each, answer } : each));
 }

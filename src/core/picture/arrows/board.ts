@@ -2,7 +2,7 @@
  * Finds free places in the graph for plates, which are small drawings such as an arrow's label or a
  * vote tally. A plate covers no node, name or other plate, and as few arrows as possible.
  */
-import type { Point } from "../../base/index.ts";
+import type { Point, Size } from "../../base/index.ts";
 import type { VoteOutcome } from "../../history/replay/index.ts";
 import { requestKindOf } from "../../stream/protocol/index.ts";
 import { type SceneLabel, isFree, nameSizeFor } from "../labels/index.ts";
@@ -80,7 +80,7 @@ export function arrowColor(
   return greyed || state !== "used" ? PALETTES[theme].edge : kindStyle(lookOf(kind)).color[theme];
 }
 
-export function boxAround({ width, height }: Plate, { x, y }: Point, margin = 0): Box {
+export function boxAround({ width, height }: Size, { x, y }: Point, margin = 0): Box {
   const across = width / 2 + margin;
   const down = height / 2 + margin;
   return { left: x - across, top: y - down, right: x + across, bottom: y + down };

@@ -1,38 +1,91 @@
-/** A client's box: what it asked, above what it was told. An answer doesn't change its size. */
-import { askedText, toldText } from "../../stream/clients/index.ts";
+/**
+ * A client's box, for the graph, the playground and the lessons: what it asked, above what it was
+ * told. An answer doesn't change its size.
+ */
+import { type Size, displayText } from "../../base/index.ts";
+import { type TonedText, askedText, toldText } from "../../stream/clients/index.ts";
 import type { ClientRequest } from "../../stream/protocol/index.ts";
 import type { Plate } from "../arrows/index.ts";
-import { detailSizeOf, nameSizeFor } from "../labels/index.ts";
+import { textWidth } from "../labels/index.ts";
 import type { Pen } from "../pen/pen.ts";
-import { PALETTES, type Palette } from "../theme/index.ts";
-import type { Scene } from "./scene.ts";
+import type { Palette } from "../theme/index.ts";
+
+export interface ClientBox extends Size {
+  /** All that the box says, before it is shortened to fit. */
+  readonly text: string;
+  readonly asked: readonly string[];
+  readonly told: TonedText;
+  /** The font sizes of the answer, and of the lines above it. */
+  readonly size: number;
+  readonly askedSize: number;
+}
 
 const SMALLEST_FONT = 11;
-/** The height of a line, in font sizes. */
+/** The height of a line, the room on both sides of it together, and the widths, in font sizes. */
 const LINE = 1.15;
+const PADDING = 0.6;
+const NARROWEST = 7.4;
+const WIDEST = { narrow: 10, wide: 16 };
+/** A key or a value is shortened to between so many letters. */
+const LETTERS = { most: 24, fewest: 3 };
 
-/** The box in the forms to try, best first. Each size has a wide form and a narrow one. */
-export function clientBoxes(request: ClientRequest, { nodes, theme }: Scene): readonly Plate[] {
-  const largest = detailSizeOf(nameSizeFor(nodes.radius));
+/** The box in the forms to try, best first. Each font size has a wide form and a narrow one. */
+export function clientBoxes(
+  request: ClientRequest,
+  largest: number,
+  client = "client",
+): readonly ClientBox[] {
   const sizes = [1, 0.8, 0.65].map((share) => Math.max(SMALLEST_FONT, Math.round(largest * share)));
   return [...new Set(sizes)].flatMap((size) =>
-    [false, true].map((isNarrow) => clientBox(request, size, isNarrow, PALETTES[theme])),
+    (["wide", "narrow"] as const).map((form) => clientBox(request, client, size, form)),
   );
 }
 
 function clientBox(
   request: ClientRequest,
+  client: string,
   size: number,
-  isNarrow: boolean,
-  palette: Palette,
-): Plate {
-  const words = ["client:", askedText(request)];
-  const lines = isNarrow ? words : [words.join(" ")];
-  const told = toldText(request);
+  form: keyof typeof WIDEST,
+): ClientBox {
+  const askedSize = Math.max(SMALLEST_FONT, size * 0.88);
+  const linesOf = (each: ClientRequest): readonly string[] =>
+    form === "narrow" ? [`${client}:`, askedText(each)] : [`${client}: ${askedText(each)}`];
+  const widthOf = (each: ClientRequest): number =>
+    Math.max(...linesOf(each).map((line) => textWidth(line, askedSize))) + size * PADDING;
+  const question = shortened(request, (each) => widthOf(each) <= size * WIDEST[form]);
+  const width = Math.max(size * NARROWEST, widthOf(question)) | 1;
+  const room = width - size * PADDING;
+  const answer = shortened(request, (each) => textWidth(toldText(each).text, size, true) <= room);
+  const asked = linesOf(question);
+  return {
+    text: `${linesOf(request).join(" ")}, ${toldText(request).text}`,
+    asked,
+    told: toldText(answer),
+    size,
+    askedSize,
+    width,
+    height: (size * (1.85 + asked.length * LINE)) | 1,
+  };
+}
+
+/** Cuts the key and the value until the request fits, so that its verb and serial number stay. */
+function shortened(request: ClientRequest, fits: (each: ClientRequest) => boolean): ClientRequest {
+  const { key, value } = request;
+  let short = request;
+  for (let letters = LETTERS.most; letters >= LETTERS.fewest && !fits(short); letters -= 1) {
+    short = {
+      ...request,
+      key: displayText(key, letters),
+      ...(value !== undefined && { value: displayText(value, letters) }),
+    };
+  }
+  return short;
+}
+
+export function clientPlate(box: ClientBox, palette: Palette): Plate {
+  const { text, asked, told, size, askedSize, width, height } = box;
   const { ink, good, alarm, muted, surface } = palette;
   const color = { plain: ink, good, unsure: palette.text.leader, bad: alarm }[told.tone];
-  const width = (size * (isNarrow ? 6.8 : 9.6)) | 1;
-  const height = (size * (2.15 + lines.length * LINE)) | 1;
   const paint = (pen: Pen): void => {
     const x = -width / 2;
     const y = -height / 2;
@@ -43,11 +96,10 @@ function clientBox(
       1,
       size / 2 - 1,
     );
-    const look = { anchor: "middle", maxWidth: width - size * 0.6 } as const;
-    const small = { ...look, size: Math.max(SMALLEST_FONT, size * 0.88), color: muted };
-    for (const [i, line] of lines.entries()) pen.text(line, 0, y + size * (1.3 + i * LINE), small);
-    pen.text(told.text, 0, -y - size * 0.65, { ...look, size: size * 1.1, weight: 600, color });
+    const look = { anchor: "middle", maxWidth: width - size * PADDING } as const;
+    const small = { ...look, size: askedSize, color: muted };
+    for (const [i, line] of asked.entries()) pen.text(line, 0, y + size * (1.2 + i * LINE), small);
+    pen.text(told.text, 0, -y - size * 0.55, { ...look, size, weight: 600, color });
   };
-  const text = `${words.join(" ")}, ${told.text}`;
-  return { text, width, height, key: `${size} ${width} ${text}`, paint };
+  return { text, width, height, key: `${size} ${width} ${height} ${text}`, paint };
 }

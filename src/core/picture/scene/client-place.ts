@@ -1,13 +1,25 @@
 /** Finds a free place for a client's box, from which a straight arrow reaches its member. */
-import type { Point } from "../../base/index.ts";
+import type { Point, Size } from "../../base/index.ts";
 import { Board, type Curve, type Plate, boxAround, touches } from "../arrows/index.ts";
 import type { Box, Layout } from "../layout/index.ts";
 import { straightLink } from "./compose-links.ts";
 import type { Scene } from "./scene.ts";
 
-interface ClientPlace extends Point {
-  readonly plate: Plate;
+export interface ClientPlace<Form> extends Point {
+  readonly plate: Form;
   readonly toMember: Curve;
+}
+
+/** What the search needs to know of a picture, be it the graph or the classroom's ring. */
+interface ClientRoom<Form> {
+  /** The middle of the member that is asked, and its radius. */
+  readonly middle: Point;
+  readonly radius: number;
+  /** The box covers one of these only if it has to. */
+  readonly links: readonly Curve[];
+  /** The arrow crosses none of these. */
+  readonly obstacles: readonly Box[];
+  readonly isFree: (plate: Form, at: Point) => boolean;
 }
 
 /** The lengths of the arrow to try, in pixels, best first. */
@@ -19,8 +31,7 @@ const GAP = 4;
 const CLEAR = 12;
 
 /**
- * Places the first of `plates` that has room, at `last` if that is still free. The box covers no
- * node or text, and stays on its member's side of a split. It covers a link only if it has to.
+ * Places a box in the graph. It covers no node or text, and stays on its member's side of a split.
  */
 export function placeClient(
   scene: Scene,
@@ -28,7 +39,7 @@ export function placeClient(
   node: number,
   plates: readonly Plate[],
   last: Point | undefined,
-): ClientPlace | undefined {
+): ClientPlace<Plate> | undefined {
   const { nodes, divide } = scene;
   const texts = [
     ...scene.labels,
@@ -52,19 +63,29 @@ export function placeClient(
     ...all.filter((i) => i !== node).map((i) => nodeBox(scene, i)),
   ];
   const middle = { x: nodes.x[node] ?? 0, y: nodes.y[node] ?? 0 };
-  const reach = (nodes.reach[node] ?? 0) + GAP;
+  const radius = nodes.reach[node] ?? 0;
   const isAcross = ({ left, right }: Box): boolean =>
     divide?.curves.some(
       ({ x }) => Math.min(left, middle.x) < x && x < Math.max(right, middle.x),
     ) === true;
+  const isFree = (plate: Plate, at: Point): boolean =>
+    !isAcross(boxAround(plate, at, GAP)) && board.isFree(plate, at, []);
+  return findClientPlace({ middle, radius, links, obstacles, isFree }, plates, last);
+}
+
+/** Places the first of `plates` that has room, at `last` if that is still free. */
+export function findClientPlace<Form extends Size>(
+  { middle, radius, links, obstacles, isFree }: ClientRoom<Form>,
+  plates: readonly Form[],
+  last: Point | undefined,
+): ClientPlace<Form> | undefined {
+  const reach = radius + GAP;
   for (const avoided of [links, []]) {
     for (const plate of plates) {
       for (const { x, y } of spots(plate, middle, reach, last)) {
-        if (
-          isAcross(boxAround(plate, { x, y }, GAP)) ||
-          !board.isFree(plate, { x, y }, avoided, CLEAR)
-        )
-          continue;
+        if (!isFree(plate, { x, y })) continue;
+        const area = boxAround(plate, { x, y });
+        if (avoided.some((link) => touches(link, area, CLEAR))) continue;
         const toMember = arrowTo(middle, reach, plate, { x, y });
         if (toMember && !obstacles.some((box) => touches(toMember, box, 2)))
           return { plate, x, y, toMember };
@@ -75,7 +96,7 @@ export function placeClient(
 }
 
 function* spots(
-  plate: Plate,
+  plate: Size,
   middle: Point,
   reach: number,
   last: Point | undefined,
@@ -95,7 +116,7 @@ function* spots(
 }
 
 /** Undefined if the box is too near to the member for an arrow, or too far from it. */
-function arrowTo(middle: Point, reach: number, plate: Plate, from: Point): Curve | undefined {
+function arrowTo(middle: Point, reach: number, plate: Size, from: Point): Curve | undefined {
   const away = Math.hypot(middle.x - from.x, middle.y - from.y);
   const heading = { x: (middle.x - from.x) / away, y: (middle.y - from.y) / away };
   const start = toEdge(plate, heading);
@@ -107,7 +128,7 @@ function arrowTo(middle: Point, reach: number, plate: Plate, from: Point): Curve
 }
 
 /** The distance from the middle of the box to the start of an arrow in that direction. */
-function toEdge({ width, height }: Plate, heading: Point): number {
+function toEdge({ width, height }: Size, heading: Point): number {
   return Math.min(width / Math.abs(heading.x), height / Math.abs(heading.y)) / 2 + GAP;
 }
 

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
 import type { ClientRequest } from "../../stream/protocol/index.ts";
-import { overlap } from "../labels/index.ts";
+import { overlap, textWidth } from "../labels/index.ts";
+import { clientBoxes } from "./client-box.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 import { linkUnder } from "./cut-links.ts";
 
@@ -64,4 +65,16 @@ test("a cut link is marked, and its mark can be hit", () => {
   const { scene } = stage(5).compose(0, { cutLinks: [["node-1", "node-3"]] });
   expect(scene.cuts.map((cut) => linkUnder(scene, cut))).toMatchObject([{ from: 0, to: 2 }]);
   expect(linkUnder(scene, { x: 1, y: 1 })).toBeUndefined();
+});
+
+test("long keys and values get an ellipsis, and the serial number stays", () => {
+  const long = { ...SAVED, key: "/services/web/endpoint", value: "web-2.internal:8443" };
+  for (const { asked, askedSize, width } of clientBoxes({ ...long, serial: 12 }, 16)) {
+    expect(asked.join(" ")).toMatch(/^client: write \/s.*… = we.*… #12$/);
+    for (const line of asked) expect(textWidth(line, askedSize)).toBeLessThan(width);
+  }
+  for (const { told, size, width } of clientBoxes({ ...long, kind: "read" }, 16)) {
+    expect(told.text).toMatch(/… = we.*…$/);
+    expect(textWidth(told.text, size, true)).toBeLessThan(width);
+  }
 });

@@ -3,7 +3,9 @@ import { type Instant, instant } from "../../base/index.ts";
 import { type MemberRequest, requestsOf } from "../../stream/clients/index.ts";
 import { type Curve, boxAround } from "../arrows/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
-import { clientBoxes } from "./client-box.ts";
+import { detailSizeOf, nameSizeFor } from "../labels/index.ts";
+import { PALETTES } from "../theme/index.ts";
+import { clientBoxes, clientPlate } from "./client-box.ts";
 import { placeClient } from "./client-place.ts";
 import type { ValueInput } from "./compose-values.ts";
 import { type Flight, firstDirection } from "./flights.ts";
@@ -35,7 +37,9 @@ export function composeClients(scene: Scene, input: ClientInput): number {
     const isAnswered = answer !== undefined && (step !== undefined || at >= answerShownAt(seen));
     if (answer && !step)
       nextAt = Math.min(nextAt, isAnswered ? leavesAt(seen) : answerShownAt(seen));
-    const plates = clientBoxes(isAnswered ? seen.request : open, scene);
+    const size = detailSizeOf(nameSizeFor(scene.nodes.radius));
+    const boxes = clientBoxes(isAnswered ? seen.request : open, size);
+    const plates = boxes.map((box) => clientPlate(box, PALETTES[scene.theme]));
     const last = before.find((client) => client.node === node);
     const place = placeClient(scene, layout, node, plates, last);
     if (place === undefined) continue;

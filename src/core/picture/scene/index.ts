@@ -2,6 +2,7 @@ export {
   type LabelTexts,
   detailSizeOf,
   lineHeightOf,
+  overlap,
   termChip,
   textWidth,
   type SceneLabel,
@@ -28,6 +29,7 @@ export {
 export {
   DEFAULT_FLIGHT_MS,
   arrowColor,
+  boxAround,
   longestFlightMs,
   arrowPolygons,
   pointOn,
@@ -58,3 +60,5 @@ export { replyDelayMs, replyWaitMs } from "./replies.ts";
 export { SWEEP_MS, sweepLook } from "./transient-effects.ts";
 export { linkUnder } from "./cut-links.ts";
 export { EMPTY, isEmpty } from "./compose-values.ts";
+export { type ClientBox, clientBoxes } from "./client-box.ts";
+export { type ClientPlace, findClientPlace } from "./client-place.ts";

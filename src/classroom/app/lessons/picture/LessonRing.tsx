@@ -3,11 +3,11 @@ import type { Instant } from "../../../../core/base/index.ts";
 import type { LessonRequest } from "../../../core/lessons/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import type { SimulationState } from "../../simulation-view.ts";
-import { ClientFigure } from "./Clients.tsx";
 import {
   MessagePaths,
   MovingParts,
   Ring,
+  RingClients,
   type RingProps,
   ServerLabel,
   cutOf,
@@ -30,28 +30,23 @@ export function LessonRing(props: {
   const [ref, layout] = useRingLayout(state.nodes);
   const moving = { state, layout, fixedAt: props.at };
   const isFull = layout.labels === "full";
-  const requests = state.nodes.map(({ id }) => props.requests.findLast(({ node }) => node === id));
+  const clients = state.nodes.flatMap(({ id }, server) => {
+    const asked = props.requests.findLast(({ node }) => node === id);
+    return asked ? { server, request: asked.request, name: asked.client } : [];
+  });
   return (
     <Ring
       ref={ref}
       {...{ state, layout }}
       isPlain={!isFull}
-      arrows={
-        <>
-          <MessagePaths {...moving} />
-          {requests.map(
-            (request, index) =>
-              request && <ClientFigure key={request.node} {...{ request, index, layout }} />,
-          )}
-        </>
-      }
+      arrows={<MessagePaths {...moving} />}
       overlay={<MovingParts {...moving} hasTimers={props.hasTimers} />}
       renderLabel={(node, index) => (
         <ServerLabel
           key={node.id}
           {...{ layout, node, index }}
           value={props.hasValues === true ? shownValueOf(node) : undefined}
-          className={requests[index] ? "with-client" : ""}
+          className={clients.some(({ server }) => server === index) ? "with-client" : ""}
         >
           {isFull && node.ballot !== undefined && (
             <p>{lessonText.votes(node.ballot.granted.length, voterCount(node))}</p>
@@ -60,6 +55,7 @@ export function LessonRing(props: {
       )}
     >
       <CutName state={state} layout={layout} />
+      <RingClients {...{ clients, state, layout }} />
     </Ring>
   );
 }
