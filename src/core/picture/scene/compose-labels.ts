@@ -115,8 +115,8 @@ function currentWord(
   const hasFraction = tally?.fraction !== undefined && radius >= FRACTION_RADIUS;
   const isTaken = hasFraction || values.has(i);
   if (isTaken) nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
-  // Beside a value, the bare word would seem to say that the value is up to date.
-  if (values.has(i)) return `${CURRENT} node`;
+  // Beside a value, the word would seem to say that the value is up to date.
+  if (values.has(i)) return "";
   return !isTaken && saysCurrentInside(statusOf(node), radius) ? "" : CURRENT;
 }
 
