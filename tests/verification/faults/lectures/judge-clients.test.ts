@@ -22,6 +22,8 @@ it.each([
   ["wrong outcome", '"current"', '"stale"'],
   ["changed answer", '"outcome":"uncommitted"', '"outcome":"uncommitted","answer":"refused"'],
   ["confirmed write lost", '"committed"', '"lost"'],
+  ["wrong serial number", '"serial":', '"serial":1'],
+  ["wrong serial number", '"outcome":"committed"', '"outcome":"committed","forgotten":true'],
   ["no row", '"local-read"', '"other"'],
 ])("finds '%s' if %s becomes %s", (flaw, said, planted) => {
   const { mistakes } = scoreClients(LECTURE, (wire) => wire.replaceAll(said, planted));

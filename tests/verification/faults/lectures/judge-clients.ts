@@ -65,7 +65,9 @@ export class ClientJudge {
     const isTrue = kind === "write" ? isTrueOfWrite : isTrueOfRead;
     // A removed member reports no more, so the page claims no outcome that could still change.
     const isUnknown =
-      request.outcome === undefined && hostOf(world, real.node)?.status === "removed";
+      answer === "none" &&
+      request.outcome === undefined &&
+      hostOf(world, real.node)?.status === "removed";
     if (!isUnknown && !isTrue(request, real, truth, world)) yield "wrong outcome";
     if (!hasTrueSerial(request, real, truth)) yield "wrong serial number";
     if (kind === "write" && answer === "ok" && !isSafe(request, world))
