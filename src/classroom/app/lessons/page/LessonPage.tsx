@@ -1,5 +1,6 @@
 /** A lesson has the whole page: the picture or the logs, and the words beside or below them. */
 import { type TouchEvent, useRef, useState } from "react";
+import { readAddress } from "../../../../app/browser/index.ts";
 import { LESSON_KEYS } from "../../../../app/keys/keys.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { useAppStore, useStepKeys } from "../../../../app/ui/page/index.ts";
@@ -8,7 +9,13 @@ import type { LessonPlace } from "../../../../app/store/index.ts";
 import { brokenRulesText } from "../../broken-rules.text.ts";
 import { lessonText } from "../lessons.text.ts";
 import { Introduction } from "../Introduction.tsx";
-import { INTRODUCTION, type StepInLesson, findStep, needsNoSimulation } from "../lesson-plans.ts";
+import {
+  INTRODUCTION,
+  type StepInLesson,
+  type StepScreen,
+  findStep,
+  needsNoSimulation,
+} from "../lesson-plans.ts";
 import { savePrediction } from "../lesson-progress.ts";
 import { LessonBar } from "./ClassroomBar.tsx";
 import { StepPicture } from "./StepPicture.tsx";
@@ -38,8 +45,8 @@ export function LessonPage() {
 
 function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: ProjectorView }) {
   const { place, found, projector } = props;
-  const screen = useMediaQuery(LOW_PHONE) ? "low" : "roomy";
-  const open = useStep(place, found, projector.isOn ? "projector" : screen);
+  const { screen, isPhone, className } = useScreen(projector);
+  const open = useStep(place, found, screen);
   const toggleProjector = (): void => {
     open.keepPlace();
     projector.toggle();
@@ -49,7 +56,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
   /** The id of the step in which the user has switched between the ring and the logs. */
   const [swappedIn, setSwappedIn] = useState<string | undefined>(undefined);
   const isSwapped = swappedIn === step.id;
-  const isOneAtATime = useMediaQuery(PHONE) || projector.isOn;
+  const isOneAtATime = isPhone || projector.isOn;
   const firstView =
     isOneAtATime && view === "both" ? (step.isAboutLogs ? "logs" : "picture") : view;
   const swap = (): void => setSwappedIn(isSwapped ? undefined : step.id);
@@ -72,18 +79,14 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
   });
   const isModified = found.planned.world.setup.broken.length > 0;
   return (
-    <section
-      className={`lesson ${projector.className}`}
-      data-view={shownView}
-      aria-label={lessonText.label}
-    >
+    <section className={`lesson ${className}`} data-view={shownView} aria-label={lessonText.label}>
       <LessonBar found={found} onProject={toggleProjector} />
       <div className="lesson-stage" {...swipe}>
         {isModified && <strong className="modified-raft">{brokenRulesText.mark}</strong>}
         <StepPicture found={found} open={open} view={shownView} isProjected={projector.isOn} />
         {view === "both" && <Tabs isLogs={shownView === "logs"} onSwap={swap} />}
       </div>
-      <StepWords found={found} open={open} />
+      <StepWords found={found} open={open} isLow={screen === "low"} />
     </section>
   );
 }
@@ -102,10 +105,23 @@ function Tabs({ isLogs, onSwap }: { isLogs: boolean; onSwap: () => void }) {
   );
 }
 
-// These queries match narrow.css. A phone shows either the ring or the logs. A short phone also
-// shows either the text or the question.
-const PHONE = "(max-width: 599px)";
-const LOW_PHONE = `${PHONE} and (max-height: 839px)`;
+/**
+ * Chooses the layout. A phone shows either the ring or the logs. A low one also stops at the text
+ * before it asks the question. A wide frame has its own layout, in embed.css.
+ */
+function useScreen(projector: ProjectorView): {
+  screen: StepScreen;
+  isPhone: boolean;
+  className: string;
+} {
+  const isNarrow = useMediaQuery("(max-width: 599px)");
+  const isFlat = useMediaQuery("(max-height: 519px)");
+  const isTall = useMediaQuery("(min-height: 840px)");
+  const isPhone = isNarrow || (isFlat && !readAddress().isEmbedded);
+  if (projector.isOn) return { screen: "projector", isPhone, className: projector.className };
+  if (isPhone && !isTall) return { screen: "low", isPhone, className: "on-phone is-low" };
+  return { screen: "roomy", isPhone, className: isPhone ? "on-phone" : "" };
+}
 
 const SHORTEST_SWIPE = 48;
 

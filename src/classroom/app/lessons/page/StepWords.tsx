@@ -1,5 +1,5 @@
 /** The text column of a step: its paragraphs so far, its question, and the navigation buttons. */
-import { useId } from "react";
+import { useId, useLayoutEffect, useRef } from "react";
 import type { Question } from "../../../core/simulation/index.ts";
 import { readAddress } from "../../../../app/browser/index.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
@@ -11,7 +11,8 @@ import { RichText } from "./RichText.tsx";
 import { KEY_POPOVER } from "./StepPicture.tsx";
 import type { OpenStep } from "./use-step.ts";
 
-export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep }) {
+export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: boolean }) {
+  const { found, open, isLow } = props;
   const { plan, planned } = found;
   const { isEmbedded } = readAddress();
   const way = navigationOf(found);
@@ -22,9 +23,11 @@ export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep
   const isAnswered =
     state === "answered" || (state === "finished" && step.prediction !== undefined);
   const isAsked = state === "asking" || isAnswered;
+  const words = useScrollToTop(`${key} ${isAsked} ${isAnswered}`);
   return (
     <div className={`lesson-words${isAsked ? " is-asked" : ""}${isAnswered ? " is-answered" : ""}`}>
-      <div className="lesson-read">
+      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- on a low screen it scrolls */}
+      <div className="lesson-read" ref={words} tabIndex={isLow ? 0 : undefined}>
         <h2>{step.title}</h2>
         {/* Once the question is answered, its explanation replaces the text. */}
         {!isAnswered && (
@@ -72,6 +75,17 @@ export function StepWords({ found, open }: { found: StepInLesson; open: OpenStep
       </footer>
     </div>
   );
+}
+
+/** Returns a ref for an element that scrolls back to its top whenever `content` changes. */
+function useScrollToTop(content: string) {
+  const element = useRef<HTMLDivElement>(null);
+  const shown = useRef(content);
+  useLayoutEffect(() => {
+    if (shown.current !== content) element.current?.scrollTo(0, 0);
+    shown.current = content;
+  }, [content]);
+  return element;
 }
 
 function isMain({ state }: OpenStep, chosen: number | undefined): boolean {
