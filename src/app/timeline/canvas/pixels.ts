@@ -38,6 +38,9 @@ export function fillArea(pixels: Pixels, area: Area, color: number, style: FillP
       if (isNarrow) fill(pixels, middleOf(area, 4, unit), color);
       else pattern(pixels, middleOf(area, 4, unit), color, (x) => Math.floor(x / unit) % 5 < 2);
       return;
+    case "teeth":
+      pattern(pixels, area, color, (x) => (Math.floor((x - area.x0) / unit) & 7) >= 4);
+      return;
     case "stripes":
       if (isNarrow) fill(pixels, area, color);
       else pattern(pixels, area, color, (x, y) => (Math.floor((x + y) / unit) & 3) < 2);

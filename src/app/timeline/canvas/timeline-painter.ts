@@ -62,6 +62,8 @@ const EDGE_PX = 4;
 const UNDERLINE_PX = 2;
 /** The height of the line over the leaders' band that marks a problem in a working cluster. */
 const OVERLINE_PX = 3;
+/** The height of the toothed edges of a bar that shows trouble. */
+const TEETH_PX = 3;
 
 function drawAll(
   pixels: Pixels,
@@ -169,6 +171,11 @@ function drawBand(
       fill(x0, x1, whole, surface);
       fill(x0, x1, whole, mixPixels(pixelOf(palette.muted), surface, 0.6), "close-hatch");
     } else if (type === "expected") fill(x0, x1, band, pixelOf(colors.grid));
-    else fill(x0, x1, band, pixelOf(palette.alarm));
+    else {
+      fill(x0, x1, band, pixelOf(palette.alarm));
+      // To colour-blind eyes the alarm's red is the leader's gold, so trouble also has teeth.
+      for (const y of [band.y, band.y + band.height - TEETH_PX])
+        fill(x0 + 2, x1 - 2, { y, height: TEETH_PX }, surface, "teeth");
+    }
   }
 }

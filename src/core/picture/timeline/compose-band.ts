@@ -79,15 +79,17 @@ export function composeBand(
   return [...leaderships, ...withSeams(bars)];
 }
 
-/**
- * Shortens the bar of an outage if two leaders follow it at once, as in a split. Both bars are red,
- * so without a gap the outage would seem to go on after the election.
- */
+/** Whether a bar has the colour of alarms. */
+function isAlarm({ type }: BandBar): boolean {
+  return type !== "leader" && type !== "gap" && type !== "expected";
+}
+
+/** Shortens a red bar that another follows at once. Without a gap the two would read as one. */
 function withSeams(bars: readonly BandBar[]): readonly BandBar[] {
-  const starts = new Set(bars.filter(({ type }) => type === "two-leaders").map(({ x0 }) => x0));
+  const starts = new Set(bars.filter(isAlarm).map(({ x0 }) => x0));
   return bars.map((bar) => {
     const x1 = bar.x1 - SEAM_PX;
-    const hasSeam = bar.type === "leaderless" && starts.has(bar.x1);
+    const hasSeam = isAlarm(bar) && starts.has(bar.x1);
     return hasSeam && x1 - bar.x0 >= MIN_INCIDENT_PX ? { ...bar, x1 } : bar;
   });
 }
@@ -122,10 +124,12 @@ function incidentBars(
     const bound = ranges.bounds[index] ?? "exact";
     const isOngoing = end > liveTime;
     // A bare “no leader” is the label of an ongoing outage. On one that has ended it would
-    // contradict the header, which names the winner, so such a bar always states its length.
-    const labels = textsOf(text, to - from, bound, isOngoing).filter(
-      (label) => isOngoing || type !== "leaderless" || label !== text,
-    );
+    // contradict the header, which names the winner, so such a bar states its length, or says it in
+    // the past tense.
+    const labels = textsOf(text, to - from, bound, isOngoing).flatMap((label) => {
+      if (isOngoing || type !== "leaderless" || label !== text) return label;
+      return text === "no leader" ? "nobody led" : [];
+    });
     if (x1 > x0) bars.push({ type: look, x0, x1, texts: labels });
     // Incidents that end within the last bar would be hidden by it.
     index = Math.max(index + 1, firstEndingAfter(ranges, begin + x1 * step));
