@@ -42,7 +42,7 @@ export class DemoStage {
   async values(): Promise<Record<string, string>> {
     const values = await this.page.evaluate(() => window.raftglass.values);
     return Object.fromEntries(
-      Object.entries(values).map(([name, text]) => [name, text.replace(/^x ?= ?/, "")]),
+      Object.entries(values).map(([name, text]) => [name, text.replace(/^x? ?= ?/, "")]),
     );
   }
 

@@ -10,6 +10,7 @@ import {
 import type { ClientRequest, RetryAction } from "../../../core/stream/protocol/index.ts";
 import { RetryButton } from "./ActionMenus.tsx";
 import { requestTableText as text } from "./actions.text.ts";
+import { shortened } from "./short-request.ts";
 import "./request-table.css";
 
 type Row = Pick<MemberRequest, "request" | "name" | "isOfRemoved">;
@@ -55,21 +56,29 @@ export function RequestTable({
 function RequestRow({ request, name, isOfRemoved, onRetry, onReplay }: Row & RequestActions) {
   const { index, term } = request;
   const asked = `${name}: ${askedText(request)}`;
-  const told = toldText(request);
-  const happened = happenedText(request);
+  const short = shortened(request);
+  const shortAsked = <span>{`${name}: ${askedText(short)}`}</span>;
+  const told = toldText(short);
+  const happened = happenedText(short);
   return (
     <tr>
-      <td>
+      <td title={asked}>
         {onReplay && index !== undefined && term !== undefined ? (
-          <button type="button" title={text.replay} onClick={() => onReplay({ index, term })}>
-            {asked}
+          <button
+            type="button"
+            title={`${asked}\n${text.replay}`}
+            onClick={() => onReplay({ index, term })}
+          >
+            {shortAsked}
           </button>
         ) : (
-          asked
+          shortAsked
         )}
       </td>
-      <td data-tone={told.tone}>{told.text}</td>
-      <td>
+      <td data-tone={told.tone} title={toldText(request).text}>
+        <span>{told.text}</span>
+      </td>
+      <td title={happenedText(request).text}>
         <div>
           <span data-tone={happened.tone}>{happened.text}</span>
           {onRetry && canRetry(request) && !isOfRemoved && (
