@@ -48,9 +48,9 @@ it.each([
 
 it.each([
   [[13, 13, 13], ""],
-  [[16, 13, 13], "n0 has the same entries, stored under another term."],
-  [[16, 13, 14], "n0 and n2 have the same entries, stored under another term."],
-  [[16, 15, 14], "The members store the same entries under different terms."],
+  [[16, 13, 13], "n0 stores some entries under another term."],
+  [[16, 13, 14], "n0 and n2 store some entries under another term."],
+  [[16, 15, 14], "The members store some entries under different terms."],
   [[16, 16, 16], ""],
 ])("explains committed entries of term 13 that are stored under the terms %j", (terms, rest) => {
   const { inbox, send } = watchLog();

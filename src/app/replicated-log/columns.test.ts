@@ -62,7 +62,17 @@ test(
   () => {
     const picture = logInView(watchRun("../lectures/etcd-writes-after-loss").store.getState());
     if (picture?.type !== "cells") throw new Error("The log has no cells.");
-    expect(picture.columns.map(headingOf).join(" ")).toBe("15 24 25 26 27 28");
+    expect(picture.columns.map(headingOf).join(" ")).toBe("23 24 25 26 27 28");
     expect(picture.rows.map(({ cells }) => cells.at(-1)?.name)).toEqual(Array(5).fill("x = 8"));
   },
 );
+
+test("of two overwritten entries, the newer one keeps a column", () => {
+  const runs = [{ first: 1, last: 18, term: 3 }];
+  const members = [2, 9].map((index): [string, MemberLog] => {
+    const overwritten = [{ first: index, last: index, term: 1 }];
+    return [`n${index}`, { runs, lastIndex: 18, commitIndex: 18, overwritten }];
+  });
+  const columns = logColumnsOf({ members: new Map(members), committed: runs });
+  expect(columns.map(headingOf).join(" ")).toBe("9 10–14 15 16 17 18");
+});

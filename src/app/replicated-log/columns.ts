@@ -14,8 +14,8 @@ import {
 export const COLUMNS = 6;
 /** This many of the newest entries never share a column. */
 const NEWEST = 3;
-/** An overwritten entry stays in view until the log has grown by this many. */
-const OVERWRITTEN_KEPT = 20;
+/** An overwritten entry keeps a column until the log has grown by this many entries, or terms. */
+const OVERWRITTEN_KEPT = { entries: 20, terms: 3 };
 
 export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly LogColumn[] {
   const members = [...logs.members.values()];
@@ -30,15 +30,25 @@ export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly 
     (followed === undefined ? newest + 1 : followed + 3) - COLUMNS,
   );
   if (followed !== undefined) return columnsFrom(start);
-  const overwritten = members
-    .flatMap((log) => log.overwritten?.at(-1) ?? [])
-    .filter(({ last }) => last > newest - OVERWRITTEN_KEPT);
+  const overwritten = latestOverwritten(logs, newest);
   const conflicts = [firstConflict(logs), Math.min(...overwritten.map(({ first }) => first))];
   const from = Math.min(...conflicts);
   if (from < start) return columnsAcross(logs, conflicts, newest);
   // An overwritten log may have been longer than any is now.
   const formerEnd = Math.max(...overwritten.map(({ last }) => last));
   return columnsFrom(Math.max(start, Math.min(formerEnd + 1 - COLUMNS, from, newest + 1 - NEWEST)));
+}
+
+/** The entries that were overwritten last, while that is still news. */
+function latestOverwritten({ members }: ReplicatedLogs, newest: number): readonly LogColumn[] {
+  const recent = [...members.values()].flatMap(({ overwritten, runs }) => {
+    const lost = overwritten?.at(-1);
+    if (lost === undefined || lost.last <= newest - OVERWRITTEN_KEPT.entries) return [];
+    const termsSince = runs.filter(({ first }) => first > lost.last).length;
+    return termsSince < OVERWRITTEN_KEPT.terms ? lost : [];
+  });
+  const latest = Math.max(...recent.map(({ first }) => first));
+  return recent.filter(({ last }) => last >= latest);
 }
 
 function columnsFrom(start: number): readonly LogColumn[] {
