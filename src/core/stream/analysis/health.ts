@@ -58,7 +58,7 @@ export function healthOf(
     headline,
     lastKnown,
     hasDuration: lasted !== "",
-    viewer: isViewUntold && viewer ? nameOf(viewer) : undefined,
+    viewer: isViewUntold && viewer ? viewerName(viewer) : undefined,
     cause: cause ? causeText(cause, cluster) : isOutage ? problems : "",
     problem: situation.hasProblem ? problems : "",
     doubt:
@@ -162,4 +162,9 @@ function countsOf(
   const tolerance = toleranceText(situation);
   const learners = isHearsay(situation) ? "" : learnersText(cluster);
   return { voters, tolerance, figures: [...voters, tolerance, learners] };
+}
+
+/** A member that is down sees nothing, though its exporter may still report. */
+function viewerName(viewer: NonNullable<Situation["viewer"]>): string {
+  return viewer.isInactive ? `${nameOf(viewer)}’s exporter` : nameOf(viewer);
 }
