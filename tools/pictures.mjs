@@ -196,6 +196,7 @@ if (!names.every((name) => known.includes(name))) {
 const browser = await chromium.launch({
   executablePath: process.env.RAFTGLASS_CHROMIUM,
   args: ["--no-sandbox", "--disable-gpu", "--disable-background-networking"],
+  ignoreDefaultArgs: ["--hide-scrollbars"],
 });
 for (const name of names) {
   const path = `docs/images/${name}.png`;

@@ -52,7 +52,10 @@ function report(name, paths) {
   process.exitCode = 1;
 }
 
-const browser = await chromium.launch({ executablePath: process.env.RAFTGLASS_CHROMIUM });
+const browser = await chromium.launch({
+  executablePath: process.env.RAFTGLASS_CHROMIUM,
+  ignoreDefaultArgs: ["--hide-scrollbars"],
+});
 const ports = ["--port", "0", "--export-port", "0"];
 const server = spawn(process.execPath, [
   "dist/server/cli.js",
