@@ -28,6 +28,8 @@ interface PageProbe {
   readonly clients: readonly string[];
   /** How many links are marked as cut. */
   readonly cuts: number;
+  /** Each node's disc, and the heights of its name and value, in the units of `names`. */
+  readonly discs: readonly Readonly<Record<"x" | "y" | "radius" | "name" | "value", number>>[];
   /** Resolves when nothing moves and everything is drawn. */
   idle(): Promise<void>;
 }
@@ -86,6 +88,17 @@ export function publishProbe({ store, stage }: RunningApp): void {
     },
     get clients() {
       return (stage()?.lastScene?.clients ?? []).map(({ text }) => text);
+    },
+    get discs() {
+      const scene = stage()?.lastScene;
+      if (scene === undefined) return [];
+      return scene.labels.map(({ node, size }) => ({
+        x: scene.nodes.x[node] ?? 0,
+        y: scene.nodes.y[node] ?? 0,
+        radius: scene.nodes.radii[node] ?? 0,
+        name: size,
+        value: scene.values.get(node)?.height ?? 0,
+      }));
     },
     placeOf: (uuid) => stage()?.positionOf(uuid),
     idle: () =>

@@ -40,6 +40,10 @@ const FLAT = 2;
 /** A ring of up to this many nodes has space for labels between them. */
 const FEW = 7;
 const MARGIN = 10;
+/** A stage that is narrower than the usual one counts as wide from this shape and width on. */
+const WIDE = { ratio: 1.25, least: 600 };
+/** The share of a flat stage's height that a label may reserve in a split of many nodes. */
+const FLAT_LABEL_SHARE = 0.12;
 
 /**
  * Where names go: `beside` their nodes, or `stacked` above and below them. With `corners` they go
@@ -84,7 +88,8 @@ export function fitShape(shape: Shape, size: Size): Fit {
   const best = worth(beside) > worth(stacked) ? beside : stacked;
   // Names go into the stage's corners only for a ring of up to five nodes on a wide stage.
   // Otherwise they would collide with the names on the left and right.
-  if (shape.sideCount > 1 || shape.nodes.length > 5 || size.width < USUAL.width) return best;
+  const isWide = size.width >= clamp(WIDE.ratio * size.height, WIDE.least, USUAL.width);
+  if (shape.sideCount > 1 || shape.nodes.length > 5 || !isWide) return best;
   const corners = largestFit(shape, size, "corners");
   return worth(corners) > worth(best) ? corners : best;
 }
@@ -148,7 +153,7 @@ function spansOf(
   naming: Naming,
   radius: number,
   { sideCount, nodes }: Shape,
-  { width }: Size,
+  { width, height }: Size,
 ): { readonly x: AxisExtent; readonly y: AxisExtent } {
   const reach = REACH * radius;
   const text = textScaleOf(radius);
@@ -162,7 +167,10 @@ function spansOf(
   // A name beside the ring's top or bottom node reserves room on both sides, so that the cluster
   // stays centred.
   const isTip = isBeside && Math.abs(node.outwards.x) < 0.3;
-  const fitsBetween = sideCount === 2 && nodes.length <= FEW && width >= 840 * text;
+  // On a flat stage, room for whole labels and captions would squeeze many nodes into a heap.
+  const isSqueezed = sideCount > 1 && nodes.length > FEW && width > FLAT * height;
+  const high = Math.min(label.height * text, isSqueezed ? FLAT_LABEL_SHARE * height : Infinity);
+  const fitsBetween = sideCount === 2 && (nodes.length <= FEW || isSqueezed) && width >= 840 * text;
   const bands = sideCount === 1 || fitsBetween ? 0 : text;
   return {
     x: [
@@ -172,8 +180,8 @@ function spansOf(
     ],
     y: [
       node.y,
-      halfY + (side === "above" ? label.height * text : 0) + bands * CAPTIONS.top,
-      halfY + (side === "below" ? label.height * text : 0) + bands * CAPTIONS.bottom,
+      halfY + (side === "above" ? high : 0) + bands * CAPTIONS.top,
+      halfY + (side === "below" ? high : 0) + bands * CAPTIONS.bottom,
     ],
   };
 }
