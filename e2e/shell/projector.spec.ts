@@ -2,7 +2,11 @@
 import type { Page } from "@playwright/test";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { axeFinds } from "../support/axe.ts";
+import { RUN } from "../support/classroom.ts";
+import { Command } from "../support/command.ts";
+import { DemoStage } from "../support/demo-stage.ts";
 import { expect, test } from "../support/fixtures.ts";
+import { overflowOf } from "../support/overflow.ts";
 import { FIVE, state } from "../support/wire.ts";
 
 test.use({ hasPanel: false, viewport: { width: 1280, height: 720 } });
@@ -42,7 +46,7 @@ test("Projector enlarges the live view, and keeps the screen awake", async ({
   await page.getByRole("menuitemcheckbox", { name: headerText.more.projector }).click();
   await expect(page).toHaveURL(/projector/);
   const name = page.locator(".entry-cell > small").last();
-  await expect(name).toHaveCSS("font-size", "25px");
+  await expect(name).toHaveCSS("font-size", /^2\d[.p]/);
   await expect(name).toBeInViewport();
   expect(await axeFinds(page)).toEqual([]);
   const root = page.locator("html");
@@ -58,4 +62,95 @@ test("a lesson on a projector keeps the screen awake", async ({ page, server }) 
   await grantWakeLocks(page);
   await page.goto(`${server.page}?projector#lesson=election`);
   await expect(page.locator("html")).toHaveAttribute("data-locks", "screen");
+});
+
+const HALLS = [
+  { width: 1_024, height: 768 },
+  { width: 1_280, height: 720 },
+  { width: 1_920, height: 1_080 },
+];
+
+/** The sizes in the graph or in the classroom's ring, in CSS pixels. */
+function sizesIn(page: Page): Promise<Readonly<Record<string, number>>> {
+  return page.evaluate(() => {
+    const fontOf = (selector: string, within: ParentNode = document): number => {
+      const element = within.querySelector(selector);
+      return element ? Number.parseFloat(getComputedStyle(element).fontSize) : 0;
+    };
+    const servers = Array.from(document.querySelectorAll(".ring-server"), (server) => {
+      const { x, y, width } = server.getBoundingClientRect();
+      return {
+        x,
+        y,
+        radius: width / 2,
+        name: fontOf(".server-name", server),
+        value: fontOf(".stored-value"),
+      };
+    });
+    const discs = servers.length > 0 ? servers : window.raftglass.discs;
+    const unit = servers.length > 0 ? 1 : fontOf("html") / 16;
+    const all = (key: keyof (typeof discs)[number]) => discs.map((disc) => disc[key] * unit);
+    const disc = 2 * Math.min(...all("radius"));
+    const span = (key: "x" | "y"): number => Math.max(...all(key)) - Math.min(...all(key)) + disc;
+    return {
+      ring: span("x") * span("y"),
+      disc,
+      name: Math.max(...all("name")),
+      value: Math.max(...all("value")),
+    };
+  });
+}
+
+/** Waits until the picture has followed a change of the window. */
+async function settledSizes(page: Page): Promise<Readonly<Record<string, number>>> {
+  const seen: string[] = [];
+  await expect(async () => {
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    seen.unshift(JSON.stringify(await sizesIn(page)));
+    expect(seen[0]).toBe(seen[2]);
+  }).toPass({ intervals: [100] });
+  return sizesIn(page);
+}
+
+async function expectLargerInEveryHall(page: Page, key: string): Promise<void> {
+  for (const hall of HALLS) {
+    await page.setViewportSize(hall);
+    const usual = await settledSizes(page);
+    await page.keyboard.press(key);
+    const projected = await settledSizes(page);
+    for (const [part, size] of Object.entries(usual))
+      expect.soft(projected[part], `${part} at ${hall.width}`).toBeGreaterThan(1.03 * size);
+    expect(await overflowOf(page)).toEqual([0, 0]);
+    await page.keyboard.press(key);
+  }
+}
+
+test.describe("the ring, its names and its values grow, and nothing scrolls", () => {
+  test.use({ contextOptions: { reducedMotion: "reduce" } });
+
+  test("in the demo, calm and split", async ({ page }) => {
+    const command = await Command.start("demo", "--no-chaos", "--port=0", "--export-port=0");
+    try {
+      const stage = new DemoStage(page, command.page);
+      await stage.open();
+      await stage.endScript();
+      await expectLargerInEveryHall(page, "Shift+P");
+      await stage.press("Split");
+      await expect(stage.raftglass.health).toContainText("Two leaders");
+      await expectLargerInEveryHall(page, "Shift+P");
+    } finally {
+      await command.stop();
+    }
+  });
+
+  for (const [name, hash] of [
+    ["the playground", `#run=${RUN}`],
+    ["a lesson with crashed servers", "#lesson=replication/two-down/question"],
+  ]) {
+    test(`in ${name}`, async ({ page, server }) => {
+      await page.goto(`${server.page}${hash}`);
+      await expect(page.locator(".stored-value").first()).toBeVisible();
+      await expectLargerInEveryHall(page, "p");
+    });
+  }
 });

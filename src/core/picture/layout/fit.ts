@@ -11,12 +11,15 @@ import type { RestingNode, Shape } from "./shape.ts";
  * labels and captions below are for that radius.
  */
 const USUAL = { radius: 42, width: 700, height: 512 };
-/** The space for a label (name, role and term), including its gap to the node. */
+/**
+ * The space for a label (name, role and term), including its gap to the node, and the largest share
+ * of the stage's width that it may take.
+ */
 const LABEL = {
-  beside: { width: 190, height: 50 },
+  beside: { width: 190, height: 50, share: 0.28 },
   // The term may go under the role here, so the label is narrower.
-  corners: { width: 160, height: 76 },
-  stacked: { width: 176, height: 84 },
+  corners: { width: 160, height: 76, share: 0.215 },
+  stacked: { width: 176, height: 84, share: 0.28 },
 };
 /** The height kept free for a split's captions, above and below the nodes. */
 const CAPTIONS = { top: 56, bottom: 30 };
@@ -161,7 +164,8 @@ function spansOf(
   const label = LABEL[isBeside ? (naming === "corners" ? naming : "beside") : "stacked"];
   // Limit the room for a label by the stage's width. On a phone, long labels are shifted or cut
   // rather than shrinking the cluster.
-  const long = Math.min(label.width * text, width * (isBeside && nodes.length > FEW ? 0.16 : 0.28));
+  const share = isBeside && nodes.length > FEW ? 0.16 : label.share;
+  const long = Math.min(label.width * text, width * share);
   const halfX = isBeside ? reach : Math.max(reach, long / 2);
   const halfY = isBeside ? Math.max(reach, (label.height * text) / 2) : reach;
   // A name beside the ring's top or bottom node reserves room on both sides, so that the cluster

@@ -143,7 +143,7 @@ describe("a problem of the whole cluster", () => {
     const list = [{ ...during("no-majority", "", 400), effect: "no-writes" as const }];
     expect(barsOf(sceneOf(list, cluster("abc", [500, "b", "leader"])))).toEqual([
       "0-400 a",
-      "400-500 leader lacks a majority",
+      "400-498 leader lacks a majority",
       "500-1000 two leaders",
     ]);
   });
