@@ -31,7 +31,7 @@ export function ringLayout(
   // With three servers in a narrow box, side labels would squeeze the ring, so they go below.
   const isBelow = isAbove && count === 3 && height >= 280;
   // Labels above the servers leave more of the width to the discs.
-  const widest = width / (isAbove ? 12.5 : 14.5);
+  const widest = width / (isAbove ? 13 : 14.5);
   const outer = clamp(Math.min(widest, 12 + height / 15.5, (0.85 * height) / count), 4, 47);
   const nameWidth = 14 * Math.min(8, Math.max(...nodes.map(({ name }) => name.length))) + 10;
   const labelSpace = { full: LABEL, brief: LABEL - 12, name: nameWidth, none: 0 }[labels];
