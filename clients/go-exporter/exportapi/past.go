@@ -103,6 +103,37 @@ func (p picture) isSettled() (hasLeader bool) {
 	return hasLeader
 }
 
+// isDeposedBy says whether the message is a reply that tells a leader of a higher term. In pfsd,
+// whose deposed leaders keep their role, nothing else shows why the reign ended.
+func (p picture) isDeposedBy(m *message) bool {
+	if !strings.HasSuffix(m.Details, "-reply") {
+		return false
+	}
+	for _, node := range p.nodes {
+		if node.UUID == m.Target {
+			// The reply may come before the report that a candidate has won.
+			mayLead := node.leads() || strings.Contains(node.State, Candidate)
+			return mayLead && node.Raft != nil && m.term() > float64(node.Raft.Term)
+		}
+	}
+	return false
+}
+
+// term is 0 if the message names none.
+func (m *message) term() float64 {
+	switch term := m.Payload["term"].(type) {
+	case int:
+		return float64(term)
+	case int64:
+		return float64(term)
+	case uint64:
+		return float64(term)
+	case float64:
+		return term
+	}
+	return 0
+}
+
 func haveSameRoles(a, b picture) bool {
 	isSame := len(a.nodes) == len(b.nodes)
 	for i := 0; isSame && i < len(a.nodes); i++ {

@@ -37,6 +37,18 @@ func TestThePastDropsWholeElectionsAndIsNotCrowdedOutByVisits(t *testing.T) {
 	expect(t, strings.Contains(pastOf(t, s)[0], `"abridged":true`), true)
 }
 
+func TestThePastKeepsTheReplyThatDeposedALeader(t *testing.T) {
+	s := &stream{}
+	expect(t, json.Unmarshal([]byte(`[{"uuid":"a","state":"leader","raft":{"term":3}}]`), &s.shown.nodes), nil)
+	for _, term := range []interface{}{uint64(3), uint64(4), 5.0, "6"} {
+		s.sendEvent(time.Second, &message{Source: "b", Target: "a", Details: Heartbeat + "-reply", Payload: Fields{"term": term}})
+	}
+	wires := pastOf(t, s)
+	expect(t, len(wires), 3)
+	expect(t, strings.Contains(wires[1], `"term":4`), true)
+	expect(t, strings.Contains(wires[2], `"term":5`), true)
+}
+
 func TestUnwatchedOnlyVotesAreRecorded(t *testing.T) {
 	e, none := New(), func() Fields { return nil }
 	e.running = 1

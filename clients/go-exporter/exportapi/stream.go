@@ -41,7 +41,7 @@ type stream struct {
 
 func (s *stream) sendEvent(at time.Duration, m *message) {
 	event := envelope{Type: "event", Data: m}
-	if isOfElection(m.Details) {
+	if isOfElection(m.Details) || s.shown.isDeposedBy(m) {
 		s.prepareToKeep(at)
 		s.keep(at, event, false)
 	}

@@ -40,3 +40,15 @@ it("marks the time without a connection", () => {
     [9_000, true],
   ]);
 });
+
+it("keeps the reply with a higher term that deposed a leader", () => {
+  const kept = new KeptPast();
+  kept.add(STATE, 0);
+  for (const term of [0, 1])
+    kept.add(
+      { type: "event", source: "b", target: "a", details: "heartbeat-reply", payload: { term } },
+      10,
+    );
+  const replies = kept.frames().filter(({ wire }) => wire.includes("heartbeat-reply"));
+  expect(replies.map(({ wire }) => wire)).toEqual([expect.stringContaining('"term":1')]);
+});
