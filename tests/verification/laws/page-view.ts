@@ -91,8 +91,11 @@ export function pageViewOf(state: AppState): PageView {
 }
 
 function logEndsIn(view: LogView): PageView["logEnds"] {
-  if (view.type === "cells")
-    return new Map([...view.members].map(([uuid, { lastIndex }]) => [uuid, lastIndex]));
+  if (view.type === "cells") {
+    // A log from before a gap is drawn without an end.
+    const current = [...view.members].filter(([, { isOld }]) => isOld !== true);
+    return new Map(current.map(([uuid, { lastIndex }]) => [uuid, lastIndex]));
+  }
   // A member's commit index falls when it restarts.
   const hasEnds = view.type === "bars" && view.measure !== "commitIndex";
   return new Map(hasEnds ? view.bars.map(({ uuid, end }) => [uuid, end]) : []);

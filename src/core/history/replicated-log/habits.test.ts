@@ -52,7 +52,7 @@ it("believes no success after one was withdrawn, until a call builds on the entr
   expect(stateOf(10, 400)).toBe("stored");
 });
 
-it("forgets the log of a member that is down after a gap, until it reports again", () => {
+it("concludes nothing from the log of a member that is down after a gap, until it reports again", () => {
   const { send, stateOf } = watch("myraft");
   const abridged = { kind: "myraft", abridged: true } as const;
   const leader = { uuid: "a", state: "leader", raft: AT_NINE };
@@ -73,6 +73,33 @@ it("forgets the log of a member that is down after a gap, until it reports again
     node: { uuid: "b", state: "follower", raft: AT_NINE },
   });
   expect(stateOf(9, 200)).toBe("committed");
+});
+
+it("still draws the last known log of a member that died in a gap, with an open end", () => {
+  const { send, history } = watch("pfsd");
+  const nodes = [
+    { uuid: "a", state: "inactive" },
+    { uuid: "b", state: "follower", raft: AT_NINE },
+  ];
+  send(50, { type: "state", nodes, origin: { kind: "pfsd", abridged: true } });
+  send(100, { type: "state", nodes, origin: { kind: "pfsd" } });
+  const view = history.viewAt(instant(100));
+  expect(view.type === "cells" && view.members.get("a")).toMatchObject({
+    lastIndex: 9,
+    isOld: true,
+    isPartial: true,
+  });
+});
+
+it("trusts a simulation's word on a crashed member's log, also after a gap", () => {
+  const { send, stateOf } = watch("simulation");
+  const nodes = [
+    { uuid: "a", state: "leader", raft: AT_NINE },
+    { uuid: "b", state: "inactive", raft: AT_NINE },
+  ];
+  send(50, { type: "state", nodes, origin: { kind: "simulation", abridged: true } });
+  send(100, { type: "state", nodes, origin: { kind: "simulation" } });
+  expect(stateOf(9, 100)).toBe("committed");
 });
 
 it("draws no bar for a member that is down after a gap", () => {

@@ -54,7 +54,7 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
     if (reader !== undefined && !isBusy && hasCells(reader))
       return this.#view.update({
         type: "cells",
-        ...reader.partialLogs.addedTo(reader.logs.logs(at)),
+        ...reader.partialLogs.addedTo(reader.logs.lastKnownLogs(at)),
       });
     const bars = (reader?.progress ?? this.#progressBeforeTape(at))?.bars(at);
     return this.#view.update(bars === undefined ? NONE : { type: "bars", ...bars });

@@ -123,16 +123,26 @@ export class RebuiltLogs {
 
   /** The logs as they are to be drawn. `now` decides which entries are still on their way. */
   logs(now: Instant): ReplicatedLogs {
+    return this.#logs(now, false);
+  }
+
+  /** The same, and the last known logs of the members that are down and unseen since a gap. */
+  lastKnownLogs(now: Instant): ReplicatedLogs {
+    return this.#logs(now, true);
+  }
+
+  #logs(now: Instant, includesOld: boolean): ReplicatedLogs {
     const members = new Map<string, MemberLog>();
     for (const [uuid, member] of this.members) {
       const { runs, labels, lastIndex, commitIndex, overwritten, incoming, report } = member;
-      if (lastIndex === undefined || member.isOld) continue;
+      if (lastIndex === undefined || (member.isOld && !includesOld)) continue;
       const reported = wholeNumber(report?.raft.snapshotIndex) ?? 0;
       const snapshotIndex = Math.max(reported, member.snapshots.index);
       const sentSnapshot = member.snapshots.newestAt(now);
       const isComing =
         incoming && incoming.last > lastIndex && now < incoming.at + incoming.latencyMs;
       members.set(uuid, {
+        ...(member.isOld && { isOld: true, isPartial: true }),
         runs,
         lastIndex,
         commitIndex,

@@ -78,7 +78,7 @@ export class LogTape {
   #weight = 0;
   #gapAt: Instant | undefined;
 
-  onChange({ at, before, after }: ClusterChange, ts: number | undefined): void {
+  onChange({ at, before, after }: ClusterChange, ts: number | undefined, origin?: Origin): void {
     if (after === undefined) {
       if (before === undefined || !this.#members.has(before.uuid)) return;
       this.#add({ type: "removal", at, ts, member: before.uuid });
@@ -88,7 +88,7 @@ export class LogTape {
       let report = reportOf(after, at, ts, known?.report);
       if (known !== undefined && !before?.isStale && isSameReport(known.report, report)) return;
       const isAfterGap = known?.report.isOld || before?.isStale || at === this.#gapAt;
-      if (isAfterGap && known && isSameLog(known.report, report)) report = asOld(report);
+      if (isAfterGap && known && isSameLog(known.report, report)) report = asOld(report, origin);
       const { lastLogIndex, matchIndex, commitIndex } = report.raft;
       this.hasIndexes ||= (lastLogIndex ?? matchIndex ?? commitIndex) !== undefined;
       this.#add(report, 1 + (report.raft.lastEntries?.length ?? 0));
@@ -126,13 +126,13 @@ export class LogTape {
   }
 
   /** Records a gap in the stream, during which messages may have been missed. */
-  onGap(at: Instant): void {
+  onGap(at: Instant, origin?: Origin): void {
     this.#add({ type: "gap", at, ts: undefined });
     this.#gapAt = at;
     for (const member of this.#members.values()) {
       member.waiting = [];
       member.settled = undefined;
-      const report = asOld({ ...member.report, at, ts: undefined });
+      const report = asOld({ ...member.report, at, ts: undefined }, origin);
       if (member.report.isOld || !report.isOld) continue;
       this.#add(report);
       member.report = report;
@@ -267,7 +267,9 @@ export function reportOf(
  * Marks the report of a member that is `out` as old, after a gap. A report with a match index is
  * not marked, because that index comes from the leader and stays current.
  */
-function asOld(report: ReportFact): ReportFact {
+function asOld(report: ReportFact, origin: Origin | undefined): ReportFact {
+  // A simulation also reports the disks of crashed members.
+  if (originTraits(origin).isSimulation) return report;
   const isUnheard = report.role === "out" && report.raft.matchIndex === undefined;
   return isUnheard ? { ...report, isOld: true } : report;
 }

@@ -25,6 +25,8 @@ export interface MemberLog {
   readonly lastIndex: number;
   /** The log is known only up to `lastIndex`, and may go on. */
   readonly isPartial?: true;
+  /** The member is down, and this is its log from before a gap. It may have changed since. */
+  readonly isOld?: true;
   /** The member's own commit index, which may trail the others' and may fall at a restart. */
   readonly commitIndex: number | undefined;
   /**
