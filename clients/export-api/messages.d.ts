@@ -228,6 +228,8 @@ export interface Origin {
   afterGap?: boolean;
   /** The database is over its quota, so writes are refused even though Raft works. */
   overQuota?: boolean;
+  /** The Unix time in milliseconds at which a short-lived cluster, such as a demo, was created. */
+  startedAt?: number;
   inconclusive?: boolean;
   zoneAssumed?: boolean;
   yearAssumed?: boolean;

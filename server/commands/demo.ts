@@ -35,6 +35,8 @@ export function demo(
     const opened = await openSimulationExporter({
       ...options,
       ...demoReporting(world),
+      keepsPast: true,
+      startedAt: Date.now(),
       remarkOn: (node) => director.remarkOn(node),
     });
     if (!opened.ok) return opened;

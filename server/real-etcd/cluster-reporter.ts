@@ -49,6 +49,7 @@ export interface EtcdReporterOptions {
 }
 
 export class EtcdReporter {
+  readonly #startedAt = Date.now();
   readonly #options: EtcdReporterOptions;
   /** The ids of the members, as the newest leader last listed them. Users may change them. */
   #roster: readonly string[];
@@ -136,6 +137,7 @@ export class EtcdReporter {
     const doubt = this.#doubt();
     const origin = {
       kind: REAL_ETCD,
+      startedAt: this.#startedAt,
       version,
       ...(warning !== undefined && { warning }),
       ...(doubt !== undefined && { doubt }),

@@ -3,10 +3,10 @@ import type { IncomingMessage } from "node:http";
 import { type Result, START, countOf, ok } from "../../src/core/base/index.ts";
 import { KeptPast } from "../../src/core/stream/merge/index.ts";
 import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
-import { PAST_PARAMETER, writePast } from "../../src/core/stream/relay/index.ts";
 import { Audience } from "../demo/audience.ts";
 import { DemoDirector } from "../demo/demo-director.ts";
 import { demoScript } from "../demo/demo-script.ts";
+import { askedPast } from "../exporter/asked-past.ts";
 import { type HubViewer, createHub } from "../exporter/broadcast.ts";
 import { type ExporterOptions, openExporter } from "../exporter/exporter-server.ts";
 import type { LocalExporter } from "../exporter/local-exporter.ts";
@@ -53,11 +53,10 @@ export async function openEtcdDemo(options: EtcdDemoOptions): Promise<Result<Etc
   const chaos = script === "failures";
   const audience = new Audience();
   const lines = demoScript({ chaos, audience, writesIntoSplit: true });
-  const join = (viewer: HubViewer, { url = "" }: IncomingMessage): (() => void) => {
+  const join = (viewer: HubViewer, request: IncomingMessage): (() => void) => {
     if (script !== "none") stage.play(director.untilFirstAction(lines));
-    const wantsPast = new URLSearchParams(url.split("?")[1]).has(PAST_PARAMETER);
-    const kept = wantsPast ? past.read(performance.now(), Date.now()) : undefined;
-    if (kept !== undefined) viewer.send(writePast(kept));
+    const kept = askedPast(past, request, performance.now());
+    if (kept !== undefined) viewer.send(kept);
     return hub.join(viewer);
   };
   const opened = await openExporter({ guard, listenOn, hub: { join } });

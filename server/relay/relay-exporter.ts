@@ -3,7 +3,8 @@ import { randomBytes } from "node:crypto";
 import type { IncomingMessage } from "node:http";
 import type { WebSocket } from "ws";
 import { type Result, splitAddresses } from "../../src/core/base/index.ts";
-import { PAST_PARAMETER, RELAY_PROTOCOL, writePast } from "../../src/core/stream/relay/index.ts";
+import { RELAY_PROTOCOL } from "../../src/core/stream/relay/index.ts";
+import { askedPast } from "../exporter/asked-past.ts";
 import { GOING_AWAY } from "../exporter/close-codes.ts";
 import {
   type ExporterOptions,
@@ -54,9 +55,8 @@ export async function openRelay(options: RelayOptions): Promise<Result<RunningEx
   });
   const join = (socket: WebSocket, request: IncomingMessage): (() => void) => {
     const viewer = viewerOf(socket, request);
-    const query = new URLSearchParams(request.url?.split("?")[1]);
-    const past = query.has(PAST_PARAMETER) && feed.past.read(systemClock.now(), Date.now());
-    if (past) viewer.send(Buffer.from(writePast(past)));
+    const past = askedPast(feed.past, request, systemClock.now());
+    if (past !== undefined) viewer.send(Buffer.from(past));
     return socket.protocol === RELAY_PROTOCOL
       ? hub.join(viewer, PACKET_FORMAT, requestedPosition(request))
       : hub.join(viewer, PLAIN_FORMAT);

@@ -65,6 +65,7 @@ const ORIGIN = {
   abridged: true,
   afterGap: true,
   overQuota: true,
+  startedAt: 1_764_060_000_000,
   inconclusive: true,
   zoneAssumed: true,
   yearAssumed: true,

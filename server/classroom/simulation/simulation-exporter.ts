@@ -1,5 +1,7 @@
 /** Serves a simulated cluster as an exporter: all viewers see the same world. */
+import type { IncomingMessage } from "node:http";
 import { type Result, START, ok } from "../../../src/core/base/index.ts";
+import { KeptPast } from "../../../src/core/stream/merge/index.ts";
 import {
   type Dialect,
   type Message,
@@ -13,7 +15,8 @@ import {
   type World,
   inMilliseconds,
 } from "../../../src/classroom/core/simulation/index.ts";
-import { createHub } from "../../exporter/broadcast.ts";
+import { askedPast } from "../../exporter/asked-past.ts";
+import { type HubViewer, createHub } from "../../exporter/broadcast.ts";
 import {
   type ExporterOptions,
   type RunningExporter,
@@ -30,6 +33,8 @@ export interface SimulationExporterOptions
   readonly schedule?: Iterable<ScheduledActions>;
   /** Time stands still until the first viewer connects, who then misses nothing. */
   readonly waitsForViewer?: boolean;
+  /** Gives late viewers the last elections. */
+  readonly keepsPast?: boolean;
   readonly clock?: ProcessClock;
   readonly quirks?: PfsdQuirks;
 }
@@ -39,7 +44,11 @@ export async function openSimulationExporter(
 ): Promise<Result<RunningExporter & { readonly simulation: RunningSimulation }, string>> {
   const { speed, schedule = [], clock = systemClock, quirks = {}, dialect } = options;
   let { world } = options;
-  const messages = createSimulationMessages(world, options);
+  const past = options.keepsPast === true ? new KeptPast() : undefined;
+  const messages = createSimulationMessages(world, {
+    ...options,
+    onMessage: (message) => past?.add(message, clock.now()),
+  });
   let isWaiting = options.waitsForViewer === true;
   const greet = (): string => {
     isWaiting = false;
@@ -50,8 +59,13 @@ export async function openSimulationExporter(
     quirks,
     encode({ type: "state", nodes: [] }, dialect),
   );
+  const join = (viewer: HubViewer, request: IncomingMessage): (() => void) => {
+    const kept = past && askedPast(past, request, clock.now());
+    if (kept !== undefined) viewer.send(kept);
+    return hub.join(viewer);
+  };
   let stop = (): void => {};
-  const opened = await openExporter({ ...options, hub, onClose: () => stop() });
+  const opened = await openExporter({ ...options, hub: { join }, onClose: () => stop() });
   if (!opened.ok) return opened;
   const simulation = runInRealTime({
     world,
@@ -85,6 +99,10 @@ interface SimulationMessageOptions extends Pick<
   readonly omitsClients?: boolean;
   /** Returns a remark for the state of a node that is down, such as who crashed it. */
   readonly remarkOn?: (node: number) => string | undefined;
+  /** The Unix time that tells this run from others, which have the same members. */
+  readonly startedAt?: number;
+  /** Gets each message that is written, including every viewer's first. */
+  readonly onMessage?: (message: Message) => void;
   /** Simulated time per real time. */
   readonly speed: number;
 }
@@ -92,7 +110,7 @@ interface SimulationMessageOptions extends Pick<
 const KEEP_ALIVE_MS = 1_000;
 
 export function createSimulationMessages(world: World, options: SimulationMessageOptions) {
-  const { dialect = "spec", speed, remarkOn, ...reporting } = options;
+  const { dialect = "spec", speed, remarkOn, startedAt, onMessage, ...reporting } = options;
   // Like pfsd, the exporter reports no client requests or stored values by default.
   const forReporter = { reportsRequests: false, ...reporting, startedAt: 0 };
   const reporter = new ClusterReporter(forReporter);
@@ -108,7 +126,13 @@ export function createSimulationMessages(world: World, options: SimulationMessag
     const remarked = remarkOn === undefined ? message : withNodes(message, withRemark);
     const specified = options.plain === true ? inSpecification(remarked) : remarked;
     const said = options.unknownStates === true ? withNodes(specified, unknownNode) : specified;
-    return encode(inRealTime(said, { now: inMilliseconds(now), wallMs, speed }), dialect);
+    const timed = inRealTime(withStart(said, startedAt), {
+      now: inMilliseconds(now),
+      wallMs,
+      speed,
+    });
+    onMessage?.(timed);
+    return encode(timed, dialect);
   };
   const onFact: FactListener = (fact, now) => {
     if (fact.type !== "called" || options.omitsClients !== true) reporter.onFact(fact, now);
@@ -135,6 +159,11 @@ export function createSimulationMessages(world: World, options: SimulationMessag
       return wires;
     },
   };
+}
+
+function withStart(message: Message, startedAt: number | undefined): Message {
+  if (message.type !== "state" || !message.origin || startedAt === undefined) return message;
+  return { ...message, origin: { ...message.origin, startedAt } };
 }
 
 interface RealTimeInstant {

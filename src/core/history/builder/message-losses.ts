@@ -15,7 +15,8 @@ export class LossCounters {
 
   /**
    * Counts a node's messages from `since` to `until`, or until it is reconnected. A repeated call
-   * reads only the new messages. Both counts are 0 if the messages are no longer in memory.
+   * reads only the new messages. Both counts are 0 if the messages are no longer in memory, or if
+   * some of that time is known only from an abridged past.
    */
   readonly count = (uuid: string, since: Instant, until: Instant): MessageLosses => {
     const eventLog = this.#eventLog;
@@ -25,6 +26,7 @@ export class LossCounters {
     if (!this.#counters.has(key) && since < eventLog.from) return { total: 0, lost: 0 };
     const counter = entryOf(this.#counters, key, () => new LossCounter(eventLog, uuid, since));
     counter.catchUp(until);
+    if (counter.isAbridged) return { total: 0, lost: 0 };
     return { total: counter.total, lost: counter.lost };
   };
 }
@@ -32,6 +34,7 @@ export class LossCounters {
 class LossCounter implements MessageLosses {
   total = 0;
   lost = 0;
+  isAbridged = false;
   readonly #eventLog: EventLog;
   readonly #uuid: string;
   #seq: number;
@@ -63,6 +66,7 @@ class LossCounter implements MessageLosses {
   #readNote(seq: number): void {
     const note = this.#eventLog.noteAt(seq);
     const after = note?.type === "change" ? note.change.after : undefined;
+    this.isAbridged ||= note?.type === "change" && note.change.isPast === true;
     if (after?.uuid !== this.#uuid) return;
     const isCutOff = isIsolated(after);
     if (this.#wasCutOff && !isCutOff) this.#isOver = true;
