@@ -1,5 +1,6 @@
 /** Creates the app in the browser, from the page's address and what its server wrote into it. */
 import { type RunningApp, createApp } from "./create-app.ts";
+import { captureOf } from "../app/capture/capture.ts";
 import { browserEnvironment } from "../app/sources/index.ts";
 import {
   SAMPLE_ELECTION,
@@ -71,6 +72,9 @@ export function startApp(): RunningApp {
     },
     showInAddress: (url) => showAddress(withSource(window.location.href, url, servedExporter)),
     rememberApproved: (url) => writeStored("agreed", url),
+    readSavedPast: address.isEmbedded
+      ? undefined
+      : (store, urls) => captureOf(store).readSavedPast(urls),
     capacity: Number(readStored("memory")),
     recording: asksForRecording(address) ? window.location.href : undefined,
     opensLater: namesSample,

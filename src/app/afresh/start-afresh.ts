@@ -4,9 +4,8 @@
  * and a recording in progress loses nothing.
  */
 import { writeStored } from "../browser/index.ts";
-import { withoutToken } from "../sources/index.ts";
 import { freshStarts } from "./fresh-start.ts";
-import type { AppState, AppStore, Session } from "../store/index.ts";
+import { type AppState, type AppStore, type Session, exporterUrls } from "../store/index.ts";
 import { afreshText } from "./afresh.text.ts";
 
 /**
@@ -45,16 +44,10 @@ export function startAfresh(store: AppStore): void {
  * the page may connect to any of them.
  */
 function remember(session: Session): void {
-  const { exporters, problems, journal } = session;
+  const { problems } = session;
   // Use the source's clock if there is one. `clockStart` is 0 if messages carry no timestamps; past
   // elections are then dated by a relay, so the wall clock is the best match.
   const now = problems?.clockStart ? problems.clockStart + session.liveTime() : Date.now();
-  const urls = [
-    ...(exporters?.named() ?? []),
-    ...(exporters?.others().keys() ?? []),
-    ...(journal.observer.cluster.origin?.exporters ?? []),
-    ...(session.name.type === "live" ? [exporters?.watched() ?? session.name.url] : []),
-  ];
-  const starts = Object.fromEntries(urls.map((url) => [withoutToken(url), Math.round(now)]));
+  const starts = Object.fromEntries(exporterUrls(session).map((url) => [url, Math.round(now)]));
   writeStored("afresh", JSON.stringify({ ...freshStarts(), ...starts }));
 }

@@ -40,6 +40,8 @@ const STORAGE = {
   "agreed.beside": "sessionStorage",
   /** When the viewer last started afresh in this tab, for each exporter. */
   afresh: "sessionStorage",
+  /** What the tab's next page needs to go on with the live session. */
+  bookmark: "sessionStorage",
 } as const;
 
 type StorageKey = keyof typeof STORAGE;

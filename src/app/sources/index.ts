@@ -19,6 +19,7 @@ export type {
   ClusterExporters,
   OfflineReason,
   OpenSource,
+  SavedPast,
   Sink,
   Source,
   SourceStatus,

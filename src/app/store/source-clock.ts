@@ -24,6 +24,8 @@ export class SourceClock {
   readonly #unixTime: () => number;
   /** Arrival time minus `ts`, for a frame that is on time. */
   #offset: number | undefined;
+  /** The offset that was last trusted before a restart. */
+  #formerOffset = Infinity;
   /** Since when frames have had about this offset. */
   #steady: { readonly offset: number; readonly since: number } | undefined;
   readonly #delay: OwnDelay | undefined;
@@ -50,6 +52,7 @@ export class SourceClock {
     this.#lateArrival = -Infinity;
     this.#isDated = false;
     this.#isReal = false;
+    this.#formerOffset = this.#offset ?? this.#formerOffset;
     this.#offset = undefined;
     this.#steady = undefined;
   }
@@ -87,7 +90,9 @@ export class SourceClock {
     if (arrival - this.#lastArrival > NOW_MS) this.#resumedOffset = offset;
     this.#lastArrival = arrival;
     this.#isReal ||= isRecent;
-    if (this.#steady === undefined && isRecent) this.#offset = offset;
+    // A first frame that has waited for a saved past to be replayed is on time, though not recent.
+    const isAsBefore = Math.abs(offset - this.#formerOffset) < NOW_MS;
+    if (this.#steady === undefined && (isRecent || isAsBefore)) this.#offset = offset;
     if (Math.abs(offset - (this.#steady?.offset ?? Infinity)) > STEADY.withinMs)
       this.#steady = { offset, since: arrival };
     else if (arrival - (this.#steady?.since ?? arrival) >= STEADY.forMs) {

@@ -22,6 +22,7 @@ export function fakeStorage() {
 export interface AppOptions {
   readonly visit?: Partial<AppDeps["visit"]>;
   readonly environment?: FakeEnvironment;
+  readonly readSavedPast?: AppDeps["readSavedPast"];
   readonly recording?: string;
   readonly storage?: ReturnType<typeof fakeStorage>;
   readonly fetchSample?: () => Promise<string>;
@@ -47,6 +48,7 @@ export function startApp(options: AppOptions = {}) {
     fetchSample: options.fetchSample ?? (() => Promise.reject(new Error("HTTP 404"))),
     showInAddress: (url) => void addresses.push(url),
     rememberApproved: (url) => void approved.push(url),
+    readSavedPast: options.readSavedPast,
     recording: options.recording,
   });
   return { app, environment, addresses, approved, state: () => app.store.getState() };

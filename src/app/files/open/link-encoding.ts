@@ -5,6 +5,8 @@ export const LINK_BYTES = 8_000;
 /** Limits for a link that is opened: its compressed characters, and its decompressed bytes. */
 const COMPRESSED_LIMIT = 64_000;
 const TEXT_LIMIT = 8_000_000;
+/** So much is decompressed at once. */
+const PIECE_BYTES = 16_384;
 
 export async function deflateText(
   text: string,
@@ -20,7 +22,7 @@ export async function inflateText(
   format: CompressionFormat,
   limit: number,
 ): Promise<Result<string, "damaged" | "too-long">> {
-  const bytes = new Blob([compressed]).stream().pipeThrough(new DecompressionStream(format));
+  const bytes = streamOf(compressed).pipeThrough(new DecompressionStream(format));
   const reader = bytes.getReader();
   const decoder = new TextDecoder("utf-8", { ignoreBOM: true });
   let text = "";
@@ -36,6 +38,17 @@ export async function inflateText(
   }
   await reader.cancel().catch(() => undefined);
   return fail("too-long");
+}
+
+/** A `Blob` would do, but creating thousands of them takes seconds. */
+function streamOf(bytes: Uint8Array<ArrayBuffer>): ReadableStream<Uint8Array<ArrayBuffer>> {
+  return new ReadableStream({
+    start(controller) {
+      for (let from = 0; from < bytes.length; from += PIECE_BYTES)
+        controller.enqueue(bytes.subarray(from, from + PIECE_BYTES));
+      controller.close();
+    },
+  });
 }
 
 export function toBase64Url(bytes: Uint8Array): string {

@@ -51,13 +51,14 @@ export function headerLine(header: RecordingHeader): string {
  * so that reading, playing and writing again gives the same file.
  *
  * Secrets are masked, unless `use` is `input`. Such lines only convert a file for our own checks,
- * which compare the real values.
+ * which compare the real values. `previousAt` is the instant of the line that the first one follows.
  */
 export function createLineWriter(
   use: "output" | "input" = "output",
+  previousAt = 0,
 ): (at: Instant, kind: LineKind, text: string) => string {
   const quoteMasked = createMaskingQuoter();
-  let last = 0;
+  let last = Math.round(previousAt * 1_000);
   return (at, kind, text) => {
     const now = Math.max(last, Math.round(at * 1_000));
     const interval = (now - last) / 1_000;
