@@ -38,11 +38,16 @@ export class DemoStage {
     if (item !== undefined) await this.page.getByRole("menuitem", { name: item }).click();
   }
 
-  /** The number that each member's shape shows. */
+  /** The number that each member's shape shows, or its label while the shape has votes. */
   async values(): Promise<Record<string, string>> {
-    const values = await this.page.evaluate(() => window.raftglass.values);
+    const values = await this.page.evaluate(() => {
+      const labelled = Object.entries(window.raftglass.details).filter(([, text]) =>
+        text.includes("x ="),
+      );
+      return { ...Object.fromEntries(labelled), ...window.raftglass.values };
+    });
     return Object.fromEntries(
-      Object.entries(values).map(([name, text]) => [name, text.replace(/^x? ?= ?/, "")]),
+      Object.entries(values).map(([name, text]) => [name, /\d+/.exec(text)?.[0] ?? text]),
     );
   }
 
@@ -114,10 +119,12 @@ export async function playStaleReadAndLoss(stage: DemoStage): Promise<void> {
   await stage.press("Read", "Local read");
   await expect(rows.last()).toContainText(`x = ${old.value}stale: x was ${newer.value}`);
   await expect(sentence).toContainText(`${lost.member} answered with an old value.`);
-  expect(await stage.values()).toMatchObject({
-    [lost.member]: old.value,
-    [newer.member]: newer.value,
-  });
+  await expect
+    .poll(() => stage.values())
+    .toMatchObject({
+      [lost.member]: old.value,
+      [newer.member]: newer.value,
+    });
   await stage.press("Read", "Ask the majority");
   await expect(rows.last()).toContainText(`${lost.member}: read x? no answer`);
 

@@ -23,6 +23,10 @@ interface PageProbe {
   placeOf(uuid: string): { readonly x: number; readonly y: number } | undefined;
   /** The nodes' labels and their boxes, in CSS pixels at the default text size. */
   readonly names: readonly NameBox[];
+  /** All texts on top of the graph, such as tallies, and the line and term under each name. */
+  readonly plates: readonly string[];
+  readonly details: Readonly<Record<string, string>>;
+  readonly terms: Readonly<Record<string, number | undefined>>;
   /** The texts in the graph: each member's value by its name, and the clients' boxes. */
   readonly values: Readonly<Record<string, string>>;
   readonly clients: readonly string[];
@@ -85,6 +89,17 @@ export function publishProbe({ store, stage }: RunningApp): void {
       return Object.fromEntries(
         [...values].map(([node, { text }]) => [nodes?.name[node] ?? "", text]),
       );
+    },
+    get plates() {
+      return (stage()?.lastScene?.plates ?? []).map(({ text }) => text);
+    },
+    get details() {
+      const labels = stage()?.lastScene?.labels ?? [];
+      return Object.fromEntries(labels.map(({ name, detail }) => [name, detail]));
+    },
+    get terms() {
+      const labels = stage()?.lastScene?.labels ?? [];
+      return Object.fromEntries(labels.map(({ name, term }) => [name, term]));
     },
     get clients() {
       return (stage()?.lastScene?.clients ?? []).map(({ text }) => text);

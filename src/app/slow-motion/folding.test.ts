@@ -28,7 +28,8 @@ test(
   { tags: "long" },
   () => {
     const { replay, sentences } = told("pfsd-seven-leaders-host-3", -1);
-    expect(sentences[1]).toMatch(/terms 17 to 27\. .*2 of 3 voters were down/);
+    expect(sentences[1]).toMatch(/terms 17 to 25\. 2 of 3 voters were down/);
+    expect(sentences[2]).toMatch(/^host-1 is back\./);
     const singles = replay.steps.map(({ headline, explanation }) => headline + explanation);
     expect(singles.join()).not.toMatch(/split|host-2 tries again in term 28/);
   },

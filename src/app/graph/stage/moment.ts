@@ -7,10 +7,11 @@ import { cutLinksAt } from "../../store/cut-history.ts";
 import type { AppState } from "../../store/index.ts";
 import { reportsInView } from "../../store/reports-in-view.ts";
 import { drawnSplit } from "../../store/split-in-view.ts";
+import { votesInView } from "../../store/votes-in-view.ts";
 
 type Moment = Pick<
   PictureInput,
-  "cluster" | "at" | "step" | "stepReports" | "cutLinks" | "greyed" | "isLastKnown"
+  "cluster" | "at" | "step" | "votes" | "stepReports" | "cutLinks" | "greyed" | "isLastKnown"
 >;
 
 function momentOf(state: AppState): Moment {
@@ -20,7 +21,7 @@ function momentOf(state: AppState): Moment {
   const cutLinks =
     state.time === undefined ? state.demo?.cutLinks : session && cutLinksAt(session, at);
   return step === undefined
-    ? { at, cluster, cutLinks, greyed, isLastKnown }
+    ? { at, cluster, votes: votesInView(state), cutLinks, greyed, isLastKnown }
     : {
         at,
         cluster: step.cluster,

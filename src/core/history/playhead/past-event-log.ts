@@ -52,6 +52,9 @@ export function createPastEventLog(whole: EventLog): PastEventLog {
     get longestLatency() {
       return whole.longestLatency;
     },
+    get statesVotes() {
+      return whole.statesVotes;
+    },
     get columns() {
       return whole.columns;
     },

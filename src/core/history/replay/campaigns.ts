@@ -41,7 +41,10 @@ interface OpenRequest {
  */
 const NEARBY = 8;
 
-export function findCampaigns({ changes, messages }: ElectionRecords): readonly Campaign[] {
+export function findCampaigns({
+  changes,
+  messages,
+}: Pick<ElectionRecords, "changes" | "messages">): readonly Campaign[] {
   const finder = new CampaignFinder();
   const requests = messages.filter(({ kind }) => kind === "request");
   for (const each of [...changes, ...requests].toSorted((a, b) => a.record - b.record)) {

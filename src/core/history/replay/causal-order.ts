@@ -210,7 +210,7 @@ function isLeftOver(campaign: Campaign, { leader }: ElectionRecords, span: Elect
 /**
  * Finds the answers that came after the win, when the winner already had a majority without them.
  */
-function findLateAnswers({ answers }: Campaign, win: ChangeRecord, voters: number) {
+export function findLateAnswers({ answers }: Campaign, win: ChangeRecord, voters: number) {
   const granted = new Set([win.node]);
   const late = new Set<VoteAnswer>();
   for (const answer of answers) {

@@ -1,18 +1,19 @@
 /** What is known after each step of an election: the members' roles, and who voted for whom. */
-import { countOf, entryOf } from "../../base/index.ts";
+import { entryOf } from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
   countVoters,
   isCandidate,
-  isLearner,
   majorityOf,
 } from "../../stream/cluster/index.ts";
-import { type LogPosition, isBehind, positionOf } from "../../stream/protocol/index.ts";
+import { type LogPosition, positionOf } from "../../stream/protocol/index.ts";
 import type { Campaign, VoteAnswer } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
 import type { VoteOutcome, VoteTally } from "./replay.ts";
 import type { ElectionRecords } from "./read-election.ts";
+import { hasNewerLog } from "./refusals.ts";
+import { addBallot, isVoter, tallyOf } from "./tally.ts";
 
 /** The most candidates whose tallies are shown. The picture has no room for more. */
 const TALLIES_LIMIT = 15;
@@ -71,11 +72,11 @@ export class ElectionState {
     if (!isPreVote) this.#noteObstacles(campaign, answers);
     const ballots = entryOf(this.#ballots, campaign, () => new Map<string, VoteOutcome>());
     if (!isPreVote) this.#votedFor.set(`${term} ${node}`, node);
-    for (const { source, vote, isLost, lastLog, isReply } of messages) {
+    for (const message of messages) {
+      const { source, vote, lastLog, isReply } = message;
       if (lastLog !== undefined && !isReply) this.logs.set(source, lastLog);
       if (vote === "granted" && !isPreVote) this.#votedFor.set(`${term} ${source}`, node);
-      if (vote !== undefined && !isLost && ballots.get(source) !== "granted")
-        ballots.set(source, vote);
+      addBallot(ballots, message);
     }
   }
 
@@ -88,15 +89,9 @@ export class ElectionState {
     for (const answer of answers.filter(({ reply }) => reply.vote === "refused")) {
       const { source, term: own = term } = answer.reply;
       if (own < term) this.unjoined.add(term);
-      if (this.newerLog(answer, term)) entryOf(this.ahead, campaign, () => []).push(source);
+      if (hasNewerLog(answer, term, this.logs.get(source)))
+        entryOf(this.ahead, campaign, () => []).push(source);
     }
-  }
-
-  /** The voter's last entry, if its log is more up to date than that of the candidate of `term`. */
-  newerLog({ request, reply }: VoteAnswer, term: number): LogPosition | undefined {
-    const theirs = request?.lastLog;
-    const its = this.logs.get(reply.source);
-    return theirs && its && its.term < term && isBehind(theirs, its) ? its : undefined;
   }
 
   /** The cluster after the steps so far. It is the same object until a member changes. */
@@ -147,41 +142,13 @@ export class ElectionState {
     return counts.listed > 0 && ![undefined, ...(this.byTerm.get(term) ?? [])].some(mayWin);
   }
 
-  /**
-   * Counts a campaign's votes so far. The candidate's own vote is included only if the term and all
-   * voters are known.
-   */
   tally(campaign: Campaign): VoteTally | undefined {
     if (!this.hasVotes) return undefined;
-    const { node: candidate, term, isPreVote } = campaign;
-    const { nodes, counts } = this.cluster;
-    const voters = [...nodes.values()].filter(isVoter).map(({ uuid }) => uuid);
-    const isWhole = term !== undefined && counts.listed > 0;
-    const votes = new Map<string, VoteOutcome>(isWhole ? [[candidate, "granted"]] : []);
-    for (const [voter, vote] of this.#ballots.get(campaign) ?? []) votes.set(voter, vote);
-    const answered = [...votes]
-      .filter(([voter]) => !isWhole || isVoter(nodes.get(voter)))
-      .map(([voter, vote]) => ({ voter, vote }));
-    const granted = answered.filter(({ vote }) => vote === "granted").length;
-    const noun = isPreVote ? "pre-vote" : "vote";
-    if (!isWhole) {
-      const text = `${countOf(granted, noun)} seen`;
-      return granted === 0 ? undefined : { candidate, term, ballots: answered, granted, text };
-    }
-    // If the winner seems to lack a majority, the source has missed some of its votes.
-    const isPart = this.#won === campaign && granted < majorityOf(counts);
-    const silent = voters.filter((voter) => !votes.has(voter)).map((voter) => ({ voter }));
-    return {
-      candidate,
-      term,
-      ballots: [...answered, ...silent],
-      granted,
-      text: `${granted} of ${countOf(voters.length, noun)}${isPart ? " seen" : ""}`,
-      ...(!isPart && { fraction: `${granted}/${voters.length}` }),
-    };
+    return tallyOf(
+      campaign,
+      this.#ballots.get(campaign) ?? [],
+      this.cluster,
+      this.#won === campaign,
+    );
   }
-}
-
-function isVoter(node: ClusterNode | undefined): boolean {
-  return node !== undefined && (node.isDescribed || node.isPeer === true) && !isLearner(node);
 }

@@ -2,7 +2,7 @@
 import { groupBy, plural } from "../../base/index.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { quoteExchange } from "./own-words.ts";
-import { type Phase, isAnswerTo } from "./phases.ts";
+import { type Phase, isAnswerTo, isReturn } from "./phases.ts";
 import { LATE_REPORT_MS } from "./read-election.ts";
 import type { ReplayStep, StepMessage } from "./replay.ts";
 import {
@@ -20,6 +20,8 @@ export interface FoldedPhase {
   readonly step: ReplayStep;
   /** Set if the round is over and no winner was seen. */
   readonly failure?: Failure;
+  /** A member came back during the round, so its step is not joined with others. */
+  readonly hasReturn?: boolean;
 }
 
 interface Failure {
@@ -46,7 +48,8 @@ export function foldPhase(
   isOpen: boolean,
   context: WordingContext,
 ): FoldedPhase {
-  if (phase.kind === "round") return foldRound(phase, parts, isOpen, context);
+  if (phase.kind === "round")
+    return { ...foldRound(phase, parts, isOpen, context), hasReturn: phase.drafts.some(isReturn) };
   if (parts.length === 1) return { step: parts[0] };
   // The first step is named for the loss of the leader, whatever was reported just before.
   const { lost } = context.span;
@@ -117,14 +120,13 @@ function candidatesOf(drafts: readonly StepDraft[]): readonly string[] {
  * role. A folded step must still mention these.
  */
 function newsIn(drafts: readonly StepDraft[], context: WordingContext): readonly string[] {
-  return drafts
-    .filter(({ kind, changes: [change] }) => {
-      const { before, after } = change ?? {};
-      return (
-        kind === "role" && (before?.role === "leader" || before?.isInactive !== after?.isInactive)
-      );
-    })
-    .map((draft) => describeStep(draft, context).headline);
+  return drafts.flatMap((draft) => {
+    const { node = "", before, after } = draft.changes[0] ?? {};
+    // A restarted member may first be seen when it stands or votes.
+    if (draft.kind !== "role") return isReturn(draft) ? `${context.nameOf(node)} is back.` : [];
+    const isNews = before?.role === "leader" || before?.isInactive !== after?.isInactive;
+    return isNews ? describeStep(draft, context).headline : [];
+  });
 }
 
 function foldRound(
@@ -194,7 +196,8 @@ export function joinFailures(phases: readonly FoldedPhase[]): readonly ReplaySte
   const runs: [FoldedPhase, ...FoldedPhase[]][] = [];
   for (const phase of phases) {
     const run = runs.at(-1);
-    if (phase.failure && run?.[0].failure) run.push(phase);
+    if (run && [run[0], phase].every(({ failure, hasReturn }) => failure && !hasReturn))
+      run.push(phase);
     else runs.push([phase]);
   }
   return runs.flatMap((run) => {

@@ -11,6 +11,8 @@ export {
   formatExactOffset,
 } from "./replay.ts";
 export { replayElection } from "./replay-election.ts";
+export { type LiveVotes, LiveVoteCounter, NO_VOTES } from "./live-votes.ts";
+export { describeCount, explainCount } from "./live-vote-text.ts";
 export { quoteCandidate } from "./own-words.ts";
 export { LATE_REPORT_MS } from "./read-election.ts";
 export { recordsLaterLost } from "./later-lost.ts";

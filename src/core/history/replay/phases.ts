@@ -3,7 +3,7 @@ import type { Campaign } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
 
 export interface Phase {
-  readonly kind: "cause" | "pre-vote" | "round" | "request" | "answers" | "win";
+  readonly kind: "cause" | "pre-vote" | "round" | "return" | "request" | "answers" | "win";
   /** The winner's attempt, or else the one that begins the phase. */
   readonly campaign: Campaign | undefined;
   /** The steps of the phase, in their order. There is at least one. */
@@ -29,7 +29,26 @@ export function findPhases(drafts: readonly StepDraft[]): readonly Phase[] {
     { kind: "answers", campaign, drafts: answers },
     { kind: "win", campaign, drafts: [win] },
   ];
-  return [...before, ...last.filter((phase) => phase.drafts.length > 0)];
+  return [...before.flatMap(withReturnApart), ...last.filter((phase) => phase.drafts.length > 0)];
+}
+
+/** Whether a member that was down is back in this step, which may decide the election. */
+export function isReturn({ kind, changes: [change] }: StepDraft): boolean {
+  return (
+    kind !== "gap" && change?.before?.isInactive === true && change.after?.isInactive === false
+  );
+}
+
+/** Gives a member's return after a failed round a phase of its own. */
+function withReturnApart(phase: Phase): readonly Phase[] {
+  const { drafts } = phase;
+  const lastVote = drafts.findLastIndex(({ campaign }) => campaign !== undefined);
+  const back = drafts.findIndex((draft, index) => index > lastVote && isReturn(draft));
+  if (lastVote < 0 || back < 0) return [phase];
+  return [
+    { ...phase, drafts: drafts.slice(0, back) },
+    { kind: "return", campaign: undefined, drafts: drafts.slice(back) },
+  ];
 }
 
 /**

@@ -121,7 +121,7 @@ export function hasOldTerm({ before, after }: ChangeRecord): boolean {
 }
 
 /** Joins a candidacy that was reported with the old term to the report of the new term. */
-function withNewTerms(reports: readonly ChangeRecord[]): readonly ChangeRecord[] {
+export function withNewTerms(reports: readonly ChangeRecord[]): readonly ChangeRecord[] {
   const changes: ChangeRecord[] = [];
   const places = new Map<string, number>();
   for (const report of reports) {
@@ -158,7 +158,7 @@ export function withLossReportsMerged(reports: readonly MessageRecord[]): readon
   return messages;
 }
 
-function isWin({ before, after }: ChangeRecord): boolean {
+export function isWin({ before, after }: ChangeRecord): boolean {
   if (after === undefined || !isLeading(after)) return false;
   const isNewTerm = (after.raft?.term ?? 0) > (before?.raft?.term ?? Infinity);
   return before?.role !== "leader" || before.isInactive || isNewTerm;

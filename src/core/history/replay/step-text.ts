@@ -16,12 +16,13 @@ import {
   lossSummary,
   namesText,
 } from "../incidents/index.ts";
-import type { Campaign, VoteAnswer } from "./campaigns.ts";
+import type { Campaign } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
 import type { ReplayStep, RoleChange } from "./replay.ts";
 import { type Election, isInMinority } from "../episodes/index.ts";
 import type { ElectionState } from "./election-state.ts";
 import type { ChangeRecord } from "./read-election.ts";
+import { PFSD_FOLLOWERS, PFSD_LEADERS, explainRefusal } from "./refusals.ts";
 import { readsAsVoteReply, readsAsVoteRequest } from "./vote-words.ts";
 
 export type StepWording = Pick<ReplayStep, "label" | "headline" | "explanation">;
@@ -173,14 +174,6 @@ function hasStood(campaign: Campaign, { begun }: ElectionState): boolean {
   return begun.some((one) => one !== campaign && one.node === node && one.isPreVote === isPreVote);
 }
 
-/**
- * Explanations of pfsd's refusals. They name the difference, or students would learn it as Raft.
- */
-const PFSD_FOLLOWERS =
-  "Unlike in the Raft paper, a pfsd follower refuses until it times out itself.";
-const PFSD_LEADERS =
-  "Unlike in the Raft paper, only a candidate votes in pfsd: a leader refuses, and stays.";
-
 /** Why the candidates of a term did not win; empty if the steps so far don't show it. */
 export function explainFailure(
   term: number,
@@ -209,6 +202,14 @@ function explainObstacle(term: number, context: WordingContext): string | undefi
   );
   if (split?.problem.confidence === "proven")
     return `The cluster had split into ${split.problem.sides.length} sides, and no candidate could reach a majority.`;
+  const isHopeless = ({ answers }: Campaign): boolean =>
+    new Set(answers.flatMap(({ reply }) => (reply.isLost ? [] : reply.source))).size + 1 < needed;
+  const showsAnswers =
+    state.hasVotes &&
+    originTraits(origin).isDirect &&
+    campaigns.some(({ rounds }) => rounds.length > 0);
+  if (counts.listed > 0 && showsAnswers && campaigns.every(isHopeless))
+    return `No candidate was seen to reach a majority, which takes ${needed} of the ${counts.voters} voters.`;
   const [only] = campaigns.length === 1 ? campaigns : [];
   const ahead = only && state.ahead.get(only);
   if (only && ahead)
@@ -283,7 +284,11 @@ function describeAnswer(
     if (vote === undefined) return "The source does not say whether that is a yes or a no.";
     if (vote === "granted") return explainTally(campaign, latencyMs !== undefined, context);
     const [reason = "", ...others] = new Set(
-      draft.answers.map((answer) => explainRefusal(answer, campaign, context)),
+      draft.answers.map((answer) => {
+        const { source } = answer.reply;
+        const votedFor = state.votedFor(source, campaign.term ?? 0);
+        return explainRefusal(answer, campaign, { votedFor, log: state.logs.get(source) }, nameOf);
+      }),
     );
     if (others.length > 0) return "";
     // Don't say of log files that no reason is given: they may have one outside the reply.
@@ -318,30 +323,6 @@ function explainTally(
   const verb = campaign.isPreVote ? "would have" : isInFlight ? "will have" : "has";
   const has = `${verb} ${granted} of ${ballots.length}`;
   return `${own}${name} ${has}${missing > 0 ? `, and needs ${missing} more` : ": a majority"}.`;
-}
-
-/**
- * Why a voter refused, as words that follow "It". The reasons are tried in the order in which a
- * voter checks a request. Empty if the stream shows none.
- */
-function explainRefusal(
-  { reply, request }: VoteAnswer,
-  { node, term, isPreVote }: Campaign,
-  { state, nameOf }: WordingContext,
-): string {
-  if (term === undefined) return "";
-  const { source: voter, term: own = term } = reply;
-  if (own > term) return `is already in term ${own}, and the request is for term ${term}`;
-  if (own < term && !isPreVote) return `stays in term ${own}, and does not join term ${term}`;
-  const chosen = own === term ? (state.votedFor(voter, term) ?? node) : node;
-  if (chosen !== node)
-    return `has already voted for ${chosen === voter ? "itself" : nameOf(chosen)} in term ${term}`;
-  const theirs = request?.lastLog;
-  const its = state.newerLog({ reply, request }, term);
-  if (theirs === undefined || its === undefined) return "";
-  return its.term > theirs.term
-    ? `has a newer log: its last entry is of term ${its.term}, not ${theirs.term}`
-    : `has a longer log: up to entry ${its.index}, not ${theirs.index}`;
 }
 
 function describeMessage({ messages }: StepDraft, { state, nameOf }: WordingContext): StepWording {

@@ -10,6 +10,7 @@ import {
   isUnreachable,
   statusOf,
 } from "../../stream/cluster/index.ts";
+import { storedValueOf } from "../../stream/clients/index.ts";
 import type { ReplayStep } from "../../history/replay/index.ts";
 import { FRACTION_RADIUS } from "../arrows/index.ts";
 import {
@@ -43,6 +44,8 @@ const LEAST_SPACING = 32;
 const MOST = 150;
 /** The share of the picture's width that a name may have before it gets smaller. */
 const NAME_SHARE = 0.22;
+/** A longer value is left out of a label. */
+const VALUE_LETTERS = 10;
 const LEADER = NODE_STATUSES.indexOf("leader");
 
 /** The line under a member's name that says what is wrong with it. */
@@ -103,21 +106,26 @@ interface LabelInput {
  * otherwise "". If a value or a vote count is drawn inside the node, this also clears the flag for
  * its eye icon.
  */
-function currentWord(
-  { nodes, values }: Scene,
-  i: number,
-  node: ClusterNode,
-  { step }: LabelInput,
-): string {
+function currentWord({ nodes, values, tallies }: Scene, i: number, node: ClusterNode): string {
   if (!node.isExporter) return "";
   const radius = nodes.radii[i] ?? 0;
-  const tally = step?.tallies.find(({ candidate }) => candidate === node.uuid);
+  const tally = tallies.find(({ candidate }) => candidate === node.uuid);
   const hasFraction = tally?.fraction !== undefined && radius >= FRACTION_RADIUS;
   const isTaken = hasFraction || values.has(i);
   if (isTaken) nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
   // Beside a value, the word would seem to say that the value is up to date.
   if (values.has(i)) return "";
   return !isTaken && saysCurrentInside(statusOf(node), radius) ? "" : CURRENT;
+}
+
+/**
+ * The value of a cut-off candidate, whose shape shows its votes. It stands again and again, and
+ * meanwhile its value grows old, which is what a local read returns.
+ */
+function displacedValue({ tallies }: Scene, node: ClusterNode, { step }: LabelInput): string {
+  const hasVotes = tallies.some(({ candidate, fraction }) => candidate === node.uuid && fraction);
+  const value = hasVotes && isIsolated(node) && !step ? storedValueOf(node) : undefined;
+  return value !== undefined && value.length <= VALUE_LETTERS ? value : "";
 }
 
 /** The font size that all names of a small cluster share. Long names reduce it by up to a third. */
@@ -169,15 +177,12 @@ export function composeLabels(
     // which the eye icon shows too.
     const shortRole = hasDetail && node.isInactive && !isOld ? inactiveWord(node) : role;
     const keptRole = showsAllRoles ? shortRole : "";
-    const hasTerm =
-      !isOld &&
-      !node.isInactive &&
-      ((step !== undefined && !step.write) || isLeader || isCandidate(node));
+    const hasTerm = !isOld && !node.isInactive && statusOf(node) !== "unknown";
     requests.push({
       node: i,
       name: nodes.name[i] ?? "",
       problem: problem?.text ?? "",
-      detail: [role, currentWord(scene, i, node, input)]
+      detail: [role, displacedValue(scene, node, input), currentWord(scene, i, node)]
         .filter((text) => text !== "" && text !== problem?.text)
         .join(" · "),
       shortDetail: shortRole === "" || shortRole === problem?.text ? undefined : shortRole,

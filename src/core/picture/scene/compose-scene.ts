@@ -6,6 +6,7 @@
 import { type Instant, type Point, type Size, instant } from "../../base/index.ts";
 import { type Camera, toScreen } from "./camera.ts";
 import { CIRCLE_LIMIT, type Layout, type NodePair } from "../layout/index.ts";
+import type { LiveVotes } from "../../history/replay/index.ts";
 import { requestsOf } from "../../stream/clients/index.ts";
 import type { Split } from "../../stream/splits/index.ts";
 import type { EventLog } from "../../stream/event-log/index.ts";
@@ -41,6 +42,8 @@ export interface PictureInput extends TrafficInput, ValueInput {
    * split changes.
    */
   readonly split?: Split | undefined;
+  /** The votes at this instant. A step of slow motion has its own. */
+  readonly votes?: Pick<LiveVotes, "tallies" | "nextAt">;
   /** The caller animates the rings around new leaders, so the scene leaves them out. */
   readonly animatesSweeps?: boolean;
   /** The source reports election timers. The caller draws them, with `composeTimers`. */
@@ -142,7 +145,9 @@ class SceneComposer {
         ...this.#traffic.flights(picture),
         ...(picture.reducedMotion ? [] : clientFlights(scene, picture.at)),
       ],
-      nextChangeAt: instant(Math.min(this.#labelsAt, this.#traffic.nextChangeAt)),
+      nextChangeAt: instant(
+        Math.min(this.#labelsAt, this.#traffic.nextChangeAt, picture.votes?.nextAt ?? Infinity),
+      ),
     };
   }
 
@@ -171,6 +176,7 @@ class SceneComposer {
       picture.greyed === last.greyed &&
       picture.isLastKnown === last.isLastKnown &&
       picture.problems === last.problems &&
+      picture.votes?.tallies === last.votes?.tallies &&
       picture.split === last.split &&
       picture.cutLinks === last.cutLinks &&
       picture.hasTimers === last.hasTimers &&
@@ -192,6 +198,7 @@ class SceneComposer {
     this.#scene.hasTimers =
       picture.hasTimers === true && layout.count <= CIRCLE_LIMIT && !picture.step?.write;
     composeNodes(this.#scene, picture, isRenamed);
+    this.#scene.tallies = (picture.step ?? picture.votes)?.tallies ?? [];
     this.#scene.values = composeValues(this.#scene, picture);
     this.#scene.links = composeLinks(picture);
     this.#scene.orbits = layout.orbits.map(({ radiusX, radiusY, ...at }) => ({

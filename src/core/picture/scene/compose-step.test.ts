@@ -88,7 +88,7 @@ it("rests during a step, and shows the present again afterwards", () => {
   });
   const { scene } = compose(100, { step: undefined });
   expect([arrowsOf(scene), textsOf(scene)]).toEqual([["n3 → n1 write 2.5"], ["write"]]);
-  expect(labelsOf(scene).map(([, term]) => term)).toEqual([undefined, 2, undefined]);
+  expect(labelsOf(scene).map(([, term]) => term)).toEqual([undefined, 2, 2]);
   expect((scene.nodes.flags[1] ?? 0) & NODE_FLAG.current).toBe(NODE_FLAG.current);
 });
 

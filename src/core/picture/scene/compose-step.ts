@@ -6,8 +6,7 @@ import type { Layout } from "../layout/index.ts";
 import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
 import { endAtDividers } from "./divided-paths.ts";
 import { type Flight, firstDirection } from "./flights.ts";
-import { newBoard } from "./new-board.ts";
-import { stepCurve } from "./packet-paths.ts";
+import { newBoard, placesOf } from "./new-board.ts";
 import type { Scene } from "./scene.ts";
 
 const MOST_IN_STEP = 14;
@@ -22,12 +21,7 @@ export function composeStep(
   step: ReplayStep,
   layout: Layout,
 ): (at: Instant) => readonly Flight[] {
-  const places = {
-    indexOf: (uuid: string) => layout.indexOf(uuid),
-    curveBetween: (from: number, to: number) => stepCurve(scene, from, to),
-    dividers: scene.divide?.curves ?? [],
-    areApart: (from: number, to: number) => scene.divide?.lineBetween(from, to) !== undefined,
-  };
+  const places = placesOf(scene, layout);
   scene.edges.count = 0;
   scene.packets.count = 0;
   scene.inFlight = 0;

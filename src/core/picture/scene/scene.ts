@@ -3,6 +3,7 @@
  * frame. The composer decides what is drawn, the painter only draws it.
  */
 import type { Instant, Point, Size } from "../../base/index.ts";
+import type { VoteTally } from "../../history/replay/index.ts";
 import type { NodeStatus } from "../../stream/cluster/index.ts";
 import type { Arrow, Curve, PlacedPlate, Sightings } from "../arrows/index.ts";
 import type { SceneLabel } from "../labels/index.ts";
@@ -216,6 +217,8 @@ export interface Scene {
   /** The marks on the links that the demo's user has cut. */
   cuts: readonly (PlacedPlate & Link)[];
   selectedLink?: Link | undefined;
+  /** The votes that the plates show. */
+  tallies: readonly VoteTally[];
   /** The lines between the sides of a network split, if there is one. */
   divide?: Divide | undefined;
   /** The connections that fail, if any are drawn. */
@@ -247,6 +250,7 @@ export function createScene(): Scene {
     links: [],
     arrows: [],
     plates: [],
+    tallies: [],
     values: new Map(),
     clients: [],
     cuts: [],
