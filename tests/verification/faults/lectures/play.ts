@@ -10,8 +10,10 @@ import {
   type TrueEvent,
   type TrueMoment,
   type TruePast,
+  type TrueVote,
   eventCollector,
   momentOf,
+  voteCollector,
 } from "./true-past.ts";
 
 export interface Viewer {
@@ -36,6 +38,8 @@ export function play(lecture: Lecture): PlayedLecture {
   const events: TrueEvent[] = [];
   const writes = new WriteTruth(nameOf);
   const collect = eventCollector(events);
+  const votes: TrueVote[] = [];
+  const collectVotes = voteCollector(votes);
   /** At each fault, the host on each machine. One that was removed is followed by a new one. */
   const hostsAt = new Map<number, ReadonlyMap<string, number>>();
   const trace = traceOf(lecture.seed, {
@@ -43,6 +47,7 @@ export function play(lecture: Lecture): PlayedLecture {
     snapshotEvery: 20,
     onFact(fact, world) {
       collect(fact, world);
+      collectVotes(fact, world);
       writes.onFact(fact, world);
       source.onFact?.(fact, world);
     },
@@ -71,5 +76,5 @@ export function play(lecture: Lecture): PlayedLecture {
       const host = (lecture.seed + Number(name === "late")) % MEMBERS.length;
       return { name, from, stream: source.streamOf(trace, from, host) };
     });
-  return { truth: { moments, events, faults }, writes, delayMs: source.delayMs, viewers };
+  return { truth: { moments, events, faults, votes }, writes, delayMs: source.delayMs, viewers };
 }

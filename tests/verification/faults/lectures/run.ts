@@ -140,7 +140,7 @@ function describeShortest(lecture: Lecture, { kind }: Mistake): void {
 
 function totalOf(
   scores: readonly LectureScore[],
-  key: "claims" | "clientClaims" | "cards" | "faults",
+  key: "claims" | "clientClaims" | "tallies" | "cards" | "faults",
 ): number {
   return scores.reduce((sum, score) => sum + (score[key] ?? 0), 0);
 }
@@ -154,7 +154,7 @@ function printTable(scores: readonly LectureScore[]): void {
   const flawless = scores.filter((score) => score.mistakes.length === 0).length;
   console.log(
     `\n${scores.length} lectures, ${flawless} without a mistake; ${totalOf(scores, "claims")} claims about the past, ` +
-      `${totalOf(scores, "clientClaims")} about requests and values`,
+      `${totalOf(scores, "clientClaims")} about requests and values, ${totalOf(scores, "tallies")} live tallies`,
   );
   for (const [kind, what] of Object.entries(MISTAKES))
     console.log(

@@ -9,6 +9,7 @@ import { WARM_UP_MS } from "../views/trace.ts";
 import { differences, disorders } from "./agreement.ts";
 import { type Claim, claimText, isSpell } from "./claims.ts";
 import { type Hearing, isBrief, judgeClaim, longestRun, momentsIn } from "./judge-claims.ts";
+import { judgeTallies } from "./judge-tallies.ts";
 import type { PlayedLecture, Viewer } from "./play.ts";
 import { ViewedPage } from "./surfaces.ts";
 import { type TrueFault, type TrueMoment, isLinked } from "./true-past.ts";
@@ -20,6 +21,7 @@ export const MISTAKES = {
   differing: "facts on which two surfaces differ",
   untold: "visible faults of over 7 s, and elections, that no card tells",
   clients: "requests and values that are wrong or missing",
+  tallies: "live tallies with a wrong or missing vote",
 } as const;
 
 export interface Mistake {
@@ -31,6 +33,8 @@ export interface Mistake {
 export interface LectureScore {
   readonly mistakes: readonly Mistake[];
   readonly claims: number;
+  /** The different live tallies that were read. */
+  readonly tallies?: number;
   /** The different rows and values that were read. Only simulated lectures have them. */
   readonly clientClaims?: number;
   /** The cards of the viewer who saw it all. */
@@ -47,6 +51,7 @@ export function scoreLecture(lecture: PlayedLecture): LectureScore {
   return {
     mistakes: scores.flatMap(({ mistakes }) => mistakes),
     claims: scores.reduce((sum, { claims }) => sum + claims, 0),
+    tallies: scores.reduce((sum, { tallies = 0 }) => sum + tallies, 0),
     cards: scores[0]!.cards,
     coverage: scores[0]!.coverage,
     // A removed member is replaced later, which is a change of its own.
@@ -94,12 +99,20 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
   for (const text of viewer.name === "late" ? [] : falseWriteSteps(page, lecture))
     add("disordered", text);
   for (const text of differences(cards, page, viewer.stream)) add("differing", text);
+  const tallies = judgeTallies(viewer, lecture);
+  for (const text of tallies.faults) add("tallies", text);
   const staged = truth.faults.filter(({ members }) => members.length > 0);
   const told = staged.filter((fault) =>
     fault.members.every((member) => tells(claims, fault, member, delayMs)),
   );
   const coverage = { staged: staged.length, told: told.length };
-  return { mistakes: [...mistakes.values()], claims: claims.length, cards: cards.length, coverage };
+  return {
+    mistakes: [...mistakes.values()],
+    claims: claims.length,
+    cards: cards.length,
+    tallies: tallies.count,
+    coverage,
+  };
 }
 
 /** Looks up which member the viewer's stream has last called `current`. */

@@ -24,9 +24,9 @@ export class ViewedPage {
     this.#stream = stream;
   }
 
-  /** Shows the stream up to `now`, and returns the cards. */
-  cardsAt(now: number): readonly Card[] {
-    const { inbox, advance, live } = this.page;
+  /** Shows the stream up to `now`. */
+  show(now: number): void {
+    const { inbox, advance } = this.page;
     for (; (this.#stream[this.#next]?.at ?? Infinity) <= now; this.#next += 1) {
       const line = this.#stream[this.#next]!;
       const at = instant(line.at);
@@ -35,6 +35,12 @@ export class ViewedPage {
       else inbox.onStatus({ type: "open", at });
     }
     advance(now);
+  }
+
+  /** Shows the stream up to `now`, and returns the cards. */
+  cardsAt(now: number): readonly Card[] {
+    this.show(now);
+    const { inbox, live } = this.page;
     const findings = [...inbox.findings.beyondRoles, ...inbox.findings.staged];
     const claimsOf = (incident: Incident): readonly Claim[] => {
       if (!isProblem(incident)) return claimsOfIncident(incident);

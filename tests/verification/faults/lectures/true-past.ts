@@ -31,6 +31,18 @@ export interface TrueEvent {
   readonly term: number;
 }
 
+/** An answer to a candidate. `term` is the one that the candidate wants to lead. */
+export interface TrueVote {
+  readonly at: number;
+  readonly voter: string;
+  readonly candidate: string;
+  readonly term: number;
+  readonly isPreVote: boolean;
+  readonly isGranted: boolean;
+  /** False for the answer as it is sent, and true once the candidate has got a yes in time. */
+  readonly isCounted: boolean;
+}
+
 export interface TrueFault {
   readonly kind: string;
   readonly members: readonly string[];
@@ -42,6 +54,8 @@ export interface TruePast {
   readonly moments: readonly TrueMoment[];
   readonly events: readonly TrueEvent[];
   readonly faults: readonly TrueFault[];
+  /** Only the simulator knows them. */
+  readonly votes?: readonly TrueVote[];
 }
 
 export function isLinked({ cuts }: TrueMoment, a: string, b: string): boolean {
@@ -91,6 +105,42 @@ export function momentOf({ hosts, network }: World, at: number): TrueMoment {
     terms: byName(({ term }) => term),
     commits: byName(({ commitIndex }) => commitIndex),
     logEnds: byName(({ log }) => lastIndex(log)),
+  };
+}
+
+/** Returns a listener that adds each vote to `votes`, when it is cast and when it is counted. */
+export function voteCollector(votes: TrueVote[]): FactListener {
+  return (fact) => {
+    if (fact.type !== "stepped" || !("message" in fact.input)) return;
+    const { message } = fact.input;
+    const { term } = message;
+    const at = inMilliseconds(fact.at) - WARM_UP_MS;
+    const own = nameOf(fact.host);
+    const other = nameOf(message.from);
+    for (const reply of fact.output.messages) {
+      if (!("granted" in reply)) continue;
+      const isPreVote = reply.type === "pre-vote-reply";
+      votes.push({
+        at,
+        voter: own,
+        candidate: other,
+        term,
+        isPreVote,
+        isGranted: reply.granted,
+        isCounted: false,
+      });
+    }
+    const isWanted = fact.before.role === "candidate" && fact.before.term === term;
+    if (message.type === "request-vote-reply" && message.granted && isWanted)
+      votes.push({
+        at,
+        voter: other,
+        candidate: own,
+        term,
+        isPreVote: false,
+        isGranted: true,
+        isCounted: true,
+      });
   };
 }
 

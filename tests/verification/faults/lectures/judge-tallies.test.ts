@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { faultsOfTally } from "./judge-tallies.ts";
+import type { TrueMoment, TruePast } from "./true-past.ts";
+
+const TRUTH: TruePast = {
+  faults: [],
+  moments: [{ at: 5_000, voters: ["a", "b", "c"] } as unknown as TrueMoment],
+  events: [{ type: "stood", at: 0, member: "a", term: 2 }],
+  votes: [
+    {
+      at: 1,
+      voter: "b",
+      candidate: "a",
+      term: 2,
+      isPreVote: false,
+      isGranted: true,
+      isCounted: true,
+    },
+  ],
+};
+
+test.each([
+  ["ab", "abc", 2, []],
+  ["ac", "abc", 2, ["c never granted"]],
+  ["a", "abc", 2, ["a vote is missing"]],
+  ["ab", "ab", 2, ["the number of voters is wrong"]],
+  ["a", "abc", 3, ["it never stood"]],
+])("judges the votes of %s among %s in term %i", (yes, all, term, faults) => {
+  const ballots = all
+    .split("")
+    .map((voter) => ({ voter, ...(yes.includes(voter) && { vote: "granted" as const }) }));
+  const tally = {
+    candidate: "a",
+    term,
+    ballots,
+    granted: yes.length,
+    text: "",
+    fraction: `${yes.length}/${all.length}`,
+  };
+  expect([...faultsOfTally({ tally, isPreVote: false, now: 5_000 }, TRUTH, 1_000)]).toEqual(faults);
+});
