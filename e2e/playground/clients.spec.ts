@@ -45,6 +45,7 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
     await expect(page.locator(".ring-client")).toContainText("x = C");
     await talk(page);
     await expect(row("write x = C")).toContainText(/no answer\s*not committed/);
+    await expect(sentence).toContainText("The write x = C got no answer.");
     await expect(values).toHaveText(["x = B", "x = B"]);
     await press(page, "Restart S3");
     await talk(page);

@@ -51,7 +51,8 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
         if (!response.ok && response.status !== CONFLICT) return complain(await response.text());
         const { sentence, ...next } = (await response.json()) as DemoChoices;
         setChoices(next);
-        if (sentence !== undefined) setLastPress({ at, sentence });
+        const answeredAt = store.getState().session?.liveTime() ?? at;
+        if (sentence !== undefined) setLastPress({ at, answeredAt, sentence });
       };
       if (command) actions.goLive();
       // Requests are sent one at a time, so that a write never overtakes the split before it.

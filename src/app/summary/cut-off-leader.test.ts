@@ -29,6 +29,6 @@ it("titles the card in the header's words", () => {
   expect(cards.map(({ title }) => title)).toEqual(["No leader for 1.0 s", line.headline]);
 });
 
-it("tells of the failed rounds before the election that was won earlier", () => {
-  expect(afterCut().sentence.rest).toMatch(/No winner after 1 round of voting\. b was elected/);
+it("tells of the failed rounds, and not of the election that was won earlier", () => {
+  expect(afterCut().sentence.rest).toMatch(/No winner after 1 round of voting\.$/);
 });

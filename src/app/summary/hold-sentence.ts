@@ -16,15 +16,13 @@ export interface ShownSentence {
   readonly since: Instant;
   /** A fingerprint of the cluster's state. While that is unchanged, the sentence is still true. */
   readonly facts: string;
-  /** The unread sentence about an election that follows the news of a lost write. */
-  readonly unread?: string;
 }
 
 /**
  * Chooses between the sentence that is `shown` and the newer one, `next`. A sentence about an
  * election or a write stays for `HOLD_MS`, unless the cluster's state changes, or there is another
- * election or write to tell of. Any other sentence is replaced at once. News of a lost write doesn't
- * wait for an election's sentence: it goes in front of it, and the two stay together for `HOLD_MS`.
+ * election or write to tell of. Any other sentence is replaced at once.
+ * The reason for a candidate's count also stays while the answers of its next round come in.
  */
 export function holdSentence(
   shown: ShownSentence | undefined,
@@ -37,20 +35,12 @@ export function holdSentence(
   // Sentences are held only while live. A viewer who seeks wants the sentence of that instant.
   const isLive = state.session?.name.type === "live" && state.time === undefined;
   if (!isLive || shown?.facts !== fresh.facts) return fresh;
+  if (next.votes?.areArriving && next.votes.count === shown.sentence.votes?.count) return shown;
   const subject = subjectOf(shown.sentence);
   const isUnread = now >= shown.since && now - shown.since < HOLD_MS;
-  if (subject === subjectOf(next))
-    return followedBy({ ...fresh, since: shown.since }, isUnread ? shown.unread : undefined);
-  if (!isUnread || subject === undefined) return fresh;
-  if (shown.sentence.isAboutEntry) return next.isAboutEntry ? fresh : shown;
-  const isReplaced = next.election === "first" || next.displaced !== undefined;
-  return isReplaced ? followedBy(fresh, next.displaced) : shown;
-}
-
-function followedBy(shown: ShownSentence, unread: string | undefined): ShownSentence {
-  if (unread === undefined) return shown;
-  const { sentence } = shown;
-  return { ...shown, unread, sentence: { ...sentence, rest: `${sentence.rest} ${unread}` } };
+  if (subject === subjectOf(next)) return { ...fresh, since: shown.since };
+  if (!isUnread || subject === undefined || next.isAboutEntry) return fresh;
+  return next.election === "first" && !shown.sentence.isAboutEntry ? fresh : shown;
 }
 
 /** A key for the write or the election that the sentence begins with, if it does. */

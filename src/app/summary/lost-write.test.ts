@@ -7,7 +7,7 @@ import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { summarize } from "./summarize.ts";
 import { connectionOf, statusLineOf } from "../ui/status/index.ts";
 
-it("tells of a lost write at once, in front of an unread election", { tags: "long" }, () => {
+it("tells of a lost write at once, without the older election", { tags: "long" }, () => {
   const { environment, state } = watchDemo(5, 1);
   const told: { readonly text: string; readonly index: number | undefined }[] = [];
   let shown: ShownSentence | undefined;
@@ -24,8 +24,7 @@ it("tells of a lost write at once, in front of an unread election", { tags: "lon
   }
   const loss =
     "Writes were lost: x = 5, x = 7 and x = 9 (entries 7 to 9 of term 2) were never committed, so Raft promised them to no client.";
-  const both = `${loss} node-3 was elected 20 s ago, while node-4 still claimed to lead.`;
-  expect(told.slice(0, 30)).toEqual(Array.from({ length: 30 }, () => ({ text: both, index: 7 })));
+  expect(told.slice(0, 30)).toEqual(Array.from({ length: 30 }, () => ({ text: loss, index: 7 })));
   expect(told.at(-1)).toEqual({ text: loss, index: 7 });
 });
 
@@ -40,4 +39,27 @@ it("tells from real etcd's log alone of a write that commits late", { tags: "lon
     /^x = 8 \(entry 43 of term 10\) waited at least 2\d s for a majority/,
   );
   expect(sentence.entry).toEqual({ index: 43, term: 10 });
+});
+
+it("leaves out the news of a write once a member has gone down", { tags: "long" }, () => {
+  const { environment, state } = watchDemo(5, 1);
+  const read = (): string => {
+    const now = requireValue(state().session, "the demo is open").liveTime();
+    const connection = connectionOf(state(), now);
+    const { lead, rest } = summarize(
+      state(),
+      now,
+      statusLineOf(state(), now, connection),
+      connection,
+    );
+    return `${lead} ${rest}`;
+  };
+  environment.pass(63_000);
+  expect(read()).toContain("Writes were lost");
+  const follower = [...state().cluster.nodes.values()].find(({ role }) => role === "follower");
+  const node = { uuid: follower?.uuid, state: "inactive" };
+  environment.socket.send(JSON.stringify({ type: "nodechange", data: { action: "update", node } }));
+  environment.pass(300);
+  expect(read()).toMatch(/^node-\d is down\./);
+  expect(read()).not.toContain("lost");
 });

@@ -4,6 +4,7 @@ import { shownIn } from "../../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { mergeRun } from "../../../tests/support/pfsd-runs.ts";
 import { lastingProblems } from "../store/index.ts";
+import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { summarize } from "./summarize.ts";
 import { connectionOf, statusLineOf } from "../ui/status/index.ts";
 
@@ -11,6 +12,7 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
   const hosts = [first, ...[1, 2, 3, 4, 5].filter((host) => host !== first)];
   const { start, frames } = mergeRun(run, { hosts, ...options });
   const page = fakePage(undefined, 65_536);
+  let shown: ShownSentence | undefined;
   const moments = frames.flatMap((frame, index) => {
     page.inbox.onFrame(frame);
     if ((frames[index + 1]?.at ?? Infinity) - frame.at < 50) return [];
@@ -18,7 +20,14 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
     const state = page.store.getState();
     const connection = connectionOf(state, frame.at);
     const line = statusLineOf(state, frame.at, connection);
-    const { lead, rest } = summarize(state, frame.at, line, connection);
+    shown = holdSentence(
+      shown,
+      summarize(state, frame.at, line, connection),
+      state,
+      frame.at,
+      line,
+    );
+    const { lead, rest } = shown.sentence;
     return {
       time: new Date(start + frame.at).toISOString().slice(14, 21),
       text: `${line.state} | ${line.headline} | ${lead} ${rest}`.trim(),
@@ -35,12 +44,15 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
   return { between, cards: shownIn(page).cards.map(({ text }) => text) };
 }
 
+const REFUSED =
+  "has 1 vote of the 3 it needs. Unlike in the Raft paper, a pfsd follower refuses until it times out itself.";
 const SPLIT = "The cluster has split: host-5 reaches only host-1, and a majority takes 3.";
 
 it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%i", (first) => {
   const { between, cards } = watch("partition-a", first);
   expect(between("14:14", "14:18")).toEqual([
     `no-writes | host-5 leads, but writes fail | ${SPLIT} host-5 can't commit. | 0 links`,
+    `no-writes | host-5 leads, but writes fail | ${SPLIT} host-5 can't commit. host-2 ${REFUSED} | 0 links`,
   ]);
   const twoLeaders = between("14:19.5", "14:37").map((text) =>
     text.replace(/just now|\d+ s ago/, "…"),
@@ -56,7 +68,7 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
 
 it.each([1, 2, 5])("shows one cut link as one, from host-%i", (first) => {
   expect(watch("one-link", first).between("17:19", "17:54")).toEqual([
-    "degraded | host-5 leads | host-1 is not answering the leader. | 1 links",
+    `degraded | host-5 leads | host-1 is not answering the leader. host-1 ${REFUSED} | 1 links`,
   ]);
 });
 

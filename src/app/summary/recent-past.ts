@@ -113,6 +113,27 @@ export function memberChanges(
     .filter(({ begin }) => begin > after && begin <= now);
 }
 
+/** When the cluster changed in a way that makes earlier news old. */
+export interface TurningPoints {
+  /** A member began to lead. */
+  readonly wins: readonly number[];
+  /** A member ceased to lead. */
+  readonly losses: readonly number[];
+  /** A member went down, came back, joined or left. */
+  readonly members: readonly number[];
+}
+
+export function turningPoints(session: Session | undefined): TurningPoints {
+  const { incidents = [], leaderships = [] } = session ? sessionHistory(session) : {};
+  return {
+    wins: leaderships.map(({ begin }) => begin),
+    losses: leaderships.flatMap(({ end }) => end ?? []),
+    members: incidents
+      .filter(({ type }) => type === "absence" || type === "member-event")
+      .flatMap(({ begin, end }) => [begin, end ?? begin]),
+  };
+}
+
 /** Whether nothing has happened since the source was opened. */
 export function isUneventful(session: Session): boolean {
   const { incidents, from } = sessionHistory(session);

@@ -8,7 +8,16 @@ const TOLD = "The write x = 7 got no answer.";
 /** The write times out at 1 s. */
 function leadAt(
   now: number,
-  { kind = "simulation", more = {}, b = "follower", pressAt = 0, isUnconfirmed = false } = {},
+  {
+    kind = "simulation",
+    more = {},
+    b = "follower",
+    pressAt = 0,
+    answerMs = 0,
+    wins = [] as number[],
+    losses = [] as number[],
+    isUnconfirmed = false,
+  } = {},
 ) {
   const requests = [
     { id: 1, kind: "write", key: "x", value: "7", answer: "none", ...more },
@@ -31,17 +40,42 @@ function leadAt(
   const demo = {
     possible: [],
     send() {},
-    lastPress: { at: instant(pressAt), sentence: "pressed" },
+    lastPress: {
+      at: instant(pressAt),
+      answeredAt: instant(pressAt + answerMs),
+      sentence: "pressed",
+    },
   };
-  return withRequestNews({ lead: "usual", rest: "" }, { cluster, demo }, instant(now), {
-    isCalm: false,
-    isUnconfirmed,
-  }).lead;
+  return withRequestNews(
+    { lead: "usual", rest: "" },
+    { cluster, demo },
+    instant(now),
+    {
+      isCalm: false,
+      isUnconfirmed,
+    },
+    () => ({ wins, losses, members: b === "inactive" ? [2_000] : [] }),
+  ).lead;
 }
 
 test.each([
-  ["stays while a lecturer talks", 30_000, {}, TOLD],
-  ["ends", 31_000, {}, "usual"],
+  ["stays while a lecturer talks", 600_000, {}, TOLD],
+  ["stays when its leader steps down", 60_000, { losses: [2_000], b: "candidate" }, TOLD],
+  ["ends with a new leader", 9_000, { wins: [9_000] }, "usual"],
+  ["stays in a recording until that leader comes", 8_000, { wins: [9_000] }, TOLD],
+  ["follows the request", 60_000, { more: { outcome: "lost" } }, "The write x = 7 was lost."],
+  [
+    "gives way to a press that deposes a leader",
+    3_000,
+    { pressAt: 1_500, losses: [2_000] },
+    "usual",
+  ],
+  [
+    "skips a press whose effect came first",
+    2_200,
+    { pressAt: 1_500, answerMs: 600, b: "inactive" },
+    "usual",
+  ],
   ["can be read although a member fails", 3_000, { b: "inactive" }, TOLD],
   ["then gives way to the failure", 6_000, { b: "inactive" }, "usual"],
   ["gives way to a press", 3_000, { pressAt: 1_500 }, "pressed"],

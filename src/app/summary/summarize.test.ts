@@ -27,7 +27,7 @@ function read(state: AppState, alarm?: string): string {
 
 it.each([
   [2, "44:50", "host-4 was elected 13 s ago, after host-1 went down. host-1 is back."],
-  [2, "45:16", "No leader for 5 s. host-4 stopped answering. 3 nodes are asking for votes."],
+  [2, "45:16", "No leader for 5 s. host-4 stopped answering. host-1 has 1 vote of the 3 it needs."],
   [2, "45:22", "host-1 was elected 4 s ago, after host-4 stopped answering."],
   [4, "45:22", "Nothing has arrived for 11 s. Until then, messages came every second."],
   // These two did not see the election, which was earlier.
@@ -102,7 +102,7 @@ it("says for a while who joined or left, but after what is wrong", () => {
   send(0, stateOf(["follower|current", "candidate", "follower"]));
   send(0, stateOf(["follower|current", "leader", "follower"]));
   send(0, stateOf(["follower|current", "leader", "", "", "", ""]));
-  expect(read(state())).toMatch(/^3 members joined the cluster\. n1 was /);
+  expect(read(state())).toBe("3 members joined the cluster.");
 });
 
 it("lists the exporter that took over first", () => {
@@ -217,19 +217,21 @@ it("tells a fresh election before an older absence and an alarm, and an old one 
   expect(read(state())).toBe("n0 and n4 are down. The cluster tolerates no more failures.");
 });
 
-it("tells a newer absence before a fresh election", () => {
+it("tells a newer absence in place of a fresh election", () => {
   const { state, report } = watchSecondCrash();
   report("inactive leader follower follower follower");
   report("inactive leader inactive follower follower");
-  expect(read(state())).toMatch(/^n2 is down\. .* n1 was elected 1 s ago, after n0 went down\.$/);
+  expect(read(state())).toBe("n0 and n2 are down. The cluster tolerates no more failures.");
   expect(sentenceOf(state()).election).toBe("later");
 });
 
-it("tells that the winner is cut off before its fresh election", () => {
+it("tells that the winner is cut off in place of its fresh election", () => {
   const { state, report } = watchSecondCrash();
   report("follower leader follower follower follower");
   report("follower leader|isolated follower follower follower");
-  expect(read(state())).toMatch(/^n1 is cut off, and can't commit\. .* n1 was elected 1 s ago/);
+  expect(read(state())).toMatch(
+    /^n1 is cut off, and can't commit\. The others have no leader yet\.$/,
+  );
   expect(sentenceOf(state()).election).toBe("later");
 });
 

@@ -7,7 +7,9 @@ import type { Slice } from "./slice.ts";
 export interface DemoRemote extends DemoChoices {
   readonly send: (command: DemoCommand) => void;
   /** When this page last acted on the cluster, and what the demo said that it did. */
-  readonly lastPress: { readonly at: Instant; readonly sentence: string } | undefined;
+  readonly lastPress:
+    | { readonly at: Instant; readonly answeredAt: Instant; readonly sentence: string }
+    | undefined;
 }
 
 export interface DemoState {

@@ -11,7 +11,7 @@ export type Words = readonly [what: string, why: string];
 
 /**
  * How long an event's sentence is shown, in real time. It holds off ordinary events for `HOLD_MS`,
- * and gives way to the cluster's summary after `STALE_MS`.
+ * and gives way to the cluster's summary after `STALE_MS`. That of a request stays.
  */
 const HOLD_MS = 3_000;
 const STALE_MS = 7_000;
@@ -65,6 +65,8 @@ export function nextShown(
   const fresh = all
     .slice(shown.seen ? all.indexOf(shown.seen) + 1 : 0)
     .filter((e) => e.at > oldest);
+  if (isAboutRequest(shown.news) && !fresh.some((event) => !playing || endsRequestNews(event)))
+    return all.at(-1) === shown.seen ? shown : { ...shown, seen: all.at(-1) };
   const best = fresh.toSorted((a, b) => RANKS[a.kind] - RANKS[b.kind]).at(-1);
   const age = now - shown.since;
   const isOver = age >= HOLD_MS || shown.isWeak === true;
@@ -82,6 +84,15 @@ export function nextShown(
   return shown.news !== undefined && isStale
     ? { news: undefined, since: now, seen: shown.seen }
     : shown;
+}
+
+function isAboutRequest(news: TimedExplanation | undefined): boolean {
+  return news?.request !== undefined || news?.kind === "outcome";
+}
+
+/** A press, a new leader, or news of a request. While the run is paused, each step is a press. */
+function endsRequestNews({ kind }: TimedExplanation): boolean {
+  return RANKS[kind] === BY_HAND || kind === "outcome" || kind === "election-won";
 }
 
 export function wordsOf(news: TimedExplanation | undefined, state: SimulationState): Words {

@@ -1,0 +1,78 @@
+/** An election can be read while it happens, and a request's sentence stays until there is one. */
+import { expect, test } from "../support/fixtures.ts";
+import { later } from "../support/page-clock.ts";
+import { FIVE, UUIDS, nodechange } from "../support/wire.ts";
+
+const [OLD = "", NEW = "", FIRST = "", SECOND = ""] = UUIDS;
+
+const frame = (type: string, data: object): string => JSON.stringify({ type, data });
+const role = (uuid: string, state: string, term: number): string =>
+  nodechange("update", { uuid, state, raft: { term } });
+const vote = (source: string): string =>
+  frame("event", {
+    source,
+    target: NEW,
+    details: "request-vote-reply",
+    payload: { term: 2, granted: true },
+  });
+
+test.beforeEach(async ({ raftglass, exporter }) => {
+  await raftglass.showAtRest(exporter.address);
+  const nodes = FIVE.map((node) => ({
+    ...node,
+    state: node.uuid === OLD ? "leader" : "follower",
+    raft: { term: 1, stored: "x = 2" },
+  }));
+  exporter.send(frame("state", { nodes, origin: { kind: "simulation" } }));
+});
+
+test("a candidate shows its votes, and the winner keeps them for a moment", async ({
+  page,
+  raftglass,
+  exporter,
+  clock,
+}) => {
+  const plates = () => page.evaluate(() => window.raftglass.plates);
+  exporter.send(
+    role(OLD, "inactive", 1),
+    role(NEW, "candidate", 2),
+    role(FIRST, "follower", 2),
+    vote(FIRST),
+    later(2_000),
+  );
+  await expect.poll(plates).toEqual(expect.arrayContaining(["2/5", "2 of 5 votes"]));
+  await expect(raftglass.summary).toContainText(
+    "node-2 has 2 votes of the 3 it needs. It has no answer from node-4 and node-5.",
+  );
+  expect(await page.evaluate(() => window.raftglass.terms)).toEqual({
+    "node-2": 2,
+    "node-3": 2,
+    "node-4": 1,
+    "node-5": 1,
+  });
+
+  const raft = { term: 2, stored: "x = 3" };
+  exporter.send(vote(SECOND), nodechange("update", { uuid: NEW, state: "leader", raft }));
+  await expect.poll(plates).toContain("3/5");
+  expect(await plates()).not.toContain("x = 3");
+  await clock.pass(5_000);
+  await expect.poll(plates).toContain("x = 3");
+  expect(await plates()).not.toContain("3/5");
+});
+
+test("a request's sentence stays until another member leads", async ({ raftglass, exporter }) => {
+  const requests = [{ id: 1, kind: "write", key: "x", value: "7", answer: "none" }];
+  exporter.send(
+    later(1_000),
+    frame("nodechange", { action: "update", node: { uuid: OLD, requests } }),
+    later(1_000),
+    role(OLD, "follower", 1),
+  );
+  await expect(raftglass.health).toContainText("No leader");
+  for (let n = 0; n < 20; n += 1) exporter.send(later(2_000), role(OLD, "follower", 1));
+  await expect(raftglass.health).toContainText(/No leader for 4\d/);
+  await expect(raftglass.summary).toContainText("The write x = 7 got no answer.");
+  exporter.send(role(NEW, "candidate", 2), vote(FIRST), vote(SECOND), role(NEW, "leader", 2));
+  await expect(raftglass.summary).toContainText("node-2 was elected");
+  await expect(raftglass.summary).not.toContainText("x = 7");
+});

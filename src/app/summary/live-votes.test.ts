@@ -1,0 +1,131 @@
+/** What the graph and the sentence tell of an election while it goes on. */
+import { expect, it } from "vitest";
+import { replaysIn, watchRun } from "../../../tests/support/app/exporter-runs.ts";
+import { fakePage } from "../../../tests/support/app/fake-session.ts";
+import { instant } from "../../core/base/index.ts";
+import { votesInView } from "../store/votes-in-view.ts";
+import { connectionOf, statusLineOf } from "../ui/status/index.ts";
+import { summarize } from "./summarize.ts";
+
+function read({ store, live }: ReturnType<typeof fakePage>) {
+  const state = store.getState();
+  const now = live.liveTime();
+  const connection = connectionOf(state, now);
+  const { lead, rest, election } = summarize(
+    state,
+    now,
+    statusLineOf(state, now, connection),
+    connection,
+  );
+  const { tallies } = votesInView(state);
+  return { tallies, texts: tallies.map(({ text }) => text), sentence: `${lead} ${rest}`, election };
+}
+
+/** Five members, of which a leads term 1. */
+function watch(kind: string) {
+  const page = fakePage();
+  let now = 0;
+  const send = (type: string, data: object, afterMs = 1): void => {
+    now += afterMs;
+    page.inbox.onFrame({ at: instant(now), wire: JSON.stringify({ type, data }) });
+    page.advance(now);
+  };
+  const report = (uuid: string, state: string, term: number): void =>
+    send("nodechange", { action: "update", node: { uuid, state, raft: { term } } });
+  const nodes = ["a", "b", "c", "d", "e"].map((uuid) => ({
+    uuid,
+    state: uuid === "a" ? "leader" : "follower",
+    raft: { term: 1 },
+  }));
+  send("state", { nodes, origin: { kind } });
+  return {
+    page,
+    report,
+    pass: (ms: number) => send("nodechange", { action: "update", node: { uuid: "b" } }, ms),
+    stand: (term: number) => {
+      report("b", "candidate", term);
+      for (const target of "acde")
+        send("event", { source: "b", target, details: "request-vote", payload: { term } });
+    },
+    answer: (source: string, payload: object, more = {}) =>
+      send("event", { source, target: "b", details: "request-vote-reply", payload, ...more }),
+  };
+}
+
+const YES = { term: 2, granted: true };
+
+it("counts a vote once it has arrived, and anew in each term", () => {
+  const { page, stand, answer, pass } = watch("simulation");
+  stand(2);
+  answer("c", YES, { latencyMs: 100 });
+  answer("d", YES, { outcome: "dropped" });
+  expect(read(page).texts).toEqual(["1 of 5 votes"]);
+  pass(100);
+  const { tallies, texts } = read(page);
+  expect(texts).toEqual(["2 of 5 votes"]);
+  answer("c", YES);
+  expect(read(page).tallies).toBe(tallies);
+  stand(3);
+  answer("e", YES);
+  expect(read(page).texts).toEqual(["1 of 5 votes"]);
+});
+
+it("gives unknown votes no tally", () => {
+  const { page, stand, answer, report } = watch("my-raft");
+  stand(2);
+  expect(read(page).texts).toEqual([]);
+  answer("c", YES);
+  expect(read(page).texts).toEqual(["2 of 5 votes"]);
+  answer("d", { term: 2 });
+  expect(read(page).texts).toEqual([]);
+  report("b", "unknown|unreachable", 2);
+  report("b", "candidate", 3);
+  expect(read(page).texts).toEqual([]);
+});
+
+it.each([
+  ["real etcd", "Unlike in Figure 2, etcd ignores a candidate while it hears from a leader."],
+  ["simulation", "It has no answer from a, c, d and e."],
+])("says what is known of the silence of %s", (kind, reason) => {
+  const { page, stand, pass } = watch(kind);
+  stand(2);
+  pass(1_000);
+  expect(read(page).sentence).toContain(`b has 1 vote of the 3 it needs. ${reason}`);
+});
+
+it("blames failed rounds on the lack of a majority, and gives the restart a step", () => {
+  const { page, stand, answer, report, pass } = watch("pfsd");
+  report("a", "inactive", 1);
+  for (const term of [2, 3, 4]) {
+    stand(term);
+    answer("c", { term: 1, granted: false });
+    pass(2_000);
+  }
+  report("a", "follower", 1);
+  stand(5);
+  for (const voter of "ac") answer(voter, { term: 5, granted: true });
+  report("b", "leader", 5);
+  const [, failed, back] = replaysIn(page.live).at(-1)?.replay?.folded ?? [];
+  expect(failed?.explanation).toBe(
+    "No candidate was seen to reach a majority, which takes 3 of the 5 voters.",
+  );
+  expect(back?.headline).toBe("a is back.");
+});
+
+it(
+  "shows a real winner the tally of slow motion, and keeps the button during the split",
+  { tags: "long" },
+  () => {
+    const won = watchRun("../lectures/etcd-crash-in-split", "17:16:15");
+    expect(read(won).texts).toEqual(["3 of 5 votes"]);
+    expect(read(won).tallies).toEqual(replaysIn(won.live).at(-1)?.replay?.steps.at(-1)?.tallies);
+    const later = read(watchRun("../lectures/etcd-crash-in-split", "17:16:35"));
+    expect(later).toMatchObject({ texts: ["2 of 5 votes"], election: "later" });
+  },
+);
+
+it("gives the reason for real refusals", { tags: "long" }, () => {
+  expect(read(watchRun("../lectures/etcd-late-commit", "17:10:08.1")).sentence).toContain(
+    "etcd-2 has 2 pre-votes of the 3 it needs. etcd-5 refused, as it has a longer log",
+  );
+});
