@@ -52,7 +52,8 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
         const { sentence, ...next } = (await response.json()) as DemoChoices;
         setChoices(next);
         const answeredAt = store.getState().session?.liveTime() ?? at;
-        if (sentence !== undefined) setLastPress({ at, answeredAt, sentence });
+        const hasCutLink = response.ok && command?.action === "cut-link";
+        if (sentence !== undefined) setLastPress({ at, answeredAt, sentence, hasCutLink });
       };
       if (command) actions.goLive();
       // Requests are sent one at a time, so that a write never overtakes the split before it.

@@ -86,3 +86,19 @@ test.each([
 ])("a request's sentence %s", (_, now, options, lead) => {
   expect(leadAt(now, options)).toBe(lead);
 });
+
+test("a link that was cut is named until it is mended, or another leader comes", () => {
+  const at = instant(1_000);
+  const lastPress = { at, answeredAt: at, sentence: "The link is cut.", hasCutLink: true };
+  const restOf = (cutLinks: [string, string][], wins: number[]): string =>
+    withRequestNews(
+      { lead: "usual", rest: "" },
+      { cluster: EMPTY_CLUSTER, demo: { possible: [], send() {}, lastPress, cutLinks } },
+      instant(60_000),
+      { isCalm: true, isUnconfirmed: false },
+      () => ({ wins, losses: [], members: [] }),
+    ).rest;
+  expect(restOf([["a", "b"]], [])).toBe("The link is cut.");
+  expect(restOf([["a", "b"]], [9_000])).toBe("");
+  expect(restOf([], [])).toBe("");
+});

@@ -44,7 +44,11 @@ export function withRequestNews(
     if (effects.some((at) => at <= press.answeredAt)) return usual;
     const isTold = usual.isAboutEntry || effects.length > 0;
     const isNews = now - press.answeredAt < PRESS_MS[isTold ? "short" : "long"];
-    return isNews ? { ...instead, lead: press.sentence, rest: "" } : usual;
+    if (isNews) return { ...instead, lead: press.sentence, rest: "" };
+    // The stream shows only that a member is silent, and not the cut link that is the cause.
+    const isStillCut = press.hasCutLink === true && (demo?.cutLinks?.length ?? 0) > 0;
+    if (!isStillCut || isTold || usual.votes !== undefined) return usual;
+    return { ...usual, rest: `${usual.rest} ${press.sentence}`.trim() };
   }
   if (newest === undefined) return usual;
   // A recording, or a viewer who didn't press, knows of a press only by what it did to a member.

@@ -8,7 +8,12 @@ export interface DemoRemote extends DemoChoices {
   readonly send: (command: DemoCommand) => void;
   /** When this page last acted on the cluster, and what the demo said that it did. */
   readonly lastPress:
-    | { readonly at: Instant; readonly answeredAt: Instant; readonly sentence: string }
+    | {
+        readonly at: Instant;
+        readonly answeredAt: Instant;
+        readonly sentence: string;
+        readonly hasCutLink?: boolean;
+      }
     | undefined;
 }
 
