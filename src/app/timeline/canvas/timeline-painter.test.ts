@@ -118,3 +118,15 @@ it.each([false, true])("has the colour of alarms unless a test expects the incid
   expect(scene.bars.at(-1)?.type).toBe(is ? "expected" : "two-leaders");
   expect(canvas.pixels.includes(pixelOf(PALETTES.light.alarm))).toBe(!is);
 });
+
+it("gives trouble a toothed edge, and a leader a plain one", () => {
+  const canvas = new FakeCanvas();
+  const painter = createTimelinePainter(canvas as unknown as HTMLCanvasElement);
+  painter.resize(SIZE.width, SIZE.height, 1);
+  const scene = composed();
+  painter.paint(scene, "light");
+  const edge = canvas.pixels.subarray(scene.band.y * canvas.width);
+  const gap = pixelOf(PALETTES.light.surface);
+  const bars = scene.bars.map(({ type, x0, x1 }) => [type, edge.subarray(x0, x1).includes(gap)]);
+  expect(Object.fromEntries(bars)).toEqual({ leader: false, "two-leaders": true });
+});
