@@ -84,8 +84,10 @@ test("in a split of nine at 844x390, each name is nearest to its own disc", asyn
         });
       });
     await expect.poll(nearestDiscs).toEqual([...Array(9).keys()]);
-    const values = await page.evaluate(() => Object.values(window.raftglass.values));
-    expect(values.filter((value) => value.includes("="))).toHaveLength(9);
+    // The winner shows its votes for a few seconds, and then its value.
+    await expect
+      .poll(() => page.evaluate(() => Object.values(window.raftglass.values)))
+      .toEqual(Array.from({ length: 9 }, (): unknown => expect.stringContaining("=")));
   } finally {
     await command.stop();
   }
