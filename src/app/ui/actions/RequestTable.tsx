@@ -5,13 +5,16 @@ import {
   canRetry,
   happenedText,
   pairText,
+  shortRequest,
   toldText,
 } from "../../../core/stream/clients/index.ts";
 import type { ClientRequest, RetryAction } from "../../../core/stream/protocol/index.ts";
 import { RetryButton } from "./ActionMenus.tsx";
 import { requestTableText as text } from "./actions.text.ts";
-import { shortened } from "./short-request.ts";
 import "./request-table.css";
+
+/** A row has room for so many letters of a key or a value. */
+const MOST_LETTERS = 10;
 
 type Row = Pick<MemberRequest, "request" | "name" | "isOfRemoved">;
 
@@ -56,7 +59,7 @@ export function RequestTable({
 function RequestRow({ request, name, isOfRemoved, onRetry, onReplay }: Row & RequestActions) {
   const { index, term } = request;
   const asked = `${name}: ${askedText(request)}`;
-  const short = shortened(request);
+  const short = shortRequest(request, MOST_LETTERS);
   const shortAsked = <span>{`${name}: ${askedText(short)}`}</span>;
   const told = toldText(short);
   const happened = happenedText(short);

@@ -55,7 +55,7 @@ function arrowOf({ server, toMember, request: { answer } }: PlacedClient) {
 }
 
 function boxOf({ server, x, y, plate }: PlacedClient) {
-  const { width, height, asked, askedSize, told, size } = plate;
+  const { width, height, asked, told, size } = plate;
   const place = { left: em(x - width / 2), top: em(y - height / 2) };
   return (
     <p
@@ -64,7 +64,7 @@ function boxOf({ server, x, y, plate }: PlacedClient) {
       style={{ ...place, width: em(width), height: em(height) }}
     >
       {asked.map((line) => (
-        <span key={line} className="ellipsis muted" style={{ fontSize: em(askedSize) }}>
+        <span key={line} className="ellipsis muted" style={{ fontSize: em(size) }}>
           {`${line} `}
         </span>
       ))}

@@ -2,8 +2,8 @@
  * A client's box, for the graph, the playground and the lessons: what it asked, above what it was
  * told. An answer doesn't change its size.
  */
-import { type Size, displayText } from "../../base/index.ts";
-import { type TonedText, askedText, toldText } from "../../stream/clients/index.ts";
+import type { Size } from "../../base/index.ts";
+import { type TonedText, askedText, shortRequest, toldText } from "../../stream/clients/index.ts";
 import type { ClientRequest } from "../../stream/protocol/index.ts";
 import type { Plate } from "../arrows/index.ts";
 import { textWidth } from "../labels/index.ts";
@@ -15,9 +15,8 @@ export interface ClientBox extends Size {
   readonly text: string;
   readonly asked: readonly string[];
   readonly told: TonedText;
-  /** The font sizes of the answer, and of the lines above it. */
+  /** The font size. */
   readonly size: number;
-  readonly askedSize: number;
 }
 
 const SMALLEST_FONT = 11;
@@ -25,7 +24,7 @@ const SMALLEST_FONT = 11;
 const LINE = 1.15;
 const PADDING = 0.6;
 const NARROWEST = 7.4;
-const WIDEST = { narrow: 10, wide: 16 };
+const WIDEST = { narrow: 11, wide: 18 };
 /** A key or a value is shortened to between so many letters. */
 const LETTERS = { most: 24, fewest: 3 };
 
@@ -47,11 +46,10 @@ function clientBox(
   size: number,
   form: keyof typeof WIDEST,
 ): ClientBox {
-  const askedSize = Math.max(SMALLEST_FONT, size * 0.88);
   const linesOf = (each: ClientRequest): readonly string[] =>
     form === "narrow" ? [`${client}:`, askedText(each)] : [`${client}: ${askedText(each)}`];
   const widthOf = (each: ClientRequest): number =>
-    Math.max(...linesOf(each).map((line) => textWidth(line, askedSize))) + size * PADDING;
+    Math.max(...linesOf(each).map((line) => textWidth(line, size))) + size * PADDING;
   const question = shortened(request, (each) => widthOf(each) <= size * WIDEST[form]);
   const width = Math.max(size * NARROWEST, widthOf(question)) | 1;
   const room = width - size * PADDING;
@@ -62,7 +60,6 @@ function clientBox(
     asked,
     told: toldText(answer),
     size,
-    askedSize,
     width,
     height: (size * (1.85 + asked.length * LINE)) | 1,
   };
@@ -70,20 +67,14 @@ function clientBox(
 
 /** Cuts the key and the value until the request fits, so that its verb and serial number stay. */
 function shortened(request: ClientRequest, fits: (each: ClientRequest) => boolean): ClientRequest {
-  const { key, value } = request;
   let short = request;
-  for (let letters = LETTERS.most; letters >= LETTERS.fewest && !fits(short); letters -= 1) {
-    short = {
-      ...request,
-      key: displayText(key, letters),
-      ...(value !== undefined && { value: displayText(value, letters) }),
-    };
-  }
+  for (let letters = LETTERS.most; letters >= LETTERS.fewest && !fits(short); letters -= 1)
+    short = shortRequest(request, letters);
   return short;
 }
 
 export function clientPlate(box: ClientBox, palette: Palette): Plate {
-  const { text, asked, told, size, askedSize, width, height } = box;
+  const { text, asked, told, size, width, height } = box;
   const { ink, good, alarm, muted, surface } = palette;
   const color = { plain: ink, good, unsure: palette.text.leader, bad: alarm }[told.tone];
   const paint = (pen: Pen): void => {
@@ -97,8 +88,8 @@ export function clientPlate(box: ClientBox, palette: Palette): Plate {
       size / 2 - 1,
     );
     const look = { anchor: "middle", maxWidth: width - size * PADDING } as const;
-    const small = { ...look, size: askedSize, color: muted };
-    for (const [i, line] of asked.entries()) pen.text(line, 0, y + size * (1.2 + i * LINE), small);
+    const faint = { ...look, size, color: muted };
+    for (const [i, line] of asked.entries()) pen.text(line, 0, y + size * (1.2 + i * LINE), faint);
     pen.text(told.text, 0, -y - size * 0.55, { ...look, size, weight: 600, color });
   };
   return { text, width, height, key: `${size} ${width} ${height} ${text}`, paint };

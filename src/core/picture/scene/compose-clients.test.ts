@@ -69,12 +69,12 @@ test("a cut link is marked, and its mark can be hit", () => {
 
 test("long keys and values get an ellipsis, and the serial number stays", () => {
   const long = { ...SAVED, key: "/services/web/endpoint", value: "web-2.internal:8443" };
-  for (const { asked, askedSize, width } of clientBoxes({ ...long, serial: 12 }, 16)) {
-    expect(asked.join(" ")).toMatch(/^client: write \/s.*… = we.*… #12$/);
-    for (const line of asked) expect(textWidth(line, askedSize)).toBeLessThan(width);
+  for (const { asked, size, width } of clientBoxes({ ...long, serial: 12 }, 16)) {
+    expect(asked.join(" ")).toMatch(/^client: write ….*nt = we.*… #12$/);
+    for (const line of asked) expect(textWidth(line, size)).toBeLessThan(width);
   }
   for (const { told, size, width } of clientBoxes({ ...long, kind: "read" }, 16)) {
-    expect(told.text).toMatch(/… = we.*…$/);
+    expect(told.text).toMatch(/^….*nt = we.*…$/);
     expect(textWidth(told.text, size, true)).toBeLessThan(width);
   }
 });

@@ -10,3 +10,4 @@ export {
 export { type MemberRequest, canRetry, requestsOf, storedValueOf } from "./requests.ts";
 export { keptRequests } from "./kept-requests.ts";
 export { type SerialMarks, serialMarksOf } from "./serial-marks.ts";
+export { shortRequest } from "./short-request.ts";
