@@ -66,6 +66,7 @@ it("aims at members and links, and says what it has done or why it refuses", asy
     expect(await post(action), action).toBe(409);
   const withBody = { method: "POST", headers: { origin }, body: "member=node-3" };
   expect((await fetch(`${origin}/demo/crash`, withBody)).status).toBe(400);
+  expect((await fetch(`${origin}/demo/heal`, { ...withBody, body: "{}" })).status).toBe(409);
   expect(await press("crash?member=nobody")).toMatchObject({
     sentence: "The demo runs no such member.",
   });

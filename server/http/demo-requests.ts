@@ -49,6 +49,12 @@ export function isFromThisMachine(
   return isLoopbackHost(peer) && isLoopbackHost(host) && !isProxied;
 }
 
+/** Whether a request's body is long enough for a parameter. Many clients send `{}` for none. */
+function mayHaveParameters(headers: IncomingMessage["headers"]): boolean {
+  const length = Number(headers["content-length"] ?? 0);
+  return length > "{}".length || headers["transfer-encoding"] !== undefined;
+}
+
 type DemoHandler = (request: IncomingMessage, response: ServerResponse, host: string) => void;
 
 /** The handler is for requests below `DEMO_PATH` that have passed the access check. */
@@ -77,7 +83,7 @@ export function createDemoHandler(demo: DemoControls): DemoHandler {
     if (!isWithinRate())
       return refuse(429, `The demo takes at most ${RATE.perSecond} actions a second.`);
     // If a body that names a member were ignored, `crash` would hit the leader instead.
-    if (Number(headers["content-length"] ?? 0) > 0 || headers["transfer-encoding"] !== undefined)
+    if (url === path && mayHaveParameters(headers))
       return refuse(400, "The demo takes no body. Put parameters into the URL: ?member=UUID.");
     const command = readDemoCommand(action, new URLSearchParams(url.slice(path.length)));
     if (!command.ok) return refuse(400, command.error);
