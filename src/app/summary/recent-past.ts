@@ -125,8 +125,13 @@ export interface TurningPoints {
 
 export function turningPoints(session: Session | undefined): TurningPoints {
   const { incidents = [], leaderships = [] } = session ? sessionHistory(session) : {};
+  // After a gap, such as a reload, a leader is seen anew in the term that it had already won.
+  const won = leaderships.filter(({ uuid, term }, i) => {
+    const before = leaderships[i - 1];
+    return term === undefined || before?.uuid !== uuid || before.term !== term;
+  });
   return {
-    wins: leaderships.map(({ begin }) => begin),
+    wins: won.map(({ begin }) => begin),
     losses: leaderships.flatMap(({ end }) => end ?? []),
     members: incidents
       .filter(({ type }) => type === "absence" || type === "member-event")
