@@ -41,7 +41,12 @@ it("tells from real etcd's log alone of a write that commits late", { tags: "lon
   expect(sentence.entry).toEqual({ index: 43, term: 10 });
 });
 
-it("leaves out the news of a write once a member has gone down", { tags: "long" }, () => {
+const READ = { id: 900, kind: "read", key: "x" };
+
+it.for([
+  ["a member has gone down", { state: "inactive" }, /^node-\d is down\./],
+  ["the user has made another request", { requests: [READ] }, /^node-\d was elected/],
+] as const)("leaves out the news of a write once %s", { tags: "long" }, ([, change, told]) => {
   const { environment, state } = watchDemo(5, 1);
   const read = (): string => {
     const now = requireValue(state().session, "the demo is open").liveTime();
@@ -57,9 +62,9 @@ it("leaves out the news of a write once a member has gone down", { tags: "long" 
   environment.pass(63_000);
   expect(read()).toContain("Writes were lost");
   const follower = [...state().cluster.nodes.values()].find(({ role }) => role === "follower");
-  const node = { uuid: follower?.uuid, state: "inactive" };
+  const node = { uuid: follower?.uuid, ...change };
   environment.socket.send(JSON.stringify({ type: "nodechange", data: { action: "update", node } }));
   environment.pass(300);
-  expect(read()).toMatch(/^node-\d is down\./);
+  expect(read()).toMatch(told);
   expect(read()).not.toContain("lost");
 });
