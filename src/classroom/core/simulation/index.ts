@@ -24,7 +24,7 @@ export { GIVEN_LIMITS, highestTermIn, nameInSentence } from "./inputs/given-logs
 export { type NamedLogs, readLogTable, writeLogTable } from "./given/log-table.ts";
 export { createWorld } from "./world/create.ts";
 export type { WorldFact, FactListener } from "./world/fact.ts";
-export { type Host } from "./world/host.ts";
+export { type Host, heldLog } from "./world/host.ts";
 export { type HostRequest, clientRequestsOf } from "./world/tracked-request.ts";
 export { EMPTY_MACHINE, applyEntry, storedValue } from "./world/state-machine.ts";
 export { type Network, type NetworkPacket, isCut } from "./world/network.ts";

@@ -1,6 +1,5 @@
 /** The true state of a world, as the panels and the picture show it. */
 import {
-  type Log,
   type NodeId,
   type RaftNode,
   entriesBetween,
@@ -16,6 +15,7 @@ import {
   type NetworkPacket,
   type World,
   clientRequestsOf,
+  heldLog,
   leaderOf,
   nameOfHost,
   wasCommitted,
@@ -142,11 +142,6 @@ function votesOf({ status, raft }: Host): VoteCount | undefined {
     refused: of(false),
     needed: quorumSize(raft.membership.voters.length),
   };
-}
-
-/** A crashed server has lost its memory, so its log is what its disk holds. */
-function heldLog({ status, disk, raft }: Host): Log {
-  return status === "stopped" ? disk : raft.log;
 }
 
 function logOf(

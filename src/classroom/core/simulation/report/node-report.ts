@@ -15,7 +15,7 @@ import {
   lastTerm,
 } from "../../raft/index.ts";
 import { inMilliseconds } from "../inputs/time.ts";
-import { type Host, isAlive } from "../world/host.ts";
+import { type Host, heldLog, isAlive } from "../world/host.ts";
 import type { World } from "../world/world.ts";
 import { isCutOff } from "./cut-off.ts";
 import { nameOfEntry } from "./payload.ts";
@@ -75,8 +75,8 @@ function compareLogs(one: RaftNode, other: RaftNode): number {
 /**
  * Adds the end of the log to a report, for a viewer that missed the messages with those entries.
  */
-export function withLog(node: NodeReport, { log }: RaftNode, hasNames: boolean): NodeReport {
-  const entries = log.entries.slice(-ENTRIES_LIMIT);
+export function withLog(node: NodeReport, host: Host, hasNames: boolean): NodeReport {
+  const entries = heldLog(host).entries.slice(-ENTRIES_LIMIT);
   if (node.raft === undefined || entries.length === 0) return node;
   const logTerms = entries
     .flatMap(({ index, term }, n, all) => (term === all[n - 1]?.term ? [] : `${index}:${term}`))
@@ -89,6 +89,22 @@ export function withLog(node: NodeReport, { log }: RaftNode, hasNames: boolean):
     ...nameOfEntry(data),
   }));
   return { ...node, raft: { ...raft, lastEntries } };
+}
+
+/**
+ * What a crashed host's disk holds, if its log ends otherwise than it did in memory. A viewer keeps
+ * the last report of a crashed node, which this corrects.
+ */
+export function correctedFacts({ status, disk, raft }: Host): RaftFacts | undefined {
+  const isSame = lastIndex(disk) === lastIndex(raft.log) && lastTerm(disk) === lastTerm(raft.log);
+  if (status !== "stopped" || isSame) return undefined;
+  return {
+    term: disk.term,
+    commitIndex: disk.commitIndex,
+    lastLogIndex: lastIndex(disk),
+    lastLogTerm: lastTerm(disk),
+    ...(disk.snapshot.index > 0 && { snapshotIndex: disk.snapshot.index }),
+  };
 }
 
 export function factsOf(

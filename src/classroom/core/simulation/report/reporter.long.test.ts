@@ -74,6 +74,22 @@ describe("the messages of a simulated exporter", () => {
     expect(states("node-2").at(-1)).toBe("follower|inactive|paused");
   });
 
+  it("take back an entry that a crash has kept from the disk", () => {
+    const reporter = new ClusterReporter({ repeatsLogs: true });
+    let { world } = reported({}, { type: "time-out-now", node: 3 });
+    const factsAfter = (action: Action) => {
+      ({ world } = worldAfter(world, action, reporter.onFact));
+      return reporter
+        .takeMessages(world)
+        .flatMap((message) => (message.type === "nodechange" ? message.node : []))
+        .findLast(({ uuid }) => uuid === "node-3")?.raft;
+    };
+    const index = factsAfter({ type: "write", node: 3, key: "x", value: "A" })?.lastLogIndex ?? 0;
+    const crashed = factsAfter({ type: "crash", node: 3 });
+    expect(crashed?.lastLogIndex).toBe(index - 1);
+    expect(crashed?.lastEntries?.at(-1)?.index).toBe(index - 1);
+  });
+
   it("mark a learner as such, even while it is stopped", () => {
     const messages = reported({}, { type: "add-learner" }, { type: "crash", node: 6 }).messages;
     const states = messages.flatMap((message) =>

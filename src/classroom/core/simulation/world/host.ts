@@ -2,6 +2,7 @@
 import {
   type Disk,
   type DiskWrite,
+  type Log,
   type NodeId,
   type RaftNode,
   type ReadAnswer,
@@ -63,6 +64,11 @@ export const INBOX_CAPACITY = 500;
 /** Whether the host has a process, either running or paused. */
 export function isAlive(host: Host | undefined): boolean {
   return host?.status === "running" || host?.status === "paused";
+}
+
+/** A crashed server has lost its memory, so its log is what its disk holds. */
+export function heldLog({ status, disk, raft }: Host): Log {
+  return status === "stopped" ? disk : raft.log;
 }
 
 /** What the host's state machine holds, such as "x = 7". Undefined if it is down or holds nothing. */
