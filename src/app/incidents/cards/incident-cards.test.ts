@@ -65,7 +65,7 @@ describe("the cards of a session", () => {
     };
     session.pass(5_500);
     expect(shown().join("; ")).toMatch(
-      /can elect one by themselves.*nobody has started an election yet/,
+      /enough to elect one, if they reach each other.*nobody has started an election yet/,
     );
     session.pass(60_000);
     expect(shown()[0]).toMatch(/Whether there is a new one is not known\.$/);

@@ -121,7 +121,7 @@ function electionText(
   const up =
     voters?.type !== "quorum-at-risk"
       ? ""
-      : ` ${voters.active} of ${voters.voters} voters are up: they can elect one by themselves.`;
+      : ` ${voters.active} of ${voters.voters} voters are up: enough to elect one, if they reach each other.`;
   // If only one node reports this, say so: the others may have a leader that it hasn't heard of.
   const nothing = exporter === undefined ? "Nothing" : `As ${nameOf(exporter)} sees it, nothing`;
   return `${nothing} can be committed until there is a new one.${tried}${up}`;
