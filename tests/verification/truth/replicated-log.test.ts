@@ -20,6 +20,7 @@ import {
   ClusterReporter,
   type Run,
   type World,
+  heldLog,
   randomRun,
   replay,
 } from "../../../src/classroom/core/simulation/index.ts";
@@ -130,7 +131,7 @@ function watchRun(seed: number, viewer: Viewer): Truth {
         const logs = history.logsAt(at);
         const log = logs.members.get(uuid);
         const host = world.hosts.find(({ id }) => uuid === `node-${id}`);
-        if (log && host) truth.checkLog(uuid, host.raft, log, logs);
+        if (log && host) truth.checkLog(uuid, { ...host.raft, log: heldLog(host) }, log, logs);
         const lost = history.lastLostWrite();
         if (lost) truth.claim(truth.isLost(lost), "last lost write", lost);
       }
