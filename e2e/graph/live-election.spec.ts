@@ -16,6 +16,9 @@ const vote = (source: string): string =>
     payload: { term: 2, granted: true },
   });
 
+/** It ends with a sign of life, because a source that has fallen quiet gets no tally. */
+const TWO_SECONDS = [later(2_000), nodechange("update", { uuid: FIRST })];
+
 test.beforeEach(async ({ raftglass, exporter }) => {
   await raftglass.showAtRest(exporter.address);
   const nodes = FIVE.map((node) => ({
@@ -30,7 +33,6 @@ test("a candidate shows its votes, and the winner keeps them for a moment", asyn
   page,
   raftglass,
   exporter,
-  clock,
 }) => {
   const plates = () => page.evaluate(() => window.raftglass.plates);
   exporter.send(
@@ -38,7 +40,7 @@ test("a candidate shows its votes, and the winner keeps them for a moment", asyn
     role(NEW, "candidate", 2),
     role(FIRST, "follower", 2),
     vote(FIRST),
-    later(2_000),
+    ...TWO_SECONDS,
   );
   await expect.poll(plates).toEqual(expect.arrayContaining(["2/5", "2 of 5 votes"]));
   await expect(raftglass.summary).toContainText(
@@ -55,7 +57,7 @@ test("a candidate shows its votes, and the winner keeps them for a moment", asyn
   exporter.send(vote(SECOND), nodechange("update", { uuid: NEW, state: "leader", raft }));
   await expect.poll(plates).toContain("3/5");
   expect(await plates()).not.toContain("x = 3");
-  await clock.pass(5_000);
+  exporter.send(...TWO_SECONDS, ...TWO_SECONDS, ...TWO_SECONDS);
   await expect.poll(plates).toContain("x = 3");
   expect(await plates()).not.toContain("3/5");
 });
