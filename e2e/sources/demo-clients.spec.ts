@@ -80,3 +80,16 @@ test("a finger or the keyboard aims at any member or link", async ({ page }) => 
   await page.keyboard.press("Escape");
   await expect(stage.buttons.getByRole("button", { name: "Crash the leader" })).toBeVisible();
 });
+
+test("a request's sentence stays through a split and a reload", async ({ page }) => {
+  await stage.press("Split");
+  await expect(stage.raftglass.health).toContainText("Two leaders");
+  await stage.press("Write");
+  await expect(stage.sentence).toContainText("got no answer");
+  // A sentence that something has overtaken still stays for 5 s.
+  await page.waitForTimeout(6_000);
+  await expect(stage.sentence).toContainText("got no answer");
+  await page.reload();
+  await expect(stage.raftglass.health).toContainText("Two leaders");
+  await expect(stage.sentence).toContainText("got no answer");
+});

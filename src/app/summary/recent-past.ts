@@ -1,5 +1,5 @@
 /** All that the summary reads of the past, as data: the last election, and what else is news. */
-import type { Instant } from "../../core/base/index.ts";
+import { type Instant, groupBy } from "../../core/base/index.ts";
 import {
   type Incident,
   type LOSS_TEXTS,
@@ -126,12 +126,9 @@ export interface TurningPoints {
 export function turningPoints(session: Session | undefined): TurningPoints {
   const { incidents = [], leaderships = [] } = session ? sessionHistory(session) : {};
   // After a gap, such as a reload, a leader is seen anew in the term that it had already won.
-  const won = leaderships.filter(({ uuid, term }, i) => {
-    const before = leaderships[i - 1];
-    return term === undefined || before?.uuid !== uuid || before.term !== term;
-  });
+  const byWin = groupBy(leaderships, ({ uuid, term, begin }) => `${uuid} ${term ?? `at ${begin}`}`);
   return {
-    wins: won.map(({ begin }) => begin),
+    wins: [...byWin.values()].map(([first]) => first.begin),
     losses: leaderships.flatMap(({ end }) => end ?? []),
     members: incidents
       .filter(({ type }) => type === "absence" || type === "member-event")
