@@ -74,5 +74,6 @@ function placeOf(
     );
   };
   const boxes = clientBoxes(request, FONT, name);
-  return findClientPlace({ middle, radius, links, obstacles, isFree }, boxes, last);
+  const bounds = { left: MARGIN, top: MARGIN, right: width - MARGIN, bottom: height - MARGIN };
+  return findClientPlace({ middle, radius, bounds, links, obstacles, isFree }, boxes, last);
 }

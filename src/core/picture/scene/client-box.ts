@@ -3,7 +3,13 @@
  * told. An answer doesn't change its size.
  */
 import type { Size } from "../../base/index.ts";
-import { type TonedText, askedText, shortRequest, toldText } from "../../stream/clients/index.ts";
+import {
+  type TonedText,
+  askedText,
+  shortRequest,
+  toldText,
+  verbOf,
+} from "../../stream/clients/index.ts";
 import type { ClientRequest } from "../../stream/protocol/index.ts";
 import type { Plate } from "../arrows/index.ts";
 import { textWidth } from "../labels/index.ts";
@@ -24,19 +30,24 @@ const SMALLEST_FONT = 11;
 const LINE = 1.15;
 const PADDING = 0.6;
 const NARROWEST = 7.4;
-const WIDEST = { narrow: 11, wide: 18 };
+const WIDEST = { narrow: 11, wide: 18, brief: 11 };
 /** A key or a value is shortened to between so many letters. */
 const LETTERS = { most: 24, fewest: 3 };
 
-/** The box in the forms to try, best first. Each font size has a wide form and a narrow one. */
+/**
+ * The box in the forms to try, best first. The brief one leaves out key and value, to spare a smaller
+ * font. A serial number is never left out.
+ */
 export function clientBoxes(
   request: ClientRequest,
   largest: number,
   client = "client",
 ): readonly ClientBox[] {
   const sizes = [1, 0.8, 0.65].map((share) => Math.max(SMALLEST_FONT, Math.round(largest * share)));
+  const forms: (keyof typeof WIDEST)[] = ["wide", "narrow"];
+  if (request.serial === undefined) forms.push("brief");
   return [...new Set(sizes)].flatMap((size) =>
-    (["wide", "narrow"] as const).map((form) => clientBox(request, client, size, form)),
+    forms.map((form) => clientBox(request, client, size, form)),
   );
 }
 
@@ -46,8 +57,10 @@ function clientBox(
   size: number,
   form: keyof typeof WIDEST,
 ): ClientBox {
-  const linesOf = (each: ClientRequest): readonly string[] =>
-    form === "narrow" ? [`${client}:`, askedText(each)] : [`${client}: ${askedText(each)}`];
+  const linesOf = (each: ClientRequest): readonly string[] => {
+    if (form === "narrow") return [`${client}:`, askedText(each)];
+    return [`${client}: ${form === "brief" ? verbOf(each) : askedText(each)}`];
+  };
   const widthOf = (each: ClientRequest): number =>
     Math.max(...linesOf(each).map((line) => textWidth(line, size))) + size * PADDING;
   const question = shortened(request, (each) => widthOf(each) <= size * WIDEST[form]);
@@ -56,12 +69,12 @@ function clientBox(
   const answer = shortened(request, (each) => textWidth(toldText(each).text, size, true) <= room);
   const asked = linesOf(question);
   return {
-    text: `${linesOf(request).join(" ")}, ${toldText(request).text}`,
+    text: `${client}: ${askedText(request)}, ${toldText(request).text}`,
     asked,
     told: toldText(answer),
     size,
     width,
-    height: (size * (1.85 + asked.length * LINE)) | 1,
+    height: (size * ((asked.length + 1) * LINE + (form === "brief" ? 0.1 : PADDING))) | 1,
   };
 }
 
@@ -77,6 +90,7 @@ export function clientPlate(box: ClientBox, palette: Palette): Plate {
   const { text, asked, told, size, width, height } = box;
   const { ink, good, alarm, muted, surface } = palette;
   const color = { plain: ink, good, unsure: palette.text.leader, bad: alarm }[told.tone];
+  const baseline = (line: number): number => size * ((line - asked.length / 2) * LINE + 0.35);
   const paint = (pen: Pen): void => {
     const x = -width / 2;
     const y = -height / 2;
@@ -89,8 +103,8 @@ export function clientPlate(box: ClientBox, palette: Palette): Plate {
     );
     const look = { anchor: "middle", maxWidth: width - size * PADDING } as const;
     const faint = { ...look, size, color: muted };
-    for (const [i, line] of asked.entries()) pen.text(line, 0, y + size * (1.2 + i * LINE), faint);
-    pen.text(told.text, 0, -y - size * 0.55, { ...look, size, weight: 600, color });
+    for (const [i, line] of asked.entries()) pen.text(line, 0, baseline(i), faint);
+    pen.text(told.text, 0, baseline(asked.length), { ...look, size, weight: 600, color });
   };
   return { text, width, height, key: `${size} ${width} ${height} ${text}`, paint };
 }

@@ -1,5 +1,5 @@
 /** Finds a free place for a client's box, from which a straight arrow reaches its member. */
-import type { Point, Size } from "../../base/index.ts";
+import { type Point, type Size, clamp } from "../../base/index.ts";
 import { Board, type Curve, type Plate, boxAround, touches } from "../arrows/index.ts";
 import type { Box, Layout } from "../layout/index.ts";
 import { straightLink } from "./compose-links.ts";
@@ -15,6 +15,8 @@ interface ClientRoom<Form> {
   /** The middle of the member that is asked, and its radius. */
   readonly middle: Point;
   readonly radius: number;
+  /** A box that would stick out of these is tried at their edge. */
+  readonly bounds: Box;
   /** The box covers one of these only if it has to. */
   readonly links: readonly Curve[];
   /** The arrow crosses none of these. */
@@ -70,19 +72,21 @@ export function placeClient(
     ) === true;
   const isFree = (plate: Plate, at: Point): boolean =>
     !isAcross(boxAround(plate, at, GAP)) && board.isFree(plate, at, []);
-  return findClientPlace({ middle, radius, links, obstacles, isFree }, plates, last);
+  const view = { left: 0, top: 0, right: bounds.width, bottom: bounds.height };
+  return findClientPlace({ middle, radius, bounds: view, links, obstacles, isFree }, plates, last);
 }
 
 /** Places the first of `plates` that has room, at `last` if that is still free. */
 export function findClientPlace<Form extends Size>(
-  { middle, radius, links, obstacles, isFree }: ClientRoom<Form>,
+  { middle, radius, bounds, links, obstacles, isFree }: ClientRoom<Form>,
   plates: readonly Form[],
   last: Point | undefined,
 ): ClientPlace<Form> | undefined {
   const reach = radius + GAP;
   for (const avoided of [links, []]) {
     for (const plate of plates) {
-      for (const { x, y } of spots(plate, middle, reach, last)) {
+      for (const spot of spots(plate, middle, reach, last)) {
+        const { x, y } = movedInto(bounds, plate, spot);
         if (!isFree(plate, { x, y })) continue;
         const area = boxAround(plate, { x, y });
         if (avoided.some((link) => touches(link, area, CLEAR))) continue;
@@ -113,6 +117,17 @@ function* spots(
       };
     }
   }
+}
+
+function movedInto(
+  { left, top, right, bottom }: Box,
+  { width, height }: Size,
+  { x, y }: Point,
+): Point {
+  return {
+    x: clamp(x, Math.ceil(left + width / 2), Math.floor(right - width / 2)),
+    y: clamp(y, Math.ceil(top + height / 2), Math.floor(bottom - height / 2)),
+  };
 }
 
 /** Undefined if the box is too near to the member for an arrow, or too far from it. */

@@ -6,6 +6,7 @@ export {
   pairText,
   serialText,
   toldText,
+  verbOf,
 } from "./request-text.ts";
 export { type MemberRequest, canRetry, requestsOf, storedValueOf } from "./requests.ts";
 export { keptRequests } from "./kept-requests.ts";

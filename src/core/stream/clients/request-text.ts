@@ -19,13 +19,16 @@ export function pairText({ kind, key, value }: ClientRequest): string {
 
 export const serialText = (serial: number): string => `#${serial}`;
 
+export function verbOf({ kind, retryOf }: ClientRequest): string {
+  if (kind === "write") return retryOf === undefined ? "write" : "retry";
+  return kind === "read" ? "read" : "local read";
+}
+
 export function askedText(request: ClientRequest): string {
-  const { kind, key, retryOf, serial } = request;
-  if (kind === "write") {
-    const asked = `${retryOf === undefined ? "write" : "retry"} ${pairText(request)}`;
-    return serial === undefined ? asked : `${asked} ${serialText(serial)}`;
-  }
-  return `${kind === "read" ? "read" : "local read"} ${shown(key)}`;
+  const { kind, key, serial } = request;
+  if (kind !== "write") return `${verbOf(request)} ${shown(key)}`;
+  const asked = `${verbOf(request)} ${pairText(request)}`;
+  return serial === undefined ? asked : `${asked} ${serialText(serial)}`;
 }
 
 export function toldText(request: ClientRequest): TonedText {
