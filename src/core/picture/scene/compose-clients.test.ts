@@ -34,7 +34,7 @@ test("a request travels, is answered and leaves, with no frame in between", () =
     return [frame.scene.clients[0]?.text, frame.flights().length, frame.nextChangeAt];
   });
   expect(seen).toEqual([
-    ["client: write x = 7, waiting…", 1, 1_600],
+    ["client: write x = 7, waiting", 1, 1_600],
     ["client: write x = 7, ✓ saved", 1, 11_600],
     [undefined, 0, Infinity],
     ["client: write x = 7, ✓ saved", 0, 11_600],

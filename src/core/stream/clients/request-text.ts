@@ -33,7 +33,7 @@ export function askedText(request: ClientRequest): string {
 
 export function toldText(request: ClientRequest): TonedText {
   const { kind, answer } = request;
-  if (answer === undefined) return { text: "waiting…", tone: "plain" };
+  if (answer === undefined) return { text: "waiting", tone: "plain" };
   if (answer === "none") return { text: request.error ? "? error" : "? no answer", tone: "unsure" };
   if (answer === "refused") return { text: "✕ refused", tone: "bad" };
   if (kind === "write") return { text: "✓ saved", tone: "good" };
