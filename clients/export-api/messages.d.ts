@@ -235,7 +235,17 @@ export interface Origin {
   yearAssumed?: boolean;
   status?: ReportedHealth;
   reach?: readonly Reach[];
+  /** All links that are cut, from a source that cuts them itself. With this list, none is inferred. */
+  cuts?: readonly Cut[];
   witnesses?: Witnesses;
+}
+
+/** A link on which no message gets from one uuid to another. */
+export interface Cut {
+  from: string;
+  to: string;
+  /** When it was cut, by the same clock as `ts`. */
+  since?: number;
 }
 
 /** In a merged stream: the uuids that one exporter hears and misses. */

@@ -1,5 +1,5 @@
 /** What the stream says of cuts and of changes of members. No process runs. */
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { EtcdReporter } from "./cluster-reporter.ts";
 import { KnownEntries } from "./known-entries.ts";
 import { Member } from "./member.ts";
@@ -94,4 +94,22 @@ it("ignores the list of a leader whose successor has committed", () => {
   entries.addCommit(3, 8);
   list(members.slice(1));
   expect(reporter.state().nodes).toHaveLength(5);
+});
+
+it("lists its cuts, each with the date on which it was made", () => {
+  const { members, reporter } = watch();
+  const [a, b, c] = members as [Member, Member, Member];
+  expect(reporter.state().origin?.cuts).toEqual([]);
+  const now = vi.spyOn(Date, "now").mockReturnValue(1_000);
+  reporter.setCuts([[a, b]]);
+  now.mockReturnValue(2_000);
+  reporter.setCuts([
+    [a, b],
+    [a, c],
+  ]);
+  now.mockRestore();
+  expect(reporter.state().origin?.cuts).toEqual([
+    { from: a.uuid, to: b.uuid, since: 1_000 },
+    { from: a.uuid, to: c.uuid, since: 2_000 },
+  ]);
 });

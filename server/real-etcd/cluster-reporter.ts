@@ -5,6 +5,7 @@ import {
   type Message,
   type NodeReport,
   REAL_ETCD,
+  type ReportedCut,
   type StateMessage,
   roleText,
 } from "../../src/core/stream/protocol/index.ts";
@@ -56,7 +57,7 @@ export class EtcdReporter {
   /** The ids of members whose logs say that they were removed. etcd never reuses an id. */
   readonly #removed = new Set<string>();
   #survey: ClusterSurvey = { members: [], alarms: [] };
-  #cuts: ReadonlySet<string> = new Set();
+  #cuts: ReadonlyMap<string, ReportedCut> = new Map();
   #isUndecodable = false;
   /** Why each member exited by itself. A member's entry is deleted when it restarts. */
   readonly #failures = new Map<Member, string>();
@@ -98,7 +99,14 @@ export class EtcdReporter {
   }
 
   setCuts(cuts: readonly (readonly [from: Member, to: Member])[]): void {
-    this.#cuts = new Set(cuts.map(([from, to]) => linkKey(from.uuid, to.uuid)));
+    const since = Date.now();
+    this.#cuts = new Map(
+      cuts.map(([{ uuid: from }, { uuid: to }]) => {
+        const key = linkKey(from, to);
+        return [key, this.#cuts.get(key) ?? { from, to, since }];
+      }),
+    );
+    this.emit({ ...this.state(), nodes: [], partial: true });
     this.reportChanges();
   }
 
@@ -139,6 +147,7 @@ export class EtcdReporter {
       kind: REAL_ETCD,
       startedAt: this.#startedAt,
       version,
+      cuts: [...this.#cuts.values()],
       ...(warning !== undefined && { warning }),
       ...(doubt !== undefined && { doubt }),
       ...(this.#survey.alarms?.includes("quota") && { overQuota: true as const }),

@@ -70,6 +70,7 @@ const ORIGIN = {
   zoneAssumed: true,
   yearAssumed: true,
   reach: [{ from: "a", hears: ["a"], misses: ["b"] }],
+  cuts: [{ from: "a", to: "b", since: 1_764_060_000_000 }],
   witnesses: { own: ["a"], heard: ["a", "c"] },
   status: {
     state: "degraded",

@@ -23,6 +23,7 @@ export function demoReporting(world: World) {
     keepsAlive: true,
     omitsClients: true,
     repeatsLogs: true,
+    reportsCuts: true,
     reportsRequests: true,
     reportsTimers: true,
   };

@@ -1,6 +1,6 @@
 /** Serves a simulated cluster as an exporter: all viewers see the same world. */
 import type { IncomingMessage } from "node:http";
-import { type Result, START, ok } from "../../../src/core/base/index.ts";
+import { type Result, START, entryOf, ok } from "../../../src/core/base/index.ts";
 import { KeptPast } from "../../../src/core/stream/merge/index.ts";
 import {
   type Dialect,
@@ -88,7 +88,14 @@ export async function openSimulationExporter(
 
 interface SimulationMessageOptions extends Pick<
   ReporterOptions,
-  "plain" | "current" | "identify" | "version" | "repeatsLogs" | "reportsTimers" | "reportsRequests"
+  | "plain"
+  | "current"
+  | "identify"
+  | "version"
+  | "repeatsLogs"
+  | "reportsTimers"
+  | "reportsRequests"
+  | "reportsCuts"
 > {
   readonly dialect?: Dialect;
   /** Reports every node's state as `unknown`. */
@@ -116,6 +123,7 @@ export function createSimulationMessages(world: World, options: SimulationMessag
   const reporter = new ClusterReporter(forReporter);
   // The reporter treats this state as sent. That is fine, because each new viewer gets its own.
   const uuid = reporter.state(world).nodes[0]?.uuid;
+  const cutDates = new Map<number, number>();
   let sentAt: number | undefined;
   const written = (message: Message, { now, hosts }: World, wallMs: number): string => {
     const withRemark = (node: NodeReport): NodeReport => {
@@ -126,11 +134,8 @@ export function createSimulationMessages(world: World, options: SimulationMessag
     const remarked = remarkOn === undefined ? message : withNodes(message, withRemark);
     const specified = options.plain === true ? inSpecification(remarked) : remarked;
     const said = options.unknownStates === true ? withNodes(specified, unknownNode) : specified;
-    const timed = inRealTime(withStart(said, startedAt), {
-      now: inMilliseconds(now),
-      wallMs,
-      speed,
-    });
+    const time = { now: inMilliseconds(now), wallMs, speed };
+    const timed = inRealTime(withRealCutDates(withStart(said, startedAt), time, cutDates), time);
     onMessage?.(timed);
     return encode(timed, dialect);
   };
@@ -141,10 +146,7 @@ export function createSimulationMessages(world: World, options: SimulationMessag
     onFact,
     /** The first message for a new viewer. */
     initialState(world: World, wallMs: number) {
-      // Use a new reporter: the shared one would mark changes as sent that other viewers still
-      // need.
-      const { seq: _seq, ...state } = new ClusterReporter(forReporter).state(world);
-      return written(state, world, wallMs);
+      return written(reporter.greeting(world), world, wallMs);
     },
     /** The messages since the last call. `wallMs`: Unix time of the world's current moment. */
     takeNew(world: World, wallMs: number) {
@@ -173,10 +175,31 @@ interface RealTimeInstant {
   readonly speed: number;
 }
 
-/** Converts all times and durations to real time. */
-function inRealTime(message: Message, { now, wallMs, speed }: RealTimeInstant): Message {
+function unixTimeOf(worldMs: number, { now, wallMs, speed }: RealTimeInstant): number {
+  return wallMs - (now - worldMs) / speed;
+}
+
+/** `dates` keeps each converted date, because the clocks drift, and a new date means a new cut. */
+function withRealCutDates(
+  message: Message,
+  time: RealTimeInstant,
+  dates: Map<number, number>,
+): Message {
+  if (message.type !== "state" || message.origin?.cuts === undefined) return message;
+  if (message.origin.cuts.length === 0) dates.clear();
+  const cuts = message.origin.cuts.map(({ from, to, since = time.now }) => ({
+    from,
+    to,
+    since: entryOf(dates, since, () => unixTimeOf(since, time)),
+  }));
+  return { ...message, origin: { ...message.origin, cuts } };
+}
+
+/** Converts all other times and durations to real time. */
+function inRealTime(message: Message, time: RealTimeInstant): Message {
+  const { speed } = time;
   const { ts } = message;
-  const stamped = ts === undefined ? message : { ...message, ts: wallMs - (now - ts) / speed };
+  const stamped = ts === undefined ? message : { ...message, ts: unixTimeOf(ts, time) };
   if (stamped.type === "state") {
     return { ...stamped, nodes: stamped.nodes.map((node) => nodeInRealTime(node, speed)) };
   }

@@ -2,7 +2,6 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { START } from "../../core/base/index.ts";
 import type { DemoChoices, DemoCommand } from "../../core/stream/protocol/index.ts";
-import { noteCutLinks } from "../store/cut-history.ts";
 import type { AppState, DemoRemote } from "../store/index.ts";
 import { useAppStore, usePage, useSampled } from "../ui/page/index.ts";
 import { demoText } from "./demo.text.ts";
@@ -65,11 +64,6 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
   useEffect(() => {
     if (states !== undefined) send();
   }, [states, send]);
-  const journal = useAppStore(({ session }) => session?.journal);
-  useLayoutEffect(() => {
-    const { session } = store.getState();
-    if (session && journal && choices?.cutLinks) noteCutLinks(session, choices.cutLinks);
-  }, [store, journal, choices]);
   const isOnline = states !== undefined;
   useLayoutEffect(() => {
     store.getState().setDemo(isOnline && choices ? { ...choices, send, lastPress } : undefined);

@@ -4,6 +4,7 @@ import { type WonElection, replayWrite } from "../../core/history/write-replay/i
 import { requestsOf, serialMarksOf } from "../../core/stream/clients/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import type { Session } from "../store/index.ts";
+import { toldSplitAt } from "../store/replay-cuts.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { memberNames, sessionHistory } from "../ui/session-history.ts";
 
@@ -18,6 +19,7 @@ export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | u
     cluster,
     elections,
     nameOf,
+    splitAt: (then, at) => toldSplitAt(session, then, at),
     isSkipped: serialMarksOf(requestsOf(cluster), entry).isSkipped === true,
   });
 }

@@ -3,21 +3,20 @@
  * graph, the summary and saved images all show the same one.
  */
 import { type Instant, instant, memoizeWeak } from "../../core/base/index.ts";
-import type { ReplayStep } from "../../core/history/replay/index.ts";
+import type { NodePair } from "../../core/picture/layout/index.ts";
 import { type Cluster, hasSameStatus, isCutOff } from "../../core/stream/cluster/index.ts";
 import {
   type Split,
   canSplit,
+  cutNetworkOf,
   freshCutAt,
   splitAmong,
   splitAt,
-  splitDuring,
 } from "../../core/stream/splits/index.ts";
 import type { Problem } from "../../core/stream/protocol/index.ts";
-import type { EventLog } from "../../core/stream/event-log/index.ts";
 import type { AppState } from "./app-store.ts";
+import { cutsInSlowMotion } from "./replay-cuts.ts";
 import { type Session, problemsTime } from "./session.ts";
-import type { SlowMotion } from "./slices/playback.ts";
 
 /** While time runs, the event log is searched for a split at most this often. */
 const READ_MS = 500;
@@ -36,34 +35,23 @@ const createCache = (): { last?: SplitReading } => ({});
 const cacheOf = ({ attachments, eventLog }: Session) =>
   attachments.forPart(eventLog).getOrCreate(createCache);
 
-const splitOfStep = memoizeWeak(({ cluster, at }: ReplayStep, eventLog: EventLog) =>
-  splitDuring(eventLog, cluster, at),
-);
-
-/**
- * Finds the split to show in slow motion. All steps of an election show the split at its end. A
- * step of a write also looks at later steps, because a split may become evident only after it
- * began.
- */
-function splitOfReplay({ replay: { type, steps }, step }: SlowMotion, eventLog: EventLog) {
-  const rest = steps.slice(type === "write" ? step : -1);
-  return rest
-    .map((each) => splitOfStep(each, eventLog))
-    .find((split) => split !== undefined && split.since <= (rest[0]?.at ?? 0));
-}
-
 /** Returns the split at the instant in view, if any. It is the same object until it changes. */
 export function splitInView(state: AppState): Split | undefined {
   const { session, cluster, slowMotion } = state;
   if (session === undefined || !canSplit(cluster)) return undefined;
-  if (slowMotion !== undefined) return splitOfReplay(slowMotion, session.fullEventLog);
+  if (slowMotion !== undefined) return cutsInSlowMotion(slowMotion, session)?.split;
   const { eventLog } = session;
   // If the source has gone quiet, judge at its last event: silence says nothing about a split.
   const at = state.greyed || state.isLastKnown ? eventLog.lastAt : session.playheadTime();
   const cache = cacheOf(session);
   const { last } = cache;
   const problems = session.problems?.lastingAt(problemsTime(state));
-  if (last && last.problems === problems && hasSameStatuses(last.cluster, cluster)) {
+  if (
+    last &&
+    last.problems === problems &&
+    last.cluster.cuts === cluster.cuts &&
+    hasSameStatuses(last.cluster, cluster)
+  ) {
     const isRecent = session.isPaused?.() !== true && at > last.at && at < last.at + READ_MS;
     if (isRecent || (at === last.at && eventLog.next === last.next)) return last.split;
   }
@@ -83,6 +71,24 @@ export function drawnSplit(state: AppState): Split | undefined {
   const split = splitInView(state);
   if (session === undefined || slowMotion !== undefined || !canSplit(cluster)) return split;
   return cacheOf(session).last?.drawn;
+}
+
+const singleCutsOf = memoizeWeak((_cuts: object, cluster: Cluster): readonly NodePair[] => {
+  const pairs = cutNetworkOf(cluster).single.map(({ from, to }): NodePair =>
+    from < to ? [from, to] : [to, from],
+  );
+  return [...new Map(pairs.map((pair) => [JSON.stringify(pair), pair])).values()];
+});
+
+/** The single links that the source reports as cut. It is the same list until the cuts change. */
+export function drawnCutLinks({
+  session,
+  cluster,
+  slowMotion,
+}: AppState): readonly NodePair[] | undefined {
+  if (session === undefined || !canSplit(cluster)) return undefined;
+  if (slowMotion !== undefined) return cutsInSlowMotion(slowMotion, session)?.links;
+  return cluster.cuts && singleCutsOf(cluster.cuts, cluster);
 }
 
 function keptIfSame(before: Split | undefined, now: Split | undefined): Split | undefined {

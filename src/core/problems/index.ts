@@ -6,7 +6,7 @@ export { KINDS, type ProblemKind } from "./kinds.ts";
 export { inAnswerOrder, problemOf } from "./problems.ts";
 export { type StreamFinding, type StreamKind, streamProblemOf } from "./stream-kinds.ts";
 export { type ProblemFinding, THIS_MEMBER, addLogText } from "./word-problem.ts";
-export { separatesMore, sidesOf } from "./sides.ts";
+export { separatesMore } from "./sides.ts";
 export { safeStep } from "./safe-step.ts";
 export { type Basis, type When, changeBetween, changeBy } from "./when.ts";
 export { memberState, problemsByMember } from "./member-state.ts";

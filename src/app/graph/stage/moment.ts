@@ -3,10 +3,9 @@ import { START } from "../../../core/base/index.ts";
 import type { Layout } from "../../../core/picture/layout/index.ts";
 import type { PictureInput } from "../../../core/picture/scene/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
-import { cutLinksAt } from "../../store/cut-history.ts";
 import type { AppState } from "../../store/index.ts";
 import { reportsInView } from "../../store/reports-in-view.ts";
-import { drawnSplit } from "../../store/split-in-view.ts";
+import { drawnCutLinks, drawnSplit } from "../../store/split-in-view.ts";
 import { votesInView } from "../../store/votes-in-view.ts";
 
 type Moment = Pick<
@@ -18,14 +17,14 @@ function momentOf(state: AppState): Moment {
   const { session, slowMotion, cluster, greyed, isLastKnown } = state;
   const at = session?.playheadTime() ?? START;
   const step = slowMotion?.replay.steps[slowMotion.step];
-  const cutLinks =
-    state.time === undefined ? state.demo?.cutLinks : session && cutLinksAt(session, at);
+  const cutLinks = drawnCutLinks(state);
   return step === undefined
     ? { at, cluster, votes: votesInView(state), cutLinks, greyed, isLastKnown }
     : {
         at,
         cluster: step.cluster,
         step,
+        cutLinks,
         stepReports: reportsInView(state),
         greyed: false,
         isLastKnown: false,

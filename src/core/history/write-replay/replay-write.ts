@@ -37,6 +37,7 @@ import type {
   MemberStep,
   WriteFacts,
 } from "../../stream/replicated-log/index.ts";
+import type { Split } from "../../stream/splits/index.ts";
 import type { NameOfUuid } from "../incidents/index.ts";
 import { LATE_REPORT_MS, type ReplayStep, type WriteReplay } from "../replay/index.ts";
 import { type WonElection, withElections } from "./write-elections.ts";
@@ -55,6 +56,7 @@ interface WriteSource {
   readonly nameOf: NameOfUuid;
   /** The source says that the entry is a retry, which the members recognised. */
   readonly isSkipped?: boolean;
+  readonly splitAt?: (cluster: Cluster, at: Instant) => Split | undefined;
 }
 
 /** Makes the replay of one entry. Returns undefined if nothing is known of the entry. */
@@ -71,7 +73,9 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
   const isStamped = drafts.every(({ moment }) => moment.ts !== undefined);
   const timeOf = ({ at, ts = at }: LogMoment): number => (isStamped ? ts : at);
   const state = new WriteState(facts);
-  const wording = new WriteWording(state, nameOf, source.isSkipped);
+  const { appended } = facts;
+  const split = appended && source.splitAt?.(clusterAt(appended.at), appended.at);
+  const wording = new WriteWording(state, nameOf, source.isSkipped, split);
   let until = start;
   const steps = drafts.map((draft): ReplayStep => {
     const { phase, acts, isUnnumbered = false } = draft;

@@ -68,7 +68,7 @@ function untilApplied(facts: WriteFacts, committed: LogMoment, isOwnTerm: boolea
         phase: "committed",
         moment: majority,
         acts: deciding,
-        pending: unanswered(sent, early),
+        pending: unanswered(sent, early, majority),
         isCounted,
       }
     : { phase: "committed", moment: committed, acts: [] };
@@ -91,7 +91,12 @@ function untilOverwritten(facts: WriteFacts): WriteDraft[] {
   const isPrompt = first && first.moment.at - (sent.at(-1)?.at ?? 0) <= PAUSE_MS;
   const spread = first
     ? [
-        { ...first, pending: isPrompt ? unanswered(sent, first.acts) : [] },
+        {
+          ...first,
+          pending: isPrompt
+            ? unanswered(sent, first.acts, latest(first.moment, ...first.acts))
+            : [],
+        },
         ...later.map(unnumbered),
       ]
     : sendStep(sent);
@@ -177,8 +182,16 @@ export function copiesOf(facts: WriteFacts): readonly MemberStep[] {
   return facts.stored.filter((copy) => copy.member !== facts.leader && !initial.includes(copy));
 }
 
-function unanswered(calls: readonly LogCall[], copies: readonly MemberStep[]): readonly LogCall[] {
-  return calls.filter((call) => !copies.some(({ member }) => member === call.member));
+/** The calls that had been made by `now`, and have led to none of these copies. */
+function unanswered(
+  calls: readonly LogCall[],
+  copies: readonly MemberStep[],
+  now: LogMoment,
+): readonly LogCall[] {
+  return calls.filter(
+    (call) =>
+      call.at <= now.at + LATE_REPORT_MS && !copies.some(({ member }) => member === call.member),
+  );
 }
 
 /** Splits moments into groups wherever more than `PAUSE_MS` lies between two of them. */

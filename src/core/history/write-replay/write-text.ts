@@ -14,10 +14,11 @@ import {
   share,
   whyEarlierTermWaits,
 } from "../../stream/replicated-log/index.ts";
+import type { Split } from "../../stream/splits/index.ts";
 import type { NameOfUuid } from "../incidents/index.ts";
 import type { WriteView } from "../replay/index.ts";
 import type { WriteState } from "./write-state.ts";
-import type { WriteDraft } from "./write-steps.ts";
+import { PAUSE_MS, type WriteDraft } from "./write-steps.ts";
 
 interface StepWords extends Sentence {
   readonly label: string;
@@ -56,8 +57,14 @@ export class WriteWording implements Record<
   readonly #nameOf: NameOfUuid;
   readonly #leader: string;
   readonly #isSkipped: boolean;
+  /** "cut off" or "probably cut off", if the leader appended the entry on a minority's side. */
+  readonly #cutOff: string | undefined;
 
-  constructor(state: WriteState, nameOf: NameOfUuid, isSkipped = false) {
+  /** `split` is the one in which the entry was appended. */
+  constructor(state: WriteState, nameOf: NameOfUuid, isSkipped = false, split?: Split) {
+    const side = split?.sides.find(({ members }) => members.includes(state.facts.leader ?? ""));
+    const cutOff = split?.isInferred ? "probably cut off" : "cut off";
+    this.#cutOff = side?.standing === "minority" ? cutOff : undefined;
     this.#isSkipped = isSkipped;
     this.#state = state;
     this.#facts = state.facts;
@@ -84,9 +91,10 @@ export class WriteWording implements Record<
     const name = isQuoted ? quoted(label) : KIND_WORDS.get(kind);
     const what = request ? "it" : name;
     const why = isOpeningNoOp(this.#state.logs, this.#facts) ? `${WHY_NO_OP} ` : "";
+    const cut = this.#cutOff ? ` ${this.#leader} is ${this.#cutOff}.` : "";
     return plain(
       `${this.#leader} appends ${what ? `${what} as ` : ""}entry ${index}`,
-      `${why}It is not committed yet.`,
+      `${why}It is not committed yet.${cut}`,
       this.#needed(),
     );
   }
@@ -97,9 +105,14 @@ export class WriteWording implements Record<
     const lost = acts.filter(({ call }) => call?.isDropped);
     const isAllLost = lost.length > 1 && lost.length === acts.length;
     const missed = isAllLost ? "any of them" : this.#names({ acts: lost });
+    const isLate = draft.moment.at - (this.#facts.appended?.at ?? Infinity) > PAUSE_MS;
+    const unseen =
+      this.#cutOff && isLate
+        ? `Any tries while ${this.#leader} was ${this.#cutOff} went unseen.`
+        : "";
     return plain(
       `${sender} sends ${sender === this.#leader ? "its" : "the"} entry to ${this.#areAllFollowers(draft) ? "the followers" : this.#names(draft)}`,
-      lost.length > 0 ? `It doesn't get through to ${missed}.` : "",
+      lost.length > 0 ? `It doesn't get through to ${missed}.` : unseen,
       this.#needed(),
     );
   }

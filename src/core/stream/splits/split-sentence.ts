@@ -1,6 +1,7 @@
 /** Writes the sentence that says who is cut off from whom. */
 import { compareNames, listOf, plural } from "../../base/index.ts";
 import { type Cluster, majorityOf, nameOf } from "../cluster/index.ts";
+import { isLinkCut } from "./cut-network.ts";
 import { commitText } from "./split-text.ts";
 import type { Split } from "./split.ts";
 
@@ -14,7 +15,8 @@ export function splitSentence(
   };
 }
 
-function whoIsApart({ sides, evidence, isInferred }: Split, { nodes, counts }: Cluster): string {
+function whoIsApart({ sides, evidence, isInferred }: Split, cluster: Cluster): string {
+  const { nodes, counts } = cluster;
   const namesOf = (uuids: readonly string[]): string => {
     const names = uuids
       .flatMap((id) => nodes.get(id) ?? [])
@@ -39,7 +41,7 @@ function whoIsApart({ sides, evidence, isInferred }: Split, { nodes, counts }: C
   for (const { members, standing } of isPartial ? [] : smaller) {
     const leader = members.find((uuid) => nodes.get(uuid)?.role === "leader");
     if (leader === undefined || standing !== "minority" || evidence === "reported") continue;
-    const others = members.filter((uuid) => uuid !== leader);
+    const others = members.filter((uuid) => uuid !== leader && !isLinkCut(cluster, leader, uuid));
     const reached = others.length === 0 ? "nobody" : `only ${namesOf(others)}`;
     return `${namesOf([leader])} reaches ${reached}, and a majority takes ${majorityOf(counts)}`;
   }

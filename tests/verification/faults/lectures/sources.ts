@@ -40,7 +40,7 @@ export function demoReporter(): ClusterReporter {
     uuid: nameOf(id),
     addr: `${nameOf(id)}.example:7000`,
   });
-  return new ClusterReporter({ identify, startedAt: EPOCH, repeatsLogs: true });
+  return new ClusterReporter({ identify, startedAt: EPOCH, repeatsLogs: true, reportsCuts: true });
 }
 
 function createDemo(): Source {

@@ -5,7 +5,7 @@ import { lastBy } from "../history/fact-index.ts";
 import { lostPeers, isAnswer, lastEnd, overlapping } from "../history/links.ts";
 import type { HowDown, TimedSign, Period, FailedLink } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
-import { sidesOf } from "../../../../core/problems/index.ts";
+import { sidesOf } from "../../../../core/stream/splits/index.ts";
 import type { Sides } from "../../../../core/stream/protocol/index.ts";
 
 /** A period in which a member was down, or was blamed for a failing link. */

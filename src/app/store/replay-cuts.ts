@@ -1,0 +1,80 @@
+/** Finds the cuts that a step of slow motion draws: those that the cards tell of the step's time. */
+import { type Instant, memoizeWeak } from "../../core/base/index.ts";
+import type { Replay, ReplayStep } from "../../core/history/replay/index.ts";
+import type { NodePair } from "../../core/picture/layout/index.ts";
+import type { Cluster } from "../../core/stream/cluster/index.ts";
+import type { EventLog } from "../../core/stream/event-log/index.ts";
+import { type Split, splitAmong, splitDuring } from "../../core/stream/splits/index.ts";
+import { sessionProblems } from "./problems.ts";
+import type { Session } from "./session.ts";
+import type { SlowMotion } from "./slices/playback.ts";
+
+interface StepCuts {
+  readonly split: Split | undefined;
+  /** The single links that the source had reported as cut. */
+  readonly links: readonly NodePair[];
+}
+
+function lastsAt(at: Instant): (span: { from: number; until?: number | undefined }) => boolean {
+  return ({ from, until = Infinity }) => from <= at && at < until;
+}
+
+/** The split that the cards tell of an instant. `cluster` has the members as they were then. */
+export function toldSplitAt(session: Session, cluster: Cluster, at: Instant): Split | undefined {
+  const { list = [], staged = [] } = sessionProblems(session) ?? {};
+  return splitAmong([...list, ...staged].filter(lastsAt(at)), cluster);
+}
+
+const splitInMessages = memoizeWeak(({ cluster, at }: ReplayStep, eventLog: EventLog) =>
+  splitDuring(eventLog, cluster, at),
+);
+
+/** A split may become evident only after it began, so this looks at later steps too. */
+function inferredSplit(
+  { type, steps }: Replay,
+  step: ReplayStep,
+  at: Instant,
+  eventLog: EventLog,
+): Split | undefined {
+  return steps
+    .slice(type === "write" ? steps.indexOf(step) : -1)
+    .map((each) => splitInMessages(each, eventLog))
+    .find((split) => split !== undefined && split.since <= at);
+}
+
+/** Whether the step shows that a message got from one of these groups of members to another. */
+function isCrossed(groups: readonly (readonly string[])[], step: ReplayStep): boolean {
+  const groupOf = (uuid: string): number => groups.findIndex((group) => group.includes(uuid));
+  // Many sources report a request whether or not it arrives.
+  const reportsLosses = step.cluster.origin?.cuts !== undefined;
+  const hasEffect = step.write !== undefined && step.write.phase !== "sent";
+  return step.messages.some(({ source, target, isLost, isReply }) => {
+    const ends = [groupOf(source), groupOf(target)];
+    const hasArrived = !isLost && (isReply || reportsLosses || hasEffect);
+    return hasArrived && !ends.includes(-1) && ends[0] !== ends[1];
+  });
+}
+
+const cutsOfStep = memoizeWeak(
+  (step: ReplayStep, { replay, session }: { replay: Replay; session: Session }): StepCuts => {
+    const { at } = step.parts?.at(-1) ?? step;
+    const isReported = step.cluster.origin?.cuts !== undefined;
+    const inferred = isReported ? undefined : inferredSplit(replay, step, at, session.fullEventLog);
+    const split = inferred ?? toldSplitAt(session, step.cluster, at);
+    const sides = split?.sides.map(({ members }) => members) ?? [];
+    const links = (session.findings?.detectors.reportedCuts.findings ?? [])
+      .filter(lastsAt(at))
+      .flatMap((finding) => finding.links ?? [])
+      .filter(({ from, to }) => !isCrossed([[from], [to]], step))
+      .map(({ from, to }): NodePair => [from, to]);
+    return { split: isCrossed(sides, step) ? undefined : split, links };
+  },
+);
+
+export function cutsInSlowMotion(
+  { replay, step }: Pick<SlowMotion, "replay" | "step">,
+  session: Session,
+): StepCuts | undefined {
+  const shown = replay.steps[step];
+  return shown && cutsOfStep(shown, { replay, session });
+}

@@ -1,0 +1,117 @@
+/** The page believes the cuts that a demo lists, with their dates, and infers no others. */
+import { expect, test } from "vitest";
+import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
+import { shownIn } from "../../tests/support/app/exporter-runs.ts";
+import { fakePage } from "../../tests/support/app/fake-session.ts";
+import { drawnCutLinks, splitInView } from "../app/store/split-in-view.ts";
+import { instant } from "../core/base/index.ts";
+import {
+  type Message,
+  REAL_ETCD,
+  type ReportedCut,
+  encode,
+  readOrigin,
+} from "../core/stream/protocol/index.ts";
+import { commitText } from "../core/stream/splits/index.ts";
+
+const EPOCH = 1_800_000_000_000;
+
+/** Cuts all links between two groups of members, each of which is one letter. */
+function between(some: string, others: string, at: number): readonly ReportedCut[] {
+  const since = EPOCH + at;
+  return some.split("").flatMap((from) =>
+    others.split("").flatMap((to) => [
+      { from, to, since },
+      { from: to, to: from, since },
+    ]),
+  );
+}
+
+function watch() {
+  const page = fakePage();
+  const send = (at: number, message: Message): void => {
+    page.inbox.onFrame({ at: instant(at), wire: encode(message) });
+    page.advance(at);
+  };
+  const report = (
+    at: number,
+    cuts: readonly ReportedCut[],
+    states: Record<string, string> = {},
+  ): void => {
+    const nodes = "abcde"
+      .split("")
+      .map((uuid) => ({ uuid, state: states[uuid] ?? (uuid === "a" ? "leader" : "follower") }));
+    send(at, { type: "state", nodes, origin: { kind: REAL_ETCD, cuts }, ts: EPOCH + at });
+  };
+  const split = () => splitInView(page.store.getState());
+  const findings = () => page.inbox.findings.detectors.reportedCuts.findings;
+  page.inbox.onStatus({ type: "open", at: instant(0) });
+  return { page, send, report, split, findings };
+}
+
+test("one cut link is no split, even if a member is called cut off", () => {
+  const { page, report, split, findings } = watch();
+  for (let at = 0; at < 10_000; at += 500) {
+    report(at, between("a", "b", 0), { b: "candidate|isolated" });
+    expect(split()).toBeUndefined();
+  }
+  expect(drawnCutLinks(page.store.getState())).toEqual([["a", "b"]]);
+  report(10_000, []);
+  expect(findings()).toMatchObject([{ links: [{ from: "a", to: "b" }], from: 0, until: 10_000 }]);
+});
+
+test("a split keeps its date when a member restarts, and over a new connection", () => {
+  const { page, report, split, findings } = watch();
+  const cuts = between("e", "abcd", 1_000);
+  report(0, []);
+  report(1_000, cuts);
+  report(2_000, cuts, { e: "inactive" });
+  report(3_000, cuts);
+  page.advance(3_500, "lost");
+  page.inbox.onStatus({ type: "open", at: instant(8_000) });
+  report(8_000, cuts);
+  expect(split()).toMatchObject({ since: 1_000, beganUnseen: false });
+  report(9_000, []);
+  expect(findings()).toMatchObject([{ members: ["e"], from: 1_000, until: 9_000 }]);
+});
+
+test("a viewer who begins with a snapshot learns the date from the next report", () => {
+  const { send, split } = watch();
+  const nodes = ["a", "b"].map((uuid) => ({ uuid, state: "follower" }));
+  send(0, { type: "state", nodes, origin: { cuts: between("a", "b", -20_000) } });
+  expect(split()).toMatchObject({ since: 0, beganUnseen: true });
+  send(100, { type: "nodechange", action: "update", node: { uuid: "a" }, ts: EPOCH + 100 });
+  expect(split()).toMatchObject({ since: -20_000, beganUnseen: false });
+});
+
+test("a leader whose link within the majority's side is cut can't commit", () => {
+  const { page, report, split, findings } = watch();
+  const said = (): string => commitText(split()!, page.store.getState().cluster);
+  const cuts = between("ab", "cde", 0);
+  report(0, cuts, { c: "leader" });
+  expect(said()).toBe("Only c can commit.");
+  report(1_000, [...cuts, ...between("c", "d", 1_000)], { c: "leader" });
+  expect(said()).toBe("a can't commit.");
+  expect(shownIn(page).header).not.toMatch(/only c/i);
+  expect(findings().filter(({ sides }) => sides)).toHaveLength(1);
+});
+
+test("malformed cuts are left out, and a list that is too long is ignored", () => {
+  const cut = { from: "a", to: "b" };
+  const cuts = [null, { from: "a" }, { from: "a", to: "a" }, { ...cut, since: "now" }];
+  expect(readOrigin({ cuts })).toEqual({ cuts: [cut] });
+  expect(readOrigin({ cuts: Array.from({ length: 5_000 }, () => cut) })).toBeUndefined();
+});
+
+test("the simulated demo's split is shown exactly while it lasts", { tags: "long" }, () => {
+  const { app, environment, world } = watchDemo(5, 1);
+  const dates = new Set<number>();
+  for (let ms = 0; ms < 65_000; ms += 500) {
+    environment.pass(500);
+    const state = app.store.getState();
+    const split = splitInView({ ...state, cluster: state.session!.journal.observer.cluster });
+    expect(split !== undefined).toBe(world().network.groups.length > 0);
+    if (split) dates.add(split.since);
+  }
+  expect(dates.size).toBe(1);
+});
