@@ -111,7 +111,7 @@ const CHECKS = {
     what: "every claim of cards, band, history and slow motion, in random lectures",
     run: `${RUN_TS_LARGE_HEAP} tests/verification/faults/run.ts --lectures`,
     share: "--seed 1 --runs 30 --compare",
-    whole: "--seed 1 --runs 200",
+    whole: "",
     isVirtual: true,
   },
   "own-raft": {

@@ -70,7 +70,7 @@ export class SimulatedCluster {
   }
 
   machineOf(id: NodeId): string | undefined {
-    return [...this.hosts].find(([, host]) => host === id)?.[0];
+    return MEMBERS.find((machine) => this.hosts.get(machine) === id);
   }
 
   hostOn(machine: string): Host | undefined {

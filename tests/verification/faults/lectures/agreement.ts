@@ -9,9 +9,9 @@ import { claimText, isSpell } from "./claims.ts";
 import { type Card, type ViewedPage, isLossLate } from "./surfaces.ts";
 
 /** Members report by themselves, so two records of one event may be this far apart. */
-const REPORTS_MS = 1_000;
+export const REPORTS_MS = 1_000;
 
-const nameOf = ({ winner, to }: Election): string =>
+export const electionName = ({ winner, to }: Election): string =>
   `election of ${winner} at ${(to! / 1_000).toFixed(1)}`;
 
 function wonIn(cards: readonly Card[]): readonly Election[] {
@@ -36,12 +36,12 @@ export function* disorders(
     const earliest = (lossTime(election) ?? -Infinity) - REPORTS_MS;
     const { incident } = election;
     if (incident.type === "leaderless" && incident.candidacies.some(({ at }) => at < earliest))
-      yield `card: a candidate before the cause, ${nameOf(election)}`;
+      yield `card: a candidate before the cause, ${electionName(election)}`;
     const { folded = [] } = page.replayOf(election) ?? {};
     if (folded.some(({ at }, index) => at < (folded[index - 1]?.at ?? at) - REPORTS_MS))
-      yield `replay: steps run backwards, ${nameOf(election)}`;
+      yield `replay: steps run backwards, ${electionName(election)}`;
     if (page.replayOf(election)?.steps.some(({ at }) => at < earliest))
-      yield `replay: a step before the cause, ${nameOf(election)}`;
+      yield `replay: a step before the cause, ${electionName(election)}`;
   }
 }
 
@@ -66,7 +66,7 @@ export function* differences(
         (each) => each.winner === report.nameOf(winner!) && each.at >= earliest && each.at <= to!,
       )
     )
-      yield `history lacks the ${nameOf(election)}`;
+      yield `history lacks the ${electionName(election)}`;
   }
   if (listed.length > watched.length)
     yield `history has ${listed.length} elections, and the cards ${watched.length}`;
@@ -88,12 +88,12 @@ function* replayDifferences(
 ): Generator<string, void, void> {
   const { incident, leadership } = election;
   if (replay === undefined) {
-    yield `no replay of the ${nameOf(election)}`;
+    yield `no replay of the ${electionName(election)}`;
     return;
   }
   const begin = replay.folded[0]!.at;
   if (Math.abs(begin - (lossTime(election) ?? begin)) > REPORTS_MS)
-    yield `replay begins at ${(begin / 1_000).toFixed(1)}, ${nameOf(election)}`;
+    yield `replay begins at ${(begin / 1_000).toFixed(1)}, ${electionName(election)}`;
   if (incident.type !== "leaderless" || leadership?.term === undefined) return;
   const stood = replay.steps.flatMap(({ changes, cluster }) =>
     changes.flatMap(({ node, status }) =>
@@ -110,7 +110,7 @@ function* replayDifferences(
   ).size;
   // The card's number is a lower bound.
   if (incident.rounds > rounds)
-    yield `replay has ${rounds} rounds, and the card ${incident.rounds}, ${nameOf(election)}`;
+    yield `replay has ${rounds} rounds, and the card ${incident.rounds}, ${electionName(election)}`;
 }
 
 function* bandDifferences(cards: readonly Card[]): Generator<string, void, void> {

@@ -27,6 +27,8 @@ export interface Spell {
   readonly mayBeginEarlier: boolean;
   readonly mayEndEarlier: boolean;
   readonly mayEndLater: boolean;
+  /** Whether the member is called "the leader" at its beginning. */
+  readonly isOfLeader?: boolean | undefined;
 }
 
 /** Something that happened at one time, or before it if that is only a bound. */
@@ -36,6 +38,10 @@ export interface Happening {
   readonly from: number;
   readonly mayBeginEarlier?: boolean | undefined;
   readonly lost?: LeaderLoss;
+  /** Whether the member that is lost is called "the leader". */
+  readonly isOfLeader?: boolean;
+  /** The term that the member won, or stepped down for. */
+  readonly term?: number | undefined;
   /** When the election that followed this loss was won. */
   readonly replacedAt?: number | undefined;
   /** The fewest rounds that the election took, when it began at the earliest, and when it was seen to. */
@@ -58,6 +64,7 @@ export function claimsOfFinding(finding: StreamFinding): readonly Claim[] {
       members,
       other: others?.[0],
       sides,
+      isOfLeader: finding.wasLeader,
       from,
       until,
       mayBeginEarlier: (began?.earliest ?? from) < from,
@@ -93,7 +100,17 @@ export function claimsOfIncident(incident: Incident): readonly Claim[] {
     const away: Claim = { ...span, type, members: [uuid] };
     const lost = { uuid, how: "stepped down" } as const;
     return followed && incident.how === "frozen"
-      ? [away, { type: "lost", members: [uuid], lost, from: followed.at, mayBeginEarlier: true }]
+      ? [
+          away,
+          {
+            type: "lost",
+            members: [uuid],
+            lost,
+            term: followed.term,
+            from: followed.at,
+            mayBeginEarlier: true,
+          },
+        ]
       : [away];
   }
   if (incident.type === "leaderless") {
@@ -124,7 +141,8 @@ export function claimText(claim: Claim): string {
   const begin = `${seconds(claim.from)}${claim.mayBeginEarlier ? " or earlier" : ""}`;
   if (!isSpell(claim)) {
     const detail = claim.lost?.how ?? (claim.rounds && `${claim.rounds.count} rounds`) ?? "";
-    return `${claim.type} ${claim.members[0]} ${detail} at ${begin}`;
+    const term = claim.term === undefined ? "" : ` (term ${claim.term})`;
+    return `${claim.type} ${claim.members[0]}${term} ${detail} at ${begin}`;
   }
   const { type, members, other, sides, until, mayEndEarlier, mayEndLater } = claim;
   const bound = `${mayEndEarlier ? " or earlier" : ""}${mayEndLater ? " or later" : ""}`;

@@ -10,8 +10,8 @@ import {
   writeScore,
 } from "./committed-score.ts";
 
-const FLAWED: Tally = { staged: 10, told: 8, wrong: 2 };
-const FLAWLESS: Tally = { staged: 10, told: 10 };
+const FLAWED: Tally = { staged: 10, told: 8, splits: 5, splitsTold: 4, wrong: 2 };
+const FLAWLESS: Tally = { staged: 10, told: 10, splits: 5, splitsTold: 4 };
 const COMMITTED = { 1: FLAWED, 2: FLAWLESS };
 
 it.each<[Partial<Tally>, Comparison["verdict"]]>([
@@ -21,6 +21,7 @@ it.each<[Partial<Tally>, Comparison["verdict"]]>([
   [{ wrong: 0, mistimed: 1 }, "worse"],
   [{ wrong: 0, told: 7 }, "worse"],
   [{ wrong: 3, told: 10 }, "worse"],
+  [{ splitsTold: 3 }, "worse"],
   [{ staged: 11 }, "worse"],
   [{ wrong: 1 }, "better"],
   [{ told: 9 }, "better"],
@@ -45,7 +46,9 @@ it("compares the totals of the seeds that were played", () => {
 it("counts the mistakes by kind", () => {
   const wrong = { kind: "wrong", viewer: "first", text: "" } as const;
   const mistakes = [wrong, { ...wrong, kind: "untold" }, wrong] as const;
-  expect(tallyOf({ coverage: FLAWLESS, mistakes })).toEqual({ ...FLAWLESS, wrong: 2, untold: 1 });
+  const coverage = { staged: 10, told: 10 };
+  const splits = { watched: 5, told: 4 };
+  expect(tallyOf({ coverage, splits, mistakes })).toEqual({ ...FLAWLESS, wrong: 2, untold: 1 });
 });
 
 it("rewrites only the seeds that were played", async () => {

@@ -3,8 +3,11 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { sumOf } from "../../../../src/core/base/index.ts";
 import { type LectureScore, MISTAKES, type Mistake } from "./score.ts";
 
-/** One lecture's faults, how many of them are told, and its mistakes of each kind that occurs. */
-export type Tally = LectureScore["coverage"] & Partial<Record<Mistake["kind"], number>>;
+/** One lecture's faults and splits, how many of them are told, and its mistakes by kind. */
+export type Tally = LectureScore["coverage"] & {
+  readonly splits: number;
+  readonly splitsTold: number;
+} & Partial<Record<Mistake["kind"], number>>;
 export type TalliesBySeed = Readonly<Record<string, Tally>>;
 
 export interface Comparison {
@@ -28,13 +31,19 @@ const FIGURES: readonly Figure[] = [
     of: (tallies) => sumOf(tallies.map((tally) => tally[kind] ?? 0)),
   })),
   { name: "% of faults told", isMoreBetter: true, of: percentTold },
+  {
+    name: "splits told",
+    isMoreBetter: true,
+    of: (tallies) => sumOf(tallies.map(({ splitsTold }) => splitsTold)),
+  },
 ];
 
 export function tallyOf({
   coverage,
+  splits,
   mistakes,
-}: Pick<LectureScore, "coverage" | "mistakes">): Tally {
-  const tally: Tally = { ...coverage };
+}: Pick<LectureScore, "coverage" | "splits" | "mistakes">): Tally {
+  const tally: Tally = { ...coverage, splits: splits.watched, splitsTold: splits.told };
   for (const { kind } of mistakes) tally[kind] = (tally[kind] ?? 0) + 1;
   return tally;
 }

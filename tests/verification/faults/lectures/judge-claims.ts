@@ -21,12 +21,16 @@ export interface Hearing {
   readonly watchedAt: (at: number) => string | undefined;
 }
 
-/** `wrong`: it was never so. `mistimed`: it was so, but at another time. */
-type Ruling = "wrong" | "mistimed" | undefined;
+/**
+ * `wrong`: it was never so. `mistimed`: it was so, but at another time. `winners`: the winner or the
+ * term is wrong. `replaced`: the member that is called the leader had a successor by then.
+ */
+type Ruling = "wrong" | "mistimed" | "winners" | "replaced" | undefined;
 type Test = (moment: TrueMoment) => boolean;
 
 export function judgeClaim(claim: Claim, hearing: Hearing): Ruling {
-  return isSpell(claim) ? judgeSpell(claim, hearing) : judgeHappening(claim, hearing);
+  const ruling = isSpell(claim) ? judgeSpell(claim, hearing) : judgeHappening(claim, hearing);
+  return ruling ?? (claim.isOfLeader && wasReplaced(claim, hearing) ? "replaced" : undefined);
 }
 
 export function momentsIn(
@@ -34,9 +38,18 @@ export function momentsIn(
   from: number,
   until: number,
 ): readonly TrueMoment[] {
+  return between(moments, from, until);
+}
+
+/** The items must be in the order of time. */
+export function between<Item extends { readonly at: number }>(
+  items: readonly Item[],
+  from: number,
+  until: number,
+): readonly Item[] {
   const indexOf = (at: number): number =>
-    firstIndexWhere(0, moments.length, (index) => moments[index]!.at >= at);
-  return moments.slice(indexOf(from), indexOf(until + 1));
+    firstIndexWhere(0, items.length, (index) => items[index]!.at >= at);
+  return items.slice(indexOf(from), indexOf(until + 1));
 }
 
 export function longestRun(moments: readonly TrueMoment[], test: Test): number {
@@ -81,7 +94,7 @@ function extentOf(claim: Spell): Test | undefined {
     voters.includes(member) && ![...running, ...frozen].includes(member);
 }
 
-function testOf(
+export function testOf(
   { type, members, other, sides = [] }: Spell,
   watchedAt: Hearing["watchedAt"],
 ): Test {
@@ -108,7 +121,8 @@ function testOf(
       !moment.claimants.some(
         (each) => canCommit(moment, each) && follows(moment, other ?? each, each),
       ),
-    "two leaders": ({ claimants }) => members.filter((each) => claimants.includes(each)).length > 1,
+    "two leaders": ({ claimants, lingering = [] }) =>
+      members.filter((each) => claimants.includes(each) || lingering.includes(each)).length > 1,
     "no majority": (moment) =>
       !(other ? [other] : moment.running).some((each) => reachesMajority(moment, each)),
     "lacks majority": (moment) => moment.claimants.includes(leader) && !canCommit(moment, leader),
@@ -123,7 +137,7 @@ function testOf(
  * No link joins two sides. That the members of a side reach each other is claimed only where the
  * sides are counted: "a was cut off from b and c" says nothing of b and c.
  */
-function hasSides(
+export function hasSides(
   moment: TrueMoment,
   sides: readonly (readonly string[])[],
   areWhole: boolean,
@@ -144,12 +158,51 @@ function hasSides(
 function judgeHappening(claim: Happening, hearing: Hearing): Ruling {
   const { from, mayBeginEarlier } = claim;
   const { truth, delayMs } = hearing;
+  const times = trueTimes(claim, truth);
+  const isOnTime = times.some(
+    (at) => at <= from + delayMs && (mayBeginEarlier || at >= from - delayMs),
+  );
+  const isNear = isOnTime || times.some((at) => Math.abs(at - from) < 30_000);
+  if (claim.type === "won" ? !isNear : !hadTerm(claim, hearing)) return "winners";
   if (claim.rounds !== undefined && claim.rounds.count > trueRounds(claim, hearing)) return "wrong";
   if (claim.lost?.how === "was cut off" && !wasLastLeader(claim, hearing)) return "wrong";
-  const times = trueTimes(claim, truth);
-  if (times.some((at) => at <= from + delayMs && (mayBeginEarlier || at >= from - delayMs)))
-    return undefined;
-  return times.some((at) => Math.abs(at - from) < 30_000) ? "mistimed" : "wrong";
+  if (isOnTime) return undefined;
+  return isNear ? "mistimed" : "wrong";
+}
+
+function hadTerm(
+  { members: [member], term, from }: Happening,
+  { truth, delayMs }: Hearing,
+): boolean {
+  if (term === undefined) return true;
+  const until = from + delayMs;
+  return (
+    truth.events.some((each) => each.member === member && each.term === term && each.at <= until) ||
+    momentsIn(truth, 0, until).some(({ terms }) => terms.get(member) === term)
+  );
+}
+
+/** Whether another member had won a later term, and long enough ago for the source to show it. */
+function wasReplaced(claim: Claim, hearing: Hearing): boolean {
+  const { truth, delayMs } = hearing;
+  const wins = truth.events.filter(({ type }) => type === "won");
+  const own = wins.findLast(
+    ({ member, at }) => claim.members.includes(member) && at <= claim.from + delayMs,
+  );
+  if (own === undefined) return false;
+  const begin = earliestTime(claim, own.at, hearing);
+  return wins.some(
+    (win) => win.term > own.term && win.at < begin - delayMs && !isBrief(win, truth, delayMs),
+  );
+}
+
+/** The claim's time. If that is only a bound, the first time after `since` that it may stand for. */
+function earliestTime(claim: Claim, since: number, { truth, watchedAt }: Hearing): number {
+  if (!claim.mayBeginEarlier) return claim.from;
+  const first = isSpell(claim)
+    ? momentsIn(truth, since, claim.from).find(testOf(claim, watchedAt))?.at
+    : Math.min(...trueTimes(claim, truth).filter((at) => at >= since));
+  return Math.min(claim.from, first ?? Infinity);
 }
 
 /** Whether the member that a card blames for an election was the last to win before it. */
@@ -193,8 +246,8 @@ function trueRounds({ members, from, rounds }: Happening, { truth, delayMs }: He
 }
 
 /** When this really happened to the member. */
-function trueTimes(
-  { type, members: [member], lost }: Happening,
+export function trueTimes(
+  { type, members: [member], lost, term }: Happening,
   { moments, events }: TruePast,
 ): readonly number[] {
   const timesOf = (wanted: TrueEvent["type"]): number[] =>
@@ -204,13 +257,21 @@ function trueTimes(
       .filter((moment, index) => index > 0 && was(moments[index - 1]!) && is(moment))
       .map(({ at }) => at);
   const votes: Test = ({ voters }) => voters.includes(member);
-  if (type === "added") return changes((moment) => !votes(moment));
-  if (type === "removed" || lost?.how === "left") return changes(votes);
+  if (type === "added") return [...timesOf(type), ...changes((moment) => !votes(moment))];
+  if (type === "removed" || lost?.how === "left") return [...timesOf("removed"), ...changes(votes)];
+  if (type === "won" && term !== undefined)
+    return events
+      .filter((each) => each.type === type && each.member === member && each.term === term)
+      .map(({ at }) => at);
   if (type === "stood") return [...timesOf(type), ...timesOf("sounded out")];
   if (type !== "lost") return timesOf(type);
   const { how, transferredTo } = lost!;
   if (transferredTo !== undefined) return timesOf("handed over");
-  if (how === "stepped down" || how === "was deposed") return timesOf("stepped down");
+  if (how === "stepped down" || how === "was deposed")
+    return [
+      ...timesOf("stepped down"),
+      ...changes(({ lingering = [] }) => lingering.includes(member)),
+    ];
   if (how === "went inactive")
     return [
       ...changes(({ running }) => running.includes(member)),

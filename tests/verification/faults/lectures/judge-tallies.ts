@@ -1,12 +1,9 @@
 /** Holds the live picture's tallies against the votes that were really cast. */
+import type { AppState } from "../../../../src/app/store/index.ts";
 import { votesInView } from "../../../../src/app/store/votes-in-view.ts";
 import type { VoteTally } from "../../../../src/core/history/replay/index.ts";
-import { endOf } from "../../laws/stream.ts";
-import type { PlayedLecture, Viewer } from "./play.ts";
-import { ViewedPage } from "./surfaces.ts";
+import type { PlayedLecture } from "./play.ts";
 import type { TruePast } from "./true-past.ts";
-
-const READ_MS = 500;
 
 interface Reading {
   readonly tally: VoteTally;
@@ -14,25 +11,20 @@ interface Reading {
   readonly now: number;
 }
 
-/** Reads the tallies all through the lecture. Returns how many different ones it saw, and their faults. */
-export function judgeTallies({ stream, from }: Viewer, { truth, delayMs }: PlayedLecture) {
-  const seen = new Set<string>();
-  const faults = new Set<string>();
-  const viewed = new ViewedPage(stream);
-  const end = truth.votes === undefined ? from : endOf(stream);
-  for (let now = from + READ_MS; now < end; now += READ_MS) {
-    viewed.show(now);
-    for (const { tally, campaign } of votesInView(viewed.page.store.getState()).counts) {
-      seen.add(JSON.stringify(tally));
-      for (const fault of faultsOfTally(
-        { tally, isPreVote: campaign.isPreVote, now },
-        truth,
-        delayMs,
-      ))
-        faults.add(`${tally.candidate} in term ${tally.term}, ${tally.text}: ${fault}`);
+export class TallyJudge {
+  /** The different tallies that were read. */
+  readonly seen = new Set<string>();
+  readonly faults = new Set<string>();
+
+  read(state: AppState, now: number, { truth, delayMs }: PlayedLecture): void {
+    if (truth.votes === undefined) return;
+    for (const { tally, campaign } of votesInView(state).counts) {
+      this.seen.add(JSON.stringify(tally));
+      const reading = { tally, isPreVote: campaign.isPreVote, now };
+      for (const fault of faultsOfTally(reading, truth, delayMs))
+        this.faults.add(`${tally.candidate} in term ${tally.term}, ${tally.text}: ${fault}`);
     }
   }
-  return { count: seen.size, faults };
 }
 
 /** Each mark must have been cast. A tally that claims to be whole must not lack a vote, or a voter. */

@@ -2,7 +2,8 @@
 import { expect, it } from "vitest";
 import { type Claim, isSpell } from "./claims.ts";
 import { judgeClaim } from "./judge-claims.ts";
-import { type Lecture, drawLecture, shortestLecture } from "./lecture.ts";
+import { PictureJudge } from "./judge-pictures.ts";
+import { FAULTS, type Lecture, drawLecture, shortestLecture } from "./lecture.ts";
 import { play } from "./play.ts";
 import { scoreLecture } from "./score.ts";
 import { ViewedPage } from "./surfaces.ts";
@@ -27,6 +28,7 @@ it("finds no mistake in what the page says, and one card for each fault", () => 
     cards: 2,
     faults: 2,
     coverage: { staged: 2, told: 2 },
+    splits: { watched: 1, told: 1 },
   });
 });
 
@@ -62,7 +64,7 @@ it.each([
 
 it("doesn't let silence win", () => {
   const { viewers } = play({ ...LECTURE, faults: [] });
-  const { mistakes, coverage } = scoreLecture({
+  const { mistakes, coverage, splits } = scoreLecture({
     truth: played.truth,
     delayMs: played.delayMs,
     viewers,
@@ -72,6 +74,54 @@ it("doesn't let silence win", () => {
     .map(({ text }) => text.split(" ")[0]);
   expect(untold).toEqual(expect.arrayContaining(["freeze", "won"]));
   expect(coverage).toEqual({ staged: 2, told: 0 });
+  expect(splits).toEqual({ watched: 1, told: 0 });
+});
+
+it("finds a step that hides the live graph's cut", () => {
+  const viewed = new ViewedPage(played.viewers[0]!.stream);
+  const judge = new PictureJudge(viewed.page, played);
+  for (const at of [9_000, 10_000, 11_000]) {
+    viewed.show(at);
+    judge.noteLiveCut(at);
+  }
+  const { sides = [] } = claims.filter(isSpell).find(({ type }) => type === "split")!;
+  const step = { from: 10_000, until: 10_000, sides, arrows: [] };
+  expect([...judge.faultsOfStep(step)]).toEqual([]);
+  expect([...judge.faultsOfStep({ ...step, sides: [] })]).toEqual([
+    "the live graph's cut is missing",
+  ]);
+});
+
+it("dates a change of members by its proposal or its effect, and by nothing between", () => {
+  const faults: Lecture["faults"] = [
+    { kind: "freeze", target: "majority", from: 1_000, until: 2_500, choice: 1 },
+    { kind: "remove", target: "follower", from: 1_250, until: 9_000, choice: 0 },
+  ];
+  const { truth } = play({ ...LECTURE, faults, lengthMs: 5_000 });
+  const members = [truth.faults[1]!.members[0]!] as const;
+  const hearing = { truth, delayMs: 300, now: 5_000, watchedAt: () => undefined };
+  expect(
+    [1_250, 1_900, 2_750].map((from) => judgeClaim({ type: "removed", members, from }, hearing)),
+  ).toEqual([undefined, "mistimed", undefined]);
+});
+
+it("draws faults 10 s apart", () => {
+  const { faults } = drawLecture(3, { isApart: true });
+  const rests = faults.slice(1).map(({ from }, index) => from - faults[index]!.until);
+  expect(new Set(rests)).toEqual(new Set([10_000]));
+});
+
+it("restarts members during an outage", () => {
+  const outage = drawLecture(3).faults.slice(FAULTS);
+  const shift = outage[0]!.from - 1_000;
+  const faults = outage.map((each) => ({
+    ...each,
+    from: each.from - shift,
+    until: each.until - shift,
+  }));
+  const { moments } = play({ ...LECTURE, faults, lengthMs: 20_000 }).truth;
+  const leaderless = moments.filter(({ at, claimants }) => at > 0 && claimants.length === 0);
+  expect([...new Set(leaderless.map(({ running }) => running.length))]).toEqual([1, 2, 3]);
 });
 
 it("shrinks a lecture to the faults that it takes", () => {

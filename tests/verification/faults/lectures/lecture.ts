@@ -1,5 +1,5 @@
-/** Draws a lecture from a seed: twenty actions of a teacher in a row, which often overlap. */
-import { picker } from "../../truth/faults.ts";
+/** Draws a lecture from a seed: a teacher's actions in a row, which often overlap. */
+import { type Pick, picker } from "../../truth/faults.ts";
 import { type FaultKind, type PlannedFault, type Schedule, deckOf } from "../schedule.ts";
 import { hashOf } from "../views/habits.ts";
 
@@ -29,11 +29,18 @@ export const LECTURE_KINDS: readonly FaultKind[] = [
   "remove",
 ];
 const END_MS = 20_000;
+const APART_MS = 10_000;
+
+interface Plan {
+  readonly count?: number;
+  readonly possible?: readonly FaultKind[];
+  /** Whether each fault comes 10 s after the repair of the one before. */
+  readonly isApart?: boolean;
+}
 
 export function drawLecture(
   seed: number,
-  count: number = FAULTS,
-  possible: readonly FaultKind[] = LECTURE_KINDS,
+  { count = FAULTS, possible = LECTURE_KINDS, isApart = false }: Plan = {},
 ): Lecture {
   const pick = picker(hashOf(`lecture ${seed}`));
   const source = SOURCES[seed % SOURCES.length]!;
@@ -52,24 +59,47 @@ export function drawLecture(
     end = Math.max(end, until);
     // The next fault comes during this one, takes its place as a moved split does, or follows a rest.
     const rested = end + 100 * pick(50, 140);
-    from = [from + 100 * pick(40, 85), until, rested, rested][pick(0, 3)]!;
+    const next = [from + 100 * pick(40, 85), until, rested, rested][pick(0, 3)]!;
+    from = isApart ? until + APART_MS : next;
   }
   const spells = faults.map((fault) => ({
     from: fault.from - 2_000,
     writesPerSecond: pick(0, 2) / 2,
   }));
-  const lengthMs = end + END_MS;
-  const [lateAt, reloadAt] = [pick(30, 60), pick(55, 85)].map((share) => (lengthMs * share) / 100);
+  const [lateAt, reloadAt] = [pick(30, 60), pick(55, 85)].map(
+    (share) => ((end + END_MS) * share) / 100,
+  );
+  if (!isApart && pick(0, 1) === 0) faults.push(...outageWithRestarts(end + APART_MS, pick));
   return {
     seed,
     source,
     voters: 5,
     spells,
     faults,
-    lengthMs,
+    lengthMs: lengthOf(faults),
     lateAt: lateAt!,
     reloadAt: reloadAt!,
   };
+}
+
+function lengthOf(faults: readonly PlannedFault[]): number {
+  return Math.max(0, ...faults.map(({ until }) => until)) + END_MS;
+}
+
+/**
+ * Three or four members crash, the leader last, and are started again in turn. Of four, the first
+ * that is back makes no majority yet.
+ */
+function outageWithRestarts(from: number, pick: Pick): readonly PlannedFault[] {
+  const choice = pick(0, 59);
+  const first = from + 100 * pick(80, 110);
+  const second = first + 100 * pick(40, 70);
+  const faults: readonly PlannedFault[] = [
+    { kind: "kill", target: "minority", choice, from, until: second + 8_000 },
+    { kind: "kill", target: "follower", choice: choice + 2, from: from + 100, until: first },
+    { kind: "kill", target: "leader", choice, from: from + 200, until: second },
+  ];
+  return pick(0, 1) === 0 ? faults : faults.filter(({ target }) => target !== "follower");
 }
 
 /** The shortest lecture found that still `fails`: without later faults, then without any other. */
@@ -77,8 +107,7 @@ export function shortestLecture(lecture: Lecture, fails: (each: Lecture) => bool
   let shortest = lecture;
   for (const fault of lecture.faults.toReversed()) {
     const faults = shortest.faults.filter((each) => each !== fault);
-    const lengthMs = Math.max(0, ...faults.map(({ until }) => until)) + END_MS;
-    const shorter = { ...shortest, faults, lengthMs };
+    const shorter = { ...shortest, faults, lengthMs: lengthOf(faults) };
     if (fails(shorter)) shortest = shorter;
   }
   return shortest;

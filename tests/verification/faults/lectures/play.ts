@@ -3,11 +3,12 @@ import type { Stream } from "../../laws/stream.ts";
 import { WriteTruth } from "../../truth/judge-write-steps.ts";
 import { MEMBERS } from "../director.ts";
 import { nameOf } from "../simulated-cluster.ts";
-import { traceOf } from "../views/trace.ts";
+import { type Passage, traceOf } from "../views/trace.ts";
 import type { Lecture } from "./lecture.ts";
 import { CREATE_SOURCE } from "./sources.ts";
 import {
   type TrueEvent,
+  type TrueMessage,
   type TrueMoment,
   type TruePast,
   type TrueVote,
@@ -54,7 +55,8 @@ export function play(lecture: Lecture): PlayedLecture {
     onStep(step, cluster) {
       const { at } = step;
       if (at % 4_000 === 0) cluster.writeToOldLeaders();
-      if (at % 100 === 0) moments.push(momentOf(cluster.world, at));
+      if (at % 100 === 0)
+        moments.push({ ...momentOf(cluster.world, at), lingering: source.lingering?.() });
       if (lecture.faults.some(({ from }) => from === at)) hostsAt.set(at, new Map(cluster.hosts));
       source.onStep?.(step, cluster);
     },
@@ -76,5 +78,11 @@ export function play(lecture: Lecture): PlayedLecture {
       const host = (lecture.seed + Number(name === "late")) % MEMBERS.length;
       return { name, from, stream: source.streamOf(trace, from, host) };
     });
-  return { truth: { moments, events, faults, votes }, writes, delayMs: source.delayMs, viewers };
+  const messages = trace.steps.flatMap(({ passages }) => passages.map(messageOf));
+  const truth = { moments, events, faults, votes, messages };
+  return { truth, writes, delayMs: source.delayMs, viewers };
+}
+
+function messageOf({ at, message: { from, to, type } }: Passage): TrueMessage {
+  return { at, source: nameOf(from), target: nameOf(to), isReply: type.endsWith("-reply") };
 }

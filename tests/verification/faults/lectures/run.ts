@@ -4,6 +4,7 @@ import { parseArgs } from "node:util";
 import { ExportedRaft } from "../../../support/exporter/exported-raft.ts";
 import { ETCD_KINDS, runEtcd } from "../etcd-cluster.ts";
 import { buildMember, runReal } from "../real-cluster.ts";
+import { type JudgedLecture, aimText, aimsOf, cardsAim, flawless } from "./aims.ts";
 import { scoreClients } from "./client-lecture.ts";
 import {
   type Comparison,
@@ -19,10 +20,12 @@ import { type PlayedLecture, play } from "./play.ts";
 import { lectureOf } from "./real-lecture.ts";
 import { type LectureScore, MISTAKES, type Mistake, scoreLecture } from "./score.ts";
 
+const WHOLE = ["--runs", "200", "--apart", "30"];
 const USAGE = `Usage: npm run verify -- lectures [OPTIONS]
 
   --seed N     the first seed; each further lecture takes the next (default: random)
-  --runs N     how many lectures (default: 30)
+  --runs N     how many lectures with faults that overlap (default: 30)
+  --apart N    how many more, with faults 10 s apart (default: 0)
   --faults N   how many faults each has (default: ${FAULTS})
   --shrink N   for how many failures the shortest lecture is searched (default: 3)
   --compare    judge by the committed score of these seeds, in place of the aims
@@ -30,11 +33,13 @@ const USAGE = `Usage: npm run verify -- lectures [OPTIONS]
   --hashicorp  real hashicorp/raft processes, in place of the simulator; needs a build
   --etcd PATH  the cluster of demo --etcd, in place of the simulator; needs a build
 
---compare and --update are for simulated lectures of ${FAULTS} faults, and shrink none.`;
+Without any option, it runs the whole check: ${WHOLE.join(" ")}.
+--compare and --update are for simulated lectures of ${FAULTS} faults that overlap, and shrink none.`;
 
 const OPTIONS = {
   seed: { type: "string", default: `${randomInt(1, 1e9)}` },
   runs: { type: "string", default: "30" },
+  apart: { type: "string", default: "0" },
   faults: { type: "string", default: `${FAULTS}` },
   shrink: { type: "string", default: "3" },
   compare: { type: "boolean", default: false },
@@ -44,7 +49,6 @@ const OPTIONS = {
   help: { type: "boolean", default: false },
 } as const;
 
-const CARDS_PER_FAULT = 1.2;
 const VERDICTS: Readonly<Record<Comparison["verdict"], string>> = {
   same: "The score is the committed one.",
   better: "The score is better. Repeat this with --update, and commit score.json.",
@@ -54,17 +58,19 @@ const VERDICTS: Readonly<Record<Comparison["verdict"], string>> = {
 
 /** Returns the exit code: 1 if an aim is missed, or with `--compare` if the score has changed. */
 export async function judgeLectures(args: readonly string[]): Promise<number> {
-  const { values } = parseArgs({ args: [...args], options: OPTIONS });
+  const { values } = parseArgs({ args: args.length === 0 ? WHOLE : [...args], options: OPTIONS });
   const { etcd, hashicorp, compare, update, help } = values;
   const isReal = hashicorp || etcd !== undefined;
   const usesScore = compare || update;
-  const numbers = [values.seed, values.runs, values.faults, values.shrink].map(Number);
-  const [first = 0, runs = 0, faults = 0, shrinks = 0] = numbers;
+  const numbers = [values.seed, values.runs, values.apart, values.faults, values.shrink].map(
+    Number,
+  );
+  const [first = 0, runs = 0, apart = 0, faults = 0, shrinks = 0] = numbers;
   if (
     help ||
-    (usesScore && (isReal || faults !== FAULTS)) ||
+    (usesScore && (isReal || apart > 0 || faults !== FAULTS)) ||
     !numbers.every((each) => Number.isInteger(each) && each >= 0) ||
-    runs * faults === 0
+    (runs + apart) * faults === 0
   ) {
     console.log(USAGE);
     return help ? 0 : 2;
@@ -72,21 +78,27 @@ export async function judgeLectures(args: readonly string[]): Promise<number> {
   const kinds = LECTURE_KINDS.filter(
     (kind) => !etcd || kind === "three-sides" || ETCD_KINDS.includes(kind),
   );
-  const scores: LectureScore[] = [];
+  const scores: JudgedLecture[] = [];
   let failures = 0;
-  for (let seed = first; seed < first + runs; seed += 1) {
-    const lecture = drawLecture(seed, faults, kinds);
+  for (let seed = first; seed < first + runs + apart; seed += 1) {
+    const isApart = seed >= first + runs;
+    const lecture = drawLecture(seed, { count: faults, possible: kinds, isApart });
     const played = isReal ? await playReal(lecture, etcd) : play(lecture);
     const score = isReal ? scoreLecture(played) : scoreSimulated(lecture, played);
-    scores.push(score);
+    const source = isReal ? "real" : lecture.source;
+    scores.push({ ...score, source, isApart });
     if (score.mistakes[0] === undefined) continue;
     failures += 1;
-    describe(`--seed ${seed} --runs 1 (${isReal ? "real" : lecture.source})`, played, score);
+    const size = isApart ? "--runs 0 --apart 1" : "--runs 1";
+    describe(`--seed ${seed} ${size} (${source})`, played, score);
     if (!isReal && !usesScore && failures <= shrinks) describeShortest(lecture, score.mistakes[0]);
   }
+  console.log(`\nSeeds ${first} to ${first + scores.length - 1}`);
   printTable(scores);
-  const hasFewCards = cardsPerFault(scores) <= CARDS_PER_FAULT;
-  if (!usesScore) return failures === 0 && hasFewCards ? 0 : 1;
+  const aims = aimsOf(scores);
+  console.log(["", ...aims.map(aimText)].join("\n"));
+  if (!usesScore) return aims.some(({ isMissed }) => isMissed) ? 1 : 0;
+  const hasFewCards = !cardsAim(scores).isMissed;
   const found = Object.fromEntries(scores.map((score, index) => [first + index, tallyOf(score)]));
   const isAccepted = settleScore(found, update);
   if (!hasFewCards) console.log("There are too many cards for each fault.");
@@ -140,28 +152,20 @@ function describeShortest(lecture: Lecture, { kind }: Mistake): void {
 
 function totalOf(
   scores: readonly LectureScore[],
-  key: "claims" | "clientClaims" | "tallies" | "cards" | "faults",
+  key: "claims" | "clientClaims" | "tallies",
 ): number {
   return scores.reduce((sum, score) => sum + (score[key] ?? 0), 0);
 }
 
-function cardsPerFault(scores: readonly LectureScore[]): number {
-  return totalOf(scores, "cards") / totalOf(scores, "faults");
-}
-
 function printTable(scores: readonly LectureScore[]): void {
   const mistakes = scores.flatMap((score) => score.mistakes);
-  const flawless = scores.filter((score) => score.mistakes.length === 0).length;
   console.log(
-    `\n${scores.length} lectures, ${flawless} without a mistake; ${totalOf(scores, "claims")} claims about the past, ` +
+    `${scores.length} lectures, ${flawless(scores)} without a mistake; ${totalOf(scores, "claims")} claims about the past, ` +
       `${totalOf(scores, "clientClaims")} about requests and values, ${totalOf(scores, "tallies")} live tallies`,
   );
   for (const [kind, what] of Object.entries(MISTAKES))
     console.log(
-      `${String(mistakes.filter((each) => each.kind === kind).length).padStart(6)}  ${what} (aim: 0)`,
+      `${String(mistakes.filter((each) => each.kind === kind).length).padStart(6)}  ${what}`,
     );
-  console.log(
-    `${cardsPerFault(scores).toFixed(2).padStart(6)}  cards for each fault (aim: at most ${CARDS_PER_FAULT})`,
-  );
   console.log(`${percentTold(scores.map(tallyOf)).toFixed(1).padStart(6)}  % of faults told`);
 }

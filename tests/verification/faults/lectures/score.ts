@@ -1,22 +1,37 @@
 /** Counts the mistakes that the viewers of one lecture would see. */
 import { writeReplayOf } from "../../../../src/app/slow-motion/writes.ts";
-import { groupBy } from "../../../../src/core/base/index.ts";
+import { groupBy, sumOf } from "../../../../src/core/base/index.ts";
+import type { WriteReplay } from "../../../../src/core/history/replay/index.ts";
 import { contradictionsAt } from "../../laws/contradictions.ts";
 import { pageViewOf } from "../../laws/page-view.ts";
 import { endOf } from "../../laws/stream.ts";
 import { judgeWriteSteps } from "../../truth/judge-write-steps.ts";
 import { WARM_UP_MS } from "../views/trace.ts";
-import { differences, disorders } from "./agreement.ts";
+import { REPORTS_MS, differences, disorders, electionName } from "./agreement.ts";
 import { type Claim, claimText, isSpell } from "./claims.ts";
-import { type Hearing, isBrief, judgeClaim, longestRun, momentsIn } from "./judge-claims.ts";
-import { judgeTallies } from "./judge-tallies.ts";
+import { brokenOutages, lateCauses } from "./judge-cards.ts";
+import {
+  type Hearing,
+  isBrief,
+  judgeClaim,
+  longestRun,
+  momentsIn,
+  testOf,
+} from "./judge-claims.ts";
+import { PictureJudge } from "./judge-pictures.ts";
+import { TallyJudge } from "./judge-tallies.ts";
 import type { PlayedLecture, Viewer } from "./play.ts";
 import { ViewedPage } from "./surfaces.ts";
 import { type TrueFault, type TrueMoment, isLinked } from "./true-past.ts";
 
 export const MISTAKES = {
-  wrong: "claims with a wrong member, role, side, entry, cause or number of rounds",
+  winners: "claims with a wrong winner or term",
+  wrong: "other claims with a wrong member, role, side, entry, cause or number of rounds",
   mistimed: "times that are off by more than the source's delay, and aren't bounds",
+  replaced: "members that are called the leader after they were replaced",
+  causes: "causes that follow their effect",
+  outages: "outages that are told as two",
+  pictures: "replays with a wrong arrow, or a wrong or missing cut",
   disordered: "steps that come before their cause, or show what a member didn't yet have",
   differing: "facts on which two surfaces differ",
   untold: "visible faults of over 7 s, and elections, that no card tells",
@@ -42,9 +57,13 @@ export interface LectureScore {
   readonly faults: number;
   /** How many faults were staged, visible or not, and how many of them that viewer's cards tell. */
   readonly coverage: { readonly staged: number; readonly told: number };
+  /** How many splits the viewers watched for over 7 s, and how many of them their cards tell. */
+  readonly splits: { readonly watched: number; readonly told: number };
 }
 
 const VISIBLE_MS = 7_000;
+const READ_MS = 500;
+const SPLIT_KINDS: ReadonlySet<string> = new Set(["isolate", "split", "three-sides"]);
 
 export function scoreLecture(lecture: PlayedLecture): LectureScore {
   const scores = lecture.viewers.map((viewer) => scoreViewer(viewer, lecture));
@@ -54,12 +73,23 @@ export function scoreLecture(lecture: PlayedLecture): LectureScore {
     tallies: scores.reduce((sum, { tallies = 0 }) => sum + tallies, 0),
     cards: scores[0]!.cards,
     coverage: scores[0]!.coverage,
-    // A removed member is replaced later, which is a change of its own.
-    faults: lecture.truth.faults.reduce((sum, { kind }) => sum + (kind === "remove" ? 2 : 1), 0),
+    splits: {
+      watched: sumOf(scores.map(({ splits }) => splits.watched)),
+      told: sumOf(scores.map(({ splits }) => splits.told)),
+    },
+    faults: countFaults(lecture.truth.faults),
   };
 }
 
-/** Reads the cards in the middle of each trouble, just before its repair, and at the end. */
+/** Faults that come together are one. A removed member is replaced later, which is a change of its own. */
+function countFaults(faults: readonly TrueFault[]): number {
+  const separate = faults.filter(
+    ({ from }, index) => from > (faults[index - 1]?.from ?? -Infinity) + REPORTS_MS,
+  );
+  return sumOf(separate.map(({ kind }) => (kind === "remove" ? 2 : 1)));
+}
+
+/** Reads the live picture twice a second, and the cards just before each repair and at the end. */
 function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore, "faults"> {
   const { truth, delayMs } = lecture;
   const page = new ViewedPage(viewer.stream);
@@ -73,8 +103,20 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
   };
   const watchedAt = watchedIn(viewer);
   const judged = new Set<string>();
+  const tallies = new TallyJudge();
+  const pictures = new PictureJudge(page.page, lecture);
+  let readAt = viewer.from + READ_MS;
   for (const now of [...troubles.toSorted((a, b) => a - b), end]) {
-    const shown = page.cardsAt(now).flatMap(({ claims }) => claims);
+    for (; readAt < now; readAt += READ_MS) {
+      page.show(readAt);
+      tallies.read(page.page.store.getState(), readAt, lecture);
+      pictures.noteLiveCut(readAt);
+    }
+    const shownCards = page.cardsAt(now);
+    const shown = shownCards.flatMap(({ claims }) => claims);
+    const hearing = { truth, delayMs, now, watchedAt };
+    for (const text of lateCauses(shownCards, hearing)) add("causes", text);
+    for (const text of brokenOutages(shown, viewer.stream, hearing)) add("outages", text);
     for (const found of contradictionsAt(pageViewOf(page.page.store.getState())))
       add("differing", JSON.stringify(found));
     for (const claim of shown) {
@@ -82,7 +124,7 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
       const isRecent = isSpell(claim) && (claim.until ?? now) > now - 30_000;
       if (judged.has(text) && !isRecent) continue;
       judged.add(text);
-      const ruling = judgeClaim(claim, { truth, delayMs, now, watchedAt });
+      const ruling = judgeClaim(claim, hearing);
       if (ruling !== undefined)
         add(
           ruling,
@@ -96,10 +138,19 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
   for (const text of untold(claims, viewer.from + delayMs, end - delayMs, lecture))
     add("untold", text);
   for (const text of disorders(cards, page)) add("disordered", text);
-  for (const text of viewer.name === "late" ? [] : falseWriteSteps(page, lecture))
-    add("disordered", text);
+  for (const replay of viewer.name === "late" ? [] : writeReplays(page, lecture)) {
+    const name = `write ${replay.entry.index}-${replay.entry.term}`;
+    const [wrong] = judgeWriteSteps(replay, lecture.writes!, (at) => WARM_UP_MS + at + delayMs);
+    if (wrong) add("disordered", `${name}: ${wrong.claim} in step ${wrong.step} (${wrong.phase})`);
+    const [fault] = pictures.faultsOf(replay);
+    if (fault) add("pictures", `${name}: ${fault}`);
+  }
+  for (const election of cards.flatMap(({ elections }) => elections)) {
+    const replay = page.replayOf(election);
+    const [fault] = replay ? pictures.faultsOf(replay) : [];
+    if (fault) add("pictures", `${electionName(election)}: ${fault}`);
+  }
   for (const text of differences(cards, page, viewer.stream)) add("differing", text);
-  const tallies = judgeTallies(viewer, lecture);
   for (const text of tallies.faults) add("tallies", text);
   const staged = truth.faults.filter(({ members }) => members.length > 0);
   const told = staged.filter((fault) =>
@@ -110,9 +161,36 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
     mistakes: [...mistakes.values()],
     claims: claims.length,
     cards: cards.length,
-    tallies: tallies.count,
+    tallies: tallies.seen.size,
     coverage,
+    splits: countSplits(claims, viewer.from, { truth, delayMs, now: end, watchedAt }),
   };
+}
+
+/** A split is told by a claim of a cut that names one of its members, and is true during it. */
+function countSplits(
+  claims: readonly Claim[],
+  since: number,
+  { truth, now, watchedAt }: Hearing,
+): LectureScore["splits"] {
+  const cuts = claims.filter(isSpell).filter(({ type }) => type === "split" || type === "cut off");
+  const watched = truth.faults.filter(
+    ({ kind, from, until }) =>
+      SPLIT_KINDS.has(kind) && Math.min(until, now) - Math.max(from, since) > VISIBLE_MS,
+  );
+  const told = watched.filter(({ members, from, until }) =>
+    cuts.some((cut) => {
+      const shared = momentsIn(
+        truth,
+        Math.max(from, cut.from),
+        Math.min(until - 1, cut.until ?? now),
+      );
+      return (
+        members.some((each) => namesIn(cut).includes(each)) && shared.some(testOf(cut, watchedAt))
+      );
+    }),
+  );
+  return { watched: watched.length, told: told.length };
 }
 
 /** Looks up which member the viewer's stream has last called `current`. */
@@ -130,21 +208,14 @@ function watchedIn({ stream }: Viewer): Hearing["watchedAt"] {
 }
 
 /** Replays the first and the last entry of each term, which are those that the faults hit. */
-function* falseWriteSteps(
-  { page }: ViewedPage,
-  { writes, delayMs }: PlayedLecture,
-): Generator<string> {
+function* writeReplays({ page }: ViewedPage, { writes }: PlayedLecture): Generator<WriteReplay> {
   if (writes === undefined) return;
   const byTerm = groupBy(writes.entries.values(), ({ term }) => term);
   for (const { index, term } of new Set(
     [...byTerm.values()].flatMap((all) => [all[0], all.at(-1)!]),
   )) {
     const replay = writeReplayOf(page.live, { index, term });
-    const [wrong] = replay
-      ? judgeWriteSteps(replay, writes, (at) => WARM_UP_MS + at + delayMs)
-      : [];
-    if (wrong)
-      yield `write ${index}-${term}: ${wrong.claim} in step ${wrong.step} (${wrong.phase})`;
+    if (replay !== undefined) yield replay;
   }
 }
 
@@ -179,7 +250,7 @@ function* untold(
   }
 }
 
-/** Whether a claim names the member during the fault. */
+/** Whether a claim names the member during the fault. A removal may take effect only later. */
 function tells(
   claims: readonly Claim[],
   fault: TrueFault,
@@ -189,7 +260,7 @@ function tells(
   return claims.some(
     (claim) =>
       namesIn(claim).includes(member) &&
-      claim.from <= fault.until &&
+      (claim.from <= fault.until || (claim.type === "removed" && fault.kind === "remove")) &&
       (isSpell(claim) ? (claim.until ?? Infinity) : claim.from + delayMs) >= fault.from,
   );
 }

@@ -22,6 +22,8 @@ export interface Source {
   readonly delayMs: number;
   readonly onFact?: FactListener;
   onStep?(step: Step, cluster: SimulatedCluster): void;
+  /** The deposed leaders that still give their role as leader. */
+  lingering?(): readonly string[];
   /** What a viewer gets who comes at `from`, and watches the host with this index. */
   streamOf(trace: Trace, from: number, host: number): Stream;
 }
@@ -96,6 +98,7 @@ function createPfsd({ lengthMs }: Lecture): Source {
       : message;
   return {
     delayMs: EXPORTER_DELAY_MS,
+    lingering: () => [...deposed.keys()].filter((id) => polled.has(id)).map(nameOf),
     onFact(fact) {
       calls.hear(fact);
       if (fact.type !== "stepped" || fact.before.role !== "leader") return;

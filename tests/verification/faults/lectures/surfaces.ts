@@ -12,6 +12,8 @@ import { type Claim, claimsOfFinding, claimsOfIncident } from "./claims.ts";
 
 export interface Card extends Episode {
   readonly claims: readonly Claim[];
+  /** What it claims of the incident that is said to explain the others. */
+  readonly causeClaim: Claim | undefined;
 }
 
 export class ViewedPage {
@@ -54,6 +56,7 @@ export class ViewedPage {
     };
     return sessionHistory(live).episodes.map((episode) => ({
       ...episode,
+      causeClaim: claimsOf(episode.cause)[0],
       claims: [
         ...episode.incidents.flatMap(claimsOf),
         ...episode.elections.flatMap(claimsOfElection),
@@ -82,6 +85,8 @@ function claimsOfElection(election: Election): readonly Claim[] {
       members: [lost.uuid],
       from: at,
       lost,
+      isOfLeader: true,
+      term: lost.higherTerm,
       replacedAt: winner === undefined ? undefined : to,
       mayBeginEarlier: isLossLate(election),
     });
@@ -97,6 +102,7 @@ function claimsOfElection(election: Election): readonly Claim[] {
     claims.push({
       type: "won",
       members: [winner],
+      term: leadership?.term,
       from: to,
       mayBeginEarlier: leadership?.beganUnseen ?? leadership === undefined,
       ...rounds,

@@ -5,7 +5,12 @@ import {
   inMilliseconds,
   isCut,
 } from "../../../../src/classroom/core/simulation/index.ts";
-import { lastIndex } from "../../../../src/classroom/core/raft/index.ts";
+import {
+  type LogEntry,
+  type NodeChange,
+  entriesBetween,
+  lastIndex,
+} from "../../../../src/classroom/core/raft/index.ts";
 import { nameOf } from "../simulated-cluster.ts";
 import { WARM_UP_MS } from "../views/trace.ts";
 
@@ -19,13 +24,24 @@ export interface TrueMoment {
   readonly cuts: ReadonlySet<string>;
   /** The running members that think that they lead. */
   readonly claimants: readonly string[];
+  /** The deposed leaders that still give their role as leader, as pfsd's do. */
+  readonly lingering?: readonly string[] | undefined;
   readonly terms: ReadonlyMap<string, number>;
   readonly commits: ReadonlyMap<string, number>;
   readonly logEnds: ReadonlyMap<string, number>;
 }
 
 export interface TrueEvent {
-  readonly type: "stood" | "sounded out" | "won" | "stepped down" | "handed over" | "installed";
+  /** A member is `added` or `removed` twice: when that is proposed, and when it is committed. */
+  readonly type:
+    | "added"
+    | "removed"
+    | "stood"
+    | "sounded out"
+    | "won"
+    | "stepped down"
+    | "handed over"
+    | "installed";
   readonly at: number;
   readonly member: string;
   readonly term: number;
@@ -43,6 +59,13 @@ export interface TrueVote {
   readonly isCounted: boolean;
 }
 
+export interface TrueMessage {
+  readonly at: number;
+  readonly source: string;
+  readonly target: string;
+  readonly isReply: boolean;
+}
+
 export interface TrueFault {
   readonly kind: string;
   readonly members: readonly string[];
@@ -56,10 +79,12 @@ export interface TruePast {
   readonly faults: readonly TrueFault[];
   /** Only the simulator knows them. */
   readonly votes?: readonly TrueVote[];
+  /** Each message as it leaves, and again as it arrives. Only the simulator knows them. */
+  readonly messages?: readonly TrueMessage[];
 }
 
 export function isLinked({ cuts }: TrueMoment, a: string, b: string): boolean {
-  return !cuts.has(`${a} ${b}`) && !cuts.has(`${b} ${a}`);
+  return cuts.size === 0 || (!cuts.has(`${a} ${b}`) && !cuts.has(`${b} ${a}`));
 }
 
 export function reaches(moment: TrueMoment, a: string, b: string): boolean {
@@ -144,8 +169,13 @@ export function voteCollector(votes: TrueVote[]): FactListener {
   };
 }
 
+function changesIn({ data }: LogEntry): readonly NodeChange[] {
+  return data.type === "change-members" ? data.change.changes : [];
+}
+
 /** Returns a listener that adds to `events` what the simulator's members do. */
 export function eventCollector(events: TrueEvent[]): FactListener {
+  let committed = 0;
   return (fact) => {
     if (fact.type !== "stepped") return;
     const {
@@ -153,9 +183,9 @@ export function eventCollector(events: TrueEvent[]): FactListener {
       input,
       output: { node, messages },
     } = fact;
-    const add = (type: TrueEvent["type"]): void => {
+    const add = (type: TrueEvent["type"], host = fact.host): void => {
       const at = inMilliseconds(fact.at) - WARM_UP_MS;
-      events.push({ type, at, member: nameOf(fact.host), term: node.term });
+      events.push({ type, at, member: nameOf(host), term: node.term });
     };
     if (node.role === "candidate" && node.term > before.term) add("stood");
     if (node.role === "pre-candidate" && before.role !== node.role) add("sounded out");
@@ -164,5 +194,13 @@ export function eventCollector(events: TrueEvent[]): FactListener {
     if (messages.some(({ type }) => type === "timeout-now")) add("handed over");
     const isSnapshot = "message" in input && input.message.type === "install-snapshot";
     if (isSnapshot && node.commitIndex > before.commitIndex) add("installed");
+    if (before.role !== "leader") return;
+    const entries = [
+      ...entriesBetween(node.log, lastIndex(before.log) + 1, lastIndex(node.log)),
+      ...entriesBetween(node.log, committed + 1, node.commitIndex),
+    ];
+    committed = Math.max(committed, node.commitIndex);
+    for (const change of entries.flatMap(changesIn))
+      add(change.type === "remove" ? "removed" : "added", change.node);
   };
 }
