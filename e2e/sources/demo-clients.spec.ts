@@ -86,8 +86,9 @@ test("a request's sentence stays through a split and a reload", async ({ page })
   await expect(stage.raftglass.health).toContainText("Two leaders");
   await stage.press("Write");
   await expect(stage.sentence).toContainText("got no answer");
-  // A sentence that something has overtaken still stays for 5 s.
-  await page.waitForTimeout(6_000);
+  // Even a sentence that something has overtaken stays for 5 s, so let many heartbeats pass.
+  const records = () => page.evaluate(() => window.raftglass.records);
+  await expect.poll(records).toBeGreaterThan((await records()) + 250);
   await expect(stage.sentence).toContainText("got no answer");
   await page.reload();
   await expect(stage.raftglass.health).toContainText("Two leaders");
