@@ -4,6 +4,7 @@ import type { Replay, ReplayStep, StepMessage } from "../../../../src/core/histo
 import { instantOfRecord } from "../../../../src/core/stream/event-log/index.ts";
 import type { Split } from "../../../../src/core/stream/splits/index.ts";
 import { REPORTS_MS } from "./agreement.ts";
+import { stoppedArrows } from "./drawn-step.ts";
 import { between, hasSides, momentsIn } from "./judge-claims.ts";
 import type { PlayedLecture } from "./play.ts";
 import type { ViewedPage } from "./surfaces.ts";
@@ -11,7 +12,9 @@ import type { ViewedPage } from "./surfaces.ts";
 /** Empty if no cut is drawn. */
 type Sides = readonly (readonly string[])[];
 
-interface Arrow extends Pick<StepMessage, "source" | "target" | "isReply" | "isLost"> {
+interface Arrow extends Pick<StepMessage, "source" | "target" | "isReply"> {
+  /** Whether it is shown to arrive: it is not lost, and no request that ends at the dividing line. */
+  readonly arrives: boolean;
   /** When its message was reported, if the page has a record of that. */
   readonly at: number | undefined;
 }
@@ -61,9 +64,9 @@ export class PictureJudge {
       yield `there was no cut ${sides.join(" | ")}`;
     if (this.#hidesLiveCut(picture)) yield "the live graph's cut is missing";
     for (const arrow of arrows) {
-      const { source, target, isLost, at = from } = arrow;
+      const { source, target, arrives, at = from } = arrow;
       const name = `the arrow from ${source} to ${target}`;
-      if (!isLost && areApart(sides, source, target)) yield `${name} crosses the cut`;
+      if (arrives && areApart(sides, source, target)) yield `${name} crosses the cut`;
       if (at > until + delayMs) yield `${name} belongs to a later time`;
       if (!this.#wasSent(arrow, picture)) yield `${name} is no message`;
     }
@@ -92,14 +95,23 @@ export class PictureJudge {
     const { store, eventLog } = this.#page;
     const step = replay.steps[index]!;
     const times = timesOf(step);
-    const slowMotion = { replay, step: index, isPlaying: false };
+    const state = { ...store.getState(), slowMotion: { replay, step: index, isPlaying: false } };
+    const sides = sidesOf(drawnSplit(state));
+    const messages = [...step.requests, ...step.messages];
+    const mayCross = messages.some(
+      ({ source, target, isLost }) => !isLost && areApart(sides, source, target),
+    );
+    const stopped = mayCross ? stoppedArrows(state) : new Set<string>();
     return {
       from: Math.min(...times),
       until: Math.max(...times),
-      sides: sidesOf(drawnSplit({ ...store.getState(), slowMotion })),
-      arrows: [...step.requests, ...step.messages].map((message) => ({
-        ...message,
-        at: message.record < 0 ? undefined : instantOfRecord(eventLog, message.record),
+      sides,
+      arrows: messages.map(({ source, target, isReply, isLost, record }) => ({
+        source,
+        target,
+        isReply,
+        arrives: !isLost && (isReply || !stopped.has(`${source} ${target}`)),
+        at: record < 0 ? undefined : instantOfRecord(eventLog, record),
       })),
     };
   }

@@ -99,7 +99,7 @@ it("finds an outage that is told as two, unless the connection was lost", () => 
   );
 });
 
-const ARROW = { source: "a", target: "b", isReply: false, isLost: true, at: 20_000 };
+const ARROW = { source: "a", target: "b", isReply: false, arrives: false, at: 20_000 };
 const STEP: StepPicture = {
   from: 20_000,
   until: 20_000,
@@ -108,7 +108,7 @@ const STEP: StepPicture = {
 };
 
 it.each<[string, Partial<StepPicture>]>([
-  ["crosses the cut", { arrows: [{ ...ARROW, isLost: false }] }],
+  ["crosses the cut", { arrows: [{ ...ARROW, arrives: true }] }],
   ["belongs to a later time", { arrows: [{ ...ARROW, at: 35_000 }] }],
   ["is no message", { arrows: [{ ...ARROW, target: "c" }] }],
   ["there was no cut", { sides: [["b"], ["a", "c"]] }],

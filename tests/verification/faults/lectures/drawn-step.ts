@@ -1,0 +1,33 @@
+/** Composes the graph for a step of slow motion, to see where its arrows end. */
+import { layOutMoment } from "../../../../src/app/graph/stage/moment.ts";
+import type { AppState } from "../../../../src/app/store/index.ts";
+import { createLayout } from "../../../../src/core/picture/layout/index.ts";
+import {
+  INITIAL_CAMERA,
+  createSceneComposer,
+  pointOn,
+} from "../../../../src/core/picture/scene/index.ts";
+
+/** The arrows that end before a dividing line. Each is the names of a sender and a receiver. */
+export function stoppedArrows(state: AppState): ReadonlySet<string> {
+  const layout = createLayout();
+  const { scene } = createSceneComposer(state.session!.eventLog)({
+    ...layOutMoment(layout, state),
+    layout,
+    camera: INITIAL_CAMERA,
+    size: { width: 1_280, height: 720 },
+    theme: "light",
+    selected: undefined,
+    hovered: undefined,
+    hiddenKinds: new Set(),
+    reducedMotion: true,
+    isPaused: true,
+  });
+  const stopped = scene.arrows.filter(({ from, to, curve }) => {
+    const line = scene.divide?.lineBetween(from, to);
+    return (
+      line !== undefined && Math.sign(curve.x - line) === Math.sign(pointOn(curve, 1).x - line)
+    );
+  });
+  return new Set(stopped.map(({ from, to }) => `${layout.uuids[from]} ${layout.uuids[to]}`));
+}
