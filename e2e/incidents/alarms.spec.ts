@@ -40,7 +40,9 @@ test("no leader: the header says so, why, and how it began", async ({
   exporter.send(follower, later(2_000), ...votes(), later(2_000), ...votes());
   await expect(raftglass.health).toContainText(/No leader for \d+ s/);
   await expect(raftglass.summary).toContainText("node-1 stepped down.");
-  await expect(page.getByRole("alert")).toContainText(/No leader, as .*Nothing can be committed/);
+  await expect(page.getByRole("alert")).toContainText(
+    /No leader, as .*The others may have a leader/,
+  );
 
   // The past is in view, and the trouble is of now.
   await page.getByRole("button", { name: incidentsText.details }).click();

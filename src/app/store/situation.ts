@@ -1,6 +1,12 @@
 /** Gathers what the page knows of an instant, and asks the core for the situation. */
 import type { Instant } from "../../core/base/index.ts";
-import { type Situation, silenceLimits, situationOf } from "../../core/stream/analysis/index.ts";
+import { outageClockAt } from "../../core/history/episodes/index.ts";
+import {
+  type OutageClock,
+  type Situation,
+  silenceLimits,
+  situationOf,
+} from "../../core/stream/analysis/index.ts";
 import { lastKnownCluster } from "../../core/stream/cluster/index.ts";
 import type { AppState } from "./app-store.ts";
 import { confirmedTime, lastConfirmation } from "./confirmation.ts";
@@ -8,6 +14,7 @@ import { isPictureStale } from "./connection-phase.ts";
 import { instantFormat } from "./instant-format.ts";
 import { lastingDoubt, lastingProblems, sessionProblems } from "./problems.ts";
 import { type Session, problemsTime } from "./session.ts";
+import { sessionHistory } from "./shared-history.ts";
 import { splitInView } from "./split-in-view.ts";
 
 /** The situation at `now`, or the last known one if no message confirms it any more. */
@@ -23,13 +30,14 @@ export function situationInView(state: AppState, now: Instant): Situation {
     status && origin ? { ...state.cluster, origin: { ...origin, status } } : state.cluster;
   const grace = silenceLimits(usualPause).quiet;
   const at = lastConfirmation(state, now);
+  const readClock = clockReader(session, at ?? now);
   if (at !== undefined) {
     const known = isPictureStale(state, now) ? lastKnownCluster(cluster) : cluster;
-    return situationOf(known, { at, grace, lasting });
+    return situationOf(known, { at, grace, lasting, readClock });
   }
   const doubt = lastingDoubt(session, problemsTime(state, now));
   const split = splitInView({ ...state, slowMotion: undefined });
-  return situationOf(cluster, { at: now, grace, lasting, doubt, split });
+  return situationOf(cluster, { at: now, grace, lasting, doubt, split, readClock });
 }
 
 /** The newest situation that messages confirm, wherever the playhead is. */
@@ -41,5 +49,10 @@ export function newestSituation(session: Session): Situation {
     grace: silenceLimits(pace.usualPause).quiet,
     lasting: sessionProblems(session)?.lastingAt(at),
     doubt: lastingDoubt(session, at),
+    readClock: clockReader(session, at),
   });
+}
+
+function clockReader(session: Session | undefined, at: Instant): () => OutageClock | undefined {
+  return () => session && outageClockAt(sessionHistory(session).incidents, at);
 }

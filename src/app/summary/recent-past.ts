@@ -86,7 +86,8 @@ export function failedRounds(session: Session, now: Instant): number {
   const incident = incidentAt(session, "leaderless", now);
   if (incident?.type !== "leaderless" || incident.rounds < 2) return 0;
   // With the past in view, the count may include rounds that are yet to come.
-  return incident.candidacies.every(({ at }) => at <= now) ? incident.rounds - 1 : 0;
+  const { candidacies, terms = [] } = incident;
+  return [...candidacies, ...terms].every(({ at }) => at <= now) ? incident.rounds - 1 : 0;
 }
 
 export function hasElectionBegun(session: Session, after: Instant, now: Instant): boolean {

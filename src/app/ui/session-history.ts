@@ -1,6 +1,6 @@
 /** Gives components the history of the current session, and moves the playhead to incidents. */
 import { type Instant, START, instant, memoizeWeak } from "../../core/base/index.ts";
-import { EventLogHistory } from "../../core/history/builder/index.ts";
+import type { EventLogHistory } from "../../core/history/builder/index.ts";
 import type { Episode } from "../../core/history/episodes/index.ts";
 import {
   type Incident,
@@ -8,7 +8,7 @@ import {
   kindOf,
   worstProblem,
 } from "../../core/history/incidents/index.ts";
-import { type EventLog, instantOfRecord } from "../../core/stream/event-log/index.ts";
+import { instantOfRecord } from "../../core/stream/event-log/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
 import { type StreamFindings, streamProblems } from "../../core/history/findings/index.ts";
 import type { Problem } from "../../core/stream/protocol/index.ts";
@@ -18,42 +18,14 @@ import {
   type AppState,
   type Session,
   lastingProblems,
-  sessionProblems,
+  sessionHistory,
   sessionSetup,
 } from "../store/index.ts";
 
+export { reportedIn, sessionHistory, sharedHistory } from "../store/index.ts";
+
 /** How much time to show before an incident's beginning and after its end. */
 const AROUND_MS = 2_000;
-
-const createHistory = (eventLog: EventLog) => new EventLogHistory(eventLog);
-
-/** Returns the history of an event log. All callers share it, so each record is read only once. */
-export function sharedHistory(session: Session, eventLog = session.fullEventLog): EventLogHistory {
-  return session.attachments.forPart(eventLog).getOrCreate(createHistory, eventLog);
-}
-
-/**
- * Returns what the session knows besides its event log, such as problems and explanations. The
- * history merges these with the incidents that it detects itself.
- */
-export function reportedIn(session: Session): EventLogHistory["reported"] {
-  return {
-    ...session,
-    problems: sessionProblems(session),
-    snapshots: session.findings?.detectors.snapshots.list,
-  };
-}
-
-/** Returns the session's history up to the newest message, wherever the playhead is. */
-export function sessionHistory(session: Session): EventLogHistory {
-  const { fullEventLog, journal } = session;
-  const history = sharedHistory(session);
-  history.reported = reportedIn(session);
-  return history.read(
-    { cluster: journal.observer.cluster, until: fullEventLog.next },
-    session.liveTime(),
-  );
-}
 
 /**
  * Returns the problems that are ongoing at `at`, as the `status` command would list them. That

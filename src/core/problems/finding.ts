@@ -70,6 +70,12 @@ export interface Occurrence extends Particulars {
   readonly count: number;
   /** Whether the real `count` may be higher. */
   readonly isLowerBound?: boolean | undefined;
+  /** The term of the leader that lacks a majority. */
+  readonly term?: number | undefined;
+  /** That leader had lacked one already when it was replaced, and its successor is gone. */
+  readonly isResumed?: true;
+  /** How many voters the cluster had at that time. */
+  readonly voters?: number | undefined;
   readonly confidence: "proven" | "probable";
   /**
    * Whether so many voters are known to be down, not just out of reach, that no majority is left.

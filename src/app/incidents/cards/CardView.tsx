@@ -36,13 +36,13 @@ export function CardView(props: {
   button: ComponentProps<"button">;
 }) {
   const { card, sentence, isOpen, isLater, isNow } = props;
-  const { begin, since, title } = card;
+  const { since, title, titleAt } = card;
   const format = useAppStore(instantFormat);
   const id = useId();
   const { store } = usePage();
   const election =
     props.elections.findLast(({ winner }) => winner !== undefined) ?? props.elections.at(-1);
-  const at = since ?? begin;
+  const at = since ?? titleAt;
   const time = `${dayOf(format, at, props.session)}${format(at)}`;
   return (
     <li className={`card${isOpen ? " open" : ""}${isNow ? " now" : ""}`}>

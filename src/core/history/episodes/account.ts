@@ -17,6 +17,7 @@ import {
   type Incident,
   type Leadership,
   problemIncident,
+  settledAbsences,
 } from "../incidents/index.ts";
 import type { Violation } from "../violations/violation.ts";
 import { TOGETHER_MS } from "./causes.ts";
@@ -58,7 +59,7 @@ export function accountOf(evidence: AccountSources): Account {
   const observed = withoutFlicker(evidence.observed).filter(
     ({ type }) => !isLogs || type !== "leader-change",
   );
-  const absences = isDirect ? evidence.absences : [];
+  const absences = isDirect ? settledAbsences(evidence.absences, origin) : [];
   const seen = withReported(observed, explanations, violations, problems).filter(isKept);
   const others = [
     ...absences,

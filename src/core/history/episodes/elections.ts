@@ -1,5 +1,6 @@
 /** The elections of a history: those that began a leadership, and those that nobody won. */
 import { type Instant, instant } from "../../base/index.ts";
+import { originTraits } from "../../stream/protocol/index.ts";
 import {
   type Incident,
   LATE_ROLE_MS,
@@ -17,6 +18,7 @@ import {
   lackBefore,
   lossBefore,
   reignBefore,
+  shortageBefore,
   withLoss,
   withWinner,
 } from "./hindsight.ts";
@@ -75,6 +77,14 @@ export function electionsOf(
   const lacks = incidents.filter(
     (each) => isFinding(each, "no-majority") && each.problem.effect === "no-writes",
   );
+  // Logs say themselves why a leader stepped down.
+  const shortages = originTraits(evidence.origin).isLogs
+    ? []
+    : incidents.filter(({ type }) => type === "quorum-lost");
+  const withShortage = (seen: Incident): Incident =>
+    seen.type === "leaderless"
+      ? withLoss(seen, shortageBefore(seen, reignBefore(seen.begin, leaderships), shortages))
+      : seen;
   const amended = new Map<Incident, Incident>();
   const elections = outcomesOf(leaderships, incidents).map((outcome, index, all): Election => {
     const { to, leadership, incident: seen } = outcome;
@@ -83,7 +93,9 @@ export function electionsOf(
       Math.max(0, countBefore(splits, before?.begin ?? 0) - 1),
       countBefore(splits, (to ?? Infinity) + NOTICE_MS),
     );
-    const shown = lossBefore(seen, before, during) ?? lackBefore(seen, before, lacks);
+    const own = lossBefore(seen, before, during) ?? lackBefore(seen, before, lacks);
+    const shown =
+      own?.how === "stepped down" ? (shortageBefore(seen, before, shortages) ?? own) : own;
     const mayBeFoundLater =
       evidence.origin?.witnesses !== undefined &&
       (shown === undefined || shown.how === "stepped down");
@@ -115,7 +127,8 @@ export function electionsOf(
   return {
     elections,
     incidents: incidents
-      .map((each) => amended.get(each) ?? each)
+      // An outage in which nobody has stood yet is no election.
+      .map((each) => amended.get(each) ?? withShortage(each))
       .toSorted((a, b) => a.begin - b.begin),
   };
 }

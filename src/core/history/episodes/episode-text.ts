@@ -30,14 +30,20 @@ const OUTAGES = WORST_FIRST.filter((type) => INCIDENT_KINDS[type].severity === "
  * if the source reports it or it lasts. Next comes the worst kind of outage that lasted at least
  * half as long as the longest kind, and then the cause.
  */
-export function mainIncident({ incidents, cause }: Episode, now: Instant): Incident {
+export function mainIncident(episode: Episode, now: Instant): Incident {
+  const { incidents, cause } = episode;
   const worst = worstProblem(incidents);
   const stop = worst !== undefined && stopsWrites(worst.problem) ? [worst] : [];
-  if (stop[0] && (!stop[0].problem.isObserved || stop[0].end === undefined)) return stop[0];
-  const kinds = [
-    ...OUTAGES.map((type) => incidents.filter((each) => each.type === type && !isWaking(each))),
-    stop,
-  ];
+  const isReplaced = isSplit(cause) && incidents.some(({ type }) => type === "two-leaders");
+  if (stop[0] && (!stop[0].problem.isObserved || (stop[0].end === undefined && !isReplaced)))
+    return stop[0];
+  const outages = incidents.filter(
+    (each) => isOutageIncident(each) && !isWaking(each) && !isGlimpse(each, episode),
+  );
+  // While an outage lasts, the title counts what the header does, and no part of it that is over.
+  const lasting = outages.filter(({ end }) => end === undefined);
+  if (lasting.length === 1 && lasting[0]?.type === "leaderless") return lasting[0];
+  const kinds = [...OUTAGES.map((type) => outages.filter((each) => each.type === type)), stop];
   // In a split the leader lacks its majority only on the way to what the card is about.
   if (isSplit(cause) && totalDuration(incidents.filter(isOutageIncident), now) >= TOGETHER_MS)
     kinds.pop();
@@ -46,6 +52,16 @@ export function mainIncident({ incidents, cause }: Episode, now: Instant): Incid
     kinds.find((own) => own.length > 0 && 2 * totalDuration(own, now) >= longest) ?? [];
   if (main !== undefined || cause.type !== "quorum-at-risk") return main ?? cause;
   return incidents.toSorted((a, b) => votersUp(a) - votersUp(b))[0] ?? cause;
+}
+
+/** Whether a lost majority showed only for a part of the trouble, so that its length would mislead. */
+function isGlimpse(incident: Incident, { cause, incidents }: Episode): boolean {
+  const { type, begin, end, beganUnseen } = incident;
+  if (type !== "quorum-lost") return false;
+  if (incidents.some((each) => each.type === "leaderless" && each.isOwnView && each.begin < begin))
+    return true;
+  const wereUnreachable = cause.type === "absence" && cause.how === "unreachable";
+  return wereUnreachable && beganUnseen === true && (end ?? Infinity) - begin < begin - cause.begin;
 }
 
 /** A leader that is back claims to lead for a moment, until it hears of its successor. */
@@ -125,6 +141,13 @@ export function titleSince(episode: Episode, now: Instant): Instant | undefined 
   const main = mainIncident(episode, now);
   if (main.end !== undefined) return undefined;
   return incidentsInTitle(episode, main).length === 1 ? main.begin : undefined;
+}
+
+/** When what the title names began. The cause of an outage may be much older. */
+export function titleBegin(episode: Episode, now: Instant): Instant {
+  const main = mainIncident(episode, now);
+  const [first = main] = incidentsInTitle(episode, main);
+  return isOutageIncident(main) ? first.begin : episode.begin;
 }
 
 function incidentsInTitle({ incidents }: Episode, main: Incident): readonly Incident[] {

@@ -2,7 +2,7 @@
 import { type Instant, groupBy, instant } from "../../base/index.ts";
 import { stopsWrites } from "../../stream/analysis/index.ts";
 import { type Incident, type IncidentGroup, isProblem } from "../incidents/index.ts";
-import { AFTERMATH_MS, MISSED_MS, causeOf, placeOf } from "./causes.ts";
+import { AFTERMATH_MS, MISSED_MS, causeOf, comesAfter, placeOf } from "./causes.ts";
 import type { Election } from "./elections.ts";
 import { isFault, isOutageIncident } from "./subjects.ts";
 
@@ -31,7 +31,10 @@ export function episodesOf(
   const places = incidents.map((incident) => ({ incident, place: placeOf(incident) }));
   for (const { incident, place } of places.toSorted((a, b) => a.place - b.place)) {
     recent = recent.filter((each) => mayExplain(each, incident, place)).slice(-RECENT_LIMIT);
-    const cause = causeOf(incident, recent);
+    const earlier = isOutageIncident(incident)
+      ? recent.filter((each) => !comesAfter(roots.get(each) ?? each, incident))
+      : recent;
+    const cause = causeOf(incident, earlier);
     let root = (cause && roots.get(cause)) ?? incident;
     // A leader that falls to a higher term after the repair begins a new episode, if the fault has
     // had its own election.

@@ -10,7 +10,9 @@ export {
   isHandover,
   isOutage,
   mainIncident,
+  titleBegin,
   titleSince,
 } from "./episode-text.ts";
 export { episodeSentence, sequelText } from "./episode-sentence.ts";
 export { isInMinority, isReported } from "./subjects.ts";
+export { outageClockAt } from "./outage-clock.ts";

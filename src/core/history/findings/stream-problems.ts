@@ -1,5 +1,4 @@
 /** The one list of a stream's problems: its findings, and what its members' states say outright. */
-import { groupBy } from "../../base/index.ts";
 import {
   type StreamFinding,
   type Program,
@@ -24,7 +23,8 @@ import {
   originTraits,
 } from "../../stream/protocol/index.ts";
 import type { EventLogHistory } from "../builder/index.ts";
-import type { Absence, Incident } from "../incidents/index.ts";
+import { type Absence, type Incident, LATE_ROLE_MS, settledAbsences } from "../incidents/index.ts";
+import { failedElectionCounter } from "./failed-elections.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
 import type { StreamFindings } from "./stream-findings.ts";
 
@@ -76,21 +76,38 @@ export function streamProblems(
   setup: Setup,
 ): readonly Problem[] {
   const viewer = [...cluster.nodes.values()].find(isSingleExporter);
-  const candidacies = incidents.flatMap((each) =>
-    each.type === "leaderless" ? each.candidacies : [],
-  );
-  const triesIn = ({ begin, end: until }: Incident): number => {
-    const own = candidacies.filter(({ at }) => at >= begin && at < (until ?? Infinity));
-    return Math.max(0, ...[...groupBy(own, (it) => it.uuid).values()].map(({ length }) => length));
-  };
-  const away = absences
+  const triesIn = failedElectionCounter(incidents, leaderships);
+  const away = settledAbsences(absences, cluster.origin)
     .filter(({ how }) => how !== "unreachable")
     .map((each) => ofAbsence(each, viewer));
   const lastLeader = leaderships.at(-1)?.uuid;
   return [
-    ...findings.withRoles(away),
+    ...withResumedJoined(findings.withRoles(away)).filter((each) => !isStarting(each, absences)),
     ...incidents.flatMap((incident) => ofIncident(incident, triesIn, cluster)),
   ].map((finding) => streamProblemOf(finding, { ...setup, lastLeader }));
+}
+
+/** A replaced leader lacks its majority also while its successor leads, and it is not judged. */
+function withResumedJoined(findings: readonly StreamFinding[]): readonly StreamFinding[] {
+  const joined: StreamFinding[] = [];
+  for (const finding of findings) {
+    const isSameLack = ({ kind, term }: StreamFinding): boolean =>
+      kind === finding.kind && term === finding.term;
+    const index = finding.isResumed ? joined.findLastIndex(isSameLack) : -1;
+    const first = joined[index];
+    if (first === undefined) joined.push(finding);
+    else joined[index] = { ...finding, from: first.from, began: first.began };
+  }
+  return joined;
+}
+
+/** A member that was restarted may be heard a moment before its first report. That is no problem. */
+function isStarting(finding: StreamFinding, absences: readonly Absence[]): boolean {
+  const { detail, members, from, until = Infinity } = finding;
+  if (detail !== "no reports" || until - from >= LATE_ROLE_MS) return false;
+  return absences.some(
+    ({ uuid, how, end }) => uuid === members[0] && how === "down" && end === from,
+  );
 }
 
 /**
@@ -130,13 +147,12 @@ function ofIncident(
   const ended = until !== undefined && incident.endedUnseen && { ended: changeBy(until) };
   const span = { ...FINDING_DEFAULTS, from, until, began: changeBy(from, !beganUnseen), ...ended };
   if (incident.type === "quorum-lost") {
-    const { exporter, lost } = incident;
+    const { exporter, lost, voters } = incident;
     const cutOff = lost.flatMap(({ uuid, how }) => (how === "was cut off" ? uuid : []));
     const others = exporter === undefined ? cutOff : [exporter];
     const whose = incident.isOwnView && { detail: "out of reach" };
-    return [
-      { ...span, ...whose, kind: "no-majority", members: [], others, count: triesIn(incident) },
-    ];
+    const counts = { voters, count: triesIn(incident), isLowerBound: true };
+    return [{ ...span, ...whose, ...counts, kind: "no-majority", members: [], others }];
   }
   // A deposed leader that hasn't noticed yet is no split brain.
   if (incident.type !== "two-leaders" || incident.inDifferentTerms === true) return [];

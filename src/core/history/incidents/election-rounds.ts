@@ -15,6 +15,12 @@ export interface Candidacy {
   readonly term?: number;
 }
 
+/** A term, and when its first candidate stood. Each term begins with an election. */
+export interface ElectionTerm {
+  readonly term: number;
+  readonly at: Instant;
+}
+
 /** `isFound`: the node stood already when it came into sight, so that round may be an older election's. */
 type SeenCandidacy = Candidacy & { readonly isFound: boolean };
 
@@ -41,6 +47,8 @@ type RequestsByVoter = Map<string, VoteRequests>;
  */
 export class ElectionRounds {
   candidacies: Candidacy[] = [];
+  /** Each is higher than the one before: a member that lags may repeat an old term. */
+  readonly terms: ElectionTerm[] = [];
   /** By candidate, the requests to each voter. */
   readonly #requests = new Map<string, RequestsByVoter>();
   /** The current candidates. */
@@ -88,7 +96,9 @@ export class ElectionRounds {
     if (candidacy.at < this.#since || (term ?? Infinity) <= this.#ledTerm) return;
     if (!this.#open.has(candidacy.uuid)) this.#begin(candidacy);
     if (term === undefined) return;
-    const { uuid } = candidacy;
+    const { uuid, at } = candidacy;
+    if (!isFound && term > this.#lastTerm && this.terms.length < CANDIDACIES_LIMIT)
+      this.terms.push({ term, at });
     if (!isFound && this.#stands.size < CANDIDACIES_LIMIT)
       this.#stands.set(`${term} ${uuid}`, { uuid, term });
     this.#lastTerm = Math.max(this.#lastTerm, term);

@@ -41,3 +41,5 @@ export {
   roundsToZero,
 } from "./phrases.ts";
 export { isOneChange } from "./kinds/two-leaders.ts";
+export { beganWithClaimant } from "./kinds/leaderless.ts";
+export { settledAbsences } from "./settled-absences.ts";

@@ -1,6 +1,12 @@
 /** Detects times without a leader, with all elections in them, and other changes of leader. */
 import { type Instant, instant, extended } from "../../base/index.ts";
-import { isCandidate, isTakingPart, type YesNoUnknown } from "../../stream/cluster/index.ts";
+import {
+  isCandidate,
+  isLeaderless,
+  isTakingPart,
+  type YesNoUnknown,
+} from "../../stream/cluster/index.ts";
+import { originTraits } from "../../stream/protocol/index.ts";
 import type { IncidentBase } from "./incident.ts";
 import {
   type IncidentDetector,
@@ -19,9 +25,11 @@ import {
 import {
   type Candidacy,
   type Candidates,
+  type ElectionTerm,
   ElectionRounds,
   followCandidates,
 } from "./election-rounds.ts";
+import { ReplacedLeaders } from "./replaced-leaders.ts";
 
 interface VoteCounts {
   /** How many vote requests were seen, and how many replies were seen to arrive. */
@@ -33,6 +41,8 @@ interface VoteCounts {
 
 /** How long after a win its votes may still be reported. Each member reports separately. */
 const LATE_VOTE_MS = 1_000;
+/** An outage goes on through a doubt of this length, such as until a restarted member reports. */
+const DOUBT_MS = 2_500;
 
 /**
  * A time without a leader: from the loss of one, or the first message, until an election is won.
@@ -46,6 +56,8 @@ export interface LeaderlessIncident extends IncidentBase, Beginning, Readonly<Vo
    * different rounds, and each reported term began with a round.
    */
   readonly rounds: number;
+  /** The terms in which somebody was seen to stand; absent if the source gives none. */
+  readonly terms?: readonly ElectionTerm[];
   readonly winner?: string;
   /** The winner was down or cut off until it was seen to lead. */
   readonly hasReturned?: true;
@@ -76,6 +88,15 @@ interface OngoingElection extends Beginning, VoteCounts {
   readonly rounds: ElectionRounds;
 }
 
+/** A time within an outage in which we can't tell whether somebody leads. */
+interface Doubt {
+  /** If it is not resolved by then, the incident is closed with `ending`. */
+  readonly until: number;
+  readonly ending: Ending;
+  /** A node seems to have won, but has not reported its role. */
+  readonly expectsWinner: boolean;
+}
+
 export function createLeaderlessDetector(
   onIncident: (incident: LeaderlessIncident | LeaderChangeIncident) => void,
 ): IncidentDetector<LeaderlessIncident> {
@@ -88,16 +109,13 @@ export function createLeaderlessDetector(
   /** Collects candidacies and votes while we can't tell whether some node leads. */
   let unproved: OngoingElection | undefined;
   let ended: LeaderlessIncident | LeaderChangeIncident | undefined;
-  /**
-   * Set while a node seems to have won the `open` election, but has not reported its role. If that
-   * report doesn't come by `until`, the incident is closed with `ending`.
-   */
-  let awaited: { readonly until: number; readonly ending: Ending } | undefined;
+  let awaited: Doubt | undefined;
   let leaders: readonly string[] = [];
   let ledTerm = 0;
   /** The term of the last leader. It is below `ledTerm` in a cluster that was made anew. */
   let lastTerm = 0;
   const loss = new LastLoss();
+  const replaced = new ReplacedLeaders();
   const candidates: Candidates = new Map();
 
   const close = (end: Ending): void => {
@@ -112,16 +130,13 @@ export function createLeaderlessDetector(
 
   return {
     update(clusterUpdate) {
-      const { at, confirmedAt, members, changes } = clusterUpdate;
+      const { at, members } = clusterUpdate;
       advance(at);
-      const now = [...members.leaders];
+      replaced.update(clusterUpdate);
+      const now = replaced.others(members.leaders);
       const winner = now.find((uuid) => !leaders.includes(uuid));
-      loss.update(leaders[0], clusterUpdate);
-      // A witness always knows whether it has a leader itself.
-      const isKnown =
-        members.view !== undefined && now.length === 0 && members.counts.mayLead === 0
-          ? "yes"
-          : members.assessment.leaderless;
+      loss.update(replaced.others(leaders)[0], clusterUpdate);
+      const isKnown = lacksLeader(clusterUpdate, replaced.size);
       if (leaders.length === 1) suspected = afterAbsence(leaders[0], clusterUpdate, lastTerm);
       const verdict = suspected && judgeSuspicion(suspected, clusterUpdate);
       if (verdict === "yes") {
@@ -129,6 +144,7 @@ export function createLeaderlessDetector(
         loss.take(at);
       }
       if (verdict !== "unknown") suspected = undefined;
+      if (awaited && mayHaveLedIn(awaited, winner, clusterUpdate)) close(awaited.ending);
       if (open !== undefined && winner !== undefined) {
         open.rounds.win(winner, members);
         close(endingWith(winner, clusterUpdate, Math.max(open.rounds.lastTerm, ledTerm)));
@@ -140,10 +156,10 @@ export function createLeaderlessDetector(
         const began = loss.takeBeginning(clusterUpdate);
         const silentSince = members.get(began.lost?.uuid ?? "")?.hearsay?.since;
         open = beginElection(clusterUpdate, silentSince ?? at, began, lastTerm);
+        if (replaced.size > 0) open = { ...open, hadCutOffLeader: true };
       } else if (isKnown === "unknown" && open !== undefined) {
-        const ending: Ending = { end: instant(Math.max(open.begin, confirmedAt)), cutOff: true };
-        if (changes.some(awaitsRole)) awaited ??= { until: at + LATE_ROLE_MS, ending };
-        if (awaited === undefined) close(ending);
+        awaited ??= doubtIn(open, clusterUpdate);
+        if (awaited.until === at) close(awaited.ending);
       } else awaited = undefined;
       unproved = unprovedAfter(clusterUpdate, suspected ?? unproved);
       leaders = now;
@@ -175,9 +191,36 @@ export function createLeaderlessDetector(
       ledTerm = 0;
       lastTerm = 0;
       loss.reset();
+      replaced.reset();
       candidates.clear();
     },
   };
+}
+
+/** Whether nobody leads. `replaced` is how many of the leaders don't count. */
+function lacksLeader({ members }: ClusterUpdate, replaced: number): YesNoUnknown {
+  const { view, leaders, counts } = members;
+  // A witness always knows whether it has a leader itself.
+  if (view !== undefined && leaders.size === 0 && counts.mayLead === 0) return "yes";
+  return isLeaderless(replaced === 0 ? counts : { ...counts, leaders: counts.leaders - replaced });
+}
+
+function doubtIn({ begin }: OngoingElection, update: ClusterUpdate): Doubt {
+  const { at, confirmedAt, changes, origin } = update;
+  const ending: Ending = { end: instant(Math.max(begin, confirmedAt)), cutOff: true };
+  if (changes.some(awaitsRole)) return { until: at + LATE_ROLE_MS, ending, expectsWinner: true };
+  // Logs may lack the lines of a whole reign.
+  const patience = originTraits(origin).isLogs ? 0 : DOUBT_MS;
+  return { until: at + patience, ending, expectsWinner: false };
+}
+
+/** A leader that merely comes into sight may have led throughout the doubt. */
+function mayHaveLedIn(doubt: Doubt, leader: string | undefined, update: ClusterUpdate): boolean {
+  return leader !== undefined && !doubt.expectsWinner && !isSeenToWin(leader, update);
+}
+
+function isSeenToWin(winner: string, { changes }: ClusterUpdate): boolean {
+  return changes.some(({ before }) => before?.uuid === winner && isCandidate(before));
 }
 
 function beginElection(
@@ -316,6 +359,7 @@ function incidentOf({ rounds, exporter, ...rest }: OngoingElection): LeaderlessI
     ...(exporter !== undefined && { exporter }),
     candidacies: rounds.candidacies,
     rounds: rounds.count,
+    ...(rounds.terms.length > 0 && { terms: rounds.terms }),
   };
 }
 
@@ -331,7 +375,7 @@ type Ending = Pick<
  */
 function endingWith(winner: string, update: ClusterUpdate, newestTerm: number): Ending {
   const { at: end, members, changes } = update;
-  const hasWon = changes.some(({ before }) => before?.uuid === winner && isCandidate(before));
+  const hasWon = isSeenToWin(winner, update);
   if (!hasWon && (members.get(winner)?.raft?.term ?? Infinity) < newestTerm) return { end };
   const isLate = members.view !== undefined && members.get(winner)?.isFirstSight === true;
   const wasAway =

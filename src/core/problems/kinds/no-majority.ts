@@ -34,7 +34,7 @@ export const NO_MAJORITY: KindOfProblem = {
   words(found) {
     if (found.groups !== undefined) return groupWords(found, found.groups);
     const { them, others = [], setup, tense, probably, when, count, detail, amount } = found;
-    const { voters } = setup;
+    const { voters = setup.voters, isLowerBound = false } = found;
     const needs =
       voters === undefined
         ? "a majority of the voters"
@@ -70,7 +70,7 @@ export const NO_MAJORITY: KindOfProblem = {
         ? `too few ${tense("are", "were")} ${probably}running`
         : tense(`${them} ${probably}can't reach enough of the others`, "");
     const shown = (them !== "" && lack) || reach;
-    const mayLack = least !== "" || setup.members.some(setup.lacksLog);
+    const mayLack = isLowerBound || least !== "" || setup.members.some(setup.lacksLog);
     const failed = `${mayLack ? "At least " : ""}${count.toLocaleString("en")} elections failed`;
     const tries = count > 1 && !isAsking(detail) ? ` ${failed}.` : "";
     const before =

@@ -17,6 +17,7 @@ export type Cause =
       readonly type: "down" | "unreachable" | "silent" | "cut-off" | "cut-off-rival" | "older-term";
       readonly node: ClusterNode;
     }
+  | { readonly type: "successor-down"; readonly node: ClusterNode }
   | { readonly type: "same-term"; readonly term: number }
   | { readonly type: "rivals" };
 

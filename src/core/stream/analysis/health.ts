@@ -92,7 +92,7 @@ function headlinesOf(situation: Situation, span: string, problems: string): Head
     case "rival-leaders":
       return bothOf(names.length > 1 ? leadersText(names) : displayText(causes[0]?.title ?? ""));
     case "leaderless":
-      return bothOf(`${noLeaderTextOf(cluster)}${span}`);
+      return bothOf(`${noLeaderTextOf(cluster, situation.outageClock?.hadClaimant)}${span}`);
     case "no-majority":
       return noMajorityText(situation, span);
     case "electing":

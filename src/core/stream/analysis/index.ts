@@ -1,4 +1,5 @@
 export {
+  type OutageClock,
   type Situation,
   type SituationKind,
   type WorstTrouble,

@@ -9,7 +9,7 @@ export function noLeaderText(hasCutOffLeader: boolean): string {
   return hasCutOffLeader ? "No working leader" : "No leader";
 }
 
-/** `noLeaderText` for the cluster as it is now. */
-export function noLeaderTextOf(cluster: Cluster): string {
-  return noLeaderText(assess(cluster).claimants.some(isCutOff));
+/** `noLeaderText` for the cluster as it is now. `hadClaimant`: its outage began with such a node. */
+export function noLeaderTextOf(cluster: Cluster, hadClaimant = false): string {
+  return noLeaderText(hadClaimant || assess(cluster).claimants.some(isCutOff));
 }

@@ -17,6 +17,7 @@ export function causeText(cause: Cause, { origin }: Cluster): string {
 }
 
 const CAUSE_TEXTS = {
+  "successor-down": "was the newer leader, but went down",
   down: "went down",
   unreachable: "stopped answering",
   silent: "fell silent",

@@ -18,6 +18,17 @@ import { isFromLogs } from "./freshness.ts";
 import { type Members, membersOf } from "./members.ts";
 import { type MissingEvidence, type Standing, isOutageState, standingOf } from "./standing.ts";
 
+/** When a time without a leader began, by the account of the past. */
+export interface OutageClock {
+  readonly begin: Instant;
+  /** If false, it may have begun earlier. */
+  readonly isExact: boolean;
+  /** At first, a member without a majority still claimed to lead. */
+  readonly hadClaimant: boolean;
+  /** The leader whose crash began it. */
+  readonly crashed: string | undefined;
+}
+
 /** What is known besides the members' own reports. */
 interface Circumstances {
   readonly at?: Instant;
@@ -27,6 +38,8 @@ interface Circumstances {
   readonly doubt?: MissingEvidence | undefined;
   /** The sides that the messages show, perhaps before a problem says so. */
   readonly split?: Split | undefined;
+  /** Called only during an outage. Without it, an outage is timed from the members' roles. */
+  readonly readClock?: () => OutageClock | undefined;
 }
 
 interface Facts extends Standing, Members, Pick<Assessment, "claimants" | "majority"> {
@@ -101,14 +114,30 @@ interface Conclusion {
   readonly cutOffLeader?: ClusterNode | undefined;
 }
 
-export interface Situation extends Facts, Conclusion {}
+export interface Situation extends Facts, Conclusion {
+  readonly outageClock?: OutageClock;
+}
 
 export function situationOf(cluster: Cluster, circumstances: Circumstances = {}): Situation {
-  const { grace = 0 } = circumstances;
+  const { grace = 0, readClock } = circumstances;
   const assessment = assess(cluster);
   const facts = factsOf(cluster, assessment, circumstances);
-  const isLate = since(cluster.leaderlessSince ?? facts.at, facts.at) >= grace;
-  return { ...facts, ...conclude(facts, assessment, isLate) };
+  const outageClock =
+    isOutageState(facts.state) && !isFromLogs(cluster) ? readClock?.() : undefined;
+  const begin = outageClock?.begin ?? cluster.leaderlessSince ?? facts.at;
+  const conclusion = conclude(facts, assessment, since(begin, facts.at) >= grace);
+  if (outageClock === undefined) return { ...facts, ...conclusion };
+  return { ...facts, ...withClock(conclusion, outageClock, cluster), outageClock };
+}
+
+function withClock(
+  conclusion: Conclusion,
+  { begin, crashed = "" }: OutageClock,
+  { nodes }: Cluster,
+): Conclusion {
+  if (conclusion.kind === "leaderless") return { ...conclusion, begin };
+  const node = conclusion.kind === "writes-fail" ? nodes.get(crashed) : undefined;
+  return node?.isInactive ? { ...conclusion, cause: { type: "successor-down", node } } : conclusion;
 }
 
 /** Whether something is wrong already: a cluster at risk still works. */

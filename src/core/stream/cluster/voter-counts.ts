@@ -91,7 +91,7 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
   counts.voters += by;
   if (takesPart === "yes") counts.up += by;
   if (takesPart === "no") counts.down += by;
-  else if (node.role === "unknown" || node.isStale) counts.mayLead += by;
+  else if ((node.role === "unknown" && !node.hasRestarted) || node.isStale) counts.mayLead += by;
   countAbsence(counts, node, by);
 }
 

@@ -40,17 +40,28 @@ export const LEADERLESS: IncidentKind<LeaderlessIncident> = {
     text: (incident, span, nameOf) => ({
       title: `${incident.isOwnView ? noLeaderText(false) : headline(incident)}${span}${viewText(incident, nameOf)}`,
       advice:
-        "Longer than elections usually take here. Nothing can be committed until there is a " +
-        "leader. Check whether a majority of the nodes is up and can reach each other. If " +
+        `Longer than elections usually take here. ${consequenceOf(incident)} ` +
+        "Check whether a majority of the nodes is up and can reach each other. If " +
         "elections keep failing, the election timeouts may be too short.",
     }),
   },
 };
 
 /** The words for the whole incident. They stay the same if a cut-off leader steps down during it. */
-function headline({ lost, hadCutOffLeader, isOwnView }: LeaderlessIncident): string {
-  if (isOwnView) return "No leader in sight";
-  return noLeaderText(lost?.how === "was cut off" || hadCutOffLeader === true);
+function headline(incident: LeaderlessIncident): string {
+  return incident.isOwnView ? "No leader in sight" : noLeaderText(beganWithClaimant(incident));
+}
+
+/** Whether a member without a majority still claimed to lead when the incident began. */
+export function beganWithClaimant({ lost, begin, hadCutOffLeader }: LeaderlessIncident): boolean {
+  const hadNoMajority = lost?.how === "lost contact with the majority" && lost.at === begin;
+  return hadNoMajority || lost?.how === "was cut off" || hadCutOffLeader === true;
+}
+
+function consequenceOf({ exporter }: LeaderlessIncident): string {
+  return exporter === undefined
+    ? "Nothing can be committed until there is a leader."
+    : "The others may have a leader.";
 }
 
 /** How long a source may need to learn that a leader which stopped answering is down. */

@@ -414,7 +414,9 @@ function leadershipOf({ report, leaders }: Pick<StatusCase, "report" | "leaders"
 }
 
 /** Since when the cluster has had no leader. Unless `isSeen`, the outage may have begun earlier. */
-function leaderlessIn({ leaders, cluster, elections }: Report) {
+function leaderlessIn({ leaders, cluster, elections, standing }: Report) {
+  const { outageClock } = standing;
+  if (outageClock) return { since: outageClock.begin, isSeen: outageClock.isExact };
   const last = leaders.toSorted((a, b) => (a.until ?? Infinity) - (b.until ?? Infinity)).at(-1);
   if (last?.until !== undefined && last.mayHaveLedOn !== true)
     return { since: last.until, isSeen: last.endedUnseen !== true };

@@ -32,7 +32,7 @@ export class RecordingHistory {
   messages = 0;
   unread = 0;
   isFull = false;
-  /** The finished incidents that concern elections or changes of membership. */
+  /** The finished incidents that concern elections, their causes, or changes of membership. */
   readonly outages: Incident[] = [];
   readonly history = new MessageHistory((incident) => this.#addIncident(incident), {
     afterMessage: (message, at) => this.#afterMessage(message, at),
@@ -97,7 +97,11 @@ export class RecordingHistory {
   }
 
   #addIncident(incident: Incident): void {
-    if (["leaderless", "two-leaders", "leader-change", "member-event"].includes(incident.type))
+    if (
+      ["leaderless", "quorum-lost", "two-leaders", "leader-change", "member-event"].includes(
+        incident.type,
+      )
+    )
       this.outages.push(incident);
   }
 

@@ -1,4 +1,5 @@
 /** Builds a report from a recording or an exporter's stream. Its times count from the start. */
+import { outageClockAt } from "../../../../core/history/episodes/index.ts";
 import { displayText } from "../../../../core/base/index.ts";
 import { situationOf } from "../../../../core/stream/analysis/index.ts";
 import { setupOf, wordDoubt } from "../../../../core/history/findings/index.ts";
@@ -60,6 +61,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
     cluster,
     standing: situationOf(cluster, {
       lasting,
+      readClock: () => outageClockAt(account.incidents, end),
       doubt: doubts.present && wordDoubt(doubts.present, nameOf),
     }),
     ...(remarks && {
