@@ -32,13 +32,10 @@ export function composeStep(
   const shown = stepArrows(step, places).filter(
     ({ state, to }) => state !== "lost" || scene.divide?.isOnASide(to) !== false,
   );
-  const lost = shown.filter(({ state }) => state === "lost");
-  const routes = lost.map((arrow) => ({ ...arrow, isLost: true }));
+  // As in the live graph, no arrow crosses the cut, whether or not the source reports its loss.
+  const routes = shown.map((arrow) => ({ ...arrow, isLost: arrow.state === "lost" }));
   const curves = endAtDividers(routes, scene);
-  const arrows = shown.map((arrow) => ({
-    ...arrow,
-    curve: curves[lost.indexOf(arrow)] ?? arrow.curve,
-  }));
+  const arrows = shown.map((arrow, i) => ({ ...arrow, curve: curves[i] ?? arrow.curve }));
   scene.arrows = arrows;
   labelStep(newBoard(scene, layout), step, arrows, places);
   return (at) => stepFlights(arrows, at, scene);
