@@ -74,7 +74,7 @@ export const RULES: Readonly<Record<RuleKind, Rule>> = {
     title: "An entry is stored under another term",
     section: "§5.3",
     advice:
-      "Write once. Until then the leader sends the entry again and again, which costs no vote.",
+      "Write once. Until then the leader sends the entry again and again. The follower still counts for commits.",
     isNote: true,
   },
   "lost-entry": {

@@ -1,6 +1,7 @@
 /** Checks from the nodes' own reports that entries are committed rightly, and then stay. */
 import type { Instant } from "../../../../core/base/index.ts";
 import type { LogPosition } from "../../../../core/stream/protocol/index.ts";
+import type { OnConflict } from "./relabelled-entries.ts";
 import type { TermRecord, TermRecords } from "./term-record.ts";
 import type {
   MessageEvidence,
@@ -31,6 +32,7 @@ const REPORTED_MS = 5_000;
 
 export class CommitRules {
   readonly #report: OnViolation;
+  readonly #onConflict: OnConflict;
   readonly #last = new Map<string, CommitReport>();
   readonly #shrunk = new Map<string, Shrunk>();
   readonly #terms: TermRecords;
@@ -43,7 +45,8 @@ export class CommitRules {
   #mayCountFromSnapshot = false;
 
   /** `isInOrder`: the reports of different nodes come in the order in which they were true. */
-  constructor(report: OnViolation, terms: TermRecords, isInOrder: boolean) {
+  constructor(report: OnViolation, terms: TermRecords, isInOrder: boolean, onConflict: OnConflict) {
+    this.#onConflict = onConflict;
     this.#isInOrder = isInOrder;
     this.#report = report;
     this.#terms = terms;
@@ -96,11 +99,19 @@ export class CommitRules {
     }
     if (shrunk === undefined || commitIndex < shrunk.after.commitIndex) return;
     this.#shrunk.delete(node);
-    const { before, after } = shrunk;
-    this.#report("replaced-entry", [node], [before.proof, after.proof], (name) => {
-      const had = `${name(node)} had committed entry ${after.commitIndex}`;
-      return `${had}, but then its log ended with entry ${after.lastLog.index}.`;
-    });
+    this.#judgeRegrown(shrunk, report);
+  }
+
+  /** A log that has grown back under a later term may hold the same entries as before. */
+  #judgeRegrown({ before, after }: Shrunk, { node, lastLog, proof }: CommitReport): void {
+    const accuse = (): void =>
+      this.#report("replaced-entry", [node], [before.proof, after.proof], (name) => {
+        const had = `${name(node)} had committed entry ${after.commitIndex}`;
+        return `${had}, but then its log ended with entry ${after.lastLog.index}.`;
+      });
+    const dropped = { ...before.lastLog, node, proof: before.proof };
+    if (lastLog.term <= dropped.term) accuse();
+    else this.#onConflict(dropped, { ...dropped, term: lastLog.term, proof }, accuse);
   }
 
   /**

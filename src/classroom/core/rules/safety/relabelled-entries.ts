@@ -61,7 +61,9 @@ export class RelabelledEntries {
     if (this.#isNoted) return;
     this.#isNoted = true;
     const proof = [one.proof, other.proof].toSorted((a, b) => a.at - b.at);
-    note("relabelled-entry", [one.node, other.node], proof, (name) => {
+    note("relabelled-entry", [...new Set([one.node, other.node])], proof, (name) => {
+      if (one.node === other.node)
+        return `${name(one.node)} had ${logPositionText(one)}, and ${logPositionText(other)}. ${meaning}`;
       const first = `${name(one.node)} has ${logPositionText(one)}`;
       return `${first}, and ${name(other.node)} ${logPositionText(other)}. ${meaning}`;
     });

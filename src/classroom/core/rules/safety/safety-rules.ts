@@ -43,7 +43,7 @@ export class SafetyRules {
     this.#report = report;
     this.#votes = new VoteRules(report, conventions);
     this.#logs = new LogRules(report, this.terms, onConflict);
-    this.#commits = new CommitRules(report, this.terms, isInOrder);
+    this.#commits = new CommitRules(report, this.terms, isInOrder, onConflict);
   }
 
   onReport(

@@ -30,7 +30,7 @@ function relabelledNote({ relabelled }: Remarks, nameOf: NameOf): string[] {
     ? "Its id is the same"
     : "It came from this leader, though the stream has no ids to compare";
   return [
-    `${stores} under another term than the leader, as pfsd does. ${ids}. This costs no vote, and the next write ends it.`,
+    `${stores} under another term than the leader, as pfsd does. ${ids}. This holds up no commit, but can cost a candidate a vote until the next write.`,
   ];
 }
 
