@@ -1,8 +1,10 @@
 /** A page whose thread is blocked says that it is behind. Time passes for real here. */
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, test } from "@playwright/test";
+import { DELAY_TICK_MS } from "../../src/core/base/index.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";
-import { FIVE, heartbeats } from "../support/wire.ts";
+import { FIVE, heartbeats, node, nodechange } from "../support/wire.ts";
 
 test("a stalled page is behind, and reports a silence only once it has listened", async ({
   page,
@@ -43,6 +45,53 @@ test("a stalled page is behind, and reports a silence only once it has listened"
         }),
     );
     expect(shown).toMatch(/Behind.*No data/);
+  } finally {
+    await command.stop();
+    await exporter.kill();
+  }
+});
+
+test("a page whose scripts were paused gives bounds for what it missed", async ({
+  page,
+  context,
+  browserName,
+}) => {
+  test.skip(browserName !== "chromium", "Only Chromium lets a test use its debugger.");
+  await context.addInitScript(() => localStorage.setItem("raftglass.panel.live", "true"));
+  const exporter = await Exporter.open();
+  const command = await Command.start("show", exporter.address, "--port=0", "--export-port=0");
+  try {
+    await page.goto(command.page);
+    await expect(page.getByRole("banner")).toContainText("leads");
+    // The page measures its delay from its first tick.
+    await page.evaluate(
+      (ms) => new Promise((resolve) => void setTimeout(resolve, ms)),
+      2 * DELAY_TICK_MS,
+    );
+    const tools = await context.newCDPSession(page);
+    await tools.send("Debugger.enable");
+    const paused = new Promise((resolve) => void tools.once("Debugger.paused", resolve));
+    await tools.send("Debugger.pause");
+    await paused;
+    exporter.send(nodechange("update", node(1, "inactive")));
+    exporter.send(nodechange("update", node(2, "candidate")));
+    await sleep(3_000);
+    exporter.send(nodechange("update", node(2, "leader")));
+    await sleep(3_000);
+    await tools.send("Debugger.resume");
+
+    await expect(page.getByText(/ago or earlier\./).first()).toBeVisible();
+    const card = page.locator(".card", { hasText: "without data" }).first();
+    await expect(card.locator("header time")).toHaveText(/^by /);
+    await expect(card.getByRole("heading")).not.toContainText(" for ");
+    await page.getByRole("tab", { name: "Messages" }).click();
+    await expect(page.getByRole("tabpanel")).toContainText(
+      "became leader (at this time or earlier)",
+    );
+    // Opening the card goes back to just before it, which is in the gap.
+    await page.getByRole("tab", { name: "Incidents" }).click();
+    await card.locator(".card-button").click();
+    await expect(page.getByText("No data for this moment.").first()).toBeVisible();
   } finally {
     await command.stop();
     await exporter.kill();

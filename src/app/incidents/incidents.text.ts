@@ -9,6 +9,10 @@ export const incidentsText = {
   none: "Elections, and times without a leader or a majority, will appear here.",
   onlyNewest: (count: number) => `Only the ${count} newest are listed; the figures include all.`,
   forgotten: (before: string) => `Messages before ${before} are no longer stored.`,
+  by: (time: string) => `by ${time}`,
+  heardLate: (silence: string) =>
+    `This was heard after ${silence} without data, so its times and order are uncertain.`,
+  undated: "?",
   since: (time: string) => `since ${time}`,
   later: "after this moment",
   now: "now",

@@ -60,3 +60,20 @@ test("time in which only the time of day went on counts as sleep, and is never t
   });
   expect(passed).toEqual([0, 35_000, 35_000]);
 });
+
+test("the time for which a hidden page was suspended is a delay", () => {
+  vi.useFakeTimers({ toFake: ["Date"] });
+  const page = Object.assign(new EventTarget(), { visibilityState: "hidden" });
+  let time = 1_000_000;
+  vi.stubGlobal("location", { protocol: "http:", hostname: "127.0.0.1" });
+  vi.stubGlobal("document", page);
+  vi.stubGlobal("performance", { now: () => time });
+  const environment = browserEnvironment();
+  const stop = environment.measureDelay();
+  for (const type of ["freeze", "resume"]) {
+    page.dispatchEvent(new Event(type));
+    time += 10_000;
+  }
+  expect(environment.delay.lostWithin(20_000)).toBe(9_950);
+  stop();
+});

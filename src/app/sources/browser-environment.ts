@@ -58,7 +58,17 @@ function measureDelay(): Close {
     if (document.visibilityState === "visible") delay.tick();
   }, DELAY_TICK_MS);
   const stopListening = on("hidden", () => delay.pause());
+  // A hidden page's timers say nothing, but the browser may tell when it suspends the page.
+  const onFreeze = (): void => delay.tick();
+  const onResume = (): void => {
+    delay.tick();
+    delay.pause();
+  };
+  document.addEventListener("freeze", onFreeze);
+  document.addEventListener("resume", onResume);
   return () => {
+    document.removeEventListener("freeze", onFreeze);
+    document.removeEventListener("resume", onResume);
     clearInterval(id);
     stopListening();
     delay.pause();

@@ -46,6 +46,16 @@ export class SourceClock {
     this.#unixTime = unixTime;
   }
 
+  /** Whether the last frame was dated by its `ts`. */
+  get isDated(): boolean {
+    return this.#isDated;
+  }
+
+  /** When the page's last stall began, if it reaches into the last `withinMs`. Otherwise `now`. */
+  stalledSince(now: Instant, withinMs: number): Instant {
+    return instant(now - (this.#delay?.ageOfStall(withinMs) ?? 0));
+  }
+
   /** Forgets what is known of the source's clock. No later frame will be dated before `at`. */
   restart(at: Instant): void {
     this.#last = at;
@@ -70,7 +80,7 @@ export class SourceClock {
   /** How long the page has really waited since `from`: neither stalled, nor reading late frames. */
   waited(from: Instant, now: Instant): Duration {
     const span = Math.max(0, now - Math.max(from, this.#lateArrival));
-    return duration(span - this.#lostWithin(span));
+    return duration(span - this.lostWithin(span));
   }
 
   /**
@@ -80,7 +90,7 @@ export class SourceClock {
     return this.#isDated ? since(from, at) : this.waited(from, at);
   }
 
-  #lostWithin(milliseconds: number): number {
+  lostWithin(milliseconds: number): number {
     return this.#delay?.lostWithin(milliseconds) ?? 0;
   }
 
@@ -104,7 +114,7 @@ export class SourceClock {
       // source's clock stood still, or ours was set forward, which looks like sleep.
       const isBacklog =
         this.#isReal && !isRecent && Math.abs(offset - this.#resumedOffset) > NOW_MS;
-      if (!isLate || (!isBacklog && this.#lostWithin(STEADY.forMs) === 0)) this.#offset = offset;
+      if (!isLate || (!isBacklog && this.lostWithin(STEADY.forMs) === 0)) this.#offset = offset;
     }
     if (this.#offset === undefined) return arrival;
     this.#offset = Math.min(this.#offset, offset);

@@ -27,6 +27,7 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   const when = describeWhen(state, at, now);
   const lead = (wasElected ? text.elected : text.seenLeading)(nameOf(winner));
   const told = { lead, at, election };
+  if (election.isHeardLate) return { ...told, rest: `${when} ${text.orEarlier}.` };
   if (stillClaimed !== undefined)
     return { ...told, rest: `${when}, ${text.stillClaimed(nameOf(stillClaimed))}.` };
   if (lost === undefined) return { ...told, rest: `${when}.` };

@@ -1,5 +1,6 @@
 /** All that the summary reads of the past, as data: the last election, and what else is news. */
 import { type Instant, groupBy } from "../../core/base/index.ts";
+import type { Election } from "../../core/history/episodes/index.ts";
 import {
   type Incident,
   type LOSS_TEXTS,
@@ -8,7 +9,7 @@ import {
   kindOf,
 } from "../../core/history/incidents/index.ts";
 import { leadersOf } from "../../core/stream/cluster/index.ts";
-import { latestElection, sessionElections } from "../slow-motion/index.ts";
+import { sessionElections } from "../slow-motion/index.ts";
 import { type AppState, type Session, confirmedTime } from "../store/index.ts";
 import { incidentAt, sessionHistory } from "../ui/session-history.ts";
 
@@ -16,6 +17,8 @@ import { incidentAt, sessionHistory } from "../ui/session-history.ts";
 export interface LastElection {
   readonly winner: string;
   readonly at: Instant;
+  /** The win was heard of after a silence, so it may be older than `at`. */
+  readonly isHeardLate?: true;
   /** Votes or a log line show the election, and not only a change of role. */
   readonly wasElected: boolean;
   /** If false, the winner was already leading when it came into sight. */
@@ -34,51 +37,77 @@ export function lastElection(state: AppState, now: Instant): LastElection | unde
   const { session, cluster } = state;
   if (session === undefined) return undefined;
   const leaders = leadersOf(cluster).map(({ uuid }) => uuid);
-  const overlap = leaders.length > 1 && incidentAt(session, "two-leaders", now);
-  if (overlap) {
-    const { winner = "", to: at } = latestElection(state) ?? {};
-    if (at === undefined || at < overlap.begin - LATE_ROLE_MS) return undefined;
-    return leaders.includes(winner) ? { winner, at, wasElected: true, wasSeen: true } : undefined;
-  }
-  const { incidents, leaderships } = sessionHistory(session);
-  const last = incidents.findLast(
-    (one) => winnerOf(one) !== undefined && (one.end ?? Infinity) <= now,
-  );
-  const [winner] = leaders;
-  if (last?.end === undefined || winner === undefined || winner !== winnerOf(last))
-    return undefined;
-  const isLogged = last.explanations?.some(
-    ({ type, node }) => type === "election" && node === winner,
-  );
-  const wasElected = isLogged === true || kindOf(last).wasElected?.(last) === true;
-  // The change also counts as seen without any votes, if the node was seen before it led. A source
-  // that polls often misses the votes.
-  const led = leaderships.findLast(({ uuid, begin }) => uuid === winner && begin <= now);
-  const wasSeen = wasElected || (led?.beganUnseen !== true && led?.hasReturned !== true);
-  const election = { winner, at: last.end, wasElected, wasSeen };
-  if (last.type === "two-leaders") {
-    const at = last.elected?.uuid === winner ? last.elected.at : last.begin;
-    const {
-      leaders: [uuid = ""],
-      transferredTo,
-    } = last;
-    if (transferredTo === winner)
-      return { ...election, at, lost: { uuid, how: "stepped down", transferredTo } };
-    return { ...election, at, stillClaimed: isOneChange(last) ? undefined : uuid };
-  }
-  const lost = last.type === "leaderless" || last.type === "leader-change" ? last.lost : undefined;
-  if (lost === undefined || lost.how === "went out of sight") return election;
-  // The daemon that reports to us may itself have been away.
-  if (last.type === "leaderless" && last.isOwnView && lost.uuid === winner && !wasElected)
-    return election;
-  return { ...election, lost };
+  const last = lastWin(session, leaders, now);
+  if (last === undefined || !leaders.includes(last.winner)) return undefined;
+  if (sessionHistory(session).silences.before(last.at) === undefined) return last;
+  // A thawed leader reports that it steps down, and only then who was elected long before.
+  const { winner, at, wasElected, wasSeen } = last;
+  return { winner, at, wasElected, wasSeen, isHeardLate: true };
 }
 
-function winnerOf(incident: Incident): string | undefined {
-  if (incident.type !== "two-leaders") return "winner" in incident ? incident.winner : undefined;
-  return incident.remaining === incident.leaders[0] || incident.hasReturned
-    ? undefined
-    : incident.remaining;
+function lastWin(
+  session: Session,
+  leaders: readonly string[],
+  now: Instant,
+): LastElection | undefined {
+  const { elections, incidents } = sessionHistory(session);
+  const election = elections.findLast(
+    ({ winner, to = Infinity }) => winner !== undefined && to <= now,
+  );
+  const { winner = "", to: at } = election ?? {};
+  const overlap = leaders.length > 1 && incidentAt(session, "two-leaders", now);
+  if (overlap) {
+    if (at === undefined || at < overlap.begin - LATE_ROLE_MS) return undefined;
+    return { winner, at, wasElected: true, wasSeen: true };
+  }
+  // A leader that has only come into sight since then has no election in the account.
+  const sighting = lastSighting(incidents, now);
+  if (sighting !== undefined && sighting.at > (at ?? -Infinity)) return sighting;
+  if (election === undefined || at === undefined) return undefined;
+  const { beganUnseen, hasReturned } = election.leadership ?? {};
+  return winIn(election.incident, winner, at, !beganUnseen && !hasReturned);
+}
+
+/** The last leader that ended a time without one, or outlasted an older one. */
+function lastSighting(incidents: readonly Incident[], now: Instant): LastElection | undefined {
+  for (let index = incidents.length - 1; index >= 0; index -= 1) {
+    const incident = incidents[index];
+    if (incident?.end === undefined || incident.end > now) continue;
+    if (incident.type === "leaderless" && incident.winner !== undefined)
+      return winIn(incident, incident.winner, incident.end, false);
+    if (incident.type !== "two-leaders" || incident.hasReturned) continue;
+    const { remaining, leaders, begin } = incident;
+    if (remaining !== undefined && remaining !== leaders[0])
+      return winIn(incident, remaining, begin, false);
+  }
+  return undefined;
+}
+
+/** `wasInSight`: the winner was seen before it led. A source that polls often misses the votes. */
+function winIn(
+  incident: Election["incident"],
+  winner: string,
+  at: Instant,
+  wasInSight: boolean,
+): LastElection {
+  const isLogged = incident.explanations?.some(
+    ({ type, node }) => type === "election" && node === winner,
+  );
+  const wasElected = isLogged === true || kindOf(incident).wasElected?.(incident) === true;
+  const win = { winner, at, wasElected, wasSeen: wasElected || wasInSight };
+  if (incident.type === "two-leaders") {
+    const { leaders, transferredTo } = incident;
+    const uuid = leaders.find((each) => each !== winner) ?? "";
+    if (transferredTo === winner)
+      return { ...win, lost: { uuid, how: "stepped down", transferredTo } };
+    return { ...win, stillClaimed: isOneChange(incident) ? undefined : uuid };
+  }
+  const lost = incident.type === "election" ? undefined : incident.lost;
+  if (lost === undefined || lost.how === "went out of sight") return win;
+  // The daemon that reports to us may itself have been away.
+  if (incident.type === "leaderless" && incident.isOwnView && lost.uuid === winner && !wasElected)
+    return win;
+  return { ...win, lost };
 }
 
 /** How many rounds of voting have failed in this outage. One has failed once the next has begun. */
@@ -135,6 +164,11 @@ export function turningPoints(session: Session | undefined): TurningPoints {
       .filter(({ type }) => type === "absence" || type === "member-event")
       .flatMap(({ begin, end }) => [begin, end ?? begin]),
   };
+}
+
+/** Whether this instant lies in a time of which nothing was heard. */
+export function isInGap({ session }: AppState, now: Instant): boolean {
+  return session !== undefined && sessionHistory(session).silences.includes(now);
 }
 
 /** Whether nothing has happened since the source was opened. */

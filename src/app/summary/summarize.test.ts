@@ -31,7 +31,7 @@ it.each([
   [2, "45:22", "host-1 was elected 4 s ago, after host-4 stopped answering."],
   [4, "45:22", "Nothing has arrived for 11 s. Until then, messages came every second."],
   // These two did not see the election, which was earlier.
-  [4, "45:30", /^host-1 was reported as leader \d s ago, while host-4 still claimed to lead/],
+  [4, "45:30", /^host-1 was reported as leader \d s ago or earlier\.$/],
   [2, "46:25", /^host-4 was reported as leader 14 s ago, after host-1 lost contact/],
 ])("summarizes what pfsd's host-%i reported until 13:%s", (host, until, says) => {
   expect(read(watchRun(`pfsd-five-host-${host}`, `13:${until}`).store.getState())).toMatch(says);

@@ -50,6 +50,14 @@ export class OwnDelay {
     return lost;
   }
 
+  /** How long ago the last stall began, if it reaches into the last `milliseconds`. Otherwise 0. */
+  ageOfStall(milliseconds: number): number {
+    const now = this.#now();
+    const last = this.#stalls.at(-1);
+    const isRecent = last !== undefined && now - last.end < milliseconds;
+    return now - (isRecent ? last.begin : this.#stalledSince(now));
+  }
+
   /** Starts a timeout that does not count lost time. Returns the function that cancels it. */
   timeout(timer: Timer, milliseconds: number, fire: () => void): () => void {
     const start = this.#now();

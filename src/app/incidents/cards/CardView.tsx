@@ -44,6 +44,7 @@ export function CardView(props: {
     props.elections.findLast(({ winner }) => winner !== undefined) ?? props.elections.at(-1);
   const at = since ?? titleAt;
   const time = `${dayOf(format, at, props.session)}${format(at)}`;
+  const exactTime = since === undefined ? time : incidentsText.since(time);
   return (
     <li className={`card${isOpen ? " open" : ""}${isNow ? " now" : ""}`}>
       <header>
@@ -59,7 +60,7 @@ export function CardView(props: {
           </Button>
         </h3>
         <time>
-          {since === undefined ? time : incidentsText.since(time)}
+          {card.cause.heardAfter === undefined ? exactTime : incidentsText.by(time)}
           {isLater && <span className="hidden"> {incidentsText.later}</span>}
         </time>
       </header>
@@ -104,6 +105,7 @@ function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof
               key={`${step.at} ${step.text}`}
               step={step}
               begin={first < begin ? first : begin}
+              isDated={card.cause.heardAfter === undefined}
             />
           ))}
         </ol>
@@ -181,7 +183,8 @@ function Elections(props: { session: Session; elections: readonly Election[] }) 
   );
 }
 
-function Step({ step, begin }: { step: IncidentStep; begin: IncidentCard["begin"] }) {
+function Step(props: { step: IncidentStep; begin: IncidentCard["begin"]; isDated: boolean }) {
+  const { step, begin, isDated } = props;
   const { at, status, text, node } = step;
   return (
     <li>
@@ -189,7 +192,7 @@ function Step({ step, begin }: { step: IncidentStep; begin: IncidentCard["begin"
         <span className="muted small">{incidentsText.now}</span>
       ) : (
         <LogTime className="muted small" at={at} node={node}>
-          {formatOffset(begin, at)}
+          {isDated ? formatOffset(begin, at) : incidentsText.undated}
         </LogTime>
       )}
       {status === undefined ? <span /> : <StatusGlyph status={status} />}

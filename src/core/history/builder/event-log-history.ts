@@ -28,6 +28,7 @@ import type { Violation } from "../violations/violation.ts";
 import { HistoryBuilder } from "./history-builder.ts";
 import type { NodeTracks } from "./node-tracks.ts";
 import type { Series } from "./series.ts";
+import type { Silences } from "./silences.ts";
 import { LossCounters } from "./message-losses.ts";
 
 /** What a source has said beside its messages. The lists are in the order of time. */
@@ -98,7 +99,11 @@ export class EventLogHistory implements EventLogListener {
   }
 
   get absences(): readonly Absence[] {
-    return this.#builder.absences.list;
+    return this.#builder.absences.list.map((absence) => this.silences.withBounds(absence));
+  }
+
+  get silences(): Silences {
+    return this.#builder.silences;
   }
 
   /** The incidents, sorted by `begin`. Like the next three, it is the same list until something changes. */

@@ -19,6 +19,7 @@ import {
 } from "../incidents/index.ts";
 import { NodeTracks } from "./node-tracks.ts";
 import { Series } from "./series.ts";
+import { Silences } from "./silences.ts";
 
 /** The most incidents in memory; the oldest is dropped first. */
 export const INCIDENTS_LIMIT = 10_000;
@@ -30,12 +31,14 @@ export class HistoryBuilder {
   readonly leaderships = new Leaderships();
   readonly absences = new Absences();
   readonly series = new Series();
+  readonly silences = new Silences();
   /** Grows when the incidents may have changed. */
   version = 0;
   /** The source, as far as it has described itself. */
   origin: Origin | undefined;
   readonly #ended: Incident[] = [];
-  readonly #keep = (incident: Incident): void => {
+  readonly #keep = (seen: Incident): void => {
+    const incident = this.silences.withBounds(seen);
     this.#ended.push(incident);
     if (this.#ended.length > INCIDENTS_LIMIT) this.#ended.shift();
     this.version += 1;
@@ -71,7 +74,7 @@ export class HistoryBuilder {
   get ongoing(): readonly Incident[] {
     const ongoing = this.#detectors.flatMap((detector) => detector.ongoing);
     if (this.#gap !== undefined) ongoing.push({ type: "gap", ...this.#gap });
-    return ongoing;
+    return ongoing.map((incident) => this.silences.withBounds(incident));
   }
 
   /** Notes that a message arrived, which confirms the known state up to that instant. */
@@ -84,6 +87,7 @@ export class HistoryBuilder {
     this.advance(change.at);
     if (this.#endsNewLeader(change)) this.#settle();
     this.arrive(change.at);
+    if (change.isHeardLate) this.silences.noteLateChange(change.at);
     this.#pending ??= { seq, at: change.at, confirmedAt: this.#arrivals[0], changes: [] };
     this.#pending.changes.push(change);
     this.#members.apply(uuidOfChange(change), change);
@@ -112,6 +116,7 @@ export class HistoryBuilder {
   silence(seq: number, begin: Instant, end: Instant): void {
     this.#settle();
     this.#cutOff(begin);
+    this.silences.add(begin, end);
     this.tracks.silence(begin, end);
     this.#pending = { seq, at: end, confirmedAt: end, changes: [] };
   }

@@ -16,6 +16,8 @@ export interface IncidentBase {
   readonly beganUnseen?: true;
   /** Set if the end was noticed late, so the incident may have ended before `end`. */
   readonly endedUnseen?: true;
+  /** Set if `begin` is only when we heard of it: the length of the silence before that. */
+  readonly heardAfter?: Duration;
   /** The source's own explanations, such as reasons from logs, timed on the same clock. */
   readonly explanations?: readonly Explanation[];
 }

@@ -8,9 +8,11 @@ export const CAUSE_UNKNOWN = "The cause is unknown.";
 export type Bound = "exact" | "or longer" | "or less" | "none";
 
 export function boundOf(
-  spells: readonly Pick<IncidentBase, "beganUnseen" | "cutOff" | "endedUnseen">[],
+  spells: readonly Pick<IncidentBase, "beganUnseen" | "cutOff" | "endedUnseen" | "heardAfter">[],
 ): Bound {
-  const mayBeLonger = spells.some(({ beganUnseen, cutOff }) => beganUnseen ?? cutOff);
+  const mayBeLonger = spells.some(
+    ({ beganUnseen, cutOff, heardAfter }) => beganUnseen ?? cutOff ?? heardAfter !== undefined,
+  );
   if (spells.some(({ endedUnseen }) => endedUnseen)) return mayBeLonger ? "none" : "or less";
   return mayBeLonger ? "or longer" : "exact";
 }

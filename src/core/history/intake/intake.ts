@@ -114,6 +114,14 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     return receipt;
   }
 
+  /** The caller could not listen from `since` until the next frame, which comes at `at`. */
+  noteStall(since: Instant, at: Instant): void {
+    // A pause that is a gap by the source's own pace is noted with that frame.
+    if (this.observer.silentSince(at) !== undefined) return;
+    this.observer.resumedAt = at;
+    this.#listener.onSilence?.(since, at);
+  }
+
   /**
    * Removes a `ts` that can't be a time in milliseconds, such as one in seconds. It would stop the
    * clock by which the cluster's health is judged.

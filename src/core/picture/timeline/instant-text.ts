@@ -65,7 +65,8 @@ function blindText(
 ): string | undefined {
   if (at < timeline.from)
     return timeline.isForgotten ? "no longer in the history" : "before the beginning";
-  if (rangeAt(gap, at) !== undefined) return "no connection: what happened is not known";
+  const blind = rangeAt(gap, at);
+  if (blind !== undefined) return `${blind.text}: what happened is not known`;
   return at > confirmedTime ? "no data: what happened is not known" : undefined;
 }
 

@@ -115,7 +115,11 @@ export function createNarrator(): Narrator {
       if (change.after?.isExporter) viewer = change.after.view?.isOwn ? change.after : undefined;
       const sentence = sentenceOf(change);
       follow(change);
-      return sentence;
+      if (change.isHeardLate !== true) return sentence;
+      // Nothing can be timed from a loss whose own time is unknown.
+      loss = undefined;
+      if (sentence === undefined || change.before?.isStale === true) return sentence;
+      return { ...sentence, text: `${sentence.text} (at this time or earlier)` };
     },
   };
 }

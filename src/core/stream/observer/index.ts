@@ -2,7 +2,7 @@ export { ElectionTimers, type ReportedTimer } from "./election-timers.ts";
 export { EXPLANATIONS_LIMIT, Explanations } from "./explanations.ts";
 export { Problems, carriedProblems, lastingAmong } from "./problems.ts";
 export type { ReportedProblem } from "../protocol/index.ts";
-export { Observer, type ConnectionStatus } from "./observer.ts";
+export { Observer, type ConnectionStatus, CATCH_UP_MS } from "./observer.ts";
 export { ObserverJournal } from "./journal.ts";
 export {
   type JournalEntry,

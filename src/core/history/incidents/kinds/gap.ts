@@ -3,6 +3,8 @@ import type { IncidentBase, IncidentKind } from "../incident.ts";
 
 interface GapIncident extends IncidentBase {
   readonly type: "gap";
+  /** The connection was open, but nothing was heard on it. */
+  readonly wasConnected?: true;
 }
 
 declare module "../incident.ts" {
@@ -18,7 +20,7 @@ export const GAP: IncidentKind<GapIncident> = {
     end === undefined
       ? "The connection to the exporter is lost: what happens is not known."
       : "The connection to the exporter was lost: what happened is not known.",
-  band: () => ({ look: "gap", text: "no connection" }),
+  band: ({ wasConnected }) => ({ look: "gap", text: wasConnected ? "no data" : "no connection" }),
   alarm: {
     brief: () => "no data",
     // Wait before raising the alarm, since many connections come back within two seconds.
