@@ -36,6 +36,7 @@ export interface TrueEvent {
   readonly type:
     | "added"
     | "removed"
+    | "entered term"
     | "stood"
     | "sounded out"
     | "won"
@@ -187,6 +188,7 @@ export function eventCollector(events: TrueEvent[]): FactListener {
       const at = inMilliseconds(fact.at) - WARM_UP_MS;
       events.push({ type, at, member: nameOf(host), term: node.term });
     };
+    if (node.term > before.term) add("entered term");
     if (node.role === "candidate" && node.term > before.term) add("stood");
     if (node.role === "pre-candidate" && before.role !== node.role) add("sounded out");
     if (node.role === "leader" && before.role !== "leader") add("won");
