@@ -33,8 +33,9 @@ type Fields map[string]interface{}
 
 // Call is a request that was reported. It is nil if the request was left out.
 type Call struct {
-	exporter *Exporter
-	request  *message
+	exporter   *Exporter
+	request    *message
+	isOutdated bool
 }
 
 // Request reports a request between two members, by their ids. Either the senders or the
@@ -44,7 +45,8 @@ func (e *Exporter) Request(from, to, kind string, fields func() Fields) *Call {
 		return nil
 	}
 	defer e.closeOnPanic()
-	if isOfElection(kind) {
+	isOutdated := e.isOutdated(from, to, kind, fields)
+	if isOfElection(kind) || isOutdated {
 		e.wake()
 	} else if !e.hasAudience() {
 		return nil
@@ -54,10 +56,32 @@ func (e *Exporter) Request(from, to, kind string, fields func() Fields) *Call {
 	}
 	id := e.run + "-" + strconv.FormatUint(atomic.AddUint64(&e.calls, 1), 36)
 	request := &message{Source: from, Target: to, Details: kind, ID: id, Payload: fields()}
-	if !e.record(request) {
+	if !e.record(request, false) {
 		return nil
 	}
-	return &Call{e, request}
+	return &Call{e, request, isOutdated}
+}
+
+type reign struct {
+	leader string
+	term   uint64
+}
+
+// isOutdated says whether a leader of an older term calls this member, whose reply will depose it.
+// Of a sitting leader's calls, only the first is read.
+func (e *Exporter) isOutdated(from, to, kind string, fields func() Fields) bool {
+	if to != e.node.Self.ID || kind != Heartbeat && kind != AppendEntries {
+		return false
+	}
+	own := atomic.LoadUint64(&e.term)
+	if last, _ := e.lastReign.Load().(reign); last == (reign{from, own}) {
+		return false
+	}
+	if term := (&message{Payload: fields()}).term(); term > 0 && term < float64(own) {
+		return true
+	}
+	e.lastReign.Store(reign{from, own})
+	return false
 }
 
 // Reply reports the reply to the request.
@@ -69,15 +93,15 @@ func (c *Call) Reply(fields func() Fields) {
 	c.exporter.record(&message{
 		Source: c.request.Target, Target: c.request.Source, Details: c.request.Details + "-reply",
 		ID: c.request.ID + "-reply", Payload: fields(),
-	})
+	}, c.isOutdated)
 }
 
-func (e *Exporter) record(m *message) bool {
+func (e *Exporter) record(m *message, deposes bool) bool {
 	if !m.sanitize() {
 		return false
 	}
 	select {
-	case e.own <- observation{At: e.now(), Message: m}:
+	case e.own <- observation{At: e.now(), Message: m, Deposes: deposes}:
 		e.tickNow.send()
 		return true
 	default:

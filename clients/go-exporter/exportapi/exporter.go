@@ -108,6 +108,7 @@ type Options struct {
 type Exporter struct {
 	calls      uint64 // first, because atomic access needs it aligned on 32-bit machines
 	awakeUntil int64  // likewise
+	term       uint64 // likewise; as last polled
 	running    int32
 	isLeaving  int32
 	token      string
@@ -134,6 +135,7 @@ type Exporter struct {
 	peers     *broadcast
 	identity  atomic.Value // of this member
 	directory atomic.Value
+	lastReign atomic.Value // of the last leader whose call was up to date
 }
 
 // New returns an exporter that can be given to Raft's hooks before the node exists.

@@ -180,7 +180,7 @@ func (h *hub) reportSelf(now time.Duration, last ...observation) {
 	for _, o := range last {
 		add(o)
 	}
-	for len(h.recent) > maxRecent || len(h.recent) > 0 && h.recent[0].At < now-recentFor {
+	for len(h.recent) > maxRecent || len(h.recent) > 0 && h.recent[0].hasExpired(now) {
 		h.recent = h.recent[1:]
 	}
 	if id := h.identity.Load().(*identity); id != h.lastIdentity {

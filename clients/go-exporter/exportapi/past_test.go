@@ -49,6 +49,30 @@ func TestThePastKeepsTheReplyThatDeposedALeader(t *testing.T) {
 	expect(t, strings.Contains(wires[2], `"term":5`), true)
 }
 
+func TestUnwatchedTheDeposingReplyIsHeldForPeersThatWakeLater(t *testing.T) {
+	e, reads := New(), 0
+	e.running, e.term, e.node.Self.ID = 1, 3, "b"
+	e.identity.Store(&identity{})
+	inTerm3 := func() Fields {
+		reads++
+		return Fields{"term": uint64(3)}
+	}
+	expect(t, e.Request("a", "b", Heartbeat, inTerm3) == nil, true)
+	expect(t, e.Request("a", "b", AppendEntries, inTerm3) == nil, true)
+	expect(t, reads, 1)
+	expect(t, e.shouldFollow(), false)
+
+	e.term = 4
+	e.Request("a", "b", Heartbeat, inTerm3).Reply(func() Fields { return Fields{"term": uint64(4)} })
+	expect(t, e.shouldFollow(), true)
+	h := newHub(e)
+	h.reportSelf(e.now() + 6*time.Second)
+	expect(t, len(h.firstReport().Recent), 1)
+	expect(t, h.firstReport().Recent[0].Message.term(), 4.0)
+	h.reportSelf(e.now() + time.Minute)
+	expect(t, len(h.firstReport().Recent), 0)
+}
+
 func TestUnwatchedOnlyVotesAreRecorded(t *testing.T) {
 	e, none := New(), func() Fields { return nil }
 	e.running = 1

@@ -4,6 +4,7 @@ package exportapi
 
 import (
 	"reflect"
+	"sync/atomic"
 	"time"
 )
 
@@ -26,6 +27,7 @@ func (e *Exporter) pollState() {
 			e.Close()
 			return
 		}
+		atomic.StoreUint64(&e.term, state.Facts.Term)
 		if !haveSameStanding(state, filter.previous) {
 			e.wake()
 		}

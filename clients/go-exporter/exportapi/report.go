@@ -39,11 +39,15 @@ type observation struct {
 	At      time.Duration `json:"at"`
 	State   *State        `json:"state,omitempty"`
 	Message *message      `json:"message,omitempty"`
+	Deposes bool          `json:"deposes,omitempty"` // Message answers a leader of an older term.
 
 	contactAt time.Duration // State.LastContact by our clock
 }
 
-func (o observation) isVote() bool { return o.Message != nil && isOfElection(o.Message.Details) }
+// isVote includes the reply that deposes a leader, with which an election begins.
+func (o observation) isVote() bool {
+	return o.Message != nil && (o.Deposes || isOfElection(o.Message.Details))
+}
 
 // message is also the `data` of the Export API's `event`.
 type message struct {

@@ -7,7 +7,9 @@ import "time"
 
 const (
 	recentFor = 3 * time.Second
-	maxRecent = 1024
+	// After a leader is deposed, the peers may sleep on for a whole election timeout.
+	deposalFor = 10 * time.Second
+	maxRecent  = 1024
 	// A viewer waits this long for peers that don't answer. It gives an exporter up after 1.5 s.
 	viewerPatience = time.Second
 	// The date of what happened at an unknown time during the sleep.
@@ -18,6 +20,13 @@ const (
 type recentChange struct {
 	observation
 	before *State
+}
+
+func (c recentChange) hasExpired(now time.Duration) bool {
+	if c.Deposes {
+		return c.At < now-deposalFor
+	}
+	return c.At < now-recentFor
 }
 
 // waking lasts until every peer is accounted for. Meanwhile all news waits in the cluster's queue.
