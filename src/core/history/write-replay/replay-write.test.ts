@@ -61,6 +61,15 @@ it("claims no commit that the source has not reported, even with every copy", ()
   expect(step("open")?.explanation).toBe("No commit has been seen.");
 });
 
+it("gives only a latest time for a commit that is known from an exporter's past", () => {
+  const { next, report, step } = write(THREE, []);
+  next({ type: "state", nodes: [], origin: { kind: "pfsd", abridged: true } });
+  report("a", "leader", { commitIndex: 2 });
+  next({ type: "state", nodes: [], origin: { kind: "pfsd" } });
+  expect(step("sent")?.write?.isReported).toBe(false);
+  expect(step("committed")?.write?.isReported).toBe(true);
+});
+
 it("says that two of four are no majority", () => {
   expect(write(FOUR, ["b"]).step("stored")).toMatchObject({
     headline: "It reaches b: two of four.",

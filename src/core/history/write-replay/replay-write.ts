@@ -91,7 +91,14 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
     );
     const term = (phase === "replaced" && facts.lost?.to.term) || entry.term;
     const winners = phase === "elected" ? acts : [];
-    const isReported = phase === "applied" || isAfterwards || wasOutOfSight(draft, clusterAt);
+    // An exporter's past has the indexes only where a role or a term changed.
+    const isFromPast =
+      phase !== "elected" &&
+      moment.at > start.at &&
+      moment.at <= (source.cluster.abridgedUntil ?? -Infinity) &&
+      acts.every(({ call }) => call === undefined);
+    const isReported =
+      phase === "applied" || isFromPast || isAfterwards || wasOutOfSight(draft, clusterAt);
     return {
       kind: phase === "elected" ? "role" : "write",
       isUnnumbered,

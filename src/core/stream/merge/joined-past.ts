@@ -3,13 +3,17 @@
  *
  * An exporter without viewers sleeps, so its past may have outdated reports of its peers. The
  * second past is therefore used only while each exporter calls the other's member unreachable: then
- * both were awake, and saw the same partition.
+ * both were awake, and saw the same partition. They notice its end at different times, so the second
+ * past still counts for a moment, while it hears a member that the first misses.
  */
 import { type Instant, START, instant } from "../../base/index.ts";
 import { type Frame, decode } from "../protocol/index.ts";
 import type { Past } from "../relay/index.ts";
 import { ExporterStream, SKEW_MS, saysUnreachable } from "./exporter-stream.ts";
 import { MergedStream } from "./merged-stream.ts";
+
+/** An exporter stays awake for this long after a change. */
+const AWAKE_MS = 5_000;
 
 function misses(stream: ExporterStream, { own = "" }: ExporterStream): boolean {
   return saysUnreachable(stream.nodes.get(own));
@@ -42,10 +46,15 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
   const begin = main.frames[0]?.at ?? Infinity;
   const frames: Frame[] = all.filter(({ at }) => at < begin).map(({ at, wire }) => ({ at, wire }));
   let now = START;
+  let apartUntil = -Infinity;
+  const areApart = (): boolean => misses(near, far) && misses(far, near);
+  const isHealing = (): boolean =>
+    now - apartUntil < AWAKE_MS &&
+    [...near.nodes.values()].some((node) => saysUnreachable(node) && far.hears(node.uuid));
   const merged = new MergedStream(
     {
       watched: () => near,
-      sources: () => (misses(near, far) && misses(far, near) ? [near, far] : [near]),
+      sources: () => (areApart() || isHealing() ? [near, far] : [near]),
       // The two sides notice a partition at different times, so wait for the other side's next
       // frame.
       streams: () => [],
@@ -60,6 +69,7 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
   );
   for (const { stream, ...frame } of all) {
     now = frame.at;
+    if (areApart()) apartUntil = now;
     merged.add(stream, frame, decode(frame.wire));
     if (near.origin === undefined) continue;
     // Remove `afterGap`, or each state that the merge adds would announce the gap again.
