@@ -247,6 +247,18 @@ describe("a leader whose stream is quiet", () => {
     expect(ruling("a", 9, daemon("a").says(3, "bc", "inactive"), wins())).toBe("leader, says a");
   });
 
+  it("is silent if it had gone on calling those that it lost", () => {
+    const a = daemon("a").says(1, "bc", "inactive").sends("b", beats(0, 3));
+    expect(ruling("a", 9, a, stands())).toBe(SILENT);
+  });
+
+  it("yields to a successor that was elected while it still ran", () => {
+    const a = (): DaemonScript => daemon("a").sends("c", beats(0, 8));
+    const b = (): DaemonScript => wins().sends("c", beats(5, 20));
+    expect(ruling("a", 9, a(), b())).toBe("leader, says a");
+    expect(ruling("a", 20, a(), b())).toBe(SILENT);
+  });
+
   it("is not silent for a rival that was there at first sight", () => {
     const b = new DaemonScript("b").lists(5, "b");
     expect(ruling("a", 9, daemon("a"), b)).toBe("leader, says a");

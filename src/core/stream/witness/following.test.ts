@@ -170,6 +170,11 @@ describe("a member that is missed", () => {
     expect(sideOf("c", daemon("a", "").says(6, "a", "leader"), stands("c"))).toBeDefined();
   });
 
+  it("has no side as a candidate whose requests ended before the last election", () => {
+    const c = stands("c").sends("a", [5], "request-vote");
+    expect(sideOf("c", daemon("a", "").says(6, "a", "leader"), c)).toBeUndefined();
+  });
+
   it("has a side while it speaks", () => {
     expect(sideOf("c", missesC(), daemon("c").sends("a", [11], "put"))).toBe("c");
   });
