@@ -65,6 +65,12 @@ it("joins a silence to the loss of the member's reports", () => {
   expect(beginsOf([], [loss("d", 1_000, 9_000), silence])).toEqual([1_000]);
 });
 
+it("drops a silence of under a second, unless it continues a loss", () => {
+  const silence = finding(["d"], 9_000, { detail: "no replies", others: ["a"], until: 9_500 });
+  expect(beginsOf([], [silence])).toEqual([]);
+  expect(beginsOf([], [loss("d", 1_000, 9_000), silence])).toEqual([1_000]);
+});
+
 it("joins a silence only to a loss between the same two members", () => {
   const silence = (uuid: string) => finding([uuid], 9_000, { detail: "no replies", others: ["d"] });
   expect(beginsOf([], [loss("d", 1_000, 9_000), silence("a")])).toEqual([1_000]);

@@ -1,6 +1,7 @@
 /** Finds out how a leader was lost, remembers that for the next incident, and describes it. */
 import { type Instant, since } from "../../base/index.ts";
 import {
+  isDeposed,
   isIsolated,
   isUnreachable,
   seesOnlyMinority,
@@ -79,9 +80,13 @@ export class LastLoss {
     const lost = members.leaders.has(leader) ? undefined : lossOf(leader, update, this.transfer);
     const { from, until = at } = this.#minority ?? {};
     // A leader that steps down just after it reached only a minority was really lost when that
-    // began. It learns only now that the others have replaced it.
+    // began. It learns only now that the others have replaced it. One that is deposed during an
+    // election has not been replaced.
+    const node = members.get(leader);
+    const isUnreplaced = node !== undefined && isDeposed(node) && members.leaders.size === 0;
     const wasApart =
       (lost?.how === "stepped down" || lost?.how === "was deposed") &&
+      !isUnreplaced &&
       from !== undefined &&
       since(until, at) <= NOTICES_MS;
     this.#last = lost && {
@@ -185,7 +190,7 @@ const LOSS_STEPS = {
   "stopped answering": { status: "unknown", does: "does not answer" },
   "fell silent": { status: "unknown", does: "falls silent" },
   "lost contact with the majority": { status: "leader", does: "loses contact with the majority" },
-  "was deposed": { status: "unknown", does: "is deposed by a higher term" },
+  "was deposed": { status: "follower", does: "is deposed by a higher term" },
   left: { status: "unknown", does: "leaves the cluster" },
 } as const;
 

@@ -76,7 +76,7 @@ export class Leaderships {
       if (wasLast && after?.absence?.isLeftBehind === true) this.#confirmEnd(after.uuid);
     }
     for (const uuid of canLead ? members.leaders : [])
-      if (!this.#open.has(uuid)) this.#begin(uuid, update);
+      if (!this.#open.has(uuid) && !this.#isOldClaim(uuid, update)) this.#begin(uuid, update);
     this.#wasBlind = false;
   }
 
@@ -140,9 +140,7 @@ export class Leaderships {
   #begin(uuid: string, { at, members, changes }: ClusterUpdate): void {
     const said = members.get(uuid)?.raft?.term;
     const last = this.#unresigned.get(uuid);
-    const hasReturned =
-      (this.#unresigned.has(uuid) && (said ?? last) === (last ?? said)) ||
-      this.#isOldClaim(uuid, said);
+    const hasReturned = this.#unresigned.has(uuid) && (said ?? last) === (last ?? said);
     const term = hasReturned ? (said ?? last) : said;
     const change = changes.findLast(
       ({ before, after }) => after?.uuid === uuid && before?.role !== "leader",
@@ -183,11 +181,13 @@ export class Leaderships {
 
   /**
    * Whether a claim to lead is out of date: the node has led this term before, and its successor
-   * leads by now. The report is then older than the replies that showed it as a follower.
+   * leads by now. It begins no second reign.
    */
-  #isOldClaim(uuid: string, term: number | undefined): boolean {
+  #isOldClaim(uuid: string, { members }: ClusterUpdate): boolean {
+    const termOf = (each: string): number | undefined => members.get(each)?.raft?.term;
+    const term = termOf(uuid);
     if (term === undefined) return false;
-    const isSucceeded = [...this.#open.values()].some((each) => (each.term ?? 0) > term);
+    const isSucceeded = [...members.leaders].some((each) => (termOf(each) ?? 0) > term);
     return isSucceeded && this.#ended.findLast((each) => each.uuid === uuid)?.term === term;
   }
 

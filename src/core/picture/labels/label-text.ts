@@ -3,6 +3,7 @@ import { type Instant, displayText } from "../../base/index.ts";
 import {
   type Cluster,
   type ClusterNode,
+  isDeposed,
   isFrozen,
   isLearner,
   obstacleOf,
@@ -65,6 +66,7 @@ export function nodeStatusText(node: ClusterNode, cluster: Cluster, isLastKnown:
  */
 function statusWord(node: ClusterNode): string {
   const status = statusOf(node);
+  if (isDeposed(node)) return "deposed";
   // Only a former member has a name without being described.
   if (status === "ghost" && node.commonName !== "") return "removed";
   const isAbsent = status === "unknown" && node.absence && node.flags.includes("unreachable");

@@ -14,7 +14,14 @@ import { causesFirst, worstFirst } from "./problem-order.ts";
 /** What became of the last leader, or what tells rival leaders apart. */
 export type Cause =
   | {
-      readonly type: "down" | "unreachable" | "silent" | "cut-off" | "cut-off-rival" | "older-term";
+      readonly type:
+        | "down"
+        | "unreachable"
+        | "silent"
+        | "deposed"
+        | "cut-off"
+        | "cut-off-rival"
+        | "older-term";
       readonly node: ClusterNode;
     }
   | { readonly type: "successor-down"; readonly node: ClusterNode }
@@ -32,7 +39,12 @@ export function causeOf(
   if (!isLeaderless) return undefined;
   const cutOff = claimants.find(isIsolated);
   if (cutOff) return { type: "cut-off", node: cutOff };
-  const node = [...cluster.nodes.values()].find(
+  const nodes = [...cluster.nodes.values()];
+  const deposed = nodes.find(
+    ({ deposedBy }) => deposedBy && deposedBy.at === cluster.leaderlessSince,
+  );
+  if (deposed) return { type: "deposed", node: deposed };
+  const node = nodes.find(
     ({ role, isInactive, changedAt }) =>
       role === "leader" && isInactive && changedAt === cluster.leaderlessSince,
   );

@@ -21,6 +21,7 @@ const CAUSE_TEXTS = {
   down: "went down",
   unreachable: "stopped answering",
   silent: "fell silent",
+  deposed: "was deposed",
   "cut-off": "is cut off",
   "cut-off-rival": "is cut off and can't commit",
   "older-term": "has the older term and can't commit",
