@@ -113,8 +113,11 @@ it("makes no gap of ordinary slowness", () => {
 it("blames nobody for missing answers until it has caught up", () => {
   const { environment, beat, stall, seen } = watch({ stateOfA: "current|leader" });
   for (let round = 0; round < 30; round += 1) {
-    stall(1_000);
-    beat(round < 6 ? FOLLOWERS : []);
+    stall(800);
+    for (let read = 0; read < 10; read += 1) {
+      beat(round < 7 ? FOLLOWERS : []);
+      environment.pass(60);
+    }
   }
   environment.pass(300);
   expect(seen().titles).toEqual([]);
@@ -170,7 +173,9 @@ it.each([1_000, 3_000, 8_000])(
       read(turn % members.length);
     }
     keepUp();
-    const cards = incidentCards(requireValue(state().session, "a session"), String);
+    const session = requireValue(state().session, "a session");
+    const cards = incidentCards(session, String);
+    expect(sessionHistory(session).silences.gaps.length > 0).toBe(stallMs === 8_000);
     expect(cards.map(({ title }) => title)).toEqual([]);
   },
 );
