@@ -76,3 +76,11 @@ it("finds no way from a slice to the store that joins the slices", () => {
   expect(routeBetween(graph, store, "src/app/store/slices/slice.ts")).toBeDefined();
   expect(slices.flatMap((slice) => routeBetween(graph, slice, store) ?? [])).toEqual([]);
 });
+
+it("finds no step of the history that imports a later one", () => {
+  const step = /^src\/core\/history\/([a-z]+)\//;
+  const graph = graphOf((files) => files.map((file) => step.exec(file)?.[1]));
+  expect(routeBetween(graph, "tell", "detect")).toBeDefined();
+  expect(routeBetween(graph, "detect", "explain")).toBeUndefined();
+  expect(routeBetween(graph, "explain", "tell")).toBeUndefined();
+});

@@ -1,5 +1,5 @@
 /** The data of both diagrams: 50 nodes, and a given number of arrows in view, none folded. */
-import { EventLogHistory } from "../../src/core/history/builder/index.ts";
+import { EventLogHistory } from "../../src/core/history/intake/index.ts";
 import { instant } from "../../src/core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../src/core/stream/cluster/index.ts";
 import {

@@ -2,7 +2,7 @@
  * The timeline over an hour of 50 nodes with a million records, zoomed; and beside it what
  * anybody would write first: each change in the window a rectangle, each message counted.
  */
-import { EventLogHistory } from "../../src/core/history/builder/index.ts";
+import { EventLogHistory } from "../../src/core/history/intake/index.ts";
 import { instant, randomFrom } from "../../src/core/base/index.ts";
 import {
   type ClusterChange,

@@ -15,7 +15,7 @@ import {
   findingLines,
   proofLines,
 } from "../../src/classroom/core/check/index.ts";
-import { RAFT_PAPER } from "../../src/core/history/violations/violation.ts";
+import { RAFT_PAPER } from "../../src/core/history/detect/violation.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import type { RecordingEntry } from "../../src/core/stream/recording/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";

@@ -1,5 +1,5 @@
 /** Opens the files and links of earlier versions (tests/fixtures/released), and compares their output. */
-import { EventLogHistory } from "../../src/core/history/builder/index.ts";
+import { EventLogHistory } from "../../src/core/history/intake/index.ts";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -10,7 +10,7 @@ import {
   type IncidentExport,
   reportCsv,
   reportJson,
-} from "../../src/core/history/report/report.ts";
+} from "../../src/core/history/tell/report/report.ts";
 import { LESSONS } from "../../src/classroom/core/lessons/index.ts";
 import {
   createTrace,

@@ -9,8 +9,8 @@ import { type LogLines, readLines, sampleLogs } from "../../tests/support/server
 import { byFile, trueOutages } from "../../tests/support/server/true-outages.ts";
 import { instant } from "../core/base/index.ts";
 import { MessageHistory } from "../core/history/intake/index.ts";
-import { episodeExplanations } from "../core/history/episodes/index.ts";
-import { reportCsv } from "../core/history/report/report.ts";
+import { episodeExplanations } from "../core/history/tell/cards/index.ts";
+import { reportCsv } from "../core/history/tell/report/report.ts";
 import { explanationsOf, historyOf, recordingText } from "../diagnosis/core/logs/index.ts";
 import { decode } from "../core/stream/protocol/index.ts";
 import { incidentExportOf } from "../app/share/session-report.ts";

@@ -1,6 +1,6 @@
 /** The replicated log at the playhead, or at the current step of slow motion. */
 import { type Instant, instant } from "../../core/base/index.ts";
-import { LATE_REPORT_MS, type ReplayStep } from "../../core/history/replay/index.ts";
+import { LATE_REPORT_MS, type ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import {
   type ReplicatedLogHistory,
   isOpeningNoOp,

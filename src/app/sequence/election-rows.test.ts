@@ -5,7 +5,7 @@ import {
   type ElectionReplay,
   formatExactOffset,
   replayElection,
-} from "../../core/history/replay/index.ts";
+} from "../../core/history/tell/election-replay/index.ts";
 import { EMPTY_SEARCH, RowWindow, composeRows } from "../../core/picture/sequence/index.ts";
 import { sessionHistory } from "../ui/session-history.ts";
 import { SequenceLines } from "./sequence-lines.ts";

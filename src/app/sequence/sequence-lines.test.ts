@@ -1,4 +1,4 @@
-import { EventLogHistory } from "../../core/history/builder/index.ts";
+import { EventLogHistory } from "../../core/history/intake/index.ts";
 import { expect, test } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../core/stream/cluster/index.ts";

@@ -10,8 +10,9 @@ import {
   createEventMatcher,
   type TimeWindow,
 } from "../../core/picture/sequence/index.ts";
-import { type NodeTracks, type EventLogHistory, ABSENT } from "../../core/history/builder/index.ts";
-import type { Replay } from "../../core/history/replay/index.ts";
+import { type NodeTracks, ABSENT } from "../../core/history/detect/tracks/index.ts";
+import type { EventLogHistory } from "../../core/history/intake/index.ts";
+import type { Replay } from "../../core/history/tell/election-replay/index.ts";
 import { shortNodeNames } from "../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";
 import type { Session } from "../store/index.ts";

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { instant } from "../../core/base/index.ts";
-import type { LeaderlessIncident } from "../../core/history/incidents/index.ts";
+import type { LeaderlessIncident } from "../../core/history/detect/incidents/index.ts";
 import { incidentTitle } from "./proposed-title.ts";
 
 const outage: LeaderlessIncident = {

@@ -1,6 +1,6 @@
 /** Proposes a title for a shared time range: an incident in that range, or else who leads. */
-import { isOutage } from "../../core/history/episodes/index.ts";
-import { LOSS_TEXTS, type NameOfUuid } from "../../core/history/incidents/index.ts";
+import { isOutage } from "../../core/history/tell/cards/index.ts";
+import { LOSS_TEXTS, type NameOfUuid } from "../../core/history/detect/incidents/index.ts";
 import { type IncidentCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
 import type { Session, AppState } from "../store/index.ts";

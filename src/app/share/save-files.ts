@@ -5,7 +5,7 @@
 import { SECRETS } from "../../core/stream/protocol/index.ts";
 import { redactRecording } from "../../core/stream/recording/index.ts";
 import { START, instant, rewriteJson } from "../../core/base/index.ts";
-import { reportCsv, reportJson } from "../../core/history/report/report.ts";
+import { reportCsv, reportJson } from "../../core/history/tell/report/report.ts";
 import type { Layout } from "../../core/picture/layout/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { captureOf } from "../capture/capture.ts";

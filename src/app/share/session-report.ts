@@ -1,7 +1,7 @@
 /** Collects the incidents and leaders of a session for CSV and JSON. */
 import { type Instant, instant, displayText } from "../../core/base/index.ts";
 import { nameOf } from "../../core/stream/cluster/index.ts";
-import type { IncidentExport } from "../../core/history/report/report.ts";
+import type { IncidentExport } from "../../core/history/tell/report/report.ts";
 import { sessionHistory } from "../ui/session-history.ts";
 import type { Session } from "../store/index.ts";
 import { sessionTitle } from "../store/session-title.ts";

@@ -1,6 +1,7 @@
 /** Works out the time ranges that can be shared, and which of them to propose. */
 import { type Instant, clamp, instant } from "../../core/base/index.ts";
-import { type Episode, mainIncident } from "../../core/history/episodes/index.ts";
+import type { Episode } from "../../core/history/explain/index.ts";
+import { mainIncident } from "../../core/history/tell/cards/index.ts";
 
 export interface TimeRange {
   readonly from: Instant;

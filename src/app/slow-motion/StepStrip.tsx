@@ -1,6 +1,6 @@
 /** All steps of an election or a write, in a row that scrolls. It is one tab stop. */
 import { type CSSProperties, useLayoutEffect, useRef } from "react";
-import type { ReplayStep } from "../../core/history/replay/index.ts";
+import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import { kindStyle, termColor } from "../../core/picture/theme/index.ts";
 import { Button, Icon, StatusGlyph, VoteMark, WholeNames } from "../ui/controls/index.ts";
 import { useActions } from "../ui/page/index.ts";

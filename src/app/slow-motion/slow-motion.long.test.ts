@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { shownIn, watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { instant, requireValue } from "../../core/base/index.ts";
-import { formatExactOffset } from "../../core/history/replay/index.ts";
+import { formatExactOffset } from "../../core/history/tell/election-replay/index.ts";
 import type { Session } from "../store/index.ts";
 import { replayOf, sessionElections } from "./slow-motion.ts";
 import { readRun } from "../../../tests/support/server/exporter-runs.ts";

@@ -1,4 +1,4 @@
-/** Texts around the steps of slow motion. The steps' own words come from `core/history/replay`. */
+/** Texts around the steps of slow motion. The steps' own words come from `core/history/tell/election-replay`. */
 import { duration, formatDuration } from "../../core/base/index.ts";
 
 export const slowMotionText = {

@@ -1,10 +1,10 @@
 /** Starts, plays and ends the slow motion of an election or a write of the open source. */
-import type { Election } from "../../core/history/episodes/index.ts";
+import type { Election } from "../../core/history/explain/index.ts";
 import {
   type ElectionReplay,
   type Replay,
   replayElection,
-} from "../../core/history/replay/index.ts";
+} from "../../core/history/tell/election-replay/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import type { StepLink } from "../browser/index.ts";
 import { pageText } from "../ui/page.text.ts";

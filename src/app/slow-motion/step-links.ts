@@ -3,7 +3,7 @@
  * when a better replay adds, joins or reorders steps. Older links have the step's number.
  */
 import { type Instant, hashOf } from "../../core/base/index.ts";
-import type { ReplayStep } from "../../core/history/replay/index.ts";
+import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import type { StepLink } from "../browser/index.ts";
 import type { Session } from "../store/index.ts";
 

@@ -4,7 +4,7 @@ import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { mergeRun } from "../../../tests/support/pfsd-runs.ts";
 import { instant, requireValue } from "../../core/base/index.ts";
-import type { WriteReplay } from "../../core/history/replay/index.ts";
+import type { WriteReplay } from "../../core/history/tell/election-replay/index.ts";
 import { type NodeReport, encode } from "../../core/stream/protocol/index.ts";
 import { cellAt } from "../../core/stream/replicated-log/index.ts";
 import type { Session } from "../store/index.ts";

@@ -1,6 +1,6 @@
 /** Replays the writes of the open source. The page loads this on first use. */
-import type { WriteReplay } from "../../core/history/replay/index.ts";
-import { type WonElection, replayWrite } from "../../core/history/write-replay/index.ts";
+import type { WriteReplay } from "../../core/history/tell/election-replay/index.ts";
+import { type WonElection, replayWrite } from "../../core/history/tell/write-replay/index.ts";
 import { requestsOf, serialMarksOf } from "../../core/stream/clients/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import type { Session } from "../store/index.ts";

@@ -1,6 +1,6 @@
 /** Finds the cuts that a step of slow motion draws: those that the cards tell of the step's time. */
 import { type Instant, memoizeWeak } from "../../core/base/index.ts";
-import type { Replay, ReplayStep } from "../../core/history/replay/index.ts";
+import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import type { NodePair } from "../../core/picture/layout/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";

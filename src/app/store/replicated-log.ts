@@ -1,5 +1,5 @@
 /** Gives access to a session's replicated log. */
-import { JournalLogHistory } from "../../core/history/replicated-log/index.ts";
+import { JournalLogHistory } from "../../core/history/detect/replicated-log/index.ts";
 import type { ReplicatedLogHistory } from "../../core/stream/replicated-log/index.ts";
 import type { Session } from "./session.ts";
 

@@ -4,7 +4,7 @@
  */
 import { type Instant, instant, memoizeWeak } from "../../core/base/index.ts";
 import { PastObserver } from "../../core/history/playhead/index.ts";
-import { LATE_REPORT_MS, type ReplayStep } from "../../core/history/replay/index.ts";
+import { LATE_REPORT_MS, type ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import {
   type Cluster,
   type ClusterNode,

@@ -1,5 +1,5 @@
 /** The one history of a session, which the situation and all components read. */
-import { EventLogHistory } from "../../core/history/builder/index.ts";
+import { EventLogHistory } from "../../core/history/intake/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";
 import { sessionProblems } from "./problems.ts";
 import type { Session } from "./session.ts";

@@ -1,6 +1,6 @@
 /** Gathers what the page knows of an instant, and asks the core for the situation. */
 import type { Instant } from "../../core/base/index.ts";
-import { outageClockAt } from "../../core/history/episodes/index.ts";
+import { outageClockAt } from "../../core/history/explain/index.ts";
 import {
   type OutageClock,
   type Situation,

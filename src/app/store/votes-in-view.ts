@@ -1,6 +1,10 @@
 /** Counts the votes at the instant in view, once for the graph, the summary and saved images. */
 import { memoizeWeak } from "../../core/base/index.ts";
-import { LiveVoteCounter, type LiveVotes, NO_VOTES } from "../../core/history/replay/index.ts";
+import {
+  LiveVoteCounter,
+  type LiveVotes,
+  NO_VOTES,
+} from "../../core/history/tell/election-replay/index.ts";
 import { CIRCLE_LIMIT } from "../../core/picture/layout/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";
 import type { AppState } from "./app-store.ts";

@@ -1,7 +1,7 @@
 /** The summary's sentences about elections: how the leader was elected, or who is a candidate. */
 import type { Instant } from "../../core/base/index.ts";
-import { LOSS_TEXTS } from "../../core/history/incidents/index.ts";
-import { quoteCandidate } from "../../core/history/replay/index.ts";
+import { LOSS_TEXTS } from "../../core/history/detect/incidents/index.ts";
+import { quoteCandidate } from "../../core/history/tell/election-replay/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { formatColumnAge } from "../store/format.text.ts";
 import { type AppState, instantFormat } from "../store/index.ts";

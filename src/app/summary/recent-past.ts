@@ -1,13 +1,13 @@
 /** All that the summary reads of the past, as data: the last election, and what else is news. */
 import { type Instant, groupBy } from "../../core/base/index.ts";
-import type { Election } from "../../core/history/episodes/index.ts";
+import type { Election } from "../../core/history/explain/index.ts";
 import {
   type Incident,
   type LOSS_TEXTS,
   LATE_ROLE_MS,
   isOneChange,
   kindOf,
-} from "../../core/history/incidents/index.ts";
+} from "../../core/history/detect/incidents/index.ts";
 import { leadersOf } from "../../core/stream/cluster/index.ts";
 import { sessionElections } from "../slow-motion/index.ts";
 import { type AppState, type Session, confirmedTime } from "../store/index.ts";

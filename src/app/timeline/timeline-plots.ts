@@ -1,5 +1,5 @@
 /** The plots below the timeline, loaded on first use. */
-import { plotDataOf } from "../../core/history/figures/index.ts";
+import { plotDataOf } from "../../core/history/tell/figures/index.ts";
 import type { DrawnTimeline } from "./canvas/index.ts";
 import { instant } from "../../core/base/index.ts";
 import { lazyPart } from "../ui/lazy-part.tsx";

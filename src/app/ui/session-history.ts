@@ -1,16 +1,19 @@
 /** Gives components the history of the current session, and moves the playhead to incidents. */
 import { type Instant, START, instant, memoizeWeak } from "../../core/base/index.ts";
-import type { EventLogHistory } from "../../core/history/builder/index.ts";
-import type { Episode } from "../../core/history/episodes/index.ts";
+import {
+  type EventLogHistory,
+  type StreamFindings,
+  streamProblems,
+} from "../../core/history/intake/index.ts";
+import type { Episode } from "../../core/history/explain/index.ts";
 import {
   type Incident,
   type NameOfUuid,
   kindOf,
   worstProblem,
-} from "../../core/history/incidents/index.ts";
+} from "../../core/history/detect/incidents/index.ts";
 import { instantOfRecord } from "../../core/stream/event-log/index.ts";
 import type { Cluster } from "../../core/stream/cluster/index.ts";
-import { type StreamFindings, streamProblems } from "../../core/history/findings/index.ts";
 import type { Problem } from "../../core/stream/protocol/index.ts";
 import { shortLabel } from "./controls/index.ts";
 import {

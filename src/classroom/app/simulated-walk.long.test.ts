@@ -2,7 +2,7 @@
  * What is seen of a simulation after any walk through its time, forks too, is what a fresh run up
  * to there shows: the picture, every figure, and all that is true in it.
  */
-import { EventLogHistory } from "../../core/history/builder/index.ts";
+import { EventLogHistory } from "../../core/history/intake/index.ts";
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { loadRuleFinder } from "./own-raft/load-rule-finder.ts";

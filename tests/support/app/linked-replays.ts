@@ -2,7 +2,7 @@
 import { writeReplayOf } from "../../../src/app/slow-motion/writes.ts";
 import type { Session } from "../../../src/app/store/index.ts";
 import { replicatedLogOf } from "../../../src/app/store/replicated-log.ts";
-import type { ReplayStep } from "../../../src/core/history/replay/index.ts";
+import type { ReplayStep } from "../../../src/core/history/tell/election-replay/index.ts";
 import type { EntryId } from "../../../src/core/stream/replicated-log/index.ts";
 import { replaysIn } from "./exporter-runs.ts";
 

@@ -2,7 +2,7 @@
 import { Inbox } from "../../../src/app/store/inbox.ts";
 import { createAppStore } from "../../../src/app/store/index.ts";
 import { START, instant } from "../../../src/core/base/index.ts";
-import { JournalLogHistory } from "../../../src/core/history/replicated-log/index.ts";
+import { JournalLogHistory } from "../../../src/core/history/detect/replicated-log/index.ts";
 import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import { type Message, encode } from "../../../src/core/stream/protocol/index.ts";
 

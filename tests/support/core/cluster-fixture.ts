@@ -1,5 +1,5 @@
 /** A cluster that tests feed with messages, with its event log and history. */
-import { EventLogHistory } from "../../../src/core/history/builder/index.ts";
+import { EventLogHistory } from "../../../src/core/history/intake/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import {
   EMPTY_CLUSTER,
@@ -11,7 +11,7 @@ import {
 } from "../../../src/core/stream/cluster/index.ts";
 import type { Message, DeliveryOutcome } from "../../../src/core/stream/protocol/index.ts";
 import { createEventLog } from "../../../src/core/stream/event-log/index.ts";
-import { type Incident } from "../../../src/core/history/incidents/index.ts";
+import { type Incident } from "../../../src/core/history/detect/incidents/index.ts";
 
 interface Answer {
   readonly outcome?: DeliveryOutcome;

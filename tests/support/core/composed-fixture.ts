@@ -1,5 +1,5 @@
 /** For tests: a fixture's timeline, read and composed as the page does it. */
-import { EventLogHistory } from "../../../src/core/history/builder/index.ts";
+import { EventLogHistory } from "../../../src/core/history/intake/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import {
   type TimelineInput,

@@ -1,5 +1,5 @@
 /** For tests: feeds a small cluster with messages, and describes its diagram as text. */
-import { EventLogHistory } from "../../../src/core/history/builder/index.ts";
+import { EventLogHistory } from "../../../src/core/history/intake/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import {
   EMPTY_CLUSTER,

@@ -1,7 +1,7 @@
 /**
  * For tests: an event log that is written, cut and read, and its figures computed in a simpler way.
  */
-import { EventLogHistory } from "../../../src/core/history/builder/index.ts";
+import { EventLogHistory } from "../../../src/core/history/intake/index.ts";
 import fc from "fast-check";
 import { instant } from "../../../src/core/base/index.ts";
 import {

@@ -5,7 +5,7 @@ import { summarize } from "../../../src/app/summary/summarize.ts";
 import { listedProblems, sessionHistory } from "../../../src/app/ui/session-history.ts";
 import { connectionOf, describeHealth, statusLineOf } from "../../../src/app/ui/status/index.ts";
 import { requireValue } from "../../../src/core/base/index.ts";
-import { LEADERS } from "../../../src/core/history/builder/index.ts";
+import { LEADERS } from "../../../src/core/history/detect/tracks/index.ts";
 import type { ClusterState } from "../../../src/core/stream/analysis/index.ts";
 import type { LogView } from "../../../src/core/stream/replicated-log/index.ts";
 import { isStall, problemClaims } from "./answers.ts";

@@ -8,7 +8,10 @@ import {
   replay,
 } from "../../../src/classroom/core/simulation/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
-import type { ReplayStep, WriteView } from "../../../src/core/history/replay/index.ts";
+import type {
+  ReplayStep,
+  WriteView,
+} from "../../../src/core/history/tell/election-replay/index.ts";
 import { encode } from "../../../src/core/stream/protocol/index.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import { shortOrLong } from "../../support/core/long.ts";

@@ -2,7 +2,10 @@
 import type { NodeId, RaftNode } from "../../../src/classroom/core/raft/index.ts";
 import { type FactListener, inMilliseconds } from "../../../src/classroom/core/simulation/index.ts";
 import type { Instant } from "../../../src/core/base/index.ts";
-import type { WriteReplay, WriteView } from "../../../src/core/history/replay/index.ts";
+import type {
+  WriteReplay,
+  WriteView,
+} from "../../../src/core/history/tell/election-replay/index.ts";
 import type { EntryId } from "../../../src/core/stream/replicated-log/index.ts";
 
 /** Times are the world's milliseconds. */

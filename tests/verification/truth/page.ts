@@ -1,12 +1,9 @@
 /** The page without its picture: it receives messages as in the browser, and makes its claims. */
-import { EventLogHistory } from "../../../src/core/history/builder/index.ts";
+import { EventLogHistory } from "../../../src/core/history/intake/index.ts";
 import { type Instant, instant, ok } from "../../../src/core/base/index.ts";
-import {
-  episodesOf,
-  episodeSentence,
-  incidentRow,
-} from "../../../src/core/history/episodes/index.ts";
-import type { Incident } from "../../../src/core/history/incidents/index.ts";
+import { episodesOf } from "../../../src/core/history/explain/index.ts";
+import { episodeSentence, incidentRow } from "../../../src/core/history/tell/cards/index.ts";
+import type { Incident } from "../../../src/core/history/detect/incidents/index.ts";
 import { silenceLimits } from "../../../src/core/stream/analysis/index.ts";
 import type { Source } from "../../../src/app/sources/index.ts";
 import {

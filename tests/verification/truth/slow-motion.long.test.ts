@@ -6,7 +6,7 @@ import { fakePage } from "../../support/app/fake-session.ts";
 import { shortOrLong } from "../../support/core/long.ts";
 import { readRun } from "../../support/server/exporter-runs.ts";
 import { instant, randomFrom } from "../../../src/core/base/index.ts";
-import type { ReplayStep } from "../../../src/core/history/replay/index.ts";
+import type { ReplayStep } from "../../../src/core/history/tell/election-replay/index.ts";
 import { statusOf } from "../../../src/core/stream/cluster/index.ts";
 import { FrameDecoder, encode, isVoteGranted } from "../../../src/core/stream/protocol/index.ts";
 import {

@@ -5,7 +5,7 @@ import type {
   Difference,
   NodeComparison,
   ReportedStatus,
-} from "../../../core/history/compare/index.ts";
+} from "../../../core/history/tell/compare/index.ts";
 import { hostAndPort } from "../../sources/index.ts";
 import { exportersText } from "./exporters.text.ts";
 import { Icon, IconButton, Observed, StatusGlyph } from "../../ui/controls/index.ts";

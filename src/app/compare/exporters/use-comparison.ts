@@ -7,7 +7,7 @@ import {
   OngoingDifferences,
   compareClusters,
   hasCommonNodes,
-} from "../../../core/history/compare/index.ts";
+} from "../../../core/history/tell/compare/index.ts";
 import { type OtherExporter, OtherExporters } from "./other-exporters.ts";
 import type { Connection, AppState } from "../../store/index.ts";
 import { usePage, useAppStore } from "../../ui/page/index.ts";

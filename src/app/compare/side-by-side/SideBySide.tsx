@@ -27,7 +27,7 @@ import { useStore } from "zustand";
 import { Icon, Observed, Button, IconButton } from "../../ui/controls/index.ts";
 import { RecordingChooser } from "./RecordingChooser.tsx";
 import { RecordingPane } from "./RecordingPane.tsx";
-import { alignmentText } from "../../../core/history/compare/index.ts";
+import { alignmentText } from "../../../core/history/tell/compare/index.ts";
 import { HelpDialog } from "../../help/HelpDialog.tsx";
 import "./side.css";
 

@@ -10,7 +10,7 @@ import {
   compareClusters,
   describeDivergence,
   DifferenceSearch,
-} from "../../../core/history/compare/index.ts";
+} from "../../../core/history/tell/compare/index.ts";
 import type { SourceStatus } from "../../sources/index.ts";
 
 export type DivergenceView =

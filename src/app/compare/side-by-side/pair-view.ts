@@ -7,7 +7,7 @@ import {
   compareClusters,
   describeDifferences,
   hasCommonNodes,
-} from "../../../core/history/compare/index.ts";
+} from "../../../core/history/tell/compare/index.ts";
 import type { DivergenceView } from "./divergence-navigator.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 

@@ -4,7 +4,7 @@
  */
 import { createStore } from "zustand/vanilla";
 import { type Instant, clamp, instant } from "../../../core/base/index.ts";
-import { type Alignment, alignmentOf } from "../../../core/history/compare/index.ts";
+import { type Alignment, alignmentOf } from "../../../core/history/tell/compare/index.ts";
 import type { SeekableRange, StepUnit } from "../../../core/history/playhead/index.ts";
 import { type Ticker, createTicker } from "../../graph/stage/index.ts";
 import { type PaneApp, type Session, type AppStore, createAppStore } from "../../store/index.ts";

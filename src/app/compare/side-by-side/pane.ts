@@ -6,7 +6,7 @@ import {
   type LocatedInstant,
   type ComparedRecording,
   locateInstant,
-} from "../../../core/history/compare/index.ts";
+} from "../../../core/history/tell/compare/index.ts";
 import {
   type StepUnit,
   type SeekableRange,

@@ -9,7 +9,7 @@ import {
   alarmText,
   isUrgent,
   learnedLeaderlessThreshold,
-} from "../../../core/history/alarms/index.ts";
+} from "../../../core/history/tell/alarms/index.ts";
 import { originTraits } from "../../../core/stream/protocol/index.ts";
 import { type Duration, type Instant, START, duration, instant } from "../../../core/base/index.ts";
 import {
@@ -17,7 +17,7 @@ import {
   type Incident,
   isProblem,
   kindOf,
-} from "../../../core/history/incidents/index.ts";
+} from "../../../core/history/detect/incidents/index.ts";
 import { healthOf, isOutageState } from "../../../core/stream/analysis/index.ts";
 import {
   type ConnectionState,

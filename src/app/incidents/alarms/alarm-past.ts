@@ -1,7 +1,7 @@
 /** All that the alarms and the header read of the past. */
 import type { Instant } from "../../../core/base/index.ts";
-import { isReported } from "../../../core/history/episodes/index.ts";
-import type { Incident } from "../../../core/history/incidents/index.ts";
+import { isReported } from "../../../core/history/explain/index.ts";
+import type { Incident } from "../../../core/history/detect/incidents/index.ts";
 import type { WorstTrouble } from "../../../core/stream/analysis/index.ts";
 import type { Session } from "../../store/index.ts";
 import { incidentAt, sessionHistory } from "../../ui/session-history.ts";

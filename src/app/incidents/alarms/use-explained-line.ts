@@ -1,7 +1,7 @@
 /** Adds to the status line what only the history knows: how the leader was lost, and alarms. */
 import { useMemo } from "react";
-import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/alarms/index.ts";
-import { LOSS_TEXTS, kindOf } from "../../../core/history/incidents/index.ts";
+import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/tell/alarms/index.ts";
+import { LOSS_TEXTS, kindOf } from "../../../core/history/detect/incidents/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { useStatusLine } from "../../ui/use-status-line.ts";
 import type { Session, AppState } from "../../store/index.ts";

@@ -2,7 +2,8 @@
  * Lists a card for each incident. While the past is shown, later incidents are listed too, so that
  * the viewer can jump to them.
  */
-import { type Episode, isOutage } from "../../../core/history/episodes/index.ts";
+import type { Episode } from "../../../core/history/explain/index.ts";
+import { isOutage } from "../../../core/history/tell/cards/index.ts";
 import { type Session, type AppState, instantFormat, lastConfirmation } from "../../store/index.ts";
 import { needsAnswer } from "../../store/session-logs.ts";
 import { incidentsText } from "../incidents.text.ts";

@@ -3,13 +3,14 @@
  * buttons to replay and share the incident.
  */
 import { type ComponentProps, useId, useMemo, useRef } from "react";
-import { episodeExplanations, type Election } from "../../../core/history/episodes/index.ts";
+import { episodeExplanations } from "../../../core/history/tell/cards/index.ts";
+import type { Election } from "../../../core/history/explain/index.ts";
 import {
   type IncidentStep,
   type NameOfUuid,
   isProblem,
   kindOf,
-} from "../../../core/history/incidents/index.ts";
+} from "../../../core/history/detect/incidents/index.ts";
 import { SlowMotionButton, replayOf, watchElection } from "../../slow-motion/index.ts";
 import { type Actions, type Session, instantFormat } from "../../store/index.ts";
 import { CardEvidence } from "./CardEvidence.tsx";

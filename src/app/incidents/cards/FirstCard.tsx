@@ -3,13 +3,13 @@
  * the members and what to check next.
  */
 import { useEffect, useId, useRef } from "react";
+import type { Episode } from "../../../core/history/explain/index.ts";
 import {
-  type Episode,
   episodeExplanations,
   incidentRow,
   mainIncident,
-} from "../../../core/history/episodes/index.ts";
-import { isProblem } from "../../../core/history/incidents/index.ts";
+} from "../../../core/history/tell/cards/index.ts";
+import { isProblem } from "../../../core/history/detect/incidents/index.ts";
 import {
   causesFirst,
   saysAllUnreachable,

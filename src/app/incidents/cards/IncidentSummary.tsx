@@ -1,6 +1,6 @@
 /** The statistics that appear when “Leaders and elections” is unfolded. */
 import { type Duration, formatDuration } from "../../../core/base/index.ts";
-import type { SummaryFigures } from "../../../core/history/figures/index.ts";
+import type { SummaryFigures } from "../../../core/history/tell/figures/index.ts";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { Observed, Tile } from "../../ui/controls/index.ts";

@@ -4,7 +4,7 @@
  */
 import { useEffect, useState } from "react";
 import type { Instant } from "../../../core/base/index.ts";
-import { type SummaryFigures, summaryOf } from "../../../core/history/figures/index.ts";
+import { type SummaryFigures, summaryOf } from "../../../core/history/tell/figures/index.ts";
 import { type Session, type AppState, lastConfirmation } from "../../store/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { useSampled, useAppStore, useEventLogVersion } from "../../ui/page/index.ts";

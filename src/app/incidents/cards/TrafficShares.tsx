@@ -1,7 +1,7 @@
 /** Tables that show the share of the traffic that each message type and each link has. */
 import { type ReactNode, useState } from "react";
 import type { Cluster } from "../../../core/stream/cluster/index.ts";
-import { type Shares, edgeShares, kindShares } from "../../../core/history/figures/index.ts";
+import { type Shares, edgeShares, kindShares } from "../../../core/history/tell/figures/index.ts";
 import type { EventLog } from "../../../core/stream/event-log/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { KindName } from "../../ui/KindName.tsx";

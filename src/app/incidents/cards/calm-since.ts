@@ -1,8 +1,8 @@
 /** Finds when the current problem-free period began. */
 import { type Instant, instant } from "../../../core/base/index.ts";
-import type { EventLogHistory } from "../../../core/history/builder/index.ts";
-import { isHandover } from "../../../core/history/episodes/index.ts";
-import { kindOf } from "../../../core/history/incidents/index.ts";
+import type { EventLogHistory } from "../../../core/history/intake/index.ts";
+import { isHandover } from "../../../core/history/tell/cards/index.ts";
+import { kindOf } from "../../../core/history/detect/incidents/index.ts";
 import { standingOf } from "../../../core/stream/analysis/index.ts";
 import { type Session, lastingDoubt, sessionProblems } from "../../store/index.ts";
 import { sessionHistory } from "../../ui/session-history.ts";

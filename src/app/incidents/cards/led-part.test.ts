@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { startApp } from "../../../../tests/support/app/app-fixture.ts";
 import { instant, requireValue } from "../../../core/base/index.ts";
-import { summaryOf } from "../../../core/history/figures/index.ts";
+import { summaryOf } from "../../../core/history/tell/figures/index.ts";
 import { sharedHistory } from "../../ui/session-history.ts";
 
 const RUN = new URL("../../../../tests/support/app/hashicorp-observer.ndjson", import.meta.url);

@@ -1,5 +1,6 @@
 /** Header, cards and figures of streams that leave something open. */
-import { STATUS_BY_PRIORITY, EventLogHistory } from "../../../core/history/builder/index.ts";
+import { STATUS_BY_PRIORITY } from "../../../core/history/detect/tracks/index.ts";
+import { EventLogHistory } from "../../../core/history/intake/index.ts";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { PastObserver } from "../../../core/history/playhead/index.ts";
@@ -7,7 +8,7 @@ import { Timeline } from "../../../core/picture/timeline/index.ts";
 import { type Message, encode } from "../../../core/stream/protocol/index.ts";
 import type { SourceName } from "../../store/index.ts";
 import { fakePage } from "../../../../tests/support/app/fake-session.ts";
-import { summaryOf } from "../../../core/history/figures/index.ts";
+import { summaryOf } from "../../../core/history/tell/figures/index.ts";
 import { cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
 import { keepAlive } from "../../../../tests/support/core/messages.ts";
 import { connectionOf, statusLineOf } from "../../ui/status/index.ts";

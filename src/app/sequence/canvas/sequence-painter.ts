@@ -3,7 +3,7 @@
  * are copied from cached strips (see `arrow-strips.ts`).
  */
 import { type Point, instant } from "../../../core/base/index.ts";
-import type { ReplayStep } from "../../../core/history/replay/index.ts";
+import type { ReplayStep } from "../../../core/history/tell/election-replay/index.ts";
 import {
   ARROW_FLAG,
   type Arrows,

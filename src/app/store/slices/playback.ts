@@ -1,5 +1,5 @@
 /** Where the viewer is in time: live, in the past, or stepping through an election or a write. */
-import type { Replay, WriteView } from "../../../core/history/replay/index.ts";
+import type { Replay, WriteView } from "../../../core/history/tell/election-replay/index.ts";
 import type { Session } from "../session.ts";
 import type { TimeView } from "../playhead.ts";
 import type { ObservedState } from "./cluster.ts";

@@ -3,7 +3,7 @@ import { spanOf, windowPlacing } from "../../../core/picture/axis/time-window.ts
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { type TimelineSituation, MovingWindow, RedrawInterval } from "./moving-window.ts";
 import { createTimelineState } from "./timeline-state.ts";
-import { EventLogHistory } from "../../../core/history/builder/index.ts";
+import { EventLogHistory } from "../../../core/history/intake/index.ts";
 
 const COLUMNS = 1_000;
 

@@ -3,7 +3,7 @@ import { spanOf, windowPlacing } from "../../../core/picture/axis/time-window.ts
 import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { runCommand, commandOfKey } from "./timeline-commands.ts";
 import { createTimelineState, renameChosenMarker } from "./timeline-state.ts";
-import { EventLogHistory } from "../../../core/history/builder/index.ts";
+import { EventLogHistory } from "../../../core/history/intake/index.ts";
 
 /** A timeline over ten minutes, with the keys as its only input. */
 function opened() {

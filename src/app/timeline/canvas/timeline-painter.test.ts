@@ -1,4 +1,4 @@
-import { EventLogHistory } from "../../../core/history/builder/index.ts";
+import { EventLogHistory } from "../../../core/history/intake/index.ts";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { windowPlacing } from "../../../core/picture/axis/time-window.ts";
 import { instant } from "../../../core/base/index.ts";

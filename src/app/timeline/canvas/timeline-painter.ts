@@ -1,5 +1,9 @@
 /** Paints the timeline: first its areas into a pixel buffer, then its texts and thin lines. */
-import { CUT_OFF, STATUS_BY_PRIORITY, withoutCutOff } from "../../../core/history/builder/index.ts";
+import {
+  CUT_OFF,
+  STATUS_BY_PRIORITY,
+  withoutCutOff,
+} from "../../../core/history/detect/tracks/index.ts";
 import {
   type FillPattern,
   PALETTES,

@@ -7,7 +7,7 @@ import { createEventLog } from "../../../core/stream/event-log/index.ts";
 import { listenToPointer } from "../../graph/stage/index.ts";
 import { timelineIntents } from "./timeline-pointer.ts";
 import { createTimelineState } from "./timeline-state.ts";
-import { EventLogHistory } from "../../../core/history/builder/index.ts";
+import { EventLogHistory } from "../../../core/history/intake/index.ts";
 
 const AXIS_Y = 100;
 const CRASH = problem("crash", "a", 0);

@@ -1,6 +1,6 @@
 /** Two small plots below the timeline, over the same time: message rates and active nodes. */
 import { type Ref, useEffect, useImperativeHandle, useRef, useState } from "react";
-import type { PlotData } from "../../../core/history/figures/index.ts";
+import type { PlotData } from "../../../core/history/tell/figures/index.ts";
 import { type PlotsInput, type PlotsStage, mountPlots } from "./plots-stage.ts";
 import { plotsText } from "./plots.text.ts";
 import { KindName } from "../../ui/KindName.tsx";

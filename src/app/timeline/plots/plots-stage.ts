@@ -8,7 +8,7 @@ import {
   kindStyle,
 } from "../../../core/picture/theme/index.ts";
 import type { TimeWindow } from "../../../core/picture/axis/time-window.ts";
-import type { PlotData } from "../../../core/history/figures/index.ts";
+import type { PlotData } from "../../../core/history/tell/figures/index.ts";
 
 export interface PlotsInput {
   readonly plotted: PlotData;

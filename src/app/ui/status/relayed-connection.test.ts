@@ -1,4 +1,5 @@
-import { STATUS_BY_PRIORITY, EventLogHistory } from "../../../core/history/builder/index.ts";
+import { STATUS_BY_PRIORITY } from "../../../core/history/detect/tracks/index.ts";
+import { EventLogHistory } from "../../../core/history/intake/index.ts";
 import { expect, test } from "vitest";
 import { instant } from "../../../core/base/index.ts";
 import { Timeline } from "../../../core/picture/timeline/index.ts";

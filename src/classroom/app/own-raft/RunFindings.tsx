@@ -4,7 +4,7 @@
 import { type ReactNode, useState } from "react";
 import { type Instant, displayText } from "../../../core/base/index.ts";
 import type { CheckReport } from "../../core/check/index.ts";
-import { type MessageEvidence, evidenceText } from "../../../core/history/violations/violation.ts";
+import { type MessageEvidence, evidenceText } from "../../../core/history/detect/violation.ts";
 import { type TestRun, failedStepOf } from "../../core/own-raft/index.ts";
 import { testMarkOf } from "../../core/printed/index.ts";
 import { Button } from "../../../app/ui/controls/index.ts";

@@ -1,6 +1,6 @@
 /** The ring and the logs of a test at one instant, with their legend. */
 import { type Instant, distance } from "../../../core/base/index.ts";
-import type { MessageEvidence } from "../../../core/history/violations/violation.ts";
+import type { MessageEvidence } from "../../../core/history/detect/violation.ts";
 import {
   type SentMessage,
   type TestRun,

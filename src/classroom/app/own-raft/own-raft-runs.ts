@@ -2,7 +2,7 @@
  * Collects the tests in a file that a student's Raft has printed, while that file is being read.
  */
 import type { CheckResult } from "../../core/check/index.ts";
-import type { Violation } from "../../../core/history/violations/violation.ts";
+import type { Violation } from "../../../core/history/detect/violation.ts";
 import { type CheckedRuns, RunReader } from "../../core/own-raft/index.ts";
 import type { Frame } from "../../../core/stream/protocol/index.ts";
 import type { RunsReader } from "../../../app/files/open/player.ts";

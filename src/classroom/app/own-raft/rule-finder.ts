@@ -1,7 +1,7 @@
 /** Finds broken rules, and the times in which a test has cut the network or crashed nodes. */
 import { type Instant, displayText, listOf } from "../../../core/base/index.ts";
 import { RaftRules } from "../../core/rules/index.ts";
-import type { Violation } from "../../../core/history/violations/violation.ts";
+import type { Violation } from "../../../core/history/detect/violation.ts";
 import { testMarkOf } from "../../core/printed/index.ts";
 import type { Message } from "../../../core/stream/protocol/index.ts";
 import type { TestFault } from "../../../app/store/session.ts";

@@ -1,6 +1,6 @@
 /** Detects impossible changes of role, and facts that break the rules of Raft's Figure 2. */
 import type { Instant } from "../../../core/base/index.ts";
-import type { NodeTracks } from "../../../core/history/builder/index.ts";
+import type { NodeTracks } from "../../../core/history/detect/tracks/index.ts";
 import { unproved } from "../rules/index.ts";
 import {
   type ClusterChange,

@@ -8,9 +8,9 @@ import {
   formatDuration,
 } from "../../../core/base/index.ts";
 import { MessageHistory } from "../../../core/history/intake/index.ts";
-import type { Incident } from "../../../core/history/incidents/index.ts";
+import type { Incident } from "../../../core/history/detect/incidents/index.ts";
 import { RaftRules, type TestResult } from "../rules/index.ts";
-import type { Violation } from "../../../core/history/violations/violation.ts";
+import type { Violation } from "../../../core/history/detect/violation.ts";
 import { sourceFreshness } from "../../../core/stream/analysis/index.ts";
 import { LEADER_KINDS, isInferred } from "../printed/index.ts";
 import {

@@ -2,7 +2,7 @@
 import type { Conventions } from "../conventions/index.ts";
 import { LEADER_KINDS, type TestMark, isKnownKind } from "../printed/index.ts";
 import { type NodeReport, isReply, requestKindOf } from "../../../core/stream/protocol/index.ts";
-import type { RuleKind } from "../../../core/history/violations/violation.ts";
+import type { RuleKind } from "../../../core/history/detect/violation.ts";
 import type { Sent } from "./evidence/calls.ts";
 import { whyUnsettled } from "./unsettled.ts";
 

@@ -11,7 +11,7 @@ import {
 } from "../simulation/index.ts";
 import { frameInLine } from "../printed/index.ts";
 import { decode } from "../../../core/stream/protocol/index.ts";
-import { type Violation, evidenceText } from "../../../core/history/violations/violation.ts";
+import { type Violation, evidenceText } from "../../../core/history/detect/violation.ts";
 import { RaftRules } from "./raft-rules.ts";
 import { shortOrLong } from "../../../../tests/support/core/long.ts";
 

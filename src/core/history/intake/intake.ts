@@ -30,7 +30,7 @@ import {
   isPlausibleTime,
   originTraits,
 } from "../../stream/protocol/index.ts";
-import { StreamFindings } from "../findings/index.ts";
+import { StreamFindings } from "./stream-findings.ts";
 
 /** Lets the caller follow each message through the intake. The methods are called in this order. */
 export interface IntakeListener {

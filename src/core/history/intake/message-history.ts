@@ -13,8 +13,8 @@ import {
 import { createEventLog } from "../../stream/event-log/index.ts";
 import type { Observer } from "../../stream/observer/index.ts";
 import { type DecodeResult, type Message, electionKindOf } from "../../stream/protocol/index.ts";
-import { HistoryBuilder } from "../builder/index.ts";
-import type { Incident } from "../incidents/index.ts";
+import { HistoryBuilder } from "../detect/tracks/index.ts";
+import type { Incident } from "../detect/incidents/index.ts";
 import { Intake, type IntakeListener, type IntakeOptions } from "./intake.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import type { VoteTally } from "../../history/replay/index.ts";
+import type { VoteTally } from "../../history/tell/election-replay/index.ts";
 import { clusterOf } from "../../../../tests/support/core/layout-fixture.ts";
 import { Board } from "./board.ts";
 import type { Curve } from "./curve.ts";

@@ -1,5 +1,5 @@
 /** Builds the arrows of one step of slow motion, and places their labels and the vote tallies. */
-import type { ReplayStep, StepMessage } from "../../history/replay/index.ts";
+import type { ReplayStep, StepMessage } from "../../history/tell/election-replay/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
 import { VOTE_MARKS } from "../theme/index.ts";
 import type { Arrow } from "./arrow.ts";

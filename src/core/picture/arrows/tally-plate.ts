@@ -1,5 +1,5 @@
 /** Builds the plate that shows a candidate's votes. */
-import type { VoteTally } from "../../history/replay/index.ts";
+import type { VoteTally } from "../../history/tell/election-replay/index.ts";
 import { textWidth } from "../labels/index.ts";
 import type { Pen } from "../pen/pen.ts";
 import { paintVoteMark } from "../pen/symbols.ts";

@@ -2,7 +2,7 @@
  * Decides how the arrow on each edge looks after the recent traffic, and which arrows get a label.
  */
 import type { Instant } from "../../base/index.ts";
-import type { VoteOutcome } from "../../history/replay/index.ts";
+import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
 import { isLostAt, VOTE } from "../../stream/event-log/index.ts";
 import { readsAsReply } from "../../stream/protocol/index.ts";
 import { detailSizeOf } from "../labels/index.ts";

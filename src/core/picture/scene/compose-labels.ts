@@ -11,7 +11,7 @@ import {
   statusOf,
 } from "../../stream/cluster/index.ts";
 import { storedValueOf } from "../../stream/clients/index.ts";
-import type { ReplayStep } from "../../history/replay/index.ts";
+import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
 import { FRACTION_RADIUS } from "../arrows/index.ts";
 import {
   type LabelRequest,

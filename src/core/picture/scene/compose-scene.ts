@@ -6,7 +6,7 @@
 import { type Instant, type Point, type Size, instant } from "../../base/index.ts";
 import { type Camera, toScreen } from "./camera.ts";
 import { CIRCLE_LIMIT, type Layout, type NodePair } from "../layout/index.ts";
-import type { LiveVotes } from "../../history/replay/index.ts";
+import type { LiveVotes } from "../../history/tell/election-replay/index.ts";
 import { requestsOf } from "../../stream/clients/index.ts";
 import type { Split } from "../../stream/splits/index.ts";
 import type { EventLog } from "../../stream/event-log/index.ts";

@@ -6,7 +6,7 @@ import {
   textsOf,
 } from "../../../../tests/support/core/picture-fixture.ts";
 import { instant } from "../../base/index.ts";
-import type { ReplayStep, StepMessage } from "../../history/replay/index.ts";
+import type { ReplayStep, StepMessage } from "../../history/tell/election-replay/index.ts";
 import { boxAround, touches } from "../arrows/index.ts";
 import type { Box } from "../layout/index.ts";
 import { fitCamera } from "./camera.ts";

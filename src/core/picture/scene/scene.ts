@@ -3,7 +3,7 @@
  * frame. The composer decides what is drawn, the painter only draws it.
  */
 import type { Instant, Point, Size } from "../../base/index.ts";
-import type { VoteTally } from "../../history/replay/index.ts";
+import type { VoteTally } from "../../history/tell/election-replay/index.ts";
 import type { NodeStatus } from "../../stream/cluster/index.ts";
 import type { Arrow, Curve, PlacedPlate, Sightings } from "../arrows/index.ts";
 import type { SceneLabel } from "../labels/index.ts";

@@ -3,7 +3,7 @@
  * the repeats that are bundled into one arrow, and then to place the arrows.
  */
 import { type Instant, instant } from "../../base/index.ts";
-import { recordsLaterLost } from "../../history/replay/index.ts";
+import { recordsLaterLost } from "../../history/tell/election-replay/index.ts";
 import { readsAsReply } from "../../stream/protocol/index.ts";
 import {
   type EventLog,

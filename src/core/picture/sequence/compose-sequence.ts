@@ -12,7 +12,7 @@ import {
   flightWindow,
   messagesInFlight,
 } from "./compose-arrows.ts";
-import type { EventLogHistory } from "../../history/builder/index.ts";
+import type { EventLogHistory } from "../../history/intake/index.ts";
 import { LastHeartbeats, composeRemarks } from "./lane-words.ts";
 import { RequestIndex } from "./request-index.ts";
 import { type LaneInput, sequenceLaneOf, positionAt, laneSpacing } from "./sequence-lanes.ts";

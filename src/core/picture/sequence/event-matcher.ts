@@ -2,7 +2,7 @@
  * Tests events against a search and the hidden kinds. Each name is tested once and the result kept
  * in flat arrays, so that even a hundred thousand events are filtered quickly.
  */
-import type { EventLogHistory } from "../../history/builder/index.ts";
+import type { EventLogHistory } from "../../history/intake/index.ts";
 import { OUTCOME, type EventLog } from "../../stream/event-log/index.ts";
 import { type SequenceSearch, type SearchCondition, termRangeOf } from "./sequence-search.ts";
 

@@ -5,9 +5,9 @@ import {
   type NodeTrack,
   type ObservationGap,
   STATUS_BY_PRIORITY,
-  type EventLogHistory,
   withoutCutOff,
-} from "../../history/builder/index.ts";
+} from "../../history/detect/tracks/index.ts";
+import type { EventLogHistory } from "../../history/intake/index.ts";
 import type { SequenceLane, LaneSegment, LaneStatus } from "./sequence-scene.ts";
 import type { TimeWindow } from "../axis/time-window.ts";
 

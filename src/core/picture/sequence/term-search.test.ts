@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createTimelineFixture } from "../../../../tests/support/core/timeline-fixture.ts";
-import { STATUS_BY_PRIORITY, EventLogHistory } from "../../history/builder/index.ts";
+import { STATUS_BY_PRIORITY } from "../../history/detect/tracks/index.ts";
+import { EventLogHistory } from "../../history/intake/index.ts";
 import { createEventMatcher } from "./event-matcher.ts";
 import { parseSearch } from "./sequence-search.ts";
 

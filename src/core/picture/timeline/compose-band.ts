@@ -3,7 +3,7 @@
  * was wrong.
  */
 import { duration } from "../../base/index.ts";
-import { type Bound, boundOf, lengthText } from "../../history/incidents/index.ts";
+import { type Bound, boundOf, lengthText } from "../../history/detect/incidents/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import { problemLabel } from "../problems/problem-look.ts";
 import { type ProblemRange, firstRangeAfter } from "./timeline-problems.ts";
@@ -14,7 +14,7 @@ import {
   type TimelineIncidents,
   firstEndingAfter,
 } from "./timeline-incidents.ts";
-import { LEADERS, type NodeTrack } from "../../history/builder/index.ts";
+import { LEADERS, type NodeTrack } from "../../history/detect/tracks/index.ts";
 import type { BandBar } from "./timeline-scene.ts";
 
 type NameOfLane = (lane: NodeTrack) => string;

@@ -11,7 +11,7 @@ import {
 import { adjacentIncident, timelineIncidentsOf } from "./timeline-incidents.ts";
 import { instantText } from "./instant-text.ts";
 import { ROW_PX } from "./timeline-rows.ts";
-import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/builder/index.ts";
+import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/detect/tracks/index.ts";
 import { topPriorityCode } from "./read-timeline.ts";
 
 function states(fixture: TimelineFixture, at: number, all: Readonly<Record<string, string>>): void {

@@ -7,7 +7,7 @@ import { composeBand, withoutOverlap } from "./compose-band.ts";
 import { composeProblemBands } from "./compose-problems.ts";
 import { NO_PROBLEMS, type TimelineProblems } from "./timeline-problems.ts";
 import { type Timeline, topPriorityCode } from "./read-timeline.ts";
-import { STATUS_BY_PRIORITY } from "../../history/builder/index.ts";
+import { STATUS_BY_PRIORITY } from "../../history/detect/tracks/index.ts";
 import { type TimelineColumns, columnsOf, forEachRun, xOf } from "./timeline-columns.ts";
 import type { TimelineIncidents } from "./timeline-incidents.ts";
 import { type ChosenRow, rowsOf } from "./timeline-rows.ts";

@@ -16,7 +16,7 @@ import {
   STATUS_BY_PRIORITY,
   isMemberCode,
   withoutCutOff,
-} from "../../history/builder/index.ts";
+} from "../../history/detect/tracks/index.ts";
 
 const LEADER = STATUS_BY_PRIORITY.indexOf("leader");
 const CANDIDATE = STATUS_BY_PRIORITY.indexOf("candidate");

@@ -1,5 +1,5 @@
 /** Chooses the nodes that get a lane of their own when there is no room for all. */
-import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/builder/index.ts";
+import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/detect/tracks/index.ts";
 
 /** What happened to a node during the time in view. */
 export interface LaneActivity {

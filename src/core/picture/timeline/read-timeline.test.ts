@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { statusCodeOf } from "../../history/builder/node-tracks.ts";
+import { statusCodeOf } from "../../history/detect/tracks/node-tracks.ts";
 import { instant } from "../../base/index.ts";
 import {
   type Cluster,
@@ -23,10 +23,10 @@ import {
   LEADERS,
   type NodeTrack,
   STATUS_BY_PRIORITY,
-  EventLogHistory,
   type Track,
   isMemberCode,
-} from "../../history/builder/index.ts";
+} from "../../history/detect/tracks/index.ts";
+import { EventLogHistory } from "../../history/intake/index.ts";
 import { shortOrLong } from "../../../../tests/support/core/long.ts";
 
 const UNKNOWN = STATUS_BY_PRIORITY.indexOf("unknown");

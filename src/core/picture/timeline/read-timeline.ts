@@ -6,8 +6,8 @@ import {
   GHOST,
   type NodeTrack,
   type NodeTracks,
-  type EventLogHistory,
-} from "../../history/builder/index.ts";
+} from "../../history/detect/tracks/index.ts";
+import type { EventLogHistory } from "../../history/intake/index.ts";
 import type { ClusterSnapshot } from "../../stream/event-log/index.ts";
 
 const NO_MEMBER = (1 << ABSENT) | (1 << GHOST);

@@ -1,6 +1,6 @@
 /** Divides a time window into columns of one pixel, and finds the runs of one status in them. */
 import { topPriorityCode } from "./read-timeline.ts";
-import type { Track } from "../../history/builder/index.ts";
+import type { Track } from "../../history/detect/tracks/index.ts";
 import { type TimeWindow, spanOf } from "../axis/time-window.ts";
 
 export interface TimelineColumns {

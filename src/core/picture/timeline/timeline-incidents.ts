@@ -6,7 +6,7 @@ import {
   type Incident,
   boundOf,
   kindOf,
-} from "../../history/incidents/index.ts";
+} from "../../history/detect/incidents/index.ts";
 
 /** The types of incident in order of precedence: where several overlap, the first is shown. */
 export const TIMELINE_INCIDENT_TYPES = ["gap", "leaderless", "two-leaders", "quorum-lost"] as const;

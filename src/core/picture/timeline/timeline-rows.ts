@@ -4,7 +4,7 @@
  */
 import { type LaneActivity, chooseLanes } from "./lane-choice.ts";
 import type { TimelineColumns } from "./timeline-columns.ts";
-import { type NodeTrack, isMemberCode } from "../../history/builder/index.ts";
+import { type NodeTrack, isMemberCode } from "../../history/detect/tracks/index.ts";
 import { type TimelineProblems, firstRangeAfter } from "./timeline-problems.ts";
 import type { TimelineRow, TimelineStrip } from "./timeline-scene.ts";
 

@@ -2,7 +2,7 @@
 import type { CutName } from "../../stream/cluster/index.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import type { Size } from "../../base/index.ts";
-import type { BandLook } from "../../history/incidents/index.ts";
+import type { BandLook } from "../../history/detect/incidents/index.ts";
 
 export interface TimelineStrip {
   readonly y: number;

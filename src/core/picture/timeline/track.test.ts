@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { forEachRun } from "./timeline-columns.ts";
 import { topPriorityCode } from "./read-timeline.ts";
-import { Track } from "../../history/builder/index.ts";
+import { Track } from "../../history/detect/tracks/index.ts";
 
 const changes = fc.array(fc.tuple(fc.nat(9), fc.nat(5)), { maxLength: 400 });
 

@@ -1,7 +1,7 @@
 /** Holds the surfaces against each other: cards, band, `history` and slow motion. */
-import { type Election, wasWatched } from "../../../../src/core/history/episodes/index.ts";
-import { kindOf } from "../../../../src/core/history/incidents/index.ts";
-import type { ElectionReplay } from "../../../../src/core/history/replay/index.ts";
+import { type Election, wasWatched } from "../../../../src/core/history/explain/index.ts";
+import { kindOf } from "../../../../src/core/history/detect/incidents/index.ts";
+import type { ElectionReplay } from "../../../../src/core/history/tell/election-replay/index.ts";
 import { timelineIncidentsOf } from "../../../../src/core/picture/timeline/index.ts";
 import { verdictAt } from "../../../support/verdicts.ts";
 import { type Stream, entriesOf } from "../../laws/stream.ts";

@@ -1,7 +1,7 @@
 /** Holds the live picture's tallies against the votes that were really cast. */
 import type { AppState } from "../../../../src/app/store/index.ts";
 import { votesInView } from "../../../../src/app/store/votes-in-view.ts";
-import type { VoteTally } from "../../../../src/core/history/replay/index.ts";
+import type { VoteTally } from "../../../../src/core/history/tell/election-replay/index.ts";
 import type { PlayedLecture } from "./play.ts";
 import type { TruePast } from "./true-past.ts";
 

@@ -2,9 +2,9 @@
 import { replayOf } from "../../../../src/app/slow-motion/index.ts";
 import { sessionHistory } from "../../../../src/app/ui/session-history.ts";
 import { entryOf, instant } from "../../../../src/core/base/index.ts";
-import type { Election, Episode } from "../../../../src/core/history/episodes/index.ts";
-import { type Incident, isProblem } from "../../../../src/core/history/incidents/index.ts";
-import type { ElectionReplay } from "../../../../src/core/history/replay/index.ts";
+import type { Election, Episode } from "../../../../src/core/history/explain/index.ts";
+import { type Incident, isProblem } from "../../../../src/core/history/detect/incidents/index.ts";
+import type { ElectionReplay } from "../../../../src/core/history/tell/election-replay/index.ts";
 import { DEFAULT_CAPACITY } from "../../../../src/core/stream/event-log/index.ts";
 import { fakePage } from "../../../support/app/fake-session.ts";
 import { type Stream, wireOf } from "../../laws/stream.ts";

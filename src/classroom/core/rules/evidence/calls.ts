@@ -6,7 +6,7 @@ import {
   type RaftFields,
   requestKindOf,
 } from "../../../../core/stream/protocol/index.ts";
-import type { MessageEvidence } from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence } from "../../../../core/history/detect/violation.ts";
 
 /** A message between two nodes, with its time and its Raft fields. */
 export interface Sent extends MessageEvidence {

@@ -6,7 +6,7 @@
 import type { Instant } from "../../../../core/base/index.ts";
 import type { TestMark } from "../../printed/index.ts";
 import type { NodeReport } from "../../../../core/stream/protocol/index.ts";
-import type { MessageEvidence } from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence } from "../../../../core/history/detect/violation.ts";
 import type { Sent } from "./calls.ts";
 
 /** What is known about the instance that printed an "applied" line. */

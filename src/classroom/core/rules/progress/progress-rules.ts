@@ -6,10 +6,7 @@
 import { type Instant, since } from "../../../../core/base/index.ts";
 import { type Sent, hasArrived, isLost } from "../evidence/calls.ts";
 import type { TermRecords } from "../safety/term-record.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence, OnViolation } from "../../../../core/history/detect/violation.ts";
 
 /** How many elections must be won, with no leader's message in between, to be reported. */
 const IDLE_WINS = 10;

@@ -5,10 +5,7 @@
 import { since } from "../../../../core/base/index.ts";
 import type { NodeReport } from "../../../../core/stream/protocol/index.ts";
 import type { Sent } from "../evidence/calls.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence, OnViolation } from "../../../../core/history/detect/violation.ts";
 
 /** A wait of more than this multiple of the longest timeout shows that the timer was restarted. */
 const TOO_LONG = 1.3;

@@ -2,10 +2,7 @@
 import { displayText } from "../../../../core/base/index.ts";
 import type { TestMark } from "../../printed/index.ts";
 import type { Writer } from "../evidence/node-instances.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence, OnViolation } from "../../../../core/history/detect/violation.ts";
 import type { TermRecords } from "./term-record.ts";
 
 type AppliedMark = Extract<TestMark, { type: "applied" }>;

@@ -3,10 +3,7 @@ import type { Instant } from "../../../../core/base/index.ts";
 import type { LogPosition } from "../../../../core/stream/protocol/index.ts";
 import type { OnConflict } from "./relabelled-entries.ts";
 import type { TermRecord, TermRecords } from "./term-record.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence, OnViolation } from "../../../../core/history/detect/violation.ts";
 import { logPositionText } from "./vote-rules.ts";
 
 /** What a node said of itself at one instant. */

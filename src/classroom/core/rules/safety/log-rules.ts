@@ -3,10 +3,7 @@ import { type LogPosition, isBehind } from "../../../../core/stream/protocol/ind
 import { LogTerms } from "./log-terms.ts";
 import type { OnConflict } from "./relabelled-entries.ts";
 import type { KnownPosition, TermRecord, TermRecords } from "./term-record.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence, OnViolation } from "../../../../core/history/detect/violation.ts";
 import { logPositionText } from "./vote-rules.ts";
 
 export class LogRules {

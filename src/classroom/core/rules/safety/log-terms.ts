@@ -3,7 +3,7 @@
  * lies between two entries of one term is of that term, too.
  */
 import type { LogPosition } from "../../../../core/stream/protocol/index.ts";
-import type { MessageEvidence } from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence } from "../../../../core/history/detect/violation.ts";
 
 interface TermRange {
   readonly term: number;

@@ -4,10 +4,7 @@
  */
 import { entryOf, listOf } from "../../../../core/base/index.ts";
 import { type NodeReport, parseNodeState } from "../../../../core/stream/protocol/index.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence, OnViolation } from "../../../../core/history/detect/violation.ts";
 import { type Call, type Sent, isLost } from "../evidence/calls.ts";
 
 /** What became of a candidate's requests to one node. */

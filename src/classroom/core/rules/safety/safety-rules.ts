@@ -10,10 +10,7 @@ import {
   type NodeReport,
   positionOf,
 } from "../../../../core/stream/protocol/index.ts";
-import type {
-  MessageEvidence,
-  OnViolation,
-} from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence, OnViolation } from "../../../../core/history/detect/violation.ts";
 import type { Sent } from "../evidence/calls.ts";
 import { CommitRules } from "./commit-rules.ts";
 import { LogRules } from "./log-rules.ts";

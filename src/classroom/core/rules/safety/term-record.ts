@@ -2,7 +2,7 @@
 import type { LogPosition } from "../../../../core/stream/protocol/index.ts";
 import { LogTerms } from "./log-terms.ts";
 import type { Sent } from "../evidence/calls.ts";
-import type { MessageEvidence } from "../../../../core/history/violations/violation.ts";
+import type { MessageEvidence } from "../../../../core/history/detect/violation.ts";
 
 /** A position in the log of a node, and what showed it. */
 export interface KnownPosition extends LogPosition {

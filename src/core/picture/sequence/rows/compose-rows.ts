@@ -3,7 +3,7 @@
  * time is folded. The result is in CSS pixels, and is drawn on a canvas or as SVG.
  */
 import { type Size, clamp, displayText } from "../../../base/index.ts";
-import { formatExactOffset } from "../../../history/replay/index.ts";
+import { formatExactOffset } from "../../../history/tell/election-replay/index.ts";
 import { statusOf } from "../../../stream/cluster/index.ts";
 import { clockText } from "../../axis/ticks.ts";
 import { looksOf } from "../../theme/index.ts";

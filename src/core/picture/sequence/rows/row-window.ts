@@ -3,7 +3,7 @@
  * step of slow motion, or those that the viewer has scrolled to.
  */
 import { clamp } from "../../../base/index.ts";
-import type { Replay, ReplayStep } from "../../../history/replay/index.ts";
+import type { Replay, ReplayStep } from "../../../history/tell/election-replay/index.ts";
 import { type SequenceInput, plotOf } from "../compose-sequence.ts";
 import { type RowsInput, rowSizes } from "./compose-rows.ts";
 import { type SequenceRow, PAUSE_MS, type RowMessages } from "./row.ts";

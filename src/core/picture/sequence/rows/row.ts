@@ -3,8 +3,12 @@
  * a client's request, or a pause that stands for idle time.
  */
 import { countOf, duration, instant, formatDuration } from "../../../base/index.ts";
-import type { EventLogHistory } from "../../../history/builder/index.ts";
-import type { ReplayStep, RoleChange, VoteTally } from "../../../history/replay/index.ts";
+import type { EventLogHistory } from "../../../history/intake/index.ts";
+import type {
+  ReplayStep,
+  RoleChange,
+  VoteTally,
+} from "../../../history/tell/election-replay/index.ts";
 import type { NodeStatus } from "../../../stream/cluster/index.ts";
 import { RECORD, type EventLogEvent, type RequestNote } from "../../../stream/event-log/index.ts";
 import { requestKindOf } from "../../../stream/protocol/index.ts";

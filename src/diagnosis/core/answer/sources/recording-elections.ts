@@ -1,13 +1,13 @@
 /** Lists the elections in a recording: as its source explains them, or else as the page does. */
 import { groupBy } from "../../../../core/base/index.ts";
-import { type Account, accountOf, wasWatched } from "../../../../core/history/episodes/index.ts";
+import { type Account, accountOf, wasWatched } from "../../../../core/history/explain/index.ts";
 import {
   CAUSE_UNKNOWN,
   type Leadership,
   kindOf,
-} from "../../../../core/history/incidents/index.ts";
+} from "../../../../core/history/detect/incidents/index.ts";
 import type { Setup } from "../../../../core/problems/index.ts";
-import { observedProblemOf } from "../../../../core/history/findings/index.ts";
+import { observedProblemOf } from "../../../../core/history/intake/index.ts";
 import { originTraits } from "../../../../core/stream/protocol/index.ts";
 import type { ReportElection } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";

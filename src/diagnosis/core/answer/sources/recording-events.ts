@@ -1,6 +1,7 @@
 /** Lists what happened to a recording's members, besides elections and problems. */
-import { type Account, sequelText } from "../../../../core/history/episodes/index.ts";
-import type { Incident } from "../../../../core/history/incidents/index.ts";
+import type { Account } from "../../../../core/history/explain/index.ts";
+import { sequelText } from "../../../../core/history/tell/cards/index.ts";
+import type { Incident } from "../../../../core/history/detect/incidents/index.ts";
 import type { ReportEvent } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";
 

@@ -2,8 +2,11 @@
  * Feeds a recording's entries to the history, and also keeps the votes, which the history drops.
  */
 import { type Instant, START, displayText, entryOf, instant } from "../../../../core/base/index.ts";
-import { INCIDENTS_LIMIT, LEADERSHIPS_LIMIT } from "../../../../core/history/builder/index.ts";
-import type { Incident } from "../../../../core/history/incidents/index.ts";
+import {
+  INCIDENTS_LIMIT,
+  LEADERSHIPS_LIMIT,
+} from "../../../../core/history/detect/tracks/index.ts";
+import type { Incident } from "../../../../core/history/detect/incidents/index.ts";
 import { MessageHistory } from "../../../../core/history/intake/index.ts";
 import { isLeading, majorityOf } from "../../../../core/stream/cluster/index.ts";
 import { EXPLANATIONS_LIMIT } from "../../../../core/stream/observer/index.ts";
@@ -16,7 +19,7 @@ import {
   isVoteGranted,
 } from "../../../../core/stream/protocol/index.ts";
 import type { RecordingEntry } from "../../../../core/stream/recording/index.ts";
-import { LATE_REPORT_MS } from "../../../../core/history/replay/index.ts";
+import { LATE_REPORT_MS } from "../../../../core/history/tell/election-replay/index.ts";
 import type { Vote } from "../report.ts";
 
 /** Reading stops at this many nodes or votes, or when the history reaches one of its own limits. */

@@ -1,8 +1,8 @@
 /** The problems of a recording: those that its source reports, or else those that we find. */
 import { listOf, plural } from "../../../../core/base/index.ts";
 import { safeStep } from "../../../../core/problems/index.ts";
-import { programOf, setupOf, streamProblems } from "../../../../core/history/findings/index.ts";
-import { isMemberCode } from "../../../../core/history/builder/index.ts";
+import { programOf, setupOf, streamProblems } from "../../../../core/history/intake/index.ts";
+import { isMemberCode } from "../../../../core/history/detect/tracks/index.ts";
 import { isLearner } from "../../../../core/stream/cluster/index.ts";
 import { type Problem, lastsAt } from "../../../../core/stream/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";

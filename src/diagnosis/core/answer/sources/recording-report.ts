@@ -1,8 +1,9 @@
 /** Builds a report from a recording or an exporter's stream. Its times count from the start. */
-import { outageClockAt } from "../../../../core/history/episodes/index.ts";
+import { outageClockAt } from "../../../../core/history/explain/index.ts";
 import { displayText } from "../../../../core/base/index.ts";
 import { situationOf } from "../../../../core/stream/analysis/index.ts";
-import { setupOf, wordDoubt } from "../../../../core/history/findings/index.ts";
+import { setupOf } from "../../../../core/history/intake/index.ts";
+import { wordDoubt } from "../../../../core/history/detect/findings/index.ts";
 import {
   type Cluster,
   isCandidate,

@@ -1,0 +1,38 @@
+/** The words for each reason why a cluster's health is not confirmed. */
+import { countOf } from "../../../base/index.ts";
+import type { MissingEvidence } from "../../../stream/analysis/index.ts";
+import type { Doubt } from "./doubts.ts";
+
+/**
+ * The clause for each reason. `who` is the member's name, and `lacks` is a text like “59 entries”.
+ */
+const CLAUSES = {
+  hearsay: (who: string) =>
+    `only other members name ${who} as leader, and no reply or new entry confirms it`,
+  "lost leader": (who: string) =>
+    `this member still names ${who} as leader, but has lost touch with it`,
+  backlog: () => "older entries still wait to be committed",
+  ahead: (who: string) => `nothing shows that the leader has the entries that ${who} has committed`,
+  "later term": (who: string) => `${who} is in a later term, and no longer follows it`,
+  unanswered: (who: string) => `no reply from ${who} has been seen yet`,
+  unheard: (who: string) => `no answer is heard from ${who}`,
+  uncalled: (who: string) => `${who} has just come back, and the leader has yet to call it`,
+  unsent: (who: string, lacks: string) =>
+    `${who} lacks ${lacks}, and the leader has yet to resume sending them`,
+  snapshot: (who: string, lacks: string) =>
+    `${who} is being sent a snapshot, and still lacks ${lacks}`,
+  untried: (who: string, lacks: string) => `${who} lacks ${lacks}, and has yet to catch up`,
+  unseen: (who: string) => `nothing shows that ${who} has the newest entries`,
+} as const satisfies Record<Doubt["reason"], (who: string, lacks: string) => string>;
+
+export function wordDoubt(
+  { reason, member, entries = 0 }: Doubt,
+  nameOf: (uuid: string) => string,
+): MissingEvidence {
+  const lacks = entries > 0 ? countOf(entries, "entry", "entries") : "the leader's last entry";
+  return {
+    clause: CLAUSES[reason](nameOf(member), lacks),
+    isOfLeader: reason === "hearsay" || reason === "lost leader",
+    ...(reason === "unheard" && { isOfVoter: true }),
+  };
+}

@@ -1,0 +1,4 @@
+export { Churn } from "./churn.ts";
+export { Commits, isFarBehind } from "./commits.ts";
+export { wordDoubt } from "./doubt-text.ts";
+export type { Remarks } from "./replication.ts";

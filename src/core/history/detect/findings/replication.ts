@@ -1,0 +1,308 @@
+/**
+ * The health rule for streams. A leader alone doesn't make a cluster healthy, so the rule asks
+ * three questions of the ledger: does each member answer the leader (`answers.ts`), does its log
+ * keep up (`lags.ts`), and are entries committed in time (`backlog.ts`)? Each has four possible
+ * answers:
+ *
+ * - Proof. If all answers are proofs, the cluster is healthy.
+ * - Counter-proof. That is a finding, and only a finding raises an alarm.
+ * - Evidence that this stream usually has is missing. That is a doubt: “Health not confirmed”.
+ * - The stream never has such evidence. “Healthy” then says that this was not checked.
+ *
+ * For example, c restarts and lacks 499 entries. While the leader has yet to resume sending, that
+ * is a doubt. If c is then offered entries for 5 s and stores none, it is the finding "behind". If
+ * c stores them all, the cluster is healthy again.
+ */
+import { changeBetween, changeBy } from "../../../problems/index.ts";
+import {
+  type ClusterChange,
+  type ClusterNode,
+  type KnownNodes,
+  followedAmong,
+  hasMajority,
+  isDeposed,
+  isLeading,
+  isLearner,
+  isTakingPart,
+  seesOnlyMinority,
+} from "../../../stream/cluster/index.ts";
+import {
+  type MessageTime,
+  type Observer,
+  JUDGED_NODES_LIMIT,
+  REPLICATION_TIMEOUT_MS,
+} from "../../../stream/observer/index.ts";
+import {
+  type EventMessage,
+  type NodeReport,
+  originTraits,
+} from "../../../stream/protocol/index.ts";
+import { Answers, lostMajority } from "./answers.ts";
+import { judgeBacklog } from "./backlog.ts";
+import { type Doubt, DoubtHistory } from "./doubts.ts";
+import { Findings, type Moment } from "./findings.ts";
+import { type Scan, type Relabelled, type ReplicationFinding, UNCHECKED } from "./judgement.ts";
+import { Lags } from "./lags.ts";
+import { Ledger } from "./ledger.ts";
+
+/** What one scan has shown besides problems. */
+export interface Remarks {
+  /** The members that lack old entries but gain fast enough, with the number of entries. */
+  readonly catchingUp: Map<string, number>;
+  /**
+   * The members that store the leader's last entry under another term. They still count as voters.
+   */
+  readonly relabelled: Map<string, Relabelled>;
+  /** The doubts about learners. They are shown as notes, and don't affect the cluster's health. */
+  readonly ofLearners: Doubt[];
+  /** The voters whose replies the stream doesn't show, and those whose log it doesn't show. */
+  readonly withoutReplies: string[];
+  readonly withoutLog: string[];
+  /** The stream doesn't show how far the leader has written, or how far it has committed. */
+  isBacklogUnchecked: boolean;
+}
+
+interface ScanResult extends Remarks {
+  readonly found: ReplicationFinding[];
+  readonly doubts: Doubt[];
+}
+
+export class Replication extends Findings<ReplicationFinding["kind"]> {
+  readonly ledger = new Ledger();
+  readonly doubts = new DoubtHistory();
+  /** The remarks of the last scan; absent if there was no leader to judge. */
+  remarks: Remarks | undefined;
+  readonly #observer: Observer;
+  readonly #answers: Answers;
+  readonly #lags = new Lags();
+  /** Whether the last scan found a leader, no problem, and every member up. */
+  #wasHealthy = false;
+  /** The time of the first scan since the last gap in the stream. */
+  #begin: MessageTime | undefined;
+  /** The newest leader in its term: since when it is watched, and since when it has a majority. */
+  #leadership: { readonly key: string; readonly since: MessageTime; able: MessageTime } | undefined;
+
+  constructor(observer: Observer) {
+    super();
+    this.#observer = observer;
+    this.#answers = new Answers(observer.replies);
+  }
+
+  /** Ends all open findings and starts afresh, because messages were missed after `at`. */
+  forget(at: number): void {
+    for (const key of this.open.keys()) this.end(key, at, { ended: changeBetween(at, Infinity) });
+    this.#setDoubt(undefined, at);
+    this.ledger.forget();
+    this.#answers.forget();
+    this.#lags.forget();
+    this.#wasHealthy = false;
+    this.#begin = undefined;
+    this.#leadership = undefined;
+  }
+
+  onChange(change: ClusterChange): void {
+    this.ledger.onChange(change);
+    this.#answers.onChange(change);
+    if (change.after === undefined) this.#lags.remove(change.before?.uuid ?? "");
+  }
+
+  onReport(report: NodeReport): void {
+    this.ledger.onReport(report, this.#observer.replies.now);
+  }
+
+  onSent(event: EventMessage): void {
+    this.ledger.onSent(event, this.#observer.replies.now);
+  }
+
+  scan({ cluster, at, isLeftToSource }: Moment): void {
+    if (cluster.origin?.abridged) return this.forget(at);
+    const { reportsEachChange, showsRealCalls } = originTraits(cluster.origin);
+    // Skip logs and printed lines, whose indexes date from different times, and simulations, which
+    // run on their own clock.
+    if (reportsEachChange) return;
+    const { now } = this.#observer.replies;
+    const leader = cluster.nodes.size > JUDGED_NODES_LIMIT ? undefined : newestLeader(cluster);
+    this.ledger.update(cluster, leader, now);
+    if (isLeftToSource) return;
+    this.#begin ??= now;
+    const result = leader && this.#judge(cluster, leader, now);
+    if (leader === undefined) this.#leadership = undefined;
+    // Remarks and doubts are only for exporters: a bridge says itself what it could not check.
+    this.remarks = showsRealCalls ? result : undefined;
+    this.#setDoubt(showsRealCalls ? result?.doubts[0] : undefined, now.at);
+    const found = result?.found ?? [];
+    const { membersDown, up, voters } = cluster.counts;
+    this.#wasHealthy = result !== undefined && found.length + membersDown === 0 && up === voters;
+    if (found.length + this.open.size > 0) this.#keep(found, cluster, leader, now.at);
+  }
+
+  #judge(cluster: KnownNodes, leader: ClusterNode, now: MessageTime): ScanResult {
+    const key = `${leader.raft?.term} ${leader.uuid}`;
+    if (this.#leadership?.key !== key) this.#leadership = { key, since: now, able: now };
+    const leadership = this.#leadership;
+    const { witness, rollCall } = this.#observer;
+    const scan = {
+      cluster,
+      witness,
+      rollCall,
+      ledger: this.ledger,
+      leader,
+      since: leadership.since,
+      now,
+    };
+    const result = emptyResult();
+    const { doubt } = this.#answers.judgeLeader(scan);
+    if (doubt !== undefined) result.doubts.push(doubt);
+    const silentVoters = this.#judgeMembers(scan, result);
+
+    // Seeing only a minority counts as lacking a majority: the rest may have a leader of their own.
+    const lacksMajority = hasMajority(cluster.counts) === "no" || seesOnlyMinority(cluster.counts);
+    const unanswered = lacksMajority ? undefined : lostMajority(silentVoters, scan);
+    if (unanswered !== undefined) result.found.push(unanswered);
+    // Judge the backlog only while the leader has a majority. Without one, entries wait however
+    // fast the disks are.
+    if (lacksMajority || unanswered !== undefined) leadership.able = now;
+    else if (originTraits(cluster.origin).showsRealCalls) {
+      const backlog = judgeBacklog(scan, leadership.able);
+      if (backlog.finding !== undefined) result.found.push(backlog.finding);
+      if (backlog.doubt !== undefined) result.doubts.push(backlog.doubt);
+      result.isBacklogUnchecked = backlog.isUnchecked === true;
+    }
+    return result;
+  }
+
+  /** Adds what is found about each member to the result, and returns the voters' silences. */
+  #judgeMembers(scan: Scan, result: ScanResult): readonly ReplicationFinding[] {
+    const judgeAnswers = this.#answers.judgeMembers(scan);
+    const silentVoters: ReplicationFinding[] = [];
+    for (const node of scan.cluster.nodes.values()) {
+      // Skip the members that are down or out of sight: their state already shows that.
+      const isOut = isTakingPart(node) === "no" || node.absence !== undefined || node.isStale;
+      if (node === scan.leader || isOut || !node.isDescribed) continue;
+      const isVoter = !isLearner(node);
+      const answers = judgeAnswers(node);
+      if (answers.finding !== undefined) {
+        result.found.push(answers.finding);
+        if (isVoter) silentVoters.push(answers.finding);
+        continue;
+      }
+      // A follower's own view says nothing of the other followers' logs.
+      const isInView = !scan.witness || scan.leader.isExporter || node.isExporter;
+      const lag = isInView
+        ? this.#lags.judge(node, this.#answers.attendanceOf(node), scan)
+        : UNCHECKED;
+      if (lag.finding !== undefined) result.found.push(lag.finding);
+      if (lag.catchingUp !== undefined) result.catchingUp.set(node.uuid, lag.catchingUp);
+      if (lag.relabelled !== undefined) result.relabelled.set(node.uuid, lag.relabelled);
+      const doubt = laterTermOf(node, scan.leader) ?? lag.doubt ?? answers.doubt;
+      if (doubt !== undefined) (isVoter ? result.doubts : result.ofLearners).push(doubt);
+      if (isVoter && answers.isUnchecked) result.withoutReplies.push(node.uuid);
+      if (isVoter && lag.isUnchecked) result.withoutLog.push(node.uuid);
+    }
+    return silentVoters;
+  }
+
+  #setDoubt(doubt: Doubt | undefined, at: number): void {
+    if (this.doubts.set(doubt, at, this.#wasHealthy)) this.version += 1;
+  }
+
+  /** Opens or updates what was found at this scan, and ends all other findings. */
+  #keep(
+    found: readonly ReplicationFinding[],
+    { nodes, origin }: KnownNodes,
+    leader: ClusterNode | undefined,
+    at: number,
+  ): void {
+    const byKey = new Map(found.map((each) => [keyOf(each), each]));
+    for (const [key, { kind, members, others, amount, from }] of this.open) {
+      if (byKey.has(key)) continue;
+      // Only who was asked can fail to answer. A leader that has just turned out to be silent may
+      // have asked nobody.
+      const asker = kind === "behind" ? undefined : nodes.get(others?.[0] ?? "");
+      const isLeaderSilent = asker && (asker.flags.includes("silent") || isDeposed(asker));
+      if (isLeaderSilent && at - from < REPLICATION_TIMEOUT_MS) this.retract(key);
+      const worstGap = kind === "behind" ? this.#lags.takeWorstGap(members[0] ?? "") : 0;
+      // A replaced leader that still claims to lead may still lack its majority. Its finding ends
+      // only because the newest leader alone is judged, so that end is marked as inexact.
+      const former = kind === "no-majority" ? nodes.get(others?.[0] ?? "") : undefined;
+      const mayLast = former !== undefined && former !== leader && isLeading(former);
+      // Witnesses show who answers only while somebody leads.
+      const isUnseen =
+        leader === undefined && (origin?.witnesses ?? this.#observer.witness) !== undefined;
+      this.end(key, at, {
+        ...(isUnseen && { ended: changeBetween(at, Infinity) }),
+        ...(amount !== undefined && worstGap > 0 && { amount: worstGap }),
+        ...(mayLast && { ended: changeBetween(at - 1, at) }),
+      });
+    }
+    for (const [key, finding] of byKey) {
+      const from = this.open.get(key)?.from ?? Math.max(finding.from, this.#lastEndOf(finding));
+      const isSeen = from > (this.#begin?.at ?? Infinity) && finding.began?.earliest !== -Infinity;
+      const began = this.open.get(key)?.began ?? changeBy(from, isSeen);
+      if (this.#isResumed(finding))
+        this.put(key, { ...finding, from, began: changeBy(from), isResumed: true });
+      else this.put(key, { ...finding, from, began });
+    }
+  }
+
+  /** Whether this leader's last lack of a majority ended only because it got a successor. */
+  #isResumed({ kind, term }: ReplicationFinding): boolean {
+    if (term === undefined) return false;
+    const last = this.ended.findLast((each) => each.kind === kind && each.term === term);
+    return Number.isFinite(last?.ended?.latest);
+  }
+
+  #lastEndOf({ kind, members }: ReplicationFinding): number {
+    const last = this.ended.findLast(
+      (each) => each.kind === kind && each.members[0] === members[0],
+    );
+    return last?.until ?? 0;
+  }
+}
+
+/**
+ * Returns a doubt if a running member is in a later term than the leader. It refuses this leader,
+ * whatever its replies seem to say, and will soon depose it.
+ */
+function laterTermOf(node: ClusterNode, leader: ClusterNode): Doubt | undefined {
+  const isLater = (node.raft?.term ?? 0) > (leader.raft?.term || Infinity);
+  return isLater && isTakingPart(node) === "yes"
+    ? { reason: "later term", member: node.uuid }
+    : undefined;
+}
+
+function emptyResult(): ScanResult {
+  return {
+    found: [],
+    doubts: [],
+    catchingUp: new Map(),
+    relabelled: new Map(),
+    ofLearners: [],
+    withoutReplies: [],
+    withoutLog: [],
+    isBacklogUnchecked: false,
+  };
+}
+
+/**
+ * The key by which a finding continues an open one. A lag's key leaves out the `detail`, so that it
+ * stays one finding while a snapshot is sent. Any other finding is about one leader.
+ */
+function keyOf({ kind, detail, members, others, amount }: ReplicationFinding): string {
+  const isLag = kind === "behind" && amount !== undefined;
+  return `${kind} ${isLag ? "" : `${detail} ${others?.[0]}`} ${members[0]}`;
+}
+
+/**
+ * The leader of the newest term. Undefined if nobody leads, or if the terms don't single one out.
+ */
+function newestLeader(cluster: KnownNodes): ClusterNode | undefined {
+  const claimants = [...cluster.nodes.values()].filter(
+    (node) => isLeading(node) && isTakingPart(node) === "yes",
+  );
+  const leaders = followedAmong(claimants, cluster);
+  if (leaders.length < 2) return leaders[0];
+  const [first, second] = leaders.toSorted((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
+  const isAhead = (first?.raft?.term ?? 0) > (second?.raft?.term ?? Infinity);
+  return second === undefined || isAhead ? first : undefined;
+}

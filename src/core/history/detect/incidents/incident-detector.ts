@@ -1,0 +1,71 @@
+/** The interface of an incident detector, and the updates that it receives. */
+import type { Instant } from "../../../base/index.ts";
+import { type ClusterChange, isUnreachable } from "../../../stream/cluster/index.ts";
+import type { Origin } from "../../../stream/protocol/index.ts";
+import type { MemberRoles } from "./members.ts";
+
+/** The cluster after all changes of one instant. */
+export interface ClusterUpdate {
+  readonly seq: number;
+  readonly at: Instant;
+  /** The time of the last record before this update. The earlier state held until then. */
+  readonly confirmedAt: Instant;
+  readonly origin: Origin | undefined;
+  readonly members: MemberRoles;
+  readonly changes: readonly ClusterChange[];
+}
+
+/** A vote request or its reply. */
+export interface SeenVote {
+  readonly at: Instant;
+  readonly source: string;
+  readonly target: string;
+  readonly isAnswer: boolean;
+  /** When the message arrives; undefined if it was lost or refused. */
+  readonly arrivesAt: Instant | undefined;
+}
+
+/** A leadership transfer: the leader `source` asked `target` to take over. */
+export interface Transfer {
+  readonly at: Instant;
+  readonly source: string;
+  readonly target: string;
+}
+
+/**
+ * How long after a transfer request a change of leader is attributed to it. A leader that hands
+ * over steps down within an election timeout, or not at all.
+ */
+export const TRANSFER_MS = 10_000;
+
+export interface IncidentDetector<Found> {
+  update(moment: ClusterUpdate): void;
+  vote?(vote: SeenVote): void;
+  transfer?(transfer: Transfer): void;
+  /**
+   * Called when time has passed without a change in the cluster. Returns true if that alone may
+   * have begun or changed an ongoing incident.
+   */
+  advance?(now: Instant): boolean | void;
+  /** The incidents that are not final yet. One that has an end is waiting for a late report. */
+  readonly ongoing: readonly Found[];
+  /** Forgets the ongoing incidents. Called when their end can no longer be seen. */
+  reset(): void;
+}
+
+/** The longest delay with which a polling source reports a role that messages already show. */
+export const LATE_ROLE_MS = 1_000;
+
+/**
+ * Whether a follower's role has just become unknown although the node is reachable. That happens
+ * when it starts to send a leader's messages: it has won an election between two polls, and its own
+ * report is about to say so.
+ */
+export function awaitsRole({ before, after }: ClusterChange): boolean {
+  if (before?.role !== "follower" || before.isStale || after?.role !== "unknown") return false;
+  return after.absence === undefined && !after.isInactive && !isUnreachable(after);
+}
+
+export function uuidOfChange({ before, after }: ClusterChange): string {
+  return after?.uuid ?? before?.uuid ?? "";
+}

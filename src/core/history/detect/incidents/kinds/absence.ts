@@ -1,0 +1,74 @@
+/** A time in which one member was away. `absences.ts` collects them. */
+import { type Instant, compareNames, plural } from "../../../../base/index.ts";
+import type { IncidentBase, IncidentKind, NameOfUuid, RankedStep } from "../incident.ts";
+import { namesText } from "../phrases.ts";
+
+export interface Absence extends IncidentBase {
+  readonly type: "absence";
+  readonly uuid: string;
+  /** `out of reach` is `inactive` in one member's view. `unreachable` is the source's own word. */
+  readonly how: "down" | "frozen" | "cut off" | "out of reach" | "unreachable";
+  readonly wasLeader: boolean;
+  /** Only a follower's list says so, which may be out of date. */
+  readonly isHearsay: boolean;
+  /** It lasted until the connection was lost, and nothing newer is known. */
+  readonly isLastKnown?: true;
+  /** Set once a leader that was frozen or unreachable is back, and follows in a newer term. */
+  readonly followed?: { readonly at: Instant; readonly term: number };
+}
+
+declare module "../incident.ts" {
+  interface IncidentsByType {
+    absence: Absence;
+  }
+}
+
+export const ABSENCE: IncidentKind<Absence> = {
+  severity: "risk",
+  title: (absence, span, nameOf) => absenceTitle([absence], span, nameOf),
+  sentence: (absence, { nameOf }) => absenceSentence([absence], nameOf),
+  steps({ uuid: node, how, begin, end, cutOff, endedUnseen }, { nameOf }) {
+    const name = nameOf(node);
+    const steps: RankedStep[] = [
+      {
+        at: begin,
+        status: how === "down" ? "inactive" : "unknown",
+        text: `${name} is ${how}`,
+        rank: 3,
+        node,
+      },
+    ];
+    if (end !== undefined && !cutOff)
+      steps.push({
+        at: end,
+        status: "follower",
+        text: `${name} is back${endedUnseen ? " by then" : ""}`,
+        rank: 2,
+        node,
+      });
+    return steps;
+  },
+};
+
+function namesOf(all: readonly Absence[], nameOf: NameOfUuid): string {
+  return namesText(all.map(({ uuid }) => nameOf(uuid)).toSorted(compareNames));
+}
+
+/** The title for members that went away together, and in the same way. */
+export function absenceTitle(all: readonly Absence[], span: string, nameOf: NameOfUuid): string {
+  const who = all.length > 2 ? `${all.length} members` : namesOf(all, nameOf);
+  return `${who} ${all[0]?.how}${span}`;
+}
+
+export function absenceSentence(all: readonly Absence[], nameOf: NameOfUuid): string {
+  const away = all.filter(({ end }) => end === undefined);
+  const lasts = away.length === all.length;
+  const rest =
+    lasts || away.length === 0
+      ? ""
+      : ` ${namesOf(away, nameOf)} ${plural(away.length, "is", "are")} not back.`;
+  const verb = lasts ? plural(all.length, "is", "are") : plural(all.length, "was", "were");
+  const how = all[0]?.how;
+  const doubt = how === "unreachable" ? ": frozen, down, or cut off from the exporter" : "";
+  return `${namesOf(all, nameOf)} ${verb} ${how}${doubt}.${rest}`;
+}

@@ -1,0 +1,102 @@
+/** The incident for a member that started, restarted, lost contact, joined or left. */
+import { duration, instant, formatDuration } from "../../../../base/index.ts";
+import { type ClusterNode, nameOf } from "../../../../stream/cluster/index.ts";
+import { type Explanation, originTraits } from "../../../../stream/protocol/index.ts";
+import type { IncidentBase, IncidentKind, NameOfUuid } from "../incident.ts";
+import type { IncidentDetector } from "../incident-detector.ts";
+
+type MemberEventType = Exclude<Explanation["type"], "election">;
+
+interface MemberIncident extends IncidentBase {
+  readonly type: "member-event";
+  readonly event: MemberEventType;
+  readonly node: string;
+  /** Absent if the source has named the member only in an explanation. */
+  readonly uuid?: string;
+}
+
+declare module "../incident.ts" {
+  interface IncidentsByType {
+    "member-event": MemberIncident;
+  }
+}
+
+/** For each event, the words that follow the member's name in the title and in the sentence. */
+const WORDS: Readonly<Record<MemberEventType, readonly [string, string]>> = {
+  started: ["started", "was started"],
+  restarted: ["restarted", "was started again"],
+  "lost-contact": ["lost contact", "probably had no contact with a majority"],
+  added: ["added", "joined the cluster"],
+  removed: ["removed", "left the cluster"],
+};
+
+export const MEMBER_EVENT: IncidentKind<MemberIncident> = {
+  severity: "news",
+  detector,
+  title: (incident, _, names) => `${nameIn(incident, names)} ${WORDS[incident.event][0]}`,
+  sentence(incident, story) {
+    const { event, begin, end = begin } = incident;
+    const lasts = event === "lost-contact" && end > begin;
+    const span = lasts ? ` for ${formatDuration(duration(end - begin))}` : "";
+    return `${nameIn(incident, story.nameOf)} ${WORDS[event][1]}${span}.`;
+  },
+};
+
+/** One that joins may have only an address at first, so its name is looked up later. */
+function nameIn({ node, uuid, event }: MemberIncident, names: NameOfUuid): string {
+  return uuid === undefined || event !== "added" ? node : names(uuid);
+}
+
+/**
+ * Detects members that join or leave, if a member's exporter gives the complete list of them. Logs
+ * need no detector, since they report these events as explanations.
+ */
+function detector(onIncident: (incident: MemberIncident) => void): IncidentDetector<never> {
+  let hasExporter = false;
+  let wasListed = false;
+  return {
+    update({ seq, at, changes, members, origin }) {
+      const { showsRealCalls, isSimulation } = originTraits(origin);
+      for (const { before, after } of changes) {
+        // The list stays complete while the exporter's own node is down or removed.
+        hasExporter ||=
+          after?.isExporter === true ||
+          (after?.raft !== undefined && (showsRealCalls || isSimulation));
+        const isAdded = isMember(after) && !isMember(before);
+        const node = after === undefined || isAdded ? (after ?? before) : undefined;
+        // Outside a complete list, only a member's own report shows that it is one.
+        if (!hasExporter || !wasListed || !(node?.isListed || node?.raft)) continue;
+        const event = isAdded ? "added" : "removed";
+        const who = { node: nameOf(node), uuid: node.uuid };
+        onIncident({ type: "member-event", seq, begin: at, end: at, event, ...who });
+      }
+      // An update without changes marks the end of a silence. Ignore the next changes of the list,
+      // because they happened at some unknown time before.
+      wasListed = members.counts.listed > 0 && changes.length > 0;
+    },
+    ongoing: [],
+    reset() {
+      wasListed = false;
+    },
+  };
+}
+
+/** The simulator also lists a node that has yet to join. */
+function isMember(node: ClusterNode | undefined): boolean {
+  return node?.isDescribed === true && !node.otherWords.includes("no member");
+}
+
+export function memberIncident(event: MemberEventType, explanation: Explanation): MemberIncident {
+  const { at, until = at, node = "" } = explanation;
+  // Date a restart to the end of the gap in its log. The member may have been running until then,
+  // logging lines that are not about Raft.
+  const begin = instant(event === "restarted" ? until : at);
+  return {
+    type: "member-event",
+    begin,
+    end: instant(until),
+    event,
+    node,
+    explanations: [explanation],
+  };
+}

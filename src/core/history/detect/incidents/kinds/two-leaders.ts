@@ -1,0 +1,330 @@
+/** The incident for several nodes that claim to lead. Raft allows that in different terms. */
+import { type Instant, since } from "../../../../base/index.ts";
+import { leadersText } from "../../../../stream/analysis/index.ts";
+import { type ClusterChange, isCandidate, isLeading } from "../../../../stream/cluster/index.ts";
+import type {
+  IncidentBase,
+  IncidentKind,
+  NameOfUuid,
+  RankedStep,
+  SentenceContext,
+} from "../incident.ts";
+import {
+  type ClusterUpdate,
+  type IncidentDetector,
+  LATE_ROLE_MS,
+  TRANSFER_MS,
+  type Transfer,
+} from "../incident-detector.ts";
+import { CAUSE_UNKNOWN, roundsToZero, namesText } from "../phrases.ts";
+import { type LeaderLoss, lossOf, lossSentence, lossSteps } from "../leader-loss.ts";
+import type { LeaderChangeIncident } from "../leaderless-detector.ts";
+
+interface TwoLeadersIncident extends IncidentBase {
+  readonly type: "two-leaders";
+  /** The uuids of the leaders, in the order in which they became leaders. */
+  readonly leaders: readonly string[];
+  /** Set if the first leader had been away, and still claimed to lead when it came back. */
+  readonly hasReturned?: true;
+  /** Set if one of the leaders was unreachable, and already led when it was reached again. */
+  readonly wasOutOfSight?: true;
+  /** The first leader asked this node to take over. */
+  readonly transferredTo?: string;
+  /** The term, if all leaders claim the same one. */
+  readonly sameTerm?: number;
+  /** Set if all leaders are known to claim different terms. */
+  readonly inDifferentTerms?: true;
+  /** The last of the leaders that was seen to win an election, and when it won. */
+  readonly elected?: { readonly uuid: string; readonly at: Instant };
+  /** Why the leader before the newest was replaced, if its episode shows that. */
+  readonly lost?: LeaderLoss;
+  /** The node that still leads after the incident. */
+  readonly remaining?: string;
+}
+
+declare module "../incident.ts" {
+  interface IncidentsByType {
+    "two-leaders": TwoLeadersIncident;
+  }
+}
+
+export const TWO_LEADERS: IncidentKind<TwoLeadersIncident> = {
+  severity: "outage",
+  detector,
+  title: (incident, span) =>
+    span === "" && isOneChange(incident)
+      ? "Leader changed"
+      : `${incident.leaders.length === 2 ? "Two" : "Several"} leaders${span}`,
+  sentence,
+  steps: (incident, { nameOf }) => twoLeadersSteps(incident, nameOf),
+  band: ({ leaders }) => ({
+    look: "two-leaders",
+    text: leaders.length > 2 ? "several leaders" : "two leaders",
+  }),
+  wasElected: ({ elected, remaining }) => elected !== undefined && elected.uuid === remaining,
+  isHandover: ({ transferredTo, remaining }) =>
+    remaining !== undefined && transferredTo === remaining,
+  alarm: {
+    brief: () => "two leaders",
+    afterMs: () => 1_000,
+    isUrgent: () => true,
+    text: ({ leaders }, _, nameOf) => ({
+      title: leadersText(leaders.map(nameOf)),
+      advice:
+        "A leader of an older term can't commit, and may return stale data. Check the network " +
+        "between them. If they lead the same term, their program breaks a rule of Raft.",
+    }),
+  },
+};
+
+/**
+ * Whether the incident is really an ordinary change of leader. Such a change takes several reports,
+ * and the new leader's may come first. Claims that overlap for no measurable time show only that
+ * order, unless they are for the same term.
+ */
+export function isOneChange({
+  begin,
+  end,
+  remaining,
+  sameTerm,
+  beganUnseen,
+}: TwoLeadersIncident): boolean {
+  if (end === undefined || remaining === undefined) return false;
+  return roundsToZero(since(begin, end)) && sameTerm === undefined && beganUnseen !== true;
+}
+
+/**
+ * Whether an overlap that ends with this update was one daemon revising its list, node by node. A
+ * daemon knows one leader at a time, so these were not two claims, even if the second report lagged.
+ */
+function isOneRevision(
+  { begin, sameTerm, beganUnseen }: TwoLeadersIncident,
+  { at, members }: ClusterUpdate,
+): boolean {
+  if (members.view === undefined || sameTerm !== undefined || beganUnseen === true) return false;
+  return since(begin, at) < LATE_ROLE_MS;
+}
+
+function detector(
+  onIncident: (incident: TwoLeadersIncident | LeaderChangeIncident) => void,
+): IncidentDetector<TwoLeadersIncident> {
+  let open: TwoLeadersIncident | undefined;
+  let transfer: Transfer | undefined;
+  /** The newest term in which each node said that it leads. */
+  const terms = new Map<string, number>();
+  /** Whether it was known before this update who claims to lead, or that nobody does. */
+  let wasKnown = false;
+  const askedAt = new Map<string, Instant>();
+  return {
+    update(update) {
+      const { seq, at, changes } = update;
+      const { claimants: leaders, assessment } = update.members;
+      for (const { before, after } of changes) {
+        if (after?.role !== "leader") continue;
+        // A leader's later reports may leave its term out.
+        const goesOn = before?.role === "leader" && !before.isStale;
+        terms.set(after.uuid, after.raft?.term ?? (goesOn ? terms.get(after.uuid) : 0) ?? 0);
+      }
+      const isSame =
+        open?.leaders.length === leaders.size && open.leaders.every((uuid) => leaders.has(uuid));
+      // Other leaders make another incident.
+      if (open !== undefined && !isSame && leaders.size > 1) {
+        onIncident({ ...open, end: at });
+        open = undefined;
+      }
+      if (assessment.leadership === "several") {
+        const returned = open === undefined ? returnedLeader(changes, leaders, terms) : undefined;
+        const first = returned === undefined ? [] : [returned];
+        const all = new Set([...(open?.leaders ?? first), ...leaders]);
+        const transferredTo = open?.transferredTo ?? successorAmong(all, transfer, at);
+        const claimed = new Set([...leaders].map((uuid) => terms.get(uuid) ?? 0));
+        const [term = 0, other] = claimed;
+        const wasOutOfSight = changes.some(
+          ({ before, after }) => before?.absence && after && leaders.has(after.uuid),
+        );
+        const winner = changes.find((change) => isWin(change, askedAt))?.after;
+        open = {
+          type: "two-leaders",
+          seq,
+          begin: at,
+          ...(!wasKnown && { beganUnseen: true }),
+          ...(wasOutOfSight && { wasOutOfSight, beganUnseen: true }),
+          ...open,
+          leaders: [...all],
+          ...(winner && { elected: { uuid: winner.uuid, at } }),
+          ...(term > 0 && other === undefined && { sameTerm: term }),
+          ...(claimed.size === leaders.size && !claimed.has(0) && { inDifferentTerms: true }),
+          ...(returned !== undefined && { hasReturned: true }),
+          ...(transferredTo !== undefined && { transferredTo }),
+        };
+      } else if (open !== undefined) {
+        const [remaining] = leaders;
+        const ended = { ...open, end: at, ...(remaining !== undefined && { remaining }) };
+        if (!changesNothing(ended, update)) onIncident(asChange(ended, update) ?? ended);
+        open = undefined;
+      }
+      wasKnown = leaders.size > 0 || assessment.leaderless === "yes";
+    },
+    vote({ at, source, isAnswer }) {
+      if (!isAnswer) askedAt.set(source, at);
+    },
+    transfer(next) {
+      transfer = next;
+    },
+    get ongoing() {
+      return open === undefined ? [] : [open];
+    },
+    reset() {
+      open = undefined;
+      transfer = undefined;
+      wasKnown = false;
+    },
+  };
+}
+
+/** A source needs at least this long to miss a member. */
+const MISSED_MS = 2_000;
+
+/**
+ * Hindsight may show that there never were two leaders: the old one had been silent or deposed since
+ * before the win, and only its last report still stood. That is a change of leader, and so is one
+ * daemon's revision of its list.
+ */
+function asChange(
+  incident: TwoLeadersIncident,
+  update: ClusterUpdate,
+): LeaderChangeIncident | undefined {
+  const {
+    seq = 0,
+    begin,
+    leaders: [old = ""],
+    remaining: winner,
+    hasReturned,
+    sameTerm,
+    transferredTo,
+  } = incident;
+  const { absence, deposedBy, flags } = update.members.get(old) ?? {};
+  if (winner === undefined || winner === old || hasReturned || sameTerm !== undefined)
+    return undefined;
+  const lostAt = deposedBy?.at ?? absence?.since;
+  const wasSilent =
+    absence && !deposedBy && (flags?.includes("silent") || update.at - begin < MISSED_MS);
+  const lost = lossOf(old, update, undefined);
+  const wasLost = lostAt !== undefined && lostAt < begin;
+  const isRevision = isOneRevision(incident, update);
+  if (lost === undefined || !(wasLost || wasSilent || isRevision)) return undefined;
+  const when = wasLost ? { at: lostAt } : ({ isLate: true } as const);
+  const handover =
+    isRevision && transferredTo === winner && ({ how: "stepped down", transferredTo } as const);
+  const votes = { candidacies: [], votesAsked: 0, votesAnswered: 0 };
+  return {
+    type: "leader-change",
+    seq,
+    begin,
+    end: begin,
+    winner,
+    lost: { ...lost, ...when, ...handover },
+    ...votes,
+  };
+}
+
+function successorAmong(leaders: ReadonlySet<string>, transfer: Transfer | undefined, at: Instant) {
+  if (transfer === undefined || since(transfer.at, at) > TRANSFER_MS) return undefined;
+  const [old, successor] = [...leaders].slice(-2);
+  return old === transfer.source && successor === transfer.target ? transfer.target : undefined;
+}
+
+/** How long before a win a vote request counts as part of the same election. */
+const CAMPAIGN_MS = 3_000;
+
+/**
+ * Whether this change is an election win: a reachable node begins to lead, after it was a candidate
+ * or has just asked for votes.
+ */
+function isWin({ at, before, after }: ClusterChange, askedAt: ReadonlyMap<string, Instant>) {
+  if (after?.role !== "leader" || before === undefined || before.role === "leader") return false;
+  if (before.isStale || before.isInactive || before.absence) return false;
+  return isCandidate(before) || at - (askedAt.get(after.uuid) ?? -Infinity) <= CAMPAIGN_MS;
+}
+
+/** Whether a second claim was withdrawn at once, and the existing leader stayed. */
+function changesNothing(incident: TwoLeadersIncident, update: ClusterUpdate): boolean {
+  const { leaders, hasReturned, remaining } = incident;
+  const isAtOnce = isOneChange(incident) || isOneRevision(incident, update);
+  return isAtOnce && remaining === leaders[hasReturned ? 1 : 0];
+}
+
+/**
+ * Returns the former leader among these changes that has come back and still claims to lead. It is
+ * recognised by its older term or, without terms, by the role that it kept while it was down.
+ */
+function returnedLeader(
+  changes: readonly ClusterChange[],
+  leaders: ReadonlySet<string>,
+  terms: ReadonlyMap<string, number>,
+): string | undefined {
+  const newest = Math.max(...[...leaders].map((uuid) => terms.get(uuid) ?? 0));
+  const back = changes.find(({ before, after }) => {
+    if (after === undefined || !leaders.has(after.uuid)) return false;
+    if (before !== undefined && isLeading(before)) return false;
+    const isOlder = (terms.get(after.uuid) ?? 0) < newest;
+    return isOlder || (before?.role === "leader" && newest === 0);
+  });
+  return back?.after?.uuid;
+}
+
+function sentence(incident: TwoLeadersIncident, story: SentenceContext): string {
+  const { leaders, hasReturned, transferredTo, remaining, end, sameTerm } = incident;
+  const { nameOf } = story;
+  const [old = "", ...others] = leaders;
+  const next = namesText((hasReturned ? others : others.slice(-1)).map(nameOf));
+  const claims = end === undefined ? "still claims" : "still claimed";
+  if (sameTerm !== undefined) {
+    const all = `${namesText(leaders.map(nameOf))} ${end === undefined ? "claim" : "claimed"}`;
+    return `${all} to lead the same term, ${sameTerm}. Raft allows one leader a term.`;
+  }
+  if (hasReturned === true) {
+    const leads = end === undefined ? "leads" : "led";
+    return `${nameOf(old)} came back and ${claims} to lead, though ${next} ${leads} by then.`;
+  }
+  if (incident.wasOutOfSight === true) {
+    return `${next} became leader while it was unreachable, and ${nameOf(old)} ${claims} to lead.`;
+  }
+  if (transferredTo !== undefined) {
+    const former = nameOf(leaders.at(-2) ?? old);
+    return transferredTo === remaining
+      ? `${former} handed the lead to ${nameOf(transferredTo)}.`
+      : `${former} asked ${nameOf(transferredTo)} to take over.`;
+  }
+  if (isOneChange(incident)) return `${nameOf(remaining ?? "")} took over from ${nameOf(old)}.`;
+  if (incident.lost !== undefined)
+    return `${lossSentence(incident.lost, story)} The others elected ${nameOf(others.at(-1) ?? "")}.`;
+  const outlook = end === undefined ? " Only a leader of the newest term can commit." : "";
+  const cause = story.isByTest === true ? "" : ` ${CAUSE_UNKNOWN}`;
+  return `${next} became leader while ${nameOf(old)} ${claims} to lead.${cause}${outlook}`;
+}
+
+function twoLeadersSteps(
+  { begin, end, leaders, hasReturned, wasOutOfSight, remaining, lost, elected }: TwoLeadersIncident,
+  nameOf: NameOfUuid,
+): readonly RankedStep[] {
+  const [old = "", ...others] = leaders;
+  const came = hasReturned === true ? [old] : elected ? [elected.uuid] : others.slice(-1);
+  const does = hasReturned || wasOutOfSight ? "is back, and claims to lead" : "becomes leader";
+  const steps: RankedStep[] = came.map((uuid) => ({
+    at: begin,
+    status: "leader",
+    text: `${nameOf(uuid)} ${does}`,
+    rank: 3,
+    node: uuid,
+  }));
+  if (lost?.at !== undefined) steps.unshift(...lossSteps(lost, lost.at, nameOf));
+  const gone = leaders.filter((uuid) => uuid !== remaining);
+  if (end === undefined) {
+    steps.push({ status: "leader", text: `${nameOf(old)} still claims to lead`, rank: 3 });
+  } else if (remaining !== undefined) {
+    const text = `${namesText(gone.map(nameOf))} no longer ${gone.length === 1 ? "leads" : "lead"}`;
+    steps.push({ at: end, status: "follower", text, rank: 3 });
+  }
+  return steps;
+}

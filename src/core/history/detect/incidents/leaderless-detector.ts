@@ -1,0 +1,391 @@
+/** Detects times without a leader, with all elections in them, and other changes of leader. */
+import { type Instant, instant, extended } from "../../../base/index.ts";
+import {
+  isCandidate,
+  isLeaderless,
+  isTakingPart,
+  type YesNoUnknown,
+} from "../../../stream/cluster/index.ts";
+import { originTraits } from "../../../stream/protocol/index.ts";
+import type { IncidentBase } from "./incident.ts";
+import {
+  type IncidentDetector,
+  type ClusterUpdate,
+  type SeenVote,
+  LATE_ROLE_MS,
+  awaitsRole,
+} from "./incident-detector.ts";
+import {
+  type Beginning,
+  LastLoss,
+  type LeaderLoss,
+  beginsElection,
+  lossOf,
+} from "./leader-loss.ts";
+import {
+  type Candidacy,
+  type Candidates,
+  type ElectionTerm,
+  ElectionRounds,
+  followCandidates,
+} from "./election-rounds.ts";
+import { ReplacedLeaders } from "./replaced-leaders.ts";
+
+interface VoteCounts {
+  /** How many vote requests were seen, and how many replies were seen to arrive. */
+  votesAsked: number;
+  votesAnswered: number;
+  /** A leader that had stepped down was seen to exchange a vote with another member. */
+  hasFormerTakenPart?: true;
+}
+
+/** How long after a win its votes may still be reported. Each member reports separately. */
+const LATE_VOTE_MS = 1_000;
+/** An outage goes on through a doubt of this length, such as until a restarted member reports. */
+const DOUBT_MS = 2_500;
+
+/**
+ * A time without a leader: from the loss of one, or the first message, until an election is won.
+ */
+export interface LeaderlessIncident extends IncidentBase, Beginning, Readonly<VoteCounts> {
+  readonly type: "leaderless";
+  /** The candidacies in order of time. A node may be a candidate several times. */
+  readonly candidacies: readonly Candidacy[];
+  /**
+   * The fewest rounds of voting that explain the candidacies. Two candidacies of one node belong to
+   * different rounds, and each reported term began with a round.
+   */
+  readonly rounds: number;
+  /** The terms in which somebody was seen to stand; absent if the source gives none. */
+  readonly terms?: readonly ElectionTerm[];
+  readonly winner?: string;
+  /** The winner was down or cut off until it was seen to lead. */
+  readonly hasReturned?: true;
+  /** The winner was out of sight until it was seen to lead. */
+  readonly wasOutOfSight?: true;
+  /** Set if this is the view of a single node. The other nodes may then have a leader. */
+  readonly exporter?: string;
+  /** That node is a witness, so all that is known is that it had no leader itself. */
+  readonly isOwnView?: true;
+  /** When it began, a node that was cut off still claimed to lead. */
+  readonly hadCutOffLeader?: true;
+}
+
+/** A change of leader where the time without one is unknown, so `end` equals `begin`. */
+export interface LeaderChangeIncident extends IncidentBase, Readonly<VoteCounts> {
+  readonly type: "leader-change";
+  readonly lost: LeaderLoss;
+  readonly winner: string;
+  readonly candidacies: readonly Candidacy[];
+}
+
+interface OngoingElection extends Beginning, VoteCounts {
+  readonly seq: number;
+  readonly begin: Instant;
+  readonly exporter: string | undefined;
+  readonly hadCutOffLeader?: true;
+  readonly isOwnView?: true;
+  readonly rounds: ElectionRounds;
+}
+
+/** A time within an outage in which we can't tell whether somebody leads. */
+interface Doubt {
+  /** If it is not resolved by then, the incident is closed with `ending`. */
+  readonly until: number;
+  readonly ending: Ending;
+  /** A node seems to have won, but has not reported its role. */
+  readonly expectsWinner: boolean;
+}
+
+export function createLeaderlessDetector(
+  onIncident: (incident: LeaderlessIncident | LeaderChangeIncident) => void,
+): IncidentDetector<LeaderlessIncident> {
+  let open: OngoingElection | undefined;
+  /**
+   * A possible election that began when the leader fell silent. It becomes `open` once it is clear
+   * that the other nodes no longer follow that leader.
+   */
+  let suspected: OngoingElection | undefined;
+  /** Collects candidacies and votes while we can't tell whether some node leads. */
+  let unproved: OngoingElection | undefined;
+  let ended: LeaderlessIncident | LeaderChangeIncident | undefined;
+  let awaited: Doubt | undefined;
+  let leaders: readonly string[] = [];
+  let ledTerm = 0;
+  /** The term of the last leader. It is below `ledTerm` in a cluster that was made anew. */
+  let lastTerm = 0;
+  const loss = new LastLoss();
+  const replaced = new ReplacedLeaders();
+  const candidates: Candidates = new Map();
+
+  const close = (end: Ending): void => {
+    ended = open && extended(incidentOf(open), end);
+    if (ended !== undefined) onIncident(ended);
+    open = undefined;
+    awaited = undefined;
+  };
+  const advance = (now: Instant): void => {
+    if (awaited !== undefined && now > awaited.until) close(awaited.ending);
+  };
+
+  return {
+    update(clusterUpdate) {
+      const { at, members } = clusterUpdate;
+      advance(at);
+      replaced.update(clusterUpdate);
+      const now = replaced.others(members.leaders);
+      const winner = now.find((uuid) => !leaders.includes(uuid));
+      loss.update(replaced.others(leaders)[0], clusterUpdate);
+      const isKnown = lacksLeader(clusterUpdate, replaced.size);
+      if (leaders.length === 1) suspected = afterAbsence(leaders[0], clusterUpdate, lastTerm);
+      const verdict = suspected && judgeSuspicion(suspected, clusterUpdate);
+      if (verdict === "yes") {
+        open = suspected;
+        loss.take(at);
+      }
+      if (verdict !== "unknown") suspected = undefined;
+      if (awaited && mayHaveLedIn(awaited, winner, clusterUpdate)) close(awaited.ending);
+      if (open !== undefined && winner !== undefined) {
+        open.rounds.win(winner, members);
+        close(endingWith(winner, clusterUpdate, Math.max(open.rounds.lastTerm, ledTerm)));
+      } else if (winner !== undefined) {
+        ended = leaderChange(loss.take(at), winner, clusterUpdate, unproved);
+        if (ended !== undefined) onIncident(ended);
+      }
+      if (isKnown === "yes" && open === undefined) {
+        const began = loss.takeBeginning(clusterUpdate);
+        const silentSince = members.get(began.lost?.uuid ?? "")?.hearsay?.since;
+        open = beginElection(clusterUpdate, silentSince ?? at, began, lastTerm);
+        if (replaced.size > 0) open = { ...open, hadCutOffLeader: true };
+      } else if (isKnown === "unknown" && open !== undefined) {
+        awaited ??= doubtIn(open, clusterUpdate);
+        if (awaited.until === at) close(awaited.ending);
+      } else awaited = undefined;
+      unproved = unprovedAfter(clusterUpdate, suspected ?? unproved);
+      leaders = now;
+      for (const uuid of now) ledTerm = Math.max(ledTerm, members.get(uuid)?.raft?.term ?? 0);
+      if (now.length > 0) lastTerm = members.get(now.at(-1) ?? "")?.raft?.term ?? lastTerm;
+      // Who stood before a win is no candidate of the next election.
+      if (winner !== undefined) candidates.clear();
+      followCandidates(clusterUpdate, candidates, (open ?? unproved)?.rounds);
+    },
+    vote(vote) {
+      const election = open ?? unproved;
+      if (election !== undefined) noteVote(election, vote);
+      else if (ended !== undefined && isLateVote(vote, ended)) countVote(ended, vote);
+    },
+    advance,
+    transfer(next) {
+      loss.transfer = next;
+    },
+    get ongoing() {
+      return open === undefined ? [] : [{ ...incidentOf(open), ...awaited?.ending }];
+    },
+    reset() {
+      open = undefined;
+      suspected = undefined;
+      unproved = undefined;
+      ended = undefined;
+      awaited = undefined;
+      leaders = [];
+      ledTerm = 0;
+      lastTerm = 0;
+      loss.reset();
+      replaced.reset();
+      candidates.clear();
+    },
+  };
+}
+
+/** Whether nobody leads. `replaced` is how many of the leaders don't count. */
+function lacksLeader({ members }: ClusterUpdate, replaced: number): YesNoUnknown {
+  const { view, leaders, counts } = members;
+  // A witness always knows whether it has a leader itself.
+  if (view !== undefined && leaders.size === 0 && counts.mayLead === 0) return "yes";
+  return isLeaderless(replaced === 0 ? counts : { ...counts, leaders: counts.leaders - replaced });
+}
+
+function doubtIn({ begin }: OngoingElection, update: ClusterUpdate): Doubt {
+  const { at, confirmedAt, changes, origin } = update;
+  const ending: Ending = { end: instant(Math.max(begin, confirmedAt)), cutOff: true };
+  if (changes.some(awaitsRole)) return { until: at + LATE_ROLE_MS, ending, expectsWinner: true };
+  // Logs may lack the lines of a whole reign.
+  const patience = originTraits(origin).isLogs ? 0 : DOUBT_MS;
+  return { until: at + patience, ending, expectsWinner: false };
+}
+
+/** A leader that merely comes into sight may have led throughout the doubt. */
+function mayHaveLedIn(doubt: Doubt, leader: string | undefined, update: ClusterUpdate): boolean {
+  return leader !== undefined && !doubt.expectsWinner && !isSeenToWin(leader, update);
+}
+
+function isSeenToWin(winner: string, { changes }: ClusterUpdate): boolean {
+  return changes.some(({ before }) => before?.uuid === winner && isCandidate(before));
+}
+
+function beginElection(
+  { seq, origin, members: { exporter, view, claimants, leaders } }: ClusterUpdate,
+  seenAt: Instant,
+  began: Beginning,
+  ledTerm = 0,
+): OngoingElection {
+  const { lost, beganUnseen } = began;
+  // A deposed leader may keep its role for a while, but leads nobody.
+  const begin = lost?.deposedBy?.at ?? seenAt;
+  const isExact = lost !== undefined && !beganUnseen && beginsElection(lost, origin);
+  return {
+    seq,
+    begin,
+    ...began,
+    ...(claimants.size > leaders.size && { hadCutOffLeader: true }),
+    ...(view !== undefined && { isOwnView: true }),
+    exporter,
+    rounds: new ElectionRounds(
+      isExact ? (lost.askedAt ?? begin) - LATE_ROLE_MS : -Infinity,
+      ledTerm,
+    ),
+    votesAsked: 0,
+    votesAnswered: 0,
+  };
+}
+
+/** The election that may follow, if the only leader has just become absent. */
+function afterAbsence(
+  leader: string | undefined,
+  update: ClusterUpdate,
+  ledTerm: number,
+): OngoingElection | undefined {
+  const { absence } =
+    update.changes.find(({ after }) => after?.uuid === leader && after?.absence?.isLastLeader)
+      ?.after ?? {};
+  if (leader === undefined || absence === undefined) return undefined;
+  const lost = lossOf(leader, update, undefined);
+  // If the absence is dated to this very update, the leader's last message is unknown, and the
+  // leader was really lost earlier.
+  const isLate = absence.since === update.at && lost?.deposedBy === undefined;
+  return (
+    lost &&
+    beginElection(
+      update,
+      absence.since,
+      isLate ? { lost: { ...lost, at: update.at }, beganUnseen: true } : { lost },
+      ledTerm,
+    )
+  );
+}
+
+/** Whether the cluster has been without a leader since the last one became absent. */
+function judgeSuspicion(
+  { lost, rounds }: OngoingElection,
+  { members }: ClusterUpdate,
+): YesNoUnknown {
+  const { absence } = members.get(lost?.uuid ?? "") ?? {};
+  const { leaderless } = members.assessment;
+  if (leaderless === "unknown" && absence?.isLastLeader === true) return "unknown";
+  const isWon = absence?.isLeftBehind === true && rounds.candidacies.length > 0;
+  const termOf = (uuid: string): number => members.get(uuid)?.raft?.term ?? 0;
+  const hasSuccessor = [...members.leaders].some(
+    (uuid) => termOf(uuid) > (lost?.deposedBy?.term ?? Infinity),
+  );
+  return leaderless === "yes" || isWon || hasSuccessor ? "yes" : "no";
+}
+
+/**
+ * Returns the election in which to collect votes while it is unclear whether a node leads. Returns
+ * undefined once it is known who leads, or that nobody does.
+ */
+function unprovedAfter(
+  update: ClusterUpdate,
+  before: OngoingElection | undefined,
+): OngoingElection | undefined {
+  const { counts, assessment } = update.members;
+  if (counts.leaders > counts.doubted || assessment.leaderless === "yes") return undefined;
+  return before ?? beginElection(update, update.at, {});
+}
+
+function leaderChange(
+  lost: LeaderLoss | undefined,
+  winner: string,
+  { seq, at }: ClusterUpdate,
+  seen: OngoingElection | undefined,
+): LeaderChangeIncident | undefined {
+  if (lost === undefined || !leavesUnknownTime(lost) || lost.uuid === winner) return undefined;
+  const { rounds, votesAsked = 0, votesAnswered = 0 } = seen ?? {};
+  return {
+    type: "leader-change",
+    seq,
+    begin: at,
+    end: at,
+    lost,
+    winner,
+    candidacies: rounds?.candidacies ?? [],
+    votesAsked,
+    votesAnswered,
+  };
+}
+
+function leavesUnknownTime({ at, how }: LeaderLoss): boolean {
+  return (
+    at !== undefined || ["stopped answering", "fell silent", "went out of sight"].includes(how)
+  );
+}
+
+function noteVote(election: OngoingElection, vote: SeenVote): void {
+  const { at, source, target, isAnswer, arrivesAt } = vote;
+  countVote(election, vote);
+  if (!isAnswer) election.rounds.requestVote(source, target, at, arrivesAt !== undefined);
+  else if (arrivesAt !== undefined) election.rounds.receiveVote(source, target, arrivesAt);
+}
+
+function countVote(
+  counts: VoteCounts & Beginning,
+  { source, target, isAnswer, arrivesAt }: SeenVote,
+): void {
+  const { lost } = counts;
+  if (isAnswer && lost?.how === "stepped down" && [source, target].includes(lost.uuid))
+    counts.hasFormerTakenPart = true;
+  if (!isAnswer) counts.votesAsked += 1;
+  else if (arrivesAt !== undefined) counts.votesAnswered += 1;
+}
+
+function isLateVote(vote: SeenVote, { winner, end = vote.at }: Ending): boolean {
+  return (vote.isAnswer ? vote.target : vote.source) === winner && vote.at - end <= LATE_VOTE_MS;
+}
+
+function incidentOf({ rounds, exporter, ...rest }: OngoingElection): LeaderlessIncident {
+  return {
+    type: "leaderless",
+    ...rest,
+    ...(exporter !== undefined && { exporter }),
+    candidacies: rounds.candidacies,
+    rounds: rounds.count,
+    ...(rounds.terms.length > 0 && { terms: rounds.terms }),
+  };
+}
+
+type Ending = Pick<
+  LeaderlessIncident,
+  "end" | "winner" | "hasReturned" | "wasOutOfSight" | "cutOff"
+>;
+
+/**
+ * Returns the fields that end an incident when `winner` appears as leader. A leader of an older
+ * term than `newestTerm` has not won now, so it is not named as winner. The exception is one that
+ * we saw win, since the newer term may be that of a lone candidate that ran ahead.
+ */
+function endingWith(winner: string, update: ClusterUpdate, newestTerm: number): Ending {
+  const { at: end, members, changes } = update;
+  const hasWon = isSeenToWin(winner, update);
+  if (!hasWon && (members.get(winner)?.raft?.term ?? Infinity) < newestTerm) return { end };
+  const isLate = members.view !== undefined && members.get(winner)?.isFirstSight === true;
+  const wasAway =
+    isLate ||
+    changes.some(({ before }) => before?.uuid === winner && isTakingPart(before) === "no");
+  const wasOutOfSight = changes.some(({ before }) => before?.uuid === winner && before.absence);
+  return {
+    end,
+    winner,
+    ...(wasAway && { hasReturned: true }),
+    ...(wasOutOfSight && { wasOutOfSight }),
+  };
+}

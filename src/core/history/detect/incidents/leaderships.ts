@@ -1,0 +1,214 @@
+/** Records who led from when to when. A leader that is cut off or has no majority doesn't count. */
+import { type Instant, instant, extended } from "../../../base/index.ts";
+import { type ClusterUpdate, LATE_ROLE_MS, awaitsRole } from "./incident-detector.ts";
+import {
+  type ClusterNode,
+  isUnreachable,
+  seesOnlyMinority,
+} from "../../../stream/cluster/index.ts";
+
+export interface Leadership {
+  readonly uuid: string;
+  readonly term?: number;
+  readonly begin: Instant;
+  /** Absent while it is ongoing. */
+  readonly end?: Instant;
+  /** The node may have led earlier. */
+  readonly beganUnseen?: true;
+  /** The node may have led longer: the source lost sight of it. */
+  readonly cutOff?: true;
+  /** The leadership may have ended earlier: the source noticed late that the leader was gone. */
+  readonly endedUnseen?: true;
+  /** The node led before, and has had no other role or term since: nobody elected it now. */
+  readonly hasReturned?: true;
+  /** This is the same reign as the last one, which a daemon's view had only lost sight of. */
+  readonly continues?: true;
+  /** The node was reported as down at its end, and nothing was missed before the next leader. */
+  readonly wentDown?: true;
+}
+
+/** The most leaderships in memory; the oldest is dropped first. */
+export const LEADERSHIPS_LIMIT = 10_000;
+
+/** Whether a node's role is hearsay from a member that may only have lost sight of it. */
+function mayLeadOn(node: ClusterNode | undefined, { view }: ClusterUpdate["members"]): boolean {
+  if (node?.hearsay !== undefined) return node.hearsay.kind !== "heard";
+  return node !== undefined && view !== undefined && view !== node.uuid;
+}
+
+export class Leaderships {
+  /** How many leaderships began with an election, or were seen for the first time. */
+  elected = 0;
+  readonly #ended: Leadership[] = [];
+  readonly #open = new Map<string, Leadership>();
+  /** The last term of each leader that has reported no other role since. */
+  readonly #unresigned = new Map<string, number | undefined>();
+  /** The nodes that claimed to lead when they were first seen, and have had no majority yet. */
+  readonly #foundClaiming = new Set<string>();
+  /** The last follower that sent a leader's messages before it reported that role, and when. */
+  #awaited: { readonly uuid: string | undefined; readonly at: Instant } | undefined;
+  #wasBlind = false;
+
+  /** All leaderships, sorted by `end`. Ongoing ones come last. */
+  get list(): readonly Leadership[] {
+    return [...this.#ended, ...this.#open.values()];
+  }
+
+  get count(): number {
+    return this.#ended.length + this.#open.size;
+  }
+
+  get leaders(): readonly string[] {
+    return [...this.#open.keys()];
+  }
+
+  update(update: ClusterUpdate): void {
+    const { members, changes } = update;
+    for (const { before, after } of changes) {
+      if (after?.role !== "leader" && after?.role !== "unknown" && !mayLeadOn(after, members))
+        this.#unresigned.delete(before?.uuid ?? "");
+      if (after?.role !== "leader") this.#foundClaiming.delete(before?.uuid ?? "");
+      else if ((before?.role ?? "unknown") === "unknown") this.#foundClaiming.add(after.uuid);
+    }
+    const awaited = changes.find(awaitsRole);
+    if (awaited !== undefined) this.#awaited = { uuid: awaited.after?.uuid, at: awaited.at };
+    const hasMajority = members.assessment.majority !== "no" && !seesOnlyMinority(members.counts);
+    const canLead = hasMajority || members.isFollowersView;
+    for (const leadership of this.#open.values()) this.#review(leadership, update, canLead);
+    for (const { before, after } of changes) {
+      const wasLast = before?.absence?.isLastLeader === true || before?.isDoubted === true;
+      if (wasLast && after?.absence?.isLeftBehind === true) this.#confirmEnd(after.uuid);
+    }
+    for (const uuid of canLead ? members.leaders : [])
+      if (!this.#open.has(uuid) && !this.#isOldClaim(uuid, update)) this.#begin(uuid, update);
+    this.#wasBlind = false;
+  }
+
+  /** A leader that asks for votes has ended its reign, even if that was out of a witness's sight. */
+  noteCandidate(uuid: string): void {
+    if (!this.#open.has(uuid)) this.#unresigned.delete(uuid);
+  }
+
+  /** Ends all leaderships because the connection was lost, or silent. */
+  cutOff(at: Instant): void {
+    const last = this.#ended.pop();
+    if (last !== undefined) {
+      const { wentDown: _, ...rest } = last;
+      this.#ended.push(rest);
+    }
+    for (const leadership of this.#open.values())
+      this.#end({ ...leadership, end: instant(Math.max(at, leadership.begin)), cutOff: true });
+    this.#wasBlind = true;
+  }
+
+  #review(leadership: Leadership, { at: end, members }: ClusterUpdate, canLead: boolean): void {
+    const { uuid } = leadership;
+    const node = members.get(uuid);
+    const term = node?.raft?.term;
+    if (node?.hearsay !== undefined)
+      this.#end({
+        ...leadership,
+        end: instant(Math.max(leadership.begin, node.hearsay.since)),
+        ...(node.hearsay.kind !== "heard" && { cutOff: true }),
+      });
+    else if (node?.isInactive === true)
+      this.#end(
+        extended(leadership, {
+          end,
+          wentDown: true,
+          ...(node.isFirstSight && { endedUnseen: true }),
+        }),
+      );
+    else if (node?.deposedBy !== undefined && !members.leaders.has(uuid))
+      this.#end({ ...leadership, end: instant(Math.max(leadership.begin, node.deposedBy.at)) });
+    else if (node?.absence !== undefined)
+      this.#end({
+        ...leadership,
+        end: instant(Math.max(leadership.begin, node.absence.since)),
+        cutOff: true,
+        ...(node.absence.since === end && { endedUnseen: true }),
+      });
+    else if (!members.leaders.has(uuid))
+      this.#end(extended(leadership, node?.role === "unknown" ? { end, cutOff: true } : { end }));
+    else if (!canLead) {
+      // If only another node's view says that the majority is gone, the leader may lead on unseen:
+      // that node may be the one that is cut off.
+      const isHearsay = (members.exporter ?? uuid) !== uuid || seesOnlyMinority(members.counts);
+      this.#end({ ...leadership, end, ...(isHearsay && { cutOff: true }) });
+    } else if (term !== undefined && leadership.term === undefined) {
+      this.#open.set(uuid, { ...leadership, term });
+      this.#unresigned.set(uuid, term);
+    } else if (term !== undefined && term !== leadership.term) this.#end({ ...leadership, end });
+  }
+
+  #begin(uuid: string, { at, members, changes }: ClusterUpdate): void {
+    const said = members.get(uuid)?.raft?.term;
+    const last = this.#unresigned.get(uuid);
+    const hasReturned = this.#unresigned.has(uuid) && (said ?? last) === (last ?? said);
+    const term = hasReturned ? (said ?? last) : said;
+    const change = changes.findLast(
+      ({ before, after }) => after?.uuid === uuid && before?.role !== "leader",
+    );
+    const before = (change ?? changes.find(({ after }) => after?.uuid === uuid))?.before;
+    // A deposed leader has no known role, but goes on reporting.
+    const isDeposed = before?.deposedBy !== undefined && !isUnreachable(before);
+    const wasInSight =
+      isDeposed || (this.#awaited?.uuid === uuid && at - this.#awaited.at <= LATE_ROLE_MS);
+    const isNew =
+      change !== undefined &&
+      !wasInSight &&
+      (before === undefined || before.role === "unknown" || change.after?.isFirstSight === true);
+    // A node that claimed to lead when first seen, and only now has a majority, wasn't elected now.
+    const isOldLeader = change === undefined && !hasReturned && this.#foundClaiming.has(uuid);
+    this.#foundClaiming.delete(uuid);
+    const isWitnessed =
+      members.view !== undefined ||
+      members.exporter === uuid ||
+      members.get(uuid)?.view !== undefined;
+    const continues = hasReturned && isWitnessed && this.#ended.at(-1)?.uuid === uuid;
+    this.#open.set(uuid, {
+      uuid,
+      ...(continues && { continues }),
+      ...(term !== undefined && { term }),
+      begin: at,
+      ...((isNew || isOldLeader || before?.isStale === true || (hasReturned && this.#wasBlind)) && {
+        beganUnseen: true,
+      }),
+      ...(hasReturned && { hasReturned }),
+    });
+    // A successor ends the reigns that were only out of sight.
+    for (const other of this.#unresigned.keys())
+      if (mayLeadOn(members.get(other), members)) this.#unresigned.delete(other);
+    this.#unresigned.set(uuid, term);
+    if (!hasReturned) this.elected += 1;
+  }
+
+  /**
+   * Whether a claim to lead is out of date: the node has led this term before, and its successor
+   * leads by now. It begins no second reign.
+   */
+  #isOldClaim(uuid: string, { members }: ClusterUpdate): boolean {
+    const termOf = (each: string): number | undefined => members.get(each)?.raft?.term;
+    const term = termOf(uuid);
+    if (term === undefined) return false;
+    const isSucceeded = [...members.leaders].some((each) => (termOf(each) ?? 0) > term);
+    return isSucceeded && this.#ended.findLast((each) => each.uuid === uuid)?.term === term;
+  }
+
+  /**
+   * Marks the end of the last leadership as certain, now that the majority is known to have gone on
+   * without that leader.
+   */
+  #confirmEnd(uuid: string): void {
+    const last = this.#ended.at(-1);
+    if (last?.uuid !== uuid) return;
+    const { cutOff: _, ...rest } = last;
+    this.#ended[this.#ended.length - 1] = rest;
+  }
+
+  #end(leadership: Leadership): void {
+    this.#open.delete(leadership.uuid);
+    this.#ended.push(leadership);
+    if (this.#ended.length > LEADERSHIPS_LIMIT) this.#ended.shift();
+  }
+}

@@ -1,0 +1,451 @@
+/**
+ * Rebuilds each member's log from what it reported, sent and accepted.
+ *
+ * The problem is that no source sends whole logs. A report gives little more than the last entry, a
+ * call gives a few entries, and any message may be missing. Two rules of Raft fill in the rest:
+ * terms never fall along a log, and two logs that share an entry are equal up to there. A log is
+ * kept as runs of entries that have the same term (`runs.ts`).
+ *
+ * Each entry of a member is in one of four states:
+ *
+ * - Unknown: the log reaches that far, but nothing has shown the entry's term. An entry becomes
+ *   unknown again if a newer leader may have replaced it unseen.
+ * - Stored: its term is known, from a report or from a call that the member accepted.
+ * - Committed: it is stored, and a commit index covers it.
+ * - Overwritten: it was seen, and the log now has entries that conflict with it.
+ *
+ * For example, a reports that its log ends with entry 5 of term 1, and later with entry 7 of term
+ * 1. So entry 6 has term 1 too. Then b leads term 2, and a accepts its call with entry 6 of term 2,
+ * which follows entry 5 of term 1. Now a's log ends at 6, and its entries 6 and 7 of term 1 are
+ * overwritten. They count as a lost write once b's entry 6 is committed.
+ */
+import { type Instant, entryOf } from "../../../base/index.ts";
+import {
+  type CallFact,
+  type ReplicationFact,
+  type ReplyFact,
+  type ReportFact,
+  type SnapshotFact,
+  CELL_MEMBERS_LIMIT,
+  impliedLeaderLog,
+  wholeNumber,
+} from "../../../stream/observer/index.ts";
+import { type ExporterHabits, committedIn } from "../../../stream/protocol/index.ts";
+import {
+  type SettledWrites,
+  type MemberLog,
+  type ReplicatedLogs,
+  overlay,
+  termInRuns,
+  within,
+} from "../../../stream/replicated-log/index.ts";
+import { KnownNames } from "./known-names.ts";
+import { LeaderLogs } from "./leader-logs.ts";
+import {
+  type Runs,
+  TERMS_LIMIT,
+  agreedIndex,
+  mergeRuns,
+  parseLogTerms,
+  conflictingRuns,
+  runOf,
+} from "./runs.ts";
+import { MemberSnapshots } from "./snapshots.ts";
+
+/** A polled report may be this much older than a message that came before it. */
+export const POLL_DELAY_MS = 2_000;
+
+/** What is known of one member's log. */
+export class RebuiltMember {
+  report: ReportFact | undefined;
+  /** The newest term in which it was seen. */
+  term = 0;
+  lastIndex: number | undefined;
+  commitIndex: number | undefined;
+  /**
+   * The terms under which the member stores its entries. Only in pfsd do they differ from `runs`.
+   */
+  labels: Runs = [];
+  /** The terms in which the member's entries were first appended by a leader. */
+  runs: Runs = [];
+  /**
+   * The entry last seen at each index, even if it is unknown by now. This shows what is
+   * overwritten.
+   */
+  former: Runs = [];
+  overwritten: Runs = [];
+  /** When entries of each term in `overwritten` were last overwritten. */
+  readonly overwrittenAt = new Map<number, Instant>();
+  /** What messages have proved: the member has the log of this term's leader up to `index`. */
+  proof: { readonly term: number; readonly index: number; readonly at: Instant } | undefined;
+  incoming: CallFact | undefined;
+  /** Whether nothing of the member's log has been seen since a gap in the stream. */
+  isOld = false;
+  /** Set if the member accepted entries after this index, and then said that it lacks them. */
+  withdrewTo: number | undefined;
+  readonly snapshots = new MemberSnapshots();
+}
+
+export function rebuildLogs(facts: Iterable<ReplicationFact>, habits: ExporterHabits): RebuiltLogs {
+  const logs = new RebuiltLogs(habits);
+  for (const fact of facts) logs.add(fact);
+  return logs;
+}
+
+export class RebuiltLogs {
+  readonly members = new Map<string, RebuiltMember>();
+  committed: Runs = [];
+  names = new KnownNames();
+  #leaders = new LeaderLogs();
+  readonly #habits: ExporterHabits;
+
+  constructor(habits: ExporterHabits) {
+    this.#habits = habits;
+  }
+
+  add(fact: ReplicationFact): void {
+    if (fact.type === "report") {
+      this.#onReport(fact);
+      this.#extendSender(fact);
+    } else if (fact.type === "call") this.#onCall(fact);
+    else if (fact.type === "reply") this.#onReply(fact);
+    else if (fact.type === "snapshot") this.#onSnapshot(fact);
+    else if (fact.type === "gap") {
+      for (const each of this.members.values()) {
+        each.proof = undefined;
+        each.snapshots.interrupt();
+      }
+    } else if (fact.type === "removal") {
+      this.members.delete(fact.member);
+      if (this.members.size === 0 || this.members.size === CELL_MEMBERS_LIMIT) this.#startOver();
+    }
+  }
+
+  /** The logs as they are to be drawn. `now` decides which entries are still on their way. */
+  logs(now: Instant): ReplicatedLogs {
+    return this.#logs(now, false);
+  }
+
+  /** The same, and the last known logs of the members that are down and unseen since a gap. */
+  lastKnownLogs(now: Instant): ReplicatedLogs {
+    return this.#logs(now, true);
+  }
+
+  #logs(now: Instant, includesOld: boolean): ReplicatedLogs {
+    const members = new Map<string, MemberLog>();
+    for (const [uuid, member] of this.members) {
+      const { runs, labels, lastIndex, commitIndex, overwritten, incoming, report } = member;
+      if (lastIndex === undefined || (member.isOld && !includesOld)) continue;
+      const reported = wholeNumber(report?.raft.snapshotIndex) ?? 0;
+      const snapshotIndex = Math.max(reported, member.snapshots.index);
+      const sentSnapshot = member.snapshots.newestAt(now);
+      const isComing =
+        incoming && incoming.last > lastIndex && now < incoming.at + incoming.latencyMs;
+      members.set(uuid, {
+        ...(member.isOld && { isOld: true, isPartial: true }),
+        runs,
+        lastIndex,
+        commitIndex,
+        overwritten,
+        ...(this.#habits.relabelsEntries && { labels }),
+        ...(snapshotIndex > 0 && { snapshotIndex }),
+        ...(isComing && { incomingIndex: incoming.last }),
+        ...(sentSnapshot && { sentSnapshot }),
+        ...(sentSnapshot &&
+          sentSnapshot.installedAt === undefined && { incomingIndex: sentSnapshot.index }),
+      });
+    }
+    return { members, committed: this.committed, names: this.names.all };
+  }
+
+  /**
+   * The newest write that is lost: overwritten, and in conflict with a committed entry. Being
+   * overwritten is not enough, since the entry may live on in another log.
+   */
+  get lastLostWrite(): SettledWrites | undefined {
+    const lost = [...this.members.values()].flatMap(({ overwritten, overwrittenAt }) =>
+      conflictingRuns(overwritten, this.committed).flatMap(({ first, last, term }) => {
+        const at = overwrittenAt.get(term);
+        return at === undefined ? [] : { index: first, last, term, at };
+      }),
+    );
+    return lost.toSorted((a, b) => b.term - a.term || a.index - b.index || b.at - a.at)[0];
+  }
+
+  /** The term of the entry that this term's leader has at the index. */
+  leadersTermAt(term: number, index: number): number | undefined {
+    return this.#original(this.#leaders.of(term, index, index))[0]?.term;
+  }
+
+  #onReport(report: ReportFact, mayStartOver = true): void {
+    const member = entryOf(this.members, report.member, () => new RebuiltMember());
+    const { raft, role, at } = report;
+    const { term = 0 } = raft;
+    if (role === "leader") this.#noteWin(member, term);
+    const before = member.report;
+    member.report = report;
+    member.isOld = report.isOld === true;
+    if (role === "out") {
+      member.proof = undefined;
+      member.incoming = undefined;
+      member.snapshots.interrupt();
+    }
+    const lastIndex = wholeNumber(raft.lastLogIndex);
+    if (lastIndex === undefined || this.members.size > CELL_MEMBERS_LIMIT) return;
+    if (raft === before?.raft) return;
+    const end = runOf(lastIndex, lastIndex, wholeNumber(raft.lastLogTerm));
+    const shown = mergeRuns(parseLogTerms(raft.logTerms, lastIndex), end);
+    const hasShrunk = lastIndex < (member.lastIndex ?? 0);
+    const isRecent = member.proof !== undefined && at - member.proof.at < POLL_DELAY_MS;
+    const commitIndex = wholeNumber(committedIn(raft, this.#habits));
+    if (!isRecent || !isOutdated(member, term, lastIndex, end))
+      this.#takeEnd(member, report, lastIndex, shown);
+    this.#nameReported(report);
+    member.commitIndex =
+      isRecent && commitIndex !== undefined
+        ? Math.max(commitIndex, member.commitIndex ?? 0)
+        : commitIndex;
+    const isOtherCluster = !this.#settle(member, at) || (hasShrunk && this.#isCommitGone());
+    if (isOtherCluster && mayStartOver) this.#startOver();
+    else if (this.#habits.relabelsEntries && role === "leader" && before?.role !== role)
+      for (const each of this.members.values()) this.#settle(each, at);
+  }
+
+  #nameReported({ raft }: ReportFact): void {
+    for (const entry of raft.lastEntries ?? []) {
+      const { index } = entry;
+      const [run] = this.#original(runOf(index, index, entry.term));
+      if (run !== undefined) this.names.add({ index, term: run.term }, entry);
+    }
+  }
+
+  #nameSent(call: CallFact): void {
+    for (const entry of call.entries) {
+      const { index, kind, label } = entry;
+      const term = (kind ?? label) === undefined ? undefined : this.leadersTermAt(call.term, index);
+      if (term !== undefined) this.names.add({ index, term }, entry);
+    }
+  }
+
+  /**
+   * Extends a leader's log by the entries that this report shows to have come from it. A leader
+   * that died or was cut off may have sent much more than it last reported.
+   */
+  #extendSender(report: ReportFact): void {
+    const sent = impliedLeaderLog(report);
+    if (sent === undefined || report.role === "out" || this.members.size > CELL_MEMBERS_LIMIT)
+      return;
+    const { term, index } = sent;
+    const leader = [...this.members.values()].find((each) => each.report?.ledTerm === term);
+    if (leader === undefined || leader.term > term || index <= (leader.lastIndex ?? index)) return;
+    this.#takeEntries(leader, { term, index, at: report.at }, this.#leaders.of(term, 1, index));
+    this.#settle(leader, report.at);
+  }
+
+  #takeEnd(
+    member: RebuiltMember,
+    { raft, role }: ReportFact,
+    lastIndex: number,
+    shown: Runs,
+  ): void {
+    const { term = 0, lastLogTerm } = raft;
+    const proven = member.proof?.term === term ? member.proof.index : 0;
+    const kept = Math.max(
+      proven,
+      this.#keptIndex(member, shown, this.#leaders.of(lastLogTerm, 1, lastIndex)),
+    );
+    member.labels = continued(member.labels, Math.min(kept, lastIndex), shown);
+    member.lastIndex = lastIndex;
+    member.term = term;
+    if (role !== "leader" || term === 0) return;
+    if ((lastLogTerm ?? term) < term) this.#leaders.beginsAfter(term, lastIndex);
+    this.#leaders.add(term, member.labels);
+    member.labels = mergeRuns(member.labels, this.#leaders.of(term, 1, lastIndex));
+  }
+
+  /**
+   * Takes a candidate's last reported log as the log with which it begins to lead. A candidate's
+   * log doesn't change before it wins.
+   */
+  #noteWin({ report, labels, lastIndex, term: seenIn }: RebuiltMember, term: number): void {
+    if (report?.role !== "candidate" || report.raft.term !== term || seenIn !== term) return;
+    if (lastIndex === undefined || lastIndex !== report.raft.lastLogIndex) return;
+    this.#leaders.add(term, labels);
+    this.#leaders.beginsAfter(term, lastIndex);
+  }
+
+  #onCall(call: CallFact): void {
+    const { term, previous, last, commitIndex, at } = call;
+    const leader = this.members.get(call.leader);
+    const member = this.members.get(call.member);
+    if (leader === undefined || member === undefined) return;
+    this.#noteWin(leader, term);
+    if (last > previous && !call.isDropped) member.snapshots.onEntries(previous);
+    const sent = call.entries.flatMap((entry) => runOf(entry.index, entry.index, entry.term));
+    this.#leaders.add(term, [...runOf(previous, previous, call.previousTerm), ...sent]);
+    this.#nameSent(call);
+    if (last > previous && term >= member.term && member.report?.role !== "out")
+      member.incoming = call.isDropped ? undefined : call;
+    this.committed = mergeRuns(
+      this.committed,
+      this.#original(this.#leaders.of(term, 1, commitIndex)),
+    );
+    // Leave the sender's log alone if it has crashed or stepped down: the call was reported late.
+    const { role, raft } = leader.report ?? {};
+    const hasLeft = raft?.term === term && (role === "other" || role === "out");
+    if (term < leader.term || hasLeft) return;
+    const end = Math.max(last, commitIndex);
+    this.#takeEntries(leader, { term, index: end, at }, this.#leaders.of(term, 1, end));
+    if (commitIndex > (leader.commitIndex ?? 0)) leader.commitIndex = commitIndex;
+    this.#settle(leader, at);
+  }
+
+  #onSnapshot(fact: SnapshotFact): void {
+    const member = this.members.get(fact.member);
+    if (member?.lastIndex !== undefined) member.snapshots.onSent(fact, member.lastIndex);
+    const leader = this.members.get(fact.leader);
+    if (leader !== undefined && this.#habits.compactsFully)
+      leader.snapshots.index = Math.max(fact.index, leader.snapshots.index);
+  }
+
+  /**
+   * Cuts a member's log back to `end`, if its refusal shows that it lacks entries that it has
+   * accepted. pfsd answers with success even when it fails to store them.
+   */
+  #withdraw(member: RebuiltMember, end: number, at: Instant): void {
+    if (end >= (member.proof?.index ?? 0)) return;
+    member.proof = undefined;
+    member.withdrewTo = end;
+    member.lastIndex = end;
+    member.labels = within(member.labels, 1, end);
+    member.former = within(member.former, 1, end);
+    member.commitIndex &&= Math.min(member.commitIndex, end);
+    this.#settle(member, at);
+  }
+
+  #onReply({ member: uuid, term, matched, end, call, isPaired, at }: ReplyFact): void {
+    const member = this.members.get(uuid);
+    if (member === undefined) return;
+    if (end !== undefined && this.#habits.acceptsUnstored) this.#withdraw(member, end, at);
+    if (call === undefined || matched === undefined) return;
+    const { previous } = call;
+    // Don't trust a successful reply from a member that once accepted entries and then turned out
+    // to lack them (see `#withdraw`). Trust it again when its log is known to reach beyond
+    // `withdrewTo`, from its own report or from the `prevLogIndex` of a call that it accepts.
+    if (Math.max(previous, member.lastIndex ?? 0) <= (member.withdrewTo ?? -1)) return;
+    member.withdrewTo = undefined;
+    member.isOld = false;
+    const shown = this.#habits.relabelsEntries
+      ? [...runOf(previous, previous, call.previousTerm), ...runOf(previous + 1, matched, term)]
+      : this.#leaders.of(term, previous, matched);
+    if (term < member.term) return;
+    this.#takeEntries(member, { term, index: matched, at }, shown);
+    const learnt = isPaired ? Math.min(call.commitIndex, matched) : 0;
+    if (learnt > (member.commitIndex ?? 0)) member.commitIndex = learnt;
+    this.#settle(member, at);
+  }
+
+  #takeEntries(
+    member: RebuiltMember,
+    proof: NonNullable<RebuiltMember["proof"]>,
+    shown: Runs,
+  ): void {
+    const { term, index, at } = proof;
+    const { labels, lastIndex } = member;
+    // Messages alone don't say where a log ends.
+    if (lastIndex === undefined) return;
+    const proven = member.proof?.term === term ? member.proof.index : 0;
+    const kept = Math.max(proven, this.#keptIndex(member, shown, this.#leaders.of(term, 1, index)));
+    const isReplaced = conflictingRuns(labels, shown).length > 0;
+    const keepsTail = !isReplaced && (kept >= index || labels.at(-1)?.term === term);
+    member.labels = continued(labels, keepsTail ? lastIndex : Math.min(kept, index), shown);
+    member.lastIndex = isReplaced ? index : Math.max(index, lastIndex);
+    member.term = term;
+    member.proof = { term, index: Math.max(index, proven), at };
+  }
+
+  /**
+   * The index up to which the member's known entries are still valid, now that it has received the
+   * entries `shown` from a leader whose log is `source`.
+   */
+  #keptIndex({ labels, commitIndex = 0 }: RebuiltMember, shown: Runs, source: Runs): number {
+    return Math.max(commitIndex, agreedIndex(labels, shown), agreedIndex(labels, source));
+  }
+
+  /**
+   * Updates a member's `runs`, its overwritten entries and the committed log after a change.
+   * Returns false if the member has committed entries that conflict with those of the others.
+   */
+  #settle(member: RebuiltMember, at: Instant): boolean {
+    member.snapshots.onEnd(member.lastIndex ?? 0, member.report?.raft.snapshotIndex, at);
+    const runs = this.#original(member.labels);
+    if (runs !== member.runs) {
+      const newest = member.labels.at(-1);
+      const source = this.#original(this.#leaders.of(newest?.term, 1, newest?.last ?? 0));
+      const whole = mergeRuns(source, runs);
+      const gone = conflictingRuns(member.former, whole);
+      if (gone.length > 0) {
+        for (const { term } of gone) member.overwrittenAt.set(term, at);
+        member.former = within(member.former, 1, (gone[0]?.first ?? 0) - 1);
+        // An overwritten entry can come back from another member (Figure 8 of the paper).
+        const isBack = (run: Runs[number]): boolean => termInRuns(whole, run.first) === run.term;
+        member.overwritten = overlay(
+          member.overwritten.filter((run) => !isBack(run)),
+          gone,
+        ).slice(-TERMS_LIMIT);
+        for (const term of member.overwrittenAt.keys())
+          if (!member.overwritten.some((run) => run.term === term))
+            member.overwrittenAt.delete(term);
+      }
+      member.former = mergeRuns(member.former, runs);
+      member.runs = runs;
+    }
+    const committed = within(runs, 1, member.commitIndex ?? 0);
+    if (conflictingRuns(committed, this.committed).length > 0) return false;
+    this.committed = mergeRuns(this.committed, committed);
+    return true;
+  }
+
+  #original(labels: Runs): Runs {
+    return this.#habits.relabelsEntries ? mergeRuns([], this.#leaders.original(labels)) : labels;
+  }
+
+  #isCommitGone(): boolean {
+    const last = this.committed.at(-1)?.last ?? 0;
+    return [...this.members.values()].every(({ lastIndex = last }) => lastIndex < last);
+  }
+
+  /**
+   * Forgets everything but the newest reports, as when a cluster is set up anew with the same
+   * names.
+   */
+  #startOver(): void {
+    const reports = [...this.members.values()].flatMap(({ report }) => report ?? []);
+    this.members.clear();
+    this.committed = [];
+    this.names = new KnownNames();
+    this.#leaders = new LeaderLogs();
+    for (const report of reports) this.#onReport(report, false);
+  }
+}
+
+/**
+ * Joins the entries `shown` to the known ones up to `kept`, dropping any that they put in doubt.
+ */
+function continued(labels: Runs, kept: number, shown: Runs): Runs {
+  const held = kept >= (labels.at(-1)?.last ?? 0) ? labels : within(labels, 1, kept);
+  const [conflict] = conflictingRuns(held, shown);
+  if (conflict === undefined) return mergeRuns(held, shown);
+  return mergeRuns(within(held, 1, Math.min(conflict.first - 1, agreedIndex(held, shown))), shown);
+}
+
+/** Whether a report shows the log as it was before the member's last message. */
+function isOutdated(
+  { proof, labels }: RebuiltMember,
+  term: number,
+  lastIndex: number,
+  end: Runs,
+): boolean {
+  if (proof === undefined || term > proof.term) return false;
+  return lastIndex < proof.index || conflictingRuns(end, within(labels, 1, proof.index)).length > 0;
+}

@@ -1,0 +1,32 @@
+/** Chooses the cards: one for all problems that last, and one for each episode that it leaves untold. */
+import { type Incident, isProblem, worstProblem } from "../detect/incidents/index.ts";
+import type { Account } from "./account.ts";
+import { type Episode, episodeOf, withDistinctBeginnings } from "./episode.ts";
+import { isOutageIncident, meet } from "./subjects.ts";
+
+export function cardsOf({ incidents, episodes }: Account): readonly Episode[] {
+  const lasting = new Set<Incident>(
+    incidents.filter(isProblem).filter(({ end }) => end === undefined),
+  );
+  const worst = worstProblem([...lasting]);
+  if (worst === undefined) return episodes;
+  const lastOutage = episodes.findLast((each) => each.incidents.some(isOutageIncident));
+  // The end of a stream cuts an outage off, whereas its problems go on.
+  const goesOn = (incident: Incident): boolean =>
+    isOutageIncident(incident) &&
+    (incident.end === undefined || incident.cutOff === true) &&
+    [...lasting].some((problem) => meet(problem, incident, 0.01));
+  const isPresent = (episode: Episode): boolean =>
+    lasting.has(episode.cause) || (episode === lastOutage && episode.incidents.some(goesOn));
+  // An election that has been won keeps its card, from which it can be watched.
+  const told = episodes.filter(
+    (each) => isPresent(each) && each.elections.every(({ winner }) => !winner),
+  );
+  const effects = told
+    .flatMap((each) => each.incidents)
+    .filter((each) => !isProblem(each) && each.type !== "absence");
+  const all = [...lasting, ...effects].toSorted((a, b) => a.begin - b.begin);
+  const first: Episode = { ...episodeOf(worst, all, []), end: undefined, isFirstCard: true };
+  const hidden = new Set(told);
+  return withDistinctBeginnings([first, ...episodes.filter((each) => !hidden.has(each))]);
+}

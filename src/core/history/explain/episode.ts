@@ -1,0 +1,115 @@
+/** An episode is one thing that happened to the cluster, with all that followed from it. */
+import { type Instant, groupBy, instant } from "../../base/index.ts";
+import { stopsWrites } from "../../stream/analysis/index.ts";
+import { type Incident, type IncidentGroup, isProblem } from "../detect/incidents/index.ts";
+import { AFTERMATH_MS, MISSED_MS, causeOf, comesAfter, placeOf } from "./causes.ts";
+import type { Election } from "./elections.ts";
+import { isFault, isOutageIncident } from "./subjects.ts";
+
+export interface Episode extends IncidentGroup {
+  /** The incident that explains all others. If it is an outage, what led to that is in its words. */
+  readonly cause: Incident;
+  readonly elections: readonly Election[];
+  /** Set on the card that sums up all lasting problems, which the page pins above the others. */
+  readonly isFirstCard?: true;
+}
+
+/** The most incidents that are tried as the cause of another. */
+const RECENT_LIMIT = 100;
+
+/** Returns the episodes, the oldest first. */
+export function episodesOf(
+  incidents: readonly Incident[],
+  elections: readonly Election[] = [],
+): readonly Episode[] {
+  const roots = new Map<Incident, Incident>();
+  const won = new Set<Incident>(
+    elections.flatMap(({ incident, winner }) => (winner ? incident : [])),
+  );
+  const decided = new Set<Incident>();
+  let recent: Incident[] = [];
+  const places = incidents.map((incident) => ({ incident, place: placeOf(incident) }));
+  for (const { incident, place } of places.toSorted((a, b) => a.place - b.place)) {
+    recent = recent.filter((each) => mayExplain(each, incident, place)).slice(-RECENT_LIMIT);
+    const earlier = isOutageIncident(incident)
+      ? recent.filter((each) => !comesAfter(roots.get(each) ?? each, incident))
+      : recent;
+    const cause = causeOf(incident, earlier);
+    let root = (cause && roots.get(cause)) ?? incident;
+    // A leader that falls to a higher term after the repair begins a new episode, if the fault has
+    // had its own election.
+    const isAfterRepair = isFault(root) && (root.end ?? Infinity) <= incident.begin + MISSED_MS;
+    if (isAfterRepair && decided.has(root) && incident.type === "leaderless" && incident.lost)
+      root = incident;
+    roots.set(incident, root);
+    if (won.has(incident)) decided.add(root);
+    recent.push(incident);
+  }
+  const electionsByRoot = groupBy(elections, ({ incident }) => roots.get(incident));
+  const inOrder = incidents.toSorted((a, b) => a.begin - b.begin);
+  const episodes = [...groupBy(inOrder, (each) => roots.get(each) ?? each)]
+    .filter(([, own]) => !own.every(isTrifle))
+    .map(([cause, own]) => episodeOf(cause, own, electionsByRoot.get(cause) ?? []));
+  return withDistinctBeginnings(episodes);
+}
+
+/** Whether an incident can still explain `next`, or any that is placed after it. */
+function mayExplain(incident: Incident, next: Incident, place: number): boolean {
+  const end = incident.end ?? Infinity;
+  // After a lost connection, we can't tell whether the same trouble goes on.
+  if (next.type === "gap") return end > next.begin;
+  if (incident.type !== "election") return end >= place - AFTERMATH_MS;
+  // Failed elections in a row are one episode, until somebody wins or is restarted.
+  return !("winner" in next) && !(next.type === "member-event" && next.event === "restarted");
+}
+
+/** A member that is missed for a moment, or only by a follower, gets no card for that alone. */
+function isTrifle(incident: Incident): boolean {
+  if (incident.type !== "absence") return false;
+  const { how, begin, end = Infinity, isHearsay } = incident;
+  return isHearsay || (how === "unreachable" && end - begin < MISSED_MS);
+}
+
+export function episodeOf(
+  cause: Incident,
+  incidents: readonly Incident[],
+  elections: readonly Election[],
+): Episode {
+  const outages = incidents.filter(isOutageIncident);
+  // A member that stays down does not prolong the outage that it caused.
+  const faults = incidents.filter((each) => each === cause || isFault(each));
+  const isReported = isProblem(cause) && !cause.problem.isObserved;
+  const ends = isReported
+    ? [cause]
+    : outages.length > 0
+      ? outages
+      : cause.type === "election"
+        ? incidents
+        : faults;
+  const end = ends.reduce((last, each) => Math.max(last, each.end ?? Infinity), -Infinity);
+  // A reported problem may be hours older than its outage.
+  const isOld = isReported && !stopsWrites(cause.problem);
+  const begin = Math.min(
+    isOld && outages.length > 0 ? Infinity : cause.begin,
+    outages[0]?.begin ?? Infinity,
+  );
+  return {
+    cause,
+    incidents,
+    elections,
+    begin: instant(begin),
+    end: end === Infinity ? undefined : instant(end),
+  };
+}
+
+/** Sorts the episodes, and moves those apart that begin together: that instant identifies a card. */
+export function withDistinctBeginnings(episodes: readonly Episode[]): readonly Episode[] {
+  let last = -Infinity;
+  const weightOf = ({ incidents }: Episode): number => Number(incidents.some(isOutageIncident));
+  return episodes
+    .toSorted((a, b) => a.begin - b.begin || weightOf(a) - weightOf(b))
+    .map((episode) => {
+      last = Math.max(episode.begin, last + 0.001);
+      return last === episode.begin ? episode : { ...episode, begin: last as Instant };
+    });
+}

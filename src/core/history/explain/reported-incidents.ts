@@ -1,0 +1,58 @@
+/** Makes incidents of what the source itself reports, and of broken rules. */
+import { firstIndexWhere } from "../../base/index.ts";
+import type { Explanation, ReportedProblem } from "../../stream/protocol/index.ts";
+import type { Violation } from "../detect/violation.ts";
+import {
+  type Incident,
+  electionIncident,
+  kindOf,
+  memberIncident,
+  problemIncident,
+} from "../detect/incidents/index.ts";
+
+/** How many elections that began before an outage are checked for overlap with it. */
+const UNDER_WAY = 10;
+/**
+ * The tolerance for comparing instants: one timestamp of a log may give two that differ this much.
+ */
+const EXACT_MS = 0.01;
+
+/**
+ * Attaches each reported election to its outage, and makes incidents of all other reports. The
+ * given lists and the result are sorted by time.
+ */
+export function withReported(
+  observed: readonly Incident[],
+  explanations: readonly Explanation[],
+  violations: readonly Violation[],
+  problems: readonly ReportedProblem[] = [],
+): readonly Incident[] {
+  if (explanations.length + violations.length + problems.length === 0) return observed;
+  const elections = explanations.filter(({ type }) => type === "election");
+  const alone = new Set(explanations);
+  const explained = observed.map((incident): Incident => {
+    const own = kindOf(incident).severity === "outage" ? electionsIn(incident, elections) : [];
+    for (const election of own) alone.delete(election);
+    return own.length === 0 ? incident : ({ ...incident, explanations: own } as Incident);
+  });
+  const reported = [...alone].map((each) =>
+    each.type === "election" ? electionIncident(each) : memberIncident(each.type, each),
+  );
+  const broken = violations.map((violation): Incident => {
+    return { type: "broken-rule", begin: violation.at, end: violation.at, violation };
+  });
+  return [...explained, ...reported, ...broken, ...problems.map(problemIncident)].toSorted(
+    (a, b) => a.begin - b.begin,
+  );
+}
+
+function electionsIn(
+  { begin, end }: Incident,
+  elections: readonly Explanation[],
+): readonly Explanation[] {
+  const firstAfter = (at: number): number =>
+    firstIndexWhere(0, elections.length, (index) => (elections[index]?.at ?? 0) > at);
+  return elections
+    .slice(Math.max(0, firstAfter(begin) - UNDER_WAY), firstAfter((end ?? Infinity) + EXACT_MS))
+    .filter(({ at, until = at }) => until >= begin - EXACT_MS);
+}

@@ -1,0 +1,70 @@
+/** Says whom an incident is about, and whether two incidents are of the same time. */
+import type { Sides } from "../../stream/protocol/index.ts";
+import {
+  type Incident,
+  type ProblemIncident,
+  isProblem,
+  kindOf,
+} from "../detect/incidents/index.ts";
+
+/**
+ * A source may take this long to notice a change, and a cluster to react to one: pfsd's longest
+ * election timeout, plus a heartbeat.
+ */
+export const NOTICE_MS = 7_000;
+
+/** A problem that we found in the messages. One that the source reports names its own cause. */
+export function isFinding(
+  incident: Incident,
+  kind?: string,
+): incident is ProblemIncident & { problem: { isObserved: true } } {
+  return (
+    isProblem(incident) &&
+    incident.problem.isObserved === true &&
+    incident.problem.kind === (kind ?? incident.problem.kind)
+  );
+}
+
+export function isReported(incident: Incident): boolean {
+  return isProblem(incident) && !incident.problem.isObserved;
+}
+
+export type SplitSubject = ProblemIncident & { readonly problem: { readonly sides: Sides } };
+
+export function isSplit(incident: Incident): incident is SplitSubject {
+  return isFinding(incident) && incident.problem.sides !== undefined;
+}
+
+/** Whether something has happened to members or links, as opposed to what that did to the cluster. */
+export function isFault(incident: Incident): boolean {
+  return incident.type === "absence" || isFinding(incident, "unreachable");
+}
+
+export function isOutageIncident(incident: Incident): boolean {
+  return kindOf(incident).severity === "outage";
+}
+
+/** Whether the member is known to be on a side without a majority. */
+export function isInMinority({ problem: { sides, effect } }: SplitSubject, uuid: string): boolean {
+  const side = sides.find((each) => each.includes(uuid));
+  return effect === "no-vote" && side !== undefined && 2 * side.length <= sides.flat().length;
+}
+
+export function isAbout(incident: Incident, uuid: string | undefined): boolean {
+  if (uuid === undefined) return false;
+  return membersOf(incident).includes(uuid) || (isSplit(incident) && isInMinority(incident, uuid));
+}
+
+export function membersOf(incident: Incident): readonly string[] {
+  if (isProblem(incident)) return incident.problem.members;
+  return "uuid" in incident && incident.uuid !== undefined ? [incident.uuid] : [];
+}
+
+/** Whether they overlap, or are less than `withinMs` apart. */
+export function meet(a: Incident, b: Incident, withinMs = 0): boolean {
+  return a.begin < (b.end ?? Infinity) + withinMs && b.begin < (a.end ?? Infinity) + withinMs;
+}
+
+export function beginTogether(a: Incident, b: Incident, withinMs: number): boolean {
+  return Math.abs(a.begin - b.begin) < withinMs;
+}

@@ -1,0 +1,115 @@
+/** Reads from the end of the event log the campaigns that some members run now, or have just won. */
+import { type ClusterNode, isUnreachable } from "../../../stream/cluster/index.ts";
+import { type EventLog, RECORD } from "../../../stream/event-log/index.ts";
+import { electionKindOf, preVoteKindOf } from "../../../stream/protocol/index.ts";
+import { entryOf } from "../../../base/index.ts";
+import { type Campaign, findCampaigns } from "./campaigns.ts";
+import {
+  type ChangeRecord,
+  LATE_REPORT_MS,
+  type MessageRecord,
+  isWin,
+  readMessage,
+  withLossReportsMerged,
+  withNewTerms,
+} from "./read-election.ts";
+
+export interface WatchedCampaign {
+  readonly campaign: Campaign;
+  readonly win: ChangeRecord | undefined;
+}
+
+/** A campaign that began more records ago is not read. */
+const RECORDS_LIMIT = 50_000;
+
+export class CampaignReader {
+  readonly #eventLog: EventLog;
+  readonly #kinds = new Map<number, MessageRecord["kind"]>();
+
+  constructor(eventLog: EventLog) {
+    this.#eventLog = eventLog;
+  }
+
+  /** Whether a record from `first` on may have changed a campaign. */
+  hasNews(first: number): boolean {
+    const { next } = this.#eventLog;
+    if (next - first > RECORDS_LIMIT) return true;
+    for (let record = first; record < next; record += 1)
+      if (this.#kindAt(record) !== "unknown") return true;
+    return false;
+  }
+
+  /** Leaves out a campaign that was not watched from its start, since votes may be missing. */
+  read(members: readonly ClusterNode[]): readonly WatchedCampaign[] {
+    const { watched, ...records } = this.#readRecords(members);
+    const campaigns = findCampaigns(records);
+    return members.flatMap(({ uuid, role, raft }) => {
+      const isPreVote = role === "pre-candidate";
+      const campaign = campaigns.findLast(
+        (each) =>
+          each.node === uuid &&
+          each.isPreVote === isPreVote &&
+          (isPreVote || each.term === raft?.term),
+      );
+      if (campaign === undefined || !watched.has(uuid)) return [];
+      if (role !== "leader") return { campaign, win: undefined };
+      const win = records.changes.find(
+        (change) =>
+          change.node === uuid && isWin(change) && change.after?.raft?.term === raft?.term,
+      );
+      return win === undefined ? [] : { campaign, win };
+    });
+  }
+
+  /** Reads back to a moment before the oldest of the campaigns began. */
+  #readRecords(members: readonly ClusterNode[]) {
+    const eventLog = this.#eventLog;
+    const sought = new Map(members.map((member) => [member.uuid, member]));
+    const watched = new Set<string>();
+    const changes: ChangeRecord[] = [];
+    const messages: MessageRecord[] = [];
+    const first = Math.max(eventLog.first, eventLog.next - RECORDS_LIMIT);
+    let from = Infinity;
+    for (let record = eventLog.next - 1; record >= first; record -= 1) {
+      const at = eventLog.columns.at[eventLog.indexOf(record)] ?? 0;
+      if (sought.size === 0 && at < from) break;
+      const kind = this.#kindAt(record);
+      if (kind === "request" || kind === "reply")
+        messages.push(...readMessage(eventLog, record, kind));
+      const note = kind === "note" ? eventLog.noteAt(record) : undefined;
+      if (note?.type === "connection") break;
+      if (note?.type !== "change" || note.change.after === undefined) continue;
+      const { before, after } = note.change;
+      changes.push({ ...note.change, record, ts: note.ts, node: after.uuid });
+      const member = sought.get(after.uuid);
+      const wasInSight = before !== undefined && !before.isStale && !isUnreachable(before);
+      if (member === undefined || (wasInSight && !isBeforeCampaign(before, member))) continue;
+      sought.delete(after.uuid);
+      if (wasInSight) watched.add(after.uuid);
+      from = at - LATE_REPORT_MS;
+    }
+    return {
+      watched,
+      changes: withNewTerms(changes.toReversed()),
+      messages: withLossReportsMerged(messages.toReversed()),
+    };
+  }
+
+  #kindAt(record: number): MessageRecord["kind"] | "note" {
+    const { columns, kinds } = this.#eventLog;
+    const index = this.#eventLog.indexOf(record);
+    if (columns.record[index] !== RECORD.event) return "note";
+    const id = columns.kind[index] ?? 0;
+    return entryOf(this.#kinds, id, () => {
+      const details = kinds.textOf(id);
+      return electionKindOf(details) ?? preVoteKindOf(details) ?? "unknown";
+    });
+  }
+}
+
+/** Whether a member, as it was `then`, had not yet begun the campaign that it has `now`. */
+function isBeforeCampaign(then: ClusterNode, now: ClusterNode): boolean {
+  if (now.role === "pre-candidate") return then.role !== now.role;
+  const term = now.raft?.term;
+  return term === undefined ? then.role === "follower" : (then.raft?.term ?? Infinity) < term;
+}

@@ -1,0 +1,107 @@
+/** The steps of an election, on written messages: their order, and whose votes count. */
+import { expect, it } from "vitest";
+import { watchLog } from "../../../../../tests/support/app/watched-log.ts";
+import { instant } from "../../../base/index.ts";
+import type { Message } from "../../../stream/protocol/index.ts";
+import type { ReplayStep } from "./replay.ts";
+import { replayElection } from "./replay-election.ts";
+import { EventLogHistory } from "../../intake/index.ts";
+
+const THREE = { b: "follower", c: "follower" };
+const FOUR = { ...THREE, d: "follower" };
+
+function role(uuid: string, state: string, term = 2): Message {
+  return { type: "nodechange", action: "update", node: { uuid, state, raft: { term } } };
+}
+
+function ask(source: string, target: string): Message {
+  return { type: "event", source, target, details: "request-vote", payload: { term: 2 } };
+}
+
+function vote(source: string, target: string, voteGranted = true): Message {
+  const payload = { term: 2, voteGranted };
+  return { type: "event", source, target, details: "request-vote-reply", payload };
+}
+
+/** a leads the others in term 1, and goes down. The messages follow, 10 ms apart. */
+function stepsOf(
+  others: Record<string, string>,
+  messages: readonly Message[],
+  winner?: string,
+): readonly ReplayStep[] {
+  const { inbox, eventLog, send } = watchLog();
+  const members = Object.entries({ a: "leader", ...others });
+  const nodes = members.map(([uuid, state]) => ({ uuid, state, raft: { term: 1 } }));
+  send(0, { type: "state", nodes });
+  send(2_000, role("a", "inactive", 1));
+  for (const [n, message] of messages.entries()) send(2_010 + 10 * n, message);
+  const to = winner === undefined ? undefined : eventLog.lastAt;
+  const [election] = new EventLogHistory(eventLog).read({
+    cluster: inbox.journal.observer.cluster,
+    until: eventLog.next,
+  }).elections;
+  const span = { ...election!, splits: [], after: 0, from: instant(2_000), to, winner };
+  return replayElection(eventLog, inbox.journal.observer.cluster, span, String)?.steps ?? [];
+}
+
+it("puts a candidacy before its request, and the deciding vote before the win", () => {
+  const messages = [ask("b", "c"), role("b", "candidate"), role("b", "leader"), vote("c", "b")];
+  expect(stepsOf(THREE, messages, "b").map(({ label }) => label)).toEqual([
+    "a goes down",
+    "b is a candidate",
+    "b asks c",
+    "c votes yes",
+    "b leads",
+  ]);
+});
+
+it("needs three votes of four, so a third that is reported late still comes before the win", () => {
+  const asked = [role("b", "candidate"), ask("b", "c"), ask("b", "d")];
+  const steps = stepsOf(FOUR, [...asked, vote("c", "b"), role("b", "leader"), vote("d", "b")], "b");
+  expect(steps.slice(-3).map(({ explanation }) => explanation)).toEqual([
+    "With its own vote, b has 2 of 4, and needs 1 more.",
+    "With its own vote, b has 3 of 4: a majority.",
+    "c and d voted for it.",
+  ]);
+});
+
+it("counts a learner neither as a vote nor as a voter", () => {
+  const messages = [role("b", "candidate"), ask("b", "l"), vote("l", "b")];
+  const steps = stepsOf({ ...THREE, l: "follower|learner" }, messages);
+  expect(steps.at(-1)?.tallies).toMatchObject([{ candidate: "b", text: "1 of 3 votes" }]);
+});
+
+it("explains a refusal only if the stream shows the reason", () => {
+  const refused = [role("b", "candidate"), ask("b", "c"), vote("c", "b", false)];
+  expect(stepsOf(THREE, refused).at(-1)?.explanation).toBe("No reason is given.");
+  expect(stepsOf(THREE, [role("c", "candidate"), ...refused]).at(-1)?.explanation).toBe(
+    "It has already voted for itself in term 2.",
+  );
+});
+
+function labelsWith(request: string, reply: string): readonly string[] {
+  const messages: Message[] = [
+    role("b", "candidate"),
+    { type: "event", source: "b", target: "c", details: request },
+    { type: "event", source: "b", target: "d", details: request },
+    { type: "event", source: "c", target: "b", details: reply },
+    { type: "event", source: "d", target: "b", details: reply },
+    role("b", "leader"),
+  ];
+  return stepsOf(FOUR, messages, "b").map(({ label }) => label);
+}
+
+it.each([
+  ["request_vote", "response_vote", "b asks 2 nodes"],
+  ["vote", "voted", "b asks for votes"],
+  ["MsgVote", "MsgVoteResp", "b asks for votes"],
+])("reads %s and %s as votes, in the steps that unknown words have", (request, reply, asks) => {
+  const unknown = labelsWith("x", "y");
+  expect(labelsWith(request, reply)).toEqual(
+    unknown.toSpliced(2, 3, asks, "c answers", "d answers"),
+  );
+});
+
+it("only quotes a “vote” that may be a reply", () => {
+  expect(labelsWith("election", "vote")).toContain("c sends “vote”");
+});

@@ -1,0 +1,265 @@
+/**
+ * Turns the records of one election into the steps of a slow-motion replay.
+ *
+ * The problem is that an election takes milliseconds, and that each member reports its own part. So
+ * records arrive out of order, and some never do. A replay puts causes before their effects, and
+ * invents nothing: every step rests on records of the stream.
+ *
+ * The election passes through five states:
+ *
+ * 1. Records: the changes of role and the vote messages of that time (`read-election.ts`).
+ * 2. Campaigns: those records, sorted by each candidate's attempt (`campaigns.ts`).
+ * 3. Drafts: steps in causal order, not yet in words (`causal-order.ts`).
+ * 4. Single steps: each draft in words (`step-text.ts`), with the roles and votes that are known
+ *    after it (`election-state.ts`).
+ * 5. Folded steps: one for each phase, such as a failed round (`phases.ts`, `folded-steps.ts`).
+ *
+ * For example, a leads three voters and goes down. The stream then shows b's vote request to c, b
+ * as a candidate in term 2, b as leader, and only then c's vote. The steps are: "a goes down", "b
+ * is a candidate", "b asks c", "c votes yes", "b leads". The candidacy has moved before its
+ * request, and the vote before the win that needed it.
+ */
+import { countOf, duration, formatDuration } from "../../../base/index.ts";
+import { type Cluster, countVoters } from "../../../stream/cluster/index.ts";
+import type { EventLog } from "../../../stream/event-log/index.ts";
+import type { NameOfUuid } from "../../detect/incidents/index.ts";
+import { findCampaigns } from "./campaigns.ts";
+import { type StepDraft, orderSteps } from "./causal-order.ts";
+import type { ElectionReplay, ReplayStep, ReplaySection } from "./replay.ts";
+import type { Election } from "../../explain/index.ts";
+import { type FoldedPhase, foldPhase, joinFailures } from "./folded-steps.ts";
+import { findPhases } from "./phases.ts";
+import { ElectionState } from "./election-state.ts";
+import {
+  type ElectionRecords,
+  EARLY_MS,
+  LATE_REPORT_MS,
+  type TimedRecord,
+  readElection,
+} from "./read-election.ts";
+import { type WordingContext, describeCause, describeChange, describeStep } from "./step-text.ts";
+
+/** A long election shows only this many steps from its beginning and its end. */
+const FIRST_STEPS = 50;
+const LAST_STEPS = 150;
+
+type TimeOfRecord = (record: TimedRecord | undefined) => number;
+
+/**
+ * Makes the replay of one election. `cluster` is the state after the event log's last record.
+ * Returns undefined if the event log no longer has the election's records.
+ */
+export function replayElection(
+  eventLog: EventLog,
+  cluster: Cluster,
+  span: Election,
+  nameOf: NameOfUuid,
+): ElectionReplay | undefined {
+  const records = readElection(eventLog, cluster, span);
+  const drafts = orderSteps(records, findCampaigns(records), span, votersAtEnd(records));
+  const all = drafts.filter(({ kind }) => kind !== "silent");
+  if (all.length === 0) return undefined;
+  const shown = all.filter((_, index) => index < FIRST_STEPS || index >= all.length - LAST_STEPS);
+  const isStamped = shown.every((draft) => firstRecord(draft)?.ts !== undefined);
+  const timeOf: TimeOfRecord = (record) => (isStamped ? record?.ts : record?.at) ?? NaN;
+  const context = { state: new ElectionState(records, drafts, cluster), span, nameOf };
+  const first = firstRecord(shown[0]) as TimedRecord;
+  const cause = createCause(drafts, first, context);
+  const start = timeOf(first) - (first.at - (cause ?? first).at);
+  const { steps, phases } = createSteps(drafts, shown, (record) => timeOf(record) - start, context);
+  const undecided = span.to === undefined ? "The election so far" : "An election without a winner";
+  const winner = records.win?.node ?? span.winner;
+  const leftOut = all.length - shown.length;
+  return {
+    type: "election",
+    span,
+    title: winner === undefined ? undecided : `How ${nameOf(winner)} was elected`,
+    isComplete: eventLog.lastAt >= (span.to ?? Infinity) + LATE_REPORT_MS,
+    steps,
+    folded: [...(cause ? [cause] : []), ...joinFailures(phases)],
+    sections: createSections(shown, steps, phases, context),
+    isTimedAsReceived: !isStamped,
+    votes: countVotes(all),
+    notes:
+      leftOut > 0
+        ? [`After single step ${FIRST_STEPS}, ${countOf(leftOut, "step")} are left out.`]
+        : [],
+  };
+}
+
+/**
+ * Puts the drafts into words, as single steps and as folded phases. Each is worded right after its
+ * last draft is applied, so that it can't mention what came later.
+ */
+function createSteps(
+  drafts: readonly StepDraft[],
+  shown: readonly StepDraft[],
+  offsetOf: TimeOfRecord,
+  context: WordingContext,
+) {
+  const all = drafts.filter(({ kind }) => kind !== "silent");
+  const ends = new Map(findPhases(all).map((phase) => [phase.drafts.at(-1), phase]));
+  const steps: ReplayStep[] = [];
+  const phases: FoldedPhase[] = [];
+  let folded = 0;
+  for (const draft of drafts) {
+    context.state.apply(draft);
+    if (draft === shown[steps.length]) steps.push(createStep(draft, offsetOf, context));
+    const phase = ends.get(draft);
+    const first = steps[folded];
+    if (phase === undefined || first === undefined) continue;
+    const isOpen = context.span.to === undefined && draft === all.at(-1);
+    phases.push(foldPhase(phase, [first, ...steps.slice(folded + 1)], isOpen, context));
+    folded = steps.length;
+  }
+  return { steps, phases };
+}
+
+/**
+ * Makes a step for the cause of the election, unless the single steps already begin with one. Call
+ * it before any draft is applied to `context.state`.
+ */
+function createCause(
+  drafts: readonly StepDraft[],
+  first: TimedRecord,
+  context: WordingContext,
+): ReplayStep | undefined {
+  const { cluster } = context.state;
+  const { lost, from } = context.span;
+  const [phase] = findPhases(drafts.filter(({ kind }) => kind !== "silent"));
+  const opening = phase?.kind === "cause" ? phase.drafts : [];
+  const words = describeCause(context);
+  if (lost === undefined || words === undefined || opening[0]?.kind === "gap") return undefined;
+  const cause = { ...words, at: lost.at ?? from };
+  const own = opening.find(({ changes }) => changes[0]?.node === lost.uuid);
+  const isTold =
+    (firstRecord(own)?.at ?? Infinity) - cause.at < LATE_REPORT_MS &&
+    own?.changes[0]?.after?.hearsay?.kind !== "silent";
+  if (isTold || cause.at > first.at + LATE_REPORT_MS) return undefined;
+  const empty = { changes: [], messages: [], requests: [], tallies: [], parts: [] };
+  return {
+    ...cause,
+    ...empty,
+    at: cause.at < first.at ? cause.at : first.at,
+    kind: "role",
+    offset: 0,
+    cluster,
+  };
+}
+
+function votersAtEnd({ nodes, changes }: ElectionRecords): number {
+  const members = new Map(nodes);
+  for (const { node, after } of changes) if (after !== undefined) members.set(node, after);
+  return countVoters(members.values()).voters;
+}
+
+/**
+ * The record that gives a step its time. That may be earlier than the step's own change, because a
+ * source can report a new role or a silence late.
+ */
+function firstRecord(draft: StepDraft | undefined): TimedRecord | undefined {
+  if (draft?.kind === "candidacy") return draft.campaign?.first;
+  // A step of several equal answers takes the time of the last.
+  if (draft?.kind === "answer") return draft.messages.at(-1);
+  const [change] = draft?.changes ?? [];
+  if (draft?.kind === "gap") return change ?? draft.end;
+  const { deposedBy, absence } = change?.after ?? {};
+  const deposedAt = change?.before?.role === "leader" ? deposedBy?.at : undefined;
+  const since = change?.before?.absence ? undefined : (deposedAt ?? absence?.since);
+  if (change === undefined || since === undefined) return draft?.messages[0] ?? change;
+  return { record: change.record, at: since, ts: change.ts && change.ts - (change.at - since) };
+}
+
+function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingContext): ReplayStep {
+  const { kind, messages, changes } = draft;
+  const first = firstRecord(draft) as TimedRecord;
+  const answers = kind === "answer" ? draft.answers : [];
+  const waited = offsetOf(first) - offsetOf(answers[0]?.request);
+  return {
+    kind: kind === "silent" || kind === "candidacy" || kind === "win" ? "role" : kind,
+    at: first.at,
+    offset: offsetOf(first),
+    ...(isFromHindsight(kind, first.at, context.span) && { isUnnumbered: true }),
+    ...(answers.length === 1 && waited >= 0 && { waited }),
+    cluster: context.state.cluster,
+    changes: changes
+      .filter(
+        ({ before, after }, n) => (n === 0 && kind !== "answer") || before?.role !== after?.role,
+      )
+      .map((change) => describeChange(change, kind)),
+    messages,
+    requests: answers.flatMap(({ request }) => request ?? []),
+    tallies: context.state.tallies,
+    ...describeStep(draft, context),
+  };
+}
+
+/** Divides the steps into sections, one for each term. A stream without terms gets none. */
+function createSections(
+  drafts: readonly StepDraft[],
+  steps: readonly ReplayStep[],
+  phases: readonly FoldedPhase[],
+  { state, span, nameOf }: WordingContext,
+): readonly ReplaySection[] {
+  const { leader, win } = state.records;
+  const wonTerm = win && (win.after?.raft?.term ?? drafts.at(-1)?.campaign?.term);
+  const sections: ReplaySection[] = [];
+  for (const [first, { kind, campaign }] of drafts.entries()) {
+    const isCause = first === 0 && campaign === undefined && kind !== "win";
+    const term = isCause ? leader?.raft?.term : kind === "win" ? wonTerm : campaign?.term;
+    const title = `${campaign?.isPreVote === true ? "Pre-vote for term" : "Term"} ${term}`;
+    if (term === undefined || title === sections.at(-1)?.title) continue;
+    const add = (outcome: string, reason = ""): void => {
+      sections.push({ first, title, outcome, reason });
+    };
+    if (campaign?.isPreVote === true || sections.some((each) => each.title === title)) add("");
+    else if (leader !== undefined && term === leader.raft?.term) add(`${nameOf(leader.uuid)} led`);
+    else if (term === wonTerm) {
+      const took = (steps.at(-1)?.offset ?? 0) - (steps[first]?.offset ?? 0);
+      const outcome = took >= 1 ? `won in ${formatDuration(duration(took))}` : "won";
+      add(outcome, `${steps.at(-1)?.headline} ${steps.at(-1)?.explanation}`);
+    } else if (span.to === undefined && !state.byTerm.has(term + 1)) add("no winner yet");
+    else {
+      const { step, failure } = phases.find((each) => each.failure?.term === term) ?? {};
+      const { reason = "", isLost = false, namesTerm = false } = failure ?? {};
+      const isWhole = reason === "" || namesTerm;
+      add(
+        isLost ? "nobody won" : "no winner seen",
+        isWhole ? reason : `${step?.headline} ${reason}`,
+      );
+    }
+  }
+  return sections;
+}
+
+/**
+ * Sums up the votes: "3 vote requests, 1 granted, 2 refused". A count of 0 is left out, because the
+ * source may just not report replies.
+ */
+function countVotes(drafts: readonly StepDraft[]): string {
+  const real = drafts.filter(({ campaign }) => campaign?.isPreVote === false);
+  const asked = real.flatMap(({ kind, messages }) => (kind === "requests" ? messages : [])).length;
+  const replies = real.flatMap(({ answers }) => answers).filter(({ reply }) => !reply.isLost);
+  const [granted = 0, refused = 0, rest = 0] = ["granted", "refused", undefined].map(
+    (vote) => replies.filter(({ reply }) => reply.vote === vote).length,
+  );
+  const other = granted + refused > 0 ? "other " : "";
+  return [
+    asked > 0 && countOf(asked, "vote request"),
+    granted > 0 && `${granted} granted`,
+    refused > 0 && `${refused} refused`,
+    rest > 0 && countOf(rest, `${other}reply`, `${other}replies`),
+  ]
+    .filter(Boolean)
+    .join(", ");
+}
+
+/** Whether a step is in the replay only because a cause was found before the roles changed. */
+function isFromHindsight(
+  kind: StepDraft["kind"],
+  at: number,
+  { shownAt, lost }: Election,
+): boolean {
+  const revealsCause = kind === "gap" && lost?.how === "lost contact with the majority";
+  return at < shownAt - (revealsCause ? 0 : EARLY_MS);
+}

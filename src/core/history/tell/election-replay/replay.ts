@@ -1,0 +1,174 @@
+/**
+ * The types of a replay: an election or a write as steps in causal order. The graph, the sequence
+ * diagram, the replicated log and the strip of steps all draw from them.
+ */
+import type { Instant } from "../../../base/index.ts";
+import type { Cluster, NodeStatus } from "../../../stream/cluster/index.ts";
+import type { EntryId, ReplicatedLogs } from "../../../stream/replicated-log/index.ts";
+import type { Election } from "../../explain/index.ts";
+
+export type VoteOutcome = "granted" | "refused";
+
+/** One event of the stream. Nodes are given by uuid. */
+export interface StepMessage {
+  /** The number of its record in the event log. */
+  readonly record: number;
+  readonly source: string;
+  readonly target: string;
+  /** The event's `details`, as the source wrote them. */
+  readonly details: string;
+  readonly isReply: boolean;
+  /** Present only if the message states it. */
+  readonly vote?: VoteOutcome;
+  readonly isLost: boolean;
+  /** What to write on its arrow, in place of the details or the vote: "stored", "entries 4–6". */
+  readonly text?: string;
+}
+
+export interface RoleChange {
+  readonly node: string;
+  readonly status: NodeStatus;
+  /** The change in words: "goes down", "candidate, term 2", "follows", "leads term 3". */
+  readonly text: string;
+}
+
+/** The votes that one candidate has been seen to get, or the copies of a leader's entry. */
+export interface VoteTally {
+  readonly candidate: string;
+  readonly term?: number | undefined;
+  /**
+   * One ballot for each voter: first those that answered, in order, then those without a `vote`.
+   */
+  readonly ballots: readonly { readonly voter: string; readonly vote?: VoteOutcome }[];
+  readonly granted: number;
+  /** "2 of 3 votes", or "1 vote seen" for a stream without terms. */
+  readonly text: string;
+  /** "2/3", to stand inside the node; absent for a stream without terms. */
+  readonly fraction?: string;
+}
+
+/** What a step of a write shows beside the graph. */
+export interface WriteView {
+  readonly phase:
+    | "passed"
+    | "appended"
+    | "sent"
+    | "stored"
+    | "committed"
+    | "learnt"
+    | "applied"
+    | "open"
+    | "elected"
+    | "replaced"
+    | "refused"
+    | "overwritten";
+  /** The entry that is followed. */
+  readonly entry: EntryId;
+  /** The term of the entry that this step is about, which may be the one that replaces it. */
+  readonly term: number;
+  /** The members that act in this step. For a call that is sent, these are its receivers. */
+  readonly members: readonly string[];
+  /** The members that are shown to have the followed entry after this step. */
+  readonly holders: readonly string[];
+  /** The entry that is committed in its place, or that overwrites it, in this step. */
+  readonly rival: EntryId | undefined;
+  /** Who appended the rival, or else the followed entry. */
+  readonly author: string | undefined;
+  /** The term that is won in this step, and whether the winner has the entry, if that is known. */
+  readonly won: { readonly term: number; readonly hasEntry: boolean | undefined } | undefined;
+  /** When the step began, and the instant up to which its picture goes. */
+  readonly since: Instant;
+  readonly until: Instant;
+  /** The members' logs after this step. */
+  readonly logs: ReplicatedLogs;
+  /** Two lines to show under the logs. Either may be empty. */
+  readonly caption: { readonly lead: string; readonly rest: string };
+  /**
+   * Whether the step's time is only that of a member's report, so that it may have happened
+   * earlier.
+   */
+  readonly isReported: boolean;
+}
+
+export interface ReplayStep {
+  /** An `answer` replies to a vote request; a `message` has a text that we don't know. */
+  readonly kind: "role" | "requests" | "answer" | "message" | "write" | "gap";
+  /**
+   * For a folded step, the single steps that it sums up. Empty for a cause that was only inferred.
+   */
+  readonly parts?: readonly ReplayStep[];
+  /** Links by number skip this step, because the releases that made them did not have it. */
+  readonly isUnnumbered?: boolean;
+  readonly write?: WriteView;
+  /** When the page received the step's first record. */
+  readonly at: Instant;
+  /** Milliseconds since the first step. Clocks differ, so this can fall from step to step. */
+  readonly offset: number;
+  /** Milliseconds since the request, if the step is a single answer. */
+  readonly waited?: number;
+  /** The members with their roles and terms after this step. */
+  readonly cluster: Cluster;
+  readonly changes: readonly RoleChange[];
+  /** What is sent in this step. */
+  readonly messages: readonly StepMessage[];
+  /** The requests of an earlier step that these messages answer. */
+  readonly requests: readonly StepMessage[];
+  /** A tally for each node that is a candidate after this step, and for the winner. */
+  readonly tallies: readonly VoteTally[];
+  /** The short text for the strip of steps: "host-2 refuses". */
+  readonly label: string;
+  /** The step in one sentence: "host-2 refuses host-3." */
+  readonly headline: string;
+  /**
+   * The reason, such as "It has already voted for itself in term 2." Empty if the stream shows
+   * none.
+   */
+  readonly explanation: string;
+}
+
+/** The steps of one term, from the step `first` up to the next section. */
+export interface ReplaySection {
+  readonly first: number;
+  /** The heading, such as "Term 2". */
+  readonly title: string;
+  /** How the term ended, such as "nobody won". */
+  readonly outcome: string;
+  /** Why it ended so, in a sentence or two; empty if the stream doesn't show it. */
+  readonly reason: string;
+}
+
+export type Replay = ElectionReplay | WriteReplay;
+
+export interface ElectionReplay extends ReplaySteps {
+  readonly type: "election";
+  readonly span: Election;
+  /** The election summed up in about five steps, which the player can show instead of `steps`. */
+  readonly folded: readonly ReplayStep[];
+  readonly sections: readonly ReplaySection[];
+  /** The votes in numbers: "3 vote requests, 1 granted, 2 refused". */
+  readonly votes: string;
+}
+
+export interface WriteReplay extends ReplaySteps {
+  readonly type: "write";
+  readonly entry: EntryId;
+  readonly outcome: "committed" | "lost" | "open";
+}
+
+interface ReplaySteps {
+  /** The heading, such as "How host-2 was elected". */
+  readonly title: string;
+  /** What the steps leave out, and what is peculiar to this system. */
+  readonly notes: readonly string[];
+  /** Whether the replay is final, because no more reports about it are expected. */
+  readonly isComplete: boolean;
+  /** The single steps, of which there is at least one. */
+  readonly steps: readonly ReplayStep[];
+  /** Whether the times are those of arrival, because the source gave no timestamps. */
+  readonly isTimedAsReceived: boolean;
+}
+
+/** Formats milliseconds as signed seconds: "+4.345 s". */
+export function formatExactOffset(offset: number): string {
+  return `${offset < 0 ? "−" : "+"}${(Math.abs(offset) / 1000).toFixed(3)} s`;
+}

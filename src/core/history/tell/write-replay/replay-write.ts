@@ -1,0 +1,214 @@
+/**
+ * Turns what a stream showed of one log entry into the steps of a slow-motion replay.
+ *
+ * The problem is that members report their indexes late and in any order, and that some messages
+ * are never reported. Shown as they came, the reports would have an entry committed before a
+ * majority has it. So `write-watch.ts` collects the facts about the entry, `write-steps.ts` puts
+ * them into Raft's order, `write-state.ts` keeps who has the entry after each step, and
+ * `write-text.ts` words the steps. A step that the source did not show is left out.
+ *
+ * A write is in one of three states, each with its own phases:
+ *
+ * - Committed: passed to the leader, appended, sent, committed, stored by the rest, learnt,
+ *   applied.
+ * - Lost: appended and stored by some; then another leader is elected, a conflicting entry is
+ *   committed ("replaced"), the old leader is refused, and the copies are overwritten.
+ * - Open: neither has been seen yet.
+ *
+ * A step joins only what happened together under one leader. `write-elections.ts` adds the
+ * elections in between.
+ *
+ * For example, a leads b and c. It appends entry 2 and sends it to both. b and then c accept it,
+ * and only then a reports `commitIndex` 2. The steps are: appended, sent, committed (at b's reply,
+ * which makes two of three), and stored (c's copy, for which the commit didn't wait).
+ */
+import { type Instant, instant } from "../../../base/index.ts";
+import {
+  type Cluster,
+  type ClusterChange,
+  countVoters,
+  isUnreachable,
+} from "../../../stream/cluster/index.ts";
+import { type EventLog, RECORD } from "../../../stream/event-log/index.ts";
+import type {
+  EntryId,
+  ReplicatedLogHistory,
+  LogMoment,
+  MemberStep,
+  WriteFacts,
+} from "../../../stream/replicated-log/index.ts";
+import type { Split } from "../../../stream/splits/index.ts";
+import type { NameOfUuid } from "../../detect/incidents/index.ts";
+import { LATE_REPORT_MS, type ReplayStep, type WriteReplay } from "../election-replay/index.ts";
+import { type WonElection, withElections } from "./write-elections.ts";
+import { messagesOfWrite, withLateLosses } from "./write-messages.ts";
+import { WriteState } from "./write-state.ts";
+import { PAUSE_MS, type WriteDraft, draftWrite, isSeenAfterwards, latest } from "./write-steps.ts";
+import { WriteWording } from "./write-text.ts";
+
+interface WriteSource {
+  readonly history: Pick<ReplicatedLogHistory, "write" | "logsAt">;
+  readonly eventLog: EventLog;
+  /** The state after the event log's last record. */
+  readonly cluster: Cluster;
+  /** The source's elections, oldest first. The replay tells no others. */
+  readonly elections: readonly WonElection[];
+  readonly nameOf: NameOfUuid;
+  /** The source says that the entry is a retry, which the members recognised. */
+  readonly isSkipped?: boolean;
+  readonly splitAt?: (cluster: Cluster, at: Instant) => Split | undefined;
+}
+
+/** Makes the replay of one entry. Returns undefined if nothing is known of the entry. */
+export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | undefined {
+  const { history, eventLog, nameOf } = source;
+  const reported = history.write(entry);
+  if (reported === undefined) return undefined;
+  const facts = withLateLosses(reported, eventLog);
+  const clusterAt = pastClusters(source, facts);
+  const ownSteps = draftWrite(facts, isCommittedInOwnTerm(facts, clusterAt));
+  const drafts = withElections(ownSteps, facts, source.elections);
+  const start = drafts[0]?.moment;
+  if (start === undefined) return undefined;
+  const isStamped = drafts.every(({ moment }) => moment.ts !== undefined);
+  const timeOf = ({ at, ts = at }: LogMoment): number => (isStamped ? ts : at);
+  const state = new WriteState(facts);
+  const { appended } = facts;
+  const split = appended && source.splitAt?.(clusterAt(appended.at), appended.at);
+  const wording = new WriteWording(state, nameOf, source.isSkipped, split);
+  let until = start;
+  const steps = drafts.map((draft): ReplayStep => {
+    const { phase, acts, isUnnumbered = false } = draft;
+    // Date copies by the last of them, so that none is shown before it was made.
+    const moment = phase === "stored" ? latest(draft.moment, ...acts) : draft.moment;
+    until = latest(until, moment, ...acts);
+    // The reports that show a loss afterwards come together, and their order means nothing.
+    const isAfterwards = isSeenAfterwards(draft, facts);
+    state.apply(draft, history.logsAt(isAfterwards ? until.at : until));
+    const { caption = wording.plainCaption(), ...words } = wording[phase](
+      draft,
+      draft === drafts.at(-1),
+    );
+    const term = (phase === "replaced" && facts.lost?.to.term) || entry.term;
+    const winners = phase === "elected" ? acts : [];
+    // An exporter's past has the indexes only where a role or a term changed.
+    const isFromPast =
+      phase !== "elected" &&
+      moment.at > start.at &&
+      moment.at <= (source.cluster.abridgedUntil ?? -Infinity) &&
+      acts.every(({ call }) => call === undefined);
+    const isReported =
+      phase === "applied" || isFromPast || isAfterwards || wasOutOfSight(draft, clusterAt);
+    return {
+      kind: phase === "elected" ? "role" : "write",
+      isUnnumbered,
+      write: {
+        phase,
+        entry,
+        term,
+        members: acts.map(({ member }) => member),
+        holders: [...state.holders],
+        rival: state.rival,
+        author: state.author,
+        won: phase === "elected" ? state.won : undefined,
+        since: (acts[0] ?? moment).at,
+        until: until.at,
+        logs: state.logs,
+        caption,
+        isReported,
+      },
+      at: moment.at,
+      offset: timeOf(moment) - timeOf(start),
+      cluster: clusterAt(until.at, phase === "overwritten" || phase === "stored" ? acts : []),
+      changes: winners.map(({ member }) => ({ node: member, status: "leader", text: "wins" })),
+      tallies: state.tallies,
+      ...messagesOfWrite(draft, facts, eventLog),
+      ...words,
+    };
+  });
+  return {
+    type: "write",
+    entry,
+    steps,
+    ...outcomeOf(facts, state.holders.size),
+    isTimedAsReceived: !isStamped,
+    notes: facts.appended ? [] : ["The source did not show how this entry was appended."],
+  };
+}
+
+/**
+ * Whether the member that was elected, or that committed a conflicting entry, was out of sight just
+ * before. What it did shows only when it is heard again, so it may have happened earlier.
+ */
+function wasOutOfSight(
+  { phase, moment, acts }: WriteDraft,
+  clusterAt: (at: Instant) => Cluster,
+): boolean {
+  if (phase !== "elected" && phase !== "replaced") return false;
+  return [moment.at - PAUSE_MS, moment.at].some((at) => {
+    const node = clusterAt(instant(at)).nodes.get(acts[0]?.member ?? "");
+    return node === undefined || node.absence !== undefined || isUnreachable(node);
+  });
+}
+
+function outcomeOf(
+  { index, term, committed, lost, applied, voters }: WriteFacts,
+  copies: number,
+): Pick<WriteReplay, "outcome" | "title" | "isComplete"> {
+  if (committed) {
+    const isComplete = voters.length > 0 && applied.length >= Math.max(voters.length, copies);
+    return { outcome: "committed", title: `How entry ${index} was committed`, isComplete };
+  }
+  return lost
+    ? {
+        outcome: "lost",
+        title: `How entry ${index} of term ${term} was lost`,
+        isComplete: copies === 0,
+      }
+    : { outcome: "open", title: `Entry ${index} of term ${term} so far`, isComplete: false };
+}
+
+function isCommittedInOwnTerm(
+  { committed, term, leader }: WriteFacts,
+  clusterAt: (at: Instant) => Cluster,
+): boolean {
+  if (!committed || committed.withEntry || leader === undefined) return false;
+  const seenIn = clusterAt(committed.at).nodes.get(committed.member)?.raft?.term;
+  return seenIn === undefined ? committed.member === leader : seenIn <= term;
+}
+
+/**
+ * Returns a function that gives the members' roles and terms at any instant of the write. It starts
+ * from the present cluster, and undoes the later changes.
+ */
+function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
+  const { request, appended, sends, stored, committed, lost } = facts;
+  const moments = [request, appended, sends[0], stored[0], committed, lost];
+  const first = eventLog.seqAt(instant(Math.min(...moments.map((each) => each?.at ?? Infinity))));
+  const changes: ClusterChange[] = [];
+  for (let record = eventLog.next - 1; record >= first; record -= 1) {
+    if (eventLog.columns.record[eventLog.indexOf(record)] === RECORD.event) continue;
+    const note = eventLog.noteAt(record);
+    if (note?.type === "change") changes.push(note.change);
+  }
+  return (at: Instant, accepting: readonly MemberStep[] = []): Cluster => {
+    const nodes = new Map(cluster.nodes);
+    for (const { before, after } of changes.filter((change) => change.at > at)) {
+      if (before) nodes.set(before.uuid, { ...before, isStale: false });
+      else if (after) nodes.delete(after.uuid);
+    }
+    // Show a member that accepts a leader's entries as a follower, even if it reports that role a
+    // moment later.
+    for (const { member } of accepting) {
+      const next = changes.findLast(
+        (change) =>
+          change.at > at && change.after?.uuid === member && change.after.role === "follower",
+      );
+      if (next?.after && next.at <= at + LATE_REPORT_MS && nodes.get(member)?.role !== "follower")
+        nodes.set(member, next.after);
+    }
+    const { origin, nextOrder } = cluster;
+    const counts = countVoters(nodes.values());
+    return { nodes, counts, isDescribed: true, nextOrder, ...(origin && { origin }) };
+  };
+}
