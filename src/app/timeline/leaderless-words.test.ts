@@ -50,10 +50,10 @@ it.each([
   expect(said).toEqual({ header: words, hover: words, chip: words, band: words });
 });
 
-it("once a cut-off leader has stepped down, only the band of the whole time recalls it", () => {
+it("once a cut-off leader has stepped down, the words for the whole time recall it", () => {
   expect(wordsAfter("leader", [CUT_OFF, change("a", "follower|isolated", 1)])).toEqual({
-    header: "no leader",
-    hover: "no leader",
+    header: "no working leader",
+    hover: "no working leader",
     chip: "no leader",
     band: "no working leader",
   });

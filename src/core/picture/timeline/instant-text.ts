@@ -4,7 +4,6 @@
  */
 import { type DayShift, clockText } from "../axis/ticks.ts";
 import { compareNames, countOf, duration, groupBy, formatDuration } from "../../base/index.ts";
-import { noLeaderText } from "../../stream/analysis/index.ts";
 import { type TimelineIncidents, rangeAt } from "./timeline-incidents.ts";
 import type { Problem } from "../../stream/protocol/index.ts";
 import { problemLabel } from "../problems/problem-look.ts";
@@ -104,8 +103,8 @@ function factsAt(
   const withStatus = (code: number): readonly NodeAt[] =>
     nodes.filter(({ status }) => status === code);
   const minority = rangeAt(incidents["quorum-lost"], at)?.text;
-  const since = rangeAt(incidents.leaderless, at)?.begin;
-  const leaderless = since === undefined ? undefined : formatDuration(duration(at - since));
+  const outage = rangeAt(incidents.leaderless, at);
+  const leaderless = outage && `${outage.text} for ${formatDuration(duration(at - outage.begin))}`;
   const alike = [...groupBy(problems, problemLabel)].slice(0, MOST_PROBLEMS);
   const told = alike.flatMap(([, some]) => some);
   // As in the graph, a member's problem is named instead of “not known”. It also replaces “down” if
@@ -170,8 +169,7 @@ function leaderText(
     const more = claimants.length - NAMES;
     return `${claimants.length} leaders: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
   }
-  if (leaderless !== undefined)
-    return `${noLeaderText(claimants.some(({ isCutOff }) => isCutOff)).toLowerCase()} for ${leaderless}`;
+  if (leaderless !== undefined) return leaderless;
   const [only] = claimants;
   if (only === undefined) return "leader not known";
   const verb = only.isCutOff || isMinority ? "claims to lead" : "leads";
