@@ -32,7 +32,7 @@ const PADDING = 0.6;
 const NARROWEST = 7.4;
 const WIDEST = { narrow: 11, wide: 18, brief: 11 };
 /** A key or a value is shortened to between so many letters. */
-const LETTERS = { most: 24, fewest: 3 };
+const LETTERS = { most: 24, fewest: 2 };
 
 /**
  * The box in the forms to try, best first. The brief one leaves out key and value, to spare a smaller
