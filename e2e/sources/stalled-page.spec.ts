@@ -54,9 +54,7 @@ test("a stalled page is behind, and reports a silence only once it has listened"
 test("a page whose scripts were paused gives bounds for what it missed", async ({
   page,
   context,
-  browserName,
 }) => {
-  test.skip(browserName !== "chromium", "Only Chromium lets a test use its debugger.");
   await context.addInitScript(() => localStorage.setItem("raftglass.panel.live", "true"));
   const exporter = await Exporter.open();
   const command = await Command.start("show", exporter.address, "--port=0", "--export-port=0");
@@ -64,10 +62,8 @@ test("a page whose scripts were paused gives bounds for what it missed", async (
     await page.goto(command.page);
     await expect(page.getByRole("banner")).toContainText("leads");
     // The page measures its delay from its first tick.
-    await page.evaluate(
-      (ms) => new Promise((resolve) => void setTimeout(resolve, ms)),
-      2 * DELAY_TICK_MS,
-    );
+    const tickedBy = (await page.evaluate(() => performance.now())) + 2 * DELAY_TICK_MS;
+    await expect.poll(() => page.evaluate(() => performance.now())).toBeGreaterThan(tickedBy);
     const tools = await context.newCDPSession(page);
     await tools.send("Debugger.enable");
     const paused = new Promise((resolve) => void tools.once("Debugger.paused", resolve));

@@ -20,6 +20,7 @@ const card = {
   cause: outage,
   elections: [],
   since: undefined,
+  titleAt: outage.begin,
   begin: outage.begin,
   end: outage.end,
   title: "No leader for 3.7 s",
