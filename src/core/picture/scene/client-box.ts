@@ -29,10 +29,10 @@ const SMALLEST_FONT = 11;
 /** The height of a line, the room on both sides of it together, and the widths, in font sizes. */
 const LINE = 1.15;
 const PADDING = 0.6;
-const NARROWEST = 7.4;
+const NARROWEST = 7.6;
 const WIDEST = { narrow: 11, wide: 18, brief: 11 };
 /** A key or a value is shortened to between so many letters. */
-const LETTERS = { most: 24, fewest: 2 };
+const LETTERS = { most: 24, fewest: 3 };
 
 /**
  * The box in the forms to try, best first. The brief one leaves out key and value, to spare a smaller

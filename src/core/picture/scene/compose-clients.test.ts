@@ -74,7 +74,7 @@ test("long keys and values get an ellipsis, and the serial number stays", () => 
     for (const line of asked) expect(textWidth(line, size)).toBeLessThan(width);
   }
   for (const { told, size, width } of clientBoxes({ ...long, kind: "read" }, 16)) {
-    expect(told.text).toMatch(/^….*t = w.*…$/);
+    expect(told.text).toMatch(/^….*nt = we.*…$/);
     expect(textWidth(told.text, size, true)).toBeLessThan(width);
   }
 });
