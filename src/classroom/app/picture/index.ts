@@ -32,7 +32,6 @@ export {
 export {
   type RingLayout,
   type Segment,
-  em,
   firstCrossing,
   pointBetween,
   sideOf,
