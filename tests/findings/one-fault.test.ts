@@ -13,7 +13,7 @@ import { instant } from "../../src/core/base/index.ts";
 import type { StreamFinding } from "../../src/core/problems/index.ts";
 import { type Reach, encode } from "../../src/core/stream/protocol/index.ts";
 import { FINDING_DEFAULTS } from "../../src/core/history/detect/findings/findings.ts";
-import { withoutDuplicateFindings } from "../../src/core/history/explain/one-fault.ts";
+import { withoutDuplicateFindings } from "../../src/core/history/explain/index.ts";
 
 const answerTo = (name: string) =>
   verdictAt(gunzipSync(readFileSync(`tests/fixtures/exporter-runs/${name}.ndjson.gz`)).toString());

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import type { Incident } from "../detect/incidents/index.ts";
-import { causeOf } from "./causes.ts";
+import { explainingIncident } from "./causes.ts";
 
 function absence(begin: number, end: number): Incident {
   return {
@@ -17,8 +17,8 @@ function absence(begin: number, end: number): Incident {
 
 it("takes an absence for a new one once its member has been seen back", () => {
   const first = absence(0, 10_000);
-  expect(causeOf(absence(12_000, 20_000), [first])).toBeUndefined();
-  expect(causeOf(absence(10_100, 20_000), [first])).toBe(first);
+  expect(explainingIncident(absence(12_000, 20_000), [first])).toBeUndefined();
+  expect(explainingIncident(absence(10_100, 20_000), [first])).toBe(first);
   const unfinished: Incident = { ...first, cutOff: true };
-  expect(causeOf(absence(12_000, 20_000), [unfinished])).toBe(unfinished);
+  expect(explainingIncident(absence(12_000, 20_000), [unfinished])).toBe(unfinished);
 });

@@ -2,9 +2,11 @@
 import { type Instant, groupBy, instant } from "../../base/index.ts";
 import { stopsWrites } from "../../stream/analysis/index.ts";
 import { type Incident, type IncidentGroup, isProblem } from "../detect/incidents/index.ts";
-import { AFTERMATH_MS, MISSED_MS, causeOf, comesAfter, placeOf } from "./causes.ts";
+import { explainingIncident } from "./causes.ts";
 import type { Election } from "./elections.ts";
-import { isFault, isOutageIncident } from "./subjects.ts";
+import { FAULT_EXPLAINS_MS, placeOf } from "./placement.ts";
+import { RULES, type Rules } from "./rules/table.ts";
+import { MISSED_MS, isFault, isOutageIncident } from "./subjects.ts";
 
 export interface Episode extends IncidentGroup {
   /** The incident that explains all others. If it is an outage, what led to that is in its words. */
@@ -21,6 +23,7 @@ const RECENT_LIMIT = 100;
 export function episodesOf(
   incidents: readonly Incident[],
   elections: readonly Election[] = [],
+  rules: Rules = RULES,
 ): readonly Episode[] {
   const roots = new Map<Incident, Incident>();
   const won = new Set<Incident>(
@@ -32,15 +35,14 @@ export function episodesOf(
   for (const { incident, place } of places.toSorted((a, b) => a.place - b.place)) {
     recent = recent.filter((each) => mayExplain(each, incident, place)).slice(-RECENT_LIMIT);
     const earlier = isOutageIncident(incident)
-      ? recent.filter((each) => !comesAfter(roots.get(each) ?? each, incident))
+      ? recent.filter(
+          (each) => !rules.tooLateForOutage.some((rule) => rule(roots.get(each) ?? each, incident)),
+        )
       : recent;
-    const cause = causeOf(incident, earlier);
-    let root = (cause && roots.get(cause)) ?? incident;
-    // A leader that falls to a higher term after the repair begins a new episode, if the fault has
-    // had its own election.
-    const isAfterRepair = isFault(root) && (root.end ?? Infinity) <= incident.begin + MISSED_MS;
-    if (isAfterRepair && decided.has(root) && incident.type === "leaderless" && incident.lost)
-      root = incident;
+    const cause = explainingIncident(incident, earlier, rules);
+    const first = (cause && roots.get(cause)) ?? incident;
+    const isNew = rules.newEpisode.some((rule) => rule(first, incident, decided.has(first)));
+    const root = isNew ? incident : first;
     roots.set(incident, root);
     if (won.has(incident)) decided.add(root);
     recent.push(incident);
@@ -58,7 +60,7 @@ function mayExplain(incident: Incident, next: Incident, place: number): boolean 
   const end = incident.end ?? Infinity;
   // After a lost connection, we can't tell whether the same trouble goes on.
   if (next.type === "gap") return end > next.begin;
-  if (incident.type !== "election") return end >= place - AFTERMATH_MS;
+  if (incident.type !== "election") return end >= place - FAULT_EXPLAINS_MS;
   // Failed elections in a row are one episode, until somebody wins or is restarted.
   return !("winner" in next) && !(next.type === "member-event" && next.event === "restarted");
 }

@@ -1,7 +1,8 @@
 export { type Account, accountOf } from "./account.ts";
 export { cardsOf } from "./cards.ts";
+export { churnExcuses, withoutDuplicateFindings } from "./causes.ts";
 export { type Election, wasWatched } from "./elections.ts";
 export { type Episode, episodesOf } from "./episode.ts";
 export { isInMinority, isReported } from "./subjects.ts";
 export { outageClockAt } from "./outage-clock.ts";
-export { HANDOVER_MS } from "./leader-changes.ts";
+export { HANDOVER_MS } from "./rules/excuses.ts";

@@ -1,7 +1,9 @@
 /** Says whom an incident is about, and whether two incidents are of the same time. */
+import { type Instant, firstIndexWhere } from "../../base/index.ts";
 import type { Sides } from "../../stream/protocol/index.ts";
 import {
   type Incident,
+  type LeaderLoss,
   type ProblemIncident,
   isProblem,
   kindOf,
@@ -12,6 +14,17 @@ import {
  * election timeout, plus a heartbeat.
  */
 export const NOTICE_MS = 7_000;
+/** Members that are reported less than this apart were hit by one blow. */
+export const TOGETHER_MS = 1_000;
+/** Members that fall silent together are missed one by one, within this time. */
+export const MISSED_MS = 2_500;
+/** A candidate usually has its answers within this time. */
+export const VOTING_MS = 1_000;
+
+export type ElectionIncident = Extract<
+  Incident,
+  { type: "leaderless" | "leader-change" | "two-leaders" | "election" | "win" }
+>;
 
 /** A problem that we found in the messages. One that the source reports names its own cause. */
 export function isFinding(
@@ -40,6 +53,10 @@ export function isFault(incident: Incident): boolean {
   return incident.type === "absence" || isFinding(incident, "unreachable");
 }
 
+export function isCrash(incident: Incident): boolean {
+  return incident.type === "absence" && incident.how === "down";
+}
+
 export function isOutageIncident(incident: Incident): boolean {
   return kindOf(incident).severity === "outage";
 }
@@ -52,12 +69,23 @@ export function isInMinority({ problem: { sides, effect } }: SplitSubject, uuid:
 
 export function isAbout(incident: Incident, uuid: string | undefined): boolean {
   if (uuid === undefined) return false;
-  return membersOf(incident).includes(uuid) || (isSplit(incident) && isInMinority(incident, uuid));
+  if (!isProblem(incident)) return subjectOf(incident) === uuid;
+  return subjectsOf(incident).includes(uuid) || (isSplit(incident) && isInMinority(incident, uuid));
 }
 
-export function membersOf(incident: Incident): readonly string[] {
+export function subjectsOf(incident: Incident): readonly string[] {
   if (isProblem(incident)) return incident.problem.members;
   return "uuid" in incident && incident.uuid !== undefined ? [incident.uuid] : [];
+}
+
+/** The first member that an incident is about. */
+export function subjectOf(incident: Incident): string | undefined {
+  if (isProblem(incident)) return incident.problem.members[0];
+  return "uuid" in incident ? incident.uuid : undefined;
+}
+
+export function countBefore(sorted: readonly { readonly begin: Instant }[], at: number): number {
+  return firstIndexWhere(0, sorted.length, (index) => (sorted[index]?.begin ?? 0) >= at);
 }
 
 /** Whether they overlap, or are less than `withinMs` apart. */
@@ -67,4 +95,13 @@ export function meet(a: Incident, b: Incident, withinMs = 0): boolean {
 
 export function beginTogether(a: Incident, b: Incident, withinMs: number): boolean {
   return Math.abs(a.begin - b.begin) < withinMs;
+}
+
+/** Whether the incident is a fault that is in force at this instant. */
+export function lastsAt(incident: Incident, at: number): boolean {
+  return isFault(incident) && incident.begin <= at + TOGETHER_MS && at < (incident.end ?? Infinity);
+}
+
+export function leaderLossOf(incident: Incident): LeaderLoss | undefined {
+  return "lost" in incident && "how" in incident.lost ? incident.lost : undefined;
 }

@@ -10,19 +10,19 @@ import { type MessageTime, type Observer, elapsed } from "../../stream/observer/
 import { type Message, originTraits } from "../../stream/protocol/index.ts";
 import { SPLIT_NODES_LIMIT } from "../../stream/splits/index.ts";
 import type { Detector } from "../detect/findings/findings.ts";
-import { LeaderChanges } from "../explain/leader-changes.ts";
-import { withoutDuplicateFindings } from "../explain/one-fault.ts";
 import { Quota } from "../detect/findings/quota.ts";
 import { Replication } from "../detect/findings/replication.ts";
 import { ReportedCuts } from "../detect/findings/reported-cuts.ts";
 import { Snapshots } from "../detect/findings/snapshots.ts";
 import { Splits } from "../detect/findings/splits.ts";
+import { Successions } from "../detect/findings/successions.ts";
 import {
   CutLinks,
   LosingLinks,
   MinorityViews,
   UnreachableMembers,
 } from "../detect/findings/unreachable.ts";
+import { churnExcuses, withoutDuplicateFindings } from "../explain/index.ts";
 
 /** The one list of detectors. A new one needs a line here, and nothing else in this file. */
 function createDetectors(observer: Observer, eventLog: EventLog) {
@@ -39,7 +39,7 @@ function createDetectors(observer: Observer, eventLog: EventLog) {
     reportedCuts,
     snapshots: new Snapshots(),
     quota: new Quota(),
-    churn: new LeaderChanges([replication, splits, reportedCuts]),
+    churn: new Successions(churnExcuses(), [replication, splits, reportedCuts]),
   } as const satisfies Record<string, Detector>;
 }
 

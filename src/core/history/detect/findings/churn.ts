@@ -1,6 +1,6 @@
 /**
  * Counts the changes of leader that nothing explains, and finds churn among them. Which changes
- * those are is decided by `leader-changes.ts` for a stream, and by each bridge for its polls.
+ * those are is decided by the rules in `explain` for a stream, and by each bridge for its polls.
  */
 import { type StreamFinding, churnRuns, holdThatEndsChurn } from "../../../problems/index.ts";
 import { Findings, FINDING_DEFAULTS } from "./findings.ts";

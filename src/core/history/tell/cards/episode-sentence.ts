@@ -13,7 +13,6 @@ import {
   kindOf,
   namesText,
 } from "../../detect/incidents/index.ts";
-import { MISSED_MS, TOGETHER_MS } from "../../explain/causes.ts";
 import type { Episode } from "../../explain/episode.ts";
 import {
   absentWith,
@@ -23,12 +22,14 @@ import {
   mainIncident,
 } from "./episode-text.ts";
 import {
+  MISSED_MS,
+  TOGETHER_MS,
   type SplitSubject,
   beginTogether,
   isFinding,
   isOutageIncident,
   isSplit,
-  membersOf,
+  subjectsOf,
 } from "../../explain/subjects.ts";
 
 const SEQUELS_LIMIT = 3;
@@ -125,7 +126,7 @@ function silencesText({ cause, incidents }: Episode, { nameOf }: GroupContext): 
       beginTogether(each, cause, MISSED_MS),
   );
   return silent.length > 1
-    ? `${namesText(silent.flatMap(membersOf).map(nameOf).toSorted(compareNames))} stopped answering the leader.`
+    ? `${namesText(silent.flatMap(subjectsOf).map(nameOf).toSorted(compareNames))} stopped answering the leader.`
     : undefined;
 }
 

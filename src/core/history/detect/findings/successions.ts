@@ -1,20 +1,9 @@
 /**
- * Decides which of a stream's changes of leader count as churn. Churn is a leader that loses its
- * place although everybody is up and in reach, as with slow disks or a short election timeout.
- *
- * So a change doesn't count if one of these explains it:
- *
- * - The leader handed over.
- * - A member went away or came back at about that time: it stopped, froze, was cut off or left. It
- *   need not be the leader. Without the others a leader steps down, and one that returns with a
- *   higher term deposes it.
- * - The old leader can't follow its successor: it stays silent, doesn't answer, or stores nothing.
- *   One that is back as soon as it is replaced has only stalled, which is how churn looks.
- *
- * A source may notice the cause only after the win. So each change counts at once, and is taken
- * back if its explanation comes within `REVIEW_MS`.
+ * Follows a stream's changes of leader, and what happens around them. It decides nothing: it asks
+ * the `Excuses` that it is given. A source may notice a cause only after the win, so a change
+ * counts as churn at once, and is taken back if news within `REVIEW_MS` excuses it.
  */
-import type { StreamFinding } from "../../problems/index.ts";
+import type { StreamFinding } from "../../../problems/index.ts";
 import {
   type ClusterChange,
   type ClusterNode,
@@ -22,22 +11,12 @@ import {
   isIsolated,
   isLeading,
   isUnreachable,
-} from "../../stream/cluster/index.ts";
-import { type EventMessage, type Origin, originTraits } from "../../stream/protocol/index.ts";
-import { TRANSFER_MS } from "../detect/incidents/incident-detector.ts";
-import { Churn, type LeaderChange } from "../detect/findings/churn.ts";
-import type { Detector, Moment } from "../detect/findings/findings.ts";
+} from "../../../stream/cluster/index.ts";
+import { type EventMessage, type Origin, originTraits } from "../../../stream/protocol/index.ts";
+import { Churn, type LeaderChange } from "./churn.ts";
+import type { Detector, Moment } from "./findings.ts";
 
-/**
- * In a source that polls, a change of leader this quick counts as a handover. Such sources don't
- * show the handover's own message.
- */
-export const HANDOVER_MS = 500;
-/** For this long after a member goes away or comes back, the leader's fall is put down to that. */
-const AFTERMATH_MS = 10_000;
-/** A source notices within this time that a member has gone. A stall is over sooner, too. */
-const NOTICED_MS = 5_000;
-/** What shows only in replies and indexes takes longer to find. */
+/** What shows only in replies and indexes takes this long to find. */
 const REVIEW_MS = 15_000;
 /**
  * The most recent changes, and findings of each detector, that are searched for an explanation.
@@ -50,22 +29,52 @@ interface Leader {
   readonly term: number | undefined;
   /** When it stopped leading. */
   lostAt?: number;
-  /** Until this instant, a successor's win counts as a handover from this leader. */
-  handsOverUntil?: number;
+  /** When it last asked another member to take over. */
+  askedAt?: number;
+  /** When a source that polls last showed it giving up the lead. */
+  polledOutAt?: number;
   /** The first member that was in a later term while this one led, with its newest term. */
   rival?: { readonly uuid: string; readonly since: number; term: number };
 }
 
-interface RecentChange extends LeaderChange {
+export interface Succession extends LeaderChange {
   /** When the former leader stopped leading. */
   readonly lostAt: number;
 }
 
-export class LeaderChanges extends Churn implements Detector {
-  readonly #witnesses: readonly Detector[];
+/** What is known at the moment when another member begins to lead. */
+export interface Win {
+  readonly at: number;
+  readonly term: number | undefined;
+  readonly former: Readonly<Leader>;
+  readonly lostAt: number;
+  readonly isFormerAway: boolean;
+  /** When a member last went away or came back. */
+  readonly disturbedAt: number;
+}
+
+/** What is observed after a win. A disturbance has its member as it was before, if it is about one. */
+export type News = { readonly at: number } & (
+  | { readonly type: "asked" | "polled out"; readonly uuid: string }
+  | { readonly type: "disturbance"; readonly member: ClusterNode | undefined }
+  | {
+      readonly type: "scan";
+      readonly nodes: KnownNodes["nodes"];
+      readonly findings: readonly StreamFinding[];
+    }
+);
+
+export interface Excuses {
+  atWin(win: Win): boolean;
+  later(change: Succession, news: News): boolean;
+}
+
+export class Successions extends Churn implements Detector {
+  readonly #excuses: Excuses;
+  readonly #detectors: readonly Detector[];
   #leader: Leader | undefined;
   /** The changes that may yet be explained, oldest first. */
-  #recent: readonly RecentChange[] = [];
+  #recent: readonly Succession[] = [];
   /** When a member last went away or came back. */
   #disturbedAt = -Infinity;
   /** The links that exporters reported as cut at the last scan, as one text for comparing. */
@@ -77,12 +86,13 @@ export class LeaderChanges extends Churn implements Detector {
   #members: readonly string[] = [];
 
   /**
-   * `witnesses` are the detectors whose findings can explain a change: those that find a member out
+   * The findings of `detectors` are passed on as news. They are those that find a member out
    * of reach or behind. Their `scan` must be called before this detector's.
    */
-  constructor(witnesses: readonly Detector[]) {
+  constructor(excuses: Excuses, detectors: readonly Detector[]) {
     super();
-    this.#witnesses = witnesses;
+    this.#excuses = excuses;
+    this.#detectors = detectors;
   }
 
   /** Counts a gap in the stream as a disturbance: a member may have frozen or failed unseen. */
@@ -93,13 +103,7 @@ export class LeaderChanges extends Churn implements Detector {
   onChange({ at, before, after }: ClusterChange, cluster: KnownNodes): void {
     // Simulations have no churn: their users cause failures and elections on purpose.
     if (originTraits(cluster.origin).isSimulation) return;
-    if (before?.isDescribed && isAway(before) !== isAway(after)) {
-      this.#onDisturbance(at);
-      // Excuse this member's loss of the lead. Nothing was heard of it since it led, so it may have
-      // been away all that time.
-      if (before.role === "leader" || before.absence !== undefined)
-        this.#excuse(({ former }) => former === before.uuid, at, REVIEW_MS);
-    }
+    if (before?.isDescribed && isAway(before) !== isAway(after)) this.#onDisturbance(at, before);
     if (after === undefined) return;
     const led = before !== undefined && isLeading(before);
     if (isLeading(after)) {
@@ -109,12 +113,12 @@ export class LeaderChanges extends Churn implements Detector {
       return;
     }
     if (led && !originTraits(cluster.origin).isDirect)
-      this.#onHandover(after.uuid, at, HANDOVER_MS);
+      this.#onHandover("polled out", after.uuid, at);
     this.#onOther(after, at);
   }
 
   onSent({ source, details }: EventMessage, at: number): void {
-    if (details === "timeout-now") this.#onHandover(source, at, TRANSFER_MS);
+    if (details === "timeout-now") this.#onHandover("asked", source, at);
   }
 
   scan({ cluster, at }: Moment): void {
@@ -124,10 +128,8 @@ export class LeaderChanges extends Churn implements Detector {
     this.#misses = misses;
     if (this.#recent.length > 0) {
       this.#recent = this.#recent.filter(({ begin }) => at - begin <= REVIEW_MS);
-      const found = this.#witnesses.flatMap(({ findings }) => findings.slice(-REVIEWED_LIMIT));
-      const isExplained = (change: RecentChange): boolean =>
-        staysSilent(change, cluster, at) || found.some((each) => isAboutFormer(each, change));
-      this.#excuse(isExplained, at, REVIEW_MS);
+      const found = this.#detectors.flatMap(({ findings }) => findings.slice(-REVIEWED_LIMIT));
+      this.#reconsider({ type: "scan", at, nodes: cluster.nodes, findings: found });
     }
     this.advance(at);
   }
@@ -140,12 +142,17 @@ export class LeaderChanges extends Churn implements Detector {
     if (uuid !== last?.uuid && (term ?? Infinity) < (last?.term ?? 0)) return;
     this.#leader = { uuid, term };
     if (last === undefined || last.uuid === uuid) return;
-    const { lostAt = at, handsOverUntil = -Infinity, rival } = last;
-    if (at <= handsOverUntil || isAway(nodes.get(last.uuid))) return;
-    if (this.#disturbedAt >= lostAt - AFTERMATH_MS) return;
-    // Don't count it if a rival was in a later term long before the leader fell. In reach, the
-    // rival would have deposed the leader at once, so it must have been cut off.
-    if (rival && lostAt - rival.since >= NOTICED_MS && rival.term <= (term ?? 0)) return;
+    const { lostAt = at } = last;
+    const isFormerAway = isAway(nodes.get(last.uuid));
+    const win: Win = {
+      at,
+      term,
+      former: last,
+      lostAt,
+      isFormerAway,
+      disturbedAt: this.#disturbedAt,
+    };
+    if (this.#excuses.atWin(win)) return;
     const change = { begin: at, uuid, former: last.uuid, lostAt };
     this.#recent = [...this.#recent.slice(1 - REVIEWED_LIMIT), change];
     this.#members = [uuid, last.uuid];
@@ -164,25 +171,24 @@ export class LeaderChanges extends Churn implements Detector {
     }
   }
 
-  /**
-   * Notes a handover by this leader. It explains a win within `withinMs`, even one reported
-   * earlier.
-   */
-  #onHandover(uuid: string, at: number, withinMs: number): void {
+  /** Notes a sign that this member gives up the lead. Its successor may be known already. */
+  #onHandover(type: "asked" | "polled out", uuid: string, at: number): void {
     const leader = this.#leader;
-    if (leader?.uuid === uuid)
-      leader.handsOverUntil = Math.max(leader.handsOverUntil ?? at, at + withinMs);
-    else this.#excuse(({ former }) => former === uuid, at, Math.min(withinMs, NOTICED_MS));
+    if (leader?.uuid !== uuid) this.#reconsider({ type, uuid, at });
+    else if (type === "asked") leader.askedAt = Math.max(leader.askedAt ?? at, at);
+    else leader.polledOutAt = Math.max(leader.polledOutAt ?? at, at);
   }
 
-  #onDisturbance(at: number): void {
+  #onDisturbance(at: number, member?: ClusterNode): void {
     this.#disturbedAt = at;
-    this.#excuse(() => true, at, NOTICED_MS);
+    this.#reconsider({ type: "disturbance", at, member });
   }
 
-  /** Takes back the changes of the last `withinMs` that are explained. */
-  #excuse(isExplained: (change: RecentChange) => boolean, at: number, withinMs: number): void {
-    const excused = this.#recent.filter((each) => at - each.begin <= withinMs && isExplained(each));
+  /** Takes back the recent changes that this news excuses. */
+  #reconsider(news: News): void {
+    const excused = this.#recent.filter(
+      (each) => news.at - each.begin <= REVIEW_MS && this.#excuses.later(each, news),
+    );
     if (excused.length === 0) return;
     this.#recent = this.#recent.filter((each) => !excused.includes(each));
     this.remove(excused);
@@ -211,7 +217,7 @@ export class LeaderChanges extends Churn implements Detector {
 
 /**
  * Whether the node has left, is down or is out of reach. A node that is only silent may just have
- * stalled; `staysSilent` judges that later.
+ * stalled.
  */
 function isAway(node: ClusterNode | undefined): boolean {
   if (node === undefined || node.isInactive || isIsolated(node)) return true;
@@ -221,18 +227,4 @@ function isAway(node: ClusterNode | undefined): boolean {
 function missesOf(origin: Origin | undefined): string {
   const links = origin?.reach?.flatMap(({ from, misses }) => misses.map((to) => `${from} ${to}`));
   return links?.toSorted().join("\n") ?? "";
-}
-
-function staysSilent({ former, begin }: RecentChange, { nodes }: KnownNodes, at: number): boolean {
-  return at - begin >= NOTICED_MS && nodes.get(former)?.absence !== undefined;
-}
-
-/**
- * Whether the finding explains the change: at about that time the former leader was out of reach or
- * behind, or too few members answered it.
- */
-function isAboutFormer(finding: StreamFinding, { former, begin, lostAt }: RecentChange): boolean {
-  const { kind, members, others = [], from, until = Infinity } = finding;
-  const concerned = kind === "no-majority" ? others : members;
-  return concerned.includes(former) && from <= begin + NOTICED_MS && until >= lostAt - NOTICED_MS;
 }

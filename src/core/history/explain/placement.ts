@@ -1,0 +1,40 @@
+/**
+ * The order in which incidents are explained. A cause goes first, though it may be noticed last.
+ */
+import type { Incident } from "../detect/incidents/index.ts";
+import {
+  MISSED_MS,
+  NOTICE_MS,
+  isFault,
+  isOutageIncident,
+  isReported,
+  isSplit,
+} from "./subjects.ts";
+
+/** How long after its end a fault can explain anything, such as the snapshot for a member. */
+export const FAULT_EXPLAINS_MS = 30_000;
+
+/** How long before its beginning each sort of incident is placed. Each can explain those below. */
+const HEAD_START_MS = {
+  reportedProblem: FAULT_EXPLAINS_MS,
+  split: 2 * NOTICE_MS,
+  memberEvent: NOTICE_MS + 2 * MISSED_MS,
+  absence: NOTICE_MS + MISSED_MS,
+  otherFault: NOTICE_MS,
+  outage: 0,
+  /** Just behind an outage of the same instant. */
+  consequence: -0.5,
+} as const;
+
+export function placeOf(incident: Incident): number {
+  return incident.begin - headStartOf(incident);
+}
+
+function headStartOf(incident: Incident): number {
+  if (isSplit(incident)) return HEAD_START_MS.split;
+  if (incident.type === "member-event") return HEAD_START_MS.memberEvent;
+  if (incident.type === "absence") return HEAD_START_MS.absence;
+  if (isFault(incident)) return HEAD_START_MS.otherFault;
+  if (isOutageIncident(incident)) return HEAD_START_MS.outage;
+  return isReported(incident) ? HEAD_START_MS.reportedProblem : HEAD_START_MS.consequence;
+}

@@ -1,0 +1,65 @@
+/** What only seemed so, because of the order in which reports came? */
+import {
+  type Incident,
+  LATE_ROLE_MS,
+  type LeaderlessIncident,
+  type Leadership,
+} from "../../detect/incidents/index.ts";
+import { NOTICE_MS, TOGETHER_MS, countBefore } from "../subjects.ts";
+
+/** A member that leaves and joins in the same moment has only been missing from an outdated list. */
+export function withoutFlicker(incidents: readonly Incident[]): readonly Incident[] {
+  const last = new Map<string | undefined, Incident>();
+  const withdrawn = new Set<Incident>();
+  for (const incident of incidents) {
+    if (incident.type !== "member-event") continue;
+    const before = last.get(incident.uuid);
+    if (before && !withdrawn.has(before) && incident.begin - before.begin < TOGETHER_MS / 2)
+      withdrawn.add(before).add(incident);
+    last.set(incident.uuid, incident);
+  }
+  return incidents.filter((each) => !withdrawn.has(each));
+}
+
+/**
+ * Whether a moment without a leader is only the end of a cut or a freeze. The old leader then steps
+ * down and its successor comes into sight, in either order, with no election between the two.
+ */
+export function isReunion(incident: LeaderlessIncident): boolean {
+  const { begin, end = Infinity, winner, wasOutOfSight, candidacies } = incident;
+  const hasStood = candidacies.some(({ uuid }) => uuid === winner);
+  const { beganUnseen, isMidStream, lost } = incident;
+  const isFoundLate =
+    isMidStream === true || (beganUnseen === true && lost?.how === "stepped down");
+  return (wasOutOfSight === true || isFoundLate) && !hasStood && end - begin <= LATE_ROLE_MS;
+}
+
+/**
+ * A time without a leader may seem to end without a winner: a member that is cut off stands in a
+ * higher term than the winner's, or a deposed leader, whose role is unknown, wins again.
+ */
+export function withWinner(incident: Incident, leaderships: readonly Leadership[]): Incident {
+  if (incident.type !== "leaderless" || incident.end === undefined || incident.winner)
+    return incident;
+  const index = countBefore(leaderships, incident.end);
+  const won = leaderships[index];
+  const terms = (won?.term ?? 0) - (leaderships[index - 1]?.term ?? Infinity);
+  if (won === undefined || won.hasReturned || terms < 1) return incident;
+  const { cutOff: _, ...rest } = incident;
+  const hasWonAgain = incident.lost?.deposedBy !== undefined && incident.lost.uuid === won.uuid;
+  const isSeen = hasWonAgain
+    ? won.begin - incident.end <= NOTICE_MS
+    : !won.beganUnseen && won.begin === incident.end;
+  if (!isSeen) return incident;
+  const candidacies = [
+    ...incident.candidacies,
+    ...(hasWonAgain ? [{ uuid: won.uuid, at: won.begin }] : []),
+  ];
+  return {
+    ...rest,
+    end: won.begin,
+    winner: won.uuid,
+    candidacies,
+    rounds: Math.min(incident.rounds, terms),
+  };
+}

@@ -1,0 +1,133 @@
+/** Examples of the rules that say how a leader was lost, what only seemed so, and where an episode ends. */
+import type {
+  Incident,
+  LeaderLoss,
+  Leadership,
+} from "../../../../src/core/history/detect/incidents/index.ts";
+import {
+  type Account,
+  type AccountSources,
+  accountOf,
+} from "../../../../src/core/history/explain/account.ts";
+import type { Rules } from "../../../../src/core/history/explain/rules/table.ts";
+import {
+  type Example,
+  type Examples,
+  STEPPED_DOWN,
+  away,
+  foundLate,
+  leaderless,
+  memberEvent,
+  missing,
+  second,
+  span,
+  split,
+  twoLeaders,
+  unanswered,
+} from "./example.ts";
+
+const A_LEADS: Leadership = { uuid: "a", term: 1, ...span(0, 20), beganUnseen: true };
+const B_LEADS: Leadership = { uuid: "b", term: 2, ...span(25, 40) };
+const A_LEADS_ON = { leaderships: [{ ...A_LEADS, end: second(35) }, B_LEADS] };
+const B_WINS = leaderless(20, 25, { lost: STEPPED_DOWN, winner: "b" });
+
+function account(
+  rules: Rules,
+  observed: readonly Incident[],
+  more: Partial<AccountSources> = {},
+): Account {
+  const empty = {
+    absences: [],
+    problems: [],
+    staged: [],
+    snapshots: [],
+    explanations: [],
+    violations: [],
+  };
+  const leaderships = [A_LEADS, B_LEADS];
+  return accountOf({ ...empty, origin: undefined, from: 0, leaderships, observed, ...more }, rules);
+}
+
+/** a was lost in this way, at this time. */
+function lost(
+  how: LeaderLoss["how"],
+  at: number,
+  observed: readonly Incident[],
+  more?: Partial<AccountSources>,
+): Example {
+  return {
+    resultWith: (rules) =>
+      account(rules, observed, more).elections.map((each) => [
+        each.lost?.uuid,
+        each.lost?.how,
+        each.lost?.at,
+      ]),
+    expected: [["a", how, second(at)]],
+  };
+}
+
+/** The incidents form episodes that begin at these times. */
+function episodes(times: readonly number[], observed: readonly Incident[]): Example {
+  return {
+    resultWith: (rules) => account(rules, observed).episodes.map(({ begin }) => begin),
+    expected: times.map(second),
+  };
+}
+
+export const ACCOUNTS: Examples = {
+  wentDown: lost("went inactive", 20, [], {
+    leaderships: [{ ...A_LEADS, wentDown: true }, B_LEADS],
+  }),
+  cutOffFromMajority: lost("was cut off", 15, [split(15, 30), B_WINS]),
+  tooFewAnswers: lost(
+    "lost contact with the majority",
+    15,
+    [unanswered(15, 35), twoLeaders(25, 35)],
+    A_LEADS_ON,
+  ),
+  tooFewVoters: lost("lost contact with the majority", 15, [
+    missing(["c", "d", "e"], 15, 22),
+    B_WINS,
+  ]),
+  cutFoundLater: lost(
+    "was cut off",
+    20,
+    [
+      leaderless(20, 25, { lost: STEPPED_DOWN, winner: "b", votesAnswered: 1 }),
+      foundLate(split(28, 40)),
+    ],
+    { origin: { witnesses: { own: [], heard: [] } } },
+  ),
+
+  withoutFlicker: {
+    resultWith: (rules) =>
+      account(rules, [memberEvent("c", "removed", 5), memberEvent("c", "added", 5.1)]).incidents,
+    expected: [],
+  },
+  withWinner: {
+    resultWith: (rules) => account(rules, [leaderless(20, 25, { lost: STEPPED_DOWN })]).incidents,
+    expected: [B_WINS],
+  },
+  isReunion: {
+    resultWith: (rules) => {
+      const candidacies = [{ uuid: "c", at: second(24.8) }];
+      const moment = leaderless(24.5, 25, { winner: "b", wasOutOfSight: true, candidacies });
+      return account(rules, [moment], { leaderships: [A_LEADS, { ...B_LEADS, beganUnseen: true }] })
+        .elections;
+    },
+    expected: [],
+  },
+
+  comesAfter: episodes([20, 22], [B_WINS, away("a", "down", 22, 40)]),
+  fallsAfterRepair: episodes(
+    [20, 40],
+    [
+      away("a", "cut off", 20, 39),
+      B_WINS,
+      leaderless(40, 45, {
+        lost: { uuid: "b", how: "stepped down" },
+        candidacies: [{ uuid: "a", at: second(40) }],
+      }),
+    ],
+  ),
+};
