@@ -124,7 +124,6 @@ function createCause(
   first: TimedRecord,
   context: WordingContext,
 ): ReplayStep | undefined {
-  const { cluster } = context.state;
   const { lost, from } = context.span;
   const [phase] = findPhases(drafts.filter(({ kind }) => kind !== "silent"));
   const opening = phase?.kind === "cause" ? phase.drafts : [];
@@ -143,8 +142,16 @@ function createCause(
     at: cause.at < first.at ? cause.at : first.at,
     kind: "role",
     offset: 0,
-    cluster,
+    cluster: clusterAt(Math.min(cause.at, first.at), context.state),
   };
+}
+
+/** The records begin some seconds early, which may be in the middle of the previous election. */
+function clusterAt(instant: number, { cluster, records }: ElectionState): Cluster {
+  const nodes = new Map(cluster.nodes);
+  for (const { node, after, at } of records.changes)
+    if (after !== undefined && at < instant) nodes.set(node, after);
+  return { ...cluster, nodes, counts: countVoters(nodes.values()) };
 }
 
 function votersAtEnd({ nodes, changes }: ElectionRecords): number {
