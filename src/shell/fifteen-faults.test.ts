@@ -1,0 +1,24 @@
+/** A lecture on five real pfsd daemons, in which several faults came right after an election. */
+import { expect, test } from "vitest";
+import { watchRun } from "../../tests/support/app/exporter-runs.ts";
+import { replayOf, sessionElections } from "../app/slow-motion/index.ts";
+
+const RUN = "../lectures/pfsd-fifteen-faults";
+
+test("a call that a cut has held up makes no deposed leader win again", { tags: "long" }, () => {
+  const elections = sessionElections(watchRun(RUN).live);
+  const terms = new Set(elections.map(({ leadership }) => leadership?.term));
+  expect([elections.length, terms.size]).toEqual([13, 13]);
+});
+
+test("the step of a cut has no candidates of the election before", { tags: "long" }, () => {
+  const { live } = watchRun(RUN);
+  const cuts = sessionElections(live).filter(({ lost }) => lost?.how === "was cut off");
+  expect(cuts.length).toBeGreaterThan(1);
+  for (const election of cuts) {
+    const { nodes } = replayOf(live, election)!.folded[0]!.cluster;
+    const term = nodes.get(election.lost!.uuid)!.raft!.term!;
+    const candidates = [...nodes.values()].filter(({ role }) => role === "candidate");
+    expect(candidates.filter(({ raft }) => raft!.term! < term)).toEqual([]);
+  }
+});
