@@ -19,17 +19,38 @@ export class Snapshots extends Findings<never> implements Detector {
   /** It is the same list until something changes. */
   list: readonly SnapshotIncident[] = [];
   readonly #transfers = new Map<string, Transfer>();
+  /** By member, the last entry that it was sent, and whether it has accepted any entries since. */
+  readonly #offers = new Map<string, { readonly index: number; isAccepted: boolean }>();
   #nodes: KnownNodes["nodes"] | undefined;
 
-  onSent(
-    { source: leader, target: uuid, details, payload, ts, outcome = "delivered" }: EventMessage,
-    at: Instant,
-  ): void {
-    if (details !== "install-snapshot" || outcome !== "delivered") return;
+  onSent(message: EventMessage, at: Instant): void {
+    const { details, outcome = "delivered" } = message;
+    if (outcome !== "delivered") return;
+    if (details === "install-snapshot") this.#onSnapshot(message, at);
+    else if (details === "append-entries") this.#onEntries(message);
+    else if (details === "append-entries-reply") this.#onReply(message);
+  }
+
+  #onEntries({ target, payload }: EventMessage): void {
+    const previous = wholeNumber(payload?.["prevLogIndex"]);
+    const count = wholeNumber(payload?.["entryCount"]);
+    if (previous === undefined || !count || !this.#nodes?.has(target)) return;
+    this.#offers.set(target, { index: previous + count, isAccepted: false });
+  }
+
+  #onReply({ source, payload }: EventMessage): void {
+    const offer = this.#offers.get(source);
+    if (offer !== undefined) offer.isAccepted = payload?.["success"] === true;
+  }
+
+  #onSnapshot({ source: leader, target: uuid, payload, ts }: EventMessage, at: Instant): void {
     const index = wholeNumber(payload?.["lastIncludedIndex"]);
     const node = this.#nodes?.get(uuid);
     const lastIndex = node?.raft?.lastLogIndex ?? 0;
     if (!index || node === undefined || node.absence !== undefined || lastIndex >= index) return;
+    // A member that was frozen works off the entries that have queued up, and may need no snapshot.
+    const offer = this.#offers.get(uuid);
+    if (offer?.isAccepted && offer.index >= index) return;
     const { progress = new MemberSnapshots(), incident: old } = this.#transfers.get(uuid) ?? {};
     const stage = payload?.["done"] === false ? "part" : "whole";
     progress.onSent({ type: "snapshot", at, ts, leader, member: uuid, index, stage }, lastIndex);
@@ -46,7 +67,8 @@ export class Snapshots extends Findings<never> implements Detector {
     this.#replace(old, incident);
   }
 
-  onChange({ at, after }: ClusterChange): void {
+  onChange({ at, before, after }: ClusterChange): void {
+    if (before && (after === undefined || after.isInactive)) this.#offers.delete(before.uuid);
     const { lastLogIndex, snapshotIndex } = after?.raft ?? {};
     const transfer = after && this.#transfers.get(after.uuid);
     if (transfer === undefined) return;
