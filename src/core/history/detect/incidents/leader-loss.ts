@@ -1,8 +1,10 @@
 /** Finds out how a leader was lost, remembers that for the next incident, and describes it. */
 import { type Instant, since } from "../../../base/index.ts";
 import {
+  isCandidate,
   isDeposed,
   isIsolated,
+  isTakingPart,
   isUnreachable,
   seesOnlyMinority,
   isFrozen,
@@ -71,13 +73,18 @@ export class LastLoss {
   #firstAt: Instant | undefined;
   /** The latest period in which the leader could reach only a minority. */
   #minority: { readonly from: Instant; readonly until?: Instant } | undefined;
+  /** The member that still claims to lead, although another was seen to win after it. */
+  #overtaken: string | undefined;
 
   /** Notes whether and how `leader`, who led before this update, has been lost. */
   update(leader: string | undefined, update: ClusterUpdate): void {
     const { at, members } = update;
     if (members.counts.members > 0) this.#firstAt ??= at;
     if (leader === undefined) return;
-    const lost = members.leaders.has(leader) ? undefined : lossOf(leader, update, this.transfer);
+    const leads = members.leaders.has(leader);
+    const wasOvertaken = this.#overtaken === leader;
+    this.#overtaken = leads && (wasOvertaken || isOvertaken(leader, update)) ? leader : undefined;
+    const lost = leads ? undefined : lossOf(leader, update, this.transfer);
     const { from, until = at } = this.#minority ?? {};
     // A leader that steps down just after it reached only a minority was really lost when that
     // began. It learns only now that the others have replaced it. One that is deposed during an
@@ -93,6 +100,8 @@ export class LastLoss {
       lost: wasApart ? { uuid: leader, how: "lost contact with the majority", at: from } : lost,
       at,
     };
+    // It was no longer the leader, so its end explains nothing.
+    if (wasOvertaken) this.#last = undefined;
     if (lost !== undefined) this.#minority = undefined;
     else if (seesOnlyMinority(members.counts))
       this.#minority = { from: until === at ? (from ?? at) : at };
@@ -133,7 +142,19 @@ export class LastLoss {
     this.transfer = undefined;
     this.#last = undefined;
     this.#minority = undefined;
+    this.#overtaken = undefined;
   }
+}
+
+/** Whether another member wins in this update. Only without terms does that order tell who leads. */
+function isOvertaken(leader: string, { changes, members }: ClusterUpdate): boolean {
+  if (members.leaders.size < 2 || members.get(leader)?.raft?.term !== undefined) return false;
+  return changes.some(({ before, after }) => {
+    if (before === undefined || !members.leaders.has(before.uuid)) return false;
+    // A member that only comes into sight may be the older leader.
+    const wasInSight = isTakingPart(before) === "yes" && !before.hearsay && !after?.isFirstSight;
+    return wasInSight && (before.role === "follower" || isCandidate(before));
+  });
 }
 
 export function lossOf(
