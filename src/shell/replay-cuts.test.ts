@@ -1,6 +1,8 @@
 /** Slow motion draws the cut of its time, and no message across it. The recordings are of real pfsd. */
 import { expect, test } from "vitest";
-import { watchRun } from "../../tests/support/app/exporter-runs.ts";
+import { replaysIn, watchRun } from "../../tests/support/app/exporter-runs.ts";
+import { fakePage } from "../../tests/support/app/fake-session.ts";
+import { wireOf } from "../../tests/verification/laws/stream.ts";
 import { writeReplayOf } from "../app/slow-motion/writes.ts";
 import { cutsInSlowMotion } from "../app/store/replay-cuts.ts";
 import { requireValue } from "../core/base/index.ts";
@@ -46,4 +48,27 @@ test("calls from after the healing are not drawn in an earlier step", () => {
       "The write is lost: host-1’s entry 26 overwrites it. It was seen on two of five, and never committed. [] host-1>host-3",
     ]
   `);
+});
+
+test("a cut that lasts now is not drawn in an election from before it", () => {
+  const { live, advance } = fakePage();
+  const report = (at: number, roles: readonly string[], origin: object = {}): void => {
+    const nodes = roles.map((state, index) => ({ uuid: "abc".charAt(index), state }));
+    advance(
+      at,
+      wireOf({ at, messages: [{ type: "state", nodes, origin: { kind: "test", ...origin } }] }),
+    );
+  };
+  report(0, ["follower", "follower", "follower"]);
+  report(2_000, ["candidate", "follower", "follower"]);
+  report(2_100, ["leader", "follower", "follower"]);
+  const reach = [
+    { from: "a", hears: ["a", "b"], misses: ["c"] },
+    { from: "c", hears: ["c"], misses: ["a", "b"] },
+  ];
+  report(60_000, ["leader", "follower", "candidate"], { reach });
+  expect(live.journal.observer.cluster.origin?.reach).toEqual(reach);
+  const replay = requireValue(replaysIn(live)[0]?.replay, "a replay");
+  const splits = replay.steps.map((_, step) => cutsInSlowMotion({ replay, step }, live)?.split);
+  expect(new Set(splits)).toEqual(new Set([undefined]));
 });

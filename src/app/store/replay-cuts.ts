@@ -25,8 +25,15 @@ export function toldSplitAt(session: Session, cluster: Cluster, at: Instant): Sp
   return splitAmong([...list, ...staged].filter(lastsAt(at)), cluster);
 }
 
+/** A step has the source's present `origin`. Whom its exporters reach now says nothing of the past. */
+function withoutReach(cluster: Cluster): Cluster {
+  if (cluster.origin?.reach === undefined) return cluster;
+  const { reach: _, ...origin } = cluster.origin;
+  return { ...cluster, origin };
+}
+
 const splitInMessages = memoizeWeak(({ cluster, at }: ReplayStep, eventLog: EventLog) =>
-  splitDuring(eventLog, cluster, at),
+  splitDuring(eventLog, withoutReach(cluster), at),
 );
 
 /** A split may become evident only after it began, so this looks at later steps too. */
@@ -55,12 +62,22 @@ function isCrossed(groups: readonly (readonly string[])[], step: ReplayStep): bo
   });
 }
 
+/** Whether the cards put the silence between these sides down to single links. */
+function isToldAsLinks({ evidence, sides }: Split, session: Session, at: Instant): boolean {
+  if (evidence !== "no replies" && evidence !== "no messages") return false;
+  const sideOf = (uuid: string): number => sides.findIndex(({ members }) => members.includes(uuid));
+  return (sessionProblems(session)?.list ?? [])
+    .filter(lastsAt(at))
+    .some(({ links }) => links.some(({ from, to }) => sideOf(from) !== sideOf(to)));
+}
+
 const cutsOfStep = memoizeWeak(
   (step: ReplayStep, { replay, session }: { replay: Replay; session: Session }): StepCuts => {
     const { at } = step.parts?.at(-1) ?? step;
     const isReported = step.cluster.origin?.cuts !== undefined;
     const inferred = isReported ? undefined : inferredSplit(replay, step, at, session.fullEventLog);
-    const split = inferred ?? toldSplitAt(session, step.cluster, at);
+    const isBorneOut = inferred !== undefined && !isToldAsLinks(inferred, session, at);
+    const split = isBorneOut ? inferred : toldSplitAt(session, step.cluster, at);
     const sides = split?.sides.map(({ members }) => members) ?? [];
     const links = (session.findings?.detectors.reportedCuts.findings ?? [])
       .filter(lastsAt(at))
