@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { watchRun } from "../../tests/support/app/exporter-runs.ts";
 import { replayOf, sessionElections } from "../app/slow-motion/index.ts";
+import { cutsInSlowMotion } from "../app/store/replay-cuts.ts";
 
 const RUN = "../lectures/pfsd-fifteen-faults";
 
@@ -21,4 +22,15 @@ test("the step of a cut has no candidates of the election before", { tags: "long
     const candidates = [...nodes.values()].filter(({ role }) => role === "candidate");
     expect(candidates.filter(({ raft }) => raft!.term! < term)).toEqual([]);
   }
+});
+
+test("failed rounds that outlast a cut draw it, if they name it", { tags: "long" }, () => {
+  const { live } = watchRun(RUN);
+  const cuts = sessionElections(live).flatMap((election) => {
+    const replay = replayOf(live, election)!;
+    return replay.folded
+      .filter(({ explanation }) => explanation.includes("had split into"))
+      .map((step) => cutsInSlowMotion({ replay: { ...replay, steps: [step] }, step: 0 }, live));
+  });
+  expect(new Set(cuts.map((each) => each?.split?.sides.length))).toEqual(new Set([2]));
 });

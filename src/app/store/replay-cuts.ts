@@ -73,7 +73,7 @@ function isToldAsLinks({ evidence, sides }: Split, session: Session, at: Instant
 
 const cutsOfStep = memoizeWeak(
   (step: ReplayStep, { replay, session }: { replay: Replay; session: Session }): StepCuts => {
-    const { at } = step.parts?.at(-1) ?? step;
+    const at = step.picturedAt ?? step.at;
     const isReported = step.cluster.origin?.cuts !== undefined;
     const inferred = isReported ? undefined : inferredSplit(replay, step, at, session.fullEventLog);
     const isBorneOut = inferred !== undefined && !isToldAsLinks(inferred, session, at);

@@ -78,7 +78,7 @@ function describePhase(phase: Phase, context: WordingContext): Partial<ReplaySte
  */
 function join(steps: readonly [ReplayStep, ...ReplayStep[]]): ReplayStep {
   const { waited: _, ...first } = steps[0];
-  const { cluster, tallies } = steps.at(-1) ?? first;
+  const { cluster, tallies, at, picturedAt = at } = steps.at(-1) ?? first;
   const parts = steps.flatMap((step) => step.parts ?? step);
   const changes = parts.flatMap((part) => part.changes);
   // A candidate may stand a moment before its term deposes the leader.
@@ -87,6 +87,7 @@ function join(steps: readonly [ReplayStep, ...ReplayStep[]]): ReplayStep {
     offset: Math.max(0, first.offset),
     cluster,
     tallies,
+    picturedAt,
     changes,
     requests: [],
     parts,
@@ -214,7 +215,7 @@ export function joinFailures(phases: readonly FoldedPhase[]): readonly ReplaySte
     const explanation = isPlain ? reason : `Term ${term}${more}: ${reason}`;
     // The picture is that of the round which the sentence explains.
     const { step } = run.find(({ failure }) => failure === most[0]) ?? run[0];
-    const { kind, messages, cluster, tallies } = step;
+    const { kind, messages, cluster, tallies, picturedAt = step.at } = step;
     const joined = join([run[0].step, ...steps.slice(1)]);
     return {
       ...joined,
@@ -222,6 +223,7 @@ export function joinFailures(phases: readonly FoldedPhase[]): readonly ReplaySte
       messages,
       cluster,
       tallies,
+      picturedAt,
       ...describeFailures(failures),
       explanation,
     };

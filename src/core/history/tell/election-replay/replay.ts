@@ -97,6 +97,8 @@ export interface ReplayStep {
    * For a folded step, the single steps that it sums up. Empty for a cause that was only inferred.
    */
   readonly parts?: readonly ReplayStep[];
+  /** The instant that a folded step draws. Of several failed rounds, that may be an early one. */
+  readonly picturedAt?: Instant;
   /** Links by number skip this step, because the releases that made them did not have it. */
   readonly isUnnumbered?: boolean;
   readonly write?: WriteView;
