@@ -24,6 +24,11 @@ test("the step of a cut has no candidates of the election before", { tags: "long
   }
 });
 
+test("a card dates no candidate by an earlier one", { tags: "long" }, () => {
+  const steps = watchRun(RUN).cards.flatMap((card) => card.steps);
+  expect(steps).toContain("host-3 starts one, too, and later host-5 and host-2");
+});
+
 test("failed rounds that outlast a cut draw it, if they name it", { tags: "long" }, () => {
   const { live } = watchRun(RUN);
   const cuts = sessionElections(live).flatMap((election) => {

@@ -90,7 +90,7 @@ describe("the cards of known streams", () => {
     expect(cards[1]?.steps).toEqual([
       "0.0 inactive: node-1, the leader, goes down",
       "2.8 candidate: node-3 starts an election",
-      "3.5 candidate: node-4, node-5 and node-2 start elections, too",
+      "3.5 candidate: node-4 starts one, too, and later node-5 and node-2",
       "8.1 candidate: node-3 tries again",
       "8.2 leader: node-3 becomes leader",
     ]);

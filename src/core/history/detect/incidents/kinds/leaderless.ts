@@ -11,6 +11,7 @@ import {
   type SentenceContext,
   incidentDuration,
 } from "../incident.ts";
+import { LATE_ROLE_MS } from "../incident-detector.ts";
 import { lossSentence, lossSteps, lossSummary } from "../leader-loss.ts";
 import { boundOf, lengthText, roundsToZero, namesText, unseenEndStep } from "../phrases.ts";
 
@@ -165,9 +166,13 @@ export function candidacySteps(
   const others = candidacies.filter(({ uuid }) => uuid !== first.uuid);
   const [second] = others;
   if (second !== undefined) {
-    const names = [...new Set(others.map(({ uuid }) => uuid))].map(nameOf);
+    // The step has one time, so it sets apart those who stood later.
+    const together = others.filter(({ at }) => at - second.at <= LATE_ROLE_MS);
+    const names = [...new Set(together.map(({ uuid }) => uuid))].map(nameOf);
     const start = plural(names.length, "starts one", "start elections");
-    const text = `${namesText(names)} ${start}, too`;
+    const later = [...new Set(others.map(({ uuid }) => nameOf(uuid)))].slice(names.length);
+    const rest = later.length === 0 ? "" : `, and later ${namesText(later)}`;
+    const text = `${namesText(names)} ${start}, too${rest}`;
     all.push({ at: second.at, status: "candidate", text, rank: 1, node: second.uuid });
   }
   const again = candidacies.findLast(({ uuid }) => uuid === (winner ?? first.uuid));
