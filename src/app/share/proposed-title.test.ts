@@ -16,7 +16,7 @@ const outage: LeaderlessIncident = {
   votesAnswered: 0,
 };
 const card = {
-  key: "",
+  id: "",
   cause: outage,
   elections: [],
   since: undefined,

@@ -15,7 +15,7 @@ import {
   timeRangesOf,
 } from "./time-range.ts";
 import type { Session, AppState } from "../store/index.ts";
-import { type IncidentCard, cardAt, incidentCards } from "../incidents/cards/incident-cards.ts";
+import { type IncidentCard, chosenCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
 
@@ -38,9 +38,10 @@ export function useTimeRange(session: Session): SharedTimeRange {
   const [before] = useState(() => store.getState().timeRange);
   const [choice, setChoice] = useState(() => firstChoice(store.getState(), session));
   const incidentAt = useAppStore((state) => state.incidentAt);
+  const cardId = useAppStore((state) => state.cardId);
   const read = useCallback(
-    (state: AppState) => chosenTimeRange({ ...state, incidentAt }, session, choice),
-    [session, choice, incidentAt],
+    (state: AppState) => chosenTimeRange({ ...state, incidentAt, cardId }, session, choice),
+    [session, choice, incidentAt, cardId],
   );
   // Sample once a second, because the last 10 s move on even while no message arrives.
   const chosen = useSampled(read, isSameChoice, undefined, nothing);
@@ -94,13 +95,13 @@ function chosenTimeRange(state: AppState, session: Session, choice: Choice): Cho
 
 /** The card of the incident that is open, if any. */
 export function openedCard(
-  { incidentAt, tableCluster }: AppState,
+  { incidentAt, cardId, tableCluster }: AppState,
   session: Session,
 ): IncidentCard | undefined {
   if (incidentAt === undefined) return undefined;
-  return cardAt(
+  return chosenCard(
     incidentCards(session, (uuid) => nodeLabel(tableCluster, uuid)),
-    incidentAt,
+    { incidentAt, cardId },
   );
 }
 

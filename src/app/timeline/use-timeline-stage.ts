@@ -84,11 +84,15 @@ function useTimelineProps(session: Session, source: TimelineSource) {
   const theme = useAppStore((state) => state.theme);
   const loop = useAppStore((state) => state.time?.loop);
   const incidentAt = useAppStore((state) => state.incidentAt);
+  const cardId = useAppStore((state) => state.cardId);
   const markers = useAppStore((state) => state.markers);
   const timeRange = useAppStore((state) => state.timeRange);
   const { logs } = session;
   const gaps = logs?.gaps;
-  const incident = useMemo(() => incidentRange(session, incidentAt), [session, incidentAt]);
+  const incident = useMemo(
+    () => incidentRange(session, { incidentAt, cardId }),
+    [session, incidentAt, cardId],
+  );
   return useMemo(
     () => ({
       source,

@@ -28,7 +28,8 @@ export function PanelCover(props: {
       const wantsPanel =
         now.isSharing !== before.isSharing ||
         now.tab !== before.tab ||
-        now.incidentAt !== before.incidentAt;
+        now.incidentAt !== before.incidentAt ||
+        now.cardId !== before.cardId;
       if (wantsPanel || now.slowMotion?.replay !== before.slowMotion?.replay) close();
     });
     return () => {

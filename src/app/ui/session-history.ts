@@ -107,9 +107,9 @@ export function timeRangeAround(
 }
 
 /** Opens an incident's card, and pauses the playhead a little before the incident began. */
-export function jumpToStart(actions: Actions, begin: Instant, session?: Session): void {
-  actions.openIncident(begin);
-  const from = session === undefined ? begin - AROUND_MS : timeRangeAround(session, { begin }).from;
+export function jumpToStart(actions: Actions, { id, begin }: Episode, session: Session): void {
+  actions.openIncident(begin, id);
+  const { from } = timeRangeAround(session, { begin });
   actions.seek(instant(Math.max(START, from)));
 }
 

@@ -13,7 +13,7 @@ import { Icon } from "../../ui/controls/index.ts";
 import { useStatusLine } from "../../ui/use-status-line.ts";
 import { CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
-import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
+import { cardSentence, chosenCard, incidentCards, isFirstCard } from "./incident-cards.ts";
 import { FirstCard } from "./FirstCard.tsx";
 import { type KeyboardEvent, useState } from "react";
 
@@ -46,7 +46,7 @@ export function CardList({ session }: { session: Session }) {
   const hasFirst = hasProblem || needsAnswer(session.logs);
   const newest = cards.filter((group) => !isFirstCard(group)).slice(-most);
   const listed = incidentCards(session, nameOf, newest).toReversed();
-  const buttonOf = useRovingTabIndex(listed.map(({ key }) => key));
+  const buttonOf = useRovingTabIndex(listed.map(({ id }) => id));
   const isByTest = Boolean(session.testFaults?.at(-1)?.cause);
   const calm = isLive && isConfirmed && !hasFirst ? calmSince(session) : undefined;
   return (
@@ -63,7 +63,7 @@ export function CardList({ session }: { session: Session }) {
         <ol className="card-list" aria-label={incidentsText.list}>
           {listed.map((card) => (
             <CardView
-              key={card.key}
+              key={card.id}
               card={card}
               session={session}
               sentence={cardSentence(session, card, nameOf)}
@@ -73,7 +73,7 @@ export function CardList({ session }: { session: Session }) {
               isLater={card.begin > playheadTime}
               isNow={card.end === undefined && isOutage(card) && isLive && !isByTest}
               onToggle={() => toggle(card)}
-              button={buttonOf(card.key)}
+              button={buttonOf(card.id)}
             />
           ))}
         </ol>
@@ -98,13 +98,14 @@ const viewedSession = ({ session, time }: AppState): unknown => time ?? session;
 function useOpenCard(session: Session, cards: readonly Episode[]) {
   const actions = useActions();
   const incidentAt = useAppStore((state) => state.incidentAt);
-  const chosen = incidentAt === undefined ? undefined : cardAt(cards, incidentAt);
-  const isOpen = ({ begin }: Episode): boolean => begin === chosen?.begin;
+  const cardId = useAppStore((state) => state.cardId);
+  const chosen = chosenCard(cards, { incidentAt, cardId });
+  const isOpen = ({ id }: Episode): boolean => id === chosen?.id;
   const toggle = (card: Episode): void => {
     if (isOpen(card)) actions.openIncident(undefined);
     else if (card.end === undefined && session.name.type !== "recording") {
-      actions.openIncident(card.begin);
-    } else jumpToStart(actions, card.begin, session);
+      actions.openIncident(card.begin, card.id);
+    } else jumpToStart(actions, card, session);
   };
   return { isOpen, toggle };
 }

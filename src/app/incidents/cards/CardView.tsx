@@ -121,7 +121,7 @@ function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof
       <Elections session={session} elections={elections} />
       <div ref={buttons} className="buttons">
         {end === undefined && session.name.type !== "recording" ? (
-          <Button onClick={() => jumpToStart(actions, begin, session)}>{incidentsText.jump}</Button>
+          <Button onClick={() => jumpToStart(actions, card, session)}>{incidentsText.jump}</Button>
         ) : (
           <Button onClick={() => replay(session, actions, card)}>{incidentsText.replay}</Button>
         )}
@@ -130,7 +130,7 @@ function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof
         </Button>
         <Button
           onClick={() => {
-            actions.openIncident(begin);
+            actions.openIncident(begin, card.id);
             actions.setSharing(true);
           }}
         >
@@ -205,7 +205,7 @@ function Step(props: { step: IncidentStep; begin: IncidentCard["begin"]; isDated
 /** Plays a card's incident in a loop. */
 function replay(session: Session, actions: Actions, card: IncidentCard) {
   const loop = timeRangeAround(session, card);
-  actions.openIncident(card.begin);
+  actions.openIncident(card.begin, card.id);
   const playhead = actions.openPlayhead();
   if (playhead === undefined || loop.from >= loop.to) return;
   playhead.seek(loop.from);

@@ -29,7 +29,7 @@ import { CardEvidence } from "./CardEvidence.tsx";
 import { CardText } from "../CardText.tsx";
 import { dayOf, useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button, shortLabel } from "../../ui/controls/index.ts";
-import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
+import { cardSentence, chosenCard, incidentCards, isFirstCard } from "./incident-cards.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { jumpToStart, sessionHistory } from "../../ui/session-history.ts";
 import { LogAnswer, AnswerSentence, Warnings } from "../problems/LogAnswer.tsx";
@@ -65,13 +65,15 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   useAppStore((appState) => appState.tableCluster);
   const format = useAppStore(instantFormat);
   const incidentAt = useAppStore((appState) => appState.incidentAt);
+  const cardId = useAppStore((appState) => appState.cardId);
   const id = useId();
   const element = useRef<HTMLElement>(null);
   const { cluster, state, causes } = newestSituation(session);
   const nameOf = (uuid: string): string => shortLabel(cluster, uuid);
   const { cards } = sessionHistory(session);
   const [card] = incidentCards(session, nameOf, cards.filter(isFirstCard));
-  const isChosen = incidentAt !== undefined && cardAt(cards, incidentAt)?.begin === card?.begin;
+  const isChosen =
+    incidentAt !== undefined && chosenCard(cards, { incidentAt, cardId })?.id === card?.id;
   useEffect(() => {
     if (isChosen) element.current?.scrollIntoView({ block: "nearest" });
   }, [isChosen]);
@@ -138,9 +140,7 @@ function JumpButton({ session, card }: { session: Session; card: Episode }) {
   const actions = useActions();
   return (
     <div className="buttons">
-      <Button onClick={() => jumpToStart(actions, card.begin, session)}>
-        {incidentsText.jump}
-      </Button>
+      <Button onClick={() => jumpToStart(actions, card, session)}>{incidentsText.jump}</Button>
     </div>
   );
 }

@@ -7,7 +7,7 @@ import { AlarmTracker, alarmText, isUrgent } from "../../../core/history/tell/al
 import { incidentRow } from "../../../core/history/tell/cards/index.ts";
 import { sessionHistory } from "../../ui/session-history.ts";
 import { calmSince } from "./calm-since.ts";
-import { cardAt, cardSentence, incidentCards, isFirstCard } from "./incident-cards.ts";
+import { cardAt, cardSentence, chosenCard, incidentCards, isFirstCard } from "./incident-cards.ts";
 
 const UP = "leader follower follower";
 
@@ -20,6 +20,18 @@ function page() {
   say(0, UP);
   return { live, advance, inbox, say, cards, titles };
 }
+
+it("cards that begin together keep their time, and are told apart by ids that last", () => {
+  const { say, cards } = page();
+  say(2_000, UP, problem("slow-disk", "b", 1_000, 2_000), problem("slow-disk", "c", 1_000, 2_000));
+  const before = cards();
+  expect(before.map(({ begin }) => begin)).toEqual([1_000, 1_000]);
+  say(60_000, UP, problem("slow-disk", "a", 1_000, 60_000));
+  for (const { id, begin, title } of before)
+    expect(chosenCard(cards(), { incidentAt: begin, cardId: id })?.title).toBe(title);
+  expect(new Set(cards().map(({ id }) => id)).size).toBe(3);
+  expect(chosenCard(before, { incidentAt: instant(1_000), cardId: "gone" })).toBe(before[0]);
+});
 
 it("one card tells an outage and its causes, and each is an ordinary card afterwards", () => {
   const { say, titles, cards, live } = page();

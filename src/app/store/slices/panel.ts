@@ -13,6 +13,8 @@ export interface PanelState {
   readonly panelOpen: boolean;
   /** An instant within the incident whose card is open. */
   readonly incidentAt: Instant | undefined;
+  /** The id of the open card, unless it was chosen only by its time. */
+  readonly cardId: string | undefined;
   /** The log line that the Logs tab shows in its context. */
   readonly logLine: LogLinePlace | undefined;
   /** Whether the share panel has taken the side panel's place. */
@@ -34,13 +36,13 @@ export interface PanelActions {
   holdPanelBack: (isHeld: boolean) => void;
   /** Unfolds the panel for files and folds it otherwise, unless the viewer chose differently. */
   fitPanelTo: (source: SourceName) => void;
-  /** Opens the card of the incident at that instant; `undefined` closes it. */
-  openIncident: (at: Instant | undefined) => void;
+  /** Opens the card with that id, or else the one at that instant; `undefined` closes it. */
+  openIncident: (at: Instant | undefined, cardId?: string) => void;
   showLogLine: (line: LogLinePlace | undefined) => void;
   setSharing: (isSharing: boolean) => void;
 }
 
-export const PANEL_RESET = { incidentAt: undefined, isSharing: false };
+export const PANEL_RESET = { incidentAt: undefined, cardId: undefined, isSharing: false };
 
 type Used = Pick<ScreenState, "exercise">;
 
@@ -100,9 +102,9 @@ export function createPanelSlice(
       isUnasked = !isRequested && chosen[kind] === undefined;
       set({ panelOpen: isRequested || (chosen[kind] ?? kind === "files") });
     },
-    openIncident(incidentAt) {
-      if (incidentAt === undefined) set({ incidentAt });
-      else set({ incidentAt, tab: "incidents", panelOpen: true, isSharing: false });
+    openIncident(incidentAt, cardId) {
+      if (incidentAt === undefined) set({ incidentAt, cardId });
+      else set({ incidentAt, cardId, tab: "incidents", panelOpen: true, isSharing: false });
     },
     showLogLine: (logLine) => set({ logLine }),
     setSharing: (isSharing) => set({ isSharing }),

@@ -1,7 +1,7 @@
 /** Chooses the cards: one for all problems that last, and one for each episode that it leaves untold. */
 import { type Incident, isProblem, worstProblem } from "../detect/incidents/index.ts";
 import type { Account } from "./account.ts";
-import { type Episode, episodeOf, withDistinctBeginnings } from "./episode.ts";
+import { type Episode, episodeOf, oldestFirst } from "./episode.ts";
 import { isOutageIncident, meet } from "./subjects.ts";
 
 export function cardsOf({ incidents, episodes }: Account): readonly Episode[] {
@@ -26,7 +26,13 @@ export function cardsOf({ incidents, episodes }: Account): readonly Episode[] {
     .flatMap((each) => each.incidents)
     .filter((each) => !isProblem(each) && each.type !== "absence");
   const all = [...lasting, ...effects].toSorted((a, b) => a.begin - b.begin);
-  const first: Episode = { ...episodeOf(worst, all, []), end: undefined, isFirstCard: true };
+  const summary = episodeOf(worst, all, []);
+  const first: Episode = {
+    ...summary,
+    id: `first ${summary.id}`,
+    end: undefined,
+    isFirstCard: true,
+  };
   const hidden = new Set(told);
-  return withDistinctBeginnings([first, ...episodes.filter((each) => !hidden.has(each))]);
+  return oldestFirst([first, ...episodes.filter((each) => !hidden.has(each))]);
 }

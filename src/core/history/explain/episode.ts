@@ -1,14 +1,16 @@
 /** An episode is one thing that happened to the cluster, with all that followed from it. */
-import { type Instant, groupBy, instant } from "../../base/index.ts";
+import { groupBy, instant } from "../../base/index.ts";
 import { stopsWrites } from "../../stream/analysis/index.ts";
 import { type Incident, type IncidentGroup, isProblem } from "../detect/incidents/index.ts";
 import { explainingIncident } from "./causes.ts";
 import type { Election } from "./elections.ts";
 import { FAULT_EXPLAINS_MS, placeOf } from "./placement.ts";
 import { RULES, type Rules } from "./rules/table.ts";
-import { MISSED_MS, isFault, isOutageIncident } from "./subjects.ts";
+import { MISSED_MS, isFault, isOutageIncident, subjectsOf } from "./subjects.ts";
 
 export interface Episode extends IncidentGroup {
+  /** Unique in an account. It is made from the cause, so it stays while the episode grows. */
+  readonly id: string;
   /** The incident that explains all others. If it is an outage, what led to that is in its words. */
   readonly cause: Incident;
   readonly elections: readonly Election[];
@@ -52,7 +54,7 @@ export function episodesOf(
   const episodes = [...groupBy(inOrder, (each) => roots.get(each) ?? each)]
     .filter(([, own]) => !own.every(isTrifle))
     .map(([cause, own]) => episodeOf(cause, own, electionsByRoot.get(cause) ?? []));
-  return withDistinctBeginnings(episodes);
+  return oldestFirst(withDistinctIds(episodes));
 }
 
 /** Whether an incident can still explain `next`, or any that is placed after it. */
@@ -96,6 +98,7 @@ export function episodeOf(
     outages[0]?.begin ?? Infinity,
   );
   return {
+    id: idOf(cause),
     cause,
     incidents,
     elections,
@@ -104,14 +107,23 @@ export function episodeOf(
   };
 }
 
-/** Sorts the episodes, and moves those apart that begin together: that instant identifies a card. */
-export function withDistinctBeginnings(episodes: readonly Episode[]): readonly Episode[] {
-  let last = -Infinity;
+function idOf(cause: Incident): string {
+  const subject = isProblem(cause) ? cause.problem.id : subjectsOf(cause).join();
+  return `${cause.type} ${subject} ${cause.begin}`;
+}
+
+/** Numbers the episodes whose causes look alike, as when a coarse clock gives them one time. */
+function withDistinctIds(episodes: readonly Episode[]): readonly Episode[] {
+  const counts = new Map<string, number>();
+  return episodes.map((episode) => {
+    const count = (counts.get(episode.id) ?? 0) + 1;
+    counts.set(episode.id, count);
+    return count === 1 ? episode : { ...episode, id: `${episode.id} #${count}` };
+  });
+}
+
+/** Of the episodes that begin together, those with an outage come last. */
+export function oldestFirst(episodes: readonly Episode[]): readonly Episode[] {
   const weightOf = ({ incidents }: Episode): number => Number(incidents.some(isOutageIncident));
-  return episodes
-    .toSorted((a, b) => a.begin - b.begin || weightOf(a) - weightOf(b))
-    .map((episode) => {
-      last = Math.max(episode.begin, last + 0.001);
-      return last === episode.begin ? episode : { ...episode, begin: last as Instant };
-    });
+  return episodes.toSorted((a, b) => a.begin - b.begin || weightOf(a) - weightOf(b));
 }
