@@ -1,4 +1,4 @@
-/** What `history` answers: the state first, then why, and the history in episodes. */
+/** What `history` answers: the state first, then why, and the history in paragraphs. */
 import { readFile } from "node:fs/promises";
 import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
@@ -95,7 +95,7 @@ it.each([
   expect(unwrapped(await printed(outage(name)))).toMatch(words);
 });
 
-it("churn is one episode, and --json keeps its elections", async () => {
+it("churn is one paragraph, and --json keeps its elections", async () => {
   const winners = [A, B, A, B, A];
   const log = winners.flatMap((winner, index) => [
     etcdLine(20 * index, `${winner} became candidate at term ${index + 2}`),

@@ -275,7 +275,7 @@ function earlierText(ended: readonly Problem[]): string {
  * why the last errors about one of them are no problem.
  */
 function removalText({ history, members }: Answer): string {
-  const last = history.episodes.at(-1);
+  const last = history.paragraphs.at(-1);
   if (last?.removed === undefined) return "";
   // The history omits additions that may be replays of old ones, so the member may be back.
   const isBack = members.some(({ name }) => name === last.removed);

@@ -45,7 +45,7 @@ function fold(wires: readonly string[]): Cluster {
   return closeDraft(draft);
 }
 
-/** What a `state` can say: the described nodes in order, without what only an eyewitness knows. */
+/** What a `state` can say: the described nodes in order, without what only a live viewer saw. */
 function described(cluster: Cluster): unknown[] {
   return [...cluster.nodes.values()]
     .filter((node) => node.isDescribed)

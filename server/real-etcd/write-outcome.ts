@@ -42,15 +42,15 @@ export class WriteOutcome {
   /** Looks for the write's receipt, if a member's store has changed since the last search. */
   async search(): Promise<void> {
     if (this.#final !== undefined || this.#isSearching) return;
-    const witness = this.#cluster.members.find(
+    const upToDate = this.#cluster.members.find(
       ({ condition, isServing, stored }) =>
         condition === "up" && isServing && (stored.last?.revision ?? 0) > this.#searchedRevision,
     );
-    if (witness?.client === undefined) return;
+    if (upToDate?.client === undefined) return;
     this.#isSearching = true;
-    const range = await witness.client.peek({ key: receiptsPrefix(this.attempt), isPrefix: true });
+    const range = await upToDate.client.peek({ key: receiptsPrefix(this.attempt), isPrefix: true });
     this.#isSearching = false;
-    this.#searchedRevision = range?.revision ?? witness.stored.last?.revision ?? 0;
+    this.#searchedRevision = range?.revision ?? upToDate.stored.last?.revision ?? 0;
     this.onReceipts(range?.pairs ?? []);
   }
 

@@ -11,7 +11,7 @@ function told(name: string, folder = "../lectures/") {
     cards: cards.map(({ text }) => text),
     replays: replaysIn(live).map(({ replay }) => replay!),
     problems: answer.problems.map(({ sentence }) => sentence),
-    history: answer.history.episodes.flatMap(({ sentences }) => sentences),
+    history: answer.history.paragraphs.flatMap(({ sentences }) => sentences),
     report,
   };
 }

@@ -40,7 +40,7 @@ test("seconds since the boot are no time beside the program's own dates", () => 
     "[  102.000000] s1 consul[7]: ==> Consul agent running!",
   );
   expect(ending).toContain("09:00:00 UTC on 2026-03-10");
-  expect(history.episodes.map(({ at }) => new Date(at).getUTCFullYear())).toEqual([2026]);
+  expect(history.paragraphs.map(({ at }) => new Date(at).getUTCFullYear())).toEqual([2026]);
 });
 
 test.each([

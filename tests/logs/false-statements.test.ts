@@ -118,7 +118,7 @@ test.each([
 
 test("a term that is cut off is no election", () => {
   const { history } = answerTo(...paste("term-cut-off-no-election"));
-  expect(history.episodes[0]?.sentences.join()).toContain("2 times, in terms 216 to 217");
+  expect(history.paragraphs[0]?.sentences.join()).toContain("2 times, in terms 216 to 217");
 });
 
 test("a client of OVN's databases is no member", () => {

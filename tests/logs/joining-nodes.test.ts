@@ -44,7 +44,7 @@ test.each([
   expect(status.leaders).toEqual(["rabbit@seed"]);
   expect(problems).toEqual([]);
   expect(unexplained?.sentence).toBeUndefined();
-  const told = history.episodes.flatMap(({ sentences }) => sentences).join(" ");
+  const told = history.paragraphs.flatMap(({ sentences }) => sentences).join(" ");
   expect(told).toContain("its own one-member cluster before it joined");
   expect(told).not.toMatch(/stopped|recognise the cause/);
 });

@@ -18,7 +18,7 @@ function answerTo(logs: Readonly<Record<string, readonly string[]>>): Answer {
 }
 
 const told = ({ history }: Answer): readonly string[] =>
-  history.episodes.map(({ sentences }) => sentences.join(" "));
+  history.paragraphs.map(({ sentences }) => sentences.join(" "));
 const time = (second: number): string =>
   new Date(Date.UTC(2026, 2, 10, 9) + second * 1_000).toISOString();
 
@@ -269,7 +269,7 @@ test("a leader that one follower has lost is not lost by the others", () => {
 describe("a member that stands long after another began to is told at its own time", () => {
   const TIMES = [60, 66, 72, 78, 84];
   const triesIn = ({ history }: Answer) =>
-    history.episodes.flatMap(({ at, sentences }) => {
+    history.paragraphs.flatMap(({ at, sentences }) => {
       const [tried] = /^.* tried to get elected [^.]*/.exec(sentences.at(-1) ?? "") ?? [];
       return tried === undefined ? [] : `${new Date(at).toISOString().slice(11, 19)} ${tried}`;
     });

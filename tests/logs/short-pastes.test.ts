@@ -153,7 +153,7 @@ test("terms that are left out between two candidacies may have had a leader", ()
 
 test("a winner that is only heard of may have won the term that another member lost", () => {
   const { history } = answerTo(...paste("winner-only-heard-may-won"));
-  const told = history.episodes.flatMap(({ sentences }) => sentences).join(" ");
+  const told = history.paragraphs.flatMap(({ sentences }) => sentences).join(" ");
   expect(told).toMatch(/No winner was logged in term 49\. Candidates: a:8201\. b:8201 won\.$/);
 });
 
@@ -180,7 +180,7 @@ test("the next line's year is no part of a term", () => {
 
 test("rqlite's own lines, in local time beside Raft's, make no restart", () => {
   const { history } = answerTo(...paste("rqlites-own-lines-local-time"));
-  expect(history.episodes.map(({ restarted }) => restarted)).toEqual([undefined]);
+  expect(history.paragraphs.map(({ restarted }) => restarted)).toEqual([undefined]);
 });
 
 test("a member of PD is looked for by PD's name", () => {

@@ -194,7 +194,9 @@ test("a name that a pager has cut off is nobody's", () => {
 
 test("a banner in merged output has the time of its own member's next line", () => {
   const { history } = answerTo(...paste("banner-merged-output-time-own"));
-  expect(history.episodes).toMatchObject([{ at: Date.UTC(2026, 2, 10, 9, 0, 50), restarted: "a" }]);
+  expect(history.paragraphs).toMatchObject([
+    { at: Date.UTC(2026, 2, 10, 9, 0, 50), restarted: "a" },
+  ]);
 });
 
 test("a win that is logged again as its writer dies is one win", () => {

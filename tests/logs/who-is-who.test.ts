@@ -87,7 +87,7 @@ describe("a leader that only the gossip announces", () => {
     const { status, history } = answerTo(enters(0, "candidate"), enters(1, "follower"), news);
     expect(status).toMatchObject({ state: "unknown", leaders: [] });
     expect(status.sentence).toContain(told);
-    expect(history.episodes[0]?.sentences.join()).toContain(told);
+    expect(history.paragraphs[0]?.sentences.join()).toContain(told);
   });
 
   test.each(["candidate", "follower"])("is old news once the writer becomes a %s", (role) => {

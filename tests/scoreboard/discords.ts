@@ -73,7 +73,7 @@ function* ofElections({ history, leaders }: Answer): Generator<string> {
   const lines = [...leaders].filter((line) => !line.startsWith("nobody: "));
   const [count] = numbersIn(history.summary, /([\d,]+) leaders?/g);
   if (count !== lines.length) yield `"${history.summary}" has ${lines.length} lines`;
-  for (const sentence of history.episodes.flatMap(({ sentences }) => sentences)) {
+  for (const sentence of history.paragraphs.flatMap(({ sentences }) => sentences)) {
     const [, winner, term] = /^(.+) won in term (\d+)/.exec(sentence) ?? [];
     const isListed = (line: string): boolean =>
       line.startsWith(`${winner}, term ${term}`) || line.startsWith(`${winner}: `);

@@ -78,13 +78,13 @@ function isReplacedLeader(
   if (status?.role !== "leader") return false;
   const newest = leadershipOf(reports);
   if (newest === undefined || newest.id === status.id || newest.term <= status.term) return false;
-  return askedAt < (newest.witness.leaderSince ?? -Infinity);
+  return askedAt < (newest.informant.leaderSince ?? -Infinity);
 }
 
 /** Whether the leader hears from a majority, but not from this member. */
 function isUnheard(report: MemberReport, reports: readonly MemberReport[]): boolean {
   if (report.status?.role === undefined || report.status.role === "leader") return false;
-  const { id, witness: leader } = leadershipOf(reports) ?? {};
+  const { id, informant: leader } = leadershipOf(reports) ?? {};
   const metrics = leader?.metrics;
   if (metrics?.status.role !== "leader" || metrics.isOutdated === true) return false;
   if (metrics.status.term !== leader?.status?.term) return false;
@@ -112,7 +112,7 @@ function trafficOf({ status, metrics }: MemberReport): TrafficCounters | undefin
 }
 
 function matchIndexOf(id: string, reports: readonly MemberReport[]): number | undefined {
-  const leader = leadershipOf(reports)?.witness.status;
+  const leader = leadershipOf(reports)?.informant.status;
   return leader?.role === "leader" ? leader.progress?.get(id)?.match : undefined;
 }
 
@@ -120,7 +120,7 @@ interface ReportedLeader {
   readonly id: string;
   readonly term: number;
   /** The leader itself if it answers, or the first member that follows it. */
-  readonly witness: MemberReport;
+  readonly informant: MemberReport;
   /** The names of the members that report a leader in this term. */
   readonly names: readonly string[];
 }
@@ -136,9 +136,9 @@ function leadershipOf(reports: readonly MemberReport[]): ReportedLeader | undefi
   );
   const term = Math.max(...informed.map(({ status }) => status?.term ?? 0));
   const newest = informed.filter(({ status }) => status?.term === term);
-  const witness = newest.find(({ status }) => status?.role === "leader") ?? newest[0];
-  if (witness?.status === undefined) return undefined;
-  return { id: witness.status.leader, term, witness, names: newest.map(memberName) };
+  const informant = newest.find(({ status }) => status?.role === "leader") ?? newest[0];
+  if (informant?.status === undefined) return undefined;
+  return { id: informant.status.leader, term, informant, names: newest.map(memberName) };
 }
 
 /** What answering members report about a silent one. */
@@ -163,13 +163,13 @@ function factsFromOthers(
     return { isNamedLeader: true, term, votedFor: id, silent: words };
   }
   // Ignore leaderless members, which may be cut off along with the silent one. Prefer the leader.
-  const led = witnessesOf(report, reports).filter(({ status }) => status?.leader !== "");
+  const led = informantsOf(report, reports).filter(({ status }) => status?.leader !== "");
   const leader = led.find(({ status }) => status?.role === "leader");
   // From 3.5 on, followers keep their connections to a frozen process, so only the leader can tell.
   if (leader && hasContact(leader, report) === "no")
     return isMajority(reachedBy(leader, reports), reports) ? { isLostToLeader: true } : {};
   const inContact = (leader === undefined ? led : [leader]).filter(
-    (witness) => hasContact(witness, report) === "yes",
+    (informant) => hasContact(informant, report) === "yes",
   );
   if (inContact.length === 0) return {};
   const verb = inContact.length === 1 ? "is" : "are";
@@ -181,7 +181,7 @@ function factsFromOthers(
  * The voters whose contacts were read after this member's trouble began. Learners don't count: they
  * can't list the members, so a removed member would seem to be down.
  */
-function witnessesOf(
+function informantsOf(
   { troubledSince = Infinity }: MemberReport,
   reports: readonly MemberReport[],
 ): readonly MemberReport[] {
@@ -203,25 +203,25 @@ function wasAway({ backAt = -Infinity }: MemberReport, at: number): boolean {
 }
 
 /**
- * Whether a silent member is down. All witnesses must have lost contact with it. They could be cut
+ * Whether a silent member is down. All informants must have lost contact with it. They could be cut
  * off themselves, so one of these must hold too: a leader is known and the member refuses
- * connections, a witness leads a majority, or the other members are too few for a majority.
+ * connections, an informant leads a majority, or the other members are too few for a majority.
  */
 function isDown(report: MemberReport, reports: readonly MemberReport[]): boolean {
   if (!isMissed(report, reports)) return false;
-  const witnesses = witnessesOf(report, reports);
-  const isLed = witnesses.some(({ status }) => status?.leader !== "");
+  const informants = informantsOf(report, reports);
+  const isLed = informants.some(({ status }) => status?.leader !== "");
   if (isLed && report.silent?.kind === "refused") return true;
-  const leader = witnesses.find(({ status }) => status?.role === "leader");
+  const leader = informants.find(({ status }) => status?.role === "leader");
   if (leader !== undefined && isMajority(reachedBy(leader, reports), reports)) return true;
   // If it was the leader, wait until its followers' contacts have been read, since they know best.
   const followers = reports.filter(({ status }) => status?.leader === report.listed.id);
-  if (followers.some((each) => isAnswering(each) && !witnesses.includes(each))) return false;
+  if (followers.some((each) => isAnswering(each) && !informants.includes(each))) return false;
   // The others may have removed the stopped members, which makes a majority smaller.
   const left = reports.filter(
     (other) => other.silent?.kind !== "refused" || !isMissed(other, reports),
   );
-  const rest = left.filter((other) => !witnesses.includes(other));
+  const rest = left.filter((other) => !informants.includes(other));
   return !isMajority(rest, left);
 }
 
@@ -232,14 +232,18 @@ function isDown(report: MemberReport, reports: readonly MemberReport[]): boolean
 function isShutOut(report: MemberReport, reports: readonly MemberReport[]): boolean {
   const { runsSince } = report;
   if (runsSince === undefined || !isMissed(report, reports)) return false;
-  return witnessesOf(report, reports).some((each) => hasContactsSince(each, runsSince + SETTLE_MS));
+  return informantsOf(report, reports).some((each) =>
+    hasContactsSince(each, runsSince + SETTLE_MS),
+  );
 }
 
-/** Whether the member is silent, and all witnesses have lost contact with it. */
+/** Whether the member is silent, and all informants have lost contact with it. */
 export function isMissed(report: MemberReport, reports: readonly MemberReport[]): boolean {
   if (report.silent === undefined) return false;
-  const witnesses = witnessesOf(report, reports);
-  return witnesses.length > 0 && witnesses.every((witness) => hasContact(witness, report) === "no");
+  const informants = informantsOf(report, reports);
+  return (
+    informants.length > 0 && informants.every((informant) => hasContact(informant, report) === "no")
+  );
 }
 
 /**
@@ -260,13 +264,13 @@ function hasContact(
   return silent?.kind === "refused" ? "yes" : "unknown";
 }
 
-/** The witness itself, and the members that it may be in contact with. */
+/** The informant itself, and the members that it may be in contact with. */
 function reachedBy(
-  witness: MemberReport,
+  informant: MemberReport,
   reports: readonly MemberReport[],
 ): readonly MemberReport[] {
   return reports.filter(
-    (other) => other.listed.id === witness.listed.id || hasContact(witness, other) !== "no",
+    (other) => other.listed.id === informant.listed.id || hasContact(informant, other) !== "no",
   );
 }
 
@@ -288,8 +292,8 @@ function leaderlessCondition(
 ): "isolated" | "unclear" | undefined {
   const { status, troubledSince = now } = report;
   if (status?.leader !== "" || now - troubledSince < ISOLATED_AFTER_MS) return undefined;
-  const witness = leadershipOf(reports)?.witness;
-  if (witness !== undefined && now - (witness.leaderSince ?? -Infinity) >= SETTLE_MS)
+  const informant = leadershipOf(reports)?.informant;
+  if (informant !== undefined && now - (informant.leaderSince ?? -Infinity) >= SETTLE_MS)
     return "isolated";
   if (!hasContactsSince(report, troubledSince)) return "unclear";
   const reached = reachedBy(report, reports);

@@ -18,7 +18,7 @@ export interface LeaderlessStream {
   /** False if the replicas that we can't ask may have a leader. */
   readonly isCertain: boolean;
   /** The ids of the servers that list the stream. */
-  readonly witnesses: readonly string[];
+  readonly informants: readonly string[];
   readonly evidence: Evidence;
 }
 
@@ -71,9 +71,9 @@ function described(
   views: readonly [StreamView, ...StreamView[]],
   asked: ReadonlySet<string>,
 ): LeaderlessStream {
-  const witnesses = views.map(({ id }) => id);
+  const informants = views.map(({ id }) => id);
   const named = views.flatMap(({ stream }) => stream.replicas.map(({ id }) => id));
-  const replicas = new Set([...witnesses, ...named]);
+  const replicas = new Set([...informants, ...named]);
   const unasked = [...replicas].filter((id) => !asked.has(id));
   const claimant = views.find(({ id, stream }) => peerOf(stream.leader) === id);
   const { url, stream } = views.find((view) => view.stream.leader === "") ?? claimant ?? views[0];
@@ -82,7 +82,7 @@ function described(
   return {
     name,
     isCertain: claimant !== undefined || 2 * unasked.length <= replicas.size,
-    witnesses,
+    informants,
     evidence: { text: `cluster.leader: "${stream.leader}"`, note: `${url}/jsz, ${name}${unheard}` },
   };
 }

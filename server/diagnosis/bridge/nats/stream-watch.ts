@@ -131,7 +131,7 @@ function symptomsOf(
       topic: isCertain ? "streams" : "streams of some",
       detail: "no leader",
       members: [],
-      others: [...new Set(told.flatMap(({ witnesses }) => witnesses))],
+      others: [...new Set(told.flatMap(({ informants }) => informants))],
       groups: { names, total, noun: { one: "stream", many: "streams" }, hasMetadata: false },
       amount: peak,
       effect: isCertain ? "no-leader" : "risk",

@@ -92,9 +92,9 @@ function troubleOf(
   const lost = { ...common, kind: "unreachable", holdMs: HOLD_MS } as const;
   const linkFrom = (from: MemberFacts): FailingLink[] =>
     answers(from) ? [{ from: from.id, to: id }] : [];
-  const witnesses = leader === undefined ? members : [leader];
+  const informants = leader === undefined ? members : [leader];
   if (condition === "down")
-    return { ...lost, detail: fault ?? "down", links: witnesses.flatMap(linkFrom) };
+    return { ...lost, detail: fault ?? "down", links: informants.flatMap(linkFrom) };
   if (condition === "isolated") {
     // Without a leader, a member that answers may not be cut off: the silent ones may all be down.
     if (leader === undefined && answers(member) && !members.every(answers)) return undefined;

@@ -25,7 +25,7 @@ export type TimelineCommand =
   | { readonly type: "move"; readonly parts: number }
   | { readonly type: "zoom"; readonly factor: number }
   | { readonly type: "end"; readonly which: "first" | "last" }
-  | { readonly type: "episode"; readonly direction: 1 | -1 }
+  | { readonly type: "incident"; readonly direction: 1 | -1 }
   | { readonly type: "marker"; readonly direction: 1 | -1 }
   | { readonly type: "mark" }
   /**
@@ -76,7 +76,7 @@ export function runCommand(command: TimelineCommand, target: CommandTarget): voi
         target.goLive();
       }
       return;
-    case "episode":
+    case "incident":
       go(adjacentIncident(state.incidents, at, command.direction, state.problems.list), target);
       return;
     case "marker": {
@@ -190,8 +190,8 @@ const COMMANDS: Readonly<Record<KeyAction<typeof TIMELINE_KEYS>, TimelineCommand
   showAll: { type: "all" },
   first: { type: "end", which: "first" },
   last: { type: "end", which: "last" },
-  previousIncident: { type: "episode", direction: -1 },
-  nextIncident: { type: "episode", direction: 1 },
+  previousIncident: { type: "incident", direction: -1 },
+  nextIncident: { type: "incident", direction: 1 },
   mark: { type: "mark" },
   previousMarker: { type: "marker", direction: -1 },
   nextMarker: { type: "marker", direction: 1 },

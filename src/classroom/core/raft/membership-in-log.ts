@@ -6,7 +6,7 @@ import {
   changeMembers,
   enterJoint,
   leaveJoint,
-  membersOf,
+  allMembersOf,
 } from "./membership.ts";
 import { newProgress, progressOf } from "./progress.ts";
 import type { LogEntry, Membership, MembershipChange, NodeId } from "./log/types.ts";
@@ -51,7 +51,7 @@ export function adoptMembership(
   node.membership = membership;
   if (node.role !== "leader") return;
   const before = node.progress;
-  node.progress = membersOf(membership).map((member) => {
+  node.progress = allMembersOf(membership).map((member) => {
     const known = forgotten.includes(member) ? undefined : progressOf(before, member);
     return known ?? newProgress(member, lastIndex(node.log), true);
   });

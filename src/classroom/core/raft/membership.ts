@@ -45,7 +45,7 @@ export function votersOf({ voters, outgoing }: Membership): readonly NodeId[] {
 }
 
 /** All members, sorted. */
-export function membersOf({ voters, outgoing, learners }: Membership): readonly NodeId[] {
+export function allMembersOf({ voters, outgoing, learners }: Membership): readonly NodeId[] {
   return sorted([...voters, ...outgoing, ...learners]);
 }
 

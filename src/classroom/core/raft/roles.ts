@@ -3,7 +3,7 @@
 import { nextRandom } from "../../../core/base/index.ts";
 import { type NodeDraft, isBroken, isEtcd } from "./draft.ts";
 import { lastIndex } from "./log/log.ts";
-import { membersOf } from "./membership.ts";
+import { allMembersOf } from "./membership.ts";
 import { becomeReplicate, newProgress } from "./progress.ts";
 import { appendOwn } from "./replication.ts";
 import { NOBODY, type NodeId, type Term } from "./log/types.ts";
@@ -45,7 +45,7 @@ export function becomeLeader(draft: NodeDraft): void {
   node.role = "leader";
   if (node.options.readOnly === "timed-lease") node.lease = { now: 0, answered: {} };
   const last = lastIndex(node.log);
-  node.progress = membersOf(node.membership).map((member) => {
+  node.progress = allMembersOf(node.membership).map((member) => {
     const progress = newProgress(member, last + 1, false);
     return member === node.id ? becomeReplicate({ ...progress, matchIndex: last }) : progress;
   });

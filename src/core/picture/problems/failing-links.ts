@@ -45,7 +45,7 @@ export function composeFailingLinks(
     const from = layout.indexOf(link.from);
     const to = layout.indexOf(link.to);
     if (from === undefined || to === undefined || from === to) continue;
-    if (byPair.get(`${from} ${to}`)?.fault === undefined && isWitnessed(link, cluster))
+    if (byPair.get(`${from} ${to}`)?.fault === undefined && isCurrent(link, cluster))
       byPair.set(`${from} ${to}`, { from, to, fault: link.fault });
   }
   if (byPair.size === 0) return undefined;
@@ -81,7 +81,7 @@ export function composeFailingLinks(
  * for a rejection the other member too: a problem can last longer than they do. A member of unknown
  * role counts as running, since its report is a sign of life.
  */
-function isWitnessed({ from, to, fault }: FailingLink, { nodes }: Cluster): boolean {
+function isCurrent({ from, to, fault }: FailingLink, { nodes }: Cluster): boolean {
   const runs = (uuid: string): boolean => nodes.get(uuid)?.isInactive === false;
   return runs(from) && (runs(to) || !REJECTIONS.has(fault));
 }

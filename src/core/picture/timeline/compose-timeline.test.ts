@@ -83,7 +83,7 @@ describe("the capture", () => {
     ]);
   });
 
-  it("is gone through by its episodes", () => {
+  it("is gone through by its incidents", () => {
     const { marks } = read(fixture, 74_000);
     const begins: number[] = [];
     for (

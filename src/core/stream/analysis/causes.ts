@@ -29,7 +29,7 @@ export type Cause =
   | { readonly type: "rivals" };
 
 /** What became of the last leader, if the members' states show it. */
-export function causeOf(
+export function fateOfLeader(
   cluster: Cluster,
   claimants: readonly ClusterNode[],
   isLeaderless: boolean,

@@ -40,7 +40,7 @@ interface Minority {
   readonly mayBeCutOff: boolean;
 }
 
-export function membersOf(cluster: Cluster): Members {
+export function membersByPart(cluster: Cluster): Members {
   const nodes = [...cluster.nodes.values()];
   const viewer = cluster.counts.exporters === 1 ? nodes.find(isSingleExporter) : undefined;
   const missing: MissingMember[] = [];

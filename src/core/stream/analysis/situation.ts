@@ -13,9 +13,9 @@ import {
 } from "../cluster/index.ts";
 import type { Problem, ReportedProblem } from "../protocol/index.ts";
 import { type Split, type SplitLeaders, splitAmong, splitLeaders } from "../splits/index.ts";
-import { type Cause, causeOf, causesOf, rivalryOf } from "./causes.ts";
+import { type Cause, fateOfLeader, causesOf, rivalryOf } from "./causes.ts";
 import { isFromLogs } from "./freshness.ts";
-import { type Members, membersOf } from "./members.ts";
+import { type Members, membersByPart } from "./members.ts";
 import { type MissingEvidence, type Standing, isOutageState, standingOf } from "./standing.ts";
 
 /** When a time without a leader began, by the account of the past. */
@@ -168,7 +168,7 @@ function factsOf(
   return {
     ...standing,
     ...(areVotersApart && { spare: undefined }),
-    ...membersOf(cluster),
+    ...membersByPart(cluster),
     state,
     cluster,
     at,
@@ -233,7 +233,7 @@ function ofRoles(
   if (counts.members === 0) return { kind: "no-members", level: "unknown" };
   if (isHearsay(facts))
     return { ...ledBy(leaders), level: state === "healthy" ? "good" : "warning" };
-  const cause = causeOf(cluster, claimants, leadership === "none" && majority !== "no");
+  const cause = fateOfLeader(cluster, claimants, leadership === "none" && majority !== "no");
   const election = candidates.length > 0 ? "election" : undefined;
   if (majority === "no") {
     const lost = { kind: "no-majority", level: "bad", trouble: "quorum-lost", cause } as const;

@@ -74,7 +74,7 @@ export interface Problem {
   readonly id: string;
   readonly kind: string;
   readonly effect: Effect;
-  /** The uuids of the affected members, not the witnesses. Empty for the whole cluster. */
+  /** The uuids of the affected members, not those that report it. Empty for the whole cluster. */
   readonly members: readonly string[];
   /**
    * When the problem began, as a Unix time in milliseconds on the same clock as the message's `ts`.

@@ -10,7 +10,7 @@ import {
   groupsNotes,
   groupsHistoryIn,
 } from "./parts/groups-answer.ts";
-import { type AnswerHistory, answerHistoryIn } from "./parts/episodes.ts";
+import { type AnswerHistory, answerHistoryIn } from "./parts/paragraphs.ts";
 import { leaderLines } from "./parts/leaders.ts";
 import { type AnswerMember, membersIn } from "./parts/members.ts";
 import { type AnswerStatus, endingOf, statusIn } from "./parts/status.ts";

@@ -28,7 +28,7 @@ export {
   byFirstAttempt,
   failedCount,
   failedRuns,
-  isEpisode,
+  isStreak,
   isInChurn,
 } from "./history/attempts.ts";
 export { hasWonAlone } from "./history/majority.ts";

@@ -3,7 +3,7 @@ import { instant } from "../../../base/index.ts";
 import type { Incident } from "../../detect/incidents/index.ts";
 import { type IncidentExport, reportCsv, reportJson } from "./report.ts";
 
-const EPISODES: readonly Incident[] = [
+const INCIDENTS: readonly Incident[] = [
   {
     type: "leaderless",
     seq: 3,
@@ -22,7 +22,7 @@ const report: IncidentExport = {
   source: "ws://host/",
   from: instant(0),
   until: instant(10_000),
-  incidents: EPISODES,
+  incidents: INCIDENTS,
   leaderships: [
     { uuid: "a", begin: instant(0), end: instant(1_000.25) },
     { uuid: "b", begin: instant(3_000) },

@@ -57,7 +57,7 @@ function filesIn({ problems, history, unexplained, files }: Answer): readonly st
   return [
     ...files,
     ...problems.flatMap(({ evidence }) => evidence.flatMap(({ file }) => file ?? [])),
-    ...new Set(history.episodes.flatMap(({ places }) => places.map(({ file }) => file))),
+    ...new Set(history.paragraphs.flatMap(({ places }) => places.map(({ file }) => file))),
     ...(unexplained?.warnings.map(({ place }) => place.file) ?? []),
   ];
 }
@@ -142,18 +142,18 @@ function quoteBlocks(title: string, quotes: readonly Block[]): readonly Block[] 
   return quotes.length === 0 ? [] : [[`**${title}**`], fenced(lines)];
 }
 
-/** There may be very many episodes and leaders, so their lines are made one at a time. */
+/** There may be very many paragraphs and leaders, so their lines are made one at a time. */
 function* historyLines(answer: Answer, prose: WriteProse, short: Shorten): Generator<string> {
   const { history, clock, leaders } = answer;
   const [firstLeader] = leaders;
-  if (history.episodes.length === 0 && firstLeader === undefined) return;
+  if (history.paragraphs.length === 0 && firstLeader === undefined) return;
   const placeCell = ({ file, line, isObject, lastLine }: PlaceRange): string =>
     cellSpan(short(placeText({ file, line, ...(isObject && { isObject }) }))) +
     ((lastLine ?? 0) > line ? ` to ${lastLine}` : "");
   const time = clock.zone === undefined ? "Time" : `Time (${clock.zone})`;
   yield* ["", `<details><summary>History: ${history.summary}</summary>`];
-  if (history.episodes.length > 0) yield* ["", ...headOf([time, "What happened", "Lines"])];
-  for (const { at, sentences, places } of history.episodes) {
+  if (history.paragraphs.length > 0) yield* ["", ...headOf([time, "What happened", "Lines"])];
+  for (const { at, sentences, places } of history.paragraphs) {
     const what = prose(sentences.join(" "), cellSpan);
     yield rowOf([clock.exact(at), what, places.map(placeCell).join(", ")]);
   }

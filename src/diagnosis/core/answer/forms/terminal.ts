@@ -3,7 +3,7 @@ import { displayText } from "../../../../core/base/index.ts";
 import type { Evidence, NextStep } from "../../../../core/stream/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import type { Answer } from "../answer.ts";
-import type { AnswerEpisode } from "../parts/episodes.ts";
+import type { AnswerParagraph } from "../parts/paragraphs.ts";
 import { placeText, quoteHead } from "../parts/places.ts";
 import type { Unexplained } from "../parts/unexplained.ts";
 import { type Numbered, type MemberTable, sectionsOf } from "./sections.ts";
@@ -15,7 +15,7 @@ const TEXT_LIMIT = 4_000;
 export function answerLines(answer: Answer) {
   const { status, ending, unexplained, history, leaders, notes, clock } = answer;
   const sections = sectionsOf(answer);
-  const timeWidth = clock.exact(history.episodes.at(-1)?.at ?? 0).length;
+  const timeWidth = clock.exact(history.paragraphs.at(-1)?.at ?? 0).length;
   const blocks = [
     numbered("Why:", sections.why, wrapped),
     numbered("Earlier:", sections.earlier, wrapped),
@@ -26,13 +26,13 @@ export function answerLines(answer: Answer) {
       lines.flatMap((line, index) => evidenceLines(line, index === 0 ? lead : blank(lead), clock)),
     ),
   ];
-  // There may be very many episodes and leaders, so their lines are made one at a time.
+  // There may be very many paragraphs and leaders, so their lines are made one at a time.
   function* lines(): Generator<string> {
     yield* wrapped(ending, "");
     for (const block of blocks) if (block.length > 0) yield* ["", ...block];
-    if (history.episodes.length > 0) yield* ["", "History:"];
-    for (const episode of history.episodes)
-      yield* episodeLines(episode, clock.exact(episode.at).padStart(timeWidth));
+    if (history.paragraphs.length > 0) yield* ["", "History:"];
+    for (const paragraph of history.paragraphs)
+      yield* paragraphLines(paragraph, clock.exact(paragraph.at).padStart(timeWidth));
     const [first] = leaders;
     if (first !== undefined) yield* ["", "Leaders:"];
     for (const line of leaders) yield* wrapped(line, "  ", "    ");
@@ -109,7 +109,7 @@ function evidenceLines(evidence: Evidence, lead: string, clock: AnswerClock): re
   return [`${lead}${safe(head)}`, ...wrapped(quote, `${blank(lead)}  `)];
 }
 
-function episodeLines({ sentences, places }: AnswerEpisode, time: string): readonly string[] {
+function paragraphLines({ sentences, places }: AnswerParagraph, time: string): readonly string[] {
   const lead = `  ${time}  `;
   const list = places.map(
     (place, index) => safe(placeText(place)) + (index < places.length - 1 ? "," : ""),

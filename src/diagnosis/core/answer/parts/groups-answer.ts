@@ -10,7 +10,12 @@ import {
   wavesIn,
 } from "../../logs/index.ts";
 import type { Report } from "../report.ts";
-import { type AnswerHistory, type AnswerEpisode, answerHistoryIn, linesOf } from "./episodes.ts";
+import {
+  type AnswerHistory,
+  type AnswerParagraph,
+  answerHistoryIn,
+  linesOf,
+} from "./paragraphs.ts";
 import { placeRanges } from "./places.ts";
 import { partText } from "./groups-status.ts";
 
@@ -48,30 +53,30 @@ export function groupsNotes({ tally, groups }: GroupsStanding): readonly string[
   return [`${counted}${deleted}`, `For the history of one ${noun.one}, add --group ${name}.`];
 }
 
-/** The history of many Raft groups in words: elections that follow each other are one episode. */
+/** The history of many Raft groups in words: elections that follow each other are one paragraph. */
 export function groupsHistoryIn(report: Report, groups: AllGroups): AnswerHistory {
   const wins = groups.changes.filter(({ place }) => place !== undefined);
-  const ofMetadata = answerHistoryIn({ ...report, events: [] }).episodes.map(
-    ({ sentences: [first, ...rest], ...episode }) => ({
-      ...episode,
+  const ofMetadata = answerHistoryIn({ ...report, events: [] }).paragraphs.map(
+    ({ sentences: [first, ...rest], ...paragraph }) => ({
+      ...paragraph,
       sentences: [`Metadata group: ${first}`, ...rest],
     }),
   );
-  const episodes = [
+  const paragraphs = [
     ...ofMetadata,
-    ...answerHistoryIn({ ...report, elections: [], attempts: [] }).episodes,
+    ...answerHistoryIn({ ...report, elections: [], attempts: [] }).paragraphs,
     ...[...groupBy(wins, ({ former }) => former === undefined).values()]
       .flatMap(wavesIn)
       .map((wave) => ofWave(wave, report, groups)),
   ];
   const { count, noun } = groups;
   return {
-    episodes: episodes.toSorted((a, b) => a.at - b.at),
+    paragraphs: paragraphs.toSorted((a, b) => a.at - b.at),
     summary: `${countOf(count, noun.one, noun.many)}, ${countOf(wins.length, "election")}`,
   };
 }
 
-function ofWave(wave: readonly GroupChange[], report: Report, groups: AllGroups): AnswerEpisode {
+function ofWave(wave: readonly GroupChange[], report: Report, groups: AllGroups): AnswerParagraph {
   const { clock, logs } = report;
   const { at = 0, group, leader, former } = wave[0] ?? {};
   const last = [...new Map(wave.map((win) => [win.group, win])).values()];

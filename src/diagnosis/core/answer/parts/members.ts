@@ -65,7 +65,7 @@ export function membersIn(report: Report, lasting: readonly Problem[]): readonly
                   node,
                   problem,
                   isOfMetadata,
-                  report.witnesses?.names.includes(node.uuid),
+                  report.leaderlessMembers?.names.includes(node.uuid),
                 );
       const writers = logs && possibleWriters(logs).get(node.uuid);
       const files = logs && (logs.members.find(({ name }) => name === node.uuid)?.files ?? []);

@@ -321,7 +321,7 @@ function logsToAdd(missing: readonly string[] | undefined, report: Report): stri
 }
 
 function unknown({ report, leaders, lasting, doubt, majority }: StatusCase): StatusWords {
-  const { cluster, nameOf, witnesses, leaders: leaderships } = report;
+  const { cluster, nameOf, leaderlessMembers, leaders: leaderships } = report;
   const cause = knownFirst(cluster, lasting);
   const { inconclusive, warning = "" } = cluster.origin ?? {};
   if (inconclusive)
@@ -331,7 +331,8 @@ function unknown({ report, leaders, lasting, doubt, majority }: StatusCase): Sta
   // If a log's writer is unknown, it may be one of the members that seem to have no log.
   const isUnplaced = report.logs !== undefined && possibleWriters(report.logs).size > 0;
   const missing = isUnplaced && report.missing.length === 0 ? undefined : report.missing;
-  if (witnesses !== undefined) return ofWitnesses(witnesses, missing, report);
+  if (leaderlessMembers !== undefined)
+    return ofLeaderlessMembers(leaderlessMembers, missing, report);
   const isMinority = seesOnlyMinority(cluster.counts);
   const viewer = [...cluster.nodes.values()].find((node) =>
     isMinority ? node.isExporter : isSingleExporter(node),
@@ -356,22 +357,23 @@ function unknown({ report, leaders, lasting, doubt, majority }: StatusCase): Sta
 }
 
 /**
- * The headline when some members (the witnesses) report having no leader. It speaks only for them,
+ * The headline when some members report having no leader. It speaks only for them,
  * because the members without logs could still form a majority.
  */
-function ofWitnesses(
-  witnesses: NonNullable<Report["witnesses"]>,
+function ofLeaderlessMembers(
+  leaderlessMembers: NonNullable<Report["leaderlessMembers"]>,
   missing: readonly string[] | undefined,
   report: Report,
 ): StatusWords {
-  const { names, since, isSeen, isMoment } = witnesses;
+  const { names, since, isSeen, isMoment } = leaderlessMembers;
   const have = plural(names.length, "has", "have");
   const when = sinceText(since, isSeen, report);
   const had = isMoment
     ? `had no leader${sinceText(since, true, report, "at")}`
-    : `${have} ${witnesses.isProbable ? "probably " : ""}had no leader${when}`;
+    : `${have} ${leaderlessMembers.isProbable ? "probably " : ""}had no leader${when}`;
   const own = `${listOf(names.map(report.nameOf))} ${had}.`;
-  if (witnesses.isSole) return { sentence: `${own} Its member list has only one voter.`, since };
+  if (leaderlessMembers.isSole)
+    return { sentence: `${own} Its member list has only one voter.`, since };
   const followed =
     report.leaders.length === 0 &&
     leaderNamed(report, "followed", report.end - NOTICE_MS, Infinity, names);

@@ -78,7 +78,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
       : running
           .filter((node) => isVouchedFor(node, cluster))
           .map(({ uuid }) => ({ member: uuid, at: end })),
-    witnesses: isOfLogs ? witnessesIn(cluster, lasting, leaderships) : undefined,
+    leaderlessMembers: isOfLogs ? leaderlessMembersIn(cluster, lasting, leaderships) : undefined,
     ...(isOfLogs && keptStatusOf(recording)),
     elections: electionsIn(recording, account),
     ...(!findings.isLeftToSource && { leaderChanges: findings.detectors.churn.changes }),
@@ -115,11 +115,11 @@ export function reportOfRecording(recording: RecordingHistory): Report {
 }
 
 /** The members that lack a leader, for a recording that is too old or short to carry a status. */
-function witnessesIn(
+function leaderlessMembersIn(
   cluster: Cluster,
   lasting: readonly Problem[],
   leaderships: ReturnType<typeof leadershipsIn>,
-): Report["witnesses"] {
+): Report["leaderlessMembers"] {
   const since = lasting.find(({ kind }) => kind === "no-majority")?.from;
   const names = [...cluster.nodes.values()]
     .filter((node) => isTakingPart(node) === "yes" && !lacksLog(node))

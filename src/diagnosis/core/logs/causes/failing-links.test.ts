@@ -7,11 +7,11 @@ const LED = { ...ALONE, isWithLeader: true };
 test.each([
   ["a peer whose log stops, though it led", ALONE, { ...LED, runs: false }, "peer"],
   ["a peer that the leader can't reach", { ...LED, lost: 2 }, ALONE, "peer"],
-  ["a witness that can't reach the leader", ALONE, LED, "witness"],
+  ["an informant that can't reach the leader", ALONE, LED, "informant"],
   ["both with the leader", { ...LED, lost: 2 }, LED, "link"],
   ["neither with the leader", ALONE, ALONE, "link"],
-  ["a witness that has lost others too", { ...ALONE, lost: 2 }, ALONE, "witness"],
+  ["an informant that has lost others too", { ...ALONE, lost: 2 }, ALONE, "informant"],
   ["a peer that others have lost too", ALONE, { ...ALONE, lost: 2 }, "peer"],
-])("rule 4: %s", (_, witness, peer, expected) => {
-  expect(endToBlame(witness, peer)).toBe(expected);
+])("rule 4: %s", (_, informant, peer, expected) => {
+  expect(endToBlame(informant, peer)).toBe(expected);
 });

@@ -28,13 +28,13 @@ interface LinkEnd {
 /**
  * Rule 4: unless the peer is down, only a link is known to fail. Blames the end that is cut off
  * from the leader, or else the end that has lost more members. If neither stands out, it blames the
- * link itself. The witness is the member that logged the failure.
+ * link itself. The informant is the member that logged the failure.
  */
-export function endToBlame(witness: LinkEnd, peer: LinkEnd): "witness" | "peer" | "link" {
+export function endToBlame(informant: LinkEnd, peer: LinkEnd): "informant" | "peer" | "link" {
   if (!peer.runs) return "peer";
-  if (witness.isWithLeader !== peer.isWithLeader) return peer.isWithLeader ? "witness" : "peer";
-  if (witness.isWithLeader || witness.lost === peer.lost) return "link";
-  return witness.lost > peer.lost ? "witness" : "peer";
+  if (informant.isWithLeader !== peer.isWithLeader) return peer.isWithLeader ? "informant" : "peer";
+  if (informant.isWithLeader || informant.lost === peer.lost) return "link";
+  return informant.lost > peer.lost ? "informant" : "peer";
 }
 
 /** Blames `member` for a failing link, until the link recovers or the member has a leader again. */
@@ -60,7 +60,7 @@ export function blamedFor(
       lastBy(steps.get(name) ?? [], at)?.count ?? 0;
     // Rule 12: links recover a moment apart, which can fake a tie. If so, count a little earlier.
     const countedAt = lost(by, late) === lost(peer, late) ? late - AT_ONCE_MS : late;
-    // Rule 12: a witness that has lost several peers may be at fault, even if this peer has no log.
+    // Rule 12: an informant that lost several peers may be at fault, even if this peer has no log.
     if (lookup.endOf(peer) === -Infinity && lost(by, countedAt) > 1) {
       const missing = (name: string) => during(towards.get(name) ?? [], from, late);
       const hasWonSince = lookup.leads(peer, late) && !lookup.leads(peer, from);
@@ -85,7 +85,7 @@ export function blamedFor(
       { runs: true, isWithLeader, lost: lost(by, countedAt) },
       { runs, isWithLeader: peerLeads, lost: lost(peer, countedAt) },
     );
-    return end === "witness" ? own : absenceOf(peer, link, lookup);
+    return end === "informant" ? own : absenceOf(peer, link, lookup);
   });
 }
 
@@ -166,11 +166,11 @@ function mostAtOnce(links: readonly FailedLink[]): readonly FailedLink[] {
 function sidesAt(links: readonly FailedLink[], at: number, lookup: Lookup): Sides {
   const members = [...new Set(links.flatMap(({ by, peer }) => [by, peer]))];
   const hasLog = (name: string): boolean => lookup.endOf(name) > -Infinity;
-  const witnesses = new Set(links.map(({ by }) => by));
+  const informants = new Set(links.map(({ by }) => by));
   const towards = groupBy(links, ({ peer }) => peer);
   const pairs = links.map(({ by, peer }) => ({ from: by, to: peer }));
   const sides = (sidesOf(members.filter(hasLog), pairs) ?? [])
-    .filter((side) => side.some((name) => witnesses.has(name)))
+    .filter((side) => side.some((name) => informants.has(name)))
     .map((side) => [...side]);
   // Put a member without a log on the only side that reports no failing link to it.
   for (const name of members.filter((each) => !hasLog(each))) {

@@ -33,7 +33,7 @@ export interface LogStatus {
   /** The current members whose logs are certainly missing. */
   readonly missing: readonly string[];
   /** The members that report having no leader. Like `justStarted`, set only if nobody leads. */
-  readonly witnesses?: Witnesses | undefined;
+  readonly leaderlessMembers?: LeaderlessMembers | undefined;
   readonly justStarted?: readonly string[];
   /** The logs hold only the members' starts, and end before an election is due. */
   readonly isStarting?: boolean;
@@ -56,7 +56,7 @@ export function statusAt(history: LogHistory, problems: readonly Problem[], at: 
     ),
     restarted: writers.filter((name) => hasRestarted(name, history)),
     ...(standing.leaders.length === 0 && {
-      witnesses: witnessesIn(history, cluster, lasting),
+      leaderlessMembers: leaderlessMembersIn(history, cluster, lasting),
       justStarted: writers.filter((name) => hasOnlyStarted(name, history)),
       isStarting: problems.length === 0 && endsBeforeFirstTimeout(history, at),
     }),
@@ -139,7 +139,7 @@ function strandedAmong(
   });
 }
 
-interface Witnesses {
+interface LeaderlessMembers {
   readonly names: readonly string[];
   /** The time since which none of these members has had a leader. */
   readonly since: number;
@@ -154,7 +154,7 @@ interface Witnesses {
 }
 
 /** The running members that last logged having no leader. Undefined if there are none. */
-function witnessesIn(logs: LogHistory, cluster: Cluster, lasting: readonly Problem[]) {
+function leaderlessMembersIn(logs: LogHistory, cluster: Cluster, lasting: readonly Problem[]) {
   const views = viewsAt(logs, historyEnd(logs));
   // Some systems log only failed elections, so count those too. Ignore stalled requests, which a
   // slow leader also causes.

@@ -20,8 +20,8 @@ export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
     ...groupBy(all, ({ member, signs }) => `${member} ${isAnswer(signs[0])}`).values(),
   ]
     .flatMap((own) => overlapping(own))
-    .flatMap((episode) => splitAtDowntime(episode, lookup))
-    .flatMap((episode) => findingOf(episode, lookup));
+    .flatMap((spell) => splitAtDowntime(spell, lookup))
+    .flatMap((spell) => findingOf(spell, lookup));
   const split = partitions.flatMap(({ sides, absences }) =>
     findingOf(absences, lookup, true).map((finding): ProblemFinding => {
       const members = sides.slice(0, -1).flat();
@@ -131,15 +131,16 @@ function findingOf(
   // Quote what others logged about the member, not what it logged about them.
   const isMissed = told !== undefined && !isSplit;
   const quotable = isMissed ? signs.filter(({ peer = member }) => peer === member) : signs;
-  const witnesses = others.filter((name) => !isMissed || own.some(({ by }) => by === name));
+  const informants = others.filter((name) => !isMissed || own.some(({ by }) => by === name));
   const isSource = ({ sign, by, peer }: TimedSign): boolean =>
     how === undefined
-      ? sign.fault === told?.sign.fault && witnesses.includes(by)
+      ? sign.fault === told?.sign.fault && informants.includes(by)
       : peer === undefined;
   const finding: ProblemFinding = {
     kind: how === "sealed" ? "sealed" : "unreachable",
     members: [member],
-    others: isOut || witnesses.length === 0 ? [...new Set([...witnesses, ...others])] : witnesses,
+    others:
+      isOut || informants.length === 0 ? [...new Set([...informants, ...others])] : informants,
     from,
     until: unlessLasting(until),
     began: changeBy(signal?.at ?? from, isSeen || (how !== undefined && how !== "stopped")),

@@ -149,7 +149,7 @@ export function failedRuns<Election extends Contest>(history: {
     else open.elections.push(each);
   }
   addLostAttempts(runs, attempts);
-  return runs.filter((run) => run.elections.length > 0 || isEpisode(run));
+  return runs.filter((run) => run.elections.length > 0 || isStreak(run));
 }
 
 /**
@@ -207,7 +207,7 @@ export function failedCount(of: {
 }
 
 /** Whether a run has several elections, or a candidate that tried more than once. */
-export function isEpisode({ elections, attempts }: FailedRun): boolean {
+export function isStreak({ elections, attempts }: FailedRun): boolean {
   const candidates = new Set(attempts.map(({ candidate }) => candidate));
   return elections.length > 1 || attempts.length > candidates.size;
 }

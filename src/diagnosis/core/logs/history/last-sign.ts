@@ -7,7 +7,7 @@ import { NOTICE_MS } from "../read/times.ts";
 /** The member's own last line, or the last time that another member heard from it. */
 export function lastSignOf(member: string, lookup: Lookup): readonly LastSign[] {
   const complaints = groupBy(lookup.complaintsOf(member), ({ by }) => by);
-  const signs = lookup.witnessesOf(member).flatMap((seenBy) => {
+  const signs = lookup.informantsOf(member).flatMap((seenBy) => {
     const heard = lookup.last(`hears ${seenBy} ${member}`, lookup.end);
     if (heard === -Infinity) return [];
     // If the connection was closed later, the member was alive until then.

@@ -351,7 +351,7 @@ class LeadershipReader {
     const { roster } = this.#sources;
     const isRemoved = !roster.present.has(owner) && roster.present.has(leadership.leader);
     if (isRemoved || (fact.type === "role" && roster.isSoleVoter(owner))) return;
-    if (fact.type === "started") open.loseWitness(owner, at);
+    if (fact.type === "started") open.loseWatcher(owner, at);
     else if (this.#hasWonUnseen(timed, open)) open.endUnseen(at);
     else if (fact.type === "follows") {
       if (fact.lost === undefined || named(fact.lost) === leadership.leader) doubts.add(owner, at);

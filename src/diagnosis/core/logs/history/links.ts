@@ -39,14 +39,14 @@ export function overlapping<Each extends { from: number; until?: number | undefi
   periods: readonly Each[],
   endOf = (each: Each): number => each.until ?? Infinity,
 ): [Each, ...Each[]][] {
-  const episodes: [Each, ...Each[]][] = [];
+  const spells: [Each, ...Each[]][] = [];
   let until = -Infinity;
   for (const period of periods.toSorted((a, b) => a.from - b.from)) {
-    if (period.from > until) episodes.push([period]);
-    else episodes.at(-1)?.push(period);
+    if (period.from > until) spells.push([period]);
+    else spells.at(-1)?.push(period);
     until = Math.max(until, endOf(period));
   }
-  return episodes;
+  return spells;
 }
 
 /** From `at` on, a member has failing links to `count` peers. `link` caused this change. */
@@ -62,9 +62,9 @@ interface Step {
 export function lostPeers(links: readonly FailedLink[]): ReadonlyMap<string, readonly Step[]> {
   const steps = new Map<string, Step[]>();
   const pairs = groupBy(links, ({ by, peer }) => (by < peer ? `${by}\n${peer}` : `${peer}\n${by}`));
-  for (const episode of [...pairs.values()].flatMap((own) => overlapping(own))) {
-    const first = episode[0];
-    const last = episode.reduce((a, b) => (b.until > a.until ? b : a));
+  for (const spell of [...pairs.values()].flatMap((own) => overlapping(own))) {
+    const first = spell[0];
+    const last = spell.reduce((a, b) => (b.until > a.until ? b : a));
     for (const name of new Set([first.by, first.peer]))
       entryOf(steps, name, () => []).push(
         { at: first.from, count: 1, link: first },

@@ -99,7 +99,7 @@ export class Lookup {
   }
 
   /** The names of the members that have ever heard from this one. */
-  witnessesOf(name: string): readonly string[] {
+  informantsOf(name: string): readonly string[] {
     const facts = this.#momentsOf(`heard ${name}`) as readonly TimedFact[];
     return [...new Set(facts.map(({ owner }) => owner.name))].toSorted();
   }

@@ -3,13 +3,7 @@
  */
 import type { LogMember } from "../place/members/members.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
-import {
-  CLOCK_ERROR_MS,
-  NOTICED_MS,
-  SETTLE_MS,
-  STARTING_MS,
-  UNWITNESSED_MS,
-} from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, SETTLE_MS, STARTING_MS, UNWATCHED_MS } from "../read/times.ts";
 import { LeaderDoubts } from "./doubts.ts";
 import { justAfter } from "./fact-index.ts";
 import { type LifeSources, type Lives, heardIn } from "./lives.ts";
@@ -34,10 +28,10 @@ export class OpenLeadership {
   /** True if the leadership ended without the leader logging so. Its followers may still return. */
   isAbandoned = false;
   readonly #sources: LeadershipSources;
-  /** The *witnesses*: members that would log it if they lost this leader. */
-  readonly #witnesses = new Set<LogMember>();
-  /** The time of the last line from former witnesses. */
-  #witnessedAt: number;
+  /** The *watchers*: members that would log it if they lost this leader. */
+  readonly #watchers = new Set<LogMember>();
+  /** The time of the last line from former watchers. */
+  #watchedAt: number;
   /** When a line last named this member as the leader. */
   confirmedAt: number;
   /** The last time that a line revealed a gap in the logs, which may hide the leadership's end. */
@@ -48,13 +42,13 @@ export class OpenLeadership {
     this.doubts = new LeaderDoubts(sources.habits);
     this.#sources = sources;
     this.confirmedAt = leadership.from;
-    this.#witnessedAt = leadership.from;
+    this.#watchedAt = leadership.from;
     const { habits, roster } = sources;
-    // If followers never name their leader, every voter is a witness: silence means that it has
+    // If followers never name their leader, every voter is a watcher: silence means that it has
     // one.
     if (habits.namesLeader || leadership.leader.files.length === 0) return;
     for (const member of roster.present)
-      if (!roster.learners.has(member)) this.#witnesses.add(member);
+      if (!roster.learners.has(member)) this.#watchers.add(member);
   }
 
   get isOpen(): boolean {
@@ -143,30 +137,29 @@ export class OpenLeadership {
   }
 
   /**
-   * Handles a second leader that can't have replaced this one. This one lasts only if witnessed.
+   * Handles a second leader that can't have replaced this one. This one lasts only if watched.
    */
   meetRival(at: number, rival: LogMember): void {
     this.#dismiss(rival, at);
-    const last = this.#lastWitnessed(at);
+    const last = this.#lastWatched(at);
     const isSole = this.#sources.roster.isSoleVoter(this.leadership.leader);
-    if (last < at - (isSole ? UNWITNESSED_MS : 0))
-      this.end(Math.min(last, this.doubts.first()), at);
+    if (last < at - (isSole ? UNWATCHED_MS : 0)) this.end(Math.min(last, this.doubts.first()), at);
   }
 
-  /** Handles a witness's restart. It can't vouch for the time during which it was down. */
-  loseWitness(member: LogMember, at: number): void {
+  /** Handles a watcher's restart. It can't vouch for the time during which it was down. */
+  loseWatcher(member: LogMember, at: number): void {
     const { index, lives, habits } = this.#sources;
-    if (!this.#witnesses.has(member)) return;
+    if (!this.#watchers.has(member)) return;
     this.#dismiss(member, at);
-    const last = this.#lastWitnessed(at);
+    const last = this.#lastWatched(at);
     // Some systems reconnect long before they log their start.
     const [gone, back] = index
       .about(member, lives.lastLine(member, at - 1) + STARTING_MS, at)
       .filter(({ owner }) => owner === this.leadership.leader)
       .slice(-2);
     const wasSeenBack = gone?.fact.type === "trouble" && back?.fact.type === "reconnected";
-    if (last >= at - (wasSeenBack ? UNWITNESSED_MS : NOTICED_MS)) {
-      if (!habits.namesLeader) this.#witnesses.add(member);
+    if (last >= at - (wasSeenBack ? UNWATCHED_MS : NOTICED_MS)) {
+      if (!habits.namesLeader) this.#watchers.add(member);
       return;
     }
     this.end(Math.min(justAfter(last), this.doubts.first(-Infinity, true)), Infinity);
@@ -178,7 +171,7 @@ export class OpenLeadership {
     this.doubts.delete(member);
     // The member has just heard from the leader, which refutes earlier doubts.
     this.doubts.refute(at);
-    this.#witnesses.add(member);
+    this.#watchers.add(member);
   }
 
   /** Decides whether the leadership still lasts when the logs end. Call it after the last fact. */
@@ -223,15 +216,15 @@ export class OpenLeadership {
 
   /**
    * Ends the known part of the leadership if a doubt from before `before` is unrefuted, or if no
-   * witness has logged for too long. Returns whether it did.
+   * watcher has logged for too long. Returns whether it did.
    */
   #lapse(at: number, before: number): boolean {
     const { habits } = this.#sources;
-    const last = this.#lastWitnessed(at);
-    // A witness that kept logging would have reported losing the leader, so refute older doubts.
+    const last = this.#lastWatched(at);
+    // A watcher that kept logging would have reported losing the leader, so refute older doubts.
     if (habits.namesLeader) this.doubts.refute(Math.min(last, at) - NOTICED_MS);
     const doubtedAt = this.doubts.first(-Infinity, true);
-    const believedMs = this.doubts.size === 0 ? UNWITNESSED_MS : NOTICED_MS;
+    const believedMs = this.doubts.size === 0 ? UNWATCHED_MS : NOTICED_MS;
     if (doubtedAt < before) this.end(this.#closedBy(doubtedAt), Infinity);
     else if (at - last > believedMs) this.end(justAfter(last), Infinity);
     else return false;
@@ -247,7 +240,7 @@ export class OpenLeadership {
     const { leader, from } = this.leadership;
     const isOut = (member: LogMember): boolean =>
       (lives.downtimeAt(member, since)?.until ?? -Infinity) >= at;
-    // Treat three or more known members as the whole cluster: a merely assumed voter is no witness.
+    // Treat three or more known members as the whole cluster: a merely assumed voter is no watcher.
     const isWhole = roster.isWhole || roster.present.size > 2;
     if (!roster.leavesNoMajority(isOut, leader, isWhole)) return false;
     const lostAt = Math.max(
@@ -259,21 +252,21 @@ export class OpenLeadership {
   }
 
   #dismiss(member: LogMember, at: number): void {
-    if (!this.#witnesses.delete(member) || this.doubts.has(member)) return;
+    if (!this.#watchers.delete(member) || this.doubts.has(member)) return;
     const last = Math.min(at, this.#sources.lives.lastLine(member, at - 1));
-    if (last < at) this.#witnessedAt = Math.max(this.#witnessedAt, last);
+    if (last < at) this.#watchedAt = Math.max(this.#watchedAt, last);
   }
 
   /**
    * The time of the last line from the leader, or from a member that would have logged its loss.
    */
-  #lastWitnessed(at: number): number {
+  #lastWatched(at: number): number {
     const { lives } = this.#sources;
-    const witnesses = [...this.#witnesses].filter(
+    const watchers = [...this.#watchers].filter(
       (member) => member !== this.leadership.leader && !this.doubts.has(member),
     );
-    const lines = witnesses.map((member) => lives.lastLine(member, at));
-    return Math.max(this.#witnessedAt, this.#lastOfLeader(at), ...lines);
+    const lines = watchers.map((member) => lives.lastLine(member, at));
+    return Math.max(this.#watchedAt, this.#lastOfLeader(at), ...lines);
   }
 
   /**

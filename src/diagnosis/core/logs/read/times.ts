@@ -31,7 +31,7 @@ export const AT_ONCE_MS = 100;
 /** Members that are in touch hear of a new leader, or drop spare connections, within this time. */
 export const SETTLE_MS = 5_000;
 /** An unchallenged leader is assumed to keep leading for this long after a log last supports it. */
-export const UNWITNESSED_MS = 120_000;
+export const UNWATCHED_MS = 120_000;
 /** A process may log for this long before the line that announces its start. */
 export const STARTING_MS = 2_000;
 /**

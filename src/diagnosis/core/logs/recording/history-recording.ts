@@ -11,7 +11,7 @@ import { stepsBackNotes } from "../place/clocks/steps-back.ts";
 import { explained, explanationsOf } from "./explanations.ts";
 import { censusAt } from "../history/census.ts";
 import { justAfter } from "../history/fact-index.ts";
-import { failedCount, failedRuns, isEpisode, isInChurn } from "../history/attempts.ts";
+import { failedCount, failedRuns, isStreak, isInChurn } from "../history/attempts.ts";
 import { type LogHistory, historyEnd } from "../history/log-history.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { diagnosisOf } from "../causes/log-problems.ts";
@@ -92,15 +92,15 @@ function renamed(frame: string, names: ReadonlyMap<string, string>): string {
 /** Timeline markers that say why each election began. A run of failures or churn shares one. */
 function markersOf(history: LogHistory, problems: readonly Problem[]) {
   const runs = failedRuns(history);
-  const episodes = runs.filter(
-    (run) => isEpisode(run) && run.win === undefined && failedCount(run) > 0,
+  const streaks = runs.filter(
+    (run) => isStreak(run) && run.win === undefined && failedCount(run) > 0,
   );
-  const joined = new Set(episodes.flatMap((run) => run.elections));
+  const joined = new Set(streaks.flatMap((run) => run.elections));
   const single = [
     ...history.elections
       .filter((election) => election.confidence !== "unknown" && !joined.has(election))
       .map(({ at, reason, brief = reason }) => ({ at, text: brief })),
-    ...episodes.map((run) => ({ at: run.at, text: countOf(failedCount(run), "failed election") })),
+    ...streaks.map((run) => ({ at: run.at, text: countOf(failedCount(run), "failed election") })),
   ];
   const churns = problems.filter(({ kind }) => kind === "churn");
   return [

@@ -262,14 +262,14 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): ElectionCa
     .filter((line) => line.at <= at || line.fact.loss !== "closed")
     // Rule 11: ignore reports from a member that is shutting down, as it loses all connections.
     .filter((line) => !index.events(line.owner, "shutdown", line.at - EXIT_MS, line.at)[0]);
-  const [witness, second] = new Set(evidence.map(({ owner }) => owner.name));
-  if (witness === undefined) return undefined;
+  const [informant, second] = new Set(evidence.map(({ owner }) => owner.name));
+  if (informant === undefined) return undefined;
   const { size } = new Set(
     evidence.flatMap((one) => (one.fact.loss === "silent" ? one.owner : [])),
   );
   const basis = size > 1 && 2 * size >= history.ends.size ? "stated" : "inferred";
   const culprit = isConfirmed || second !== undefined ? leader : undefined;
-  const who = `${second === undefined ? witness : "The others"}${basis === "stated" ? "" : " probably"}`;
+  const who = `${second === undefined ? informant : "The others"}${basis === "stated" ? "" : " probably"}`;
   const what = `${who} lost contact with ${leader.name}`;
   return { cause: "unreachable", culprit, what, basis, evidence };
 }

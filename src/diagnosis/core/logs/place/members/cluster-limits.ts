@@ -34,10 +34,13 @@ function namesIn({ facts }: ReadLogs): number {
 }
 
 function linksIn({ signs }: ReadLogs): number {
-  const witnesses = new Map<string, Set<string>>();
+  const informants = new Map<string, Set<string>>();
   for (const { sign, source } of signs)
     if (sign.kind === "unreachable" && sign.peer !== undefined)
-      entryOf(witnesses, hostOf(sign.peer), () => new Set()).add(source);
+      entryOf(informants, hostOf(sign.peer), () => new Set()).add(source);
   // Cap the sources per peer at the number of peers, because a member may have many rotated logs.
-  return [...witnesses.values()].reduce((sum, { size }) => sum + Math.min(size, witnesses.size), 0);
+  return [...informants.values()].reduce(
+    (sum, { size }) => sum + Math.min(size, informants.size),
+    0,
+  );
 }

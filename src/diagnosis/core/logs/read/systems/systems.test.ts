@@ -185,7 +185,7 @@ test("Kafka: a saved leader leads only once it has answered", () => {
   expect(leadersIn(historyIn({ "b.log": [saved, answered] }))).toEqual(["node 1 7"]);
 });
 
-test("Kafka: a broker is no member, and a witness only for lack of others", () => {
+test("Kafka: a broker is no member, and its word counts only for lack of others", () => {
   const logs = (...ids: readonly number[]): LogHistory =>
     historyIn(Object.fromEntries(ids.map((id) => [id, [following(id, 0, 7, "Voted(epoch=7)")]])));
   expect(logs(2, 3, 4).members.map(({ name }) => name)).toEqual(["node 1", "node 2", "node 3"]);

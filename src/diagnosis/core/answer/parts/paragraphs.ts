@@ -1,4 +1,4 @@
-/** The history in words. Failed elections in a row are one episode, and so is a time of churn. */
+/** The history in words. Failed elections in a row are one paragraph, and so is a time of churn. */
 import { countOf, during, groupBy, listOf } from "../../../../core/base/index.ts";
 import {
   type FailedRun,
@@ -7,7 +7,7 @@ import {
   failedRuns,
   firstFrom,
   placesOf,
-  isEpisode,
+  isStreak,
   hasCauseNear,
   isInChurn,
   leadershipFrom,
@@ -19,20 +19,20 @@ import { type PlaceRange, placeRanges, timesText } from "./places.ts";
 import { leaderNamed, namedLeaderText } from "./leaders.ts";
 import { SKIPPED_TERMS } from "../../logs/history/open-leadership.ts";
 
-export interface AnswerEpisode {
+export interface AnswerParagraph {
   readonly at: number;
   /** In a terminal, each sentence begins a new line. */
   readonly sentences: readonly string[];
-  /** The log lines that show the episode, such as “etcd-2.log:1985 to 2760”. */
+  /** The log lines that show the paragraph, such as “etcd-2.log:1985 to 2760”. */
   readonly places: readonly PlaceRange[];
-  /** The member's name, if the episode is just that member's restart. */
+  /** The member's name, if the paragraph is just that member's restart. */
   readonly restarted?: string;
-  /** The member's name, if the episode is its removal from the cluster. */
+  /** The member's name, if the paragraph is its removal from the cluster. */
   readonly removed?: string;
 }
 
 export interface AnswerHistory {
-  readonly episodes: readonly AnswerEpisode[];
+  readonly paragraphs: readonly AnswerParagraph[];
   /** The totals, such as “1 leader, 124 failed elections”. */
   readonly summary: string;
 }
@@ -60,7 +60,7 @@ export function answerHistoryIn(report: Report): AnswerHistory {
     .flatMap(byFirstAttempt)
     .map((run) => ofFailures(run, report))
     .toSorted((a, b) => a.at - b.at);
-  const episodes = [
+  const paragraphs = [
     ...[...groupBy(wins, ({ at }) => churnOf(at))].flatMap(([churn, own]) =>
       churn === undefined ? own.map((win) => ofWin(win, report)) : ofChurn(churn, own, report),
     ),
@@ -72,7 +72,7 @@ export function answerHistoryIn(report: Report): AnswerHistory {
   const failed = failedCount({ ...report, elections });
   const more = failed > 0 ? `, ${countOf(failed, "failed election")}` : "";
   const summary = countOf(report.leaders.length, "leader") + more;
-  return { episodes: withRestartsJoined(episodes, report), summary };
+  return { paragraphs: withRestartsJoined(paragraphs, report), summary };
 }
 
 export function linesOf(all: readonly { place?: Place | undefined }[], { logs }: Report) {
@@ -81,13 +81,13 @@ export function linesOf(all: readonly { place?: Place | undefined }[], { logs }:
 }
 
 /**
- * Episodes for leaders that are known only from an announcement or a step-down. One is left out if
- * the preceding episode of failed elections already mentions it.
+ * Paragraphs for leaders known only from an announcement or a step-down. One is left out if
+ * the preceding paragraph of failed elections already mentions it.
  */
 function ofNamedLeaders(
   report: Report,
-  failures: readonly AnswerEpisode[],
-): readonly AnswerEpisode[] {
+  failures: readonly AnswerParagraph[],
+): readonly AnswerParagraph[] {
   const news = (report.logs?.namedLeaders ?? []).filter(
     ({ how }) => how === "announced" || how === "stepped down",
   );
@@ -135,7 +135,7 @@ function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
   });
 }
 
-function ofProblem({ from, sentence, evidence: [first] }: Problem): AnswerEpisode {
+function ofProblem({ from, sentence, evidence: [first] }: Problem): AnswerParagraph {
   const { file, line } = first ?? {};
   const places = file === undefined || line === undefined ? [] : [{ ...first, file, line }];
   return { at: from, sentences: [sentence], places };
@@ -143,15 +143,15 @@ function ofProblem({ from, sentence, evidence: [first] }: Problem): AnswerEpisod
 
 /** Merges consecutive restarts of one member, so that a crash loop doesn't fill the history. */
 function withRestartsJoined(
-  episodes: readonly AnswerEpisode[],
+  paragraphs: readonly AnswerParagraph[],
   { clock }: Report,
-): readonly AnswerEpisode[] {
-  const rows: [AnswerEpisode, ...AnswerEpisode[]][] = [];
-  for (const episode of episodes) {
+): readonly AnswerParagraph[] {
+  const rows: [AnswerParagraph, ...AnswerParagraph[]][] = [];
+  for (const paragraph of paragraphs) {
     const row = rows.at(-1);
-    if (episode.restarted !== undefined && row?.[0].restarted === episode.restarted)
-      row.push(episode);
-    else rows.push([episode]);
+    if (paragraph.restarted !== undefined && row?.[0].restarted === paragraph.restarted)
+      row.push(paragraph);
+    else rows.push([paragraph]);
   }
   return rows.map((row) => {
     const { at, restarted } = row[0];
@@ -164,10 +164,10 @@ function withRestartsJoined(
 }
 
 /**
- * The episode for a win. If the leader is known only from a member that started or rejoined, its
- * election may have been long before, and the episode says that it wasn't seen.
+ * The paragraph for a win. If the leader is known only from a member that started or rejoined, its
+ * election may have been long before, and the paragraph says that it wasn't seen.
  */
-function ofWin(election: ReportElection, { logs, leaders }: Report): AnswerEpisode {
+function ofWin(election: ReportElection, { logs, leaders }: Report): AnswerParagraph {
   const { at, term, winner, confidence, reason, evidence } = election;
   const leadership = logs && leadershipFrom(leaders, at);
   if (!leadership?.beganUnseen || leadership.from !== at) return ofElection(election);
@@ -178,9 +178,9 @@ function ofWin(election: ReportElection, { logs, leaders }: Report): AnswerEpiso
 }
 
 /**
- * The episode for one election. `news` replaces "No winner was logged" if a leader was announced.
+ * The paragraph for one election. `news` replaces "No winner was logged" if a leader was announced.
  */
-function ofElection(election: ReportElection, news?: string): AnswerEpisode {
+function ofElection(election: ReportElection, news?: string): AnswerParagraph {
   const { at, term, candidates, votes, winner, reason, evidence } = election;
   const inTerm = term === undefined ? "" : ` in term ${term}`;
   const voters = votes
@@ -200,7 +200,7 @@ function ofElection(election: ReportElection, news?: string): AnswerEpisode {
   };
 }
 
-function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerEpisode {
+function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParagraph {
   const { clock, end, isOfLogs, problems } = report;
   const { at, lastAt, elections, attempts } = run;
   const [first = run.win?.election] = elections;
@@ -209,7 +209,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerEpiso
   const next = report.attempts[firstFrom(report.attempts, lastAt + 1)]?.at;
   const news = leaderNamed(report, "announced", at, next);
   const count = attempts.length || elections.reduce((sum, it) => sum + (it.tries?.all ?? 1), 0);
-  const isOne = !isEpisode(run) && count <= Math.max(1, names.length);
+  const isOne = !isStreak(run) && count <= Math.max(1, names.length);
   if (first !== undefined && elections.length > 0 && isOne) return ofElection(first, news);
   // Include the attempts' terms too, because a late candidacy belongs to no election.
   const votes = attempts.filter(({ stage }) => stage === "vote");
@@ -248,7 +248,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerEpiso
   };
 }
 
-function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report): AnswerEpisode {
+function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report): AnswerParagraph {
   const counted: readonly Pick<ReportElection, "at" | "winner">[] =
     report.leaderChanges
       ?.map(({ begin, uuid }) => ({ at: begin, winner: report.nameOf(uuid) }))
@@ -266,9 +266,9 @@ function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report
   return { at, sentences, places: placeRanges(wins.flatMap(({ evidence }) => evidence)) };
 }
 
-function ofEvent(event: ReportEvent, { clock }: Report): AnswerEpisode | [] {
+function ofEvent(event: ReportEvent, { clock }: Report): AnswerParagraph | [] {
   const { type, name, at, until = at, wasShutDown, evidence: places } = event;
-  const told = (what: string): AnswerEpisode => ({ at, sentences: [`${name} ${what}.`], places });
+  const told = (what: string): AnswerParagraph => ({ at, sentences: [`${name} ${what}.`], places });
   if (event.sentence !== undefined) return { at, sentences: [event.sentence], places };
   if (type === "started") return [];
   if (type === "added") return told("was added");
@@ -280,7 +280,7 @@ function ofEvent(event: ReportEvent, { clock }: Report): AnswerEpisode | [] {
     const end = until > at ? `, until ${clock.time(until)}` : "";
     return told(`probably had no contact with a majority${end}`);
   }
-  // Without a shutdown we don't know when the member stopped, so date the episode by its restart.
+  // Without a shutdown we don't know when the member stopped, so date the paragraph by its restart.
   if (wasShutDown !== true) return { ...told("restarted"), at: until, restarted: name };
   return told(`was shut down, and started again at ${clock.time(until)}`);
 }
