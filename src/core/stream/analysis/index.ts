@@ -7,6 +7,7 @@ export {
   situationOf,
 } from "./situation.ts";
 export { causesOf, saysAllUnreachable } from "./causes.ts";
+export { isOfAbsentMember } from "./main-problem.ts";
 export type { MissingMember } from "./members.ts";
 export { type Health, healthOf } from "./health.ts";
 export {

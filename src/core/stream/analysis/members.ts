@@ -1,5 +1,6 @@
 /** Sorts the members by their part in the situation: who reports, campaigns or is missing. */
 import {
+  type Assessment,
   type Cluster,
   type ClusterNode,
   isCandidate,
@@ -9,6 +10,7 @@ import {
   isTakingPart,
   isUnreachable,
   majorityOf,
+  seesOnlyMinority,
 } from "../cluster/index.ts";
 import { habitsOf } from "../protocol/index.ts";
 import { isFromLogs } from "./freshness.ts";
@@ -55,6 +57,15 @@ export function membersByPart(cluster: Cluster): Members {
     out: nodes.filter((node) => isTakingPart(node) === "no"),
     missing,
   };
+}
+
+/** The node that reports to us, if it reaches too few voters to know whether the others are led. */
+export function confinedViewerOf(
+  { nodes, counts }: Cluster,
+  majority: Assessment["majority"],
+): ClusterNode | undefined {
+  if (seesOnlyMinority(counts)) return [...nodes.values()].find(({ isExporter }) => isExporter);
+  return majority === "no" ? [...nodes.values()].find(isSingleExporter) : undefined;
 }
 
 function minorityAmong(nodes: readonly ClusterNode[], { counts }: Cluster): Minority | undefined {

@@ -15,7 +15,8 @@ import type { Problem, ReportedProblem } from "../protocol/index.ts";
 import { type Split, type SplitLeaders, splitAmong, splitLeaders } from "../splits/index.ts";
 import { type Cause, fateOfLeader, causesOf, rivalryOf } from "./causes.ts";
 import { isFromLogs } from "./freshness.ts";
-import { type Members, membersByPart } from "./members.ts";
+import { mainProblemOf } from "./main-problem.ts";
+import { type Members, confinedViewerOf, membersByPart } from "./members.ts";
 import { type MissingEvidence, type Standing, isOutageState, standingOf } from "./standing.ts";
 
 /** When a time without a leader began, by the account of the past. */
@@ -48,6 +49,10 @@ interface Facts extends Standing, Members, Pick<Assessment, "claimants" | "major
   readonly lasting: readonly ReportedProblem[];
   /** The lasting problems that cause the state, the most telling first. */
   readonly causes: readonly Problem[];
+  /** The problem that explains why writes fail, or why the cluster is degraded. */
+  readonly mainProblem: Problem | undefined;
+  /** The node that reports to us, if it reaches no majority. */
+  readonly confinedViewer: ClusterNode | undefined;
   readonly split: (Split & SplitLeaders) | undefined;
   /** The voters that work are on several sides, so their number says nothing of a majority. */
   readonly areVotersApart: boolean;
@@ -176,6 +181,8 @@ function factsOf(
     majority,
     lasting,
     causes: causesOf(state, cluster, lasting),
+    mainProblem: mainProblemOf(state, cluster, lasting),
+    confinedViewer: confinedViewerOf(cluster, majority),
     split,
     areVotersApart,
     deposed,

@@ -13,7 +13,8 @@ import {
 import { type AnswerHistory, answerHistoryIn } from "./parts/paragraphs.ts";
 import { leaderLines } from "./parts/leaders.ts";
 import { type AnswerMember, membersIn } from "./parts/members.ts";
-import { type AnswerStatus, endingOf, statusIn } from "./parts/status.ts";
+import { endingOf } from "./parts/ending.ts";
+import { type AnswerStatus, statusIn } from "./parts/status.ts";
 import { type Unexplained, unexplainedIn } from "./parts/unexplained.ts";
 
 /** Any text here may come from a log or an exporter, so each output format must make it safe. */

@@ -17,7 +17,8 @@ import {
 import type { Report, Place } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { timesText } from "./places.ts";
-import { type AnswerStatus, hasOneMember } from "./status.ts";
+import { hasOneMember } from "../final-situation.ts";
+import type { AnswerStatus } from "./status.ts";
 import { leaderNamed } from "./leaders.ts";
 
 interface AnswerWarning {

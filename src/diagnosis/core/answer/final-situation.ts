@@ -1,0 +1,119 @@
+/** The situation at the end of a report, with what only the past can add: since when it holds. */
+import {
+  type Situation,
+  causesFirst,
+  isOfAbsentMember,
+} from "../../../core/stream/analysis/index.ts";
+import type { Problem } from "../../../core/stream/protocol/index.ts";
+import { hasWonAlone } from "../logs/index.ts";
+import type { Report } from "./report.ts";
+
+interface Beginning {
+  /** When the state began, as far as the source shows. */
+  readonly since: number | undefined;
+  /** For a time without a leader: it began at `since`, and no earlier. */
+  readonly isSeen?: boolean;
+}
+
+export interface FinalSituation extends Omit<Situation, "leaders">, Beginning {
+  readonly report: Report;
+  /** The leaders' names. */
+  readonly leaders: readonly string[];
+  /** The ongoing problems, causes before their effects. */
+  readonly lasting: readonly Problem[];
+  /** The problems of members without a vote, then of absent ones. Empty if commits are slow. */
+  readonly losses: readonly (readonly Problem[])[];
+}
+
+export function finalSituationOf(report: Report): FinalSituation {
+  const { standing, nameOf } = report;
+  const leaders = standing.leaders.map(({ uuid }) => nameOf(uuid));
+  const lasting = causesFirst(standing.lasting);
+  const losses = lossesAmong(lasting, standing);
+  return { ...standing, ...beginningOf(report, leaders), report, leaders, lasting, losses };
+}
+
+/** An unreachable member may matter as much as one that is down, so both are named. */
+function lossesAmong(
+  lasting: readonly Problem[],
+  { mainProblem, causes, cluster }: Situation,
+): FinalSituation["losses"] {
+  if (mainProblem?.kind === "no-commit") return [];
+  return [
+    causes.filter(({ effect }) => effect === "no-vote"),
+    lasting.filter((each) => each.effect !== "no-vote" && isOfAbsentMember(each, cluster)),
+  ];
+}
+
+function beginningOf(report: Report, leaders: readonly string[]): Beginning {
+  const { state, mainProblem, lasting, out } = report.standing;
+  if (state === "no-leader") return outageIn(report);
+  if (state === "unknown") return { since: unknownSince(report) };
+  if (state === "degraded") return { since: mainProblem?.from ?? out[0]?.changedAt };
+  if (state === "no-writes") {
+    const lost = lasting.filter(({ effect }) => effect === "no-vote").map(({ from }) => from);
+    return { since: mainProblem?.from ?? latest(lost) ?? report.leaders.at(-1)?.until };
+  }
+  const leadership = leadershipOf(report, leaders);
+  if (state === "split") return { since: leadership?.from };
+  // The cluster has been healthy only since its last problem ended.
+  const ends = report.problems.flatMap(({ until }) => until ?? []);
+  return { since: leadership && latest([leadership.from, ...ends]) };
+}
+
+function outageIn(report: Report): Beginning {
+  const { since, isSeen = false } = leaderLossIn(report);
+  // A timeout gives only the latest time at which the leader was lost.
+  const isLate = ({ members, beganUnseen, from }: Problem): boolean =>
+    beganUnseen === true && from >= (since ?? 0) && members[0] === report.leaders.at(-1)?.name;
+  return { since, isSeen: isSeen && !(report.isOfLogs && report.standing.lasting.some(isLate)) };
+}
+
+/** Since when the cluster has had no leader. Unless `isSeen`, the outage may have begun earlier. */
+function leaderLossIn({ leaders, cluster, elections, standing }: Report): Beginning {
+  const { outageClock } = standing;
+  if (outageClock) return { since: outageClock.begin, isSeen: outageClock.isExact };
+  const last = leaders.toSorted((a, b) => (a.until ?? Infinity) - (b.until ?? Infinity)).at(-1);
+  if (last?.until !== undefined && last.mayHaveLedOn !== true)
+    return { since: last.until, isSeen: last.endedUnseen !== true };
+  const since = cluster.leaderlessSince ?? (last === undefined ? elections[0]?.at : undefined);
+  return { since, isSeen: last !== undefined && last.until === undefined };
+}
+
+/** Since when no leader has been known. A mere doubt has no beginning. */
+function unknownSince({
+  cluster,
+  standing,
+  leaderlessMembers,
+  leaders,
+}: Report): number | undefined {
+  if (cluster.origin?.inconclusive || standing.doubt?.isOfLeader || standing.leaders.length > 0)
+    return undefined;
+  if (leaderlessMembers !== undefined) return leaderlessMembers.since;
+  const last = leaders.at(-1);
+  return standing.confinedViewer || last?.mayHaveLedOn ? undefined : last?.until;
+}
+
+/** The newest ongoing leadership of the current leaders. */
+export function leadershipOf(
+  report: Report,
+  leaders: readonly string[],
+): Report["leaders"][number] | undefined {
+  return report.leaders.findLast(
+    ({ name, until }) => until === undefined && leaders.includes(name),
+  );
+}
+
+/**
+ * Whether the cluster has only one member, so that there are no other logs or peers to ask about.
+ */
+export function hasOneMember({ cluster: { counts, nodes }, logs }: Report): boolean {
+  if (nodes.size !== 1) return false;
+  return (
+    counts.listed > 0 || (logs !== undefined && (logs.areAllMembersKnown || hasWonAlone(logs)))
+  );
+}
+
+function latest(times: readonly number[]): number | undefined {
+  return times.toSorted((a, b) => a - b).at(-1);
+}

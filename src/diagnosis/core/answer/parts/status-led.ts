@@ -1,0 +1,100 @@
+/** Words the status of a cluster that has a leader, or several. */
+import { countOf, displayText, listOf, plural } from "../../../../core/base/index.ts";
+import { clausesOf, leadersText } from "../../../../core/stream/analysis/index.ts";
+import { originTraits } from "../../../../core/stream/protocol/index.ts";
+import { type FinalSituation, leadershipOf } from "../final-situation.ts";
+import { timeOf, warningSentence } from "./status-phrases.ts";
+
+export function splitText({ leaders }: FinalSituation): string {
+  const who = leaders.length > 2 ? "All" : "Both";
+  return `${leadersText(leaders)}. ${who} may be taking writes.`;
+}
+
+export function noWritesText({ leaders, mainProblem }: FinalSituation): string {
+  const why = mainProblem?.brief ?? "too few voters are left for a majority";
+  return `${listOf(leaders)} leads, but writes fail: ${why}.`;
+}
+
+export function degradedText(found: FinalSituation): string {
+  const { report, leaders, lasting, working, spare, lost, out, deposed } = found;
+  const { counts, nodes } = report.cluster;
+  const how = out.every(({ isInactive }) => isInactive) ? "down" : "down or cut off";
+  const who =
+    out.length > 3 ? `${out.length} members` : listOf(out.map(({ uuid }) => report.nameOf(uuid)));
+  const unheard = [...nodes.keys()].filter((uuid) => nodes.get(uuid)?.absence).map(report.nameOf);
+  const clauses = found.losses.flatMap((problems) =>
+    clausesOf(problems, report.cluster).slice(0, 1),
+  );
+  const but =
+    (clauses.length > 0 ? clauses.join(", and ") : found.mainProblem?.brief) ??
+    (out.length > 0
+      ? `${who} ${plural(out.length, "is", "are")} ${how}`
+      : unheard.length > 0
+        ? `nothing is heard from ${listOf(unheard)}`
+        : undefined);
+  const rivals = listOf(deposed.map(({ uuid }) => report.nameOf(uuid)));
+  // An old leader's log may simply end before it stepped down.
+  const claim =
+    but === undefined || deposed.length === 0 || report.isOfLogs
+      ? ""
+      : ` ${rivals} ${plural(deposed.length, "is", "are")} still reported as leader too, but can't commit.`;
+  const why = but ?? "a leader of an older term hasn't stepped down";
+  const more = lost > 0 ? " more" : "";
+  const unsure =
+    found.view?.role === "follower" && out.length > 0
+      ? " A follower's list may be out of date: ask the leader's host."
+      : "";
+  const tolerance =
+    spare === undefined || spare < 0
+      ? unsure
+      : ` With ${working} of ${countOf(counts.voters, "voter")}, the cluster tolerates ` +
+        `${spare === 0 ? "no" : spare}${more} ${plural(spare, "failure")}.`;
+  const isLost = lasting.some(
+    ({ kind, members }) =>
+      kind === "unreachable" &&
+      members.some((uuid) => leaders.includes(uuid) && report.missing.includes(uuid)),
+  );
+  const warning = report.isOfLogs && report.cluster.origin?.warning;
+  const caveat = warning ? ` ${displayText(warning, 400)}` : "";
+  const leads = isLost ? "is the last known leader" : "leads";
+  return `${listOf(leaders)} ${leads}, but ${why}.${tolerance}${claim}${caveat}`;
+}
+
+export function healthyText(found: FinalSituation): string {
+  const { report, leaders, working, lost, view, vouched } = found;
+  const { voters, listed } = report.cluster.counts;
+  const leadership = leadershipOf(report, leaders);
+  const leads =
+    leadership === undefined || leadership.wasOutOfSight
+      ? "leads"
+      : `has led since ${timeOf(leadership.from, !leadership.beganUnseen, report)}`;
+  const up = working + lost === voters ? "up" : "known to be up";
+  const among = voters === 1 ? "as the only voter" : `with ${working} of ${voters} voters ${up}`;
+  // Omit a count below a majority: healthy followers may log nothing, and it would suggest an
+  // outage.
+  const count = listed === 0 || 2 * working <= voters ? "" : `, ${among}`;
+  // Pass on the source's warning about what it has not checked. Skip our own exporter's, which only
+  // says that messages were left out.
+  const { origin } = report.cluster;
+  const warning =
+    report.isOfLogs || originTraits(origin).includesPeerReports ? undefined : origin?.warning;
+  const but = warning === undefined ? "" : ` ${warningSentence(warning)}`;
+  // etcd's first leader has term 2, so any other term means that the logs miss the cluster's start.
+  const beginsLate = report.logs?.habits.sharesAlarms && report.logs.leaders[0]?.term !== 2;
+  const unseen = beginsLate ? " Logs may not show an older alarm." : "";
+  const unchecked = report.unchecked === undefined ? "" : ` ${report.unchecked}`;
+  const whose = view ? `, seen from ${report.nameOf(view.uuid)}` : "";
+  const isPartial = vouched === undefined ? view !== undefined : vouched < working;
+  const verdict = isPartial
+    ? `${listOf(leaders)} ${leads}. ${unheardText(vouched, voters)}`
+    : `Healthy: ${listOf(leaders)} ${leads}${count}${whose}.`;
+  return `${verdict}${but}${unseen}${unchecked}`;
+}
+
+/** Says why the voters are not all counted, although none is known to be out. */
+function unheardText(heard: number | undefined, voters: number): string {
+  const advice = "name every member's host to see them all";
+  if (heard === undefined) return `A follower can't tell how the other members are: ${advice}.`;
+  const who = heard > 1 ? `Only ${heard} of ${voters} voters are heard` : "No other voter is heard";
+  return `${who}, though none is reported inactive: ${advice}.`;
+}
