@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { startApp } from "../../tests/support/app/app-fixture.ts";
 import { cardSentence, incidentCards } from "../app/incidents/cards/incident-cards.ts";
 import { describeElection } from "../app/summary/election-summary.ts";
-import { sessionHistory } from "../app/ui/session-history.ts";
+import { sessionHistory } from "../app/store/index.ts";
 import { requireValue } from "../core/base/index.ts";
 import { type Message, encode } from "../core/stream/protocol/index.ts";
 

@@ -7,7 +7,7 @@ import { detailOf } from "../core/picture/labels/label-text.ts";
 import { type Message, encode } from "../core/stream/protocol/index.ts";
 import { type ExporterLink, writePast } from "../core/stream/relay/index.ts";
 import { startAfresh } from "../app/afresh/start-afresh.ts";
-import { sessionHistory } from "../app/ui/session-history.ts";
+import { sessionHistory } from "../app/store/index.ts";
 import { connectionOf, statusLineOf } from "../app/ui/status/index.ts";
 
 const HOSTS = ["a", "b", "c"];

@@ -15,7 +15,7 @@ import { explanationsOf, historyOf, recordingText } from "../diagnosis/core/logs
 import { decode } from "../core/stream/protocol/index.ts";
 import { incidentExportOf } from "../app/share/session-report.ts";
 import { cardSentence, incidentCards } from "../app/incidents/cards/incident-cards.ts";
-import { sessionHistory } from "../app/ui/session-history.ts";
+import { sessionHistory } from "../app/store/index.ts";
 import { shortOrLong } from "../../tests/support/core/long.ts";
 import { parseRecording } from "../../tests/support/core/parse-recording.ts";
 

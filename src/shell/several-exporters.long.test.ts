@@ -7,8 +7,7 @@ import { EMPTY_CLUSTER, reduce, snapshotFrame } from "../core/stream/cluster/ind
 import { decode, encode } from "../core/stream/protocol/index.ts";
 import { writePast } from "../core/stream/relay/index.ts";
 import { describeOtherExporters, offerExporters } from "../app/incidents/alarms/other-exporters.ts";
-import { sessionHistory } from "../app/ui/session-history.ts";
-import { watchedUrl } from "../app/store/index.ts";
+import { watchedUrl, sessionHistory } from "../app/store/index.ts";
 
 const urlOf = (host: string): string => `ws://${host}:10100/`;
 const HOSTS = ["a", "b", "c"];

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { startApp } from "../../tests/support/app/app-fixture.ts";
 import { requireValue } from "../core/base/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
-import { sessionHistory } from "../app/ui/session-history.ts";
+import { sessionHistory } from "../app/store/index.ts";
 import { connectionOf, statusLineOf } from "../app/ui/status/index.ts";
 
 const STATE = encode({

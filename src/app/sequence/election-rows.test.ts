@@ -7,7 +7,7 @@ import {
   replayElection,
 } from "../../core/history/tell/election-replay/index.ts";
 import { EMPTY_SEARCH, RowWindow, composeRows } from "../../core/picture/sequence/index.ts";
-import { sessionHistory } from "../ui/session-history.ts";
+import { sessionHistory } from "../store/index.ts";
 import { SequenceLines } from "./sequence-lines.ts";
 import { ViewWindow } from "./view-window.ts";
 

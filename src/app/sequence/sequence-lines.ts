@@ -15,10 +15,9 @@ import type { EventLogHistory } from "../../core/history/intake/index.ts";
 import type { Replay } from "../../core/history/tell/election-replay/index.ts";
 import { shortNodeNames } from "../../core/stream/cluster/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";
-import type { Session } from "../store/index.ts";
+import { type Session, sharedHistory } from "../store/index.ts";
 import type { ViewWindow } from "./view-window.ts";
 import { chooseLanes } from "../../core/picture/timeline/index.ts";
-import { sharedHistory } from "../ui/session-history.ts";
 
 const UUID_LENGTH = 8;
 

@@ -2,8 +2,7 @@
 import { type Instant, instant, displayText } from "../../core/base/index.ts";
 import { nameOf } from "../../core/stream/cluster/index.ts";
 import type { IncidentExport } from "../../core/history/tell/report/report.ts";
-import { sessionHistory } from "../ui/session-history.ts";
-import type { Session } from "../store/index.ts";
+import { type Session, sessionHistory } from "../store/index.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import type { TimeRange } from "./time-range.ts";
 

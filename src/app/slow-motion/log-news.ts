@@ -14,9 +14,9 @@ import {
   describeSnapshot,
 } from "../../core/stream/replicated-log/index.ts";
 import type { SplitLeaders } from "../../core/stream/splits/index.ts";
-import type { Session } from "../store/index.ts";
+import { type Session, sessionHistory } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
-import { memberNames, sessionHistory } from "../ui/session-history.ts";
+import { memberNames } from "../ui/session-history.ts";
 
 /** The summary mentions a write or a snapshot for this long after it last changed a log. */
 const NEWS_MS = 60_000;

@@ -8,8 +8,8 @@ import {
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import type { StepLink } from "../browser/index.ts";
 import { pageText } from "../ui/page.text.ts";
-import { memberNames, sessionHistory } from "../ui/session-history.ts";
-import type { Session, AppStore } from "../store/index.ts";
+import { memberNames } from "../ui/session-history.ts";
+import { type Session, type AppStore, sessionHistory } from "../store/index.ts";
 import { foldAround, foldingOf, unfoldedStepIndex } from "./folding.ts";
 import { findStep, linkClock } from "./step-links.ts";
 import type * as Writes from "./writes.ts";

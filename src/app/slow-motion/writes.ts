@@ -3,10 +3,10 @@ import type { WriteReplay } from "../../core/history/tell/election-replay/index.
 import { type WonElection, replayWrite } from "../../core/history/tell/write-replay/index.ts";
 import { requestsOf, serialMarksOf } from "../../core/stream/clients/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
-import type { Session } from "../store/index.ts";
+import { type Session, sessionHistory } from "../store/index.ts";
 import { toldSplitAt } from "../store/replay-cuts.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
-import { memberNames, sessionHistory } from "../ui/session-history.ts";
+import { memberNames } from "../ui/session-history.ts";
 
 export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | undefined {
   const { cluster } = session.journal.observer;

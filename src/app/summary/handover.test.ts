@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { instant } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
-import { sessionHistory } from "../ui/session-history.ts";
+import { sessionHistory } from "../store/index.ts";
 import { lastElection } from "./recent-past.ts";
 
 /** b takes over from c. With `current`, the stream is a's own view. */

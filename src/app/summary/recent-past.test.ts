@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { instant } from "../../core/base/index.ts";
-import { sessionHistory } from "../ui/session-history.ts";
+import { sessionHistory } from "../store/index.ts";
 import { turningPoints } from "./recent-past.ts";
 
 test.each([

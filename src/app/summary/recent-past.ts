@@ -10,8 +10,8 @@ import {
 } from "../../core/history/detect/incidents/index.ts";
 import { leadersOf } from "../../core/stream/cluster/index.ts";
 import { sessionElections } from "../slow-motion/index.ts";
-import { type AppState, type Session, confirmedTime } from "../store/index.ts";
-import { incidentAt, sessionHistory } from "../ui/session-history.ts";
+import { type AppState, type Session, confirmedTime, sessionHistory } from "../store/index.ts";
+import { incidentAt } from "../ui/session-history.ts";
 
 /** How a present leader came to lead. Members go by their uuids. */
 export interface LastElection {

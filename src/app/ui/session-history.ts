@@ -25,8 +25,6 @@ import {
   sessionSetup,
 } from "../store/index.ts";
 
-export { reportedIn, sessionHistory, sharedHistory } from "../store/index.ts";
-
 /** How much time to show before an incident's beginning and after its end. */
 const AROUND_MS = 2_000;
 

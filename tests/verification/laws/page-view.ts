@@ -1,8 +1,8 @@
 /** What a page claims of the present, as data. Its words are kept only to explain a failure. */
-import { type AppState, newestSituation } from "../../../src/app/store/index.ts";
+import { type AppState, newestSituation, sessionHistory } from "../../../src/app/store/index.ts";
 import { replicatedLogOf } from "../../../src/app/store/replicated-log.ts";
 import { summarize } from "../../../src/app/summary/summarize.ts";
-import { listedProblems, sessionHistory } from "../../../src/app/ui/session-history.ts";
+import { listedProblems } from "../../../src/app/ui/session-history.ts";
 import { connectionOf, describeHealth, statusLineOf } from "../../../src/app/ui/status/index.ts";
 import { requireValue } from "../../../src/core/base/index.ts";
 import { LEADERS } from "../../../src/core/history/detect/tracks/index.ts";

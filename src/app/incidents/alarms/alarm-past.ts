@@ -3,8 +3,8 @@ import type { Instant } from "../../../core/base/index.ts";
 import { isReported } from "../../../core/history/explain/index.ts";
 import type { Incident } from "../../../core/history/detect/incidents/index.ts";
 import type { WorstTrouble } from "../../../core/stream/analysis/index.ts";
-import type { Session } from "../../store/index.ts";
-import { incidentAt, sessionHistory } from "../../ui/session-history.ts";
+import { type Session, sessionHistory } from "../../store/index.ts";
+import { incidentAt } from "../../ui/session-history.ts";
 
 /**
  * Returns the incidents that may raise an alarm. A lost or endangered quorum is left out if a

@@ -4,10 +4,16 @@
  */
 import type { Episode } from "../../../core/history/explain/index.ts";
 import { isOutage } from "../../../core/history/tell/cards/index.ts";
-import { type Session, type AppState, instantFormat, lastConfirmation } from "../../store/index.ts";
+import {
+  type Session,
+  type AppState,
+  instantFormat,
+  lastConfirmation,
+  sessionHistory,
+} from "../../store/index.ts";
 import { needsAnswer } from "../../store/session-logs.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { jumpToStart, memberNames, sessionHistory } from "../../ui/session-history.ts";
+import { jumpToStart, memberNames } from "../../ui/session-history.ts";
 import { useActions, useSampled, useAppStore, useEventLogVersion } from "../../ui/page/index.ts";
 import { Icon } from "../../ui/controls/index.ts";
 import { useStatusLine } from "../../ui/use-status-line.ts";

@@ -23,6 +23,7 @@ import {
   confirmedTime,
   instantFormat,
   newestSituation,
+  sessionHistory,
 } from "../../store/index.ts";
 import { type SessionLogs, needsAnswer } from "../../store/session-logs.ts";
 import { CardEvidence } from "./CardEvidence.tsx";
@@ -31,7 +32,7 @@ import { dayOf, useActions, useSampled, useAppStore } from "../../ui/page/index.
 import { Button, shortLabel } from "../../ui/controls/index.ts";
 import { cardSentence, chosenCard, incidentCards, isFirstCard } from "./incident-cards.ts";
 import { incidentsText } from "../incidents.text.ts";
-import { jumpToStart, sessionHistory } from "../../ui/session-history.ts";
+import { jumpToStart } from "../../ui/session-history.ts";
 import { LogAnswer, AnswerSentence, Warnings } from "../problems/LogAnswer.tsx";
 import { MemberList } from "../problems/MemberList.tsx";
 import { ProblemDetails } from "../problems/ProblemDetails.tsx";

@@ -5,11 +5,17 @@
 import { useEffect, useState } from "react";
 import type { Instant } from "../../../core/base/index.ts";
 import { type SummaryFigures, summaryOf } from "../../../core/history/tell/figures/index.ts";
-import { type Session, type AppState, lastConfirmation } from "../../store/index.ts";
+import {
+  type Session,
+  type AppState,
+  lastConfirmation,
+  reportedIn,
+  sessionHistory,
+  sharedHistory,
+} from "../../store/index.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { useSampled, useAppStore, useEventLogVersion } from "../../ui/page/index.ts";
 import { Icon } from "../../ui/controls/index.ts";
-import { reportedIn, sessionHistory, sharedHistory } from "../../ui/session-history.ts";
 import { IncidentSummary } from "./IncidentSummary.tsx";
 
 const { figures: text } = incidentsText;

@@ -4,8 +4,7 @@ import type { EventLogHistory } from "../../../core/history/intake/index.ts";
 import { isHandover } from "../../../core/history/tell/cards/index.ts";
 import { kindOf } from "../../../core/history/detect/incidents/index.ts";
 import { standingOf } from "../../../core/stream/analysis/index.ts";
-import { type Session, lastingDoubt, sessionProblems } from "../../store/index.ts";
-import { sessionHistory } from "../../ui/session-history.ts";
+import { type Session, lastingDoubt, sessionProblems, sessionHistory } from "../../store/index.ts";
 
 /**
  * Returns since when the cluster has had a leader and no problems. Undefined for a recording, and

@@ -4,7 +4,7 @@ import { expect, it } from "vitest";
 import { startApp } from "../../../../tests/support/app/app-fixture.ts";
 import { instant, requireValue } from "../../../core/base/index.ts";
 import { summaryOf } from "../../../core/history/tell/figures/index.ts";
-import { sharedHistory } from "../../ui/session-history.ts";
+import { sharedHistory } from "../../store/index.ts";
 
 const RUN = new URL("../../../../tests/support/app/hashicorp-observer.ndjson", import.meta.url);
 

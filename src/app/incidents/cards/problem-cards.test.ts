@@ -5,7 +5,7 @@ import { NOON, problem, stateWith } from "../../../../tests/support/core/problem
 import { duration, instant } from "../../../core/base/index.ts";
 import { AlarmTracker, alarmText, isUrgent } from "../../../core/history/tell/alarms/index.ts";
 import { incidentRow } from "../../../core/history/tell/cards/index.ts";
-import { sessionHistory } from "../../ui/session-history.ts";
+import { sessionHistory } from "../../store/index.ts";
 import { calmSince } from "./calm-since.ts";
 import { cardAt, cardSentence, chosenCard, incidentCards, isFirstCard } from "./incident-cards.ts";
 

@@ -1,6 +1,6 @@
 /** Shows a stream to the page and to `history`, and reads what each of their surfaces says. */
 import { replayOf } from "../../../../src/app/slow-motion/index.ts";
-import { sessionHistory } from "../../../../src/app/ui/session-history.ts";
+import { sessionHistory } from "../../../../src/app/store/index.ts";
 import { entryOf, instant } from "../../../../src/core/base/index.ts";
 import type { Election, Episode } from "../../../../src/core/history/explain/index.ts";
 import { type Incident, isProblem } from "../../../../src/core/history/detect/incidents/index.ts";
