@@ -63,7 +63,8 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
       "The cluster has split. Both leaders took writes, but only host-2 has a majority.",
     ].map((news) => `degraded | Two leaders: host-2, host-5 | ${news} | 0 links`),
   );
-  expect(cards.at(-1)).toMatch(/^Two leaders for 19.[678] s: .* host-5, the leader, was cut off\./);
+  // It ends with the reply that deposes host-5, which reports its new role 0.7 s later.
+  expect(cards.at(-1)).toMatch(/^Two leaders for 19\.[01] s: .* host-5, the leader, was cut off\./);
 });
 
 it.each([1, 2, 5])("shows one cut link as one, from host-%i", (first) => {
