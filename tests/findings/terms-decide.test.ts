@@ -187,3 +187,18 @@ it("tells both a leader's lack of a majority and its deposal", { tags: "long" },
   );
   expect(watchRun("pfsd-two-faults").cards[0]?.text).toContain("host-1, the leader, was deposed");
 });
+
+describe("a member that stays a candidate in a stream without terms", () => {
+  const nodes = ["a", "b", "c"].map((uuid) => ({ uuid, state: "follower" }));
+  const start: Message = { type: "state", nodes };
+
+  it("leaves health unconfirmed if it stood against the leader", () => {
+    const { header } = told(start, become("a", "leader"), 2, become("b", "candidate"), 8);
+    expect(header).toContain("health not confirmed");
+  });
+
+  it("raises no doubt if it stood before the leader won", () => {
+    const { header } = told(start, become("b", "candidate"), 1, become("a", "leader"), 8);
+    expect(header).toContain("3 of 3 voters up · tolerates 1 failure");
+  });
+});

@@ -14,6 +14,7 @@ const CLAUSES = {
   backlog: () => "older entries still wait to be committed",
   ahead: (who: string) => `nothing shows that the leader has the entries that ${who} has committed`,
   "later term": (who: string) => `${who} is in a later term, and no longer follows it`,
+  candidate: (who: string) => `${who} is still a candidate`,
   unanswered: (who: string) => `no reply from ${who} has been seen yet`,
   unheard: (who: string) => `no answer is heard from ${who}`,
   uncalled: (who: string) => `${who} has just come back, and the leader has yet to call it`,

@@ -10,6 +10,7 @@ export interface Doubt {
     | "backlog"
     | "ahead"
     | "later term"
+    | "candidate"
     | "unanswered"
     | "unheard"
     | "uncalled"

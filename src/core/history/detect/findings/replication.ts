@@ -194,7 +194,8 @@ export class Replication extends Findings<ReplicationFinding["kind"]> {
       if (lag.finding !== undefined) result.found.push(lag.finding);
       if (lag.catchingUp !== undefined) result.catchingUp.set(node.uuid, lag.catchingUp);
       if (lag.relabelled !== undefined) result.relabelled.set(node.uuid, lag.relabelled);
-      const doubt = laterTermOf(node, scan.leader) ?? lag.doubt ?? answers.doubt;
+      const doubt =
+        laterTermOf(node, scan.leader) ?? lag.doubt ?? answers.doubt ?? candidacyOf(node, scan);
       if (doubt !== undefined) (isVoter ? result.doubts : result.ofLearners).push(doubt);
       if (isVoter && answers.isUnchecked) result.withoutReplies.push(node.uuid);
       if (isVoter && lag.isUnchecked) result.withoutLog.push(node.uuid);
@@ -269,6 +270,21 @@ function laterTermOf(node: ClusterNode, leader: ClusterNode): Doubt | undefined 
   return isLater && isTakingPart(node) === "yes"
     ? { reason: "later term", member: node.uuid }
     : undefined;
+}
+
+/**
+ * Without terms, a later one shows only in a member that has stood against this leader, and stays a
+ * candidate. A witness doesn't know its peers' roles well enough for that.
+ */
+function candidacyOf(node: ClusterNode, scan: Scan): Doubt | undefined {
+  const { cluster, leader, witness, since, now } = scan;
+  const { uuid, role, raft, changedAt = Infinity } = node;
+  if (role !== "candidate" || raft?.term !== undefined) return undefined;
+  if (witness !== undefined || cluster.origin?.witnesses !== undefined) return undefined;
+  // The losers of the leader's own election may be reported as candidates for long.
+  const mayHaveLost = changedAt <= since.at && leader.isFirstSight !== true;
+  const hasLasted = !mayHaveLost && now.at - changedAt >= REPLICATION_TIMEOUT_MS;
+  return hasLasted ? { reason: "candidate", member: uuid } : undefined;
 }
 
 function emptyResult(): ScanResult {
