@@ -57,7 +57,7 @@ describe("what is shared", () => {
 
 describe("the image of an incident", () => {
   const main = { type: "gap", seq: 1, ...outage } as const;
-  const group = { ...outage, cause: main, elections: [], incidents: [main] };
+  const group = { ...outage, cause: main, id: "gap", elections: [], incidents: [main] };
 
   test.each([
     ["before it", 18_000, 21_850],
@@ -80,6 +80,7 @@ describe("the image of an incident", () => {
       begin: outage.begin,
       end: undefined,
       cause: lasting,
+      id: "gap",
       elections: [],
       incidents: [lasting],
     };
