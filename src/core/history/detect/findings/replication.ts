@@ -273,18 +273,17 @@ function laterTermOf(node: ClusterNode, leader: ClusterNode): Doubt | undefined 
 }
 
 /**
- * Without terms, a later one shows only in a member that has stood against this leader, and stays a
- * candidate. A witness doesn't know its peers' roles well enough for that.
+ * Without terms, a later one shows only in a member that stands against this leader. A witness
+ * doesn't know its peers' roles well enough for that.
  */
 function candidacyOf(node: ClusterNode, scan: Scan): Doubt | undefined {
-  const { cluster, leader, witness, since, now } = scan;
-  const { uuid, role, raft, changedAt = Infinity } = node;
-  if (role !== "candidate" || raft?.term !== undefined) return undefined;
+  const { cluster, leader, witness, since } = scan;
+  const { uuid, role, raft, changedAt } = node;
+  if (role !== "candidate" || raft?.term !== undefined || changedAt === undefined) return undefined;
   if (witness !== undefined || cluster.origin?.witnesses !== undefined) return undefined;
   // The losers of the leader's own election may be reported as candidates for long.
   const mayHaveLost = changedAt <= since.at && leader.isFirstSight !== true;
-  const hasLasted = !mayHaveLost && now.at - changedAt >= REPLICATION_TIMEOUT_MS;
-  return hasLasted ? { reason: "candidate", member: uuid } : undefined;
+  return mayHaveLost ? undefined : { reason: "candidate", member: uuid };
 }
 
 function emptyResult(): ScanResult {
