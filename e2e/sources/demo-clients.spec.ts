@@ -7,6 +7,8 @@ import { expect, test } from "../support/fixtures.ts";
 
 // The side panel would take the place of the log.
 test.use({ hasPanel: false, hasTouch: true });
+// One at a time, because three pages of a demo at this speed overload two slow cores.
+test.describe.configure({ mode: "default" });
 
 let command: Command;
 let stage: DemoStage;
