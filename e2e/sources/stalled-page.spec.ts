@@ -64,17 +64,17 @@ test("a page whose scripts were paused gives bounds for what it missed", async (
     // The page measures its delay from its first tick.
     const tickedBy = (await page.evaluate(() => performance.now())) + 2 * DELAY_TICK_MS;
     await expect.poll(() => page.evaluate(() => performance.now())).toBeGreaterThan(tickedBy);
-    const tools = await context.newCDPSession(page);
-    await tools.send("Debugger.enable");
-    const paused = new Promise((resolve) => void tools.once("Debugger.paused", resolve));
-    await tools.send("Debugger.pause");
-    await paused;
+    // No script runs while a dialog is open.
+    const opened = page.waitForEvent("dialog");
+    const resumed = page.evaluate(() => alert("Paused"));
+    const dialog = await opened;
     exporter.send(nodechange("update", node(1, "inactive")));
     exporter.send(nodechange("update", node(2, "candidate")));
     await sleep(3_000);
     exporter.send(nodechange("update", node(2, "leader")));
     await sleep(3_000);
-    await tools.send("Debugger.resume");
+    await dialog.dismiss();
+    await resumed;
 
     await expect(page.getByText(/ago or earlier\./).first()).toBeVisible();
     const card = page.locator(".card", { hasText: "without data" }).first();
