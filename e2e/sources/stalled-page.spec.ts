@@ -66,6 +66,7 @@ test("a page whose scripts were paused gives bounds for what it missed", async (
     await expect.poll(() => page.evaluate(() => performance.now())).toBeGreaterThan(tickedBy);
     // No script runs while a dialog is open.
     const opened = page.waitForEvent("dialog");
+    // oxlint-disable-next-line eslint/no-alert -- it is meant to block the page
     const resumed = page.evaluate(() => alert("Paused"));
     const dialog = await opened;
     exporter.send(nodechange("update", node(1, "inactive")));
