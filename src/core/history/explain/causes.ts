@@ -2,7 +2,7 @@
 import { groupBy } from "../../base/index.ts";
 import type { StreamFinding } from "../../problems/index.ts";
 import type { Excuses } from "../detect/findings/successions.ts";
-import type { Incident, LeaderLoss } from "../detect/incidents/index.ts";
+import type { Absence, Incident, LeaderLoss, LossRule } from "../detect/incidents/index.ts";
 import { RULES, type Rules } from "./rules/table.ts";
 import {
   type ElectionIncident,
@@ -97,6 +97,20 @@ export function withoutDuplicateFindings(
     others,
   });
   return [...merged.partitions, ...merged.others];
+}
+
+/** Returns the findings that the list of problems tells apart. */
+export function withoutDuplicateProblems(
+  findings: readonly StreamFinding[],
+  absences: readonly Absence[],
+  rules: Rules = RULES,
+): readonly StreamFinding[] {
+  return rules.sameProblem.reduce((left, rule) => rule(left, absences), findings);
+}
+
+/** Tells the detector of outages how a leader was lost, if a rule knows better than its role. */
+export function lossRule(rules: Rules = RULES): LossRule {
+  return (end) => rules.lossAsRoleEnds.map((rule) => rule(end)).find(Boolean);
 }
 
 /** Tells the detector of churn which changes of leader don't count. */

@@ -4,9 +4,9 @@ import { stopsWrites } from "../../stream/analysis/index.ts";
 import { type Incident, type IncidentGroup, isProblem } from "../detect/incidents/index.ts";
 import { explainingIncident } from "./causes.ts";
 import type { Election } from "./elections.ts";
-import { FAULT_EXPLAINS_MS, placeOf } from "./placement.ts";
+import { placeOf } from "./placement.ts";
 import { RULES, type Rules } from "./rules/table.ts";
-import { MISSED_MS, isFault, isOutageIncident, subjectsOf } from "./subjects.ts";
+import { isFault, isOutageIncident, subjectsOf } from "./subjects.ts";
 
 export interface Episode extends IncidentGroup {
   /** Unique in an account. It is made from the cause, so it stays while the episode grows. */
@@ -35,7 +35,9 @@ export function episodesOf(
   let recent: Incident[] = [];
   const places = incidents.map((incident) => ({ incident, place: placeOf(incident) }));
   for (const { incident, place } of places.toSorted((a, b) => a.place - b.place)) {
-    recent = recent.filter((each) => mayExplain(each, incident, place)).slice(-RECENT_LIMIT);
+    recent = recent
+      .filter((each) => rules.stillExplains.every((rule) => rule(each, incident, place)))
+      .slice(-RECENT_LIMIT);
     const earlier = isOutageIncident(incident)
       ? recent.filter(
           (each) => !rules.tooLateForOutage.some((rule) => rule(roots.get(each) ?? each, incident)),
@@ -52,26 +54,9 @@ export function episodesOf(
   const electionsByRoot = groupBy(elections, ({ incident }) => roots.get(incident));
   const inOrder = incidents.toSorted((a, b) => a.begin - b.begin);
   const episodes = [...groupBy(inOrder, (each) => roots.get(each) ?? each)]
-    .filter(([, own]) => !own.every(isTrifle))
+    .filter(([, own]) => !own.every((each) => rules.noEpisode.some((rule) => rule(each))))
     .map(([cause, own]) => episodeOf(cause, own, electionsByRoot.get(cause) ?? []));
   return oldestFirst(withDistinctIds(episodes));
-}
-
-/** Whether an incident can still explain `next`, or any that is placed after it. */
-function mayExplain(incident: Incident, next: Incident, place: number): boolean {
-  const end = incident.end ?? Infinity;
-  // After a lost connection, we can't tell whether the same trouble goes on.
-  if (next.type === "gap") return end > next.begin;
-  if (incident.type !== "election") return end >= place - FAULT_EXPLAINS_MS;
-  // Failed elections in a row are one episode, until somebody wins or is restarted.
-  return !("winner" in next) && !(next.type === "member-event" && next.event === "restarted");
-}
-
-/** A member that is missed for a moment, or only by a follower, gets no card for that alone. */
-function isTrifle(incident: Incident): boolean {
-  if (incident.type !== "absence") return false;
-  const { how, begin, end = Infinity, isHearsay } = incident;
-  return isHearsay || (how === "unreachable" && end - begin < MISSED_MS);
 }
 
 export function episodeOf(

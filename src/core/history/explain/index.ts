@@ -1,6 +1,11 @@
 export { type Account, accountOf } from "./account.ts";
 export { cardsOf } from "./cards.ts";
-export { churnExcuses, withoutDuplicateFindings } from "./causes.ts";
+export {
+  churnExcuses,
+  lossRule,
+  withoutDuplicateFindings,
+  withoutDuplicateProblems,
+} from "./causes.ts";
 export { type Election, wasWatched } from "./elections.ts";
 export { type Episode, episodesOf } from "./episode.ts";
 export { isInMinority, isReported } from "./subjects.ts";

@@ -16,7 +16,14 @@ import {
   type EventLogListener,
   instantOfRecord,
 } from "../../stream/event-log/index.ts";
-import { type Account, type Election, type Episode, accountOf, cardsOf } from "../explain/index.ts";
+import {
+  type Account,
+  type Election,
+  type Episode,
+  accountOf,
+  cardsOf,
+  lossRule,
+} from "../explain/index.ts";
 import type { Absence, Incident, Leadership } from "../detect/incidents/index.ts";
 import type { Violation } from "../detect/violation.ts";
 import { HistoryBuilder } from "../detect/tracks/history-builder.ts";
@@ -45,7 +52,7 @@ export class EventLogHistory implements EventLogListener {
   readonly eventLog: EventLog;
   readonly losses: LossCounters;
   readonly #cursor: EventLogCursor;
-  #builder = new HistoryBuilder();
+  #builder = new HistoryBuilder(lossRule());
   #cluster: Cluster | undefined;
   /** For each kind of message, by its number in the event log: whether it matters to elections. */
   readonly #isOfElection: boolean[] = [];
@@ -193,7 +200,7 @@ export class EventLogHistory implements EventLogListener {
   }
 
   onRestart({ seq, from, nodes }: InitialMembers): void {
-    this.#builder = new HistoryBuilder();
+    this.#builder = new HistoryBuilder(lossRule());
     this.#builder.origin = this.#origin;
     this.#notes = [];
     this.#notesHead = 0;

@@ -15,6 +15,7 @@ import type { Observer } from "../../stream/observer/index.ts";
 import { type DecodeResult, type Message, electionKindOf } from "../../stream/protocol/index.ts";
 import { HistoryBuilder } from "../detect/tracks/index.ts";
 import type { Incident } from "../detect/incidents/index.ts";
+import { lossRule } from "../explain/index.ts";
 import { Intake, type IntakeListener, type IntakeOptions } from "./intake.ts";
 
 /**
@@ -52,7 +53,7 @@ export class MessageHistory {
       options,
     );
     this.observer = this.intake.observer;
-    this.builder = new HistoryBuilder(onIncident);
+    this.builder = new HistoryBuilder(lossRule(), onIncident);
     this.#afterMessage = options.afterMessage;
     this.observer.setStatus({ type: "open", at: START });
   }

@@ -9,6 +9,9 @@ import {
   type AccountSources,
   accountOf,
 } from "../../../../src/core/history/explain/account.ts";
+import { HistoryBuilder } from "../../../../src/core/history/detect/tracks/history-builder.ts";
+import { lossRule } from "../../../../src/core/history/explain/index.ts";
+import { EMPTY_CLUSTER, apply, openDraft } from "../../../../src/core/stream/cluster/index.ts";
 import type { Rules } from "../../../../src/core/history/explain/rules/table.ts";
 import {
   type Example,
@@ -74,7 +77,30 @@ function episodes(times: readonly number[], observed: readonly Incident[]): Exam
   };
 }
 
+/** The incidents that are detected if a, b and c have these states, one list each second. */
+function detected(rules: Rules, ...lists: readonly (readonly string[])[]): readonly Incident[] {
+  const builder = new HistoryBuilder(lossRule(rules));
+  const cluster = openDraft(EMPTY_CLUSTER);
+  for (const [time, states] of lists.entries()) {
+    const nodes = states.map((state, index) => ({ uuid: "abc".charAt(index), state }));
+    const message = { type: "state", nodes, origin: { exporters: [] } } as const;
+    apply(cluster, message, second(time), (change) => builder.change(time, change));
+  }
+  builder.advance(second(lists.length));
+  return builder.incidents;
+}
+
 export const ACCOUNTS: Examples = {
+  sawOnlyMinority: {
+    resultWith: (rules) =>
+      detected(
+        rules,
+        ["leader", "follower", "follower"],
+        ["leader", "unreachable", "unreachable"],
+        ["follower", "leader", "follower"],
+      ).flatMap((each) => (each.type === "leader-change" ? each.lost : [])),
+    expected: [{ uuid: "a", how: "lost contact with the majority", at: second(1) }],
+  },
   wentDown: lost("went inactive", 20, [], {
     leaderships: [{ ...A_LEADS, wentDown: true }, B_LEADS],
   }),
@@ -118,6 +144,11 @@ export const ACCOUNTS: Examples = {
     expected: [],
   },
 
+  mayExplain: episodes(
+    [10, 13, 20],
+    [leaderless(10, 13), { type: "gap", ...span(13, 15) }, leaderless(20, 25, { winner: "b" })],
+  ),
+  isTrifle: episodes([20], [away("c", "unreachable", 1, 1.5), B_WINS]),
   comesAfter: episodes([20, 22], [B_WINS, away("a", "down", 22, 40)]),
   fallsAfterRepair: episodes(
     [20, 40],

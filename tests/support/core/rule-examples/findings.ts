@@ -4,11 +4,12 @@ import { Successions } from "../../../../src/core/history/detect/findings/succes
 import {
   churnExcuses,
   withoutDuplicateFindings,
+  withoutDuplicateProblems,
 } from "../../../../src/core/history/explain/index.ts";
 import type { StreamFinding } from "../../../../src/core/problems/index.ts";
 import { EMPTY_CLUSTER, apply, openDraft } from "../../../../src/core/stream/cluster/index.ts";
 import type { Message, Origin } from "../../../../src/core/stream/protocol/index.ts";
-import { type Example, type Examples, second } from "./example.ts";
+import { type Example, type Examples, away, second } from "./example.ts";
 
 /** A finding about a. */
 function finding(
@@ -105,6 +106,27 @@ export const FINDINGS: Examples = {
     finding("unanswered", 11, 20, LACK),
   ),
   fleetingSilence: oneFault(5, 20, finding("no replies", 4.5, 5), finding("down", 5, 20)),
+  resumedLack: {
+    resultWith: (rules) =>
+      withoutDuplicateProblems(
+        [
+          finding("unanswered", 5, 10, LACK),
+          finding("unanswered", 15, 20, { ...LACK, isResumed: true }),
+        ],
+        [],
+        rules,
+      ).map(({ from, until }) => [from, until]),
+    expected: [[second(5), second(20)]],
+  },
+  heardWhileStarting: {
+    resultWith: (rules) =>
+      withoutDuplicateProblems(
+        [finding("no reports", 10, 10.5)],
+        [away("a", "down", 5, 10)],
+        rules,
+      ),
+    expected: [],
+  },
 
   handedOver: excused([handsOver(28)]),
   replacedAtOnce: excused([becomes(29.8, "a", "follower")], { kind: "etcd" }),

@@ -3,6 +3,7 @@ import type { Duration, Instant } from "../../../base/index.ts";
 import type { Cluster, NodeStatus } from "../../../stream/cluster/index.ts";
 import type { Explanation } from "../../../stream/protocol/index.ts";
 import type { IncidentDetector } from "./incident-detector.ts";
+import type { LossRule } from "./leader-loss.ts";
 
 export interface IncidentBase {
   /** The sequence number of its first record in the event log, if it was found there. */
@@ -46,7 +47,10 @@ export interface IncidentKind<Own> {
    */
   readonly severity: "outage" | "risk" | "blind" | "warning" | "news" | "reported";
   /** Creates the detector. Absent if the source or another kind's detector finds this kind. */
-  detector?(onIncident: (incident: Incident) => void): IncidentDetector<Incident>;
+  detector?(
+    onIncident: (incident: Incident) => void,
+    lossRule: LossRule,
+  ): IncidentDetector<Incident>;
   /** The title of the incident's card. `span` is its duration, as “ for 3.7 s”, or empty. */
   title(incident: Own, span: string, nameOf: NameOfUuid): string;
   /** Says what happened and why. It must not give a cause that the source didn't report. */

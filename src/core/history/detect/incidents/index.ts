@@ -25,6 +25,9 @@ export type { SnapshotIncident } from "./kinds/snapshot.ts";
 export { LEADERSHIPS_LIMIT, type Leadership, Leaderships } from "./leaderships.ts";
 export {
   type LeaderLoss,
+  type LossRule,
+  type RoleEnd,
+  NOTICES_MS,
   LOSS_TEXTS,
   beginsElection,
   deposalText,

@@ -1,8 +1,7 @@
-/** Finds out how a leader was lost, remembers that for the next incident, and describes it. */
+/** Notes how a leader's role ended, remembers that for the next incident, and describes it. */
 import { type Instant, since } from "../../../base/index.ts";
 import {
   isCandidate,
-  isDeposed,
   isIsolated,
   isTakingPart,
   isUnreachable,
@@ -63,18 +62,34 @@ const EXPLAINS_MS = 60_000;
  * The longest time that a node needs to notice a lost contact; pfsd misses its leader sooner. A
  * node that was silent for longer may have been suspended.
  */
-const NOTICES_MS = 7_000;
+export const NOTICES_MS = 7_000;
 /** The first reports of all nodes arrive within this time. */
 const FIRST_REPORTS_MS = 1_000;
 
+/** What was observed as a leader's role ended. */
+export interface RoleEnd {
+  readonly lost: LeaderLoss;
+  /** The latest period in which only a minority was in reach. */
+  readonly minority: { readonly from: Instant; readonly until: Instant } | undefined;
+  readonly update: ClusterUpdate;
+}
+
+/** It is asked at once, because an earlier loss may make an incident where the roles show none. */
+export type LossRule = (end: RoleEnd) => LeaderLoss | undefined;
+
 export class LastLoss {
   transfer: Transfer | undefined;
+  readonly #rule: LossRule;
   #last: { readonly lost: LeaderLoss; readonly at: Instant } | undefined;
   #firstAt: Instant | undefined;
   /** The latest period in which the leader could reach only a minority. */
   #minority: { readonly from: Instant; readonly until?: Instant } | undefined;
   /** The member that still claims to lead, although another was seen to win after it. */
   #overtaken: string | undefined;
+
+  constructor(rule: LossRule) {
+    this.#rule = rule;
+  }
 
   /** Notes whether and how `leader`, who led before this update, has been lost. */
   update(leader: string | undefined, update: ClusterUpdate): void {
@@ -86,20 +101,8 @@ export class LastLoss {
     this.#overtaken = leads && (wasOvertaken || isOvertaken(leader, update)) ? leader : undefined;
     const lost = leads ? undefined : lossOf(leader, update, this.transfer);
     const { from, until = at } = this.#minority ?? {};
-    // A leader that steps down just after it reached only a minority was really lost when that
-    // began. It learns only now that the others have replaced it. One that is deposed during an
-    // election has not been replaced.
-    const node = members.get(leader);
-    const isUnreplaced = node !== undefined && isDeposed(node) && members.leaders.size === 0;
-    const wasApart =
-      (lost?.how === "stepped down" || lost?.how === "was deposed") &&
-      !isUnreplaced &&
-      from !== undefined &&
-      since(until, at) <= NOTICES_MS;
-    this.#last = lost && {
-      lost: wasApart ? { uuid: leader, how: "lost contact with the majority", at: from } : lost,
-      at,
-    };
+    const minority = from === undefined ? undefined : { from, until };
+    this.#last = lost && { lost: this.#rule({ lost, minority, update }) ?? lost, at };
     // It was no longer the leader, so its end explains nothing.
     if (wasOvertaken) this.#last = undefined;
     if (lost !== undefined) this.#minority = undefined;

@@ -19,6 +19,7 @@ import {
   type Beginning,
   LastLoss,
   type LeaderLoss,
+  type LossRule,
   beginsElection,
   lossOf,
 } from "./leader-loss.ts";
@@ -99,6 +100,7 @@ interface Doubt {
 
 export function createLeaderlessDetector(
   onIncident: (incident: LeaderlessIncident | LeaderChangeIncident) => void,
+  lossRule: LossRule,
 ): IncidentDetector<LeaderlessIncident> {
   let open: OngoingElection | undefined;
   /**
@@ -114,7 +116,7 @@ export function createLeaderlessDetector(
   let ledTerm = 0;
   /** The term of the last leader. It is below `ledTerm` in a cluster that was made anew. */
   let lastTerm = 0;
-  const loss = new LastLoss();
+  const loss = new LastLoss(lossRule);
   const replaced = new ReplacedLeaders();
   const candidates: Candidates = new Map();
 

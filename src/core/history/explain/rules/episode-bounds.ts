@@ -1,5 +1,6 @@
 /** What stays out of an episode, although another rule would put it there? */
 import type { Incident } from "../../detect/incidents/index.ts";
+import { FAULT_EXPLAINS_MS } from "../placement.ts";
 import { MISSED_MS, TOGETHER_MS, isFault, isSplit, leaderLossOf } from "../subjects.ts";
 
 /** Whether a fault came too late to explain an outage. One without a seen beginning may be older. */
@@ -22,4 +23,21 @@ export function fallsAfterRepair(
   if (!hasHadElection || incident.type !== "leaderless" || incident.lost === undefined)
     return false;
   return isFault(cause) && (cause.end ?? Infinity) <= incident.begin + MISSED_MS;
+}
+
+/** Whether an incident can still explain `next`, or any that is placed after it. */
+export function mayExplain(incident: Incident, next: Incident, place: number): boolean {
+  const end = incident.end ?? Infinity;
+  // After a lost connection, we can't tell whether the same trouble goes on.
+  if (next.type === "gap") return end > next.begin;
+  if (incident.type !== "election") return end >= place - FAULT_EXPLAINS_MS;
+  // Failed elections in a row are one episode, until somebody wins or is restarted.
+  return !("winner" in next) && !(next.type === "member-event" && next.event === "restarted");
+}
+
+/** A member that is missed for a moment, or only by a follower, gets no card for that alone. */
+export function isTrifle(incident: Incident): boolean {
+  if (incident.type !== "absence") return false;
+  const { how, begin, end = Infinity, isHearsay } = incident;
+  return isHearsay || (how === "unreachable" && end - begin < MISSED_MS);
 }

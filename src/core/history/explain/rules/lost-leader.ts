@@ -1,6 +1,13 @@
 /** How was the leader lost? Other evidence may say more than the members' roles did. */
 import { instant } from "../../../base/index.ts";
-import type { Incident, LeaderLoss, Leadership } from "../../detect/incidents/index.ts";
+import { isDeposed } from "../../../stream/cluster/index.ts";
+import {
+  type Incident,
+  type LeaderLoss,
+  type Leadership,
+  type RoleEnd,
+  NOTICES_MS,
+} from "../../detect/incidents/index.ts";
 import {
   type ElectionIncident,
   NOTICE_MS,
@@ -27,6 +34,21 @@ export interface LossEvidence {
 export function observedLoss(incident: ElectionIncident): LeaderLoss | undefined {
   const isHandover = incident.type === "two-leaders" && incident.transferredTo !== undefined;
   return isHandover ? undefined : leaderLossOf(incident);
+}
+
+/**
+ * A leader that steps down just after it reached only a minority was really lost when that began.
+ * It learns only now that the others have replaced it.
+ */
+export function sawOnlyMinority({ lost, minority, update }: RoleEnd): LeaderLoss | undefined {
+  const { uuid, how } = lost;
+  const { at, members } = update;
+  if (how !== "stepped down" && how !== "was deposed") return undefined;
+  if (minority === undefined || at - minority.until > NOTICES_MS) return undefined;
+  // One that is deposed during an election has not been replaced.
+  const node = members.get(uuid);
+  if (node !== undefined && isDeposed(node) && members.leaders.size === 0) return undefined;
+  return { uuid, how: "lost contact with the majority", at: minority.from };
 }
 
 /** Only the win was seen, but the leader before it had gone down. */

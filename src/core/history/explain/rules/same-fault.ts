@@ -7,6 +7,7 @@
 import { groupBy } from "../../../base/index.ts";
 import { type StreamFinding, changeBy } from "../../../problems/index.ts";
 import { LINK_MS } from "../../detect/findings/unreachable.ts";
+import { type Absence, LATE_ROLE_MS } from "../../detect/incidents/index.ts";
 
 /** A finding continues an earlier one if it begins at most this long after that one ended. */
 const NEXT_FINDING_MS = LINK_MS + 1_000;
@@ -115,6 +116,36 @@ export function fleetingSilence({ partitions, others }: Faults): Faults {
 
 function isFleeting({ detail, from, until = Infinity }: StreamFinding): boolean {
   return (detail === "no replies" || detail === "unanswered") && until - from < MOMENT_MS;
+}
+
+/** A replaced leader lacks its majority also while its successor leads, and it is not judged. */
+export function resumedLack(findings: readonly StreamFinding[]): readonly StreamFinding[] {
+  const joined: StreamFinding[] = [];
+  for (const finding of findings) {
+    const isSameLack = ({ kind, term }: StreamFinding): boolean =>
+      kind === finding.kind && term === finding.term;
+    const index = finding.isResumed ? joined.findLastIndex(isSameLack) : -1;
+    const first = joined[index];
+    if (first === undefined) joined.push(finding);
+    else joined[index] = { ...finding, from: first.from, began: first.began };
+  }
+  return joined;
+}
+
+/** A member that was restarted may be heard a moment before its first report. That is no problem. */
+export function heardWhileStarting(
+  findings: readonly StreamFinding[],
+  absences: readonly Absence[],
+): readonly StreamFinding[] {
+  return findings.filter((each) => !isStarting(each, absences));
+}
+
+function isStarting(finding: StreamFinding, absences: readonly Absence[]): boolean {
+  const { detail, members, from, until = Infinity } = finding;
+  if (detail !== "no reports" || until - from >= LATE_ROLE_MS) return false;
+  return absences.some(
+    ({ uuid, how, end }) => uuid === members[0] && how === "down" && end === from,
+  );
 }
 
 /**

@@ -21,6 +21,8 @@ export const RULES = {
     fault.sameLackOfMajority,
     fault.fleetingSilence,
   ],
+  // The list of problems goes on from there. The cards do not.
+  sameProblem: [fault.resumedLack, fault.heardWhileStarting],
 
   // What excuses a change of leader, so that it is no churn? One rule is enough.
   excuseAtWin: [
@@ -44,6 +46,7 @@ export const RULES = {
   noElection: [misreading.isReunion],
 
   // How was the leader lost? The first answer counts. Without one, what the roles showed stands.
+  lossAsRoleEnds: [loss.sawOnlyMinority],
   lossBeforeElection: [
     loss.wentDown,
     loss.cutOffFromMajority,
@@ -52,6 +55,9 @@ export const RULES = {
     loss.cutFoundLater,
   ],
   lossWithoutElection: [loss.tooFewVoters],
+
+  // Can an incident still explain others? All rules must agree.
+  stillExplains: [bounds.mayExplain],
 
   // Which incident explains this one? Each sort of incident has a row. The first rule that fits
   // an earlier incident decides, and takes the newest that it fits.
@@ -103,6 +109,7 @@ export const RULES = {
   // What stays out of an episode all the same? One rule is enough.
   tooLateForOutage: [bounds.comesAfter],
   newEpisode: [bounds.fallsAfterRepair],
+  noEpisode: [bounds.isTrifle],
 };
 
 export type Rules = Readonly<typeof RULES>;
