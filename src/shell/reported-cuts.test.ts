@@ -3,6 +3,8 @@ import { expect, test } from "vitest";
 import { watchDemo } from "../../tests/support/app/demo-fixture.ts";
 import { shownIn } from "../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";
+import { readRun } from "../../tests/support/server/exporter-runs.ts";
+import { verdictAt } from "../../tests/support/verdicts.ts";
 import { drawnCutLinks, splitInView } from "../app/store/split-in-view.ts";
 import { instant } from "../core/base/index.ts";
 import {
@@ -94,6 +96,17 @@ test("a leader whose link within the majority's side is cut can't commit", () =>
   expect(said()).toBe("a can't commit.");
   expect(shownIn(page).header).not.toMatch(/only c/i);
   expect(findings().filter(({ sides }) => sides)).toHaveLength(1);
+});
+
+test("a cut link of real etcd's leader is one problem, which costs a vote and blames no disk", () => {
+  const { text } = readRun("../lectures/etcd-leaders-link-cut");
+  const during = verdictAt(text, 15_000)!;
+  expect(during.answer.status.sentence).toContain("etcd-1 is cut off from etcd-2. With 2 of 3");
+  expect(during.report.problems).toHaveLength(1);
+  expect(JSON.stringify(during.report.problems)).not.toContain("disk");
+  expect(verdictAt(text)!.report.problems.map(({ sentence }) => sentence)).toEqual([
+    expect.stringContaining("etcd-1 was unreachable from etcd-2"),
+  ]);
 });
 
 test("malformed cuts are left out, and a list that is too long is ignored", () => {

@@ -74,6 +74,8 @@ export interface Occurrence extends Particulars {
   readonly term?: number | undefined;
   /** That leader had lacked one already when it was replaced, and its successor is gone. */
   readonly isResumed?: true;
+  /** The source lists this link in `origin.cuts`. */
+  readonly isReportedCut?: true;
   /** How many voters the cluster had at that time. */
   readonly voters?: number | undefined;
   readonly confidence: "proven" | "probable";

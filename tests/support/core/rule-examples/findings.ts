@@ -99,6 +99,12 @@ export const FINDINGS: Examples = {
     finding("no replies", 5, 20),
     finding("reported", 7, 20, { effect: "risk", links: [{ from: "b", to: "a" }] }),
   ),
+  silenceOverCutLink: oneFault(
+    5,
+    20,
+    finding("no replies", 4.5, 21, { others: ["b"] }),
+    finding("", 5, 20, { others: ["b"], isReportedCut: true }),
+  ),
   sameLackOfMajority: oneFault(
     5,
     20,

@@ -93,6 +93,46 @@ export function repeatedLink({ partitions, others }: Faults): Faults {
   };
 }
 
+/**
+ * A member can't answer its leader over a link that the source has cut. The cut tells that silence,
+ * and costs a vote while the silence lasts. Only what outlasts the cut is a finding of its own.
+ */
+export function silenceOverCutLink({ partitions, others }: Faults): Faults {
+  const cuts = others.filter(({ isReportedCut }) => isReportedCut);
+  if (cuts.length === 0) return { partitions, others };
+  const told = new Map<StreamFinding, StreamFinding | undefined>();
+  for (const silence of others.filter(({ detail }) => detail === "no replies")) {
+    let rest: StreamFinding | undefined = silence;
+    for (const cut of cuts) {
+      if (rest === undefined || !isSilencedBy(cut, rest)) continue;
+      if (cut.until === undefined && rest.until === undefined)
+        told.set(cut, { ...rest, detail: "cut off", from: cut.from, began: cut.began });
+      rest = partAfter(cut, rest);
+    }
+    told.set(silence, rest);
+  }
+  return {
+    partitions,
+    others: others.flatMap((each) => (told.has(each) ? (told.get(each) ?? []) : each)),
+  };
+}
+
+function partAfter(
+  { until: healedAt = Infinity }: StreamFinding,
+  silence: StreamFinding,
+): StreamFinding | undefined {
+  if ((silence.until ?? Infinity) <= healedAt + NEXT_FINDING_MS) return undefined;
+  return { ...silence, from: healedAt, began: changeBy(healedAt) };
+}
+
+function isSilencedBy(cut: StreamFinding, silence: StreamFinding): boolean {
+  const { members, others = [], from, until = Infinity } = silence;
+  if (until <= cut.from) return false;
+  const isDuring = cut.from - NEXT_FINDING_MS < from && from < (cut.until ?? Infinity);
+  const isEnd = (uuid: string): boolean => uuid === cut.members[0] || uuid === cut.others?.[0];
+  return isDuring && [...members, ...others].every(isEnd);
+}
+
 /** A leader whose followers are back in reach, but don't answer it, still lacks the same majority. */
 export function sameLackOfMajority({ partitions, others }: Faults): Faults {
   const lacks = others

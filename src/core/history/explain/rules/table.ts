@@ -18,6 +18,7 @@ export const RULES = {
     fault.partOfSplit,
     fault.silenceContinuesLoss,
     fault.repeatedLink,
+    fault.silenceOverCutLink,
     fault.sameLackOfMajority,
     fault.fleetingSilence,
   ],
