@@ -39,3 +39,24 @@ test("failed rounds that outlast a cut draw it, if they name it", { tags: "long"
   });
   expect(new Set(cuts.map((each) => each?.split?.sides.length))).toEqual(new Set([2]));
 });
+
+test(
+  "who deposes a leader is drawn in its higher term, and behind no cut",
+  { tags: "long" },
+  () => {
+    const { live } = watchRun(RUN);
+    const pictures = sessionElections(live).flatMap((election) => {
+      const deposer = election.lost?.deposedBy;
+      if (deposer === undefined) return [];
+      const replay = replayOf(live, election)!;
+      const { role, raft } = replay.folded[0]!.cluster.nodes.get(deposer.uuid)!;
+      const cuts = cutsInSlowMotion({ replay: { ...replay, steps: replay.folded }, step: 0 }, live);
+      return [[role, raft?.term, cuts?.split]];
+    });
+    expect(pictures).toEqual([
+      ["candidate", 4, undefined],
+      ["candidate", 19, undefined],
+      ["follower", 46, undefined],
+    ]);
+  },
+);

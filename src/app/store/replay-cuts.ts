@@ -55,7 +55,12 @@ function isCrossed(groups: readonly (readonly string[])[], step: ReplayStep): bo
   // Many sources report a request whether or not it arrives.
   const reportsLosses = step.cluster.origin?.cuts !== undefined;
   const hasEffect = step.write !== undefined && step.write.phase !== "sent";
-  return step.messages.some(({ source, target, isLost, isReply }) => {
+  // The reply that deposes a leader is told without an arrow.
+  const deposals = step.changes.flatMap(({ node: target }) => {
+    const by = step.cluster.nodes.get(target)?.deposedBy;
+    return by?.at === step.at ? { source: by.uuid, target, isLost: false, isReply: true } : [];
+  });
+  return [...step.messages, ...deposals].some(({ source, target, isLost, isReply }) => {
     const ends = [groupOf(source), groupOf(target)];
     const hasArrived = !isLost && (isReply || reportsLosses || hasEffect);
     return hasArrived && !ends.includes(-1) && ends[0] !== ends[1];

@@ -65,6 +65,14 @@ it("needs three votes of four, so a third that is reported late still comes befo
   ]);
 });
 
+it("draws a member that answers as running, unless it has only just gone down", () => {
+  const asked = [role("b", "candidate"), ask("b", "c"), ask("b", "d"), role("d", "inactive")];
+  const steps = stepsOf({ ...FOUR, c: "inactive" }, [...asked, vote("c", "b"), vote("d", "b")]);
+  const { nodes } = steps.at(-1)!.cluster;
+  expect(nodes.get("c")).toMatchObject({ isInactive: false, role: "unknown" });
+  expect(nodes.get("d")).toMatchObject({ isInactive: true });
+});
+
 it("counts a learner neither as a vote nor as a voter", () => {
   const messages = [role("b", "candidate"), ask("b", "l"), vote("l", "b")];
   const steps = stepsOf({ ...THREE, l: "follower|learner" }, messages);
