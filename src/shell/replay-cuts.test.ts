@@ -41,7 +41,7 @@ test("calls from after the healing are not drawn in an earlier step", () => {
   expect(stepsOf("pfsd-entry-drawn-across-cut", 26, 58)).toMatchInlineSnapshot(`
     [
       "host-3 appends a write as entry 26. It is not committed yet. host-3 is cut off. [host-5,host-3]",
-      "It reaches host-5: two of five. No other copy is seen, and that is not a majority. [host-5,host-3]",
+      "It reaches host-5: two of five. No other copy is seen, and that is not a majority. [host-5,host-3] host-3>host-5,host-5>host-3",
       "host-1 wins term 60 without it. Only committed entries are sure to survive an election. [host-5,host-3]",
       "host-1 commits another entry 26. Entry 26 of term 58 can never be committed now. [host-5,host-3]",
       "host-3 gets through, and is refused. host-2 is in a newer term. [] host-3>host-2,host-2>host-3",

@@ -70,6 +70,8 @@ export interface LogCall extends MemberMoment {
  */
 export interface MemberStep extends MemberMoment {
   readonly call?: LogCall | undefined;
+  /** The member accepted a call that builds on the entry, just as its copy was first seen. */
+  readonly proof?: MemberStep;
 }
 
 /**

@@ -185,9 +185,16 @@ export class WriteWatch {
         if (hasEntries) attach(this.#overwritten, moment, call);
       } else if (call.last >= index) {
         if (hasEntries) attach(this.#stored, moment, call);
+        else if (call.term === term && !this.#sends.has(call.member)) this.#noteProof(moment, call);
         if ((reply.call?.commitIndex ?? 0) >= index) this.#onTold(moment, call);
       }
     }
+  }
+
+  #noteProof(reply: MemberMoment, call: LogCall): void {
+    const copy = this.#stored.get(call.member);
+    if (copy && awaitsCall(copy, call))
+      this.#stored.set(call.member, { proof: { ...reply, call }, ...copy });
   }
 
   #onTold(moment: MemberMoment, call: LogCall): void {
@@ -294,8 +301,13 @@ function attach<Step extends MemberStep>(
   call: LogCall,
 ): void {
   const step = steps.get(reply.member);
-  if (step !== undefined && step.call === undefined && call.at - step.at < POLL_DELAY_MS / 4)
+  if (step !== undefined && awaitsCall(step, call))
     steps.set(reply.member, { ...step, ...reply, call });
+}
+
+/** Whether a step has no call yet, and this one is soon enough to belong to it. */
+function awaitsCall(step: MemberStep, call: LogCall): boolean {
+  return step.call === undefined && call.at - step.at < POLL_DELAY_MS / 4;
 }
 
 function inOrder<Step extends MemberMoment>(steps: ReadonlyMap<string, Step>): readonly Step[] {

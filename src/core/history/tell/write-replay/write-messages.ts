@@ -1,7 +1,12 @@
 /** The arrows of a write's step. Each is a message that the source reported. */
 import { type EventLog, instantOfRecord, isLostAt } from "../../../stream/event-log/index.ts";
 import { isReply } from "../../../stream/protocol/index.ts";
-import type { LogCall, LogMoment, WriteFacts } from "../../../stream/replicated-log/index.ts";
+import type {
+  LogCall,
+  LogMoment,
+  MemberStep,
+  WriteFacts,
+} from "../../../stream/replicated-log/index.ts";
 import { type ReplayStep, type StepMessage, recordsLaterLost } from "../election-replay/index.ts";
 import type { WriteDraft } from "./write-steps.ts";
 
@@ -15,7 +20,8 @@ export function messagesOfWrite(
     isLost: call.isDropped,
     text: phase === "learnt" ? `${index} is committed` : textOf(call),
   });
-  const messages = acts.flatMap(({ member, call, ...moment }): StepMessage | [] => {
+  const messages = acts.flatMap((act): StepMessage | [] => {
+    const { member, call, ...moment } = proofOf(act) ?? act;
     if (phase === "passed" && leader)
       return findMessage(eventLog, moment, [member, leader], "write-request");
     if (call === undefined || ["applied", "elected", "replaced"].includes(phase)) return [];
@@ -23,10 +29,16 @@ export function messagesOfWrite(
     const reply = findMessage(eventLog, moment, [member, call.leader], `${kindOf(call)}-reply`);
     return phase === "refused"
       ? { ...reply, vote: "refused", text: "refused" }
-      : { ...reply, vote: "granted", text: "stored" };
+      : { ...reply, vote: "granted", text: act.call ? "stored" : "has it" };
   });
   const calls = phase === "refused" ? acts.flatMap(({ call }) => call ?? []) : pending;
-  return { messages, requests: calls.map(sent) };
+  const proofs = acts.flatMap((act) => proofOf(act)?.call ?? []);
+  return { messages, requests: [...calls, ...proofs].map(sent) };
+}
+
+/** What is drawn of a copy if the call that brought it went unseen. */
+function proofOf({ call, proof }: MemberStep): MemberStep | undefined {
+  return call === undefined ? proof : undefined;
 }
 
 /**
