@@ -22,6 +22,7 @@ export class FakeCanvas {
   #height = 150;
   pixels = new Uint32Array(300 * 150);
   put = 0;
+  readonly texts: { readonly text: string; readonly x: number }[] = [];
   #drawn = 0;
 
   get width(): number {
@@ -47,6 +48,7 @@ export class FakeCanvas {
     const methods: Readonly<Record<string, unknown>> = {
       putImageData: this.#put,
       getImageData: this.#blot,
+      fillText: (text: string, x: number) => this.texts.push({ text, x }),
       measureText: (text: string) => ({ width: text.length * 6 }),
       createLinearGradient: () => ({ addColorStop: () => undefined }),
     };

@@ -94,7 +94,9 @@ function writeBand(
   const taken: PixelRange[] = scene.bars.filter(({ type }) => type !== "leader");
   font(context, 600, scene.axis.height > 0 ? SIZE : LARGE_SIZE);
   context.textAlign = "start";
-  for (const { type, x0, x1, texts, strip = scene.band } of scene.bars) {
+  for (const bar of scene.bars) {
+    const { type, texts, strip = scene.band } = bar;
+    const { x0, x1 } = clearOfGrips(bar, scene);
     const from = x0 + (type === "leader" ? 12 : 8);
     const room = x1 - from - 4;
     // A long recording has hundreds of bars without any room, and measuring text is slow.
@@ -112,6 +114,14 @@ function writeBand(
     context.fillText(text, from, middle(strip));
   }
   return taken.toSorted((a, b) => a.x0 - b.x0);
+}
+
+/** A folded timeline has the range's grips on its band. Returns a bar's widest part without one. */
+function clearOfGrips(bar: PixelRange, { timeRange, axis }: TimelineScene): PixelRange {
+  if (timeRange === undefined || axis.height > 0) return bar;
+  const grips = [timeRange.x0, timeRange.x1].filter((x) => x > bar.x0 && x < bar.x1);
+  const parts = [bar.x0, ...grips].map((x0, index) => ({ x0, x1: grips[index] ?? bar.x1 }));
+  return parts.reduce((a, b) => (b.x1 - b.x0 > a.x1 - a.x0 ? b : a));
 }
 
 /**

@@ -130,3 +130,18 @@ it("gives trouble a toothed edge, and a leader a plain one", () => {
   const bars = scene.bars.map(({ type, x0, x1 }) => [type, edge.subarray(x0, x1).includes(gap)]);
   expect(Object.fromEntries(bars)).toEqual({ leader: false, "two-leaders": true });
 });
+
+it.each([
+  [120, { text: "no data · 9.0 s", x: 128 }],
+  [180, { text: "no data", x: 108 }],
+])("keeps a folded band's label clear of a grip at %i", (x0, label) => {
+  const canvas = new FakeCanvas();
+  const painter = createTimelinePainter(canvas as unknown as HTMLCanvasElement);
+  painter.resize(SIZE.width, SIZE.height, 1);
+  const scene = composed();
+  scene.axis = { ...scene.axis, height: 0 };
+  scene.bars = [{ type: "gap", x0: 100, x1: 240, texts: ["no data · 9.0 s", "no data"] }];
+  scene.timeRange = { x0, x1: 300 };
+  painter.paint(scene, "light");
+  expect(canvas.texts).toContainEqual(label);
+});
