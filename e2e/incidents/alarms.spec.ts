@@ -134,7 +134,7 @@ test("what nobody confirms any more is called last known", async ({
   await expect(raftglass.badge).toHaveText("live");
   // Whether it lasted through the silence is not known, so it is counted anew.
   exporter.send(later(2_100), ...votes());
-  await expect(headline).toHaveText("No leader for 2 s");
+  await expect(headline).toHaveText("No leader for 2 s or longer");
   exporter.send(leads);
   await expect(raftglass.health).toContainText("node-2 leads");
 });

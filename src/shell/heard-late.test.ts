@@ -3,8 +3,9 @@ import { expect, it } from "vitest";
 import { startApp } from "../../tests/support/app/app-fixture.ts";
 import { cardSentence, incidentCards } from "../app/incidents/cards/incident-cards.ts";
 import { describeElection } from "../app/summary/election-summary.ts";
-import { sessionHistory } from "../app/store/index.ts";
+import { sessionHistory, situationInView } from "../app/store/index.ts";
 import { requireValue } from "../core/base/index.ts";
+import { healthOf } from "../core/stream/analysis/index.ts";
 import { type Message, encode } from "../core/stream/protocol/index.ts";
 
 const FOLLOWERS = ["b", "c"];
@@ -45,6 +46,7 @@ function watch({ hasTimestamps = false, hasEvents = true, stateOfA = "leader" } 
     const cards = incidentCards(session, String);
     const notes = Array.from({ length: eventLog.next }, (_, seq) => eventLog.noteAt(seq));
     return {
+      headline: healthOf(situationInView(state(), session.liveTime())).headline,
       when: describeElection(state(), session.liveTime())?.rest,
       row: notes.findLast((note) => note?.type === "change")?.sentence,
       titles: cards.map(({ title }) => title),
@@ -58,7 +60,7 @@ function watch({ hasTimestamps = false, hasEvents = true, stateOfA = "leader" } 
     environment.pass(100);
     if (hasEvents) beat(FOLLOWERS);
   }
-  return { environment, beat, stall, failOver, seen };
+  return { environment, beat, stall, update, failOver, seen };
 }
 
 const BOUNDS = {
@@ -77,6 +79,21 @@ it.each([
   failOver();
   expect(seen()).toMatchObject({ ...BOUNDS, titles: ["No leader"] });
   expect(seen().story).toMatch(/heard after \d+ s without data/);
+});
+
+it.each([
+  ["No leader", [], ["a"]],
+  ["No majority", [], ["b", "c"]],
+  ["No majority", ["b", "c"], []],
+])("bounds “%s” as its card does: %j died before a stall, %j in it", (title, before, during) => {
+  const { environment, stall, update, seen } = watch({ hasEvents: false });
+  for (const uuid of before) update(uuid, "inactive");
+  stall(8_000);
+  update("a", "leader");
+  for (const uuid of during) update(uuid, "inactive");
+  environment.pass(2_000);
+  expect(seen().headline).toBe(`${title} for 2.0 s or longer`);
+  expect(seen().titles).toContain(`${title} for 2 s or longer`);
 });
 
 it("gives bounds if it stalls again while it catches up", () => {

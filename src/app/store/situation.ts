@@ -4,6 +4,7 @@ import { outageClockAt } from "../../core/history/explain/index.ts";
 import {
   type OutageClock,
   type Situation,
+  type TimedOutage,
   silenceLimits,
   situationOf,
 } from "../../core/stream/analysis/index.ts";
@@ -53,6 +54,9 @@ export function newestSituation(session: Session): Situation {
   });
 }
 
-function clockReader(session: Session | undefined, at: Instant): () => OutageClock | undefined {
-  return () => session && outageClockAt(sessionHistory(session).incidents, at);
+function clockReader(
+  session: Session | undefined,
+  at: Instant,
+): (type: TimedOutage) => OutageClock | undefined {
+  return (type) => session && outageClockAt(sessionHistory(session).incidents, type, at);
 }

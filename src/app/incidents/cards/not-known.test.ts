@@ -118,7 +118,7 @@ describe("a long silence", () => {
 
   it("counts neither in the header nor as time as leader", () => {
     expect(shown([...CALM, ...SILENT, become("b", "candidate"), 1_000]).header).toMatch(
-      /^No leader for 1 s;/,
+      /^No leader for 1 s or longer;/,
     );
     expect(shown([...CALM, 600_000, ...sends("a")]).leadership.longest).toBe(5_000);
   });

@@ -53,17 +53,17 @@ it.each([
     [problem("unreachable", "c", 0), problem("certificate", "b", 500)],
   ],
   [
-    "! No leader for 2 s | a's disk is full; c is unreachable.",
+    "! No leader for 2 s or longer | a's disk is full; c is unreachable.",
     ALONE,
     [problem("no-majority", "", 0), problem("unreachable", "c", 0), problem("disk-full", "a", 9)],
   ],
   [
-    "! No leader for 2 s | b's disk is full, and 2 more problems.",
+    "! No leader for 2 s or longer | b's disk is full, and 2 more problems.",
     ALONE,
     [problem("unreachable", "c", 0), problem("crash", "a", 0), problem("disk-full", "b", 9)],
   ],
   [
-    "! No leader for 2 s | a and c are unreachable.",
+    "! No leader for 2 s or longer | a and c are unreachable.",
     ALONE,
     [problem("unreachable", "c", 0), problem("unreachable", "a", 9)],
   ],
@@ -75,7 +75,7 @@ it.each([
       { ...problem("no-majority", "", 0), brief: "2 of 9 streams have no leader" },
     ],
   ],
-  ["! No leader for 2 s | There is no majority.", ALONE, [problem("no-majority", "", 0)]],
+  ["! No leader for 2 s or longer | There is no majority.", ALONE, [problem("no-majority", "", 0)]],
   [
     "! Two leaders: a, c | Both may be taking writes.",
     "leader follower leader",

@@ -39,6 +39,28 @@ it.each([
   },
 );
 
+it("goes on through any doubt while too few voters are left to follow a leader", () => {
+  const cluster = createClusterFixture();
+  cluster.state(0, { a: "leader", b: "inactive", c: "inactive" });
+  cluster.become(1_000, "a", "inactive");
+  cluster.become(5_000, "a", "running");
+  cluster.become(14_000, "a", "candidate");
+  cluster.become(15_000, "b", "follower");
+  cluster.become(16_000, "a", "leader");
+  const outages = cluster.incidentsUntil(20_000).filter(({ type }) => type === "leaderless");
+  expect(outages).toMatchObject([{ begin: 1_000, end: 16_000, winner: "a" }]);
+});
+
+it("claims no outage once enough voters are back to follow a member of unknown role", () => {
+  const cluster = createClusterFixture();
+  cluster.state(0, { a: "inactive", b: "inactive", c: "inactive" });
+  cluster.become(5_000, "a", "running");
+  cluster.become(9_000, "b", "follower");
+  cluster.become(15_000, "a", "follower");
+  const outages = cluster.incidentsUntil(20_000).filter(({ type }) => type === "leaderless");
+  expect(outages).toMatchObject([{ end: 5_000, cutOff: true }, { begin: 15_000 }]);
+});
+
 it("blames no crash for an outage that began before it", () => {
   expect(episodesOf([LEADERLESS, away("down", 10_000)])).toHaveLength(1);
   expect(episodesOf([LEADERLESS, away("down", 12_000)])).toHaveLength(2);

@@ -1,5 +1,6 @@
 export {
   type OutageClock,
+  type TimedOutage,
   type Situation,
   type SituationKind,
   type WorstTrouble,

@@ -19,7 +19,9 @@ import { mainProblemOf } from "./main-problem.ts";
 import { type Members, confinedViewerOf, membersByPart } from "./members.ts";
 import { type MissingEvidence, type Standing, isOutageState, standingOf } from "./standing.ts";
 
-/** When a time without a leader began, by the account of the past. */
+export type TimedOutage = "leaderless" | "quorum-lost";
+
+/** When a time without a leader or a majority began, by the account of the past. */
 export interface OutageClock {
   readonly begin: Instant;
   /** If false, it may have begun earlier. */
@@ -40,7 +42,7 @@ interface Circumstances {
   /** The sides that the messages show, perhaps before a problem says so. */
   readonly split?: Split | undefined;
   /** Called only during an outage. Without it, an outage is timed from the members' roles. */
-  readonly readClock?: () => OutageClock | undefined;
+  readonly readClock?: (type: TimedOutage) => OutageClock | undefined;
 }
 
 interface Facts extends Standing, Members, Pick<Assessment, "claimants" | "majority"> {
@@ -127,21 +129,25 @@ export function situationOf(cluster: Cluster, circumstances: Circumstances = {})
   const { grace = 0, readClock } = circumstances;
   const assessment = assess(cluster);
   const facts = factsOf(cluster, assessment, circumstances);
-  const outageClock =
-    isOutageState(facts.state) && !isFromLogs(cluster) ? readClock?.() : undefined;
+  const clockOf = isOutageState(facts.state) && !isFromLogs(cluster) ? readClock : undefined;
+  const outageClock = clockOf?.("leaderless");
   const begin = outageClock?.begin ?? cluster.leaderlessSince ?? facts.at;
   const conclusion = conclude(facts, assessment, since(begin, facts.at) >= grace);
-  if (outageClock === undefined) return { ...facts, ...conclusion };
-  return { ...facts, ...withClock(conclusion, outageClock, cluster), outageClock };
+  // The majority may have been lost long after the leader.
+  const clock = conclusion.kind === "no-majority" ? clockOf?.("quorum-lost") : outageClock;
+  const timed = clock ? withClock(conclusion, clock, cluster) : conclusion;
+  return { ...facts, ...timed, ...(outageClock && { outageClock }) };
 }
 
 function withClock(
   conclusion: Conclusion,
-  { begin, crashed = "" }: OutageClock,
+  { begin, isExact, crashed = "" }: OutageClock,
   { nodes }: Cluster,
 ): Conclusion {
-  if (conclusion.kind === "leaderless") return { ...conclusion, begin };
-  const node = conclusion.kind === "writes-fail" ? nodes.get(crashed) : undefined;
+  const { kind } = conclusion;
+  if (kind === "leaderless" || (kind === "no-majority" && conclusion.begin !== undefined))
+    return { ...conclusion, begin, ...(!isExact && { beganUnseen: true }) };
+  const node = kind === "writes-fail" ? nodes.get(crashed) : undefined;
   return node?.isInactive ? { ...conclusion, cause: { type: "successor-down", node } } : conclusion;
 }
 

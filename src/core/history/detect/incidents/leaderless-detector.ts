@@ -160,7 +160,7 @@ export function createLeaderlessDetector(
         open = beginElection(clusterUpdate, silentSince ?? at, began, lastTerm);
         if (replaced.size > 0) open = { ...open, hadCutOffLeader: true };
       } else if (isKnown === "unknown" && open !== undefined) {
-        awaited ??= doubtIn(open, clusterUpdate);
+        awaited = doubtAfter(awaited, open, clusterUpdate);
         if (awaited.until === at) close(awaited.ending);
       } else awaited = undefined;
       unproved = unprovedAfter(clusterUpdate, suspected ?? unproved);
@@ -205,6 +205,15 @@ function lacksLeader({ members }: ClusterUpdate, replaced: number): YesNoUnknown
   // A witness always knows whether it has a leader itself.
   if (view !== undefined && leaders.size === 0 && counts.mayLead === 0) return "yes";
   return isLeaderless(replaced === 0 ? counts : { ...counts, leaders: counts.leaders - replaced });
+}
+
+/** While too few voters are left, nobody leads a majority, so a doubt does not run out. */
+function doubtAfter(last: Doubt | undefined, open: OngoingElection, update: ClusterUpdate): Doubt {
+  const { members, origin } = update;
+  const isPartial = members.exporter !== undefined || originTraits(origin).isLogs;
+  if (!isPartial && members.assessment.majority === "no")
+    return { ...(last ?? doubtIn(open, update)), until: Infinity };
+  return last !== undefined && last.until < Infinity ? last : doubtIn(open, update);
 }
 
 function doubtIn({ begin }: OngoingElection, update: ClusterUpdate): Doubt {

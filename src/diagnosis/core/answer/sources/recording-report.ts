@@ -62,7 +62,7 @@ export function reportOfRecording(recording: RecordingHistory): Report {
     cluster,
     standing: situationOf(cluster, {
       lasting,
-      readClock: () => outageClockAt(account.incidents, end),
+      readClock: (type) => outageClockAt(account.incidents, type, end),
       doubt: doubts.present && wordDoubt(doubts.present, nameOf),
     }),
     ...(remarks && {
