@@ -9,6 +9,7 @@ import {
   type SourceName,
   createAppStore,
 } from "../../../src/app/store/index.ts";
+import type { SourceClock } from "../../../src/app/store/source-clock.ts";
 
 export const LIVE: SourceName = { type: "live", url: "ws://host:10100/" };
 
@@ -32,10 +33,10 @@ export function fakeSession(
 }
 
 /** A store with an open session, into which the test feeds frames. */
-export function fakePage(name: SourceName = LIVE, capacity = 1_024) {
+export function fakePage(name: SourceName = LIVE, capacity = 1_024, clock?: SourceClock) {
   const store = createAppStore();
   const eventLog = createEventLog(capacity);
-  const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
+  const inbox = new Inbox({ eventLog, store, clock, onArrival: () => undefined });
   let at = instant(0);
   const live: Session = {
     ...fakeSession(() => at, name, eventLog),

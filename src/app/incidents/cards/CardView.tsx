@@ -106,7 +106,7 @@ function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof
               key={`${step.at} ${step.text}`}
               step={step}
               begin={first < begin ? first : begin}
-              isDated={card.cause.heardAfter === undefined}
+              isDated={incidents.every(({ heardAfter }) => heardAfter === undefined)}
             />
           ))}
         </ol>

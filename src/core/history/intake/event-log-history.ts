@@ -150,6 +150,7 @@ export class EventLogHistory implements EventLogListener {
       observed: builder.incidents,
       absences: this.absences,
       leaderships: this.leaderships,
+      silences: this.silences,
     };
     const account = accountOf({
       ...seen,

@@ -22,6 +22,7 @@ import {
   MinorityViews,
   UnreachableMembers,
 } from "../detect/findings/unreachable.ts";
+import { Silences } from "../detect/tracks/silences.ts";
 import { churnExcuses, withoutDuplicateFindings } from "../explain/index.ts";
 
 /** The one list of detectors. A new one needs a line here, and nothing else in this file. */
@@ -80,6 +81,7 @@ export class StreamFindings {
   readonly #ofEvents: readonly Detector[];
   readonly #ofSimulatedEvents: readonly Detector[];
   readonly #observer: Observer;
+  readonly #silences = new Silences();
   #lastMessage: MessageTime | undefined;
   #connections = 0;
   #scanAt = -Infinity;
@@ -120,6 +122,7 @@ export class StreamFindings {
 
   onChange(change: ClusterChange): void {
     this.#noteGap();
+    if (change.isHeardLate) this.#silences.noteLateChange(change.at);
     const { known } = this.#observer;
     for (const detector of this.#all) detector.onChange?.(change, known);
     const { at, before, after } = change;
@@ -148,19 +151,21 @@ export class StreamFindings {
     if (at >= this.#scanAt) this.scan(at);
   }
 
-  /** While the reader is behind, nothing is judged: a missing answer may be waiting to be read. */
+  /** While the reader is behind, nothing is inferred: a missing answer may be waiting to be read. */
   setBehind(isBehind: boolean, at: Instant): void {
     if (isBehind === this.#isBehind) return;
     this.#isBehind = isBehind;
-    for (const detector of this.#all) detector.forget?.(this.#lastMessage?.at ?? at, at);
+    const since = this.#lastMessage?.at ?? at;
+    for (const detector of this.#all) detector.forget?.(since, at);
+    if (isBehind) this.detectors.splits.cutOff(since);
   }
 
   /** Brings the findings up to date with the newest message, which came at `at`. */
   scan(at: Instant): void {
     this.#scanAt = at + SCAN_MS;
-    if (this.#isBehind) return;
+    const detectors = this.#isBehind ? [this.detectors.reportedCuts] : this.#all;
     const moment = { cluster: this.#observer.known, at, isLeftToSource: this.isLeftToSource };
-    for (const detector of this.#all) detector.scan?.(moment);
+    for (const detector of detectors) detector.scan?.(moment);
   }
 
   #gather(absences: readonly StreamFinding[], from: readonly Detector[]): readonly StreamFinding[] {
@@ -170,7 +175,9 @@ export class StreamFindings {
     const others = [...absences, ...found.filter(({ sides }) => !sides)];
     // A source that lists its cuts dates them too, so no earlier silence does.
     const losses = this.#observer.known.cuts ? [] : unreachable.findings;
-    return withoutDuplicateFindings(partitions, others, losses);
+    return withoutDuplicateFindings(partitions, others, losses).map((finding) =>
+      this.#silences.findingWithBounds(finding),
+    );
   }
 
   /**
@@ -195,6 +202,7 @@ export class StreamFindings {
     const wasFrozen =
       elapsed(last, now) >= FROZEN_MS && originTraits(known.origin).includesPeerReports;
     const wasBlind = resumedAt === now.at || this.#observer.silentSince(now.at) !== undefined;
+    if (wasBlind) this.#silences.add(last.at, now.at);
     if (isNewConnection || wasFrozen || wasBlind)
       for (const detector of this.#all) detector.forget?.(last.at, now.at);
   }

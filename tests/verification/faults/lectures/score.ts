@@ -194,7 +194,7 @@ function countSplits(
 }
 
 /** Looks up which member the viewer's stream has last called `current`. */
-function watchedIn({ stream }: Viewer): Hearing["watchedAt"] {
+export function watchedIn({ stream }: Viewer): Hearing["watchedAt"] {
   const turns: { readonly at: number; readonly uuid: string }[] = [];
   for (const { at, messages } of stream) {
     for (const message of messages) {

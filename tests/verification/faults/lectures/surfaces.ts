@@ -1,6 +1,7 @@
 /** Shows a stream to the page and to `history`, and reads what each of their surfaces says. */
 import { replayOf } from "../../../../src/app/slow-motion/index.ts";
 import { sessionHistory } from "../../../../src/app/store/index.ts";
+import type { SourceClock } from "../../../../src/app/store/source-clock.ts";
 import { entryOf, instant } from "../../../../src/core/base/index.ts";
 import type { Election, Episode } from "../../../../src/core/history/explain/index.ts";
 import { type Incident, isProblem } from "../../../../src/core/history/detect/incidents/index.ts";
@@ -17,12 +18,13 @@ export interface Card extends Episode {
 }
 
 export class ViewedPage {
-  readonly page = fakePage(undefined, DEFAULT_CAPACITY);
+  readonly page: ReturnType<typeof fakePage>;
   readonly #stream: Stream;
   readonly #replays = new Map<Election, ElectionReplay | undefined>();
   #next = 0;
 
-  constructor(stream: Stream) {
+  constructor(stream: Stream, clock?: SourceClock) {
+    this.page = fakePage(undefined, DEFAULT_CAPACITY, clock);
     this.#stream = stream;
   }
 
