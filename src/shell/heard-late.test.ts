@@ -4,6 +4,7 @@ import { startApp } from "../../tests/support/app/app-fixture.ts";
 import { cardSentence, incidentCards } from "../app/incidents/cards/incident-cards.ts";
 import { describeElection } from "../app/summary/election-summary.ts";
 import { sessionHistory, situationInView } from "../app/store/index.ts";
+import { listedProblems } from "../app/ui/session-history.ts";
 import { requireValue } from "../core/base/index.ts";
 import { healthOf } from "../core/stream/analysis/index.ts";
 import { type Message, encode } from "../core/stream/protocol/index.ts";
@@ -51,6 +52,7 @@ function watch({ hasTimestamps = false, hasEvents = true, stateOfA = "leader" } 
       row: notes.findLast((note) => note?.type === "change")?.sentence,
       titles: cards.map(({ title }) => title),
       story: cards.map((card) => cardSentence(session, card, String)).join(" "),
+      problems: listedProblems(state(), session.liveTime()),
       gaps: sessionHistory(session).silences.gaps.length,
     };
   };
@@ -94,6 +96,18 @@ it.each([
   environment.pass(2_000);
   expect(seen().headline).toBe(`${title} for 2.0 s or longer`);
   expect(seen().titles).toContain(`${title} for 2 s or longer`);
+});
+
+it("lists a problem that began in a stall without an exact beginning", () => {
+  const { environment, stall, update, seen } = watch({ hasEvents: false });
+  stall(8_000);
+  for (const uuid of FOLLOWERS) update(uuid, "inactive");
+  environment.pass(2_000);
+  expect(seen().problems.map(({ kind, beganUnseen }) => [kind, beganUnseen])).toEqual([
+    ["unreachable", true],
+    ["unreachable", true],
+    ["no-majority", true],
+  ]);
 });
 
 it("gives bounds if it stalls again while it catches up", () => {

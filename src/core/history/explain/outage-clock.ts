@@ -1,6 +1,6 @@
 /** Reads the clock of an outage from the account, so that the header and `status` agree with its card. */
 import type { OutageClock, TimedOutage } from "../../stream/analysis/index.ts";
-import { type Incident, beganWithClaimant } from "../detect/incidents/index.ts";
+import { type Incident, beganWithClaimant, hasExactBeginning } from "../detect/incidents/index.ts";
 
 /** The clock of the outage of this type that lasts at `at`, if there is one. */
 export function outageClockAt(
@@ -13,7 +13,7 @@ export function outageClockAt(
   const lost = outage.type === "leaderless" ? outage.lost : undefined;
   return {
     begin: outage.begin,
-    isExact: outage.beganUnseen !== true && outage.heardAfter === undefined,
+    isExact: hasExactBeginning(outage),
     crashed: lost?.how === "went inactive" && !lost.isFrozen ? lost.uuid : undefined,
     hadClaimant: outage.type === "leaderless" && beganWithClaimant(outage),
   };

@@ -144,3 +144,8 @@ export interface RankedStep extends IncidentStep {
 export function incidentDuration({ begin, end }: IncidentBase, now: Instant): Duration {
   return Math.max(0, (end ?? now) - begin) as Duration;
 }
+
+/** Whether `begin` is when it began, and not only when we heard of it. */
+export function hasExactBeginning({ beganUnseen, heardAfter }: IncidentBase): boolean {
+  return beganUnseen !== true && heardAfter === undefined;
+}

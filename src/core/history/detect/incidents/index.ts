@@ -7,6 +7,7 @@ export {
   type IncidentStep,
   type MessageLosses,
   type NameOfUuid,
+  hasExactBeginning,
   incidentDuration,
 } from "./incident.ts";
 export {
