@@ -237,6 +237,12 @@ describe("a leader whose stream is quiet", () => {
     expect(ruling("a", 6, daemon("a"), daemon("c").lists(5, "b"))).toBe(SILENT);
   });
 
+  it("leads beside a successor until its next round is overdue", () => {
+    const a = (): DaemonScript => daemon("a").sends("c", [0, 1.5, 3, 4.5]);
+    expect(ruling("a", 6, a(), wins())).toBe("leader, says a");
+    expect(ruling("a", 6.5, a(), wins())).toBe(SILENT);
+  });
+
   it("leads while another member hears it", () => {
     expect(ruling("a", 9, daemon("a"), wins(), daemon("c").gets("a", beats(0, 9)))).toBe(
       "leader, says a",

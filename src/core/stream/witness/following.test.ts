@@ -207,6 +207,12 @@ describe("a member that is missed", () => {
     expect(sideOf("c", ledUntil("b", 12).gets("c", [7], "vote"), stands("c"))).toBe("bc");
   });
 
+  it("may reach another until it has tried, as a follower without a leader", () => {
+    const c = (): DaemonScript => daemon("c").sends("a", [1], "ack").says(5, "a", "follower");
+    expect(sideOf("c", missesC(), ledUntil("b", 12), c())).toBe("bc");
+    expect(sideOf("c", missesC(), ledUntil("b", 12), c().sends("b", [11], "pre-vote"))).toBe("c");
+  });
+
   it("may reach those that it has never tried, as a follower", () => {
     const c = daemon("c").sends("a", [11], "put");
     expect(sideOf("c", missesC(), ledUntil("b", 12), c)).toBe("bc");
