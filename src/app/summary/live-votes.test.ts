@@ -70,6 +70,14 @@ it("counts a vote once it has arrived, and anew in each term", () => {
   expect(read(page).texts).toEqual(["1 of 5 votes"]);
 });
 
+it("gives no number of voters for a candidate that still asks a removed member", () => {
+  const { page, stand, answer, report } = watch("simulation");
+  report("a", "follower|learner|no member", 1);
+  stand(2);
+  answer("c", YES);
+  expect(read(page).texts).toEqual(["1 vote seen"]);
+});
+
 it("gives unknown votes no tally", () => {
   const { page, stand, answer, report } = watch("my-raft");
   stand(2);

@@ -16,7 +16,7 @@ import {
 } from "../../raft/index.ts";
 import { answerReads, answerWrite } from "../requests/client-answers.ts";
 import { noteStep } from "../requests/request-steps.ts";
-import { noteApplied, noteDiskWrite } from "../requests/write-outcomes.ts";
+import { noteApplied, noteChangedLogs } from "../requests/write-outcomes.ts";
 import { type HostDraft, type WorldDraft, emitFact, halt, editableHost } from "../world/draft.ts";
 import { noteCommit } from "../world/commits.ts";
 import { type Host, INBOX_CAPACITY, timeoutOf } from "../world/host.ts";
@@ -144,7 +144,7 @@ function mustWait({ disk }: Host, write: DiskWrite): boolean {
 export function putOnDisk(draft: WorldDraft, host: HostDraft, write: DiskWrite): void {
   host.disk = applyWrite(host.disk, write);
   emitFact(draft, { type: "wrote", host: host.id, disk: host.disk });
-  noteDiskWrite(draft);
+  noteChangedLogs(draft);
 }
 
 function fail(draft: WorldDraft, host: HostDraft, sentence: string): void {
@@ -206,4 +206,5 @@ function endRemoved(draft: WorldDraft, host: HostDraft): void {
   halt(host, "removed");
   host.isMember = false;
   emitFact(draft, { type: "status", host: host.id, status: "removed", cause: "removal" });
+  noteChangedLogs(draft);
 }

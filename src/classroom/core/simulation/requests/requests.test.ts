@@ -152,3 +152,9 @@ test("a retry is repeated even if the attempt that took effect is no longer list
   const requests = requestsAfter(...UNANSWERED, retry(1, false), ...others, HEAL, 1);
   expect(requests[0]).toMatchObject({ id: 2, outcome: "repeated" });
 });
+
+test("a write is lost when the member with its last copy is removed", () => {
+  const replaced = [...UNANSWERED, ...on(2, "time-out-now"), 1];
+  expect(play(...replaced).rows[0]).toMatch(/uncommitted$/u);
+  expect(play(...replaced, { type: "remove-node", node: 1 }, 30).rows[0]).toMatch(/lost$/u);
+});

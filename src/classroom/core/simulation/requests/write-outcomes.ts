@@ -115,9 +115,9 @@ export function noteLostCopies(draft: WorldDraft): void {
 }
 
 /**
- * Updates the writes' outcomes after a disk write, which may have replaced an entry's last copy.
+ * Updates the writes' outcomes after a disk write or a removal, which may take an entry's last copy.
  */
-export function noteDiskWrite(draft: WorldDraft): void {
+export function noteChangedLogs(draft: WorldDraft): void {
   if (draft.requests !== undefined) changeFates(draft, ({ fate }) => fate);
 }
 
