@@ -5,6 +5,7 @@ import { fakePage } from "../../tests/support/app/fake-session.ts";
 import { wireOf } from "../../tests/verification/laws/stream.ts";
 import { writeReplayOf } from "../app/slow-motion/writes.ts";
 import { cutsInSlowMotion } from "../app/store/replay-cuts.ts";
+import type { Session } from "../app/store/session.ts";
 import { requireValue } from "../core/base/index.ts";
 
 /** Each step as its words, the smallest side of its cut, and its arrows. */
@@ -71,4 +72,40 @@ test("a cut that lasts now is not drawn in an election from before it", () => {
   const replay = requireValue(replaysIn(live)[0]?.replay, "a replay");
   const splits = replay.steps.map((_, step) => cutsInSlowMotion({ replay, step }, live)?.split);
   expect(new Set(splits)).toEqual(new Set([undefined]));
+});
+
+/** Witnesses report twice a second. `sidesAt` gives sides such as "abc de", and a wins at second 6. */
+function watchSides(sidesAt: (second: number) => string): Session {
+  const { live, advance } = fakePage();
+  const all = ["a", "b", "c", "d", "e"];
+  for (let at = 0; at <= 20_000; at += 500) {
+    const role = at < 5_500 ? "follower" : at < 6_000 ? "candidate" : "leader";
+    const nodes = all.map((uuid) => ({ uuid, state: uuid === "a" ? role : "follower" }));
+    const reach = sidesAt(at / 1_000)
+      .split(" ")
+      .map((side) => ({ from: side.charAt(0), hears: side.split(""), misses: [] }));
+    const origin = { kind: "test", witnesses: { own: all, heard: all }, reach };
+    advance(at, wireOf({ at, messages: [{ type: "state", nodes, origin }] }));
+  }
+  return live;
+}
+
+test.each([
+  [7.5, 2],
+  [6.5, undefined],
+])("a cut from second 5.5 to %d has no card, and %s sides in slow motion", (until, sides) => {
+  const live = watchSides((second) => (second >= 5.5 && second < until ? "abc de" : "abcde"));
+  expect(live.findings?.detectors.splits.findings).toEqual([]);
+  const replay = requireValue(replaysIn(live)[0]?.replay, "a replay");
+  const step = replay.steps.length - 1;
+  expect(cutsInSlowMotion({ replay, step }, live)?.split?.sides.length).toBe(sides);
+});
+
+test("a third cut is not dated back to the second", () => {
+  const live = watchSides((second) =>
+    second < 7 ? "abcd e" : second < 11.5 ? "abc d e" : "ab c d e",
+  );
+  const last = live.findings?.detectors.splits.findings.at(-1);
+  expect(last?.sides).toHaveLength(4);
+  expect(last?.from).toBeGreaterThanOrEqual(11_500);
 });

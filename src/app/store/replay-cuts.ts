@@ -1,4 +1,4 @@
-/** Finds the cuts that a step of slow motion draws: those that the cards tell of the step's time. */
+/** Finds the cuts that a step of slow motion draws: those of the cards, or else of the live graph. */
 import { type Instant, memoizeWeak } from "../../core/base/index.ts";
 import type { Replay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import type { NodePair } from "../../core/picture/layout/index.ts";
@@ -25,15 +25,14 @@ export function toldSplitAt(session: Session, cluster: Cluster, at: Instant): Sp
   return splitAmong([...list, ...staged].filter(lastsAt(at)), cluster);
 }
 
-/** A step has the source's present `origin`. Whom its exporters reach now says nothing of the past. */
-function withoutReach(cluster: Cluster): Cluster {
-  if (cluster.origin?.reach === undefined) return cluster;
-  const { reach: _, ...origin } = cluster.origin;
-  return { ...cluster, origin };
+/** The split that the live graph drew at an instant. */
+function seenSplitAt({ findings }: Session, cluster: Cluster, at: Instant): Split | undefined {
+  const seen = findings?.detectors.splits.sightings.seenAt(at);
+  return seen && splitAmong([{ ...seen, confidence: "probable", beganUnseen: true }], cluster);
 }
 
 const splitInMessages = memoizeWeak(({ cluster, at }: ReplayStep, eventLog: EventLog) =>
-  splitDuring(eventLog, withoutReach(cluster), at),
+  splitDuring(eventLog, cluster, at),
 );
 
 /** A split may become evident only after it began, so this looks at later steps too. */
@@ -79,10 +78,14 @@ function isToldAsLinks({ evidence, sides }: Split, session: Session, at: Instant
 const cutsOfStep = memoizeWeak(
   (step: ReplayStep, { replay, session }: { replay: Replay; session: Session }): StepCuts => {
     const at = step.picturedAt ?? step.at;
-    const isReported = step.cluster.origin?.cuts !== undefined;
+    // Silence is a poor guide beside a source that says who is apart.
+    const isReported =
+      step.cluster.origin?.cuts !== undefined || session.findings?.detectors.splits.knowsReach;
     const inferred = isReported ? undefined : inferredSplit(replay, step, at, session.fullEventLog);
     const isBorneOut = inferred !== undefined && !isToldAsLinks(inferred, session, at);
-    const split = isBorneOut ? inferred : toldSplitAt(session, step.cluster, at);
+    const split = isBorneOut
+      ? inferred
+      : (toldSplitAt(session, step.cluster, at) ?? seenSplitAt(session, step.cluster, at));
     const sides = split?.sides.map(({ members }) => members) ?? [];
     const links = (session.findings?.detectors.reportedCuts.findings ?? [])
       .filter(lastsAt(at))
