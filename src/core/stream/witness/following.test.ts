@@ -201,6 +201,13 @@ describe("a member that is missed", () => {
     expect(sideOf("c", stands("b").gets("a", beats(0, 2)), stands("c"))).toBe("bc");
   });
 
+  it("is apart from another that is missed once each has called the other in vain", () => {
+    const b = (): DaemonScript => stands("b").gets("a", beats(0, 2));
+    const c = (): DaemonScript => stands("c").sends("b", [9], "vote");
+    expect(sideOf("c", b(), c())).toBe("bc");
+    expect(sideOf("c", b().sends("c", [10], "vote"), c())).toBe("c");
+  });
+
   it("reaches those with which it has had contact since", () => {
     expect(sideOf("c", ledUntil("b", 12), stands("c"))).toBe("c");
     expect(sideOf("c", ledUntil("b", 12), stands("c").gets("b", [7], "vote"))).toBe("bc");
