@@ -55,11 +55,17 @@ function voteWords(membership: Membership, id: NodeId): readonly string[] {
   return isMember(membership, id) ? ["learner"] : ["learner", "no member"];
 }
 
-/** The members according to the most up-to-date log among the hosts that are alive. */
+/**
+ * The members according to the most up-to-date log among the hosts that are alive. A crashed host
+ * counts if it has committed entries that this log lacks, since a crash undoes no change.
+ */
 function newestMembership({ hosts }: World): Membership | undefined {
   let newest: RaftNode | undefined;
   for (const { raft } of hosts.filter(isAlive)) {
     if (newest === undefined || compareLogs(raft, newest) > 0) newest = raft;
+  }
+  for (const { status, disk, raft } of hosts) {
+    if (status === "stopped" && newest && disk.commitIndex > lastIndex(newest.log)) newest = raft;
   }
   return newest?.membership;
 }

@@ -137,6 +137,12 @@ describe("the messages of a simulated exporter", () => {
     expect(isolatedAfter({ type: "crash", node: 1 }, { type: "crash", node: 2 })).toEqual([]);
   });
 
+  it("keep a new member's vote when all who know of it have crashed", () => {
+    const crashes = [1, 2, 3, 4, 6].map((node): Action => ({ type: "crash", node }));
+    const states = lastStates({ type: "isolate", node: 5 }, { type: "add-voter" }, ...crashes);
+    expect(states["node-6"]).toBe("inactive");
+  });
+
   it("count a removed node no more, and a new one not before it has a vote", () => {
     const removed = lastStates({ type: "isolate", node: 5 }, { type: "remove-node", node: 5 });
     expect(Object.keys(removed)).toEqual(["node-1", "node-2", "node-3", "node-4"]);
