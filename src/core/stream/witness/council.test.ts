@@ -142,6 +142,13 @@ describe("a member whose exporter is lost", () => {
     expect(ruling("a", 9, daemon("b"), daemon("c", "c"), lost("a"))).toBe("unreachable");
   });
 
+  it("doesn't lead again just because a follower has stopped calling it inactive", () => {
+    const c = (): DaemonScript =>
+      daemon("c").gets("a", beats(0, 4)).says(6, "a", "inactive").says(9, "a", "leader");
+    expect(ruling("a", 10, c(), lost("a"))).toBe("inactive");
+    expect(ruling("a", 12, c().gets("a", beats(9.5, 12)), lost("a"))).toBe("leader, says c");
+  });
+
   it("leads beside a rival while a follower hears it", () => {
     const c = daemon("c").gets("a", beats(0, 9));
     expect(ruling("a", 9, wins().says(5, "a", "inactive"), c, lost("a"))).toBe("leader, says c");
