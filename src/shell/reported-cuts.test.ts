@@ -6,6 +6,8 @@ import { fakePage } from "../../tests/support/app/fake-session.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { verdictAt } from "../../tests/support/verdicts.ts";
 import { drawnCutLinks, splitInView } from "../app/store/split-in-view.ts";
+import { sessionHistory } from "../app/store/index.ts";
+import { assess } from "../core/stream/cluster/index.ts";
 import { instant } from "../core/base/index.ts";
 import {
   type Message,
@@ -29,7 +31,7 @@ function between(some: string, others: string, at: number): readonly ReportedCut
   );
 }
 
-function watch() {
+function watch(kind: string = REAL_ETCD) {
   const page = fakePage();
   const send = (at: number, message: Message): void => {
     page.inbox.onFrame({ at: instant(at), wire: encode(message) });
@@ -43,7 +45,7 @@ function watch() {
     const nodes = "abcde"
       .split("")
       .map((uuid) => ({ uuid, state: states[uuid] ?? (uuid === "a" ? "leader" : "follower") }));
-    send(at, { type: "state", nodes, origin: { kind: REAL_ETCD, cuts }, ts: EPOCH + at });
+    send(at, { type: "state", nodes, origin: { kind, cuts }, ts: EPOCH + at });
   };
   const split = () => splitInView(page.store.getState());
   const findings = () => page.inbox.findings.detectors.reportedCuts.findings;
@@ -127,4 +129,18 @@ test("the simulated demo's split is shown exactly while it lasts", { tags: "long
     if (split) dates.add(split.since);
   }
   expect(dates.size).toBe(1);
+});
+
+test.each([
+  ["follower", "yes"],
+  ["inactive", "no"],
+])("if the only member that a leader reaches is %s, a majority exists: %s", (c, majority) => {
+  const { page, report } = watch("simulation");
+  const cuts = [...between("abc", "de", 1_000), ...between("a", "b", 1_000)];
+  const states = { a: "leader|isolated", c, d: "follower|isolated", e: "follower|isolated" };
+  report(0, []);
+  for (const at of [1_000, 2_000, 3_000]) report(at, cuts, states);
+  expect(assess(page.store.getState().cluster).majority).toBe(majority);
+  const types = sessionHistory(page.live).incidents.map(({ type }) => type);
+  expect(types.includes("quorum-lost")).toBe(majority === "no");
 });

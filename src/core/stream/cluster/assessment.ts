@@ -2,6 +2,7 @@
  * Assesses a cluster: who leads, whether there is a majority, and how many more voters may fail.
  * The header, graph, tables, exports and history all use this one assessment.
  */
+import { type Origin, originTraits } from "../protocol/index.ts";
 import { type ClusterNode, isLeading, leadersOf } from "./cluster-node.ts";
 import { type Cluster, type KnownNodes, WITNESS_NODES_LIMIT } from "./cluster.ts";
 import {
@@ -33,7 +34,27 @@ export interface Assessment {
 
 export function assess(cluster: Cluster): Assessment {
   const claimants = leadersOf(cluster);
-  return { ...assessCounts(cluster.counts, claimants.length), claimants };
+  const counted = assessCounts(cluster.counts, claimants.length);
+  return { ...withIndirectVotes(counted, cluster.nodes, cluster.origin), claimants };
+}
+
+/**
+ * The demo calls a leader cut off if its own links reach no majority, but any other voter only if
+ * it can't be part of one. So while all voters run, one that is not cut off proves a majority, which
+ * may need that leader's vote.
+ */
+export function withIndirectVotes(
+  counted: CountsAssessment,
+  nodes: KnownNodes["nodes"],
+  origin: Origin | undefined,
+): CountsAssessment {
+  if (counted.majority !== "no" || !origin?.cuts || !originTraits(origin).isSimulation)
+    return counted;
+  const voters = [...nodes.values()].filter((node) => !isLearner(node));
+  const isProven =
+    voters.every(({ isInactive }) => !isInactive) &&
+    voters.some((node) => isTakingPart(node) === "yes");
+  return isProven ? { ...counted, majority: "yes", spare: undefined } : counted;
 }
 
 export type CountsAssessment = Omit<Assessment, "claimants">;

@@ -1,5 +1,9 @@
 /** The incidents for a lost majority, and for one at risk: at most one more node may fail. */
-import type { ClusterChange, CountsAssessment } from "../../../../stream/cluster/index.ts";
+import {
+  type ClusterChange,
+  type CountsAssessment,
+  withIndirectVotes,
+} from "../../../../stream/cluster/index.ts";
 import type {
   AlarmText,
   IncidentBase,
@@ -89,10 +93,10 @@ function detector(
   let open: QuorumIncident | undefined;
   let last: CountsAssessment | undefined;
   return {
-    update({ seq, at, members, changes }) {
+    update({ seq, at, members, changes, origin }) {
       const before = last;
-      last = members.assessment;
-      const problem = problemOf(members);
+      last = withIndirectVotes(members.assessment, members.nodes, origin);
+      const problem = problemOf(members, last);
       const isLate = changes.some(isSeenLate);
       if (open !== undefined && !(open.type === problem?.type && open.spare === problem.spare)) {
         const { up } = members.counts;
@@ -143,13 +147,10 @@ function isSeenLate({ before, after, isPast }: ClusterChange): boolean {
 }
 
 /** Returns whether the majority is lost or at risk. As in the header, learners don't count. */
-function problemOf({
-  counts,
-  view,
-  leaders,
-  isFollowersView,
-  assessment: { majority, spare },
-}: MemberRoles): QuorumProblem | undefined {
+function problemOf(
+  { counts, view, leaders, isFollowersView }: MemberRoles,
+  { majority, spare }: CountsAssessment,
+): QuorumProblem | undefined {
   if (isFollowersView) return undefined;
   if (majority === "no") return { type: "quorum-lost", spare: 0 };
   if (spare === undefined || (view !== undefined && !leaders.has(view))) return undefined;
