@@ -13,6 +13,7 @@ import {
   isVoter,
   lastIndex,
   lastTerm,
+  termAt,
 } from "../../raft/index.ts";
 import { inMilliseconds } from "../inputs/time.ts";
 import { type Host, heldLog, isAlive } from "../world/host.ts";
@@ -65,7 +66,9 @@ function newestMembership({ hosts }: World): Membership | undefined {
     if (newest === undefined || compareLogs(raft, newest) > 0) newest = raft;
   }
   for (const { status, disk, raft } of hosts) {
-    if (status === "stopped" && newest && disk.commitIndex > lastIndex(newest.log)) newest = raft;
+    const index = Math.min(raft.commitIndex, lastIndex(disk));
+    if (status !== "stopped" || newest === undefined || index <= newest.commitIndex) continue;
+    if (termAt(newest.log, index) !== termAt(disk, index)) newest = raft;
   }
   return newest?.membership;
 }

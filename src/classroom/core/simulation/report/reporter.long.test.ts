@@ -139,8 +139,13 @@ describe("the messages of a simulated exporter", () => {
 
   it("keep a new member's vote when all who know of it have crashed", () => {
     const crashes = [1, 2, 3, 4, 6].map((node): Action => ({ type: "crash", node }));
-    const states = lastStates({ type: "isolate", node: 5 }, { type: "add-voter" }, ...crashes);
-    expect(states["node-6"]).toBe("inactive");
+    const joining: readonly Action[] = [
+      { type: "isolate", node: 5 },
+      { type: "time-out-now", node: 1 },
+      { type: "add-voter" },
+    ];
+    expect(lastStates(...joining)["node-6"]).toBe("follower");
+    expect(lastStates(...joining, ...crashes)["node-6"]).toBe("inactive");
   });
 
   it("count a removed node no more, and a new one not before it has a vote", () => {

@@ -158,3 +158,14 @@ test("a write is lost when the member with its last copy is removed", () => {
   expect(play(...replaced).rows[0]).toMatch(/uncommitted$/u);
   expect(play(...replaced, { type: "remove-node", node: 1 }, 30).rows[0]).toMatch(/lost$/u);
 });
+
+test("a write is lost once its last copy is overwritten, even if nothing is committed", () => {
+  let { world } = play(...UNANSWERED, ...on(2, "time-out-now"));
+  while (world.hosts[1]?.raft.role !== "leader") world = advance(world, world.now + 100).world;
+  const actions: readonly Action[] = [...on(3, "crash"), HEAL];
+  for (const action of actions) world = worldAfter(world, action).world;
+  while (world.hosts[0]?.disk.entries.at(-1)?.term === 1)
+    world = advance(world, world.now + 100).world;
+  expect(world.hosts[1]?.raft.commitIndex).toBe(1);
+  expect(clientRequestsOf(world)[0]?.request.outcome).toBe("lost");
+});

@@ -118,7 +118,8 @@ export function noteLostCopies(draft: WorldDraft): void {
  * Updates the writes' outcomes after a disk write or a removal, which may take an entry's last copy.
  */
 export function noteChangedLogs(draft: WorldDraft): void {
-  if (draft.requests !== undefined) changeFates(draft, ({ fate }) => fate);
+  if (draft.requests === undefined) return;
+  changeFates(draft, (own) => (isCommitted(own) || hasCopy(draft, own) ? own.fate : "lost"));
 }
 
 function isInALog({ hosts }: World, { index, term }: SimulatedCommit): boolean {
