@@ -63,6 +63,7 @@ export async function openFiles(
     if (opened.type === "logs") {
       ahead = readAhead(sources, { ...options, nameOf, room }, onRead);
       const read = await readLogs(opened, new Date().getFullYear(), {
+        now: Date.now,
         room,
         ahead,
         onUnpacked,

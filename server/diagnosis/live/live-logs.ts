@@ -39,7 +39,7 @@ export class LiveLogs implements LiveLines {
 
   constructor(unixTime: () => number) {
     this.#unixTime = unixTime;
-    this.#reader = new LogReader(new Date(unixTime()).getFullYear());
+    this.#reader = new LogReader(new Date(unixTime()).getFullYear(), unixTime);
     this.#origin = { kind: kindOf(this.#reader.result) };
   }
 

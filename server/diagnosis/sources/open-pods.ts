@@ -31,6 +31,7 @@ export async function openPods(
       return { name: isAlone ? pod : `${pod}/${name}`, parts: decoded(copy.blocks()) };
     });
     const read = await readLogs({ texts, notes: [] }, new Date().getFullYear(), {
+      now: Date.now,
       room: roomForFacts(),
     });
     if (read.logs.facts.length > 0) return ok({ ...read, isPartial: fetched.includes(false) });

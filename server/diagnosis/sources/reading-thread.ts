@@ -28,5 +28,5 @@ parentPort?.on("message", ({ path, name, room }: ThreadRequest) => {
     spare[0] = buffer;
   };
   const year = new Date().getFullYear();
-  void readAlone({ name, bytes: blocksOf(path) }, year, { room, onUsed }).then(send);
+  void readAlone({ name, bytes: blocksOf(path) }, year, { room, onUsed, now: Date.now }).then(send);
 });

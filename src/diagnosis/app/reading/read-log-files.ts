@@ -69,7 +69,11 @@ export async function readLogFiles(
       return opened.lacksLines;
     },
   };
-  const { logs, notes } = await readLogs(input, new Date().getFullYear(), { ...options, onRead });
+  const { logs, notes } = await readLogs(input, new Date().getFullYear(), {
+    now: Date.now,
+    ...options,
+    onRead,
+  });
   if (logs.facts.length === 0) throw refusalOf(files[0]?.name ?? "", logs);
   const kept = [...unpacked].map(([name, { blob }]) => ({ name, data: blob }));
   const plain = files.filter(({ name }) => !unpacked.has(name));

@@ -38,5 +38,11 @@ export async function readAside(
   const onUsed = ({ buffer }: Uint8Array): void => {
     spare[0] = buffer;
   };
-  send(await readAlone(bytes, new Date().getFullYear(), { onUsed, takesOnlyPlain: true }));
+  send(
+    await readAlone(bytes, new Date().getFullYear(), {
+      now: Date.now,
+      onUsed,
+      takesOnlyPlain: true,
+    }),
+  );
 }

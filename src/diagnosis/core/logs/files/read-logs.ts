@@ -24,6 +24,8 @@ interface NamedText {
 }
 
 export interface ReadOptions {
+  /** Gives the Unix time, so that a date without a year is not put in the future. */
+  readonly now?: () => number;
   /** Called after each text has been read. */
   readonly onRead?: (name: string, isAboutRaft: boolean) => void;
   /** Gets each part of a plain file once nothing needs its bytes any more. */
@@ -64,7 +66,7 @@ export async function readLogs(
   year: number,
   options: ReadOptions = {},
 ): Promise<{ readonly logs: ReadLogs; readonly notes: readonly string[] }> {
-  const reader = new LogReader(year);
+  const reader = new LogReader(year, options.now);
   const { onRead, room = Infinity, ahead } = options;
   const partly = new InputNotes();
   let limit: InputError | undefined;
@@ -128,9 +130,9 @@ async function readText(
 export async function readAlone(
   file: NamedBytes,
   year: number,
-  options: Pick<ReadOptions, "onUsed" | "room"> & { readonly takesOnlyPlain?: boolean },
+  options: Pick<ReadOptions, "onUsed" | "room" | "now"> & { readonly takesOnlyPlain?: boolean },
 ): Promise<ThreadEvent> {
-  const reader = new LogReader(year);
+  const reader = new LogReader(year, options.now);
   try {
     for await (const { name, kind, content, start, isInArchive } of textsIn(file, {
       looksLikeLog,

@@ -4,6 +4,7 @@
  */
 import { groupBy, median, entryOf } from "../../../../core/base/index.ts";
 import { type LogTime, ZONE_LIMIT_MS, offsetIn, writeLogTime } from "./log-time.ts";
+import type { LineBlock } from "./search/line-block.ts";
 import { timestampAt } from "./wrappers/timestamps.ts";
 import type { UnwrappedLine } from "./unwrapped-line.ts";
 import { type LineFormat, unwrap } from "./wrappers/unwrap.ts";
@@ -75,14 +76,17 @@ export class FileContext {
   #usual: UsualZone | undefined;
   /** The number of lines that were read before the first timestamp. */
   #undated = 0;
-  #firstYear: number;
+  /** The year of the file's first line. */
+  firstYear: number;
+  /** The time of the file's first line, if its year was assumed to be the last one. */
+  #beganAt: number | undefined;
   #journalBegin: number | undefined;
   #last: LogTime | undefined;
   #format: FileFormat | undefined;
 
   constructor(year: number) {
     this.year = year;
-    this.#firstYear = year;
+    this.firstYear = year;
   }
 
   /**
@@ -136,6 +140,26 @@ export class FileContext {
     return entryOf(sampled.lines, text, () => this.unwrap(text));
   }
 
+  /**
+   * Assumes the year before, if the dates of a file's first block would otherwise be in the future.
+   * Its writer's zone may be a day ahead. Returns false if the block begins without a time.
+   */
+  keepInPast(block: LineBlock, now: number): boolean {
+    const { length } = block.bytes;
+    const head = block.text(0, Math.min(length, NEAR_LETTERS)).split("\n", BANNER_LINES);
+    const text = head.find((each) => this.unwrap(each).time) ?? "";
+    const first = this.unwrap(text).time;
+    if (this.hasYear || first?.lacks !== "year") return first !== undefined;
+    const tail = block.text(Math.max(0, length - NEAR_LETTERS), length).split("\n");
+    const lastText = tail.findLast((each) => this.unwrap(each).time?.lacks === "year") ?? text;
+    const latest = Math.max(first.at, this.unwrapNear(lastText, first.at).time?.at ?? 0);
+    if (Math.floor(latest / DAY_MS) <= Math.floor(now / DAY_MS) + 1) return true;
+    this.year -= 1;
+    this.firstYear = this.year;
+    this.#beganAt = this.unwrap(text).time?.at;
+    return true;
+  }
+
   /** Unwraps a line. If it has no year, picks the year that puts it closest to `before`. */
   unwrapNear(text: string, before: number | undefined, line = this.unwrap(text)): UnwrappedLine {
     const apartMs = line.time?.lacks === "year" ? (before ?? line.time.at) - line.time.at : 0;
@@ -157,8 +181,8 @@ export class FileContext {
     if (status !== null && (this.hasYear || status[3] !== undefined)) return this.unwrap("");
     const journal = JOURNAL.exec(text) ?? status;
     if (journal !== null) {
-      this.#firstYear = Number(journal[2]);
-      this.year = this.#firstYear;
+      this.firstYear = Number(journal[2]);
+      this.year = this.firstYear;
       const at = timestampAt(journal[1] ?? "", this.year)?.time.at;
       // `systemctl status` may show lines from before its `since` date, so allow some months.
       this.#journalBegin = at && status ? at - MOST_OF_A_YEAR_MS / 2 : at;
@@ -217,8 +241,16 @@ export class FileContext {
 
   /** The file's first or last lines, without those that have no timestamp. */
   timedLines(lines: string, edge: "first" | "last"): readonly TimedLine[] {
+    const beganAt = this.hasYear ? undefined : this.#beganAt;
+    // New Year may lie among these lines.
+    const lineOf = (text: string): UnwrappedLine => {
+      if (edge === "last") return this.unwrapNear(text, this.#last?.at, this.sample(text));
+      return beganAt === undefined
+        ? this.unwrap(text, this.firstYear)
+        : this.unwrapNear(text, beganAt);
+    };
     return lines.split("\n").flatMap((text, index, { length }) => {
-      const line = edge === "first" ? this.unwrap(text, this.#firstYear) : this.sample(text);
+      const line = lineOf(text);
       return line.time === undefined
         ? []
         : { at: this.inUtc(line.time).at, fromEnd: length - index, ...line };
@@ -228,7 +260,8 @@ export class FileContext {
   #inItsYear(text: string, around: LinesAround): UnwrappedLine {
     const last = this.#last;
     const near = last === undefined ? this.#yearAhead(text, around) : last.at + (this.zoneMs ?? 0);
-    const line = this.unwrapNear(text, near);
+    const beganAt = this.hasYear ? undefined : this.#beganAt;
+    const line = this.unwrapNear(text, near ?? beganAt);
     const { time } = line;
     if (time === undefined || (last !== undefined && time.lacks !== "year")) return line;
     const journalBegin = this.#journalBegin ?? 0;
@@ -237,7 +270,7 @@ export class FileContext {
     // The journal may have begun in the year before.
     const isLater = time.lacks === "year" && time.at < journalBegin - ZONE_LIMIT_MS;
     if (time.lacks !== "boot") this.year = year + Number(isLater);
-    if (last === undefined) this.#firstYear = this.year;
+    if (last === undefined && (beganAt === undefined || !time.lacks)) this.firstYear = this.year;
     this.hasYear ||= time.lacks === undefined;
     return isLater || time.lacks === undefined ? this.unwrap(text) : line;
   }
@@ -249,8 +282,8 @@ export class FileContext {
     this.#hasLookedAhead = true;
     const at = [...this.#linesAfter(around)].find(({ time }) => time && !time.lacks)?.time?.at;
     if (at === undefined) return undefined;
-    this.#firstYear = Number(writeLogTime(at).slice(0, 4));
-    this.year = this.#firstYear;
+    this.firstYear = Number(writeLogTime(at).slice(0, 4));
+    this.year = this.firstYear;
     this.hasYear = true;
     return at;
   }

@@ -28,13 +28,11 @@ const HAS_CLOCK = /^.{0,60}\d:\d\d:\d\d/;
 export class LineIntake {
   readonly #log: FactLog;
   readonly #unread: UnreadLines;
-  readonly #year: number;
   readonly #undated: (Omit<FactPlace, "time"> & { readonly candidate: CandidateLine })[] = [];
 
-  constructor(log: FactLog, unread: UnreadLines, year: number) {
+  constructor(log: FactLog, unread: UnreadLines) {
     this.#log = log;
     this.#unread = unread;
-    this.#year = year;
   }
 
   /**
@@ -66,7 +64,7 @@ export class LineIntake {
   add(
     place: Omit<FactPlace, "time"> & { readonly time: LogTime | undefined },
     candidate: CandidateLine,
-    { hasYear, year, hasLateBanner }: FileContext,
+    { hasYear, year, firstYear, hasLateBanner }: FileContext,
     order: LineOrder,
   ): void {
     const { file, time } = place;
@@ -92,7 +90,7 @@ export class LineIntake {
       if (!time.hasZone && time.lacks !== "boot") this.#unread.assume("zone", file);
       if (time.lacks !== "year" && time.lacks) this.#unread.assume(time.lacks, file);
       if (time.lacks === "year" && !hasYear)
-        this.#unread.assume("year", file, `${Math.min(year, this.#year)}`);
+        this.#unread.assume("year", file, `${Math.min(year, firstYear)}`);
     }
   }
 

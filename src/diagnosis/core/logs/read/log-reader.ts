@@ -70,10 +70,12 @@ interface Section extends TimedSection {
   readonly finder: MessageFinder;
   readonly warnings: WarningCollector;
   subjects: readonly Subject[];
+  isYearChecked: boolean;
 }
 
 export class LogReader {
   readonly #year: number;
+  readonly #now: () => number;
   readonly #log = new FactLog();
   readonly #sections: (Section | Summary)[] = [];
   readonly #objectFiles = new Map<string, RegExp>();
@@ -89,10 +91,14 @@ export class LogReader {
   lineCount = 0;
   #raftLines = 0;
 
-  /** `year`: used for timestamps without one, unless the file gives it. */
-  constructor(year: number) {
+  /**
+   * `year` is used for timestamps without one, unless the file gives it. If they would then lie
+   * after `now`, the year before is used.
+   */
+  constructor(year: number, now = (): number => Infinity) {
+    this.#now = now;
     this.#year = year;
-    this.#intake = new LineIntake(this.#log, this.#unread, year);
+    this.#intake = new LineIntake(this.#log, this.#unread);
   }
 
   /**
@@ -283,7 +289,7 @@ export class LogReader {
     const finder = new MessageFinder(context);
     const order = new LineOrder();
     const readers = { context, finder, watch, edges, order, warnings };
-    const section = { file, header, subjects: SUBJECTS, ...readers };
+    const section = { file, header, subjects: SUBJECTS, isYearChecked: false, ...readers };
     this.#sections.push(section);
     return section;
   }
@@ -294,6 +300,7 @@ export class LogReader {
     const known = order.assumption;
     order.isTurned ||= before < 0;
     finder.learnFrom(block, (old, host) => this.#log.changeHost(file, old ?? section.header, host));
+    section.isYearChecked ||= context.keepInPast(block, this.#now());
     section.subjects = subjectsOfAll(block, section.subjects, context.year);
     const { key = "", isGuessed = false } = context.writerKey ?? {};
     if (isGuessed) this.#unread.assume("writer", file, key);
