@@ -348,6 +348,7 @@ export interface Explanation {
   before?: string;
   candidates?: readonly string[];
   voters?: readonly string[];
+  firstSeen?: boolean;
   tries?: Tries;
   reason?: string;
   confidence?: "proven" | "probable" | "unknown";

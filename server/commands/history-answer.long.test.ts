@@ -103,7 +103,7 @@ it("churn is one paragraph, and --json keeps its elections", async () => {
   ]);
   const history = /History: (.*) Leaders:/.exec(unwrapped((await piped(log.join(""))).out))?.[1];
   expect(history).toMatch(
-    /won in term 2\. 10:00:20.000 4 elections with a winner, until 10:01:20\. \w+ won 2 times and/,
+    /won in term 2\. No earlier [^.]*\. 10:00:20.000 4 elections with a winner, until 10:01:20\. \w+ won 2 times and/,
   );
   expect(JSON.parse((await piped(log.join(""), "--json")).out)).toHaveProperty(
     "elections.length",

@@ -111,6 +111,25 @@ describe("the card of logs", () => {
   const B = "b2000000000000b2";
   const log = (...lines: [number, string][]) => lines.map((line) => etcdLine(...line).trim());
 
+  it("gives no time, cause or exact length to an election that was only heard of", () => {
+    const { live, said } = opened({
+      "a.log": log(
+        [0, `${A} became leader at term 2`],
+        [60, `${A} stepped down to follower since quorum is not active`],
+        [60, `${A} became follower at term 2`],
+        [80, `${A} became follower at term 3`],
+        [80.5, `raft.node: ${A} elected leader ${B} at term 3`],
+      ),
+    });
+    const sentence = `${B} was seen to lead in term 3; it won then or earlier.`;
+    expect(said.at(-1)).toContain(`: ${sentence} The logs don't show its election.`);
+    expect(
+      sessionHistory(live).incidents.filter(
+        ({ type, endedUnseen }) => type === "leaderless" && !endedUnseen,
+      ),
+    ).toEqual([]);
+  });
+
   it("has an election's reason first, then who won, and the lines that prove it", () => {
     const { cards, said } = opened({
       "a.log": log(

@@ -115,6 +115,7 @@ export const EXPLANATION = {
   before: "b",
   candidates: ["a"],
   voters: ["c"],
+  firstSeen: true,
   tries: { all: 2, failed: 1 },
   reason: "b was cut off.",
   confidence: "proven",

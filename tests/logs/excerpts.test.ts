@@ -66,7 +66,7 @@ test("a client counts once, whatever its ports, and has no log to add", () => {
 
 test("a leader that is only heard of was not elected at that time", () => {
   const { said } = answerTo(at(0, `INFO: raft.node: ${A} elected leader ${B} at term 9`));
-  expect(said).toContain(`${B} was leader in term 9. The logs don't show its election.`);
+  expect(said).toContain(`${B} was leader in term 9, since this time or earlier.`);
 });
 
 test("a reply with a higher term is told", () => {

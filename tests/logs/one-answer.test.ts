@@ -85,7 +85,7 @@ describe("a late candidacy", () => {
       s1: [enters(second, 1, "candidate", "term=3")],
       s2: [enters(0, 2, "candidate", "term=3"), ...wins(3, 2, 4)],
     });
-    expect(told(answer)[0]).toMatch(/in term 3\. Candidates: s2\.$/);
+    expect(told(answer)[0]).toMatch(/in term 3\. Candidates: s2\. /);
   });
 
   test("counts with its own term", () => {
@@ -102,7 +102,7 @@ describe("a late candidacy", () => {
       b: [became(600, B, "candidate", 3)],
     });
     const candidates = told(answer).map((text) => text.split("Candidates: ")[1]);
-    expect(candidates).toEqual(["a.", "b."]);
+    expect(candidates).toEqual([expect.stringMatching(/^a\. /), expect.stringMatching(/^b\. /)]);
   });
 
   test("in a term that is won is no election", () => {
@@ -270,7 +270,7 @@ describe("a member that stands long after another began to is told at its own ti
   const TIMES = [60, 66, 72, 78, 84];
   const triesIn = ({ history }: Answer) =>
     history.paragraphs.flatMap(({ at, sentences }) => {
-      const [tried] = /^.* tried to get elected [^.]*/.exec(sentences.at(-1) ?? "") ?? [];
+      const [tried] = /^.* tried to get elected [^.]*/.exec(sentences[0] ?? "") ?? [];
       return tried === undefined ? [] : `${new Date(at).toISOString().slice(11, 19)} ${tried}`;
     });
 

@@ -16,10 +16,8 @@ function historyIn(...names: readonly string[]): LogHistory {
 
 it("one member does not prove why others elected a leader while it was down", () => {
   const [, election] = historyIn("etcd-3.5-json/etcd-a.log").elections;
-  expect(election?.reason).toMatch(
-    /^\S+ probably stopped \(.* when it first names the new leader\)\.$/,
-  );
-  expect(election?.confidence).toBe("probable");
+  expect(election).toMatchObject({ firstSeen: true, confidence: "unknown" });
+  expect(election?.cause).toBeUndefined();
 });
 
 it("a later election is not taken for the first one", () => {

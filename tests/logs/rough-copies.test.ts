@@ -112,7 +112,9 @@ test("a queue's leader that a follower hears of may have led before", () => {
   const hears = (queue: string): string =>
     at(0, `[info] <0.5.0> queue '${queue}' in vhost '/': `) +
     `detected a new leader {'%2F_${queue}',rabbit@b} in term 3`;
-  expect(textOf(hears("q1"), hears("q2"))).toContain("Both queues had a leader: rabbit@b led 2.");
+  expect(textOf(hears("q1"), hears("q2"))).toContain(
+    "Both queues had a leader at this time or earlier: rabbit@b led 2.",
+  );
 });
 
 test("a request for a vote is a sign of life, also in old words", () => {

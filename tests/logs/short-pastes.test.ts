@@ -154,7 +154,9 @@ test("terms that are left out between two candidacies may have had a leader", ()
 test("a winner that is only heard of may have won the term that another member lost", () => {
   const { history } = answerTo(...paste("winner-only-heard-may-won"));
   const told = history.paragraphs.flatMap(({ sentences }) => sentences).join(" ");
-  expect(told).toMatch(/No winner was logged in term 49\. Candidates: a:8201\. b:8201 won\.$/);
+  expect(told).toMatch(
+    /No winner was logged in term 49\. Candidates: a:8201\. .* b:8201 was leader, since this time or earlier\./,
+  );
 });
 
 test.each([at(0, ""), ""])("an unused file is named where a member has no log: %j", (time) => {

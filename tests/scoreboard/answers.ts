@@ -47,7 +47,9 @@ export interface Said {
   readonly elections: readonly {
     readonly at: string;
     readonly candidates: readonly string[];
+    readonly term?: number;
     readonly winner?: string;
+    readonly firstSeen?: boolean;
     readonly cause?: string;
     readonly culprit?: string;
     readonly reason: string;

@@ -45,7 +45,16 @@ export interface Cut {
 
 export function* judgeTimeline(cut: Cut, said: Said): Generator<Mark> {
   const scene = sceneOf(cut, said);
-  for (const judge of [ofState, ofLeaders, ofCause, ofCulprits, ofBeginnings, ofCounts, ofDetails])
+  for (const judge of [
+    ofState,
+    ofLeaders,
+    ofCause,
+    ofCulprits,
+    ofBeginnings,
+    ofWins,
+    ofCounts,
+    ofDetails,
+  ])
     yield* judge(scene, said);
 }
 
@@ -235,6 +244,20 @@ function* ofBeginnings(scene: Scene, { status, allGroups }: Said): Generator<Mar
   yield* marks;
   if (marks.length === 0 && scene.missedAt(scene.end).length > 0)
     yield ["beginning", "unsaid", "when it began"];
+}
+
+/** An election that is dated long after its win must say so, and can have no cause. */
+function* ofWins({ truth, mayBe, knownFrom }: Scene, { elections }: Said): Generator<Mark> {
+  for (const { at: time, term, winner, firstSeen, cause } of elections) {
+    const at = Date.parse(time);
+    if (winner === undefined || at < knownFrom) continue;
+    const wins = truth.leaders.filter(
+      (real) => mayBe(winner).includes(real.name) && (real.term ?? term) === (term ?? real.term),
+    );
+    const isLate = wins.length > 0 && wins.every(({ from }) => timeOf(from, at) < at - APART_MS);
+    if (isLate && !firstSeen) yield ["beginning", "false", `too late: ${winner} won at ${time}`];
+    if (isLate && cause) yield ["details", "false", `unseen election: ${time} ${cause}`];
+  }
 }
 
 function* ofCounts(scene: Scene, { allGroups }: Said): Generator<Mark> {

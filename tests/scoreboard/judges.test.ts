@@ -52,6 +52,16 @@ test.each([
 });
 
 test.each([
+  [{ at: at(0) }, "rrrrr--"],
+  [{ at: at(3) }, "rrrrf--"],
+  [{ at: at(3), firstSeen: true }, "rrrrr--"],
+  [{ at: at(3), firstSeen: true, cause: "transfer" }, "rrrrr-f"],
+])("a win that is told with %o", (told, score) => {
+  const elections = [{ ...told, term: 2, winner: "a", candidates: ["a"], reason: "" }];
+  expect(scoreOf([...judgeTimeline(CUT, { ...saying({}, {}), elections })])).toBe(score);
+});
+
+test.each([
   [4, 1],
   [5, 0],
   [6, 1],

@@ -41,10 +41,11 @@ export function logsJson(
         clockJumps: unlessEmpty(jumps),
       };
     }),
-    leaders: new MappedList(leaders, ({ leader, term, from, until, end, isAlone }) => ({
+    leaders: new MappedList(leaders, ({ leader, term, from, until, end, isAlone, isHearsay }) => ({
       name: leader.name,
       term,
       from: time(from),
+      firstSeen: isHearsay || undefined,
       until: until === undefined ? undefined : time(until),
       untilLatest:
         end && end.latest !== until && end.latest < Infinity ? time(end.latest) : undefined,
@@ -55,6 +56,7 @@ export function logsJson(
       ...election,
       at: time(election.at),
       causedAt: undefined,
+      loggedAt: undefined,
       evidence: election.evidence.map(placeJson),
     })),
     events: events.map(({ type, member, at, until, evidence }) => ({

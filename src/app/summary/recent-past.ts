@@ -17,7 +17,7 @@ import { incidentAt } from "../ui/session-history.ts";
 export interface LastElection {
   readonly winner: string;
   readonly at: Instant;
-  /** The win was heard of after a silence, so it may be older than `at`. */
+  /** The win was heard of after a silence, or from a follower, so it may be older than `at`. */
   readonly isHeardLate?: true;
   /** Votes or a log line show the election, and not only a change of role. */
   readonly wasElected: boolean;
@@ -90,11 +90,12 @@ function winIn(
   at: Instant,
   wasInSight: boolean,
 ): LastElection {
-  const isLogged = incident.explanations?.some(
+  const logged = incident.explanations?.findLast(
     ({ type, node }) => type === "election" && node === winner,
   );
-  const wasElected = isLogged === true || kindOf(incident).wasElected?.(incident) === true;
+  const wasElected = logged !== undefined || kindOf(incident).wasElected?.(incident) === true;
   const win = { winner, at, wasElected, wasSeen: wasElected || wasInSight };
+  if (logged?.firstSeen) return { ...win, isHeardLate: true };
   if (incident.type === "two-leaders") {
     const { leaders, transferredTo } = incident;
     const uuid = leaders.find((each) => each !== winner) ?? "";

@@ -33,7 +33,8 @@ export function withReported(
   const explained = observed.map((incident): Incident => {
     const own = kindOf(incident).severity === "outage" ? electionsIn(incident, elections) : [];
     for (const election of own) alone.delete(election);
-    return own.length === 0 ? incident : ({ ...incident, explanations: own } as Incident);
+    const end = own.at(-1)?.firstSeen && { endedUnseen: true };
+    return own.length === 0 ? incident : ({ ...incident, ...end, explanations: own } as Incident);
   });
   const reported = [...alone].map((each) =>
     each.type === "election" ? electionIncident(each) : memberIncident(each.type, each),

@@ -27,6 +27,8 @@ export interface Explanation {
   readonly at: number;
   /** When the cluster had a leader again, or the member returned. */
   readonly until?: number;
+  /** The winner was only heard of at `at`, and may have been elected long before. */
+  readonly firstSeen?: true;
   /** The affected member, or the winner of an election. */
   readonly node?: string;
   readonly term?: number;
@@ -74,6 +76,7 @@ export function readExplanation(json: JsonObject): Explanation | undefined {
     type,
     at,
     ...(until !== undefined && until >= at && { until }),
+    ...(ownField(json, "firstSeen") === true && { firstSeen: true }),
     ...(term !== undefined && { term }),
     ...(node !== undefined && { node }),
     ...(before !== undefined && { before }),

@@ -17,6 +17,10 @@ export type Vote = Readonly<{ from: string; for: string; granted: boolean }>;
 export interface ReportElection extends Pick<Explanation, "at" | "confidence" | "evidence"> {
   /** When the previous leader was lost, if that is the election's reason. */
   readonly causedAt?: number;
+  /** The time of the log line that states the reason. */
+  readonly loggedAt?: number | undefined;
+  /** The winner was only heard of at `at`, and may have won long before. */
+  readonly firstSeen?: true | undefined;
   readonly term?: number | undefined;
   readonly candidates: readonly string[];
   readonly votes: readonly Vote[];

@@ -84,22 +84,25 @@ function ofWave(wave: readonly GroupChange[], report: Report, groups: AllGroups)
     ([, a], [, b]) => b.length - a.length,
   );
   // A follower may hear of a leader that was elected long before.
-  const isHearsay =
-    former === undefined &&
-    takers.some(([taker]) => logs?.members.some(({ name, files }) => name === taker && !files[0]));
+  const isUnseen = last.some((win) => {
+    const winner = logs?.members.find(({ name }) => name === win.leader);
+    return winner !== undefined && (logs?.ends.get(winner) ?? -Infinity) < win.at;
+  });
+  const isHearsay = isUnseen && former === undefined;
   const took = takers
     .slice(0, SERVERS_NAMED)
     .map(([name, own]) => `${name} ${isHearsay ? "led" : "took"} ${own.length}`);
   if (takers.length > SERVERS_NAMED) took.push("others the rest");
   const begin = clock.time(at);
   const end = clock.time(wave.at(-1)?.at ?? at);
+  const when = isUnseen ? " at this time or earlier" : "";
   const won = former === undefined ? "got a leader" : "elected a new leader";
   const elected = isHearsay ? "had a leader" : won;
   const often = wave.length > last.length ? ` in ${wave.length} elections` : "";
   const sentence =
     wave.length === 1
-      ? `"${group}" ${elected}: ${leader}.`
+      ? `"${group}" ${elected}${when}: ${leader}.`
       : `${capital(partText(last.length, groups.count, groups))} ${elected}${often}` +
-        `${end === begin ? "" : `, ${isHearsay ? "by" : "until"} ${end}`}: ${listOf(took)}.`;
+        `${end === begin ? when : `, ${isUnseen ? "by" : "until"} ${end}`}: ${listOf(took)}.`;
   return { at, sentences: [sentence], places: placeRanges(linesOf(wave, report)) };
 }

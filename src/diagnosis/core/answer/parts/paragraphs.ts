@@ -16,6 +16,7 @@ import {
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
 import type { Report, ReportElection, ReportEvent, Place } from "../report.ts";
 import { type PlaceRange, placeRanges, timesText } from "./places.ts";
+import { timeOf } from "./status-phrases.ts";
 import { leaderNamed, namedLeaderText } from "./leaders.ts";
 import { SKIPPED_TERMS } from "../../logs/history/open-leadership.ts";
 
@@ -114,6 +115,7 @@ function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
   const beginnings = problems.filter(isNewBeginning);
   return elections.map((election, index) => {
     const { at, winner, confidence, candidates } = election;
+    if (election.firstSeen) return election;
     const previous = elections[index - 1];
     const before = previous?.at ?? -Infinity;
     const isRetry =
@@ -131,8 +133,12 @@ function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
     // If the logs begin with the win, they don't show who started the election.
     const isSeen = winner === undefined || leadershipFrom(report.leaders, at)?.from !== at;
     // Name only the first candidate, since the others may have joined much later.
-    return { ...election, reason: isSeen ? `${candidates[0]} started an election.` : "" };
+    return { ...election, reason: isSeen ? startText(election) : "" };
   });
+}
+
+function startText({ candidates }: ReportElection): string {
+  return `${candidates[0]} started an election.`;
 }
 
 function ofProblem({ from, sentence, evidence: [first] }: Problem): AnswerParagraph {
@@ -163,24 +169,28 @@ function withRestartsJoined(
   });
 }
 
-/**
- * The paragraph for a win. If the leader is known only from a member that started or rejoined, its
- * election may have been long before, and the paragraph says that it wasn't seen.
- */
-function ofWin(election: ReportElection, { logs, leaders }: Report): AnswerParagraph {
-  const { at, term, winner, confidence, reason, evidence } = election;
-  const leadership = logs && leadershipFrom(leaders, at);
-  if (!leadership?.beganUnseen || leadership.from !== at) return ofElection(election);
+/** The paragraph for a win. A winner that was only heard of may have been elected long before. */
+function ofWin(election: ReportElection, report: Report): AnswerParagraph {
+  const { at, term, winner, firstSeen, evidence } = election;
+  if (!firstSeen) return ofElection(election, report);
   const inTerm = term === undefined ? "" : ` in term ${term}`;
-  const sentence = `${winner} was leader${inTerm}. The logs don't show its election.`;
-  if (confidence === "unknown") return { at, sentences: [sentence], places: [] };
-  return { at, sentences: [reason, sentence].filter(Boolean), places: evidence };
+  const sentence = `${winner} was leader${inTerm}, since this time or earlier.`;
+  return { at, sentences: [sentence, reasonText(election, at, report)], places: evidence };
+}
+
+/** Words a reason that follows its election in a row at `at`, with its own time if that differs. */
+function reasonText(election: ReportElection, at: number, { clock }: Report): string {
+  const { reason, confidence, loggedAt } = election;
+  if (confidence === "unknown") return reason;
+  const time = loggedAt === undefined ? undefined : clock.time(loggedAt);
+  const isTold = time === undefined || time === clock.time(at) || reason.includes(time);
+  return isTold ? `Reason: ${reason}` : `Reason, logged at ${time}: ${reason}`;
 }
 
 /**
  * The paragraph for one election. `news` replaces "No winner was logged" if a leader was announced.
  */
-function ofElection(election: ReportElection, news?: string): AnswerParagraph {
+function ofElection(election: ReportElection, report: Report, news?: string): AnswerParagraph {
   const { at, term, candidates, votes, winner, reason, evidence } = election;
   const inTerm = term === undefined ? "" : ` in term ${term}`;
   const voters = votes
@@ -193,11 +203,16 @@ function ofElection(election: ReportElection, news?: string): AnswerParagraph {
       ? `${news ?? `No winner was logged${inTerm}.`}${stood}`
       : // A template would keep its parts, which take four times the memory.
         [winner, " won", inTerm, withVotes, "."].join("");
-  return {
-    at: election.causedAt ?? at,
-    sentences: reason === "" ? [result] : [reason, result],
-    places: evidence,
-  };
+  // A row stands under the time of its first sentence.
+  if (!report.isOfLogs || reason === startText(election)) {
+    const sentences = reason === "" ? [result] : [reason, result];
+    return { at: election.causedAt ?? at, sentences, places: evidence };
+  }
+  const won = leadershipFrom(report.leaders, at);
+  const isDated = won !== undefined && won.name === winner && won.term === term && !won.beganUnseen;
+  const resultAt = isDated ? won.from : at;
+  const sentences = reason === "" ? [result] : [result, reasonText(election, resultAt, report)];
+  return { at: resultAt, sentences, places: evidence };
 }
 
 function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParagraph {
@@ -210,7 +225,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
   const news = leaderNamed(report, "announced", at, next);
   const count = attempts.length || elections.reduce((sum, it) => sum + (it.tries?.all ?? 1), 0);
   const isOne = !isStreak(run) && count <= Math.max(1, names.length);
-  if (first !== undefined && elections.length > 0 && isOne) return ofElection(first, news);
+  if (first !== undefined && elections.length > 0 && isOne) return ofElection(first, report, news);
   // Include the attempts' terms too, because a late candidacy belongs to no election.
   const votes = attempts.filter(({ stage }) => stage === "vote");
   const terms = [...elections, ...votes]
@@ -243,7 +258,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
   const why = first !== undefined && first.confidence !== "unknown" ? first : undefined;
   return {
     at,
-    sentences: [...(why ? [why.reason] : []), `${tried} ${outcome}${undecided}`],
+    sentences: [`${tried} ${outcome}${undecided}`, ...(why ? [reasonText(why, at, report)] : [])],
     places: [...(why?.evidence ?? []), ...placeRanges(linesOf(attempts, report))],
   };
 }
@@ -262,7 +277,8 @@ function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report
     report.leaderChanges === undefined
       ? `${countOf(counted.length, "election")} with a winner`
       : countOf(counted.length, "leader change");
-  const sentences = [`${changes}, until ${report.clock.time(until)}. ${listOf(winners)}.`];
+  const last = timeOf(until, !wins.at(-1)?.firstSeen, report);
+  const sentences = [`${changes}, until ${last}. ${listOf(winners)}.`];
   return { at, sentences, places: placeRanges(wins.flatMap(({ evidence }) => evidence)) };
 }
 

@@ -74,7 +74,10 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
   if (trouble === undefined) {
     const isExplained =
       problems.length > 0 ||
-      logs.elections.some(({ cause }) => cause !== undefined && cause !== "cluster-started");
+      logs.elections.some(
+        ({ earlierLoss, cause = earlierLoss?.cause }) =>
+          cause !== undefined && cause !== "cluster-started",
+      );
     const isGuess =
       status.state === "unknown" &&
       problems.length > 0 &&

@@ -1,5 +1,5 @@
 /** Builds a report from the history of logs. */
-import { firstIndexWhere, entryOf } from "../../../../core/base/index.ts";
+import { firstIndexWhere, entryOf, mapSome } from "../../../../core/base/index.ts";
 import {
   type LogHistory,
   type LogStatus,
@@ -11,7 +11,6 @@ import {
   mayHaveLedOn,
   placesOf,
   outlineOf,
-  firstFrom,
 } from "../../logs/index.ts";
 import type { Report, ReportElection, ReportEvent } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
@@ -36,7 +35,7 @@ export function reportOfLogs(
   const { system, begin = end, diedLater } = outline;
   const clock = clockOf(0, begin, end, status.cluster.origin);
   const spanOf = (leadership: LogLeadership): string =>
-    `${clock.exact(leadership.from)}${isOnlyHeardOf(leadership, history) ? " or earlier" : ""} ` +
+    `${clock.exact(leadership.from)}${leadership.isHearsay ? " or earlier" : ""} ` +
     endText(leadership, clock.exact) +
     minorityText(leadership, minorities, clock) +
     (leadership.leader === diedLater && leadership.until === end ? " or later" : "");
@@ -58,13 +57,13 @@ export function reportOfLogs(
       term: leadership.term,
       from: leadership.from,
       until: latestEnd(leadership) ?? leadership.until,
-      beganUnseen: isOnlyHeardOf(leadership, history),
+      beganUnseen: leadership.isHearsay,
       endedUnseen: latestEnd(leadership) !== undefined,
       mayHaveLedOn: mayHaveLedOn(leadership),
       remark: leadership.isAlone ? " (in its own one-member cluster)" : "",
       span: () => spanOf(leadership),
     })),
-    events: history.events.map((event) => eventOf(event, history)),
+    events: [...history.events.map((event) => eventOf(event, history)), ...lossesIn(history)],
     notes: notesOn(history, outline, unread, clock),
     logs: history,
     outline,
@@ -100,6 +99,8 @@ function electionsOf(history: LogHistory): readonly ReportElection[] {
   const names = new Map<object, readonly string[]>();
   return history.elections.map((each) => ({
     at: each.at,
+    firstSeen: each.firstSeen,
+    loggedAt: each.loggedAt,
     term: each.term,
     candidates: entryOf(names, each.candidates, () => each.candidates.map(({ name }) => name)),
     votes: entryOf(votes, each.votes, () =>
@@ -118,6 +119,19 @@ function eventOf(event: MemberEvent, history: LogHistory): ReportEvent {
   const { type, member, at, until = at, shutDownAt } = event;
   const told = { type, name: member.name, at, until, evidence: placesOf(event.evidence, history) };
   return shutDownAt === undefined ? told : { ...told, at: shutDownAt, wasShutDown: true };
+}
+
+/** How leaders gave up by their own lines, where no election is seen that could tell it. */
+function lossesIn(history: LogHistory): readonly ReportEvent[] {
+  const shutdowns = new Set(history.events.map(({ shutDownAt }) => shutDownAt));
+  return mapSome(history.elections, ({ earlierLoss }, place): ReportEvent | undefined => {
+    if (earlierLoss?.loggedAt === undefined) return undefined;
+    const { loggedAt: at, brief, culprit: name = "", evidence } = earlierLoss;
+    const isTold = shutdowns.has(at) || history.elections[place - 1]?.loggedAt === at;
+    if (isTold || brief === undefined) return undefined;
+    const sentence = `${brief}.`;
+    return { type: "stepped-down", at, name, sentence, evidence: placesOf(evidence, history) };
+  });
 }
 
 function minorityText(
@@ -141,13 +155,4 @@ function endText(leadership: LogLeadership, time: AnswerClock["exact"]): string 
   if (untilLatest === undefined) return `to ${time(until)}`;
   const why = end?.isInGap ? "where the logs have a gap" : "where no line shows its end";
   return `to some time between ${time(until)} and ${time(untilLatest)}, ${why}`;
-}
-
-/** Whether a leadership is known only from other members' lines, and so may be much older. */
-function isOnlyHeardOf(
-  { isHearsay, from }: LogLeadership,
-  { elections: all }: LogHistory,
-): boolean {
-  const won = isHearsay && all[firstFrom(all, from)];
-  return !!won && won.at === from && won.votes.length + won.candidates.length === 1;
 }

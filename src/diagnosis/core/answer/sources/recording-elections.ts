@@ -52,10 +52,15 @@ const STALE_CLAIM_MS = 1_000;
  * The leaderships, sorted by their beginning. Leaves out brief, stale claims that a lost leader
  * still leads, whether from that leader or from its followers.
  */
-export function leadershipsIn({ history }: RecordingHistory): readonly Leadership[] {
-  const leaderships = joinedLeaderships(history.read().leaderships.list).toSorted(
-    (a, b) => a.begin - b.begin,
+export function leadershipsIn({ history, explanations }: RecordingHistory): readonly Leadership[] {
+  const heardOf = new Set(
+    explanations.list.flatMap(({ firstSeen, at }) => (firstSeen ? Math.round(at) : [])),
   );
+  const leaderships = joinedLeaderships(history.read().leaderships.list)
+    .map((each): Leadership =>
+      heardOf.has(Math.round(each.begin)) ? { ...each, beganUnseen: true } : each,
+    )
+    .toSorted((a, b) => a.begin - b.begin);
   const isOwnWord = originTraits(history.observer.cluster.origin).hasMemberReports;
   return leaderships.filter(({ uuid, hasReturned, term, begin, end = Infinity, cutOff }, index) => {
     if (!hasReturned || term === undefined) return true;
@@ -96,7 +101,8 @@ function explainedElections({ explanations, nameOf }: RecordingHistory): readonl
     const votes = winner
       ? voters.map((from) => ({ from: nameOf(from), for: winner, granted: true }))
       : [];
-    return { at, term, candidates, votes, winner, reason, confidence, evidence, tries };
+    const { firstSeen } = each;
+    return { at, firstSeen, term, candidates, votes, winner, reason, confidence, evidence, tries };
   });
 }
 

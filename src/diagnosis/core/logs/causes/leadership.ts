@@ -107,7 +107,7 @@ function isHandoverOrStop(
 ): boolean {
   const own = between(lookup.history.elections, from + 1, next.from + 1);
   return (
-    own.some(({ cause }) => HANDOVERS.has(cause)) ||
+    own.some((election) => HANDOVERS.has((election.earlierLoss ?? election).cause)) ||
     lookup.statusAt(leader.name, next.from)?.life === "down" ||
     lookup.next(`start ${leader.name}`, from + STARTING_MS) < next.from
   );

@@ -143,14 +143,14 @@ export function hasCauseNear(problems: readonly Problem[], begin: number, end: n
 
 /**
  * Finds the last loss of a leader that has no known cause. `isSeen` in the result says whether the
- * logs show the leadership that ended.
+ * logs show when that leadership ended.
  */
 export function unexplainedLoss(history: LogHistory, problems: readonly Problem[]) {
   const { elections } = history;
   // A member that gives up its own one-member cluster has lost nothing.
   const leaders = history.leaders.filter(({ isAlone }) => !isAlone);
-  for (const { at, term, confidence, winner } of elections.toReversed()) {
-    if (confidence !== "unknown" || winner === undefined) continue;
+  for (const { at, term, confidence, winner, earlierLoss, firstSeen } of elections.toReversed()) {
+    if ((earlierLoss?.confidence ?? confidence) !== "unknown" || winner === undefined) continue;
     const place = leaders.findLastIndex(
       (each) => each.from < at && (term === undefined || each.term !== term),
     );
@@ -159,8 +159,9 @@ export function unexplainedLoss(history: LogHistory, problems: readonly Problem[
     const lost = before?.leader ?? missedBefore(history, at);
     if (lost === undefined || (before === undefined && lost === winner)) continue;
     const lostAt = Math.min(at, (before && latestEnd(before)) ?? before?.until ?? at);
+    const isSeen = before !== undefined && !(firstSeen && lostAt === at);
     if (!hasCauseNear(problems, lostAt, until))
-      return { lostLeader: lost.name, at: lostAt, until, isSeen: before !== undefined };
+      return { lostLeader: lost.name, at: lostAt, until, isSeen };
   }
   return undefined;
 }

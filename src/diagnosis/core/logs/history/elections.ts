@@ -2,7 +2,7 @@
 import { entryOf, groupBy, only } from "../../../../core/base/index.ts";
 import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
-import { AT_ONCE_MS, CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS } from "../read/times.ts";
+import { AT_ONCE_MS, CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, SETTLE_MS } from "../read/times.ts";
 import { firstFrom, justAfter, between, leadershipFrom } from "./fact-index.ts";
 import type { LogElection, LogVote, Reason, LogLeadership, TimedFact } from "./log-history.ts";
 import type { LeadershipSources } from "./open-leadership.ts";
@@ -41,12 +41,19 @@ export function findElections(
     const isOver = (counted[0]?.at ?? 0) > (won?.from ?? Infinity) + AT_ONCE_MS;
     if (candidates.length === 0 || (isOver && !candidates.some((one) => one === won?.leader)))
       return;
-    explained.add(won);
     const at = counted[0]?.at ?? 0;
     const votes = shared(votesIn(counted, won, named));
-    inTerms.push(
-      won ? { at, term, candidates, votes, winner: won.leader } : { at, term, candidates, votes },
-    );
+    if (won === undefined) inTerms.push({ at, term, candidates, votes });
+    else if (!won.isHearsay || counted.some((timed) => datesWin(timed, won, sources)))
+      inTerms.push({ at, term, candidates, votes, winner: won.leader });
+    else {
+      // A rival's candidacy long before the news is an event of its own.
+      const rivals = candidates.filter((one) => one !== won.leader);
+      if (rivals.length > 0 && won.from - at > SETTLE_MS)
+        inTerms.push({ at, candidates: rivals, votes: [] });
+      inTerms.push({ ...wonBy(won), term, candidates, votes });
+    }
+    explained.add(won);
   };
   const terms = byTerm(sources, keyOf);
   /** A term without a winner ends when the next term begins, or when somebody wins. */
@@ -85,12 +92,14 @@ export function findElections(
     const inTerm = sorted[firstFrom(sorted, at)];
     // If an election with a term follows closely, this campaign was only its pre-vote.
     if (inTerm !== undefined && inTerm.at - at <= NOTICE_MS) return [];
-    if (next === undefined || explained.has(next) || next.from - lastAt > RETRY_MS)
+    const isApart = next?.isHearsay === true && next.from - at > SETTLE_MS;
+    if (next === undefined || isApart || explained.has(next) || next.from - lastAt > RETRY_MS)
       return campaign.isBrief
         ? []
         : { at, candidates: [...new Set([...candidates, ...askers(at, lastAt)])], votes: [] };
     explained.add(next);
-    return { ...wonBy(next), at, candidates: [...new Set([...candidates, next.leader])] };
+    const won = { ...wonBy(next), candidates: [...new Set([...candidates, next.leader])] };
+    return next.isHearsay ? won : { ...won, at };
   });
   // If no candidacy was logged, each new leader counts as an election.
   const others = leaders.filter((leadership) => !explained.has(leadership)).map(wonBy);
@@ -150,9 +159,34 @@ function campaignsIn(
   return campaigns;
 }
 
-function wonBy({ leader, from, term }: LogLeadership): PlainElection {
+function wonBy({ leader, from, term, isHearsay }: LogLeadership): PlainElection {
   const inTerm = term === undefined ? {} : { term };
-  return { at: from, ...inTerm, candidates: [leader], votes: [], winner: leader };
+  const won = { at: from, ...inTerm, candidates: [leader], votes: [], winner: leader };
+  return isHearsay ? { ...won, firstSeen: true } : won;
+}
+
+/**
+ * Rule 3: whether a line is the winner's own, or grants it a vote. A request alone dates nothing,
+ * since it may have waited for the network to heal. Nor does the vote of a member that had already
+ * learned of the term, unless a candidacy shows that the term is new.
+ */
+export function datesWin(
+  timed: TimedFact,
+  { leader, from, term: won }: LogLeadership,
+  { members, index, facts }: LeadershipSources,
+): boolean {
+  const { fact, owner, at, term = won } = timed;
+  if (at > from || term !== (won ?? term) || candidateIn(timed, members.named) !== leader)
+    return false;
+  if (owner === leader) return fact.role === "candidate" || isBallot(fact);
+  if (fact.granted !== true) return false;
+  const entersTerm = (own: TimedFact): boolean =>
+    own.fact.type === "role" && term !== undefined && own.term === term;
+  const before = at - Math.max(AT_ONCE_MS, timed.time.precisionMs);
+  if (!index.find(owner, at - NOTICE_MS, before, entersTerm)) return true;
+  return between(facts, at - NOTICE_MS, at).some(
+    (own) => own.fact.role === "candidate" && entersTerm(own),
+  );
 }
 
 /** The candidacies and ballots of each election whose term is known. */

@@ -18,7 +18,7 @@ import { gapsOf, uncoveredIn } from "./gaps.ts";
 import { doubtOfHealth } from "./health-doubts.ts";
 import { linksIn } from "./links.ts";
 import { Lives } from "./lives.ts";
-import type { LogHistory } from "./log-history.ts";
+import type { LogHistory, Reason } from "./log-history.ts";
 import { Lookup } from "./lookup.ts";
 import { namedLeadersIn } from "./named-leaders.ts";
 import { leadershipsOf } from "./leaderships.ts";
@@ -44,8 +44,15 @@ export function plainHistory(history: LogHistory): LogHistory {
     signs: signs.map(plainSign),
     attempts: history.attempts.map((each) => ({ ...each, place: placeOf(each.place) })),
     links: history.links.map((link) => ({ ...link, signs: link.signs.map(plainSign) })),
-    elections: elections.map((each) => ({ ...each, evidence: each.evidence.map(placeOf) })),
+    elections: elections.map((each) => ({
+      ...plainReason(each),
+      ...(each.earlierLoss && { earlierLoss: plainReason(each.earlierLoss) }),
+    })),
   };
+}
+
+function plainReason<Told extends Reason>(told: Told): Told {
+  return { ...told, evidence: told.evidence.map(placeOf) };
 }
 
 /** Builds the history of one Raft group. `unfetchedFiles` can't be read at the moment. */

@@ -9,7 +9,8 @@ import { peerIn } from "../place/members/unnamed-writers.ts";
 import { startsUp } from "../read/log-fact.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS, RETRY_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
-import { timeAfter } from "./fact-index.ts";
+import { datesWin } from "./elections.ts";
+import { between, justAfter, timeAfter } from "./fact-index.ts";
 import type { LogLeadership, TimedFact } from "./log-history.ts";
 import { formerLeaderIn } from "./lost-leaders.ts";
 import { OpenLeadership, type LeadershipSources } from "./open-leadership.ts";
@@ -58,7 +59,7 @@ class MemberState {
   isAlone = false;
   /** When the member last stopped leading, according to its own log. Infinity while it leads. */
   ledUntil = -Infinity;
-  /** True if the member has had a leader since its start, and so hears of a new one promptly. */
+  /** True if the member has had a leader since its start. */
   hasFollowed = false;
   /** True if the member has rejected a server from another cluster, or was rejected by one. */
   hasMetStranger = false;
@@ -187,8 +188,8 @@ class LeadershipReader {
     const isIt = ({ leadership }: OpenLeadership): boolean =>
       leadership.leader === leader && (term === undefined || term === (leadership.term ?? term));
     const open = this.#open.find(isIt) ?? this.#newsOf(timed, leader);
-    if (open?.leadership.from === at && !open.isSelfReported && owner !== leader)
-      open.leadership.isHearsay ??= !state.hasFollowed;
+    if (open?.leadership.from === at && !open.isSelfReported && !open.leadership.isResumed)
+      open.leadership.isHearsay ??= owner !== leader && !this.#isDated(open.leadership);
     state.hasFollowed = true;
     if (open === undefined || owner === leader) return;
     for (const other of this.#open) if (other.leadership.leader === owner) other.end(at);
@@ -196,6 +197,13 @@ class LeadershipReader {
     state.side = this.#states.of(leader).side;
     this.#states.of(leader).isAlone = false;
     state.isAlone = false;
+  }
+
+  /** Whether a follower's news of a leader comes right after a line of its election. */
+  #isDated(leadership: LogLeadership): boolean {
+    const { from } = leadership;
+    const near = between(this.#sources.facts, from - SETTLE_MS, justAfter(from));
+    return near.some((timed) => datesWin(timed, leadership, this.#sources));
   }
 
   /**

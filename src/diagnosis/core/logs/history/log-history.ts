@@ -52,6 +52,8 @@ export interface Reason {
   /** The cause alone, for the timeline: “m1 stopped”. */
   readonly brief?: string;
   readonly confidence: Confidence;
+  /** The time of the first line of `evidence`, if that line states the cause itself. */
+  readonly loggedAt?: number | undefined;
   /** The lines that support the reason. They may be records with getters, so don't spread them. */
   readonly evidence: readonly LinePlace[];
   /** The cause in machine-readable form. Absent if it is unknown. */
@@ -100,7 +102,7 @@ export interface LogLeadership {
    * `isInGap` means that no log covers the end.
    */
   readonly end?: When & { readonly isInGap?: true };
-  /** True if the election itself wasn't seen, so the leadership may be much older than `from`. */
+  /** True if neither the winner's line nor a vote dates the win: it may be long before `from`. */
   readonly isHearsay?: boolean;
   /** True if the member led only its own cluster of one, before it joined the others. */
   readonly isAlone?: true;
@@ -165,6 +167,10 @@ export interface LogElection extends Reason {
   readonly candidates: readonly LogMember[];
   readonly votes: readonly LogVote[];
   readonly winner?: LogMember;
+  /** The winner was only heard of at `at`, and may have won long before. */
+  readonly firstSeen?: true;
+  /** What became of the last known leader, if that need not be the cause of this election. */
+  readonly earlierLoss?: Reason;
 }
 
 export interface Period {

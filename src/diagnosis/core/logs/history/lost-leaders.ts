@@ -117,7 +117,8 @@ function earlierLeadership(sources: LeaderSources): readonly LogLeadership[] {
     const leader = formerLeaderIn(timed, sources);
     if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
     // If the first known leader's election wasn't seen, there may have been others in between.
-    const until = first === undefined || first.isHearsay === true ? at : first.from;
+    const endsHere = first === undefined || first.isHearsay || isStepDown(timed, sources.habits);
+    const until = endsHere ? at : first.from;
     return [{ leader, from: -Infinity, until }];
   }
   return [];

@@ -78,6 +78,7 @@ function ofElection(
     at,
     ...(leadership !== undefined && { until: leadership.from }),
     ...(winner !== undefined && { node: winner.name }),
+    ...(election.firstSeen && { firstSeen: true }),
     ...(term !== undefined && { term }),
     ...(before !== undefined && { before: before.name }),
     candidates: candidates.map(({ name }) => name),

@@ -18,13 +18,16 @@ declare module "../incident.ts" {
 
 export const ELECTION: IncidentKind<ElectionIncident> = {
   severity: "news",
-  title({ winner, explanations: [{ before }] }) {
+  title({ winner, explanations: [{ before, firstSeen }] }) {
     if (winner === undefined) return "Election, winner not known";
+    if (firstSeen) return `${winner} seen to lead`;
     if (before === undefined) return `${winner} elected`;
     return winner === before ? `${winner} elected again` : `${winner} replaced ${before}`;
   },
   sentence: ({ explanations: [explanation] }) => electionSentence(explanation),
-  steps({ begin, winner, explanations: [{ term, until, candidates, voters }] }) {
+  steps({ begin, winner, explanations: [{ term, until, candidates, voters, firstSeen }] }) {
+    if (firstSeen && winner !== undefined)
+      return [{ at: begin, status: "leader", text: `${winner} is seen to lead`, node: winner }];
     const stands = `starts an election${term === undefined ? "" : `, term ${term}`}`;
     const steps: RankedStep[] = candidates.map((node) => {
       return { at: begin, status: "candidate", text: `${node} ${stands}`, node };
@@ -54,9 +57,10 @@ export function electionIncident(explanation: Explanation): ElectionIncident {
 export function electionSentence(first: Explanation, last = first): string {
   const { reason = "", confidence } = first;
   const inTerm = last.term === undefined ? "" : ` in term ${last.term}`;
+  const won = last.firstSeen
+    ? `was seen to lead${inTerm}; it won then or earlier`
+    : `was elected${inTerm}`;
   const outcome =
-    last.node === undefined
-      ? `No winner was logged${inTerm}.`
-      : `${last.node} was elected${inTerm}.`;
+    last.node === undefined ? `No winner was logged${inTerm}.` : `${last.node} ${won}.`;
   return (confidence === "unknown" ? `${outcome} ${reason}` : `${reason} ${outcome}`).trim();
 }

@@ -148,7 +148,8 @@ function steps(incident: LeaderlessIncident, nameOf: NameOfUuid): readonly Ranke
   all.push(...candidacySteps(incident, nameOf));
   if (end === undefined) all.push({ status: "candidate", text: nowText(incident), rank: 3 });
   else if (winner !== undefined) {
-    const text = `${nameOf(winner)} ${winner === lost?.uuid ? "leads again" : "becomes leader"}`;
+    const wins = incident.explanations?.at(-1)?.firstSeen ? "is seen to lead" : "becomes leader";
+    const text = `${nameOf(winner)} ${winner === lost?.uuid ? "leads again" : wins}`;
     all.push({ at: end, status: "leader", text, rank: 3, node: winner });
   } else if (cutOff === true) all.push(unseenEndStep(end));
   return all;

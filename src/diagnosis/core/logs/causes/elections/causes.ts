@@ -29,7 +29,7 @@ export interface ElectionCause {
    * `hinted`: the event happened, but may not have caused the election.
    */
   readonly basis: Basis;
-  readonly evidence: readonly LinePlace[];
+  readonly evidence: readonly (LinePlace & { readonly at?: number })[];
   /** The observation that supports `what`. It is shown after it, in brackets. */
   readonly detail?: string | undefined;
 }
@@ -170,8 +170,7 @@ function stopped({
   }
   // If the election is known only from the restarted leader's log, it may have been much earlier.
   const isLate = next.at <= at && index.own(leader, at, at + 1).some(({ fact }) => fact.leader);
-  const then = isLate ? ", when it first names the new leader" : "";
-  const detail = `it started again at ${time}${then}`;
+  const detail = `it started again at ${time}`;
   const basis = closed.length > 0 || (next.at <= at && !isLate) ? "stated" : "inferred";
   return causeBy(leader, "stopped", basis, "stopped", [last, ...evidence], detail);
 }
@@ -301,6 +300,7 @@ export function circumstance(loss: LossContext): ElectionCause | undefined {
 /** Detects that only heartbeats were lost: the leader was running, and got the vote request. */
 export function heartbeatsLost({
   leader,
+  from,
   at,
   index,
   candidates,
@@ -312,6 +312,10 @@ export function heartbeatsLost({
       .own(candidate, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS)
       .every(({ fact }) => fact.role !== "candidate" && fact.role !== "pre-candidate");
   if (candidates.every(lacksCandidacy)) return undefined;
+  // A leader that had already taken another role had no heartbeats to send.
+  const isOtherRole = ({ fact }: TimedFact): boolean =>
+    fact.type === "role" && fact.role !== "leader";
+  if (index.find(leader, justAfter(from), at - CLOCK_ERROR_MS, isOtherRole)) return undefined;
   const evidence = index
     .own(leader, at, at + CLOCK_ERROR_MS)
     .filter(({ fact }) => ["was-requested", "outdated", "voted"].includes(fact.type));

@@ -10,6 +10,7 @@ import {
   REPEAT_MS,
   RETRY_MS,
   NOTICED_MS,
+  SETTLE_MS,
 } from "../../read/times.ts";
 import type { Problem } from "../../../../../core/stream/protocol/index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
@@ -19,6 +20,7 @@ import type { ElectionCause, LossContext } from "./causes.ts";
 import type { PlainElection } from "../../history/elections.ts";
 import { firstFrom, justAfter } from "../../history/fact-index.ts";
 import {
+  type CauseKind,
   type Reason,
   type LogLeadership,
   type TimedFact,
@@ -33,9 +35,20 @@ const EVIDENCE_LIMIT = 5;
 /** The most facts before an election that are searched. */
 const NEAR_LIMIT = 200;
 
+/** The causes whose line is the event itself. Others show only in a silence, or afterwards. */
+const LOGGED_AT_ONCE: ReadonlySet<CauseKind> = new Set([
+  "lost-majority",
+  "newer-term",
+  "resigned",
+  "shutdown",
+  "slow-apply",
+  "transfer",
+]);
+
 const unknown = (reason: string): Reason => ({ reason, confidence: "unknown", evidence: [] });
 const FIRST = unknown("No earlier election was recognised in these logs.");
 const UNKNOWN = unknown("Raftglass doesn't recognise the cause.");
+const UNSEEN = unknown("The logs don't show its election.");
 
 type Sources = IndexedHistory & Pick<LossContext, "starts">;
 
@@ -81,7 +94,11 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
         ? (byProblem(faults, winner ? [turn.before?.leader] : candidates, at) ?? UNKNOWN)
         : ofFirst(turn, sources);
     const crash = cause?.cause === "stopped" && byProblem(crashes, [cause.culprit], at);
-    Object.assign(election, reason, crash && { ...crash, confidence: reason.confidence });
+    const found = crash ? { ...reason, ...crash, confidence: reason.confidence } : reason;
+    // A leader's shutdown that is logged just before the news leaves no room for another cause.
+    const followsShutdown = found.cause === "shutdown" && at - (found.loggedAt ?? 0) <= SETTLE_MS;
+    const isUnexplained = election.firstSeen && !followsShutdown;
+    Object.assign(election, isUnexplained ? { ...UNSEEN, earlierLoss: found } : found);
     previous = turn;
   });
   for (const election of history.elections.filter(isAlone))
@@ -333,6 +350,7 @@ function reasonOf(found: ElectionCause, { at }: PlainElection, sources: Sources)
     // The brief form has no room for a caveat, and would claim too much without it.
     ...(caveat === "" && { brief: sharedText(what) }),
     confidence: basis === "stated" && !doubt ? "proven" : "probable",
+    loggedAt: LOGGED_AT_ONCE.has(cause) ? evidence[0]?.at : undefined,
     evidence: evidence.slice(0, EVIDENCE_LIMIT),
     cause,
     ...(culprit !== undefined && { culprit: culprit.name }),
