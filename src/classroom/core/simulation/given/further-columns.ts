@@ -19,12 +19,15 @@ import {
   isIndexLabel,
   isServerName,
 } from "./labels.ts";
+import { numberedHeadings } from "./numbered-headings.ts";
 import { type PastedText, countsUp } from "./pasted-rows.ts";
 
 export interface NarrowedTable {
   readonly lines: readonly PastedText[];
   /** The headings of the columns that were taken out. */
   readonly further: readonly string[];
+  /** The line of the headings, if only their numbers show what they are. */
+  readonly numbered?: number | undefined;
 }
 
 type ColumnKind = "name" | "log" | "further";
@@ -35,16 +38,18 @@ const TERM_LABEL = /^term$/i;
 
 /**
  * Removes the columns that are neither name nor log. Returns undefined if the grid has no real
- * headings, or no such columns.
+ * headings, or can be read as it is.
  */
 export function withoutFurtherColumns(
   { heading, body }: Grid,
   lines: readonly PastedText[],
 ): Result<NarrowedTable, string> | undefined {
   const rows = body.filter((row) => isTableRow(row, heading));
-  const labels = labelsOf(heading, rows);
-  if (rows.length === 0 || rows[0] !== body[0] || !areHeadings(labels, heading, rows))
-    return undefined;
+  if (rows.length === 0) return undefined;
+  const plain = numberedHeadings(heading, rows);
+  const numbered = plain && heading.line;
+  const labels = labelsOf(plain ?? heading.cells, rows);
+  if (!plain && (rows[0] !== body[0] || !areHeadings(labels, heading, rows))) return undefined;
   if (hasRowPerEntry(labels, rows)) {
     return fail(
       `The table below line ${heading.line} has a row for each entry. Write a row for each ` +
@@ -53,7 +58,12 @@ export function withoutFurtherColumns(
   }
   const kinds = kindsOfColumns(labels, rows);
   const further = labels.filter((_, column) => kinds[column] === "further");
-  if (further.length === 0) return undefined;
+  if (further.length === 0) {
+    const corner = kinds[0] === "name" && labels[0] && !isIndexLabel(labels[0]) ? "Name" : "index";
+    const text = indexRowOf(labels, kinds, corner);
+    const renamed = lines.map((each) => (each.line === numbered ? { ...each, text } : each));
+    return plain && ok({ lines: renamed, further, numbered });
+  }
   if (!kinds.includes("log")) {
     return fail(`Line ${heading.line}: which column has the terms of the entries? Call it "Log".`);
   }
@@ -74,7 +84,7 @@ export function withoutFurtherColumns(
     texts.set(row.line, narrowed(row, own, areDistinct ? roles[at] : undefined));
   }
   const kept = lines.map(({ line, text }) => ({ line, text: texts.get(line) ?? text }));
-  return ok({ lines: kept.filter(({ text }) => text !== ""), further });
+  return ok({ lines: kept.filter(({ text }) => text !== ""), further, numbered });
 }
 
 function isTableRow({ cells, isPlaced }: CellRow, heading: CellRow): boolean {
@@ -87,7 +97,7 @@ function isTableRow({ cells, isPlaced }: CellRow, heading: CellRow): boolean {
 }
 
 /** The headings, with the top left cell added or removed so that they line up with the rows. */
-function labelsOf({ cells }: CellRow, rows: readonly CellRow[]): readonly string[] {
+function labelsOf(cells: readonly string[], rows: readonly CellRow[]): readonly string[] {
   const [corner = ""] = cells;
   const hasNoNames = rows.every(
     ({ cells: [first = "", ...rest] }) =>
@@ -225,11 +235,15 @@ function kindsOfCells(
   });
 }
 
-function indexRowOf(labels: readonly string[], kinds: readonly ColumnKind[]): string {
+function indexRowOf(
+  labels: readonly string[],
+  kinds: readonly ColumnKind[],
+  corner = "index",
+): string {
   const indexes = labels
     .filter((_, at) => kinds[at] === "log")
     .flatMap((label) => ENTRY_LABEL.exec(label)?.[1] ?? []);
-  return indexes.length === 0 ? "" : `index|${indexes.join("|")}`;
+  return indexes.length === 0 ? "" : `${corner}|${indexes.join("|")}`;
 }
 
 /** The row's text with only its name and log, marked as crashed if a removed cell said so. */

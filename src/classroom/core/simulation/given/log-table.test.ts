@@ -273,3 +273,89 @@ test.each([
 ])("no line of %j is taken for a page number", (text) => {
   expect(readLogTable(text)).toMatchObject({ value: { note: "" } });
 });
+
+const PAIR_FORMS = ["(i,t)", "(t, i)", "[i,t]", "{i t}", "<i;t>", "i:t", "i/t", "t@i", "i-t"];
+
+test.each(PAIR_FORMS)("entries such as %s are refused as pairs", (form) => {
+  const pairOf = (term: number, at: number): string =>
+    form.replace("i", String(at + 1)).replace("t", String(term));
+  for (const log of [
+    [1, 2],
+    [1, 1, 2],
+  ])
+    for (const by of [" ", ", ", ",", "\t", " | ", ";"])
+      for (const name of ["S#: ", `Knoten #${by}`, ""]) {
+        const text = [log, log, [1]]
+          .map((terms, at) => name.replace("#", String(at + 1)) + terms.map(pairOf).join(by))
+          .join("\n");
+        expect(`${text}\n${read(text)}`).toContain("a pair of index and term");
+      }
+});
+
+test.each([
+  "S1: [[1,1],[2,2]]\nS2: [[1,1]]",
+  "S1: 1,1 2,2\nS2: 1,1",
+  "S1: 1|1 2|2\nS2: 1|1",
+  "S1: 1/1\nS2: 1/1",
+  "S1: (1,1)(2,2) (leader, term 2)\nS2: (1,1)",
+  "S1\tS2\n1:1\t1:1\n2:2\t",
+  "S1\tS2\n(1,1)\t(1,1)\n(2,2)\t",
+  "Server;Log;Term\nS1;(1,1) (2,2);3\nS2;(1,1);3",
+  'S1,"(1,1)","(2,2)"\nS2,"(1,1)",',
+])("%j is refused as pairs", (text) => {
+  expect(read(text)).toContain("a pair of index and term");
+});
+
+test.each(["[[1,1],[2,2]]", 'S1,"1,1","2,2"\nS2,"1,1",', "S1: 1, 1 | 2, 2\nS2: 1, 1"])(
+  "%j may have pairs or terms, and gets a note",
+  (text) => {
+    const note: unknown = expect.stringContaining("pairs of index and term");
+    expect(readLogTable(text)).toMatchObject({ value: { note } });
+  },
+);
+
+test.each([
+  ["S1: [1,1]\nS2: (1,2)", "S1: 1 1\nS2: 1 2"],
+  ["S1: [1,1]; S2: [1,2]", "S1: 1 1\nS2: 1 2"],
+  ["[[1,1],[1,2]]", "S1: 1 1\nS2: 1 2"],
+  ["1,1 / 1,2", "S1: 1 1\nS2: 1 2"],
+  ["S1\tS2\n[1,1]\t[1,2]", "S1: 1 1\nS2: 1 2"],
+  ["1:1\n2:1", "1: 1\n2: 1"],
+  ["S1: (1) (2,2) (3,3)", "S1: 1 2 2 3 3"],
+  ["S1: (1,1) (2,2) (3)", "S1: 1 1 2 2 3"],
+  ["See the sections 5.3, 5.4 of the paper\nS1: 1 1\nS2: 1", "S1: 1 1\nS2: 1"],
+  ["Knoten;Eintrag 1;Eintrag 2\n1;2\n1;2", "S1: 1 2\nS2: 1 2"],
+  ["Eintrag 1;Eintrag 2\n1: 2;3\n2: 2;3", "1: 2 3\n2: 2 3"],
+  ["Column1,Column2,Column3\nS1,1,1\nS2,1,", "S1: 1 1\nS2: 1"],
+  ["Ann,1,2,leader\nBob,1,2,2\nCy,1,2,2", "Ann: 1 2\nBob: 1 2 2\nCy: 1 2 2"],
+])("%j only resembles pairs or numbered headings", (text, table) => {
+  expect(read(text)).toBe(table);
+});
+
+test.each([
+  "Knoten;Eintrag 1;Eintrag 2;Eintrag 3;Aktueller Term",
+  "Nœud;1re entrée;2e entrée;3e entrée;Mandat",
+  "节点;第1条;第2条;第3条;任期",
+  "Узел;1;2;3;Текущий срок",
+  "Server;e0;e1;e2;Epoch",
+  "Eintrag 1;Eintrag 2;Eintrag 3;Amtszeit",
+])("the headings %j are known by their numbers", (heading) => {
+  for (const by of [";", ",", "\t", " | "]) {
+    const text = `${heading}\nK1;1;1;2;3\nK2;1;1;;3\nK3;;;;2`.replaceAll(";", by);
+    expect(read(text)).toBe("K1: 1 1 2\nK2: 1 1\nK3: -");
+    const note: unknown = expect.stringContaining(`"${heading.split(";").at(-1)}" is skipped`);
+    expect(readLogTable(text)).toMatchObject({ value: { note } });
+  }
+});
+
+test.each([
+  ["id,1,2,3,4\n1,3,3,4,5\n2,3,3,4,\n3,3,3,,", "1: 3 3 4 5\n2: 3 3 4\n3: 3 3"],
+  ["Nr. 1 2\n1 3 3\n2 3", "1: 3 3\n2: 3"],
+  ["id,1,2\n1,,\n2,3,3\n3,3,", "1: -\n2: 3 3\n3: 3"],
+  ["id,1,2,Amtszeit\n1,3,3,4\n2,3,,4", "1: 3 3\n2: 3"],
+  ["Knoten;Eintrag 3;Eintrag 4\nK1;1;2\nK2;1;", "K1: 1 1 1 2\nK2: 1 1 1"],
+  ["Knoten Eintrag 1 Eintrag 2 Amtszeit\nK1 1 1 3\nK2 1 2 3", "K1: 1 1\nK2: 1 2"],
+])("the first line of %j is read as headings, and the note says so", (text, table) => {
+  expect(read(text)).toBe(table);
+  expect(JSON.stringify(readLogTable(text))).toContain("Line 1 is read as headings");
+});

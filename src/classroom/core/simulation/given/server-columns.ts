@@ -141,6 +141,7 @@ function entryRowsIn(body: readonly CellRow[]): readonly CellRow[] {
       return at === 0 || rows[at - 1]?.line === line - (at > 1 ? step : 1);
     if (isPlaced && /^\S$/u.test(first)) return filled.some((cell) => /^\d/.test(cell));
     if (!isPlaced && !rest.some(isTermCell)) return false;
+    if (isList(first)) return true;
     return /^log$/i.test(first) || ENTRY_LABEL.test(first) || /^\[?\d/.test(filled[0] ?? "");
   });
   return rows.slice(areEntries.indexOf(true), areEntries.lastIndexOf(true) + 1);

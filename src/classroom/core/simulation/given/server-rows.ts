@@ -4,6 +4,7 @@ import { joinedRows } from "./continued-rows.ts";
 import type { NarrowedTable } from "./further-columns.ts";
 import { CORNER_LABEL, INDEX_LABEL, NAME_LABEL, ROLE_NAME, isIndexLabel } from "./labels.ts";
 import { columnsNote, linesOf, quoted, skippedNote } from "./notes.ts";
+import { checkForPairs } from "./pairs.ts";
 import {
   type TableLayout,
   type PastedRow,
@@ -18,12 +19,21 @@ interface SortedRows extends Pick<TableLayout, "servers" | "header" | "doubtful"
   readonly titles: readonly PastedRow[];
 }
 
-export function layoutByRows({ lines, further }: NarrowedTable): Result<TableLayout, string> {
+export function layoutByRows({
+  lines,
+  further,
+  numbered,
+}: NarrowedTable): Result<TableLayout, string> {
   const table = pastedTableOf(lines);
   if (!table.ok) return table;
   const { rows, borders, emptyRows } = table.value;
   const asides = [...rows.filter((row) => isStateRow(row, rows)), ...repeatedIndexRows(rows)];
-  const joined = joinedRows(rows.filter((row) => !asides.includes(row)));
+  const rest = rows.filter((row) => !asides.includes(row));
+  const kinds = kindsOf(rest);
+  const logs = new Set(rest.filter((_, at) => kinds[at] !== "title").map(({ line }) => line));
+  const pairs = checkForPairs(lines.filter(({ line }) => logs.has(line)));
+  if (!pairs.ok) return pairs;
+  const joined = joinedRows(rest);
   if (!joined.ok) return joined;
   const sorted = sortedRows(joined.value.rows, borders);
   if (!sorted.ok) return sorted;
@@ -48,6 +58,9 @@ export function layoutByRows({ lines, further }: NarrowedTable): Result<TableLay
       columnsNote(further),
     ],
     doubts: [
+      pairs.value,
+      numbered !== undefined &&
+        `Line ${numbered} is read as headings, with a column for each entry.`,
       wrapped.length > 0 &&
         `${linesOf(wrapped)} ${plural(wrapped.length, "is", "are")} read as part of the log above.`,
       indexHint(sorted.value),
