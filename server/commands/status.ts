@@ -18,7 +18,7 @@ import { EXIT, type ExitCode, type Io } from "../shared/io.ts";
 import type { ClusterFlags } from "../diagnosis/sources/ask-cluster.ts";
 import { LISTEN_S, doubtOf, shortListenNote, unconfirmed } from "../diagnosis/answer/doubts.ts";
 import { type Part, fittedLines } from "../diagnosis/answer/fitted-lines.ts";
-import { nameShortener } from "../diagnosis/answer/short-names.ts";
+import { addressesOfIds, nameShortener } from "../diagnosis/answer/short-names.ts";
 
 export type StatusFlags = Omit<HistoryFlags, "for"> & ClusterFlags;
 
@@ -63,7 +63,8 @@ export async function status(
         ...answer.members.map(({ name }) => name),
         ...answer.problems.flatMap(({ members }) => members),
       ];
-      return show({ ...short, limits, names }, answerJson(answer), answer.files);
+      const addresses = addressesOfIds(found.report.logs?.members ?? [], answer.problems);
+      return show({ ...short, limits, names, addresses }, answerJson(answer), answer.files);
     },
   });
 }
@@ -138,6 +139,8 @@ interface ShortAnswer {
   readonly limits: readonly string[];
   /** The members that the sentences may name. */
   readonly names?: readonly string[];
+  /** The addresses to print in place of UUIDs. */
+  readonly addresses?: ReadonlyMap<string, string>;
 }
 
 const OTHERS_NAMED = 2;
@@ -288,7 +291,7 @@ function removalText({ history, members }: Answer): string {
  */
 export function partsOf(answer: ShortAnswer): readonly Part[] {
   const { headline, cause = "", evidence, next, others = "", limits, names = [] } = answer;
-  const short = nameShortener(names);
+  const short = nameShortener(names, answer.addresses);
   return [
     { form: "sentences", text: short(headline), lines: [2, 6] },
     { form: "sentences", text: short(cause), lines: [2, 3] },

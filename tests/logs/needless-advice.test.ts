@@ -114,3 +114,21 @@ test.each([
 ])("a win that shows %s is asked for them", (_, lines) => {
   expect(answerTo(...lines, SERVES).status.sentence).toMatch(/add (?:their|the) log/i);
 });
+
+test.each([
+  ["Cannot assign requested address", "ip -brief address"],
+  ["Address already in use", "ss -ltnp"],
+])("a winner that can't listen (%s) is not asked for its election", (error, command) => {
+  const { status, problems } = answerTo(
+    "2026-03-10T09:00:00.002Z|00002|raft|INFO|term 1: 1200 ms timeout expired, starting election",
+    "2026-03-10T09:00:00.003Z|00003|raft|INFO|term 1: elected leader by 1+ of 1 servers",
+    `2026-03-10T09:00:00.005Z|00005|raft|WARN|ptcp:6644:192.0.2.7: listen failed (${error})`,
+  );
+  expect(status.sentence).toMatch(/\. Add any later lines\.$/);
+  expect(problems).toMatchObject([{ next: { command } }]);
+});
+
+test("a log with neither a start nor an election is asked to go back", () => {
+  const { status } = answerTo(etcd(0, "started as single-node; fast-forwarding"), SERVES);
+  expect(status.sentence).toMatch(/go back to the last election/);
+});

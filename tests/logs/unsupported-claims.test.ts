@@ -80,7 +80,8 @@ test("an answer with a higher term doesn't show that members are out of reach", 
 test("a long silence says nothing about connections", () => {
   const { problems } = answerTo(raft(0, "failed to contact: server-id=b time=5m0s"));
   expect(problems[0]?.sentence).toBe(
-    "b has probably been unreachable from this member since 09:00:00 or earlier.",
+    "b has probably been unreachable from this member since 09:00:00 or earlier. " +
+      "The leader has had no answer from it for 5 min 0 s or more.",
   );
 });
 

@@ -65,6 +65,8 @@ export interface Occurrence extends Particulars {
   readonly ended?: When | undefined;
   /** The time of the first crash, which may come well after the problem began. */
   readonly crashedAt?: number | undefined;
+  /** When a member that was out of reach logged its start. */
+  readonly startedAt?: number | undefined;
   /** Whether the problem ended because the member was dropped from the member list. */
   readonly hasLeft?: boolean;
   readonly count: number;
@@ -89,6 +91,8 @@ export interface Occurrence extends Particulars {
   readonly steppedDown?: string | undefined;
   /** Whether the member was the leader when the problem began. */
   readonly wasLeader?: boolean;
+  /** Only the loss of the member shows that it led, so it is not called the leader now. */
+  readonly isFormerLeader?: boolean;
   /** The effect on the cluster, if it is not the usual one for this kind of problem. */
   readonly effect?: Effect | undefined;
   /** The affected groups, in a cluster with many Raft groups. */

@@ -93,7 +93,8 @@ function caseOf(finding: ProblemFinding, setup: Setup): Case {
   };
   const who = listOf(members.map(named)) || "a member";
   const isOther = (uuid?: string): boolean => uuid !== undefined && !members.includes(uuid);
-  const then = [setup.lastLeader, ...(setup.leaders ?? [])].some(isOther) ? "then " : "";
+  const isReplaced = [setup.lastLeader, ...(setup.leaders ?? [])].some(isOther);
+  const then = isReplaced || finding.isFormerLeader === true ? "then " : "";
   const first = crashedAt > from ? changeBy(crashedAt, true) : began;
   const at = isUndated ? "" : whenText("at", first, time);
   const probably = confidence === "probable" ? "probably " : "";

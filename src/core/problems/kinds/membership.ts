@@ -155,6 +155,7 @@ function mismatchOf(found: Case): string {
  * - `two`: the gossip has its name at both addresses.
  * - `sole voter`: it needs only one vote, and doesn't get it.
  * - `foreign`: it can't listen on the address.
+ * - `in use`: the same, because the port is taken.
  */
 export const WRONG_ADDRESS: KindOfProblem = {
   effect: "no-vote",
@@ -165,6 +166,12 @@ export const WRONG_ADDRESS: KindOfProblem = {
   etcdPage: "op-guide/runtime-configuration/",
 
   words(found) {
+    if (found.detail === "in use")
+      return {
+        brief: `${found.who} can't listen on its peer port`,
+        label: "port in use",
+        sentence: `${found.who} ${found.tense("can't", "couldn't")} listen on its peer port, which ${found.tense("is", "was")} already in use.`,
+      };
     // For `taken`, don't blame the list: the server at that address may just have an old id.
     const brief =
       found.detail === "taken"
@@ -172,11 +179,17 @@ export const WRONG_ADDRESS: KindOfProblem = {
         : `the member list ${found.probably}has a wrong address for ${found.who}`;
     return { brief, label: `${found.probably}wrong address`, sentence: `${mismatchOf(found)}.` };
   },
-  next: (found) =>
-    step(
-      found.detail === "foreign"
-        ? `On ${found.who}, compare the machine's addresses with what its name resolves to.`
-        : "Compare the addresses in the member list with those that the servers use.",
-      found.detail === "foreign" ? "ip -brief address" : memberList(found),
-    ),
+  next(found) {
+    const { who, detail } = found;
+    if (detail === "in use") return step(`On ${who}, see which process has the port.`, "ss -ltnp");
+    if (detail === "foreign")
+      return step(
+        `On ${who}, compare the machine's addresses with what its name resolves to.`,
+        "ip -brief address",
+      );
+    return step(
+      "Compare the addresses in the member list with those that the servers use.",
+      memberList(found),
+    );
+  },
 };

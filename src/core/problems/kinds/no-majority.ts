@@ -187,15 +187,20 @@ function groupWords(found: Case, groups: AffectedGroups): ProblemWords {
   };
 }
 
+function lackingLogsText({ setup }: Case): string {
+  const lacksSome = setup.voters === undefined || setup.members.some(setup.lacksLog);
+  return lacksSome ? ", and add any logs that are missing" : "";
+}
+
 function groupStep(found: Case, { names, noun }: AffectedGroups): NextStep {
   const count = found.until === undefined ? names.length : (found.amount ?? names.length);
   const which = count === 1 ? `the ${noun.one}` : `these ${noun.many}`;
   const check = `See which servers hold ${which}. It takes 2 replicas of 2, 2 of 3, or 3 of 5.`;
   const { them, others = [], until, confidence } = found;
   const isPolled = found.detail === "no leader";
-  const inputs = isPolled ? "URLs" : "logs";
+  const add = isPolled ? ", and add their URLs" : lackingLogsText(found);
   if (confidence === "probable")
-    return step(`See that all servers run, and add their ${inputs}. ${check}`, replicaList(found));
+    return step(`See that all servers run${add}. ${check}`, replicaList(found));
   if (until !== undefined || isPolled) return step(check, replicaList(found));
   const gone = them === "" ? "servers are" : `${them} ${plural(others.length, "is", "are")}`;
   return riskyStep(found, check, `If ${gone} gone for good`, replicaList(found));

@@ -1,6 +1,6 @@
 /** Words the status if the source shows too little, and says what would show more. */
 import { countOf, displayText, listOf, plural } from "../../../../core/base/index.ts";
-import { NOTICE_MS, possibleWriters } from "../../logs/index.ts";
+import { type LogHistory, NOTICE_MS, possibleWriters } from "../../logs/index.ts";
 import { type FinalSituation, hasOneMember } from "../final-situation.ts";
 import type { Report } from "../report.ts";
 import { knownFirst } from "./groups-status.ts";
@@ -43,10 +43,25 @@ function logsToAdd(missing: readonly string[] | undefined, report: Report): stri
   const { logs, system } = report;
   if (logs === undefined || system === undefined) return "";
   if (missing?.length) return ` Add the ${plural(missing.length, "log")} of ${listOf(missing)}.`;
-  if (hasOneMember(report) || (missing && logs.areAllMembersKnown))
-    return " Add logs that go back to the last election.";
+  if (hasOneMember(report) || (missing && logs.areAllMembersKnown)) return linesToAdd(logs);
   if (!missing || logs.members.length <= 1) return " Add the logs of any other members.";
   return " Add logs that go on for longer, and those of any other members.";
+}
+
+/**
+ * Asks for more of the logs if every member has one. Earlier lines help only if a log goes back
+ * neither to its member's start nor to the last election.
+ */
+function linesToAdd({ coverage, elections }: LogHistory): string {
+  const electedAt = elections.at(-1)?.at ?? -Infinity;
+  const late = [...coverage].flatMap(([name, { timeRanges }]) =>
+    timeRanges.some(({ from, beginsWithStart }) => beginsWithStart || from <= electedAt + NOTICE_MS)
+      ? []
+      : displayText(name, 100),
+  );
+  if (late.length === 0) return " Add any later lines.";
+  if (elections.length === 0) return " Add logs that go back to the last election.";
+  return ` Add earlier lines of ${listOf(late)}.`;
 }
 
 export function unknownText({
@@ -103,7 +118,7 @@ function ofLeaderlessMembers(
   const followed =
     report.leaders.length === 0 &&
     leaderNamed(report, "followed", report.end - NOTICE_MS, Infinity, names);
-  if (followed) return `${own} ${followed} Add the whole logs of all members.`;
+  if (followed) return `${own} ${followed}${logsToAdd(missing, report)}`;
   const others = [...report.cluster.nodes.values()].flatMap(({ uuid, isInactive }) =>
     names.includes(uuid) || isInactive || missing === undefined ? [] : uuid,
   );

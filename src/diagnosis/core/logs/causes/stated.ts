@@ -18,7 +18,27 @@ export function findStated(lookup: Lookup): readonly ProblemFinding[] {
   return lookup.history.conditions
     .map((each) => (hasFaded(each) ? { ...each, until: each.lastAt } : each))
     .filter((each) => !isRoutine(each, lookup) && !isReplayed(each, lookup))
+    .filter((each) => !isOfStoppedMember(each, lookup))
     .map((each) => findingOf(each, lookup));
+}
+
+/**
+ * Rule 8: a member that is down or refuses connections isn't slow, even if its absence is too short
+ * to be a problem.
+ */
+function isOfStoppedMember({ kind, member, lines }: Condition, lookup: Lookup): boolean {
+  if (kind !== "slow-network" || member === undefined) return false;
+  const isStopped = ({ at }: BlamedSign): boolean =>
+    lookup.statusAt(member, at)?.life === "down" ||
+    during(lookup.history.links, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS).some(
+      ({ peer, fault }) => peer === member && fault === "refused",
+    );
+  let unexplained = 0;
+  for (const line of lines) {
+    if (!isStopped(line)) unexplained += 1;
+    if (unexplained === SUGGESTIONS) return false;
+  }
+  return unexplained < lines.length;
 }
 
 /** Whether healthy clusters log this condition too, when a member starts, catches up or leaves. */

@@ -72,7 +72,7 @@ function lostEverybody(findings: readonly ProblemFinding[], lookup: Lookup): rea
         detail === first.detail && effect === first.effect && until === first.until;
       // The merged finding keeps the first peer's address, which the next step suggests trying.
       return parts.every(isAlike)
-        ? [[{ ...whole, members: [...lost], wasLeader: false }, parts]]
+        ? [[{ ...whole, members: [...lost], wasLeader: false, startedAt: undefined }, parts]]
         : [];
     }),
   );

@@ -2,13 +2,13 @@
 import { groupBy } from "../../../../core/base/index.ts";
 import { type ProblemFinding, changeBetween, changeBy } from "../../../../core/problems/index.ts";
 import type { FailingLink } from "../../../../core/stream/protocol/index.ts";
-import { firstFrom } from "../history/fact-index.ts";
+import { between, firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { isProbable, isHint } from "../read/sign.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
-import { isAnswer, lastEnd, overlapping } from "../history/links.ts";
+import { isAnswer, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import { type UnreachablePeriod, blamedFor, partitionsIn } from "./failing-links.ts";
 
 export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
@@ -101,8 +101,13 @@ function findingOf(
   // A member that is down from the moment it is added has not stopped: it has yet to start.
   const isNew = how === undefined || lookup.statusAt(member, from - 1)?.life === "absent";
   const addedAt = isNew ? additionOf(member, from, lookup) : undefined;
+  const leads = lookup.leads(member, from - CLOCK_ERROR_MS);
+  const wasLeader = leads || isLostLeader(absences[0], lookup);
+  const start = lookup.next(`start ${member}`, from);
+  const startedAt = start <= until && until < Infinity ? start : undefined;
+  const isRestart = startedAt !== undefined && (wasLeader || !mayBeUnstarted(member, from, lookup));
   const isFirstStart =
-    lookup.last(`writes ${member}`, from) === -Infinity ||
+    (!isRestart && lookup.last(`writes ${member}`, from) === -Infinity) ||
     (how === "sealed" &&
       lookup.last(`heard ${member}`, from) <= lookup.last(`start ${member}`, from));
   const since = addedAt ?? Math.max(from, isFirstStart ? lookup.last("start", until) : from);
@@ -154,12 +159,39 @@ function findingOf(
     address: own.findLast(({ sign }) => sign.address)?.sign.address,
     hasLeft: until < Infinity && lookup.statusAt(member, until)?.life === "absent",
     forMs: until === Infinity ? silenceOf(member, from, lookup) : undefined,
-    wasLeader: lookup.leads(member, from - CLOCK_ERROR_MS),
+    startedAt,
+    wasLeader,
+    isFormerLeader: wasLeader && !leads,
     effect: isOut ? "no-vote" : "risk",
     evidence: evidenceOf(quotable, lookup, isMissed ? isSource : undefined),
     links: current.flatMap((absence) => linkOf(absence, lookup)),
   };
   return [addedAt === undefined ? finding : notJoined(finding, addedAt, lookup)];
+}
+
+/**
+ * Whether the member may just be the last to start while a cluster comes up. That its own log
+ * begins later isn't enough, since a restart may have replaced that log (rule 1).
+ */
+function mayBeUnstarted(member: string, at: number, lookup: Lookup): boolean {
+  return (
+    lookup.last(`heard ${member}`, at) === -Infinity && at - lookup.last("start", at) < RETRY_MS
+  );
+}
+
+/** Whether a follower names the absent member as the leader that it lost when the link failed. */
+function isLostLeader(absence: UnreachablePeriod | undefined, lookup: Lookup): boolean {
+  if (absence?.link === undefined || absence.link.peer !== absence.member) return false;
+  const { member, from, link } = absence;
+  const { facts, members } = lookup.history;
+  const names = members.find(({ name }) => name === member)?.names ?? [];
+  // A call times out long after the heartbeats have stopped.
+  const earliest = from - (isSilent(link) ? NOTICED_MS : CLOCK_ERROR_MS);
+  const loss = between(facts, earliest, Math.min(from + NOTICE_MS, lookup.nextWin(from) + 1)).find(
+    ({ fact }) => fact.lost !== undefined && fact.leader === undefined && names.includes(fact.lost),
+  );
+  if (loss === undefined || lookup.next(`heard ${member}`, loss.at) < from) return false;
+  return (lookup.leadershipAt(loss.at - CLOCK_ERROR_MS)?.leader.name ?? member) === member;
 }
 
 /** How long the member has not answered, if a leader logged that. */

@@ -57,9 +57,9 @@ export const OVSDB_SIGNS: readonly SignPattern[] = [
   }),
   tellsOf("wrong-address", {
     sample: "ptcp:6644:10.0.0.9: listen failed (Cannot assign requested address)",
-    words: ["listen failed (C"],
-    pattern: /: listen failed \(Cannot assign/,
-    read: () => ({ detail: "foreign", basis: "inferred" }),
+    words: ["listen failed ("],
+    pattern: /: listen failed \((?:Cannot assign|(Address (?:already )?in use))/,
+    read: ([, inUse]) => ({ detail: inUse ? "in use" : "foreign", basis: "inferred" }),
   }),
   tellsOf("wrong-address", {
     sample: "tcp:c:6644: ignoring message with unexpected server ID d4d4 (expected c3c3)",
