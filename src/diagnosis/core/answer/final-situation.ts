@@ -70,10 +70,15 @@ function outageIn(report: Report): Beginning {
 }
 
 /** Since when the cluster has had no leader. Unless `isSeen`, the outage may have begun earlier. */
-function leaderLossIn({ leaders, cluster, elections, standing }: Report): Beginning {
+function leaderLossIn({ leaders, cluster, elections, standing, logs }: Report): Beginning {
   const { outageClock } = standing;
   if (outageClock) return { since: outageClock.begin, isSeen: outageClock.isExact };
   const last = leaders.toSorted((a, b) => (a.until ?? Infinity) - (b.until ?? Infinity)).at(-1);
+  // A leader that was announced later has interrupted the outage, though no line shows its win.
+  const announced = logs?.namedLeaders.findLast(
+    ({ how, name, at }) => how === "announced" && name !== last?.name && at > (last?.until ?? at),
+  );
+  if (announced !== undefined) return { since: elections.find(({ at }) => at > announced.at)?.at };
   if (last?.until !== undefined && last.mayHaveLedOn !== true)
     return { since: last.until, isSeen: last.endedUnseen !== true };
   const since = cluster.leaderlessSince ?? (last === undefined ? elections[0]?.at : undefined);

@@ -2,7 +2,7 @@
 import { during, groupBy } from "../../../../core/base/index.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, AT_ONCE_MS } from "../read/times.ts";
 import { lastBy } from "../history/fact-index.ts";
-import { lostPeers, isAnswer, lastEnd, overlapping } from "../history/links.ts";
+import { lostPeers, isAnswer, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { HowDown, TimedSign, Period, FailedLink } from "../history/log-history.ts";
 import type { Lookup } from "../history/lookup.ts";
 import { sidesOf } from "../../../../core/stream/splits/index.ts";
@@ -89,9 +89,14 @@ export function blamedFor(
   });
 }
 
-function peerRuns({ peer, from, until }: FailedLink, late: number, lookup: Lookup): boolean {
+function peerRuns(link: FailedLink, late: number, lookup: Lookup): boolean {
+  const { by, peer, from, until } = link;
   const early = from + CLOCK_ERROR_MS;
   if ([early, late].some((at) => lookup.statusAt(peer, at)?.life === "down")) return false;
+  // The logs may end too soon to show more than that the peer's calls have timed out too.
+  const isReverse = (other: FailedLink): boolean =>
+    other.by === peer && other.peer === by && other.until > from && isSilent(other);
+  if (early > lookup.end && lookup.history.links.some(isReverse)) return true;
   const logs = Math.min(
     lookup.next(`writes ${peer}`, early),
     lookup.next(`complains ${peer}`, early),

@@ -133,6 +133,7 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
   const signs = lookup.signs("no-majority").filter(
     ({ at, by, sign }) =>
       sign.basis !== "supporting" &&
+      !mayHaveWon(by, at, lookup) &&
       !(isSlow && sign.detail === "stalls") &&
       lookup.leadershipAt(at) === undefined &&
       // Ignore elections that a member held alone, before it joined the cluster.
@@ -159,7 +160,10 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
     const found = habits.namesLeader
       ? Infinity
       : Math.min(heard, lookup.next(`follower ${by}`, lastAt));
-    const again = Math.min(elected, lastAt + REPEAT_MS, found + NOTICE_MS);
+    // A deposed leader soon campaigns, unless it has found a successor, which it may not log.
+    const isDeposed =
+      !habits.namesLeader && lookup.leads(by, at - 1) && lookup.next(`alone ${by}`, at) > elected;
+    const again = Math.min(elected, lastAt + (isDeposed ? RETRY_MS : REPEAT_MS), found + NOTICE_MS);
     if ((signs[index + 1]?.at ?? Infinity) < again) continue;
     const run = signs.slice(first, index + 1);
     first = index + 1;
@@ -173,6 +177,16 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
     outages.push({ from: Math.min(from, Math.max(lost, ended)), until });
   }
   return outages;
+}
+
+/** Whether the member's last candidacy began by `at`, and has lapsed without a logged outcome. */
+function mayHaveWon(name: string, at: number, lookup: Lookup): boolean {
+  const last = lookup.statusAt(name, lookup.end);
+  if (last?.life !== "up" || last.role !== undefined || lookup.endOf(name) < lookup.end - NOTICE_MS)
+    return false;
+  return (
+    lookup.statusAt(name, at)?.role === "candidate" && lookup.next(`alone ${name}`, at) === Infinity
+  );
 }
 
 /**

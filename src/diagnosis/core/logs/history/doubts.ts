@@ -8,7 +8,9 @@ import type { Habits } from "../read/log-fact.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS } from "../read/times.ts";
 
 interface Doubt {
-  readonly at: number;
+  at: number;
+  /** When the vague doubt began that this one has confirmed. Otherwise the same as `at`. */
+  readonly suspectedAt: number;
   lastAt: number;
   /** The member only lost a connection to a peer, which may or may not be the leader. */
   readonly isVague: boolean;
@@ -33,8 +35,16 @@ export class LeaderDoubts extends Map<LogMember, Doubt> {
       known === undefined ||
       (known.isVague && (known.isRefuted || !isVague)) ||
       (known.isRefuted && !this.#lasts(known, at));
-    if (isNew) this.set(member, { at, lastAt: at, isVague, isRefuted: false });
+    const suspectedAt = known?.isRefuted === false ? known.at : at;
+    if (isNew) this.set(member, { at, suspectedAt, lastAt: at, isVague, isRefuted: false });
     else known.lastAt = at;
+  }
+
+  /** Records that `member` complained of having no leader, which may predate its known doubt. */
+  addComplaint(member: LogMember, at: number): void {
+    const known = this.get(member);
+    if (known === undefined) this.add(member, at);
+    else if (at < known.at - CLOCK_ERROR_MS) known.at = at;
   }
 
   /** Records that `member` lost its connection to `address`, which may be the leader's. */
@@ -81,6 +91,19 @@ export class LeaderDoubts extends Map<LogMember, Doubt> {
     for (const { at, isVague, isRefuted } of this.values())
       if (!isRefuted && at >= from && (countsVague || !isVague)) first = Math.min(first, at);
     return first;
+  }
+
+  /** Like `first`, but from the lost connection with which a doubt began. */
+  firstSuspicion(): number {
+    const firm = [...this.values()].filter(({ isRefuted, isVague }) => !isRefuted && !isVague);
+    return Math.min(...firm.map(({ suspectedAt }) => suspectedAt));
+  }
+
+  /** Whether a member began to campaign after `since`, and went on for long enough to be noticed. */
+  hasLongCampaign(since: number): boolean {
+    return [...this.values()].some(
+      ({ at, lastAt, isVague }) => !isVague && at > since && lastAt - at > NOTICED_MS,
+    );
   }
 
   /**

@@ -51,7 +51,7 @@ function startsIn({ facts, index, lives }: LeadershipSources): readonly MemberEv
 
 /** Counts each addition and removal once, because a restarting member logs them again. */
 function changesIn(sources: LifeSources, starts: readonly MemberEvent[]): readonly MemberEvent[] {
-  const { facts, members, habits } = sources;
+  const { facts, members, habits, index } = sources;
   const known = new Set<string>();
   const hasLed = facts.find(({ fact }) => fact.role === "leader")?.at;
   return besideElections(facts).flatMap((timed): readonly MemberEvent[] => {
@@ -65,7 +65,10 @@ function changesIn(sources: LifeSources, starts: readonly MemberEvent[]): readon
     const isPast = starts.some(
       (start) => start.member === owner && Math.abs((start.until ?? start.at) - at) <= STARTING_MS,
     );
-    const mayBeOld = hasLed === undefined || at <= hasLed || (isPast && owner !== member);
+    // A member's own addition is news, unless an earlier process already ran under that id.
+    const isOwnNews = owner === member && index.last(owner, at - NOTICE_MS)?.member !== fact.other;
+    const isReplayed = isPast && (fact.type === "added" ? !isOwnNews : owner !== member);
+    const mayBeOld = hasLed === undefined || at <= hasLed || isReplayed;
     const isLeadersWork = fact.type === "removed" && habits.leadersOnly?.includes(fact.type);
     if (mayBeOld && !isLeadersWork) return [];
     return [{ type: fact.type, member, at, evidence: [placeOf(timed)] }];

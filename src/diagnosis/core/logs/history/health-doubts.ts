@@ -4,8 +4,10 @@ import { writerOf } from "../read/fact-log.ts";
 import { doubtOfSearch } from "../read/filtered-lines.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS } from "../read/times.ts";
-import { firstFrom } from "./fact-index.ts";
-import { type LogHistory, type TimedFact, historyEnd } from "./log-history.ts";
+import { between, firstFrom } from "./fact-index.ts";
+import { heardIn } from "./lives.ts";
+import { type LogHistory, type LogLeadership, type TimedFact, historyEnd } from "./log-history.ts";
+import { votersAt } from "./majority.ts";
 
 export const ENDS_TOO_SOON = "it is too soon to tell if that lasts";
 
@@ -39,7 +41,27 @@ export function doubtOfHealth(history: LogHistory, logs: ReadLogs): string | und
     if (words)
       return `The last line of ${displayText(member.name)} says "${words}", so it may have stopped`;
   }
+  const unheard = unheardSinceOutage(history, last);
+  if (unheard !== undefined)
+    return `No line shows ${displayText(unheard)} running since the majority was lost`;
   return doubtOfSearch(logs.subjects, facts);
+}
+
+/** A voter without a log of which nothing is known since the leader last lost its majority. */
+function unheardSinceOutage(
+  history: LogHistory,
+  { leader, from }: LogLeadership,
+): string | undefined {
+  const { views, members, facts, signs } = history;
+  const outage = views.findLast(({ member }) => member === leader);
+  if (outage?.hasSteppedDown !== true || outage.until < from) return undefined;
+  const heard = new Set(between(facts, outage.from, Infinity).map(({ fact }) => heardIn(fact)));
+  const isUnknown = ({ name, names, files }: LogHistory["members"][number]): boolean =>
+    files.length === 0 &&
+    votersAt(history, Infinity).names.includes(name) &&
+    !names.some((each) => heard.has(each)) &&
+    !signs.some(({ sign, peer }) => sign.kind === "unreachable" && peer === name);
+  return members.find(isUnknown)?.name;
 }
 
 /**

@@ -55,11 +55,15 @@ function isTrouble({ kind, basis, isOver }: Sign): boolean {
 /** Drops the "unknown peer" errors that a member briefly logs while it closes its connections. */
 function withoutClosingNoise(signs: readonly TimedSign[]): readonly TimedSign[] {
   const closings = signs.filter(({ sign }) => sign.detail === "closes");
-  const isClosing = (by: string, at: number): boolean =>
-    around(closings, at).some((each) => each.by === by);
+  const isClosing = ({ by, source }: TimedSign, at: number): boolean =>
+    around(closings, at).some((each) => each.by === by || each.source === source);
   return only(
     signs,
-    ({ sign, by, at, lastAt }) =>
-      !(sign.detail === "or behind" && isClosing(by, at) && isClosing(by, lastAt)),
+    (timed) =>
+      !(
+        timed.sign.detail === "or behind" &&
+        isClosing(timed, timed.at) &&
+        isClosing(timed, timed.lastAt)
+      ),
   );
 }

@@ -8,6 +8,7 @@ import { PerMember } from "../place/members/per-member.ts";
 import { peerIn } from "../place/members/unnamed-writers.ts";
 import { startsUp } from "../read/log-fact.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
+import { saidOf } from "../read/records/wording.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS, RETRY_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
 import { datesWin } from "./elections.ts";
 import { between, justAfter, timeAfter } from "./fact-index.ts";
@@ -26,7 +27,7 @@ export function leadershipsOf(sources: LeadershipSources): readonly LogLeadershi
 }
 
 /**
- * Finds a member that acts as the leader although its log has no win (rule 5). It is the last
+ * Finds a member that acts as the leader although its log lacks that win (rule 5). It is the last
  * member to log something that only leaders do, and only such lines later than `after` count. These
  * lines have no term, so they can't establish any earlier leadership.
  */
@@ -38,9 +39,16 @@ function actingLeaderIn({ facts, habits, index }: LeadershipSources): ActingLead
     fact.type === "role" || fact.type === "follows" || startsUp(fact);
   if (last === undefined) return undefined;
   const own = index.all(last.owner);
-  if (own.some(({ fact }) => fact.role === "leader")) return undefined;
-  // Leave a margin after its last role: a leader's calls may return after it has stepped down.
-  return { member: last.owner, after: (own.findLast(showsRole)?.at ?? -Infinity) + NOTICED_MS };
+  const settled = own.findLast((timed) => showsRole(timed) && timed.fact.role !== "candidate");
+  if (settled?.fact.role === "leader") return undefined;
+  // Leave a margin: a leader's calls may return after it has stepped down.
+  const margin = (settled?.at ?? -Infinity) + NOTICED_MS;
+  return { member: last.owner, after: Math.max(margin, own.findLast(showsRole)?.at ?? margin) };
+}
+
+/** The term that a candidate wants to win. A pre-candidate logs the one before it. */
+function askedTerm({ fact, term = Infinity }: TimedFact): number {
+  return term + (fact.role === "pre-candidate" ? 1 : 0);
 }
 
 interface ActingLeader {
@@ -88,6 +96,10 @@ class LeadershipReader {
     const { fact, owner, at } = timed;
     this.#sources.roster.add(timed);
     this.#note(timed);
+    if (fact.type === "named") return;
+    // Do this before the check, because the first line after a gap may also end the leadership.
+    if (fact.type === "role" || fact.type === "trouble")
+      for (const open of this.#open) if (this.#revealsGap(timed, open)) open.missedAt = at;
     // Votes can't end a leadership, so for them check only if time has passed.
     if (!isBallot(fact) || at !== this.#checkedAt) this.#check(at);
     if (fact.role === "leader") this.#win(owner, at, timed.term);
@@ -293,6 +305,48 @@ class LeadershipReader {
     return joinsAt - Math.max(at, metAt) <= RETRY_MS;
   }
 
+  /** Whether a line continues something whose beginning the logs lack: a campaign, or retries. */
+  #revealsGap(timed: TimedFact, open: OpenLeadership): boolean {
+    const { fact, term, owner, at } = timed;
+    const { doubts, leadership } = open;
+    if (fact.type === "trouble") return this.#retriesAfterSilence(timed);
+    if (!this.#challenges(timed, open) || !this.#isWitness(timed, open)) return false;
+    const skipsTerm = term !== undefined && askedTerm(timed) > (leadership.term ?? Infinity) + 1;
+    return skipsTerm
+      ? doubts.first() >= at - CLOCK_ERROR_MS
+      : doubts.size === 0 && this.#beginsAmid(owner, at);
+  }
+
+  #retriesAfterSilence({ owner, at }: TimedFact): boolean {
+    const { habits, index, signs } = this.#sources;
+    const { retry } = habits;
+    if (retry === undefined) return false;
+    if (at - (index.last(owner, at)?.at ?? -Infinity) <= NOTICED_MS) return false;
+    const said = between(signs, at, justAfter(at));
+    return said.some((sign) => sign.by === owner.name && retry.test(saidOf(sign)));
+  }
+
+  /** Whether the line is a candidacy that casts doubt on the leader. */
+  #challenges(timed: TimedFact, { leadership }: OpenLeadership): boolean {
+    const { fact, term, owner, at } = timed;
+    if (fact.role === "follower" || fact.role === "leader") return false;
+    // A member of another cluster never followed this leader.
+    const { hasMetStranger, hasFollowed } = this.#states.of(owner);
+    if (hasMetStranger && !hasFollowed) return false;
+    // With times in whole seconds, a candidacy may seem to follow the win that ended it.
+    const isSame = term === undefined && at - leadership.from <= CLOCK_ERROR_MS;
+    return !isSame && askedTerm(timed) > (leadership.term ?? -1);
+  }
+
+  /** Whether the writer is another member of this leader's cluster: not removed, or forced out. */
+  #isWitness({ fact, owner }: TimedFact, { leadership: { leader } }: OpenLeadership): boolean {
+    const { roster } = this.#sources;
+    if (owner === leader) return false;
+    if (this.#states.of(owner).side !== this.#states.of(leader).side) return false;
+    const isRemoved = !roster.present.has(owner) && roster.present.has(leader);
+    return !isRemoved && !(fact.type === "role" && roster.isSoleVoter(owner));
+  }
+
   /** Whether the member's Raft lines begin shortly before `at`, while it was already running. */
   #beginsAmid(member: LogMember, at: number): boolean {
     const [first] = this.#sources.index.all(member);
@@ -327,7 +381,7 @@ class LeadershipReader {
       (fact.type === "voted" && fact.granted && (own ?? 0) > (term ?? Infinity));
     // A frozen leader logs this late; its leadership ended when the others timed out.
     if (isOver) open.giveUp(at, fact.role === "candidate" || fact.role === "pre-candidate");
-    else if (fact.type !== "named") open.doubts.refute(at);
+    else open.doubts.refute(at);
   }
 
   /** A leader that is shutting down still leads until it has handed over, if it does. */
@@ -350,35 +404,17 @@ class LeadershipReader {
   }
 
   #hearOther(open: OpenLeadership, timed: TimedFact): void {
-    const { fact, term, owner, at } = timed;
+    const { fact, owner, at } = timed;
     const { doubts, leadership } = open;
     const { named, all } = this.#sources.members;
-    if (this.#states.of(owner).side !== this.#states.of(leadership.leader).side) return;
-    // Ignore a member that was removed or forced into a cluster of one. It says nothing about this
-    // leader.
-    const { roster } = this.#sources;
-    const isRemoved = !roster.present.has(owner) && roster.present.has(leadership.leader);
-    if (isRemoved || (fact.type === "role" && roster.isSoleVoter(owner))) return;
+    if (!this.#isWitness(timed, open)) return;
     if (fact.type === "started") open.loseWatcher(owner, at);
     else if (this.#hasWonUnseen(timed, open)) open.endUnseen(at);
     else if (fact.type === "follows") {
       if (fact.lost === undefined || named(fact.lost) === leadership.leader) doubts.add(owner, at);
     } else if (fact.type === "role") {
-      if (fact.role === "follower") return doubts.stepBack(owner, at);
-      // A member of another cluster never followed this leader, so its campaigns cast no doubt.
-      const { hasMetStranger, hasFollowed } = this.#states.of(owner);
-      if (hasMetStranger && !hasFollowed) return;
-      // A pre-candidate logs its current term, but asks for the next one.
-      const asked = (term ?? Infinity) + (fact.role === "pre-candidate" ? 1 : 0);
-      // With times in whole seconds, a candidacy may seem to follow the win that ended it.
-      const isSame = term === undefined && at - leadership.from <= CLOCK_ERROR_MS;
-      if (asked <= (leadership.term ?? -1) || isSame) return;
-      const skipsTerm = term !== undefined && asked > (leadership.term ?? Infinity) + 1;
-      const lacksLines = skipsTerm
-        ? doubts.first() >= at - CLOCK_ERROR_MS
-        : doubts.size === 0 && this.#beginsAmid(owner, at);
-      if (lacksLines) open.missedAt = at;
-      doubts.add(owner, at);
+      if (fact.role === "follower") doubts.stepBack(owner, at);
+      else if (this.#challenges(timed, open)) doubts.add(owner, at);
     } else if (fact.type === "pinged" || fact.type === "reconnected") {
       if (named(fact.other) === leadership.leader) doubts.refute(at);
       else doubts.reconnect(owner, fact.other);

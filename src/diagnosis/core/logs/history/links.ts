@@ -253,5 +253,24 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
       ends.push(Math.min(next(`start ${peer}`), lastAt + complainsEveryMs));
   }
   const until = Math.min(...ends);
-  return until > lookup.end ? Infinity : until;
+  return until > lookup.end ? portOpened(complaint, peer, lookup) : until;
+}
+
+/**
+ * When any member reached a peer that had refused connections, provided that the complainer's log
+ * goes on without another complaint. Otherwise infinite.
+ */
+function portOpened({ by, lastAt, sign }: TimedSign, peer: string, lookup: Lookup): number {
+  if (sign.fault !== "refused") return Infinity;
+  const isMember = lookup.isMember(peer);
+  // A process that was running all along may be behind a firewall that rejects only this link.
+  const since = isMember ? lookup.next(`start ${peer}`, lastAt) : lastAt;
+  if (since === Infinity) return Infinity;
+  const contacts = lookup.history.members.map(({ name }) =>
+    lookup.next(`hears ${name} ${peer}`, since),
+  );
+  const reachedAt = Math.min(...contacts);
+  if (lookup.endOf(by) <= reachedAt + NOTICE_MS) return Infinity;
+  const last = lookup.complaintsOf(peer).findLast((each) => each.by === by);
+  return last?.lastAt === lastAt ? reachedAt : Infinity;
 }

@@ -3,9 +3,10 @@
  */
 import type { LogMember } from "../place/members/members.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
+import { isHint } from "../read/sign.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS, SETTLE_MS, STARTING_MS, UNWATCHED_MS } from "../read/times.ts";
 import { LeaderDoubts } from "./doubts.ts";
-import { justAfter } from "./fact-index.ts";
+import { between, justAfter } from "./fact-index.ts";
 import { type LifeSources, type Lives, heardIn } from "./lives.ts";
 import type { LogHistory, LogLeadership, TimedFact } from "./log-history.ts";
 import type { Roster } from "./roster.ts";
@@ -17,6 +18,13 @@ export interface LeadershipSources
   extends LifeSources, Pick<LogHistory, "begins" | "uncovered" | "signs"> {
   readonly lives: Lives;
   readonly roster: Roster;
+}
+
+/** The time of the first closed connection since the last new one, in the facts about a member. */
+function firstClosingIn(about: readonly TimedFact[]): number | undefined {
+  return about
+    .slice(about.findLastIndex(({ fact }) => fact.type === "reconnected") + 1)
+    .find(({ fact }) => fact.loss === "closed")?.at;
 }
 
 export class OpenLeadership {
@@ -84,7 +92,9 @@ export class OpenLeadership {
     const isOut = (member: LogMember): boolean =>
       this.doubts.opposes(member, at) || lives.downtimeAt(member, at) !== undefined;
     if (roster.present.has(leader) && !roster.leavesNoMajority(isOut, leader)) return;
-    this.end(this.#closedBy(this.doubts.first()));
+    const latest = this.#closedBy(this.doubts.first());
+    const suspectedAt = this.doubts.firstSuspicion();
+    this.end(latest - suspectedAt > SETTLE_MS ? suspectedAt : latest, latest);
     this.isAbandoned = true;
   }
 
@@ -107,7 +117,9 @@ export class OpenLeadership {
     if (!(isInGap && isCampaigning) && members.all.some(wouldTell)) return this.replace(at);
     const isNews = ({ fact }: TimedFact): boolean => isBallot(fact) || fact.type === "follows";
     const news = index.find(leader, at, at + CLOCK_ERROR_MS, isNews)?.fact;
-    if (isCampaigning || news?.leader !== undefined) this.end(justAfter(since), at, isInGap);
+    // A leader steps down before it campaigns. Without that line, any other may be a follower's.
+    if (isCampaigning) this.end(justAfter(this.confirmedAt), at, isInGap);
+    else if (news?.leader !== undefined) this.end(justAfter(since), at, isInGap);
     else this.replace(at);
   }
 
@@ -133,7 +145,18 @@ export class OpenLeadership {
       return this.endUnseen(at);
     // An old doubt marks the end only if the leader's own log has been silent since.
     const doubtedAt = Math.min(at, this.doubts.first(isAlive ? at - NOTICED_MS : -Infinity));
-    this.end(this.#closedBy(doubtedAt));
+    const latest = this.#closedBy(doubtedAt);
+    this.end(this.#unansweredClosing(latest - NOTICED_MS) ?? latest, latest);
+  }
+
+  /** When the leader's port was found closed, if it gave no sign of life from then to `until`. */
+  #unansweredClosing(until: number): number | undefined {
+    if (until <= this.confirmedAt) return undefined;
+    const { index } = this.#sources;
+    const { leader } = this.leadership;
+    const known = Math.max(this.confirmedAt, index.last(leader, until)?.at ?? Infinity);
+    const about = index.about(leader, known + CLOCK_ERROR_MS, until);
+    return firstClosingIn(about);
   }
 
   /**
@@ -182,10 +205,34 @@ export class OpenLeadership {
     // The logs may end with the last of the shutdowns, before the leader could have stepped down.
     const isSilent = !lives.livesOn(this.leadership.leader, lives.end - NOTICED_MS);
     if (isSilent && this.#endWithoutMajority(lives.end, lives.end)) return;
-    this.doubts.refute(justAfter(this.#lastOfLeader(lives.end)));
-    if (!this.#lapse(lives.end, Infinity) && this.#uncoveredBefore(lives.end) !== undefined)
-      this.end(lives.end, Infinity);
+    const last = justAfter(this.#lastOfLeader(lives.end));
+    this.doubts.refute(last);
+    this.#hearComplaints(Math.max(last, this.confirmedAt + SETTLE_MS));
+    if (!this.#lapse(lives.end, Infinity) && this.#isLostInGap()) this.end(lives.end, Infinity);
     if (this.isOpen) this.#endIfPortClosed();
+  }
+
+  /** A follower that complains of having no leader doubts this one, even if no line has the loss. */
+  #hearComplaints(since: number): void {
+    const { signs } = this.#sources;
+    const complaints = between(signs, since, Infinity).filter(
+      ({ sign }) => sign.kind === "no-majority" && !isHint(sign) && sign.detail === undefined,
+    );
+    for (const member of new Set([...this.#watchers, ...this.doubts.keys()])) {
+      const first = complaints.find(({ by }) => by === member.name);
+      if (first !== undefined) this.doubts.addComplaint(member, first.at);
+    }
+  }
+
+  /**
+   * Whether the logs have a gap after which neither the leader nor a watcher has a recognised line.
+   * Their other lines may be another program's.
+   */
+  #isLostInGap(): boolean {
+    const { index, lives } = this.#sources;
+    if (this.#uncoveredBefore(lives.end) !== undefined) return true;
+    if (this.#missedBefore(lives.end) === undefined) return false;
+    return [...this.#watchers].every((member) => !index.next(member, this.missedAt - NOTICED_MS));
   }
 
   /**
@@ -203,8 +250,12 @@ export class OpenLeadership {
     if (closed === undefined || closed.at <= known + CLOCK_ERROR_MS) return;
     if (!lives.livesOn(leader, closed.at)) return;
     const isBack = index.about(leader, closed.at, Infinity).some(({ fact }) => heardIn(fact));
-    const complains = signs.some(({ by, lastAt }) => by === leader.name && lastAt >= closed.at);
-    if (!isBack && !complains) this.end(justAfter(known), Infinity);
+    if (!isBack && !this.#complainsSince(closed.at)) this.end(justAfter(known), Infinity);
+  }
+
+  #complainsSince(since: number): boolean {
+    const { name } = this.leadership.leader;
+    return this.#sources.signs.some(({ by, lastAt }) => by === name && lastAt >= since);
   }
 
   /**
@@ -280,8 +331,9 @@ export class OpenLeadership {
     const known = index.last(leader, justAfter(last))?.at ?? last;
     const news = index.about(leader, known + CLOCK_ERROR_MS, at).at(-1);
     const isUnaware =
-      this.missedAt > Math.max(known, this.confirmedAt) + NOTICED_MS &&
-      index.events(leader, "lost-connection", this.confirmedAt, at).length === 0;
+      (this.doubts.hasLongCampaign(known) && !this.#complainsSince(known)) ||
+      (this.missedAt > Math.max(known, this.confirmedAt) + NOTICED_MS &&
+        index.events(leader, "lost-connection", this.confirmedAt, at).length === 0);
     return isUnaware || news?.fact.loss === "closed" ? known : last;
   }
 
@@ -293,11 +345,7 @@ export class OpenLeadership {
     const { index, lives } = this.#sources;
     const { leader, from } = this.leadership;
     const alive = Math.max(from, lives.lastLine(leader, before), before - NOTICED_MS);
-    const about = index.about(leader, alive, before);
-    const closed = about
-      .slice(about.findLastIndex(({ fact }) => fact.type === "reconnected") + 1)
-      .find(({ fact }) => fact.loss === "closed");
-    return closed?.at ?? before;
+    return firstClosingIn(index.about(leader, alive, before)) ?? before;
   }
 
   /**

@@ -4,7 +4,7 @@ import type { LogEvidence } from "../place/log-evidence.ts";
 import { type LogMember, type LogMembers, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
-import { CLOCK_ERROR_MS, QUIET_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
 import type { LogHistory, TimedFact, TimedSign } from "./log-history.ts";
 import { majorityAmong } from "./majority.ts";
 
@@ -51,8 +51,16 @@ export class Roster {
       ) || hasWholeRound(facts);
     const isSingle =
       all.length === 1 && facts.some(({ fact }) => fact.type === "mentions" && fact.isSole);
+    // If every known member has a log, a further log that fits none may be another member's.
+    const hasSpareLog =
+      all.every(({ files }) => files.length > 0) &&
+      members.unowned.some(
+        ({ fact, file }) => fact.type === "role" && all.every(({ files }) => !files.includes(file)),
+      );
     this.isWhole =
-      isSingle || (namesAll && !mayCountTwice(facts, members)) || wereAllAsked(all, signs);
+      isSingle ||
+      (namesAll && !hasSpareLog && !mayCountTwice(facts, members)) ||
+      wereAllAsked(all, signs);
     const [first, ...later] = this.#lists.values();
     const [firstLine] = this.#lists.keys();
     // A member that was removed before the first list was present at first, though that list lacks
@@ -126,7 +134,10 @@ export class Roster {
     } else if (fact.type === "removed" && this.#lists.size > 0) {
       // Remove the member here too, because the list without it may be the first in this log.
       const member = this.#named(fact.other);
-      if (this.#configurations.get(owner)?.has(member) === false) {
+      // A member that forces a cluster of one doesn't speak for those that carry on without it.
+      const carriesOn =
+        this.isSoleVoter(owner) && (this.#ends.get(member) ?? 0) > timed.at + NOTICE_MS;
+      if (!carriesOn && this.#configurations.get(owner)?.has(member) === false) {
         this.present.delete(member);
         this.#removers.set(member, owner);
       }

@@ -6,7 +6,7 @@ import { groupBy } from "../../../../core/base/index.ts";
 import type { LogMember } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import { type LogRole, startsUp } from "../read/log-fact.ts";
-import { NOTICED_MS, REPEAT_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
+import { NOTICED_MS, NOTICE_MS, REPEAT_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
 import { heardIn } from "./lives.ts";
 import type {
   LogHistory,
@@ -50,6 +50,8 @@ class MemberTracker {
   heardAt = -Infinity;
   /** When another member last saw this one campaign, or come back with a higher term. */
   campaignedAt = -Infinity;
+  /** When another member last voted for this one, if this one has logged no role since. */
+  backedAt = Infinity;
   /** Which member lost its connection to this one, and when. */
   lost?: { readonly by: LogMember; readonly at: number } | undefined;
 
@@ -57,6 +59,7 @@ class MemberTracker {
     // A winner keeps its term, because hashicorp/raft logs the term only for the candidacy.
     if (term !== undefined || role !== "leader") this.term = term;
     this.role = role;
+    this.backedAt = Infinity;
   }
 }
 
@@ -166,7 +169,11 @@ class StatusReader {
       heard.lost = undefined;
     }
     const isRival = fact.type === "outdated" || fact.type === "pre-voted" || fact.type === "voted";
-    if (isRival) this.known.of(named(fact.other)).campaignedAt = at;
+    if (isRival) {
+      const rival = this.known.of(named(fact.other));
+      rival.campaignedAt = at;
+      if (fact.type === "voted" && fact.granted && rival !== own) rival.backedAt = at;
+    }
     if (fact.type === "started") own.lost = undefined;
   }
 
@@ -285,6 +292,11 @@ class StatusReader {
     }
     const role = writes ? known.role : undefined;
     if (role === "leader") return stateOf("unknown", "abandoned");
+    // A candidate that got a vote, and then neither wins nor tries again, may have won unseen.
+    if (role === "candidate" && at > known.backedAt + NOTICE_MS) {
+      known.views.end(known.backedAt);
+      return stateOf("up");
+    }
     const isCandidate = role === "candidate" || role === "pre-candidate";
     // A lost member keeps its role, because its own log would show if it had become the leader.
     if (isLost && !isCandidate) return stateOf("unknown", "lost", role);

@@ -4,13 +4,16 @@ import type { Basis } from "../../../../../core/problems/index.ts";
 import { type FactIndex, justAfter, between } from "../../history/fact-index.ts";
 import type { CauseKind, LogHistory, TimedFact, Period } from "../../history/log-history.ts";
 import { isSilent } from "../../history/links.ts";
+import { heardIn } from "../../history/lives.ts";
 import type { LinePlace } from "../../read/log-reader.ts";
 import {
+  AT_ONCE_MS,
   CLOCK_ERROR_MS,
   LATE_HEARTBEAT_MS,
   NOTICE_MS,
   QUIET_MS,
   REPEAT_MS,
+  RETRY_MS,
   NOTICED_MS,
   SETTLE_MS,
   STARTING_MS,
@@ -160,6 +163,9 @@ function stopped({
   }
   // If the leader's log continues without a start, its process was still running.
   if (start === undefined || next.at < start.until - STARTING_MS) return undefined;
+  // A stop explains nothing if it was over long before, or if the old process was heard afterwards.
+  const later = index.about(leader, at + SETTLE_MS, start.until - NOTICED_MS);
+  if (start.until < at - RETRY_MS || later.some(({ fact }) => heardIn(fact))) return undefined;
   const last = index.last(leader, next.at);
   const time = timeOfDay(next.at, next.time);
   const evidence = [...closed.slice(0, 2), next];
@@ -319,7 +325,7 @@ export function heartbeatsLost({
   const evidence = index
     .own(leader, at, at + CLOCK_ERROR_MS)
     .filter(({ fact }) => ["was-requested", "outdated", "voted"].includes(fact.type));
-  if (evidence.length === 0) return undefined;
+  if (evidence.length === 0 || hadGivenUp(leader, at - AT_ONCE_MS, index)) return undefined;
   const what = `Heartbeats from ${leader.name} probably did not arrive`;
   const detail = "it was running and received the vote request";
   return { cause: "unreachable", culprit: leader, what, basis: "inferred", detail, evidence };

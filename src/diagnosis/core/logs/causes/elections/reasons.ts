@@ -18,7 +18,7 @@ import type { ProblemFinding } from "../../../../../core/problems/index.ts";
 import { diagnosisFrom } from "../log-problems.ts";
 import type { ElectionCause, LossContext } from "./causes.ts";
 import type { PlainElection } from "../../history/elections.ts";
-import { firstFrom, justAfter } from "../../history/fact-index.ts";
+import { between, firstFrom, justAfter } from "../../history/fact-index.ts";
 import {
   type CauseKind,
   type Reason,
@@ -175,8 +175,13 @@ function causeOf(
   // A leader that starts the next election itself was not lost.
   if (back !== undefined || first === leader) return back ?? sawNewerTerm(before, sources);
   const wonAt = lookup.nextWin(at);
+  const isReplaced =
+    wonAt - at < RETRY_MS && lookup.leadershipsBefore(wonAt).at(-1)?.leader !== leader;
+  // A voter that turns the candidate away much later still hears from the leader.
+  const isStillFollowed = (): boolean =>
+    between(history.signs, at + SETTLE_MS, wonAt).some(({ sign }) => sign.detail === "disrupts");
   const isConfirmed =
-    (wonAt - at < RETRY_MS && lookup.leadershipsBefore(wonAt).at(-1)?.leader !== leader) ||
+    (isReplaced && !isStillFollowed()) ||
     candidates.length > 1 ||
     votes.some((vote) => vote.granted && vote.from !== vote.for);
   // If others hear from the leader after its log ends, the log was just copied earlier.

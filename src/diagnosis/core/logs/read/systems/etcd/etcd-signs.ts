@@ -662,8 +662,8 @@ const SYMPTOMS: readonly SignPattern[] = [
   tellsOf("unreachable", {
     // By the time that etcd logs this, it has closed all peer connections itself.
     sample: "W | rafthttp: failed to process raft message (raft: stopped)",
-    words: ["raft: stopped"],
-    pattern: /^failed to process [Rr]aft message.*raft: stopped/,
+    words: ["raft: stopped", "stopping serving peer"],
+    pattern: /^failed to process [Rr]aft message.*raft: stopped|^stopping serving peer traffic/,
     read: () => ({ detail: "closes", basis: "supporting", needsNoLeader: true }),
   }),
   tellsOf("unreachable", {
