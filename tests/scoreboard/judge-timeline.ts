@@ -9,7 +9,7 @@ import {
 } from "../support/server/true-outages.ts";
 import { type Said, type SaidProblem, isEffect, isExact, lasts } from "./answers.ts";
 import { FAILED, VOTERS, numbersIn } from "./judge-counts.ts";
-import type { Mark } from "./marks.ts";
+import type { Claim, Mark } from "./marks.ts";
 
 /** Members notice the same event this far apart. */
 export const APART_MS = 6_000;
@@ -133,7 +133,26 @@ function sceneOf({ truth, aliases, lines }: Cut, said: Said) {
   };
 }
 
-function* ofState(scene: Scene, { status, allGroups }: Said): Generator<Mark> {
+function claimToLead({ mayBe }: Scene, reign?: Said["leaders"][number]): Claim | undefined {
+  if (reign === undefined) return undefined;
+  const { name, term, from, until } = reign;
+  return { members: mayBe(name), term, from: Date.parse(from), until: timeOf(until, Infinity) };
+}
+
+function claimOfAbsence({ mayBe }: Scene, problem: SaidProblem): Claim | undefined {
+  const { members, from, until, sentence } = problem;
+  if (members.length !== 1) return undefined;
+  const peer = /unreachable from (\S+) (?:since|from)/.exec(sentence)?.[1];
+  return {
+    members: members.flatMap(mayBe),
+    ways: waysOf(problem),
+    peers: peer === undefined ? [] : mayBe(peer),
+    from: timeOf(from, Infinity),
+    until: timeOf(until, Infinity),
+  };
+}
+
+function* ofState(scene: Scene, { status, leaders, allGroups }: Said): Generator<Mark> {
   const { end, lag, count, mayLead, mustLead, missedAt, during, truth } = scene;
   const isLed = (then: number): boolean => count(mayLead, then) > 0;
   const isShaken = truth.also !== undefined || during(end - SHAKEN_MS, end).length > 0;
@@ -150,7 +169,9 @@ function* ofState(scene: Scene, { status, allGroups }: Said): Generator<Mark> {
   };
   const isTrue = tests[status.state]?.();
   const verdict = isTrue === undefined ? "unsaid" : isTrue ? "right" : "false";
-  yield ["state", verdict, `${status.state}: ${status.sentence}`];
+  // After a fault, "degraded" can only be wrong about the leader.
+  const reign = status.state === "degraded" && isShaken ? leaders.findLast(lasts) : undefined;
+  yield ["state", verdict, `${status.state}: ${status.sentence}`, claimToLead(scene, reign)];
 }
 
 function* ofLeaders(scene: Scene, { status, leaders, allGroups }: Said): Generator<Mark> {
@@ -158,25 +179,40 @@ function* ofLeaders(scene: Scene, { status, leaders, allGroups }: Said): Generat
   const led = (name: string, at: number): boolean =>
     ever(at - LAG_MS.leads, at, (then) => mayBe(name).some((each) => mayLead(each, then)));
   const leading = allGroups ? leaders.filter(lasts).map(({ name }) => name) : status.leaders;
-  for (const name of leading) yield ["leader", led(name, end) ? "right" : "false", `${name} leads`];
+  for (const name of leading) {
+    const reign = leaders.findLast((each) => each.name === name && lasts(each));
+    yield [
+      "leader",
+      led(name, end) ? "right" : "false",
+      `${name} leads`,
+      claimToLead(scene, reign),
+    ];
+  }
   if (leading.length === 0)
     yield ["leader", status.state === "no-leader" && !mustLead(end) ? "right" : "unsaid", "nobody"];
-  for (const { name, term, from, until, alone } of leaders) {
+  for (const reign of leaders) {
+    const { name, term, from, until, alone } = reign;
     if (alone || Date.parse(from) < timeOf(truth.knownFrom, 0)) continue;
     const hasWon = truth.leaders.some(
       (real) => mayBe(name).includes(real.name) && (real.term ?? term) === (term ?? real.term),
     );
-    if (!hasWon || !led(name, Date.parse(from)) || !led(name, timeOf(until, end)))
-      yield ["leader", "false", `${name} led term ${term} from ${from} to ${until ?? "the end"}`];
+    const statement = `${name} led term ${term} from ${from} to ${until ?? "the end"}`;
+    if (!hasWon || !led(name, Date.parse(from))) yield ["leader", "false", statement];
+    else if (!led(name, timeOf(until, end)))
+      yield ["leader", "false", statement, claimToLead(scene, reign)];
   }
 }
 
 /** The absences that make what a problem says true, whomever it blames. */
 function groundsOf(scene: Scene, problem: SaidProblem) {
-  const { kind, sentence } = problem;
+  const ways = waysOf(problem);
+  return scene.behind(problem).filter(({ how }) => ways.includes(how));
+}
+
+function waysOf({ kind, sentence }: SaidProblem): readonly string[] {
   const stopped = /\bstopped (?:at|by|between)|(?:been|was|were) down/.test(sentence) && "stopped";
   const way = kind === "unreachable" && (sentence.includes("shut down") ? "shutdown" : stopped);
-  return scene.behind(problem).filter(({ how }) => TRUE_IF[way || kind]?.includes(how));
+  return TRUE_IF[way || kind] ?? [];
 }
 
 function* ofCause(scene: Scene): Generator<Mark> {
@@ -188,7 +224,12 @@ function* ofCause(scene: Scene): Generator<Mark> {
     yield ["cause", isFound ? "right" : "unsaid", "the first cause"];
   for (const each of causes)
     if (!scene.isAlso(each.kind) && groundsOf(scene, each).length === 0)
-      yield [each === first ? "cause" : "details", "false", `${each.kind}: ${each.sentence}`];
+      yield [
+        each === first ? "cause" : "details",
+        "false",
+        `${each.kind}: ${each.sentence}`,
+        claimOfAbsence(scene, each),
+      ];
 }
 
 function* ofCulprits(scene: Scene, said: Said): Generator<Mark> {
@@ -205,17 +246,23 @@ function* ofCulprits(scene: Scene, said: Said): Generator<Mark> {
     const wasAway = (name: string) => grounds.some((each) => mayBe(name).includes(each.name));
     // That a link fails is true whichever of its ends is at fault.
     const isLink = said.members.some(({ name }) => sentence.includes(name) && wasAway(name));
-    if (!isLink && !members.every(wasAway)) yield ["culprit", "false", `${kind}: ${sentence}`];
+    if (!isLink && !members.every(wasAway))
+      yield ["culprit", "false", `${kind}: ${sentence}`, claimOfAbsence(scene, problem)];
   }
 }
 
 function* ofBeginnings(scene: Scene, { status, allGroups }: Said): Generator<Mark> {
   const { problems, mayBe, mayLead, mustLead, count, knownFrom } = scene;
   const marks: Mark[] = [];
-  const add = (sentence: string, isEarly: boolean, isLate: boolean): void => {
+  const add = (sentence: string, isEarly: boolean, isLate: boolean, claim?: Claim): void => {
     const isFalse = isEarly ? !/or later|between \d/.test(sentence) : isLate && isExact(sentence);
     if (isFalse)
-      marks.push(["beginning", "false", `too ${isEarly ? "early" : "late"}: ${sentence}`]);
+      marks.push([
+        "beginning",
+        "false",
+        `too ${isEarly ? "early" : "late"}: ${sentence}`,
+        isEarly ? claim : undefined,
+      ]);
     else if (isExact(sentence)) marks.push(["beginning", "right", sentence]);
   };
   const wasLed = (at: number): boolean =>
@@ -239,7 +286,7 @@ function* ofBeginnings(scene: Scene, { status, allGroups }: Said): Generator<Mar
     const isLate = begun.every(
       ({ how, latest }) => how !== "not started" && from > latest + APART_MS,
     );
-    add(sentence, begun.length === 0, isLate);
+    add(sentence, begun.length === 0, isLate, claimOfAbsence(scene, problem));
   }
   yield* marks;
   if (marks.length === 0 && scene.missedAt(scene.end).length > 0)

@@ -15,7 +15,25 @@ export type Question = (typeof QUESTIONS)[number];
 const VERDICTS = ["false", "unsaid", "right"] as const;
 export type Grade = (typeof VERDICTS)[number];
 
-export type Mark = readonly [question: Question, verdict: Grade, statement: string];
+/** A state that an answer says has lasted: that a member leads, or is away. */
+export interface Claim {
+  /** The true names of the members that it may be about. */
+  readonly members: readonly string[];
+  /** The ways of being away that would make it true. Without them, the member is said to lead. */
+  readonly ways?: readonly string[];
+  /** The other ends of a failed link. Their absence makes it true as well. */
+  readonly peers?: readonly string[];
+  readonly term?: number | undefined;
+  readonly from: number;
+  readonly until: number;
+}
+
+export type Mark = readonly [
+  question: Question,
+  verdict: Grade,
+  statement: string,
+  claim?: Claim | undefined,
+];
 
 /** The first letter of the worst verdict for each question, or `-` if it doesn't arise. */
 export function scoreOf(marks: readonly Mark[]): string {

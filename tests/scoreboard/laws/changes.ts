@@ -4,9 +4,11 @@ import type { TimedLine } from "../../support/server/true-outages.ts";
 /** Gives a seeded whole number below `count`. */
 export type Draw = (count: number) => number;
 
-interface Changed {
+export interface Changed {
   readonly lines: readonly TimedLine[];
   readonly what: string;
+  /** When the stretch begins that was cut out, if any. */
+  readonly gapFrom?: number;
 }
 
 /** Undefined if there is nothing to change. Lines are in the order of time. */
@@ -45,7 +47,11 @@ export const CHANGES: Readonly<Record<string, Change>> = {
     const files = draw(2) === 0 ? filesIn(lines) : [oneOf(filesIn(lines), draw)];
     const kept = lines.filter(({ file, at }) => at <= from || at >= to || !files.includes(file));
     if (kept.length === lines.length) return undefined;
-    return { lines: kept, what: `${isoOf(from)} to ${isoOf(to)} is cut from ${files.join(", ")}` };
+    return {
+      lines: kept,
+      gapFrom: from,
+      what: `${isoOf(from)} to ${isoOf(to)} is cut from ${files.join(", ")}`,
+    };
   },
   "missing-file"(lines, draw) {
     const missing = oneOf(filesIn(lines), draw);

@@ -1,23 +1,21 @@
 /** `npm run verify -- log-laws`: a changed input may get a less sure answer, but no false one. */
-import { readFileSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import { parseArgs } from "node:util";
-import { type Build, ask, writeFiles } from "../answers.ts";
+import { type Build, writeFiles } from "../answers.ts";
 import { filesOf, lotOf, timelineCuts } from "../corpus.ts";
-import { type Cut, judgeEndsAndMembers, judgeTimeline } from "../judge-timeline.ts";
-import type { Mark } from "../marks.ts";
-import { CHANGES, type Draw } from "./changes.ts";
+import { CHANGES } from "./changes.ts";
+import { nameOfTrial, runTrial } from "./trial.ts";
 
 const OPTIONS = {
   seed: { type: "string", default: "1" },
   only: { type: "string", default: "" },
   build: { type: "string", default: "." },
+  // Accepted for older scripts, and without effect.
   open: { type: "boolean" },
   share: { type: "boolean" },
 } as const;
 /** CI makes one trial in so many. */
 const SHARE = 24;
-/** The trials that still fail. They fail the whole check, while its share looks for new ones. */
-const OPEN_FAULTS = "tests/scoreboard/laws/open-faults.txt";
 
 /** `load` gives the build of a checkout or a commit. Returns the exit code. */
 export async function main(
@@ -33,51 +31,36 @@ export async function main(
   );
   if (inputs.length === 0) throw new Error("No input has such a name.");
   const build = await load(values.build);
-  const open = new Set(readFileSync(OPEN_FAULTS, "utf8").split(/\r?\n/));
   let failures = 0;
   for (const law of laws) {
-    const counts = { tried: 0, broken: 0 };
+    const counts = { tried: 0, broken: 0, excused: 0, excusedClaims: 0 };
     for (const { name, cut } of inputs) {
-      const trial = `${law} --seed ${values.seed} --only ${name}`;
+      const trial = nameOfTrial(law, values.seed, name);
       if (values.share && lotOf(trial) % SHARE !== 0) continue;
-      if (values.open && !open.has(trial)) continue;
-      const changed = CHANGES[law]!(cut.lines, drawFor(trial));
-      if (changed === undefined) continue;
+      const outcome = await runTrial(build, law, trial, cut);
+      if (outcome === undefined) continue;
       counts.tried += 1;
-      const added = await addedClaims(build, cut, changed.lines);
-      if (added.length === 0 && open.has(trial)) console.log(`Mended: ${trial}`);
+      const { changed, added, excused } = outcome;
       if (added.length === 0) continue;
-      counts.broken += 1;
-      if (!values.share || !open.has(trial)) failures += 1;
+      const isBroken = excused.length < added.length;
+      counts[isBroken ? "broken" : "excused"] += 1;
+      if (!isBroken) counts.excusedClaims += excused.length;
       const folder = `dist/log-laws/${law}/${name}`;
       rmSync(folder, { recursive: true, force: true });
       writeFiles(folder, filesOf(changed.lines));
-      console.log(`${open.has(trial) ? "Open" : "FAILED"}: npm run verify -- log-laws ${trial}`);
+      console.log(`${isBroken ? "FAILED" : "Excused"}: npm run verify -- log-laws ${trial}`);
       console.log(`  ${changed.what}\n  input: ${folder}`);
-      for (const [question, , statement] of added) console.log(`  false ${question}: ${statement}`);
+      for (const mark of added) {
+        const [question, , statement] = mark;
+        console.log(`  ${excused.includes(mark) ? "excused" : "false"} ${question}: ${statement}`);
+      }
     }
     console.log(`${law}: ${counts.broken} of ${counts.tried} answers gained a false claim.`);
+    if (counts.excused > 0)
+      console.log(
+        `${law}: ${counts.excused} more gained only excused claims, ${counts.excusedClaims} in all.`,
+      );
+    failures += counts.broken;
   }
   return failures === 0 ? 0 : 1;
-}
-
-function drawFor(trial: string): Draw {
-  let drawn = 0;
-  return (count) => {
-    drawn += 1;
-    return lotOf(`${trial} ${drawn}`) % count;
-  };
-}
-
-/** A question that the unchanged input already gets wrong is the scoreboard's to count. */
-async function addedClaims(build: Build, cut: Cut, lines: Cut["lines"]): Promise<readonly Mark[]> {
-  const after = await falseClaims(build, { ...cut, lines });
-  const before = after.length === 0 ? [] : await falseClaims(build, cut);
-  return after.filter(([question]) => before.every(([known]) => known !== question));
-}
-
-async function falseClaims(build: Build, cut: Cut): Promise<readonly Mark[]> {
-  const { said } = await ask(build, filesOf(cut.lines));
-  const marks = [...judgeTimeline(cut, said), ...judgeEndsAndMembers(cut, said)];
-  return marks.filter(([, verdict]) => verdict === "false");
 }
