@@ -162,7 +162,16 @@ class LeadershipReader {
   #win(leader: LogMember, at: number, said: number | undefined): void {
     const state = this.#sources.roster.terms.of(leader);
     // hashicorp/raft names the term only when somebody starts an election.
-    const term = said ?? state.term;
+    // A term that an earlier process won can't be won again, so the new candidacy is missing.
+    const isSpent = ({ leadership: old }: OpenLeadership): boolean =>
+      old.leader === leader &&
+      old.term === state.term &&
+      old.from > state.resetAt &&
+      this.#sources.lives.nextStart(leader, old.from) < at &&
+      !this.#sources.index
+        .own(leader, justAfter(old.from), at)
+        .some(({ fact }) => fact.role === "candidate");
+    const term = said ?? (this.#recent.some(isSpent) ? undefined : state.term);
     this.#states.of(leader).ledUntil = Infinity;
     const own = this.#open.find(({ leadership }) => leadership.leader === leader);
     const isSame =
