@@ -214,11 +214,12 @@ export class OpenLeadership {
 
   /** A follower that complains of having no leader doubts this one, even if no line has the loss. */
   #hearComplaints(since: number): void {
-    const { signs } = this.#sources;
+    const { signs, roster } = this.#sources;
     const complaints = between(signs, since, Infinity).filter(
       ({ sign }) => sign.kind === "no-majority" && !isHint(sign) && sign.detail === undefined,
     );
     for (const member of new Set([...this.#watchers, ...this.doubts.keys()])) {
+      if (!roster.present.has(member)) continue;
       const first = complaints.find(({ by }) => by === member.name);
       if (first !== undefined) this.doubts.addComplaint(member, first.at);
     }
