@@ -298,6 +298,7 @@ test.each([
   "S1: 1|1 2|2\nS2: 1|1",
   "S1: 1/1\nS2: 1/1",
   "S1: (1,1)(2,2) (leader, term 2)\nS2: (1,1)",
+  "S1\tS2\n(1,1)\t(1,1)",
   "S1\tS2\n1:1\t1:1\n2:2\t",
   "S1\tS2\n(1,1)\t(1,1)\n(2,2)\t",
   "Server;Log;Term\nS1;(1,1) (2,2);3\nS2;(1,1);3",
@@ -306,13 +307,16 @@ test.each([
   expect(read(text)).toContain("a pair of index and term");
 });
 
-test.each(["[[1,1],[2,2]]", 'S1,"1,1","2,2"\nS2,"1,1",', "S1: 1, 1 | 2, 2\nS2: 1, 1"])(
-  "%j may have pairs or terms, and gets a note",
-  (text) => {
-    const note: unknown = expect.stringContaining("pairs of index and term");
-    expect(readLogTable(text)).toMatchObject({ value: { note } });
-  },
-);
+test.each([
+  "[[1,1],[2,2]]",
+  'S1,"1,1","2,2"\nS2,"1,1",',
+  "S1: 1, 1 | 2, 2\nS2: 1, 1",
+  "S1: (1,1)\nS2: (1,2)\nS3: -",
+  "(1) [1, 1]\n(2) [1, 1]",
+])("%j may have pairs or terms, and gets a note", (text) => {
+  const note: unknown = expect.stringContaining("pairs of index and term");
+  expect(readLogTable(text)).toMatchObject({ value: { note } });
+});
 
 test.each([
   ["S1: [1,1]\nS2: (1,2)", "S1: 1 1\nS2: 1 2"],
@@ -359,3 +363,15 @@ test.each([
   expect(read(text)).toBe(table);
   expect(JSON.stringify(readLogTable(text))).toContain("Line 1 is read as headings");
 });
+
+test.each(["S1: (1,1)\nS2: (1,1,2)", "S1: -; S2: -\nS3: 1"])("%j leaves no doubt", (text) => {
+  expect(readLogTable(text)).toMatchObject({ value: { note: "" } });
+});
+
+test.each(["e1;e2\nS1: 1 1\nS2: 1", "e1;e2\nS1;1\nS2;1"])(
+  "the headings of %j, which don't fit its rows, get a note",
+  (text) => {
+    const note: unknown = expect.stringContaining("Line 1 is read as servers with empty logs");
+    expect(readLogTable(text)).toMatchObject({ value: { note } });
+  },
+);

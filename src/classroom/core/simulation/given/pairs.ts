@@ -10,9 +10,12 @@ interface PairRun extends PastedText {
   readonly before: string;
 }
 
+const BRACKETED_PAIR = /[([{<⟨] ?\d+[ ,;:/|]{1,3}\d+ ?[)\]}>⟩]/;
+/** Any numbers in brackets, other than the "(1)" that names a line. */
+const BRACKETED = /(?!^\(\d\))[([{<⟨] ?\d[\d ,;:/|]*[)\]}>⟩]/g;
 /** One pair, as in "(2, 1)", "2:1", "2,1", "2|1", "2, 1" and "2 1". */
 const PAIRS = [
-  /[([{<⟨] ?\d+[ ,;:/|]{1,3}\d+ ?[)\]}>⟩]/,
+  BRACKETED_PAIR,
   /\b\d+[-:/.@_]\d+\b/,
   /(?<![\w,])\d+,\d+\b(?!,\d)/,
   /(?<![\w|;])\d+[|;]\d+\b(?![|;]\d)/,
@@ -35,10 +38,19 @@ export function checkForPairs(lines: readonly PastedText[]): Result<string | fal
     LISTED.test(text) && runs.length === 1 && !isServerName(before.replace(/[:=|,[]/g, "").trim());
   const sure = runs.find((run) => !SPACED.test(run.first) && !mayBeLogs(run));
   if (sure !== undefined) return fail(`Line ${sure.line}: ${pairRefusal(sure.first)}`);
+  const doubtful = runs[0] ?? bracketedPairs(lines)[0];
   return ok(
-    runs[0] !== undefined &&
-      `Each number in line ${runs[0].line} is read as a term. If they are pairs of index and term, write only the terms.`,
+    doubtful !== undefined &&
+      `Each number in line ${doubtful.line} is read as a term. If they are pairs of index and term, write only the terms.`,
   );
+}
+
+/** The groups of numbers in brackets, if every one is a pair, as in "S1: (1,1)". */
+function bracketedPairs(lines: readonly PastedText[]): readonly PastedText[] {
+  const groups = lines.flatMap(({ line, text }) =>
+    Array.from(text.matchAll(BRACKETED), ([group]) => ({ line, text: group })),
+  );
+  return groups.every(({ text }) => BRACKETED_PAIR.test(text)) ? groups : [];
 }
 
 /** The pairs that end a line's numbers, if their first or their second halves count up. */

@@ -241,7 +241,7 @@ function termsBelow(
     const place = `Line ${rows[at]?.line}, column ${name}`;
     if (isBlank(cell)) return fail(`${place}: the entry is missing, but a log has no gaps.`);
     // A table of one row has each whole log in a cell.
-    const words = rows.length === 1 ? (cell.match(/[^ ,;[\]]+/g) ?? []) : [cell];
+    const words = rows.length === 1 ? (cell.match(/\([^()]*\)|[^ ,;[\]]+/g) ?? []) : [cell];
     for (const word of words) {
       const term = termOf(word);
       if (!term.ok) return fail(`${place}: ${term.error}`);

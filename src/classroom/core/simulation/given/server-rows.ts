@@ -64,6 +64,7 @@ export function layoutByRows({
       wrapped.length > 0 &&
         `${linesOf(wrapped)} ${plural(wrapped.length, "is", "are")} read as part of the log above.`,
       indexHint(sorted.value),
+      headingsHint(servers),
       titleHint(doubtful),
       ...roles.map(roleHint),
     ],
@@ -154,6 +155,15 @@ function indexHint({ servers, header }: SortedRows): string | false {
   if (first.name !== "" && (first.words.length < 2 || hasServerName(first, servers))) return false;
   const how = first.name === "" ? "begin it with" : "call it";
   return `Line ${first.line} is read as a log. If it has the indexes, ${how} "index".`;
+}
+
+/** A hint that a first line of bare names, such as "e1;e2", may really be headings. */
+function headingsHint(servers: readonly PastedRow[]): string | false {
+  const bare = servers.filter(({ line, tail }) => line === servers[0]?.line && !/[^ ;]/.test(tail));
+  return (
+    bare.length > 1 &&
+    `Line ${bare[0]?.line} is read as servers with empty logs. If it has the headings, delete it.`
+  );
 }
 
 function titleHint(doubtful: readonly PastedRow[]): string | false {
