@@ -1,5 +1,8 @@
 /** What is harmless or over gets no next step, and advice asks only for what can exist. */
 import { expect, test } from "vitest";
+import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
+import { historyOf } from "../../src/diagnosis/core/logs/index.ts";
+import { type LogLines, readLines } from "../support/server/log-samples.ts";
 import { answerTo } from "../support/server/paste-answer.ts";
 
 const at = (second: number, line: string): string =>
@@ -131,4 +134,37 @@ test.each([
 test("a log with neither a start nor an election is asked to go back", () => {
   const { status } = answerTo(etcd(0, "started as single-node; fast-forwarding"), SERVES);
   expect(status.sentence).toMatch(/go back to the last election/);
+});
+
+function answerToFiles(files: LogLines) {
+  const logs = readLines(files);
+  return answerOf(reportOfLogs(historyOf(logs), logs));
+}
+
+test("lines that show no problem are not asked for again", () => {
+  const { unexplained } = answerTo(etcd(0, "started as single-node; fast-forwarding"), SERVES);
+  expect(unexplained?.check).toMatch(/check that they cover the time when it began\.$/);
+});
+
+test("logs that don't name their writers may be those of the other members", () => {
+  const { status } = answerToFiles({
+    a: [at(0, voters(1, 2, 3)), at(60, `${becomes("Candidate")} term=2`)],
+    b: [at(0, voters(1, 2, 3))],
+    c: [at(1, voters(1, 2, 3))],
+  });
+  expect(status.sentence).toMatch(/may have one; add any logs that are missing\.$/);
+});
+
+test("only a log that begins after the last election is asked for earlier lines", () => {
+  const { status } = answerToFiles({
+    s1: [
+      at(0, voters(1, 2, 3)),
+      at(1, becomes("Candidate")),
+      at(1, becomes("Leader")),
+      at(9, becomes("Follower")),
+    ],
+    s2: [at(0, voters(1, 2, 3))],
+    s3: [at(900, becomes("Follower").replace(".1:", ".3:"))],
+  });
+  expect(status.sentence).toMatch(/ Add earlier lines of s3\.$/);
 });

@@ -98,3 +98,12 @@ test.each<Partial<ProblemFinding>>([
     /open port doesn't prove that messages pass. nc -vz/,
   );
 });
+
+test("groups without a majority ask for logs only if some may be missing", () => {
+  const groups = { names: ["q"], noun: { one: "queue", many: "queues" }, hasMetadata: false };
+  const stepWith = (setup: Partial<Setup>): string =>
+    stepOf("no-majority", setup, { groups, members: [], confidence: "probable" });
+  expect(stepWith({})).toContain("See that all servers run. ");
+  expect(stepWith({ lacksLog: (uuid) => uuid === "b" })).toContain("add any logs that are missing");
+  expect(stepWith({ voters: undefined })).toContain("add any logs that are missing");
+});

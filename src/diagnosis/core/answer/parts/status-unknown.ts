@@ -126,7 +126,8 @@ function ofLeaderlessMembers(
   const lacksSome = missing === undefined && report.cluster.nodes.size > names.length;
   const unnamed = lacksSome ? "Others" : "Other members, if any,";
   const part = !missing?.length && others.length > 0 ? "more of " : "";
-  const add = part + plural(named.length, "its log", "their logs");
+  const theirs = part + plural(named.length, "its log", "their logs");
+  const add = missing === undefined ? "any logs that are missing" : theirs;
   // A member that refuses connections is not running, so it can't have a leader.
   const refusing = named.filter((name) => refusesConnections(name, report));
   const open = named.filter((name) => !refusing.includes(name));

@@ -17,7 +17,6 @@ import {
 import type { Report, Place } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { timesText } from "./places.ts";
-import { hasOneMember } from "../final-situation.ts";
 import type { AnswerStatus } from "./status.ts";
 import { leaderNamed } from "./leaders.ts";
 
@@ -49,9 +48,9 @@ export interface Unexplained {
 }
 
 const NO_CAUSE = "Raftglass doesn't recognise the cause.";
-const tooLittle = (whose: string): string =>
-  `Raftglass recognises no problem of Raft in these lines. If there is one, add ${whose} ` +
-  "lines from before and after it began.";
+const NO_PROBLEM =
+  "Raftglass recognises no problem of Raft in these lines. If there is one, check that they " +
+  "cover the time when it began.";
 const ENDS_EARLY = "The lines end too soon to tell if this lasts: add those that follow.";
 
 const IS_STARTING = "If no leader was elected after this start, add the lines that follow.";
@@ -91,8 +90,7 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
     const isCalm = status.leaders.length > 0 && !warnings[0]?.isFatal;
     if (status.state === "healthy" || isCalm) return found && { ...found, check: "" };
     if (status.state !== "unknown" || status.leaders.length > 0 || isGuess) return found;
-    const add = tooLittle(hasOneMember(report) ? "the" : "every member's");
-    const check = [found?.check, add].filter(Boolean).join(" ");
+    const check = [found?.check, NO_PROBLEM].filter(Boolean).join(" ");
     return { heading: "", warnings: [], ...found, check };
   }
   const { sentence, at, until } = trouble;
