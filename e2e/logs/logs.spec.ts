@@ -41,6 +41,23 @@ test("an arrow of the sequence and a step of an incident open their log lines", 
   await expect(line).toContainText(/MsgVote/);
 });
 
+test("a log that ends at the very first instant is told with that time", async ({
+  page,
+  plain,
+}) => {
+  await plain.open();
+  const file = (name: string, time: string) => ({
+    name: `${name}.log`,
+    mimeType: "text/plain",
+    buffer: Buffer.from(
+      `2026-01-05 ${time}.000000 I | raft: ${name}100000000a1 became follower at term 2\n`,
+    ),
+  });
+  const files = [file("a", "10:00:00"), file("b", "10:01:00")];
+  await page.getByLabel(startText.recording.input).setInputFiles(files);
+  await expect(page.getByText(/^The log of a\w* ends at \d\d:\d\d:00;/)).toBeVisible();
+});
+
 test("a link to logs keeps the reasons, and the names of the lines", async ({
   page,
   context,

@@ -111,6 +111,19 @@ describe("the card of logs", () => {
   const B = "b2000000000000b2";
   const log = (...lines: [number, string][]) => lines.map((line) => etcdLine(...line).trim());
 
+  it("of a cut-off member says whose view it is, and doesn't date its step-down later", () => {
+    const { said } = opened({
+      "a.log": log(
+        [0, `${A} stepped down to follower since quorum is not active`],
+        [0, `${A} became follower at term 2`],
+        ...[8, 16, 24].map((at): [number, string] => [at, `${A} became pre-candidate at term 2`]),
+        [30, `raft.node: ${A} elected leader ${B} at term 3`],
+      ),
+    });
+    expect(said[0]).toMatch(/^a probably lacked a majority for 30/);
+    expect(said[1]).toContain(": No winner was logged. Reason for the election: a lost contact");
+  });
+
   it("gives no time, cause or exact length to an election that was only heard of", () => {
     const { live, said } = opened({
       "a.log": log(

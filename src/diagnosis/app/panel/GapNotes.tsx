@@ -19,7 +19,9 @@ export function GapNotes({ logs }: { logs: OpenedLogs }) {
     if (why === "seconds" && gap.member !== vague[0]) return null;
     const writers = why === "no log" && possibleWriters(logs.history).get(gap.member);
     const member = why === "seconds" ? listOf(vague) : gap.member;
-    const [begin, end] = [parts[0]?.begin, parts.at(-1)?.end].map((at) => (at ? format(at) : ""));
+    const [begin, end] = [parts[0]?.begin, parts.at(-1)?.end].map((at) =>
+      at === undefined ? "" : format(at),
+    );
     return (
       <p key={`${member} ${why}`} className="hint">
         {displayText(

@@ -41,7 +41,7 @@ export function episodeSentence(episode: Episode, context: GroupContext): string
   const [first] = explanations;
   const main = mainIncident(episode, context.now);
   if (first?.type === "election" && main.type !== "problem")
-    return electionSentence(first, explanations.at(-1));
+    return electionSentence(first, explanations.at(-1), incidents[0]?.type !== "election");
   const tell = (incident: Incident): string =>
     incident.type === "absence"
       ? absenceText(incident, episode, context)

@@ -51,10 +51,11 @@ export function electionIncident(explanation: Explanation): ElectionIncident {
 }
 
 /**
- * Describes an election's reason and outcome, with the reason first if the source knows it. For
- * several elections in a row, the reason comes from `first` and the outcome from `last`.
+ * Describes an election's reason and outcome, and begins with what happened at the card's time. A
+ * card that begins with the loss of the leader has the reason first. For several elections in a row,
+ * the reason comes from `first` and the outcome from `last`.
  */
-export function electionSentence(first: Explanation, last = first): string {
+export function electionSentence(first: Explanation, last = first, beginsWithLoss = false): string {
   const { reason = "", confidence } = first;
   const inTerm = last.term === undefined ? "" : ` in term ${last.term}`;
   const won = last.firstSeen
@@ -62,5 +63,6 @@ export function electionSentence(first: Explanation, last = first): string {
     : `was elected${inTerm}`;
   const outcome =
     last.node === undefined ? `No winner was logged${inTerm}.` : `${last.node} ${won}.`;
-  return (confidence === "unknown" ? `${outcome} ${reason}` : `${reason} ${outcome}`).trim();
+  if (confidence === "unknown" || reason === "") return `${outcome} ${reason}`.trim();
+  return beginsWithLoss ? `${reason} ${outcome}` : `${outcome} Reason for the election: ${reason}`;
 }

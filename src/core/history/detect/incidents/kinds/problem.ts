@@ -18,6 +18,8 @@ declare module "../incident.ts" {
 
 const TITLE_LENGTH = 120;
 const SENTENCE_LENGTH = 600;
+/** The end of a title that names the members without a majority, which the label doesn't. */
+const LACKS_MAJORITY = / lacks? a majority$/;
 
 export const PROBLEM: IncidentKind<ProblemIncident> = {
   severity: "reported",
@@ -52,6 +54,8 @@ function title({ problem, begin, end }: ProblemIncident, span: string, nameOf: N
   // One member's lack of a majority is not the cluster's.
   if (problem.isObserved && problem.kind === "no-majority")
     return `${stopsWrites(problem) ? "Leader without a majority" : "No majority in reach"}${lasted}`;
+  if (problem.effect === "risk" && LACKS_MAJORITY.test(own))
+    return `${own.replace(LACKS_MAJORITY, " lacked a majority")}${lasted}`;
   const label = `${displayText(problem.label, TITLE_LENGTH)}${lasted}`;
   return stopsWrites(problem) || problem.members.length === 0
     ? capital(label)
