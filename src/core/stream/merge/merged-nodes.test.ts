@@ -52,3 +52,18 @@ it("never takes a leader back to its own candidacy, however late that is read", 
   expect(showing(peer).choose("c", [peer, own], 10 * SKEW_MS, own)).toBe(peer);
   expect(showing(peer).choose("c", [own], 10 * SKEW_MS)).toBeUndefined();
 });
+
+it.each([
+  ["follower", 5, false],
+  ["candidate|pre-candidate", 5, false],
+  ["follower", 4, true],
+  ["candidate", 5, true],
+])("whether a %s with an entry of term %i can still win term 5", (state, lastLogTerm, canWin) => {
+  const nodes = new MergedNodes();
+  nodes.set(
+    { uuid: "c", state, raft: { term: 5, lastLogTerm } },
+    streamOf("a:current|follower:5"),
+    0,
+  );
+  expect(nodes.isNews({ uuid: "c", state: "leader", raft: { term: 5 } })).toBe(canWin);
+});

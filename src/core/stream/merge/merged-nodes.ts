@@ -152,9 +152,20 @@ function precedesWin(report: NodeReport | undefined, win: NodeReport): boolean {
   return isSameTerm && roleOf(report) === "candidate" && roleOf(win) === "leader";
 }
 
+/**
+ * Whether `report` shows the member as leader of a term that it no longer leads according to `loss`.
+ * An entry of a term proves that its election is over, so nobody who holds one can still win it.
+ */
+function precedesLoss(report: NodeReport | undefined, loss: NodeReport): boolean {
+  const term = report?.raft?.term ?? NaN;
+  if (term !== loss.raft?.term || term !== loss.raft.lastLogTerm) return false;
+  const role = roleOf(loss);
+  return (role === "follower" || role === "pre-candidate") && roleOf(report) === "leader";
+}
+
 /** Whether `report` is older than `than`. Terms are compared first, and then the indexes. */
 function isOlder(report: NodeReport | undefined, than: NodeReport): boolean {
-  if (precedesWin(report, than)) return true;
+  if (precedesWin(report, than) || precedesLoss(report, than)) return true;
   for (const fact of ["term", "commitIndex", "lastLogIndex", "lastApplied"] as const) {
     const difference = (report?.raft?.[fact] ?? NaN) - (than.raft?.[fact] ?? NaN);
     if (Math.abs(difference) > 0) return difference < 0;
