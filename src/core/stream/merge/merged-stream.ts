@@ -140,8 +140,10 @@ export class MergedStream {
   /** Sends a `state` marked `abridged`: only votes and changes of role follow, until `restate`. */
   abridge(): void {
     const { origin, ...state } = this.#state();
+    // The new stream may have a complete list, but its members are not shown yet.
+    const list = this.#lacksList ? { ...state, partial: true as const } : state;
     const at = this.lastAt;
-    this.#write({ ...state, origin: { ...origin, abridged: true }, ...this.#stamp(at) }, at);
+    this.#write({ ...list, origin: { ...origin, abridged: true }, ...this.#stamp(at) }, at);
   }
 
   /** Sends the votes and changes of role from a new stream's past that have not been shown yet. */
