@@ -62,7 +62,7 @@ function detector(onIncident: (incident: MemberIncident) => void): IncidentDetec
         hasExporter ||=
           after?.isExporter === true ||
           (after?.raft !== undefined && (showsRealCalls || isSimulation));
-        const isAdded = isMember(after) && !isMember(before);
+        const isAdded = isMember(after) && !isMember(before) && !mayBeLeaving(before);
         const node = after === undefined || isAdded ? (after ?? before) : undefined;
         // Outside a complete list, only a member's own report shows that it is one.
         if (!hasExporter || !wasListed || !(node?.isListed || node?.raft)) continue;
@@ -84,6 +84,14 @@ function detector(onIncident: (incident: MemberIncident) => void): IncidentDetec
 /** The simulator also lists a node that has yet to join. */
 function isMember(node: ClusterNode | undefined): boolean {
   return node?.isDescribed === true && !node.otherWords.includes("no member");
+}
+
+/**
+ * A removal may be lost before it is committed, and then nobody has joined. Only a node that runs
+ * with an empty log is surely new.
+ */
+function mayBeLeaving(node: ClusterNode | undefined): boolean {
+  return node?.isDescribed === true && (node.isInactive || (node.raft?.lastLogIndex ?? 0) > 0);
 }
 
 export function memberIncident(event: MemberEventType, explanation: Explanation): MemberIncident {
