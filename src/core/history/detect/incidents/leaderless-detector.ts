@@ -137,7 +137,7 @@ export function createLeaderlessDetector(
       replaced.update(clusterUpdate);
       const now = replaced.others(members.leaders);
       const winner = now.find((uuid) => !leaders.includes(uuid));
-      loss.update(replaced.others(leaders)[0], clusterUpdate);
+      loss.update(leaderToFollow(replaced.others(leaders), clusterUpdate), clusterUpdate);
       const isKnown = lacksLeader(clusterUpdate, replaced.size);
       if (leaders.length === 1) suspected = afterAbsence(leaders[0], clusterUpdate, lastTerm);
       const verdict = suspected && judgeSuspicion(suspected, clusterUpdate);
@@ -197,6 +197,15 @@ export function createLeaderlessDetector(
       candidates.clear();
     },
   };
+}
+
+/** The leader whose loss counts. If all go at once, one that was deposed was not the last to lead. */
+function leaderToFollow(
+  leaders: readonly string[],
+  { members }: ClusterUpdate,
+): string | undefined {
+  if (members.leaders.size > 0) return leaders[0];
+  return leaders.find((uuid) => members.get(uuid)?.deposedBy === undefined) ?? leaders[0];
 }
 
 /** Whether nobody leads. `replaced` is how many of the leaders don't count. */

@@ -1,6 +1,6 @@
 /**
- * Remembers who still claimed to lead when the leader of a newer term went down. A majority knows that
- * term, so such a member doesn't get the lead back.
+ * Remembers who still claimed to lead when the leader of a newer term went down or left. A majority
+ * knows that term, so such a member doesn't get the lead back.
  */
 import { originTraits } from "../../../stream/protocol/index.ts";
 import type { ClusterUpdate } from "./incident-detector.ts";
@@ -18,8 +18,8 @@ export class ReplacedLeaders {
       if (!members.leaders.has(uuid) || termOf(uuid) !== term) this.#terms.delete(uuid);
     if (!originTraits(origin).isDirect) return;
     for (const { before, after } of changes) {
-      if (before?.role !== "leader" || before.isInactive || before.isStale || !after?.isInactive)
-        continue;
+      if (before?.role !== "leader" || before.isInactive || before.isStale) continue;
+      if (after !== undefined && !after.isInactive) continue;
       for (const uuid of members.leaders)
         if (termOf(uuid) < (before.raft?.term ?? 0)) this.#terms.set(uuid, termOf(uuid));
     }
