@@ -80,6 +80,13 @@ export class ClientTruth {
     if (output.node.role === "leader")
       this.appended.push(...(output.write?.entries ?? []).map(trueEntry));
     if (output.refusal === undefined || (input.type !== "propose" && input.type !== "read")) return;
+    // A host that was frozen first refuses an attempt that was given up, while its retry still waits.
+    const isRetried =
+      input.type === "propose" &&
+      hostOf(world, host)!.inbox.some(
+        (each) => each.type === "propose" && each.value === input.value,
+      );
+    if (isRetried) return;
     const [client] = (input.type === "read" ? input.context : input.value).split(".");
     const request = this.#waiting(Number(client));
     if (request?.node === host) tell(request, "refused", world);

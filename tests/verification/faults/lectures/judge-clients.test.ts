@@ -14,6 +14,17 @@ it("finds no mistake in the page's table and values", () => {
   expect(scoreClients(LECTURE).mistakes).toEqual([]);
 });
 
+it("doesn't take the refusal of an attempt that was given up for that of its retry", () => {
+  const frozen = drawLecture(511_190_438);
+  const { claims, mistakes } = scoreClients({
+    ...frozen,
+    faults: frozen.faults.slice(0, 1),
+    lengthMs: 30_000,
+  });
+  expect(claims.join()).toContain('"retryOf":10,"serial":10,"answer":"ok"');
+  expect(mistakes).toEqual([]);
+});
+
 it.each([
   ["wrong value", '"stored":"x = ', '"stored":"x = 1'],
   ["wrong answer", '"answer":"none"', '"answer":"refused"'],
