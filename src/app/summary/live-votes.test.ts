@@ -41,6 +41,7 @@ function watch(kind: string) {
   return {
     page,
     report,
+    remove: (uuid: string) => send("nodechange", { action: "delete", node: { uuid } }),
     pass: (ms: number) => send("nodechange", { action: "update", node: { uuid: "b" } }, ms),
     stand: (term: number) => {
       report("b", "candidate", term);
@@ -75,6 +76,35 @@ it("gives no number of voters for a candidate that still asks a removed member",
   report("a", "follower|learner|no member", 1);
   stand(2);
   answer("c", YES);
+  expect(read(page).texts).toEqual(["1 vote seen"]);
+});
+
+it.each([
+  ["simulation", "1 vote seen"],
+  ["my-raft", "2 of 6 votes"],
+])("if a candidate of %s isn't seen to ask a new voter, it has %s", (kind, text) => {
+  const { page, stand, answer, report } = watch(kind);
+  report("f", "follower", 1);
+  stand(2);
+  answer("c", YES);
+  expect(read(page).texts).toEqual([text]);
+});
+
+it("gives no number of voters for a candidate that doesn't know of its own removal", () => {
+  const { page, stand, answer, report } = watch("simulation");
+  stand(2);
+  report("b", "candidate|learner|no member", 2);
+  answer("c", YES);
+  expect(read(page).texts).toEqual(["1 vote seen"]);
+});
+
+it("gives no number of voters once a member that was asked has left the list", () => {
+  const { page, stand, answer, remove } = watch("my-raft");
+  stand(2);
+  answer("c", YES);
+  remove("e");
+  expect(read(page).texts).toEqual(["1 vote seen"]);
+  answer("e", { term: 2, granted: false });
   expect(read(page).texts).toEqual(["1 vote seen"]);
 });
 

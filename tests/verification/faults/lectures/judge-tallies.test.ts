@@ -4,7 +4,10 @@ import type { TrueMoment, TruePast } from "./true-past.ts";
 
 const TRUTH: TruePast = {
   faults: [],
-  moments: [{ at: 5_000, voters: ["a", "b", "c"] } as unknown as TrueMoment],
+  // Only the candidate knows that c has been added.
+  moments: [
+    { at: 5_000, voters: ["a", "b"], voterCounts: new Map([["a", 3]]) } as unknown as TrueMoment,
+  ],
   events: [{ type: "stood", at: 0, member: "a", term: 2 }],
   votes: [
     {

@@ -54,6 +54,6 @@ export function* faultsOfTally(
   const counted = cast.filter(({ isCounted, at }) => isCounted && at < now - delayMs);
   if (granted < 1 + new Set(counted.map(({ voter }) => voter)).size) yield "a vote is missing";
   const recent = moments.filter(({ at }) => Math.abs(at - now) <= delayMs);
-  if (recent.every(({ voters }) => voters.length !== ballots.length))
+  if (recent.every(({ voterCounts }) => voterCounts?.get(candidate) !== ballots.length))
     yield "the number of voters is wrong";
 }

@@ -18,6 +18,8 @@ import { WARM_UP_MS } from "../views/trace.ts";
 export interface TrueMoment {
   readonly at: number;
   readonly voters: readonly string[];
+  /** How many voters each member counts by its own log. Only the simulator knows that. */
+  readonly voterCounts?: ReadonlyMap<string, number>;
   readonly running: readonly string[];
   readonly frozen: readonly string[];
   /** Each is the names of a sender and a receiver. */
@@ -124,6 +126,7 @@ export function momentOf({ hosts, network }: World, at: number): TrueMoment {
   return {
     at,
     voters: newest!.raft.membership.voters.map(nameOf),
+    voterCounts: byName(({ membership }) => membership.voters.length),
     running: namesOf(({ status }) => status === "running"),
     frozen: namesOf(({ status }) => status === "paused"),
     cuts: new Set(cuts),
