@@ -1,4 +1,4 @@
-/** Completes the list of bundled licences, for packages that come without a licence file. */
+/** Completes the list of bundled licences, for packages that lack the text of one. */
 import { readFileSync } from "node:fs";
 import type { Plugin } from "vite";
 
@@ -13,6 +13,30 @@ and xz-embedded by Lasse Collin and Igor Pavlov, which is in the public domain.`
 };
 const MIT_HEADING_WITHOUT_TEXT = /^## (\S+) - \S+ \(MIT\)\n(?=\n## |(?![^]))/gm;
 
+/** pako's licence file has only the MIT text. This notice opens its source files from zlib. */
+const PAKO_ZLIB_NOTICE = `(The Zlib License, for the code that was ported from zlib)
+
+(C) 1995-2013 Jean-loup Gailly and Mark Adler
+(C) 2014-2017 Vitaly Puzrin and Andrey Tupitsin
+
+This software is provided 'as-is', without any express or implied
+warranty. In no event will the authors be held liable for any damages
+arising from the use of this software.
+
+Permission is granted to anyone to use this software for any purpose,
+including commercial applications, and to alter it and redistribute it
+freely, subject to the following restrictions:
+
+1. The origin of this software must not be misrepresented; you must not
+  claim that you wrote the original software. If you use this software
+  in a product, an acknowledgment in the product documentation would be
+  appreciated but is not required.
+2. Altered source versions must be plainly marked as such, and must not be
+  misrepresented as being the original software.
+3. This notice may not be removed or altered from any source distribution.
+`;
+const PAKO_HEADING = /^## pako - .+\n/m;
+
 /** `fileName` is the list that Vite writes. tools/pack-check.mjs fails if an entry stays empty. */
 export function licenseTexts(fileName: string): Plugin {
   return {
@@ -22,10 +46,14 @@ export function licenseTexts(fileName: string): Plugin {
       handler(_, bundle) {
         const list = bundle[fileName];
         if (list?.type !== "asset") throw new Error(`The build has no ${fileName}.`);
-        list.source = withMitTexts(Buffer.from(list.source).toString());
+        list.source = withZlibText(withMitTexts(Buffer.from(list.source).toString()));
       },
     },
   };
+}
+
+function withZlibText(list: string): string {
+  return list.replace(PAKO_HEADING, (heading) => `${heading}\n${PAKO_ZLIB_NOTICE}`);
 }
 
 function withMitTexts(list: string): string {

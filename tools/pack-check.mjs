@@ -27,8 +27,9 @@ const PACKED = [
 ];
 /** What npm runs on the machine of whoever installs the package. */
 const INSTALL_SCRIPTS = new Set(["preinstall", "install", "postinstall"]);
-/** The full text of every licence that we bundle has these words. A mere name or link doesn't. */
+/** Every licence that we bundle, except Zlib, has these words. A mere name or link doesn't. */
 const DISCLAIMER = /\bAS\s+IS\b/;
+const ZLIB_DISCLAIMER = "provided 'as-is'";
 const WAIT_MS = 180_000;
 
 if (!existsSync(join(ROOT, "dist/server/cli.js")) || !existsSync(join(ROOT, "dist/page"))) {
@@ -91,7 +92,10 @@ const bundled = ["page", "server"].flatMap((part) => {
   const withoutTerms = text
     .split(/^## (?=\S+ - \d)/m)
     .slice(1)
-    .filter((entry) => !DISCLAIMER.test(entry))
+    .filter(
+      (entry) =>
+        !DISCLAIMER.test(entry) || (/^.*\bZlib\b/.test(entry) && !entry.includes(ZLIB_DISCLAIMER)),
+    )
     .map((entry) => entry.split("\n")[0]);
   assert.deepEqual(
     withoutTerms,
