@@ -1,11 +1,12 @@
 /** The replicated log at the playhead, or at the current step of slow motion. */
 import { type Instant, instant } from "../../core/base/index.ts";
-import { LATE_REPORT_MS, type ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import {
   type ReplicatedLogHistory,
   isOpeningNoOp,
 } from "../../core/stream/replicated-log/index.ts";
 import { requestsOf } from "../../core/stream/clients/index.ts";
+import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
 import { type AppState, lastingProblems, splitInView } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { reportsInView } from "../store/reports-in-view.ts";

@@ -1,8 +1,8 @@
 /** Writes the current replay and its step into the URL, and opens the replay that a link names. */
 import { instant } from "../../core/base/index.ts";
 import type { Election } from "../../core/history/explain/index.ts";
-import { LATE_REPORT_MS } from "../../core/history/tell/election-replay/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
+import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
 import {
   type StepLink,
   SAMPLE_ELECTION,

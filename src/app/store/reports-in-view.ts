@@ -4,7 +4,7 @@
  */
 import { type Instant, instant, memoizeWeak } from "../../core/base/index.ts";
 import { PastObserver } from "../../core/history/playhead/index.ts";
-import { LATE_REPORT_MS, type ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import {
   type Cluster,
   type ClusterNode,
@@ -12,6 +12,7 @@ import {
   type SeenRequest,
 } from "../../core/stream/cluster/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
+import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
 import type { Session } from "./session.ts";
 

@@ -1,11 +1,8 @@
 /** The summary's sentences about an election that nobody has won yet. */
-import {
-  LATE_REPORT_MS,
-  describeCount,
-  explainCount,
-} from "../../core/history/tell/election-replay/index.ts";
+import { describeCount, explainCount } from "../../core/history/tell/election-replay/index.ts";
 import type { Situation } from "../../core/stream/analysis/index.ts";
 import { isIsolated, majorityOf } from "../../core/stream/cluster/index.ts";
+import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
 import type { AppState } from "../store/index.ts";
 import { votesInView } from "../store/votes-in-view.ts";
 import { shortLabel } from "../ui/controls/index.ts";

@@ -1,15 +1,9 @@
 /**
  * The order in which incidents are explained. A cause goes first, though it may be noticed last.
  */
+import { STAGGER_MS, REACTION_MS } from "../../stream/protocol/index.ts";
 import type { Incident } from "../detect/incidents/index.ts";
-import {
-  MISSED_MS,
-  NOTICE_MS,
-  isFault,
-  isOutageIncident,
-  isReported,
-  isSplit,
-} from "./subjects.ts";
+import { isFault, isOutageIncident, isReported, isSplit } from "./subjects.ts";
 
 /** How long after its end a fault can explain anything, such as the snapshot for a member. */
 export const FAULT_EXPLAINS_MS = 30_000;
@@ -17,10 +11,10 @@ export const FAULT_EXPLAINS_MS = 30_000;
 /** How long before its beginning each sort of incident is placed. Each can explain those below. */
 const HEAD_START_MS = {
   reportedProblem: FAULT_EXPLAINS_MS,
-  split: 2 * NOTICE_MS,
-  memberEvent: NOTICE_MS + 2 * MISSED_MS,
-  absence: NOTICE_MS + MISSED_MS,
-  otherFault: NOTICE_MS,
+  split: 2 * REACTION_MS,
+  memberEvent: REACTION_MS + 2 * STAGGER_MS,
+  absence: REACTION_MS + STAGGER_MS,
+  otherFault: REACTION_MS,
   outage: 0,
   /** Just behind an outage of the same instant. */
   consequence: -0.5,

@@ -1,6 +1,6 @@
 /** Makes incidents of what the source itself reports, and of broken rules. */
 import { firstIndexWhere } from "../../base/index.ts";
-import type { Explanation, ReportedProblem } from "../../stream/protocol/index.ts";
+import { type Explanation, type ReportedProblem, EXACT_MS } from "../../stream/protocol/index.ts";
 import type { Violation } from "../detect/violation.ts";
 import {
   type Incident,
@@ -12,10 +12,6 @@ import {
 
 /** How many elections that began before an outage are checked for overlap with it. */
 const UNDER_WAY = 10;
-/**
- * The tolerance for comparing instants: one timestamp of a log may give two that differ this much.
- */
-const EXACT_MS = 0.01;
 
 /**
  * Attaches each reported election to its outage, and makes incidents of all other reports. The

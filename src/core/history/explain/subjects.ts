@@ -9,15 +9,8 @@ import {
   kindOf,
 } from "../detect/incidents/index.ts";
 
-/**
- * A source may take this long to notice a change, and a cluster to react to one: pfsd's longest
- * election timeout, plus a heartbeat.
- */
-export const NOTICE_MS = 7_000;
 /** Members that are reported less than this apart were hit by one blow. */
 export const TOGETHER_MS = 1_000;
-/** Members that fall silent together are missed one by one, within this time. */
-export const MISSED_MS = 2_500;
 /** A candidate usually has its answers within this time. */
 export const VOTING_MS = 1_000;
 

@@ -15,7 +15,7 @@ const BURST_MS = 20;
  * During a long burst, one pause is recorded per this interval, so that a steady stream has a pace
  * too.
  */
-const STEADY_MS = 1_000;
+const BURST_SAMPLE_MS = 1_000;
 const PAUSES = 32;
 const ENOUGH = 3;
 /**
@@ -39,7 +39,7 @@ export class MessagePace {
     const last = this.#last;
     this.#last = at;
     if (last === undefined) this.#noted = at;
-    else if (at - last >= BURST_MS || at - this.#noted >= STEADY_MS) {
+    else if (at - last >= BURST_MS || at - this.#noted >= BURST_SAMPLE_MS) {
       this.#noted = at;
       this.#pauses = [...this.#pauses.slice(1 - PAUSES), at - last];
       if (this.#pauses.length < ENOUGH) return;
@@ -107,7 +107,7 @@ export const QUIET_LOGS_MS = 90_000;
  * A pause this long is a gap if the exporter includes peer reports. Such an exporter sends every
  * second, so it was probably frozen, and may have missed an election.
  */
-const FROZEN_MS = 5_000;
+const GAP_MS = 5_000;
 
 /**
  * Whether the source is known to keep sending, or to have its own rules for silence, so that no
@@ -154,7 +154,7 @@ export function isPauseAGap(
   if (usual === undefined || freshnessOf(pause, usual) === "live") return false;
   if (originTraits(origin).reportsEachChange || origin?.abridged) return false;
   return (
-    (originTraits(origin).includesPeerReports && pause >= FROZEN_MS) ||
+    (originTraits(origin).includesPeerReports && pause >= GAP_MS) ||
     freshnessOf(pause, usual) === "silent"
   );
 }

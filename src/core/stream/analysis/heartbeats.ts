@@ -13,7 +13,7 @@ import { MessagePace, promisesMessages } from "./freshness.ts";
  */
 const REGULAR = { ms: 10_000, pauses: 3, unevenness: 5 };
 /** Heartbeats closer than this count as one. */
-const ROUND_MS = 500;
+const SAME_HEARTBEAT_MS = 500;
 /** The interval at which docs/reference/export-api.md asks exporters to send a keep-alive. */
 const KEEP_ALIVE_MS = duration(1_000);
 
@@ -46,7 +46,7 @@ export class HeartbeatPace {
 
   /** Whether `note` would learn anything from an event of this kind. */
   learnsFrom(details: string, at: Instant): boolean {
-    if (this.isRegular || at - (this.#run?.last ?? -Infinity) < ROUND_MS) return false;
+    if (this.isRegular || at - (this.#run?.last ?? -Infinity) < SAME_HEARTBEAT_MS) return false;
     return isHeartbeat(details);
   }
 

@@ -6,9 +6,9 @@
  * say afterwards what happened during a failover.
  */
 import type { Instant, OwnDelay } from "../../base/index.ts";
-import { type Frame, originTraits } from "../protocol/index.ts";
+import { type Frame, originTraits, SKEW_MS } from "../protocol/index.ts";
 import { isAbridged, readPast } from "../relay/index.ts";
-import { ExporterStream, SILENCE_MS, SKEW_MS, roleOf, saysUnreachable } from "./exporter-stream.ts";
+import { ExporterStream, SILENCE_MS, roleOf, saysUnreachable } from "./exporter-stream.ts";
 import { winnerOfMissedElection } from "./last-election.ts";
 
 export interface LinkHandlers {

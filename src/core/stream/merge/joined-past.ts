@@ -7,9 +7,9 @@
  * past still counts for a moment, while it hears a member that the first misses.
  */
 import { type Instant, START, instant } from "../../base/index.ts";
-import { type Frame, decode } from "../protocol/index.ts";
+import { type Frame, decode, SKEW_MS } from "../protocol/index.ts";
 import type { Past } from "../relay/index.ts";
-import { ExporterStream, SKEW_MS, saysUnreachable } from "./exporter-stream.ts";
+import { ExporterStream, saysUnreachable } from "./exporter-stream.ts";
 import { MergedStream } from "./merged-stream.ts";
 
 /** An exporter stays awake for this long after a change. */

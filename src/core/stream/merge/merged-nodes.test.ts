@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { reportsOf, streamOf } from "../../../../tests/support/exporter-stream.ts";
 import { requireValue } from "../../base/index.ts";
-import { type ExporterStream, SKEW_MS } from "./exporter-stream.ts";
+import { SKEW_MS } from "../protocol/index.ts";
+import type { ExporterStream } from "./exporter-stream.ts";
 import { MergedNodes } from "./merged-nodes.ts";
 
 /** Member c is shown as the stream reports it, after it had the `earlier` states. */

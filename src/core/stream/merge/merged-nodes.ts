@@ -7,10 +7,9 @@
  * a follower names its leader. It counts only while no stream has the member's own report.
  */
 import { CLUSTER_LIMIT } from "../cluster/index.ts";
-import type { NodeReport } from "../protocol/index.ts";
+import { type NodeReport, SKEW_MS } from "../protocol/index.ts";
 import {
   type ExporterStream,
-  SKEW_MS,
   isHearsayIn,
   roleOf,
   saysDown,

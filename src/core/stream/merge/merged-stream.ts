@@ -53,7 +53,7 @@ const SAME_CLOCK_MS = 350;
  * How far back a second stream's past is used. Older parts would be shown too long after they
  * happened.
  */
-const CATCH_UP_MS = 10_000;
+const USABLE_PAST_MS = 10_000;
 
 export class MergedStream {
   lastAt = START;
@@ -151,7 +151,7 @@ export class MergedStream {
     const { past } = stream;
     if (past === undefined) return;
     stream.past = undefined;
-    const since = Math.max(this.seen.completeSince, this.lastAt - CATCH_UP_MS);
+    const since = Math.max(this.seen.completeSince, this.lastAt - USABLE_PAST_MS);
     for (const frame of past.frames) {
       const at = instant(past.arrivedAt - past.now + frame.at);
       for (const decoded of at < since ? [] : decode(frame.wire)) {

@@ -2,13 +2,8 @@
  * Works out `origin.reach`. It is set when one exporter can't reach a member that another exporter
  * hears, which is the sign of a partition.
  */
-import type { Origin } from "../protocol/index.ts";
+import { type Origin, STAGGER_MS } from "../protocol/index.ts";
 import { type ExporterStream, saysDown, saysUnreachable } from "./exporter-stream.ts";
-
-/**
- * How long exporters may disagree merely because one notices a crash or a return before the other.
- */
-const NOTICE_MS = 2_500;
 
 export class ReachWatch {
   /**
@@ -30,7 +25,7 @@ export class ReachWatch {
     const disputes = new Map<string, number>();
     const involved = new Set<ExporterStream>();
     const disputed = new Set<string>();
-    const isSettled = ({ returnedAt }: ExporterStream): boolean => at - returnedAt > NOTICE_MS;
+    const isSettled = ({ returnedAt }: ExporterStream): boolean => at - returnedAt > STAGGER_MS;
     for (const stream of members) {
       for (const uuid of stream.unheard) {
         if (!isMember(uuid)) continue;
@@ -46,7 +41,7 @@ export class ReachWatch {
           hearers.some((other) => other.own === uuid && isSettled(other));
         const since = isCertain ? -Infinity : (this.#disputes.get(key) ?? at);
         disputes.set(key, since);
-        if (at - since <= NOTICE_MS) continue;
+        if (at - since <= STAGGER_MS) continue;
         disputed.add(uuid);
         for (const each of [stream, ...hearers]) involved.add(each);
       }

@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { streamOf } from "../../../../tests/support/exporter-stream.ts";
-import type { EventMessage } from "../protocol/index.ts";
-import { SKEW_MS } from "./exporter-stream.ts";
+import { type EventMessage, SKEW_MS } from "../protocol/index.ts";
 import { SeenEvents } from "./seen-events.ts";
 
 const a = streamOf("a:current|leader b:follower");

@@ -1,6 +1,6 @@
 /** Recognises an event that another exporter has already reported. */
-import type { EventMessage } from "../protocol/index.ts";
-import { type ExporterStream, SKEW_MS } from "./exporter-stream.ts";
+import { type EventMessage, SKEW_MS } from "../protocol/index.ts";
+import type { ExporterStream } from "./exporter-stream.ts";
 
 /**
  * The occurrences of events that look alike: when each was shown, and how many of them each

@@ -7,13 +7,10 @@ import {
   readProblem,
   shiftProblem,
   type StateMessage,
+  EXACT_MS,
+  JITTER_MS,
 } from "../protocol/index.ts";
 import { Reports } from "./explanations.ts";
-
-/** The tolerance for rounding errors when a source's time is converted to an instant. */
-const EXACT_MS = 0.01;
-/** How much the travel times of two messages may differ. */
-const JITTER_MS = 1_000;
 
 export class Problems extends Reports<ReportedProblem> {
   protected readonly field = "problems";

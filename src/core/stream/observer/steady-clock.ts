@@ -1,8 +1,5 @@
 /** Turns a source's `ts` into a time that never goes back, so that no problem gets younger. */
-import { isPlausibleTime } from "../protocol/index.ts";
-
-/** A `ts` that is less than this before the newest one is of a late message, and not a step. */
-const LATE_MS = 1_000;
+import { isPlausibleTime, JITTER_MS } from "../protocol/index.ts";
 
 export class SteadyClock {
   #newest = -Infinity;
@@ -12,7 +9,7 @@ export class SteadyClock {
   read(ts: number | undefined): number | undefined {
     if (ts === undefined || ts < 0 || !isPlausibleTime(ts)) return undefined;
     const back = this.#newest - ts - this.#offset;
-    if (back >= LATE_MS) this.#offset += back;
+    if (back >= JITTER_MS) this.#offset += back;
     else if (back < 0) this.#newest = ts + this.#offset;
     return this.#newest;
   }

@@ -12,7 +12,7 @@ export const CATCH_UP_LIMIT_MS = 60_000;
 const SHORTEST_SPAN_MS = 1_000;
 /** A member's rate of catching up is measured over this much recent time. */
 const SPAN_MS = 5_000;
-const SAMPLE_MS = 200;
+const GAP_SAMPLE_MS = 200;
 
 /** Whether the gap would close within a minute, at the rate at which it has shrunk. */
 export function willCatchUp(earlier: Gap, later: Gap): boolean {
@@ -32,7 +32,7 @@ export class GapTrend {
     const gaps = this.#gaps;
     // Drop the samples while there is no gap, so that they don't distort the trend of the next one.
     if (gap.entries <= 0) gaps.length = 0;
-    else if (gap.at - (gaps.at(-1)?.at ?? -Infinity) >= SAMPLE_MS) gaps.push(gap);
+    else if (gap.at - (gaps.at(-1)?.at ?? -Infinity) >= GAP_SAMPLE_MS) gaps.push(gap);
     while ((gaps[1]?.at ?? gap.at) <= gap.at - SPAN_MS) gaps.shift();
     return willCatchUp(gaps[0] ?? gap, gap);
   }

@@ -1,13 +1,14 @@
 /** Finds the groups of members that have no contact with each other, from their messages alone. */
 import type { Instant } from "../../base/index.ts";
 import { type ClusterNode, isUnreachable } from "../cluster/index.ts";
+import { CANDIDATE_PAUSE_MS } from "../protocol/index.ts";
 import type { MemberPath } from "./contacts.ts";
 
 /** A group of members, given by their indexes in the list of members. */
 export type MemberGroup = readonly number[];
 
 /** How long groups must be seen apart before that counts as a split. */
-export const EVIDENCE_MS = 3_000;
+export const APART_MS = 3_000;
 /**
  * Contacts that ended within this time of each other were ended by the same cut. It allows for a
  * heartbeat's interval and the replies.
@@ -15,11 +16,6 @@ export const EVIDENCE_MS = 3_000;
 export const SAME_CUT_MS = 1_500;
 /** The fewest rounds of messages within a group that show it to be running. */
 const LEAST_ROUNDS = 3;
-/**
- * A group counts as a side only if it has sent something within this time, which is longer than a
- * slow election timeout.
- */
-export const FRESH_MS = 15_000;
 
 /**
  * Finds the sides from messages alone. It starts with one group per member, and joins groups by
@@ -39,7 +35,7 @@ export function observedGroups(
   const hasSent = (index: number, since: number): boolean => (sentAt[index] ?? since) > since;
   const runs = members.map((node, index) => {
     const isInDoubt = isUnreachable(node) || node.flags.includes("silent");
-    return !node.isInactive && (!isInDoubt || hasSent(index, at - EVIDENCE_MS));
+    return !node.isInactive && (!isInDoubt || hasSent(index, at - APART_MS));
   });
   let groups: MemberGroup[] = members.map((_, index) => [index]);
   let best: readonly MemberGroup[] = [];
@@ -47,10 +43,12 @@ export function observedGroups(
   const judge = (since: number): void => {
     // Skip groups that parted too recently, or at nearly the same time as the last pair that was
     // joined, which means by the same cut.
-    if (at - since < EVIDENCE_MS || joinedAt - since < SAME_CUT_MS) return;
+    if (at - since < APART_MS || joinedAt - since < SAME_CUT_MS) return;
     const alive = groups
       .map((group) => group.filter((index) => runs[index]))
-      .filter((group) => group.some((index) => hasSent(index, Math.max(since, at - FRESH_MS))));
+      .filter((group) =>
+        group.some((index) => hasSent(index, Math.max(since, at - CANDIDATE_PAUSE_MS))),
+      );
     if (alive.length < Math.max(2, best.length)) return;
     if (alive.every((a, i) => alive.slice(0, i).every((b) => areApart(a, b, paths, since))))
       best = alive;
@@ -86,13 +84,13 @@ function areApart(
   const back = times(b, a, "lostAt");
   const losses = [...there, ...back];
   if (there.length > 0 && back.length > 0)
-    return newestTime(losses) - oldestTime(losses) >= EVIDENCE_MS;
+    return newestTime(losses) - oldestTime(losses) >= APART_MS;
   const activity = (own: MemberGroup, other: MemberGroup): number[][] => [
     ...times(own, other, "sentAt"),
     ...times(own, own, "sentAt").filter((rounds) => rounds.length >= LEAST_ROUNDS),
   ];
   const both = [activity(a, b), activity(b, a)];
-  return Math.min(...both.map(newestTime)) - Math.max(...both.map(oldestTime)) >= EVIDENCE_MS;
+  return Math.min(...both.map(newestTime)) - Math.max(...both.map(oldestTime)) >= APART_MS;
 }
 
 /**

@@ -8,6 +8,7 @@ import {
   elapsed,
 } from "../../../stream/observer/index.ts";
 import { CATCH_UP_LIMIT_MS, GapTrend } from "../../../stream/replicated-log/index.ts";
+import { SKEW_MS } from "../../../stream/protocol/index.ts";
 import type { Attendance } from "./answer-state.ts";
 import { isFarBehind } from "./commits.ts";
 import type { Doubt } from "./doubts.ts";
@@ -21,7 +22,7 @@ import {
   UNCHECKED,
   newestOf,
 } from "./judgement.ts";
-import { type Commit, REPORT_DELAY_MS } from "./ledger.ts";
+import type { Commit } from "./ledger.ts";
 import type { LogEnd, MemberLog } from "./member-log.ts";
 
 /** What is remembered of a member's lag. Neither its restart nor an election resets this. */
@@ -107,7 +108,7 @@ export class Lags {
     // commit index, so a late report can't explain the gap.
     const isFar = end.field === "matchIndex" && isFarBehind(end.index, committed);
     // Allow less time for the first commit that we saw, because it may have been old by then.
-    const allowedMs = lacked === ledger.commits.oldest ? REPORT_DELAY_MS : REPLICATION_TIMEOUT_MS;
+    const allowedMs = lacked === ledger.commits.oldest ? SKEW_MS : REPLICATION_TIMEOUT_MS;
     const lateMs = lacked === undefined ? 0 : elapsed(lacked.time, now);
     const keepsUp = lacked === undefined || (!isFar && lateMs < allowedMs);
     // To count as gaining, a member that was behind must also have halved its lag in time. The gap
@@ -243,8 +244,7 @@ function transferOf(
   now: MessageTime,
 ): "under way" | "snapshot" | "failing" | undefined {
   // A call from before a restart has failed, even if no reply says so.
-  if (snapshot === undefined || elapsed(snapshot.called, since) >= REPORT_DELAY_MS)
-    return undefined;
+  if (snapshot === undefined || elapsed(snapshot.called, since) >= SKEW_MS) return undefined;
   if (snapshot.hasFailed) return "failing";
   if (snapshot.answered && elapsed(snapshot.answered, now) >= REPLICATION_TIMEOUT_MS)
     return undefined;

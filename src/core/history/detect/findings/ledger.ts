@@ -41,15 +41,13 @@ import {
   habitsOf,
   originTraits,
   parseNodeState,
+  SKEW_MS,
 } from "../../../stream/protocol/index.ts";
 import { EntryIds } from "../../../stream/replicated-log/index.ts";
 import { Commits, type ObservedCommit } from "./commits.ts";
 import { type LogEnd, MemberLog } from "./member-log.ts";
 
 export type Commit = ObservedCommit<MessageTime>;
-
-/** Two members' reports that were made at the same time may arrive this far apart. */
-export const REPORT_DELAY_MS = 2_000;
 
 const createLog = (): MemberLog => new MemberLog();
 
@@ -225,7 +223,7 @@ export class Ledger {
     const end = reported?.field === "lastLogIndex" ? reported : this.#lastCommitOf(leader);
     if (end?.heldAt === undefined) return false;
     const lacked = this.commits.firstLacked(Math.max(end.index, this.logOf(leader.uuid).committed));
-    return lacked !== undefined && elapsed(lacked.time, end.heldAt) >= REPORT_DELAY_MS;
+    return lacked !== undefined && elapsed(lacked.time, end.heldAt) >= SKEW_MS;
   }
 
   /**

@@ -1,7 +1,7 @@
 /**
  * Follows a stream's changes of leader, and what happens around them. It decides nothing: it asks
  * the `Excuses` that it is given. A source may notice a cause only after the win, so a change
- * counts as churn at once, and is taken back if news within `REVIEW_MS` excuses it.
+ * counts as churn at once, and is taken back if news within `LATE_EXCUSE_MS` excuses it.
  */
 import type { StreamFinding } from "../../../problems/index.ts";
 import {
@@ -17,10 +17,10 @@ import { Churn, type LeaderChange } from "./churn.ts";
 import type { Detector, Moment } from "./findings.ts";
 
 /** What shows only in replies and indexes takes this long to find. */
-const REVIEW_MS = 15_000;
+const LATE_EXCUSE_MS = 15_000;
 /**
  * The most recent changes, and findings of each detector, that are searched for an explanation.
- * More changes than this within `REVIEW_MS` are churn, whatever else is wrong.
+ * More changes than this within `LATE_EXCUSE_MS` are churn, whatever else is wrong.
  */
 const REVIEWED_LIMIT = 64;
 
@@ -127,7 +127,7 @@ export class Successions extends Churn implements Detector {
     if (misses !== this.#misses) this.#onDisturbance(at);
     this.#misses = misses;
     if (this.#recent.length > 0) {
-      this.#recent = this.#recent.filter(({ begin }) => at - begin <= REVIEW_MS);
+      this.#recent = this.#recent.filter(({ begin }) => at - begin <= LATE_EXCUSE_MS);
       const found = this.#detectors.flatMap(({ findings }) => findings.slice(-REVIEWED_LIMIT));
       this.#reconsider({ type: "scan", at, nodes: cluster.nodes, findings: found });
     }
@@ -187,7 +187,7 @@ export class Successions extends Churn implements Detector {
   /** Takes back the recent changes that this news excuses. */
   #reconsider(news: News): void {
     const excused = this.#recent.filter(
-      (each) => news.at - each.begin <= REVIEW_MS && this.#excuses.later(each, news),
+      (each) => news.at - each.begin <= LATE_EXCUSE_MS && this.#excuses.later(each, news),
     );
     if (excused.length === 0) return;
     this.#recent = this.#recent.filter((each) => !excused.includes(each));

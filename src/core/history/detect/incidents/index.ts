@@ -28,7 +28,6 @@ export {
   type LeaderLoss,
   type LossRule,
   type RoleEnd,
-  NOTICES_MS,
   LOSS_TEXTS,
   beginsElection,
   deposalText,

@@ -13,6 +13,8 @@ import {
   type Origin,
   habitsOf,
   originTraits,
+  LATE_REPORT_MS,
+  REACTION_MS,
 } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid, RankedStep, SentenceContext } from "./incident.ts";
 import { type ClusterUpdate, TRANSFER_MS, type Transfer } from "./incident-detector.ts";
@@ -58,13 +60,6 @@ export interface Beginning {
 
 /** How long the loss of a leader can explain an incident. After that, others may have led. */
 const EXPLAINS_MS = 60_000;
-/**
- * The longest time that a node needs to notice a lost contact; pfsd misses its leader sooner. A
- * node that was silent for longer may have been suspended.
- */
-export const NOTICES_MS = 7_000;
-/** The first reports of all nodes arrive within this time. */
-const FIRST_REPORTS_MS = 1_000;
 
 /** What was observed as a leader's role ended. */
 export interface RoleEnd {
@@ -126,7 +121,7 @@ export class LastLoss {
     if (lost?.how === "stopped answering") return { lost: { at, ...lost }, beganUnseen: true };
     // A leader that merely went out of sight may still have led, so that doesn't count as a loss.
     if (lost !== undefined && lost.how !== "went out of sight") {
-      const wasFrozen = members.exporter !== undefined && since(confirmedAt, at) > NOTICES_MS;
+      const wasFrozen = members.exporter !== undefined && since(confirmedAt, at) > REACTION_MS;
       // An exporter's past lacks the reply that may have deposed the leader seconds before.
       const mayBeDeposed =
         lost.how === "stepped down" &&
@@ -135,7 +130,7 @@ export class LastLoss {
       const isLate = wasFrozen || mayBeDeposed || members.get(lost.uuid)?.isFirstSight === true;
       return { lost, ...((lost.at !== undefined || isLate) && { beganUnseen: true }) };
     }
-    if (since(this.#firstAt ?? at, at) > FIRST_REPORTS_MS)
+    if (since(this.#firstAt ?? at, at) > LATE_REPORT_MS)
       return { beganUnseen: true, isMidStream: true };
     // A cluster in term 0 has just started, so we have seen the beginning. Otherwise we missed it.
     return changes.every(({ after }) => after?.raft?.term === 0) ? {} : { beganUnseen: true };

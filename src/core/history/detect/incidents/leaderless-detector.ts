@@ -6,7 +6,7 @@ import {
   isTakingPart,
   type YesNoUnknown,
 } from "../../../stream/cluster/index.ts";
-import { originTraits } from "../../../stream/protocol/index.ts";
+import { originTraits, LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { IncidentBase } from "./incident.ts";
 import {
   type IncidentDetector,
@@ -40,8 +40,6 @@ interface VoteCounts {
   hasFormerTakenPart?: true;
 }
 
-/** How long after a win its votes may still be reported. Each member reports separately. */
-const LATE_VOTE_MS = 1_000;
 /** An outage goes on through a doubt of this length, such as until a restarted member reports. */
 const DOUBT_MS = 2_500;
 
@@ -369,7 +367,7 @@ function countVote(
 }
 
 function isLateVote(vote: SeenVote, { winner, end = vote.at }: Ending): boolean {
-  return (vote.isAnswer ? vote.target : vote.source) === winner && vote.at - end <= LATE_VOTE_MS;
+  return (vote.isAnswer ? vote.target : vote.source) === winner && vote.at - end <= LATE_REPORT_MS;
 }
 
 function incidentOf({ rounds, exporter, ...rest }: OngoingElection): LeaderlessIncident {

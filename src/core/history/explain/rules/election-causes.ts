@@ -1,8 +1,7 @@
 /** Which earlier incident explains an election, or a time with no leader or with two? */
+import { STAGGER_MS, REACTION_MS } from "../../../stream/protocol/index.ts";
 import type { Incident } from "../../detect/incidents/index.ts";
 import {
-  MISSED_MS,
-  NOTICE_MS,
   TOGETHER_MS,
   beginTogether,
   isAbout,
@@ -81,7 +80,7 @@ export function secondLeaderWasAway(earlier: Incident, incident: Incident): bool
 export function majorityMissing(earlier: Incident, incident: Incident): boolean {
   return (
     (earlier.type === "quorum-lost" || isFinding(earlier, "no-majority")) &&
-    meet(earlier, incident, NOTICE_MS)
+    meet(earlier, incident, REACTION_MS)
   );
 }
 
@@ -118,9 +117,9 @@ function lostAtOf(incident: Incident): number {
 function isFaultAtLoss(earlier: Incident, incident: Incident, sinceMs: number): boolean {
   if (!isFault(earlier)) return false;
   const lostAt = lostAtOf(incident);
-  return earlier.begin <= lostAt + MISSED_MS && lostAt - sinceMs <= (earlier.end ?? Infinity);
+  return earlier.begin <= lostAt + STAGGER_MS && lostAt - sinceMs <= (earlier.end ?? Infinity);
 }
 
 function mayHaveHiddenLeader(earlier: Incident, incident: Incident): boolean {
-  return !isCrash(earlier) && isFaultAtLoss(earlier, incident, NOTICE_MS);
+  return !isCrash(earlier) && isFaultAtLoss(earlier, incident, REACTION_MS);
 }

@@ -1,7 +1,8 @@
 /** What stays out of an episode, although another rule would put it there? */
+import { STAGGER_MS } from "../../../stream/protocol/index.ts";
 import type { Incident } from "../../detect/incidents/index.ts";
 import { FAULT_EXPLAINS_MS } from "../placement.ts";
-import { MISSED_MS, TOGETHER_MS, isFault, isSplit, leaderLossOf } from "../subjects.ts";
+import { TOGETHER_MS, isFault, isSplit, leaderLossOf } from "../subjects.ts";
 
 /** Whether a fault came too late to explain an outage. One without a seen beginning may be older. */
 export function comesAfter(fault: Incident, outage: Incident): boolean {
@@ -9,7 +10,7 @@ export function comesAfter(fault: Incident, outage: Incident): boolean {
   if (delay <= TOGETHER_MS / 2 || !isFault(fault)) return false;
   if (fault.beganUnseen !== true) return true;
   const isOfCut = leaderLossOf(outage)?.how === "was cut off";
-  return delay > MISSED_MS && !(isOfCut && isSplit(fault));
+  return delay > STAGGER_MS && !(isOfCut && isSplit(fault));
 }
 
 /**
@@ -22,7 +23,7 @@ export function fallsAfterRepair(
 ): boolean {
   if (!hasHadElection || incident.type !== "leaderless" || incident.lost === undefined)
     return false;
-  return isFault(cause) && (cause.end ?? Infinity) <= incident.begin + MISSED_MS;
+  return isFault(cause) && (cause.end ?? Infinity) <= incident.begin + STAGGER_MS;
 }
 
 /** Whether an incident can still explain `next`, or any that is placed after it. */
@@ -39,5 +40,5 @@ export function mayExplain(incident: Incident, next: Incident, place: number): b
 export function isTrifle(incident: Incident): boolean {
   if (incident.type !== "absence") return false;
   const { how, begin, end = Infinity, isHearsay } = incident;
-  return isHearsay || (how === "unreachable" && end - begin < MISSED_MS);
+  return isHearsay || (how === "unreachable" && end - begin < STAGGER_MS);
 }

@@ -1,16 +1,10 @@
 /** How was the leader lost? Other evidence may say more than the members' roles did. */
 import { instant } from "../../../base/index.ts";
 import { isDeposed } from "../../../stream/cluster/index.ts";
-import {
-  type Incident,
-  type LeaderLoss,
-  type Leadership,
-  type RoleEnd,
-  NOTICES_MS,
-} from "../../detect/incidents/index.ts";
+import { REACTION_MS } from "../../../stream/protocol/index.ts";
+import type { Incident, LeaderLoss, Leadership, RoleEnd } from "../../detect/incidents/index.ts";
 import {
   type ElectionIncident,
-  NOTICE_MS,
   type SplitSubject,
   VOTING_MS,
   countBefore,
@@ -44,7 +38,7 @@ export function sawOnlyMinority({ lost, minority, update }: RoleEnd): LeaderLoss
   const { uuid, how } = lost;
   const { at, members } = update;
   if (how !== "stepped down" && how !== "was deposed") return undefined;
-  if (minority === undefined || at - minority.until > NOTICES_MS) return undefined;
+  if (minority === undefined || at - minority.until > REACTION_MS) return undefined;
   // One that is deposed during an election has not been replaced.
   const node = members.get(uuid);
   if (node !== undefined && isDeposed(node) && members.leaders.size === 0) return undefined;
@@ -83,7 +77,7 @@ export function cutOffFromMajority(
   // Two leaders that go on side by side were apart already, even if that is found only later.
   const foundBy = Math.max(
     lostAt + VOTING_MS,
-    incident.type === "two-leaders" ? Math.min(incident.end ?? Infinity, begin + NOTICE_MS) : 0,
+    incident.type === "two-leaders" ? Math.min(incident.end ?? Infinity, begin + REACTION_MS) : 0,
   );
   let first = splits.findLastIndex(
     (split) =>
@@ -93,7 +87,7 @@ export function cutOffFromMajority(
   // After a cut has healed, a leader that is still there leads again, unless it is being replaced.
   const lastedUntil = Math.max(
     before.begin,
-    lostAt - (lost === undefined ? NOTICE_MS : 2 * VOTING_MS),
+    lostAt - (lost === undefined ? REACTION_MS : 2 * VOTING_MS),
   );
   if (first < 0 || (splits[first]?.end ?? Infinity) < lastedUntil) return undefined;
   // The sides may have changed while it stayed cut off.
@@ -101,7 +95,7 @@ export function cutOffFromMajority(
     split !== undefined &&
     (split.cutOff === true || split.end === next?.begin) &&
     isInMinority(split, uuid) &&
-    (next?.begin ?? 0) - (split.end ?? 0) < NOTICE_MS;
+    (next?.begin ?? 0) - (split.end ?? 0) < REACTION_MS;
   while (leadsInto(splits[first - 1], splits[first])) first -= 1;
   const cut = splits[first] as SplitSubject;
   const isLate = cut.beganUnseen ?? (cut.begin < before.begin || undefined);

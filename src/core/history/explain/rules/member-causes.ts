@@ -1,9 +1,8 @@
 /** Which earlier incident explains what happened to a member or a link? */
+import { STAGGER_MS, REACTION_MS } from "../../../stream/protocol/index.ts";
 import { separatesMore } from "../../../problems/index.ts";
 import { type Incident, isProblem } from "../../detect/incidents/index.ts";
 import {
-  MISSED_MS,
-  NOTICE_MS,
   TOGETHER_MS,
   beginTogether,
   isAbout,
@@ -29,7 +28,7 @@ export function joinedOrLeft(earlier: Incident, incident: Incident): boolean {
   return (
     earlier.type === "member-event" &&
     isAbout(earlier, subjectOf(incident)) &&
-    beginTogether(earlier, incident, earlier.event === "added" ? TOGETHER_MS : MISSED_MS)
+    beginTogether(earlier, incident, earlier.event === "added" ? TOGETHER_MS : STAGGER_MS)
   );
 }
 
@@ -63,7 +62,7 @@ export function missedAsCutBegan(earlier: Incident, incident: Incident): boolean
   return (
     isSplit(earlier) &&
     earlier.problem.sides.flat().includes(subjectOf(incident) ?? "") &&
-    beginTogether(earlier, incident, MISSED_MS)
+    beginTogether(earlier, incident, STAGGER_MS)
   );
 }
 
@@ -72,7 +71,7 @@ export function behindCut(earlier: Incident, incident: Incident): boolean {
   return (
     isSplit(earlier) &&
     (isAbout(earlier, subjectOf(incident)) || isAbout(earlier, partnerOf(incident))) &&
-    meet(earlier, incident, MISSED_MS)
+    meet(earlier, incident, STAGGER_MS)
   );
 }
 
@@ -86,19 +85,21 @@ export function stillAway(earlier: Incident, incident: Incident): boolean {
   if (!isFault(earlier) || !isAbout(earlier, subjectOf(incident))) return false;
   const wouldBeSeenBack =
     earlier.type === "absence" && incident.type === "absence" && !earlier.cutOff;
-  return meet(earlier, incident, wouldBeSeenBack ? TOGETHER_MS / 2 : MISSED_MS);
+  return meet(earlier, incident, wouldBeSeenBack ? TOGETHER_MS / 2 : STAGGER_MS);
 }
 
 /** A link fails because the member at its other end is away. */
 export function partnerAway(earlier: Incident, incident: Incident): boolean {
   return (
-    isFault(earlier) && isAbout(earlier, partnerOf(incident)) && meet(earlier, incident, NOTICE_MS)
+    isFault(earlier) &&
+    isAbout(earlier, partnerOf(incident)) &&
+    meet(earlier, incident, REACTION_MS)
   );
 }
 
 /** Members that fall silent together were hit by one blow. */
 export function missedTogether(earlier: Incident, incident: Incident): boolean {
-  return isFault(earlier) && !isCrash(earlier) && beginTogether(earlier, incident, MISSED_MS);
+  return isFault(earlier) && !isCrash(earlier) && beginTogether(earlier, incident, STAGGER_MS);
 }
 
 /** A member lags, or needs a snapshot, because of what last happened to it. */

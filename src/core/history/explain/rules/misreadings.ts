@@ -1,11 +1,12 @@
 /** What only seemed so, because of the order in which reports came? */
+import { REACTION_MS } from "../../../stream/protocol/index.ts";
 import {
   type Incident,
   LATE_ROLE_MS,
   type LeaderlessIncident,
   type Leadership,
 } from "../../detect/incidents/index.ts";
-import { NOTICE_MS, TOGETHER_MS, countBefore } from "../subjects.ts";
+import { TOGETHER_MS, countBefore } from "../subjects.ts";
 
 /** A member that leaves and joins in the same moment has only been missing from an outdated list. */
 export function withoutFlicker(incidents: readonly Incident[]): readonly Incident[] {
@@ -48,7 +49,7 @@ export function withWinner(incident: Incident, leaderships: readonly Leadership[
   const { cutOff: _, ...rest } = incident;
   const hasWonAgain = incident.lost?.deposedBy !== undefined && incident.lost.uuid === won.uuid;
   const isSeen = hasWonAgain
-    ? won.begin - incident.end <= NOTICE_MS
+    ? won.begin - incident.end <= REACTION_MS
     : !won.beganUnseen && won.begin === incident.end;
   if (!isSeen) return incident;
   const candidacies = [

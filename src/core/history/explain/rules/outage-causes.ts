@@ -1,5 +1,6 @@
 /** Which earlier incident explains an outage of any kind, or the risk of one? */
 import { stopsWrites } from "../../../stream/analysis/index.ts";
+import { EXACT_MS } from "../../../stream/protocol/index.ts";
 import type { Incident, ProblemIncident } from "../../detect/incidents/index.ts";
 import {
   TOGETHER_MS,
@@ -11,9 +12,6 @@ import {
   lastsAt,
   meet,
 } from "../subjects.ts";
-
-/** One timestamp of a log may give two instants that differ this much. */
-const EXACT_MS = 0.01;
 
 /** The source reports a problem that has this very effect. */
 export function reportedBySource(earlier: Incident, incident: Incident): boolean {

@@ -5,14 +5,13 @@
  * the later finding replaces the earlier one, and takes over its beginning.
  */
 import { groupBy } from "../../../base/index.ts";
+import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import { type StreamFinding, changeBy } from "../../../problems/index.ts";
 import { LINK_MS } from "../../detect/findings/unreachable.ts";
 import { type Absence, LATE_ROLE_MS } from "../../detect/incidents/index.ts";
 
 /** A finding continues an earlier one if it begins at most this long after that one ended. */
 const NEXT_FINDING_MS = LINK_MS + 1_000;
-/** The reports of one change arrive within this time. */
-const MOMENT_MS = 1_000;
 
 /** The findings, as the rules so far have left them. */
 export interface Faults {
@@ -155,7 +154,7 @@ export function fleetingSilence({ partitions, others }: Faults): Faults {
 }
 
 function isFleeting({ detail, from, until = Infinity }: StreamFinding): boolean {
-  return (detail === "no replies" || detail === "unanswered") && until - from < MOMENT_MS;
+  return (detail === "no replies" || detail === "unanswered") && until - from < LATE_REPORT_MS;
 }
 
 /** A replaced leader lacks its majority also while its successor leads, and it is not judged. */

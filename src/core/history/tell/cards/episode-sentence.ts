@@ -1,5 +1,6 @@
 /** Tells an episode in a few sentences: its cause, its outages, and what became of the members. */
 import { compareNames, plural } from "../../../base/index.ts";
+import { STAGGER_MS } from "../../../stream/protocol/index.ts";
 import {
   type Absence,
   type GroupContext,
@@ -22,7 +23,6 @@ import {
   mainIncident,
 } from "./episode-text.ts";
 import {
-  MISSED_MS,
   TOGETHER_MS,
   type SplitSubject,
   beginTogether,
@@ -123,7 +123,7 @@ function silencesText({ cause, incidents }: Episode, { nameOf }: GroupContext): 
     (each) =>
       isFinding(each, "unreachable") &&
       each.problem.effect === "no-vote" &&
-      beginTogether(each, cause, MISSED_MS),
+      beginTogether(each, cause, STAGGER_MS),
   );
   return silent.length > 1
     ? `${namesText(silent.flatMap(subjectsOf).map(nameOf).toSorted(compareNames))} stopped answering the leader.`

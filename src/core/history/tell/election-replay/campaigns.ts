@@ -1,11 +1,10 @@
 /** Sorts role changes, vote requests and replies by the candidate's attempt that they belong to. */
 import { entryOf, firstIndexWhere } from "../../../base/index.ts";
 import { isCandidate, statusOf } from "../../../stream/cluster/index.ts";
-import { preVoteKindOf } from "../../../stream/protocol/index.ts";
+import { preVoteKindOf, LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import {
   type ChangeRecord,
   type ElectionRecords,
-  LATE_REPORT_MS,
   type MessageRecord,
   hasOldTerm,
 } from "./read-election.ts";

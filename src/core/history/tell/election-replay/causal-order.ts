@@ -5,15 +5,10 @@
  */
 import { groupBy } from "../../../base/index.ts";
 import { hasSameStatus, isIsolated } from "../../../stream/cluster/index.ts";
+import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { Campaign, VoteAnswer } from "./campaigns.ts";
 import type { Election } from "../../explain/index.ts";
-import {
-  type ChangeRecord,
-  type ElectionRecords,
-  LATE_REPORT_MS,
-  type MessageRecord,
-  type TimedRecord,
-} from "./read-election.ts";
+import type { ChangeRecord, ElectionRecords, MessageRecord, TimedRecord } from "./read-election.ts";
 
 /** The records of a step, not yet in words. A `silent` one only keeps the members up to date. */
 export interface StepDraft {

@@ -1,9 +1,9 @@
 /** Sums up each phase of an election in one folded step, from what was known at the phase's end. */
 import { groupBy, plural } from "../../../base/index.ts";
+import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { quoteExchange } from "./own-words.ts";
 import { type Phase, isAnswerTo, isReturn } from "./phases.ts";
-import { LATE_REPORT_MS } from "./read-election.ts";
 import type { ReplayStep, StepMessage } from "./replay.ts";
 import {
   type StepWording,

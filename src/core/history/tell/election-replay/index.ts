@@ -14,5 +14,4 @@ export { replayElection } from "./replay-election.ts";
 export { type LiveVotes, LiveVoteCounter, NO_VOTES } from "./live-votes.ts";
 export { describeCount, explainCount } from "./live-vote-text.ts";
 export { quoteCandidate } from "./own-words.ts";
-export { LATE_REPORT_MS } from "./read-election.ts";
 export { recordsLaterLost } from "./later-lost.ts";

@@ -1,12 +1,11 @@
 /** Reads from the end of the event log the campaigns that some members run now, or have just won. */
 import { type ClusterNode, isUnreachable } from "../../../stream/cluster/index.ts";
 import { type EventLog, RECORD } from "../../../stream/event-log/index.ts";
-import { electionKindOf, preVoteKindOf } from "../../../stream/protocol/index.ts";
+import { electionKindOf, preVoteKindOf, LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import { entryOf } from "../../../base/index.ts";
 import { type Campaign, findCampaigns } from "./campaigns.ts";
 import {
   type ChangeRecord,
-  LATE_REPORT_MS,
   type MessageRecord,
   isWin,
   readMessage,

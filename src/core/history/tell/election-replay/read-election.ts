@@ -8,6 +8,7 @@ import {
   isReply,
   preVoteKindOf,
   requestKindOf,
+  LATE_REPORT_MS,
 } from "../../../stream/protocol/index.ts";
 import { RECORD, type EventLog, type VoteFacts } from "../../../stream/event-log/index.ts";
 import type { StepMessage } from "./replay.ts";
@@ -45,8 +46,6 @@ export interface ElectionRecords {
   readonly gaps: readonly TimedRecord[];
 }
 
-/** Each member reports by itself, so a cause may be reported this long after its effect. */
-export const LATE_REPORT_MS = 1_000;
 /** Candidates may stand this long before the source notices that the leader is gone. */
 export const EARLY_MS = 10_000;
 /**

@@ -22,6 +22,7 @@
 import { countOf, duration, formatDuration } from "../../../base/index.ts";
 import { type Cluster, countVoters } from "../../../stream/cluster/index.ts";
 import type { EventLog } from "../../../stream/event-log/index.ts";
+import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import { findCampaigns } from "./campaigns.ts";
 import { type StepDraft, orderSteps } from "./causal-order.ts";
@@ -30,13 +31,7 @@ import type { Election } from "../../explain/index.ts";
 import { type FoldedPhase, foldPhase, joinFailures } from "./folded-steps.ts";
 import { findPhases } from "./phases.ts";
 import { ElectionState } from "./election-state.ts";
-import {
-  type ElectionRecords,
-  EARLY_MS,
-  LATE_REPORT_MS,
-  type TimedRecord,
-  readElection,
-} from "./read-election.ts";
+import { type ElectionRecords, EARLY_MS, type TimedRecord, readElection } from "./read-election.ts";
 import { type WordingContext, describeCause, describeChange, describeStep } from "./step-text.ts";
 
 /** A long election shows only this many steps from its beginning and its end. */

@@ -38,8 +38,9 @@ import type {
   WriteFacts,
 } from "../../../stream/replicated-log/index.ts";
 import type { Split } from "../../../stream/splits/index.ts";
+import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
-import { LATE_REPORT_MS, type ReplayStep, type WriteReplay } from "../election-replay/index.ts";
+import type { ReplayStep, WriteReplay } from "../election-replay/index.ts";
 import { type WonElection, withElections } from "./write-elections.ts";
 import { messagesOfWrite, withLateLosses } from "./write-messages.ts";
 import { WriteState } from "./write-state.ts";

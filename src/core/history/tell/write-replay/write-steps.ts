@@ -5,7 +5,8 @@ import type {
   MemberStep,
   WriteFacts,
 } from "../../../stream/replicated-log/index.ts";
-import { LATE_REPORT_MS, type WriteView } from "../election-replay/index.ts";
+import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
+import type { WriteView } from "../election-replay/index.ts";
 
 export interface WriteDraft {
   readonly phase: WriteView["phase"];

@@ -17,9 +17,9 @@ import {
   decode,
   originTraits,
   isVoteGranted,
+  LATE_REPORT_MS,
 } from "../../../../core/stream/protocol/index.ts";
 import type { RecordingEntry } from "../../../../core/stream/recording/index.ts";
-import { LATE_REPORT_MS } from "../../../../core/history/tell/election-replay/index.ts";
 import type { Vote } from "../report.ts";
 
 /** Reading stops at this many nodes or votes, or when the history reaches one of its own limits. */

@@ -40,7 +40,7 @@ export const FLAPPING: IncidentKind<FlappingIncident> = {
 const MIN_FLAPS = 3;
 const FLAP_MS = 60_000;
 /** If one node misses another for less than this, it has only renewed its connection. */
-const RECONNECT_MS = 300;
+const SHORTEST_FLAP_MS = 300;
 
 interface Outages {
   readonly seq: number;
@@ -63,7 +63,7 @@ function detector(
   const advance = (now: Instant): boolean => {
     const waiting = recent.size;
     for (const [uuid, { seq, begin }] of recent) {
-      if (since(begin, now) < RECONNECT_MS) break;
+      if (since(begin, now) < SHORTEST_FLAP_MS) break;
       recent.delete(uuid);
       count(uuid, seq, begin);
     }

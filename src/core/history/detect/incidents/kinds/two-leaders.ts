@@ -183,7 +183,7 @@ function detector(
 }
 
 /** A source needs at least this long to miss a member. */
-const MISSED_MS = 2_000;
+const EARLIEST_MISS_MS = 2_000;
 
 /**
  * Hindsight may show that there never were two leaders: the old one had been silent or deposed since
@@ -208,7 +208,7 @@ function asChange(
     return undefined;
   const lostAt = deposedBy?.at ?? absence?.since;
   const wasSilent =
-    absence && !deposedBy && (flags?.includes("silent") || update.at - begin < MISSED_MS);
+    absence && !deposedBy && (flags?.includes("silent") || update.at - begin < EARLIEST_MISS_MS);
   const lost = lossOf(old, update, undefined);
   const wasLost = lostAt !== undefined && lostAt < begin;
   const isRevision = isOneRevision(incident, update);
