@@ -1,12 +1,7 @@
 /** Connects to the exporters of one cluster, and hands their merged stream to a recorder. */
-import { type Instant, backoffDelay, instant, listOf } from "../../src/core/base/index.ts";
+import { type Instant, instant, listOf } from "../../src/core/base/index.ts";
 import { type LinkHandlers, Merger, outsidersAmong } from "../../src/core/stream/merge/index.ts";
-import {
-  type Past,
-  mayRefuseQuery,
-  readPast,
-  withPast,
-} from "../../src/core/stream/relay/index.ts";
+import { type Past, readPast } from "../../src/core/stream/relay/index.ts";
 import { systemClock as clock } from "../shared/clock.ts";
 import {
   type ConnectionEnd,
@@ -17,6 +12,7 @@ import {
   connectToExporter,
 } from "./exporter-client.ts";
 import { measureDelay } from "./measure-delay.ts";
+import { type ReconnectOptions, ReconnectingClient } from "./reconnecting-client.ts";
 
 interface ClusterOptions {
   /**
@@ -155,55 +151,46 @@ export class ClusterClient {
     const isVerbatim = this.#look === undefined && this.#urls.length === 1;
     const isWatched = (): boolean => url === this.#merger.watched;
     const tap = this.#tap?.(url);
-    let failures = 0;
+    const options: ReconnectOptions = {
+      url,
+      asksPast: events.asksPast && !isVerbatim,
+      minRetryMs: MIN_RETRY_MS,
+      connect: (address, handlers) =>
+        connectToExporter(address, handlers, { rawLines: isVerbatim }),
+      clock,
+      random: Math.random,
+    };
     let hasLines = false;
-    let asksPast = events.asksPast && !isVerbatim;
-    const dial = (): (() => void) =>
-      connectToExporter(
-        asksPast ? withPast(url) : url,
-        {
-          onOpen: (lines) => {
-            tap?.onOpen(lines);
-            hasLines = lines;
-            this.#opened.add(url);
-            this.#ends.delete(url);
-            events.onOpen();
-            if (isVerbatim) this.#begin(now(), lines);
-          },
-          onText: (wire) => {
-            if (tap !== undefined && readPast(wire) === undefined) tap.onText(wire);
-            if (hasLines) this.#handlers.onText(wire);
-            else events.onFrame({ at: now(), wire });
-          },
-          onBinary: (bytes) => {
-            tap?.onBinary(bytes);
-            if (isWatched()) this.#begin(now()).onBinary(bytes);
-          },
-          onTooLong: (bytes) => {
-            tap?.onTooLong(bytes);
-            if (isWatched()) this.#begin(now()).onTooLong(bytes);
-          },
-          onClose: (end) => {
-            if (asksPast && mayRefuseQuery(end.status)) {
-              asksPast = false;
-              stop = dial();
-              return;
-            }
-            tap?.onClose(end);
-            failures += 1;
-            const wait = Math.max(MIN_RETRY_MS, backoffDelay(failures, Math.random()));
-            stop = clock.after(wait, () => {
-              stop = dial();
-            });
-            this.#ends.set(url, end);
-            if (!(end.isGoodbye && isWatched() && this.#hasBegun)) events.onLost();
-            this.#endIfLost();
-          },
-        },
-        { rawLines: isVerbatim },
-      );
-    let stop = dial();
-    return () => stop();
+    const client = new ReconnectingClient(options, {
+      onOpen: (lines) => {
+        tap?.onOpen(lines);
+        hasLines = lines;
+        this.#opened.add(url);
+        this.#ends.delete(url);
+        events.onOpen();
+        if (isVerbatim) this.#begin(now(), lines);
+      },
+      onText: (wire) => {
+        if (tap !== undefined && readPast(wire) === undefined) tap.onText(wire);
+        if (hasLines) this.#handlers.onText(wire);
+        else events.onFrame({ at: now(), wire });
+      },
+      onBinary: (bytes) => {
+        tap?.onBinary(bytes);
+        if (isWatched()) this.#begin(now()).onBinary(bytes);
+      },
+      onTooLong: (bytes) => {
+        tap?.onTooLong(bytes);
+        if (isWatched()) this.#begin(now()).onTooLong(bytes);
+      },
+      onClose: (end) => {
+        tap?.onClose(end);
+        this.#ends.set(url, end);
+        if (!(end.isGoodbye && isWatched() && this.#hasBegun)) events.onLost();
+        this.#endIfLost();
+      },
+    });
+    return () => client.close();
   }
 
   #begin(at: number, lines = false): RecorderHandlers {

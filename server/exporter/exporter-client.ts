@@ -1,4 +1,7 @@
-/** Connects to an exporter as a viewer. */
+/**
+ * Connects to an exporter as a viewer. It reads everything at once, because the Go exporter freezes
+ * when its reader stalls.
+ */
 import { isUtf8 } from "node:buffer";
 import type { IncomingMessage } from "node:http";
 import { WebSocket } from "ws";
@@ -39,15 +42,18 @@ export interface ConnectionEnd {
   readonly status?: number | undefined;
   /** Why the connection ended, for the user. */
   readonly problem: ConnectionProblem;
+  /** The same for a log, in the words of the exporter or the system. */
+  readonly why: string;
 }
 
 interface ExporterConnectionOptions {
   /** Requests the original lines from an exporter that plays a recording. */
   readonly rawLines?: boolean;
+  /** Frames with more bytes than this are skipped. */
+  readonly frameBytesLimit?: number;
 }
 
 const HANDSHAKE_MS = 10_000;
-/** Frames with more bytes than this are skipped. */
 const FRAME_BYTES_LIMIT = 67_108_864;
 /**
  * The delay of TCP keep-alive, which detects a vanished host. pfsd never answers WebSocket pings.
@@ -75,7 +81,7 @@ export function connectToExporter(
   });
   let frames: FrameLimit | undefined;
   let lines = false;
-  let problem: ConnectionProblem | undefined;
+  let failure: Error | undefined;
   let done = false;
   const end = (end: ConnectionEnd): void => {
     if (done) return;
@@ -85,15 +91,17 @@ export function connectToExporter(
   socket.on("upgrade", ({ headers, socket: wire }) => {
     lines = options.rawLines === true && headers[LINES_HEADER] === LINES_VERSION;
     wire.setKeepAlive(true, KEEP_ALIVE_MS);
-    frames = limitMessages(wire, FRAME_BYTES_LIMIT);
+    frames = limitMessages(wire, options.frameBytesLimit ?? FRAME_BYTES_LIMIT);
   });
   socket.on("unexpected-response", (_request, response) => {
-    void handshakeRefusal(response, url).then((refusal) =>
-      end({ code: 1006, isGoodbye: false, status: response.statusCode, problem: refusal }),
+    const status = response.statusCode;
+    const why = `Unexpected server response: ${status} (code 1006)`;
+    void handshakeRefusal(response, url).then((problem) =>
+      end({ code: 1006, isGoodbye: false, status, problem, why }),
     );
   });
   socket.on("error", (error) => {
-    problem ??= connectionProblemOf(error, where);
+    failure ??= error;
   });
   socket.on("open", () => {
     if (!done) handlers.onOpen(lines);
@@ -109,7 +117,12 @@ export function connectToExporter(
   socket.on("close", (code, reason) => {
     const words = reason.toString("utf8");
     const isGoodbye = code === NORMAL_CLOSURE && words !== "";
-    end({ code, isGoodbye, problem: problem ?? closeProblem(code, words, where) });
+    const problem = failure
+      ? connectionProblemOf(failure, where)
+      : closeProblem(code, words, where);
+    const text = words || (failure?.message ?? "");
+    const why = text === "" ? `closed with code ${code}` : `${text} (code ${code})`;
+    end({ code, isGoodbye, problem, why });
   });
   return () => {
     done = true;

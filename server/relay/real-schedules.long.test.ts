@@ -6,7 +6,8 @@ import { positionText } from "../../src/core/stream/relay/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import { type FakeExporter, fakeExporter } from "../../tests/support/server/fake-exporter.ts";
 import { opened } from "../../tests/support/server/temporary.ts";
-import { connectUpstream, type ConnectUpstream } from "./upstream.ts";
+import type { ConnectExporter } from "../exporter/reconnecting-client.ts";
+import { connectUpstream } from "./upstream.ts";
 import { createRelayLog } from "./relay-log.ts";
 import type { RunningExporter } from "../exporter/exporter-server.ts";
 import { openRelay } from "./relay-exporter.ts";
@@ -92,23 +93,23 @@ class World {
   }
 
   /** Writes down beside the relay what reaches it. */
-  readonly connect: ConnectUpstream = (url, handlers) => {
+  readonly connect: ConnectExporter = (url, handlers) => {
     let isOpen = false;
     return connectUpstream(url, {
       ...handlers,
-      onOpen: () => {
+      onOpen: (lines) => {
         isOpen = true;
-        handlers.onOpen();
+        handlers.onOpen(lines);
       },
-      onText: (bytes) => {
-        this.history.addFrame(bytes.toString("utf8"));
-        handlers.onText(bytes);
+      onText: (wire) => {
+        this.history.addFrame(wire);
+        handlers.onText(wire);
       },
-      onClose: (why) => {
+      onClose: (end) => {
         this.#runs += 1;
         if (isOpen) this.history.startNewEpoch(`${this.#name}.${this.#runs}`);
         else this.#runs -= 1;
-        handlers.onClose(why);
+        handlers.onClose(end);
       },
     });
   };

@@ -11,6 +11,7 @@ import {
   type RunningExporter,
   openExporter,
 } from "../exporter/exporter-server.ts";
+import type { ConnectExporter } from "../exporter/reconnecting-client.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
 import { systemClock } from "../shared/clock.ts";
 import { RelayFeed } from "./feed.ts";
@@ -18,13 +19,13 @@ import { createEndpoints, requestedPosition } from "./http-endpoints.ts";
 import { RelayHub, type RelayViewer } from "./relay-hub.ts";
 import type { RelayLog } from "./relay-log.ts";
 import { PACKET_FORMAT, PLAIN_FORMAT } from "./stream-format.ts";
-import { type ConnectUpstream, Upstreams, connectUpstream } from "./upstream.ts";
+import { Upstreams, connectUpstream } from "./upstream.ts";
 
 interface RelayOptions extends Pick<ExporterOptions, "listenOn" | "guard"> {
   /** The exporter's WebSocket URL, or a list of several. */
   readonly url: string;
   readonly log: RelayLog;
-  readonly connect?: ConnectUpstream;
+  readonly connect?: ConnectExporter;
   /** A name that differs from every other relay's: random, except in tests. */
   readonly name?: string;
 }

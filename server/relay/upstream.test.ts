@@ -1,14 +1,10 @@
 import { describe, expect, it } from "vitest";
 import { backoffDelay } from "../../src/core/base/index.ts";
+import { brokenEnd } from "../../tests/support/relay/simulated-exporter.ts";
 import { createManualClock } from "../../tests/support/server/manual-clock.ts";
+import type { ExporterHandlers } from "../exporter/exporter-client.ts";
 import { createRelayLog } from "./relay-log.ts";
-import {
-  BUSY_FRAMES,
-  UPSTREAM_SILENCE_MS,
-  type UpstreamHandlers,
-  Upstream,
-  Upstreams,
-} from "./upstream.ts";
+import { BUSY_FRAMES, UPSTREAM_SILENCE_MS, Upstream, Upstreams } from "./upstream.ts";
 
 const CHANCE = 0.5;
 const FIRST_RETRY_MS = Math.ceil(backoffDelay(1, CHANCE));
@@ -17,7 +13,7 @@ function upstreamOf() {
   const clock = createManualClock();
   const calls: string[] = [];
   const log: string[] = [];
-  const attempts: UpstreamHandlers[] = [];
+  const attempts: ExporterHandlers[] = [];
   let dropped = 0;
   const upstream = new Upstream({
     url: "ws://pfsd-1:10100",
@@ -31,12 +27,12 @@ function upstreamOf() {
     clock,
     random: () => CHANCE,
     log: createRelayLog("text", (line) => log.push(line)),
-    onFrame: (bytes) => calls.push(bytes.toString("utf8")),
+    onFrame: (wire) => calls.push(wire),
     onLeftOut: () => calls.push("left out"),
     onConnected: () => {},
     onLost: () => calls.push("lost"),
   });
-  const last = (): UpstreamHandlers => attempts.at(-1) as UpstreamHandlers;
+  const last = (): ExporterHandlers => attempts.at(-1) as ExporterHandlers;
   return { clock, calls, log, attempts, upstream, last, dropped: () => dropped };
 }
 
@@ -44,8 +40,8 @@ describe("the connection to the exporter", () => {
   it("passes on what comes, and knows how old it is", () => {
     const { clock, calls, upstream, last } = upstreamOf();
     expect(upstream.lastFrameAge()).toBeUndefined();
-    last().onOpen();
-    last().onText(Buffer.from("é"));
+    last().onOpen(false);
+    last().onText("é");
     clock.advance(1_500);
     expect(calls).toEqual(["é"]);
     expect(upstream.lastFrameAge()).toBe(1_500);
@@ -56,7 +52,7 @@ describe("the connection to the exporter", () => {
     const { clock, calls, log, attempts, last } = upstreamOf();
     for (let failure = 1; failure <= 8; failure += 1) {
       const before = clock.now();
-      last().onClose("connect ECONNREFUSED");
+      last().onClose(brokenEnd("connect ECONNREFUSED"));
       const count = attempts.length;
       while (attempts.length === count) clock.advance(1);
       expect(clock.now() - before).toBe(Math.ceil(backoffDelay(failure, CHANCE)));
@@ -70,17 +66,17 @@ describe("the connection to the exporter", () => {
 
   it("logs that the exporter needs a token", () => {
     const { log, last } = upstreamOf();
-    last().onClose("Unexpected server response: 401", 401);
+    last().onClose(brokenEnd("Unexpected server response: 401", 401));
     expect(log[0]).toContain("advice It needs a token");
   });
 
   it("tells once that it was lost, and begins its back-off anew when it had lasted", () => {
     const { clock, calls, attempts, last } = upstreamOf();
-    last().onClose("refused");
+    last().onClose(brokenEnd("refused"));
     clock.advance(FIRST_RETRY_MS);
-    last().onOpen();
+    last().onOpen(false);
     clock.advance(5_000);
-    last().onClose("going away (code 1001)");
+    last().onClose(brokenEnd("going away (code 1001)"));
     expect(calls).toEqual(["lost"]);
     clock.advance(FIRST_RETRY_MS);
     expect(attempts).toHaveLength(3);
@@ -88,8 +84,8 @@ describe("the connection to the exporter", () => {
 
   it("is opened anew when it was lively and falls silent", () => {
     const { clock, calls, attempts, last, dropped } = upstreamOf();
-    last().onOpen();
-    for (let sent = 0; sent < BUSY_FRAMES; sent += 1) last().onText(Buffer.from(`${sent}`));
+    last().onOpen(false);
+    for (let sent = 0; sent < BUSY_FRAMES; sent += 1) last().onText(`${sent}`);
     clock.advance(UPSTREAM_SILENCE_MS - 1);
     expect(attempts).toHaveLength(1);
     clock.advance(1 + FIRST_RETRY_MS);
@@ -101,12 +97,10 @@ describe("the connection to the exporter", () => {
   it("says why it can't be trusted: no connection, no frame, or a silence beyond its pace", () => {
     const { clock, upstream, last } = upstreamOf();
     expect(upstream.problem()).toContain("not connected");
-    last().onOpen();
+    last().onOpen(false);
     expect(upstream.problem()).toContain("has sent nothing yet");
     const send = (details: string): void =>
-      last().onText(
-        Buffer.from(JSON.stringify({ type: "event", data: { source: "a", target: "b", details } })),
-      );
+      last().onText(JSON.stringify({ type: "event", data: { source: "a", target: "b", details } }));
     send("write");
     clock.advance(40_000);
     expect(upstream.problem()).toBeUndefined();
@@ -118,16 +112,16 @@ describe("the connection to the exporter", () => {
     expect(upstream.link()).toEqual({ connected: true, quietMs: 1_000, usualPauseMs: 1_000 });
     clock.advance(14_000);
     expect(upstream.problem()).toBe("The exporter is connected, but has sent nothing for 15.0 s.");
-    last().onClose("gone");
+    last().onClose(brokenEnd("gone"));
     expect(upstream.link()).toEqual({ connected: false, quietMs: 15_000, usualPauseMs: 1_000 });
     clock.advance(FIRST_RETRY_MS);
-    last().onOpen();
+    last().onOpen(false);
     expect(upstream.problem()).toContain("has sent nothing yet");
   });
 
   it("passes on that a frame was too long, and stays", () => {
     const { log, calls, upstream, last } = upstreamOf();
-    last().onOpen();
+    last().onOpen(false);
     last().onTooLong(17_000_000);
     expect([calls, upstream.isOpen, upstream.longFrames]).toEqual([["left out"], true, 1]);
     expect(log.at(-1)).toBe("Warning: frame left out (bytes 17000000)");
@@ -135,15 +129,15 @@ describe("the connection to the exporter", () => {
 
   it("is left alone where silence is its way", () => {
     const { clock, attempts, last } = upstreamOf();
-    last().onOpen();
-    last().onText(Buffer.from("{}"));
+    last().onOpen(false);
+    last().onText("{}");
     clock.advance(100 * UPSTREAM_SILENCE_MS);
     expect(attempts).toHaveLength(1);
   });
 
   it("leaves nothing behind when it is closed", () => {
     const { clock, upstream, last, attempts, dropped } = upstreamOf();
-    last().onOpen();
+    last().onOpen(false);
     upstream.close();
     expect(dropped()).toBe(1);
     expect(clock.waiting).toBe(0);
@@ -155,7 +149,7 @@ describe("the connection to the exporter", () => {
 it("does not take the relay's own stall for an exporter's silence", () => {
   const clock = createManualClock();
   const urls = ["ws://a", "ws://b"];
-  const links: UpstreamHandlers[] = [];
+  const links: ExporterHandlers[] = [];
   const log: string[] = [];
   let stalledMs = 0;
   const upstreams = new Upstreams(urls, {
@@ -176,9 +170,9 @@ it("does not take the relay's own stall for an exporter's silence", () => {
     nodes: [{ uuid: "a", state: "leader" }],
     origin: { kind: "pfsd", exporters: urls },
   };
-  const state = Buffer.from(JSON.stringify({ type: "state", data }));
+  const state = JSON.stringify({ type: "state", data });
   for (const link of links) {
-    link.onOpen();
+    link.onOpen(false);
     link.onText(state);
   }
   const hearOnlySecond = (milliseconds: number): void => {

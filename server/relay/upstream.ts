@@ -1,53 +1,24 @@
-/**
- * The relay's connection to one exporter. It sends an origin, because the Go exporter refuses
- * clients without one. It never pings, because that exporter never answers. It reads everything at
- * once, because that exporter freezes when its reader stalls. And it always reconnects.
- */
-import { isUtf8 } from "node:buffer";
-import { WebSocket } from "ws";
-import { backoffDelay, duration, instant, formatDuration } from "../../src/core/base/index.ts";
+/** The relay's connections to its exporters: their log events, counters and health. */
+import { duration, instant, formatDuration } from "../../src/core/base/index.ts";
 import { HeartbeatPace, freshnessOf } from "../../src/core/stream/analysis/index.ts";
 import { type Handover, type LinkHandlers, Merger } from "../../src/core/stream/merge/index.ts";
 import { type DecodeResult, decode } from "../../src/core/stream/protocol/index.ts";
-import {
-  type ExporterLink,
-  type Past,
-  mayRefuseQuery,
-  withPast,
-} from "../../src/core/stream/relay/index.ts";
-import { pageOriginOf, tokenAdvice } from "../exporter/exporter-client.ts";
-import { type FrameLimit, limitMessages } from "../exporter/frame-limit.ts";
+import type { ExporterLink, Past } from "../../src/core/stream/relay/index.ts";
+import { connectToExporter, tokenAdvice } from "../exporter/exporter-client.ts";
 import { measureDelay } from "../exporter/measure-delay.ts";
+import {
+  type ConnectExporter,
+  type ReconnectOptions,
+  ReconnectingClient,
+} from "../exporter/reconnecting-client.ts";
 import { hideSecrets } from "../http/address.ts";
-import type { ProcessClock } from "../shared/clock.ts";
 import type { RelayLog } from "./relay-log.ts";
 
-/** The events of one connection. `onClose` comes once, after all others. */
-export interface UpstreamHandlers {
-  onOpen(): void;
-  onText(bytes: Buffer): void;
-  /** A binary frame, or invalid UTF-8. No exporter should send one. */
-  onBinary(bytes: number): void;
-  /** A frame was too long, and is lost. */
-  onTooLong(bytes: number): void;
-  /** `status`: the HTTP status with which the handshake was refused. */
-  onClose(why: string, status?: number): void;
-}
-
-/** Starts to connect. Returns a function that disconnects, after which no handler is called. */
-export type ConnectUpstream = (url: string, handlers: UpstreamHandlers) => () => void;
-
-interface UpstreamDeps {
-  readonly url: string;
+interface UpstreamDeps extends ReconnectOptions {
   /** The URL for the log, without a token. */
   readonly loggedUrl: string;
-  readonly asksPast?: boolean;
-  readonly connect: ConnectUpstream;
-  readonly clock: ProcessClock;
-  /** A number in [0, 1). */
-  readonly random: () => number;
   readonly log: RelayLog;
-  readonly onFrame: (bytes: Buffer) => void;
+  readonly onFrame: (wire: string) => void;
   /** The next frame was too long, and is lost. */
   readonly onLeftOut: () => void;
   readonly onConnected: () => void;
@@ -57,11 +28,6 @@ interface UpstreamDeps {
   readonly onNotReached?: () => void;
 }
 
-/**
- * A connection that lasts less than this counts as a failed attempt, so the retry delay keeps
- * growing.
- */
-const LASTING_MS = 5_000;
 /**
  * A busy connection is reopened after being silent for this long. The host may be gone, or another
  * client may have taken over pfsd's only stream.
@@ -81,18 +47,17 @@ export class Upstream {
   /** The number of frames that were too long. */
   longFrames = 0;
   readonly #deps: UpstreamDeps;
-  #failures = 0;
+  readonly #client: ReconnectingClient;
   #openedAt = 0;
   #lastFrameAt: number | undefined;
   /** Frames on this connection. */
   #frames = 0;
   readonly #pace = new HeartbeatPace();
-  #disconnect = (): void => {};
   #cancelTimer = (): void => {};
 
   constructor(deps: UpstreamDeps) {
     this.#deps = deps;
-    this.#connect();
+    this.#client = this.#connect();
   }
 
   /** Milliseconds since the last frame; undefined before the first. */
@@ -125,16 +90,17 @@ export class Upstream {
 
   close(): void {
     this.#cancelTimer();
-    this.#disconnect();
+    this.#client.close();
     this.isOpen = false;
   }
 
-  #connect(asksPast = this.#deps.asksPast === true): void {
-    const { url, loggedUrl, connect, clock, log, onFrame, onLeftOut, onConnected } = this.#deps;
-    this.#frames = 0;
+  #connect(): ReconnectingClient {
+    const { loggedUrl, clock, log, onFrame, onLeftOut, onConnected } = this.#deps;
     let isLogged = false;
-    this.#disconnect = connect(asksPast ? withPast(url) : url, {
+    return new ReconnectingClient(this.#deps, {
       onOpen: () => {
+        isLogged = false;
+        this.#frames = 0;
         this.isOpen = true;
         this.connections += 1;
         this.#openedAt = clock.now();
@@ -143,10 +109,10 @@ export class Upstream {
         this.#cancelTimer = clock.after(UPSTREAM_SILENCE_MS, () => this.#checkSilence());
         onConnected();
       },
-      onText: (bytes) => {
+      onText: (wire) => {
         this.#onFrame();
-        if (!this.#pace.isRegular) this.#lookForHeartbeats(bytes);
-        onFrame(bytes);
+        if (!this.#pace.isRegular) this.#lookForHeartbeats(wire);
+        onFrame(wire);
       },
       onTooLong: (bytes) => {
         this.#onFrame();
@@ -158,11 +124,10 @@ export class Upstream {
         this.#lastFrameAt = clock.now();
         this.binaryFrames += 1;
         // Logged once per connection, so that it can't fill the log.
-        if (!isLogged) log.warn("binary frames refused", { bytes });
+        if (!isLogged) log.warn("binary frames refused", { bytes: bytes.length });
         isLogged = true;
       },
-      onClose: (why, status) =>
-        asksPast && mayRefuseQuery(status) ? this.#connect(false) : this.#ended(why, status),
+      onClose: ({ why, status }, waitMs) => this.#ended(why, waitMs, status),
     });
   }
 
@@ -173,9 +138,9 @@ export class Upstream {
     this.#pace.record(instant(now));
   }
 
-  #lookForHeartbeats(bytes: Buffer): void {
+  #lookForHeartbeats(wire: string): void {
     const at = instant(this.#deps.clock.now());
-    for (const read of decode(bytes.toString())) if (read.ok) this.#pace.note(read.value, at);
+    for (const read of decode(wire)) if (read.ok) this.#pace.note(read.value, at);
   }
 
   /** Reconnects if a busy connection has fallen silent. */
@@ -183,8 +148,8 @@ export class Upstream {
     const { clock } = this.#deps;
     const silence = clock.now() - Math.max(this.#openedAt, this.#lastFrameAt ?? 0);
     if (silence >= UPSTREAM_SILENCE_MS && this.#frames >= BUSY_FRAMES) {
-      this.#disconnect();
-      this.#ended(`no frames for ${UPSTREAM_SILENCE_MS / 1_000} s`);
+      const waitMs = this.#client.reconnect();
+      this.#ended(`no frames for ${UPSTREAM_SILENCE_MS / 1_000} s`, waitMs);
     } else {
       const left =
         silence >= UPSTREAM_SILENCE_MS ? UPSTREAM_SILENCE_MS : UPSTREAM_SILENCE_MS - silence;
@@ -192,19 +157,14 @@ export class Upstream {
     }
   }
 
-  #ended(why: string, status?: number): void {
-    const { url, loggedUrl, clock, log, random, onLost } = this.#deps;
+  #ended(why: string, waitMs: number, status?: number): void {
+    const { url, loggedUrl, log, onLost } = this.#deps;
     this.#cancelTimer();
-    this.#disconnect = () => {};
     const wasOpen = this.isOpen;
     this.isOpen = false;
-    const lasted = wasOpen && clock.now() - this.#openedAt >= LASTING_MS;
-    this.#failures = lasted ? 1 : this.#failures + 1;
-    const wait = backoffDelay(this.#failures, random());
     const event = wasOpen ? "exporter lost" : "exporter not reached";
     const advice = status === 401 && { advice: tokenAdvice(url) };
-    log.warn(event, { url: loggedUrl, why, "next-try-ms": Math.round(wait), ...advice });
-    this.#cancelTimer = clock.after(wait, () => this.#connect());
+    log.warn(event, { url: loggedUrl, why, "next-try-ms": Math.round(waitMs), ...advice });
     if (wasOpen) onLost();
     else this.#deps.onNotReached?.();
   }
@@ -212,53 +172,9 @@ export class Upstream {
 
 /** Frames with more bytes than this are skipped. A state of 20,000 nodes has about 4 MB. */
 const FRAME_BYTES_LIMIT = 16_777_216;
-const HANDSHAKE_MS = 10_000;
-/** The delay of TCP keep-alive, which detects a vanished host without the exporter's help. */
-const KEEP_ALIVE_MS = 30_000;
 
-export const connectUpstream: ConnectUpstream = (url, handlers) => {
-  const socket = new WebSocket(url, {
-    origin: pageOriginOf(url),
-    perMessageDeflate: false,
-    followRedirects: false,
-    handshakeTimeout: HANDSHAKE_MS,
-    // One frame of invalid UTF-8 must not end the connection.
-    skipUTF8Validation: true,
-  });
-  let failure = "";
-  let frames: FrameLimit | undefined;
-  socket.on("upgrade", ({ socket: stream }) => {
-    stream.setKeepAlive(true, KEEP_ALIVE_MS);
-    frames = limitMessages(stream, FRAME_BYTES_LIMIT);
-  });
-  socket.on("open", () => handlers.onOpen());
-  socket.on("message", (data: Buffer, isBinary) => {
-    const cutLength = frames?.nextCutLength();
-    if (cutLength !== undefined) handlers.onTooLong(cutLength);
-    else if (isBinary || !isUtf8(data)) handlers.onBinary(data.length);
-    else handlers.onText(data);
-  });
-  let status: number | undefined;
-  socket.on("unexpected-response", (_request, { statusCode }) => {
-    status = statusCode;
-    failure = `Unexpected server response: ${statusCode}`;
-    socket.terminate();
-  });
-  socket.on("error", (error) => {
-    failure ||= error.message;
-  });
-  const closed = (code: number, reason: Buffer): void => {
-    const text = reason.length > 0 ? reason.toString("utf8") : failure;
-    handlers.onClose(text === "" ? `closed with code ${code}` : `${text} (code ${code})`, status);
-  };
-  socket.on("close", closed);
-  return () => {
-    socket.off("close", closed);
-    socket.removeAllListeners("message");
-    // While the socket connects, this aborts the attempt and emits an error.
-    socket.terminate();
-  };
-};
+export const connectUpstream: ConnectExporter = (url, handlers) =>
+  connectToExporter(url, handlers, { frameBytesLimit: FRAME_BYTES_LIMIT });
 
 // The relay's connections to the exporters of one cluster, whose streams it merges.
 
@@ -288,11 +204,6 @@ export class Upstreams implements RelaySource {
   readonly #deps: SharedDeps;
   readonly #merger: Merger;
   readonly #stopMeasuring: () => void;
-  /**
-   * The last frame received. If the merger doesn't change it, its bytes are forwarded without
-   * re-encoding.
-   */
-  #received: { readonly wire: string; readonly bytes: Buffer } | undefined;
   readonly #upstreams = new Map<string, Upstream>();
 
   constructor(urls: readonly string[], deps: SharedDeps) {
@@ -304,10 +215,7 @@ export class Upstreams implements RelaySource {
       now: () => instant(deps.clock.now()),
       timer: (milliseconds, fire) => deps.clock.after(milliseconds, fire),
       connect: (url, events) => this.#connect(url, events),
-      onFrame: ({ at, wire }, messages) => {
-        const bytes = wire === this.#received?.wire ? this.#received.bytes : Buffer.from(wire);
-        deps.onFrame(bytes, { at, wire, messages });
-      },
+      onFrame: ({ at, wire }, messages) => deps.onFrame(Buffer.from(wire), { at, wire, messages }),
       onPast: deps.onPast,
       onLost: () => this.#setOpen(this.#watched?.isOpen === true),
       onSwitch: (handover) => this.#switch(handover),
@@ -354,11 +262,7 @@ export class Upstreams implements RelaySource {
       url,
       loggedUrl: hideSecrets(url),
       asksPast: events.asksPast,
-      onFrame: (bytes) => {
-        const wire = bytes.toString();
-        this.#received = { wire, bytes };
-        events.onFrame({ at: instant(deps.clock.now()), wire });
-      },
+      onFrame: (wire) => events.onFrame({ at: instant(deps.clock.now()), wire }),
       onLeftOut: () => {
         this.longFrames += 1;
         if (isWatched()) deps.onLeftOut();

@@ -162,9 +162,9 @@ class ScheduleRun {
       clock,
       random: () => this.#draw(1_000) / 1_000,
       log: SILENT,
-      onFrame: (bytes) => {
-        this.#history.addFrame(bytes.toString("utf8"));
-        hub.addFrame(bytes);
+      onFrame: (wire) => {
+        this.#history.addFrame(wire);
+        hub.addFrame(Buffer.from(wire));
       },
       onLeftOut: () => hub.leaveOutFrame(),
       onConnected: () => hub.onExporterConnected(),

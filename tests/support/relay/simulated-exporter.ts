@@ -1,9 +1,10 @@
 /** An exporter and its one connection, over a network in memory. */
 import { requireValue } from "../../../src/core/base/index.ts";
-import type { ConnectUpstream, UpstreamHandlers } from "../../../server/relay/upstream.ts";
+import type { ConnectionEnd, ExporterHandlers } from "../../../server/exporter/exporter-client.ts";
+import type { ConnectExporter } from "../../../server/exporter/reconnecting-client.ts";
 
 interface SimulatedLink {
-  readonly handlers: UpstreamHandlers;
+  readonly handlers: ExporterHandlers;
   readonly inFlight: string[];
   isOpen: boolean;
 }
@@ -18,6 +19,11 @@ const STATES = [
 ];
 const NODES = 5;
 
+/** The end of a connection that broke, or was refused with an HTTP status. */
+export function brokenEnd(why: string, status?: number): ConnectionEnd {
+  return { code: 1006, isGoodbye: false, status, why, problem: { found: why, advice: "" } };
+}
+
 export class SimulatedExporter {
   /** It accepts connections. */
   isUp = true;
@@ -27,7 +33,7 @@ export class SimulatedExporter {
   #sent = 0;
 
   /** Connects an `Upstream` to this exporter. */
-  readonly connect: ConnectUpstream = (_url, handlers) => {
+  readonly connect: ConnectExporter = (_url, handlers) => {
     const link: SimulatedLink = { handlers, inFlight: [], isOpen: false };
     this.#link = link;
     return () => {
@@ -45,11 +51,11 @@ export class SimulatedExporter {
     if (link === undefined || link.isOpen) return;
     if (!this.isUp) {
       this.#link = undefined;
-      link.handlers.onClose("connection refused");
+      link.handlers.onClose(brokenEnd("connection refused"));
       return;
     }
     link.isOpen = true;
-    link.handlers.onOpen();
+    link.handlers.onOpen(false);
     if (this.sendsFirstState) link.inFlight.push(this.#state(chance));
   }
 
@@ -71,7 +77,7 @@ export class SimulatedExporter {
     for (let given = 0; given < count; given += 1) {
       const text = this.#link?.isOpen === true ? this.#link.inFlight.shift() : undefined;
       if (text === undefined) return;
-      requireValue(this.#link, "it is connected").handlers.onText(Buffer.from(text));
+      requireValue(this.#link, "it is connected").handlers.onText(text);
     }
   }
 
@@ -80,7 +86,7 @@ export class SimulatedExporter {
     const link = this.#link;
     if (link?.isOpen !== true) return;
     this.#link = undefined;
-    link.handlers.onClose("the connection broke");
+    link.handlers.onClose(brokenEnd("the connection broke"));
   }
 
   #next(): number {

@@ -1,10 +1,12 @@
 /** An exporter that sees every node, behind the real relay: its stream ends, and may restart. */
+import type { ExporterHandlers } from "../../../server/exporter/exporter-client.ts";
 import { RelayFeed } from "../../../server/relay/feed.ts";
 import { RelayHub } from "../../../server/relay/relay-hub.ts";
 import { createRelayLog } from "../../../server/relay/relay-log.ts";
-import { Upstream, type UpstreamHandlers } from "../../../server/relay/upstream.ts";
+import { Upstream } from "../../../server/relay/upstream.ts";
 import { type Message, encode } from "../../../src/core/stream/protocol/index.ts";
 import { ClusterReporter, type World } from "../../../src/classroom/core/simulation/index.ts";
+import { brokenEnd } from "../../support/relay/simulated-exporter.ts";
 import type { ClusterObserver } from "./cluster-observer.ts";
 import type { Page } from "./page.ts";
 import { RelayBrowser } from "./relay-browser.ts";
@@ -30,7 +32,7 @@ export class RelayView implements ClusterObserver {
   readonly #reporter = new ClusterReporter();
   /** The last report of each node, as text. */
   #sent: ReadonlyMap<string, string> = new Map();
-  #connection: UpstreamHandlers | undefined;
+  #connection: ExporterHandlers | undefined;
   #isOpen = false;
 
   constructor(faults: RelayFaults, page: Page) {
@@ -52,7 +54,7 @@ export class RelayView implements ClusterObserver {
           this.#connection = undefined;
         };
       },
-      onFrame: (bytes) => hub.addFrame(bytes),
+      onFrame: (wire) => hub.addFrame(Buffer.from(wire)),
       onLeftOut: () => hub.leaveOutFrame(),
       onConnected: () => hub.onExporterConnected(),
       onLost: () => hub.onExporterLost(),
@@ -70,11 +72,11 @@ export class RelayView implements ClusterObserver {
     const isDead = ms >= endsAtMs && ms < (restartsAtMs ?? Infinity);
     if (isDead && restartsAtMs !== undefined) {
       this.#connection = undefined;
-      connection.onClose("connection refused");
+      connection.onClose(brokenEnd("connection refused"));
     } else {
-      if (!this.#isOpen) connection.onOpen();
+      if (!this.#isOpen) connection.onOpen(false);
       const messages = isDead ? [] : this.#messagesAt(world, ms);
-      for (const message of messages) connection.onText(Buffer.from(encode(message)));
+      for (const message of messages) connection.onText(encode(message));
       this.#isOpen = true;
     }
     this.#clock.advanceTo(ms);
