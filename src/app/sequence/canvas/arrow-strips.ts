@@ -1,7 +1,7 @@
 /**
  * Caches the sequence's arrows on strips: off-screen canvases that each cover a slice of time. As
  * the view moves, the strips are copied to their new positions, and only those that come into view
- * are drawn.
+ * are drawn. Without a GPU, drawing even a few hundred arrows anew takes longer than a frame.
  */
 import { type Point, instant } from "../../../core/base/index.ts";
 import {
