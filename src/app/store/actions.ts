@@ -1,8 +1,7 @@
-/** What components can do: the store's actions, plus those that open sources or load code. */
+/** What components can do beside changing the store: open sources, load code and steer the graph. */
 import type { Instant } from "../../core/base/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 import type { Playhead } from "./playhead.ts";
-import type { StoreActions } from "./app-store.ts";
 import type { SessionLogs } from "./session-logs.ts";
 
 /** A file that somebody chose or dropped. */
@@ -29,7 +28,7 @@ interface ReportWriter {
   readonly markdownOfRecording: (text: string) => string;
 }
 
-export interface Actions extends StoreActions {
+export interface AppActions {
   /** Connects to the exporter that the viewer typed; returns a sentence if it can't be used. */
   connect(text: string): string | undefined;
   /** Opens a recording, messages or logs. Several files are opened together. */

@@ -4,7 +4,7 @@
  * packets in flight change with every frame, so they stay in the graph.
  */
 import { type StateCreator, type StoreApi, createStore } from "zustand/vanilla";
-import type { Actions, MountedStage } from "./actions.ts";
+import type { MountedStage, AppActions } from "./actions.ts";
 import { Attachments } from "./attachments.ts";
 import { type ObservedActions, type ObservedState, createClusterSlice } from "./slices/cluster.ts";
 import { type DemoActions, type DemoState, createDemoSlice } from "./slices/demo.ts";
@@ -45,7 +45,7 @@ export interface AppState
     PreferencesState {}
 
 /** The store's actions, which are the only ways to change its state. */
-export interface StoreActions
+interface StoreActions
   extends
     SourceActions,
     ObservedActions,
@@ -57,6 +57,9 @@ export interface StoreActions
     ScreenActions<PaneApp>,
     NoticesActions,
     PreferencesActions {}
+
+/** All that components can do. */
+export interface Actions extends StoreActions, AppActions {}
 
 /** The store has no `setState`: call an action, as in `store.getState().select(uuid)`. */
 export interface AppStore extends Omit<StoreApi<AppState & StoreActions>, "setState"> {

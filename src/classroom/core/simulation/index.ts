@@ -2,7 +2,7 @@ export { worldAfter } from "./actions/perform.ts";
 export { type Action, type HostActionType, MAX_NODES, checkAction } from "./inputs/action.ts";
 export { refusalOfChange } from "./actions/refused-change.ts";
 export { advance, nextEventAt, stepOne } from "./run/advance.ts";
-export { type World, hostOf, leaderOf, nameOfHost } from "./world/world.ts";
+export { type World, hostOf, leaderOf, nameOfHost, type HostRequest } from "./world/world.ts";
 export {
   CAPTION_LIMITS,
   type Caption,
@@ -25,7 +25,7 @@ export { type NamedLogs, readLogTable, writeLogTable } from "./given/log-table.t
 export { createWorld } from "./world/create.ts";
 export type { WorldFact, FactListener } from "./world/fact.ts";
 export { type Host, heldLog } from "./world/host.ts";
-export { type HostRequest, clientRequestsOf } from "./world/tracked-request.ts";
+export { clientRequestsOf } from "./world/tracked-request.ts";
 export { EMPTY_MACHINE, applyEntry, storedValue } from "./world/state-machine.ts";
 export { type Network, type NetworkPacket, isCut } from "./world/network.ts";
 export {

@@ -3,17 +3,17 @@
  * leader needs a majority, so the reports of the others can rule it out.
  */
 import type { Instant } from "../../base/index.ts";
-import { type MemberAbsence, type ClusterNode, isCandidate, isLeading } from "./cluster-node.ts";
+import {
+  type MemberAbsence,
+  type ClusterNode,
+  isCandidate,
+  isLeading,
+  isLearner,
+  isUnreachable,
+} from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 import { withoutRole } from "./unreported-leader.ts";
-import {
-  hasMajority,
-  isLearner,
-  isTakingPart,
-  isUnreachable,
-  majorityOf,
-  seesOnlyMinority,
-} from "./voter-counts.ts";
+import { hasMajority, isTakingPart, majorityOf, seesOnlyMinority } from "./voter-counts.ts";
 
 type CountedNodes = Pick<Cluster, "nodes" | "counts">;
 

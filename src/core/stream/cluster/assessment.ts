@@ -3,15 +3,13 @@
  * The header, graph, tables, exports and history all use this one assessment.
  */
 import { type Origin, originTraits } from "../protocol/index.ts";
-import { type ClusterNode, isLeading, leadersOf } from "./cluster-node.ts";
-import { type Cluster, type KnownNodes, WITNESS_NODES_LIMIT } from "./cluster.ts";
+import { type ClusterNode, isLeading, isCutOff, isLearner } from "./cluster-node.ts";
+import { type Cluster, type KnownNodes, WITNESS_NODES_LIMIT, leadersOf } from "./cluster.ts";
 import {
   type YesNoUnknown,
   type VoterCounts,
   hasMajority,
-  isCutOff,
   isLeaderless,
-  isLearner,
   isTakingPart,
   majorityOf,
   tolerableFailures,

@@ -1,7 +1,7 @@
 import { describe, expect, it, test } from "vitest";
 import { instant } from "../../base/index.ts";
-import { EMPTY_CLUSTER } from "./cluster.ts";
-import { leadersOf, nameOf, statusOf } from "./cluster-node.ts";
+import { EMPTY_CLUSTER, leadersOf } from "./cluster.ts";
+import { nameOf, statusOf } from "./cluster-node.ts";
 import { markStale, reduce } from "./reduce.ts";
 
 function clusterOf(...states: readonly string[]) {

@@ -3,7 +3,14 @@
  * counts: whether anybody leads, whether there is a majority, and how many more voters may fail.
  * Each answer may be `unknown`.
  */
-import type { ClusterNode } from "./cluster-node.ts";
+import {
+  type ClusterNode,
+  isLearner,
+  isIsolated,
+  isUnreachable,
+  isUnasked,
+  saysLeaderless,
+} from "./cluster-node.ts";
 
 export type YesNoUnknown = "yes" | "no" | "unknown";
 
@@ -121,39 +128,6 @@ export function isTakingPart(node: ClusterNode): YesNoUnknown {
   if (isUnreachable(node)) return node.role === "leader" ? "yes" : "unknown";
   const runs = node.role !== "unknown" || node.flags.includes("running") || saysLeaderless(node);
   return runs ? "yes" : "unknown";
-}
-
-export function isLearner(node: Pick<ClusterNode, "flags">): boolean {
-  return node.flags.includes("learner");
-}
-
-/** The node was last reported as cut off from the others. */
-export function isIsolated(node: Pick<ClusterNode, "flags">): boolean {
-  return node.flags.includes("isolated");
-}
-
-/** The node is known to run, and to be cut off from the others. */
-export function isCutOff(node: ClusterNode): boolean {
-  return !node.isInactive && !node.isStale && isIsolated(node);
-}
-
-/** The source can't reach the node: whether it is up is not known. */
-export function isUnreachable(node: Pick<ClusterNode, "flags">): boolean {
-  return node.flags.includes("unreachable");
-}
-
-/** Whether the source lacks this node's view of which peers it can reach. */
-export function isUnasked(node: Pick<ClusterNode, "flags">): boolean {
-  return isUnreachable(node) || node.flags.includes("unasked");
-}
-
-/** Whether this node's own log is missing from the analysed logs. */
-export function lacksLog(node: Pick<ClusterNode, "flags">): boolean {
-  return node.flags.includes("no log of its own");
-}
-
-export function saysLeaderless(node: Pick<ClusterNode, "flags">): boolean {
-  return node.flags.includes("leaderless");
 }
 
 export function majorityOf({ voters }: Pick<VoterCounts, "voters">): number {

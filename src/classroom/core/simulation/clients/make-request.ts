@@ -7,9 +7,8 @@ import type { Client, Operation } from "../world/operation.ts";
 import { type WorldDraft, emitFact } from "../world/draft.ts";
 import { isAlive } from "../world/host.ts";
 import { storedValue } from "../world/state-machine.ts";
-import { hostOf, nameOfHost } from "../world/world.ts";
+import { hostOf, nameOfHost, type TrackedRequest } from "../world/world.ts";
 import {
-  type TrackedRequest,
   addRequest,
   firstAttemptOf,
   nextRequestId,

@@ -6,8 +6,8 @@ import type { WorldDraft } from "../world/draft.ts";
 import { type Host, isAlive } from "../world/host.ts";
 import { areLinked } from "../world/network.ts";
 import { type StateMachine, storedValue } from "../world/state-machine.ts";
-import { type SimulatedCommit, type World, hostOf } from "../world/world.ts";
-import { type TrackedRequest, trackedIn, updateRequest } from "../world/tracked-request.ts";
+import { type SimulatedCommit, type World, hostOf, type TrackedRequest } from "../world/world.ts";
+import { trackedIn, updateRequest } from "../world/tracked-request.ts";
 import { confirmedBy } from "./write-outcomes.ts";
 
 export function waitingRequestOf(world: World, client: Client): TrackedRequest | undefined {

@@ -5,8 +5,9 @@ import { commandText, readContext } from "../world/operation.ts";
 import type { WorldDraft } from "../world/draft.ts";
 import type { Host } from "../world/host.ts";
 import { waitingRequestOf } from "./request-answers.ts";
-import { type TrackedRequest, trackedIn, updateRequest } from "../world/tracked-request.ts";
+import { trackedIn, updateRequest } from "../world/tracked-request.ts";
 import { forwardedText, noteAppended } from "./write-outcomes.ts";
+import type { TrackedRequest } from "../world/world.ts";
 
 export function noteStep(draft: WorldDraft, host: Host, input: StepInput, output: StepOutput) {
   if (input.type === "propose") noteProposal(draft, host, input.value, output);

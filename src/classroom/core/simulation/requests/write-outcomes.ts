@@ -4,13 +4,8 @@ import { commandIn, commandText } from "../world/operation.ts";
 import type { WorldDraft } from "../world/draft.ts";
 import { isAlive } from "../world/host.ts";
 import type { StateMachine } from "../world/state-machine.ts";
-import type { SimulatedCommit, World } from "../world/world.ts";
-import {
-  type TrackedRequest,
-  type WriteEntry,
-  trackedIn,
-  updateRequest,
-} from "../world/tracked-request.ts";
+import type { SimulatedCommit, World, TrackedRequest, WriteEntry } from "../world/world.ts";
+import { trackedIn, updateRequest } from "../world/tracked-request.ts";
 
 type Fate = WriteEntry["fate"];
 

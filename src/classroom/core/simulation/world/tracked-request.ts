@@ -1,39 +1,7 @@
 /** The record of the user's requests. It is only for display: no host reads it. */
 import { keptRequests } from "../../../../core/stream/clients/index.ts";
-import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
-import type { LogIndex, NodeId } from "../../raft/index.ts";
-import type { Operation } from "./operation.ts";
 import { type WorldDraft, emitFact } from "./draft.ts";
-import type { SimulatedCommit, World } from "./world.ts";
-
-/** A request with the host that was asked. */
-export interface HostRequest {
-  readonly node: NodeId;
-  readonly request: ClientRequest;
-}
-
-export interface TrackedRequest extends HostRequest {
-  /** The client's operation. Absent if the host was down, unless a retry has inherited one. */
-  readonly operation?: Operation;
-  /** A write's entries. There are several if the network duplicated it on its way to the leader. */
-  readonly entries: readonly WriteEntry[];
-  /** The host has passed the write on to its leader. */
-  readonly isForwarded?: boolean;
-  /** The clients of all attempts at this write, including attempts that are no longer listed. */
-  readonly clients?: readonly number[];
-  /** The entries by which any of those attempts took effect, in order. */
-  readonly effects?: readonly (SimulatedCommit & { readonly client: number })[];
-  /** For a read: the last applied index and the key's value at the time when the read began. */
-  readonly due?: { readonly index: LogIndex; readonly value: string | undefined };
-}
-
-export interface WriteEntry extends SimulatedCommit {
-  /**
-   * What became of the entry. A `shared` entry belongs to another attempt with the same serial
-   * number, and has confirmed this attempt too.
-   */
-  readonly fate: "uncommitted" | "committed" | "repeated" | "skipped" | "shared" | "lost";
-}
+import type { World, HostRequest, TrackedRequest } from "./world.ts";
 
 const NONE: readonly TrackedRequest[] = [];
 

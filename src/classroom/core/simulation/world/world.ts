@@ -1,8 +1,8 @@
 /** The complete state of a simulated cluster, as plain data. Any world can be a checkpoint. */
-import type { NodeId } from "../../raft/index.ts";
+import type { ClientRequest } from "../../../../core/stream/protocol/index.ts";
+import type { NodeId, LogIndex } from "../../raft/index.ts";
 import type { Action } from "../inputs/action.ts";
-import type { Client } from "./operation.ts";
-import type { TrackedRequest } from "./tracked-request.ts";
+import type { Client, Operation } from "./operation.ts";
 import type { AutopilotSetup, SimulationSetup } from "../inputs/setup.ts";
 import type { Host } from "./host.ts";
 import type { Network } from "./network.ts";
@@ -31,6 +31,35 @@ export interface World {
   readonly requests?: readonly TrackedRequest[];
   /** How many writes the user has asked for, not counting retries. */
   readonly writes?: number;
+}
+
+/** A request with the host that was asked. */
+export interface HostRequest {
+  readonly node: NodeId;
+  readonly request: ClientRequest;
+}
+
+export interface TrackedRequest extends HostRequest {
+  /** The client's operation. Absent if the host was down, unless a retry has inherited one. */
+  readonly operation?: Operation;
+  /** A write's entries. There are several if the network duplicated it on its way to the leader. */
+  readonly entries: readonly WriteEntry[];
+  /** The host has passed the write on to its leader. */
+  readonly isForwarded?: boolean;
+  /** The clients of all attempts at this write, including attempts that are no longer listed. */
+  readonly clients?: readonly number[];
+  /** The entries by which any of those attempts took effect, in order. */
+  readonly effects?: readonly (SimulatedCommit & { readonly client: number })[];
+  /** For a read: the last applied index and the key's value at the time when the read began. */
+  readonly due?: { readonly index: LogIndex; readonly value: string | undefined };
+}
+
+export interface WriteEntry extends SimulatedCommit {
+  /**
+   * What became of the entry. A `shared` entry belongs to another attempt with the same serial
+   * number, and has confirmed this attempt too.
+   */
+  readonly fate: "uncommitted" | "committed" | "repeated" | "skipped" | "shared" | "lost";
 }
 
 export interface SimulatedCommit {

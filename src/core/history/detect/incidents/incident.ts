@@ -3,7 +3,7 @@ import type { Duration, Instant } from "../../../base/index.ts";
 import type { Cluster, NodeStatus } from "../../../stream/cluster/index.ts";
 import type { Explanation } from "../../../stream/protocol/index.ts";
 import type { IncidentDetector } from "./incident-detector.ts";
-import type { LossRule } from "./leader-loss.ts";
+import type { LossRule } from "./role-end.ts";
 
 export interface IncidentBase {
   /** The sequence number of its first record in the event log, if it was found there. */

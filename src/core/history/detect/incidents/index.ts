@@ -24,15 +24,7 @@ export { memberIncident } from "./kinds/member-event.ts";
 export { type ProblemIncident, isProblem, problemIncident, worstProblem } from "./kinds/problem.ts";
 export type { SnapshotIncident } from "./kinds/snapshot.ts";
 export { LEADERSHIPS_LIMIT, type Leadership, Leaderships } from "./leaderships.ts";
-export {
-  type LeaderLoss,
-  type LossRule,
-  type RoleEnd,
-  LOSS_TEXTS,
-  beginsElection,
-  deposalText,
-  lossSummary,
-} from "./leader-loss.ts";
+export { LOSS_TEXTS, beginsElection, deposalText, lossSummary } from "./leader-loss.ts";
 export type { LeaderlessIncident } from "./leaderless-detector.ts";
 export { MemberRoles } from "./members.ts";
 export {
@@ -46,3 +38,4 @@ export {
 export { isOneChange } from "./kinds/two-leaders.ts";
 export { beganWithClaimant } from "./kinds/leaderless.ts";
 export { settledAbsences } from "./settled-absences.ts";
+export type { LeaderLoss, LossRule, RoleEnd } from "./role-end.ts";

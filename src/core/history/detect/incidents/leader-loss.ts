@@ -20,21 +20,7 @@ import type { NameOfUuid, RankedStep, SentenceContext } from "./incident.ts";
 import { type ClusterUpdate, TRANSFER_MS, type Transfer } from "./incident-detector.ts";
 import type { NodeLoss } from "./members.ts";
 import { CAUSE_UNKNOWN, lossText } from "./phrases.ts";
-
-export interface LeaderLoss extends NodeLoss {
-  /** When the leader was lost; set only if that was before the incident began. */
-  readonly at?: Instant;
-  /** The node that the leader asked to take over, at `askedAt`. */
-  readonly transferredTo?: string;
-  readonly askedAt?: Instant;
-  /** The higher term that the leader reported when it stepped down. */
-  readonly higherTerm?: number;
-  readonly deposedBy?: HigherTerm;
-  /** Set if it may have been lost before `at`. */
-  readonly isLate?: true;
-  /** Set if `how` is only inferred from the messages. */
-  readonly isProbable?: true;
-}
+import type { LeaderLoss, LossRule } from "./role-end.ts";
 
 /**
  * Whether this loss is what began the election, so that no earlier candidacy belongs to it. That
@@ -60,17 +46,6 @@ export interface Beginning {
 
 /** How long the loss of a leader can explain an incident. After that, others may have led. */
 const EXPLAINS_MS = 60_000;
-
-/** What was observed as a leader's role ended. */
-export interface RoleEnd {
-  readonly lost: LeaderLoss;
-  /** The latest period in which only a minority was in reach. */
-  readonly minority: { readonly from: Instant; readonly until: Instant } | undefined;
-  readonly update: ClusterUpdate;
-}
-
-/** It is asked at once, because an earlier loss may make an incident where the roles show none. */
-export type LossRule = (end: RoleEnd) => LeaderLoss | undefined;
 
 export class LastLoss {
   transfer: Transfer | undefined;

@@ -15,14 +15,7 @@ import {
   LATE_ROLE_MS,
   awaitsRole,
 } from "./incident-detector.ts";
-import {
-  type Beginning,
-  LastLoss,
-  type LeaderLoss,
-  type LossRule,
-  beginsElection,
-  lossOf,
-} from "./leader-loss.ts";
+import { type Beginning, LastLoss, beginsElection, lossOf } from "./leader-loss.ts";
 import {
   type Candidacy,
   type Candidates,
@@ -31,6 +24,7 @@ import {
   followCandidates,
 } from "./election-rounds.ts";
 import { ReplacedLeaders } from "./replaced-leaders.ts";
+import type { LeaderLoss, LossRule } from "./role-end.ts";
 
 interface VoteCounts {
   /** How many vote requests were seen, and how many replies were seen to arrive. */

@@ -1,11 +1,10 @@
 /** An index for finding facts quickly by member and time, and searches in lists sorted by time. */
 import { entryOf, firstIndexWhere, groupBy } from "../../../../core/base/index.ts";
-import type { LogMember } from "../place/members/members.ts";
+import type { LogMember, TimedFact } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
 import type { KeptFact, Trouble } from "../read/log-fact.ts";
 import { besideElections } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS } from "../read/times.ts";
-import type { TimedFact } from "./log-history.ts";
 
 /** The most facts that one query returns. More would add nothing to an election's explanation. */
 const LIMIT = 200;

@@ -3,8 +3,29 @@
  * afterwards, because a harmless word may look like the name of a secret. That way masking can hide
  * a quoted word, but never loses a fact.
  */
-import { MASK, maskSecrets, memoizeWeak, rewriteJson } from "../../../../core/base/index.ts";
-import type { LineContent, MaskedContent } from "./unwrapped-line.ts";
+import {
+  MASK,
+  maskSecrets,
+  memoizeWeak,
+  rewriteJson,
+  type JsonObject,
+} from "../../../../core/base/index.ts";
+
+interface LineContent {
+  /** The message alone, without time, level and module. */
+  readonly message: string;
+  /** The structured fields beside the message. */
+  readonly fields: JsonObject;
+}
+
+export interface MaskedContent extends LineContent {
+  /**
+   * Present if anything was masked. In this version, values that were masked only because of their
+   * names are still visible. Parse it, but never quote it, and pass the result through
+   * `maskParsed`.
+   */
+  readonly unmasked?: LineContent | undefined;
+}
 
 /** Fields that need no masking, because their values are our own constants. */
 const CONSTANT_FIELD = /^(?:type|role|trouble|loss|kind|basis|fault)$/;

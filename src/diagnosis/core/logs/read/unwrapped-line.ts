@@ -4,24 +4,10 @@ import type { Repeat, Statement } from "./search/statement.ts";
 import { type LogTime, ZONE_LIMIT_MS, nearestZone } from "./log-time.ts";
 import type { Label } from "./wrappers/records.ts";
 import { JUMP_MS, REPEAT_MS } from "./times.ts";
-
-export interface LineContent {
-  /** The message alone, without time, level and module. */
-  readonly message: string;
-  /** The structured fields beside the message. */
-  readonly fields: JsonObject;
-}
-
-export interface MaskedContent extends LineContent {
-  /**
-   * Present if anything was masked. In this version, values that were masked only because of their
-   * names are still visible. Parse it, but never quote it, and pass the result through
-   * `maskParsed`.
-   */
-  readonly unmasked?: UnwrappedLine | undefined;
-}
+import type { MaskedContent } from "./masked-facts.ts";
 
 export interface UnwrappedLine extends MaskedContent {
+  readonly unmasked?: UnwrappedLine | undefined;
   /** The innermost time, which the program itself wrote. */
   readonly time: LogTime | undefined;
   /** If a wrapper has a timestamp too: the program's time as written, and the wrapper's delay. */

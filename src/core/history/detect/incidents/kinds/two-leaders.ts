@@ -17,8 +17,9 @@ import {
   type Transfer,
 } from "../incident-detector.ts";
 import { CAUSE_UNKNOWN, roundsToZero, namesText } from "../phrases.ts";
-import { type LeaderLoss, lossOf, lossSentence, lossSteps } from "../leader-loss.ts";
+import { lossOf, lossSentence, lossSteps } from "../leader-loss.ts";
 import type { LeaderChangeIncident } from "../leaderless-detector.ts";
+import type { LeaderLoss } from "../role-end.ts";
 
 interface TwoLeadersIncident extends IncidentBase {
   readonly type: "two-leaders";

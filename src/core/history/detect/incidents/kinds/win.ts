@@ -1,7 +1,8 @@
 /** An election that left no other trace: neither a time without a leader, nor one with two. */
 import type { IncidentBase, IncidentKind } from "../incident.ts";
-import { type LeaderLoss, lossSentence } from "../leader-loss.ts";
+import { lossSentence } from "../leader-loss.ts";
 import { CAUSE_UNKNOWN } from "../phrases.ts";
+import type { LeaderLoss } from "../role-end.ts";
 
 interface WinIncident extends IncidentBase {
   readonly type: "win";

@@ -3,8 +3,7 @@ import { memoizeWeak } from "../../../../../core/base/index.ts";
 import { type AlikeMessages, firstMatch } from "../first-match.ts";
 import type { Habits, LogSystem, OwnedFact } from "../log-fact.ts";
 import type { LogTime } from "../log-time.ts";
-import { maskParsed } from "../masked-facts.ts";
-import type { MaskedContent } from "../unwrapped-line.ts";
+import { maskParsed, type MaskedContent } from "../masked-facts.ts";
 import { ETCD } from "./etcd/etcd.ts";
 import { HASHICORP } from "./hashicorp/hashicorp.ts";
 import { KAFKA } from "./kafka.ts";
@@ -53,6 +52,7 @@ export interface LineFacts {
 }
 
 interface LineToParse extends MaskedContent {
+  readonly unmasked?: LineToParse | undefined;
   readonly time?: LogTime | undefined;
   readonly alike?: AlikeMessages | undefined;
 }
