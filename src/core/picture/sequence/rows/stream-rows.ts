@@ -5,13 +5,7 @@
  */
 import { firstIndexWhere } from "../../../base/index.ts";
 import { type ClusterChange, statusOf } from "../../../stream/cluster/index.ts";
-import {
-  electionKindOf,
-  isHeartbeat,
-  knownKindOf,
-  readsAsReply,
-  requestKindOf,
-} from "../../../stream/protocol/index.ts";
+import { electionKindOf, knownKindOf, requestKindOf } from "../../../stream/protocol/index.ts";
 import {
   FAILURE_LOOKBACK,
   NO_EDGE,
@@ -23,14 +17,8 @@ import { statusText } from "../../theme/index.ts";
 import type { EventMatcher } from "../event-matcher.ts";
 import { statusChangeText } from "../lane-words.ts";
 import { PAUSE_MS, type SequenceRow, type RowLink, type RowMessages, areAnswered } from "./row.ts";
+import { type KindTraffic, RoutineTraffic, isSteady, isTooFastToRead } from "./routine-traffic.ts";
 
-/** A kind of message that comes more often than this per second is routine, like heartbeats. */
-const READABLE_RATE = 30;
-/**
- * An unknown kind of message is routine too, once it has come more than `count` times on one edge
- * with pauses of at most `pauseMs`. It then stays routine for `lastsMs`.
- */
-const STEADY = { count: 3, pauseMs: 3_000, lastsMs: 60_000, mostEdges: 256 };
 /**
  * A row of routine traffic collects repeats for at least this long. After that, it ends when its
  * set of edges changes.
@@ -46,8 +34,6 @@ const SILENT = { ms: 5_000, checkMs: 1_000 };
  */
 const MOST_SHARED = 8;
 const MOST_LINKS = 256;
-/** A heartbeat is on time within this multiple of its last interval. */
-const JITTER = 1.5;
 /**
  * The limits for pairing a reply with its request. It may be reported up to `earlyMs` before the
  * request or `lateMs` after it, and up to `rows` rows away.
@@ -55,28 +41,6 @@ const JITTER = 1.5;
 const PAIRING = { earlyMs: 100, lateMs: 1_000, rows: 64 };
 /** Rows are dropped from memory this many at a time, once there are four times as many. */
 const PAGE = 4_000;
-
-interface KindTraffic {
-  readonly isHeartbeat: boolean;
-  readonly isReply: boolean;
-  /**
-   * For each edge, when this kind last came and how many times in a row. Tracked only for unknown
-   * kinds.
-   */
-  readonly runs: Map<number, { at: number; count: number }> | undefined;
-  /**
-   * Until this instant the kind is routine on every edge, so that it stays routine after a change
-   * of leader.
-   */
-  steadyUntil: number;
-  /**
-   * The second that is being counted, and this kind's number of messages in it and in the second
-   * before.
-   */
-  second: number;
-  count: number;
-  before: number;
-}
 
 interface SharedRow {
   readonly row: SequenceRow;
@@ -94,10 +58,8 @@ export class StreamRows {
   readonly #eventLog: EventLog;
   readonly #matcher: EventMatcher;
   readonly #cuts: number;
-  readonly #kinds: KindTraffic[] = [];
+  readonly #routine: RoutineTraffic;
   readonly #shared = new Map<number, SharedRow>();
-  /** By edge: the instant of its last heartbeat, and until when the next one is on time. */
-  readonly #beats: { at: number; due: number }[] = [];
   /**
    * A ring buffer with the row of each recent record, so that a message can be taken out of its row
    * if it is later reported as failed.
@@ -105,10 +67,6 @@ export class StreamRows {
   readonly #latest: (SharedRow | undefined)[] = [];
   #next: number;
   #lastAt: number | undefined;
-  /** When the next heartbeat is due. Silence until then doesn't count as a pause. */
-  #due = 0;
-  /** The latest time at which a heartbeat of a steady rhythm is due, on any edge. */
-  #steadyUntil = 0;
   /** Rows before this instant may have been dropped to save memory. */
   #keptFrom = -Infinity;
   /** When the newest row of replies began. */
@@ -122,6 +80,7 @@ export class StreamRows {
   constructor(eventLog: EventLog, matcher: EventMatcher) {
     this.#eventLog = eventLog;
     this.#matcher = matcher;
+    this.#routine = new RoutineTraffic(eventLog, SHARED_MS);
     this.#cuts = eventLog.cuts;
     this.#next = eventLog.first;
   }
@@ -169,7 +128,7 @@ export class StreamRows {
     if (
       at === undefined ||
       this.#next < this.#eventLog.next ||
-      now <= Math.max(this.#due, this.#steadyUntil)
+      now <= Math.max(this.#routine.due, this.#routine.steadyUntil)
     )
       return undefined;
     const last = at + Math.floor((now - at) / 1_000) * 1_000;
@@ -193,7 +152,7 @@ export class StreamRows {
 
   /** The shortest silence up to `at` that is a pause. None is, between two steady heartbeats. */
   #shortestPause(at: number): number {
-    return at <= this.#steadyUntil ? Infinity : PAUSE_MS;
+    return at <= this.#routine.steadyUntil ? Infinity : PAUSE_MS;
   }
 
   /** Ends the rows of routine traffic. Answered heartbeats then need no row for their replies. */
@@ -224,14 +183,15 @@ export class StreamRows {
     const { kind, edge: edges, latency } = this.#eventLog.columns;
     const edge = edges[index] ?? 0;
     if (isLostAt(this.#eventLog.columns, index)) this.#withdrawSent(edge);
-    const traffic = this.#count(kind[index] ?? 0, at);
+    const traffic = this.#routine.count(kind[index] ?? 0, at);
     const isBeat = traffic.isHeartbeat || isSteady(traffic, edge, at);
     // The late report of a failure is no new heartbeat, so it says nothing about their interval.
     const isLateReport = this.#eventLog.sentAs(this.#next) !== undefined;
     const shortest = this.#shortestPause(at);
-    const isOnTime = isBeat && (isLateReport ? at <= this.#due : this.#isOnTime(edge, at));
+    const isOnTime =
+      isBeat && (isLateReport ? at <= this.#routine.due : this.#routine.noteBeat(edge, at));
     this.#passTo(at, isOnTime && this.#shared.size > 0 ? Infinity : shortest);
-    if (!isBeat && Math.max(traffic.count, traffic.before) <= READABLE_RATE) {
+    if (!isBeat && !isTooFastToRead(traffic)) {
       this.#endShared();
       this.#addRow(traffic, edge);
       return;
@@ -332,32 +292,6 @@ export class StreamRows {
     return this.#shared.size < MOST_SHARED || this.#shared.has(key) ? key : -1 - look;
   }
 
-  #count(kind: number, at: number): KindTraffic {
-    this.#kinds[kind] ??= trafficOf(this.#eventLog.kinds.textOf(kind));
-    const traffic = this.#kinds[kind];
-    const second = Math.floor(at / 1_000);
-    if (second !== traffic.second) {
-      traffic.before = second === traffic.second + 1 ? traffic.count : 0;
-      traffic.second = second;
-      traffic.count = 0;
-    }
-    traffic.count += 1;
-    return traffic;
-  }
-
-  #isOnTime(edge: number, at: number): boolean {
-    this.#beats[edge] ??= { at, due: 0 };
-    const beat = this.#beats[edge];
-    const isOnTime = at <= beat.due;
-    const allowedMs = Math.min((at - beat.at) * JITTER, SHARED_MS);
-    // One long interval may be a stall, so the shorter of the last two counts.
-    this.#steadyUntil = Math.max(this.#steadyUntil, at + Math.min(allowedMs, beat.due - beat.at));
-    beat.due = at + allowedMs;
-    this.#due = beat.due;
-    beat.at = at;
-    return isOnTime;
-  }
-
   #link(): RowLink {
     const eventLog = this.#eventLog;
     const { source = "", target = "" } = eventLog.eventAt(this.#next) ?? {};
@@ -399,30 +333,6 @@ function hasEvenHeartbeats({ messages, edges }: SharedRow): boolean {
 /** Whether a row's messages came only for a moment, as those of a write do. Their end is no news. */
 function isBurst({ row }: SharedRow): boolean {
   return row.last - row.at < SILENT.ms;
-}
-
-function trafficOf(kind: string): KindTraffic {
-  return {
-    isHeartbeat: isHeartbeat(kind),
-    runs: (knownKindOf(kind) ?? electionKindOf(kind)) === undefined ? new Map() : undefined,
-    isReply: readsAsReply(kind),
-    steadyUntil: -Infinity,
-    second: 0,
-    count: 0,
-    before: 0,
-  };
-}
-
-/** Counts a message of an unknown kind, and returns whether that kind is routine by now. */
-function isSteady(traffic: KindTraffic, edge: number, at: number): boolean {
-  const { runs } = traffic;
-  if (runs === undefined) return false;
-  const run = runs.get(edge);
-  const count = run !== undefined && at - run.at <= STEADY.pauseMs ? run.count + 1 : 1;
-  if (run === undefined && runs.size === STEADY.mostEdges) runs.clear();
-  runs.set(edge, { at, count });
-  if (count > STEADY.count) traffic.steadyUntil = at + STEADY.lastsMs;
-  return at < traffic.steadyUntil;
 }
 
 /**
