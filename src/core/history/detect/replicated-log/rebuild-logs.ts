@@ -35,56 +35,15 @@ import {
   type SettledWrites,
   type MemberLog,
   type ReplicatedLogs,
-  overlay,
-  termInRuns,
   within,
 } from "../../../stream/replicated-log/index.ts";
 import { KnownNames } from "./known-names.ts";
 import { LeaderLogs } from "./leader-logs.ts";
-import {
-  type Runs,
-  TERMS_LIMIT,
-  agreedIndex,
-  mergeRuns,
-  parseLogTerms,
-  conflictingRuns,
-  runOf,
-} from "./runs.ts";
-import { MemberSnapshots } from "./snapshots.ts";
+import { type Runs, mergeRuns, parseLogTerms, conflictingRuns, runOf } from "./runs.ts";
+import { RebuiltMember } from "./rebuilt-member.ts";
 
 /** A polled report may be this much older than a message that came before it. */
 export const POLL_DELAY_MS = 2_000;
-
-/** What is known of one member's log. */
-export class RebuiltMember {
-  report: ReportFact | undefined;
-  /** The newest term in which it was seen. */
-  term = 0;
-  lastIndex: number | undefined;
-  commitIndex: number | undefined;
-  /**
-   * The terms under which the member stores its entries. Only in pfsd do they differ from `runs`.
-   */
-  labels: Runs = [];
-  /** The terms in which the member's entries were first appended by a leader. */
-  runs: Runs = [];
-  /**
-   * The entry last seen at each index, even if it is unknown by now. This shows what is
-   * overwritten.
-   */
-  former: Runs = [];
-  overwritten: Runs = [];
-  /** When entries of each term in `overwritten` were last overwritten. */
-  readonly overwrittenAt = new Map<number, Instant>();
-  /** What messages have proved: the member has the log of this term's leader up to `index`. */
-  proof: { readonly term: number; readonly index: number; readonly at: Instant } | undefined;
-  incoming: CallFact | undefined;
-  /** Whether nothing of the member's log has been seen since a gap in the stream. */
-  isOld = false;
-  /** Set if the member accepted entries after this index, and then said that it lacks them. */
-  withdrewTo: number | undefined;
-  readonly snapshots = new MemberSnapshots();
-}
 
 export function rebuildLogs(facts: Iterable<ReplicationFact>, habits: ExporterHabits): RebuiltLogs {
   const logs = new RebuiltLogs(habits);
@@ -134,26 +93,8 @@ export class RebuiltLogs {
   #logs(now: Instant, includesOld: boolean): ReplicatedLogs {
     const members = new Map<string, MemberLog>();
     for (const [uuid, member] of this.members) {
-      const { runs, labels, lastIndex, commitIndex, overwritten, incoming, report } = member;
-      if (lastIndex === undefined || (member.isOld && !includesOld)) continue;
-      const reported = wholeNumber(report?.raft.snapshotIndex) ?? 0;
-      const snapshotIndex = Math.max(reported, member.snapshots.index);
-      const sentSnapshot = member.snapshots.newestAt(now);
-      const isComing =
-        incoming && incoming.last > lastIndex && now < incoming.at + incoming.latencyMs;
-      members.set(uuid, {
-        ...(member.isOld && { isOld: true, isPartial: true }),
-        runs,
-        lastIndex,
-        commitIndex,
-        overwritten,
-        ...(this.#habits.relabelsEntries && { labels }),
-        ...(snapshotIndex > 0 && { snapshotIndex }),
-        ...(isComing && { incomingIndex: incoming.last }),
-        ...(sentSnapshot && { sentSnapshot }),
-        ...(sentSnapshot &&
-          sentSnapshot.installedAt === undefined && { incomingIndex: sentSnapshot.index }),
-      });
+      const log = member.logAt(now, this.#habits);
+      if (log !== undefined && (includesOld || !member.isOld)) members.set(uuid, log);
     }
     return { members, committed: this.committed, names: this.names.all };
   }
@@ -199,7 +140,7 @@ export class RebuiltLogs {
     const isRecent = member.proof !== undefined && at - member.proof.at < POLL_DELAY_MS;
     const commitIndex = wholeNumber(committedIn(raft, this.#habits));
     if (!isRecent || !isOutdated(member, term, lastIndex, end))
-      this.#takeEnd(member, report, lastIndex, shown);
+      member.takeEnd(report, lastIndex, shown, this.#leaders);
     this.#nameReported(report);
     member.commitIndex =
       isRecent && commitIndex !== undefined
@@ -238,29 +179,12 @@ export class RebuiltLogs {
     const { term, index } = sent;
     const leader = [...this.members.values()].find((each) => each.report?.ledTerm === term);
     if (leader === undefined || leader.term > term || index <= (leader.lastIndex ?? index)) return;
-    this.#takeEntries(leader, { term, index, at: report.at }, this.#leaders.of(term, 1, index));
-    this.#settle(leader, report.at);
-  }
-
-  #takeEnd(
-    member: RebuiltMember,
-    { raft, role }: ReportFact,
-    lastIndex: number,
-    shown: Runs,
-  ): void {
-    const { term = 0, lastLogTerm } = raft;
-    const proven = member.proof?.term === term ? member.proof.index : 0;
-    const kept = Math.max(
-      proven,
-      this.#keptIndex(member, shown, this.#leaders.of(lastLogTerm, 1, lastIndex)),
+    leader.takeEntries(
+      { term, index, at: report.at },
+      this.#leaders.of(term, 1, index),
+      this.#leaders,
     );
-    member.labels = continued(member.labels, Math.min(kept, lastIndex), shown);
-    member.lastIndex = lastIndex;
-    member.term = term;
-    if (role !== "leader" || term === 0) return;
-    if ((lastLogTerm ?? term) < term) this.#leaders.beginsAfter(term, lastIndex);
-    this.#leaders.add(term, member.labels);
-    member.labels = mergeRuns(member.labels, this.#leaders.of(term, 1, lastIndex));
+    this.#settle(leader, report.at);
   }
 
   /**
@@ -295,7 +219,7 @@ export class RebuiltLogs {
     const hasLeft = raft?.term === term && (role === "other" || role === "out");
     if (term < leader.term || hasLeft) return;
     const end = Math.max(last, commitIndex);
-    this.#takeEntries(leader, { term, index: end, at }, this.#leaders.of(term, 1, end));
+    leader.takeEntries({ term, index: end, at }, this.#leaders.of(term, 1, end), this.#leaders);
     if (commitIndex > (leader.commitIndex ?? 0)) leader.commitIndex = commitIndex;
     this.#settle(leader, at);
   }
@@ -339,37 +263,10 @@ export class RebuiltLogs {
       ? [...runOf(previous, previous, call.previousTerm), ...runOf(previous + 1, matched, term)]
       : this.#leaders.of(term, previous, matched);
     if (term < member.term) return;
-    this.#takeEntries(member, { term, index: matched, at }, shown);
+    member.takeEntries({ term, index: matched, at }, shown, this.#leaders);
     const learnt = isPaired ? Math.min(call.commitIndex, matched) : 0;
     if (learnt > (member.commitIndex ?? 0)) member.commitIndex = learnt;
     this.#settle(member, at);
-  }
-
-  #takeEntries(
-    member: RebuiltMember,
-    proof: NonNullable<RebuiltMember["proof"]>,
-    shown: Runs,
-  ): void {
-    const { term, index, at } = proof;
-    const { labels, lastIndex } = member;
-    // Messages alone don't say where a log ends.
-    if (lastIndex === undefined) return;
-    const proven = member.proof?.term === term ? member.proof.index : 0;
-    const kept = Math.max(proven, this.#keptIndex(member, shown, this.#leaders.of(term, 1, index)));
-    const isReplaced = conflictingRuns(labels, shown).length > 0;
-    const keepsTail = !isReplaced && (kept >= index || labels.at(-1)?.term === term);
-    member.labels = continued(labels, keepsTail ? lastIndex : Math.min(kept, index), shown);
-    member.lastIndex = isReplaced ? index : Math.max(index, lastIndex);
-    member.term = term;
-    member.proof = { term, index: Math.max(index, proven), at };
-  }
-
-  /**
-   * The index up to which the member's known entries are still valid, now that it has received the
-   * entries `shown` from a leader whose log is `source`.
-   */
-  #keptIndex({ labels, commitIndex = 0 }: RebuiltMember, shown: Runs, source: Runs): number {
-    return Math.max(commitIndex, agreedIndex(labels, shown), agreedIndex(labels, source));
   }
 
   /**
@@ -382,23 +279,7 @@ export class RebuiltLogs {
     if (runs !== member.runs) {
       const newest = member.labels.at(-1);
       const source = this.#original(this.#leaders.of(newest?.term, 1, newest?.last ?? 0));
-      const whole = mergeRuns(source, runs);
-      const gone = conflictingRuns(member.former, whole);
-      if (gone.length > 0) {
-        for (const { term } of gone) member.overwrittenAt.set(term, at);
-        member.former = within(member.former, 1, (gone[0]?.first ?? 0) - 1);
-        // An overwritten entry can come back from another member (Figure 8 of the paper).
-        const isBack = (run: Runs[number]): boolean => termInRuns(whole, run.first) === run.term;
-        member.overwritten = overlay(
-          member.overwritten.filter((run) => !isBack(run)),
-          gone,
-        ).slice(-TERMS_LIMIT);
-        for (const term of member.overwrittenAt.keys())
-          if (!member.overwritten.some((run) => run.term === term))
-            member.overwrittenAt.delete(term);
-      }
-      member.former = mergeRuns(member.former, runs);
-      member.runs = runs;
+      member.setRuns(runs, source, at);
     }
     const committed = within(runs, 1, member.commitIndex ?? 0);
     if (conflictingRuns(committed, this.committed).length > 0) return false;
@@ -427,16 +308,6 @@ export class RebuiltLogs {
     this.#leaders = new LeaderLogs();
     for (const report of reports) this.#onReport(report, false);
   }
-}
-
-/**
- * Joins the entries `shown` to the known ones up to `kept`, dropping any that they put in doubt.
- */
-function continued(labels: Runs, kept: number, shown: Runs): Runs {
-  const held = kept >= (labels.at(-1)?.last ?? 0) ? labels : within(labels, 1, kept);
-  const [conflict] = conflictingRuns(held, shown);
-  if (conflict === undefined) return mergeRuns(held, shown);
-  return mergeRuns(within(held, 1, Math.min(conflict.first - 1, agreedIndex(held, shown))), shown);
 }
 
 /** Whether a report shows the log as it was before the member's last message. */

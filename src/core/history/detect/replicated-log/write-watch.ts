@@ -9,9 +9,10 @@ import {
   type WriteFacts,
   termInRuns,
 } from "../../../stream/replicated-log/index.ts";
-import { POLL_DELAY_MS, type RebuiltLogs, type RebuiltMember } from "./rebuild-logs.ts";
+import { POLL_DELAY_MS, type RebuiltLogs } from "./rebuild-logs.ts";
 import { TERMS_LIMIT, conflictingRuns, runOf } from "./runs.ts";
 import { WriteRequests } from "./write-requests.ts";
+import type { RebuiltMember } from "./rebuilt-member.ts";
 
 type Single =
   | "leader"
