@@ -11,7 +11,10 @@ const LINE_END = /\r\n|\n|\r/;
 const LF = 10;
 const CR = 13;
 
-/** The longest separator between two JSON objects, including the context needed to recognise it. */
+/**
+ * A file is searched in chunks for the ends of JSON objects. This many bytes are read on both sides
+ * of each chunk, so that an end on its border is found too.
+ */
 const LINE_END_BYTES = 10_000;
 
 /**

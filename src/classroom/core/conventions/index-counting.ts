@@ -133,8 +133,11 @@ export class EndCounting {
 }
 
 /**
- * The shift of a commit index, from its first value and the log's shift. It is unknown if the two
- * disagree: in a log that counts from 0, a first value of 0 may be an index or a count.
+ * What to add to a commit index so that the first entry is 1. `first` is the first value that was
+ * reported, and `ofLog` is what must be added to the log's indexes.
+ *
+ * A commit index should start at -1 if, and only if, the log counts from 0. Otherwise the result is
+ * undefined. For example, 0 in such a log may mean “entry 0 is committed” or “no entries are”.
  */
 export function commitShift(first: number | undefined, ofLog: Shift): Shift {
   if (first === undefined) return 0;

@@ -41,7 +41,10 @@ export class Leaderships {
   elected = 0;
   readonly #ended: Leadership[] = [];
   readonly #open = new Map<string, Leadership>();
-  /** The last term of each leader that has reported no other role since. */
+  /**
+   * The nodes that have led and were not seen to step down, each with its term. If one is seen
+   * leading that term again, it was only out of sight, and has won no new election.
+   */
   readonly #unresigned = new Map<string, number | undefined>();
   /** The nodes that claimed to lead when they were first seen, and have had no majority yet. */
   readonly #foundClaiming = new Set<string>();

@@ -256,7 +256,10 @@ function countVotes(drafts: readonly StepDraft[]): string {
     .join(", ");
 }
 
-/** Whether a step is in the replay only because a cause was found before the roles changed. */
+/**
+ * Whether a step belongs to the election's early cause, such as a partition that began long before
+ * any role changed. Such steps get no number, so that older links still lead to the same step.
+ */
 function isFromHindsight(
   kind: StepDraft["kind"],
   at: number,

@@ -220,8 +220,8 @@ export class StreamRows {
   }
 
   /**
-   * Merges a row of routine replies into the row of their requests, if every node has answered.
-   * `settled` has the rows that can gain no more links.
+   * Shows routine requests and their replies in one row instead of two, if every node has answered.
+   * Pass only rows to which no more arrows can be added: a later request might go unanswered.
    */
   #joinReplies(settled: readonly SharedRow[]): void {
     for (const { row, messages } of settled) {

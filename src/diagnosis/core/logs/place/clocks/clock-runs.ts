@@ -92,7 +92,10 @@ export function clockRunsOf(
   });
 }
 
-/** The jump, if any, between the last fact of a part and the next fact. */
+/**
+ * Checks whether the log's time goes back just before the fact `timed`, and returns where and how
+ * far. `before` is the stretch of the log that leads up to this fact.
+ */
 function jumpBefore(
   timed: MemberFact,
   before: Part,
