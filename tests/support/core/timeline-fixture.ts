@@ -7,7 +7,7 @@ import {
   EMPTY_CLUSTER,
   apply,
   closeDraft,
-  isConfirmation,
+  isNews,
   openDraft,
   markStale,
 } from "../../../src/core/stream/cluster/index.ts";
@@ -38,7 +38,7 @@ export function createTimelineFixture(capacity?: number): TimelineFixture {
   let past: { readonly at: number; readonly cluster: Cluster }[] = [];
   const note = (change: ClusterChange): void => {
     const sentence = narrator.describe(change);
-    if (sentence === undefined && !isConfirmation(change)) return;
+    if (!isNews(change)) return;
     eventLog.appendNote(change.at, { type: "change", change, sentence: sentence?.text ?? "" });
   };
   const receive = (happening: TimelineEvent): void => {

@@ -1,4 +1,4 @@
-export { type Account, accountOf } from "./account.ts";
+export { type Account, type AccountSources, accountOf } from "./account.ts";
 export { cardsOf } from "./cards.ts";
 export {
   churnExcuses,

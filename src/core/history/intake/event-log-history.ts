@@ -16,21 +16,14 @@ import {
   type EventLogListener,
   instantOfRecord,
 } from "../../stream/event-log/index.ts";
-import {
-  type Account,
-  type Election,
-  type Episode,
-  accountOf,
-  cardsOf,
-  lossRule,
-} from "../explain/index.ts";
+import { type Account, type Election, type Episode, cardsOf } from "../explain/index.ts";
 import type { Absence, Incident, Leadership } from "../detect/incidents/index.ts";
 import type { Violation } from "../detect/violation.ts";
-import { HistoryBuilder } from "../detect/tracks/history-builder.ts";
 import type { NodeTracks } from "../detect/tracks/node-tracks.ts";
 import type { Series } from "../detect/tracks/series.ts";
 import type { Silences } from "../detect/tracks/silences.ts";
 import { LossCounters } from "../detect/tracks/message-losses.ts";
+import { HistoryFeed } from "./history-feed.ts";
 
 /** What a source has said beside its messages. The lists are in the order of time. */
 interface Reported {
@@ -52,7 +45,7 @@ export class EventLogHistory implements EventLogListener {
   readonly eventLog: EventLog;
   readonly losses: LossCounters;
   readonly #cursor: EventLogCursor;
-  #builder = new HistoryBuilder(lossRule());
+  #feed = new HistoryFeed();
   #cluster: Cluster | undefined;
   /** For each kind of message, by its number in the event log: whether it matters to elections. */
   readonly #isOfElection: boolean[] = [];
@@ -88,23 +81,23 @@ export class EventLogHistory implements EventLogListener {
    * log is cut back.
    */
   get tracks(): NodeTracks {
-    return this.#builder.tracks;
+    return this.#feed.builder.tracks;
   }
 
   get series(): Series {
-    return this.#builder.series;
+    return this.#feed.builder.series;
   }
 
   get leaderships(): readonly Leadership[] {
-    return this.#builder.leaderships.list.filter(({ end = Infinity }) => end >= this.from);
+    return this.#feed.builder.leaderships.list.filter(({ end = Infinity }) => end >= this.from);
   }
 
   get absences(): readonly Absence[] {
-    return this.#builder.absences.list.map((absence) => this.silences.withBounds(absence));
+    return this.#feed.absences;
   }
 
   get silences(): Silences {
-    return this.#builder.silences;
+    return this.#feed.builder.silences;
   }
 
   /** The incidents, sorted by `begin`. Like the next three, it is the same list until something changes. */
@@ -132,7 +125,7 @@ export class EventLogHistory implements EventLogListener {
     } = this.reported;
     const { list: problems = NONE, staged = NONE } = this.reported.problems ?? {};
     const origin = this.#origin;
-    const builder = this.#builder;
+    const { builder } = this.#feed;
     const { from } = this;
     const of = [
       builder,
@@ -146,14 +139,9 @@ export class EventLogHistory implements EventLogListener {
       violations.at(-1),
     ];
     if (this.#made?.of.every((part, index) => part === of[index])) return this.#made.account;
-    const seen = {
+    const account = this.#feed.account({
       observed: builder.incidents,
-      absences: this.absences,
       leaderships: this.leaderships,
-      silences: this.silences,
-    };
-    const account = accountOf({
-      ...seen,
       origin,
       from,
       explanations,
@@ -186,12 +174,12 @@ export class EventLogHistory implements EventLogListener {
     end = Math.min(known.until, this.eventLog.next),
   ): this {
     this.#origin = known.cluster.origin;
-    this.#builder.origin = this.#origin;
+    this.#feed.builder.origin = this.#origin;
     if (!this.#cursor.catchUp(known, end)) {
       this.#cursor.restart(known);
       this.#cursor.catchUp(known, end);
     }
-    this.#builder.advance(now);
+    this.#feed.builder.advance(now);
     this.series.advance(now);
     this.#forget();
     if (known.cluster !== this.#cluster)
@@ -201,37 +189,30 @@ export class EventLogHistory implements EventLogListener {
   }
 
   onRestart({ seq, from, nodes }: InitialMembers): void {
-    this.#builder = new HistoryBuilder(lossRule());
-    this.#builder.origin = this.#origin;
+    this.#feed = new HistoryFeed();
+    this.#feed.builder.origin = this.#origin;
     this.#notes = [];
     this.#notesHead = 0;
     this.#first = seq;
     this.tracksFrom = from;
     this.#cluster = undefined;
-    for (const after of nodes.values()) this.#builder.change(seq, { at: from, after });
+    for (const after of nodes.values())
+      this.#feed.addNote({ type: "change", change: { at: from, after }, sentence: "" }, seq);
   }
 
   onNote(note: Note, seq: number): void {
     this.#notes.push(seq);
-    if (note.type === "change") this.#builder.change(seq, note.change);
-    else if (note.type === "connection")
-      this.#builder.connection(seq, note.at, note.state, note.knownUntil);
-  }
-
-  onSilence(begin: Instant, end: Instant, seq: number): void {
-    this.#notes.push(seq);
-    this.#builder.silence(seq, begin, end);
+    this.#feed.addNote(note, seq);
   }
 
   onEvent(index: number, seq: number): void {
     const { columns, kinds } = this.eventLog;
     const at = instant(columns.at[index] ?? 0);
     const kind = columns.kind[index] ?? 0;
-    this.#builder.arrive(at);
     this.series.message(at, kinds.textOf(kind));
     this.#isOfElection[kind] ??= electionKindOf(kinds.textOf(kind)) !== undefined;
     const event = this.#isOfElection[kind] ? this.eventLog.eventAt(seq) : undefined;
-    if (event !== undefined) this.#builder.election(at, event);
+    this.#feed.addEvent(at, event);
   }
 
   #forget(): void {

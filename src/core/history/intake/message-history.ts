@@ -1,22 +1,17 @@
 /**
  * Builds the history of a stream for the commands, which read each message once and don't store it.
- * Messages go through the same intake as in the page. Each change goes to the `HistoryBuilder` at
+ * Messages go through the same intake as in the page. Each change goes to the `HistoryFeed` at
  * once, whereas the page reads the changes from its event log later.
  */
 import { type Instant, START, instant, ok } from "../../base/index.ts";
-import {
-  type ClusterChange,
-  hasSameStatus,
-  isConfirmation,
-  isIsolated,
-} from "../../stream/cluster/index.ts";
-import { createEventLog } from "../../stream/event-log/index.ts";
+import { type ClusterChange, isIsolated, isNews } from "../../stream/cluster/index.ts";
+import { createEventLog, type Note } from "../../stream/event-log/index.ts";
 import type { Observer } from "../../stream/observer/index.ts";
 import { type DecodeResult, type Message, electionKindOf } from "../../stream/protocol/index.ts";
-import { HistoryBuilder } from "../detect/tracks/index.ts";
+import type { HistoryBuilder } from "../detect/tracks/index.ts";
 import type { Incident } from "../detect/incidents/index.ts";
-import { lossRule } from "../explain/index.ts";
 import { Intake, type IntakeListener, type IntakeOptions } from "./intake.ts";
+import { HistoryFeed } from "./history-feed.ts";
 
 /**
  * How many records the event log keeps. Only the search for a partition reads them, and it needs no
@@ -35,6 +30,7 @@ const AS_REPORTED: Options = { isLiteral: true, shouldJudge: () => false };
 export class MessageHistory {
   readonly intake: Intake;
   readonly observer: Observer;
+  readonly feed: HistoryFeed;
   readonly builder: HistoryBuilder;
   readonly #afterMessage: IntakeListener["afterMessage"];
   #onChange: IntakeListener["onChange"];
@@ -43,7 +39,8 @@ export class MessageHistory {
 
   constructor(onIncident?: (incident: Incident) => void, options: Options = AS_REPORTED) {
     const steps: IntakeListener = {
-      onSilence: (since, at) => this.builder.silence(this.#takeSeq(), since, at),
+      onSilence: (silentSince, at) =>
+        this.#addNote({ type: "connection", at, state: "open", silentSince, sentence: "" }),
       onChange: (change) => this.#addChange(change),
       afterMessage: (message, at) => this.#addMessage(message, at),
     };
@@ -53,7 +50,8 @@ export class MessageHistory {
       options,
     );
     this.observer = this.intake.observer;
-    this.builder = new HistoryBuilder(lossRule(), onIncident);
+    this.feed = new HistoryFeed(onIncident);
+    this.builder = this.feed.builder;
     this.#afterMessage = options.afterMessage;
     this.observer.setStatus({ type: "open", at: START });
   }
@@ -78,7 +76,7 @@ export class MessageHistory {
   connection(at: Instant, state: "open" | "lost" | "ended"): void {
     this.#at = at;
     this.observer.setStatus({ type: state, at });
-    this.builder.connection(this.#takeSeq(), at, state);
+    this.#addNote({ type: "connection", at, state, sentence: "" });
     // Events from before a gap say nothing about a partition after it.
     if (state !== "ended") this.intake.eventLog.forgetBefore(at);
   }
@@ -89,17 +87,15 @@ export class MessageHistory {
     return this.builder;
   }
 
-  /** Hands out the next number. The builder uses these to order incidents that begin together. */
-  #takeSeq(): number {
-    const seq = this.#seq;
+  #addNote(note: Note): void {
+    this.feed.addNote(note, this.#seq);
     this.#seq += 1;
-    return seq;
   }
 
   #addChange(change: ClusterChange): void {
     const { at, before, after } = change;
     this.builder.origin = this.observer.known.origin;
-    if (isNews(change)) this.builder.change(this.#takeSeq(), change);
+    if (isNews(change)) this.#addNote({ type: "change", change, sentence: "" });
     const isRenamed =
       after?.commonName !== before?.commonName || after?.distinctName !== before?.distinctName;
     if (after && isRenamed) this.builder.tracks.rename(after);
@@ -110,24 +106,8 @@ export class MessageHistory {
   }
 
   #addMessage(message: Message, at: Instant): void {
-    if (message.type === "event") {
-      this.builder.arrive(at);
-      if (electionKindOf(message.details)) this.builder.election(at, message);
-    }
+    if (message.type === "event")
+      this.feed.addEvent(at, electionKindOf(message.details) && message);
     this.#afterMessage?.(message, at);
   }
-}
-
-/**
- * Whether a change matters to the history, as a new role does and a new commit index doesn't. The
- * page keeps the same changes in its event log.
- */
-function isNews(change: ClusterChange): boolean {
-  const { before, after } = change;
-  if (before === undefined || after === undefined) return true;
-  return (
-    before.isDescribed !== after.isDescribed ||
-    !hasSameStatus(before, after) ||
-    isConfirmation(change)
-  );
 }

@@ -12,8 +12,6 @@ export interface EventLogListener {
    */
   onRestart(members: InitialMembers): void;
   onNote(note: Note, seq: number): void;
-  /** Reports a period without information, during which the connection stayed open. */
-  onSilence?(begin: Instant, end: Instant, seq: number): void;
   /** Called for each event. `index` is its place in the event log's columns. */
   onEvent?(index: number, seq: number): void;
 }
@@ -83,9 +81,7 @@ export class EventLogCursor {
       }
       const note = eventLog.noteAt(seq);
       if (note === undefined) isComplete = false;
-      else if (note.type === "connection" && note.silentSince !== undefined) {
-        this.#listener.onSilence?.(note.silentSince, note.at, seq);
-      } else this.#listener.onNote(note, seq);
+      else this.#listener.onNote(note, seq);
     }
     return isComplete;
   }

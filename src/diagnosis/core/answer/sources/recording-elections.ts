@@ -1,6 +1,6 @@
 /** Lists the elections in a recording: as its source explains them, or else as the page does. */
 import { groupBy } from "../../../../core/base/index.ts";
-import { type Account, accountOf, wasWatched } from "../../../../core/history/explain/index.ts";
+import { type Account, wasWatched } from "../../../../core/history/explain/index.ts";
 import {
   CAUSE_UNKNOWN,
   type Leadership,
@@ -16,13 +16,12 @@ import { NOTICE_MS } from "../../logs/index.ts";
 /** Builds the account of episodes as the page would, but without the source's own explanations. */
 export function accountIn(recording: RecordingHistory, setup: Setup): Account {
   const { history, findings, outages } = recording;
-  const { ongoing, absences } = history.read();
+  const { ongoing } = history.read();
   const found = findings.isLeftToSource ? [] : [...findings.beyondRoles, ...findings.staged];
-  return accountOf({
+  return history.feed.account({
     origin: history.observer.cluster.origin,
     from: -Infinity,
     observed: [...outages, ...ongoing],
-    absences: absences.list,
     leaderships: leadershipsIn(recording),
     problems: found.map((finding) => observedProblemOf(finding, setup)),
     snapshots: findings.detectors.snapshots.list,
