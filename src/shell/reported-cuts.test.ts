@@ -144,3 +144,13 @@ test.each([
   const types = sessionHistory(page.live).incidents.map(({ type }) => type);
   expect(types.includes("quorum-lost")).toBe(majority === "no");
 });
+
+test("links that are cut one by one are one split", () => {
+  const { report, findings } = watch();
+  const first = between("e", "a", 1_000);
+  report(0, []);
+  report(1_000, first);
+  report(1_100, [...first, ...between("e", "bcd", 1_100)]);
+  report(9_000, []);
+  expect(findings()).toMatchObject([{ members: ["e"], until: 9_000 }]);
+});

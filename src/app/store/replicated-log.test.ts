@@ -206,3 +206,11 @@ it("keeps runs sorted and few, whatever numbers an exporter sends", { tags: "lon
     }
   }
 });
+
+it("stops calling a member catching up when it has gained nothing for ten seconds", () => {
+  const { send, history } = watchLog();
+  for (let n = 0; n <= 20; n += 1)
+    send(n * 1_000, state({ commitIndex: 900 + n }, { commitIndex: 200 * Math.min(n, 4) }));
+  expect(history.viewAt(instant(5_000))).toHaveProperty("bars.1.isCatchingUp", true);
+  expect(history.viewAt(instant(20_000))).toHaveProperty("bars.1.isCatchingUp", false);
+});

@@ -1,7 +1,14 @@
 import { describe, expect, it, test } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import { captureFrames } from "../../../../tests/support/core/index.ts";
-import { MessagePace, freshnessOf, silenceLimits } from "./freshness.ts";
+import {
+  MessagePace,
+  freshnessOf,
+  silenceLimits,
+  sourceFreshness,
+  isPauseAGap,
+} from "./freshness.ts";
+import { EMPTY_CLUSTER } from "../cluster/index.ts";
 
 function paceOf(instants: readonly number[]): MessagePace {
   const pace = new MessagePace();
@@ -80,4 +87,16 @@ describe("freshness", () => {
       expect(quiet).toBeLessThan(silent);
     }
   });
+});
+
+it("calls logs quiet only after a minute and a half", () => {
+  const cluster = { ...EMPTY_CLUSTER, origin: { kind: "etcd logs" } };
+  expect(sourceFreshness(duration(80_000), duration(1_000), cluster)).toBe("live");
+  expect(sourceFreshness(duration(100_000), duration(1_000), cluster)).toBe("quiet");
+});
+
+it("takes a pause of 6 s for a gap only if the exporter lists its peers", () => {
+  const listing = { ...EMPTY_CLUSTER, origin: { kind: "pfsd", exporters: ["a:1", "b:1"] } };
+  expect(isPauseAGap(duration(6_000), duration(1_000), listing)).toBe(true);
+  expect(isPauseAGap(duration(6_000), duration(1_000), EMPTY_CLUSTER)).toBe(false);
 });

@@ -50,3 +50,13 @@ it("reports no cut for a member that no exporter hears", () => {
   watch.update(streams, anyone, 0);
   expect(watch.update(streams, anyone, 3_000)).toBeUndefined();
 });
+
+it("gives an exporter two seconds to notice a death", () => {
+  const streams = [
+    streamOf("a:current|leader c:inactive"),
+    streamOf("b:current|follower c:follower"),
+  ];
+  const watch = new ReachWatch();
+  watch.update(streams, anyone, 0);
+  expect(watch.update(streams, anyone, 2_000)).toBeUndefined();
+});

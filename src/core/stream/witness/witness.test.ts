@@ -184,3 +184,9 @@ it("a list that changes a state is a sign of life", () => {
   const nodes = NODES.with(2, { uuid: "c", state: "inactive" });
   expect(witnessOf([{ type: "state", nodes }]).spokeAt).toBe(1_000);
 });
+
+it("a daemon's last messages don't take back that it has stopped", () => {
+  const witness = witnessOf([report("b", "current|inactive")]);
+  witness.read(event("b", "a"), 1_200);
+  expect(witness.hasStopped).toBe(true);
+});

@@ -122,3 +122,18 @@ describe("a leader that hands over", () => {
     ]);
   });
 });
+
+it.each([
+  [300, 1],
+  [3_000, 0],
+])("a vote that is reported %i ms after the win counts as %i", (lateMs, counted) => {
+  const cluster = createClusterFixture();
+  cluster.state(0, { a: "leader", b: "follower", c: "follower" });
+  cluster.become(1_000, "a", "inactive");
+  cluster.become(2_000, "b", "candidate");
+  cluster.requestVote(2_001, "b", "c");
+  cluster.become(2_010, "b", "leader");
+  cluster.replyVote(2_010 + lateMs, "c", "b");
+  const outages = cluster.incidentsUntil(10_000).filter((each) => each.type === "leaderless");
+  expect(outages.map(({ votesAnswered }) => votesAnswered)).toEqual([counted]);
+});

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { instant } from "../../../base/index.ts";
-import { type Alarm, compareUrgency, isUrgent } from "./alarm.ts";
+import { type Alarm, compareUrgency, isUrgent, learnedLeaderlessThreshold } from "./alarm.ts";
 
 const alarm = (type: Alarm["type"], spare?: number): Alarm =>
   ({
@@ -24,4 +24,8 @@ it("sorts the most urgent alarm first, whichever was raised first", () => {
   expect(sorted.toReversed().toSorted(compareUrgency)).toEqual(sorted);
   // No warning comes before an urgent alarm.
   expect(sorted.map(isUrgent)).toEqual([true, true, true, true, true, false, false]);
+});
+
+it("waits 10 s for a leader until it has seen an election or a timeout", () => {
+  expect(learnedLeaderlessThreshold([], [], undefined)).toBe(10_000);
 });

@@ -250,3 +250,15 @@ describe("the divergences of two recordings", () => {
     expect(foundIn(a, { came, to: 900 }).map(({ at }) => at)).toEqual([0, 400]);
   });
 });
+
+it("finds no divergence where only rounding parts the same change", () => {
+  const winAt = (at: number): Recorded => ({
+    came: [
+      { at: 0, wire: state([nodeOf("n1", "follower")]) },
+      { at, wire: state([nodeOf("n1", "leader")]) },
+    ],
+    to: 900,
+  });
+  // In floating point, 0.1 + 0.2 is not 0.3.
+  expect(foundIn(winAt(0.3), winAt(0.1), 0.2)).toEqual([]);
+});

@@ -3,6 +3,7 @@ import { createTimelineFixture } from "../../../../../../tests/support/core/time
 import { read } from "../../../../../../tests/support/core/composed-fixture.ts";
 import { instant } from "../../../../base/index.ts";
 import { episodeSentence, episodeTitle } from "../../../tell/cards/index.ts";
+import { createClusterFixture } from "../../../../../../tests/support/core/index.ts";
 
 type RoleReport = readonly [at: number, uuid: string, state: string, term: number];
 
@@ -79,4 +80,30 @@ it("calls a member that joined by the name that it got later", () => {
   const context = { now: instant(2_000), nameOf: (uuid: string) => `host-${uuid}` };
   const { episodes } = read(fixture, context.now).timeline.history;
   expect(episodes.map((group) => episodeTitle(group, context))).toContain("host-b added");
+});
+
+it.each([
+  [9_000, "b"],
+  [1_000, undefined],
+])(
+  "if a second leader at 10 s asked for votes at %i ms, the one elected is %s",
+  (askedAt, winner) => {
+    const cluster = createClusterFixture();
+    cluster.state(0, { a: "leader", b: "follower", c: "follower" });
+    cluster.requestVote(askedAt, "b", "c");
+    cluster.become(10_000, "b", "leader");
+    const rivalries = cluster.incidentsUntil(15_000).filter((each) => each.type === "two-leaders");
+    expect(rivalries.map(({ elected }) => elected?.uuid)).toEqual([winner]);
+  },
+);
+
+it.each([
+  [1_500, false],
+  [4_000, true],
+])("if the old leader is missed %i ms after the win, there were two: %s", (laterMs, wereTwo) => {
+  const cluster = createClusterFixture();
+  cluster.state(0, { a: "leader", b: "follower", c: "follower" });
+  cluster.become(10_000, "b", "leader");
+  cluster.become(10_000 + laterMs, "a", "unreachable");
+  expect(cluster.incidentsUntil(20_000).some(({ type }) => type === "two-leaders")).toBe(wereTwo);
 });
