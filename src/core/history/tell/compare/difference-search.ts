@@ -12,10 +12,17 @@ import type {
   Observer,
 } from "../../../stream/observer/index.ts";
 import { SegmentReader } from "../../../stream/journal-reader/segment-reader.ts";
-import { describesNodes, type Cluster, type ClusterNode } from "../../../stream/cluster/index.ts";
+import {
+  type Cluster,
+  type ClusterNode,
+  NO_VOTERS,
+  assessCounts,
+  countNode,
+  describesNodes,
+  isLeading,
+} from "../../../stream/cluster/index.ts";
 import type { DecodeResult } from "../../../stream/protocol/index.ts";
 import { reportedStatusOf } from "./compare-clusters.ts";
-import { MemberRoles } from "../../detect/incidents/index.ts";
 
 export interface ComparedRecording<Status extends ConnectionStatus> {
   readonly journal: ObserverJournal<Status>;
@@ -174,8 +181,24 @@ class ChangeReader<Status extends ConnectionStatus> {
 
 type PaneIndex = 0 | 1;
 
-class TrackedCluster extends MemberRoles {
+/** What a recording says now. Like `compareClusters`, it weighs no claim against earlier terms. */
+class TrackedCluster {
+  readonly nodes = new Map<string, ClusterNode>();
+  readonly claimants = new Set<string>();
+  readonly counts = { ...NO_VOTERS };
   isDescribed = false;
+
+  set(uuid: string, node: ClusterNode | undefined): void {
+    const before = this.nodes.get(uuid);
+    if (before !== undefined) countNode(this.counts, before, -1);
+    this.claimants.delete(uuid);
+    if (node === undefined) this.nodes.delete(uuid);
+    else {
+      this.nodes.set(uuid, node);
+      countNode(this.counts, node, 1);
+      if (isLeading(node)) this.claimants.add(uuid);
+    }
+  }
 }
 
 /** The nodes whose difference has changed, and whether the difference in leaders has too. */
@@ -213,7 +236,7 @@ class DifferenceTracker {
     if (nodes.has(uuid) !== (after !== undefined) && other.nodes.has(uuid)) {
       this.#shared += after === undefined ? -1 : 1;
     }
-    this.#clusters[pane].apply(uuid, after === undefined ? {} : { after });
+    this.#clusters[pane].set(uuid, after);
     this.#changed.add(uuid);
   }
 
@@ -261,7 +284,8 @@ class DifferenceTracker {
   }
 
   #leaderDifferenceNow(): string | undefined {
-    const [inA, inB] = this.#clusters.map(({ claimants, assessment: { leadership } }) => {
+    const [inA, inB] = this.#clusters.map(({ claimants, counts }) => {
+      const { leadership } = assessCounts(counts, claimants.size);
       if (leadership === "unknown") return undefined;
       return JSON.stringify(leadership === "none" ? [] : [...claimants].toSorted());
     });
