@@ -28,3 +28,16 @@ it.each([
 ])("a node's term, after it was %j, is %s", (reports, term) => {
   expect(termAfter(...reports)).toBe(term);
 });
+
+it.each([
+  ["inactive|starting", 0],
+  ["inactive", 1],
+  ["inactive|frozen", 1],
+])("a node that runs after it was %s counts as %i possible leaders", (before, mayLead) => {
+  let cluster = EMPTY_CLUSTER;
+  for (const [index, state] of [before, "running"].entries()) {
+    const node = { uuid: "a", state };
+    cluster = reduce(cluster, { type: "nodechange", action: "update", node }, instant(index));
+  }
+  expect(cluster.counts.mayLead).toBe(mayLead);
+});
