@@ -50,7 +50,12 @@ const OWN = { isOwn: true };
 describe("a view", () => {
   it("is not made of roles alone, nor of the first burst of events", () => {
     expect(viewsOf(daemon("b"))).toEqual([]);
-    expect(viewsOf(daemon("b").gets("a", [1, 1.1]))).toEqual([]);
+    expect(viewsOf(daemon("b").gets("a", [0, 0.1]))).toEqual([]);
+    expect(viewsOf(daemon("a").sends("b", [1, 1.1]))).toEqual([]);
+  });
+
+  it("is made of one burst of arrivals, if nothing else came for a while", () => {
+    expect(viewsOf(daemon("b").gets("a", [1, 1.1]))).toEqual([OWN]);
   });
 
   it("is made of lasting traffic, and is told once", () => {

@@ -155,6 +155,13 @@ describe("the leader that a daemon names", () => {
     expect(witnessOf([]).hasLost("d", 0)).toBe(true);
   });
 
+  it("is confirmed by one message, if that comes well after the candidacy", () => {
+    const witness = witnessOf([...CANDIDACY, event("a", "b")]);
+    expect(witness.hasLost("a", 6_000)).toBe(true);
+    witness.read(event("a", "b"), 7_000);
+    expect(witness.hasLost("a", 8_000)).toBe(false);
+  });
+
   it("needs no confirmation in a stream without arrivals", () => {
     expect(witnessOf(CANDIDACY).hasLost("a", 3_000)).toBe(false);
   });
