@@ -88,6 +88,17 @@ describe("the council", () => {
     expect(heardAt(20, stands())).not.toContain("b");
   });
 
+  it("doesn't count a quiet member that a candidate has given up on", () => {
+    expect(conclusion(9, stands(), daemon("c")).witnesses?.heard).toContain("c");
+    const b = stands().says(6, "c", "inactive");
+    expect(conclusion(9, b, daemon("c")).witnesses?.heard).not.toContain("c");
+  });
+
+  it("doesn't count a member that is only heard apart from the leader", () => {
+    expect(conclusion(9, daemon("a"), daemon("b").gets("c", [8])).witnesses?.heard).toContain("c");
+    expect(conclusion(9, daemon("a"), stands().gets("c", [8])).witnesses?.heard).not.toContain("c");
+  });
+
   it("takes no evidence from a member that is not up", () => {
     const { witnesses } = conclusion(1, ofFive("a"), ofFive("d").gets("c", [1]));
     expect(witnesses).toEqual({ own: ["a"], heard: ["a"] });
@@ -174,6 +185,11 @@ describe("a member whose exporter was never connected", () => {
     const b = (): DaemonScript => ofFive("b").says(1, "d", "inactive");
     expect(ruling("d", 2, b(), ofFive("c"))).toBe("inactive");
     expect(ruling("d", 2, b(), ofFive("c").gets("d", [2]))).toBe("follower, says c");
+  });
+
+  it("is not down on a candidate's word, while another member hears the leader", () => {
+    const b = ofFive("b").says(1, "b", "candidate").says(2, "d", "inactive");
+    expect(ruling("d", 3, b, ofFive("c").gets("a", beats(0, 3)))).toBe("follower, says c");
   });
 
   it("may be frozen if an exporter hangs", () => {
@@ -277,6 +293,11 @@ describe("a leader whose stream is quiet", () => {
     expect(ruling("a", 9, daemon("a"), b)).toBe("leader, says a");
   });
 
+  it("is not silent for a candidate that falls back to an older leader", () => {
+    const c = daemon("c", "b").says(4, "c", "candidate").says(5, "c", "follower");
+    expect(ruling("a", 9, daemon("a"), c)).toBe("leader, says a");
+  });
+
   it("stays silent when its successor falls", () => {
     expect(ruling("a", 12, daemon("a"), wins().says(8, "b", "candidate"))).toBe(SILENT);
   });
@@ -355,6 +376,12 @@ describe("a follower whose stream is quiet", () => {
   it("is up if that word is older than its report, or was withdrawn", () => {
     expect(ruling("b", 9, givesUp(2), b())).toBe(UP);
     expect(ruling("b", 9, givesUp().says(7, "b", "follower"), b())).toBe(UP);
+  });
+
+  it("is up again when a sitting leader withdraws that word, but not when a follower does", () => {
+    expect(ruling("b", 13, givesUp().says(12, "b", "follower"), b())).toBe(UP);
+    const c = daemon("c").says(6, "b", "inactive").says(12, "b", "follower");
+    expect(ruling("b", 13, c, b())).toBe(SILENT);
   });
 
   it("is up while a third member hears it", () => {
