@@ -13,21 +13,19 @@ export function GapNotes({ logs }: { logs: OpenedLogs }) {
   const format = useAppStore(instantFormat);
   const gaps = logGapsOf(logs);
   const vague = gaps.filter(({ why }) => why === "seconds").map(({ member }) => member);
+  const timeText = (at: number | undefined): string => (at === undefined ? "" : format(at));
   const notes = gaps.map((gap) => {
     const { why, parts } = gap;
     // All members that log in whole seconds share one note.
     if (why === "seconds" && gap.member !== vague[0]) return null;
     const writers = why === "no log" && possibleWriters(logs.history).get(gap.member);
     const member = why === "seconds" ? listOf(vague) : gap.member;
-    const [begin, end] = [parts[0]?.begin, parts.at(-1)?.end].map((at) =>
-      at === undefined ? "" : format(at),
-    );
+    const begin = timeText(parts[0]?.begin);
+    const end = timeText(parts.at(-1)?.end);
     return (
       <p key={`${member} ${why}`} className="hint">
         {displayText(
-          writers
-            ? logsText.mayBe(member, writers)
-            : logsText.gap({ ...gap, member }, begin ?? "", end ?? ""),
+          writers ? logsText.mayBe(member, writers) : logsText.gap({ ...gap, member }, begin, end),
           LENGTH,
         )}
       </p>
