@@ -1,6 +1,6 @@
 /** The interface of an incident detector, and the updates that it receives. */
 import type { Instant } from "../../../base/index.ts";
-import { type ClusterChange, isUnreachable } from "../../../stream/cluster/index.ts";
+import { type ClusterChange, isCandidate, isUnreachable } from "../../../stream/cluster/index.ts";
 import type { Origin } from "../../../stream/protocol/index.ts";
 import type { MemberRoles } from "./members.ts";
 
@@ -37,6 +37,16 @@ export interface Transfer {
  * over steps down within an election timeout, or not at all.
  */
 export const TRANSFER_MS = 10_000;
+
+/** A transfer belongs to one reign, so it lapses when the node that asked for it wins again. */
+export function hasLapsed({ source }: Transfer, { changes }: ClusterUpdate): boolean {
+  return changes.some(
+    ({ before, after }) =>
+      before?.uuid === source &&
+      after?.role === "leader" &&
+      (before.role === "follower" || isCandidate(before)),
+  );
+}
 
 export interface IncidentDetector<Found> {
   update(moment: ClusterUpdate): void;

@@ -70,3 +70,21 @@ it.each([
     expect(outages.map(({ beganUnseen }) => beganUnseen)).toEqual([expected]);
   },
 );
+
+it.each([
+  ["a", "follower"],
+  ["b", "leader"],
+])("a handover explains nothing in a's next reign, in which %s becomes %s", (uuid, role) => {
+  const cluster = createClusterFixture();
+  cluster.state(0, { a: "leader", b: "follower", c: "follower" });
+  cluster.receive(1_000, { type: "event", source: "a", target: "b", details: "timeout-now" });
+  cluster.become(1_100, "a", "follower");
+  cluster.become(3_000, "a", "candidate");
+  cluster.become(4_000, "a", "leader");
+  cluster.become(8_000, uuid, role);
+  const successors = cluster.incidentsUntil(20_000).flatMap((each) => {
+    if (each.type === "two-leaders") return [each.transferredTo];
+    return each.type === "leaderless" ? [each.lost?.transferredTo] : [];
+  });
+  expect(successors).toEqual(["b", undefined]);
+});

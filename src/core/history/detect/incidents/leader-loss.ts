@@ -17,7 +17,7 @@ import {
   REACTION_MS,
 } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid, RankedStep, SentenceContext } from "./incident.ts";
-import { type ClusterUpdate, TRANSFER_MS, type Transfer } from "./incident-detector.ts";
+import { type ClusterUpdate, TRANSFER_MS, type Transfer, hasLapsed } from "./incident-detector.ts";
 import type { NodeLoss } from "./members.ts";
 import { CAUSE_UNKNOWN, lossText } from "./phrases.ts";
 import type { LeaderLoss, LossRule } from "./role-end.ts";
@@ -65,6 +65,7 @@ export class LastLoss {
   update(leader: string | undefined, update: ClusterUpdate): void {
     const { at, members } = update;
     if (members.counts.members > 0) this.#firstAt ??= at;
+    if (this.transfer && hasLapsed(this.transfer, update)) this.transfer = undefined;
     if (leader === undefined) return;
     const leads = members.leaders.has(leader);
     const wasOvertaken = this.#overtaken === leader;

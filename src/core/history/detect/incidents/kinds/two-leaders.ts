@@ -15,6 +15,7 @@ import {
   LATE_ROLE_MS,
   TRANSFER_MS,
   type Transfer,
+  hasLapsed,
 } from "../incident-detector.ts";
 import { CAUSE_UNKNOWN, roundsToZero, namesText } from "../phrases.ts";
 import { lossOf, lossSentence, lossSteps } from "../leader-loss.ts";
@@ -120,6 +121,7 @@ function detector(
     update(update) {
       const { seq, at, changes } = update;
       const { claimants: leaders, assessment } = update.members;
+      if (transfer && hasLapsed(transfer, update)) transfer = undefined;
       for (const { before, after } of changes) {
         if (after?.role !== "leader") continue;
         // A leader's later reports may leave its term out.
