@@ -27,3 +27,18 @@ it.each([1, 2])(
     expect(outages).toMatchObject([{ begin: 100, lost: { uuid: "b", how: "left" } }]);
   },
 );
+
+it("blames a leader that was unreachable before it was down, not its predecessor", () => {
+  const cluster = createClusterFixture();
+  const nodes = [
+    { uuid: "a", state: "leader", raft: { term: 1 } },
+    { uuid: "b", state: "leader", raft: { term: 2 } },
+    { uuid: "c", state: "current|follower", raft: { term: 2 } },
+  ];
+  cluster.receive(0, { type: "state", nodes, origin: { kind: "pfsd" } });
+  cluster.become(5_000, "b", "unreachable");
+  cluster.become(7_000, "b", "inactive");
+  cluster.become(10_000, "a", "follower");
+  const outages = cluster.incidentsUntil(12_000).filter((each) => each.type === "leaderless");
+  expect(outages.map(({ lost }) => lost?.uuid)).toEqual(["b"]);
+});

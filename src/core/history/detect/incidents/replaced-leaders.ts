@@ -1,7 +1,8 @@
 /**
- * Remembers who still claimed to lead when the leader of a newer term went down or left. A majority
- * knows that term, so such a member doesn't get the lead back.
+ * Remembers who still claimed to lead when the leader of a newer term went down, left or became
+ * unreachable. A majority knows that term, so such a member doesn't get the lead back.
  */
+import { isUnreachable } from "../../../stream/cluster/index.ts";
 import { originTraits } from "../../../stream/protocol/index.ts";
 import type { ClusterUpdate } from "./incident-detector.ts";
 
@@ -19,7 +20,7 @@ export class ReplacedLeaders {
     if (!originTraits(origin).isDirect) return;
     for (const { before, after } of changes) {
       if (before?.role !== "leader" || before.isInactive || before.isStale) continue;
-      if (after !== undefined && !after.isInactive) continue;
+      if (after !== undefined && !after.isInactive && !isUnreachable(after)) continue;
       for (const uuid of members.leaders)
         if (termOf(uuid) < (before.raft?.term ?? 0)) this.#terms.set(uuid, termOf(uuid));
     }
