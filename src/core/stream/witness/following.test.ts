@@ -220,6 +220,12 @@ describe("a member that is missed", () => {
     expect(sideOf("c", missesC(), ledUntil("b", 12), c().sends("b", [11], "pre-vote"))).toBe("c");
   });
 
+  it("may reach another until a request of it is reported, as a candidate", () => {
+    const c = (): DaemonScript => stands("c").sends("a", [1], "ack");
+    expect(sideOf("c", missesC(), ledUntil("b", 12), c())).toBe("bc");
+    expect(sideOf("c", missesC(), ledUntil("b", 12), c().sends("b", [11], "vote"))).toBe("c");
+  });
+
   it("may reach those that it has never tried, as a follower", () => {
     const c = daemon("c").sends("a", [11], "put");
     expect(sideOf("c", missesC(), ledUntil("b", 12), c)).toBe("bc");
