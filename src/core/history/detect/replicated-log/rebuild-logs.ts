@@ -139,8 +139,10 @@ export class RebuiltLogs {
     const hasShrunk = lastIndex < (member.lastIndex ?? 0);
     const isRecent = member.proof !== undefined && at - member.proof.at < POLL_DELAY_MS;
     const commitIndex = wholeNumber(committedIn(raft, this.#habits));
-    if (!isRecent || !isOutdated(member, term, lastIndex, end))
-      member.takeEnd(report, lastIndex, shown, this.#leaders);
+    // The report of a member that drops out repeats its last end, which messages may have passed.
+    const isRepeated = role === "out" && hasShrunk && lastIndex === before?.raft.lastLogIndex;
+    const isOvertaken = isRepeated || (isRecent && isOutdated(member, term, lastIndex, end));
+    if (!isOvertaken) member.takeEnd(report, lastIndex, shown, this.#leaders);
     this.#nameReported(report);
     member.commitIndex =
       isRecent && commitIndex !== undefined
