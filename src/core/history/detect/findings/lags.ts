@@ -1,5 +1,5 @@
 /** The second question of the health rule: does each member have what was committed 5 s ago? */
-import { entryOf } from "../../../base/index.ts";
+import { entryOf, instant } from "../../../base/index.ts";
 import { changeBy } from "../../../problems/index.ts";
 import { type ClusterNode, isTakingPart } from "../../../stream/cluster/index.ts";
 import {
@@ -35,6 +35,8 @@ interface Lag {
    * another only after it has gained on the leader.
    */
   chance: MessageTime | undefined;
+  /** When the member was last judged, which takes a leader. */
+  judged: MessageTime | undefined;
   /**
    * When the member first waited for the leader to resume sending. That wait is excused only once.
    */
@@ -56,6 +58,7 @@ function createLag(): Lag {
     trend,
     interruptedAt: -Infinity,
     chance: undefined,
+    judged: undefined,
     waited: undefined,
     firstSnapshot: undefined,
     worstLateMs: undefined,
@@ -95,6 +98,8 @@ export class Lags {
     const lag = entryOf(this.#members, node.uuid, createLag);
     const log = ledger.logOf(node.uuid);
     const entries = committed - end.index;
+    lag.chance = chanceUnder(scan.since, lag);
+    lag.judged = now;
     // Restart the trend after an interruption: a member can't catch up while it is down or silent,
     // or while nobody leads.
     const interrupted = newestOf(scan.since, attendance.since, attendance.silent);
@@ -170,6 +175,14 @@ export class Lags {
       },
     };
   }
+}
+
+/** A grace period pauses while nobody leads, so a new leader begins with what was left of it. */
+function chanceUnder(ledSince: MessageTime, { chance, judged }: Lag): MessageTime | undefined {
+  if (chance === undefined || judged === undefined || ledSince.at <= judged.at) return chance;
+  const usedMs = elapsed(chance, judged);
+  const { at, ts } = ledSince;
+  return { at: instant(at - usedMs), ts: ts === undefined ? undefined : ts - usedMs };
 }
 
 /**
