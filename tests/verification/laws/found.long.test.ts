@@ -40,3 +40,9 @@ it.each([
   const named = { ...run, name: `fixtures/${folder}/${run.name}` };
   expect(tryLaw(law, named, 20_260_101).violations).toEqual([]);
 });
+
+it("no-contradiction holds through long outages, a healed split and a leader's late report", () => {
+  const law = LAWS.find(({ name }) => name === "no-contradiction")!;
+  const run = runsIn("tests/fixtures/lectures").find(({ name }) => name === "pfsd-fifteen-faults")!;
+  expect(tryLaw(law, run, 20_260_101).violations).toEqual([]);
+});

@@ -10,14 +10,13 @@ import {
 } from "../../../stream/cluster/index.ts";
 import type { Instant } from "../../../base/index.ts";
 import { SPLIT_NODES_LIMIT, areOnOtherSides } from "../../../stream/splits/index.ts";
-import { type EventMessage, isReply, originTraits } from "../../../stream/protocol/index.ts";
+import {
+  type EventMessage,
+  STAGGER_MS,
+  isReply,
+  originTraits,
+} from "../../../stream/protocol/index.ts";
 import { type Detector, Findings, type Moment, FINDING_DEFAULTS } from "./findings.ts";
-
-/**
- * How long a link must stay cut before it is a finding. Exporters lose and regain their peers one
- * by one, so a partition looks like a few cut links as it begins and ends.
- */
-export const LINK_MS = 2_500;
 
 /** Collects the times in which a member was frozen or cut off, as far as the source can tell. */
 export class UnreachableMembers extends Findings<"unreachable"> implements Detector {
@@ -92,7 +91,7 @@ export class MinorityViews extends Findings<"no-majority"> implements Detector {
       this.#since = at;
     }
     const from = this.#since;
-    if (!viewer || at - from < LINK_MS) return;
+    if (!viewer || at - from < STAGGER_MS) return;
     const about = { members: [], others: [viewer.uuid], from, began: changeBy(from) };
     this.put("", {
       ...FINDING_DEFAULTS,
@@ -143,7 +142,8 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
         const begin = this.#since.get(key) ?? at;
         since.set(key, begin);
         if (leads) this.#ofLeaders.add(key);
-        if (this.open.has(key) || at - begin < LINK_MS) continue;
+        // A partition looks like a few cut links as it begins and ends.
+        if (this.open.has(key) || at - begin < STAGGER_MS) continue;
         this.put(key, {
           ...FINDING_DEFAULTS,
           kind: "unreachable",
@@ -188,8 +188,8 @@ export class LosingLinks extends Findings<"unreachable"> implements Detector {
       const areUp = [nodes.get(from), nodes.get(to)].every(
         (node) => node && isTakingPart(node) === "yes",
       );
-      if (!areUp || at - last > LINK_MS / 2) this.#stop(key);
-      else if (last - first >= LINK_MS) {
+      if (!areUp || at - last > STAGGER_MS / 2) this.#stop(key);
+      else if (last - first >= STAGGER_MS) {
         const link = { members: [to], others: [from], links: [{ from, to }] };
         this.put(key, {
           ...FINDING_DEFAULTS,

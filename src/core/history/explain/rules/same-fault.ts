@@ -5,13 +5,12 @@
  * the later finding replaces the earlier one, and takes over its beginning.
  */
 import { groupBy } from "../../../base/index.ts";
-import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
+import { LATE_REPORT_MS, STAGGER_MS } from "../../../stream/protocol/index.ts";
 import { type StreamFinding, changeBy } from "../../../problems/index.ts";
-import { LINK_MS } from "../../detect/findings/unreachable.ts";
 import { type Absence, LATE_ROLE_MS } from "../../detect/incidents/index.ts";
 
 /** A finding continues an earlier one if it begins at most this long after that one ended. */
-const NEXT_FINDING_MS = LINK_MS + 1_000;
+const NEXT_FINDING_MS = STAGGER_MS + 1_000;
 
 /** The findings, as the rules so far have left them. */
 export interface Faults {
@@ -204,7 +203,7 @@ function backdated(
   if (last === undefined || earlier.length < members.length) return finding;
   // If somebody else came back in the meantime, the sides were others until then.
   const isContrary = ({ members: [uuid = ""], until = Infinity }: StreamFinding): boolean =>
-    !members.includes(uuid) && last.from + LINK_MS < until && until <= finding.from;
+    !members.includes(uuid) && last.from + STAGGER_MS < until && until <= finding.from;
   const contraryAt = finding.sides && losses.findLast(isContrary)?.until;
   if (contraryAt !== undefined)
     return { ...finding, from: contraryAt, began: changeBy(contraryAt) };
@@ -249,10 +248,10 @@ function isPartOf(split: StreamFinding, finding: StreamFinding): boolean {
     (until === undefined ? split.until === undefined : until > split.from);
   // Keep the finding if a member of the largest side stops reporting well after the partition
   // began. That is a new failure, whichever exporter is watched.
-  const fellOutLater = detail === "no reports" && !isApart && from > split.from + 2 * LINK_MS;
+  const fellOutLater = detail === "no reports" && !isApart && from > split.from + 2 * STAGGER_MS;
   const endedInIt =
     detail === "no replies" &&
-    from < split.from - LINK_MS &&
-    (until ?? Infinity) < split.from + LINK_MS;
+    from < split.from - STAGGER_MS &&
+    (until ?? Infinity) < split.from + STAGGER_MS;
   return (isApart || isBeyond) && overlaps && !fellOutLater && !endedInIt;
 }
