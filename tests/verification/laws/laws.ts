@@ -65,10 +65,11 @@ const sameAnswer = allOf(sameVerdicts, sameElections, noNewAccusation);
 const atMostLessSure = (isHidden?: (fault: Verdict) => boolean): Comparison =>
   allOf(noFaultCalledHealthy(isHidden), noNewAlarm);
 
-/** Only `origin.reach` lets a silence count before it has lasted 5 s. */
+/** Only `origin.reach` and `origin.cuts` let a cut count before it has lasted 5 s. */
 function isKnownEarly({ at, problems, report }: Verdict): boolean {
   const isYoung = problems.every(({ from }) => at - from < REPLICATION_TIMEOUT_MS);
-  return isYoung && report.cluster.origin?.reach !== undefined;
+  const { reach, cuts } = report.cluster.origin ?? {};
+  return isYoung && (reach ?? cuts?.[0]) !== undefined;
 }
 
 /** In Raft, a member that accepts a call has the leader's entries. Only its own report can deny it. */
