@@ -1,5 +1,5 @@
 /** Says where a member's log has gaps, whose logs fill them, and what was assumed. */
-import { displayText, listOf } from "../../../core/base/index.ts";
+import { type Instant, displayText, listOf } from "../../../core/base/index.ts";
 import { possibleWriters } from "../../core/logs/index.ts";
 import { logGapsOf } from "../log-times.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
@@ -13,7 +13,7 @@ export function GapNotes({ logs }: { logs: OpenedLogs }) {
   const format = useAppStore(instantFormat);
   const gaps = logGapsOf(logs);
   const vague = gaps.filter(({ why }) => why === "seconds").map(({ member }) => member);
-  const timeText = (at: number | undefined): string => (at === undefined ? "" : format(at));
+  const timeText = (at: Instant | undefined): string => (at === undefined ? "" : format(at));
   const notes = gaps.map((gap) => {
     const { why, parts } = gap;
     // All members that log in whole seconds share one note.
