@@ -13,6 +13,8 @@ const LEFT = 80;
 const MARGIN = 0.04;
 /** After so long a silence the clock is paused, and time passes only when a test says so. */
 const SILENCE_MS = 15_000;
+/** Pausing makes the clock jump, as in a suspended tab. A message right after it would end a gap. */
+const AWAKE_MS = 3_000;
 /** Long enough for the page to draw again. */
 export const SOON = 300;
 
@@ -59,7 +61,8 @@ export async function watched(
   await raftglass.show(exporter.address);
   const timeline = page.getByRole("slider", { name: timelineText.label });
   await expect(timeline.locator("canvas")).toBeVisible();
-  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + SILENCE_MS);
+  await page.clock.pauseAt((await page.evaluate(() => Date.now())) + SILENCE_MS - AWAKE_MS);
+  await page.clock.runFor(AWAKE_MS);
   const sendAll = async (...texts: readonly string[]): Promise<void> => {
     const before = await raftglass.records();
     exporter.send(...texts);
