@@ -41,8 +41,12 @@ it.each([
   expect(tryLaw(law, named, 20_260_101).violations).toEqual([]);
 });
 
-it("no-contradiction holds through long outages, a healed split and a leader's late report", () => {
-  const law = LAWS.find(({ name }) => name === "no-contradiction")!;
-  const run = runsIn("tests/fixtures/lectures").find(({ name }) => name === "pfsd-fifteen-faults")!;
-  expect(tryLaw(law, run, 20_260_101).violations).toEqual([]);
+it.each([
+  ["no-contradiction", "pfsd-fifteen-faults", "long outages, a healed split and a late report"],
+  ["batch", "etcd-lone-candidate", "a deposed leader that reports no other role"],
+])("%s holds on the lecture %s: %s", (lawName, runName) => {
+  const law = LAWS.find(({ name }) => name === lawName)!;
+  const run = runsIn("tests/fixtures/lectures").find(({ name }) => name === runName)!;
+  const named = { ...run, name: `fixtures/lectures/${runName}` };
+  expect(tryLaw(law, named, 20_260_101).violations).toEqual([]);
 });
