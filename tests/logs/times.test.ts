@@ -96,3 +96,11 @@ test.each([
   expect(days).toEqual([begin, end]);
   expect(logs.assumed.join()).toContain(`${begin.slice(0, 4)} was assumed`);
 });
+
+test.each(["\n", "a remark\n"])("a hundred of %j before the first date keep its year", (line) => {
+  const reader = new LogReader(2027, () => Date.UTC(2027, 0, 1, 20));
+  const file = reader.open("a.log", true);
+  file.add(`${line.repeat(100)}Apr 25 01:00:00 a etcd[7]: ${A} became leader at term 6\n`);
+  file.end();
+  expect(reader.result.assumed.join()).toContain("2026 was assumed");
+});

@@ -146,7 +146,7 @@ export class FileContext {
    */
   keepInPast(block: LineBlock, now: number): boolean {
     const { length } = block.bytes;
-    const head = block.text(0, Math.min(length, NEAR_LETTERS)).split("\n", BANNER_LINES);
+    const head = block.text(0, Math.min(length, NEAR_LETTERS)).split(/\n+/);
     const text = head.find((each) => this.unwrap(each).time) ?? "";
     const first = this.unwrap(text).time;
     if (this.hasYear || first?.lacks !== "year") return first !== undefined;
