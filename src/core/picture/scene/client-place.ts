@@ -1,6 +1,7 @@
 /** Finds a free place for a client's box, from which a straight arrow reaches its member. */
 import { type Point, type Size, clamp } from "../../base/index.ts";
 import { Board, type Curve, type Plate, boxAround, touches } from "../arrows/index.ts";
+import { overlap } from "../labels/index.ts";
 import type { Box, Layout } from "../layout/index.ts";
 import { straightLink } from "./compose-links.ts";
 import type { Scene } from "./scene.ts";
@@ -29,8 +30,8 @@ const LENGTHS = [44, 28, 64, 90, 16, 130, 180];
 const DIRECTIONS = 36;
 /** The gap at either end of the arrow. */
 const GAP = 4;
-/** Arrows between members bend, so the box keeps this far from their straight link. */
-const CLEAR = 12;
+/** How far the box keeps from a straight link, best first. The arrows along a link bend outwards. */
+const CLEARANCES = [20, 12, 0];
 
 /**
  * Places a box in the graph. It covers no node or text, and stays on its member's side of a split.
@@ -73,7 +74,19 @@ export function placeClient(
   const isFree = (plate: Plate, at: Point): boolean =>
     !isAcross(boxAround(plate, at, GAP)) && board.isFree(plate, at, []);
   const view = { left: 0, top: 0, right: bounds.width, bottom: bounds.height };
-  return findClientPlace({ middle, radius, bounds: view, links, obstacles, isFree }, plates, last);
+  const room = { middle, radius, bounds: view, links, obstacles, isFree };
+  // Tallies are placed after clients, so one would jump aside if the box took its place.
+  const tallies = scene.plates
+    .filter(({ text }) => scene.tallies.some((tally) => tally.text === text))
+    .map((plate) => boxAround(plate, plate, GAP));
+  if (tallies.length === 0) return findClientPlace(room, plates, last);
+  const besideTallies: ClientRoom<Plate> = {
+    ...room,
+    obstacles: [...obstacles, ...tallies],
+    isFree: (plate, at) =>
+      isFree(plate, at) && !tallies.some((box) => overlap(box, boxAround(plate, at))),
+  };
+  return findClientPlace(besideTallies, plates, last) ?? findClientPlace(room, plates, last);
 }
 
 /** Places the first of `plates` that has room, at `last` if that is still free. */
@@ -83,13 +96,14 @@ export function findClientPlace<Form extends Size>(
   last: Point | undefined,
 ): ClientPlace<Form> | undefined {
   const reach = radius + GAP;
-  for (const avoided of [links, []]) {
+  for (const clearance of CLEARANCES) {
+    const avoided = clearance > 0 ? links : [];
     for (const plate of plates) {
       for (const spot of spots(plate, middle, reach, last)) {
         const { x, y } = movedInto(bounds, plate, spot);
         if (!isFree(plate, { x, y })) continue;
         const area = boxAround(plate, { x, y });
-        if (avoided.some((link) => touches(link, area, CLEAR))) continue;
+        if (avoided.some((link) => touches(link, area, clearance))) continue;
         const toMember = arrowTo(middle, reach, plate, { x, y });
         if (toMember && !obstacles.some((box) => touches(toMember, box, 2)))
           return { plate, x, y, toMember };

@@ -61,6 +61,21 @@ test.each([3, 5, 9])("each of %i members has room for its value and its client",
   }
 });
 
+test.each([0, 1, 2, 3, 4])("the client of member %i leaves its tally in place", (index) => {
+  const { uuids, ask, compose } = stage(5, { width: 720, height: 490 });
+  const candidate = uuids[index]!;
+  const ballots = uuids.map((uuid) => ({ uuid, vote: "granted" }));
+  const tally = { candidate, text: "5 of 5 votes", fraction: "5/5", ballots };
+  const votes = { tallies: [tally], nextAt: Infinity };
+  const tallyAt = (at: number) =>
+    compose(at, { votes }).scene.plates.find(({ text }) => text === tally.text)?.box;
+  const before = tallyAt(0);
+  ask(1_000, candidate);
+  expect(before).toBeDefined();
+  expect(tallyAt(1_000)).toEqual(before);
+  expect(compose(1_000, { votes }).scene.clients).toHaveLength(1);
+});
+
 test("a cut link is marked, and its mark can be hit", () => {
   const { scene } = stage(5).compose(0, { cutLinks: [["node-1", "node-3"]] });
   expect(scene.cuts.map((cut) => linkUnder(scene, cut))).toMatchObject([{ from: 0, to: 2 }]);
