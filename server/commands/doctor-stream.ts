@@ -11,10 +11,7 @@ export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Pro
   if (first === undefined) return nothingCame(probe, waitMs);
   const after = formatDuration(duration(performance.now() - began));
   if (typeof first === "number") {
-    return bad(
-      `Received a binary frame of ${first} bytes.`,
-      "Messages must be sent in text frames.",
-    );
+    return bad(`Received a binary frame of ${first} bytes.`, "Messages must be JSON in UTF-8.");
   }
   const [decoded] = decode(first);
   if (decoded === undefined) return bad("Received an empty batch.", "Send a state first.");

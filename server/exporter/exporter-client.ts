@@ -6,6 +6,7 @@ import { isUtf8 } from "node:buffer";
 import type { IncomingMessage } from "node:http";
 import { WebSocket } from "ws";
 import { assert, displayText, maskSecrets } from "../../src/core/base/index.ts";
+import { binaryFrameText } from "../../src/core/stream/protocol/index.ts";
 import { NORMAL_CLOSURE } from "./close-codes.ts";
 import { type FrameLimit, limitMessages } from "./frame-limit.ts";
 import { LINES_HEADER, LINES_VERSION } from "./raw-lines.ts";
@@ -14,7 +15,7 @@ export interface ExporterHandlers {
   /** `lines` is true if the exporter has agreed to send a recording's original lines. */
   onOpen(lines: boolean): void;
   onText(text: string): void;
-  /** A binary frame, or invalid UTF-8. */
+  /** A frame of either type that holds no UTF-8 text. */
   onBinary(bytes: Buffer): void;
   /** A frame was too long, and is lost. */
   onTooLong(bytes: number): void;
@@ -111,8 +112,12 @@ export function connectToExporter(
     const cutLength = frames?.nextCutLength();
     if (done) return;
     if (cutLength !== undefined) handlers.onTooLong(cutLength);
-    else if (isBinary || !isUtf8(data)) handlers.onBinary(data);
-    else handlers.onText(data.toString("utf8"));
+    else if (!isBinary && isUtf8(data)) handlers.onText(data.toString("utf8"));
+    else {
+      const text = binaryFrameText(data);
+      if (text === undefined) handlers.onBinary(data);
+      else handlers.onText(text);
+    }
   });
   socket.on("close", (code, reason) => {
     const words = reason.toString("utf8");

@@ -1,5 +1,6 @@
 /** A test connection of `raftglass doctor` that keeps the first frames. */
 import { WebSocket } from "ws";
+import { binaryFrameText } from "../../src/core/stream/protocol/index.ts";
 import {
   type ConnectionProblem,
   baseUrlOf,
@@ -46,7 +47,7 @@ export function openProbe(
 }
 
 export class ExporterProbe {
-  /** The first frames: texts, and the size of each binary frame. */
+  /** The first frames: texts, and the size of each frame that holds no text. */
   readonly frames: (string | number)[] = [];
   /** How many frames have come, including those that were not kept. */
   frameCount = 0;
@@ -112,7 +113,7 @@ export class ExporterProbe {
     this.frameCount += 1;
     this.#bytes += data.length;
     if (this.frames.length < FRAMES_LIMIT && this.#bytes <= BYTES_LIMIT) {
-      this.frames.push(isBinary ? data.length : data.toString("utf8"));
+      this.frames.push(isBinary ? (binaryFrameText(data) ?? data.length) : data.toString("utf8"));
     }
     this.#checkCondition();
   }

@@ -1,5 +1,6 @@
 /** The real browser, behind the interface that tests replace with a fake. */
 import { DELAY_TICK_MS, OwnDelay } from "../../core/base/index.ts";
+import { binaryFrameText } from "../../core/stream/protocol/index.ts";
 import { withPast } from "../../core/stream/relay/index.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";
 import {
@@ -134,8 +135,11 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
   // Called tens of thousands of times a second: do nothing else here.
   const message = ({ data }: MessageEvent<unknown>): void => {
     if (typeof data === "string") handlers.onText(data);
-    else if (data instanceof ArrayBuffer)
-      handlers.onRefusal(binaryFrameError(data), data.byteLength, data);
+    else if (data instanceof ArrayBuffer) {
+      const text = binaryFrameText(new Uint8Array(data));
+      if (text === undefined) handlers.onRefusal(binaryFrameError(data), data.byteLength, data);
+      else handlers.onText(text);
+    }
   };
   socket.addEventListener("message", message, { signal });
   socket.addEventListener("open", () => handlers.onOpen(), { signal });

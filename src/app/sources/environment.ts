@@ -1,6 +1,6 @@
 /** The parts of the browser that the page uses (clock, network, sockets); tests replace them. */
 import type { OwnDelay } from "../../core/base/index.ts";
-import type { DecodeError } from "../../core/stream/protocol/index.ts";
+import { type DecodeError, notTextSentence } from "../../core/stream/protocol/index.ts";
 import type { ExporterLink, StreamPosition } from "../../core/stream/relay/index.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";
 import type { Close } from "./source.ts";
@@ -80,12 +80,12 @@ export const PROBE_MS = 3_000;
 
 const BYTES_SHOWN = 16;
 
-/** Describes a binary frame, so that the exporter's author can find what sends it. */
+/** Describes a frame that holds no text, so that the exporter's author can find what sends it. */
 export function binaryFrameError(bytes: ArrayBuffer): DecodeError {
   const head = new Uint8Array(bytes, 0, Math.min(BYTES_SHOWN, bytes.byteLength));
   return {
     reason: "not-text",
-    sentence: `A binary frame of ${bytes.byteLength} bytes came; messages travel in text frames.`,
+    sentence: notTextSentence(bytes.byteLength),
     excerpt: Array.from(head, (byte) => byte.toString(16).padStart(2, "0")).join(" "),
   };
 }

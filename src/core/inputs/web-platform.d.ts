@@ -1,7 +1,7 @@
 /** The APIs of browsers and Node that pure code may use: none has a clock or does I/O. */
 
 declare class TextDecoder {
-  constructor(label?: string, options?: { readonly ignoreBOM?: boolean });
+  constructor(label?: string, options?: { readonly ignoreBOM?: boolean; readonly fatal?: boolean });
   decode(bytes?: Uint8Array, options?: { readonly stream?: boolean }): string;
 }
 
