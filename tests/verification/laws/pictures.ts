@@ -8,7 +8,7 @@ import {
   type NodeReport,
   parseNodeState,
 } from "../../../src/core/stream/protocol/index.ts";
-import { EVIDENCE_MS } from "../../../src/core/stream/witness/rhythm.ts";
+import { EVIDENCE_MS } from "../../../src/core/stream/failure-detector/index.ts";
 import { fakePage } from "../../support/app/fake-session.ts";
 import { SHIFT_MS } from "./answers.ts";
 import { mapReports } from "./changes.ts";

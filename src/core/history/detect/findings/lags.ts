@@ -9,7 +9,7 @@ import {
 } from "../../../stream/observer/index.ts";
 import { CATCH_UP_LIMIT_MS, GapTrend } from "../../../stream/replicated-log/index.ts";
 import { SKEW_MS } from "../../../stream/protocol/index.ts";
-import type { Attendance } from "./answer-state.ts";
+import type { MemberTimestamps } from "./answer-state.ts";
 import { isFarBehind } from "./commits.ts";
 import type { Doubt } from "./doubts.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
@@ -88,7 +88,7 @@ export class Lags {
     return worstGap;
   }
 
-  judge(node: ClusterNode, attendance: Attendance, scan: Scan): Judgement {
+  judge(node: ClusterNode, timestamps: MemberTimestamps, scan: Scan): Judgement {
     const { ledger, now } = scan;
     const ahead = judgeAhead(node, scan);
     if (ahead !== undefined) return ahead;
@@ -102,7 +102,7 @@ export class Lags {
     lag.judged = now;
     // Restart the trend after an interruption: a member can't catch up while it is down or silent,
     // or while nobody leads.
-    const interrupted = newestOf(scan.since, attendance.since, attendance.silent);
+    const interrupted = newestOf(scan.since, timestamps.since, timestamps.silent);
     if (interrupted.at > lag.interruptedAt) lag.trend = new GapTrend();
     lag.interruptedAt = interrupted.at;
     const isShrinking = lag.trend.add({ at: now.at, entries });
@@ -140,7 +140,7 @@ export class Lags {
       const isOldReport = end.field !== "accepted" && end.field !== "refused";
       return isOldReport && !ledger.isUpdated(node) ? UNCHECKED : doubt("unseen");
     }
-    const transfer = transferOf(log, attendance, lag.firstSnapshot, now);
+    const transfer = transferOf(log, timestamps, lag.firstSnapshot, now);
     // A snapshot ends no problem: only the entries that it brings do.
     if (transfer === "under way" && !isBehind) {
       lag.firstSnapshot ??= now;
@@ -148,13 +148,13 @@ export class Lags {
       return doubt("snapshot");
     }
     const mayWait = !isBehind && elapsed(lag.waited ?? now, now) < RESUME_MS;
-    if (mayWait && awaitsResumption(log, attendance, now)) {
+    if (mayWait && awaitsResumption(log, timestamps, now)) {
       lag.waited ??= now;
       lag.chance = now;
       return doubt("unsent");
     }
     // The time in which the member didn't answer the leader doesn't count against its grace period.
-    lag.chance = newestOf(lag.chance ?? interrupted, attendance.silent);
+    lag.chance = newestOf(lag.chance ?? interrupted, timestamps.silent);
     const since = newestOf(lacked.time, lag.chance);
     if (!isBehind && !isFar && elapsed(since, heldAt) < REPLICATION_TIMEOUT_MS)
       return doubt("untried");
@@ -168,7 +168,7 @@ export class Lags {
         ...FINDING_DEFAULTS,
         kind: "behind",
         members: [node.uuid],
-        from: newestOf(lacked.time, attendance.since, attendance.silent).at,
+        from: newestOf(lacked.time, timestamps.since, timestamps.silent).at,
         ...(entries > 0 && { amount: entries }),
         ...(detail !== undefined && { detail }),
         evidence: [{ text: evidenceOf(end, lacked, committed) }],
@@ -237,7 +237,7 @@ function relabelledEnd(
  */
 function awaitsResumption(
   { offeredAt }: MemberLog,
-  { isBack, since }: Attendance,
+  { isBack, since }: MemberTimestamps,
   now: MessageTime,
 ): boolean {
   // A stream that never showed entries for this member wouldn't show the next ones either.
@@ -252,7 +252,7 @@ function awaitsResumption(
  */
 function transferOf(
   { snapshot }: MemberLog,
-  { since }: Attendance,
+  { since }: MemberTimestamps,
   firstSnapshot: MessageTime | undefined,
   now: MessageTime,
 ): "under way" | "snapshot" | "failing" | undefined {

@@ -4,14 +4,14 @@
 export const EVIDENCE_MS = 5_000;
 /** Messages that are closer than this are one round. */
 const ROUND_MS = 100;
-/** A rhythm is known after `least` pauses, and is taken from the last `most`. */
+/** An interval is known after `least` pauses, and is taken from the last `most`. */
 const PAUSES = { least: 3, most: 16 };
 /** Something has stopped when it is missing for this many of its usual pauses. */
 const MISSED_PAUSES = 4;
 /** Raft has few kinds of message, but an exporter may give each message a name of its own. */
 const NAMES_LIMIT = 16;
 
-export class Rhythm {
+export class IntervalEstimator {
   lastAt = -Infinity;
   /** When it began, or began again after it had stopped. */
   steadySince = Infinity;
@@ -46,23 +46,23 @@ export class Rhythm {
   }
 }
 
-/** A rhythm for each name of message. Names are only compared, so they need have no meaning. */
-export class NamedRhythms {
-  readonly #rhythms = new Map<string, Rhythm>();
+/** An interval for each name of message. Names are only compared, so they need have no meaning. */
+export class NamedIntervals {
+  readonly #intervals = new Map<string, IntervalEstimator>();
 
   add(name: string, at: number): void {
-    const rhythms = this.#rhythms;
-    if (!rhythms.has(name)) {
-      if (rhythms.size === NAMES_LIMIT) rhythms.clear();
-      rhythms.set(name, new Rhythm());
+    const intervals = this.#intervals;
+    if (!intervals.has(name)) {
+      if (intervals.size === NAMES_LIMIT) intervals.clear();
+      intervals.set(name, new IntervalEstimator());
     }
-    rhythms.get(name)?.add(at);
+    intervals.get(name)?.add(at);
   }
 
-  /** The rhythms of the names that have been regular in `other`. */
-  sharedWith(other: NamedRhythms): readonly Rhythm[] {
-    return [...this.#rhythms].flatMap(([name, rhythm]) =>
-      other.#rhythms.get(name)?.usualPause === undefined ? [] : rhythm,
+  /** The intervals of the names that have been regular in `other`. */
+  sharedWith(other: NamedIntervals): readonly IntervalEstimator[] {
+    return [...this.#intervals].flatMap(([name, interval]) =>
+      other.#intervals.get(name)?.usualPause === undefined ? [] : interval,
     );
   }
 }

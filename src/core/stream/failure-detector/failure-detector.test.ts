@@ -1,16 +1,16 @@
 /** One example for each rule about who answers a leader. */
 import { describe, expect, it } from "vitest";
-import { RollCall } from "./roll-call.ts";
+import { FailureDetector } from "./failure-detector.ts";
 
 /** `a` leads the others. Events are written as “ab name outcome”, and “+300” lets time pass. */
 function watch(others = "bc") {
-  const rollCall = new RollCall();
+  const failureDetector = new FailureDetector();
   let now = 0;
   const report = (uuid: string, state: string) =>
-    rollCall.read({ type: "nodechange", action: "update", node: { uuid, state } }, now);
+    failureDetector.read({ type: "nodechange", action: "update", node: { uuid, state } }, now);
   report("a", "leader");
   for (const uuid of others) report(uuid, "follower");
-  const contact = (uuid = "c") => rollCall.contactOf(uuid, "a");
+  const status = (uuid = "c") => failureDetector.statusOf(uuid, "a");
   /** Repeats the events, and returns what is then said of `c`. */
   const run = (rounds: number, events: string, pauseMs = 1_000) => {
     for (let round = 0; round < rounds; round++) {
@@ -21,12 +21,12 @@ function watch(others = "bc") {
         const ends = { source: path.charAt(0), target: path.charAt(1) };
         const outcome = failure === undefined ? "delivered" : "refused";
         if (path.startsWith("+")) at += Number(path);
-        else rollCall.read({ type: "event", ...ends, details, outcome }, at);
+        else failureDetector.read({ type: "event", ...ends, details, outcome }, at);
       }
     }
-    return contact().kind;
+    return status().kind;
   };
-  return { rollCall, report, run, contact };
+  return { failureDetector, report, run, status };
 }
 
 const CALLS = "ab beat, ac beat";
@@ -41,10 +41,10 @@ function after(rounds: number, events: string, pauseMs?: number) {
 }
 
 describe("an answer", () => {
-  it("keeps step five times, whatever its name", () => {
+  it("follows each call five times, whatever its name", () => {
     const { run } = watch();
-    expect(run(4, "ac proposal, ca stored")).toBe("untold");
-    expect(run(1, "ac proposal, ca stored")).toBe("answers");
+    expect(run(4, "ac proposal, ca stored")).toBe("unknown");
+    expect(run(1, "ac proposal, ca stored")).toBe("responding");
   });
 
   it.each([
@@ -55,38 +55,38 @@ describe("an answer", () => {
     ["is the specification's request", `${CALLS}, ba write-request`],
     ["was not delivered", `${CALLS}, ba ack refused`],
   ])("is not what %s", (_, events) => {
-    expect(watch().run(20, events)).toBe("untold");
+    expect(watch().run(20, events)).toBe("unknown");
   });
 
-  it("is not a rival leader's call, although that keeps step", () => {
+  it("is not a rival leader's call, although that follows each call", () => {
     const { run, report } = watch();
     report("b", "leader");
-    expect(run(20, `${CALLS}, ba beat`)).toBe("untold");
+    expect(run(20, `${CALLS}, ba beat`)).toBe("unknown");
   });
 
   it("is expected only to a kind of call that has had one", () => {
-    expect(after(20, WRITES).run(20, CALLS)).toBe("untold");
+    expect(after(20, WRITES).run(20, CALLS)).toBe("unknown");
   });
 
   it("answers only one of two calls", () => {
-    expect(after(20, `${CALLS}, ${WRITES}`).run(20, CALLS)).toBe("untold");
+    expect(after(20, `${CALLS}, ${WRITES}`).run(20, CALLS)).toBe("unknown");
   });
 
   it("may belong to a kind of call that gets one only at times", () => {
     const writes = `${CALLS}, ${WRITES}, ab entry, ac entry`;
-    expect(after(20, writes).run(20, CALLS)).toBe("untold");
+    expect(after(20, writes).run(20, CALLS)).toBe("unknown");
   });
 
   it("is not what two of the members send together, apart from the calls", () => {
     const { run } = watch("bcd");
     run(20, `${CALLS}, +600, ba put, ca put`);
-    expect(run(20, `${CALLS}, +600, ba put`)).toBe("untold");
+    expect(run(20, `${CALLS}, +600, ba put`)).toBe("unknown");
   });
 
   it("may have a counter in its name", () => {
     const { run } = watch();
     for (let id = 0; id < 30; id++) run(1, `ab call${id}, ac call${id}, ba ok${id}, ca ok${id}`);
-    expect(run(6, "ab call30, ac call30")).toBe("stopped");
+    expect(run(6, "ab call30, ac call30")).toBe("unresponsive");
   });
 });
 
@@ -94,89 +94,89 @@ describe("a documented reply", () => {
   const LATE = `${CALLS}, +900, ca beat-reply`;
 
   it.each(["beat-reply", "HeartbeatResponse"])("such as %s is an answer at once", (name) => {
-    expect(watch().run(1, `${CALLS}, +900, ca ${name}`)).toBe("answers");
+    expect(watch().run(1, `${CALLS}, +900, ca ${name}`)).toBe("responding");
   });
 
   it("is missed whatever its delay, and although requests go on", () => {
-    expect(after(8, `${LATE}, ca put`).run(6, `${CALLS}, ca put`)).toBe("stopped");
+    expect(after(8, `${LATE}, ca put`).run(6, `${CALLS}, ca put`)).toBe("unresponsive");
   });
 
   it("is not expected to another kind of call", () => {
-    expect(after(20, `${CALLS}, ac entry, ca entry-reply`).run(20, CALLS)).toBe("untold");
+    expect(after(20, `${CALLS}, ac entry, ca entry-reply`).run(20, CALLS)).toBe("unknown");
   });
 
   it.each([
-    ["heartbeat", "quiet"],
-    ["append-entries", "untold"],
-  ])("to some calls named %s leaves the member %s when it ends", (call, contact) => {
+    ["heartbeat", "weaklySuspected"],
+    ["append-entries", "unknown"],
+  ])("to some calls named %s leaves the member %s when it ends", (call, status) => {
     const { run } = after(20, `ac ${call}, +500, ac ${call}, ca ${call}-reply`);
-    expect(run(40, `ac ${call}`)).toBe(contact);
+    expect(run(40, `ac ${call}`)).toBe(status);
   });
 });
 
 describe("another name", () => {
   it("is counted apart from the member's requests", () => {
-    expect(after(8, `${BOTH}, ba put, ba put, ca put, ca put`).run(6, CALLS)).toBe("stopped");
+    expect(after(8, `${BOTH}, ba put, ba put, ca put, ca put`).run(6, CALLS)).toBe("unresponsive");
   });
 
   it.each([200, 1_000, 5_000])("may take half a period of %i ms", (ms) => {
-    expect(watch().run(20, `${CALLS}, +${0.4 * ms}, ca ack`, ms)).toBe("answers");
-    expect(watch().run(20, `${CALLS}, +${0.6 * ms}, ca ack`, ms)).toBe("untold");
+    expect(watch().run(20, `${CALLS}, +${0.4 * ms}, ca ack`, ms)).toBe("responding");
+    expect(watch().run(20, `${CALLS}, +${0.6 * ms}, ca ack`, ms)).toBe("unknown");
   });
 
   it("may take longer if every follower sends one for each call", () => {
-    expect(after(20, `${CALLS}, +900, ba ack, ca ack`).run(6, CALLS)).toBe("stopped");
+    expect(after(20, `${CALLS}, +900, ba ack, ca ack`).run(6, CALLS)).toBe("unresponsive");
   });
 });
 
-describe("a member has stopped", () => {
+describe("a member is unresponsive", () => {
   it("5 s after the first call that it missed, and until it answers", () => {
-    const { run, contact } = after(8, BOTH);
-    expect(run(2, ONLY_B)).toBe("answers");
-    expect(run(3, ONLY_B)).toBe("untold");
+    const { run, status } = after(8, BOTH);
+    expect(run(2, ONLY_B)).toBe("responding");
+    expect(run(3, ONLY_B)).toBe("unknown");
     run(1, ONLY_B);
-    expect(contact()).toEqual({ kind: "stopped", since: 9_000 });
-    expect(run(1, BOTH)).toBe("answers");
-    expect(run(6, ONLY_B)).toBe("stopped");
+    expect(status()).toEqual({ kind: "unresponsive", since: 9_000 });
+    expect(run(1, BOTH)).toBe("responding");
+    expect(run(6, ONLY_B)).toBe("unresponsive");
   });
 
   it("after three rounds, however many calls each has", () => {
     const { run } = after(8, BOTH, 6_000);
-    expect(run(2, `${ONLY_B}, ${ONLY_B}`, 6_000)).toBe("answers");
-    expect(run(1, ONLY_B, 6_000)).toBe("stopped");
+    expect(run(2, `${ONLY_B}, ${ONLY_B}`, 6_000)).toBe("responding");
+    expect(run(1, ONLY_B, 6_000)).toBe("unresponsive");
   });
 
   it("when the others' answers go on in a stream without calls", () => {
     const { run } = watch();
-    expect(run(8, "ba ack, ca ack")).toBe("answers");
-    expect(run(6, "ba ack")).toBe("stopped");
+    expect(run(8, "ba ack, ca ack")).toBe("responding");
+    expect(run(6, "ba ack")).toBe("unresponsive");
   });
 
   it("when another goes on, where members answer in shifts", () => {
     const { run } = watch("bcde");
     run(8, "ba ack, ca ack, +500, da ack, ea ack");
-    expect(run(5, "ba ack")).toBe("untold");
-    expect(run(7, "ba ack")).toBe("stopped");
+    expect(run(5, "ba ack")).toBe("unknown");
+    expect(run(7, "ba ack")).toBe("unresponsive");
   });
 
   it("with all others, only if the calls keep half their pace", () => {
-    expect(after(10, BOTH).run(6, CALLS)).toBe("stopped");
-    expect(after(10, BOTH).run(6, CALLS, 2_500)).toBe("untold");
+    expect(after(10, BOTH).run(6, CALLS)).toBe("unresponsive");
+    expect(after(10, BOTH).run(6, CALLS, 2_500)).toBe("unknown");
   });
 
   it("at any pace, if another still answers", () => {
     const { run } = after(10, "ab beat, ba ack, +500, ac beat, ca ack");
-    expect(run(4, ONLY_B, 2_500)).toBe("stopped");
+    expect(run(4, ONLY_B, 2_500)).toBe("unresponsive");
   });
 
   it("although it asks for votes", () => {
-    expect(after(8, BOTH).run(6, `${ONLY_B}, ca MsgPreVote`)).toBe("stopped");
+    expect(after(8, BOTH).run(6, `${ONLY_B}, ca MsgPreVote`)).toBe("unresponsive");
   });
 
   it.each(["ac beat", "ca ack"])("when its calls fail, until %s gets through", (event) => {
     const { run } = watch();
-    expect(run(6, "ac beat refused")).toBe("stopped");
-    expect(run(1, event)).toBe("untold");
+    expect(run(6, "ac beat refused")).toBe("unresponsive");
+    expect(run(1, event)).toBe("unknown");
   });
 
   it("later, where answers are often left out", () => {
@@ -185,47 +185,47 @@ describe("a member has stopped", () => {
       run(1, "ab beat, +500, ac beat");
       run(4, "ab beat, ba ack, +500, ac beat, ca ack");
     }
-    expect(run(6, CALLS)).toBe("untold");
-    expect(run(2, CALLS)).toBe("stopped");
+    expect(run(6, CALLS)).toBe("unknown");
+    expect(run(2, CALLS)).toBe("unresponsive");
   });
 
   it("also if its answers were not reported long ago", () => {
     const { run } = after(200, CALLS);
     run(300, BOTH);
-    expect(run(10, CALLS)).toBe("stopped");
+    expect(run(10, CALLS)).toBe("unresponsive");
   });
 
   it("also if the leader was `unknown` for a moment", () => {
     const { run, report } = after(8, BOTH);
     report("a", "unknown");
     report("a", "leader");
-    expect(run(6, CALLS)).toBe("stopped");
+    expect(run(6, CALLS)).toBe("unresponsive");
   });
 });
 
-describe("a member is only unheard", () => {
+describe("a member is only suspected", () => {
   it("if it never answered, after 2.5 s", () => {
     const { run } = watch();
-    expect(run(5, ONLY_B, 500)).toBe("untold");
-    expect(run(1, ONLY_B, 500)).toBe("unheard");
+    expect(run(5, ONLY_B, 500)).toBe("unknown");
+    expect(run(1, ONLY_B, 500)).toBe("suspected");
   });
 
   it("while the others still answer", () => {
     const { run } = watch("bcd");
-    expect(run(8, "ba ack, da ack")).toBe("unheard");
-    expect(run(6, CALLS)).toBe("untold");
+    expect(run(8, "ba ack, da ack")).toBe("suspected");
+    expect(run(6, CALLS)).toBe("unknown");
   });
 
   it("if it answered fewer than eight times", () => {
-    expect(after(7, BOTH).run(20, ONLY_B)).toBe("unheard");
-    expect(after(7, BOTH).run(20, CALLS)).toBe("untold");
+    expect(after(7, BOTH).run(20, ONLY_B)).toBe("suspected");
+    expect(after(7, BOTH).run(20, CALLS)).toBe("unknown");
   });
 
-  it("if it alone kept step, as requests may, unless it is the only follower", () => {
-    const { run, report, contact } = after(20, `${CALLS}, ca put`);
-    expect(run(20, CALLS)).toBe("unheard");
+  it("if it alone followed each call, as requests may, unless it is the only follower", () => {
+    const { run, report, status } = after(20, `${CALLS}, ca put`);
+    expect(run(20, CALLS)).toBe("suspected");
     report("b", "inactive");
-    expect(contact().kind).toBe("stopped");
+    expect(status().kind).toBe("unresponsive");
   });
 });
 
@@ -234,42 +234,42 @@ describe("a silence is forgotten", () => {
     ["c", "inactive", "follower"],
     ["a", "follower", "leader"],
   ])("when %s was %s", (uuid, between, state) => {
-    const { run, report, contact } = after(8, BOTH);
+    const { run, report, status } = after(8, BOTH);
     run(6, ONLY_B);
     report(uuid, between);
     report(uuid, state);
-    expect(contact().kind).toBe("untold");
+    expect(status().kind).toBe("unknown");
   });
 
   it("when a list lacks the member", () => {
-    const { rollCall, contact } = after(8, ONLY_B);
-    rollCall.read({ type: "state", nodes: [{ uuid: "a" }, { uuid: "b" }] }, 8_000);
-    expect(contact().kind).toBe("untold");
+    const { failureDetector, status } = after(8, ONLY_B);
+    failureDetector.read({ type: "state", nodes: [{ uuid: "a" }, { uuid: "b" }] }, 8_000);
+    expect(status().kind).toBe("unknown");
   });
 
   it("when the cluster grows beyond 64 members", () => {
-    const { report, contact } = after(8, ONLY_B);
+    const { report, status } = after(8, ONLY_B);
     for (let member = 4; member <= 64; member++) report(`n${member}`, "follower");
-    expect(contact().kind).toBe("unheard");
+    expect(status().kind).toBe("suspected");
     report("n65", "follower");
-    expect(contact().kind).toBe("untold");
+    expect(status().kind).toBe("unknown");
   });
 });
 
 describe("in a stream without calls", () => {
   const PAIR = "ba ack, ca ack";
 
-  it("a member answers only beside another that is up and keeps step", () => {
-    expect(after(1, "ba put").run(20, "ca put")).toBe("untold");
-    const { report, contact } = after(8, PAIR);
+  it("a member answers only beside another that is up and follows each call", () => {
+    expect(after(1, "ba put").run(20, "ca put")).toBe("unknown");
+    const { report, status } = after(8, PAIR);
     report("b", "inactive");
-    expect(contact().kind).toBe("untold");
+    expect(status().kind).toBe("unknown");
   });
 
   it("four rounds are too few to miss a member", () => {
     const { run } = watch("bcd");
-    expect(run(4, "ba ack, da ack")).toBe("untold");
-    expect(run(1, "ba ack, da ack")).toBe("unheard");
+    expect(run(4, "ba ack, da ack")).toBe("unknown");
+    expect(run(1, "ba ack, da ack")).toBe("suspected");
   });
 
   it("a silence takes longer where answers are often left out", () => {
@@ -281,99 +281,102 @@ describe("in a stream without calls", () => {
       run(1, `${PAIR}, da ack, ea ack`);
     }
     run(1, "ca ack");
-    expect(run(6, "ba ack")).toBe("untold");
-    expect(run(20, "ba ack")).toBe("stopped");
+    expect(run(6, "ba ack")).toBe("unknown");
+    expect(run(20, "ba ack")).toBe("unresponsive");
   });
 
   it("a silence begins after the member's last message of any kind", () => {
     const { run } = after(20, PAIR);
     run(1, "ba ack, ca put");
-    expect(run(5, "ba ack")).toBe("untold");
-    expect(run(1, "ba ack")).toBe("stopped");
+    expect(run(5, "ba ack")).toBe("unknown");
+    expect(run(1, "ba ack")).toBe("unresponsive");
   });
 
   it("an alarm outlasts the others' answers", () => {
     const { run } = after(20, PAIR);
     run(1, "ca ack");
     run(7, "ba ack");
-    expect(run(6, "ba put")).toBe("stopped");
+    expect(run(6, "ba put")).toBe("unresponsive");
   });
 });
 
 describe("a member's habits", () => {
   it("don't include the time in which it was unheard", () => {
-    expect(after(20, ONLY_B).run(6, BOTH)).toBe("answers");
+    expect(after(20, ONLY_B).run(6, BOTH)).toBe("responding");
   });
 
   it("don't fade while its messages are few", () => {
-    expect(after(8, BOTH, 30_000).run(3, CALLS, 30_000)).toBe("stopped");
+    expect(after(8, BOTH, 30_000).run(3, CALLS, 30_000)).toBe("unresponsive");
   });
 
   it("don't fade within two minutes", () => {
     const { run } = after(1, BOTH);
     run(100, CALLS, 300);
-    expect(run(290, "ac beat, ca ack", 300)).toBe("untold");
+    expect(run(290, "ac beat, ca ack", 300)).toBe("unknown");
   });
 
   it("keep their pace as they fade", () => {
-    expect(after(130, BOTH).run(6, CALLS, 2_500)).toBe("untold");
+    expect(after(130, BOTH).run(6, CALLS, 2_500)).toBe("unknown");
   });
 
   it("give an alarm by its rounds, where its calls give only a doubt", () => {
     const { run } = after(20, "ba ack, ca ack");
     run(1, "ca ack");
-    expect(run(100, ONLY_B)).toBe("stopped");
+    expect(run(100, ONLY_B)).toBe("unresponsive");
   });
 });
 
-describe("a roll", () => {
+describe("a tracker", () => {
   it("outlasts repeated reports, and empty or partial lists", () => {
-    const { rollCall, report, contact } = after(8, ONLY_B);
+    const { failureDetector, report, status } = after(8, ONLY_B);
     report("c", "follower");
     report("d", "inactive");
-    rollCall.read({ type: "state", nodes: [] }, 8_000);
-    rollCall.read({ type: "state", nodes: [{ uuid: "a" }], partial: true }, 8_000);
-    expect(contact().kind).toBe("unheard");
+    failureDetector.read({ type: "state", nodes: [] }, 8_000);
+    failureDetector.read({ type: "state", nodes: [{ uuid: "a" }], partial: true }, 8_000);
+    expect(status().kind).toBe("suspected");
   });
 
   it.each(["a", "c"])("says nothing once %s is deleted", (uuid) => {
-    const { rollCall, contact } = after(8, ONLY_B);
-    rollCall.read({ type: "nodechange", action: "delete", node: { uuid } }, 8_000);
-    expect(contact().kind).toBe("untold");
+    const { failureDetector, status } = after(8, ONLY_B);
+    failureDetector.read({ type: "nodechange", action: "delete", node: { uuid } }, 8_000);
+    expect(status().kind).toBe("unknown");
   });
 
   it("begins with a leadership, and with the members that are up", () => {
-    const { run, report, contact } = watch();
+    const { run, report, status } = watch();
     report("b", "inactive");
     report("a", "follower");
-    expect(run(8, BOTH)).toBe("untold");
+    expect(run(8, BOTH)).toBe("unknown");
     report("a", "leader");
-    expect(run(8, BOTH)).toBe("answers");
-    expect(contact("b").kind).toBe("untold");
+    expect(run(8, BOTH)).toBe("responding");
+    expect(status("b").kind).toBe("unknown");
   });
 
   it("of a cluster that was too large begins again with the next list", () => {
-    const { rollCall, run, report } = watch();
+    const { failureDetector, run, report } = watch();
     for (let member = 4; member <= 65; member++) report(`n${member}`, "follower");
     const nodes = [{ uuid: "a", state: "leader" }, { uuid: "b" }, { uuid: "c" }];
-    rollCall.read({ type: "state", nodes }, 0);
-    expect(run(8, BOTH)).toBe("answers");
+    failureDetector.read({ type: "state", nodes }, 0);
+    expect(run(8, BOTH)).toBe("responding");
   });
 
   it("doesn't begin again for a deletion, since members may have gone uncounted", () => {
-    const { rollCall, run, report } = watch();
+    const { failureDetector, run, report } = watch();
     for (let member = 4; member <= 70; member++) report(`n${member}`, "follower");
     for (let member = 4; member <= 10; member++)
-      rollCall.read({ type: "nodechange", action: "delete", node: { uuid: `n${member}` } }, 0);
+      failureDetector.read(
+        { type: "nodechange", action: "delete", node: { uuid: `n${member}` } },
+        0,
+      );
     report("a", "leader");
-    expect(run(8, BOTH)).toBe("untold");
+    expect(run(8, BOTH)).toBe("unknown");
   });
 });
 
 it("failed calls take the whole 5 s if earlier ones arrived, even without answers", () => {
   const { run } = after(5, CALLS);
-  expect(run(5, "ac beat refused")).toBe("untold");
-  expect(run(1, "ac beat refused")).toBe("stopped");
+  expect(run(5, "ac beat refused")).toBe("unknown");
+  expect(run(1, "ac beat refused")).toBe("unresponsive");
 });
 
 describe("where calls show only as they arrive, a member's second silence", () => {
@@ -388,10 +391,10 @@ describe("where calls show only as they arrive, a member's second silence", () =
   };
 
   it("is not covered by its old answers", () => {
-    expect(secondSilence("follower")).toBe("untold");
+    expect(secondSilence("follower")).toBe("unknown");
   });
 
   it("is found if the first was reported, and so was no habit", () => {
-    expect(secondSilence("unreachable")).toBe("stopped");
+    expect(secondSilence("unreachable")).toBe("unresponsive");
   });
 });

@@ -1,0 +1,96 @@
+/** Counts how one follower's messages of one kind line up with the calls, and with its peers'. */
+import { ROUND_MS, ReplyCounter, sumOf } from "./reply-counter.ts";
+
+/** The past loses half its weight whenever it exceeds both of these. */
+const MEMORY = { ms: 120_000, messages: 64 };
+/** Under load, calls follow each other faster than any reply can come. */
+const LEAST_TIMEOUT_MS = 25;
+
+/** One kind of message that followers send to their leader. */
+export interface InboundKind {
+  /** If it is named as a reply: the kind of its call. */
+  readonly repliesTo: string | undefined;
+  /** It may take any time: it is named as a reply, or every follower sends one for each call. */
+  mayBeLate: boolean;
+  /** One for each follower that is up. */
+  readonly series: MessageSeries[];
+  /** When the newest round began in which followers sent it. */
+  roundAt: number;
+}
+
+/** The leader's calls of one kind to one follower. */
+export interface CallSeries {
+  readonly name: string;
+  /** Its place among that follower's kinds of call. */
+  readonly index: number;
+  lastAt: number;
+  /** The running mean of the pauses; Infinity until the second call. */
+  periodMs: number;
+}
+
+export class MessageSeries {
+  readonly kind: InboundKind;
+  /** For each of the follower's `CallSeries`: expects a message after each call. */
+  readonly calls: ReplyCounter[] = [];
+  /** Expects a message in each round in which any follower sends this kind. */
+  readonly rounds = new ReplyCounter();
+  /** The number of messages, the time that they span without outages, and the last one's time. */
+  messages = 0;
+  spanMs = 0;
+  heardAt = -Infinity;
+
+  constructor(kind: InboundKind) {
+    this.kind = kind;
+  }
+
+  expectReply({ name, index, lastAt, periodMs }: CallSeries): void {
+    if (index === this.calls.length) this.calls.push(new ReplyCounter(name));
+    this.calls[index]?.expectReply(lastAt, timeoutOf(this.kind, periodMs));
+  }
+
+  endSilence(wasOutage: boolean): void {
+    if (wasOutage) for (const counter of [this.rounds, ...this.calls]) counter.discardSilence();
+    this.rounds.endSilence();
+    for (const counter of this.calls) counter.endSilence();
+  }
+
+  receive(at: number, endsOutage: boolean): void {
+    if (!endsOutage) {
+      if (this.heardAt > -Infinity) this.spanMs += at - this.heardAt;
+      this.messages += 1;
+    }
+    if (at - this.kind.roundAt > ROUND_MS) this.#beginRoundIfDue(at);
+    this.rounds.receive(at);
+    for (const counter of this.calls) counter.receive(at);
+    this.heardAt = at;
+    if (this.spanMs > MEMORY.ms && this.messages > MEMORY.messages) this.#decay();
+  }
+
+  /** A round ends when a follower sends again, or when its time is up. */
+  #beginRoundIfDue(at: number): void {
+    const { kind } = this;
+    const longestMs = Math.max(ROUND_MS, timeoutOf(kind, this.spanMs / (this.messages || 1)));
+    if (this.heardAt < kind.roundAt && at - kind.roundAt <= longestMs) return;
+    kind.roundAt = at;
+    kind.mayBeLate = kind.repliesTo !== undefined || kind.series.every(isOnePerCall);
+    for (const { rounds } of kind.series) rounds.expectReply(at, longestMs);
+  }
+
+  #decay(): void {
+    this.spanMs /= 2;
+    this.messages /= 2;
+    for (const counter of [this.rounds, ...this.calls]) counter.decay();
+  }
+}
+
+/** How long a reply may take. A message that is nearer to the next call may be that call's cause. */
+function timeoutOf({ mayBeLate }: InboundKind, periodMs: number): number {
+  return mayBeLate ? Infinity : Math.max(LEAST_TIMEOUT_MS, periodMs / 2);
+}
+
+/** Whether there are as many messages as calls, of one kind or of all, give or take 4 %. */
+function isOnePerCall({ calls, messages }: MessageSeries): boolean {
+  const matches = ({ expected }: ReplyCounter): boolean =>
+    Math.abs(expected - messages) <= Math.max(1, messages / 25);
+  return messages > 0 && (calls.length === 0 || calls.some(matches) || matches(sumOf(calls)));
+}
