@@ -235,7 +235,7 @@ describe("without terms or payloads", () => {
 
   test("only explicit votes are counted", () => {
     const { tallies, terms, isTimedAsReceived } = elect(request, event("c", "b", "vote-granted"));
-    expect([tallies.at(-1), terms, isTimedAsReceived]).toEqual(["1 vote seen", [], true]);
+    expect([tallies.at(-1), terms, isTimedAsReceived]).toEqual(["2 of 3 votes", [], true]);
     expect(elect(request, event("c", "b", "request-vote-reply")).tallies.join("")).toBe("");
   });
 

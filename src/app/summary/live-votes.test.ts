@@ -76,11 +76,11 @@ it("gives no number of voters for a candidate that still asks a removed member",
   report("a", "follower|learner|no member", 1);
   stand(2);
   answer("c", YES);
-  expect(read(page).texts).toEqual(["1 vote seen"]);
+  expect(read(page).texts).toEqual(["2 votes seen"]);
 });
 
 it.each([
-  ["simulation", "1 vote seen"],
+  ["simulation", "2 votes seen"],
   ["my-raft", "2 of 6 votes"],
 ])("if a candidate of %s isn't seen to ask a new voter, it has %s", (kind, text) => {
   const { page, stand, answer, report } = watch(kind);
@@ -95,7 +95,7 @@ it("gives no number of voters for a candidate that doesn't know of its own remov
   stand(2);
   report("b", "candidate|learner|no member", 2);
   answer("c", YES);
-  expect(read(page).texts).toEqual(["1 vote seen"]);
+  expect(read(page).texts).toEqual(["2 votes seen"]);
 });
 
 it("gives no number of voters once a member that was asked has left the list", () => {
@@ -103,9 +103,9 @@ it("gives no number of voters once a member that was asked has left the list", (
   stand(2);
   answer("c", YES);
   remove("e");
-  expect(read(page).texts).toEqual(["1 vote seen"]);
+  expect(read(page).texts).toEqual(["2 votes seen"]);
   answer("e", { term: 2, granted: false });
-  expect(read(page).texts).toEqual(["1 vote seen"]);
+  expect(read(page).texts).toEqual(["2 votes seen"]);
 });
 
 it("gives unknown votes no tally", () => {

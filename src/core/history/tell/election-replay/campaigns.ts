@@ -8,6 +8,7 @@ import {
   type MessageRecord,
   hasOldTerm,
 } from "./read-election.ts";
+import { RepeatedRequests } from "./repeated-requests.ts";
 
 /** One attempt of one node to be elected, or to learn with a pre-vote whether it could be. */
 export interface Campaign {
@@ -44,8 +45,8 @@ export function findCampaigns({
   changes,
   messages,
 }: Pick<ElectionRecords, "changes" | "messages">): readonly Campaign[] {
-  const finder = new CampaignFinder();
   const requests = messages.filter(({ kind }) => kind === "request");
+  const finder = new CampaignFinder(new RepeatedRequests(changes, requests));
   for (const each of [...changes, ...requests].toSorted((a, b) => a.record - b.record)) {
     if ("source" in each) finder.addRequest(each);
     else if (isCandidacy(each)) finder.addCandidacy(each);
@@ -93,6 +94,11 @@ function isCandidacy({ before, after }: ChangeRecord): boolean {
 class CampaignFinder {
   readonly #byNode = new Map<string, Campaign[]>();
   readonly #requests = new Map<string, OpenRequest[]>();
+  readonly #repeated: RepeatedRequests;
+
+  constructor(repeated: RepeatedRequests) {
+    this.#repeated = repeated;
+  }
 
   get campaigns(): readonly Campaign[] {
     return [...this.#byNode.values()].flat().toSorted((a, b) => a.first.record - b.first.record);
@@ -117,14 +123,22 @@ class CampaignFinder {
     const { source, target, isPreVote, term } = request;
     let campaign = this.#find(source, isPreVote, term, request.record);
     const isRepeated = campaign?.rounds.at(-1)?.has(target) === true;
-    // Without a term, a repeated request may be a new election, whose votes are counted anew.
-    if (campaign === undefined || (isRepeated && !isNamedByTerm(campaign, term)))
+    if (campaign === undefined || this.#beginsAnew(campaign, request))
       campaign = this.#begin(source, isPreVote, term, request);
     campaign.term ??= term;
     if (isRepeated || campaign.rounds.length === 0) campaign.rounds.push(new Map());
     campaign.rounds.at(-1)?.set(target, request);
     const open = { request, campaign, isAnswered: false };
     if (!request.isLost) this.#requestsBetween(source, target).push(open);
+  }
+
+  /** Whether the request begins another campaign, whose votes are counted anew. */
+  #beginsAnew(campaign: Campaign, request: MessageRecord): boolean {
+    const { rounds, term, isPreVote } = campaign;
+    const [asked] = rounds;
+    if (isNamedByTerm(campaign, request.term) || !asked?.has(request.target)) return false;
+    if (isPreVote || request.term !== undefined) return true;
+    return this.#repeated.beginsElection(request, [...asked.keys()], term);
   }
 
   addReply(reply: MessageRecord): void {

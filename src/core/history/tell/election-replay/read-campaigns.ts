@@ -48,11 +48,11 @@ export class CampaignReader {
         (each) =>
           each.node === uuid &&
           each.isPreVote === isPreVote &&
-          (isPreVote || each.term === raft?.term),
+          (isPreVote || raft?.term === undefined || each.term === raft.term),
       );
       if (campaign === undefined || !watched.has(uuid)) return [];
       if (role !== "leader") return { campaign, win: undefined };
-      const win = records.changes.find(
+      const win = records.changes.findLast(
         (change) =>
           change.node === uuid && isWin(change) && change.after?.raft?.term === raft?.term,
       );
@@ -110,5 +110,7 @@ export class CampaignReader {
 function isBeforeCampaign(then: ClusterNode, now: ClusterNode): boolean {
   if (now.role === "pre-candidate") return then.role !== now.role;
   const term = now.raft?.term;
-  return term === undefined ? then.role === "follower" : (then.raft?.term ?? Infinity) < term;
+  return term === undefined
+    ? then.role === "follower" || then.isInactive
+    : (then.raft?.term ?? Infinity) < term;
 }

@@ -41,9 +41,9 @@ export interface VoteTally {
    */
   readonly ballots: readonly { readonly voter: string; readonly vote?: VoteOutcome }[];
   readonly granted: number;
-  /** "2 of 3 votes", or "1 vote seen" for a stream without terms. */
+  /** "2 of 3 votes", or "2 votes seen" if the number of voters is in doubt. */
   readonly text: string;
-  /** "2/3", to stand inside the node; absent for a stream without terms. */
+  /** "2/3", to stand inside the node; absent if the voters are in doubt, or votes were missed. */
   readonly fraction?: string;
 }
 

@@ -1,0 +1,26 @@
+/** Puts together the sentence that the page shows, which also depends on the one before it. */
+import type { Instant } from "../../core/base/index.ts";
+import type { ExplainedLine } from "../incidents/alarms/index.ts";
+import type { AppState, Connection } from "../store/index.ts";
+import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
+import { turningPoints } from "./recent-past.ts";
+import { withRequestNews } from "./request-news.ts";
+import { summarize } from "./summarize.ts";
+import type { SummarySentence } from "./summary.text.ts";
+
+export class SentenceTeller {
+  #shown: ShownSentence | undefined;
+
+  tell(
+    state: AppState,
+    now: Instant,
+    line: ExplainedLine,
+    connection: Connection,
+  ): SummarySentence {
+    const next = summarize(state, now, line, connection);
+    this.#shown = holdSentence(this.#shown, next, state, now, line);
+    return withRequestNews(this.#shown.sentence, state, now, line, () =>
+      turningPoints(state.session),
+    );
+  }
+}
