@@ -111,7 +111,7 @@ test("the feed: newest first, filtered by kind and node, and it can be paused", 
       .getByRole("combobox", { name: "Kind" })
       .selectOption({ label: eventsText.filters.changesOnly });
     await expect(raftglass.sentences.first()).toHaveText("node-5 left the cluster");
-    await expect(raftglass.sentences.nth(1)).toHaveText("node-6 is in the cluster, follower");
+    await expect(raftglass.sentences.nth(1)).toHaveText("node-6 joined the cluster as follower");
     await expect(raftglass.sentences.nth(2)).toHaveText(
       /^node-3 became leader, [\d.]+ m?s after node-1 went down$/,
     );

@@ -1,40 +1,61 @@
 /** The sentence about members that have just joined or left the cluster. */
-import { type Instant, countOf, groupBy } from "../../core/base/index.ts";
+import { type Instant, countOf, groupBy, listOf } from "../../core/base/index.ts";
 import { isFromLogs } from "../../core/stream/analysis/index.ts";
+import { majorityOf } from "../../core/stream/cluster/index.ts";
 import type { AppState } from "../store/index.ts";
 import { memberNames } from "../ui/session-history.ts";
+import { FRESH_MS, SHORTEST_READING_MS } from "./reading-time.ts";
+import { memberChanges, turningPoints } from "./recent-past.ts";
 import { summaryText as text } from "./summary.text.ts";
-import { memberChanges, type LastElection } from "./recent-past.ts";
 
-/** More changes than this are counted instead of named. */
+/** More members than this are counted instead of named. */
 const NAMED_LIMIT = 2;
 
+interface MembershipNews {
+  /** Who joined and who left. Empty if another sentence tells it all. */
+  readonly changes: string;
+  /** The new majority. Empty without a complete list of members. */
+  readonly majority: string;
+  /** The time of the last change. */
+  readonly at: Instant;
+  /** Something else has happened since, and the changes stay only until they have been read. */
+  readonly isOvertaken: boolean;
+}
+
 /**
- * Describes the changes after `from` and until `now`, unless the sentence about the election `told`
- * already does. `at` is the time of the last.
+ * Describes the newest change, with those just before it that nobody had the time to read.
+ * `toldLeaver` is a leader whose departure another sentence tells.
  */
 export function describeMembership(
   { session, cluster }: AppState,
-  from: number,
   now: Instant,
-  told: LastElection | undefined,
-): { readonly words: string; readonly at: Instant } | undefined {
+  toldLeaver: string | undefined,
+): MembershipNews | undefined {
   if (session === undefined || isFromLogs(cluster)) return undefined;
-  const { lost, winner } = told ?? {};
-  const hasLeft = lost?.how === "left" && lost.transferredTo !== winner;
-  const changes = memberChanges(session, from, now).filter(
-    ({ event, uuid }) => !(hasLeft && event === "removed" && uuid === lost.uuid),
-  );
-  const last = changes.at(-1);
-  if (last === undefined) return undefined;
+  const at = memberChanges(session, now - FRESH_MS, now).at(-1)?.begin;
+  if (at === undefined) return undefined;
+  const { wins, losses, members } = turningPoints(session);
+  const isOvertaken = [...wins, ...losses, ...members].some((turn) => turn > at && turn <= now);
+  const unread = memberChanges(session, at - SHORTEST_READING_MS, now);
+  const untold = unread.filter(({ event, uuid = "" }) => event === "added" || uuid !== toldLeaver);
+  // The new majority stays for as long as the leader's departure is told.
+  const isRead = isOvertaken && now - at >= SHORTEST_READING_MS;
+  if (isRead && untold.length === unread.length) return undefined;
+
   const nameOf = memberNames(session, cluster);
-  const say = (event: string, who: string): string =>
-    event === "added" ? text.joined(who) : text.left(who);
-  const parts =
-    changes.length > NAMED_LIMIT
-      ? [...groupBy(changes, ({ event }) => event)].map(([event, group]) =>
-          say(event, countOf(new Set(group.map(({ node }) => node)).size, "member")),
-        )
-      : changes.map(({ event, node, uuid }) => say(event, uuid ? nameOf(uuid) : node));
-  return { words: parts.join(" "), at: last.begin };
+  // Each kind of change stands where it last happened, so that the sentence ends with the newest.
+  const kinds = [...groupBy(untold.toReversed(), ({ event }) => event)].toReversed();
+  const parts = kinds.map(([event, group]) => {
+    const names = new Set(group.toReversed().map(({ node, uuid }) => (uuid ? nameOf(uuid) : node)));
+    const who = names.size > NAMED_LIMIT ? countOf(names.size, "member") : listOf([...names]);
+    return event === "added" ? text.joined(who) : text.left(who);
+  });
+  const { counts } = cluster;
+  const isCounted = counts.listed > 0 && counts.voters > 0;
+  return {
+    changes: isRead ? "" : parts.join(" "),
+    majority: isCounted ? text.newMajority(majorityOf(counts), counts.voters) : "",
+    at,
+    isOvertaken,
+  };
 }

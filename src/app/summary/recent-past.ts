@@ -120,6 +120,12 @@ export function failedRounds(session: Session, now: Instant): number {
   return [...candidacies, ...terms].every(({ at }) => at <= now) ? incident.rounds - 1 : 0;
 }
 
+/** How the leader was lost, while nobody leads. */
+export function presentLoss({ session }: AppState, now: Instant): LastElection["lost"] {
+  const incident = session && incidentAt(session, "leaderless", now);
+  return incident?.type === "leaderless" ? incident.lost : undefined;
+}
+
 export function hasElectionBegun(session: Session, after: Instant, now: Instant): boolean {
   return sessionElections(session).some(({ from }) => from > after && from <= now);
 }

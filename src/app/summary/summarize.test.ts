@@ -93,16 +93,18 @@ it("says for a while who joined or left, but after what is wrong", () => {
   const three = ["current|leader", "follower", "follower"];
   send(0, stateOf(three));
   send(0, stateOf([...three, "follower"]));
-  expect(read(state())).toBe("n3 joined the cluster.");
+  expect(read(state())).toBe("n3 joined the cluster. A majority is now 3 of 4.");
   environment.pass(16_000);
   expect(read(state())).toMatch(/^Connected/);
   send(0, stateOf(three.with(2, "inactive")));
-  expect(read(state())).toMatch(/^n2 is down\..* n3 left the cluster\.$/);
+  expect(read(state())).toMatch(
+    /^n2 is down\..* n3 left the cluster\. A majority is now 2 of 3\.$/,
+  );
   environment.pass(16_000);
   send(0, stateOf(["follower|current", "candidate", "follower"]));
   send(0, stateOf(["follower|current", "leader", "follower"]));
   send(0, stateOf(["follower|current", "leader", "", "", "", ""]));
-  expect(read(state())).toBe("3 members joined the cluster.");
+  expect(read(state())).toBe("3 members joined the cluster. A majority is now 4 of 6.");
 });
 
 it("lists the exporter that took over first", () => {

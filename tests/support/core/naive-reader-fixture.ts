@@ -31,6 +31,8 @@ export class NaiveReader {
 
   /** Members that were removed on this connection. */
   former: Believed[] = [];
+  /** Those of them that a `delete` removed. */
+  deleted = new Set<Believed | undefined>();
 
   read(step: Step, at: number): void {
     const members = this.nodes.filter((node) => !node.ghost);
@@ -45,7 +47,10 @@ export class NaiveReader {
       const sender = this.find(step.source);
       if (sender && !sender.inactive && step.details === "heartbeat") this.beat(sender, at);
       for (const uuid of [step.source, step.target]) {
-        const name = this.former.slice(-16).findLast((node) => node.uuid === uuid)?.name ?? "";
+        const former = this.former.findLast((node) => node.uuid === uuid);
+        // The steps take less than a second, so only a request for votes brings a member back.
+        if (former && (uuid !== step.source || step.details !== "request-vote")) continue;
+        const name = former?.name ?? "";
         if (uuid !== "" && !this.find(uuid)) this.nodes.push({ ...ghost(uuid), name });
       }
     } else this.change(step, at);
@@ -88,13 +93,20 @@ export class NaiveReader {
       for (const report of message.nodes)
         this.describe(report, at).listed ||= message.partial !== true;
     } else if (message.action === "delete") {
+      this.deleted.add(this.find(message.node.uuid));
       this.nodes = this.nodes.filter((node) => node.uuid !== message.node.uuid);
-    } else {
+    } else if (message.action === "add" || !this.isDeletedAndDown(message.node)) {
       const isAdded = !this.find(message.node.uuid);
       const hasList = this.nodes.some((node) => node.listed && !node.fromBefore);
       this.describe(message.node, at).listed ||= isAdded && hasList;
     }
     this.hasReport = true;
+  }
+
+  private isDeletedAndDown({ uuid, state = "" }: NodeReport): boolean {
+    const former = this.former.findLast((node) => node.uuid === uuid);
+    if (!former || !this.deleted.has(former) || this.find(uuid)?.ghost === false) return false;
+    return /(^|\|)\s*inactive\s*($|\|)/i.test(state);
   }
 
   /** Every member was named, and each of them said that it does not lead. */

@@ -6,7 +6,7 @@ import { pageText } from "../page.text.ts";
 const UUID_LENGTH = 8;
 
 export function nodeLabel(cluster: Cluster, uuid: string): string {
-  const node = cluster.nodes.get(uuid);
+  const node = cluster.nodes.get(uuid) ?? cluster.removed?.find((each) => each.uuid === uuid);
   if (node !== undefined) return nameOf(node);
   return uuid === "" ? pageText.noNode : displayText(uuid, UUID_LENGTH);
 }

@@ -144,7 +144,7 @@ describe("a change of leaders", () => {
       node: { uuid: "node-2", commonName: "node-1", state: "leader" },
     };
     expect(texts([0, trio], [1, down], [3, twin]).at(-1)).toBe(
-      "node-1#2 became leader, 2.0 s after node-1 went down",
+      "node-2 is now called node-1#2; node-1#2 became leader, 2.0 s after node-1 went down",
     );
   });
 
@@ -225,5 +225,5 @@ it("hostile names are cut, with their controls marked", () => {
     action: "add",
     node: { ...evil, commonName: `\u202e${"a".repeat(1_000_000)}` },
   };
-  expect(texts([0, add])).toEqual([`�${"a".repeat(47)}… is in the cluster, leader`]);
+  expect(texts([0, add])).toEqual([`�${"a".repeat(47)}… joined the cluster as leader`]);
 });

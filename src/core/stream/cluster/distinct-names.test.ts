@@ -42,7 +42,7 @@ test("follows a change of name or address, and no other", () => {
 });
 
 test("keeps the name of a removed member that still sends", () => {
-  const event: Message = { type: "event", source: "b", target: "a", details: "x" };
+  const event: Message = { type: "event", source: "b", target: "a", details: "request-vote" };
   expect(namesIn(after(TWO, state(pc("a", "h:1")), event))).toBe("pc:1 pc:2");
 });
 

@@ -3,10 +3,12 @@ import { type Instant, since } from "../../base/index.ts";
 import { type EventMessage, originTraits, requestKindOf, isLeaderKind } from "../protocol/index.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
+import { fallenSilent, isNewSignOfLife, keepsSending, removedMember } from "./removed-members.ts";
 
 /** The parts of a cluster that are needed to interpret an event. */
 type EventContext = Pick<Cluster, "nodes" | "counts"> & {
   readonly origin?: Cluster["origin"] | undefined;
+  readonly removed?: Cluster["removed"] | undefined;
   readonly leaderlessSince?: Instant | undefined;
 };
 
@@ -18,9 +20,16 @@ const NONE: readonly ClusterNode[] = [];
 export function saysNothingNew(cluster: EventContext, event: EventMessage, at: Instant): boolean {
   const { nodes } = cluster;
   const sender = nodes.get(event.source);
+  const former = sender?.isDescribed ? undefined : removedMember(cluster, event.source);
+  const isSenderNews = former
+    ? isNewSignOfLife(former, at) || (sender === undefined && keepsSending(former, event, at))
+    : sender === undefined && event.source !== "";
   return (
-    (event.source === "" || sender !== undefined) &&
-    (event.target === "" || nodes.has(event.target)) &&
+    !isSenderNews &&
+    (event.target === "" ||
+      nodes.has(event.target) ||
+      removedMember(cluster, event.target) !== undefined) &&
+    fallenSilent(cluster, at).length === 0 &&
     revisedBy(cluster, event, at, sender).length === 0
   );
 }
@@ -79,14 +88,16 @@ export function withoutRole(node: ClusterNode, at: Instant): ClusterNode {
   return { ...withoutDoubt(node), role: "unknown", hasSeveralRoles: false, changedAt: at };
 }
 
-/** Whether a ghost is a member. Clients and removed nodes don't keep exchanging heartbeats. */
+/** Whether a ghost is a member. Clients don't keep exchanging heartbeats. */
 function isNewPeer(
-  { counts, origin }: EventContext,
-  { namedAt, isPeer }: ClusterNode,
+  cluster: EventContext,
+  { uuid, namedAt, isPeer }: ClusterNode,
   { details, outcome = "delivered" }: EventMessage,
   at: Instant,
 ): boolean {
+  const { counts, origin } = cluster;
   if (namedAt === undefined || isPeer === true || counts.listed === 0) return false;
+  if (removedMember(cluster, uuid)?.isDeleted) return false;
   const replicates = outcome === "delivered" && isLeaderKind(requestKindOf(details));
   return replicates && since(namedAt, at) >= UNREPORTED_MS && originTraits(origin).mayOmitMembers;
 }

@@ -1,7 +1,11 @@
 /** The incident for a member that started, restarted, lost contact, joined or left. */
 import { duration, instant, formatDuration } from "../../../../base/index.ts";
 import { type ClusterNode, nameOf } from "../../../../stream/cluster/index.ts";
-import { type Explanation, originTraits } from "../../../../stream/protocol/index.ts";
+import {
+  type Explanation,
+  LATE_REPORT_MS,
+  originTraits,
+} from "../../../../stream/protocol/index.ts";
 import type { IncidentBase, IncidentKind, NameOfUuid } from "../incident.ts";
 import type { IncidentDetector } from "../incident-detector.ts";
 
@@ -48,16 +52,22 @@ function nameIn({ node, uuid, event }: MemberIncident, names: NameOfUuid): strin
 }
 
 /**
- * Detects members that join or leave, if a member's exporter gives the complete list of them. Logs
- * need no detector, since they report these events as explanations.
+ * Detects members that join or leave, if an exporter says `add` or `delete`, or a member's exporter
+ * changes its complete list. Logs need no detector, since they report these events as explanations.
  */
 function detector(onIncident: (incident: MemberIncident) => void): IncidentDetector<never> {
   let hasExporter = false;
   let wasListed = false;
+  let firstAt: number | undefined;
   return {
     update({ seq, at, changes, members, origin }) {
-      const { showsRealCalls, isSimulation } = originTraits(origin);
-      for (const { before, after } of changes) {
+      const { showsRealCalls, isSimulation, includesPeerReports } = originTraits(origin);
+      firstAt ??= at;
+      // An exporter without a `state` introduces its members with `add`. One that collects reports,
+      // and a merger of several, use it also for what they have missed.
+      const isFirstHand = !includesPeerReports && origin?.witnesses === undefined;
+      const isTimely = wasListed || (isFirstHand && at - firstAt >= LATE_REPORT_MS);
+      for (const { before, after, isAnnounced } of changes) {
         // The list stays complete while the exporter's own node is down or removed.
         hasExporter ||=
           after?.isExporter === true ||
@@ -65,7 +75,9 @@ function detector(onIncident: (incident: MemberIncident) => void): IncidentDetec
         const isAdded = isMember(after) && !isMember(before) && !mayBeLeaving(before);
         const node = after === undefined || isAdded ? (after ?? before) : undefined;
         // Outside a complete list, only a member's own report shows that it is one.
-        if (!hasExporter || !wasListed || !(node?.isListed || node?.raft)) continue;
+        const isInList = hasExporter && wasListed && (node?.isListed || node?.raft !== undefined);
+        const isSaid = isAnnounced && showsRealCalls && isTimely;
+        if (node === undefined || !(isInList || isSaid)) continue;
         const event = isAdded ? "added" : "removed";
         const who = { node: nameOf(node), uuid: node.uuid };
         onIncident({ type: "member-event", seq, begin: at, end: at, event, ...who });
