@@ -10,6 +10,10 @@ export const incidentsText = {
   onlyNewest: (count: number) => `Only the ${count} newest are listed; the figures include all.`,
   forgotten: (before: string) => `Messages before ${before} are no longer stored.`,
   by: (time: string) => `by ${time}`,
+  spansGaps: (count: number, total: string) =>
+    count === 1
+      ? `This includes a gap of ${total} without a connection, in which nothing was seen.`
+      : `This includes ${count} gaps without a connection, ${total} in all, in which nothing was seen.`,
   heardLate: (silence: string) =>
     `This was heard after ${silence} without data, so its times and order are uncertain.`,
   undated: "?",

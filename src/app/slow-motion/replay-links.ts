@@ -129,7 +129,7 @@ function watchWhenRead(
     else if (session.name.type === "recording") session.playhead?.seek(span.to ?? span.from);
     const isCleared = time !== undefined && time <= freshStartOf(session.exporters?.named() ?? []);
     if (span === undefined && isCleared) store.getState().showError(slowMotionText.cleared);
-    else watchElection(store, span, step);
+    else watchElection(store, span, step, time);
     return true;
   });
 }

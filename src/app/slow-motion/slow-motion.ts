@@ -11,7 +11,7 @@ import { pageText } from "../ui/page.text.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { type Session, type AppStore, sessionHistory } from "../store/index.ts";
 import { foldAround, foldingOf, unfoldedStepIndex } from "./folding.ts";
-import { findStep, linkClock } from "./step-links.ts";
+import { findStep, linkClock, numberAcrossGaps } from "./step-links.ts";
 import type * as Writes from "./writes.ts";
 import { slowMotionText } from "./slow-motion.text.ts";
 
@@ -28,11 +28,21 @@ export function replayOf(session: Session, span: Election): ElectionReplay | und
  * Starts the slow motion of an election. It starts paused if a `step` is given, or if the viewer
  * prefers reduced motion.
  */
-export function watchElection(store: AppStore, span: Election | undefined, step?: StepLink): void {
+export function watchElection(
+  store: AppStore,
+  span: Election | undefined,
+  step?: StepLink,
+  linkedTime = -Infinity,
+): void {
   const { session } = store.getState();
   const replay = session && span && replayOf(session, span);
   if (replay === undefined) return store.getState().showError(slowMotionText.gone);
-  play(store, replay, step);
+  const clock = linkClock(session);
+  play(
+    store,
+    replay,
+    typeof step === "number" ? numberAcrossGaps(replay, step, linkedTime, clock) : step,
+  );
 }
 
 function play(store: AppStore, replay: Replay, step: StepLink | undefined): void {

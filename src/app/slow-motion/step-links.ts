@@ -3,7 +3,7 @@
  * when a better replay adds, joins or reorders steps. Older links have the step's number.
  */
 import { type Instant, hashOf } from "../../core/base/index.ts";
-import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
+import type { ElectionReplay, ReplayStep } from "../../core/history/tell/election-replay/index.ts";
 import type { StepLink } from "../browser/index.ts";
 import type { Session } from "../store/index.ts";
 
@@ -70,6 +70,24 @@ export function findStep(steps: readonly ReplayStep[], link: StepLink, clock: Li
     matches[index] === matches.includes(true) ? Math.abs(clock(at) - link.time) : Infinity,
   );
   return distances.indexOf(Math.min(...distances));
+}
+
+/**
+ * Converts a link's step number for an outage that went on through gaps. Such links were made when
+ * each gap began another replay, so they count from the last gap before `time`, their election's end.
+ */
+export function numberAcrossGaps(
+  { steps, span }: ElectionReplay,
+  number: number,
+  time: number,
+  clock: LinkClock,
+): number {
+  const first = steps
+    .filter(({ isUnnumbered }) => !isUnnumbered)
+    .findLastIndex(
+      ({ kind, at }) => kind === "gap" && at > span.incident.begin && clock(at) < time,
+    );
+  return Math.max(0, first) + number;
 }
 
 /** Whether a replay that is still growing has come as far as the linked step. */

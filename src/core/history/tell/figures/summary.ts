@@ -43,7 +43,11 @@ export function summaryOf(
       one.type === "leaderless" || (one.type === "quorum-lost" && one.exporter === undefined),
   );
   const led = coveredDuration(leaderships, from, now);
-  const known = led + coveredDuration(unled, from, now);
+  // An outage may go on through a gap, but a reign never does, so gaps count for neither.
+  const gaps = list.filter(({ type }) => type === "gap");
+  const unledMs =
+    coveredDuration([...unled, ...gaps], from, now) - coveredDuration(gaps, from, now);
+  const known = led + unledMs;
   // The time before the first leadership or incident is normally left out of the figures.
   const firstAt = Math.min(...[...leaderships, ...list].map(({ begin }) => Math.max(begin, from)));
   // If no time without a leader was seen, count from the first reported role instead. Otherwise we
