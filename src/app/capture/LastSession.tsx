@@ -1,5 +1,5 @@
-/** Opens or deletes the last live session, which the browser has saved. */
-import { useMemo, useRef } from "react";
+/** Opens or deletes the live sessions that the browser has saved. */
+import { useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
 import { duration, displayText } from "../../core/base/index.ts";
 import { type Capture, captureOf } from "./capture.ts";
@@ -18,13 +18,15 @@ export function useCapture(): Capture {
   return useMemo(() => captureOf(store), [store]);
 }
 
-/** Offers to reopen the last session, and has the checkbox that turns saving sessions on or off. */
+/** Offers to reopen the saved sessions, and has the checkbox that turns saving on or off. */
 export function LastSession({ onOpened }: { onOpened: () => void }) {
   const capture = useCapture();
-  const { lastSession, savesSessions } = useStore(capture.state);
+  const { sessions, savesSessions } = useStore(capture.state);
+  const [last, ...older] = sessions;
+  useEffect(() => void capture.listSessions(), [capture]);
   return (
     <div className="keep-last muted small">
-      {lastSession !== undefined && <LastSessionOffer session={lastSession} onOpened={onOpened} />}
+      {last !== undefined && <SessionOffers last={last} older={older} onOpened={onOpened} />}
       <label>
         <input
           type="checkbox"
@@ -37,46 +39,76 @@ export function LastSession({ onOpened }: { onOpened: () => void }) {
   );
 }
 
-function LastSessionOffer(props: { session: SavedSession; onOpened: () => void }) {
+function SessionOffers(props: {
+  last: SavedSession;
+  older: readonly SavedSession[];
+  onOpened: () => void;
+}) {
+  const { last, older } = props;
   const capture = useCapture();
   const { actions } = usePage();
-  const buttons = useRef<HTMLDivElement>(null);
+  const offers = useRef<HTMLDivElement>(null);
   // Pass the focus on, because these buttons disappear before the opened session is shown.
-  usePassFocusOn(buttons);
-  const open = async (): Promise<void> => {
-    const recording = await capture.openLastSession();
-    if (recording !== undefined) await actions.openRecording(recording.title, recording.text);
+  usePassFocusOn(offers);
+  const open = async (session: SavedSession): Promise<void> => {
+    await capture.openSession(session, (title, data) => actions.openRecording(title, data));
     props.onOpened();
   };
-  const { source, from, until } = props.session;
-  const when = new Date(until);
-  const time = when.toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" });
   return (
-    <>
+    <div ref={offers} className="session-offers">
       <p>
         {text.title}
-        <bdi translate="no" className="mono">
-          {displayText(hostAndPort(source), HOST_LENGTH)}
-        </bdi>
-        {text.until(duration(until - from))}
-        <time dateTime={when.toISOString()} title={when.toLocaleString()}>
-          {time}
-        </time>
+        <SessionName {...last} />
       </p>
-      <div ref={buttons} className="buttons">
-        <Button onClick={() => void open()}>{text.open}</Button>
+      <div className="buttons">
+        <Button onClick={() => void open(last)}>{text.open}</Button>
         <Button
           className="button small quiet"
           onClick={({ currentTarget }) => {
             // This button is about to disappear, so move the focus to the checkbox. The usual
             // target, the play button, doesn't exist on the start page.
             currentTarget.closest(".keep-last")?.querySelector("input")?.focus();
-            void capture.forgetLastSession();
+            void capture.deleteSessions();
           }}
         >
-          {text.forget}
+          {older.length === 0 ? text.forget : text.forgetAll}
         </Button>
       </div>
+      {older.length > 0 && (
+        <details>
+          <summary>{text.older(older.length)}</summary>
+          <ul className="older-sessions">
+            {older.map((session) => (
+              <li key={session.id}>
+                <p id={`session-${session.id}`}>
+                  <SessionName {...session} />
+                </p>
+                <Button
+                  aria-describedby={`session-${session.id}`}
+                  onClick={() => void open(session)}
+                >
+                  {text.open}
+                </Button>
+              </li>
+            ))}
+          </ul>
+        </details>
+      )}
+    </div>
+  );
+}
+
+function SessionName({ source, from, until }: SavedSession) {
+  const when = new Date(until);
+  return (
+    <>
+      <bdi translate="no" className="mono">
+        {displayText(hostAndPort(source), HOST_LENGTH)}
+      </bdi>
+      {text.until(duration(until - from))}
+      <time dateTime={when.toISOString()} title={when.toLocaleString()}>
+        {when.toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" })}
+      </time>
     </>
   );
 }

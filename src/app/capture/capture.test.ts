@@ -7,7 +7,7 @@ import { fakeSession } from "../../../tests/support/app/fake-session.ts";
 import { type Session, type SourceName, createAppStore, Attachments } from "../store/index.ts";
 import type { SourceStatus, Tap } from "../sources/index.ts";
 import { FakeOutput } from "../../../tests/support/app/fake-output.ts";
-import { FakeSessionStorage } from "../../../tests/support/app/fake-session-storage.ts";
+import { MemoryStorage } from "./memory-storage.ts";
 import { Capture } from "./capture.ts";
 import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
 
@@ -23,7 +23,7 @@ const FIVE = encode({
 /** A source that the test plays, in a page that listens. */
 function watched(
   name: SourceName = { type: "live", url: "ws://host:10100/" },
-  shelf?: FakeSessionStorage,
+  shelf?: MemoryStorage,
 ) {
   const environment = new FakeEnvironment();
   const store = createAppStore();
@@ -149,7 +149,7 @@ describe("a session that can't be saved for the next visit", () => {
       localStorage: { getItem: () => null, setItem: () => undefined },
     });
     vi.stubGlobal("navigator", {});
-    const shelf = new FakeSessionStorage();
+    const shelf = new MemoryStorage();
     let asked = 0;
     shelf.add = () => {
       asked += 1;

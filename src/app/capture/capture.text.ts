@@ -10,11 +10,23 @@ export const captureText = {
   stopHint: "Stop recording and save the file",
   saved: (frames: number, bytes: number, name: string) =>
     `Saved ${formatCount(frames, "frame")}, ${formatBytes(bytes)}: ${name}`,
+  notSaved:
+    "The browser's storage is full or blocked, so new messages may be lost when you reload the " +
+    "page. Use “Record” to save them to a file.",
+  past: {
+    title: "the saved session",
+    damaged: "A part of the saved session is damaged or was not saved. The rest is shown.",
+    tooLong: "The saved session is long, so of its older part only the last elections are shown.",
+  },
   lastSession: {
+    recording: (host: string) => `last session of ${host}`,
+    unreadable: "The saved session can't be read: it is damaged, or has been deleted.",
+    older: (count: number) => formatCount(count, "earlier session"),
     title: "Your last session: ",
     until: (lasted: Duration) => `, ${formatDuration(lasted)}, until `,
     open: "Open",
     forget: "Delete",
-    save: "Keep the last live session in this browser, so that I can reopen it",
+    forgetAll: "Delete all",
+    save: "Keep recent live sessions in this browser, so that I can reopen them",
   },
 };

@@ -1,15 +1,15 @@
-import { gunzipSync, gzipSync } from "node:zlib";
+import { gzipSync } from "node:zlib";
 import fc from "fast-check";
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { instant } from "../../core/base/index.ts";
-import { FakeSessionStorage } from "../../../tests/support/app/fake-session-storage.ts";
-import { findLastSession, readSession } from "./saved-sessions.ts";
+import { MemoryStorage } from "./memory-storage.ts";
+import { keepClosedSessions, readSession } from "./closed-sessions.ts";
 import { SessionWriter } from "./session-writer.ts";
 import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
 
 const SOURCE = "ws://host:10100/";
 
-function writing(storage: FakeSessionStorage, limits = { bytes: 1e6, letters: 1e7, waiting: 1e6 }) {
+function writing(storage: MemoryStorage, limits = { bytes: 1e6, letters: 1e7, waiting: 1e6 }) {
   let now = 0;
   let received = 0;
   let gaveUp = 0;
@@ -21,44 +21,46 @@ function writing(storage: FakeSessionStorage, limits = { bytes: 1e6, letters: 1e
     keyframe: () => JSON.stringify({ type: "state", received }),
     now: () => instant(now),
     wall: () => 1_000_000 + now,
+    unixTimeAt: (at) => 1_000_000 + at,
     compress: (text) => Promise.resolve(new Uint8Array(gzipSync(text))),
     limits,
     onFailure: () => {
       gaveUp += 1;
     },
   });
-  const say = (length: number): void => {
-    now += 10;
+  const say = (length: number, afterMs = 10): void => {
+    now += afterMs;
     writer.add({ at: instant(now), kind: "f", text: `${received} ${"x".repeat(length)}` });
     received += 1;
   };
   return { writer, say, received: () => received, gaveUp: () => gaveUp };
 }
 
-async function framesOf(shelf: FakeSessionStorage): Promise<readonly string[]> {
-  const last = await findLastSession(shelf, new Set());
+async function framesOf(shelf: MemoryStorage): Promise<readonly string[]> {
+  const [last] = await shelf.sessions();
   if (last === undefined) return [];
-  const decompress = (compressed: Uint8Array): Promise<string> =>
-    Promise.resolve(gunzipSync(compressed).toString());
-  const read = parseRecording(await readSession(shelf, last, decompress));
+  const read = parseRecording((await readSession(shelf, last))?.text ?? "");
   if (!read.ok) throw new Error(read.error);
   expect(read.value.complaints).toEqual([]);
   expect(read.value.header.source).toBe(SOURCE);
   return read.value.frames.map(({ wire }) => wire);
 }
 
-/** What begins with a keyframe goes on from there, without a gap. */
+/** Frames are missing only before a keyframe. Returns how many had been received at the end. */
 function expectWhole(frames: readonly string[]): number {
-  const [keyframe = "", ...rest] = frames;
-  const { received } = JSON.parse(keyframe) as { received: number };
-  expect(rest.map((text) => Number.parseInt(text, 10))).toEqual(
-    Array.from({ length: rest.length }, (_, n) => received + n),
-  );
-  return received + rest.length;
+  let next = NaN;
+  for (const text of frames) {
+    if (text.startsWith("{")) next = (JSON.parse(text) as { received: number }).received;
+    else {
+      expect(Number.parseInt(text, 10)).toBe(next);
+      next += 1;
+    }
+  }
+  return next;
 }
 
 it(
-  "whenever the page ends, the saved chunks are a recording without a gap",
+  "whenever the page ends, the saved chunks are a recording without an unmarked gap",
   { tags: "long" },
   async () => {
     const step = fc.oneof(
@@ -69,7 +71,7 @@ it(
     );
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 80 }), async (steps) => {
-        const shelf = new FakeSessionStorage();
+        const shelf = new MemoryStorage();
         const limits = { bytes: 4_000, letters: 200_000, waiting: 300_000 };
         const { writer, say } = writing(shelf, limits);
         for (const one of steps) {
@@ -85,7 +87,7 @@ it(
 );
 
 it("keeps the end of a long session, within its bounds", { tags: "long" }, async () => {
-  const shelf = new FakeSessionStorage();
+  const shelf = new MemoryStorage();
   const { writer, say, received } = writing(shelf, { bytes: 1e6, letters: 500_000, waiting: 1e6 });
   for (let n = 0; n < 2_000; n += 1) {
     say(1_000);
@@ -98,51 +100,58 @@ it("keeps the end of a long session, within its bounds", { tags: "long" }, async
   expect(frames.length).toBeLessThan(600);
 });
 
-it("only the newest that is over is the last session; one that goes on is none", async () => {
-  const shelf = new FakeSessionStorage();
-  const chunk = { number: 0, packed: new Uint8Array() };
-  for (const [id, until] of [
-    ["old", 1],
-    ["new", 3],
-    ["newer", 5],
-  ] as const) {
-    await shelf.add({ id, source: SOURCE, from: 0, until }, chunk, []);
-  }
-  expect((await findLastSession(shelf, new Set(["newer"])))?.id).toBe("new");
-  expect((await shelf.sessions()).map(({ id }) => id).toSorted()).toEqual(["new", "newer"]);
-  expect(await shelf.chunks("old")).toEqual([]);
+it.each([
+  ["within the limits", [1, 2, 23], 20, ["1", "2", "23"]],
+  ["older than a day", [1, 25], 1, ["1"]],
+  ["the newest, however old", [900, 901], 1, ["900"]],
+  ["too large together", [1, 2, 3], 25, ["1", "2"]],
+  ["bookmarked", [1, 48], 1, ["1", "48"]],
+])("keeps or deletes closed sessions: %s", async (_, hoursAgo, megabytes, kept) => {
+  const shelf = new MemoryStorage();
+  const chunk = { number: 0, packed: new Uint8Array(megabytes * 1e6) };
+  for (const hours of [...hoursAgo, 99])
+    await shelf.add({ id: `${hours}`, source: SOURCE, from: 0, until: -hours * 3.6e6 }, chunk, []);
+  const listed = await keepClosedSessions(shelf, new Set(["99"]), 0, ["48"]);
+  expect(listed.map(({ id }) => id)).toEqual(kept);
+  expect((await shelf.sessions()).map(({ id }) => id)).toEqual([...kept, "99"]);
 });
 
-it("gives up on a shelf that refuses three times in a row, and says so once", async () => {
-  const shelf = new FakeSessionStorage();
-  const add = shelf.add.bind(shelf);
-  let asked = 0;
-  const refuse = (): Promise<void> => {
-    asked += 1;
-    return Promise.reject(new Error("full"));
-  };
-  const { writer, say, gaveUp } = writing(shelf);
-  const round = async (): Promise<void> => {
-    say(10);
-    // After a refusal it begins anew, and then writes again.
-    await writer.write();
+it("loses nothing to a storage that fails for a while, and warns after three failures", async () => {
+  const shelf = new MemoryStorage();
+  const { writer, say, gaveUp, received } = writing(shelf);
+  say(10);
+  await writer.write();
+  const add = vi.spyOn(shelf, "add").mockRejectedValue(new Error("full"));
+  for (const warnings of [0, 0, 1, 1]) {
     say(10);
     await writer.write();
-  };
-  shelf.add = refuse;
-  await round();
-  await round();
-  expect([asked, gaveUp()]).toEqual([2, 0]);
-  // One that is taken counts anew.
-  shelf.add = add;
-  await round();
-  shelf.add = refuse;
-  await round();
-  await round();
-  expect(gaveUp()).toBe(0);
-  await round();
-  expect(gaveUp()).toBe(1);
-  const before = asked;
-  await round();
-  expect([asked - before, gaveUp()]).toEqual([0, 1]);
+    expect(gaveUp()).toBe(warnings);
+  }
+  expect(add).toHaveBeenCalledTimes(3);
+  add.mockRestore();
+  say(10, 30_000);
+  await writer.write();
+  const frames = await framesOf(shelf);
+  expect(expectWhole(frames)).toBe(received());
+  expect(frames).toHaveLength(1 + received());
+});
+
+it.each([0, 1, 2])("opens all but the damaged chunk %i, at the right times", async (damaged) => {
+  const shelf = new MemoryStorage();
+  const { writer, say } = writing(shelf);
+  for (let chunk = 0; chunk < 3; chunk += 1) {
+    say(0, 1_000);
+    await writer.write();
+  }
+  (await shelf.chunks("one"))[damaged]?.packed.fill(7);
+  const recording = await readSession(shelf, writer.session);
+  expect(recording?.isDamaged).toBe(true);
+  const read = parseRecording(recording?.text ?? "");
+  if (!read.ok) throw new Error(read.error);
+  const { header, frames, gaps } = read.value;
+  const times = frames.flatMap(({ at, wire }) =>
+    wire.startsWith("{") ? [] : at + (header.start ?? 0),
+  );
+  expect(times).toEqual([1_001_000, 1_002_000, 1_003_000].toSpliced(damaged, 1));
+  expect(gaps).toHaveLength(damaged === 1 ? 2 : 0);
 });

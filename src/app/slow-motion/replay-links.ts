@@ -160,7 +160,7 @@ function whenRead(store: AppStore, open: (session: Session) => boolean): () => v
     const { session } = store.getState();
     name ??= session?.name;
     if (session?.name !== name) return stop();
-    if (session === undefined) return;
+    if (session === undefined || session.isReplaying?.()) return;
     const { status, cluster } = session.journal.observer;
     const { type } = session.name;
     if (type === "recording" ? status?.type !== "ended" : !cluster.isDescribed) return;

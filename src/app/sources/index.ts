@@ -19,9 +19,11 @@ export type {
   ClusterExporters,
   OfflineReason,
   OpenSource,
+  ReplayEnd,
   SavedPast,
   Sink,
   Source,
   SourceStatus,
   Tap,
 } from "./source.ts";
+export { isFailedAttempt } from "./source.ts";

@@ -3,6 +3,7 @@
  * pop-ups, so that they cover no data.
  */
 import { type ReactNode, useLayoutEffect, useRef, useState } from "react";
+import type { AppState } from "../store/index.ts";
 import { Dialog } from "./Dialog.tsx";
 import { Button, IconButton } from "./controls/index.ts";
 import { usePassFocusOn } from "./pass-focus-on.ts";
@@ -20,19 +21,41 @@ export function ReadingLine(props: {
   const pointed = useAppStore((state) => state.hint?.text);
   const notice = useAppStore((state) => state.notice);
   const errorMessage = useAppStore((state) => state.errorMessage);
+  const offer = useAppStore((state) => state.offer);
+  const isFree = notice === undefined && errorMessage === undefined;
   return (
     <div className="reading-line small">
       <p className="notice ellipsis" role="status">
         {notice}
       </p>
       {errorMessage !== undefined && <ErrorText key={errorMessage} text={errorMessage} />}
-      {notice === undefined && errorMessage === undefined && (
+      {isFree && offer !== undefined && <OfferText {...offer} />}
+      {isFree && offer === undefined && (
         <p className="reading-text ellipsis" aria-hidden={pointed !== undefined}>
           {pointed ?? props.text}
         </p>
       )}
       {props.children}
       <div className="reading-tools line">{props.tools}</div>
+    </div>
+  );
+}
+
+function OfferText({ text, label, accept }: NonNullable<AppState["offer"]>) {
+  const actions = useActions();
+  const all = useRef<HTMLDivElement>(null);
+  usePassFocusOn(all);
+  return (
+    <div ref={all} className="error-line line">
+      <p className="muted ellipsis" role="alert" title={text}>
+        {text}
+      </p>
+      <Button onClick={accept}>{label}</Button>
+      <IconButton
+        icon="close"
+        label={pageText.dismiss}
+        onClick={() => actions.setOffer(undefined)}
+      />
     </div>
   );
 }

@@ -23,6 +23,7 @@ export interface AppOptions {
   readonly visit?: Partial<AppDeps["visit"]>;
   readonly environment?: FakeEnvironment;
   readonly readSavedPast?: AppDeps["readSavedPast"];
+  readonly endSavedSession?: AppDeps["endSavedSession"];
   readonly recording?: string;
   readonly storage?: ReturnType<typeof fakeStorage>;
   readonly fetchSample?: () => Promise<string>;
@@ -49,6 +50,7 @@ export function startApp(options: AppOptions = {}) {
     showInAddress: (url) => void addresses.push(url),
     rememberApproved: (url) => void approved.push(url),
     readSavedPast: options.readSavedPast,
+    endSavedSession: options.endSavedSession,
     recording: options.recording,
   });
   return { app, environment, addresses, approved, state: () => app.store.getState() };

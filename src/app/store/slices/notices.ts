@@ -3,7 +3,15 @@ import type { Slice } from "./slice.ts";
 
 type Picture = "sequence" | "timeline";
 
+/** A notice with a button. It stays until the viewer uses or dismisses it. */
+interface Offer {
+  readonly text: string;
+  readonly label: string;
+  readonly accept: () => void;
+}
+
 export interface NoticesState {
+  readonly offer: Offer | undefined;
   /** A sentence about something that failed, until the viewer dismisses it. */
   readonly errorMessage: string | undefined;
   /** A confirmation such as “Link copied”, which disappears by itself. */
@@ -17,6 +25,7 @@ export interface NoticesState {
 export interface NoticesActions {
   showError: (message: string) => void;
   dismissError: () => void;
+  setOffer: (offer: Offer | undefined) => void;
   showNotice: (notice: string) => void;
   /** Sets the hint. `undefined` clears it, unless another picture has set it since. */
   setHint: (picture: Picture, text: string | undefined) => void;
@@ -25,7 +34,7 @@ export interface NoticesActions {
 
 const NOTICE_MS = 4_000;
 
-export const NOTICES_RESET = { errorMessage: undefined, announcement: "" };
+export const NOTICES_RESET = { errorMessage: undefined, offer: undefined, announcement: "" };
 
 export const createNoticesSlice: Slice<NoticesState & NoticesActions> = (set, get) => {
   let noticeTimer: ReturnType<typeof setTimeout> | undefined;
@@ -35,6 +44,7 @@ export const createNoticesSlice: Slice<NoticesState & NoticesActions> = (set, ge
     hint: undefined,
     showError: (errorMessage) => set({ errorMessage }),
     dismissError: () => set({ errorMessage: undefined }),
+    setOffer: (offer) => set({ offer }),
     showNotice(notice) {
       clearTimeout(noticeTimer);
       noticeTimer = setTimeout(() => set({ notice: undefined }), NOTICE_MS);

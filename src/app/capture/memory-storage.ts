@@ -1,11 +1,7 @@
-/** For tests: stores sessions in memory. */
-import type {
-  SessionChunk,
-  SavedSession,
-  SessionStorage,
-} from "../../../src/app/capture/session-storage.ts";
+/** Holds a session in memory while saving is turned off. It is gone with the page. */
+import type { SessionChunk, SavedSession, SessionStorage } from "./session-storage.ts";
 
-export class FakeSessionStorage implements SessionStorage {
+export class MemoryStorage implements SessionStorage {
   readonly #sessions = new Map<string, SavedSession>();
   readonly #chunks = new Map<string, Map<number, SessionChunk>>();
 

@@ -1,0 +1,189 @@
+/**
+ * Joins a live stream to what came before it, on the page's timeline:
+ *
+ * - An exporter may begin with its past: the elections before the page connected. Those frames come
+ *   first, so all later instants are shifted by their duration.
+ * - After a reload the tab's saved past takes that place, and what follows is a reconnection.
+ * - After every gap the stream must be of the same cluster, and the exporter's past may fill the gap.
+ *
+ * All methods take instants of the connection's clock, which starts when the source is opened.
+ */
+import { type Instant, START, instant } from "../../core/base/index.ts";
+import { SHORT_GAP_MS } from "../../core/history/detect/tracks/gaps.ts";
+import { type Cluster, isSameCluster } from "../../core/stream/cluster/index.ts";
+import { type Stamp, endOfPast } from "../../core/stream/merge/missed-past.ts";
+import { type DecodeResult, type Frame, originTraits } from "../../core/stream/protocol/index.ts";
+import type { Past } from "../../core/stream/relay/index.ts";
+import type { BrowserEnvironment } from "./environment.ts";
+import { GapFiller } from "./gap-filler.ts";
+import { movedStatus } from "./source-with-past.ts";
+import type { Close, ReplayEnd, SavedPast, Sink, SourceStatus } from "./source.ts";
+
+interface ResumptionDeps {
+  readonly sink: Sink;
+  readonly environment: BrowserEnvironment;
+  readonly connectionTime: () => Instant;
+  /** Whether the watched exporter keeps a past, and is never silent for long. */
+  readonly canFillGaps: () => boolean;
+  /** Whether an exporter other than the watched one may yet answer. */
+  readonly hasStandby: () => boolean;
+  readonly onOtherCluster: () => void;
+}
+
+/** The time from the end of a saved past until the first live frame. */
+interface Reload {
+  readonly leftAt: Instant;
+  readonly lastStamp: Stamp | undefined;
+  /** When the page began to connect. */
+  readonly askedAt: Instant;
+  /** A relay's news of its exporter, which must wait until its past has filled the gap. */
+  relayed?: SourceStatus | undefined;
+}
+
+export class Resumption {
+  /** Whether the last status said that the connection is open. */
+  isOpen = false;
+  isReplaying = false;
+  readonly #deps: ResumptionDeps;
+  readonly #sink: Sink;
+  readonly #filler: GapFiller;
+  #pastMs = 0;
+  /** The latest instant and the last `ts` that were passed to the sink. */
+  #lastAt = START;
+  #lastTs: number | undefined;
+  #hasFrames = false;
+  /** The cluster before a gap, until a message has shown whether it is still the same. */
+  #before: Cluster | undefined;
+  #reload: Reload | undefined;
+  #stopReplay: Close | undefined;
+  #isClosed = false;
+
+  constructor(deps: ResumptionDeps) {
+    this.#deps = deps;
+    this.#sink = deps.sink;
+    this.#filler = new GapFiller(deps.sink, deps.environment);
+  }
+
+  /** The newest instant on the page's timeline. During a replay, time is as far as that has come. */
+  now(): Instant {
+    if (this.isReplaying) return this.#sink.knownUntil?.() ?? START;
+    return this.#moved(this.#deps.connectionTime());
+  }
+
+  /** How far the page's timeline is ahead of the connection's clock. */
+  get pastMs(): number {
+    return this.#pastMs;
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    this.#stopReplay?.();
+    this.#filler.stopWaiting();
+  }
+
+  /** Shows the saved past as last known, and then calls `connect`. */
+  async replay(reading: Promise<SavedPast | undefined>, connect: () => void): Promise<void> {
+    this.onStatus({ type: "connecting", at: START, attempt: 1 });
+    const saved = await reading;
+    if (this.#isClosed) return;
+    if (saved === undefined) return connect();
+    const { environment, connectionTime } = this.#deps;
+    // The machine's clock may have been set back.
+    const age = Math.max(saved.durationMs, environment.unixTime() - saved.start);
+    this.#pastMs = age - connectionTime();
+    this.isReplaying = true;
+    this.#stopReplay = saved.replay(this.#sink, (end) => {
+      this.isReplaying = false;
+      this.#beginReloadGap(end);
+      connect();
+    });
+  }
+
+  onFrame({ at, wire }: Frame, messages: readonly DecodeResult[], isVerbatim: boolean): void {
+    if (!this.#admits(messages)) return;
+    const last = messages.at(-1);
+    if (last?.ok === true) this.#lastTs = last.value.ts;
+    this.#hasFrames = true;
+    this.#filler.endGap();
+    const relayed = this.#reload?.relayed;
+    this.#reload = undefined;
+    if (relayed !== undefined) this.onStatus(relayed);
+    this.#sink.onFrame({ at: this.#inOrder(at), wire }, messages, isVerbatim);
+  }
+
+  readonly onRefusal: Sink["onRefusal"] = (at, ...refused) => {
+    this.#filler.endGap();
+    this.#sink.onRefusal(this.#inOrder(at), ...refused);
+  };
+
+  onSwitch(at: Instant): void {
+    this.#sink.onSwitch?.(this.#inOrder(at));
+  }
+
+  onStatus(status: SourceStatus): void {
+    if (this.#isClosed) return;
+    const reload = this.#reload;
+    if (reload !== undefined) {
+      reload.relayed = status.type === "open" && status.relayed ? status : undefined;
+      if (reload.relayed !== undefined) return;
+      // One dead host is no failure to connect, while the others are still being tried.
+      if (status.type === "offline" && !this.isOpen && this.#deps.hasStandby()) return;
+    }
+    this.isOpen = status.type === "open";
+    if (!this.isOpen && this.#hasFrames) this.#before ??= this.#sink.knownCluster?.();
+    const moved = { ...movedStatus(status, (at) => this.#moved(at)), at: this.#inOrder(status.at) };
+    this.#filler.onStatus(moved, this.#deps.canFillGaps() ? this.#sink.knownUntil?.() : undefined);
+  }
+
+  /**
+   * Takes an exporter's past, which ends at `at` with the state `present`. The first one begins the
+   * page's history, and a later one fills the gap before it.
+   */
+  onPast(past: Past, at: Instant, present: readonly DecodeResult[]): void {
+    if (!this.#admits(present)) return;
+    const { lastStamp, askedAt = START, leftAt = Infinity } = this.#reload ?? {};
+    const end = endOfPast(past, lastStamp, askedAt, this.#inOrder(at));
+    // A slow reload would cut the incidents in two, so even a past without news is of use then.
+    const evenIfQuiet = this.#lastAt - leftAt > SHORT_GAP_MS;
+    this.#filler.fill(past, end, { lastTs: this.#lastTs, evenIfQuiet });
+    const { frames, now } = past;
+    const [first] = frames;
+    if (this.#hasFrames || first === undefined) return;
+    this.#pastMs = Math.max(0, this.#lastAt - (at - now + first.at));
+    for (const frame of frames)
+      this.#sink.onFrame({ at: this.#inOrder(instant(at - now + frame.at)), wire: frame.wire });
+    this.onSwitch(at);
+  }
+
+  #beginReloadGap({ until, lastStamp }: ReplayEnd): void {
+    this.#hasFrames = true;
+    this.#lastTs = lastStamp?.ts;
+    this.#before = this.#sink.knownCluster?.();
+    // An exporter that sends all the time is known only up to its last frame.
+    const isSteady = originTraits(this.#before?.origin).includesPeerReports;
+    const leftAt = (isSteady ? this.#sink.knownUntil?.() : undefined) ?? until;
+    this.#reload = { leftAt, lastStamp, askedAt: this.now() };
+    this.#filler.onStatus({ type: "connecting", at: leftAt, attempt: 1, isReload: true }, leftAt);
+  }
+
+  /** False if the first messages after a gap were of another cluster. */
+  #admits(messages: readonly DecodeResult[]): boolean {
+    for (const each of messages) {
+      if (this.#before === undefined) break;
+      const isSame = each.ok ? isSameCluster(this.#before, each.value) : undefined;
+      if (isSame !== undefined) this.#before = undefined;
+      if (isSame === false) this.#deps.onOtherCluster();
+    }
+    return !this.#isClosed;
+  }
+
+  /** Converts an instant to the page's timeline, never earlier than the last one passed on. */
+  #inOrder(at: Instant): Instant {
+    this.#lastAt = instant(Math.max(this.#lastAt, this.#moved(at)));
+    return this.#lastAt;
+  }
+
+  #moved(at: Instant): Instant {
+    return instant(at + this.#pastMs);
+  }
+}
