@@ -2,9 +2,10 @@
  * Finds the mistakes in an exporter's fields that the decoder forgives: misspelt, misplaced and
  * missing fields, and values that it ignores.
  */
-import { type JsonObject, displayText, isObject, parseJson } from "../../src/core/base/index.ts";
+import { type JsonObject, displayText, isObject } from "../../src/core/base/index.ts";
 import {
   FRAME_LIMIT,
+  frameParts,
   isPlausibleTime,
   originTraits,
   parseNodeState,
@@ -51,8 +52,7 @@ export class FieldCheck {
     if (wire.length > FRAME_LIMIT) return [];
     if (!this.isExporter && !wire.includes('"origin"')) return [];
     this.#fresh = [];
-    const json = parseJson(wire);
-    for (const message of Array.isArray(json) ? json : [json])
+    for (const message of frameParts(wire).flatMap(({ json }) => json))
       if (isObject(message)) this.#checkMessage(message);
     return this.#fresh;
   }
@@ -103,7 +103,7 @@ export class FieldCheck {
       // Use the path `node` in both `state` and `nodechange`, so that each mistake is reported
       // once.
       const itemPath = items === SHAPES.RaftNode ? "node" : `${path}[]`;
-      for (const item of value) this.#checkValue(item, items, itemPath, parent);
+      for (const item of value) if (item !== null) this.#checkValue(item, items, itemPath, parent);
     } else if (isObject(value) && shape.properties !== undefined) {
       const prefix = shape === SHAPES.RaftNode ? "node." : `${path}.`;
       this.#checkObject({ json: value, shape, path: prefix, parent });

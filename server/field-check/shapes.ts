@@ -6,7 +6,8 @@ import { isObject, requireValue } from "../../src/core/base/index.ts";
 export interface ObjectShape {
   readonly $ref?: string;
   readonly description?: string;
-  readonly type?: string | readonly string[];
+  readonly type?: string;
+  readonly anyOf?: readonly ObjectShape[];
   readonly enum?: readonly string[];
   readonly minimum?: number;
   readonly pattern?: string;
@@ -34,8 +35,12 @@ export function fieldOf({ properties = {} }: ObjectShape, name: string): ObjectS
 
 /** Describes the expected value if `value` doesn't fit the shape. Nested values are not checked. */
 export function expectationFor(value: unknown, shape: ObjectShape): string | undefined {
-  // The schema lists several types only to allow null.
-  const type = typeof shape.type === "string" ? shape.type : shape.type?.[0];
+  const { type, anyOf } = shape;
+  if (anyOf !== undefined) {
+    // The first alternative is the usual one, so the advice names it.
+    const expectations = anyOf.map((each) => expectationFor(value, each));
+    return expectations.includes(undefined) ? undefined : expectations[0];
+  }
   if (type === "object") return isObject(value) ? undefined : "an object";
   if (type === "array") return Array.isArray(value) ? undefined : "an array";
   if (type === "boolean") return typeof value === "boolean" ? undefined : "true or false";

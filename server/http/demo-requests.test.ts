@@ -66,7 +66,17 @@ it("aims at members and links, and says what it has done or why it refuses", asy
     expect(await post(action), action).toBe(409);
   const withBody = { method: "POST", headers: { origin }, body: "member=node-3" };
   expect((await fetch(`${origin}/demo/crash`, withBody)).status).toBe(400);
-  expect((await fetch(`${origin}/demo/heal`, { ...withBody, body: "{}" })).status).toBe(409);
+  const heal = async (body: string | FormData | ReadableStream): Promise<number> => {
+    const options = { ...withBody, body, duplex: "half" } as const;
+    return (await fetch(`${origin}/demo/heal`, options)).status;
+  };
+  const chunked = (text: string): ReadableStream => new Blob([text]).stream();
+  for (const body of ["{}", "{ }\n", "null", new FormData(), chunked(""), chunked("{}")])
+    expect(await heal(body)).toBe(409);
+  const form = new FormData();
+  form.set("member", "node-3");
+  for (const body of [form, chunked('{"member":"a"}'), `${" ".repeat(2_000)}member=a`])
+    expect(await heal(body)).toBe(400);
   expect(await press("crash?member=nobody")).toMatchObject({
     sentence: "The demo runs no such member.",
   });

@@ -49,10 +49,22 @@ export function isFromThisMachine(
   return isLoopbackHost(peer) && isLoopbackHost(host) && !isProxied;
 }
 
-/** Whether a request's body is long enough for a parameter. Many clients send `{}` for none. */
-function mayHaveParameters(headers: IncomingMessage["headers"]): boolean {
-  const length = Number(headers["content-length"] ?? 0);
-  return length > "{}".length || headers["transfer-encoding"] !== undefined;
+/** No empty body is longer, in bytes. */
+const EMPTY_BODY_LIMIT = 1_024;
+/** What clients send for no parameters: nothing, empty JSON, or a multipart form without parts. */
+const EMPTY_BODY = /^(?:.{0,2}|\{\s*\}|\[\s*\]|null|(?:--\S+\s+)?--\S+--)$/;
+
+/** Reads a request's body, and says if it is empty. If the request is aborted, it says nothing. */
+function checkBody(request: IncomingMessage, answer: (isEmpty: boolean) => void): void {
+  let body = "";
+  const onEnd = (): void => answer(EMPTY_BODY.test(body.trim()));
+  const onData = (chunk: Buffer): void => {
+    body += chunk.toString("latin1");
+    if (body.length <= EMPTY_BODY_LIMIT) return;
+    request.off("data", onData).off("end", onEnd);
+    answer(false);
+  };
+  request.on("data", onData).on("end", onEnd);
 }
 
 type DemoHandler = (request: IncomingMessage, response: ServerResponse, host: string) => void;
@@ -82,12 +94,17 @@ export function createDemoHandler(demo: DemoControls): DemoHandler {
       return refuse(403, "The demo takes actions only from its own page.");
     if (!isWithinRate())
       return refuse(429, `The demo takes at most ${RATE.perSecond} actions a second.`);
+    const perform = (): void => {
+      const command = readDemoCommand(action, new URLSearchParams(url.slice(path.length)));
+      if (!command.ok) return refuse(400, command.error);
+      const { isDone, sentence } = demo.perform(command.value);
+      return sendChoices(isDone ? 200 : 409, sentence);
+    };
+    if (url !== path) return perform();
     // If a body that names a member were ignored, `crash` would hit the leader instead.
-    if (url === path && mayHaveParameters(headers))
-      return refuse(400, "The demo takes no body. Put parameters into the URL: ?member=UUID.");
-    const command = readDemoCommand(action, new URLSearchParams(url.slice(path.length)));
-    if (!command.ok) return refuse(400, command.error);
-    const { isDone, sentence } = demo.perform(command.value);
-    return sendChoices(isDone ? 200 : 409, sentence);
+    return checkBody(request, (isEmpty) => {
+      if (isEmpty) perform();
+      else refuse(400, "The demo takes no body. Put parameters into the URL: ?member=UUID.");
+    });
   };
 }

@@ -11,7 +11,12 @@ export {
 export { LineSplitter } from "./line-splitter.ts";
 export { InputNotes } from "./notes.ts";
 export { openInputs } from "./open-inputs.ts";
-export { PartCutter, isPlainRecording, openPlainRecording } from "./recording-parts.ts";
+export {
+  PartCutter,
+  headerNotice,
+  isPlainRecording,
+  openPlainRecording,
+} from "./recording-parts.ts";
 export { binaryRefusal } from "./refusals.ts";
 export { decoded, textsIn, bundleWeightOf } from "./texts-in.ts";
 export { NO_TIMES, STEP_MS } from "./to-recording.ts";

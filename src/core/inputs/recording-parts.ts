@@ -48,13 +48,25 @@ export function recordingOf(
   };
 }
 
-/** Passes parts on until the size limit, or until the file is cut off, and notes which it was. */
+/** Says what can't be read in the header with which these lines begin. */
+export function headerNotice(lines: string): string | undefined {
+  const [first = ""] = lines.slice(0, BEGINNING.bytes).trimStart().split("\n", 1);
+  const read = readRecordingLine(first);
+  return read?.type === "header" ? read.notice : undefined;
+}
+
+/**
+ * Passes parts on until the size limit, or until the file is cut off, and notes which it was. It
+ * also notes a fault in the header.
+ */
 export async function* limited(
   parts: AsyncIterable<RecordingPart>,
   notes: InputNotes,
 ): AsyncGenerator<RecordingPart> {
   let length = 0;
   for await (const part of notes.untilCutOff(parts)) {
+    const notice = length === 0 ? headerNotice(part.lines) : undefined;
+    if (notice !== undefined) notes.add(notice);
     length += part.lines.length;
     if (length > RECORDING_LIMITS.bytes) {
       notes.add(`It has more than ${RECORDING_LIMITS.bytes / 1e6} MB; it plays up to there.`, true);

@@ -1,5 +1,6 @@
 /** Finds the texts in a file or an archive, and recognises each one's format by its beginning. */
 import { isObject, parseJson } from "../base/index.ts";
+import { frameParts } from "../stream/protocol/index.ts";
 import { LINE, type RecordingHeader, readRecordingLine } from "../stream/recording/index.ts";
 import { InputError, type NamedBytes, type TextFormats } from "./input-types.ts";
 import { JsonCutter } from "./json-cutter.ts";
@@ -144,7 +145,7 @@ function textKindOf(beginning: string, { looksLikeLog, printed }: TextFormats): 
 
 /** Whether the text is a message of the Export API, or a list that begins with one. */
 export function isExportMessage(text: string): boolean {
-  const json = parseJson(text);
+  const json = frameParts(text)[0]?.json;
   const first: unknown = Array.isArray(json) ? json[0] : json;
   return isObject(first) && /^(?:state|nodechange|event)$/.test(String(first["type"]));
 }

@@ -1,6 +1,6 @@
 /** Converts an exporter's messages from other formats into the lines of a recording. */
 import { instant, isObject, parseJson } from "../base/index.ts";
-import { FRAME_LIMIT } from "../stream/protocol/index.ts";
+import { FRAME_LIMIT, base64FrameText } from "../stream/protocol/index.ts";
 import {
   LINE,
   RECORDING_LIMITS,
@@ -105,6 +105,7 @@ const MESSAGES = /"_webSocketMessages"\s*:\s*\[/g;
 /** The longest text that can be an incomplete match of `MESSAGES`. */
 const MESSAGES_LENGTH = 64;
 const TEXT_FRAME = 1;
+const BINARY_FRAME = 2;
 const NO_MESSAGES =
   "This is a browser's network log (HAR) without messages of an exporter. Open the network " +
   "tools, then the page that connects to the exporter, and save the log again.";
@@ -172,13 +173,16 @@ class HarConnections {
   linesOf(value: string): string {
     const json = parseJson(value);
     const { type, time, opcode, data } = isObject(json) ? json : {};
-    const isText = type === "receive" && (opcode ?? TEXT_FRAME) === TEXT_FRAME;
-    if (!isText || typeof data !== "string" || typeof time !== "number") return "";
+    if (type !== "receive" || typeof data !== "string" || typeof time !== "number") return "";
+    const isBinary = opcode === BINARY_FRAME;
+    if (!isBinary && (opcode ?? TEXT_FRAME) !== TEXT_FRAME) return "";
+    const wire = isBinary ? base64FrameText(data) : data;
+    if (wire === undefined) return "";
     const at = Math.round(time * 1e6) / 1_000;
-    const before = this.#isWanted === undefined ? this.#beginWith(data, at) : "";
+    const before = this.#isWanted === undefined ? this.#beginWith(wire, at) : "";
     if (this.#isWanted !== true) return "";
     this.#last = Math.max(this.#last, at);
-    return before + this.#line(LINE.frame, data);
+    return before + this.#line(LINE.frame, wire);
   }
 
   #beginWith(data: string, at: number): string {

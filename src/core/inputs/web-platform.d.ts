@@ -9,6 +9,8 @@ declare class TextEncoder {
   encode(text: string): Uint8Array;
 }
 
+declare function atob(base64: string): string;
+
 declare namespace WebAssembly {
   type Module = object;
   interface WebAssemblyInstantiatedSource {

@@ -142,3 +142,18 @@ describe("a recording that is open", () => {
     expect(read).toBeLessThan(blob.size / 2);
   });
 });
+
+it.each([
+  ["1764060000000", 1_764_060_000_000, false],
+  [null, undefined, false],
+  ["yesterday", undefined, true],
+  [1e30, undefined, true],
+])("reads the start %j as %s, with a notice: %s", async (start, expected, hasNotice) => {
+  const header = JSON.stringify({ format: "raftglass-recording", version: 1, start });
+  const text = `${header}\n[0,"f","{}"]\n`;
+  for (const reader of [new EntryReader(text), readerOf(Buffer.from(text), 7)]) {
+    await reader.begin();
+    expect(reader.next()).toEqual({ type: "header", header: { start: expected } });
+    expect(reader.skippedText.includes('"start" is ignored')).toBe(hasNotice);
+  }
+});

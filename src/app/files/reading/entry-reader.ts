@@ -1,6 +1,10 @@
 /** Reads a recording entry by entry, while its text is still arriving. */
 import { type Result, countOf, fail, ok } from "../../../core/base/index.ts";
-import type { OpenedRecording, RecordingPart } from "../../../core/inputs/index.ts";
+import {
+  type OpenedRecording,
+  type RecordingPart,
+  headerNotice,
+} from "../../../core/inputs/index.ts";
 import { ORIGIN_FRAME } from "../../../core/stream/protocol/index.ts";
 import { type RecordingEntry, RecordingReader } from "../../../core/stream/recording/index.ts";
 import type { StoredRecording } from "./stored-recordings.ts";
@@ -36,6 +40,8 @@ export class EntryReader {
   readonly #parts: AsyncIterator<RecordingPart> | undefined;
   readonly #onEnd: (() => void) | undefined;
   readonly #stored: RecordingIndex | undefined;
+  /** What can't be read in the header of a complete text. An opened recording has it as a note. */
+  readonly #notice: string | undefined;
   #hasMore: boolean;
   /** Entries read by `begin()`, in reverse order. */
   #readAhead: RecordingEntry[] = [];
@@ -51,8 +57,10 @@ export class EntryReader {
     this.#stored = stored;
     this.#onEnd = onEnd;
     this.#hasMore = typeof from !== "string";
-    if (typeof from === "string") this.#reader.feed(from);
-    else {
+    if (typeof from === "string") {
+      this.#reader.feed(from);
+      this.#notice = headerNotice(from);
+    } else {
       this.#recording = from;
       this.#parts = from.parts[Symbol.asyncIterator]();
     }
@@ -135,7 +143,7 @@ export class EntryReader {
   /** Sentences about everything that was converted or skipped; "" if nothing was. */
   get skippedText(): string {
     const isCutOff = this.#recording?.isCutOff === true && !this.#isStopped;
-    const notes = this.#recording?.notes ?? [];
+    const notes = this.#recording?.notes ?? [this.#notice ?? ""];
     const texts = [
       ...notes,
       this.#failure,

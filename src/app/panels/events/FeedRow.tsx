@@ -75,7 +75,7 @@ function EventLine(props: {
   format: FormatInstant;
 }) {
   const { event, count = 1, cluster, format } = props;
-  const { at, source, target, details, outcome, latencyMs, isGranted } = event;
+  const { at, source, target, details, label, outcome, latencyMs, isGranted } = event;
   const tag =
     outcome === "delivered"
       ? isGranted === false && "refused"
@@ -97,7 +97,7 @@ function EventLine(props: {
         <RouteName cluster={cluster} uuid={target} />
       </span>
       <span className="feed-kind muted">
-        <KindName kind={details} />
+        <KindName kind={details} label={label} />
         {tag !== false && <span className="tag">{tag}</span>}
       </span>
       {count > 1 && <span className="feed-latency muted">{eventsText.latest.count(count)}</span>}

@@ -5,7 +5,12 @@ import {
   hasSameStatus,
   reduce,
 } from "../../../core/stream/cluster/index.ts";
-import { type Message, decode, redactFrame } from "../../../core/stream/protocol/index.ts";
+import {
+  type Message,
+  decode,
+  frameParts,
+  redactFrame,
+} from "../../../core/stream/protocol/index.ts";
 import type { OpenedMessage, Session } from "../../store/index.ts";
 import { eventsText } from "./events.text.ts";
 import { itemsOf } from "./json-text.ts";
@@ -34,7 +39,10 @@ export function sentMessage(
 
 /** The messages of a frame that can be read, each with its own text. */
 function messagesIn(wire: string): readonly { json: string; message: Message }[] {
-  return itemsOf(wire).flatMap((json) =>
+  const items = frameParts(wire).flatMap(({ text: part, json }) =>
+    json === undefined ? [] : itemsOf(part.trim()),
+  );
+  return items.flatMap((json) =>
     // Decode it as an item of a batch, where another array is refused.
     decode(`[${json}]`).flatMap((each) => (each.ok ? { json, message: each.value } : [])),
   );

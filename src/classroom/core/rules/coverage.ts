@@ -143,7 +143,7 @@ export class RuleCoverage {
       this.unknownKinds.add(requestKindOf(details));
     if (!fields.has("term")) return;
     show("nodeLogs", isReply(details) && fields.call !== undefined);
-    show("instances", payload?.["instance"] !== undefined);
+    show("instances", payload?.["instance"] != null);
     if (details === "request-vote") {
       show("requests");
       show("candidateLogs", fields.has("lastLogIndex") && fields.has("lastLogTerm"));

@@ -67,6 +67,7 @@ export function createPastEventLog(whole: EventLog): PastEventLog {
     },
     indexOf: (seq) => whole.indexOf(seq),
     eventAt: (seq) => (seq < next ? whole.eventAt(seq) : undefined),
+    labelAt: (seq) => whole.labelAt(seq),
     sentAs: (seq) => whole.sentAs(seq),
     voteFactsAt: (seq) => whole.voteFactsAt(seq),
     noteAt: (seq) => (seq < next ? whole.noteAt(seq) : undefined),

@@ -5,6 +5,7 @@ import { type Curve, headingOn, lengthOf, pointOn } from "./curve.ts";
 import { LOST_AT } from "./timetable.ts";
 
 export interface RareEvent {
+  readonly label?: string | undefined;
   readonly seq: number;
   readonly kind: string;
   readonly vote: VoteOutcome | undefined;

@@ -136,6 +136,8 @@ function createTest({
     const term = history?.tracks.termAt(sender, at[index] ?? 0);
     return term !== undefined && term >= termRange[0] && term <= termRange[1];
   };
+  const labelOf = (index: number): string | undefined =>
+    eventLog.labelAt(eventLog.first + eventLog.indexOf(index - eventLog.first))?.toLowerCase();
   return (compiled, index) => {
     const { condition, kinds, nodes } = compiled;
     const { key, text } = condition;
@@ -144,7 +146,7 @@ function createTest({
     const isTarget = nodes[columns.target[index] ?? 0] === 1;
     switch (key) {
       case "kind":
-        return kinds[columns.kind[index] ?? 0] === 1;
+        return kinds[columns.kind[index] ?? 0] === 1 || labelOf(index) === text;
       case "from":
         return isSource;
       case "to":
@@ -156,7 +158,12 @@ function createTest({
       case "term":
         return isOfTerm(compiled, index);
       case "word":
-        return kinds[columns.kind[index] ?? 0] === 1 || isSource || isTarget;
+        return (
+          kinds[columns.kind[index] ?? 0] === 1 ||
+          isSource ||
+          isTarget ||
+          labelOf(index)?.includes(text) === true
+        );
       default:
         return false;
     }

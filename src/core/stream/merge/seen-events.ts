@@ -75,9 +75,9 @@ export class SeenEvents {
   }
 }
 
-function keyOf({ id, source, target, details, payload = {} }: EventMessage): string {
+function keyOf({ id, source, target, details, sentDetails, payload = {} }: EventMessage): string {
   // Without an id, use the payload's plain values. Nested ones may be too deep for
   // `JSON.stringify`.
   const identity = id ?? Object.values(payload).filter((value) => typeof value !== "object");
-  return JSON.stringify([source, target, details, identity]);
+  return JSON.stringify([source, target, sentDetails ?? details, identity]);
 }

@@ -4,7 +4,7 @@
  */
 import { copyString, requireValue } from "../../base/index.ts";
 
-/** An object whose values are strings, numbers, booleans or objects of the same sort. */
+/** An object whose values are strings, numbers, booleans, null or objects of the same sort. */
 type Fields = Readonly<Record<string, unknown>>;
 
 export interface Template {
@@ -68,7 +68,7 @@ function split(fields: Fields, numbers: number[]): string {
       });
       key += `${name}=${shape.length}:${shape}`;
     } else if (typeof value === "string") key += `${name}=${value.length}:${value}`;
-    else if (typeof value === "boolean") key += `${name}=${value};`;
+    else if (typeof value === "boolean" || value === null) key += `${name}=${value};`;
     else key += `${name}{${split(value as Fields, numbers)}}`;
   }
   return key;
@@ -79,7 +79,8 @@ function shorten(fields: Fields): Fields {
   let short: Record<string, unknown> | undefined;
   for (const name of Object.keys(fields)) {
     const value = fields[name];
-    const kept = typeof value === "object" ? shorten(value as Fields) : cut(name, value);
+    const kept =
+      typeof value === "object" && value !== null ? shorten(value as Fields) : cut(name, value);
     if (kept === value) continue;
     short ??= { ...fields };
     short[name] = kept;

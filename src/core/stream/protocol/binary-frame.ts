@@ -17,3 +17,14 @@ export function binaryFrameText(bytes: Uint8Array): string | undefined {
 export function notTextSentence(bytes: number): string {
   return `A binary frame of ${bytes} bytes came that is not JSON in UTF-8.`;
 }
+
+/** Like `binaryFrameText`, for a frame that a recording or a browser has saved in Base64. */
+export function base64FrameText(base64: string): string | undefined {
+  try {
+    const binary = atob(base64);
+    const bytes = new Uint8Array(binary.length).map((_, index) => binary.charCodeAt(index));
+    return binaryFrameText(bytes);
+  } catch {
+    return undefined;
+  }
+}

@@ -150,8 +150,8 @@ describe("event", () => {
     ["nothing", {}],
     ["nulls only", { source: null, target: null }],
     ["a node only", { node: NO_NODE }],
-    ["a source that is a number", { source: 1, target: "b" }],
-    ["nested details that are an object", { event: { source: "a", details: {} } }],
+    ["a source that is a list", { source: [1], target: "b" }],
+    ["a nested target that is an object", { event: { source: "a", target: {} } }],
   ])("that says %s is refused", (_what, data) => {
     expect(messagesOf({ type, data })).toEqual([]);
     expect(refusalsOf({ type, data })).toMatchObject([{ reason: "wrong-shape" }]);
@@ -183,9 +183,9 @@ describe("what is not understood becomes a refusal with its reason and raw text"
       "data.node.uuid must be a non-empty text; it is empty.",
     ],
     [
-      '{"type":"nodechange","data":{"action":"add","node":{"uuid":5}}}',
+      '{"type":"nodechange","data":{"action":"add","node":{"uuid":true}}}',
       "wrong-shape",
-      "data.node.uuid must be a non-empty text; it is a number.",
+      "data.node.uuid must be a non-empty text; it is a boolean.",
     ],
   ])("%s", (wire, reason, words) => {
     const [only, ...others] = decode(wire);

@@ -35,7 +35,8 @@ function dataOf(message: Message, nested: boolean): object {
 }
 
 function eventData(message: EventMessage): object {
-  const { source, target, details, id, latencyMs, outcome, payload } = message;
+  const { source, target, id, latencyMs, outcome, payload } = message;
+  const details = message.sentDetails ?? message.details;
   return { source, target, details, id, latencyMs, outcome, payload };
 }
 

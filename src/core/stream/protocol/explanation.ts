@@ -4,6 +4,7 @@
  */
 import { type JsonObject, isObject } from "../../base/index.ts";
 import { finite, ownField, optionalText } from "./read-field.ts";
+import { uuidOf } from "./uuid.ts";
 
 const TYPES = ["election", "started", "restarted", "lost-contact", "added", "removed"] as const;
 const CONFIDENCES = ["proven", "probable", "unknown"] as const;
@@ -63,9 +64,9 @@ export function readExplanation(json: JsonObject): Explanation | undefined {
   if (id === undefined || type === undefined || at === undefined) return undefined;
   const until = finite(ownField(json, "until"));
   const term = finite(ownField(json, "term"));
-  const [node, before, reason] = ["node", "before", "reason"].map((key) =>
-    optionalText(ownField(json, key)),
-  );
+  const node = uuidOf(ownField(json, "node"));
+  const before = uuidOf(ownField(json, "before"));
+  const reason = optionalText(ownField(json, "reason"));
   const tries = ownField(json, "tries");
   const [all = 0, failed = 0] = ["all", "failed"].map((key) =>
     isObject(tries) ? Math.floor(finite(ownField(tries, key)) ?? 0) : 0,
@@ -82,8 +83,8 @@ export function readExplanation(json: JsonObject): Explanation | undefined {
     ...(before !== undefined && { before }),
     ...(reason !== undefined && { reason }),
     ...(isObject(tries) && failed >= 0 && failed <= all && { tries: { all, failed } }),
-    candidates: stringsIn(ownField(json, "candidates")),
-    voters: stringsIn(ownField(json, "voters")),
+    candidates: uuidsIn(ownField(json, "candidates")),
+    voters: uuidsIn(ownField(json, "voters")),
     confidence: CONFIDENCES.find((known) => known === ownField(json, "confidence")) ?? "unknown",
     evidence: listIn(ownField(json, "evidence")).flatMap(readPlace),
     ...(warnings.length > 0 && { warnings }),
@@ -108,6 +109,6 @@ export function listIn(value: unknown): readonly unknown[] {
   return Array.isArray(value) ? value.slice(0, LIST_LIMIT) : [];
 }
 
-export function stringsIn(value: unknown): readonly string[] {
-  return listIn(value).filter((item) => typeof item === "string");
+export function uuidsIn(value: unknown): readonly string[] {
+  return listIn(value).flatMap((item) => uuidOf(item) ?? []);
 }

@@ -19,7 +19,7 @@ export class FrameDecoder {
   }
 }
 
-/** One WebSocket text frame and when it arrived. A recording is a file of frames. */
+/** The text of one WebSocket frame, and when it arrived. A recording is a file of frames. */
 export interface Frame {
   readonly at: Instant;
   /** The text exactly as it came off the wire. */

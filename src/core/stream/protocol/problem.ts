@@ -3,8 +3,9 @@
  * that it doesn't know. `core/problems` writes them; docs/reference/export-api.md has the format.
  */
 import { type JsonObject, isObject } from "../../base/index.ts";
-import { type ExplainedPlace, listIn, readPlace, stringsIn } from "./explanation.ts";
+import { type ExplainedPlace, listIn, readPlace, uuidsIn } from "./explanation.ts";
 import { finite, ownField, optionalText } from "./read-field.ts";
+import { uuidOf } from "./uuid.ts";
 
 /**
  * What a problem does to the cluster while it lasts, the worst first. `no-vote`: its members do not
@@ -124,13 +125,13 @@ export function readProblem(json: JsonObject): Problem | undefined {
   const next = ownField(json, "next");
   const objects = (key: string): JsonObject[] => listIn(ownField(json, key)).filter(isObject);
   const sides = listIn(ownField(json, "sides"))
-    .map((side) => stringsIn(side))
+    .map((side) => uuidsIn(side))
     .filter((side) => side.length > 0);
   return {
     id,
     kind,
     effect: EFFECTS.find((known) => known === ownField(json, "effect")) ?? "risk",
-    members: stringsIn(ownField(json, "members")),
+    members: uuidsIn(ownField(json, "members")),
     from,
     ...(ownField(json, "beganUnseen") === true && { beganUnseen: true }),
     ...(until !== undefined && { until: Math.max(from, until) }),
@@ -147,13 +148,13 @@ export function readProblem(json: JsonObject): Problem | undefined {
       return { ...readPlace(each)[0], text: "", ...texts, ...(at !== undefined && { at }) };
     }),
     links: objects("links").flatMap((each) => {
-      const { from, to } = textsOf(each, ["from", "to"]);
+      const { from, to } = textsOf(each, ["from", "to"], uuidOf);
       const fault = LINK_FAULTS.find((known) => known === ownField(each, "fault"));
       return from === undefined || to === undefined ? [] : { from, to, ...(fault && { fault }) };
     }),
     ...(sides.length > 1 && { sides }),
     lastSigns: objects("lastSigns").flatMap((each) => {
-      const { member, ...seen } = textsOf(each, ["member", "seenBy"]);
+      const { member, ...seen } = textsOf(each, ["member", "seenBy"], uuidOf);
       const at = finite(ownField(each, "at"));
       return member === undefined || at === undefined ? [] : { member, at, ...seen };
     }),
@@ -165,10 +166,11 @@ const TEXTS = ["id", "kind", "sentence", "title", "brief", "label"] as const;
 function textsOf<Key extends string>(
   json: JsonObject,
   keys: readonly Key[],
+  read = optionalText,
 ): Partial<Record<Key, string>> {
   const texts: Partial<Record<Key, string>> = {};
   for (const key of keys) {
-    const text = optionalText(ownField(json, key));
+    const text = read(ownField(json, key));
     if (text !== undefined) texts[key] = text.slice(0, TEXT_LIMIT);
   }
   return texts;

@@ -87,6 +87,8 @@ function fieldsOf(payload: JsonObject): Fields {
   const take = (key: string, value: unknown): void => {
     const name = meaningOf(key);
     if (name === null) return;
+    // Null means absent, except where it says that there is no entry.
+    if (value === null && name !== "entries" && !(name in IF_NONE)) return;
     if (key.toLowerCase() === name.toLowerCase()) exact[name] = value;
     else others[name] = name in others && others[name] !== value ? undefined : value;
   };

@@ -4,11 +4,13 @@ import {
   type JsonRewrite,
   hashOf,
   maskField,
+  maskSecrets,
   mayHoldSecret,
-  parseJson,
   rewriteJson,
 } from "../../base/index.ts";
+import { frameParts } from "./frame-parts.ts";
 import { ownEvidence } from "./own-line.ts";
+import { withExactUuids } from "./uuid.ts";
 
 export interface Redaction extends JsonRewrite {
   /** A quick check: false if this JSON text, escaped or not, has nothing to redact. */
@@ -18,10 +20,20 @@ export interface Redaction extends JsonRewrite {
 /** The redaction applied to everything that Raftglass writes or sends. */
 export const SECRETS: Redaction = {
   mayApply: (json) => json.includes("quote") || mayHoldSecret(json),
-  // The field `past` holds whole frames as strings, so each is redacted as a frame.
-  text: (key, text) => (key === "past" ? redactFrame(text) : maskField(key, text)),
+  text(key, text) {
+    // The field `past` holds whole frames as strings, so each is redacted as a frame.
+    if (key === "past") return redactFrame(text);
+    return key === "details" ? redactDetails(text) : maskField(key, text);
+  },
   object: (key, object) => (key === "evidence" ? ownEvidence(object) : maskTogether(object)),
 };
+
+/** Redacts the text of an event's `details`, which may be JSON itself. */
+export function redactDetails(text: string): string {
+  if (!/^[[{]/.test(text)) return maskSecrets(text);
+  // JSON within this JSON is masked as text, so that hostile nesting can't exhaust the stack.
+  return maskSecrets(redactFrame(text, { ...SECRETS, text: maskField }));
+}
 
 /** Masks secrets that can only be recognised from the surrounding object. */
 function maskTogether(object: JsonObject): JsonObject {
@@ -60,8 +72,23 @@ function maskCommand(command: unknown): unknown {
 /** Redacts one frame. Returns the original string if nothing needs redacting. */
 export function redactFrame(wire: string, redaction = SECRETS): string {
   if (!redaction.mayApply(wire)) return wire;
-  const json = parseJson(wire);
-  if (json === undefined) return redaction.text("", wire);
-  const redacted = rewriteJson(json, redaction);
-  return redacted === json ? wire : JSON.stringify(redacted);
+  let redacted = "";
+  // Lines that are not JSON are redacted together, because a secret may span several.
+  let unread = "";
+  for (const { text, json } of frameParts(wire)) {
+    if (json === undefined) {
+      unread += text;
+      continue;
+    }
+    if (unread !== "") redacted += redaction.text("", unread.trimEnd()) + spaceAfter(unread);
+    unread = "";
+    const exact = withExactUuids(json, text);
+    const rewritten = rewriteJson(exact, redaction);
+    redacted += rewritten === exact ? text : JSON.stringify(rewritten) + spaceAfter(text);
+  }
+  return unread === "" ? redacted : redacted + redaction.text("", unread);
+}
+
+function spaceAfter(text: string): string {
+  return text.slice(text.trimEnd().length);
 }

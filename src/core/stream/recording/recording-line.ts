@@ -4,7 +4,13 @@
  */
 import { type Instant, parseJson, isObject } from "../../base/index.ts";
 import { type Cluster, snapshotFrame } from "../cluster/index.ts";
-import { RecentTexts, type StateMessage, redactFrame } from "../protocol/index.ts";
+import {
+  RecentTexts,
+  type StateMessage,
+  base64FrameText,
+  numberOf,
+  redactFrame,
+} from "../protocol/index.ts";
 
 /** Files are written in this version; newer ones can't be read. */
 export const RECORDING_VERSION = 1;
@@ -27,7 +33,7 @@ export interface RecordingHeader {
 
 /** The letter in a line that says what it holds. */
 export const LINE = {
-  /** A text frame, as it was received. */
+  /** The text of a frame, as it was received. */
   frame: "f",
   /** A marker that somebody set, with its label. */
   marker: "m",
@@ -35,7 +41,7 @@ export const LINE = {
   gap: "g",
   /** A full `state` that the recorder has added, so that a reader can start at this line. */
   keyframe: "k",
-  /** A binary frame in Base64; it holds no message. */
+  /** A frame that holds no text, in Base64. */
   binary: "b",
 } as const;
 
@@ -114,7 +120,13 @@ export const RECORDING_LIMITS = {
 } as const;
 
 export type RecordingLine =
-  | { readonly type: "header"; readonly version: number; readonly header: RecordingHeader }
+  | {
+      readonly type: "header";
+      readonly version: number;
+      readonly header: RecordingHeader;
+      /** Says what in the header can't be read. */
+      readonly notice?: string;
+    }
   /** A line of a known kind. `since` is in milliseconds after the previous line. */
   | { readonly type: LineKind; readonly since: number; readonly text: string }
   /** An unknown kind: readers skip it. */
@@ -143,7 +155,10 @@ export function readRecordingLine(line: string): RecordingLine | undefined {
   if (parsed.length === 2) return oldLine(line, first);
   if (parsed.length !== 3 || typeof kind !== "string" || kind === "") return undefined;
   if (!isKind(kind)) return { type: "other", since: first };
-  return typeof text === "string" ? { type: kind, since: first, text } : undefined;
+  if (typeof text !== "string") return undefined;
+  // Some recordings have every binary frame in Base64, even those that hold messages.
+  const wire = kind === LINE.binary ? base64FrameText(text) : undefined;
+  return { type: wire === undefined ? kind : LINE.frame, since: first, text: wire ?? text };
 }
 
 function isList(value: unknown): value is readonly unknown[] {
@@ -166,14 +181,25 @@ function oldLine(line: string, at: number): RecordingLine | undefined {
 
 function headerOf(parsed: unknown): RecordingLine | undefined {
   if (!isObject(parsed)) return undefined;
-  const { format, version, source, start, title, loop, status } = parsed;
+  const { format, version, source, title, loop, status } = parsed;
   if (format !== RECORDING_FORMAT || typeof version !== "number") return undefined;
+  const start = startOf(parsed["start"]);
   const header = {
     ...(typeof source === "string" && { source }),
-    ...(typeof start === "number" && Number.isFinite(start) && { start }),
+    ...(start !== undefined && { start }),
     ...(typeof title === "string" && { title }),
     ...(loop === true && { loop: true as const }),
     ...(status !== undefined && { status }),
   };
-  return { type: "header", version, header };
+  const isUnread = start === undefined && parsed["start"] != null;
+  return { type: "header", version, header, ...(isUnread && { notice: UNREADABLE_START }) };
+}
+
+const UNREADABLE_START = `The recording's "start" is ignored: it must be Unix time in milliseconds.`;
+/** The latest time that a `Date` can hold. */
+const LATEST_TIME = 8.64e15;
+
+function startOf(value: unknown): number | undefined {
+  const start = numberOf(value);
+  return start !== undefined && Math.abs(start) <= LATEST_TIME ? start : undefined;
 }

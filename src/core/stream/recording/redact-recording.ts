@@ -2,12 +2,16 @@
 import { type Redaction, SECRETS, redactFrame } from "../protocol/index.ts";
 import { readRecordingLine, LINE } from "./recording-line.ts";
 
+/** Base64 hides what a line holds from the quick check. */
+const BINARY_LINE = /,\s*"b"\s*,/;
+
 /** Redacts a part of a recording, which may be any number of whole lines. */
 export function redactRecording(lines: string, redaction = SECRETS): string {
-  if (!redaction.mayApply(lines)) return lines;
+  const mayApply = (text: string): boolean => redaction.mayApply(text) || BINARY_LINE.test(text);
+  if (!mayApply(lines)) return lines;
   return lines
     .split("\n")
-    .map((line) => (redaction.mayApply(line) ? redactLine(line, redaction) : line))
+    .map((line) => (mayApply(line) ? redactLine(line, redaction) : line))
     .join("\n");
 }
 

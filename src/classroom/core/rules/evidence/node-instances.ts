@@ -82,7 +82,7 @@ export class NodeInstances {
   /** Says who may have applied this index. A stopped instance can still apply what it committed. */
   writerOf(node: string, index: number, { at, message }: MessageEvidence): Writer {
     const showsRestarts = this.#hasStopMarks || this.#reportsDown;
-    const hasInstance = "type" in message && message.payload?.["instance"] !== undefined;
+    const hasInstance = "type" in message && message.payload?.["instance"] != null;
     const ends = (this.#ends.get(node) ?? []).filter((end) => at - end.at < APPLYING_MS);
     this.#ends.set(node, ends);
     const open = hasInstance ? [] : ends.filter((end) => index > end.applied);
@@ -96,8 +96,7 @@ export class NodeInstances {
    * because the test's network delivers nothing for stopped instances.
    */
   isDoubtfulRequest({ message }: Sent): boolean {
-    if (message.payload?.["instance"] !== undefined || message.outcome === "delivered")
-      return false;
+    if (message.payload?.["instance"] != null || message.outcome === "delivered") return false;
     return !this.#hasStopMarks || this.#stopped.has(message.source);
   }
 

@@ -126,6 +126,8 @@ export class MessageRules {
 
 /** Whether the sender was restarted between the two messages. */
 export function isOtherInstance(before: Sent, after: Sent): boolean {
-  const [was, is] = [before, after].map(({ message }) => message.payload?.["instance"]);
+  const [was, is] = [before, after].map(
+    ({ message }) => message.payload?.["instance"] ?? undefined,
+  );
   return was !== undefined && is !== undefined && was !== is;
 }

@@ -126,7 +126,7 @@ export class SafetyRules {
    */
   #checkElected({ term, candidates }: TermRecord, sent: Sent): void {
     const { source, payload } = sent.message;
-    const isTapped = sent.fields.call !== undefined && payload?.["instance"] !== undefined;
+    const isTapped = sent.fields.call !== undefined && payload?.["instance"] != null;
     if (!isTapped || candidates.has(source)) return;
     if (![...this.terms.before(term)].some((each) => each.candidates.size > 0)) return;
     this.#report("unelected-leader", [source], [sent], (name) => {

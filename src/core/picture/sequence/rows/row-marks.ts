@@ -124,7 +124,10 @@ class WordLine {
     if (event.isGranted === undefined) {
       const during = spanMs > PAUSE_MS ? ` in ${lengthText(spanMs)}` : "";
       const outcome = event.outcome === "refused" ? ", not delivered" : "";
-      const text = `${kindCountText(event.details, count)}${during}${outcome}${repliesText(row)}`;
+      // A row of several messages gets their kind, since their values may differ.
+      const name =
+        count === 1 && links.length === 1 ? (event.label ?? event.details) : event.details;
+      const text = `${kindCountText(name, count)}${during}${outcome}${repliesText(row)}`;
       // Routine traffic mostly has long labels, so all of them get the small size.
       const isRoutine = row.step === undefined && isHeartbeat(event.details);
       const sizes = isRoutine ? [this.#small] : [fontSize, this.#small];
