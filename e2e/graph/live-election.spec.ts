@@ -42,7 +42,7 @@ test("a candidate shows its votes, and the winner keeps them for a moment", asyn
     vote(FIRST),
     ...TWO_SECONDS,
   );
-  await expect.poll(plates).toEqual(expect.arrayContaining(["2/5", "2 of 5 votes"]));
+  await expect.poll(plates).toContain("2 of 5 votes");
   await expect(raftglass.summary).toContainText(
     "node-2 has 2 votes of the 3 it needs. It has no answer from node-4 and node-5.",
   );
@@ -55,11 +55,11 @@ test("a candidate shows its votes, and the winner keeps them for a moment", asyn
 
   const raft = { term: 2, stored: "x = 3" };
   exporter.send(vote(SECOND), nodechange("update", { uuid: NEW, state: "leader", raft }));
-  await expect.poll(plates).toContain("3/5");
+  await expect.poll(plates).toContain("3 of 5 votes");
   expect(await plates()).not.toContain("x = 3");
   exporter.send(...TWO_SECONDS, ...TWO_SECONDS, ...TWO_SECONDS);
   await expect.poll(plates).toContain("x = 3");
-  expect(await plates()).not.toContain("3/5");
+  expect(await plates()).not.toContain("3 of 5 votes");
 });
 
 test("a request's sentence stays until another member leads", async ({ raftglass, exporter }) => {

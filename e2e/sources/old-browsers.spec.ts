@@ -43,6 +43,17 @@ test("the live page and its menu work without any newer function", async ({
   await expect(page.locator(".not-started")).toBeHidden();
 });
 
+test("a lesson has its colours and timers without light-dark()", async ({ page }) => {
+  // This file has all scripts and styles of the classroom.
+  expect(readFileSync(new URL(CLASSROOM), "utf8").includes("light-dark(")).toBe(false);
+  await page.goto(`${CLASSROOM}#lesson=election/votes/end`);
+  const timer = page.locator(".moving-parts circle[pathLength]").first();
+  await page.emulateMedia({ colorScheme: "light" });
+  await expect(timer).toHaveCSS("stroke", /srgb 0\.43\d* 0\.45\d* 0\.50/);
+  await page.emulateMedia({ colorScheme: "dark" });
+  await expect(timer).toHaveCSS("stroke", /srgb 0\.52\d* 0\.55\d* 0\.6/);
+});
+
 test("a projector link asks for its wake lock again at the first key", async ({ page }) => {
   await page.addInitScript(() => {
     const request = () => {

@@ -30,6 +30,8 @@ interface PageProbe {
   /** The texts in the graph: each member's value by its name, and the clients' boxes. */
   readonly values: Readonly<Record<string, string>>;
   readonly clients: readonly string[];
+  /** For each ring of votes, the distance from its node's centre to the middle of its segments. */
+  readonly ringRadii: readonly number[];
   /** How many links are marked as cut. */
   readonly cuts: number;
   /** Each node's disc, and the heights of its name and value, in the units of `names`. */
@@ -80,6 +82,10 @@ export function publishProbe({ store, stage }: RunningApp): void {
     get names() {
       stage()?.drawIfMoving();
       return (stage()?.lastScene?.labels ?? []).map(({ name, box }) => ({ name, ...box }));
+    },
+    get ringRadii() {
+      const rings = stage()?.lastScene?.rings.values() ?? [];
+      return [...rings].map(({ inner, outer }) => (inner + outer) / 2);
     },
     get cuts() {
       return stage()?.lastScene?.cuts.length ?? 0;

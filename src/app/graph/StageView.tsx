@@ -8,6 +8,7 @@ import { useConnectionFailure } from "../ui/use-status-line.ts";
 import { Canvas, MarkedText } from "../ui/controls/index.ts";
 import { LegendRow, ResetLayout } from "./legend/LegendRow.tsx";
 import { NodeTip } from "./NodeTip.tsx";
+import { RingTexts } from "./RingTexts.tsx";
 import { useKeyHint } from "./use-key-hint.ts";
 import { useSelectionText } from "./use-selection-text.ts";
 
@@ -39,6 +40,7 @@ export function StageView<Mounted extends MountedStage>(props: {
       </Canvas>
       <SelectionAnnouncement />
       {stage !== undefined && <NodeTip stage={stage} />}
+      {stage !== undefined && <RingTexts stage={stage} />}
       <EmptyNote connectionAdvice={props.connectionAdvice} />
       {props.children}
       {stageOnly && stage !== undefined && <ResetLayout stage={stage} />}

@@ -4,8 +4,13 @@
  */
 import { type Point, type Size, displayText } from "../../core/base/index.ts";
 import type { Pen } from "../../core/picture/pen/pen.ts";
-import { paintKindSymbol, paintStatusIcon, paintVoteMark } from "../../core/picture/pen/symbols.ts";
-import { PALETTES, type ThemeName } from "../../core/picture/theme/index.ts";
+import {
+  paintKindSymbol,
+  paintRing,
+  paintStatusIcon,
+  paintVoteMark,
+} from "../../core/picture/pen/symbols.ts";
+import { PALETTES, RING_SIGN, type ThemeName } from "../../core/picture/theme/index.ts";
 import type { NodeStatus } from "../../core/stream/cluster/index.ts";
 import { textWidth } from "../../core/picture/scene/index.ts";
 import { type LegendEntry, SIGNS } from "../graph/legend/legend-entries.ts";
@@ -121,7 +126,9 @@ function paintSymbol(pen: Pen, { x, y, ...entry }: CaptionSymbol, theme: ThemeNa
   if (entry.type === "role") paintStatusIcon(pen, entry.role, at, theme);
   else if (entry.type === "vote") paintVoteMark(pen, entry.vote, at, theme);
   else if (entry.type === "current") pen.group(at, () => paintEye(pen, 32, status.follower, 0));
-  else if (entry.type === "kind") {
+  else if (entry.type === "ring") {
+    pen.group({ ...at, scale: 0.7 }, () => paintRing(pen, RING_SIGN, entry.isOfEntry, theme));
+  } else if (entry.type === "kind") {
     paintKindSymbol(pen, entry.kind, { ...at, size: 5, width: 1.5 }, theme);
   } else {
     const stroke = entry.sign === "lost" || entry.sign === "failing" ? alarm : muted;

@@ -1,7 +1,7 @@
 /** All steps of an election or a write, in a row that scrolls. It is one tab stop. */
 import { type CSSProperties, useLayoutEffect, useRef } from "react";
 import type { ReplayStep } from "../../core/history/tell/election-replay/index.ts";
-import { kindStyle, termColor } from "../../core/picture/theme/index.ts";
+import { cssColor, kindStyle, termColor } from "../../core/picture/theme/index.ts";
 import { Button, Icon, StatusGlyph, VoteMark, WholeNames } from "../ui/controls/index.ts";
 import { useActions } from "../ui/page/index.ts";
 import type { SlowMotion } from "../store/index.ts";
@@ -64,8 +64,8 @@ function StepIcon({ step: { kind, changes, messages, write } }: { step: ReplaySt
   if (kind === "gap") return <StatusGlyph status="unknown" />;
   if (kind === "role") return <StatusGlyph status={changes[0]?.status ?? "unknown"} />;
   if (write !== undefined) {
-    const { light, dark } = kindStyle("append-entries").color;
-    const style = { "--term": termColor(write.term), "--sent": `light-dark(${light}, ${dark})` };
+    const sent = cssColor(kindStyle("append-entries").color);
+    const style = { "--term": termColor(write.term), "--sent": sent };
     return <i className={`step-mark step-${write.phase}`} style={style as CSSProperties} />;
   }
   const vote = messages[0]?.vote;

@@ -53,7 +53,7 @@ export function LegendRow({ stage }: { stage: StageControls }) {
 function Entries({ stage }: { stage: StageControls }) {
   const version = useSyncExternalStore(
     (listener) => stage.subscribe(listener),
-    () => stage.lastScene?.sightings?.version,
+    () => stage.lastScene && `${stage.lastScene.sightings?.version} ${stage.lastScene.rings.size}`,
   );
   const entries = useSampled(
     useCallback(

@@ -2,7 +2,7 @@
  * Renders legend entries, each as a symbol with its text. The row below the graph and the full
  * legend both use it.
  */
-import { DataSourceMark, VoteMark } from "../../ui/controls/index.ts";
+import { DataSourceMark, RingSign, VoteMark } from "../../ui/controls/index.ts";
 import { KindName } from "../../ui/KindName.tsx";
 import { LookSwatch } from "../../ui/KindSwatch.tsx";
 import { useAppStore } from "../../ui/page/index.ts";
@@ -27,6 +27,7 @@ export function LegendSigns({ entries }: { entries: readonly LegendEntry[] }) {
 function Sign({ entry }: { entry: LegendEntry }) {
   if (entry.type === "kind") return <LookSwatch look={entry.kind} />;
   if (entry.type === "vote") return <VoteMark vote={entry.vote} />;
+  if (entry.type === "ring") return <RingSign isOfEntry={entry.isOfEntry} />;
   if (entry.type === "current") return <DataSourceMark />;
   const { width, d } = SIGNS[entry.sign];
   return (

@@ -84,7 +84,7 @@ describe("the viewport", () => {
     glide(viewport, layout);
     const fitted = viewport.camera;
     viewport.pan(40, -10);
-    viewport.zoom(SIZE, 2, { x: 10, y: 10 });
+    viewport.zoom(SIZE, 2, { x: 300, y: 250 });
     const moved = viewport.camera;
     layout.pin("n0", { x: 900, y: 0 });
     expect(viewport.advance(layout, SIZE, 16)).toBe(false);
@@ -98,6 +98,23 @@ describe("the viewport", () => {
     expect(viewport.camera.scale).toBeCloseTo(fitted.scale, 2);
     expect(viewport.camera.x).toBeCloseTo(fitted.x, 0);
   });
+
+  it.each([1, 2, 3, 5, 9, 60])(
+    "keeps one of %i nodes in view however far it is panned",
+    (count) => {
+      const layout = layoutOf(count);
+      for (let angle = 0; angle < 2 * Math.PI; angle += 0.1) {
+        const viewport = createViewport(() => false);
+        viewport.pan(5_000 * Math.cos(angle), 5_000 * Math.sin(angle));
+        glide(viewport, layout);
+        const { camera } = viewport;
+        const places = layout.uuids.map((uuid) => toScreen(camera, SIZE, layout.positionOf(uuid)!));
+        expect(places.some(({ x, y }) => x > 0 && x < 800 && y > 0 && y < 600)).toBe(true);
+        glide(viewport, layout);
+        expect(viewport.camera).toBe(camera);
+      }
+    },
+  );
 
   it("moved in the middle of a glide stays where the viewer put it", () => {
     const viewport = createViewport(() => false);

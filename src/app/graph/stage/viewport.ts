@@ -1,9 +1,13 @@
-/** The graph's camera. It keeps the whole cluster in view until the user pans or zooms. */
+/**
+ * The graph's camera. It keeps the whole cluster in view until the user pans or zooms, and a part
+ * of it after that.
+ */
 import type { Point, Size } from "../../../core/base/index.ts";
 import type { Layout } from "../../../core/picture/layout/index.ts";
 import {
   type Camera,
   INITIAL_CAMERA,
+  confineCamera,
   interpolateCamera,
   fitCamera,
   panCamera,
@@ -41,7 +45,10 @@ export function createViewport(reducedMotion: () => boolean) {
       if (layout.count === 0) return false;
       const resized = size !== lastSize;
       lastSize = size;
-      if (!isFitting) return false;
+      if (!isFitting) {
+        camera = confineCamera(camera, layout.x, layout.y, size);
+        return false;
+      }
       const target = fitCamera(layout.x, layout.y, size, layout.radius);
       const isAtOnce = isFirst || resized || reducedMotion();
       isFirst = false;

@@ -1,7 +1,7 @@
 /** The icon of a node's status, and the mark of the node that the page is connected to. */
 import type { CSSProperties } from "react";
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
-import { STATUS_STYLES, statusCssColor } from "../../../core/picture/theme/index.ts";
+import { GOLD, STATUS_STYLES, statusCssColor } from "../../../core/picture/theme/index.ts";
 
 export function StatusGlyph({ status }: { status: NodeStatus }) {
   return (
@@ -16,7 +16,7 @@ export function StatusGlyph({ status }: { status: NodeStatus }) {
         <path
           key={d}
           d={d}
-          fill={fill === undefined ? "none" : "currentColor"}
+          fill={fill === undefined ? "none" : fill === "gold" ? GOLD : "currentColor"}
           stroke={stroke === undefined ? "none" : "currentColor"}
           strokeWidth={stroke}
           strokeDasharray={dash?.join(" ")}

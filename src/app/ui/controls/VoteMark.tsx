@@ -1,8 +1,5 @@
 /** The icon of a granted or refused vote. Without `vote`, it shows that no reply was seen. */
-import { type ThemeName, VOTE_MARKS } from "../../../core/picture/theme/index.ts";
-
-const cssColor = (color?: Readonly<Record<ThemeName, string>>): string =>
-  color === undefined ? "none" : `light-dark(${color.light}, ${color.dark})`;
+import { VOTE_MARKS, cssColor } from "../../../core/picture/theme/index.ts";
 
 export function VoteMark({ vote }: { vote?: "granted" | "refused" | undefined }) {
   return (
@@ -11,7 +8,7 @@ export function VoteMark({ vote }: { vote?: "granted" | "refused" | undefined })
         <path
           key={d}
           d={d}
-          style={{ fill: cssColor(fill), stroke: cssColor(stroke) }}
+          style={{ fill: fill ? cssColor(fill) : "none", stroke: cssColor(stroke) }}
           strokeWidth={width}
           strokeDasharray={dash?.join(" ")}
           strokeLinecap="round"

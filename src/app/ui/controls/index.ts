@@ -10,3 +10,4 @@ export { DataSourceMark, StatusGlyph } from "./StatusGlyph.tsx";
 export { VoteMark } from "./VoteMark.tsx";
 export { StepDots } from "./StepDots.tsx";
 export { WholeNames } from "./WholeNames.tsx";
+export { RingPaths, RingSign } from "./RingPaths.tsx";

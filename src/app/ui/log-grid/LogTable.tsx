@@ -27,6 +27,8 @@ export function LogTable(props: {
    * they treat each row as one image.
    */
   isGrid?: boolean;
+  /** The members are in different terms, so the heads of the rows show those in full colour. */
+  termsDiffer?: boolean;
 }) {
   const { isGrid = false } = props;
   return (
@@ -46,6 +48,7 @@ export function LogTable(props: {
             <span
               className="log-head"
               role={isGrid ? "rowheader" : undefined}
+              data-terms-differ={props.termsDiffer}
               onPointerDown={row.onHead}
             >
               <ServerIcon status={row.status} />

@@ -1,6 +1,7 @@
 /** Draws a server in SVG. Its shape shows its role, as in the live graph. */
 import type { NodeStatus } from "../../../core/stream/cluster/index.ts";
 import {
+  GOLD,
   STATUS_STYLES,
   TINT_ALPHA,
   shapeStroke,
@@ -17,7 +18,13 @@ export function ServerShape(props: {
 }) {
   const { status, radius, x = 0, y = 0, stroke = shapeStroke(radius) } = props;
   const color = statusCssColor(status);
-  const fills = { color, tint: color, surface: "var(--surface)", background: "var(--background)" };
+  const fills = {
+    color,
+    gold: GOLD,
+    tint: color,
+    surface: "var(--surface)",
+    background: "var(--background)",
+  };
   return STATUS_STYLES[status]
     .shape(radius, stroke)
     .map((part) => (
@@ -29,6 +36,7 @@ export function ServerShape(props: {
         fillOpacity={part.fill === "tint" ? TINT_ALPHA : undefined}
         stroke={part.stroke === undefined ? "none" : color}
         strokeWidth={part.stroke}
+        strokeLinejoin="round"
         strokeDasharray={part.dash?.join(" ")}
       />
     ));

@@ -214,6 +214,7 @@ function SheetQuestion(props: {
           state={state}
           requests={requestsAt(planned, state.at)}
           hasTimers={false}
+          hidesMajority={prediction.hidesMajority}
           at={state.at}
         />
       )}

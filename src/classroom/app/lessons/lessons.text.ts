@@ -33,8 +33,6 @@ export const lessonText = {
   wrongAnswer: "✗ your answer",
 
   termWord: "term",
-  votes: (granted: number, voters: number | undefined) =>
-    `${countOf(granted, "vote")}${voters === undefined ? "" : ` of ${voters}`}`,
   members: {
     all: "",
     old: " old",

@@ -5,7 +5,13 @@
  */
 import { type MouseEvent, useLayoutEffect, useRef } from "react";
 import { type Instant, type Point, clamp, distance } from "../../../core/base/index.ts";
-import { kindStyle, packetPath, timerRing } from "../../../core/picture/theme/index.ts";
+import {
+  cssColor,
+  kindStyle,
+  packetPath,
+  timerRing,
+  voteRing,
+} from "../../../core/picture/theme/index.ts";
 import { VoteMark } from "../../../app/ui/controls/index.ts";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
 import { simulationOf, reaches } from "../simulation-view.ts";
@@ -47,8 +53,7 @@ function flightsOf({ state, layout }: MovingPartsProps) {
 }
 
 export function kindColor(kind: string): string {
-  const { light, dark } = kindStyle(kind).color;
-  return `light-dark(${light}, ${dark})`;
+  return cssColor(kindStyle(kind).color);
 }
 
 export function MessageSign({ kind }: { kind: string }) {
@@ -101,7 +106,7 @@ export function MovingParts(props: MovingPartsProps & { hasTimers: boolean }) {
 
 /** Draws an arc around each server for the time that is left on its election timer. */
 function ElectionTimers({ state, layout }: RingProps) {
-  const { width, height, servers, timerRadius: r } = layout;
+  const { width, height, servers, timerRadius } = layout;
   return (
     <svg
       viewBox={`0 0 ${width} ${height}`}
@@ -110,9 +115,10 @@ function ElectionTimers({ state, layout }: RingProps) {
       strokeWidth={timerRing(layout.radius).width}
       aria-hidden="true"
     >
-      {state.nodes.map(({ id, timer }, index) => {
+      {state.nodes.map(({ id, timer, ballot }, index) => {
         const at = servers[index];
         if (timer === undefined || at === undefined) return null;
+        const r = ballot === undefined ? timerRadius : voteRing(layout.radius).timer.radius;
         const left = clamp(
           (timer.expiresAt - state.at) / (timer.expiresAt - timer.startedAt),
           0,

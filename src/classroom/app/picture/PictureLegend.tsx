@@ -1,7 +1,7 @@
 /** The legend below the ring and the logs, and the items that several screens put in it. */
 import type { ReactNode } from "react";
 import { VOTE_MARKS } from "../../../core/picture/theme/index.ts";
-import { VoteMark } from "../../../app/ui/controls/index.ts";
+import { RingSign, VoteMark } from "../../../app/ui/controls/index.ts";
 import { pictureText } from "./picture.text.ts";
 
 export type LegendItem = readonly [text: string, symbol?: ReactNode];
@@ -20,14 +20,19 @@ export function PictureLegend(props: { className?: string; items: readonly Legen
 
 export const ENTRY_LEGEND: readonly LegendItem[] = [
   [pictureText.entries.number],
-  [pictureText.entries.committed, <i key="committed" className="entry-cell committed t1" />],
+  [pictureText.entries.committed, <i key="committed" className="entry-cell committed agreed t1" />],
   [pictureText.entries.open, <i key="open" className="entry-cell open t1" />],
 ];
 
-export const VOTE_LEGEND = (["granted", "refused"] as const).map((vote): LegendItem => [
-  VOTE_MARKS[vote].text,
-  <VoteMark key={vote} vote={vote} />,
-]);
+export const RING_LEGEND: LegendItem = [pictureText.ring, <RingSign key="ring" />];
+
+export const VOTE_LEGEND: readonly LegendItem[] = [
+  RING_LEGEND,
+  ...(["granted", "refused"] as const).map((vote): LegendItem => [
+    VOTE_MARKS[vote].text,
+    <VoteMark key={vote} vote={vote} />,
+  ]),
+];
 
 export const TIMER = (
   <svg viewBox="-12 -12 24 24" fill="none" strokeWidth={5} aria-hidden="true">

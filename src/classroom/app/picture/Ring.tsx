@@ -6,7 +6,8 @@
 import { type HTMLAttributes, type ReactNode, type Ref, useRef } from "react";
 import { RingDrawing, type RingDrawingProps } from "./RingDrawing.tsx";
 import { ringLayout } from "./ring-layout.ts";
-import type { DrawnServer } from "./server-status.ts";
+import { type DrawnServer, termsDiffer } from "./server-status.ts";
+import { ShownVotes, useRingVotes } from "./use-ring-votes.ts";
 import { useSize } from "./use-size.ts";
 
 /** Lays the servers out for the current size of the `Ring` that is given the returned ref. */
@@ -36,15 +37,21 @@ export function Ring<Server extends DrawnServer>({
   ...drawing
 }: RingSlots<Server>) {
   const { state, layout } = drawing;
+  const votes = useRingVotes(state);
   return (
-    <div ref={ref} className={`ring-picture ${layout.labels}`} {...attributes}>
+    <div
+      ref={ref}
+      className={`ring-picture ${layout.labels}`}
+      data-terms-differ={termsDiffer(state)}
+      {...attributes}
+    >
       {layout.width > 0 && state.nodes.length > 0 && (
-        <>
+        <ShownVotes value={votes}>
           <RingDrawing {...drawing} />
           {overlay}
           {state.nodes.map(renderLabel)}
           {children}
-        </>
+        </ShownVotes>
       )}
     </div>
   );

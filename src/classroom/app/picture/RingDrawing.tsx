@@ -1,9 +1,11 @@
 /** The SVG layer of the ring: wires, network cuts and the shapes of the servers. */
-import type { ReactNode } from "react";
+import { type ReactNode, useContext } from "react";
 import { networkCut } from "../../../core/picture/scene/index.ts";
 import { type SimulationState, reaches } from "../simulation-view.ts";
 import { ServerShape } from "../../../app/ui/log-grid/index.ts";
 import { RestingLinks, arrowBetween, pathOf } from "./Lines.tsx";
+import { RingedServer } from "./RingedServer.tsx";
+import { pictureText } from "./picture.text.ts";
 import { type Segment, type RingLayout, clearOfTopLabel, em } from "./ring-layout.ts";
 import {
   type DrawnCluster,
@@ -12,6 +14,7 @@ import {
   serverSummary,
   statusOfServer,
 } from "./server-status.ts";
+import { ShownVotes } from "./use-ring-votes.ts";
 
 /**
  * The largest cluster in which all pairs of servers get a wire. Beyond it, only leaders have wires.
@@ -28,6 +31,8 @@ export interface RingDrawingProps<Server = DrawnServer> extends RingProps<DrawnC
   readonly isPlain?: boolean;
   /** Draws each wire of a leader as an arrow, so that a heartbeat needs no arrow of its own. */
   readonly hasHeartbeats?: boolean;
+  /** Only a winner's ring has the notch at the majority. */
+  readonly hidesMajority?: boolean | undefined;
   /** SVG elements to draw over the wires and servers, such as the arrows of messages. */
   readonly arrows: ReactNode;
 }
@@ -36,6 +41,15 @@ export function RingDrawing(props: RingDrawingProps) {
   const { state, layout, isPlain = false } = props;
   const hasAll = state.nodes.length <= MOST_WIRED && !(isPlain && state.nodes.some(leads));
   const cut = cutOf(state, layout).map((line) => clearOfTopLabel(line, layout));
+  const shownVotes = useContext(ShownVotes);
+  const votesOf = (node: DrawnServer) => shownVotes.find(({ id }) => id === node.id);
+  const summaryOf = (node: DrawnServer): string => {
+    const votes = votesOf(node);
+    const summary = serverSummary(node, ":");
+    return votes === undefined || votes.hasWon
+      ? summary
+      : `${summary}, ${pictureText.votes(votes)}`;
+  };
   return (
     <svg
       viewBox={`0 0 ${layout.width} ${layout.height}`}
@@ -43,17 +57,24 @@ export function RingDrawing(props: RingDrawingProps) {
       // timers.
       style={{ position: "absolute", width: em(layout.width), height: em(layout.height) }}
       role="img"
-      aria-label={state.nodes.map((node) => serverSummary(node, ":")).join(". ")}
+      aria-label={state.nodes.map(summaryOf).join(". ")}
     >
       <RestingLinks lines={wiresOf(props, hasAll)} />
       {props.hasHeartbeats === true && <path fill="var(--heartbeat)" d={heartbeatArrows(props)} />}
       <path className="network-cut" d={pathOf(cut)} />
       {state.nodes.map((node, index) => {
         const { x, y } = layout.servers[index] ?? layout.center;
+        const shape = { x, y, status: statusOfServer(node), radius: layout.radius };
+        const votes = votesOf(node);
+        const hidesMajority = props.hidesMajority === true && votes?.hasWon !== true;
         return (
           <g key={node.id}>
             <circle cx={x} cy={y} r={layout.timerRadius + 5} fill="var(--background)" />
-            <ServerShape x={x} y={y} status={statusOfServer(node)} radius={layout.radius} />
+            {votes ? (
+              <RingedServer {...shape} votes={{ ...votes, hidesMajority }} />
+            ) : (
+              <ServerShape {...shape} />
+            )}
           </g>
         );
       })}

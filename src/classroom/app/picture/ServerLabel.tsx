@@ -1,10 +1,11 @@
-/** A server's label in the ring: its value or votes on its shape; name, role and term beside it. */
-import type { ReactNode } from "react";
+/** A server's label in the ring: its value on its shape; name, role and term beside it. */
+import { type ReactNode, useContext } from "react";
 import { termClass } from "../../../app/ui/term-class.ts";
 import { StoredValue } from "./StoredValue.tsx";
 import { type RingLayout, em } from "./ring-layout.ts";
-import { type DrawnServer, serverRoleText, statusOfServer, voterCount } from "./server-status.ts";
+import { type DrawnServer, serverRoleText, statusOfServer } from "./server-status.ts";
 import { pictureText } from "./picture.text.ts";
+import { ShownVotes } from "./use-ring-votes.ts";
 
 export function ServerLabel(props: {
   layout: RingLayout;
@@ -25,14 +26,11 @@ export function ServerLabel(props: {
   const left = em(x - timerRadius);
   const top = em(y - timerRadius);
   const style = { left, top, width: em(2 * timerRadius), "--angle": angle };
-  const votes = node.ballot?.granted.length;
+  const hasVotes = useContext(ShownVotes).some(({ id }) => id === node.id);
   return (
     <div className={`ring-server ${sides[index] ?? ""} ${className}`} style={style}>
       {props.cover}
-      {votes !== undefined && (
-        <b className="votes">{pictureText.votesShort(votes, voterCount(node))}</b>
-      )}
-      {votes === undefined && value !== undefined && (
+      {!hasVotes && value !== undefined && (
         <StoredValue value={value} radius={radius} isLeader={statusOfServer(node) === "leader"} />
       )}
       <div className="ring-label">

@@ -1,13 +1,18 @@
 /** Sets the CSS variables through which the classroom uses the colours of the live graph. */
-import { PALETTES, statusCssColor, timerColors } from "../../../core/picture/theme/index.ts";
+import {
+  PALETTES,
+  cssColor,
+  statusCssColor,
+  timerColors,
+} from "../../../core/picture/theme/index.ts";
 import { kindColor } from "./MovingParts.tsx";
 
 export function setPictureColors(): void {
   const light = timerColors(PALETTES.light);
   const dark = timerColors(PALETTES.dark);
   const { style } = document.documentElement;
-  style.setProperty("--timer-track", `light-dark(${light.track}, ${dark.track})`);
-  style.setProperty("--timer-left", `light-dark(${light.left}, ${dark.left})`);
+  style.setProperty("--timer-track", cssColor({ light: light.track, dark: dark.track }));
+  style.setProperty("--timer-left", cssColor({ light: light.left, dark: dark.left }));
   style.setProperty("--candidate", statusCssColor("candidate"));
   style.setProperty("--heartbeat", kindColor("heartbeat"));
   style.setProperty("--append-entries", kindColor("append-entries"));

@@ -12,6 +12,7 @@ export {
   ENTRY_LEGEND,
   type LegendItem,
   PictureLegend,
+  RING_LEGEND,
   TIMER,
   VOTE_LEGEND,
 } from "./PictureLegend.tsx";
@@ -42,7 +43,6 @@ export {
   serverRoleText,
   shownState,
   statusOfServer,
-  voterCount,
 } from "./server-status.ts";
 export { evenScale, stretchedScale } from "./strip-scale.ts";
 export { useSize } from "./use-size.ts";

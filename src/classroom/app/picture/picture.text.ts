@@ -1,4 +1,7 @@
 /** Texts in the ring, the logs and their legend. */
+import { countOf } from "../../../core/base/index.ts";
+import type { RingVotes } from "../../../core/picture/theme/index.ts";
+
 export const pictureText = {
   term: (term: number) => `term ${term}`,
   roles: {
@@ -10,8 +13,12 @@ export const pictureText = {
     inactive: "crashed",
   } as Readonly<Record<string, string>>,
   frozen: "frozen",
-  votesShort: (granted: number, voters: number | undefined) =>
-    voters === undefined ? `${granted}` : `${granted}/${voters}`,
+  votes({ granted, refused, voters }: RingVotes): string {
+    const count =
+      voters === undefined ? countOf(granted, "vote") : `${granted} of ${countOf(voters, "vote")}`;
+    return refused === 0 ? count : `${count}, ${refused} refused`;
+  },
+  ring: "notch: majority",
   serial: (serial: number, isSkipped = false) =>
     `serial number ${serial}${isSkipped ? ", skipped" : ""}`,
   networkCut: "network cut",

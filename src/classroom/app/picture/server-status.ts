@@ -15,6 +15,7 @@ export interface DrawnServer extends Pick<
 
 export interface DrawnCluster<Server = DrawnServer> extends NetworkState {
   readonly nodes: readonly Server[];
+  readonly brokenRules?: SimulationState["brokenRules"];
 }
 
 export function statusOfServer({ status, role }: DrawnServer): NodeStatus {
@@ -71,4 +72,10 @@ export function groupsOf({ nodes, groups, isolated }: DrawnCluster): readonly nu
 export function shownState(state: SimulationState): SimulationState {
   const { nodes } = withNewLearners(state);
   return { ...state, nodes: nodes.filter(({ status }) => status !== "removed") };
+}
+
+/** Whether the running servers are in different terms. Only then do terms get their full colour. */
+export function termsDiffer({ nodes }: DrawnCluster): boolean {
+  const running = nodes.filter(({ status }) => status === "running");
+  return new Set(running.flatMap(({ term }) => term ?? [])).size > 1;
 }

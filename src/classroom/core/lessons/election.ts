@@ -51,6 +51,7 @@ export const ELECTION_LESSON: Lesson = {
       prediction: {
         question: "How many of the five votes does S2 need to win, including its own?",
         choices: ["2 votes", "3 votes", "5 votes"],
+        hidesMajority: true,
         answer: 1,
         because:
           "Three of five are a **majority**. Two majorities always share a server, so a " +

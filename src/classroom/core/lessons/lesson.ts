@@ -71,6 +71,8 @@ export interface Prediction extends Question {
   readonly asked?: LessonCondition;
   /** Until the question is answered, the logs hide whether these entries are committed. */
   readonly about?: readonly LessonEntry[];
+  /** A candidate's ring has no notch, which would give the answer away. */
+  readonly hidesMajority?: boolean;
 }
 
 export interface LessonEntry {

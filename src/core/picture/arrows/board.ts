@@ -1,6 +1,6 @@
 /**
- * Finds free places in the graph for plates, which are small drawings such as an arrow's label or a
- * vote tally. A plate covers no node, name or other plate, and as few arrows as possible.
+ * Finds free places in the graph for plates, which are small drawings such as an arrow's label.
+ * A plate covers no node, name or other plate, and as few arrows as possible.
  */
 import type { Point, Size } from "../../base/index.ts";
 import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
@@ -53,9 +53,6 @@ type Covered = "none" | "beside" | "opposite" | "any" | "own" | "inner";
 /** Candidate positions as fractions of an arrow's length, best first. */
 const SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.1, 0.9];
 const SMALLEST_FONT = 12;
-/** The step and the maximum distance of the search for a free position, in pixels. */
-const SEARCH_STEP = 10;
-const FURTHEST = 600;
 /** The length of an arrow's head, in font sizes. */
 const HEAD = 0.8;
 /** A label that would hide more than this fraction of its arrow stands beside the arrow. */
@@ -120,8 +117,8 @@ export class Board {
     this.#taken.push(placed);
   }
 
-  /** Whether the plate covers nothing at this point and stays `clear` pixels from the curves. */
-  isFree(plate: Plate, at: Point, curves: readonly Curve[], clear = MARGIN): boolean {
+  /** Whether the plate covers nothing at this point, and none of the curves. */
+  isFree(plate: Plate, at: Point, curves: readonly Curve[]): boolean {
     const { count, reach } = this.ground.nodes;
     this.#nodes ??= [...reach.subarray(0, count).keys()].filter(
       (node) => (reach[node] ?? 0) >= CROWDED_REACH,
@@ -129,28 +126,12 @@ export class Board {
     const box = boxAround(plate, at, MARGIN);
     return (
       isFree(box, this.#surroundings, this.#nodes, this.#taken) &&
-      !curves.some((curve) => touches(curve, box, clear - MARGIN))
+      !curves.some((curve) => touches(curve, box, 0))
     );
   }
 
-  /**
-   * Returns the free place for a plate that is nearest to a point, or undefined if there is none.
-   */
-  nearest(plate: Plate, to: Point, curves: readonly Curve[]): Point | undefined {
-    for (let away = SEARCH_STEP; away <= FURTHEST; away += Math.max(SEARCH_STEP, away / 10)) {
-      for (let turn = 0; turn < 1; turn += 1 / 32) {
-        const at = {
-          x: to.x + Math.sin(turn * 2 * Math.PI) * (away + plate.width / 2),
-          y: to.y - Math.cos(turn * 2 * Math.PI) * (away + plate.height / 2),
-        };
-        if (this.isFree(plate, at, curves, 2 * MARGIN)) return at;
-      }
-    }
-    return undefined;
-  }
-
   /** Returns text styles in decreasing font sizes, to try until a plate fits. */
-  inks(color: string, largest: number): readonly Ink[] {
+  #inks(color: string, largest: number): readonly Ink[] {
     const sizes = [1, 0.82, 0.64].map((by) => Math.max(SMALLEST_FONT, Math.round(largest * by)));
     return [...new Set(sizes)].map((size) => ({ theme: this.ground.theme, color, size }));
   }
@@ -180,7 +161,7 @@ export class Board {
     const family = `${size} ${vote === undefined ? requestKindOf(kind) : "vote"}`;
     const largest = this.#sizes.get(family);
     const color = arrowColor({ kind, state: "used" }, this.ground);
-    const inks = this.inks(color, size).filter((ink) => ink.size <= (largest ?? Infinity));
+    const inks = this.#inks(color, size).filter((ink) => ink.size <= (largest ?? Infinity));
     const plates = inks.map(plateOf);
     const marks = vote === undefined ? [] : inks.map((ink) => voteMark(vote, ink));
     const smallest = isNeeded ? (vote === undefined ? plates : marks).slice(-1) : [];

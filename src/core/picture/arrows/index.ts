@@ -1,10 +1,9 @@
 export { type Arrow, arrowPolygons } from "./arrow.ts";
 export { Board, type PlacedPlate, arrowColor, boxAround } from "./board.ts";
 export { type Curve, pointOn, touches } from "./curve.ts";
-export { type MemberPlaces, placeTally } from "./place-tally.ts";
 export { RecentTraffic } from "./recent-traffic.ts";
 export type { Sightings } from "./sightings.ts";
-export { FRACTION_RADIUS, type Plate, pill } from "./plates.ts";
+export { type Plate, pill } from "./plates.ts";
 export { type StepArrow, labelStep, stepArrows } from "./step-arrows.ts";
 export {
   DEFAULT_FLIGHT_MS,

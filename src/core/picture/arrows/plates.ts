@@ -29,7 +29,7 @@ const MOST_LETTERS = 28;
 /**
  * The distance from the middle of a line of text to its baseline, as a multiple of the font size.
  */
-export const BASELINE = 0.34;
+const BASELINE = 0.34;
 
 /** An event's `details`, safe to display and short enough for an edge. */
 export function edgeText(details: string): string {
@@ -92,6 +92,3 @@ export function cross(reach: number, color: string): Plate {
   const paint = (pen: Pen): void => pen.path(crossPath(reach), look);
   return { text: "", width: 3 * reach, height: 3 * reach, key: `cross ${color} ${reach}`, paint };
 }
-
-/** The least radius of a node that has room inside for a vote count such as “2/3”. */
-export const FRACTION_RADIUS = 18;

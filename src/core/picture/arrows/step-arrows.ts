@@ -1,12 +1,16 @@
-/** Builds the arrows of one step of slow motion, and places their labels and the vote tallies. */
+/** Builds the arrows of one step of slow motion, and places their labels. */
 import type { ReplayStep, StepMessage } from "../../history/tell/election-replay/index.ts";
 import { detailSizeOf } from "../labels/index.ts";
 import { VOTE_MARKS } from "../theme/index.ts";
 import type { Arrow } from "./arrow.ts";
 import type { Board } from "./board.ts";
-import { lengthOf } from "./curve.ts";
-import { type MemberPlaces, placeTally } from "./place-tally.ts";
+import { type Curve, lengthOf } from "./curve.ts";
 import { edgeText, pill, word } from "./plates.ts";
+
+interface MemberPlaces {
+  indexOf(uuid: string): number | undefined;
+  curveBetween(from: number, to: number): Curve;
+}
 
 export interface StepArrow extends Arrow {
   readonly message: StepMessage;
@@ -34,13 +38,7 @@ export function stepArrows({ requests, messages }: ReplayStep, places: MemberPla
   return [...arrows.values()];
 }
 
-export function labelStep(
-  board: Board,
-  step: ReplayStep,
-  arrows: readonly StepArrow[],
-  places: MemberPlaces,
-): void {
-  for (const count of step.tallies) placeTally(board, count, step, places);
+export function labelStep(board: Board, step: ReplayStep, arrows: readonly StepArrow[]): void {
   board.labelEvenly(() => writeLabels(board, step, arrows));
 }
 

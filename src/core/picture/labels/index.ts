@@ -1,6 +1,7 @@
 export {
   DETAIL_SIZE,
   type LabelTexts,
+  detailLines,
   detailSizeOf,
   lineHeightOf,
   nameSizeFor,

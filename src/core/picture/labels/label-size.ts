@@ -11,9 +11,10 @@ export interface LabelTexts {
   readonly problem: string;
   /** The node's role in words; may be empty. */
   readonly detail: string;
-  /** The node's Raft term, shown in a small coloured box beside the name or in a last line. */
+  /** The node's Raft term, shown in a small coloured box in the last line. */
   readonly term?: number | undefined;
-  readonly isTermBeside?: boolean;
+  /** The term's line is kept even without a term, so that the name stays where it was. */
+  readonly hasTermLine?: boolean;
   /** The font size of the name. */
   readonly size: number;
 }
@@ -35,27 +36,35 @@ export function lineHeightOf(fontSize: number): number {
   return fontSize + 4 + Math.floor(fontSize / 18);
 }
 
-/**
- * The text and size of the small box that shows a term. `gap` is its distance from a name beside
- * it.
- */
+/** The text and size of the small box that shows a term. */
 export function termChip(term: number, nameSize: number) {
   const text = `term ${term}`;
   const size = Math.max(DETAIL_SIZE - 1, Math.round(nameSize * 0.73));
   const width = Math.round(textWidth(text, size, true) + size * 0.9);
-  return { text, size, width, height: nameSize + 2, gap: Math.round(nameSize * 0.45) };
+  return { text, size, width, height: nameSize + 2 };
 }
 
-export function labelSize({ name, problem, detail, term, isTermBeside, size }: LabelTexts): Size {
+/** A longer role is wrapped, if there is a line to spare. */
+const ROLE_LETTERS = 13;
+
+/** The lines of the role. “inactive for 3 s” runs on into the term's line, and so stays narrow. */
+export function detailLines({ detail, term, hasTermLine }: LabelTexts): readonly string[] {
+  const isWrapped = hasTermLine === true && term === undefined && detail.length > ROLE_LETTERS;
+  const space = isWrapped ? detail.indexOf(" ") : -1;
+  return space === -1 ? [detail] : [detail.slice(0, space), detail.slice(space + 1)];
+}
+
+export function labelSize(texts: LabelTexts): Size {
+  const { name, problem, detail, term, hasTermLine, size } = texts;
   const small = detailSizeOf(size);
-  const widths = [problem, detail].filter(Boolean).map((line) => textWidth(line, small));
-  let height = lineHeightOf(size) + widths.length * lineHeightOf(small);
-  let first = textWidth(name, size, true);
-  if (term !== undefined) {
-    const chip = termChip(term, size);
-    widths.push(chip.width);
-    if (isTermBeside === true) first += chip.gap + chip.width;
-    else height += lineHeightOf(size);
-  }
-  return { width: Math.max(first, ...widths), height };
+  const widths = [problem, ...detailLines(texts)].map((line) => textWidth(line, small));
+  // Leave room for the longest of the usual roles, so that an election changes no label's size.
+  if (hasTermLine === true && small > DETAIL_SIZE) widths.push(textWidth("candidate", small));
+  if (term !== undefined) widths.push(termChip(term, size).width);
+  const smallLines = Number(problem !== "") + Number(detail !== "");
+  const largeLines = term !== undefined || hasTermLine === true ? 2 : 1;
+  return {
+    width: Math.max(textWidth(name, size, true), ...widths),
+    height: largeLines * lineHeightOf(size) + smallLines * lineHeightOf(small),
+  };
 }

@@ -155,16 +155,14 @@ function placeLabel(
     for (const side of isWhole === true || !request.isRequired ? sides.slice(0, 2) : sides) {
       const name = cutToFit(request, size, area, side, width);
       if (name === undefined || (isWhole === true && name !== request.name)) continue;
-      const isBeside = side === "left" || side === "right";
       for (const below of hasDetail ? (isWhole || font ? details : withoutTerm) : least) {
-        for (const isTermBeside of below.term === undefined ? [false] : [isBeside, !isBeside]) {
-          // Copy the fields by name, because spreading is slow and a moving picture places every
-          // name in each frame.
-          const { problem, detail, term } = below;
-          const texts = { node, size, name, problem, detail, term, isTermBeside };
-          const label = labelAt(texts, area, side, lines, aside);
-          if (isFree(label.box, area, obstacles, placed, node)) return label;
-        }
+        // Copy the fields by name, because spreading is slow and a moving picture places every
+        // name in each frame.
+        const { problem, detail, term } = below;
+        const hasTermLine = below === details[0] && request.hasTermLine === true;
+        const texts = { node, size, name, problem, detail, term, hasTermLine };
+        const label = labelAt(texts, area, side, lines, aside);
+        if (isFree(label.box, area, obstacles, placed, node)) return label;
       }
     }
   }
@@ -233,7 +231,7 @@ function labelAt(
   lines = 0,
   aside = 0,
 ): SceneLabel {
-  const { node, name, problem, detail, term, isTermBeside = false, size } = request;
+  const { node, name, problem, detail, term, hasTermLine = false, size } = request;
   const { width, height } = labelSize(request);
   const away = (reach[node] ?? 0) + gapFor(size);
   const anchor = ANCHORS[side];
@@ -264,7 +262,7 @@ function labelAt(
   const left = { start: x, middle: x - width / 2, end: x - width }[anchor] - PAD;
   const box = { left, top: y, right: left + width + 2 * PAD, bottom: y + height };
   const isAbove = side === "above";
-  return { node, x, y, anchor, name, problem, detail, term, isTermBeside, size, box, isAbove };
+  return { node, x, y, anchor, name, problem, detail, term, hasTermLine, size, box, isAbove };
 }
 
 /**

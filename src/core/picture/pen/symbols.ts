@@ -3,11 +3,13 @@ import type { Point } from "../../base/index.ts";
 import type { NodeStatus } from "../../stream/cluster/index.ts";
 import {
   PALETTES,
+  type RingPart,
   STATUS_STYLES,
   type ThemeName,
   VOTE_MARKS,
   kindStyle,
   packetPath,
+  ringColor,
   voteOfKind,
 } from "../theme/index.ts";
 import { type Pen, paintPart } from "./pen.ts";
@@ -64,4 +66,18 @@ export function paintVoteMark(
       pen.path(d, { ...colors, width, dash, cap: "round", join: "round" });
     }
   });
+}
+
+/** Paints a ring of votes, or of an entry's copies, around (0, 0). */
+export function paintRing(
+  pen: Pen,
+  parts: readonly RingPart[],
+  isOfEntry: boolean,
+  theme: ThemeName,
+): void {
+  const colors = { ...PALETTES[theme], vote: ringColor(isOfEntry)[theme] };
+  for (const { d, fill, stroke, ...look } of parts) {
+    const paints = { fill: fill && colors[fill], stroke: stroke && colors[stroke] };
+    pen.path(d, { ...look, ...paints, cap: "round", join: "round" });
+  }
 }

@@ -1,5 +1,7 @@
 /** The camera of the graph: its position and zoom. */
 import { type Point, type Size, clamp } from "../../base/index.ts";
+import { CIRCLE_LIMIT } from "../layout/index.ts";
+import { voteRing } from "../theme/index.ts";
 
 /**
  * The point of the layout (the "world") in the middle of the screen, and the zoom in screen pixels
@@ -65,8 +67,10 @@ export function fitCamera(
   let bottom = height / 2;
   let largest = 0;
   for (let i = 0; i < x.length; i++) {
-    largest = Math.max(largest, radius?.[i] ?? 0);
-    const margin = Math.max(MARGIN, radius?.[i] ?? 0);
+    const own = radius?.[i] ?? 0;
+    largest = Math.max(largest, own);
+    // In a small cluster any node may get a ring, and the camera must not move when it does.
+    const margin = Math.max(MARGIN, x.length <= CIRCLE_LIMIT ? voteRing(own).reach : own);
     left = Math.min(left, (x[i] ?? 0) - margin);
     right = Math.max(right, (x[i] ?? 0) + margin);
     top = Math.min(top, (y[i] ?? 0) - margin);
@@ -82,6 +86,46 @@ export function fitCamera(
     y: (top + bottom) / 2,
     scale: clamp(scale, SMALLEST_SCALE, 1),
   };
+}
+
+/** The outline of the cluster is measured in these directions. */
+const HEADINGS = Array.from({ length: 16 }, (_, i) => ({
+  x: Math.cos((i * Math.PI) / 8),
+  y: Math.sin((i * Math.PI) / 8),
+}));
+/** How far the middle of the screen may leave that outline, as a share of the shorter side. */
+const LEEWAY = 1 / 6;
+
+/**
+ * Moves the camera back until the middle of the screen is within or near the outline of the nodes.
+ * Returns the same object if it is there already.
+ */
+export function confineCamera(
+  camera: Camera,
+  x: Float32Array,
+  y: Float32Array,
+  { width, height }: Size,
+): Camera {
+  const leeway = (Math.min(width, height) * LEEWAY) / camera.scale;
+  const walls = HEADINGS.map((heading) => ({
+    heading,
+    limit:
+      x.reduce(
+        (most, atX, i) => Math.max(most, atX * heading.x + (y[i] ?? 0) * heading.y),
+        -Infinity,
+      ) + leeway,
+  }));
+  let confined = camera;
+  // Step back through the wall that is furthest behind. In a corner that takes a few steps.
+  for (let step = 0; step < 4 * walls.length; step++) {
+    const { x: atX, y: atY, scale } = confined;
+    const beyond = walls.map(({ heading, limit }) => atX * heading.x + atY * heading.y - limit);
+    const most = Math.max(...beyond);
+    const heading = HEADINGS[beyond.indexOf(most)];
+    if (heading === undefined || most * scale < 0.5) break;
+    confined = { x: atX - most * heading.x, y: atY - most * heading.y, scale };
+  }
+  return confined;
 }
 
 /** Interpolates between two cameras, with `share` from 0 to 1. The scale changes geometrically. */

@@ -1,7 +1,6 @@
 /** Finds a free place for a client's box, from which a straight arrow reaches its member. */
 import { type Point, type Size, clamp } from "../../base/index.ts";
 import { Board, type Curve, type Plate, boxAround, touches } from "../arrows/index.ts";
-import { overlap } from "../labels/index.ts";
 import type { Box, Layout } from "../layout/index.ts";
 import { straightLink } from "./compose-links.ts";
 import type { Scene } from "./scene.ts";
@@ -75,18 +74,7 @@ export function placeClient(
     !isAcross(boxAround(plate, at, GAP)) && board.isFree(plate, at, []);
   const view = { left: 0, top: 0, right: bounds.width, bottom: bounds.height };
   const room = { middle, radius, bounds: view, links, obstacles, isFree };
-  // Tallies are placed after clients, so one would jump aside if the box took its place.
-  const tallies = scene.plates
-    .filter(({ text }) => scene.tallies.some((tally) => tally.text === text))
-    .map((plate) => boxAround(plate, plate, GAP));
-  if (tallies.length === 0) return findClientPlace(room, plates, last);
-  const besideTallies: ClientRoom<Plate> = {
-    ...room,
-    obstacles: [...obstacles, ...tallies],
-    isFree: (plate, at) =>
-      isFree(plate, at) && !tallies.some((box) => overlap(box, boxAround(plate, at))),
-  };
-  return findClientPlace(besideTallies, plates, last) ?? findClientPlace(room, plates, last);
+  return findClientPlace(room, plates, last);
 }
 
 /** Places the first of `plates` that has room, at `last` if that is still free. */

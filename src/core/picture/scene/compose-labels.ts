@@ -12,7 +12,6 @@ import {
 } from "../../stream/cluster/index.ts";
 import { storedValueOf } from "../../stream/clients/index.ts";
 import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
-import { FRACTION_RADIUS } from "../arrows/index.ts";
 import {
   type LabelRequest,
   detailOf,
@@ -23,8 +22,9 @@ import {
   textWidth,
 } from "../labels/index.ts";
 import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
-import { NODE_STATUSES, statusText } from "../theme/index.ts";
-import { hasLearnerRing, setFlag, shortNamesOf } from "./compose-nodes.ts";
+import { NODE_STATUSES, STATUS_STYLES, statusText } from "../theme/index.ts";
+import type { Camera } from "./camera.ts";
+import { fullRadius, hasLearnerRing, setFlag, shortNamesOf } from "./compose-nodes.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
 
 /** Nodes that are at least this many pixels apart have room for their role under the name. */
@@ -95,6 +95,7 @@ export function saysCurrentInside(status: NodeStatus, radius: number): boolean {
 interface LabelInput {
   readonly cluster: Cluster;
   readonly layout: Layout;
+  readonly camera: Camera;
   readonly at: Instant;
   readonly isLastKnown?: boolean;
   readonly step?: ReplayStep | undefined;
@@ -106,12 +107,10 @@ interface LabelInput {
  * otherwise "". If a value or a vote count is drawn inside the node, this also clears the flag for
  * its eye icon.
  */
-function currentWord({ nodes, values, tallies }: Scene, i: number, node: ClusterNode): string {
+function currentWord({ nodes, values, rings }: Scene, i: number, node: ClusterNode): string {
   if (!node.isExporter) return "";
   const radius = nodes.radii[i] ?? 0;
-  const tally = tallies.find(({ candidate }) => candidate === node.uuid);
-  const hasFraction = tally?.fraction !== undefined && radius >= FRACTION_RADIUS;
-  const isTaken = hasFraction || values.has(i);
+  const isTaken = rings.has(i) || values.has(i);
   if (isTaken) nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
   // Beside a value, the word would seem to say that the value is up to date.
   if (values.has(i)) return "";
@@ -122,8 +121,7 @@ function currentWord({ nodes, values, tallies }: Scene, i: number, node: Cluster
  * The value of a cut-off candidate, whose shape shows its votes. It stands again and again, and
  * meanwhile its value grows old, which is what a local read returns.
  */
-function displacedValue({ tallies }: Scene, node: ClusterNode, { step }: LabelInput): string {
-  const hasVotes = tallies.some(({ candidate, fraction }) => candidate === node.uuid && fraction);
+function displacedValue(hasVotes: boolean, node: ClusterNode, { step }: LabelInput): string {
   const value = hasVotes && isIsolated(node) && !step ? storedValueOf(node) : undefined;
   return value !== undefined && value.length <= VALUE_LETTERS ? value : "";
 }
@@ -135,17 +133,20 @@ function sharedNameSize({ nodes, size }: Scene): number {
   return Math.round(clamp((size.width * NAME_SHARE) / widest, largest * 0.68, largest));
 }
 
+/** Gives every node the room of a leader, so that its label stays in place when its role changes. */
+function steadyReach({ nodes }: Scene, input: LabelInput): Float32Array {
+  return nodes.reach
+    .subarray(0, nodes.count)
+    .map((_, i) => fullRadius(input, i) * STATUS_STYLES.leader.reach + 1);
+}
+
 /**
  * Chooses and places the nodes' labels, as `scene.labels`. Returns the next instant at which a
  * label changes just because time passes, as “inactive for 3 s” does.
  */
-export function composeLabels(
-  scene: Scene,
-  input: LabelInput,
-  scale: number,
-  middle: Point,
-): Instant {
+export function composeLabels(scene: Scene, input: LabelInput, middle: Point): Instant {
   const { cluster, layout, at, step } = input;
+  const { scale } = input.camera;
   const { nodes, size } = scene;
   const isLastKnown = scene.greyed || input.isLastKnown === true;
   const requests: (LabelRequest & { readonly rank: number })[] = [];
@@ -153,6 +154,8 @@ export function composeLabels(
   const isCircle = nodes.count <= CIRCLE_LIMIT;
   const showsAllRoles = nodes.count <= FEW && scale >= 1;
   const nameSize = isCircle ? sharedNameSize(scene) : 0;
+  const hasTerms =
+    isCircle && [...cluster.nodes.values()].some(({ raft }) => raft?.term !== undefined);
   let next = Infinity;
   for (let i = 0; i < nodes.count; i++) {
     const flags = nodes.flags[i] ?? 0;
@@ -182,12 +185,13 @@ export function composeLabels(
       node: i,
       name: nodes.name[i] ?? "",
       problem: problem?.text ?? "",
-      detail: [role, displacedValue(scene, node, input), currentWord(scene, i, node)]
+      detail: [role, displacedValue(scene.rings.has(i), node, input), currentWord(scene, i, node)]
         .filter((text) => text !== "" && text !== problem?.text)
         .join(" · "),
       shortDetail: shortRole === "" || shortRole === problem?.text ? undefined : shortRole,
       leastDetail: isLeader ? statusText("leader", isOld) : keptRole,
       term: hasDetail && hasTerm ? node.raft?.term : undefined,
+      hasTermLine: hasTerms && hasDetail,
       size: isCircle ? nameSize : isLarge ? 14 : 12,
       side: layout.nameSides[i],
       isPicked,
@@ -196,13 +200,14 @@ export function composeLabels(
       rank: isLeader ? 0 : isPicked ? 1 : rankOf(node, isSingled),
     });
   }
+  scene.termsDiffer = new Set(requests.flatMap(({ term }) => term ?? [])).size > 1;
   const byRank = requests.toSorted((a, b) => a.rank - b.rank);
   scene.labels = placeLabels(byRank.slice(0, MOST), {
     size,
     free: { ...layout.bounds, tools: scene.divide?.boxes ?? [] },
     x: nodes.x,
     y: nodes.y,
-    reach: nodes.reach,
+    reach: isCircle ? steadyReach(scene, input) : nodes.reach,
     count: nodes.count,
     middle,
     hasNamesBeside: layout.hasNamesBeside,

@@ -44,7 +44,7 @@ export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): 
   for (let i = 0; i < count; i++) {
     nodes.x[i] = (layout.x[i] ?? 0) * camera.scale + left;
     nodes.y[i] = (layout.y[i] ?? 0) * camera.scale + top;
-    const radius = clamp((layout.radius[i] ?? 0) * camera.scale, SMALLEST_RADIUS, LARGEST_RADIUS);
+    const radius = fullRadius(input, i);
     nodes.radii[i] = radius;
     nodes.reach[i] = radius * (REACH[nodes.status[i] ?? 0] ?? 1) + 1;
     nodes.flags[i] = (nodes.flags[i] ?? 0) & FLAGS_OF_CLUSTER;
@@ -57,6 +57,14 @@ export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): 
     setFlag(nodes, layout.indexOf(input.selected), NODE_FLAG.selected);
   if (input.hovered !== undefined) setFlag(nodes, layout.indexOf(input.hovered), NODE_FLAG.hovered);
   if (scene.hasTimers) makeRoomForTimers(nodes);
+}
+
+/** A node's radius on the screen, before it shrinks to make room for a timer or for votes. */
+export function fullRadius(
+  { layout, camera }: Pick<NodeInput, "layout" | "camera">,
+  node: number,
+): number {
+  return clamp((layout.radius[node] ?? 0) * camera.scale, SMALLEST_RADIUS, LARGEST_RADIUS);
 }
 
 /**

@@ -97,7 +97,7 @@ describe("the picture", () => {
         "moments": [],
         "nodes": [
           "a leader at 400.0 68.5 marks 0",
-          "b follower at 659.0 245.4 marks 5",
+          "b follower at 659.0 245.4 marks 69",
           "c inactive at 560.1 531.5 marks 0",
           "d candidate at 239.9 531.5 marks 0",
           "e follower at 141.0 245.4 marks 0",

@@ -7,7 +7,6 @@ import {
 } from "../../../../tests/support/core/picture-fixture.ts";
 import { instant } from "../../base/index.ts";
 import type { ReplayStep, StepMessage } from "../../history/tell/election-replay/index.ts";
-import { boxAround, touches } from "../arrows/index.ts";
 import type { Box } from "../layout/index.ts";
 import { fitCamera } from "./camera.ts";
 import { type PictureInput, createSceneComposer } from "./compose-scene.ts";
@@ -69,7 +68,7 @@ const labelsOf = ({ labels }: Scene) =>
 it("draws only the step's exchange, with the answer, the tally and all terms", () => {
   const { scene } = election()();
   expect(arrowsOf(scene)).toEqual(["n2 → n3 request-vote 2.5", "n3 ⇢ n2 request-vote-reply 4.5"]);
-  expect(textsOf(scene)).toEqual(["1/3", "1 of 3 votes", "refused", "request-vote"]);
+  expect(textsOf(scene)).toEqual(["1 of 3 votes", "refused", "request-vote"]);
   expect(labelsOf(scene)).toEqual([
     ["inactive, was leader", undefined],
     ["candidate · current", 2],
@@ -111,37 +110,17 @@ const overlap = (a: Box, b: Box): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
 for (const size of [WIDE, { width: 390, height: 352 }]) {
-  it.each([3, 4, 5, 7, 15])(
-    `has room for answer and tally: %i nodes in ${size.width} px`,
-    (count) => {
-      const { plates, labels, arrows } = election({}, count, size)().scene;
-      const placed = plates.filter(({ text }) => text !== "1/3");
-      expect(placed.slice(0, 2).map(({ key }) => key.split(" ")[0])).toEqual(["tally", "pill"]);
-      for (const [i, { box }] of placed.entries()) {
-        expect([...labels, ...placed.slice(0, i)].filter((each) => overlap(box, each.box))).toEqual(
-          [],
-        );
-        if (i === 0) expect(arrows.filter(({ curve }) => touches(curve, box, 0))).toEqual([]);
-      }
-    },
-  );
+  it.each([3, 4, 5, 7, 15])(`has room for the answer: %i nodes in ${size.width} px`, (count) => {
+    const { plates, labels } = election({}, count, size)().scene;
+    const placed = plates.filter(({ text }) => text !== "1 of 3 votes");
+    expect(placed[0]?.key).toMatch(/^pill/);
+    for (const [i, { box }] of placed.entries()) {
+      expect([...labels, ...placed.slice(0, i)].filter((each) => overlap(box, each.box))).toEqual(
+        [],
+      );
+    }
+  });
 }
-
-it.each([390, 560, 760, 920])("keeps a bare tally away from others' names in %i px", (width) => {
-  for (const candidate of ["n1", "n2", "n3", "n4", "n5"]) {
-    const ballots = Array.from({ length: 5 }, (_, n) => ({ voter: `n${n + 1}` }));
-    const tallies = [{ candidate, ballots, granted: 4, text: "4 of 5 votes" }];
-    const { plates, labels, nodes } = election({ tallies }, 5, { width, height: 420 })().scene;
-    const bare = plates.filter(({ text }) => text === "4 of 5 votes");
-    const near = labels.filter(({ box }) =>
-      bare.some((plate) => overlap(box, boxAround(plate, plate, 12))),
-    );
-    expect(plates.some(({ text }) => text?.endsWith("4 of 5 votes"))).toBe(true);
-    expect(near.map(({ node }) => nodes.name[node]).filter((name) => name !== candidate)).toEqual(
-      [],
-    );
-  }
-});
 
 const PHONE = { width: 390, height: 320 };
 
@@ -150,7 +129,7 @@ it.each([9, 15, 20, 60])("keeps the tally on a phone when all of %i nodes answer
     ...ANSWER,
     source: `n${n + 3}`,
   }));
-  expect(textsOf(election({ messages }, count, PHONE)().scene).join()).toMatch(/1 of 3 votes|1\/3/);
+  expect(textsOf(election({ messages }, count, PHONE)().scene).join()).toMatch(/1 of 3 votes/);
 });
 
 it.each([9, 15, 20, 60, 200])("says “leader” on a phone with %i nodes", (count) => {

@@ -6,7 +6,8 @@ import type { Layout } from "../layout/index.ts";
 import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
 import { endAtDividers } from "./divided-paths.ts";
 import { type Flight, firstDirection } from "./flights.ts";
-import { newBoard, placesOf } from "./new-board.ts";
+import { newBoard } from "./new-board.ts";
+import { stepCurve } from "./packet-paths.ts";
 import type { Scene } from "./scene.ts";
 
 const MOST_IN_STEP = 14;
@@ -21,7 +22,10 @@ export function composeStep(
   step: ReplayStep,
   layout: Layout,
 ): (at: Instant) => readonly Flight[] {
-  const places = placesOf(scene, layout);
+  const places = {
+    indexOf: (uuid: string) => layout.indexOf(uuid),
+    curveBetween: (from: number, to: number) => stepCurve(scene, from, to),
+  };
   scene.edges.count = 0;
   scene.packets.count = 0;
   scene.inFlight = 0;
@@ -37,7 +41,7 @@ export function composeStep(
   const curves = endAtDividers(routes, scene);
   const arrows = shown.map((arrow, i) => ({ ...arrow, curve: curves[i] ?? arrow.curve }));
   scene.arrows = arrows;
-  labelStep(newBoard(scene, layout), step, arrows, places);
+  labelStep(newBoard(scene, layout), step, arrows);
   return (at) => stepFlights(arrows, at, scene);
 }
 

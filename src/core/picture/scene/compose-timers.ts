@@ -37,7 +37,7 @@ const STEPS = 4;
  * the same `picture`.
  */
 export function composeTimers(
-  { nodes, hasTimers }: Scene,
+  { nodes, hasTimers, rings: voteRings }: Scene,
   picture: PictureInput,
   timers: ElectionTimers,
 ): ComposedTimers {
@@ -57,7 +57,8 @@ export function composeTimers(
     const share = isStepped ? Math.ceil(exact * STEPS) / STEPS : exact;
     const stepsAt = endsAt - (share - 1 / STEPS) * timeoutMs;
     nextAt = Math.min(nextAt, isStepped && share > 0 ? stepsAt : endsAt + EMPTY_MS);
-    rings.push({ ...ring, ...timer, uuid, x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0, share });
+    const size = voteRings.get(i)?.timer ?? ring;
+    rings.push({ ...size, ...timer, uuid, x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0, share });
   }
   return { rings, nextAt: step === undefined ? nextAt : Infinity };
 }

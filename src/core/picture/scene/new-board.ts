@@ -1,7 +1,7 @@
 /** Prepares the board on which the labels of arrows find free places. */
-import { Board, type Curve, type MemberPlaces } from "../arrows/index.ts";
+import { Board, type Curve } from "../arrows/index.ts";
 import type { Box, Layout } from "../layout/index.ts";
-import { stepCurve } from "./packet-paths.ts";
+import { ringPlate } from "./compose-rings.ts";
 import type { Scene } from "./scene.ts";
 
 /**
@@ -15,20 +15,13 @@ export function newBoard(scene: Scene, { bounds }: Layout): Board {
     ...requests,
     ...(scene.failing?.stamps ?? []),
   ]);
+  // A ring lies within its node's reach, so it takes no further room.
+  for (const [node, ring] of scene.rings) board.plates.push(ringPlate(scene, node, ring));
   const { divide, values, cuts, clients } = scene;
   for (const plate of [...(divide?.captions ?? []), ...values.values(), ...cuts, ...clients])
     board.put(plate, plate);
   scene.plates = board.plates;
   return board;
-}
-
-export function placesOf(scene: Scene, layout: Layout): MemberPlaces {
-  return {
-    indexOf: (uuid: string) => layout.indexOf(uuid),
-    curveBetween: (from: number, to: number) => stepCurve(scene, from, to),
-    dividers: scene.divide?.curves ?? [],
-    areApart: (from: number, to: number) => scene.divide?.lineBetween(from, to) !== undefined,
-  };
 }
 
 function boxOf({ x, y, spanX, spanY }: Curve): Box {

@@ -3,13 +3,12 @@
  * frame. The composer decides what is drawn, the painter only draws it.
  */
 import type { Instant, Point, Size } from "../../base/index.ts";
-import type { VoteTally } from "../../history/tell/election-replay/index.ts";
 import type { NodeStatus } from "../../stream/cluster/index.ts";
 import type { Arrow, Curve, PlacedPlate, Sightings } from "../arrows/index.ts";
 import type { SceneLabel } from "../labels/index.ts";
 import type { Box, Orbit } from "../layout/index.ts";
 import type { LineEnds, Pen, Strokes } from "../pen/pen.ts";
-import type { LookOf, ThemeName } from "../theme/index.ts";
+import type { LookOf, RingVotes, ThemeName, VoteRing } from "../theme/index.ts";
 
 /** Bits of `SceneNodes.flags`. */
 export const NODE_FLAG = {
@@ -179,6 +178,15 @@ export interface SceneClient extends PlacedPlate {
   readonly sentAt: Instant | undefined;
 }
 
+/** The ring of votes around a node. */
+export interface SceneRing extends VoteRing {
+  readonly votes: RingVotes;
+  /** The count in words, such as "2 of 5 votes". */
+  readonly text: string;
+  /** The ring counts the members that have an entry, in the replay of a write. */
+  readonly isOfEntry: boolean;
+}
+
 export interface Scene {
   size: Size;
   theme: ThemeName;
@@ -193,6 +201,8 @@ export interface Scene {
    */
   paintedTimers?: readonly PaintedTimer[] | undefined;
   labels: readonly SceneLabel[];
+  /** The members are in different terms, so the labels show those in full colour. */
+  termsDiffer: boolean;
   /** The rings on which the nodes lie. */
   orbits: readonly Orbit[];
   /**
@@ -207,7 +217,7 @@ export interface Scene {
    */
   arrows: readonly Arrow[];
   /**
-   * Small drawings on top of the graph: texts on arrows, the crosses of lost arrows, vote tallies,
+   * Small drawings on top of the graph: texts on arrows, the crosses of lost arrows, vote rings,
    * the captions of a split, and the three kinds that follow.
    */
   plates: readonly PlacedPlate[];
@@ -217,8 +227,8 @@ export interface Scene {
   /** The marks on the links that the demo's user has cut. */
   cuts: readonly (PlacedPlate & Link)[];
   selectedLink?: Link | undefined;
-  /** The votes that the plates show. */
-  tallies: readonly VoteTally[];
+  /** The rings of votes, by the index of their node. */
+  rings: ReadonlyMap<number, SceneRing>;
   /** The lines between the sides of a network split, if there is one. */
   divide?: Divide | undefined;
   /** The connections that fail, if any are drawn. */
@@ -246,11 +256,12 @@ export function createScene(): Scene {
     nodes: createSceneNodes(),
     hasTimers: false,
     labels: [],
+    termsDiffer: false,
     orbits: [],
     links: [],
     arrows: [],
     plates: [],
-    tallies: [],
+    rings: new Map(),
     values: new Map(),
     clients: [],
     cuts: [],

@@ -1,4 +1,5 @@
 /** The shapes of nodes, packets and marks as SVG paths around (0, 0), for canvas, SVG and React. */
+import type { Point } from "../../base/index.ts";
 
 const round = (value: number): number => Math.round(value * 100) / 100;
 
@@ -49,4 +50,29 @@ export function crossPath(reach: number): string {
 export function slashPath(reach: number): string {
   const r = round(reach);
   return `M-${r} ${r}L${r} -${r}`;
+}
+
+/** The point on a circle at this part of a turn, clockwise from the top. */
+export function pointAtTurn(radius: number, turn: number): Point {
+  const angle = 2 * Math.PI * turn;
+  return { x: round(radius * Math.sin(angle)), y: round(-radius * Math.cos(angle)) };
+}
+
+/** A piece of a ring between two parts of a turn. It leaves an even `gap` to the next piece. */
+export function sectorPath(
+  inner: number,
+  outer: number,
+  from: number,
+  to: number,
+  gap: number,
+): string {
+  const arc = (radius: number, start: number, end: number): string => {
+    const inset = (Math.sign(end - start) * gap) / (4 * Math.PI * radius);
+    const first = pointAtTurn(radius, start + inset);
+    const last = pointAtTurn(radius, end - inset);
+    const isLong = Math.abs(end - start - 2 * inset) > 0.5;
+    const flags = `${Number(isLong)} ${Number(end > start)}`;
+    return `${first.x} ${first.y}A${round(radius)} ${round(radius)} 0 ${flags} ${last.x} ${last.y}`;
+  };
+  return `M${arc(outer, from, to)}L${arc(inner, to, from)}Z`;
 }

@@ -86,7 +86,7 @@ function Server(props: { x: number; y?: number; status: NodeStatus; radius: numb
   return (
     <g stroke="var(--leader)" strokeWidth={2.5}>
       <circle cx={x} cy={y} r={radius} fill="var(--background)" />
-      <circle cx={x} cy={y} r={radius - 5} fill="var(--leader)" stroke="none" />
+      <circle cx={x} cy={y} r={radius - 5} fill="var(--gold)" stroke="none" />
     </g>
   );
 }

@@ -42,6 +42,7 @@ export function StepPicture(props: {
           state={focusedOn(about, simulation)}
           requests={requests}
           hasTimers={hasTimers}
+          hidesMajority={planned.step.prediction?.hidesMajority}
           hasValues={hasCommands}
         />
       )}

@@ -1,7 +1,6 @@
 /** The ring of a lesson, with its messages and clients. */
 import type { Instant } from "../../../../core/base/index.ts";
 import type { LessonRequest } from "../../../core/lessons/index.ts";
-import { lessonText } from "../lessons.text.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import {
   MessagePaths,
@@ -14,7 +13,6 @@ import {
   shownState,
   shownValueOf,
   useRingLayout,
-  voterCount,
 } from "../../picture/index.ts";
 import { pictureText } from "../../picture/picture.text.ts";
 
@@ -23,6 +21,7 @@ export function LessonRing(props: {
   requests: readonly LessonRequest[];
   hasTimers: boolean;
   hasValues?: boolean;
+  hidesMajority?: boolean | undefined;
   /** Freezes the messages at this instant, for a printed worksheet. */
   at?: Instant;
 }) {
@@ -38,6 +37,7 @@ export function LessonRing(props: {
     <Ring
       ref={ref}
       {...{ state, layout }}
+      hidesMajority={props.hidesMajority}
       isPlain={!isFull}
       arrows={<MessagePaths {...moving} />}
       overlay={<MovingParts {...moving} hasTimers={props.hasTimers} />}
@@ -47,11 +47,7 @@ export function LessonRing(props: {
           {...{ layout, node, index }}
           value={props.hasValues === true ? shownValueOf(node) : undefined}
           className={clients.some(({ server }) => server === index) ? "with-client" : ""}
-        >
-          {isFull && node.ballot !== undefined && (
-            <p>{lessonText.votes(node.ballot.granted.length, voterCount(node))}</p>
-          )}
-        </ServerLabel>
+        />
       )}
     >
       <CutName state={state} layout={layout} />

@@ -1,6 +1,12 @@
 /** Chooses the legend of a lesson's step. */
 import type { PlannedStep } from "../../../core/lessons/index.ts";
-import { ENTRY_LEGEND, type LegendItem, MessageSign, TIMER } from "../../picture/index.ts";
+import {
+  ENTRY_LEGEND,
+  type LegendItem,
+  MessageSign,
+  RING_LEGEND,
+  TIMER,
+} from "../../picture/index.ts";
 import { lessonText } from "../lessons.text.ts";
 
 const { signs } = lessonText;
@@ -17,6 +23,8 @@ export function stepLegend(
       if (kinds.has(kind) && !isLeftOut) items.push([text, <MessageSign key={kind} kind={kind} />]);
     }
     if ([...kinds].some((kind) => kind.endsWith("-reply"))) items.push([signs.hollow]);
+    if (kinds.has("request-vote") && step.prediction?.hidesMajority !== true)
+      items.push(RING_LEGEND);
     if (shows.hasTimers) items.push([signs.timer, TIMER]);
   }
   if (shows.hasLogs) {
