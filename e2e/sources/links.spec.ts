@@ -119,7 +119,7 @@ test("not an exporter: a plain web server answers", async ({ raftglass, clock })
   await raftglass.open(`127.0.0.1:${web.port}`);
   await expect(raftglass.badge).toHaveText("not an exporter");
   await expect(raftglass.banner).toContainText("opens no WebSocket for this page");
-  await expect(raftglass.reconnect).toBeVisible();
+  await expect(raftglass.banner.getByRole("button", { name: "Reconnect" })).toBeVisible();
   await web.close();
 
   await test.step("no answer in time: the attempt is given up", async () => {

@@ -5,11 +5,8 @@ import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import { failureText } from "../diagnosis/sources/listen.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import { ClusterClient } from "../exporter/cluster-client.ts";
-import {
-  type ExporterHandlers,
-  type RecorderHandlers,
-  baseUrlOf,
-} from "../exporter/exporter-client.ts";
+import { baseUrlOf } from "../exporter/connection-problem.ts";
+import type { ExporterHandlers, RecorderHandlers } from "../exporter/exporter-client.ts";
 import type { OpenFailure } from "../recording/input-files.ts";
 import { systemClock } from "../shared/clock.ts";
 import { type Io, untilStopped } from "../shared/io.ts";

@@ -3,7 +3,7 @@ import { lookup } from "node:dns/promises";
 import { type Socket, connect, isIP } from "node:net";
 import { connect as connectTls } from "node:tls";
 import { countOf, displayText } from "../../src/core/base/index.ts";
-import { connectionProblemOf } from "../exporter/exporter-client.ts";
+import { certificateAdvice, connectionProblemOf } from "../exporter/connection-problem.ts";
 import type { DoctorStep } from "./doctor-step.ts";
 
 interface ProbeTarget {
@@ -68,9 +68,7 @@ export async function checkCertificate(target: ProbeTarget): Promise<DoctorStep>
   if (why != null) {
     const reason = displayText(typeof why === "string" ? why : why.message, 80);
     const found = `The certificate of ${baseUrl} is not trusted: ${reason}.`;
-    const advice =
-      "Set NODE_EXTRA_CA_CERTS=ca.pem to trust its CA, " +
-      "or use a host name that the certificate covers.";
+    const advice = certificateAdvice(reason);
     return { step: "certificate", verdict: "bad", found, advice };
   }
   const days = Math.floor((Date.parse(certificate.valid_to) - Date.now()) / DAY_MS);

@@ -11,6 +11,7 @@ export interface DoctorStep {
     | "fields"
     | "ping"
     | "second client"
+    | "page"
     | "no origin";
   /** `noted` marks an oddity that Raftglass can handle, and `bad` one that it can't. */
   readonly verdict: "good" | "noted" | "bad";

@@ -1,6 +1,8 @@
 /** The doctor's steps over a WebSocket: the first frame, the dialect, pings and other clients. */
 import { countOf, displayText, duration, formatDuration } from "../../src/core/base/index.ts";
 import { type Message, decode } from "../../src/core/stream/protocol/index.ts";
+import { closeAdvice } from "../../src/core/stream/relay/index.ts";
+import { closeProblem } from "../exporter/connection-problem.ts";
 import { type ExporterProbe, type ProbeResult, openProbe } from "../exporter/exporter-probe.ts";
 import type { DoctorStep } from "./doctor-step.ts";
 
@@ -48,8 +50,9 @@ function isEmptyState(message: Message): boolean {
 
 function nothingCame({ closedWith }: ExporterProbe, waitMs: number): DoctorStep {
   if (closedWith !== undefined) {
-    const found = `It closed the connection with ${closedWith} before sending anything.`;
-    return bad(found, "Check the exporter's log.");
+    const { code, words } = closedWith;
+    const { found } = closeProblem(code, words, "It");
+    return bad(`${found} It had sent nothing.`, closeAdvice(code) ?? "Check the exporter's log.");
   }
   return {
     step: "first frame",

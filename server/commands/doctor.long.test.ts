@@ -89,6 +89,7 @@ describe("raftglass doctor", () => {
       fields: "noted: No event has `payload`.",
       ping: expect.stringMatching(/^good: It answered after \d+ ms\.$/) as string,
       "second client": "good: Both viewers receive the stream.",
+      page: "good: It admits a page at http://127.0.0.1:10101.",
       "no origin": "good: It also accepts clients without an Origin header.",
     });
   });
@@ -127,8 +128,8 @@ describe("raftglass doctor", () => {
     });
     const { steps } = await examine(url);
     expect(Object.keys(steps)).not.toContain("second client");
-    // One that looks, and one without an Origin when that is gone.
-    expect(viewers).toBe(2);
+    // In turn: one that looks, one with the page's Origin, and one without any.
+    expect(viewers).toBe(3);
   });
 
   it.each([
@@ -274,7 +275,7 @@ describe("raftglass doctor", () => {
     expect(out.split("\n").slice(0, 1)).toEqual([
       "good   name           127.0.0.1 is an IP address.",
     ]);
-    expect(out).toMatch(/\n {22}→ Check the exporter's log\. An unmodified pfsd /);
+    expect(out).toMatch(/\n {22}→ Check the exporter's log for the cause\. An unmodified pfsd /);
     expect(out).toMatch(/\nSomething is wrong: see above\.$/);
   });
 

@@ -1,9 +1,11 @@
 /** `raftglass doctor`: tests an exporter step by step, and says what it found and what to do. */
-import { baseUrlOf, pageOriginOf } from "../exporter/exporter-client.ts";
+import { baseUrlOf } from "../exporter/connection-problem.ts";
+import { pageOriginOf } from "../exporter/exporter-client.ts";
 import { openProbe } from "../exporter/exporter-probe.ts";
 import { EXIT, type ExitCode, type Io, untilStopped } from "../shared/io.ts";
 import { checkFields } from "./doctor-fields.ts";
 import { checkCertificate, checkName, checkPort, probeTargetOf } from "./doctor-network.ts";
+import { checkPage } from "./doctor-page.ts";
 import { type DoctorStep, linesOf } from "./doctor-step.ts";
 import {
   checkDialect,
@@ -48,12 +50,17 @@ export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<E
 }
 
 /**
- * The last line if no step failed. It promises a picture only if messages came and were understood.
+ * The last line if no step failed. It promises a picture only if messages came and were understood,
+ * and the page is admitted.
  */
 function conclusion(steps: readonly DoctorStep[]): string {
-  return steps.some(({ step, verdict }) => step === "dialect" && verdict === "good")
+  const isGood = (name: DoctorStep["step"]): boolean =>
+    steps.some(({ step, verdict }) => step === name && verdict === "good");
+  if (!isGood("dialect"))
+    return "Nothing is wrong, but it has sent nothing that Raftglass could show.";
+  return isGood("page")
     ? "Raftglass can show it."
-    : "Nothing is wrong, but it has sent nothing that Raftglass could show.";
+    : "Its messages are fine, but a page doesn't get them directly: see the step “page”.";
 }
 
 async function* examine(
@@ -71,9 +78,9 @@ async function* examine(
   const origin = flags.origin ?? pageOriginOf(url);
   const opened = await openProbe(url, origin, stop);
   if ("problem" in opened) {
-    const { found, advice, mayBeExporter } = opened.problem;
+    const { found, advice, mayBeExporter, isRedirect } = opened.problem;
     const step: DoctorStep = { step: "handshake", verdict: "bad", found, advice };
-    yield mayBeExporter === true ? step : withLogAdvice(step, target.host);
+    yield mayBeExporter || isRedirect ? step : withLogAdvice(step, target.host);
     // Retry without an Origin header. Report only a success, which shows that the header was the
     // cause.
     const without = await checkWithoutOrigin(url, stop);
@@ -81,12 +88,16 @@ async function* examine(
     return undefined;
   }
   const { probe } = opened;
+  let isOpen: boolean;
+  let isSound: boolean;
   try {
     const took = Math.round(probe.openedAfterMs);
     const found = `Connected in ${took} ms, with Origin ${origin}.`;
     yield { step: "handshake", verdict: "good", found };
     const first = await checkFirstFrame(probe, flags.wait * 1_000);
-    yield probe.frameCount > 0 ? first : withLogAdvice(first, target.host);
+    isSound = first.verdict !== "bad";
+    const isExplained = probe.frameCount > 0 || probe.closedWith?.words;
+    yield isExplained ? first : withLogAdvice(first, target.host);
     if (probe.frameCount > 0) {
       await collectFrames(probe, flags.wait * 1_000);
       const dialect = checkDialect(probe);
@@ -94,15 +105,16 @@ async function* examine(
       yield dialect.verdict === "noted" ? withLogAdvice(dialect, target.host) : dialect;
       yield* checkFields(probe);
     }
-    if (probe.closedWith !== undefined) return undefined;
-    yield await checkPing(probe);
-    if (flags.secondClient === true) {
+    isOpen = probe.closedWith === undefined;
+    if (isOpen) yield await checkPing(probe);
+    if (isOpen && flags.secondClient === true) {
       yield await checkSecondClient(probe, await openProbe(url, origin, stop), flags.wait * 1_000);
     }
   } finally {
     probe.close();
   }
-  yield await checkWithoutOrigin(url, stop);
+  if (isSound) yield await checkPage(url, stop, flags.origin);
+  if (isOpen) yield await checkWithoutOrigin(url, stop);
   return undefined;
 }
 

@@ -1,7 +1,7 @@
 /** `raftglass record`: records the exporters of a cluster to a file. */
 import { type Result, countOf, ok, splitAddresses } from "../../src/core/base/index.ts";
 import { ClusterClient } from "../exporter/cluster-client.ts";
-import { baseUrlOf } from "../exporter/exporter-client.ts";
+import { baseUrlOf } from "../exporter/connection-problem.ts";
 import {
   EXIT,
   type ExitCode,

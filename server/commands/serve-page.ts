@@ -1,11 +1,12 @@
 /** Serves the page together with one exporter, until the user stops it. */
-import type { Result } from "../../src/core/base/index.ts";
+import { type Result, splitAddresses } from "../../src/core/base/index.ts";
 import { GOING_AWAY } from "../exporter/close-codes.ts";
 import type { LocalExporter } from "../exporter/local-exporter.ts";
 import { type AccessGuard } from "../http/access-guard.ts";
 import { hostInUrl, isLoopbackHost, reachableHost, hideSecrets } from "../http/address.ts";
 import type { ListenOptions } from "../http/listen.ts";
 import { type PageServerOptions, openPageServer } from "../http/page-server.ts";
+import { PassThrough } from "../relay/pass-through.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import {
   type ListenFlags,
@@ -52,7 +53,14 @@ export async function servePage(
   if (opened?.ok === false) return exitWith(io, opened.error);
   const own = opened?.value;
   const address = own?.address ?? exporter ?? "";
-  const close = async (): Promise<void> => own?.close(GOING_AWAY, "the exporter was stopped");
+  const passed =
+    exporter !== undefined && flags.publicExporter === undefined
+      ? new PassThrough(splitAddresses(exporter), guard, (sentence) => io.err(sentence))
+      : undefined;
+  const close = async (): Promise<void> => {
+    passed?.close();
+    await own?.close(GOING_AWAY, "the exporter was stopped");
+  };
   // On loopback without a token, every browser uses the same address. Otherwise the exporter's
   // address needs the host name by which the browser reached the page, so that its cookie is sent.
   const hasOneAddress = isLoopbackHost(host) && guard.token === undefined;
@@ -72,6 +80,7 @@ export async function servePage(
     ...(own?.files && { files: own.files }),
     // No buttons behind a proxy, where every viewer would seem to be on this machine.
     demo: flags.publicExporter === undefined ? own?.demo : undefined,
+    passed,
     audience: own?.audience,
     exporterFor: (name) => flags.publicExporter ?? exporterFor(name),
   });

@@ -8,3 +8,5 @@ export const GOING_AWAY = 1001;
 export const POLICY_VIOLATION = 1008;
 /** The viewer was too slow, or the relay lost its exporter. It may reconnect. */
 export const TRY_AGAIN_LATER = 1013;
+/** A frame was too long to pass on. */
+export const TOO_BIG = 1009;

@@ -3,12 +3,11 @@ import { type Instant, instant, listOf } from "../../src/core/base/index.ts";
 import { type LinkHandlers, Merger, outsidersAmong } from "../../src/core/stream/merge/index.ts";
 import { type Past, readPast } from "../../src/core/stream/relay/index.ts";
 import { systemClock as clock } from "../shared/clock.ts";
+import { type ConnectionProblem, baseUrlOf } from "./connection-problem.ts";
 import {
   type ConnectionEnd,
-  type ConnectionProblem,
   type ExporterHandlers,
   type RecorderHandlers,
-  baseUrlOf,
   connectToExporter,
 } from "./exporter-client.ts";
 import { measureDelay } from "./measure-delay.ts";
@@ -155,8 +154,15 @@ export class ClusterClient {
       url,
       asksPast: events.asksPast && !isVerbatim,
       minRetryMs: MIN_RETRY_MS,
-      connect: (address, handlers) =>
-        connectToExporter(address, handlers, { rawLines: isVerbatim }),
+      connect: (address, handlers) => {
+        const onClose = (end: ConnectionEnd): void => {
+          handlers.onClose(end);
+          // The other exporters need not wait while this one is tried again without our query.
+          const isRetrying = !this.#opened.has(url) && !this.#ends.has(url);
+          if (end.hasHungUp === true && isRetrying) events.onLost();
+        };
+        return connectToExporter(address, { ...handlers, onClose }, { rawLines: isVerbatim });
+      },
       clock,
       random: Math.random,
     };
@@ -229,7 +235,7 @@ export class ClusterClient {
     return this.#urls.map((url) => {
       const end = this.#ends.get(url);
       const hasOpened = this.#opened.has(url);
-      if (end !== undefined && !hasOpened) return end.problem;
+      if (end !== undefined) return { ...end.problem, ...(hasOpened && { mayBeExporter: true }) };
       return {
         found: `No message came from ${baseUrlOf(url)}.`,
         advice: "",

@@ -3,11 +3,17 @@
  * when its reader stalls.
  */
 import { isUtf8 } from "node:buffer";
-import type { IncomingMessage } from "node:http";
 import { WebSocket } from "ws";
-import { assert, displayText, maskSecrets } from "../../src/core/base/index.ts";
+import { assert } from "../../src/core/base/index.ts";
 import { binaryFrameText } from "../../src/core/stream/protocol/index.ts";
 import { NORMAL_CLOSURE } from "./close-codes.ts";
+import {
+  type ConnectionProblem,
+  baseUrlOf,
+  closeProblem,
+  connectionProblemOf,
+  handshakeRefusal,
+} from "./connection-problem.ts";
 import { type FrameLimit, limitMessages } from "./frame-limit.ts";
 import { LINES_HEADER, LINES_VERSION } from "./raw-lines.ts";
 
@@ -21,6 +27,26 @@ export interface ExporterHandlers {
   onTooLong(bytes: number): void;
   /** Called once, after everything else. */
   onClose(end: ConnectionEnd): void;
+}
+
+type FrameHandlers = Omit<ExporterHandlers, "onOpen" | "onClose">;
+
+/** Handlers that call `before` at a frame of any kind, and then pass the frame on. */
+export function frameHandlers(handlers: Partial<FrameHandlers>, before: () => void): FrameHandlers {
+  return {
+    onText(text) {
+      before();
+      handlers.onText?.(text);
+    },
+    onBinary(bytes) {
+      before();
+      handlers.onBinary?.(bytes);
+    },
+    onTooLong(bytes) {
+      before();
+      handlers.onTooLong?.(bytes);
+    },
+  };
 }
 
 /** Receives a stream to record. `time` backdates an event, and is on the recorder's clock. */
@@ -39,6 +65,10 @@ export interface ConnectionEnd {
    * not enough, because Go's WebSocket packages also send it when a program restarts.
    */
   readonly isGoodbye: boolean;
+  /** The reason that the exporter gave for closing. It is untrusted text. */
+  readonly closeText?: string;
+  /** The server took the connection and then ended it, with or without a handshake. */
+  readonly hasHungUp?: boolean;
   /** The HTTP status with which the handshake was refused. */
   readonly status?: number | undefined;
   /** Why the connection ended, for the user. */
@@ -47,7 +77,20 @@ export interface ConnectionEnd {
   readonly why: string;
 }
 
+/**
+ * Whether a connection that brought no frame may have been refused for its query or its Origin. A
+ * server that is absent or busy has refused neither.
+ */
+export function mayBeRefusal({ status, hasHungUp = false }: ConnectionEnd): boolean {
+  return status === undefined ? hasHungUp : ![429, 502, 503, 504].includes(status);
+}
+
+/** Starts to connect. Returns a function that disconnects, after which no handler is called. */
+export type ConnectExporter = (url: string, handlers: ExporterHandlers) => () => void;
+
 interface ExporterConnectionOptions {
+  /** The Origin header. By default, that of a page on the exporter's own host. */
+  readonly origin?: string;
   /** Requests the original lines from an exporter that plays a recording. */
   readonly rawLines?: boolean;
   /** Frames with more bytes than this are skipped. */
@@ -73,7 +116,7 @@ export function connectToExporter(
   const where = baseUrlOf(url);
   const socket = new WebSocket(url, {
     // The Go exporter refuses connections without an origin.
-    origin: pageOriginOf(url),
+    origin: options.origin ?? pageOriginOf(url),
     ...(options.rawLines === true && { headers: { [LINES_HEADER]: LINES_VERSION } }),
     handshakeTimeout: HANDSHAKE_MS,
     // One frame of invalid UTF-8 must not end the connection.
@@ -127,7 +170,8 @@ export function connectToExporter(
       : closeProblem(code, words, where);
     const text = words || (failure?.message ?? "");
     const why = text === "" ? `closed with code ${code}` : `${text} (code ${code})`;
-    end({ code, isGoodbye, problem, why });
+    const hasHungUp = failure === undefined || ("code" in failure && failure.code === "ECONNRESET");
+    end({ code, isGoodbye, closeText: words, hasHungUp, problem, why });
   });
   return () => {
     done = true;
@@ -139,138 +183,7 @@ export function connectToExporter(
 
 const CLOSE_TIMEOUT_MS = 500;
 
-function closeProblem(code: number, words: string, where: string): ConnectionProblem {
-  const said = words === "" ? "" : `: “${displayText(words, 120)}”`;
-  const how = code === 1006 ? "unexpectedly" : `with code ${code}${said}`;
-  return { found: `${where} closed the connection ${how}.`, advice: "Is the exporter running?" };
-}
-
-/** Scheme, host and port, without a path or query that may hold a secret. */
-export function baseUrlOf(url: string): string {
-  const { protocol, host } = new URL(url);
-  return `${protocol}//${host}`;
-}
-
 /** The origin of a page on the exporter's own host. */
 export function pageOriginOf(url: string): string {
   return baseUrlOf(url).replace(/^ws/, "http");
-}
-
-// Explains why a connection failed, and what to do about it.
-
-export interface ConnectionProblem {
-  /** What happened, as a sentence. */
-  readonly found: string;
-  /** What the user should do, as a sentence. */
-  readonly advice: string;
-  /** The server speaks WebSocket, or refuses a viewer as an exporter would. */
-  readonly mayBeExporter?: boolean;
-  readonly isUnknownHost?: boolean;
-}
-
-/**
- * Explains an error from Node or the package `ws`. `where` is the address to name in the sentence.
- */
-export function connectionProblemOf(error: Error, where: string): ConnectionProblem {
-  const code = "code" in error ? String(error.code) : "";
-  const known =
-    PROBLEMS[code.replace(/^HPE_.*/, "HPE")] ?? (isCertificate(code) ? CERTIFICATE : undefined);
-  if (known !== undefined) {
-    const [found, advice] = known;
-    return {
-      found: found.replace("WHERE", where),
-      advice,
-      ...(found === UNKNOWN && { isUnknownHost: true }),
-    };
-  }
-  return {
-    found: `${where} can't be reached: ${displayText(error.message, 200)}.`,
-    advice: "Run raftglass doctor to check it step by step.",
-  };
-}
-
-/** Explains an HTTP response that refused the WebSocket handshake, and closes the connection. */
-export async function handshakeRefusal(
-  response: IncomingMessage,
-  url: string,
-): Promise<ConnectionProblem> {
-  const { statusCode: status = 0, socket } = response;
-  const found = `${baseUrlOf(url)} answered HTTP ${status} instead of opening a WebSocket.`;
-  const reason = [403, 429, 503].includes(status) ? await reasonIn(response) : "";
-  socket.destroy();
-  const advice = reason === "" ? adviceOn(status, url) : `It says: “${reason}”`;
-  return { found, advice, ...((reason !== "" || status === 401) && { mayBeExporter: true }) };
-}
-
-const REASON = { ms: 1_000, read: 4_096, shown: 300 };
-
-/**
- * Reads the start of a plain-text response. HTML is ignored, since a proxy's error page adds
- * nothing.
- */
-function reasonIn(response: IncomingMessage): Promise<string> {
-  if (!/^text\/plain/i.test(response.headers["content-type"] ?? "")) return Promise.resolve("");
-  return new Promise((resolve) => {
-    let text = "";
-    const end = (): void => {
-      clearTimeout(timer);
-      resolve(displayText(maskSecrets(text).replaceAll(/\s+/g, " ").trim(), REASON.shown));
-    };
-    const timer = setTimeout(end, REASON.ms);
-    response.setEncoding("utf8").on("end", end).on("error", end);
-    response.on("data", (part: string) => {
-      text += part;
-      if (text.length > REASON.read) end();
-    });
-  });
-}
-
-/** The advice for HTTP 401. It shows no example of a token, which would be masked as a secret. */
-export function tokenAdvice(url: string): string {
-  const step = new URL(url).searchParams.has("token")
-    ? "It refused the token in the address, or needs a login."
-    : "It needs a token or a login. Give its ws:// address the query parameter “token”.";
-  return `${step} Use the exporter's token (pfsd: PFSD_EXPORT_TOKEN), or the whole address that raftglass printed.`;
-}
-
-function adviceOn(status: number, url: string): string {
-  if (status === 401) return tokenAdvice(url);
-  if (status === 403) return "It rejects this Origin or this client: ask its operator.";
-  return [502, 503, 504].includes(status)
-    ? "The proxy can't reach the exporter. Is the exporter running?"
-    : "Check the port and the path: another program may be listening there.";
-}
-
-const REFUSED = "Nothing listens at WHERE.";
-const SLOW = "WHERE did not answer in time.";
-const UNKNOWN = "Can't resolve WHERE: there is no such host name.";
-const BROKEN = "WHERE reset the connection.";
-const CHECK_ROUTE = "Is the host up, and does the firewall allow the connection?";
-/**
- * The advice for a reset connection. Tunnels accept a connection first, and reset it if nothing
- * listens at their far end.
- */
-const CHECK_FAR_END =
-  "Is the exporter running? A tunnel such as ssh -L hangs up when nothing listens at its far end. If it runs, check whether its port uses TLS.";
-
-const PROBLEMS: Readonly<Record<string, readonly [found: string, advice: string]>> = {
-  ECONNREFUSED: [REFUSED, "Is the exporter running (pfsd: -enable-export), and on that port?"],
-  ENOTFOUND: [UNKNOWN, "Check the spelling, or use its IP address."],
-  EAI_AGAIN: [UNKNOWN, "Check the spelling, and that DNS works on this machine."],
-  ETIMEDOUT: [SLOW, CHECK_ROUTE],
-  EHOSTUNREACH: ["There is no route to WHERE.", CHECK_ROUTE],
-  ENETUNREACH: ["There is no route to WHERE.", CHECK_ROUTE],
-  ECONNRESET: [BROKEN, CHECK_FAR_END],
-  HPE: ["WHERE does not speak HTTP.", "Check the port: another program is listening there."],
-  EPROTO: ["WHERE does not speak TLS.", "Use ws:// instead of wss://."],
-  ERR_SSL_WRONG_VERSION_NUMBER: ["WHERE does not speak TLS.", "Use ws:// instead of wss://."],
-};
-
-const CERTIFICATE = [
-  "The certificate of WHERE is not trusted.",
-  "Set NODE_EXTRA_CA_CERTS=ca.pem to trust its CA.",
-] as const;
-
-function isCertificate(code: string): boolean {
-  return /CERT|SELF_SIGNED|UNABLE_TO_VERIFY|ALTNAME/.test(code);
 }

@@ -6,7 +6,7 @@ import {
   baseUrlOf,
   connectionProblemOf,
   handshakeRefusal,
-} from "./exporter-client.ts";
+} from "./connection-problem.ts";
 
 export type ProbeResult =
   | { readonly probe: ExporterProbe }
@@ -52,7 +52,7 @@ export class ExporterProbe {
   /** How many frames have come, including those that were not kept. */
   frameCount = 0;
   /** How the connection ended; undefined while it is open. */
-  closedWith: string | undefined;
+  closedWith: { readonly code: number; readonly words: string } | undefined;
   /** Time to connect, in milliseconds. */
   openedAfterMs = 0;
   readonly #socket: WebSocket;
@@ -64,9 +64,9 @@ export class ExporterProbe {
     const cut = (): void => socket.terminate();
     stop.addEventListener("abort", cut);
     socket.on("message", (data: Buffer, isBinary) => this.#onMessage(data, isBinary));
-    socket.on("close", (code) => {
+    socket.on("close", (code, reason) => {
       stop.removeEventListener("abort", cut);
-      this.closedWith = `code ${code}`;
+      this.closedWith = { code, words: reason.toString("utf8") };
       this.#checkCondition();
     });
   }

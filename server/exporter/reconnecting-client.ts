@@ -1,11 +1,13 @@
 /** Stays connected to one exporter, for the relay, the recorder and `status`. */
 import { backoffDelay } from "../../src/core/base/index.ts";
-import { mayRefuseQuery, withPast } from "../../src/core/stream/relay/index.ts";
 import type { ProcessClock } from "../shared/clock.ts";
-import type { ConnectionEnd, ExporterHandlers } from "./exporter-client.ts";
-
-/** Starts to connect. Returns a function that disconnects, after which no handler is called. */
-export type ConnectExporter = (url: string, handlers: ExporterHandlers) => () => void;
+import { askingForPast } from "./asking-for-past.ts";
+import {
+  type ConnectExporter,
+  type ConnectionEnd,
+  type ExporterHandlers,
+  frameHandlers,
+} from "./exporter-client.ts";
 
 export interface ReconnectOptions {
   readonly url: string;
@@ -29,14 +31,19 @@ const LASTING_MS = 5_000;
 export class ReconnectingClient {
   readonly #options: ReconnectOptions;
   readonly #handlers: ReconnectHandlers;
+  readonly #dial: ConnectExporter;
   #failures = 0;
   #openedAt: number | undefined;
+  /** The last connection was closed at once, without a frame. */
+  #wasTurnedAway = false;
   /** Ends the connection, or the wait for the next. */
   #stop = (): void => {};
 
   constructor(options: ReconnectOptions, handlers: ReconnectHandlers) {
     this.#options = options;
     this.#handlers = handlers;
+    const { asksPast, connect, clock } = options;
+    this.#dial = asksPast ? askingForPast(connect, clock) : connect;
     this.#connect();
   }
 
@@ -50,26 +57,49 @@ export class ReconnectingClient {
     this.#stop();
   }
 
-  #connect(asksPast = this.#options.asksPast === true): void {
-    const { url, connect, clock } = this.#options;
+  #connect(): void {
+    const { url, clock } = this.#options;
+    const handlers = this.#handlers;
     this.#openedAt = undefined;
-    this.#stop = connect(asksPast ? withPast(url) : url, {
-      ...this.#handlers,
+    let hasFrame = false;
+    let held: { readonly lines: boolean; readonly cancel: () => void } | undefined;
+    const reportOpen = (): void => {
+      if (held === undefined) return;
+      const { lines, cancel } = held;
+      held = undefined;
+      cancel();
+      handlers.onOpen(lines);
+    };
+    const disconnect = this.#dial(url, {
+      ...frameHandlers(handlers, () => {
+        hasFrame = true;
+        reportOpen();
+      }),
       onOpen: (lines) => {
         this.#openedAt = clock.now();
-        this.#handlers.onOpen(lines);
+        // An exporter that accepts and closes again and again is one outage, not one each time.
+        if (this.#wasTurnedAway) held = { lines, cancel: clock.after(LASTING_MS, reportOpen) };
+        else handlers.onOpen(lines);
       },
       onClose: (end) => {
-        if (asksPast && mayRefuseQuery(end.status)) this.#connect(false);
-        else this.#handlers.onClose(end, this.#retryLater());
+        held?.cancel();
+        this.#wasTurnedAway = end.hasHungUp === true && !hasFrame && !this.#hasLasted();
+        handlers.onClose(end, this.#retryLater());
       },
     });
+    this.#stop = () => {
+      held?.cancel();
+      disconnect();
+    };
+  }
+
+  #hasLasted(): boolean {
+    return this.#openedAt !== undefined && this.#options.clock.now() - this.#openedAt >= LASTING_MS;
   }
 
   #retryLater(): number {
     const { clock, random, minRetryMs = 0 } = this.#options;
-    const hasLasted = this.#openedAt !== undefined && clock.now() - this.#openedAt >= LASTING_MS;
-    this.#failures = hasLasted ? 1 : this.#failures + 1;
+    this.#failures = this.#hasLasted() ? 1 : this.#failures + 1;
     const waitMs = Math.max(minRetryMs, backoffDelay(this.#failures, random()));
     this.#stop = clock.after(waitMs, () => this.#connect());
     return waitMs;

@@ -59,7 +59,7 @@ export const SERVER_LIMITS: ServerLimits = {
 const CHECKS_PER_TIMEOUT = 5;
 
 /** Handles a handshake, and closes the socket itself. */
-type UpgradeHandler = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
+export type UpgradeHandler = (request: IncomingMessage, socket: Duplex, head: Buffer) => void;
 
 /** An HTTP server with these limits. Without `upgrade`, WebSocket handshakes go to `answer`. */
 export function createLimitedServer(

@@ -1,7 +1,7 @@
 /** Serves the built page, and for `demo` the actions of its buttons. */
 import { createReadStream } from "node:fs";
 import { readFile, readdir, stat } from "node:fs/promises";
-import type { IncomingMessage, ServerResponse } from "node:http";
+import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
 import { extname, join } from "node:path";
 import type { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
@@ -25,13 +25,28 @@ import {
   createDemoHandler,
   isFromThisMachine,
 } from "./demo-requests.ts";
-import { SERVER_LIMITS, type ServerLimits, createLimitedServer } from "./limits.ts";
+import {
+  SERVER_LIMITS,
+  type ServerLimits,
+  type UpgradeHandler,
+  createLimitedServer,
+} from "./limits.ts";
 import { type ListenOptions, listen } from "./listen.ts";
 import { type PlainResponse, sendPlainResponse } from "./plain-response.ts";
 
 interface PageServer {
   readonly port: number;
   readonly close: () => Promise<void>;
+}
+
+/** The streams that the page can get from this server, if it can't connect to their exporters. */
+export interface PassedStreams {
+  /** A relative path for each exporter, in the order of `exporterFor`. */
+  readonly paths: readonly string[];
+  /** Answers a POST to one of the paths. */
+  answer(request: IncomingMessage, response: ServerResponse): Promise<void>;
+  /** Takes every WebSocket handshake, and checks access itself. */
+  readonly upgrade: UpgradeHandler;
 }
 
 export interface PageServerOptions {
@@ -56,6 +71,7 @@ export interface PageServerOptions {
   readonly offeredPort?: number;
   readonly demo?: DemoControls | undefined;
   readonly audience?: PageAudience | undefined;
+  readonly passed?: PassedStreams | undefined;
   readonly limits?: ServerLimits;
 }
 
@@ -93,9 +109,10 @@ export async function openPageServer(
     protectFileServer(request, response);
     serveFile(request, response, () => sendPlainResponse(response, NOT_FOUND));
   };
-  const { audience } = options;
+  const { audience, passed } = options;
+  const through = passed?.paths ?? [];
   const answerDemo = options.demo && createDemoHandler(options.demo);
-  const server = createLimitedServer(limits, (request, response) => {
+  const respond: RequestListener = (request, response) => {
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
     const access = checkAccess(request, guard);
     const path = (request.url ?? "").split(/[?#]/, 1)[0] ?? "";
@@ -105,6 +122,8 @@ export async function openPageServer(
       response.writeHead(204).end();
     } else if (answerDemo && path.startsWith(DEMO_PATH))
       answerDemo(request, response, access.value.host);
+    else if (passed && request.method === "POST" && through.includes(path.slice(1)))
+      void passed.answer(request, response);
     else if (request.method !== "GET" && request.method !== "HEAD")
       sendPlainResponse(response, METHOD_NOT_ALLOWED);
     else if (path === "/" || path === "/index.html") {
@@ -118,7 +137,7 @@ export async function openPageServer(
         const isBrowser = request.headers.accept?.includes("text/html") === true;
         const isAwaited = audience !== undefined && isBrowser;
         if (isAwaited) audience.onPageRequested();
-        const facts = { exporter, embedFrom, log, query, offeredPort, mayAct, isAwaited };
+        const facts = { exporter, through, embedFrom, log, query, offeredPort, mayAct, isAwaited };
         void sendIndex(request, response, folder, facts);
       }
     } else if (options.files?.has(path) === true) {
@@ -130,7 +149,8 @@ export async function openPageServer(
       if (path.endsWith(".ndjson")) response.setHeader("Content-Type", "application/x-ndjson");
       void sendBuilt(path, request, response);
     } else sendPlainResponse(response, NOT_FOUND);
-  });
+  };
+  const server = createLimitedServer(limits, respond, passed?.upgrade);
   const opened = await listen(server, options.listenOn);
   if (!opened.ok) return fail(opened.error);
   return ok({
@@ -231,6 +251,8 @@ async function sendIndex(
 interface IndexPageFacts {
   /** The exporter to show if the page's address names none. */
   readonly exporter: string;
+  /** The paths at which this server can pass those exporters' streams on. */
+  readonly through?: readonly string[];
   /** The browser's `Sec-Fetch-Site` header, which tells whether another site opened the page. */
   readonly fetchSite: string | undefined;
   /** The URL path of the log that the live view is made from. */
@@ -253,6 +275,7 @@ export function indexPage(html: string, facts: IndexPageFacts): string {
   const metas = [meta("raftglass-exporter", exporter)];
   if (fetchSite !== undefined && SITES.has(fetchSite))
     metas.push(meta("raftglass-opened", fetchSite));
+  if (facts.through?.length) metas.push(meta("raftglass-through", facts.through.join(" ")));
   if (log !== undefined) metas.push(meta("raftglass-log", log));
   if (query !== undefined) metas.push(meta("raftglass-query", query));
   if (offeredPort !== undefined) metas.push(meta("raftglass-offered-port", `${offeredPort}`));

@@ -6,7 +6,7 @@ import { positionText } from "../../src/core/stream/relay/index.ts";
 import { createAccessGuard } from "../http/access-guard.ts";
 import { type FakeExporter, fakeExporter } from "../../tests/support/server/fake-exporter.ts";
 import { opened } from "../../tests/support/server/temporary.ts";
-import type { ConnectExporter } from "../exporter/reconnecting-client.ts";
+import type { ConnectExporter } from "../exporter/exporter-client.ts";
 import { connectUpstream } from "./upstream.ts";
 import { createRelayLog } from "./relay-log.ts";
 import type { RunningExporter } from "../exporter/exporter-server.ts";

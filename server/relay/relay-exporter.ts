@@ -11,7 +11,7 @@ import {
   type RunningExporter,
   openExporter,
 } from "../exporter/exporter-server.ts";
-import type { ConnectExporter } from "../exporter/reconnecting-client.ts";
+import type { ConnectExporter } from "../exporter/exporter-client.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
 import { systemClock } from "../shared/clock.ts";
 import { RelayFeed } from "./feed.ts";

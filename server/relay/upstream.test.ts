@@ -66,8 +66,11 @@ describe("the connection to the exporter", () => {
 
   it("logs that the exporter needs a token", () => {
     const { log, last } = upstreamOf();
-    last().onClose(brokenEnd("Unexpected server response: 401", 401));
-    expect(log[0]).toContain("advice It needs a token");
+    const problem = { found: "It answered HTTP 401.", advice: "It needs a token." };
+    const end = { ...brokenEnd("Unexpected server response: 401", 401), problem };
+    last().onClose(end);
+    last().onClose(end);
+    expect(log.map((line) => line.includes("advice It needs a token"))).toEqual([true, false]);
   });
 
   it("tells once that it was lost, and begins its back-off anew when it had lasted", () => {

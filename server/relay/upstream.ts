@@ -4,13 +4,9 @@ import { HeartbeatPace, freshnessOf } from "../../src/core/stream/analysis/index
 import { type Handover, type LinkHandlers, Merger } from "../../src/core/stream/merge/index.ts";
 import { type DecodeResult, decode } from "../../src/core/stream/protocol/index.ts";
 import type { ExporterLink, Past } from "../../src/core/stream/relay/index.ts";
-import { connectToExporter, tokenAdvice } from "../exporter/exporter-client.ts";
 import { measureDelay } from "../exporter/measure-delay.ts";
-import {
-  type ConnectExporter,
-  type ReconnectOptions,
-  ReconnectingClient,
-} from "../exporter/reconnecting-client.ts";
+import { type ConnectExporter, connectToExporter } from "../exporter/exporter-client.ts";
+import { type ReconnectOptions, ReconnectingClient } from "../exporter/reconnecting-client.ts";
 import { hideSecrets } from "../http/address.ts";
 import type { RelayLog } from "./relay-log.ts";
 
@@ -52,6 +48,8 @@ export class Upstream {
   #lastFrameAt: number | undefined;
   /** Frames on this connection. */
   #frames = 0;
+  /** Advice is logged once, and not at each attempt that fails in the same way. */
+  #lastAdvice = "";
   readonly #pace = new HeartbeatPace();
   #cancelTimer = (): void => {};
 
@@ -127,7 +125,7 @@ export class Upstream {
         if (!isLogged) log.warn("binary frames refused", { bytes: bytes.length });
         isLogged = true;
       },
-      onClose: ({ why, status }, waitMs) => this.#ended(why, waitMs, status),
+      onClose: ({ why, problem }, waitMs) => this.#ended(why, waitMs, problem.advice),
     });
   }
 
@@ -157,13 +155,14 @@ export class Upstream {
     }
   }
 
-  #ended(why: string, waitMs: number, status?: number): void {
-    const { url, loggedUrl, log, onLost } = this.#deps;
+  #ended(why: string, waitMs: number, step = ""): void {
+    const { loggedUrl, log, onLost } = this.#deps;
     this.#cancelTimer();
     const wasOpen = this.isOpen;
     this.isOpen = false;
     const event = wasOpen ? "exporter lost" : "exporter not reached";
-    const advice = status === 401 && { advice: tokenAdvice(url) };
+    const advice = step !== "" && step !== this.#lastAdvice && { advice: step };
+    this.#lastAdvice = step;
     log.warn(event, { url: loggedUrl, why, "next-try-ms": Math.round(waitMs), ...advice });
     if (wasOpen) onLost();
     else this.#deps.onNotReached?.();

@@ -45,7 +45,11 @@ export function exporter(text: string): string {
 
 /** Adds an argument's exporters to `before`, the list from the earlier arguments. */
 export function exporters(text: string, before?: string): string {
-  const list = parseAddresses(before === undefined ? text : `${before}, ${text}`, exporterUrl);
+  // A service manager may pass a variable with several hosts as one argument.
+  const words = text.trim().split(/\s+/);
+  const added =
+    words.every((word) => exporterUrl(word).ok) && !exporterUrl(text).ok ? words.join(", ") : text;
+  const list = parseAddresses(before === undefined ? added : `${before}, ${added}`, exporterUrl);
   if (list.ok) return list.value;
   throw new InvalidArgumentError(list.error);
 }

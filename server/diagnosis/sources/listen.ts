@@ -1,6 +1,6 @@
 /** Records the past of a cluster's exporters, and some seconds more, into a temporary file. */
 import { type Result, fail, ok } from "../../../src/core/base/index.ts";
-import type { ConnectionProblem } from "../../exporter/exporter-client.ts";
+import type { ConnectionProblem } from "../../exporter/connection-problem.ts";
 import type { OpenedBytes } from "../../recording/input-files.ts";
 import { createLineSink } from "../../recording/recording-writer.ts";
 import { createTemporary } from "../../recording/stored-bytes.ts";
@@ -24,7 +24,7 @@ export async function listenToExporters(
   announce = (sentence: string): void => io.err(sentence),
 ): Promise<Result<OpenedBytes, ListenFailure>> {
   // Imported on demand, so that reading files doesn't have to load the network code.
-  const { baseUrlOf } = await import("../../exporter/exporter-client.ts");
+  const { baseUrlOf } = await import("../../exporter/connection-problem.ts");
   const { ClusterClient } = await import("../../exporter/cluster-client.ts");
   let source = urls.map(baseUrlOf).join(", ");
   announce(`Listening to ${source} for ${seconds} s. Ctrl-C ends it earlier.`);

@@ -10,6 +10,7 @@ export const headerText = {
     example: "host:port, host:port",
     hint: "Enter connects. Separate several hosts with commas.",
     recent: "Recent",
+    backToDemo: "Back to the demo",
     change: "Change source…",
     disconnect: "Disconnect",
     recording: "recording",

@@ -1,5 +1,6 @@
 /** The menu items of the source: choose another one, or leave it. */
 import { displayText, splitAddresses } from "../../core/base/index.ts";
+import { readMetaTag } from "../browser/index.ts";
 import { hostAndPort } from "../sources/index.ts";
 import type { Actions, AppState } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
@@ -34,7 +35,16 @@ export function sourceGroups(
   const { recent, session } = state;
   const open = session?.name.type === "live" ? hostAndPort(session.name.url) : undefined;
   const hostsIn = (list: string): string[] => splitAddresses(list).map(hostAndPort);
-  const others = recent.filter((url) => hostsIn(url)[0] !== open).slice(0, RECENT);
+  const demo =
+    readMetaTag("raftglass-demo") === undefined ? undefined : readMetaTag("raftglass-exporter");
+  const demoHost = demo && hostAndPort(demo);
+  const demoItems =
+    demo === undefined || demoHost === open
+      ? []
+      : [{ id: "demo", label: text.backToDemo, onChoose: () => void actions.connect(demo) }];
+  const others = recent
+    .filter((url) => ![open, demoHost].includes(hostsIn(url)[0]))
+    .slice(0, RECENT);
   const recentItems = others.map((url) => ({
     id: url,
     label: displayText(hostsIn(url).join(", "), TITLE_LENGTH),
@@ -44,6 +54,7 @@ export function sourceGroups(
     {
       title: originTitle(state),
       items: [
+        ...demoItems,
         { id: "change", label: text.change, onChoose: onSource },
         { id: "disconnect", label: text.disconnect, onChoose: () => actions.closeSource() },
       ],

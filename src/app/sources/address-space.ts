@@ -3,6 +3,7 @@
  * more private address space (https://wicg.github.io/local-network-access/), and from https to
  * `ws://` (https://w3c.github.io/webappsec-mixed-content/).
  */
+import { hasBlockedPort } from "../../core/stream/relay/index.ts";
 
 /** `unknown`: a host name that can't be classified without a DNS lookup. */
 export type AddressSpace = "loopback" | "local" | "public" | "unknown";
@@ -21,30 +22,34 @@ export interface ConnectionLimits {
   readonly mayNeedPermission: boolean;
   /** The page is a file: its origin is `null`, which pfsd refuses. */
   readonly isFilePage: boolean;
+  /** Browsers block the port, and the page's server can't pass the stream on. */
+  readonly isBlockedPort: boolean;
 }
 
-export function connectionLimitsOf(page: PageLocation, url: string): ConnectionLimits {
+export function connectionLimitsOf(
+  page: PageLocation,
+  url: string,
+  hasPassThrough = false,
+): ConnectionLimits {
   const { protocol, hostname } = new URL(url);
   const target = addressSpaceOf(hostname);
   const isFilePage = page.protocol === "file:";
   return {
     target,
     isMixedContent: page.protocol === "https:" && protocol === "ws:",
-    mayNeedPermission: mayNeedPermission(
-      page,
-      isFilePage ? "loopback" : addressSpaceOf(page.hostname),
-      target,
-    ),
+    mayNeedPermission:
+      hostname !== page.hostname &&
+      mayNeedPermission(isFilePage ? "loopback" : addressSpaceOf(page.hostname), target),
     isFilePage,
+    isBlockedPort: !hasPassThrough && hasBlockedPort(url),
   };
 }
 
-function mayNeedPermission(page: PageLocation, from: AddressSpace, target: AddressSpace): boolean {
+function mayNeedPermission(from: AddressSpace, target: AddressSpace): boolean {
   if (from === "loopback" || target === "public") return false;
   if (target === "loopback") return true;
-  if (target === "local") return from !== "local";
-  // A name may resolve to a local address, and only https pages can get the permission.
-  return page.protocol === "https:";
+  // A name may resolve to a local address.
+  return from !== "local";
 }
 
 /** The space of a host name as `URL.hostname` writes it: IPv4 normalised, IPv6 in brackets. */

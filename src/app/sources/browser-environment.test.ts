@@ -77,3 +77,22 @@ test("the time for which a hidden page was suspended is a delay", () => {
   expect(environment.delay.lostWithin(20_000)).toBe(9_950);
   stop();
 });
+
+test.each([[["error"]], [["error", "close"]]])("a socket that fails with %j ends once", (types) => {
+  const socket = new EventTarget();
+  vi.stubGlobal("location", { protocol: "https:", hostname: "raftglass.example" });
+  vi.stubGlobal(
+    "WebSocket",
+    class {
+      addEventListener = socket.addEventListener.bind(socket);
+    },
+  );
+  const codes: number[] = [];
+  browserEnvironment().openSocket(
+    "ws://127.0.0.1:10100/",
+    { onOpen() {}, onText() {}, onRefusal() {}, onClose: ({ code }) => codes.push(code) },
+    {},
+  );
+  for (const type of types) socket.dispatchEvent(new Event(type));
+  expect(codes).toEqual([1006]);
+});

@@ -1,13 +1,17 @@
 /** The real browser, behind the interface that tests replace with a fake. */
-import { DELAY_TICK_MS, OwnDelay } from "../../core/base/index.ts";
+import { DELAY_TICK_MS, OwnDelay, splitAddresses } from "../../core/base/index.ts";
 import { binaryFrameText } from "../../core/stream/protocol/index.ts";
-import { withPast } from "../../core/stream/relay/index.ts";
+import { type PageAccess, withPast } from "../../core/stream/relay/index.ts";
+import { readMetaTag } from "../browser/meta-tag.ts";
+import { validExporters } from "./address.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";
 import {
+  BROKEN,
   type BrowserEnvironment,
   type EnvironmentChange,
   type LocalNetworkPermission,
   PROBE_MS,
+  type PassThrough,
   type RelayMemory,
   type SocketHandlers,
   binaryFrameError,
@@ -27,6 +31,7 @@ export function browserEnvironment(mayRest = (): boolean => true): BrowserEnviro
     delay,
     measureDelay,
     openSocket,
+    passThrough,
     isOnline: () => navigator.onLine,
     isHidden: () => document.visibilityState === "hidden" && mayRest(),
     on,
@@ -142,8 +147,19 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
     }
   };
   socket.addEventListener("message", message, { signal });
-  socket.addEventListener("open", () => handlers.onOpen(), { signal });
-  // There is no listener for `error`, which says no more than the `close` that follows it.
+  let isOpen = false;
+  const open = (): void => {
+    isOpen = true;
+    handlers.onOpen();
+  };
+  socket.addEventListener("open", open, { signal });
+  // When WebKit blocks an address, no `close` follows the `error`.
+  const error = (): void => {
+    if (isOpen) return;
+    listening.abort();
+    handlers.onClose(BROKEN);
+  };
+  socket.addEventListener("error", error, { signal });
   socket.addEventListener(
     "close",
     ({ code, wasClean, reason }) =>
@@ -157,34 +173,64 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
   };
 }
 
+/** Finds the path at which the page's server can pass on this exporter's stream. */
+function passThrough(url: string): PassThrough | undefined {
+  const served = splitAddresses(readMetaTag("raftglass-exporter") ?? "");
+  const index = served.findIndex((address) => validExporters([address]).includes(url));
+  const path = readMetaTag("raftglass-through")?.split(" ")[index];
+  if (path === undefined) return undefined;
+  const { href } = new URL(path, location.href);
+  const socketUrl = href.replace(/^http/, "ws");
+  const ask = async (signal: AbortSignal): Promise<PageAccess> => {
+    const response = await fetch(href, { method: "POST", signal });
+    const access = (await response.text()).trim();
+    return access === "direct" || access === "through" ? access : "none";
+  };
+  return {
+    ask: (answer) => request(ask, "none", answer),
+    open: (handlers, asksPast) =>
+      openWebSocket(asksPast ? withPast(socketUrl) : socketUrl, handlers),
+  };
+}
+
 /** Finds out whether anything answers HTTP at the WebSocket's address. */
 function probe(url: string, answer: (answered: boolean) => void): Close {
+  const ask = async (signal: AbortSignal): Promise<boolean> => {
+    // An opaque request: the page learns only that there was an answer.
+    await fetch(url.replace(/^ws/, "http"), {
+      mode: "no-cors",
+      cache: "no-store",
+      credentials: "omit",
+      referrerPolicy: "no-referrer",
+      signal,
+    });
+    return true;
+  };
+  return request(ask, false, answer);
+}
+
+/** Answers with the result of `ask`, or with `failed` if it throws or takes over `PROBE_MS`. */
+function request<T>(
+  ask: (signal: AbortSignal) => Promise<T>,
+  failed: T,
+  answer: (result: T) => void,
+): Close {
   const control = new AbortController();
   const end = timer(PROBE_MS, () => control.abort());
   let isWaiting = true;
-  const finish = (answered: boolean): void => {
-    end();
-    // Abort the request, since the response's body is not needed.
-    control.abort();
-    if (isWaiting) answer(answered);
-    isWaiting = false;
-  };
-  // An opaque request: the page learns only that there was an answer.
-  fetch(url.replace(/^ws/, "http"), {
-    mode: "no-cors",
-    cache: "no-store",
-    credentials: "omit",
-    referrerPolicy: "no-referrer",
-    signal: control.signal,
-  }).then(
-    () => finish(true),
-    () => finish(false),
-  );
-  return () => {
+  const stop = (): void => {
     isWaiting = false;
     end();
+    // This also discards a body that was not read.
     control.abort();
   };
+  const finish = (result: T): void => {
+    if (!isWaiting) return;
+    stop();
+    answer(result);
+  };
+  ask(control.signal).then(finish, () => finish(failed));
+  return stop;
 }
 
 /**

@@ -1,7 +1,7 @@
 /** The parts of the browser that the page uses (clock, network, sockets); tests replace them. */
 import type { OwnDelay } from "../../core/base/index.ts";
 import { type DecodeError, notTextSentence } from "../../core/stream/protocol/index.ts";
-import type { ExporterLink, StreamPosition } from "../../core/stream/relay/index.ts";
+import type { ExporterLink, PageAccess, StreamPosition } from "../../core/stream/relay/index.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";
 import type { Close } from "./source.ts";
 
@@ -10,7 +10,12 @@ export interface SocketClosed {
   readonly isClean: boolean;
   /** The reason that the other side gave for closing. It is untrusted text. */
   readonly closeText: string;
+  /** The handshake had succeeded, even if `onOpen` was not called. */
+  readonly wasAccepted?: boolean;
 }
+
+/** The end of a connection without a closing handshake. */
+export const BROKEN: SocketClosed = { code: 1006, isClean: false, closeText: "" };
 
 /** A socket's callbacks. None is called before `openSocket` returns, or after we have closed it. */
 export interface SocketHandlers {
@@ -48,6 +53,13 @@ export type LocalNetworkPermission = "granted" | "denied" | "prompt" | "unknown"
 /** Changes of the network and of the page's visibility. */
 export type EnvironmentChange = "online" | "offline" | "visible" | "hidden";
 
+/** The way to one exporter through the command that serves the page. */
+export interface PassThrough {
+  /** Asks the command to test the exporter. Answers within `PROBE_MS`. */
+  ask(answer: (access: PageAccess) => void): Close;
+  open(handlers: SocketHandlers, asksPast: boolean): Close;
+}
+
 export interface BrowserEnvironment {
   readonly page: PageLocation;
   /** Monotonic time in milliseconds. It includes the time in which the machine slept. */
@@ -63,6 +75,8 @@ export interface BrowserEnvironment {
   measureDelay(): Close;
   /** Opens a WebSocket, and returns the function that closes it. Throws if the URL is blocked. */
   openSocket(url: string, handlers: SocketHandlers, memory: RelayMemory): Close;
+  /** Undefined unless the exporter is on the command line of the page's server. */
+  passThrough?(url: string): PassThrough | undefined;
   isOnline(): boolean;
   /** The page is hidden and has no background work. */
   isHidden(): boolean;

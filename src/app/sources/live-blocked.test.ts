@@ -27,11 +27,11 @@ test("a browser that throws for another reason has a policy", () => {
   expect(sink.lastStatus).toMatchObject({ type: "blocked", reason: "policy" });
 });
 
-test("this machine is tried from https too, and only then reported as refused", () => {
+test("this machine is tried from https too, though some browsers block it", () => {
   const { environment, sink } = openLiveSource(LOOPBACK, { page: SECURE });
   environment.socket.close();
   environment.pass(10);
-  expect(sink.lastStatus).toMatchObject({ type: "offline", reason: "refused" });
+  expect(sink.lastStatus).toMatchObject({ type: "offline", reason: "https-page" });
 });
 
 test("a local address from https is mixed content where the browser knows no permission", () => {
@@ -117,4 +117,15 @@ test("a question that nobody answers ends too", () => {
   environment.pass(60_000);
   expect(sink.lastStatus).toMatchObject({ type: "offline", reason: "timeout" });
   expect(environment.alive).toHaveLength(0);
+});
+
+test.each([
+  ["ws://192.168.1.7:10100/", SECURE, "prompt", "no-permission"],
+  [REMOTE, HTTP, "insecure", "http-page"],
+  ["ws://build-host:10080/", HTTP, "insecure", "port"],
+] as const)("a failure at %s names the browser", (url, page, permission, reason) => {
+  const { environment, sink } = openLiveSource(url, { page, permission });
+  environment.socket.close();
+  environment.pass(10);
+  expect(sink.lastStatus).toMatchObject({ reason });
 });

@@ -26,6 +26,7 @@ describe("a connection that ends", () => {
 
   test("is not opened again when the exporter ended it, unless asked to", () => {
     const { environment, sink, open } = connectLiveSource();
+    environment.answersHttp = true;
     environment.socket.close(1_000, "end of recording");
     environment.pass(60_000);
     expect(environment.sockets).toHaveLength(1);

@@ -2,12 +2,8 @@
 import { type Instant, duration, instant } from "../../core/base/index.ts";
 import { type ExporterLink, RELAY_PARAMETER } from "../../core/stream/relay/index.ts";
 import { type ConnectionLimits, connectionLimitsOf } from "./address-space.ts";
-import type {
-  BrowserEnvironment,
-  LocalNetworkPermission,
-  RelayMemory,
-  SocketHandlers,
-} from "./environment.ts";
+import { Attempt, type Route } from "./attempt.ts";
+import type { BrowserEnvironment, LocalNetworkPermission, SocketHandlers } from "./environment.ts";
 import {
   type ConnectionContext,
   type ConnectionEvent,
@@ -17,6 +13,7 @@ import {
   nextPhase,
   sourceStatusOf,
 } from "./reconnection.ts";
+import { watchForRestart } from "./restart-watch.ts";
 import type { Close, OpenSource, Sink, Source, SourceStatus } from "./source.ts";
 
 interface LiveOptions {
@@ -45,12 +42,11 @@ const nothing: Close = () => undefined;
  * holds at most one socket, one timer and one diagnosis.
  */
 class LiveConnection {
-  readonly #url: string;
   readonly #limits: ConnectionLimits;
   readonly #environment: BrowserEnvironment;
   readonly #sink: Sink;
   readonly #start: number;
-  readonly #memory: RelayMemory;
+  readonly #route: Route;
   #phase: ConnectionPhase;
   #isClosed = false;
   #hasOpened = false;
@@ -63,13 +59,20 @@ class LiveConnection {
 
   constructor(url: string, environment: BrowserEnvironment, sink: Sink, options: LiveOptions) {
     const { start = environment.now(), asksPast = false } = options;
-    this.#url = url;
-    this.#limits = connectionLimitsOf(environment.page, url);
+    const passThrough = environment.passThrough?.(url);
+    this.#limits = connectionLimitsOf(environment.page, url, passThrough !== undefined);
     this.#environment = environment;
     this.#sink = sink;
     this.#start = start;
-    this.#memory = new URL(url).searchParams.has(RELAY_PARAMETER) ? { isRelay: true } : {};
-    if (asksPast) this.#memory.asksPast = true;
+    this.#route = {
+      url,
+      asksPast,
+      passThrough,
+      relay: new URL(url).searchParams.has(RELAY_PARAMETER) ? { isRelay: true } : {},
+      isThrough: false,
+      acceptsQuery: false,
+      wasTurnedAway: false,
+    };
     this.#phase = firstPhase(this.#context());
   }
 
@@ -126,7 +129,7 @@ class LiveConnection {
     if (this.#isClosed || this.#phase !== phase) return;
     this.#startTimer(phase);
     this.#inquire(phase);
-    if (phase.type === "connecting" && !keepsOpen) this.#connect();
+    if (phase.type === "connecting" && !keepsOpen) this.#connect(phase);
   }
 
   #release(keepSocket: boolean): void {
@@ -152,7 +155,8 @@ class LiveConnection {
     this.#hasOpened = true;
     this.#handle({ type: "opened" }, isStillLost ? exporterLost(this.now()) : undefined);
     // The greeting comes from the relay, so the exporter has not been heard from yet.
-    if (this.#memory.isRelay === true && !isStillLost) this.#reportRelayed({});
+    const { relay, isThrough } = this.#route;
+    if (relay.isRelay === true && !isThrough && !isStillLost) this.#reportRelayed({});
   }
 
   /** Reports the state of the relay's connection to its exporter as our own status. */
@@ -194,14 +198,12 @@ class LiveConnection {
 
   #inquire(phase: ConnectionPhase): void {
     if (phase.type === "diagnosing") {
-      this.#cancelInquiry = diagnose(this.#url, this.#limits, this.#environment, (diagnosis) => {
-        // If the server answers HTTP but has never accepted our WebSocket, it may reject the query
-        // that asks for the past. So try with and without it in turn.
-        const memory = this.#memory;
-        if (diagnosis.hasAnswered && !this.#hasOpened && memory.asksPast !== undefined)
-          memory.asksPast = !memory.asksPast;
-        this.#handle({ type: "diagnosed", ...diagnosis });
-      });
+      const probe = (answer: (hasAnswered: boolean) => void): Close => this.#probe(answer);
+      this.#cancelInquiry = diagnose(probe, this.#limits, this.#environment, (diagnosis) =>
+        this.#handle({ type: "diagnosed", ...diagnosis }),
+      );
+    } else if (phase.type === "ended") {
+      this.#cancelInquiry = watchForRestart(this.#route, this.#environment, this.retry);
     } else if (phase.type === "connecting" && phase.isCheckingPermission) {
       this.#cancelInquiry = this.#environment.localNetworkPermission(
         this.#limits.target,
@@ -210,7 +212,17 @@ class LiveConnection {
     }
   }
 
-  #connect(): void {
+  /** Whether a server is there. The command also finds a lost exporter that answers no HTTP. */
+  #probe(answer: (hasAnswered: boolean) => void): Close {
+    const { url, passThrough } = this.#route;
+    let stop = this.#environment.probe(url, (hasAnswered) => {
+      if (hasAnswered || !this.#hasOpened || passThrough === undefined) answer(hasAnswered);
+      else stop = passThrough.ask((access) => answer(access !== "none"));
+    });
+    return () => stop();
+  }
+
+  #connect(phase: ConnectionPhase): void {
     const sink = this.#sink;
     try {
       const handlers: SocketHandlers = {
@@ -229,7 +241,7 @@ class LiveConnection {
         onExporterLink: (link) => this.#reportLink(link),
         onClose: (details) => this.#handle({ type: "closed", details }),
       };
-      this.#closeSocket = this.#environment.openSocket(this.#url, handlers, this.#memory);
+      this.#closeSocket = new Attempt(this.#route, this.#environment, handlers, phase).close;
     } catch {
       this.#handle({ type: "thrown" });
     }
@@ -259,13 +271,13 @@ interface Diagnosis {
 
 /** Finds out why a connection attempt failed, as far as a browser lets a page know. */
 function diagnose(
-  url: string,
+  probeServer: (answer: (hasAnswered: boolean) => void) => Close,
   { mayNeedPermission, target }: ConnectionLimits,
-  environment: Pick<BrowserEnvironment, "probe" | "localNetworkPermission">,
+  environment: Pick<BrowserEnvironment, "localNetworkPermission">,
   found: (diagnosis: Diagnosis) => void,
 ): Close {
   const probe = (permission: LocalNetworkPermission): Close =>
-    environment.probe(url, (hasAnswered) => found({ hasAnswered, permission }));
+    probeServer((hasAnswered) => found({ hasAnswered, permission }));
   if (!mayNeedPermission) return probe("unknown");
   let stop = environment.localNetworkPermission(target, (permission) => {
     // The browser would block the probe, too.

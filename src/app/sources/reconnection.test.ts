@@ -70,13 +70,21 @@ test("never two sockets, nor an attempt while hidden, nor rest without a stated 
       const environment = Object.assign(new FakeEnvironment(), prepared);
       const sink = createFakeSink();
       const open = liveSource(url, environment).open(sink);
+      let wasTurnedAway = false;
+      let spoken: unknown;
       for (const act of acts) {
+        const socket = environment.alive.find(({ state }) => state === "open");
         ACTS[act]?.(environment, open);
+        if (act === "say") spoken = socket;
+        if (socket?.state === "closed") wasTurnedAway = socket !== spoken;
         expect(environment.alive.length).toBeLessThanOrEqual(1);
         const busy = environment.alive.length + environment.timers.size > 0;
         expect(busy || explains(sink.lastStatus, environment.isHidden())).toBe(true);
         // The state is true: "open" means that a socket is open, and the other way round.
-        expect(sink.lastStatus?.type === "open").toBe(environment.alive[0]?.state === "open");
+        // After one that was closed without a frame, a socket must first bring one or last.
+        const isOpen = environment.alive[0]?.state === "open";
+        const isProven = act === "say" || !wasTurnedAway;
+        if (!isOpen || isProven) expect(sink.lastStatus?.type === "open").toBe(isOpen);
         // A countdown is shown only while it runs.
         if (sink.lastStatus?.type === "offline") {
           expect(sink.lastStatus.retryAt === undefined).toBe(environment.timers.size === 0);
@@ -109,6 +117,7 @@ test("an exporter that comes back is found within 20 s, whatever went before", (
       for (let i = 0; i < 20 && sink.lastStatus?.type !== "open"; i++) {
         environment.pass(1_000);
         environment.alive[0]?.accept();
+        environment.alive[0]?.send("{}");
       }
       expect(sink.lastStatus?.type).toBe("open");
       open.close();

@@ -116,8 +116,14 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
     const { attempt, isCheckingPermission, asking } = phase;
     const { now, limits, lastFrameAt } = context;
     if (event.type === "opened") return { type: "open", since: now, attempt };
-    if (event.type === "closed") return afterFailure(phase, context);
+    if (event.type === "closed") {
+      const { details } = event;
+      return details.wasAccepted
+        ? afterClose({ since: now, attempt }, details, context)
+        : afterFailure(phase, context);
+    }
     if (event.type === "thrown") {
+      if (limits.isBlockedPort) return blocked("port", attempt, context);
       return blocked(limits.isMixedContent ? "mixed-content" : "policy", attempt, context);
     }
     if (event.type === "permission" && event.permission === "denied") {
@@ -172,6 +178,11 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
     if (isMixedContent && target === "local" && event.permission === "unknown") {
       return blocked("mixed-content", attempt, context);
     }
+    if (context.lastFrameAt === undefined) {
+      if (event.permission === "prompt") return offline("no-permission", attempt, context);
+      if (isMixedContent && event.permission === "unknown")
+        return offline("https-page", attempt, context);
+    }
     return offline("refused", attempt, context);
   },
 
@@ -191,6 +202,7 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
   },
 
   blocked: (phase) => phase,
+  // live.ts asks for a retry once the exporter has restarted.
   ended: (phase) => phase,
 };
 
@@ -240,6 +252,8 @@ function afterRetry(phase: ConnectionPhase, context: ConnectionContext): Connect
 function afterFailure(phase: PhaseBase, context: ConnectionContext): ConnectionPhase {
   const { attempt } = phase;
   const { now, online, limits } = context;
+  if (limits.isBlockedPort && context.lastFrameAt === undefined)
+    return blocked("port", attempt, context);
   if (!online && limits.target !== "loopback") return offline("no-network", attempt, context);
   if (limits.isMixedContent && (limits.target === "public" || limits.target === "unknown")) {
     return blocked("mixed-content", attempt, context);
@@ -250,7 +264,7 @@ function afterFailure(phase: PhaseBase, context: ConnectionContext): ConnectionP
 }
 
 /**
- * The close code for a normal end. It ends the stream for good only if it comes with a reason,
+ * The close code for a normal end. It ends the stream only if it comes with a reason,
  * because Go's WebSocket packages send it without one whenever a program closes a connection, even
  * to restart.
  */

@@ -1,7 +1,10 @@
 /** An exporter and its one connection, over a network in memory. */
 import { requireValue } from "../../../src/core/base/index.ts";
-import type { ConnectionEnd, ExporterHandlers } from "../../../server/exporter/exporter-client.ts";
-import type { ConnectExporter } from "../../../server/exporter/reconnecting-client.ts";
+import type {
+  ConnectExporter,
+  ConnectionEnd,
+  ExporterHandlers,
+} from "../../../server/exporter/exporter-client.ts";
 
 interface SimulatedLink {
   readonly handlers: ExporterHandlers;

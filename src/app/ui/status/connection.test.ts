@@ -139,7 +139,9 @@ describe("no connection", () => {
   test.each([
     ["refused", "unreachable", "host:10100 no longer answers."],
     ["no-websocket", "not-an-exporter", "Something answers at host:10100, but opens no"],
-    ["http-page", "unreachable", "No connection to host:10100: is pfsd running"],
+    ["http-page", "unreachable", "No connection to host:10100: the browser blocks it"],
+    ["https-page", "unreachable", "the browser blocks it"],
+    ["no-permission", "unreachable", "the browser blocks it"],
     ["file-page", "refused", "host:10100 answers, but it refused this page."],
     ["timeout", "offline", "host:10100 did not answer in time."],
     ["lost", "offline", "The connection to host:10100 broke."],
@@ -164,7 +166,9 @@ describe("no connection", () => {
 
   test("names a proxy and a hanging exporter, which look like others from a browser", () => {
     const status = offline("no-websocket");
-    expect(at(0, { status }).advice).toMatch(/the port that pfsd exports on.* a proxy may answer/);
+    expect(at(0, { status }).advice).toMatch(
+      /token.* port.* proxy.* Origin.*raftglass doctor host:10100/,
+    );
     expect(at(0, { ...RECEIVED, status }).advice).toMatch(/^A proxy may answer/);
     expect(at(0, { status: offline("timeout") }).advice).toContain("The exporter may hang");
   });

@@ -1,5 +1,6 @@
 /** The texts that say what happened to the connection, and what to do. */
-import { type Duration, displayText } from "../../../core/base/index.ts";
+import { type Duration, displayText, maskSecrets } from "../../../core/base/index.ts";
+import { closeAdvice, shellAddress } from "../../../core/stream/relay/index.ts";
 import type { BlockedReason, OfflineReason, SourceStatus } from "../../sources/index.ts";
 import { inSeconds } from "../../store/silence.text.ts";
 import type { Connection } from "../../store/index.ts";
@@ -9,6 +10,7 @@ const STREAM_TAKEN =
   "perhaps another viewer took the stream.";
 
 export const connectionText = {
+  noCluster: "There is no cluster to show yet.",
   nothingOpen: "Nothing is open.",
   openSomething: "Connect to an exporter, or open a recording.",
   simulation: "This is a simulation.",
@@ -87,15 +89,14 @@ const OFFLINE_TEXTS: Record<OfflineReason, OfflineTextOf> = {
       ? "Was it stopped? Check its process, its host and the network."
       : `Check host, port and firewall.${certificate(url)}`,
   }),
-  "no-websocket": (host, _, __, hasAnswered) => ({
+  "no-websocket": (host, _, url, hasAnswered) => ({
     state: "not-an-exporter",
     badge: "not an exporter",
     sentence: `Something answers at ${host}, but opens no WebSocket for this page.`,
     advice: hasAnswered
-      ? "A proxy may answer for an exporter that was stopped."
-      : "Is this the port that pfsd exports on? If so, a proxy may answer for an exporter that " +
-        "is down, or the exporter refuses pages of this site: raftglass admits others with " +
-        "--allow-origin.",
+      ? "A proxy may answer for an exporter that was stopped, or its token may have changed."
+      : "The address may lack a token or have the wrong port or path. The exporter may be down behind a proxy, or refuse " +
+        `this page's Origin. “raftglass doctor ${shellAddress(url)}” tells which, and what to do.`,
   }),
   "file-page": (host) => ({
     state: "refused",
@@ -105,12 +106,17 @@ const OFFLINE_TEXTS: Record<OfflineReason, OfflineTextOf> = {
       "The page was opened from a file, and pfsd refuses those with 403: open it from a web " +
       "server.",
   }),
-  "http-page": (host) => ({
-    ...UNREACHABLE,
-    sentence: `No connection to ${host}: ${ENABLE_EXPORT}`,
-    advice:
-      "If it is, the browser may keep this page from it, because the page came over http://. " +
-      "Then open the page over https://, or run raftglass on your own machine.",
+  "http-page": (host, _, url) => ({
+    ...mayBeBlocked(host),
+    advice: `Chrome keeps public http:// pages from the local network. ${runLocally(url)}, or open this page over https://, enter the exporter's IP address, and allow local network access.`,
+  }),
+  "https-page": (host, _, url) => ({
+    ...mayBeBlocked(host),
+    advice: `Safari lets no page from https:// open ws://. ${runLocally(url)}, or use wss://.`,
+  }),
+  "no-permission": (host, _, url) => ({
+    ...mayBeBlocked(host),
+    advice: `If it runs on your own network, allow local network access for this site in the browser's settings.${certificate(url)}`,
   }),
   timeout: (host) => ({
     ...OFFLINE,
@@ -130,7 +136,7 @@ const OFFLINE_TEXTS: Record<OfflineReason, OfflineTextOf> = {
   closed: (host, status) => ({
     ...OFFLINE,
     sentence: `${host} closed the connection${closing(status)}.`,
-    advice: "The exporter may be restarting.",
+    advice: closeAdvice(status.code) ?? "The exporter may be restarting.",
   }),
   "no-network": () => ({
     ...OFFLINE,
@@ -143,6 +149,15 @@ const OFFLINE_TEXTS: Record<OfflineReason, OfflineTextOf> = {
     advice: "It connects when you look at it.",
   }),
 };
+
+function mayBeBlocked(host: string): Omit<OfflineText, "advice"> {
+  const sentence = `No connection to ${host}: the browser blocks it, or no exporter runs there.`;
+  return { ...UNREACHABLE, sentence };
+}
+
+function runLocally(url: string): string {
+  return `Run “raftglass ${shellAddress(url)}” on your own machine`;
+}
 
 /** Advice to check the certificate of a wss:// address. Browsers hide such errors from pages. */
 function certificate(url: string): string {
@@ -158,17 +173,21 @@ function closing({ code, closeText }: OfflineStatus): string {
 function quoted(closeText: string | undefined): string {
   return closeText === undefined || closeText === ""
     ? ""
-    : `: “${displayText(closeText, CLOSE_TEXT_LENGTH)}”`;
+    : `: “${displayText(maskSecrets(closeText), CLOSE_TEXT_LENGTH)}”`;
 }
 
-export function blockedText(reason: BlockedReason, host: string): ConnectionText {
-  return BLOCKED_TEXTS[reason](host);
+export function blockedText(reason: BlockedReason, host: string, url: string): ConnectionText {
+  return BLOCKED_TEXTS[reason](host, url);
 }
 
-const BLOCKED_TEXTS: Record<BlockedReason, (host: string) => ConnectionText> = {
-  "mixed-content": (host) => ({
+const BLOCKED_TEXTS: Record<BlockedReason, (host: string, url: string) => ConnectionText> = {
+  "mixed-content": (host, url) => ({
     sentence: `The browser blocked ${host}: a page from https:// may not open ws://.`,
-    advice: "Open this page from http://, or run raftglass on your own machine, or use wss://.",
+    advice: `${runLocally(url)}, or use wss://. In Chrome, a local IP address works too, if you allow local network access.`,
+  }),
+  port: (host, url) => ({
+    sentence: `Browsers block the port of ${host}.`,
+    advice: `${runLocally(url)}, which relays the stream, or move the exporter to another port.`,
   }),
   "local-network": (host) => ({
     sentence: `The browser keeps this page from your local network, and so from ${host}.`,
@@ -184,6 +203,6 @@ const BLOCKED_TEXTS: Record<BlockedReason, (host: string) => ConnectionText> = {
 export function endedText(closeText: string | undefined, host: string): ConnectionText {
   return {
     sentence: `${host} ended the stream${quoted(closeText)}.`,
-    advice: "Nothing more will come, so the page does not connect again by itself.",
+    advice: "The page connects again when it sees the exporter stop and come back.",
   };
 }

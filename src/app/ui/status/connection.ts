@@ -82,7 +82,12 @@ function wordsOf(facts: ConnectionFacts, now: Instant): Words {
       };
     }
     case "blocked":
-      return { ...RETRY, state: "blocked", badge: "blocked", ...blockedText(status.reason, host) };
+      return {
+        ...RETRY,
+        state: "blocked",
+        badge: "blocked",
+        ...blockedText(status.reason, host, url),
+      };
     case "ended":
       break;
   }

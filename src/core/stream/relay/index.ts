@@ -19,10 +19,10 @@ export { writeGreeting } from "./greeting.ts";
 export {
   ELECTIONS_ONLY,
   PAST_PARAMETER,
-  mayRefuseQuery,
   withPast,
   type Past,
   isAbridged,
   readPast,
   writePast,
 } from "./past.ts";
+export { type PageAccess, closeAdvice, hasBlockedPort, shellAddress } from "./reaching.ts";

@@ -18,11 +18,6 @@ export function withPast(url: string): string {
   return `${url}${url.includes("?") ? "&" : "?"}${PAST_PARAMETER}=${ELECTIONS_ONLY}`;
 }
 
-/** Whether this HTTP status may mean that the server rejects the query that `withPast` adds. */
-export function mayRefuseQuery(status = 0): boolean {
-  return status > 0 && status <= 500 && status !== 429;
-}
-
 export interface Past {
   /** The Unix time of instant 0, in milliseconds. */
   readonly start: number;
