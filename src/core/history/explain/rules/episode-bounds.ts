@@ -4,12 +4,12 @@ import type { Incident } from "../../detect/incidents/index.ts";
 import { FAULT_EXPLAINS_MS } from "../placement.ts";
 import { TOGETHER_MS, isFault, isSplit, leaderLossOf } from "../subjects.ts";
 
-/** Whether a fault came too late to explain an outage. One without a seen beginning may be older. */
-export function comesAfter(fault: Incident, outage: Incident): boolean {
-  const delay = fault.begin - outage.begin;
+/** Whether a fault came too late to explain an incident. One without a seen beginning may be older. */
+export function comesAfter(fault: Incident, effect: Incident): boolean {
+  const delay = fault.begin - effect.begin;
   if (delay <= TOGETHER_MS / 2 || !isFault(fault)) return false;
   if (fault.beganUnseen !== true) return true;
-  const isOfCut = leaderLossOf(outage)?.how === "was cut off";
+  const isOfCut = leaderLossOf(effect)?.how === "was cut off";
   return delay > STAGGER_MS && !(isOfCut && isSplit(fault));
 }
 
