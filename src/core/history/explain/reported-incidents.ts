@@ -4,6 +4,7 @@ import { type Explanation, type ReportedProblem, EXACT_MS } from "../../stream/p
 import type { Violation } from "../detect/violation.ts";
 import {
   type Incident,
+  type Leadership,
   electionIncident,
   kindOf,
   memberIncident,
@@ -22,6 +23,7 @@ export function withReported(
   explanations: readonly Explanation[],
   violations: readonly Violation[],
   problems: readonly ReportedProblem[] = [],
+  leaderships: readonly Leadership[] = [],
 ): readonly Incident[] {
   if (explanations.length + violations.length + problems.length === 0) return observed;
   const elections = explanations.filter(({ type }) => type === "election");
@@ -35,12 +37,18 @@ export function withReported(
   const reported = [...alone].map((each) =>
     each.type === "election" ? electionIncident(each) : memberIncident(each.type, each),
   );
-  const broken = violations.map((violation): Incident => {
-    return { type: "broken-rule", begin: violation.at, end: violation.at, violation };
-  });
+  const broken = violations.map((violation) => brokenRuleOf(violation, leaderships));
   return [...explained, ...reported, ...broken, ...problems.map(problemIncident)].toSorted(
     (a, b) => a.begin - b.begin,
   );
+}
+
+function brokenRuleOf(violation: Violation, leaderships: readonly Leadership[]): Incident {
+  const { kind, at } = violation;
+  const incident = { type: "broken-rule", begin: at, end: at, violation } as const;
+  if (kind !== "endless-elections") return incident;
+  const endedBy = leaderships.find(({ begin, hasReturned }) => begin >= at && !hasReturned);
+  return endedBy ? { ...incident, end: endedBy.begin, endedBy } : incident;
 }
 
 function electionsIn(

@@ -1,10 +1,13 @@
 /** The incident for a broken rule of Raft. Its steps are the messages that prove it. */
 import { RAFT_PAPER, type Violation, evidenceText } from "../../violation.ts";
-import type { IncidentBase, IncidentKind } from "../incident.ts";
+import type { IncidentBase, IncidentKind, SentenceContext } from "../incident.ts";
+import type { Leadership } from "../leaderships.ts";
 
 interface BrokenRuleIncident extends IncidentBase {
   readonly type: "broken-rule";
   readonly violation: Violation;
+  /** The leadership that put an end to a series of failed elections. */
+  readonly endedBy?: Leadership;
 }
 
 declare module "../incident.ts" {
@@ -15,8 +18,8 @@ declare module "../incident.ts" {
 
 export const BROKEN_RULE: IncidentKind<BrokenRuleIncident> = {
   severity: "warning",
-  title: ({ violation }) => violation.title,
-  sentence: ({ violation }) => violation.sentence,
+  title: ({ violation, endedBy }) => (endedBy ? "Many elections failed" : violation.title),
+  sentence,
   steps: ({ violation }, { nameOf }) =>
     violation.proof.map((evidence) => ({ at: evidence.at, text: evidenceText(evidence, nameOf) })),
   link: ({ violation }) => ({
@@ -24,3 +27,11 @@ export const BROKEN_RULE: IncidentKind<BrokenRuleIncident> = {
     text: `Rule in the Raft paper, ${violation.section}`,
   }),
 };
+
+function sentence({ violation, endedBy }: BrokenRuleIncident, { nameOf }: SentenceContext): string {
+  if (endedBy === undefined) return violation.sentence;
+  // The proof has one message for each election, and stops when there are enough of them.
+  const failed = `At least ${violation.proof.length} elections in a row failed`;
+  const term = endedBy.term === undefined ? "" : ` term ${endedBy.term}`;
+  return `${failed}, though most nodes answered. Then ${nameOf(endedBy.uuid)} won${term}.`;
+}
