@@ -25,12 +25,16 @@ test("nobody holds a write's value, or is told of it, before the step that commi
     return {
       values: [...values].toSorted(),
       answer: requestsOf(reports).find(({ request }) => request.id === write.id)?.request.answer,
+      isCommitted: requestsOf(reports).some(
+        ({ request }) => request.id === write.id && request.outcome === "committed",
+      ),
     };
   });
   const committed = replay.steps.findIndex((step) => step.write?.phase === "committed");
   expect(committed).toBeGreaterThan(0);
   for (const each of seen.slice(0, committed))
-    expect(each).toEqual({ values: [`x = ${old.value}`] });
+    expect(each).toEqual({ values: [`x = ${old.value}`], isCommitted: false });
+  for (const each of seen.slice(committed)) expect(each.isCommitted).toBe(true);
   expect(seen.at(-1)?.answer).toBe("ok");
   expect(seen.at(-1)?.values).not.toContain(`x = ${old.value}`);
 });

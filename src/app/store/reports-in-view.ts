@@ -12,7 +12,7 @@ import {
   type SeenRequest,
 } from "../../core/stream/cluster/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
-import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
+import { type ClientRequest, LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
 import type { Session } from "./session.ts";
 
@@ -28,10 +28,39 @@ export function reportsInView({
   if (session === undefined || slowMotion === undefined || step === undefined) return cluster;
   const { replay } = slowMotion;
   const isCommitted = replay.type === "write" && replay.outcome === "committed";
-  const reports =
-    byStep.get(step) ?? reportsAt(session, step, isCommitted ? replay.steps[0]?.at : undefined);
+  const known = byStep.get(step);
+  if (known !== undefined) return known;
+  const reported = reportsAt(session, step, isCommitted ? replay.steps[0]?.at : undefined);
+  const outcome = outcomeAfter(replay.steps.slice(0, slowMotion.step + 1));
+  const reports = step.write ? withOutcome(reported, step.write.entry, outcome) : reported;
   byStep.set(step, reports);
   return reports;
+}
+
+/** What these steps of a write have said of its entry. */
+function outcomeAfter(steps: readonly ReplayStep[]): ClientRequest["outcome"] {
+  if (steps.some(({ write }) => write?.phase === "committed")) return "committed";
+  return steps.some(({ write }) => write?.phase === "replaced") ? "lost" : undefined;
+}
+
+/** A source reports an entry's fate a moment after the step that tells it, so the step counts. */
+function withOutcome(cluster: Cluster, entry: EntryId, outcome: ClientRequest["outcome"]): Cluster {
+  if (outcome === undefined) return cluster;
+  const settled = (seen: SeenRequest): SeenRequest => {
+    const { request } = seen;
+    const isOpen = request.outcome === undefined || request.outcome === "uncommitted";
+    return isOpen && isOfEntry(request, entry)
+      ? { ...seen, request: { ...request, outcome } }
+      : seen;
+  };
+  const nodes = new Map<string, ClusterNode>();
+  for (const [uuid, node] of cluster.nodes)
+    nodes.set(uuid, { ...node, requests: node.requests?.map(settled) });
+  return { ...cluster, nodes };
+}
+
+function isOfEntry(request: ClientRequest, { index, term }: EntryId): boolean {
+  return request.index === index && request.term === term;
 }
 
 /** `writtenAt` is the start of the replay, if that is of a committed write. */
@@ -68,9 +97,7 @@ function reportsAt(
 }
 
 /** The request as it was before its member learnt that this entry is committed. */
-function unconfirmed(seen: SeenRequest, { index, term }: EntryId): SeenRequest {
+function unconfirmed(seen: SeenRequest, entry: EntryId): SeenRequest {
   const { answer, outcome: _, ...request } = seen.request;
-  return answer === "ok" && request.index === index && request.term === term
-    ? { ...seen, request }
-    : seen;
+  return answer === "ok" && isOfEntry(request, entry) ? { ...seen, request } : seen;
 }
