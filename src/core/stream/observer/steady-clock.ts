@@ -3,14 +3,18 @@ import { isPlausibleTime, JITTER_MS } from "../protocol/index.ts";
 
 export class SteadyClock {
   #newest = -Infinity;
+  #newestAt = 0;
   /** The sum of the steps back. */
   #offset = 0;
 
-  read(ts: number | undefined): number | undefined {
+  read(ts: number | undefined, at: number): number | undefined {
     if (ts === undefined || ts < 0 || !isPlausibleTime(ts)) return undefined;
     const back = this.#newest - ts - this.#offset;
-    if (back >= JITTER_MS) this.#offset += back;
-    else if (back < 0) this.#newest = ts + this.#offset;
+    // A message that was overtaken follows closely. Otherwise the clock has been set back.
+    if (back > 0 && back + at - this.#newestAt < JITTER_MS) return this.#newest;
+    this.#offset += Math.max(0, back);
+    this.#newest = ts + this.#offset;
+    this.#newestAt = at;
     return this.#newest;
   }
 }
