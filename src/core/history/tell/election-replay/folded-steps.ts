@@ -1,5 +1,6 @@
 /** Sums up each phase of an election in one folded step, from what was known at the phase's end. */
 import { groupBy, plural } from "../../../base/index.ts";
+import { isTakingPart, isUnreachable } from "../../../stream/cluster/index.ts";
 import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { quoteExchange } from "./own-words.ts";
@@ -31,6 +32,8 @@ interface Failure {
   readonly reason: string;
   /** Whether the reason says which term it is about. */
   readonly namesTerm: boolean;
+  /** The names of the candidates that were refused by a voter with a more recent log. */
+  readonly behind: readonly string[];
 }
 
 /** This many failed rounds in a row, or more, share one step. */
@@ -48,8 +51,10 @@ export function foldPhase(
   isOpen: boolean,
   context: WordingContext,
 ): FoldedPhase {
-  if (phase.kind === "round")
-    return { ...foldRound(phase, parts, isOpen, context), hasReturn: phase.drafts.some(isReturn) };
+  if (phase.kind === "round") {
+    const hasReturn = phase.drafts.some((each) => isReturn(each) || isInReachAgain(each, context));
+    return { ...foldRound(phase, parts, isOpen, context), hasReturn };
+  }
   if (parts.length === 1) return { step: parts[0] };
   // The first step is named for the loss of the leader, whatever was reported just before.
   const { lost } = context.span;
@@ -124,10 +129,19 @@ function newsIn(drafts: readonly StepDraft[], context: WordingContext): readonly
   return drafts.flatMap((draft) => {
     const { node = "", before, after } = draft.changes[0] ?? {};
     // A restarted member may first be seen when it stands or votes.
+    if (isInReachAgain(draft, context)) return `${context.nameOf(node)} is in reach again.`;
     if (draft.kind !== "role") return isReturn(draft) ? `${context.nameOf(node)} is back.` : [];
     const isNews = before?.role === "leader" || before?.isInactive !== after?.isInactive;
     return isNews ? describeStep(draft, context).headline : [];
   });
+}
+
+/** Whether a member thaws in this step. During a split, we may only have found its exporter. */
+function isInReachAgain({ kind, changes: [change] }: StepDraft, { span }: WordingContext): boolean {
+  if (kind === "gap" || !change?.before || !change.after) return false;
+  const { before, after, at } = change;
+  if (span.splits.some(({ end = Infinity }) => at < end)) return false;
+  return isUnreachable(before) && !isUnreachable(after) && isTakingPart(after) === "yes";
 }
 
 function foldRound(
@@ -164,7 +178,15 @@ function foldRound(
   }
   const { reason = "", namesTerm = false } =
     term === undefined ? {} : explainFailure(term, context);
-  const failure = { term, reason, namesTerm, isLost: term !== undefined && state.isLost(term) };
+  const refused = own.filter((draft) => draft.campaign && state.ahead.has(draft.campaign));
+  const behind = candidatesOf(refused).map(nameOf);
+  const failure = {
+    term,
+    reason,
+    namesTerm,
+    behind,
+    isLost: term !== undefined && state.isLost(term),
+  };
   if (term === undefined && lone !== undefined) {
     const wording = {
       label: `${nameOf(lone)} tries, no win seen`,
@@ -212,7 +234,11 @@ export function joinFailures(phases: readonly FoldedPhase[]): readonly ReplaySte
     const { term, reason = "", namesTerm = false } = most[0] ?? {};
     const more = most.length > 1 ? ` and ${most.length - 1} more` : "";
     const isPlain = [0, run.length].includes(most.length) || namesTerm;
-    const explanation = isPlain ? reason : `Term ${term}${more}: ${reason}`;
+    const main = isPlain ? reason : `Term ${term}${more}: ${reason}`;
+    const explanation = sentences([
+      main,
+      most.length === run.length ? "" : describeSpoiler(failures),
+    ]);
     // The picture is that of the round which the sentence explains.
     const { step } = run.find(({ failure }) => failure === most[0]) ?? run[0];
     const { kind, messages, cluster, tallies, picturedAt = step.at } = step;
@@ -228,6 +254,16 @@ export function joinFailures(phases: readonly FoldedPhase[]): readonly ReplaySte
       explanation,
     };
   });
+}
+
+/** Names a member that stood again and again with a log that was behind. */
+function describeSpoiler(failures: readonly Failure[]): string {
+  const names = failures.flatMap(({ behind }) => behind);
+  const [rounds = []] = [...groupBy(names, (name) => name).values()].toSorted(
+    (a, b) => b.length - a.length,
+  );
+  if (rounds.length < 2) return "";
+  return `${rounds[0]} stood at least ${rounds.length} times with a log that was behind.`;
 }
 
 function describePreVotes({ drafts }: Phase, context: WordingContext): Partial<ReplayStep> {
