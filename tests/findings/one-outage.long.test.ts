@@ -1,7 +1,7 @@
 /** An outage has one beginning on every surface, and is counted with the voters and terms of its time. */
 import { expect, it } from "vitest";
 import { incidentCards } from "../../src/app/incidents/cards/incident-cards.ts";
-import { shownIn, watchRun } from "../support/app/exporter-runs.ts";
+import { replaysIn, shownIn, watchRun } from "../support/app/exporter-runs.ts";
 import { readRun } from "../support/server/exporter-runs.ts";
 import { verdictAt } from "../support/verdicts.ts";
 import { ViewedPage } from "../verification/faults/lectures/surfaces.ts";
@@ -73,5 +73,26 @@ it("keeps one clock and one card for a member of a minority that takes turns as 
   expect(header).toContain("No leader for 38 s");
   expect(cards.map(({ text }) => text)).toEqual([
     expect.stringMatching(/^No leader in sight for 38 s/),
+  ]);
+});
+
+it("counts from the leader's death while two frozen voters are too few to elect another", () => {
+  const { header, card } = page("pfsd-two-frozen", "11:21:09");
+  expect(header).toContain("No leader for 20 s");
+  expect(card).toMatch(/^No leader for 20 s.*host-4 went down/);
+  expect(command("pfsd-two-frozen", "11:21:09").sentence).toMatch(
+    /^No leader since 11:20:48\. .*Only 2 of 5 voters can be reached/,
+  );
+  const { cards, live } = watchRun("../lectures/pfsd-two-frozen");
+  const steps = replaysIn(live).at(-1)?.replay?.folded ?? [];
+  expect(steps.map(({ explanation }) => explanation).join()).toContain("host-1 is in reach again.");
+  expect(cards.map(({ text }) => text).join("\n")).toMatch(/for 43\.0 s.*at least 16 rounds/);
+});
+
+it("lists a reign once, though its leader was out of sight after a cut", () => {
+  const { report } = verdictAt(readRun("../lectures/pfsd-leader-out-of-sight").text)!;
+  expect(report.leaders.map(({ name, term }) => `${term}:${name}`)).toEqual([
+    "91:host-3",
+    "93:host-2",
   ]);
 });

@@ -13,7 +13,13 @@ import {
 } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 import { withoutRole } from "./unreported-leader.ts";
-import { hasMajority, isTakingPart, majorityOf, seesOnlyMinority } from "./voter-counts.ts";
+import {
+  hasMajority,
+  isTakingPart,
+  majorityOf,
+  mayHaveUnseenMajority,
+  seesOnlyMinority,
+} from "./voter-counts.ts";
 
 type CountedNodes = Pick<Cluster, "nodes" | "counts">;
 
@@ -49,7 +55,8 @@ export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly Clu
   const { nodes, counts } = cluster;
   const { absent, leftBehind, lastLeaders, leaders, doubted } = counts;
   if (absent + doubted === 0 || nodes.size > NODES_LIMIT) return NONE;
-  if (hasMajority(counts) !== "yes") {
+  // The visible voters can rule a leader out only if it would need one of them.
+  if (hasMajority(counts) === "no" || mayHaveUnseenMajority(counts)) {
     const isOver = hasMajority(counts) === "no" || seesOnlyMinority(counts) || leaders > doubted;
     if (leftBehind === 0 && !(isOver && lastLeaders > 0)) return NONE;
     return changeAbsences(cluster, { isLeftBehind: false, ...(isOver && { isLastLeader: false }) });

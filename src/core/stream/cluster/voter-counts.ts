@@ -140,13 +140,20 @@ export function hasMajority({ voters, up, down, listed }: VoterCounts): YesNoUnk
   return 2 * (voters - down) > voters ? "unknown" : "no";
 }
 
-/**
- * Whether so many voters are absent that the visible ones have no majority. The absent ones may
- * have formed one among themselves.
- */
+/** Whether so many voters are absent that the visible ones have no majority. */
 export function seesOnlyMinority(counts: VoterCounts): boolean {
   const { voters, down, absent, listed } = counts;
   return listed > 0 && hasMajority(counts) === "unknown" && 2 * (voters - down - absent) <= voters;
+}
+
+/**
+ * Whether the voters that are out of sight are enough to elect a leader among themselves. In a
+ * single node's view, that includes those which it calls down.
+ */
+export function mayHaveUnseenMajority(counts: VoterCounts): boolean {
+  const { voters, up, down, listed, exporters } = counts;
+  const unseen = voters - up - (exporters > 0 ? 0 : down);
+  return listed === 0 || unseen >= majorityOf(counts);
 }
 
 /** How many more voters may fail; negative without a majority, undefined if it is not known. */

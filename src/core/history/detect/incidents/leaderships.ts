@@ -6,6 +6,7 @@ import {
   isUnreachable,
   seesOnlyMinority,
 } from "../../../stream/cluster/index.ts";
+import { originTraits } from "../../../stream/protocol/index.ts";
 
 export interface Leadership {
   readonly uuid: string;
@@ -21,7 +22,7 @@ export interface Leadership {
   readonly endedUnseen?: true;
   /** The node led before, and has had no other role or term since: nobody elected it now. */
   readonly hasReturned?: true;
-  /** This is the same reign as the last one, which a daemon's view had only lost sight of. */
+  /** This is the same reign as the last one, which the source had only lost sight of. */
   readonly continues?: true;
   /** The node was reported as down at its end, and nothing was missed before the next leader. */
   readonly wentDown?: true;
@@ -144,7 +145,7 @@ export class Leaderships {
     } else if (term !== undefined && term !== leadership.term) this.#end({ ...leadership, end });
   }
 
-  #begin(uuid: string, { at, members, changes }: ClusterUpdate): void {
+  #begin(uuid: string, { at, members, changes, origin }: ClusterUpdate): void {
     const said = members.get(uuid)?.raft?.term;
     const last = this.#unresigned.get(uuid);
     const hasReturned = this.#unresigned.has(uuid) && (said ?? last) === (last ?? said);
@@ -168,7 +169,14 @@ export class Leaderships {
       members.view !== undefined ||
       members.exporter === uuid ||
       members.get(uuid)?.view !== undefined;
-    const continues = hasReturned && isWitnessed && this.#ended.at(-1)?.uuid === uuid;
+    const previous = this.#ended.at(-1);
+    // Nobody is elected twice in a term, so its own report of the same term proves one reign.
+    const reportsSameTerm =
+      said !== undefined && said === last && originTraits(origin).hasMemberReports;
+    const wasOutOfSight =
+      !this.#wasBlind && (previous?.cutOff === true || before?.absence !== undefined);
+    const continues =
+      hasReturned && previous?.uuid === uuid && (isWitnessed || (reportsSameTerm && wasOutOfSight));
     this.#open.set(uuid, {
       uuid,
       ...(continues && { continues }),

@@ -206,6 +206,7 @@ function ofElection(election: ReportElection, report: Report, news?: string): An
   // A row stands under the time of its first sentence.
   if (!report.isOfLogs || reason === startText(election)) {
     const sentences = reason === "" ? [result] : [reason, result];
+    if (election.isCauseOlder) sentences.push("The leader may have been lost before this time.");
     return { at: election.causedAt ?? at, sentences, places: evidence };
   }
   const won = leadershipFrom(report.leaders, at);

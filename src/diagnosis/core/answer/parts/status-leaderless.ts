@@ -1,7 +1,7 @@
 /** Words the status of a cluster that is known to have no leader. */
 import { countOf, listOf, plural } from "../../../../core/base/index.ts";
 import { type Situation, candidatesText } from "../../../../core/stream/analysis/index.ts";
-import { isCutOff, majorityOf } from "../../../../core/stream/cluster/index.ts";
+import { isCutOff, majorityOf, seesOnlyMinority } from "../../../../core/stream/cluster/index.ts";
 import { originTraits } from "../../../../core/stream/protocol/index.ts";
 import type { FinalSituation } from "../final-situation.ts";
 import type { Report } from "../report.ts";
@@ -40,6 +40,10 @@ function whyNoLeader({ cluster, majority, out, candidates }: Situation): string 
     const down = `${counts.down} of ${countOf(counts.voters, "voter")}`;
     const how = out.some(isCutOff) ? "down or cut off" : "down";
     return ` ${down} ${plural(counts.down, "is", "are")} ${how}, and a leader needs ${majorityOf(counts)}.`;
+  }
+  if (seesOnlyMinority(counts)) {
+    const up = `${counts.up} of ${countOf(counts.voters, "voter")}`;
+    return ` Only ${up} can be reached, and a leader needs ${majorityOf(counts)}.`;
   }
   return candidates.length === 0 ? "" : ` ${candidatesText(candidates)}.`;
 }

@@ -1,5 +1,6 @@
 /** Words the status if the source shows too little, and says what would show more. */
 import { countOf, displayText, listOf, plural } from "../../../../core/base/index.ts";
+import { mayHaveUnseenMajority } from "../../../../core/stream/cluster/index.ts";
 import { type LogHistory, NOTICE_MS, possibleWriters } from "../../logs/index.ts";
 import { type FinalSituation, hasOneMember } from "../final-situation.ts";
 import type { Report } from "../report.ts";
@@ -85,7 +86,9 @@ export function unknownText({
   if (confinedViewer !== undefined) {
     const reach = `${cluster.counts.up} of ${countOf(cluster.counts.voters, "voter")}`;
     const sentence = `${nameOf(confinedViewer.uuid)} can reach only ${reach}, counting itself.`;
-    return `${sentence} The others may have a leader.`;
+    return mayHaveUnseenMajority(cluster.counts)
+      ? `${sentence} The others may have a leader.`
+      : sentence;
   }
   const last = leaderships.at(-1);
   const led =

@@ -70,7 +70,7 @@ export function leadershipsIn({ history, explanations }: RecordingHistory): read
   });
 }
 
-/** Joins the parts of a leadership that was split because a daemon lost sight of the leader. */
+/** Joins the parts of a leadership that was split because the source lost sight of the leader. */
 function joinedLeaderships(parts: readonly Leadership[]): readonly Leadership[] {
   const joined: Leadership[] = [];
   for (const part of parts) {
@@ -132,6 +132,7 @@ function observedElections(
           granted: vote.granted,
         })),
         winner: winner && nameOf(winner),
+        ...(lost && incident.beganUnseen && { isCauseOlder: true }),
         reason: kindOf(incident).sentence(incident, {
           now: end ?? begin,
           isSilent: true,
