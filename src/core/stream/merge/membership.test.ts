@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { streamOf } from "../../../../tests/support/exporter-stream.ts";
-import { isOutsider, newestListAmong } from "./membership.ts";
+import { MemberList, isOutsider, newestListAmong } from "./membership.ts";
 
 it.each([
   [
@@ -54,4 +54,15 @@ it.each([
 ])("whether the exporter of %s, with peers %j, is outside a and b", (members, exporters, is) => {
   const list = streamOf("a:current|leader b:follower");
   expect(isOutsider(streamOf(members, { exporters }), list)).toBe(is);
+});
+
+it.each([
+  ["an older log", "c:current|candidate:9:11 a:inactive x:unreachable", "abc"],
+  ["no terms", "c:current|candidate a:inactive x:unreachable", "abc"],
+  ["a longer log", "c:current|candidate:9:14 a:inactive x:unreachable", "cax"],
+  ["an older log, but a majority", "c:current|follower:1:1 x:follower:1:1 a:inactive", "cxa"],
+])("a survivor with %s and the list %s leaves the members %s", (_, survivor, members) => {
+  const list = new MemberList();
+  list.update([streamOf("a:current|follower:2:13 b:follower:2:13 c:unreachable")]);
+  expect([...list.update([streamOf(survivor)])!].join("")).toBe(members);
 });

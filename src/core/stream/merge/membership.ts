@@ -20,6 +20,30 @@ export function newestListAmong(streams: readonly ExporterStream[]): ExporterStr
   return complete.toSorted((a, b) => compare(ageOf(b), ageOf(a)))[0];
 }
 
+/**
+ * The members that are shown. A minority can't change them, so its list counts only if it knows as
+ * much as the exporters that gave the present one. Otherwise a lone survivor with a short log would
+ * seem to undo the last change.
+ */
+export class MemberList {
+  #members: ReadonlySet<string> | undefined;
+  /** How recent that list is. */
+  #age: ListAge = [];
+
+  /** Returns the members, or undefined if none of these streams has a complete list. */
+  update(streams: readonly ExporterStream[]): ReadonlySet<string> | undefined {
+    const newest = newestListAmong(streams);
+    if (newest === undefined) return undefined;
+    const age = ageOf(newest);
+    if (age === this.#age) return this.#members;
+    const isOlder = compare(age, this.#age) < 0;
+    if (isOlder && newest.isInMinority) return this.#members;
+    this.#members = new Set(newest.nodes.keys());
+    this.#age = age;
+    return this.#members;
+  }
+}
+
 /** The URLs of the exporters whose own node is no member of the cluster, as after its removal. */
 export function outsidersAmong(streams: readonly ExporterStream[]): readonly string[] {
   const list = newestListAmong(streams);

@@ -22,6 +22,9 @@ it("waits before it takes a death that one exporter has yet to notice for a cut"
   ];
   const watch = new ReachWatch();
   expect(watch.update(streams, anyone, 0)).toBeUndefined();
+  expect(watch.isUndecided).toBe(false);
+  expect(watch.update(streams, anyone, 1_000)).toBeUndefined();
+  expect(watch.isUndecided).toBe(true);
   expect(watch.update(streams, anyone, 3_000)?.[0]).toMatchObject({ from: "a", misses: ["c"] });
 });
 

@@ -2,7 +2,7 @@
  * Works out `origin.reach`. It is set when one exporter can't reach a member that another exporter
  * hears, which is the sign of a partition.
  */
-import { type Origin, STAGGER_MS } from "../protocol/index.ts";
+import { IN_FLIGHT_MS, type Origin, STAGGER_MS } from "../protocol/index.ts";
 import { type ExporterStream, saysDown, saysUnreachable } from "./exporter-stream.ts";
 
 export class ReachWatch {
@@ -11,6 +11,8 @@ export class ReachWatch {
    * reach.
    */
   #disputes = new Map<string, number>();
+  /** Whether a disagreement is too young for `reach`, but too old for a report that is on its way. */
+  isUndecided = false;
 
   /**
    * Returns whom each exporter reaches, or undefined while all agree. The exporter of a removed
@@ -47,6 +49,7 @@ export class ReachWatch {
       }
     }
     this.#disputes = disputes;
+    this.isUndecided = [...disputes.values()].some((since) => at - since > IN_FLIGHT_MS);
     if (involved.size === 0) return undefined;
     return members
       .filter((stream) => involved.has(stream))
