@@ -52,7 +52,7 @@ export const SNAPSHOTS: Lesson = {
       actions: [host("compact", 1)],
       until: all(snapshot(1, 6), after(1)),
       prediction: {
-        question: "x was set to 1, then 2, then 4. What does the snapshot hold?",
+        question: "x was set to 1, then 2, then 4. What does the snapshot hold about x?",
         asked: after(0.2),
         choices: ["All three writes", "Only that x is 4", "Nothing about x"],
         answer: 1,
