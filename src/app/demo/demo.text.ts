@@ -32,6 +32,8 @@ export const demoText = {
     label: "More",
     select: "Select a member",
     details: "Details",
+    elsewhere: "Snapshots, new members, split votes, one-way cuts",
+    playground: "Open the playground",
     cut: (peer: string) => `Cut its link to ${peer}`,
     mend: (peer: string) => `Mend its link to ${peer}`,
     retry: (write: string) => `Retry ${write}`,

@@ -26,6 +26,16 @@ export function moreActions(
     actionGroup(["split-and-write", "crash-and-write"], (action) => demo.send({ action })),
     ...retries(demo, cluster),
   ];
+  const playground = {
+    title: text.more.elsewhere,
+    items: [
+      {
+        id: "playground",
+        label: text.more.playground,
+        onChoose: () => void actions.openPlayground(),
+      },
+    ],
+  };
   if (selected === undefined || others.length === members.length) {
     const items = members.map((node) => ({
       id: node.uuid,
@@ -43,6 +53,7 @@ export function moreActions(
       ...(isHidden ? [{ items: [split] }] : []),
       ...shared,
       { title: text.more.select, items },
+      playground,
     ];
   }
   const links = others.map((node) => {
@@ -57,7 +68,7 @@ export function moreActions(
     label: text.more.details,
     onChoose: () => actions.showInspector(),
   };
-  return [{ items: [...own.items, details] }, { items: links }, ...shared];
+  return [{ items: [...own.items, details] }, { items: links }, ...shared, playground];
 }
 
 function retries({ send }: DemoRemote, cluster: Cluster): readonly MenuGroup[] {
