@@ -148,6 +148,15 @@ const PICTURES = {
     await open(page, ["serve"], "#lesson=old-terms/c/question");
     await page.locator(".lesson-stage").waitFor();
   },
+  async rules(page) {
+    await open(page, ["serve"], "#lesson=old-terms/b/end");
+    await waitForText(page, "term 3");
+    await page.getByRole("button", { name: "Open in playground" }).click();
+    await page.getByRole("button", { name: "Choose S2" }).click();
+    await page.getByRole("button", { name: "Rules" }).click();
+    await waitForText(page, "voteGranted = false");
+    await page.getByRole("button", { name: "Back", exact: true }).click();
+  },
   async "problem-card"(page) {
     await open(page, [FULL_DISK]);
     await waitForText(page, "df -h");

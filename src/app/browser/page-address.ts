@@ -27,6 +27,7 @@ export type Parameter =
   | "projector"
   | "lecture"
   | "run"
+  | "rules"
   | "offline";
 
 /** The lesson id that stands for a simulation run in a lecture: `run/2` is its second run. */
@@ -82,6 +83,7 @@ export function readAddress(href = window.location.href) {
     ),
     /** The encoded simulation runs that the lecture refers to, in order. */
     lectureRuns: searchParams.getAll("run" satisfies Parameter),
+    rules: decisionIn(parameter("rules")),
     /** The page is shown on a projector. */
     isProjected: parameter("projector") !== undefined,
   };
@@ -91,6 +93,13 @@ export function readAddress(href = window.location.href) {
 function entryIn(text = "") {
   const [, index, term] = /^(\d{1,16})-(\d{1,16})$/.exec(text) ?? [];
   return index === undefined ? undefined : { index: Number(index), term: Number(term) };
+}
+
+/** Parses a decision in a run: "5000-2" is the second one at 5,000 µs. Both parts are optional. */
+function decisionIn(text: string | undefined) {
+  if (text === undefined) return undefined;
+  const [, at, place] = /^(\d{1,15})(?:-([1-9]\d{0,5}))?$/.exec(text) ?? [];
+  return { at: at === undefined ? undefined : Number(at), place: Number(place ?? Infinity) };
 }
 
 /** A step of slow motion: its name (see `step-links.ts`), or its number, counted from 0. */

@@ -15,12 +15,14 @@ export function localPrefixOf(link: string): string | undefined {
 }
 
 /**
- * Returns the part of a link that a saved classroom file keeps: the lecture's parameters and the
- * hash. The host, a token and other sites' parameters are dropped.
+ * Returns the part of a link that a saved classroom file keeps: the lecture's parameters, the
+ * decision in view and the hash. The host, a token and other sites' parameters are dropped.
  */
 export function placeInLink(link: string): string {
   const { searchParams, hash } = new URL(link);
-  const query = new URLSearchParams([...searchParams].filter(([name]) => OF_LECTURE.has(name)));
+  const query = new URLSearchParams(
+    [...searchParams].filter(([name]) => OF_LECTURE.has(name) || name === "rules"),
+  );
   const parameters = query.toString();
   return parameters === "" ? hash : `?${parameters}${hash}`;
 }

@@ -190,6 +190,11 @@ export const PLAYGROUND_KEYS = [
   ],
   [["I"], "Pause, and show the fields of the next message", { i: "inspectMessage" }],
   [["N"], "Mark the leader's nextIndex and matchIndex in the logs", { n: "toggleProgress" }],
+  [
+    ["E", "J", "K"],
+    "Show the rules that a server followed; to the next or the previous decision",
+    { e: "rules", j: "nextDecision", k: "previousDecision" },
+  ],
   [["Del"], "Drop the open message, or the next to arrive", { Delete: "drop", Backspace: "drop" }],
   [["T"], "Let an election timer run out", { t: "timeOut" }],
   [

@@ -14,6 +14,7 @@ import { type SimulationState, simulationOf } from "../simulation-view.ts";
 import { captionControls } from "./captions/caption-controls.ts";
 import { makeMove } from "./moves.ts";
 import { closeSide, playground, toggleProgress, toggleSide } from "./playground-state.ts";
+import { stepDecision } from "./rules/rules-state.ts";
 import { inspectMessage } from "./scene/inspect-message.ts";
 import { targetOf } from "./targets.ts";
 import { shownState } from "../picture/index.ts";
@@ -55,6 +56,9 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
       else return false;
     } else if (!canAct || state === undefined) return false;
     else if (name === "more") toggleSide("more");
+    else if (name === "rules") toggleSide("rules");
+    else if (name === "previousDecision") stepDecision(page, "previous");
+    else if (name === "nextDecision") stepDecision(page, "next");
     else if (name === "inspect") toggleSide("state");
     else if (name === "inspectMessage") inspectMessage(store.getState());
     else if (name !== "choose") makeMove(store.getState(), name);

@@ -1,4 +1,5 @@
-export { messageFields, messageTitle, rpcName, rpcOf } from "./engine/message-words.ts";
+export { messageFields, messageTitle } from "./engine/message-words.ts";
+export { runAddress } from "./run-address.ts";
 export { simulationState, uuidOf } from "./engine/simulation-state.ts";
 export {
   type SimulationHost,

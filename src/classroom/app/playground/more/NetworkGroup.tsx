@@ -7,7 +7,7 @@ import { inMilliseconds } from "../../../core/simulation/index.ts";
 import { Button, Select } from "../../../../app/ui/controls/index.ts";
 import { useIsOffered } from "../../exercises/index.ts";
 import { messageText, networkText as text } from "../../simulation.text.ts";
-import { rpcName } from "../../simulation/index.ts";
+import { rpcName } from "../../../core/figure-2/index.ts";
 import { areApart, isWayCut, toggleOf } from "../scene/links.ts";
 import { splitGroups } from "../split-groups.ts";
 import { type OpenSimulation, existingNodes, simulatedName } from "../use-simulation.ts";

@@ -25,6 +25,7 @@ import { MoveKey } from "../Dock.tsx";
 import { Client } from "../clients/Client.tsx";
 import { networkText } from "../../simulation.text.ts";
 import { openSide } from "../playground-state.ts";
+import { useRules } from "../rules/rules-state.ts";
 import { AimedLink, CutLink } from "./CutLink.tsx";
 import { lostMessages } from "./cuts.ts";
 import { inspectMessage } from "./inspect-message.ts";
@@ -144,6 +145,7 @@ function Server(props: PlayProps & { layout: RingLayout; node: SimulatedNode; in
   const { state, layout, node, index, canAct } = props;
   const actions = useActions();
   const isTarget = node.id === props.target?.id;
+  const isDeciding = useRules(({ near }) => near?.shown?.server === node.id);
   const cover = (
     <Button
       className=""
@@ -161,7 +163,7 @@ function Server(props: PlayProps & { layout: RingLayout; node: SimulatedNode; in
     <ServerLabel
       {...{ layout, node, index, cover }}
       value={shownValueOf(node)}
-      className={isTarget ? "chosen" : ""}
+      className={`${isTarget ? "chosen" : ""}${isDeciding ? " deciding" : ""}`}
       note={isRunningLeader(node) && !reachesMajority(state, node) && <em>{text.noMajority}</em>}
     >
       {node.status === "stopped" && canAct && <Restart node={node} />}

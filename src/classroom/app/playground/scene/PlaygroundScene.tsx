@@ -28,6 +28,7 @@ import { seatedBySide } from "./seats.ts";
 import { hasCut } from "../moves.ts";
 import { toggleProgress, usePlayground, useStateBy } from "../playground-state.ts";
 import { playgroundText as text } from "../playground.text.ts";
+import { useRules } from "../rules/rules-state.ts";
 import { isRunningLeader, newestLeader, targetOf } from "../targets.ts";
 
 const FEWEST_COLUMNS = 7;
@@ -121,7 +122,12 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
   const actions = useActions();
   const isExercise = useAppStore((appState) => appState.exercise !== undefined);
   const scroller = useRef<HTMLDivElement>(null);
-  const rows = logRows(state, undefined, []);
+  const rows = logRows(state, undefined, []).map((row) => ({
+    ...row,
+    cells: row.cells.map((cell) => ({ ...cell, text: cell.changeSign ?? cell.text })),
+  }));
+  const deciding = useRules(({ near }) => near?.shown?.server);
+  const compared = useRules(({ near }) => near?.shown?.entry);
   const newest = Math.max(
     ...state.nodes.map((node) => node.log.at(-1)?.index ?? node.snapshotIndex),
     ...(leader?.followers.map(({ nextIndex }) => nextIndex) ?? []),
@@ -132,12 +138,17 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
     { length: Math.min(last, kept) },
     (_, back) => last - back,
   ).toReversed();
-  useLayoutEffect(() => keepInView(scroller.current, newest), [newest]);
+  // What follows a compared entry matters too: it is what a request appends or deletes.
+  const rightmost = Math.min(newest, (compared ?? newest) + 2);
+  useLayoutEffect(() => keepInView(scroller.current, rightmost), [rightmost]);
   const [hidden, setHidden] = useState(0);
   const first = indexes[0] ?? 1;
   const headOf = (node: SimulatedNode) => (
     <>
-      <bdi translate="no" className={`server-name${node === target ? " chosen" : ""}`}>
+      <bdi
+        translate="no"
+        className={`server-name${node === target ? " chosen" : ""}${node.id === deciding ? " deciding" : ""}`}
+      >
         {node.name}
       </bdi>
       {leader && (
@@ -145,7 +156,25 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
       )}
     </>
   );
-  const marksOf = (node: SimulatedNode) => <ProgressMarks {...{ node, leader }} first={first} />;
+  const marksOf = (node: SimulatedNode) => (
+    <>
+      {node.snapshotIndex >= first + hidden && (
+        <div
+          className="snapshot-label"
+          style={{ gridColumn: `${hidden + 2} / ${node.snapshotIndex - first + 3}` }}
+        >
+          <span>{text.snapshotRange(node.snapshotIndex)}</span> <span>{text.snapshot}</span>
+        </div>
+      )}
+      <ProgressMarks {...{ node, leader }} first={first} />
+      {node.id === deciding && compared !== undefined && indexes.includes(compared) && (
+        <div
+          className="compared-entry"
+          style={{ gridColumn: `${compared - first + 2} / span 1` }}
+        />
+      )}
+    </>
+  );
   const letters = Math.max(...rows.map(({ node }) => node.name.length));
   const outsideExercise = state.setup.holdsTimers === undefined ? 0 : MOST_IN_HELD_RUN;
   const entries = Math.min(newest, isExercise ? MOST_IN_VIEW : outsideExercise);
@@ -207,6 +236,11 @@ function SceneLegend({ state, hasConflicts }: LogsProps) {
   if (nodes.some(({ snapshotIndex }) => snapshotIndex > 0)) {
     logs.push([text.snapshot, <i key="snapshot" className="entry-cell entry-snapshot" />]);
   }
+  // Small cells show no names, so the legend spells out the latest change of members.
+  const change = leader?.log
+    .slice(-FEWEST_COLUMNS)
+    .findLast(({ changeSign }) => changeSign !== undefined);
+  if (change !== undefined) logs.splice(1, 0, [text.change(change.index, change.text)]);
   if (hasConflicts && nodes.some(conflicts)) {
     const other = leader && !conflicts(leader) ? leader.name : undefined;
     logs.push([text.conflicts(other), CONFLICT]);
@@ -224,7 +258,7 @@ function SceneLegend({ state, hasConflicts }: LogsProps) {
   if (hasCut(state)) keys.unshift([keyHints.heal, <MoveKey key="heal" name="heal" />]);
   else if (hasCrashed) {
     keys.unshift([keyHints.restart, <MoveKey key="restart" name="restart" />]);
-  }
+  } else if (hasConflicts) keys.unshift([keyHints.rules, <MoveKey key="rules" name="rules" />]);
   return (
     <div className="play-key">
       <PictureLegend className="of-ring" items={ring} />

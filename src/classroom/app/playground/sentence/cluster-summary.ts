@@ -2,7 +2,7 @@
 import { listOf, inWords } from "../../../../core/base/index.ts";
 import { quorumSize } from "../../../core/raft/index.ts";
 import { type SimulatedNode, type SimulationState, reaches } from "../../simulation-view.ts";
-import { isRunningLeader } from "../targets.ts";
+import { isRunningLeader, newestLeader } from "../targets.ts";
 
 interface ClusterSummary {
   readonly kind: "calm" | "waiting" | "trouble";
@@ -103,7 +103,24 @@ export function summarizeCluster(state: SimulationState): ClusterSummary {
   const all = leader.members?.voters.length ?? 0;
   const whom = count >= all ? "every server" : `${inWords(count)} of ${inWords(all)} servers`;
   const why = `it ${contactVerb(state, leader)} ${whom}${count >= all ? "" : ", counting itself"}`;
+  if (hasChangedMembers(state) && leader.members?.outgoing.length === 0) {
+    const majority = `a majority now takes ${inWords(quorumSize(all))} of ${inWords(all)}`;
+    const reached = `it ${contactVerb(state, leader)} ${count >= all ? "every voter" : inWords(count)}`;
+    return {
+      kind: "calm",
+      what: leads,
+      why: `${majority}, and ${reached}`,
+      brief: `${name} leads, and ${majority}`,
+    };
+  }
   return { kind: "calm", what: leads, why, brief: `${leads} and reaches a majority` };
+}
+
+/** Whether the newest leader has other voters than those with which the run began. */
+export function hasChangedMembers(state: SimulationState): boolean {
+  const voters = newestLeader(state)?.members?.voters;
+  const first = state.nodes.slice(0, state.setup.voters).map(({ id }) => id);
+  return voters !== undefined && voters.join() !== first.join();
 }
 
 function withoutLeader(state: SimulationState): ClusterSummary {

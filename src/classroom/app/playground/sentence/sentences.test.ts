@@ -178,7 +178,7 @@ test("who voted, who stored, a lost election, a snapshot and new members are tol
     "Entry 4 (x=C) is committed: three of five have stored it, and it is from S1’s own term.",
   );
   expect(told).toContain("S1 sent S5 a snapshot:");
-  expect(told).toContain("S1 changed the members: decisions then took a majority of 6 voters.");
+  expect(told).toContain("S1 changed the members: a majority then took four of six voters.");
   expect(told).toMatch(/^S[23] gave up its election: /m);
 });
 
@@ -297,4 +297,36 @@ test.each<Action>([
 ])("$type gets a sentence at once", (action) => {
   const { explanations, state } = after(0, [0, action]);
   expect(explanations.at(-1)?.at).toBe(state.at);
+});
+
+test("a new majority is told at once, and stays in place of the invitation", () => {
+  const add = [0, { type: "add-voter" }] as const;
+  expect(newest(after(0, add))).toMatch(/a majority (now takes|then took) four of six/);
+  const later = after(20_000, add);
+  expect(invitationOf(later.state)).toBeUndefined();
+  expect(standing(later)).toContain("a majority now takes four of six");
+  expect(later.state.nodes[0]?.log.at(-1)?.changeSign).toBe("+S6");
+});
+
+test("a split vote is told once, but not of candidates that a cut keeps apart", () => {
+  const stand = [2, 3, 4, 5].map((node) => [0, { type: "time-out-now", node }] as const);
+  const splitsIn = (run: ReturnType<typeof played>) =>
+    allTold(run).filter((text) => text.includes("split"));
+  expect(splitsIn(after(2_000, crash(1), ...stand))).toEqual([
+    "The vote in term 2 was split: no candidate could get the three votes needed.",
+  ]);
+  const apart = [0, { type: "partition", groups: [[2, 3]] }] as const;
+  expect(splitsIn(after(2_000, crash(1), apart, ...stand))).toEqual([]);
+});
+
+test("in random runs, nobody wins a term whose vote was called split", { tags: "long" }, () => {
+  let splits = 0;
+  for (let seed = 1; seed <= 100; seed++) {
+    const { explanations } = played(randomRun(seed, 1_000, { invariants: [] }).run);
+    const termsOf = (wanted: string) =>
+      explanations.filter(({ kind }) => kind === wanted).map(({ term }) => term);
+    splits += termsOf("split").length;
+    expect(termsOf("split").filter((term) => termsOf("election-won").includes(term))).toEqual([]);
+  }
+  expect(splits).toBeGreaterThan(10);
 });

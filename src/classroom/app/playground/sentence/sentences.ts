@@ -2,7 +2,12 @@
  * Chooses the sentence above the playground, and words it so that it is true of the state in view.
  */
 import type { SimulationState, SimulationView, TimedExplanation } from "../../simulation-view.ts";
-import { reachesMajority, whyNoMajority, summarizeCluster } from "./cluster-summary.ts";
+import {
+  hasChangedMembers,
+  reachesMajority,
+  whyNoMajority,
+  summarizeCluster,
+} from "./cluster-summary.ts";
 import { hasCut } from "../moves.ts";
 import { isRunningLeader } from "../targets.ts";
 
@@ -26,6 +31,7 @@ const RANKS: Readonly<Record<TimedExplanation["kind"], number>> = {
   outcome: 5,
   "election-won": 4,
   "stepped-down": 4,
+  split: 3,
   replaced: 3,
   members: 2,
   sent: 2,
@@ -69,7 +75,8 @@ export function nextShown(
     return all.at(-1) === shown.seen ? shown : { ...shown, seen: all.at(-1) };
   const best = fresh.toSorted((a, b) => RANKS[a.kind] - RANKS[b.kind]).at(-1);
   const age = now - shown.since;
-  const isOver = age >= HOLD_MS || shown.isWeak === true;
+  // A split is told at once, because the next election may begin before the hold is over.
+  const isOver = age >= HOLD_MS || best?.kind === "split" || shown.isWeak === true;
   if (best !== undefined && (RANKS[best.kind] === BY_HAND || isOver || !playing)) {
     if (RANKS[best.kind] === BY_HAND && playing) return { news: best, since: now, seen: best };
     // The other new events are skipped, not queued, or they would be shown long after they
@@ -127,7 +134,7 @@ export function invitationOf(state: SimulationState): Words | undefined {
   const { kind, what } = summarizeCluster(state);
   const isFresh = state.nodes.every(({ term, status }) => term === 1 && status === "running");
   const canTakeOver = kind === "calm" && isFresh && !hasCut(state) && state.nodes.length > 2;
-  return canTakeOver && state.setup.holdsTimers !== true
+  return canTakeOver && !hasChangedMembers(state) && state.setup.holdsTimers !== true
     ? [`${what}.`, "Crash it and see who takes over."]
     : undefined;
 }

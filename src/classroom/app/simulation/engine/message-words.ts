@@ -1,25 +1,16 @@
 /** Messages and entries in words, with the names of Figures 2 and 13 of the Raft paper. */
-import type { LogEntry, NodeChange, NodeId, RaftMessage } from "../../../core/raft/index.ts";
+import { rpcName } from "../../../core/figure-2/index.ts";
+import type {
+  LogEntry,
+  MembershipChange,
+  NodeChange,
+  NodeId,
+  RaftMessage,
+} from "../../../core/raft/index.ts";
 import { parseCommand } from "../../../core/simulation/index.ts";
 
 export type NameOf = (node: NodeId) => string;
 type Field = readonly [name: string, ...lines: string[]];
-
-/** The paper's name for a type of message, such as “RequestVote reply” for `request-vote-reply`. */
-export function rpcName(type: string): string {
-  return type
-    .replace(/-reply$/, " reply")
-    .replace(/(?:^|-)(\w)/g, (_, first: string) => first.toUpperCase());
-}
-
-/**
- * The name of a message's RPC. In the paper a heartbeat is an AppendEntries; in etcd it is
- * separate.
- */
-export function rpcOf(message: RaftMessage): string {
-  const isAppend = "entries" in message || "success" in message;
-  return rpcName(isAppend ? message.type.replace("heartbeat", "append-entries") : message.type);
-}
 
 /** A title for a message, such as “S3's vote for S4”. */
 export function messageTitle(message: RaftMessage, name: NameOf): string {
@@ -86,6 +77,18 @@ const CHANGE_WORDS: Readonly<Record<NodeChange["type"], string>> = {
   remove: "remove",
   update: "update",
 };
+
+/** The longest name that fits a cell of the log beside a sign. A longer one gives way to its id. */
+const NAME_IN_CELL = 3;
+
+/** A change of members in a few characters: "+S6", "−S5", or the half of a joint change. */
+export function changeSign({ changes }: MembershipChange, name: NameOf): string {
+  const [first] = changes;
+  if (first === undefined) return "new";
+  if (changes.length > 1) return "joint";
+  const sign = { "add-voter": "+", "add-learner": "+", remove: "−", update: "" }[first.type];
+  return `${sign}${name(first.node).length > NAME_IN_CELL ? first.node : name(first.node)}`;
+}
 
 /** "x=3", "no-op", or a description of the membership change. */
 export function entryDataText(data: LogEntry["data"], name: NameOf): string {

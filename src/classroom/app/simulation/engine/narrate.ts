@@ -2,12 +2,13 @@
  * Turns the simulator's facts into sentences on what happened and why. They use the past tense, so
  * that they stay true as the run goes on.
  */
-import { countOf, listOf } from "../../../../core/base/index.ts";
+import { inWords, listOf, plural } from "../../../../core/base/index.ts";
 import {
   NOBODY,
   type NodeId,
   lastIndex,
   lastTerm,
+  quorumSize,
   termAt,
   votersOf,
 } from "../../../core/raft/index.ts";
@@ -27,6 +28,7 @@ import { type NameOf, messageTitle } from "./message-words.ts";
 import { requestWords } from "./request-words.ts";
 import { settingWords } from "./setting-words.ts";
 import { uuidOf } from "./simulation-state.ts";
+import { splitVoteWords } from "./split-vote.ts";
 
 type Narration = Omit<TimedExplanation, "at" | "uuid">;
 type Step = Extract<WorldFact, { type: "stepped" }>;
@@ -53,6 +55,7 @@ export function narrate(fact: WorldFact, world: World): readonly TimedExplanatio
     all = [answeredRead(fact.operation, name, world)];
   } else if (fact.type === "request") all = [requestWords(fact, name(fact.node), world.setup)];
   else if (fact.type === "applied") all = [rebuilt(fact, world)];
+  all = [...all, splitVoteWords(fact, world)];
   const subject = fact.type === "acted" ? fact.action : fact;
   const aim = "node" in subject ? uuidOf(subject.node) : "";
   const uuid = "host" in fact ? uuidOf(fact.host) : aim;
@@ -322,8 +325,11 @@ function snapshotsSent({ output: { node, messages } }: Step, name: NameOf): read
 function memberChange({ before, output: { node } }: Step, name: NameOf): Narration | undefined {
   if (node.role !== "leader" || before.membership === node.membership) return undefined;
   const { voters, outgoing } = node.membership;
-  const whom = outgoing[0] ? "the old and of the new voters" : countOf(voters.length, "voter");
-  const why = `decisions then took a majority of ${whom}`;
+  const majority = `${inWords(quorumSize(voters.length))} of ${inWords(voters.length)}`;
+  const why =
+    outgoing.length > 0
+      ? "decisions then took a majority of the old and of the new voters"
+      : `a majority then took ${majority} ${plural(voters.length, "voter")}`;
   return { kind: "members", text: `${name(node.id)} changed the members`, why };
 }
 

@@ -29,7 +29,7 @@ import type {
   VoteCount,
 } from "../../simulation-view.ts";
 import { instantOf } from "../simulation-time.ts";
-import { entryDataText } from "./message-words.ts";
+import { changeSign, entryDataText } from "./message-words.ts";
 
 const MAX_MESSAGES = 500;
 /**
@@ -153,13 +153,17 @@ function logOf(
   const { raft } = host;
   const log = heldLog(host);
   const last = lastIndex(log);
+  const name = (id: NodeId): string => nameOfHost(world, id);
   return entriesBetween(log, last - maxEntries + 1, last).map((entry) => {
     const isInMemory = termAt(raft.log, entry.index) === entry.term;
     const good = expectedTerm(entry.index);
     return {
       index: entry.index,
       term: entry.term,
-      text: entryDataText(entry.data, (id) => nameOfHost(world, id)),
+      text: entryDataText(entry.data, name),
+      ...(entry.data.type === "change-members" && {
+        changeSign: changeSign(entry.data.change, name),
+      }),
       committed: (isInMemory && entry.index <= raft.commitIndex) || wasCommitted(world, entry),
       conflicting: good !== undefined && good !== entry.term,
     };

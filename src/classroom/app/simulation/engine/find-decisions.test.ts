@@ -1,0 +1,76 @@
+/** Back and Next reach every decision of a run, and leave the run as it is. */
+import { expect, test } from "vitest";
+import { decisionOf, isDecision } from "../../../core/figure-2/index.ts";
+import {
+  type Run,
+  nameOfHost,
+  randomRun,
+  replay,
+  seconds,
+  setupOf,
+} from "../../../core/simulation/index.ts";
+import type { DecisionPlace } from "../../simulation-view.ts";
+import { findDecisions } from "./find-decisions.ts";
+import { RunHistory } from "./run-history.ts";
+
+function played({ setup, actions, until }: Run): RunHistory {
+  const history = new RunHistory(setup, actions, until);
+  history.forward(until, Infinity);
+  return history;
+}
+
+test.each([1, 2, 3])("both ways visit each decision of random run %i once", (seed) => {
+  const { run } = randomRun(seed, 150, { invariants: [] });
+  const titles: string[] = [];
+  replay(run, {
+    onFact(fact, world) {
+      if (fact.type === "stepped" && isDecision(fact))
+        titles.push(decisionOf(fact, (id) => nameOfHost(world, id)).title);
+    },
+  });
+  const history = played(run);
+  const { world } = history;
+  const walk = (first: DecisionPlace | undefined, way: "previous" | "next") => {
+    const seen: (string | undefined)[] = [];
+    let place = first;
+    while (place !== undefined && place.at <= run.until) {
+      const near = findDecisions(history, place);
+      seen.push(near.shown?.title);
+      place = near[way];
+    }
+    return seen;
+  };
+  expect(titles.length).toBeGreaterThan(10);
+  expect(walk(findDecisions(history, { at: 0 }).next, "next")).toEqual(titles);
+  expect(walk(findDecisions(history, { at: run.until }).shown, "previous")).toEqual(
+    titles.toReversed(),
+  );
+  expect(history.world).toBe(world);
+});
+
+const QUIET: Run = {
+  setup: setupOf({ pace: "classroom", holdsTimers: true }),
+  actions: [
+    { at: 0, action: { type: "time-out-now", node: 1 } },
+    { at: seconds(1_200), action: { type: "time-out-now", node: 2 } },
+  ],
+  until: seconds(1_200),
+};
+
+test("a long stretch of heartbeats is skipped in both directions", () => {
+  const history = played(QUIET);
+  expect(history.world.steps).toBeGreaterThan(4_000);
+  const { previous } = findDecisions(history, { at: QUIET.until });
+  expect(previous?.at).toBeLessThan(seconds(20));
+  expect(findDecisions(history, { at: seconds(20) }).next?.at).toBe(QUIET.until);
+});
+
+test("a single step to an idle heartbeat shows its handler", () => {
+  const history = played({ ...QUIET, until: seconds(30) });
+  const results = Array.from({ length: 10 }, () => {
+    history.step();
+    const { shown } = findDecisions(history, { at: history.world.now });
+    return shown?.at === history.world.now ? shown.result : undefined;
+  });
+  expect(results).toContain("Reply: success = true, term = 1.");
+});

@@ -1,0 +1,92 @@
+/** The handlers of Figures 2 and 13 for the log, worked out from a server's state before the step. */
+import { lastIndex, termAt } from "../raft/index.ts";
+import { type MessageWith, entryName } from "./outcome.ts";
+import { RULES, compared, entryRange, equated } from "./rules.text.ts";
+import { checkReplyTerm, checkRequestTerm, isLoneVoter, tryCommit } from "./shared-rules.ts";
+import type { Walk } from "./walk.ts";
+
+const FOLLOWING = { role: "follower", timer: "restarted" } as const;
+
+/** The figure doesn't say when entries are sent, so `sent` is the simulator's count of requests. */
+export function onWrite(walk: Walk, sent: number): void {
+  const { role, log, term } = walk.before;
+  const index = lastIndex(log) + 1;
+  const lastEntry = entryName(index, term);
+  const followers = walk.expected.nextIndex.size;
+  walk.check(RULES.leads, role === "leader", `it is a ${role}`);
+  walk.lookAt(index);
+  walk.act(RULES.appendOwn, true, `entry ${lastEntry}`, { lastEntry });
+  walk.act(RULES.replicate, followers > 0, `now to ${sent} of ${followers} followers`);
+  if (role === "leader" && isLoneVoter(walk.before)) tryCommit(walk, index, index);
+}
+
+export function onAppendEntries(walk: Walk, request: MessageWith<"prevLogTerm">): void {
+  const { log, commitIndex } = walk.before;
+  const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
+  const last = lastIndex(log);
+  checkRequestTerm(walk, request);
+  walk.act(RULES.follow, true, "", FOLLOWING);
+
+  walk.lookAt(prevLogIndex);
+  walk.check(RULES.hasPrevious, last >= prevLogIndex, compared(last, prevLogIndex));
+  const own = termAt(log, prevLogIndex);
+  const terms = own === undefined ? "in the snapshot" : equated(own, prevLogTerm);
+  const agrees = own === undefined || own === prevLogTerm;
+  walk.check(RULES.previousAgrees, agrees, `index ${prevLogIndex}: ${terms}`);
+
+  const firstNew =
+    entries.find(({ index, term }) => index > log.snapshot.index && termAt(log, index) !== term)
+      ?.index ?? Infinity;
+  const end = prevLogIndex + entries.length;
+  walk.act(RULES.cut, firstNew <= last, `deletes ${entryRange(firstNew, last)}`);
+  const lastEntry = entryName(end, entries.at(-1)?.term ?? 0);
+  walk.act(RULES.add, firstNew <= end, entryRange(firstNew, end), { lastEntry });
+
+  const to = Math.min(leaderCommit, end);
+  const values = `${commitIndex} → ${to} = min(leaderCommit ${leaderCommit}, request’s last index ${end})`;
+  walk.act(RULES.followCommit, to > commitIndex, values, { commitIndex: to });
+  walk.expected.reply = !walk.hasFailed;
+}
+
+export function onAppendReply(walk: Walk, reply: MessageWith<"success">): void {
+  const { nextIndex, matchIndex } = walk.expected;
+  const { from, success, index } = reply;
+  const next = nextIndex.get(from) ?? 1;
+  const match = matchIndex.get(from) ?? 0;
+  checkReplyTerm(walk, reply, "leader");
+  walk.lookAt(index);
+  // No log is inconsistent at index 0, so such a refusal was for the request's term.
+  const isForTerm = !success && index === 0;
+  walk.check(RULES.success, success, isForTerm ? "false, for an old term" : `${success}`);
+  walk.otherwise(RULES.retry, !isForTerm && next > 1, `nextIndex ${next} → ${next - 1}`, {
+    nextIndex: new Map(nextIndex).set(from, next - 1),
+  });
+  const newMatch = Math.max(match, index);
+  const values = `matchIndex → ${newMatch}, nextIndex → ${newMatch + 1}`;
+  walk.act(RULES.match, index > match || index >= next, values, {
+    matchIndex: new Map(matchIndex).set(from, newMatch),
+    nextIndex: new Map(nextIndex).set(from, newMatch + 1),
+  });
+  tryCommit(walk, newMatch);
+}
+
+export function onInstallSnapshot(walk: Walk, request: MessageWith<"snapshot">): void {
+  const { log, commitIndex } = walk.before;
+  const { index, term } = request.snapshot;
+  checkRequestTerm(walk, request);
+  walk.expected.reply = !walk.hasFailed;
+  walk.act(RULES.follow, true, "", FOLLOWING);
+  walk.lookAt(index);
+  walk.check(RULES.snapshotIsNew, index > log.snapshot.index, compared(index, log.snapshot.index));
+  const lastEntry = entryName(index, term);
+  const hasEntry = termAt(log, index) === term;
+  walk.act(RULES.keepTail, hasEntry, `it has entry ${lastEntry}`, {
+    lastIncludedIndex: index,
+    commitIndex: Math.max(commitIndex, index),
+  });
+  walk.act(RULES.replaceLog, !hasEntry, `it had no entry ${lastEntry}`, {
+    lastIncludedIndex: index,
+    commitIndex: index,
+    lastEntry,
+  });
+}
