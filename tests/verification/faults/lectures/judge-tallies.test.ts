@@ -42,3 +42,13 @@ test.each([
   };
   expect([...faultsOfTally({ tally, isPreVote: false, now: 5_000 }, TRUTH, 1_000)]).toEqual(faults);
 });
+
+test.each([
+  ["a", 2, []],
+  ["ac", 2, ["c never granted"]],
+  ["a", 3, ["it never stood"]],
+])("judges only the marks of a tally without a total: %s in term %i", (yes, term, faults) => {
+  const ballots = yes.split("").map((voter) => ({ voter, vote: "granted" as const }));
+  const tally = { candidate: "a", term, ballots, granted: yes.length, text: "" };
+  expect([...faultsOfTally({ tally, isPreVote: false, now: 5_000 }, TRUTH, 1_000)]).toEqual(faults);
+});

@@ -46,11 +46,13 @@ export function* faultsOfTally(
     if (!cast.some((each) => each.voter === voter && each.isGranted === (vote === "granted")))
       yield `${voter} never ${vote}`;
   }
-  if (fraction === undefined) return;
   const hasStood = events.some(
-    (each) => each.type === "stood" && each.member === candidate && each.term === term,
+    (each) =>
+      each.type === "stood" && each.member === candidate && each.term === (term ?? each.term),
   );
   if (!isPreVote && !hasStood) yield "it never stood";
+  // Without a total, it claims only the marks that it shows.
+  if (fraction === undefined) return;
   const counted = cast.filter(({ isCounted, at }) => isCounted && at < now - delayMs);
   if (granted < 1 + new Set(counted.map(({ voter }) => voter)).size) yield "a vote is missing";
   const recent = moments.filter(({ at }) => Math.abs(at - now) <= delayMs);
