@@ -44,7 +44,7 @@ test("a candidate shows its votes, and the winner keeps them for a moment", asyn
   );
   await expect.poll(plates).toContain("2 of 5 votes");
   await expect(raftglass.summary).toContainText(
-    "node-2 has 2 votes of the 3 it needs. It has no answer from node-4 and node-5.",
+    "node-1 went down. node-2 is asking for votes, and needs 3.",
   );
   expect(await page.evaluate(() => window.raftglass.terms)).toEqual({
     "node-2": 2,

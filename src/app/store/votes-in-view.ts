@@ -4,6 +4,8 @@ import {
   LiveVoteCounter,
   type LiveVotes,
   NO_VOTES,
+  type RoundFailure,
+  type RoundScope,
 } from "../../core/history/tell/election-replay/index.ts";
 import { CIRCLE_LIMIT } from "../../core/picture/layout/index.ts";
 import type { EventLog } from "../../core/stream/event-log/index.ts";
@@ -11,9 +13,20 @@ import type { AppState } from "./app-store.ts";
 
 const counterOf = memoizeWeak((eventLog: EventLog) => new LiveVoteCounter(eventLog));
 
-/** Roles that are only last known get no tally, and a crowd has no room for one. */
-export function votesInView({ session, cluster, greyed, isLastKnown }: AppState): LiveVotes {
-  if (session === undefined || greyed || isLastKnown || cluster.nodes.size > CIRCLE_LIMIT)
-    return NO_VOTES;
+export function votesInView(state: AppState): LiveVotes {
+  const { session, cluster } = state;
+  if (session === undefined || !isCounted(state)) return NO_VOTES;
   return counterOf(session.eventLog).at(cluster, session.playheadTime());
+}
+
+/** Why the rounds of voting in this scope have failed. */
+export function failureInView(state: AppState, scope: RoundScope): RoundFailure | undefined {
+  const { session, cluster } = state;
+  if (session === undefined || !isCounted(state)) return undefined;
+  return counterOf(session.eventLog).failureAt(cluster, session.playheadTime(), scope);
+}
+
+/** Roles that are only last known get no tally, and a crowd has no room for one. */
+function isCounted({ cluster, greyed, isLastKnown }: AppState): boolean {
+  return !greyed && !isLastKnown && cluster.nodes.size <= CIRCLE_LIMIT;
 }

@@ -30,5 +30,5 @@ it("titles the card in the header's words", () => {
 });
 
 it("tells of the failed rounds, and not of the election that was won earlier", () => {
-  expect(afterCut().sentence.rest).toMatch(/No winner after 1 round of voting\.$/);
+  expect(afterCut().sentence.rest).toBe("The members vote again, and a candidate needs 2.");
 });

@@ -6,8 +6,15 @@ import { memberNames } from "../ui/session-history.ts";
 import { formatColumnAge } from "../store/format.text.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
-import { failedRounds, lastElection, type LastElection } from "./recent-past.ts";
-import type { Situation } from "../../core/stream/analysis/index.ts";
+import {
+  failedRounds,
+  hasMemberNews,
+  lastElection,
+  returnedMembers,
+  type LastElection,
+} from "./recent-past.ts";
+import { FRESH_MS } from "./reading-time.ts";
+import { type Situation, isFromLogs } from "../../core/stream/analysis/index.ts";
 
 export interface ElectionSentence {
   readonly lead: string;
@@ -43,6 +50,21 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   // summary must describe that node separately.
   const isUnchanged = (old?.absence?.since ?? old?.changedAt ?? 0) <= at;
   return { ...told, rest, ...(isUnchanged && { lost: lost.uuid }) };
+}
+
+export function isFresh(election: ElectionSentence, now: Instant): boolean {
+  return now - election.at < FRESH_MS;
+}
+
+/** Whether other news has taken the election's place, such as a crash or a time with two leaders. */
+export function isOldNews(state: AppState, told: ElectionSentence, now: Instant): boolean {
+  const { session, cluster } = state;
+  if (session === undefined || isFresh(told, now) || isFromLogs(cluster)) return false;
+  return (
+    told.election.stillClaimed !== undefined ||
+    hasMemberNews(session, told.at, now) ||
+    returnedMembers(state, told.at + FRESH_MS, now).length > 0
+  );
 }
 
 function describeWhen(state: AppState, at: Instant, now: Instant): string {

@@ -1,28 +1,27 @@
 /**
- * Keeps a sentence about an election or a write on screen long enough to be read, unless it may no
- * longer be true.
+ * Keeps a sentence about a vote, an election or a write on screen long enough to be read, unless
+ * it may no longer be true.
  */
 import type { Instant } from "../../core/base/index.ts";
-import { statusOf, isLeading, isTakingPart } from "../../core/stream/cluster/index.ts";
+import { isCandidate, isLeading, isTakingPart } from "../../core/stream/cluster/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { type AppState, splitInView } from "../store/index.ts";
+import { FRESH_MS, readingMs } from "./reading-time.ts";
 import type { SummarySentence } from "./summary.text.ts";
-
-const HOLD_MS = 3_000;
 
 export interface ShownSentence {
   readonly sentence: SummarySentence;
   /** When a sentence on this subject appeared. */
   readonly since: Instant;
-  /** A fingerprint of the cluster's state. While that is unchanged, the sentence is still true. */
-  readonly facts: string;
+  /** Fingerprints of the members, and of the verdict on them. While they stay, the sentence is true. */
+  readonly members: string;
+  readonly verdict: string;
 }
 
 /**
- * Chooses between the sentence that is `shown` and the newer one, `next`. A sentence about an
- * election or a write stays for `HOLD_MS`, unless the cluster's state changes, or there is another
- * election or write to tell of. Any other sentence is replaced at once.
- * The reason for a candidate's count also stays while the answers of its next round come in.
+ * Chooses between the sentence that is `shown` and the newer one, `next`. A sentence about a vote,
+ * an election or a write stays until it has been read, unless the cluster's state changes, or there
+ * is another election or write to tell of. One about a split is held against the vote that follows.
  */
 export function holdSentence(
   shown: ShownSentence | undefined,
@@ -31,31 +30,55 @@ export function holdSentence(
   now: Instant,
   line: ExplainedLine,
 ): ShownSentence {
-  const fresh = { sentence: next, since: now, facts: factsOf(state, line) };
-  // Sentences are held only while live. A viewer who seeks wants the sentence of that instant.
-  const isLive = state.session?.name.type === "live" && state.time === undefined;
-  if (!isLive || shown?.facts !== fresh.facts) return fresh;
-  if (next.votes?.areArriving && next.votes.count === shown.sentence.votes?.count) return shown;
-  const subject = subjectOf(shown.sentence);
-  const isUnread = now >= shown.since && now - shown.since < HOLD_MS;
-  if (subject === subjectOf(next)) return { ...fresh, since: shown.since };
-  if (!isUnread || subject === undefined || next.isAboutEntry) return fresh;
-  return next.election === "first" && !shown.sentence.isAboutEntry ? fresh : shown;
+  const verdict = JSON.stringify([line.state, line.occasion, line.isUnconfirmed]);
+  const fresh = { sentence: next, since: now, members: membersOf(state), verdict };
+  // A viewer who pauses or seeks wants the sentence of that instant.
+  const isRunning = state.time?.playing ?? true;
+  if (!isRunning || shown?.members !== fresh.members || now < shown.since) return fresh;
+  const { sentence, since } = shown;
+  const subject = subjectOf(sentence);
+  if (subject === subjectOf(next)) return { ...fresh, since };
+  // The reason for an earlier round says more than none.
+  const isReasonKept = next.lacksReason && !sentence.lacksReason && sentence.lead === next.lead;
+  if (subject === undefined || now - since >= (isReasonKept ? FRESH_MS : readingMs(sentence)))
+    return fresh;
+  if (sentence.votes)
+    return next.votes && areCandidates(sentence.votes.candidates, state) ? shown : fresh;
+  if (shown.verdict !== verdict || next.isAboutEntry) return fresh;
+  if (sentence.isAboutEntry) return shown;
+  if (sentence.election === "first") return next.election === "first" ? fresh : shown;
+  return next.votes ? shown : fresh;
 }
 
-/** A key for the write or the election that the sentence begins with, if it does. */
-function subjectOf({ isAboutEntry, entry, election, claims }: SummarySentence): string | undefined {
+/** A key for the vote, write, election or split that the sentence begins with, if it does. */
+function subjectOf({
+  votes,
+  isAboutEntry,
+  entry,
+  election,
+  claims,
+}: SummarySentence): string | undefined {
+  if (votes) return votes.subject;
   if (isAboutEntry) return JSON.stringify(entry);
-  return election === "first" ? JSON.stringify(claims?.election) : undefined;
+  if (election === "first") return JSON.stringify(claims?.election);
+  return claims?.split && "split";
 }
 
-function factsOf(appState: AppState, { state, occasion, isUnconfirmed }: ExplainedLine): string {
-  const members = [...appState.cluster.nodes.values()].map((node) => [
+function areCandidates(uuids: readonly string[], { cluster }: AppState): boolean {
+  return uuids.every((uuid) => {
+    const node = cluster.nodes.get(uuid);
+    return node !== undefined && isCandidate(node);
+  });
+}
+
+/** Who is there, who leads, and on which side. It is the same for followers and candidates. */
+function membersOf(state: AppState): string {
+  const members = [...state.cluster.nodes.values()].map((node) => [
     node.uuid,
-    statusOf(node),
+    node.isInactive,
     isTakingPart(node),
     isLeading(node) && node.raft?.term,
   ]);
-  const sides = splitInView(appState)?.sides.map((side) => side.members);
-  return JSON.stringify([members, sides, state, occasion, isUnconfirmed]);
+  const sides = splitInView(state)?.sides.map((side) => side.members);
+  return JSON.stringify([members, sides]);
 }

@@ -30,8 +30,8 @@ function watch(kind: string) {
     page.inbox.onFrame({ at: instant(now), wire: JSON.stringify({ type, data }) });
     page.advance(now);
   };
-  const report = (uuid: string, state: string, term: number): void =>
-    send("nodechange", { action: "update", node: { uuid, state, raft: { term } } });
+  const report = (uuid: string, state: string, term: number, log = {}): void =>
+    send("nodechange", { action: "update", node: { uuid, state, raft: { term, ...log } } });
   const nodes = ["a", "b", "c", "d", "e"].map((uuid) => ({
     uuid,
     state: uuid === "a" ? "leader" : "follower",
@@ -79,13 +79,27 @@ it("gives no number of voters for a candidate that still asks a removed member",
   expect(read(page).texts).toEqual(["2 votes seen"]);
 });
 
+it.each(["simulation", "my-raft"])(
+  "gives no total if a candidate of %s skips a newcomer",
+  (kind) => {
+    const { page, stand, answer, report } = watch(kind);
+    report("a", "inactive", 1);
+    report("f", "follower", 1);
+    stand(2);
+    answer("c", YES);
+    expect(read(page).texts).toEqual(["2 votes seen"]);
+    expect(read(page).sentence).toMatch(/b is asking for votes\.$/);
+  },
+);
+
 it.each([
-  ["simulation", "2 votes seen"],
-  ["my-raft", "2 of 6 votes"],
-])("if a candidate of %s isn't seen to ask a new voter, it has %s", (kind, text) => {
-  const { page, stand, answer, report } = watch(kind);
-  report("f", "follower", 1);
-  stand(2);
+  [7, "2 votes seen"],
+  [8, "2 of 4 votes"],
+])("after a removal at entry 8, a candidate with %i entries has %s", (lastLogIndex, text) => {
+  const { page, answer, report, remove } = watch("my-raft");
+  report("a", "leader", 1, { lastLogIndex: 8, lastLogTerm: 1 });
+  remove("e");
+  report("b", "candidate", 2, { lastLogIndex, lastLogTerm: 1 });
   answer("c", YES);
   expect(read(page).texts).toEqual([text]);
 });
@@ -122,13 +136,15 @@ it("gives unknown votes no tally", () => {
 });
 
 it.each([
-  ["real etcd", "Unlike in Figure 2, etcd ignores a candidate while it hears from a leader."],
-  ["simulation", "It has no answer from a, c, d and e."],
+  ["real etcd", "Unlike in Figure 2, etcd ignores candidates while it has a leader."],
+  ["simulation", "No answer came in time from 4 voters."],
 ])("says what is known of the silence of %s", (kind, reason) => {
   const { page, stand, pass } = watch(kind);
   stand(2);
   pass(1_000);
-  expect(read(page).sentence).toContain(`b has 1 vote of the 3 it needs. ${reason}`);
+  expect(read(page).sentence).not.toContain(reason);
+  stand(3);
+  expect(read(page).sentence).toContain(reason);
 });
 
 it("blames failed rounds on the lack of a majority, and gives the restart a step", () => {
@@ -164,6 +180,6 @@ it(
 
 it("gives the reason for real refusals", { tags: "long" }, () => {
   expect(read(watchRun("../lectures/etcd-late-commit", "17:10:08.1")).sentence).toContain(
-    "etcd-2 has 2 pre-votes of the 3 it needs. etcd-5 refused, as it has a longer log",
+    "No winner yet. etcd-2 was refused, as its log is behind.",
   );
 });

@@ -1,12 +1,12 @@
 /** The sentence about members that have just joined or left the cluster. */
 import { type Instant, countOf, groupBy, listOf } from "../../core/base/index.ts";
-import { isFromLogs } from "../../core/stream/analysis/index.ts";
+import { type Situation, isFromLogs } from "../../core/stream/analysis/index.ts";
 import { majorityOf } from "../../core/stream/cluster/index.ts";
 import type { AppState } from "../store/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { FRESH_MS, SHORTEST_READING_MS } from "./reading-time.ts";
-import { memberChanges, turningPoints } from "./recent-past.ts";
-import { summaryText as text } from "./summary.text.ts";
+import { memberChanges, presentLoss, turningPoints } from "./recent-past.ts";
+import { type SummarySentence, sentences, summaryText as text } from "./summary.text.ts";
 
 /** More members than this are counted instead of named. */
 const NAMED_LIMIT = 2;
@@ -23,10 +23,34 @@ interface MembershipNews {
 }
 
 /**
+ * Adds the members that have just joined or left, in the order in which things happened. They
+ * replace the news if that was after `newsAt`, which is infinite while something is wrong.
+ */
+export function withMembership(
+  state: AppState,
+  { at: now, trouble }: Situation,
+  news: SummarySentence | undefined,
+  newsAt: number,
+): SummarySentence | undefined {
+  const lost = trouble === "leaderless" ? presentLoss(state, now) : news?.claims?.election?.lost;
+  const hasLeft = lost?.how === "left" && lost.transferredTo === undefined;
+  const told = describeMembership(state, now, hasLeft ? lost.uuid : undefined);
+  if (told === undefined) return news;
+  const { changes, majority, at, isOvertaken } = told;
+  // The sentence about a vote names the majority itself.
+  if (news?.votes) return { ...news, lead: sentences(changes, news.lead) };
+  if (news === undefined || (changes && at > newsAt && !news.isAboutEntry))
+    return { lead: changes, rest: majority, ...(news?.election && { election: "later" }) };
+  return isOvertaken
+    ? { ...news, lead: `${changes} ${news.lead}`.trim(), rest: sentences(news.rest, majority) }
+    : { ...news, rest: sentences(news.rest, changes, majority) };
+}
+
+/**
  * Describes the newest change, with those just before it that nobody had the time to read.
  * `toldLeaver` is a leader whose departure another sentence tells.
  */
-export function describeMembership(
+function describeMembership(
   { session, cluster }: AppState,
   now: Instant,
   toldLeaver: string | undefined,

@@ -44,22 +44,21 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
   return { between, cards: shownIn(page).cards.map(({ text }) => text) };
 }
 
-const REFUSED =
-  "has 1 vote of the 3 it needs. Unlike in the Raft paper, a pfsd follower refuses until it times out itself.";
+const REFUSED = "Unlike in Raft, pfsd’s followers refuse until they time out.";
 const SPLIT = "The cluster has split: host-5 reaches only host-1, and a majority takes 3.";
 
 it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%i", (first) => {
   const { between, cards } = watch("partition-a", first);
-  expect(between("14:14", "14:18")).toEqual([
+  expect(between("14:14", "14:18.6")).toEqual([
     `no-writes | host-5 leads, but writes fail | ${SPLIT} host-5 can't commit. | 0 links`,
-    `no-writes | host-5 leads, but writes fail | ${SPLIT} host-5 can't commit. host-2 ${REFUSED} | 0 links`,
+    `no-writes | host-5 leads, but writes fail | The cluster has split. ${REFUSED} | 0 links`,
   ]);
   const twoLeaders = between("14:19.5", "14:37").map((text) =>
     text.replace(/just now|\d+ s ago/, "…"),
   );
   expect([...new Set(twoLeaders)]).toEqual(
     [
-      `host-2 was elected …. ${SPLIT} Only host-2 can commit.`,
+      `host-2 was elected …. The cluster has split. Only host-2 can commit.`,
       "The cluster has split. Both leaders took writes, but only host-2 has a majority.",
     ].map((news) => `degraded | Two leaders: host-2, host-5 | ${news} | 0 links`),
   );
@@ -69,7 +68,7 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
 
 it.each([1, 2, 5])("shows one cut link as one, from host-%i", (first) => {
   expect(watch("one-link", first).between("17:19", "17:54")).toEqual([
-    `degraded | host-5 leads | host-1 is not answering the leader. host-1 ${REFUSED} | 1 links`,
+    `degraded | host-5 leads | host-1 is not answering the leader. ${REFUSED} | 1 links`,
   ]);
 });
 

@@ -8,7 +8,7 @@ import {
   isOneChange,
   kindOf,
 } from "../../core/history/detect/incidents/index.ts";
-import { leadersOf } from "../../core/stream/cluster/index.ts";
+import { isTakingPart, leadersOf } from "../../core/stream/cluster/index.ts";
 import { sessionElections } from "../slow-motion/index.ts";
 import { type AppState, type Session, confirmedTime, sessionHistory } from "../store/index.ts";
 import { incidentAt } from "../ui/session-history.ts";
@@ -171,6 +171,35 @@ export function turningPoints(session: Session | undefined): TurningPoints {
       .filter(({ type }) => type === "absence" || type === "member-event")
       .flatMap(({ begin, end }) => [begin, end ?? begin]),
   };
+}
+
+/** The term of the last member that began to lead, or 0. */
+export function lastWonTerm(session: Session | undefined, now: Instant): number {
+  const leaderships = session ? sessionHistory(session).leaderships : [];
+  return leaderships.findLast(({ begin }) => begin <= now)?.term ?? 0;
+}
+
+/** Whether a member has gone missing, joined or left in this time, which was news in its turn. */
+export function hasMemberNews(session: Session, after: number, now: Instant): boolean {
+  return sessionHistory(session).incidents.some(
+    ({ type, begin }) =>
+      (type === "absence" || type === "member-event") && begin > after && begin <= now,
+  );
+}
+
+/** The uuids of the members whose absence was seen to end in this time, and that still take part. */
+export function returnedMembers(
+  { session, cluster }: AppState,
+  after: number,
+  now: Instant,
+): readonly string[] {
+  const uuids = (session ? sessionHistory(session).absences : [])
+    .filter(({ end = Infinity, cutOff }) => !cutOff && end > after && end <= now)
+    .map(({ uuid }) => uuid);
+  return [...new Set(uuids)].filter((uuid) => {
+    const node = cluster.nodes.get(uuid);
+    return node !== undefined && isTakingPart(node) === "yes";
+  });
 }
 
 /** Whether this instant lies in a time of which nothing was heard. */

@@ -27,7 +27,7 @@ function read(state: AppState, alarm?: string): string {
 
 it.each([
   [2, "44:50", "host-4 was elected 13 s ago, after host-1 went down. host-1 is back."],
-  [2, "45:16", "No leader for 5 s. host-4 stopped answering. host-1 has 1 vote of the 3 it needs."],
+  [2, "45:16", "No winner yet. Unlike in Raft, pfsd’s followers refuse until they time out."],
   [2, "45:22", "host-1 was elected 4 s ago, after host-4 stopped answering."],
   [4, "45:22", "Nothing has arrived for 11 s. Until then, messages came every second."],
   // These two did not see the election, which was earlier.
@@ -129,7 +129,7 @@ it("tells the cluster's news when another exporter takes over", () => {
   socket(0).close();
   report(1, "leader", "current|follower", "follower");
   report(1, "inactive", "current|follower", "candidate");
-  expect(read(state())).toMatch(/^No leader/);
+  expect(read(state())).toBe("n0 went down. n2 is asking for votes, and needs 2.");
   report(1, "inactive", "current|follower", "leader");
   expect(read(state())).toMatch(/^n2 was elected /);
 });
@@ -277,7 +277,7 @@ it.each([
   expect(latestElection(state())).toBeUndefined();
 });
 
-it("keeps one sentence while the leader is cut off, and counts the rounds that fail", () => {
+it("keeps saying that the leader is cut off while the others vote", () => {
   const { state, send } = watch("host0");
   const report = (states: string): void => send(0, stateOf(states.split(" ")));
   const cutOff = "n0 is cut off, and can't commit. The others have no leader yet.";
@@ -285,15 +285,15 @@ it("keeps one sentence while the leader is cut off, and counts the rounds that f
   report("leader|isolated follower follower");
   expect(read(state())).toBe(cutOff);
   report("leader|isolated candidate follower");
-  expect(read(state())).toBe(cutOff);
+  expect(read(state())).toBe("n0 is cut off. n1 is asking for votes, and needs 2.");
   report("leader|isolated follower follower");
   report("leader|isolated candidate follower");
-  expect(read(state())).toBe(`${cutOff} No winner after 1 round of voting.`);
+  expect(read(state())).toBe("n0 is cut off. The members vote again, and a candidate needs 2.");
   report("leader|isolated leader follower");
   expect(read(state())).toMatch(/^n1 was elected just now\. .*n0 is cut off/);
 });
 
-it("holds an election for 3 s against other news, but not against a change of the cluster", () => {
+it("holds an election of 19 words for 4.75 s against other news, but not against a change of the cluster", () => {
   const { state, report } = watchSecondCrash();
   const hold = (shown: ShownSentence | undefined, next: SummarySentence) => {
     const now = nowIn(state());
@@ -302,7 +302,7 @@ it("holds an election for 3 s against other news, but not against a change of th
   };
   const news = { lead: "A write was lost.", rest: "" };
   const first = hold(undefined, sentenceOf(state()));
-  for (let i = 0; i < 5; i++) report("inactive leader follower follower inactive");
+  for (let i = 0; i < 9; i++) report("inactive leader follower follower inactive");
   expect(hold(first, news)).toBe(first);
   report("inactive leader follower follower inactive");
   expect(hold(first, news).sentence).toBe(news);

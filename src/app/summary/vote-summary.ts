@@ -1,48 +1,151 @@
-/** The summary's sentences about an election that nobody has won yet. */
-import { describeCount, explainCount } from "../../core/history/tell/election-replay/index.ts";
-import type { Situation } from "../../core/stream/analysis/index.ts";
-import { isIsolated, majorityOf } from "../../core/stream/cluster/index.ts";
-import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
+/**
+ * The summary's sentences about an election that nobody has won yet. Each has about a dozen words,
+ * and leaves the counting to the picture: first who stands, and after a failed round the reason.
+ */
+import { describeFailure } from "../../core/history/tell/election-replay/index.ts";
+import { type Situation, absenceClause } from "../../core/stream/analysis/index.ts";
+import { type ClusterNode, isIsolated, majorityOf } from "../../core/stream/cluster/index.ts";
+import { LATE_REPORT_MS, originTraits } from "../../core/stream/protocol/index.ts";
+import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState } from "../store/index.ts";
-import { votesInView } from "../store/votes-in-view.ts";
+import { failureInView, votesInView } from "../store/votes-in-view.ts";
 import { shortLabel } from "../ui/controls/index.ts";
-import type { SummarySentence } from "./summary.text.ts";
+import { describeCandidate } from "./election-summary.ts";
+import { failedRounds, lastWonTerm, turningPoints } from "./recent-past.ts";
+import { type SummarySentence, summaryText as text } from "./summary.text.ts";
+
+/** The first round may begin this long before the source shows the trouble. */
+const NOTICE_MS = 2_000;
 
 /**
- * Gives the count of the candidate with the best chance, and why it lacks the other votes. Undefined
- * if the votes are unknown, or a split's majority has its leader.
+ * The whole sentence during a vote without a working leader. Undefined if there is no such vote, or
+ * if the sentence about the trouble already says why nobody can win it.
  */
-export function describeVotes(
+export function describeVote(
   state: AppState,
-  { cluster, claimants, leaders, split, kind, at }: Situation,
+  situation: Situation,
+  line: ExplainedLine,
 ): SummarySentence | undefined {
-  if (split?.working) return undefined;
-  const nameOf = (uuid: string): string => shortLabel(cluster, uuid);
-  const isInMinority = (uuid: string): boolean => {
-    const node = cluster.nodes.get(uuid);
-    const side = split?.sides.find(({ members }) => members.includes(uuid));
-    return side?.standing === "minority" || (node !== undefined && isIsolated(node));
-  };
-  const ledTerm = Math.max(0, ...claimants.map(({ raft }) => raft?.term ?? Infinity));
-  const [best] = votesInView(state)
-    .counts.filter(({ tally: { term = 0, fraction } }) => fraction !== undefined && term > ledTerm)
-    .toSorted(
-      ({ tally: a }, { tally: b }) =>
-        Number(isInMinority(a.candidate)) - Number(isInMinority(b.candidate)) ||
-        (b.term ?? 0) - (a.term ?? 0) ||
-        b.granted - a.granted,
-    );
-  if (best === undefined || best.tally.granted >= majorityOf(cluster.counts)) return undefined;
-  const { candidate, ballots } = best.tally;
-  const lead = describeCount(best, cluster, nameOf);
-  const areArriving = at - best.campaign.first.at < LATE_REPORT_MS;
-  const count = { lead, rest: "", votes: { count: lead, areArriving } };
-  // The sentence before it already tells of the split.
-  if (kind !== "no-majority" && isInMinority(candidate)) return count;
-  // A new candidate's answers may still be on their way.
-  const isNew = at - (cluster.nodes.get(candidate)?.changedAt ?? 0) < LATE_REPORT_MS;
-  if (isNew && ballots.every(({ vote }) => vote !== "refused"))
-    return leaders.length > 0 ? undefined : count;
-  const apart = split?.sides.flatMap(({ members }) => (members.includes(candidate) ? [] : members));
-  return { ...count, rest: explainCount(best, cluster, apart ?? [], nameOf) };
+  const { cluster, kind, split, outlook, at } = situation;
+  if (!originTraits(cluster.origin).isDirect || split?.working) return undefined;
+  if (kind === "no-majority") return describeHopeless(state, situation, line);
+  if (split?.sides.every(({ standing }) => standing === "minority")) return undefined;
+  if (kind !== "leaderless" && outlook !== "election" && !split?.stranded) return undefined;
+  const candidates = contenders(state, situation);
+  const obstacle = describeObstacle(situation, line);
+  const reason = explainFailure(state, situation);
+  if (reason) return aboutVotes(obstacle || text.noWinner, reason);
+  // Where the source has words of its own for votes, the picture can't count them.
+  if (describeCandidate(state, situation)) return undefined;
+  const needed = neededVotes(state, candidates);
+  const hasFailed = state.session !== undefined && failedRounds(state.session, at) > 0;
+  if (hasFailed)
+    return {
+      ...aboutVotes(obstacle || text.noWinner, text.votingGoesOn(needed)),
+      lacksReason: true,
+    };
+  if (candidates.length === 0) return undefined;
+  const asking = describeAsking(state, candidates);
+  return aboutVotes(obstacle || line.cause || text.noLeader, asking, candidates);
+}
+
+/** Tells of candidates that stand against a leader that still works, and why they have failed. */
+export function describeChallenge(
+  state: AppState,
+  situation: Situation,
+): SummarySentence | undefined {
+  const { cluster, leaders, split, at } = situation;
+  if (!originTraits(cluster.origin).isDirect || leaders.length === 0 || split) return undefined;
+  // The leader's own report of a handover may be on its way.
+  const candidates = contenders(state, situation).filter(
+    ({ changedAt = Infinity }) => at - changedAt >= LATE_REPORT_MS,
+  );
+  if (candidates.length === 0) return undefined;
+  const reason = explainFailure(state, situation);
+  if (reason === undefined) return aboutVotes(describeAsking(state, candidates), "", candidates);
+  return aboutVotes(`${askingClause(state, candidates)}.`, reason, candidates);
+}
+
+function aboutVotes(
+  lead: string,
+  rest: string,
+  named: readonly ClusterNode[] = [],
+): SummarySentence {
+  return { lead, rest, votes: { subject: lead + rest, candidates: named.map(({ uuid }) => uuid) } };
+}
+
+/** The sentence for candidates among too few running voters. */
+function describeHopeless(
+  state: AppState,
+  situation: Situation,
+  { headline }: ExplainedLine,
+): SummarySentence | undefined {
+  const { cluster, outlook, split } = situation;
+  const areAllDown = outlook === "no-commits" && !split && membersApart(situation).length === 0;
+  if (!areAllDown || contenders(state, situation).length === 0) return undefined;
+  const rest = text.nobodyCanWin(cluster.counts.down, cluster.counts.voters);
+  // The headline has a clock, and is no other subject for that.
+  return { ...aboutVotes("", rest), lead: `${headline}.` };
+}
+
+/** What is wrong throughout the vote, and so stays in front of each reason. */
+function describeObstacle(
+  { cluster, cutOffLeader, split, trouble }: Situation,
+  { cause }: ExplainedLine,
+): string {
+  if (cutOffLeader) return text.isCutOff(shortLabel(cluster, cutOffLeader.uuid));
+  if (split) return text.hasSplit;
+  return trouble === "problem" ? cause : "";
+}
+
+/** The candidates that may still win. */
+function contenders(state: AppState, situation: Situation): readonly ClusterNode[] {
+  const { candidates, claimants } = situation;
+  if (candidates.length === 0) return [];
+  const out = new Set([...membersApart(situation), ...votesInView(state).beaten]);
+  const ledTerm = Math.max(0, ...claimants.map(({ raft }) => raft?.term ?? 0));
+  return candidates.filter(({ uuid, role, raft }) => {
+    const wanted = (raft?.term ?? Infinity) + Number(role === "pre-candidate");
+    return wanted > ledTerm && !out.has(uuid);
+  });
+}
+
+/** The members that are cut off from any majority. */
+function membersApart({ cluster, split }: Situation): readonly string[] {
+  const minorities = split?.sides.filter(({ standing }) => standing === "minority") ?? [];
+  const isolated = [...cluster.nodes.values()].filter(isIsolated).map(({ uuid }) => uuid);
+  return [...isolated, ...minorities.flatMap(({ members }) => members)];
+}
+
+function askingClause(state: AppState, candidates: readonly ClusterNode[]): string {
+  const names = candidates.map(({ uuid }) => shortLabel(state.cluster, uuid));
+  return absenceClause(names, text.asking);
+}
+
+function describeAsking(state: AppState, candidates: readonly ClusterNode[]): string {
+  const clause = askingClause(state, candidates);
+  const needed = neededVotes(state, candidates);
+  return needed === undefined ? `${clause}.` : text.needs(clause, candidates.length, needed);
+}
+
+/** The majority, unless the number of voters is in doubt. */
+function neededVotes(state: AppState, candidates: readonly ClusterNode[]): number | undefined {
+  const { counts } = state.cluster;
+  const isInDoubt = votesInView(state).tallies.some(
+    ({ candidate, fraction }) => !fraction && candidates.some(({ uuid }) => uuid === candidate),
+  );
+  return isInDoubt || counts.listed === 0 ? undefined : majorityOf(counts);
+}
+
+/** Rounds from before the present trouble, or the last change among the members, explain nothing. */
+function explainFailure(state: AppState, situation: Situation): string | undefined {
+  const { cluster, split, outageClock, at } = situation;
+  const { wins, members } = turningPoints(state.session);
+  const troubleAt = Math.max(split?.since ?? -Infinity, outageClock?.begin ?? -Infinity);
+  const since = [...wins, ...members]
+    .filter((turn) => turn <= at)
+    .reduce((latest, turn) => Math.max(latest, turn), troubleAt - NOTICE_MS);
+  const scope = { since, wonTerm: lastWonTerm(state.session, at), apart: membersApart(situation) };
+  const failure = failureInView(state, scope);
+  return failure && describeFailure(failure, (uuid) => shortLabel(cluster, uuid));
 }

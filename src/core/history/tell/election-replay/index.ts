@@ -12,6 +12,7 @@ export {
 } from "./replay.ts";
 export { replayElection } from "./replay-election.ts";
 export { type LiveVotes, LiveVoteCounter, NO_VOTES } from "./live-votes.ts";
-export { describeCount, explainCount } from "./live-vote-text.ts";
+export type { RoundFailure, RoundScope } from "./failed-rounds.ts";
+export { describeFailure } from "./live-vote-text.ts";
 export { quoteCandidate } from "./own-words.ts";
 export { recordsLaterLost } from "./later-lost.ts";

@@ -1,7 +1,12 @@
 /** Reads from the end of the event log the campaigns that some members run now, or have just won. */
-import { type ClusterNode, isUnreachable } from "../../../stream/cluster/index.ts";
+import { type Cluster, type ClusterNode, isUnreachable } from "../../../stream/cluster/index.ts";
 import { type EventLog, RECORD } from "../../../stream/event-log/index.ts";
-import { electionKindOf, preVoteKindOf, LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
+import {
+  electionKindOf,
+  habitsOf,
+  preVoteKindOf,
+  LATE_REPORT_MS,
+} from "../../../stream/protocol/index.ts";
 import { entryOf } from "../../../base/index.ts";
 import { type Campaign, findCampaigns } from "./campaigns.ts";
 import {
@@ -16,6 +21,8 @@ import {
 export interface WatchedCampaign {
   readonly campaign: Campaign;
   readonly win: ChangeRecord | undefined;
+  /** Another member has won its election. It stays over, whatever becomes of the winner. */
+  readonly isBeaten: boolean;
 }
 
 /** A campaign that began more records ago is not read. */
@@ -39,7 +46,7 @@ export class CampaignReader {
   }
 
   /** Leaves out a campaign that was not watched from its start, since votes may be missing. */
-  read(members: readonly ClusterNode[]): readonly WatchedCampaign[] {
+  read(members: readonly ClusterNode[], { origin }: Cluster): readonly WatchedCampaign[] {
     const { watched, ...records } = this.#readRecords(members);
     const campaigns = findCampaigns(records);
     return members.flatMap(({ uuid, role, raft }) => {
@@ -51,24 +58,41 @@ export class CampaignReader {
           (isPreVote || raft?.term === undefined || each.term === raft.term),
       );
       if (campaign === undefined || !watched.has(uuid)) return [];
-      if (role !== "leader") return { campaign, win: undefined };
+      if (role !== "leader") {
+        const isBeaten = records.changes.some(
+          (change) =>
+            endsCampaign(change, campaign) ||
+            (habitsOf(origin).staysCandidate && hadLeader(change, campaign)),
+        );
+        return { campaign, win: undefined, isBeaten };
+      }
       const win = records.changes.findLast(
         (change) =>
           change.node === uuid && isWin(change) && change.after?.raft?.term === raft?.term,
       );
-      return win === undefined ? [] : { campaign, win };
+      return win === undefined ? [] : { campaign, win, isBeaten: false };
     });
   }
 
-  /** Reads back to a moment before the oldest of the campaigns began. */
-  #readRecords(members: readonly ClusterNode[]) {
+  /** The campaigns of all members that were seen to begin at `since` or later. */
+  readSince(since: number): readonly Campaign[] {
+    const records = this.#readRecords([], since - LATE_REPORT_MS);
+    const lastWin = records.changes.findLast(isWin);
+    return findCampaigns(records).filter(
+      ({ first, rounds }) =>
+        first.at >= since && first.record > (lastWin?.record ?? -1) && rounds.length > 0,
+    );
+  }
+
+  /** Reads back to a moment before the oldest of the members' campaigns began, or else to `since`. */
+  #readRecords(members: readonly ClusterNode[], since = Infinity) {
     const eventLog = this.#eventLog;
     const sought = new Map(members.map((member) => [member.uuid, member]));
     const watched = new Set<string>();
     const changes: ChangeRecord[] = [];
     const messages: MessageRecord[] = [];
     const first = Math.max(eventLog.first, eventLog.next - RECORDS_LIMIT);
-    let from = Infinity;
+    let from = since;
     for (let record = eventLog.next - 1; record >= first; record -= 1) {
       const at = eventLog.columns.at[eventLog.indexOf(record)] ?? 0;
       if (sought.size === 0 && at < from) break;
@@ -104,6 +128,17 @@ export class CampaignReader {
       return electionKindOf(details) ?? preVoteKindOf(details) ?? "unknown";
     });
   }
+}
+
+/** Whether this is a win, after the campaign began, of its term or a later one. */
+function endsCampaign(change: ChangeRecord, { first, term = 0 }: Campaign): boolean {
+  const won = change.after?.raft?.term ?? Infinity;
+  return isWin(change) && change.record > first.record && won >= term;
+}
+
+/** Whether the member that changes was the leader of the campaign's term. */
+function hadLeader({ before }: ChangeRecord, { term }: Campaign): boolean {
+  return term !== undefined && before?.role === "leader" && before.raft?.term === term;
 }
 
 /** Whether a member, as it was `then`, had not yet begun the campaign that it has `now`. */
