@@ -12,6 +12,8 @@ import { PALETTES, type ThemeName, crossPath, crossStroke } from "../theme/index
 /** A small drawing that has no place yet. */
 export interface Plate extends Size {
   readonly text: string;
+  /** It lies around a node, like a ring of votes, so packets stop before it. */
+  readonly isOnNode?: boolean;
   /** A cache key: plates that look the same share it. */
   readonly key: string;
   /** Paints the plate, centred on (0, 0). */

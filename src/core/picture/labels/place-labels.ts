@@ -61,6 +61,8 @@ const LINE = lineHeightOf(DETAIL_SIZE);
 const gapFor = (size: number): number => Math.round(size * 0.9 - 5);
 /** The padding on each side of a label's text, in pixels. */
 const PAD = 3;
+/** How far a label beside the top or bottom node extends beyond it, into the stage's margin. */
+const OVERHANG = 5;
 /** How far off centre a name above or below its node may be, at the edge of the picture. */
 const MOST_SHIFT = 24;
 /**
@@ -248,7 +250,7 @@ function labelAt(
   // moved outwards.
   const isTip = Math.abs(at - center.x) < UPRIGHT * Math.abs(middle - center.y);
   const outwards = isTip
-    ? Math.sign(middle - center.y) * Math.max(0, away - size * 0.65 - height / 2)
+    ? Math.sign(middle - center.y) * Math.max(0, (reach[node] ?? 0) + OVERHANG - height / 2)
     : 0;
   const beside = middle - height / 2 + outwards + shift + aside * LINE;
   const y = Math.round(

@@ -27,6 +27,8 @@ interface RingInput {
 
 /** A smaller node grows to this radius while it has a ring. In a crowd it covers its neighbours. */
 const LEAST_RADIUS = 14;
+/** Arrows end this much earlier at a ring, so that their heads aren't taken for its notch. */
+const CLEARANCE = 4;
 
 /** Returns the rings by the index of their node, and fits those nodes into them. */
 export function composeRings({ nodes }: Scene, picture: RingInput): Scene["rings"] {
@@ -39,7 +41,7 @@ export function composeRings({ nodes }: Scene, picture: RingInput): Scene["rings
     // Round to whole pixels, so that zooming needs few different sprites.
     const ring = voteRing(Math.max(LEAST_RADIUS, Math.round(fullRadius(picture, node))));
     nodes.radii[node] = radiusInRing(ring, NODE_STATUSES[nodes.status[node] ?? 0] ?? "unknown");
-    nodes.reach[node] = ring.reach;
+    nodes.reach[node] = ring.reach + CLEARANCE;
     rings.set(node, { ...ring, votes: votesOf(tally, isOfEntry), text: tally.text, isOfEntry });
   }
   return rings;
@@ -77,6 +79,7 @@ export function ringPlate(
     ...size,
     ...at,
     text,
+    isOnNode: true,
     box: boxAround(size, at, 2),
     key: `ring ${theme} ${isOfEntry} ${reach} ${status} ${isTaken} ${JSON.stringify(votes)}`,
     paint: (pen) => pen.group({ name: "vote-ring", title }, () => paint(pen)),

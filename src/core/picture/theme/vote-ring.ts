@@ -79,16 +79,16 @@ export function ringCount({ inner }: VoteRing, { granted, voters }: RingVotes) {
 
 /** Returns the layers of the ring, from back to front. */
 export function ringParts(ring: Radii, votes: RingVotes): readonly RingPart[] {
-  const { inner, reach } = ring;
+  const { inner, outer } = ring;
   const { granted, refused, voters } = votes;
   const count = voters ?? granted + refused;
   const turn = voters === undefined ? Math.min(LONE_VOTE, 0.75 / count) : 1 / count;
   const parts: RingPart[] = [
     {
       name: "ground",
-      d: circlePath((inner + reach - 1) / 2),
+      d: circlePath((inner + outer) / 2),
       stroke: "background",
-      width: reach - inner + 1,
+      width: outer - inner + 2,
     },
   ];
   for (let i = 0; i < count; i++) {
