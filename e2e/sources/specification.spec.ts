@@ -178,7 +178,7 @@ test.describe("the tables", () => {
     await test.step("event has a source, a target and details", async () => {
       exporter.send(event("b", "a", "chmod"));
       await raftglass.tab("Messages");
-      await expect(raftglass.feed).toContainText(/node-b→.{0,4}node-achmod/);
+      await expect(raftglass.feed.first()).toContainText(/node-b→.{0,4}node-achmod/);
     });
   });
 

@@ -85,6 +85,16 @@ describe("a relay", () => {
     ]);
   });
 
+  it("passes on the lines of a binary frame, without their secrets", async () => {
+    const { exporter, relay } = await relayed();
+    const viewer = await watch(relay.address);
+    await viewer.received(1);
+    const lines = `${CHANGE}\n${event(1).replace('"heartbeat"', '{"password":"hunter22"}')}\n`;
+    await exporter.send(Buffer.from(lines));
+    await viewer.received(2);
+    expect(viewer.texts.at(-1)).toBe(lines.replace("hunter22", "***"));
+  });
+
   it("greets with a state, and sends the exporter's frames byte for byte", async () => {
     const { exporter, relay } = await relayed();
     const viewer = await watch(relay.address);

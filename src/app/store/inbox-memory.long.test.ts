@@ -34,7 +34,15 @@ it.each<[string, (n: number) => string]>([
         node: { uuid: "u1", commonName: `${n}${LONG}`, addr: `${n}${LONG}`, state: `${n}${LONG}` },
       }),
   ],
-  ["kinds", (n) => encode({ type: "event", source: "u0", target: "u1", details: `${n}${LONG}` })],
+  [
+    "values",
+    (n) => encode({ type: "event", source: "u0", target: "u1", details: `put ${n}${LONG}` }),
+  ],
+  [
+    "kinds",
+    (n) =>
+      encode({ type: "event", source: "u0", target: "u1", details: `${"k".repeat(n)}${LONG}` }),
+  ],
   [
     "payloads",
     (n) =>

@@ -50,6 +50,17 @@ describe("an arrow", () => {
     expect(arrowsAt(12_000)).toEqual([`a → b heartbeat ${width}`, "b ⇢ a heartbeat-reply 1.5"]);
   });
 
+  it("shows the values that were the latest at that instant, but none during a flood", () => {
+    const { send, textsAt } = cluster();
+    for (let n = 0; n < 500; n++)
+      send(n * 10, "a", "b", { details: "heartbeat", sentDetails: `heartbeat ${n}` });
+    expect([5_000, 5_500, 85].flatMap((at) => textsAt(at))).toEqual([
+      "heartbeat",
+      "heartbeat 499",
+      "heartbeat 8",
+    ]);
+  });
+
   it("turns grey after 10 s and goes after 60 s, with no frame in between", () => {
     const { send, compose, arrowsAt } = cluster();
     send(0, "a", "b");

@@ -153,7 +153,9 @@ function fill({ fields }: Template, numbers: readonly number[]): object {
       if (typeof value === "number") into[name] = nextNumber();
       else if (name === "logTerms" && typeof value === "string")
         into[name] = value.replaceAll(/\d+/g, nextText);
-      else into[name] = typeof value === "object" ? copy(value as Template["fields"]) : value;
+      else
+        into[name] =
+          typeof value === "object" && value !== null ? copy(value as Template["fields"]) : value;
     }
     return Array.isArray(from) ? Object.values(into) : into;
   };
