@@ -5,17 +5,19 @@ import { testPageAccess } from "../exporter/page-access.ts";
 import { HOST, PAGE_PORT } from "../http/address.ts";
 import type { DoctorStep } from "./doctor-step.ts";
 
-/** `origin` is by default that of the page which `raftglass HOST` serves. */
+/**
+ * Says what keeps the page out, if anything does. `origin` is by default that of the page which
+ * `raftglass HOST` serves.
+ */
 export async function checkPage(
   url: string,
   stop: AbortSignal,
   origin = `http://${HOST}:${PAGE_PORT}`,
-): Promise<DoctorStep> {
+): Promise<DoctorStep | undefined> {
   const step = "page";
   const test = await testPageAccess(url, { origin, asksPast: true, stop });
   if (test.access === "direct") {
-    if (test.firstText === undefined || isUnderstood(test.firstText))
-      return { step, verdict: "good", found: `It admits a page at ${origin}.` };
+    if (test.firstText === undefined || isUnderstood(test.firstText)) return undefined;
     const found = "The page's request gets a first frame that can't be understood.";
     const advice = `Let the exporter ignore the URL's query, and allow the Origin ${origin}.`;
     return { step, verdict: "noted", found, advice };

@@ -89,7 +89,6 @@ describe("raftglass doctor", () => {
       fields: "noted: No event has `payload`.",
       ping: expect.stringMatching(/^good: It answered after \d+ ms\.$/) as string,
       "second client": "good: Both viewers receive the stream.",
-      page: "good: It admits a page at http://127.0.0.1:10101.",
       "no origin": "good: It also accepts clients without an Origin header.",
     });
   });

@@ -54,13 +54,11 @@ export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<E
  * and the page is admitted.
  */
 function conclusion(steps: readonly DoctorStep[]): string {
-  const isGood = (name: DoctorStep["step"]): boolean =>
-    steps.some(({ step, verdict }) => step === name && verdict === "good");
-  if (!isGood("dialect"))
+  if (!steps.some(({ step, verdict }) => step === "dialect" && verdict === "good"))
     return "Nothing is wrong, but it has sent nothing that Raftglass could show.";
-  return isGood("page")
-    ? "Raftglass can show it."
-    : "Its messages are fine, but a page doesn't get them directly: see the step “page”.";
+  return steps.some(({ step }) => step === "page")
+    ? "Its messages are fine, but a page doesn't get them directly: see the step “page”."
+    : "Raftglass can show it.";
 }
 
 async function* examine(
@@ -113,7 +111,8 @@ async function* examine(
   } finally {
     probe.close();
   }
-  if (isSound) yield await checkPage(url, stop, flags.origin);
+  const page = isSound ? await checkPage(url, stop, flags.origin) : undefined;
+  if (page !== undefined) yield page;
   if (isOpen) yield await checkWithoutOrigin(url, stop);
   return undefined;
 }

@@ -12,7 +12,7 @@ import {
   pageOriginOf,
 } from "./exporter-client.ts";
 
-export type PageTest =
+type PageTest =
   | { readonly access: "direct"; readonly firstText: string | undefined }
   /** `problem` is what keeps the page out, although the command is admitted. */
   | { readonly access: "through"; readonly problem: ConnectionProblem }

@@ -10,7 +10,7 @@ const STREAM_TAKEN =
   "perhaps another viewer took the stream.";
 
 export const connectionText = {
-  noCluster: "There is no cluster to show yet.",
+  noCluster: "Nothing to show yet.",
   nothingOpen: "Nothing is open.",
   openSomething: "Connect to an exporter, or open a recording.",
   simulation: "This is a simulation.",
@@ -96,7 +96,7 @@ const OFFLINE_TEXTS: Record<OfflineReason, OfflineTextOf> = {
     advice: hasAnswered
       ? "A proxy may answer for an exporter that was stopped, or its token may have changed."
       : "The address may lack a token or have the wrong port or path. The exporter may be down behind a proxy, or refuse " +
-        `this page's Origin. “raftglass doctor ${shellAddress(url)}” tells which, and what to do.`,
+        `this page's Origin. “raftglass doctor ${shellAddress(url)}” tells which; for a hosted page, add its --origin.`,
   }),
   "file-page": (host) => ({
     state: "refused",
