@@ -57,3 +57,18 @@ jobs:
           cache: npm
       - run: npm ci
       - run: npm test
+
+  audit:
+    name: Known vulnerabilities
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      # The packages that the product bundles are `devDependencies` too.
+      - run: npm audit --include=dev
