@@ -6,28 +6,13 @@ import { expect, test, wrongsOf } from "../support/fixtures.ts";
 import { UUIDS, event, takeover, nodechange } from "../support/wire.ts";
 import { playButton, playhead, changeSource } from "../support/find.ts";
 import { Raftglass } from "../support/raftglass.ts";
+import { countSaved } from "../support/saved-sessions.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
 import { timelineText } from "../../src/app/timeline/time.text.ts";
 
 test.use({ hasTimeline: true, sinceStart: true });
 
-/** So many chunks are in the browser's storage. */
-function chunks(page: Page): Promise<number> {
-  return page.evaluate(
-    () =>
-      new Promise<number>((resolve) => {
-        const open = indexedDB.open("raftglass");
-        open.addEventListener("success", () => {
-          const stores = open.result.objectStoreNames;
-          if (!stores.contains("chunks")) resolve(0);
-          else {
-            const count = open.result.transaction("chunks").objectStore("chunks").count();
-            count.addEventListener("success", () => resolve(count.result));
-          }
-        });
-      }),
-  );
-}
+const chunks = (page: Page): Promise<number> => countSaved(page, "chunks");
 
 const { lastSession } = captureText;
 const offer = (page: Page) => page.getByText(lastSession.title);

@@ -1,10 +1,16 @@
 /** The ways in which a page can go and return. All of them end in a reload with a bookmark. */
 import { writeBookmark } from "./bookmark.ts";
 
+/** Why a page may soon be gone without a chance to write anything. */
+export type Departure = "hidden" | "navigating";
+
+/** A page that is still there after this long is not navigating any more. */
+const NAVIGATION_MS = 20_000;
+
 interface LeavingPage {
   leaveBookmark(): void;
-  /** Keeps a bookmark ready while the tab is hidden, since the browser may discard it unasked. */
-  setHidden(isHidden: boolean): void;
+  /** Keeps a bookmark up to date, until this is called with undefined. */
+  expectDeparture(departure: Departure | undefined): void;
   /** Whether a reload would bring back all that the page shows. */
   readonly survivesReload: boolean;
 }
@@ -12,20 +18,40 @@ interface LeavingPage {
 export function watchLeaving(page: LeavingPage): void {
   if (!("addEventListener" in globalThis)) return;
   let hasLeft = false;
-  const noteVisibility = (): void => page.setHidden(!hasLeft && document.hidden);
-  noteVisibility();
-  document.addEventListener("visibilitychange", noteVisibility);
-  document.addEventListener("freeze", noteVisibility);
+  let navigation: number | undefined;
+  const review = (): void => {
+    if (hasLeft) page.expectDeparture(undefined);
+    else if (navigation !== undefined) page.expectDeparture("navigating");
+    else page.expectDeparture(document.hidden ? "hidden" : undefined);
+  };
+  const stay = (): void => {
+    clearTimeout(navigation);
+    navigation = undefined;
+    hasLeft = false;
+    writeBookmark(undefined);
+    review();
+  };
+  review();
+  // The browser may discard a hidden tab.
+  document.addEventListener("visibilitychange", review);
+  document.addEventListener("freeze", review);
+  // On the way to another site, Chromium may drop what is stored at `pagehide`.
+  window.addEventListener("beforeunload", () => {
+    if (hasLeft) return;
+    clearTimeout(navigation);
+    navigation = window.setTimeout(stay, NAVIGATION_MS);
+    review();
+  });
   window.addEventListener("pagehide", () => {
     if (!hasLeft) page.leaveBookmark();
+    clearTimeout(navigation);
     hasLeft = true;
-    noteVisibility();
+    review();
   });
   window.addEventListener("pageshow", ({ persisted }) => {
     if (!persisted) return;
     // The back/forward cache has closed the sockets, and the page would date that at its return.
-    if (page.survivesReload) return location.reload();
-    hasLeft = false;
-    writeBookmark(undefined);
+    if (page.survivesReload) location.reload();
+    else stay();
   });
 }

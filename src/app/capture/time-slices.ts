@@ -1,6 +1,6 @@
 /** Divides long work into tasks, so that the page can draw and respond in between. */
 
-const SLICE_MS = 30;
+const SLICE_MS = 40;
 
 export class TimeSlices {
   readonly #now: () => number;

@@ -47,7 +47,7 @@ function OfferText({ text, label, accept }: NonNullable<AppState["offer"]>) {
   usePassFocusOn(all);
   return (
     <div ref={all} className="error-line line">
-      <p className="muted ellipsis" role="alert" title={text}>
+      <p className="ellipsis" role="alert">
         {text}
       </p>
       <Button onClick={accept}>{label}</Button>

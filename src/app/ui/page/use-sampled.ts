@@ -99,6 +99,8 @@ export function useSampled<T>(
     // Return the cached value until the next tick or change of state. If each call read the clock
     // anew, React would render a fast simulation without end.
     if (before?.read === read && before.source === source) return before.value;
+    // What a replay has reached so far is not the present.
+    if (before !== undefined && state.session?.isReplaying?.()) return before.value;
     const next = read(state, playheadTime(state));
     const value = before !== undefined && isSame(before.value, next) ? before.value : next;
     last.current = { value, read, source };

@@ -1,0 +1,244 @@
+/** A reload is a reconnection, with an exporter that uses no extension. Time passes for real here. */
+import { readFileSync } from "node:fs";
+import { type Page, test as base, expect } from "@playwright/test";
+import { captureText } from "../../src/app/capture/capture.text.ts";
+import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
+import { pageText } from "../../src/app/ui/page.text.ts";
+import { Command } from "../support/command.ts";
+import { Exporter } from "../support/exporter.ts";
+import { changeSource, health, source } from "../support/find.ts";
+import { countSaved, storeSaved } from "../support/saved-sessions.ts";
+import { node, nodechange, state } from "../support/wire.ts";
+
+/** Three members, whose hosts all report the same. */
+class Cluster {
+  hosts: Exporter[] = [];
+  nodes = [node(1, "leader"), node(2), node(3)];
+  page = "";
+
+  async start(ports = this.hosts.map(({ port }) => port)): Promise<void> {
+    const greeting = [state(...this.nodes)];
+    this.hosts = await Promise.all(ports.map((port) => Exporter.open({ port, greeting })));
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.hosts.map((host) => host.kill()));
+  }
+
+  /** The same uuids behind the same port, but other names and addresses. */
+  async replace(): Promise<void> {
+    await this.stop();
+    this.nodes = this.nodes.map(({ uuid }, index) => ({
+      uuid,
+      commonName: `prod-${index + 1}`,
+      addr: `10.9.9.${index}:1`,
+      state: index === 0 ? "leader" : "follower",
+    }));
+    await this.start();
+  }
+
+  change(number: number, role: string): void {
+    this.nodes[number - 1] = node(number, role);
+    for (const host of this.hosts) {
+      host.greeting = [state(...this.nodes)];
+      host.send(nodechange("update", node(number, role)));
+    }
+  }
+
+  async open(page: Page): Promise<void> {
+    await page.addInitScript(() => localStorage.setItem("raftglass.panel.live", "true"));
+    await page.goto(this.page);
+    await expect(health(page)).toContainText("node-1 leads");
+  }
+
+  async loseLeader(page: Page): Promise<void> {
+    this.change(1, "inactive");
+    this.change(2, "candidate");
+    await expect(health(page)).toContainText("No leader");
+  }
+
+  async elect(page: Page): Promise<void> {
+    await this.loseLeader(page);
+    this.change(2, "leader");
+    await expectElection(page);
+  }
+}
+
+const test = base.extend<{ cluster: Cluster; hosts: number }>({
+  hosts: [1, { option: true }],
+  cluster: async ({ hosts }, provide) => {
+    const cluster = new Cluster();
+    await cluster.start(Array.from({ length: hosts }, () => 0));
+    const addresses = cluster.hosts.map(({ address }) => address).join();
+    const command = await Command.start("serve", "--port=0", `--exporter=${addresses}`);
+    cluster.page = command.page;
+    await provide(cluster);
+    await command.stop();
+    await cluster.stop();
+  },
+});
+
+const cards = (page: Page) => page.locator(".cards");
+const elections = (page: Page) => cards(page).getByRole("button", { name: slowMotionText.watch });
+const gaps = (page: Page) => cards(page).getByText(/^No connection for/);
+const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
+
+/** The page is connected, and knows the one election. */
+async function expectElection(page: Page): Promise<void> {
+  await expect(health(page)).toContainText("node-2 leads");
+  await expect(health(page)).not.toContainText(/last known/i);
+  await expect(elections(page)).toHaveCount(1);
+}
+
+async function expectRecordedElection(page: Page): Promise<void> {
+  await expect(source(page)).toContainText("recording");
+  await expect(elections(page)).toHaveCount(1);
+}
+
+test("a dead exporter's past is shown, and goes on when it restarts", async ({ page, cluster }) => {
+  await cluster.open(page);
+  await cluster.elect(page);
+  await cluster.stop();
+  await page.reload();
+  await expect(health(page)).toContainText(/last known/i);
+  await expect(elections(page)).toHaveCount(1);
+  await expect(gaps(page)).toHaveCount(1);
+  cluster.change(4, "follower");
+  await cluster.start();
+  await expectElection(page);
+  await expect(page.getByText(pageText.otherCluster)).toBeHidden();
+});
+
+test("a reload in mid-outage leaves one card, which mentions it", async ({ page, cluster }) => {
+  await cluster.open(page);
+  await cluster.loseLeader(page);
+  await page.reload();
+  await expect(cards(page)).toContainText("This includes a gap");
+  cluster.change(2, "leader");
+  await expectElection(page);
+  await expect(cards(page)).toContainText(/node-1 went down.*node-2.*This includes a gap/);
+  await expect(gaps(page)).toHaveCount(0);
+});
+
+test("two tabs keep their own pasts", async ({ page, context, cluster }) => {
+  const other = await context.newPage();
+  await cluster.open(page);
+  await cluster.open(other);
+  await cluster.elect(page);
+  await expect.poll(() => countSaved(page, "sessions")).toBe(2);
+  await page.goto("about:blank");
+  await other.reload();
+  await expectElection(other);
+  await page.goBack();
+  await expectElection(page);
+  await expect(page.getByText(captureText.past.damaged)).toBeHidden();
+  expect(await countSaved(page, "sessions")).toBe(2);
+});
+
+for (const when of ["in view", "while the tab is away", "with saving turned off"]) {
+  test(`another cluster ${when} begins a session, and offers the earlier`, async ({
+    page,
+    cluster,
+  }) => {
+    const isSaving = when !== "with saving turned off";
+    if (!isSaving) await page.addInitScript(() => localStorage.setItem("raftglass.keep", "off"));
+    await cluster.open(page);
+    await cluster.elect(page);
+    if (when === "while the tab is away") await page.goto("about:blank");
+    await cluster.replace();
+    if (when === "while the tab is away") await page.goBack();
+    await expect(health(page)).toContainText("prod-1 leads");
+    await expect(page.getByText(pageText.otherCluster)).toBeVisible();
+    await expect(elections(page)).toHaveCount(0);
+    await button(page, pageText.openEarlier).click();
+    await expectRecordedElection(page);
+    if (!isSaving) expect(await countSaved(page, "chunks")).toBe(0);
+  });
+}
+
+test("every saved session can be opened, and all are deleted", async ({ page, cluster }) => {
+  const { open, older, forgetAll } = captureText.lastSession;
+  await cluster.open(page);
+  await cluster.elect(page);
+  await button(page, "Start afresh").click();
+  await cluster.replace();
+  await expect(health(page)).toContainText("prod-1 leads");
+  await changeSource(page);
+  await page.getByText(older(1)).click();
+  await button(page, open).last().click();
+  await expectRecordedElection(page);
+  await changeSource(page);
+  await button(page, forgetAll).click();
+  await expect.poll(() => countSaved(page, "chunks")).toBe(0);
+});
+
+test("saving goes on after the site's data was cleared", async ({ page, context, cluster }) => {
+  await cluster.open(page);
+  await expect.poll(() => countSaved(page, "chunks")).toBeGreaterThan(0);
+  const browser = await context.newCDPSession(page);
+  const { origin } = new URL(cluster.page);
+  await browser.send("Storage.clearDataForOrigin", { origin, storageTypes: "indexeddb" });
+  await cluster.elect(page);
+  await expect.poll(() => countSaved(page, "chunks")).toBeGreaterThan(0);
+  await page.reload();
+  await expectElection(page);
+  await expect(page.getByText(captureText.past.damaged)).toBeVisible();
+});
+
+test("a page that returns from the back/forward cache is reloaded", async ({ page, cluster }) => {
+  await cluster.open(page);
+  await cluster.elect(page);
+  const loaded = page.waitForEvent("load");
+  // Playwright turns that cache off, so the test sends its events.
+  await page.evaluate(() => {
+    for (const type of ["pagehide", "pageshow"])
+      dispatchEvent(new PageTransitionEvent(type, { persisted: true }));
+  });
+  await loaded;
+  await expectElection(page);
+  await expect(gaps(page)).toHaveCount(0);
+});
+
+test("Back keeps the past even if nothing can be stored at pagehide", async ({ page, cluster }) => {
+  await page.addInitScript(() =>
+    addEventListener("pagehide", (event) => event.stopImmediatePropagation()),
+  );
+  await cluster.open(page);
+  await cluster.elect(page);
+  await page.goto("about:blank");
+  await page.goBack();
+  await expectElection(page);
+});
+
+test.describe("several hosts", () => {
+  test.use({ hosts: 2 });
+
+  test("the second goes on with the past of a dead first", async ({ page, cluster }) => {
+    await cluster.open(page);
+    await cluster.elect(page);
+    await page.goto("about:blank");
+    await cluster.hosts[0]?.kill();
+    await page.goBack();
+    await expectElection(page);
+    await expect(gaps(page)).toHaveCount(0);
+  });
+});
+
+test("a session and a bookmark of 0.6.0 open whole", async ({ page, cluster }) => {
+  const file = new URL("../../tests/fixtures/released/0.6.0/saved-session.json", import.meta.url);
+  const sample = readFileSync(file, "utf8").replaceAll(
+    "127.0.0.1:21604",
+    cluster.hosts[0]?.address ?? "",
+  );
+  const { bookmark } = JSON.parse(sample) as { bookmark: { state: string } };
+  for (const host of cluster.hosts) host.greeting = [bookmark.state];
+  await storeSaved(page, cluster.page, sample);
+  await page.addInitScript(() => localStorage.setItem("raftglass.panel.live", "true"));
+  await page.goto(cluster.page);
+  await expectElection(page);
+  await expect(page.getByText(captureText.past.damaged)).toBeHidden();
+  await changeSource(page);
+  await button(page, captureText.lastSession.open).click();
+  await expectRecordedElection(page);
+  await expect(page.getByText(captureText.past.damaged)).toBeHidden();
+});
