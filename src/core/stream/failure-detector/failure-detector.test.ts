@@ -101,6 +101,19 @@ describe("a documented reply", () => {
     expect(after(8, `${LATE}, ca put`).run(6, `${CALLS}, ca put`)).toBe("unresponsive");
   });
 
+  it("is missed as soon where calls come in bursts", () => {
+    const burst = "ac beat, ac beat, ac beat";
+    const { run } = after(8, `${burst}, +300, ca beat-reply, ca beat-reply, ca beat-reply`);
+    expect(run(6, burst)).toBe("unresponsive");
+  });
+
+  it("is recognised after any number of other names", () => {
+    const { run } = watch();
+    for (let id = 0; id < 50; id++) run(1, `ca put${id}`, 1);
+    run(8, LATE);
+    expect(run(6, `${CALLS}, ca put`)).toBe("unresponsive");
+  });
+
   it("is not expected to another kind of call", () => {
     expect(after(20, `${CALLS}, ac entry, ca entry-reply`).run(20, CALLS)).toBe("unknown");
   });
@@ -114,7 +127,64 @@ describe("a documented reply", () => {
   });
 });
 
+describe("where calls slow down as all replies stop", () => {
+  const exchange = (call: string): string => `ac ${call}, ca ${call}-reply`;
+
+  it.each([
+    ["heartbeat", "unresponsive"],
+    ["append-entries", "unknown"],
+  ])("a member that is sent %s is %s", (call, status) => {
+    expect(after(100, exchange(call), 50).run(6, `ac ${call}`)).toBe(status);
+  });
+
+  it("a member is unresponsive if it has answered calls at that pace before", () => {
+    const { run } = after(4, exchange("append-entries"));
+    run(100, exchange("append-entries"), 50);
+    expect(run(6, "ac append-entries")).toBe("unresponsive");
+  });
+});
+
+describe("a sample of the replies under another name", () => {
+  /** Every other call is answered, after this delay. */
+  const sample = (delayMs: number, replies: string): string =>
+    `${CALLS}, +100, ${CALLS}, +${delayMs}, ${replies}`;
+
+  it.each([
+    [5, "unresponsive"],
+    [80, "weaklySuspected"],
+  ])("with a delay of %i ms leaves a silent member %s", (delayMs, status) => {
+    const { run } = after(40, sample(delayMs, "ba ack, ca ack"), 200);
+    expect(run(40, sample(delayMs, "ba ack"), 200)).toBe(status);
+  });
+
+  it.each([
+    [100, "weaklySuspected"],
+    [200, "unknown"],
+  ])("that ends while calls come every %i ms leaves all %s", (pauseMs, status) => {
+    expect(after(40, sample(5, "ba ack, ca ack"), 200).run(80, CALLS, pauseMs)).toBe(status);
+  });
+});
+
 describe("another name", () => {
+  it("proves nothing once only requests go on", () => {
+    expect(after(40, BOTH).run(3, `${CALLS}, +1000, ${CALLS}, ca put`, 2_000)).toBe("unknown");
+  });
+
+  it("may take turns with a second one", () => {
+    const { run } = after(6, `${BOTH}, +500, ${CALLS}, ba nack, ca nack`);
+    expect(run(6, ONLY_B)).toBe("unresponsive");
+  });
+
+  it.each([
+    ["voter-ack", "responding"],
+    ["VoterAck", "responding"],
+    ["MsgVoteResp", "unknown"],
+    ["voterequest", "unknown"],
+    ["PRE_VOTE", "unknown"],
+  ])("such as %s leaves its sender %s", (name, status) => {
+    expect(watch().run(8, `ac beat, ca ${name}`)).toBe(status);
+  });
+
   it("is counted apart from the member's requests", () => {
     expect(after(8, `${BOTH}, ba put, ba put, ca put, ca put`).run(6, CALLS)).toBe("unresponsive");
   });

@@ -1,13 +1,15 @@
 /** Counts how one follower's messages of one kind line up with the calls, and with its peers'. */
-import { ROUND_MS, ReplyCounter, sumOf } from "./reply-counter.ts";
+import { BURST_MS, ROUND_MS, ReplyCounter, sumOf } from "./reply-counter.ts";
 
 /** The past loses half its weight whenever it exceeds both of these. */
 const MEMORY = { ms: 120_000, messages: 64 };
-/** Under load, calls follow each other faster than any reply can come. */
-const LEAST_TIMEOUT_MS = 25;
+
+/** Stands for all kinds together that aren't named as replies, since `ack` and `nack` take turns. */
+export const POOL = Symbol("pool");
 
 /** One kind of message that followers send to their leader. */
 export interface InboundKind {
+  readonly name: string | typeof POOL;
   /** If it is named as a reply: the kind of its call. */
   readonly repliesTo: string | undefined;
   /** It may take any time: it is named as a reply, or every follower sends one for each call. */
@@ -59,7 +61,8 @@ export class MessageSeries {
       if (this.heardAt > -Infinity) this.spanMs += at - this.heardAt;
       this.messages += 1;
     }
-    if (at - this.kind.roundAt > ROUND_MS) this.#beginRoundIfDue(at);
+    // The pool may hold requests, so only prompt replies to calls count there.
+    if (this.kind.name !== POOL && at - this.kind.roundAt > ROUND_MS) this.#beginRoundIfDue(at);
     this.rounds.receive(at);
     for (const counter of this.calls) counter.receive(at);
     this.heardAt = at;
@@ -85,7 +88,7 @@ export class MessageSeries {
 
 /** How long a reply may take. A message that is nearer to the next call may be that call's cause. */
 function timeoutOf({ mayBeLate }: InboundKind, periodMs: number): number {
-  return mayBeLate ? Infinity : Math.max(LEAST_TIMEOUT_MS, periodMs / 2);
+  return mayBeLate ? Infinity : Math.max(BURST_MS, periodMs / 2);
 }
 
 /** Whether there are as many messages as calls, of one kind or of all, give or take 4 %. */
