@@ -1,10 +1,10 @@
 /** The words for each reason why a cluster's health is not confirmed. */
 import { countOf } from "../../../base/index.ts";
 import type { MissingEvidence } from "../../../stream/analysis/index.ts";
-import type { Doubt } from "./doubts.ts";
+import type { Doubt, SilentVoters } from "./doubts.ts";
 
 /**
- * The clause for each reason. `who` is the member's name, and `lacks` is a text like “59 entries”.
+ * The clause for each reason. `who` names the members, and `lacks` is a text like “59 entries”.
  */
 const CLAUSES = {
   hearsay: (who: string) =>
@@ -26,14 +26,32 @@ const CLAUSES = {
   unseen: (who: string) => `nothing shows that ${who} has the newest entries`,
 } as const satisfies Record<Doubt["reason"], (who: string, lacks: string) => string>;
 
+/** Further members are counted, so that the clause stays readable in a very large cluster. */
+const NAMED_LIMIT = 8;
+
 export function wordDoubt(
-  { reason, member, entries = 0 }: Doubt,
+  { reason, member, entries = 0, silent }: Doubt,
   nameOf: (uuid: string) => string,
 ): MissingEvidence {
   const lacks = entries > 0 ? countOf(entries, "entry", "entries") : "the leader's last entry";
+  const who = anyOf((silent?.members ?? [member]).map((uuid) => nameOf(uuid)));
   return {
-    clause: CLAUSES[reason](nameOf(member), lacks),
+    clause: CLAUSES[reason](who, lacks) + (silent ? shareOf(silent) : ""),
     isOfLeader: reason === "hearsay" || reason === "lost leader",
     ...(reason === "unheard" && { isOfVoter: true }),
   };
+}
+
+function anyOf(names: readonly string[]): string {
+  const first = names.slice(0, Math.min(NAMED_LIMIT, names.length - 1));
+  const left = names.length - first.length;
+  const last = left > 1 ? `${left} others` : (names.at(-1) ?? "");
+  return first.length === 0 ? last : `${first.join(", ")} or ${last}`;
+}
+
+/** Says so if the leader can't commit without these voters. */
+function shareOf({ members, voters }: SilentVoters): string {
+  if (voters === undefined || 2 * members.length < voters) return "";
+  const share = 2 * members.length > voters ? "a majority" : "so the rest are too few to commit";
+  return ` (${members.length} of ${voters} voters, ${share})`;
 }

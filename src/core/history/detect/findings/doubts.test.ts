@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
-import { DoubtHistory } from "./doubts.ts";
+import { wordDoubt } from "./doubt-text.ts";
+import { type Doubt, DoubtHistory } from "./doubts.ts";
 
 it("hides a new doubt for a second, but only if the cluster was healthy", () => {
   const isShown = (at: number, wasHealthy: boolean): boolean => {
@@ -10,4 +11,28 @@ it("hides a new doubt for a second, but only if the cluster was healthy", () => 
   expect(isShown(500, true)).toBe(false);
   expect(isShown(1_500, true)).toBe(true);
   expect(isShown(500, false)).toBe(true);
+});
+
+function unheard(members: string, voters: number | undefined): Doubt {
+  return { reason: "unheard", member: "b", silent: { members: members.split(""), voters } };
+}
+
+it.each([
+  ["b", 3, "b"],
+  ["bc", 5, "b or c"],
+  ["bc", 4, "b or c (2 of 4 voters, so the rest are too few to commit)"],
+  ["bcd", 5, "b, c or d (3 of 5 voters, a majority)"],
+  ["bcd", undefined, "b, c or d"],
+  ["bcdefghijk", 13, "b, c, d, e, f, g, h, i or 2 others (10 of 13 voters, a majority)"],
+])("names the silent members %s of %s voters", (members, voters, who) => {
+  const { clause } = wordDoubt(unheard(members, voters), (uuid) => uuid);
+  expect(clause).toBe(`no answer is heard from ${who}`);
+});
+
+it("keeps who was silent at each instant", () => {
+  const doubts = new DoubtHistory();
+  doubts.set(unheard("b", 5), 0, false);
+  expect(doubts.set(unheard("b", 5), 500, false)).toBe(false);
+  expect(doubts.set(unheard("bc", 5), 1_000, false)).toBe(true);
+  expect(doubts.shownAt(900)?.silent?.members).toEqual(["b"]);
 });

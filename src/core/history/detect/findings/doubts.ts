@@ -22,6 +22,14 @@ export interface Doubt {
   readonly member: string;
   /** How many committed entries that member lacks. */
   readonly entries?: number;
+  /** Set if the doubt is that voters don't answer. `member` is then the first of them. */
+  readonly silent?: SilentVoters;
+}
+
+export interface SilentVoters {
+  readonly members: readonly string[];
+  /** How many voters the cluster has; undefined if no list has said so. */
+  readonly voters: number | undefined;
 }
 
 interface DoubtSpan {
@@ -41,6 +49,11 @@ const GRACE_MS = 1_000;
 /** The most doubts in memory; the oldest is dropped first. */
 const SPANS_LIMIT = 10_000;
 
+/** A doubt stays the same one while only its count of entries changes. */
+function keyOf({ reason, member, silent }: Doubt): string {
+  return JSON.stringify([reason, member, silent]);
+}
+
 /** The doubt of each instant, so that the page can show the past as it showed the present. */
 export class DoubtHistory {
   readonly #spans: DoubtSpan[] = [];
@@ -55,8 +68,7 @@ export class DoubtHistory {
     const { present } = this;
     const last = this.#spans.at(-1);
     if (last !== undefined && present !== undefined) {
-      const isSame = doubt?.reason === present.reason && doubt.member === present.member;
-      if (isSame) {
+      if (doubt !== undefined && keyOf(doubt) === keyOf(present)) {
         last.doubt = doubt;
         return doubt.entries !== present.entries;
       }
