@@ -4,13 +4,16 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { type Verdict, verdictsOf } from "../../support/verdicts.ts";
-import { Mock, TURN_MS } from "./mock.ts";
+import { marksOfTwin, verdictsOfTwin } from "./judge-twins.ts";
+import { type Marks, OF_FAULTY, OF_SOUND, TOLERATED, firstMark } from "./marks.ts";
+import { Mock } from "./mock.ts";
 import { FAULTY, SOUND, type Scripts } from "./scripts.ts";
+import { FAULTS, type Twin, twinOf } from "./twins.ts";
 
 const USAGE = `Usage: npm run verify -- mocks [OPTIONS]
 
   --seed N      the first seed; each further run takes the next (default: random)
-  --runs N      how many sound mocks, and half as many faulty ones (default: 300)
+  --runs N      how many sound mocks, and half as many faulty ones and sets of twins (default: 300)
   --out FOLDER  save the stream of each mock that is described`;
 
 const OPTIONS = {
@@ -20,26 +23,15 @@ const OPTIONS = {
   help: { type: "boolean" },
 } as const;
 
-const DOUBT = 3;
-const ALARM = 4;
-/** From this time on, a faulty mock must have an alarm. */
-const DUE_MS = TURN_MS + 10_000;
+/** One mock, ready to be marked. */
+interface Trial {
+  readonly description: string;
+  readonly recording: string;
+  readonly verdicts: readonly Verdict[];
+  readonly marks: Marks;
+}
 
-/** Each mark finds the verdict that earns it. A mock gets the first mark that finds one. */
-type Marks = Readonly<Record<string, (verdicts: readonly Verdict[]) => Verdict | undefined>>;
-
-const OF_SOUND: Marks = {
-  "end with an alarm": (verdicts) => verdicts.slice(-1).find(({ code }) => code === ALARM),
-  "alarmed for a while": (verdicts) => verdicts.find(({ code }) => code === ALARM),
-  doubted: (verdicts) => verdicts.find(({ code }) => code === DOUBT),
-};
-const OF_FAULTY: Marks = {
-  missed: (verdicts) => verdicts.find(({ at, code }) => at > DUE_MS && code !== ALARM),
-  "alarmed too early": (verdicts) =>
-    verdicts.find(({ at, code }) => at < TURN_MS && code === ALARM),
-};
-
-/** Returns the exit code: 1 if any mock gets a mark, other than a doubt. */
+/** Returns the exit code: 1 if any mock gets a mark that is not tolerated. */
 export function main(args: readonly string[]): number {
   const { values } = parseArgs({ args: [...args], options: OPTIONS });
   const first = Number(values.seed ?? randomInt(1, 1e8));
@@ -49,44 +41,56 @@ export function main(args: readonly string[]): number {
     return values.help ? 0 : 2;
   }
   const seeds = Array.from({ length: runs }, (_, index) => first + index);
+  const half = seeds.slice(0, Math.ceil(runs / 2));
+  const { out } = values;
   const given = [
-    ...score("sound", SOUND, OF_SOUND, seeds, values.out),
-    ...score("faulty", FAULTY, OF_FAULTY, seeds.slice(0, Math.ceil(runs / 2)), values.out),
+    ...score("sound mocks", seeds, (seed) => scripted(seed, SOUND, OF_SOUND), out),
+    ...score("faulty mocks", half, (seed) => scripted(seed, FAULTY, OF_FAULTY), out),
+    ...FAULTS.flatMap((fault) =>
+      score(`twins where ${fault}`, half, (seed) => twinned(twinOf(seed, fault)), out),
+    ),
   ];
-  return given.every((mark) => mark === "doubted") ? 0 : 1;
+  return given.every((mark) => TOLERATED.has(mark)) ? 0 : 1;
 }
 
-/** The seeds take turns with the scripts. Returns the marks that were given. */
+/** The seeds take turns with the scripts. */
+function scripted(seed: number, scripts: Scripts, marks: Marks): Trial {
+  const turns = Object.entries(scripts);
+  const [description, script] = turns[seed % turns.length]!;
+  const mock = new Mock(seed);
+  script(mock);
+  const { recording } = mock;
+  return { description, recording, verdicts: verdictsOf(recording), marks };
+}
+
+function twinned(twin: Twin): Trial {
+  const { habits, recording } = twin;
+  const description = Object.values(habits).join(" ");
+  return { description, recording, verdicts: verdictsOfTwin(twin), marks: marksOfTwin(twin) };
+}
+
+/** Prints each mock that is marked, and then the counts. Returns the marks that were given. */
 function score(
   title: string,
-  scripts: Scripts,
-  marks: Marks,
   seeds: readonly number[],
+  trialOf: (seed: number) => Trial,
   folder: string | undefined,
 ): readonly string[] {
-  const turns = Object.entries(scripts);
-  const given = seeds.flatMap((seed) => {
-    const [name, script] = turns[seed % turns.length]!;
-    const mock = new Mock(seed);
-    script(mock);
-    const verdicts = verdictsOf(mock.recording);
-    for (const [mark, find] of Object.entries(marks)) {
-      const verdict = find(verdicts);
-      if (verdict === undefined) continue;
-      console.log(
-        `${mark}: seed ${seed}, ${name}, at ${verdict.at / 1_000} s: ${verdict.sentence}`,
-      );
-      if (folder !== undefined) {
-        mkdirSync(folder, { recursive: true });
-        writeFileSync(join(folder, `${title}-${seed}.ndjson`), mock.recording);
-      }
-      return mark;
-    }
-    return [];
-  });
-  const counts = Object.keys(marks).map(
-    (mark) => `${given.filter((each) => each === mark).length} ${mark}`,
-  );
-  console.log(`${seeds.length} ${title} mocks from seed ${seeds[0]}: ${counts.join(", ")}`);
-  return given;
+  const counts = new Map<string, number>();
+  for (const seed of seeds) {
+    const { description, recording, verdicts, marks } = trialOf(seed);
+    const found = firstMark(marks, verdicts);
+    for (const mark of Object.keys(marks))
+      counts.set(mark, (counts.get(mark) ?? 0) + Number(mark === found?.mark));
+    // Many twins report too few replies to show their fault, so those are only counted.
+    if (found === undefined || found.mark === "left unchecked") continue;
+    const { at, sentence } = found.verdict;
+    console.log(`${found.mark}: seed ${seed}, ${description}, at ${at / 1_000} s: ${sentence}`);
+    if (folder === undefined) continue;
+    mkdirSync(folder, { recursive: true });
+    writeFileSync(join(folder, `${title.replaceAll(" ", "-")}-${seed}.ndjson`), recording);
+  }
+  const cells = [...counts].map(([mark, count]) => `${count} ${mark}`);
+  console.log(`${seeds.length} ${title}, from seed ${seeds[0]}: ${cells.join(", ")}`);
+  return [...counts].flatMap(([mark, count]) => (count > 0 ? mark : []));
 }
