@@ -55,7 +55,9 @@ export function play(lecture: Lecture): PlayedLecture {
     onStep(step, cluster) {
       const { at } = step;
       if (at % 4_000 === 0) cluster.writeToOldLeaders();
-      if (at % 100 === 0)
+      // A member that joins during a split bridges it for one step, which a sample could miss.
+      const hasJoined = cluster.world.hosts.length > (moments.at(-1)?.terms.size ?? Infinity);
+      if (at % 100 === 0 || hasJoined)
         moments.push({ ...momentOf(cluster.world, at), lingering: source.lingering?.() });
       if (lecture.faults.some(({ from }) => from === at)) hostsAt.set(at, new Map(cluster.hosts));
       source.onStep?.(step, cluster);
