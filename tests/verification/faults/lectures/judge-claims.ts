@@ -281,7 +281,11 @@ export function trueTimes(
   const isCutOff: Test = (moment) =>
     !reachesMajority({ ...moment, running: moment.voters }, member);
   if (how === "was cut off") return [...apart, ...changes((moment) => !isCutOff(moment))];
-  if (how === "lost contact with the majority") return apart;
+  // As for "lacks majority", voters that have left the leader's term are lost to it too.
+  const commits: Test = (moment) => canCommit(moment, member);
+  const lacksMajority: Test = (moment) => moment.claimants.includes(member) && !commits(moment);
+  if (how === "lost contact with the majority")
+    return [...apart, ...changes(commits, lacksMajority)];
   // The other ways only say that somebody no longer heard it.
   const unheard = moments[0]!.voters.flatMap((voter) =>
     changes((moment) => isLinked(moment, member, voter)),
