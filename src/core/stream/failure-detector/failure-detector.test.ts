@@ -170,6 +170,18 @@ describe("another name", () => {
     expect(after(40, BOTH).run(3, `${CALLS}, +1000, ${CALLS}, ca put`, 2_000)).toBe("unknown");
   });
 
+  it("may follow only some calls, if members send it together and at once", () => {
+    const { run } = after(10, `${BOTH}, +20, ${CALLS}`);
+    expect(run(6, `${ONLY_B}, +20, ${CALLS}`)).toBe("unresponsive");
+  });
+
+  it("from one member takes longer to count among calls of two kinds", () => {
+    const { run } = watch();
+    const events = `${CALLS}, ba put, +600, ab entry, ac entry, ba put`;
+    expect(run(7, events)).toBe("unknown");
+    expect(run(1, events)).toBe("suspected");
+  });
+
   it("may take turns with a second one", () => {
     const { run } = after(6, `${BOTH}, +500, ${CALLS}, ba nack, ca nack`);
     expect(run(6, ONLY_B)).toBe("unresponsive");
