@@ -128,22 +128,28 @@ export const batched: Change = (stream, random) => {
 
 /**
  * Every few seconds, a frame is followed by a `state` that says nothing new. One that calls the
- * sender of the last heartbeat a follower would be news, and is left out.
+ * sender of the last heartbeat a follower would be news, and is left out. So is one that names a
+ * leader whose last report was `unknown`.
  */
 export const withRepeatedState: Change = (stream, random) => {
   const everyMs = 1_000 + random.below(4_000);
   const greeter = new Greeter();
   let dueAt = everyMs;
   let caller: string | undefined;
+  const lastStates = new Map<string, string>();
   return withoutSeq(stream).flatMap((line) => {
     greeter.add(line);
     const state = line.at >= dueAt ? greeter.stateAt(line.at) : undefined;
     for (const message of line.messages)
       if (message.type === "event" && isLeaderKind(message.details)) caller = message.source;
-    const isDenial = state?.nodes.some(
-      (node) => node.uuid === caller && roleOf(node) === "follower",
+    for (const report of line.messages.flatMap(reportsIn))
+      if (report.state !== undefined) lastStates.set(report.uuid, report.state);
+    const isNews = state?.nodes.some(
+      (node) =>
+        (node.uuid === caller && roleOf(node) === "follower") ||
+        (lastStates.get(node.uuid) === "unknown" && roleOf(node) === "leader"),
     );
-    if (state === undefined || isDenial) return line;
+    if (state === undefined || isNews) return line;
     dueAt = line.at + everyMs;
     return [line, { at: line.at, messages: [state] }];
   });

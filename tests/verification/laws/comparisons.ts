@@ -19,6 +19,7 @@ export interface Violation {
 
 export type Comparison = (original: Answers, changed: Answers) => readonly Violation[];
 
+const UNKNOWN = 3;
 const WRONG = 4;
 
 export function allOf(...comparisons: readonly Comparison[]): Comparison {
@@ -46,13 +47,21 @@ function unmatched(one: Answers, other: Answers): readonly { at: number; claim: 
   const begin = other.seconds[0]?.at ?? Infinity;
   return one.seconds.flatMap((verdict) => {
     const { at, code } = verdict;
-    if (at + SHIFT_MS < begin) return [];
+    if (at + SHIFT_MS < begin || precedesSameAlarm(verdict, one, other)) return [];
     return claimsOf(verdict).flatMap((claim) => {
       const fits = (each: Verdict): boolean => claimsOf(each).includes(claim);
       if (other.hasAround(at, fits)) return [];
       return code !== 0 && one.spanAround(at, fits) < LATE_MS ? [] : { at, claim };
     });
   });
+}
+
+/** An alarm may come later by the shift, and a doubt may fill that time. */
+function precedesSameAlarm({ at, code }: Verdict, one: Answers, other: Answers): boolean {
+  const alarm = code === UNKNOWN ? other.around(at).find((each) => each.at === at) : undefined;
+  if (alarm?.code !== WRONG) return false;
+  const isSame = (each: Verdict): boolean => claimsOf(each).join() === claimsOf(alarm).join();
+  return (one.around(at).find(isSame)?.at ?? at) > at;
 }
 
 export const sameVerdicts: Comparison = (original, changed) => [
@@ -109,6 +118,16 @@ function explainsLag({ problems, report }: Verdict, name: string): boolean {
   return words.includes(name) || problems.some(({ members }) => members.includes(name));
 }
 
+/** A split is told of its smaller side, which may be another one if fewer members are placed. */
+function hasSplit({ problems }: Verdict, parts: readonly (readonly string[])[]): boolean {
+  return problems.some(({ sides = [] }) => {
+    const places = parts.map((part) =>
+      sides.findIndex((side) => part.every((name) => side.includes(name))),
+    );
+    return !places.includes(-1) && new Set(places).size === parts.length;
+  });
+}
+
 export const noNewProblem: Comparison = (original, changed) =>
   changed.seconds.flatMap((verdict) => {
     const { at } = verdict;
@@ -116,6 +135,7 @@ export const noNewProblem: Comparison = (original, changed) =>
       kind === "behind" && original.around(at).some((each) => explainsLag(each, members[0] ?? ""));
     return concluded(verdict)
       .filter((problem) => !isExplained(problem))
+      .filter(({ sides }) => !sides || !original.around(at).some((each) => hasSplit(each, sides)))
       .flatMap(problemClaims)
       .filter((claim) => !original.hasAround(at, (each) => claimsOf(each).includes(claim)))
       .map((claim) => violationAt(at, `only the changed stream has ${claim}`, original, changed));

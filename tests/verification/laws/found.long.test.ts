@@ -50,3 +50,18 @@ it.each([
   const named = { ...run, name: `fixtures/lectures/${runName}` };
   expect(tryLaw(law, named, 20_260_101).violations).toEqual([]);
 });
+
+it.each([
+  ["add-exporter", 20_260_104, "exporter-runs", "pfsd-five-host-1+2", 31],
+  ["repeat-state", 20_260_102, "exporter-runs", "pfsd-follower-view", 15],
+  ["late-start", 20_260_108, "lectures", "pfsd-successor-dies", 19],
+  ["step-ts", 20_260_106, "lectures", "etcd-restart-in-outage", 644],
+])(
+  "%s with seed %i accepts the true answer in %s/%s at %i s",
+  (lawName, seed, folder, runName, second) => {
+    const law = LAWS.find(({ name }) => name === lawName)!;
+    const run = runsIn(`tests/fixtures/${folder}`).find(({ name }) => name === runName)!;
+    const { violations } = tryLaw(law, { ...run, name: `fixtures/${folder}/${runName}` }, seed);
+    expect(violations.filter(({ at }) => at === 1_000 * second)).toEqual([]);
+  },
+);

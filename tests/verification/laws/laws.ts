@@ -1,10 +1,11 @@
 /** The laws of README.md: each changes a run, and says how the answers must agree. */
 import { memoizeWeak } from "../../../src/core/base/index.ts";
+import type { ClusterNode } from "../../../src/core/stream/cluster/index.ts";
 import { REPLICATION_TIMEOUT_MS } from "../../../src/core/stream/observer/index.ts";
 import { type Message, habitsOf } from "../../../src/core/stream/protocol/index.ts";
 import { type SeededRandom, seededRandom } from "../../support/core/seeded-random.ts";
 import type { Verdict } from "../../support/verdicts.ts";
-import { Answers } from "./answers.ts";
+import { Answers, SHIFT_MS } from "./answers.ts";
 import {
   type Change,
   batched,
@@ -185,11 +186,30 @@ function addingExporter({ streams, start }: Run, random: SeededRandom): Trial {
   const fewer = more.toSpliced(random.below(more.length), 1);
   // After its last message, a recording says nothing of what the cluster does.
   const span = { from: spanOf(streams).from, until: spanOf(fewer).until };
+  const added = more.find((stream) => !fewer.includes(stream)) ?? [];
   return trialOf(
     new Answers(merged(fewer, span), start),
     merged(more, span),
-    noFaultCalledHealthy(),
+    noFaultCalledHealthy((fault) => showsReturn(added, fault)),
   );
+}
+
+/** The only fault is that members are down, and this exporter has since seen each of them send. */
+function showsReturn(exporter: Stream, { at, state, problems, report }: Verdict): boolean {
+  const { out } = report.standing;
+  const isBack = ({ uuid, isInactive, changedAt }: ClusterNode): boolean =>
+    isInactive &&
+    exporter.some(
+      (line) =>
+        line.at > (changedAt ?? Infinity) + SHIFT_MS &&
+        line.at <= at &&
+        line.messages.some((it) => it.type === "event" && it.source === uuid),
+    );
+  const names = new Set(out.map(({ uuid }) => report.nameOf(uuid)));
+  const isAllTold = problems.every(
+    ({ kind, members }) => kind === "unreachable" && members.every((name) => names.has(name)),
+  );
+  return state === "degraded" && isAllTold && out.length > 0 && out.every(isBack);
 }
 
 /** Compares one host with all. It is one that ran to the end, so it has seen the others fail. */
