@@ -3,8 +3,10 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { shortOrLong } from "../../support/core/long.ts";
 import { SEED } from "../../support/core/seed.ts";
+import { breaksLimit, printFigures } from "../limits.ts";
 import type { Violation } from "./comparisons.ts";
 import { type Failure, failureLines, writeSmallest } from "./failure.ts";
+import { type Outcome, figuresOf } from "./figures.ts";
 import { LAWS, type Law, appliesTo, tryLaw } from "./laws.ts";
 import { runsIn } from "./runs.ts";
 import type { Run } from "./stream.ts";
@@ -50,6 +52,7 @@ class Tally {
   }
 }
 
+/** Returns the exit code: 1 if a limit is broken. */
 export function main(args: readonly string[]): number {
   const options = readOptions(args);
   if (options === undefined) {
@@ -59,6 +62,7 @@ export function main(args: readonly string[]): number {
   const { laws, runs, seeds, shrink, isShare } = options;
   const tallies = new Map(laws.map((law) => [law, new Tally()]));
   const failures: Failure[] = [];
+  const outcomes: Outcome[] = [];
   for (const [place, recorded] of runs.entries()) {
     // The answers to a run are kept for as long as the run is, so each gets a short-lived copy.
     const run = { ...recorded };
@@ -71,6 +75,7 @@ export function main(args: readonly string[]): number {
       for (const seed of law.isRandom ? seeds : seeds.slice(0, 1)) {
         const { original, violations } = tryLaw(law, run, seed);
         tally.add(original.seconds.length, violations);
+        outcomes.push({ seed: law.isRandom ? seed : undefined, hasFailed: violations.length > 0 });
         if (violations.length > 0) failures.push({ law, run: recorded, seed, violations });
       }
     }
@@ -83,7 +88,9 @@ export function main(args: readonly string[]): number {
     const name = `${failure.law.name}-${failure.run.name.replaceAll("/", "-")}`;
     console.log(writeSmallest(failure, join("dist", "laws", name)).join("\n"));
   }
-  return failures.length === 0 ? 0 : 1;
+  const figures = figuresOf(outcomes);
+  printFigures(figures);
+  return figures.some(breaksLimit) ? 1 : 0;
 }
 
 /** Undefined if the arguments are wrong, or leave nothing to try. */

@@ -23,9 +23,12 @@ export function marksOfTwin({ habits, voters, silent, silentFrom }: Twin): Marks
   const isUnchecked = ({ report }: Verdict, part: "majority" | "replies"): boolean =>
     report.uncheckedParts?.includes(part) === true;
   const isWronglyChecked = (verdict: Verdict): boolean =>
-    verdict.code === 0 && isDue(verdict.at) && !isUnchecked(verdict, isMajority(silent) ? "majority" : "replies");
+    verdict.code === 0 &&
+    isDue(verdict.at) &&
+    !isUnchecked(verdict, isMajority(silent) ? "majority" : "replies");
   // The manual's exception: a silent follower goes on sending about one request for each call.
-  const mimicsReplies = habits.isDeaf && habits.forwarders !== "none" && Math.abs(habits.requestEvery - 1) < 0.2;
+  const mimicsReplies =
+    habits.isDeaf && habits.forwarders !== "none" && Math.abs(habits.requestEvery - 1) < 0.2;
 
   return {
     "false alarm": (verdict) => {
@@ -36,7 +39,10 @@ export function marksOfTwin({ habits, voters, silent, silentFrom }: Twin): Marks
     },
     "contract broken": (verdict) => {
       if (!keepsContract || !isDue(verdict.at)) return false;
-      const named = new Set([...blamedIn(verdict), ...(silentFrom === 0 ? doubtedIn(verdict) : [])]);
+      const named = new Set([
+        ...blamedIn(verdict),
+        ...(silentFrom === 0 ? doubtedIn(verdict) : []),
+      ]);
       if (verdict.code === ALARM && isMajority(silent)) return verdict.state !== "no-writes";
       return silent.some((name) => !named.has(name));
     },

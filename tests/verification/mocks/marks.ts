@@ -11,7 +11,11 @@ const DUE_MS = TURN_MS + 10_000;
 export type Marks = Readonly<Record<string, (verdict: Verdict, isLast: boolean) => boolean>>;
 
 /** These marks are counted, but don't fail the check. */
-export const TOLERATED: ReadonlySet<string> = new Set(["fooled by requests", "doubted", "left unchecked"]);
+export const TOLERATED: ReadonlySet<string> = new Set([
+  "fooled by requests",
+  "doubted",
+  "left unchecked",
+]);
 
 export const OF_SOUND: Marks = {
   "end with an alarm": ({ code }, isLast) => isLast && code === ALARM,

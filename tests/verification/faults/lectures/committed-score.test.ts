@@ -1,15 +1,10 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { folderOf } from "../../../support/server/temporary.ts";
-import {
-  type Comparison,
-  type Tally,
-  compareScores,
-  readScore,
-  tallyOf,
-  writeScore,
-} from "./committed-score.ts";
+import { type Comparison, compareScores, readScore, writeScore } from "../score-file.ts";
+import { COMMITTED_SCORE, type Tally, tallyOf } from "./committed-score.ts";
 
+const { totals } = COMMITTED_SCORE;
 const FLAWED: Tally = { staged: 10, told: 8, splits: 5, splitsTold: 4, wrong: 2 };
 const FLAWLESS: Tally = { staged: 10, told: 10, splits: 5, splitsTold: 4 };
 const COMMITTED = { 1: FLAWED, 2: FLAWLESS };
@@ -27,20 +22,20 @@ it.each<[Partial<Tally>, Comparison["verdict"]]>([
   [{ told: 9 }, "better"],
 ])("calls a change to %j %s", (change, verdict) => {
   const found = { ...COMMITTED, 1: { ...FLAWED, ...change } };
-  expect(compareScores(COMMITTED, found).verdict).toBe(verdict);
+  expect(compareScores(totals, COMMITTED, found).verdict).toBe(verdict);
 });
 
 it("names the figures and the seeds that have changed", () => {
-  expect(compareScores(COMMITTED, { 1: FLAWED, 2: FLAWED }).changes).toEqual([
+  expect(compareScores(totals, COMMITTED, { 1: FLAWED, 2: FLAWED }).changes).toEqual([
     "wrong: from 2 to 4 (seeds: 2)",
     "% of faults told: from 90 to 80 (seeds: 2)",
   ]);
 });
 
 it("compares the totals of the seeds that were played", () => {
-  expect(compareScores(COMMITTED, { 1: FLAWLESS, 2: FLAWED }).verdict).toBe("same");
-  expect(compareScores(COMMITTED, { 2: FLAWLESS }).verdict).toBe("same");
-  expect(compareScores(COMMITTED, { 3: FLAWLESS }).verdict).toBe("unscored");
+  expect(compareScores(totals, COMMITTED, { 1: FLAWLESS, 2: FLAWED }).verdict).toBe("same");
+  expect(compareScores(totals, COMMITTED, { 2: FLAWLESS }).verdict).toBe("same");
+  expect(compareScores(totals, COMMITTED, { 3: FLAWLESS }).verdict).toBe("unscored");
 });
 
 it("counts the mistakes by kind", () => {

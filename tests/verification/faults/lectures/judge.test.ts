@@ -26,6 +26,7 @@ it("finds no mistake in what the page says, and one card for each fault", () => 
   expect(scoreLecture(played)).toMatchObject({
     mistakes: [],
     cards: 2,
+    finalCards: { shown: 2, wrong: 0 },
     faults: 2,
     coverage: { staged: 2, told: 2 },
     splits: { watched: 1, told: 1 },
@@ -60,6 +61,12 @@ it.each([
   expect(judgeClaim(claim, { ...played, truth, now: 40_000, watchedAt: () => watched })).toBe(
     ruling,
   );
+});
+
+it("counts the final cards that tell of faults which never were", () => {
+  const { truth, delayMs } = play({ ...LECTURE, faults: [] });
+  const { finalCards } = scoreLecture({ truth, delayMs, viewers: played.viewers });
+  expect(finalCards).toEqual({ shown: 2, wrong: 2 });
 });
 
 it("doesn't let silence win", () => {

@@ -2,19 +2,13 @@
 import { randomInt } from "node:crypto";
 import { parseArgs } from "node:util";
 import { ExportedRaft } from "../../../support/exporter/exported-raft.ts";
+import { breaksLimit, printFigures } from "../../limits.ts";
 import { ETCD_KINDS, runEtcd } from "../etcd-cluster.ts";
 import { buildMember, runReal } from "../real-cluster.ts";
-import { type JudgedLecture, aimText, aimsOf, cardsAim, flawless } from "./aims.ts";
+import { settleScore } from "../score-file.ts";
 import { scoreClients } from "./client-lecture.ts";
-import {
-  type Comparison,
-  type TalliesBySeed,
-  compareScores,
-  percentTold,
-  readScore,
-  tallyOf,
-  writeScore,
-} from "./committed-score.ts";
+import { COMMITTED_SCORE, tallyOf } from "./committed-score.ts";
+import { type JudgedLecture, cardsPerFault, figuresOf, flawless } from "./figures.ts";
 import { FAULTS, LECTURE_KINDS, type Lecture, drawLecture, shortestLecture } from "./lecture.ts";
 import { type PlayedLecture, play } from "./play.ts";
 import { lectureOf } from "./real-lecture.ts";
@@ -28,7 +22,7 @@ const USAGE = `Usage: npm run verify -- lectures [OPTIONS]
   --apart N    how many more, with faults 10 s apart (default: 0)
   --faults N   how many faults each has (default: ${FAULTS})
   --shrink N   for how many failures the shortest lecture is searched (default: 3)
-  --compare    judge by the committed score of these seeds, in place of the aims
+  --compare    judge by the committed score of these seeds, in place of the limits
   --update     write their score, to be committed
   --hashicorp  real hashicorp/raft processes, in place of the simulator; needs a build
   --etcd PATH  the cluster of demo --etcd, in place of the simulator; needs a build
@@ -49,14 +43,7 @@ const OPTIONS = {
   help: { type: "boolean", default: false },
 } as const;
 
-const VERDICTS: Readonly<Record<Comparison["verdict"], string>> = {
-  same: "The score is the committed one.",
-  better: "The score is better. Repeat this with --update, and commit score.json.",
-  worse: "The score is worse than the committed one. --seed N --runs 1 shrinks a lecture.",
-  unscored: "Only seeds in score.json can be compared. --update adds others.",
-};
-
-/** Returns the exit code: 1 if an aim is missed, or with `--compare` if the score has changed. */
+/** Returns the exit code: 1 if a limit is broken, or with `--compare` if the score has changed. */
 export async function judgeLectures(args: readonly string[]): Promise<number> {
   const { values } = parseArgs({ args: args.length === 0 ? WHOLE : [...args], options: OPTIONS });
   const { etcd, hashicorp, compare, update, help } = values;
@@ -95,22 +82,14 @@ export async function judgeLectures(args: readonly string[]): Promise<number> {
   }
   console.log(`\nSeeds ${first} to ${first + scores.length - 1}`);
   printTable(scores);
-  const aims = aimsOf(scores);
-  console.log(["", ...aims.map(aimText)].join("\n"));
-  if (!usesScore) return aims.some(({ isMissed }) => isMissed) ? 1 : 0;
-  const hasFewCards = !cardsAim(scores).isMissed;
+  const figures = figuresOf(scores);
+  printFigures(figures);
+  if (!usesScore) return figures.some(breaksLimit) ? 1 : 0;
+  const hasFewCards = !breaksLimit(cardsPerFault(scores));
   const found = Object.fromEntries(scores.map((score, index) => [first + index, tallyOf(score)]));
-  const isAccepted = settleScore(found, update);
+  const isAccepted = settleScore(COMMITTED_SCORE, found, update);
   if (!hasFewCards) console.log("There are too many cards for each fault.");
   return isAccepted && hasFewCards ? 0 : 1;
-}
-
-/** Returns whether the file now has this score. A gain that isn't in it could be lost unnoticed. */
-function settleScore(found: TalliesBySeed, shouldWrite: boolean): boolean {
-  const { verdict, changes } = compareScores(readScore(), found);
-  if (shouldWrite) writeScore(found);
-  console.log(["", ...changes, shouldWrite ? "Wrote score.json." : VERDICTS[verdict]].join("\n"));
-  return shouldWrite || verdict === "same";
 }
 
 function scoreSimulated(lecture: Lecture, played: PlayedLecture): LectureScore {
@@ -167,5 +146,4 @@ function printTable(scores: readonly LectureScore[]): void {
     console.log(
       `${String(mistakes.filter((each) => each.kind === kind).length).padStart(6)}  ${what}`,
     );
-  console.log(`${percentTold(scores.map(tallyOf)).toFixed(1).padStart(6)}  % of faults told`);
 }

@@ -54,6 +54,8 @@ export interface LectureScore {
   readonly clientClaims?: number;
   /** The cards of the viewer who saw it all. */
   readonly cards: number;
+  /** The cards that all viewers have at the end, and how many of them have a wrong claim. */
+  readonly finalCards: { readonly shown: number; readonly wrong: number };
   readonly faults: number;
   /** How many faults were staged, visible or not, and how many of them that viewer's cards tell. */
   readonly coverage: { readonly staged: number; readonly told: number };
@@ -72,6 +74,10 @@ export function scoreLecture(lecture: PlayedLecture): LectureScore {
     claims: scores.reduce((sum, { claims }) => sum + claims, 0),
     tallies: scores.reduce((sum, { tallies = 0 }) => sum + tallies, 0),
     cards: scores[0]!.cards,
+    finalCards: {
+      shown: sumOf(scores.map(({ finalCards }) => finalCards.shown)),
+      wrong: sumOf(scores.map(({ finalCards }) => finalCards.wrong)),
+    },
     coverage: scores[0]!.coverage,
     splits: {
       watched: sumOf(scores.map(({ splits }) => splits.watched)),
@@ -157,13 +163,16 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
     fault.members.every((member) => tells(claims, fault, member, delayMs)),
   );
   const coverage = { staged: staged.length, told: told.length };
+  const atEnd = { truth, delayMs, now: end, watchedAt };
+  const wrongCards = cards.filter((card) => card.claims.some((claim) => judgeClaim(claim, atEnd)));
   return {
     mistakes: [...mistakes.values()],
     claims: claims.length,
     cards: cards.length,
+    finalCards: { shown: cards.length, wrong: wrongCards.length },
     tallies: tallies.seen.size,
     coverage,
-    splits: countSplits(claims, viewer.from, { truth, delayMs, now: end, watchedAt }),
+    splits: countSplits(claims, viewer.from, atEnd),
   };
 }
 

@@ -4,7 +4,10 @@ import { basename, join } from "node:path";
 import { parseArgs } from "node:util";
 import { memoizeWeak } from "../../../../src/core/base/index.ts";
 import { visibleNamesIn } from "../../../support/server/visible-names.ts";
+import { breaksLimit, printFigures } from "../../limits.ts";
+import { settleScore } from "../score-file.ts";
 import { COLUMNS, type Failure, columnOf, failureLines } from "./failures.ts";
+import { COMMITTED_SCORE, type Counted, type MarkCounts, figuresOf, scoreOf } from "./figures.ts";
 import { CHOICES, readHabits } from "./habits.ts";
 import { VIEW_LAWS, madeFalse, trialsOf } from "./laws.ts";
 import { FALSEHOODS, FAULTS, MARKS } from "./marks.ts";
@@ -22,6 +25,8 @@ const USAGE = `Usage: npm run verify -- views [OPTIONS] [SAVED RUN…]
   --stored       the stored runs of real libraries
   --habits A=B,… these habits, whatever the seed draws
   --share        a fifth of the late viewers, and one trial of a law for each run
+  --compare      with --share: judge by the committed score of these runs, in place of the limits
+  --update       with --share: write their score, to be committed
   --no-laws      leave out the laws, which is quicker
   --all          describe every wrong answer, not only the first of its kind
   --table        describe none
@@ -38,6 +43,8 @@ const OPTIONS = {
   stored: { type: "boolean", default: false },
   habits: { type: "string", default: "" },
   share: { type: "boolean", default: false },
+  compare: { type: "boolean", default: false },
+  update: { type: "boolean", default: false },
   "no-laws": { type: "boolean", default: false },
   all: { type: "boolean", default: false },
   table: { type: "boolean", default: false },
@@ -64,7 +71,7 @@ class Table {
   }
 }
 
-/** Returns the exit code: 1 if any answer is wrong. */
+/** Returns the exit code: 1 if a limit is broken, or with `--compare` if the score has changed. */
 export function judgeViews(words: readonly string[]): number {
   let options: Options;
   try {
@@ -79,28 +86,51 @@ export function judgeViews(words: readonly string[]): number {
   }
   const table = new Table();
   const hasLaws = !options["no-laws"];
-  let hasFailed = false;
-  for (const [run, args] of runsOf(options)) {
+  const scored: (readonly [string, MarkCounts])[] = [];
+  for (const { run, key, args } of runsOf(options)) {
     const folder = options.out && join(options.out, basename(run.name));
     if (folder !== undefined) saveViewRun(folder, run);
-    const failures = failuresOf(run, table, options);
+    const counts: MarkCounts = {};
+    const failures = failuresOf(run, options, (row, watch) => {
+      table.add(row, watch);
+      counts[row] = (counts[row] ?? 0) + 1;
+    });
+    scored.push([key, counts]);
     if (failures.length === 0) continue;
-    hasFailed = true;
-    console.log(`FAILED (${failures.length}): npm run verify -- views ${args} --out dist/views`);
+    console.log(`WRONG (${failures.length}): npm run verify -- views ${args} --out dist/views`);
     if (!options.table) console.log(`${failureLines(failures, options.all, folder).join("\n")}\n`);
   }
   console.log(table.text([...MARKS, ...(hasLaws ? VIEW_LAWS : [])]));
-  return hasFailed ? 1 : 0;
+  const figures = figuresOf(scored.map(([, counts]) => counts));
+  printFigures(figures);
+  if (!options.compare && !options.update) return figures.some(breaksLimit) ? 1 : 0;
+  const found = Object.fromEntries(scored.map(([key, counts]) => [key, scoreOf(counts)]));
+  return settleScore(COMMITTED_SCORE, found, options.update) ? 0 : 1;
 }
 
-/** Each run, with the arguments that repeat it alone. */
-function* runsOf({ saved, seed, runs, habits, fixed }: Options): Generator<[ViewRun, string]> {
-  for (const folder of saved) yield [readViewRun(folder), folder];
+/** Each run, with its key in the committed score, and the arguments that repeat it alone. */
+function* runsOf({
+  saved,
+  seed,
+  runs,
+  habits,
+  fixed,
+}: Options): Generator<{ run: ViewRun; key: string; args: string }> {
+  for (const folder of saved)
+    yield { run: readViewRun(folder), key: basename(folder), args: folder };
   for (let next = seed; next < seed + runs; next++)
-    yield [simulatedViews(next, fixed), `--seed ${next}${habits && ` --habits ${habits}`}`];
+    yield {
+      run: simulatedViews(next, fixed),
+      key: `${next}`,
+      args: `--seed ${next}${habits && ` --habits ${habits}`}`,
+    };
 }
 
-function failuresOf(run: ViewRun, table: Table, options: Options): readonly Failure[] {
+function failuresOf(
+  run: ViewRun,
+  options: Options,
+  count: (row: Counted, watch: Watch) => void,
+): readonly Failure[] {
   const score = memoizeWeak(scoreWatch);
   const watches = watchesOf(run).filter(
     (watch) => !options.share || !isLate(watch) || (watch.seconds[0]!.at + run.seed) % 5 === 0,
@@ -110,13 +140,13 @@ function failuresOf(run: ViewRun, table: Table, options: Options): readonly Fail
   );
   const failures: Failure[] = [];
   for (const judged of watches.flatMap((watch) => score(watch))) {
-    for (const mark of judged.marks) table.add(mark, judged.watch);
+    for (const mark of judged.marks) count(mark, judged.watch);
     for (const what of FAULTS) if (judged.marks.includes(what)) failures.push({ ...judged, what });
   }
   for (const { law, original, changed } of trials) {
     for (const judged of madeFalse(score(original), score(changed))) {
       const falsehood = FALSEHOODS.find((each) => judged.marks.includes(each));
-      table.add(law, changed);
+      count(law, changed);
       failures.push({ ...judged, what: `${law}: ${falsehood}` });
     }
   }
@@ -135,6 +165,12 @@ function readOptions(args: readonly string[]) {
     if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
     throw new Error(`--${name} takes a whole number from 1 to 999999999.`);
   };
+  const isAsCommitted =
+    values.share && !values["no-laws"] && values.habits === "" && positionals.length === 0;
+  if ((values.compare || values.update) && !isAsCommitted)
+    throw new Error(
+      "--compare and --update need --share, and no --habits, --no-laws or saved run.",
+    );
   const stored = values.stored ? visibleNamesIn(STORED).map((name) => join(STORED, name)) : [];
   const saved = [...stored, ...positionals];
   const usualRuns = saved.length > 0 ? 0 : 12;
