@@ -39,6 +39,7 @@ test("a join and a departure are told, and a deleted node is drawn only while it
   exporter.send(...seconds(11));
   await expect.poll(drawn).not.toContain("node-5");
   await expect(raftglass.health).toContainText("5 of 5 voters");
+  await page.getByRole("button", { name: "Fold the panel" }).click();
   await expect(page.locator(".incident-count")).toHaveText("2");
 });
 

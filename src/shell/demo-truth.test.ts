@@ -49,8 +49,10 @@ it.each([
           .join() === minority.join(),
       );
     }
-    // Once both leaders have taken writes, the sentence about the split names only one of them.
-    const [, stronger] = /Both leaders took writes, but only (\S+) has a majority/.exec(rest) ?? [];
+    // Beside an election, or once both leaders have taken writes, it names only one of them.
+    const [, stronger] =
+      /(?:took writes, but only|has split\. Only) (\S+) (?:has a majority|can commit)/.exec(rest) ??
+      [];
     if (stronger !== undefined) {
       seen.splits += 1;
       const { length } = sideOf(numbersIn(stronger)[0]);

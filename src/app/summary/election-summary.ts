@@ -9,6 +9,7 @@ import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 import {
   failedRounds,
   hasMemberNews,
+  hasProblemEnded,
   lastElection,
   returnedMembers,
   type LastElection,
@@ -63,6 +64,7 @@ export function isOldNews(state: AppState, told: ElectionSentence, now: Instant)
   return (
     told.election.stillClaimed !== undefined ||
     hasMemberNews(session, told.at, now) ||
+    hasProblemEnded(session, told.at + FRESH_MS, now) ||
     returnedMembers(state, told.at + FRESH_MS, now).length > 0
   );
 }

@@ -45,7 +45,7 @@ const READ = { id: 900, kind: "read", key: "x" };
 
 it.for([
   ["a member has gone down", { state: "inactive" }, /^node-\d is down\./],
-  ["the user has made another request", { requests: [READ] }, /^node-\d was elected/],
+  ["the user has made another request", { requests: [READ] }, /are back\. node-\d leads/],
 ] as const)("leaves out the news of a write once %s", { tags: "long" }, ([, change, told]) => {
   const { environment, state } = watchDemo(5, 1);
   const read = (): string => {
@@ -67,4 +67,28 @@ it.for([
   environment.pass(300);
   expect(read()).toMatch(told);
   expect(read()).not.toContain("lost");
+});
+
+it("leaves a user's write to its request's sentence, in a demo", { tags: "long" }, () => {
+  const { store, live } = watchRun("../lectures/etcd-late-commit");
+  const watched = store.getState();
+  const request = {
+    id: 1,
+    kind: "write",
+    key: "x",
+    index: 43,
+    term: 10,
+    outcome: "committed",
+  } as const;
+  const nodes = new Map(watched.cluster.nodes);
+  const asked = requireValue([...nodes.values()][0], "a member");
+  nodes.set(asked.uuid, {
+    ...asked,
+    requests: [{ request, askedAt: undefined, answeredAt: undefined, changedAt: undefined }],
+  });
+  const state = { ...watched, cluster: { ...watched.cluster, nodes } };
+  const now = live.liveTime();
+  const connection = connectionOf(state, now);
+  const { lead } = summarize(state, now, statusLineOf(state, now, connection), connection);
+  expect(lead).not.toContain("after all");
 });

@@ -1,5 +1,4 @@
 /** How long the summary's sentences may be, and how long they stay. */
-import type { SummarySentence } from "./summary.text.ts";
 
 /** Sentences of up to this many letters all have one size. Details give way to keep within it. */
 export const USUAL_LETTERS = 100;
@@ -12,7 +11,13 @@ export const SHORTEST_READING_MS = 12 * WORD_MS;
 /** An election or a change of members is mentioned for this long, even if something is wrong. */
 export const FRESH_MS = 15_000;
 
-export function readingMs({ lead, rest }: Pick<SummarySentence, "lead" | "rest">): number {
+export function readingMs({
+  lead,
+  rest,
+}: {
+  readonly lead: string;
+  readonly rest: string;
+}): number {
   return Math.max(SHORTEST_READING_MS, `${lead} ${rest}`.trim().split(" ").length * WORD_MS);
 }
 

@@ -12,6 +12,7 @@ import { isTakingPart, leadersOf } from "../../core/stream/cluster/index.ts";
 import { sessionElections } from "../slow-motion/index.ts";
 import { type AppState, type Session, confirmedTime, sessionHistory } from "../store/index.ts";
 import { incidentAt } from "../ui/session-history.ts";
+import { SHORTEST_READING_MS } from "./reading-time.ts";
 
 /** How a present leader came to lead. Members go by their uuids. */
 export interface LastElection {
@@ -187,14 +188,26 @@ export function hasMemberNews(session: Session, after: number, now: Instant): bo
   );
 }
 
-/** The uuids of the members whose absence was seen to end in this time, and that still take part. */
+/** Whether a problem has ended in this time, so that its sentence stood until then. */
+export function hasProblemEnded(session: Session, after: number, now: Instant): boolean {
+  return sessionHistory(session).incidents.some(
+    ({ type, end = Infinity }) => type === "problem" && end > after && end <= now,
+  );
+}
+
+/** The uuids of the last member to come back, if that was in this time, and of those just before it. */
 export function returnedMembers(
   { session, cluster }: AppState,
   after: number,
   now: Instant,
 ): readonly string[] {
-  const uuids = (session ? sessionHistory(session).absences : [])
-    .filter(({ end = Infinity, cutOff }) => !cutOff && end > after && end <= now)
+  const returns = (session ? sessionHistory(session).absences : []).flatMap(
+    ({ uuid, end, cutOff }) => (end === undefined || end > now || cutOff ? [] : { uuid, end }),
+  );
+  const lastAt = returns.reduce((latest, { end }) => Math.max(latest, end), -Infinity);
+  if (lastAt <= after) return [];
+  const uuids = returns
+    .filter(({ end }) => lastAt - end < SHORTEST_READING_MS)
     .map(({ uuid }) => uuid);
   return [...new Set(uuids)].filter((uuid) => {
     const node = cluster.nodes.get(uuid);

@@ -98,6 +98,11 @@ it("says why nobody can win without a majority", () => {
   expect(aboutVotes()).toEqual(["No majority for …. With 3 of 5 voters down, nobody can win."]);
 });
 
+it("puts too few voters in reach before the refusals of real daemons", { tags: "long" }, () => {
+  const { sentence } = readRecording("../lectures/pfsd-two-frozen", "11:21:05");
+  expect(sentence()).toBe("No winner yet. Only 2 of 5 voters are in reach.");
+});
+
 it("keeps a loser's votes away when the winner dies, until it stands again", () => {
   const { stand, answer, pass, change, tallies, sentence } = afterCrash();
   stand("b");

@@ -4,7 +4,12 @@
  */
 import { describeFailure } from "../../core/history/tell/election-replay/index.ts";
 import { type Situation, absenceClause } from "../../core/stream/analysis/index.ts";
-import { type ClusterNode, isIsolated, majorityOf } from "../../core/stream/cluster/index.ts";
+import {
+  type ClusterNode,
+  isIsolated,
+  isLearner,
+  majorityOf,
+} from "../../core/stream/cluster/index.ts";
 import { LATE_REPORT_MS, originTraits } from "../../core/stream/protocol/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState } from "../store/index.ts";
@@ -33,7 +38,8 @@ export function describeVote(
   if (kind !== "leaderless" && outlook !== "election" && !split?.stranded) return undefined;
   const candidates = contenders(state, situation);
   const obstacle = describeObstacle(situation, line);
-  const reason = explainFailure(state, situation);
+  const reason =
+    (candidates.length > 0 && explainTooFew(situation)) || explainFailure(state, situation);
   if (reason) return aboutVotes(obstacle || text.noWinner, reason);
   // Where the source has words of its own for votes, the picture can't count them.
   if (describeCandidate(state, situation)) return undefined;
@@ -135,6 +141,13 @@ function neededVotes(state: AppState, candidates: readonly ClusterNode[]): numbe
     ({ candidate, fraction }) => !fraction && candidates.some(({ uuid }) => uuid === candidate),
   );
   return isInDoubt || counts.listed === 0 ? undefined : majorityOf(counts);
+}
+
+/** Too few voters in reach outweigh whatever those answer. */
+function explainTooFew({ cluster: { counts }, missing }: Situation): string | undefined {
+  const inReach = counts.voters - missing.filter(({ node }) => !isLearner(node)).length;
+  const areTooFew = counts.listed > 0 && inReach < majorityOf(counts);
+  return areTooFew ? text.tooFew(inReach, counts.voters) : undefined;
 }
 
 /** Rounds from before the present trouble, or the last change among the members, explain nothing. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { faultsOfTally } from "./judge-tallies.ts";
+import { faultsOfTally, hasHappened } from "./judge-tallies.ts";
 import type { TrueMoment, TruePast } from "./true-past.ts";
 
 const TRUTH: TruePast = {
@@ -51,4 +51,14 @@ test.each([
   const ballots = yes.split("").map((voter) => ({ voter, vote: "granted" as const }));
   const tally = { candidate: "a", term, ballots, granted: yes.length, text: "" };
   expect([...faultsOfTally({ tally, isPreVote: false, now: 5_000 }, TRUTH, 1_000)]).toEqual(faults);
+});
+
+test.each([
+  ["refused", "b", true],
+  ["refused", "c", false],
+  ["split", "b", false],
+] as const)("judges the reason %s by %s, if b has only refused", (hindrance, voter, isTrue) => {
+  const votes = (TRUTH.votes ?? []).map((vote) => ({ ...vote, isGranted: false }));
+  const failure = { hindrance, candidate: "a", voters: [voter] };
+  expect(hasHappened(failure, { ...TRUTH, votes }, 5_000)).toBe(isTrue);
 });

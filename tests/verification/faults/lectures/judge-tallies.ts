@@ -1,7 +1,10 @@
-/** Holds the live picture's tallies against the votes that were really cast. */
+/** Holds the live tallies, and the reasons for failed rounds, against the votes that were really cast. */
 import type { AppState } from "../../../../src/app/store/index.ts";
-import { votesInView } from "../../../../src/app/store/votes-in-view.ts";
-import type { VoteTally } from "../../../../src/core/history/tell/election-replay/index.ts";
+import { failureInView, votesInView } from "../../../../src/app/store/votes-in-view.ts";
+import type {
+  RoundFailure,
+  VoteTally,
+} from "../../../../src/core/history/tell/election-replay/index.ts";
 import type { PlayedLecture } from "./play.ts";
 import type { TruePast } from "./true-past.ts";
 
@@ -24,6 +27,10 @@ export class TallyJudge {
       for (const fault of faultsOfTally(reading, truth, delayMs))
         this.faults.add(`${tally.candidate} in term ${tally.term}, ${tally.text}: ${fault}`);
     }
+    if (votesInView(state).counts.length === 0) return;
+    const failure = failureInView(state, { since: -Infinity, wonTerm: 0, apart: [] });
+    if (failure && !hasHappened(failure, truth, now))
+      this.faults.add(`no round failed like this: ${JSON.stringify(failure)}`);
   }
 }
 
@@ -58,4 +65,28 @@ export function* faultsOfTally(
   const recent = moments.filter(({ at }) => Math.abs(at - now) <= delayMs);
   if (recent.every(({ voterCounts }) => voterCounts?.get(candidate) !== ballots.length))
     yield "the number of voters is wrong";
+}
+
+/** Whether the candidate had a round in which each of these voters did what the reason says. */
+export function hasHappened(
+  { hindrance, candidate, voters }: RoundFailure,
+  { votes = [], events }: TruePast,
+  now: number,
+): boolean {
+  // The truth has no record of a pre-vote that nobody answered.
+  if (hindrance === "silent" || hindrance === "ignored") return true;
+  const cast = votes.filter(({ at }) => Math.floor(at) <= now);
+  const refusals = cast.filter((each) => each.candidate === candidate && !each.isGranted);
+  const hasChosen = (voter: string, term: number): boolean =>
+    events.some((each) => each.type === "stood" && each.member === voter && each.term === term) ||
+    cast.some(
+      (each) => each.voter === voter && each.term === term && each.isGranted && !each.isPreVote,
+    );
+  return refusals.some(({ term }) =>
+    voters.every(
+      (voter) =>
+        refusals.some((each) => each.voter === voter && each.term === term) &&
+        (hindrance !== "split" || hasChosen(voter, term)),
+    ),
+  );
 }
