@@ -112,12 +112,11 @@ for (const hasExtensions of [true, false]) {
       await expect.poll(() => ringOf(raftglass, 2)).toBe("granted granted open | open open");
       await raftglass.idle();
       const painted = await raftglass.frames();
-      const records = await raftglass.records();
       exporter.send(
         nodechange("update", { uuid: uuidOf(2), addr: "10.0.0.99:1" }),
         ...votes.wait(),
       );
-      await expect.poll(() => raftglass.records()).toBeGreaterThan(records);
+      await expect(raftglass.row("node-2")).toContainText("10.0.0.99");
       await raftglass.idle();
       expect(await raftglass.frames()).toBe(painted);
       await expect(spoken(page)).toHaveText("node-2: 2 of 5 votes; a majority is 3.");

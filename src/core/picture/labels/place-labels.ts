@@ -7,6 +7,15 @@ import { type Point, type Size, clamp } from "../../base/index.ts";
 import type { CutName } from "../../stream/cluster/index.ts";
 import type { Box, NameSide as Side, LayoutBounds } from "../layout/index.ts";
 import { DETAIL_SIZE, type LabelTexts, labelSize, lineHeightOf } from "./label-size.ts";
+import {
+  IN_GAPS,
+  NARROWEST,
+  ON_KEPT_SIDE,
+  SLIDING,
+  SMALLEST_FONT,
+  VARIANTS,
+  type Variant,
+} from "./label-variants.ts";
 import { textWidth } from "./text-width.ts";
 
 type LabelAnchor = "start" | "middle" | "end";
@@ -79,7 +88,6 @@ const SMALL_REACH = 11;
 const LEAST_LETTERS = 8;
 /** The fewest letters that a name is cut to, when it gets only the width `NARROWEST`. */
 const FEWEST_LETTERS = 5;
-const SMALLEST_FONT = 0.7;
 /** If at most this share of the names find no place, they try again, also inside the ring. */
 const GAPS_SHARE = 0.2;
 
@@ -94,7 +102,10 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
   const unplaced: LabelRequest[] = [];
   const near = nodesInView(area);
   const required = new Set(requests.filter(({ isRequired }) => isRequired).map(({ node }) => node));
-  for (const request of requests) {
+  // The label beside the top node can't give way, so it goes first whatever the roles are.
+  const isFirst = ({ node, side }: LabelRequest): number =>
+    Number(side === "right" && isTip(node, area));
+  for (const request of requests.toSorted((a, b) => isFirst(b) - isFirst(a))) {
     const { side, shortDetail = request.detail } = request;
     const sides = sidesFor(request, area);
     const place = (on: readonly Side[], variants: readonly Variant[], asked = request) =>
@@ -102,6 +113,7 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
     // Try the side that the layout has reserved first, even with a smaller or cut name, because
     // arrows pass the other sides.
     const label =
+      (side === "above" ? place([side], SLIDING) : undefined) ??
       (side && place([side], ON_KEPT_SIDE)) ??
       (side && place([side], ON_KEPT_SIDE, { ...request, detail: shortDetail })) ??
       place(sides, VARIANTS) ??
@@ -164,11 +176,36 @@ function placeLabel(
         const hasTermLine = below === details[0] && request.hasTermLine === true;
         const texts = { node, size, name, problem, detail, term, hasTermLine };
         const label = labelAt(texts, area, side, lines, aside);
-        if (isFree(label.box, area, obstacles, placed, node)) return label;
+        if (!isFree(label.box, area, obstacles, placed, node)) continue;
+        // In a small cluster, only the last resorts may stand nearer to another node.
+        if (request.side === undefined || covers || isNearestToOwn(label, area, near)) return label;
       }
     }
   }
   return undefined;
+}
+
+function isNearestToOwn(
+  { node, box }: SceneLabel,
+  area: LabelArea,
+  near: readonly number[],
+): boolean {
+  const own = distanceTo(box, node, area);
+  return near.every((other) => other === node || distanceTo(box, other, area) > own);
+}
+
+/** The distance from a box to a node's centre. */
+function distanceTo(box: Box, node: number, { x, y }: Pick<LabelArea, "x" | "y">): number {
+  const atX = x[node] ?? 0;
+  const atY = y[node] ?? 0;
+  const dx = Math.max(box.left - atX, 0, atX - box.right);
+  const dy = Math.max(box.top - atY, 0, atY - box.bottom);
+  return Math.sqrt(dx * dx + dy * dy);
+}
+
+/** Whether the node is at the top or bottom of its ring. */
+function isTip(node: number, { x, y, middle }: LabelArea): boolean {
+  return Math.abs((x[node] ?? 0) - middle.x) < UPRIGHT * Math.abs((y[node] ?? 0) - middle.y);
 }
 
 /**
@@ -228,12 +265,13 @@ const ANCHORS: Readonly<Record<Side, LabelAnchor>> = {
 
 function labelAt(
   request: Omit<LabelRequest, "isPicked" | "isRequired">,
-  { x: xs, y: ys, reach, size: picture, middle: center }: LabelArea,
+  area: LabelArea,
   side: Side,
   lines = 0,
   aside = 0,
 ): SceneLabel {
   const { node, name, problem, detail, term, hasTermLine = false, size } = request;
+  const { x: xs, y: ys, reach, size: picture, middle: center } = area;
   const { width, height } = labelSize(request);
   const away = (reach[node] ?? 0) + gapFor(size);
   const anchor = ANCHORS[side];
@@ -248,8 +286,7 @@ function labelAt(
   const shift = lines * LINE;
   // At the top or bottom of a ring, arrows leave a node sideways. So a name beside such a node is
   // moved outwards.
-  const isTip = Math.abs(at - center.x) < UPRIGHT * Math.abs(middle - center.y);
-  const outwards = isTip
+  const outwards = isTip(node, area)
     ? Math.sign(middle - center.y) * Math.max(0, (reach[node] ?? 0) + OVERHANG - height / 2)
     : 0;
   const beside = middle - height / 2 + outwards + shift + aside * LINE;
@@ -273,23 +310,19 @@ function labelAt(
  */
 export function isFree(
   box: Box,
-  { free, x, y, reach }: Pick<LabelArea, "free" | "x" | "y" | "reach">,
+  area: Pick<LabelArea, "free" | "x" | "y" | "reach">,
   near: readonly number[],
   placed: readonly { readonly box: Box }[],
   node?: number,
 ): boolean {
+  const { free, reach } = area;
   if (box.left < 0 || box.top < 2 || box.right > free.width || box.bottom > free.height)
     return false;
   if (free.tools.some((other) => overlap(box, other))) return false;
   if (placed.some((other) => overlap(box, other.box))) return false;
-  return near.every((other) => {
-    if (other === node) return true;
-    const atX = x[other] ?? 0;
-    const atY = y[other] ?? 0;
-    const dx = Math.max(box.left - atX, 0, atX - box.right);
-    const dy = Math.max(box.top - atY, 0, atY - box.bottom);
-    return Math.hypot(dx, dy) >= (reach[other] ?? 0);
-  });
+  return near.every(
+    (other) => other === node || distanceTo(box, other, area) >= (reach[other] ?? 0),
+  );
 }
 
 export function overlap(a: Box, b: Box): boolean {
@@ -308,62 +341,3 @@ function nodesInView({ x, y, reach, count, size }: LabelArea): readonly number[]
   }
   return near;
 }
-
-const NARROWEST = 56;
-
-interface Variant {
-  /** The name's largest width, in pixels. */
-  readonly width: number;
-  readonly hasDetail?: boolean;
-  /** The font size, as a fraction of the requested one; `SMALLEST_FONT` by default. */
-  readonly font?: number;
-  /**
-   * The name must not be cut. Such variants come first, and try only the node's two outer sides.
-   */
-  readonly isWhole?: boolean;
-  /** The variant is tried only for labels that are required. */
-  readonly isRequired?: boolean;
-  /** Which other nodes the label may cover. It never covers one whose own name is required. */
-  readonly covers?: "small" | "all";
-  /** How many lines of text the label is moved up or down from its usual place. */
-  readonly lines?: number;
-  /** How far the label slides along the side of its node, from -1 to 1. */
-  readonly aside?: number;
-}
-
-/** Offsets in lines of text, for stacking the names of nodes that lie side by side. */
-const LINES = [0, 1, -1, 2, -2, 3, -3, 4, -4];
-
-/**
- * The ways to fit a label, from the most complete to the most cramped. They are tried in this
- * order.
- */
-const VARIANTS: readonly Variant[] = [
-  ...[1, 0.85].map((font) => ({ width: Infinity, hasDetail: true, isWhole: true, font })),
-  { width: Infinity, hasDetail: true, isWhole: true },
-  { width: Infinity, hasDetail: true },
-  { width: 110, hasDetail: true },
-  { width: Infinity, isWhole: true },
-  { width: Infinity },
-  { width: 110 },
-  ...[-0.6, 0.6, -1, 1].map((aside) => ({ width: 72, aside })),
-  { width: 72, isRequired: true },
-  ...LINES.map((lines) => ({ width: 72, isRequired: true, covers: "small", lines }) as const),
-  ...LINES.map(
-    (lines) => ({ width: NARROWEST, isRequired: true, covers: "small", lines }) as const,
-  ),
-  ...LINES.map((lines) => ({ width: 110, isRequired: true, covers: "all", lines }) as const),
-];
-
-/** The variants that are tried first, on the side where the layout has kept room for the label. */
-const ON_KEPT_SIDE: readonly Variant[] = [
-  ...[1, 0.85].map((font) => ({ width: Infinity, hasDetail: true, isWhole: true, font })),
-  ...[Infinity, 130].map((width) => ({ width, hasDetail: true, font: 0.85 })),
-];
-
-/** The variants for a name that is left over. A small step often clears its neighbour's corner. */
-const IN_GAPS: readonly Variant[] = [0, 0.25, 0.5, 1].map((lines) => ({
-  width: Infinity,
-  isWhole: true,
-  lines,
-}));

@@ -76,10 +76,10 @@ export function fitCamera(
     top = Math.min(top, (y[i] ?? 0) - margin);
     bottom = Math.max(bottom, (y[i] ?? 0) + margin);
   }
-  // The zoom at which `needed` pixels fit into `extent`. It leaves a border for the nodes' rings
-  // and names, which shrink less than distances do.
+  // The zoom at which `needed` pixels fit into `extent`. It leaves a border for the names,
+  // which shrink less than distances do.
   const scaleFor = (extent: number, needed: number): number =>
-    (extent - Math.min(2 * largest, 2 * (needed - extent))) / needed;
+    (extent - Math.min(2 * largest, needed - extent)) / needed;
   const scale = Math.min(scaleFor(width, right - left), scaleFor(height, bottom - top));
   return {
     x: (left + right) / 2,

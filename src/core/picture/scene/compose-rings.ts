@@ -27,7 +27,7 @@ interface RingInput {
 
 /** A smaller node grows to this radius while it has a ring. In a crowd it covers its neighbours. */
 const LEAST_RADIUS = 14;
-/** Arrows end this much earlier at a ring, so that their heads aren't taken for its notch. */
+/** Outside a crowd, arrows end this much earlier, so that their heads aren't taken for the notch. */
 const CLEARANCE = 4;
 
 /** Returns the rings by the index of their node, and fits those nodes into them. */
@@ -39,9 +39,10 @@ export function composeRings({ nodes }: Scene, picture: RingInput): Scene["rings
     const node = layout.indexOf(tally.candidate);
     if (node === undefined) continue;
     // Round to whole pixels, so that zooming needs few different sprites.
-    const ring = voteRing(Math.max(LEAST_RADIUS, Math.round(fullRadius(picture, node))));
+    const radius = Math.round(fullRadius(picture, node));
+    const ring = voteRing(Math.max(LEAST_RADIUS, radius));
     nodes.radii[node] = radiusInRing(ring, NODE_STATUSES[nodes.status[node] ?? 0] ?? "unknown");
-    nodes.reach[node] = ring.reach + CLEARANCE;
+    nodes.reach[node] = ring.reach + (radius > LEAST_RADIUS ? CLEARANCE : 0);
     rings.set(node, { ...ring, votes: votesOf(tally, isOfEntry), text: tally.text, isOfEntry });
   }
   return rings;
