@@ -62,10 +62,21 @@ describe("the status of logs", () => {
     const { out } = await runCommand(["status", folder]);
     expect(out).toContain("Also: 4 more problems");
     expect(out).toContain("Next: On store-1…, look for disk errors");
-    expect(out).not.toContain("skipped");
+    expect(out).toMatch(/6\.log\s+was\s+skipped/);
     const { err } = await runCommand(["history", folder]);
     expect(err).toMatch(/^\S+6\.log was skipped.*\n2 unrelated files were skipped\.\s*$/);
   });
+
+  it.each([[[]], [["--json"]], [["--markdown"]]])(
+    "names a file that it leaves out: %j",
+    async (words) => {
+      const quiet = '{"level":"info","ts":"2026-03-12T10:00:00.000Z","msg":"compacted"}\n';
+      const folder = await folderOf({ "old.log": fatal("input/output error"), "new.log": quiet });
+      const { out } = await runCommand(["status", folder, ...words]);
+      expect(out).toMatch(/Left out \S*new\.log, which has no known event/);
+      if (words.includes("--markdown")) expect(out).toContain("Left out new.log");
+    },
+  );
 
   it("can't be told without a line of Raft, also in JSON", async () => {
     const { code, out } = await piped("hello\n", "--json");

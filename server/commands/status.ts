@@ -18,6 +18,7 @@ import { EXIT, type ExitCode, type Io } from "../shared/io.ts";
 import type { ClusterFlags } from "../diagnosis/sources/ask-cluster.ts";
 import { LISTEN_S, doubtOf, shortListenNote, unconfirmed } from "../diagnosis/answer/doubts.ts";
 import { type Part, fittedLines } from "../diagnosis/answer/fitted-lines.ts";
+import { leftOutNotes } from "../diagnosis/answer/left-out.ts";
 import { addressesOfIds, nameShortener } from "../diagnosis/answer/short-names.ts";
 
 export type StatusFlags = Omit<HistoryFlags, "for"> & ClusterFlags;
@@ -56,15 +57,19 @@ export async function status(
       const short = shortAnswerOf(answer, isLive && !found.report.isOfLogs);
       const caveat = isHealthy ? shortListenNote(found) : doubt && `${capital(doubt)}.`;
       const limits = [caveat ?? "", ...short.limits];
-      // To save space, the text omits notes about individual files. JSON and `history` have them.
-      if (answer.files.length > 0 && flags.json !== true)
-        notes = notes.filter((note) => !answer.notes.includes(note));
+      const { logs } = found.report;
+      // Notes about files get lines of their own, so that other caveats can't crowd them out.
+      const skipped = logs ? notes.filter((note) => answer.notes.includes(note)) : [];
+      const files = [...answer.files, ...(logs?.unusedFiles ?? [])];
+      const shorten = flags.markdown === true ? withoutFolders(files) : shortPath;
+      const leftOut = [...(logs ? leftOutNotes(logs, shorten) : []), ...skipped];
+      notes = notes.filter((note) => !skipped.includes(note));
       const names = [
         ...answer.members.map(({ name }) => name),
         ...answer.problems.flatMap(({ members }) => members),
       ];
-      const addresses = addressesOfIds(found.report.logs?.members ?? [], answer.problems);
-      return show({ ...short, limits, names, addresses }, answerJson(answer), answer.files);
+      const addresses = addressesOfIds(logs?.members ?? [], answer.problems);
+      return show({ ...short, limits, leftOut, names, addresses }, answerJson(answer), files);
     },
   });
 }
@@ -94,7 +99,7 @@ async function clusterAmong(
 
 /** Names files without their folders, as the report of `history` does. */
 function forSharing(answer: ShortAnswer, logs: readonly string[]): ShortAnswer {
-  const { headline, cause = "", evidence, next, limits } = answer;
+  const { headline, cause = "", evidence, next, limits, leftOut = [] } = answer;
   const files = [...new Set([...logs, ...(evidence?.file ? [evidence.file] : [])])];
   const short = withoutFolders(files);
   return {
@@ -104,14 +109,15 @@ function forSharing(answer: ShortAnswer, logs: readonly string[]): ShortAnswer {
     evidence: evidence?.file ? { ...evidence, file: short(evidence.file) } : evidence,
     next: next && { ...next, check: short(next.check) },
     limits: limits.map(short).map(withoutFoldersOf(files)),
+    leftOut: leftOut.map(short).map(withoutFoldersOf(files)),
   };
 }
 
 function print(answer: ShortAnswer, json: object, flags: StatusFlags, io: Io): void {
-  const { verdict, evidence, next, limits } = answer;
+  const { verdict, evidence, next, limits, leftOut = [] } = answer;
   if (flags.json === true) {
     const line = evidence && { ...placeJson(evidence), text: evidence.text };
-    const notes = limits.filter(Boolean).map((note) => displayText(note, 2_000));
+    const notes = [...limits, ...leftOut].filter(Boolean).map((note) => displayText(note, 2_000));
     io.out(JSON.stringify({ verdict, ...json, evidence: line, next, notes }));
     return;
   }
@@ -137,6 +143,8 @@ interface ShortAnswer {
   readonly others?: string;
   /** Caveats about what the input doesn't show. */
   readonly limits: readonly string[];
+  /** Notes on the files that were skipped or not used. */
+  readonly leftOut?: readonly string[];
   /** The members that the sentences may name. */
   readonly names?: readonly string[];
   /** The addresses to print in place of UUIDs. */
@@ -292,14 +300,17 @@ function removalText({ history, members }: Answer): string {
 export function partsOf(answer: ShortAnswer): readonly Part[] {
   const { headline, cause = "", evidence, next, others = "", limits, names = [] } = answer;
   const short = nameShortener(names, answer.addresses);
+  const leftOut = answer.leftOut?.join(" ") ?? "";
+  const quote = evidence === undefined ? "" : quoteOf(evidence);
   return [
     { form: "sentences", text: short(headline), lines: [2, 6] },
     { form: "sentences", text: short(cause), lines: [2, 3] },
-    { form: "quote", text: evidence === undefined ? "" : quoteOf(evidence), lines: [2, 2] },
+    { form: "quote", text: quote, lines: [leftOut === "" ? 2 : 1, 2] },
     { form: "sentences", text: next?.check ? `Next: ${short(next.check)}` : "", lines: [2, 2] },
     { form: "command", text: next?.command ?? "", lines: [2, 4] },
     { form: "sentences", text: short(others), lines: [1, 2] },
     { form: "sentences", text: short(limits.filter(Boolean).join(" ")), lines: [1, 3] },
+    { form: "sentences", text: leftOut, lines: [1, 3] },
   ];
 }
 
