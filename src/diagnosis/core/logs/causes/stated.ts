@@ -1,6 +1,7 @@
 /** Finds which of the history's conditions are problems, and how bad. */
 import { type ProblemFinding, KINDS } from "../../../../core/problems/index.ts";
 import type { FailingLink } from "../../../../core/stream/protocol/index.ts";
+import { isSameExit } from "../history/conditions/deaths.ts";
 import { wouldStateTrouble } from "../history/hints.ts";
 import { silenceTells } from "../place/coverage.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../read/times.ts";
@@ -137,11 +138,11 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
   const { detail, address, otherAddress, sender, isLearner } = told.sign;
   const crashes = lines
     .filter(({ sign }) => sign.isFatal)
-    .filter(
-      ({ at }, index, all) =>
-        at - (all[index - 1]?.at ?? -Infinity) > EXIT_MS ||
-        lookup.last(`start ${member}`, at) > (all[index - 1]?.at ?? 0),
-    );
+    .filter((line, index, all) => {
+      const before = all[index - 1];
+      if (before === undefined || !isSameExit(before, line, lookup)) return true;
+      return lookup.last(`start ${member}`, line.at) > before.at;
+    });
   // In a long crash loop, one record stands for several crashes.
   const isLowerBound = lines.some(({ sign, at, lastAt }) => sign.isFatal && lastAt - at > EXIT_MS);
   const { sign: source } = crashes[0] ?? told;

@@ -1,5 +1,5 @@
 /** Works out which links between members failed, and when. Members are identified by name. */
-import { entryOf, groupBy } from "../../../../core/base/index.ts";
+import { entryOf, groupBy, memoizeWeak } from "../../../../core/base/index.ts";
 import { changeBetween, changeBy } from "../../../../core/problems/index.ts";
 import { silenceTells } from "../place/coverage.ts";
 import { hostOf } from "../place/members/addresses.ts";
@@ -12,6 +12,7 @@ import {
   QUIET_MS,
   RETRY_MS,
   SAME_EVENT_MS,
+  SETTLE_MS,
 } from "../read/times.ts";
 import { dropTimesIn } from "./dropped-peers.ts";
 import { around, firstFrom, between } from "./fact-index.ts";
@@ -108,10 +109,10 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
         !sign.lags || lastAt - lookup.last(`hears ${by} ${peer}`, lastAt) > NOTICE_MS,
     );
   const links = groupBy(complaints, (each) => `${each.by}\n${each.peer}\n${isAnswer(each)}`);
-  const found = [...links.values()].flatMap((all) => {
-    const [{ by, peer = "" }] = all;
-    const answers = isAnswer(all[0]) ? [] : (links.get(`${by}\n${peer}\ntrue`) ?? []);
-    if (all.every(({ sign }) => sign.basis === "supporting")) return [];
+  const found = [...links.values()].flatMap((logged) => {
+    const [{ by, peer = "" }] = logged;
+    const answers = isAnswer(logged[0]) ? [] : (links.get(`${by}\n${peer}\ntrue`) ?? []);
+    const all = withoutIdleClosings(logged, lookup);
     const own: FailedLink[] = [];
     let first = 0;
     for (const [index, sign] of all.entries()) {
@@ -121,13 +122,46 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
         answer?.at ?? Infinity,
         droppedAt(sign),
       );
-      if (until > (all[index + 1]?.at ?? Infinity)) continue;
-      own.push(linkOf(all.slice(first, index + 1), until, lookup));
+      const next = all[index + 1];
+      if (next !== undefined && (until > next.at || isNextAttempt(sign, next))) continue;
+      const spell = all.slice(first, index + 1);
+      if (showFailure(spell)) own.push(linkOf(spell, until, lookup));
       first = index + 1;
     }
     return own;
   });
   return found.toSorted((a, b) => a.from - b.from);
+}
+
+const lastTroubleIn = memoizeWeak(
+  (signs: readonly TimedSign[]): number =>
+    signs.findLast(({ sign }) => sign.basis !== "supporting")?.lastAt ?? -Infinity,
+);
+
+function showFailure(signs: readonly TimedSign[]): boolean {
+  return signs.some(({ sign }) => sign.basis !== "supporting");
+}
+
+/**
+ * Drops the supporting lines of a link that are too far from any real complaint to belong to it,
+ * such as the closing of an idle connection.
+ */
+function withoutIdleClosings(signs: readonly TimedSign[], lookup: Lookup): readonly TimedSign[] {
+  const { complainsEveryMs } = lookup.history.habits;
+  if (complainsEveryMs === undefined) return showFailure(signs) ? signs : [];
+  const periods = signs.map((timed) => ({
+    timed,
+    from: timed.at,
+    until: timed.lastAt + (timed.sign.repeatsInMs ?? complainsEveryMs),
+  }));
+  const runs = overlapping(periods).map((run) => run.map(({ timed }) => timed));
+  return runs.filter(showFailure).flat();
+}
+
+/** Whether the timeout that `next` states covers the time since the complaint before it. */
+function isNextAttempt({ lastAt }: TimedSign, next: TimedSign): boolean {
+  const { waitedMs } = next.sign;
+  return waitedMs !== undefined && next.at - waitedMs <= lastAt + SETTLE_MS;
 }
 
 function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): FailedLink {
@@ -190,9 +224,10 @@ function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number 
 
 /**
  * Whether a leader's log falls silent after a complaint, and then resumes with the same complaint.
- * The link has then stayed down, since the leader would have logged the peer's return (rule 1).
+ * The link has then stayed down, if the leader would have logged the peer's return (rule 1).
  */
 function leadsAcrossGap({ by, lastAt }: TimedSign, peer: string, lookup: Lookup): boolean {
+  if (!lookup.history.habits.leadersOnly?.includes("reconnected")) return false;
   const next = lookup.next(`writes ${by}`, lastAt);
   if (next - lastAt <= RETRY_MS || !lookup.leads(by, lastAt) || !lookup.leads(by, next))
     return false;
@@ -230,20 +265,17 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
   const wasGone = sign.fault === "refused" || sign.fault === "closed";
   if (lookup.history.isInconclusive && wasGone && lookup.endOf(peer) > lastAt + NOTICE_MS)
     ends.push(lastAt + NOTICE_MS);
-  const { complainsEveryMs } = lookup.history.habits;
+  const complainsEveryMs = sign.repeatsInMs ?? lookup.history.habits.complainsEveryMs;
   if (complainsEveryMs !== undefined) {
-    // Only a leader or a candidate connects to the others, and its last calls may fail late.
-    const isActive =
-      lookup.last(`follower ${by}`, lastAt) <=
-      Math.max(lookup.last(`alone ${by}`, lastAt), lookup.last(`joins ${by}`, lastAt));
-    ends.push((isActive ? next(`follower ${by}`) : lastAt) + NOTICE_MS);
+    // A member's last calls may fail late.
+    ends.push(lastCallAfter(complaint, lookup) + NOTICE_MS);
     if (!lookup.leads(by, lastAt)) ends.push(next(`heard ${peer}`), next(`start ${by}`));
     // Once the peer logs a role its port is open, even if the leader is slow to log replication.
     if (sign.fault === "refused") ends.push(next(`follower ${peer}`));
     // Without a leader or a start, a pause between complaints may be lines that were left out.
     const { coverage, signs } = lookup.history;
     const isWhole = lookup.last("start", lastAt) > -Infinity;
-    const due = isWhole ? lastAt + complainsEveryMs : (signs.at(-1)?.lastAt ?? lastAt) + QUIET_MS;
+    const due = isWhole ? lastAt + complainsEveryMs : lastTroubleIn(signs) + QUIET_MS;
     if (leadsAcrossGap(complaint, peer, lookup)) ends.push(next(`start ${peer}`));
     else if (
       lookup.leaderships.length > 0
@@ -254,6 +286,17 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
   }
   const until = Math.min(...ends);
   return until > lookup.end ? portOpened(complaint, peer, lookup) : until;
+}
+
+/** When the complainer stops connecting to the others, which only leaders and candidates do. */
+function lastCallAfter({ by, lastAt }: TimedSign, lookup: Lookup): number {
+  // A member that fails to get elected may be a follower between two attempts.
+  if (lookup.history.habits.namesLeader && lookup.isAlone(by, lastAt))
+    return lookup.next(`follower ${by}`, lookup.next(`joins ${by}`, lastAt) - 1);
+  const isActive =
+    lookup.last(`follower ${by}`, lastAt) <=
+    Math.max(lookup.last(`alone ${by}`, lastAt), lookup.last(`joins ${by}`, lastAt));
+  return isActive ? lookup.next(`follower ${by}`, lastAt) : lastAt;
 }
 
 /**

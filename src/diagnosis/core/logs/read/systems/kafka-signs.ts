@@ -1,5 +1,5 @@
 /** Patterns for the lines in which Kafka's controllers report a problem. */
-import { type SignPattern, tellsOf } from "../sign.ts";
+import { type Sign, type SignPattern, tellsOf } from "../sign.ts";
 import { node } from "./facts.ts";
 
 /** The prefix of every Raft message, `[RaftManager id=1] `. A thread or class may precede it. */
@@ -7,6 +7,22 @@ export const MANAGER = String.raw`\[RaftManager (?:id|nodeId)=(\d+)\] `;
 
 /** Like `MANAGER`, but also matches the prefix of a connection to the active controller. */
 const TO_CONTROLLER = String.raw`\[(?:RaftManager|\w+ToController\w+) \w+=(\d+)[^\]]*\] `;
+
+/**
+ * Kafka doubles its timeout for connecting after each failure, by default up to 30 s
+ * (`socket.connection.setup.timeout.max.ms`), and varies it by 20% (`ClusterConnectionStates`).
+ * `pauseMs` allows for a failed election between two attempts.
+ */
+const SETUP = { longestMs: 30_000, jitter: 0.2, pauseMs: 5_000 } as const;
+
+/** The pace of attempts to connect, given the timeout that a line states. */
+function paceAfter(waitedMs: number): Pick<Sign, "waitedMs" | "repeatsInMs"> {
+  const { longestMs, jitter, pauseMs } = SETUP;
+  const isDefault = waitedMs <= longestMs * (1 + jitter);
+  // The limit was raised to a value that we don't know, so the timeout may double again.
+  const nextMs = isDefault ? longestMs : (2 * waitedMs) / (1 - jitter);
+  return { waitedMs, repeatsInMs: nextMs * (1 + jitter) + pauseMs };
+}
 
 export const KAFKA_SIGNS: readonly SignPattern[] = [
   tellsOf("lost-data", {
@@ -120,7 +136,11 @@ export const KAFKA_SIGNS: readonly SignPattern[] = [
       "ERROR [BrokerLifecycleManager id=4] Shutting down because we were unable to register " +
       "with the controller quorum.",
     pattern: /unable to register with the controller quorum/,
-    read: () => ({ basis: "inferred", needsNoLeader: true }),
+    read: () => [
+      { kind: "no-majority", basis: "inferred", needsNoLeader: true },
+      // The fatal line that follows gives no reason, so this one is quoted beside it.
+      { kind: "crash", basis: "supporting", isLasting: true },
+    ],
   }),
   tellsOf("no-majority", {
     // Every node logs this while it starts, until a leader has answered.
@@ -137,8 +157,12 @@ export const KAFKA_SIGNS: readonly SignPattern[] = [
   }),
   tellsOf("unreachable", {
     sample: "INFO [RaftManager id=1] Disconnecting from node 2 due to request timeout.",
-    pattern: new RegExp(String.raw`${MANAGER}Disconnecting from node (\d+) due to`),
-    read: ([, , peer]) => ({
+    pattern: new RegExp(
+      String.raw`${MANAGER}Disconnecting from node (\d+) due to` +
+        String.raw`( socket connection setup)?(?:.* timeout value is (\d{1,7}) ms)?`,
+    ),
+    read: ([, , peer, isSetup, timeout]) => ({
+      ...(isSetup && paceAfter(Number(timeout ?? 0))),
       peer: node(peer),
       fault: "timed out",
       isMember: true,

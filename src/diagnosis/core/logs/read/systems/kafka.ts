@@ -152,6 +152,8 @@ export const KAFKA: LogSystem = {
   lines: LINES,
   signs: KAFKA_SIGNS.map(withWriter(writerIn)),
   logger: /\[RaftManager |kafka\.raft|__cluster_metadata/,
+  // A refusal is retried at once, and a first attempt to connect times out within 12 s. Later
+  // timeouts are longer, so their signs have a pace of their own.
   complainsEveryMs: 15_000,
   looksLikeRaft: /\[RaftManager .*(?:transition|[vV]ote|\b[eE]lect|[cC]andidate|[lL]eader|resign)/,
   namesLeader: true,

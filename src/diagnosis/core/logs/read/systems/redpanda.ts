@@ -125,7 +125,8 @@ export const REDPANDA: LogSystem = {
   lines: LINES,
   signs: REDPANDA_SIGNS,
   logger: /\[shard +\d/,
-  complainsEveryMs: 15_000,
+  // `default_backoff_policy` pauses for up to 15 s, and the next call then has yet to time out.
+  complainsEveryMs: 20_000,
   groups: { metadata: ["redpanda/controller/0"], kindOf: () => "partition", logsStepDown: true },
   looksLikeRaft: /\] raft - \[group_id:.*? - .*(?:\bleader(?:ship)?\b|[vV]ot(?:e|ing)\b|election)/,
 };

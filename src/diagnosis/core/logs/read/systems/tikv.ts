@@ -152,6 +152,8 @@ export const TIKV: LogSystem = {
   lines: [...LINES, ...OLD_LINES],
   signs: TIKV_SIGNS,
   logger: /\w\.rs:\d+[\]"]/,
+  // raft_client.rs pauses for up to 5 s, and waits as long for a connection. A connection that
+  // hangs is found by gRPC's keepalive within 13 s.
   complainsEveryMs: 30_000,
   groups: { metadata: [], kindOf: () => "region", logsStepDown: true },
   looksLikeRaft:
