@@ -2,8 +2,9 @@
 import { rmSync } from "node:fs";
 import { parseArgs } from "node:util";
 import { type Build, writeFiles } from "../answers.ts";
-import { filesOf, lotOf, timelineCuts } from "../corpus.ts";
+import { type Input, cases, filesOf, lotOf, timelineCuts } from "../corpus.ts";
 import { CHANGES } from "./changes.ts";
+import { compareForms } from "./text-and-json.ts";
 import { nameOfTrial, runTrial } from "./trial.ts";
 
 const OPTIONS = {
@@ -16,6 +17,10 @@ const OPTIONS = {
 } as const;
 /** CI makes one trial in so many. */
 const SHARE = 24;
+const FORMS = "text-and-json";
+/** Its lines are broken at the edge of a terminal, so they can't be rewritten as JSON. */
+const WRAPPED = "reading/wrapped-terminal-copy";
+const LAWS = [...Object.keys(CHANGES), FORMS];
 
 /** `load` gives the build of a checkout or a commit. Returns the exit code. */
 export async function main(
@@ -23,16 +28,22 @@ export async function main(
   load: (where: string) => Promise<Build>,
 ): Promise<number> {
   const { values, positionals } = parseArgs({ args, options: OPTIONS, allowPositionals: true });
-  const laws = positionals.length > 0 ? positionals : Object.keys(CHANGES);
-  if (!laws.every((law) => Object.hasOwn(CHANGES, law)))
-    throw new Error(`The laws are ${Object.keys(CHANGES).join(", ")}.`);
-  const inputs = timelineCuts().filter(
-    ({ name, isHeldBack }) => !isHeldBack && `${name}/`.includes(`${values.only}/`),
-  );
-  if (inputs.length === 0) throw new Error("No input has such a name.");
+  const laws = positionals.length > 0 ? positionals : LAWS;
+  if (!laws.every((law) => LAWS.includes(law))) throw new Error(`The laws are ${LAWS.join(", ")}.`);
+  const isAsked = ({ name, isHeldBack }: Input): boolean =>
+    !isHeldBack && `${name}/`.includes(`${values.only}/`);
+  const inputs = timelineCuts().filter(isAsked);
+  // Comparing two forms needs no truth, so that law is tried on the cases too.
+  const all = [...(laws.includes(FORMS) ? cases().filter(isAsked) : []), ...inputs];
+  if (all.length === 0) throw new Error("No input has such a name.");
   const build = await load(values.build);
   let failures = 0;
-  for (const law of laws) {
+  if (laws.includes(FORMS))
+    failures += await checkForms(
+      build,
+      all.filter(({ name }) => !values.share || lotOf(name) % SHARE === 0),
+    );
+  for (const law of laws.filter((each) => each !== FORMS)) {
     const counts = { tried: 0, broken: 0, excused: 0, excusedClaims: 0 };
     for (const { name, cut } of inputs) {
       const trial = nameOfTrial(law, values.seed, name);
@@ -63,4 +74,26 @@ export async function main(
     failures += counts.broken;
   }
   return failures === 0 ? 0 : 1;
+}
+
+/** Returns the number of inputs whose text and JSON get different answers. */
+async function checkForms(build: Build, inputs: readonly Input[]): Promise<number> {
+  let tried = 0;
+  let broken = 0;
+  for (const { name, files } of inputs) {
+    if (name === WRAPPED) continue;
+    const compared = await compareForms(build, files());
+    if (compared === undefined) continue;
+    tried += 1;
+    if (compared.differences.length === 0) continue;
+    broken += 1;
+    const folder = `dist/log-laws/${FORMS}/${name}`;
+    rmSync(folder, { recursive: true, force: true });
+    writeFiles(`${folder}/text`, compared.text);
+    writeFiles(`${folder}/json`, compared.json);
+    console.log(`FAILED: npm run verify -- log-laws ${FORMS} --only ${name}\n  input: ${folder}`);
+    for (const difference of compared.differences) console.log(`  ${difference}`);
+  }
+  console.log(`${FORMS}: ${broken} of ${tried} inputs got different answers.`);
+  return broken;
 }

@@ -282,6 +282,8 @@ export interface LogSystem {
   readonly withoutRaft?: string;
   /** Only a member that leads at that moment logs facts of these types. */
   readonly leadersOnly?: readonly LogFact["type"][];
+  /** Only a leader logs that a peer has a newer term. */
+  readonly onlyLeadersLogNewerTerm?: true;
   /** Every follower logs each new leader. */
   readonly namesLeader?: true;
   /** A running member logs at least this often. Absent if it may stay silent indefinitely. */

@@ -214,7 +214,9 @@ export function hasRaftWords(line: UnwrappedLine, text: string): boolean {
 /** Whether a `raft:` line mentions leaders, elections or quorum, perhaps in unknown wording. */
 export function tellsOfLeading({ line, text, marks }: CandidateLine): boolean {
   const [words] = ((marks & MARK.module) !== 0 && OF_LEADING.exec(line.message)) || [];
-  return words !== undefined && text.includes(`raft: ${words}`);
+  if (words === undefined) return false;
+  const module = line.fields["@module"];
+  return typeof module === "string" ? module.endsWith("raft") : text.includes(`raft: ${words}`);
 }
 
 /** Whether the text holds several Raft lines whose line breaks were lost. */

@@ -5,6 +5,7 @@
 import type { MemberSettings } from "../../../../core/problems/index.ts";
 import type { LoggedFact, Product } from "./log-fact.ts";
 import { textOf } from "./records/wording.ts";
+import { withTextModules } from "./systems/hashicorp/json-fields.ts";
 import { systemNamed } from "./systems/index.ts";
 
 export function productBehind(
@@ -15,7 +16,10 @@ export function productBehind(
   const product = systemNamed(facts[0]?.system)?.product;
   if (typeof product !== "function") return { program: product };
   const paths = Array.from(settings, (own) => `${own.dataDir} ${own.peerCertificate}`);
-  return product([...signs.slice(0, 20).map(textOf), ...paths].join("\n"), facts);
+  return product(
+    [...signs.slice(0, 20).map(textOf).map(withTextModules), ...paths].join("\n"),
+    facts,
+  );
 }
 
 /**
@@ -34,6 +38,6 @@ export function productOf(program: string | undefined): string | undefined {
 
 /** The product that wrote a line of the shared library. Empty if the line doesn't show it. */
 export function productIn(text: string): string {
-  const [found, consul, nomad] = SIGNATURE.exec(text) ?? [];
+  const [found, consul, nomad] = SIGNATURE.exec(withTextModules(text)) ?? [];
   return found === undefined ? "" : consul ? "consul" : nomad ? "nomad" : "vault";
 }

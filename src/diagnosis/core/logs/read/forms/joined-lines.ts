@@ -20,6 +20,8 @@ export const JOINED_LIMIT = { lines: 10_000, letters: 12_000_000 } as const;
 const DEBUG_FIELD = /^ {4}"(?:msg|\w+\.std(?:out|err))": (".*")$/;
 /** Matches a program's own flat JSON record that quotes no log line, and so needs no splitting. */
 const OWN_RECORD = /^\{"@?level":(?=.*"(?:msg|@message)":)(?!.*": ?"?[[{]|.*:\d\d:\d\d[^"]{30})/;
+const ERLANG_PID = /"pid": ?"(<\d{1,9}\.\d{1,12}\.\d{1,9}>)"/;
+const MESSAGE_FIELD = new RegExp(`"msg": ?(${STRING.source})`, "g");
 const NEAR_LINES = 40;
 
 /**
@@ -27,7 +29,9 @@ const NEAR_LINES = 40;
  * holds only one line, and an empty list if it holds too many.
  */
 export function joinedLinesIn(whole: string, year: number): readonly string[] | undefined {
-  if (!whole.includes('"') || OWN_RECORD.test(whole)) return undefined;
+  if (!whole.includes('"')) return undefined;
+  const ofErlang = erlangLinesIn(whole);
+  if (ofErlang !== undefined || OWN_RECORD.test(whole)) return ofErlang;
   const text = whole.replace(DEBUG_FIELD, '{"log":$1}');
   const lines: string[] = [];
   let letters = 0;
@@ -41,6 +45,24 @@ export function joinedLinesIn(whole: string, year: number): readonly string[] | 
   }
   if (lines[0] === text || (lines.length < 2 && text.startsWith("{"))) return undefined;
   return directionOf(lines, year) === "backward" ? lines.toReversed() : lines;
+}
+
+/**
+ * Splits a RabbitMQ record whose message has several lines. As in RabbitMQ's text format, each line
+ * gets the id of the Erlang process, by which its patterns know it.
+ */
+function erlangLinesIn(record: string): readonly string[] | undefined {
+  const pid = record.includes("\\n") ? ERLANG_PID.exec(record)?.[1] : undefined;
+  const [field, ...others] = pid === undefined ? [] : record.matchAll(MESSAGE_FIELD);
+  if (field === undefined || others.length > 0) return undefined;
+  const message = parseJson(field[1] ?? "");
+  if (typeof message !== "string" || !message.includes("\n")) return undefined;
+  const lines = message.split("\n");
+  const before = record.slice(0, field.index);
+  const after = record.slice(field.index + field[0].length);
+  const letters = lines.length * (before.length + after.length);
+  if (lines.length > JOINED_LIMIT.lines || letters > JOINED_LIMIT.letters) return [];
+  return lines.map((line) => `${before}"msg":${JSON.stringify(`${pid} ${line}`)}${after}`);
 }
 
 function recordsIn(text: string): readonly string[] {

@@ -8,6 +8,7 @@ import { firstMatch } from "../first-match.ts";
 import type { LineSigns, LogFact, LogSystem, OwnedFact } from "../log-fact.ts";
 import { maskParsed } from "../masked-facts.ts";
 import { MARK } from "../search/line-block.ts";
+import { fieldText, withTextModules } from "../systems/hashicorp/json-fields.ts";
 import { ANY_SYSTEM, type LineFacts, SYSTEMS, systemsFrom } from "../systems/index.ts";
 import type { UnwrappedLine } from "../unwrapped-line.ts";
 import { type Sign, type SignPattern, type ValueOf, failedConnection } from "../sign.ts";
@@ -16,8 +17,8 @@ import type { Statement } from "../search/statement.ts";
 /** Matches a fatal log level, after which the process exits, in every known format. */
 const FATAL = new RegExp(
   // In a store's export, quotation marks and tabs are escaped.
-  String.raw`level(?:[\\"“”]{1,16}: ?[\\"“”]{1,16}|=)(?:fatal|d?panic)|(?:^|[\dZ.…] )[CF] \| |` +
-    String.raw`[\dZ](?:\t|\\t)fatal(?:\t|\\t)|` +
+  String.raw`level(?:[\\"“”]{1,16}: ?[\\"“”]{1,16}|=)(?:fatal|FATAL|d?panic)|(?:^|[\dZ.…] )[CF] \| |` +
+    String.raw`[\dZ](?:\t|\\t)(?:fatal|d?panic)(?:\t|\\t)|` +
     String.raw`\[(?:FTL|FATAL|PANIC|fatal)\]|\] FATAL |\|EMER\||\b(?:PANI|FATA)\[`,
 );
 const DYING =
@@ -140,14 +141,14 @@ function matchSignPatterns(
   }
   const signs = readBy(ANY_SYSTEM);
   if (signs === undefined) return undefined;
-  const head = text.slice(0, LOGGER_LETTERS);
+  const head = withTextModules(text.slice(0, LOGGER_LETTERS));
   return { signs, system: SYSTEMS.find(({ logger }) => logger?.test(head)) };
 }
 
 function valuesOf(said: string, fields: UnwrappedLine["fields"]): ValueOf {
   const valueOf = (key: string): string | undefined => {
     const value = Object.hasOwn(fields, key) ? fields[key] : undefined;
-    if (isObject(value)) return typeof value["ID"] === "string" ? value["ID"] : undefined;
+    if (isObject(value)) return fieldText(value) || fieldText(value["ID"]);
     if (Array.isArray(value)) return value.filter((each) => typeof each === "string").join();
     if (typeof value === "string" || typeof value === "number") return String(value);
     if (!said.includes(` ${key}=`)) return undefined;

@@ -139,7 +139,7 @@ export const RABBITMQ_SIGNS: readonly SignPattern[] = [
   tellsOf("crash", {
     // This line gives the reason for a failed start, a few lines after `BOOT FAILED`.
     sample: "[error] <0.9.0> Error during startup: {error,failed_to_prepare_configuration}",
-    words: ["#> exit:", "#> error:", "#> throw:", "Error during startup"],
+    words: ["#> exit:", "#> error:", "#> throw:", "BOOT FAILED", "Error during startup"],
     pattern: /^(?:\[\w{4}\] )?<[\d.]+> ((?:Error during startup: |exit:|error:|throw:)\S.*)/,
     // Drop the detail if it is only the opening of a multi-line error.
     read: ([, detail]) => ({

@@ -110,7 +110,7 @@ export const RABBITMQ: LogSystem = {
   ],
   lines: LINES,
   signs: RABBITMQ_SIGNS,
-  logger: /<0\.\d+\.\d+> /,
+  logger: /<0\.\d+\.\d+>[ "\\]/,
   looksLikeRaft: new RegExp(
     String.raw`^<[\d.]+> .*: .* in term\b|${OURS}.*(?:[lL]eader\b|vote|\bterm\b|election)`,
   ),

@@ -52,7 +52,7 @@ const PREFIX = new RegExp(
 /** What follows the timestamp in Open vSwitch (`|00003|raft|INFO|`) and in Kafka (`]`). */
 const AFTER_TIME = /^(?:\|\d+\|[\w()-]+\|\w+\||\]\s+)/;
 /** The level, logger and caller in etcd's console format, where JSON fields follow the message. */
-const CONSOLE = /^(?:debug|info|warn|error)\s+(?:[\w.-]+\s+)?\S+\.go:\d+\s+/i;
+const CONSOLE = /^(?:debug|info|warn|error|d?panic|fatal)\s+(?:[\w.-]+\s+)?\S+\.go:\d+\s+/i;
 /**
  * Matches any prefix other than a timestamp, so that `cutPrefixes` can return early for most texts.
  */
@@ -116,12 +116,17 @@ function openBrackets(state: Unwrapping, year: number): boolean {
   if (message === undefined) return false;
   const fields: Record<string, string> = {};
   for (let pair = BRACKETED_PAIR.exec(rest); pair !== null; pair = BRACKETED_PAIR.exec(rest))
-    fields[pair[1] ?? ""] = pair[2] ?? "";
+    fields[pair[1] ?? ""] = withoutEscapes(pair[2] ?? "");
   state.time = timestampAt(stamp, year)?.time;
   state.fields = fields;
-  state.message = message;
+  state.message = withoutEscapes(message);
   state.isInside = true;
   return true;
+}
+
+/** TiKV escapes a quoted value as in JSON. */
+function withoutEscapes(text: string): string {
+  return text.includes("\\") ? text.replaceAll(/\\(["\\])/g, "$1") : text;
 }
 
 function cutFields(state: Unwrapping): void {

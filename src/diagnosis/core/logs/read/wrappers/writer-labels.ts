@@ -39,7 +39,7 @@ const NAME = /^(?=.*[a-z]|\d+\.\d+\.\d+\.\d+$)[\w.@/-]{1,253}$/i;
 /** Values that can't be a writer's name: streams, levels, durations, versions and source files. */
 const NO_NAME = new RegExp(
   String.raw`^(?:std(?:out|err)\w*|trace|debug|info?|notice|wa?rn\w*|err\w*|[DIWE])$|` +
-    String.raw`^[\d.]+[mµn]?s$|\.(?:go|rs|java)\b|:\d+$|^v\d+\.\d`,
+    String.raw`^[\d.]+[mµn]?s$|\.(?:go|rs|java|erl)\b|:\d+$|^v\d+\.\d`,
   "i",
 );
 

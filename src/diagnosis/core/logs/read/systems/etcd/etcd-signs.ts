@@ -411,7 +411,7 @@ const ELECTIONS: readonly SignPattern[] = [
   }),
   tellsOf("slow-disk", {
     sample: zap("waiting for ReadIndex response took too long, retrying"),
-    words: ["ReadIndex response", "for read index", 'took":"#s', "long (#s"],
+    words: ["ReadIndex response", "for read index", 'took":"#s', 'took": "#s', "long (#s"],
     pattern: /waiting for (?:ReadIndex|read index) resp|^(?:(apply)|read-only .*) .*took too long/,
     read: ([, isAny], valueOf) =>
       isAny && !valueOf("prefix")?.startsWith("read-only")
@@ -580,7 +580,7 @@ const SYMPTOMS: readonly SignPattern[] = [
   }),
   tellsOf("slow-disk", {
     sample: zap("request stats", { "time spent": "7.0s", "response type": "/etcdserverpb.KV/Txn" }),
-    words: ['spent":"#s'],
+    words: ['spent":"#s', 'spent": "#s'],
     pattern: /^request stats$/,
     // Count only key and lease requests. Locks, compactions and defragmentations are always slow.
     read: (_, valueOf) =>

@@ -166,6 +166,7 @@ export const ETCD: LogSystem = {
     'took":"#s',
     'took": "#s',
     'took":"#m#',
+    'took": "#m#',
     "long (#s",
   ],
   lines: [...RAFT, ...SERVER],

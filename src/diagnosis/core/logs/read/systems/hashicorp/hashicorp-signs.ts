@@ -2,6 +2,7 @@
 import { readDuration } from "../../log-time.ts";
 import {
   type SignPattern,
+  type ValueOf,
   addressIn,
   exitOf,
   failedConnection,
@@ -15,9 +16,10 @@ const JOINING: readonly SignPattern[] = [
   tellsOf("wrong-address", {
     sample: "[ERR] memberlist: Conflicting address for b. Mine: 10.0.0.2:8301",
     pattern: /Conflicting address for (\S+)\. Mine(?:: (\S+):(\d+)(?: Theirs: (\S+):\d)?)?/,
-    read([whole = "", name = "", address, port, otherAddress]) {
+    read([whole = "", name = "", address, port, otherAddress], valueOf) {
       // Consul's WAN pool adds the datacenter to a name, and Nomad its region.
-      const hasSuffix = whole.includes("memberlist.wan") || port === "8302" || port === "4648";
+      const isWan = (valueOf("@module") ?? whole).includes("memberlist.wan");
+      const hasSuffix = isWan || port === "8302" || port === "4648";
       return {
         peer: hasSuffix ? name.replace(/\.[^.]+$/, "") : name,
         ...(otherAddress && otherAddress !== address && { detail: "two", address, otherAddress }),
@@ -175,10 +177,13 @@ const JOINING: readonly SignPattern[] = [
     words: ["failed, will retry", "join failed", "Join failed", "join retry", "ting Raft peers"],
     pattern:
       /^(?!.*WAN).*?(?:\b[Jj]oin (?:cluster |LAN )?failed|max join retry|xisting Raft peers)/,
-    read: ([whole = ""], valueOf) => ({
-      detail: valueOf("error") ?? whole.replace(/^(?:[\w.]+: )+/, ""),
-      basis: "hinted",
-    }),
+    read: ([whole = ""], valueOf) =>
+      valueOf("cluster") === "WAN"
+        ? []
+        : {
+            detail: valueOf("error") ?? whole.replace(/^(?:[\w.]+: )+/, ""),
+            basis: "hinted",
+          },
   }),
   tellsOf("not-joined", {
     // Vault runs no Raft until it has joined and is unsealed.
@@ -212,6 +217,17 @@ const JOINING: readonly SignPattern[] = [
  */
 function idOf(server: string | undefined): string | undefined {
   return /^\{\w+ (\S+) /.exec(server ?? "")?.[1] ?? server;
+}
+
+/** The address that an incoming connection came from. */
+function callerIn(said: string, valueOf: ValueOf): string | undefined {
+  const field = valueOf("conn") ?? `from=${valueOf("from", "remote_addr")}`;
+  return /(?:from|remote_addr)=([^\s"]+:\d+)/.exec(`${said} ${field}`)?.[1];
+}
+
+/** A duration in milliseconds. JSON logs give it as a bare number of nanoseconds. */
+function durationOf(value = ""): number {
+  return /^\d+$/.test(value) ? Number(value) / 1e6 : (readDuration(value) ?? 0);
 }
 
 /** The lines about sending a snapshot to a server that has fallen behind. */
@@ -265,6 +281,9 @@ const SNAPSHOTS: readonly SignPattern[] = [
   }),
 ];
 
+/** This is only a hint, because a server that starts tries an older snapshot next. */
+const BAD_SNAPSHOT = { kind: "corrupt", detail: "snapshot", basis: "hinted" } as const;
+
 /** The lines in which Consul, Nomad or Vault reports a problem with its own data or its start. */
 const STORAGE: readonly SignPattern[] = [
   exitOf("consul|nomad|vault", "consul"),
@@ -280,11 +299,10 @@ const STORAGE: readonly SignPattern[] = [
     read: ([whole = ""]) => ({ ...(whole.includes("log not found") && { detail: "entries" }) }),
   }),
   tellsOf("corrupt", {
-    // This is only a hint, because the server tries an older snapshot next.
     sample: '[ERROR] raft: failed to restore snapshot: id=2-9-1 error="EOF"',
     words: ["to restore snapshot"],
     pattern: /^failed to restore snapshot/i,
-    read: () => ({ detail: "snapshot", basis: "hinted" }),
+    read: () => ({ ...BAD_SNAPSHOT }),
   }),
   tellsOf("lost-data", {
     sample:
@@ -354,8 +372,10 @@ const STORAGE: readonly SignPattern[] = [
     sample:
       "[INFO]  agent.server.raft: starting snapshot: path=/opt/consul/raft/snapshots/2-16389-1.tmp",
     words: ["raft/snapshots"],
-    pattern: /snapshot\b.* (?:path=|at )(\/\S+)\/raft\/snapshots\//,
-    read: ([, folder]) => setting("dataDir", folder),
+    pattern:
+      /snapshot\b.* (?:path=|at )(\/\S+)\/raft\/snapshots\/|^(?:starting|creating new|reaping) snapshot$/,
+    read: ([, folder], valueOf) =>
+      setting("dataDir", folder ?? /^(\/\S+)\/raft\/snapshots\//.exec(valueOf("path") ?? "")?.[1]),
   }),
 ];
 
@@ -397,8 +417,12 @@ export const HASHICORP_SIGNS: readonly SignPattern[] = [
   }),
   tellsOf("certificate", {
     sample: "[WARN]  nomad.rpc: non-TLS connection attempted with RequireTLS set",
-    pattern: /TLS connection attempted(?:.*(?:from|remote_addr)=([^\s"]+:\d+))?/,
-    read: ([, peer]) => ({ detail: "plain", peer, needsMember: true }),
+    pattern: /TLS connection attempted/,
+    read: ([whole = ""], valueOf) => ({
+      detail: "plain",
+      peer: callerIn(whole, valueOf),
+      needsMember: true,
+    }),
   }),
   tellsOf("not-a-member", {
     sample: "[WARN] raft: Remote peer b:8300 does not have local node a:8300 as a peer",
@@ -410,7 +434,8 @@ export const HASHICORP_SIGNS: readonly SignPattern[] = [
     sample: "[ERR] raft: Failed to restore snapshot: Unrecognized msg type: [9]",
     words: ["to restore snapshot:"],
     pattern: /^failed to restore snapshot: (?!id=|.*(?:CRC|no space))/i,
-    read: (_, valueOf) => (valueOf("id") ? [] : { detail: "unusable", fades: true }),
+    read: (_, valueOf) =>
+      valueOf("id") ? { ...BAD_SNAPSHOT } : { detail: "unusable", fades: true },
   }),
   tellsOf("behind", {
     sample: "[WARN]  raft: failed to get previous log: previous-index=9 last-index=2",
@@ -482,9 +507,10 @@ export const HASHICORP_SIGNS: readonly SignPattern[] = [
       '[ERROR] agent.server.rpc: failed to read byte: conn=from=10.0.0.3:51234 error="x509: ' +
       'certificate has expired"',
     words: ["to read byte", "TLS handshake"],
-    pattern: /rpc: failed (?:to read byte|TLS handshake).*(?:from|remote_addr)=([^\s"]+:\d+)?/,
-    read([whole = "", peer]) {
-      const sign = failedConnection(peer, whole);
+    pattern: /(?:^|rpc: )failed (?:to read byte|TLS handshake)/,
+    read([whole = ""], valueOf) {
+      if (!/rpc\b/.test(valueOf("@module") ?? whole)) return [];
+      const sign = failedConnection(callerIn(whole, valueOf), whole);
       return sign.kind === "certificate" ? { ...sign, needsMember: true } : [];
     },
   }),
@@ -532,7 +558,7 @@ export const HASHICORP_SIGNS: readonly SignPattern[] = [
     pattern: /^failed to contact(?::|$| (\S+) in (\S+))/i,
     read([, server, time], valueOf) {
       const about = { peer: server ?? valueOf("server-id"), basis: "inferred" } as const;
-      const amount = readDuration(time ?? valueOf("time")) ?? 0;
+      const amount = durationOf(time ?? valueOf("time"));
       // A silence this long means an unreachable peer rather than a slow network.
       return amount > RETRY_MS
         ? { kind: "unreachable", isMember: true, amount, ...about, basis: "hinted" }
@@ -554,7 +580,7 @@ export const HASHICORP_SIGNS: readonly SignPattern[] = [
   tellsOf("unreachable", {
     sample: '[ERROR] raft: failed to pipeline appendEntries: peer="{Voter c c:8300}" error="EOF"',
     words: ["to pipeline", "start pipeline"],
-    pattern: /^failed to (?:pipeline appendEntries|start pipeline replication to): peer=/,
+    pattern: /^failed to (?:pipeline appendEntries|start pipeline replication to): /,
     read: ([whole = ""], valueOf) => ({
       ...failedConnection(idOf(valueOf("peer")), whole),
       isMember: true,
@@ -568,9 +594,13 @@ export const HASHICORP_SIGNS: readonly SignPattern[] = [
   }),
   tellsOf("leads", {
     sample: "[INFO]  agent.server: New leader elected: payload=b",
-    words: ["ew leader elected:", "lection won"],
-    pattern: /New leader elected(?:: (?:payload=)?"?([^\s"]+)|:)|^election won/i,
-    read: ([, detail]) => ({ detail, basis: "supporting", needsNoLeader: true }),
+    words: ["ew leader elected:", 'ew leader elected"', "lection won"],
+    pattern: /New leader elected(?:: (?:payload=)?"?([^\s"]+)|:|$)|^election won/i,
+    read: ([, name], valueOf) => ({
+      detail: name ?? valueOf("payload"),
+      basis: "supporting",
+      needsNoLeader: true,
+    }),
   }),
   ...SNAPSHOTS,
   ...STORAGE,

@@ -2,7 +2,6 @@
  * The lines of hashicorp/raft 0.1 to 1.7: Consul, Nomad, Vault, rqlite. Up to 1.1.1 values are part
  * of the sentence; later they follow as `key=value`, or are fields in JSON.
  */
-import { isObject } from "../../../../../../core/base/index.ts";
 import {
   type LinePattern,
   type LogFact,
@@ -22,6 +21,7 @@ import {
   gotVote,
 } from "../facts.ts";
 import { HASHICORP_SIGNS } from "./hashicorp-signs.ts";
+import { fieldText } from "./json-fields.ts";
 
 /**
  * Looks up keys in a line's `key=value` pairs and fields, and returns the first non-empty value.
@@ -46,7 +46,7 @@ function line(
       const valueOf: ValueOf = (...keys) => {
         pairs ??= pairsIn(words[0] ?? "");
         for (const key of keys) {
-          const value = pairs.get(key) ?? textOf(fields[key]);
+          const value = pairs.get(key) ?? fieldText(fields[key]);
           if (value !== "") return value;
         }
         return "";
@@ -62,15 +62,6 @@ function pairsIn(message: string): ReadonlyMap<string, string> {
   for (let pair = PAIR.exec(message); pair !== null; pair = PAIR.exec(message))
     pairs.set(pair[1] ?? "", pair[2] ?? pair[3] ?? "");
   return pairs;
-}
-
-/** Formats a field of a JSON log as the text log would show it. */
-function textOf(value: unknown): string {
-  if (typeof value === "string" || typeof value === "number") return String(value);
-  if (!isObject(value)) return "";
-  const { ID: id, Address: address, Suffrage: suffrage } = value;
-  const kind = suffrage === 0 ? "Voter" : "Server";
-  return typeof id === "string" && typeof address === "string" ? `{${kind} ${id} ${address}}` : "";
 }
 
 function sameMember(id: string, address: string): readonly LogFact[] {
@@ -114,11 +105,19 @@ const STOPPING = new RegExp(
     "(?:Vault|OpenBao) shutdown triggered)",
 );
 
+/** Excludes "adding server" with `tcp/`, which only Consul's clients log. */
 const ADDING = new RegExp(
   String.raw`(?:(?:Adding|Removing) LAN server|adding server(?!.*tcp/)):? ` +
     String.raw`(?:server=|name=)?"?([^\s"]+) ` +
     String.raw`(?:\(Addr: (?:tcp/)?|addr=)([^\s)]+)`,
 );
+
+/** Links a server's name in the gossip pool to its address, without the region that Nomad adds. */
+function gossipName([whole = "", name = "", address = ""]: readonly string[]): readonly LogFact[] {
+  const label = whole.includes("LAN") ? name : name.replace(/\.[^.]+$/, "");
+  return [{ type: "mentions", labels: [[label, address]] }];
+}
+
 /** Raft lines that are ignored, because they change nothing or repeat another line. */
 const ROUTINE = new RegExp(
   "^(?:election timeout reached|pre-vot(?:e|ing) |asking for (?:pre-)?vote|" +
@@ -140,13 +139,17 @@ const LINES: readonly LinePattern[] = [
   line(/^(?:==> (?:Vault|OpenBao) server conf|proxy environment)/, () => [STARTED, SEALED]),
   // Vault also seals itself after initialisation, when it has generated the root token.
   line(/^core: (?:vault is sealed|root token generated)/, () => SEALED),
+  // Vault's clients may log the same words, so JSON must name the module.
+  line(/^(?:vault is sealed|root token generated)$/, (_, valueOf) =>
+    valueOf("@module", "module") === "core" ? SEALED : [],
+  ),
   line(/^Node name: '([^']+)'/, ([, name = ""]) => [{ type: "named", name }]),
   line(/^Server: false\b/, () => [{ type: "client" }]),
-  // Strip the region that Nomad adds to a name. `ADDING` excludes "adding server" with `tcp/`,
-  // which only Consul's clients log.
-  line(ADDING, ([whole = "", name = "", address = ""]) => {
-    const label = whole.includes("LAN") ? name : name.replace(/\.[^.]+$/, "");
-    return [{ type: "mentions", labels: [[label, address]] }];
+  line(ADDING, gossipName),
+  line(/^(?:(?:Adding|Removing) LAN|adding) server$/, ([whole], valueOf) => {
+    const server = valueOf("server") || `${valueOf("name")} addr=${valueOf("addr")}`;
+    const found = ADDING.exec(`${whole} ${server}`);
+    return found === null ? [] : gossipName(found);
   }),
   line(STATE, ([whole = "", state = "", term], valueOf) => {
     const role = state.toLowerCase() as LogRole;
@@ -247,6 +250,10 @@ const LINES: readonly LinePattern[] = [
     { type: "mentions" },
   ]),
   line(STOPPING, () => SHUTDOWN),
+  // JSON logs give the signal as a number: 2 is SIGINT, and 15 SIGTERM.
+  line(/^Caught$/, (_, valueOf) =>
+    /^(?:2|15|interrupt|terminated)$/.test(valueOf("signal")) ? SHUTDOWN : [],
+  ),
   line(ROUTINE, () => []),
 ];
 
@@ -313,13 +320,16 @@ export const HASHICORP: LogSystem = {
   signs: HASHICORP_SIGNS.map(afterName),
   logger: new RegExp(
     String.raw`\] +(?:(?:agent\.server|nomad|storage)\.(?:raft|snapshot|fsm)|raft|snapshot):|` +
-      "Error (?:starting agent: .*(?:Consul server|server setup)|initializing listener of type)",
+      "Error (?:starting agent\\b.*(?:Consul server|server setup)|initializing listener of type)",
   ),
   // Only a leader changes the configuration, or logs that a follower accepts its entries.
   leadersOnly: ["added", "removed", "reconnected"],
+  onlyLeadersLogNewerTerm: true,
   stepsDown: true,
   announcesStepDown: true,
   namesPeersOnExit: true,
+  // replication.go pauses for up to 10.24 s. Consul and Vault then allow 10 s each for connecting
+  // and for the reply. The rest is a margin for programs with longer timeouts.
   complainsEveryMs: 45_000,
   looksLikeRaft: new RegExp(
     String.raw`^(?:entering \w+ state|election [a-z]|heartbeat timeout|Node at \S+ \[|` +
