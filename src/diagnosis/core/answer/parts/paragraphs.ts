@@ -113,14 +113,18 @@ function isNewBeginning({ kind }: Problem): boolean {
 function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
   const { problems, elections } = report;
   const beginnings = problems.filter(isNewBeginning);
+  // Failed elections in a row are told together, with the reason of the first.
+  let firstSinceWin = elections[0];
   return elections.map((election, index) => {
     const { at, winner, confidence, candidates } = election;
-    if (election.firstSeen) return election;
     const previous = elections[index - 1];
+    if (previous?.winner !== undefined) firstSinceWin = election;
+    if (election.firstSeen) return election;
     const before = previous?.at ?? -Infinity;
     const isRetry =
       report.isOfLogs && previous?.winner === undefined && previous?.reason === election.reason;
-    if (winner !== undefined && isRetry && confidence !== "unknown") {
+    const isTold = isRetry && firstSinceWin?.reason === election.reason;
+    if (winner !== undefined && isTold && confidence !== "unknown") {
       const first = firstFrom(report.attempts, at);
       const tries = report.attempts.slice(first, first + candidates.length);
       const own = tries.filter(({ candidate }) => candidate === winner).slice(0, 1);

@@ -5,6 +5,7 @@ import { failedAmong } from "../history/attempts.ts";
 import { firstFrom, justAfter, between } from "../history/fact-index.ts";
 import type { TimedSign, Attempt, Period } from "../history/log-history.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
+import { periodsUnderUnseenLeader } from "../history/unseen-leaders.ts";
 import { viewsAt } from "../history/views.ts";
 import { isProbable } from "../read/sign.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
@@ -23,6 +24,8 @@ const STALLING = new Set(["slow-disk", "behind", "not-joined"]);
 interface Outage extends Period {
   /** The outage follows from counting the voters, not only from the members' complaints. */
   readonly isCounted?: boolean | undefined;
+  /** The logs lack the win of the leader before it, and so can't date that leader's end. */
+  readonly followsUnseenLeader?: boolean;
 }
 
 /** Finds the times without a majority. `causes` are the problems of single members. */
@@ -39,7 +42,7 @@ export function findNoMajority(
     const isCounted = parts.some(
       (one) => one.isCounted && (until < Infinity || one.until === until),
     );
-    return findingOf({ from: parts[0].from, until, isCounted }, causes, lookup);
+    return findingOf({ ...parts[0], until, isCounted }, causes, lookup);
   });
 }
 
@@ -130,12 +133,14 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
   const lastWinsAlone = new Map(
     leaders.filter((it) => it.isAlone).map((it) => [it.leader.name, it.from]),
   );
+  const led = periodsUnderUnseenLeader(lookup);
   const signs = lookup.signs("no-majority").filter(
     ({ at, by, sign }) =>
       sign.basis !== "supporting" &&
       !mayHaveWon(by, at, lookup) &&
       !(isSlow && sign.detail === "stalls") &&
       lookup.leadershipAt(at) === undefined &&
+      during(led, at).every(({ until }) => until === at) &&
       // Ignore elections that a member held alone, before it joined the cluster.
       at > (lastWinsAlone.get(by) ?? -Infinity) &&
       // Ignore a member that is shutting down, since it no longer hears from the leader.
@@ -152,7 +157,8 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
   const outages: Outage[] = [];
   let first = 0;
   for (const [index, { lastAt, at, by }] of signs.entries()) {
-    const elected = lookup.nextWin(at);
+    const ledAgain = led.find((period) => period.from > at)?.from ?? Infinity;
+    const elected = Math.min(lookup.nextWin(at), ledAgain);
     const hasEnded = during(views, lastAt).some(
       (one) => one.member.name === by && one.until === lastAt,
     );
@@ -173,8 +179,12 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
     if (isOrdinary({ from, until }, run, causes, lookup)) continue;
     // A member loses its leader a while before it first complains.
     const lost = viewsAt(lookup.history, from)[0]?.from ?? from;
-    const ended = lookup.leadershipsBefore(from).at(-1)?.end?.latest ?? from;
-    outages.push({ from: Math.min(from, Math.max(lost, ended)), until });
+    const before = lookup.leadershipsBefore(from).at(-1);
+    const followsUnseenLeader = led.some(
+      (it) => it.until <= from && it.until > (before?.from ?? -Infinity),
+    );
+    const ended = followsUnseenLeader ? from : (before?.end?.latest ?? from);
+    outages.push({ from: Math.min(from, Math.max(lost, ended)), until, followsUnseenLeader });
   }
   return outages;
 }
@@ -320,7 +330,7 @@ function findingOf(
       : ([askers, running].find(({ length }) => length > 0) ?? writers).toSorted(),
     from,
     until: unlessLasting(until),
-    began: changeBy(from, isBeginningSeen(from, signs[0], lookup)),
+    began: changeBy(from, !outage.followsUnseenLeader && isBeginningSeen(from, signs[0], lookup)),
     ended: endsInGap(outage, writers, lookup) ? changeBetween(until, Infinity) : undefined,
     count: isCutOff || asked === 0 ? failedAmong(attempts) : own.length,
     confidence: isProven ? "proven" : "probable",

@@ -114,12 +114,19 @@ function earlierLeadership(sources: LeaderSources): readonly LogLeadership[] {
   for (const timed of sources.facts) {
     const { at } = timed;
     if (first !== undefined && at > first.from + STARTING_MS) break;
-    const leader = formerLeaderIn(timed, sources);
+    const leader = isDeposal(timed, sources) ? timed.owner : formerLeaderIn(timed, sources);
     if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
     // If the first known leader's election wasn't seen, there may have been others in between.
     const endsHere = first === undefined || first.isHearsay || isStepDown(timed, sources.habits);
     const until = endsHere ? at : first.from;
-    return [{ leader, from: -Infinity, until }];
+    const deposal = sources.index.find(leader, at, until, (own) => isDeposal(own, sources));
+    return [{ leader, from: -Infinity, until: deposal?.at ?? until }];
   }
   return [];
+}
+
+/** Whether a leader meets a newer term, and steps down at once. */
+function isDeposal({ fact, owner, at }: TimedFact, { habits, index }: LeaderSources): boolean {
+  if (fact.type !== "outdated" || !habits.onlyLeadersLogNewerTerm) return false;
+  return index.own(owner, at, at + CLOCK_ERROR_MS).some((own) => own.fact.role === "follower");
 }
