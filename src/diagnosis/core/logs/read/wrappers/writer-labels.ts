@@ -21,6 +21,8 @@ const OTHER = new RegExp(
     "^to$|id$|shard|partition|tenant|version|release|build|image|(?:^|_)env|^splunk",
   "i",
 );
+/** The keys with which Erlang's logger says what part of RabbitMQ wrote a line. */
+const OF_ERLANG = /(?:^|\.)(?:domain$|(?:mfa|error_logger|logger_formatter)\.)/;
 /** Keys such as `node`. They may refer to a peer, so they count only if every line has them. */
 const MEMBER =
   /(?:^|[._@ -])(?:member|node|server|replica|vm)(?:[_ -]?name)?$|^(?:member|node)[_ ]?id$/i;
@@ -153,6 +155,7 @@ function columnsIn(lines: readonly LabelledLine[]): readonly Column[] {
   const first = new Map(lines[0]?.labels.map(([key, , isOwn = false]) => [key, isOwn]));
   const hasPod = [...first.keys()].some((key) => rankOfKey(key) === KNOWN.length);
   return [...first].flatMap(([key, isOwn]): Column | [] => {
+    if (isOwn && OF_ERLANG.test(key)) return [];
     const isKnown = rankOfKey(key) > 0;
     const isMember = MEMBER.test(key);
     const lastPart = key.replace(/.*\./, "");
