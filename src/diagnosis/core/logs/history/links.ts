@@ -112,6 +112,7 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
   const found = [...links.values()].flatMap((logged) => {
     const [{ by, peer = "" }] = logged;
     const answers = isAnswer(logged[0]) ? [] : (links.get(`${by}\n${peer}\ntrue`) ?? []);
+    if (logged.every(({ sign }) => sign.basis === "supporting")) return [];
     const all = withoutIdleClosings(logged, lookup);
     const own: FailedLink[] = [];
     let first = 0;
@@ -125,7 +126,7 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
       const next = all[index + 1];
       if (next !== undefined && (until > next.at || isNextAttempt(sign, next))) continue;
       const spell = all.slice(first, index + 1);
-      if (showFailure(spell)) own.push(linkOf(spell, until, lookup));
+      if (showFailure(spell, lookup)) own.push(linkOf(spell, until, lookup));
       first = index + 1;
     }
     return own;
@@ -138,8 +139,15 @@ const lastTroubleIn = memoizeWeak(
     signs.findLast(({ sign }) => sign.basis !== "supporting")?.lastAt ?? -Infinity,
 );
 
-function showFailure(signs: readonly TimedSign[]): boolean {
-  return signs.some(({ sign }) => sign.basis !== "supporting");
+/** Supporting lines need a real complaint beside them, or the loss of that peer as the leader. */
+function showFailure(signs: readonly TimedSign[], { history }: Lookup): boolean {
+  const followsLoss = ({ by, peer, at }: TimedSign): boolean => {
+    const names = history.members.find(({ name }) => name === peer)?.names ?? [];
+    return between(history.facts, at - NOTICE_MS, at + 1).some(
+      ({ fact, owner }) => owner.name === by && !fact.leader && names.includes(fact.lost ?? ""),
+    );
+  };
+  return signs.some(({ sign }) => sign.basis !== "supporting") || signs.some(followsLoss);
 }
 
 /**
@@ -148,14 +156,14 @@ function showFailure(signs: readonly TimedSign[]): boolean {
  */
 function withoutIdleClosings(signs: readonly TimedSign[], lookup: Lookup): readonly TimedSign[] {
   const { complainsEveryMs } = lookup.history.habits;
-  if (complainsEveryMs === undefined) return showFailure(signs) ? signs : [];
+  if (complainsEveryMs === undefined) return signs;
   const periods = signs.map((timed) => ({
     timed,
     from: timed.at,
     until: timed.lastAt + (timed.sign.repeatsInMs ?? complainsEveryMs),
   }));
   const runs = overlapping(periods).map((run) => run.map(({ timed }) => timed));
-  return runs.filter(showFailure).flat();
+  return runs.filter((run) => showFailure(run, lookup)).flat();
 }
 
 /** Whether the timeout that `next` states covers the time since the complaint before it. */
