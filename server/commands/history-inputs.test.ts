@@ -73,6 +73,25 @@ describe("a recording", () => {
     expect(elections).toEqual([]);
   });
 
+  it("lets status list what a healthy verdict left unchecked", async () => {
+    const statusOf = async (messages: readonly object[]): Promise<unknown> => {
+      const input = Readable.from([HEADER + linesOf(messages)]);
+      return JSON.parse((await runCommand(["status", "-", "--json"], { input })).out);
+    };
+    const calls = ["b", "c"].map((to) => event("a", to, "heartbeat"));
+    const replies = ["b", "c"].map((from) => event(from, "a", "heartbeat-reply"));
+    const rounds = (round: readonly object[]) => [LED, ...Array.from({ length: 20 }, () => round)];
+    expect(await statusOf(rounds(calls))).toMatchObject({
+      verdict: "healthy",
+      unchecked: ["majority", "replies", "logs", "commits"],
+    });
+    expect(await statusOf(rounds([...calls, ...replies]))).toMatchObject({
+      verdict: "healthy",
+      unchecked: ["logs", "commits"],
+    });
+    expect(await statusOf(CRASH)).not.toHaveProperty("unchecked");
+  });
+
   it("does not know who led during a long silence", async () => {
     const beat = event("a", "b", "heartbeat");
     const late = `${JSON.stringify([600_000, "f", JSON.stringify(beat)])}\n`;

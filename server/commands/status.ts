@@ -69,7 +69,9 @@ export async function status(
         ...answer.problems.flatMap(({ members }) => members),
       ];
       const addresses = addressesOfIds(logs?.members ?? [], answer.problems);
-      return show({ ...short, limits, leftOut, names, addresses }, answerJson(answer), files);
+      const unchecked = short.verdict === "healthy" ? found.report.uncheckedParts : undefined;
+      const json = { ...answerJson(answer), unchecked };
+      return show({ ...short, limits, leftOut, names, addresses }, json, files);
     },
   });
 }
