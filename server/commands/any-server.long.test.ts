@@ -48,6 +48,20 @@ it("doctor names a refused Origin, and the command that works", async () => {
   expect(out).not.toContain("can show it");
 });
 
+it.each([true, false])(
+  "doctor names text that is not UTF-8 (after a state: %s)",
+  async (isLate) => {
+    const { address, viewers } = await start({ admits: () => isLate, refusal: "silence" });
+    const doctor = runCommand(["doctor", address, "--wait", "30"]);
+    await expect.poll(() => viewers.size, { timeout: 20_000 }).toBe(1);
+    const frame = Buffer.from('{"type":"event","data":{"details":"mkdir café"}}', "latin1");
+    for (const viewer of viewers) viewer.send(frame, { binary: false });
+    const { code, out } = await doctor;
+    expect(code).toBe(4);
+    expect(out).toContain("A text frame is not valid UTF-8");
+  },
+);
+
 it.each(["status", "doctor"])("%s quotes why it was turned away", async (command) => {
   const { address } = await start({ admits: () => false, refusal: "1008" });
   const { out, err } = await runCommand([command, address]);

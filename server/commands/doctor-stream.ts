@@ -6,6 +6,11 @@ import { closeProblem } from "../exporter/connection-problem.ts";
 import { type ExporterProbe, type ProbeResult, openProbe } from "../exporter/exporter-probe.ts";
 import type { DoctorStep } from "./doctor-step.ts";
 
+const INVALID_TEXT = {
+  found: "A text frame is not valid UTF-8, so browsers close the connection.",
+  advice: "Encode names and details in UTF-8.",
+};
+
 export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Promise<DoctorStep> {
   const began = performance.now();
   await probe.waitUntil(() => probe.frameCount > 0, waitMs);
@@ -48,7 +53,8 @@ function isEmptyState(message: Message): boolean {
   return message.type === "state" && message.nodes.length === 0;
 }
 
-function nothingCame({ closedWith }: ExporterProbe, waitMs: number): DoctorStep {
+function nothingCame({ closedWith, hasInvalidText }: ExporterProbe, waitMs: number): DoctorStep {
+  if (hasInvalidText) return bad(INVALID_TEXT.found, INVALID_TEXT.advice);
   if (closedWith !== undefined) {
     const { code, words } = closedWith;
     const { found } = closeProblem(code, words, "It");
@@ -88,7 +94,8 @@ export async function collectFrames(probe: ExporterProbe, waitMs: number): Promi
 }
 
 /** Describes the format of the frames that have come. */
-export function checkDialect({ frames }: ExporterProbe): DoctorStep {
+export function checkDialect({ frames, hasInvalidText }: ExporterProbe): DoctorStep {
+  if (hasInvalidText) return { step: "dialect", verdict: "bad", ...INVALID_TEXT };
   const texts = frames.filter((frame) => typeof frame === "string");
   const decoded = texts.flatMap((text) => decode(text));
   const messages = decoded.flatMap((item) => (item.ok ? [item.value] : []));

@@ -94,7 +94,7 @@ async function* examine(
     yield { step: "handshake", verdict: "good", found };
     const first = await checkFirstFrame(probe, flags.wait * 1_000);
     isSound = first.verdict !== "bad";
-    const isExplained = probe.frameCount > 0 || probe.closedWith?.words;
+    const isExplained = probe.frameCount > 0 || probe.hasInvalidText || probe.closedWith?.words;
     yield isExplained ? first : withLogAdvice(first, target.host);
     if (probe.frameCount > 0) {
       await collectFrames(probe, flags.wait * 1_000);

@@ -53,6 +53,8 @@ export class ExporterProbe {
   frameCount = 0;
   /** How the connection ended; undefined while it is open. */
   closedWith: { readonly code: number; readonly words: string } | undefined;
+  /** A text frame was not UTF-8. That has ended the connection, as it would a browser's. */
+  hasInvalidText = false;
   /** Time to connect, in milliseconds. */
   openedAfterMs = 0;
   readonly #socket: WebSocket;
@@ -64,6 +66,9 @@ export class ExporterProbe {
     const cut = (): void => socket.terminate();
     stop.addEventListener("abort", cut);
     socket.on("message", (data: Buffer, isBinary) => this.#onMessage(data, isBinary));
+    socket.on("error", (error) => {
+      this.hasInvalidText ||= "code" in error && error.code === "WS_ERR_INVALID_UTF8";
+    });
     socket.on("close", (code, reason) => {
       stop.removeEventListener("abort", cut);
       this.closedWith = { code, words: reason.toString("utf8") };
