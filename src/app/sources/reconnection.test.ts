@@ -83,7 +83,7 @@ test("never two sockets, nor an attempt while hidden, nor rest without a stated 
         // The state is true: "open" means that a socket is open, and the other way round.
         // After one that was closed without a frame, a socket must first bring one or last.
         const isOpen = environment.alive[0]?.state === "open";
-        const isProven = act === "say" || !wasTurnedAway;
+        const isProven = environment.alive[0] === spoken || !wasTurnedAway;
         if (!isOpen || isProven) expect(sink.lastStatus?.type === "open").toBe(isOpen);
         // A countdown is shown only while it runs.
         if (sink.lastStatus?.type === "offline") {
@@ -103,7 +103,7 @@ test("never two sockets, nor an attempt while hidden, nor rest without a stated 
 
 test("an exporter that comes back is found within 20 s, whatever went before", () => {
   fc.assert(
-    fc.property(life, ({ acts, url, ...prepared }) => {
+    fc.property(life, fc.boolean(), ({ acts, url, ...prepared }, isSilent) => {
       const environment = Object.assign(new FakeEnvironment(), prepared);
       const sink = createFakeSink();
       const open = liveSource(url, environment).open(sink);
@@ -114,10 +114,12 @@ test("an exporter that comes back is found within 20 s, whatever went before", (
       environment.connectNetwork(true);
       environment.show(true);
       if (sink.lastStatus?.type === "blocked" || sink.lastStatus?.type === "ended") open.retry();
-      for (let i = 0; i < 20 && sink.lastStatus?.type !== "open"; i++) {
+      // One that sends nothing may first have to keep its socket open for 5 s.
+      const seconds = isSilent ? 25 : 20;
+      for (let i = 0; i < seconds && sink.lastStatus?.type !== "open"; i++) {
         environment.pass(1_000);
         environment.alive[0]?.accept();
-        environment.alive[0]?.send("{}");
+        if (!isSilent) environment.alive[0]?.send("{}");
       }
       expect(sink.lastStatus?.type).toBe("open");
       open.close();
