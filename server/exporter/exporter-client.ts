@@ -157,7 +157,8 @@ export function connectToExporter(
     if (cutLength !== undefined) handlers.onTooLong(cutLength);
     else if (!isBinary && isUtf8(data)) handlers.onText(data.toString("utf8"));
     else {
-      const text = binaryFrameText(data);
+      // A text frame with invalid bytes stays a fault, because a browser hangs up on it.
+      const text = isBinary ? binaryFrameText(data) : undefined;
       if (text === undefined) handlers.onBinary(data);
       else handlers.onText(text);
     }

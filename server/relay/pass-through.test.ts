@@ -65,6 +65,17 @@ it.each([
   expect(await tryToWatch(url)).toMatchObject({ status: 502 });
 });
 
+it.each([true, false])("masks a frame with a stray byte (binary: %s)", async (binary) => {
+  const { address, viewers } = await start({ admits: hasOwnOrigin });
+  const { urlOf, ask } = await show(address);
+  await ask(urlOf(1, address));
+  const viewer = await watch(urlOf(1, address));
+  const frame = '{"type":"event","data":{"details":{"user":"Zoë","password":"hunter2"}}}';
+  for (const each of viewers) each.send(Buffer.from(frame, "latin1"), { binary });
+  await viewer.received(2);
+  expect(viewer.texts[1]).toContain('"password":"***"');
+});
+
 it("passes on nothing of an exporter that admits the page, or refuses the command too", async () => {
   const open = await start({ admits: () => true });
   const shut = await start({ admits: () => false });

@@ -9,7 +9,7 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import type { WebSocket } from "ws";
 import { maskSecrets } from "../../src/core/base/index.ts";
-import { redactFrame } from "../../src/core/stream/protocol/index.ts";
+import { binaryFrameText, redactFrame } from "../../src/core/stream/protocol/index.ts";
 import { PAST_PARAMETER, type PageAccess } from "../../src/core/stream/relay/index.ts";
 import { askingForPast } from "../exporter/asking-for-past.ts";
 import { BUFFER_LIMIT } from "../exporter/broadcast.ts";
@@ -112,7 +112,10 @@ export class PassThrough implements PassedStreams {
           viewer = admitted;
         }),
       onText: (text) => send(redactFrame(text)),
-      onBinary: send,
+      onBinary(bytes) {
+        const text = binaryFrameText(bytes);
+        send(text === undefined ? bytes : redactFrame(text));
+      },
       onTooLong: (bytes) =>
         viewer?.close(TOO_BIG, `raftglass can't relay a frame of ${bytes} bytes`),
       onClose(end) {

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { anyMessage } from "../../../../tests/support/core/index.ts";
-import { readRecording, redactRecording } from "../recording/index.ts";
+import { START } from "../../base/index.ts";
+import { createLineWriter, readRecording, redactRecording } from "../recording/index.ts";
 import {
   binaryFrameText,
   decode,
@@ -76,6 +77,16 @@ describe("a binary frame", () => {
     expect(binaryFrameText(new TextEncoder().encode('\u{feff}["é"]'))).toBe('["é"]');
     expect(binaryFrameText(Uint8Array.of(0x7b, 0xff))).toBeUndefined();
     expect(binaryFrameText(Uint8Array.of(8, 1))).toBeUndefined();
+  });
+
+  it("loses no message and leaks no secret through a stray byte", () => {
+    const latin1 = `${EVENT.replace("ping", "mkdir caf\u{e9}")}\n${SECRET}`;
+    const bytes = Uint8Array.from(latin1, (character) => character.charCodeAt(0));
+    expect(outcomesOf(binaryFrameText(bytes) ?? "")).toEqual(["event", "event"]);
+    const text = `${EVENT.replace("ping", "mkdir caf\u{fffd}")}\n${MASKED}`;
+    const line = `${JSON.stringify([0, "f", text])}\n`;
+    expect(createLineWriter()(START, "b", btoa(latin1))).toBe(line);
+    expect(redactRecording(`[0,"b","${btoa(latin1)}"]\n`)).toBe(line);
   });
 
   it("is played and masked where a recording has it in Base64", () => {

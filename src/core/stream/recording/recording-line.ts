@@ -69,6 +69,10 @@ export function createLineWriter(
     const now = Math.max(last, Math.round(at * 1_000));
     const interval = (now - last) / 1_000;
     last = now;
+    // Base64 would hide the secrets of a text frame that was refused for a stray byte.
+    const wire = kind === LINE.binary && use === "output" ? base64FrameText(text) : undefined;
+    if (wire !== undefined && redactFrame(wire) !== wire)
+      return `[${interval},"${LINE.frame}",${quoteMasked(wire)}]\n`;
     const isVerbatim = use === "input" || kind === LINE.binary;
     const quoted = isVerbatim ? JSON.stringify(text) : quoteMasked(text);
     return `[${interval},"${kind}",${quoted}]\n`;
