@@ -24,7 +24,7 @@ export function linkClock(session: Session | undefined, start = 0): LinkClock {
  */
 function actsOf({ write, messages, changes, cluster }: ReplayStep): readonly string[] {
   const acts = [
-    ...messages.map(({ source, target, details }) => [source, target, details]),
+    ...messages.map(({ source, target, details, label }) => [source, target, label ?? details]),
     ...changes.map(({ node, status }) => [node, status]),
     [],
   ];

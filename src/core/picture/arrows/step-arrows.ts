@@ -49,8 +49,8 @@ function writeLabels(board: Board, step: ReplayStep, arrows: readonly StepArrow[
     (a, b) => Number(b.isNew) - Number(a.isNew) || lengthOf(b.curve) - lengthOf(a.curve),
   );
   for (const arrow of sorted) {
-    const { vote, details, isLost, isReply } = arrow.message;
-    const name = step.kind === "message" ? `“${edgeText(details)}”` : edgeText(details);
+    const { vote, details, label = details, isLost, isReply } = arrow.message;
+    const name = step.kind === "message" ? `“${edgeText(label)}”` : edgeText(details);
     const meaning = arrow.message.text ?? (vote === undefined ? name : VOTE_MARKS[vote].text);
     // “entries 3–6, lost” would say that the entries are lost, not just this message.
     const text = isLost ? `${meaning}, ${step.write ? "not delivered" : "lost"}` : meaning;

@@ -286,14 +286,15 @@ function draftOtherMessages(
   );
   const drafts: (StepDraft & { messages: MessageRecord[] })[] = [];
   for (const message of messages.filter(isInTime)) {
-    const { kind, source, target, details, at, record } = message;
+    const { kind, source, target, details, label, at, record } = message;
     const isQuoted = kind === "unknown" && !usual.has(details) && at >= from;
     if (!(isQuoted || kind === "transfer")) continue;
     if (span.isFromCause && at < span.from - LATE_REPORT_MS) continue;
     if (!candidates.has(source) && !candidates.has(target)) continue;
     const last = drafts.at(-1)?.messages ?? [];
     const [first] = last;
-    const isSame = first?.source === source && first.details === details && first.target !== target;
+    const isAlike = first?.details === details && first.label === label;
+    const isSame = isAlike && first.source === source && first.target !== target;
     if (isSame && at - first.at < LATE_REPORT_MS) last.push(message);
     else drafts.push({ ...draft("message", record), messages: [message] });
   }

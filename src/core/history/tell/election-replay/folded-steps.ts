@@ -342,7 +342,8 @@ function describeAnswers(
   const sorted = own.toSorted((a, b) => rank(a) - rank(b));
   const equal = groupBy(
     sorted,
-    ({ messages: [first] }) => `${first?.vote ?? quote(first?.details ?? "")} ${first?.isLost}`,
+    ({ messages: [first] }) =>
+      `${first?.vote ?? quote(first?.label ?? first?.details ?? "")} ${first?.isLost}`,
   );
   const [main, ...others] = [...equal.values()].flatMap(
     (group) => describeEqual(group, context) ?? [],

@@ -8,7 +8,7 @@ import {
   readMessage,
   withLossReportsMerged,
 } from "./read-election.ts";
-import { briefNames, listNames, quote } from "./step-text.ts";
+import { briefNames, listNames, quote, sharedWords } from "./step-text.ts";
 
 /** The most kinds of reply that a sentence quotes, and the most names that it lists for each. */
 const ROOM = 2;
@@ -35,11 +35,11 @@ export function quoteExchange(
   );
   const names = (uuids: readonly string[]): string =>
     (new Set(uuids).size > ROOM ? briefNames : listNames)(uuids, nameOf);
-  const replies = [...groupBy(back, ({ details }) => details)].map(
+  const replies = [...groupBy(back, ({ details, label }) => label ?? details)].map(
     ([word, group]) => `${quote(word)} from ${names(group.map(({ source }) => source))}`,
   );
   const got = replies.length > ROOM ? `${replies.length} different words` : replies.join(" and ");
-  return `It sent ${quote(first.details)} to ${names([...askedAt.keys()])}${got && `, and got ${got}`}.`;
+  return `It sent ${quote(sharedWords(sent))} to ${names([...askedAt.keys()])}${got && `, and got ${got}`}.`;
 }
 
 /**

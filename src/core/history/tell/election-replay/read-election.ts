@@ -180,7 +180,7 @@ export function readMessage(
 ): MessageRecord[] {
   const event = eventLog.eventAt(record);
   if (!event?.source || !event.target || event.source === event.target) return [];
-  const { at, source, target, details, outcome, latencyMs } = event;
+  const { at, source, target, details, label, outcome, latencyMs } = event;
   const facts = kind === "unknown" ? undefined : eventLog.voteFactsAt(record);
   const isGranted = kind === "reply" ? (event.isGranted ?? facts?.isGranted) : undefined;
   return [
@@ -192,6 +192,7 @@ export function readMessage(
       source,
       target,
       details,
+      ...(label !== undefined && { label }),
       latencyMs,
       isReply: kind === "reply" || isReply(details),
       isPreVote: facts?.isPreVote === true || preVoteKindOf(details) !== undefined,

@@ -15,8 +15,10 @@ export interface StepMessage {
   readonly record: number;
   readonly source: string;
   readonly target: string;
-  /** The event's `details`, as the source wrote them. */
+  /** The event's kind. */
   readonly details: string;
+  /** Its `details` as the source wrote them, if they say more than the kind. */
+  readonly label?: string;
   readonly isReply: boolean;
   /** Present only if the message states it. */
   readonly vote?: VoteOutcome;

@@ -18,7 +18,7 @@ import {
 } from "../../detect/incidents/index.ts";
 import type { Campaign } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
-import type { ReplayStep, RoleChange } from "./replay.ts";
+import type { ReplayStep, RoleChange, StepMessage } from "./replay.ts";
 import { type Election, isInMinority } from "../../explain/index.ts";
 import type { ElectionState } from "./election-state.ts";
 import type { ChangeRecord } from "./read-election.ts";
@@ -325,6 +325,12 @@ function explainTally(
   return `${own}${name} ${has}${missing > 0 ? `, and needs ${missing} more` : ": a majority"}.`;
 }
 
+/** The details of messages of one kind as they were sent, or only the kind if they differ. */
+export function sharedWords(messages: readonly StepMessage[]): string {
+  const { details = "", label } = messages[0] ?? {};
+  return messages.every((each) => each.label === label) ? (label ?? details) : details;
+}
+
 function describeMessage({ messages }: StepDraft, { state, nameOf }: WordingContext): StepWording {
   const { source = "", details = "", kind } = messages[0] ?? {};
   const name = nameOf(source);
@@ -338,7 +344,9 @@ function describeMessage({ messages }: StepDraft, { state, nameOf }: WordingCont
     return { label: `${name} hands over`, headline, explanation };
   }
   const sources = [...new Set(messages.map((message) => message.source))];
-  if (readsAsVoteReply(details)) {
+  const words = sharedWords(messages);
+  // Values may well say yes or no, so a reply that has any is quoted.
+  if (readsAsVoteReply(details) && messages.every(({ label }) => label === undefined)) {
     const answer = plural(sources.length, "answers", "answer");
     return {
       label: `${briefNames(sources, nameOf)} ${answer}`,
@@ -350,7 +358,7 @@ function describeMessage({ messages }: StepDraft, { state, nameOf }: WordingCont
     const headline = `${name} asks ${targets} to vote for it.`;
     return { label: `${name} asks for votes`, headline, explanation };
   }
-  const sends = `${plural(sources.length, "sends", "send")} ${quote(details)}`;
+  const sends = `${plural(sources.length, "sends", "send")} ${quote(words)}`;
   const headline = `${listNames(sources, nameOf)} ${sends} to ${targets}.`;
   return { label: `${briefNames(sources, nameOf)} ${sends}`, headline, explanation };
 }
