@@ -16,7 +16,13 @@ import { type HistoryFlags, type HistoryUse, withHistory } from "./history.ts";
 import { EXPORT_PORT, addressesAmong, portIn } from "../http/address.ts";
 import { EXIT, type ExitCode, type Io } from "../shared/io.ts";
 import type { ClusterFlags } from "../diagnosis/sources/ask-cluster.ts";
-import { LISTEN_S, doubtOf, shortListenNote, unconfirmed } from "../diagnosis/answer/doubts.ts";
+import {
+  LISTEN_S,
+  doubtOf,
+  shortListenNote,
+  uncheckedIn,
+  unconfirmed,
+} from "../diagnosis/answer/doubts.ts";
 import { type Part, fittedLines } from "../diagnosis/answer/fitted-lines.ts";
 import { leftOutNotes } from "../diagnosis/answer/left-out.ts";
 import { addressesOfIds, nameShortener } from "../diagnosis/answer/short-names.ts";
@@ -69,7 +75,7 @@ export async function status(
         ...answer.problems.flatMap(({ members }) => members),
       ];
       const addresses = addressesOfIds(logs?.members ?? [], answer.problems);
-      const unchecked = short.verdict === "healthy" ? found.report.uncheckedParts : undefined;
+      const unchecked = short.verdict === "healthy" ? uncheckedIn(found) : undefined;
       const json = { ...answerJson(answer), unchecked };
       return show({ ...short, limits, leftOut, names, addresses }, json, files);
     },

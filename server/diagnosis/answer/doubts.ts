@@ -1,7 +1,11 @@
 /**
  * Reasons why `status` can't call a cluster healthy: the input is partly unread, old or too short.
  */
-import type { Answer } from "../../../src/diagnosis/core/answer/index.ts";
+import {
+  type Answer,
+  HEALTH_CHECKS,
+  type HealthCheck,
+} from "../../../src/diagnosis/core/answer/index.ts";
 import { countOf } from "../../../src/core/base/index.ts";
 import { QUIET_LOGS_MS } from "../../../src/core/stream/analysis/index.ts";
 import { REPLICATION_TIMEOUT_MS } from "../../../src/core/stream/observer/index.ts";
@@ -50,4 +54,10 @@ export function shortListenNote({ input }: HistoryForms): string {
   const seconds = Math.round((input.listenedMs ?? Infinity) / 100) / 10;
   if (seconds >= REPLICATION_S || input.reportsProblems === true) return "";
   return `Replication was not checked for long enough: that takes ${REPLICATION_S} s, not ${seconds}.`;
+}
+
+/** What a healthy verdict did not check. A look that is too brief can't see any of it fail. */
+export function uncheckedIn(found: HistoryForms): readonly HealthCheck[] | undefined {
+  const { uncheckedParts } = found.report;
+  return uncheckedParts && shortListenNote(found) !== "" ? HEALTH_CHECKS : uncheckedParts;
 }
