@@ -107,25 +107,24 @@ export function MovingParts(props: MovingPartsProps & { hasTimers: boolean }) {
 /** Draws an arc around each server for the time that is left on its election timer. */
 function ElectionTimers({ state, layout }: RingProps) {
   const { width, height, servers, timerRadius } = layout;
+  const usual = { ...timerRing(layout.radius), radius: timerRadius };
   return (
-    <svg
-      viewBox={`0 0 ${width} ${height}`}
-      width={em(width)}
-      fill="none"
-      strokeWidth={timerRing(layout.radius).width}
-      aria-hidden="true"
-    >
+    <svg viewBox={`0 0 ${width} ${height}`} width={em(width)} fill="none" aria-hidden="true">
       {state.nodes.map(({ id, timer, ballot }, index) => {
         const at = servers[index];
         if (timer === undefined || at === undefined) return null;
-        const r = ballot === undefined ? timerRadius : voteRing(layout.radius).timer.radius;
+        const { radius: r, width: strokeWidth } = ballot ? voteRing(layout.radius).timer : usual;
         const left = clamp(
           (timer.expiresAt - state.at) / (timer.expiresAt - timer.startedAt),
           0,
           1,
         );
         return (
-          <g key={id} transform={`translate(${at.x} ${at.y}) rotate(-90)`}>
+          <g
+            key={id}
+            strokeWidth={strokeWidth}
+            transform={`translate(${at.x} ${at.y}) rotate(-90)`}
+          >
             <circle r={r} stroke="var(--timer-track)" />
             <circle r={r} stroke="var(--timer-left)" pathLength={1} strokeDasharray={`${left} 1`} />
           </g>

@@ -7,7 +7,7 @@
  * refusals pass it.
  */
 import { type NodeStatus, majorityOf } from "../../stream/cluster/index.ts";
-import { type TimerRing, timerRing } from "./election-timer.ts";
+import type { TimerRing } from "./election-timer.ts";
 import { kindStyle } from "./message-kind.ts";
 import { STATUS_STYLES, type ThemeName } from "./node-status.ts";
 import { circlePath, pointAtTurn, sectorPath, turnedPath } from "./paths.ts";
@@ -60,8 +60,9 @@ const SMALLEST_FONT = 9;
  */
 export function voteRing(nodeRadius: number): VoteRing {
   const reach = STATUS_STYLES.leader.reach * nodeRadius + Math.min(6, nodeRadius * 0.25);
-  const { width } = timerRing(nodeRadius);
-  const outer = reach - 1.6 * width;
+  // The timer is thinner than a follower's, or from afar it would seem to fill the open segments.
+  const width = Math.max(1, nodeRadius * 0.045);
+  const outer = reach - 2.8 * width;
   return { inner: outer * 0.71, outer, reach, timer: { radius: reach - width / 2, width } };
 }
 
