@@ -16,3 +16,4 @@ export { reportOfRecording } from "./sources/recording-report.ts";
 export { leadershipsIn } from "./sources/recording-elections.ts";
 export { RecordingHistory } from "./sources/recording-history.ts";
 export { statusToKeep } from "./parts/status.ts";
+export { HEALTH_CHECKS, type HealthCheck } from "./sources/unchecked-parts.ts";
