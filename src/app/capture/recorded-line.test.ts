@@ -2,7 +2,21 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { usedBytes } from "../../../tests/support/core/index.ts";
-import { RecentFrames } from "./recorded-line.ts";
+import { RecentFrames, createTap } from "./recorded-line.ts";
+
+it("records a gap from the end of a stream, but only once the stream goes on", () => {
+  const lines: string[] = [];
+  const tap = createTap(
+    ({ at, text }) => lines.push(`${at} ${text}`),
+    () => undefined,
+    undefined,
+  );
+  tap.onStatus({ type: "ended", at: instant(100) });
+  expect(lines).toEqual([]);
+  tap.onStatus({ type: "connecting", at: instant(900), attempt: 1 });
+  tap.onStatus({ type: "open", at: instant(910) });
+  expect(lines).toEqual(["100 lost", "910 open"]);
+});
 
 it("keeps what came last, whole and in order, within its bound", () => {
   fc.assert(

@@ -28,7 +28,7 @@ export function createTap(
   onEnd: () => void,
   status: SourceStatus | undefined,
 ): Tap {
-  let lost = isLost(status);
+  let last = status;
   return {
     onFrame: ({ at, wire }) => onLine({ at, kind: LINE.frame, text: wire }),
     onRefusal(at: Instant, { sentence }: DecodeError, _bytes: number, data?: ArrayBuffer) {
@@ -37,11 +37,14 @@ export function createTap(
       } else onLine({ at, kind: LINE.binary, text: base64(data) });
     },
     onStatus(next) {
+      const before = last;
+      last = next;
       if (next.type === "ended") onEnd();
       // Write a line only when the connection is lost or regained, not for each failed retry.
-      if (isLost(next) === lost) return;
-      lost = !lost;
-      onLine({ at: next.at, kind: LINE.gap, text: lost ? "lost" : "open" });
+      if (isLost(next) === isLost(before)) return;
+      // If a stream goes on after its end, nothing has been seen since that end.
+      const { at } = before?.type === "ended" ? before : next;
+      onLine({ at, kind: LINE.gap, text: isLost(next) ? "lost" : "open" });
     },
   };
 }

@@ -274,6 +274,18 @@ describe("incidents", () => {
     ]);
   });
 
+  it("include a gap if a stream goes on after its end", () => {
+    const cluster = createClusterFixture();
+    cluster.connection(0, "open");
+    cluster.state(0, { a: "leader", b: "follower", c: "follower" });
+    cluster.connection(100, "ended");
+    cluster.connection(60_000, "open");
+    cluster.state(60_000, { a: "leader", b: "follower", c: "follower" });
+    expect(cluster.incidentsUntil(61_000)).toMatchObject([
+      { type: "gap", begin: 100, end: 60_000 },
+    ]);
+  });
+
   it("are the same however the event log is read in pieces", () => {
     const moves = fc.array(
       fc.record({

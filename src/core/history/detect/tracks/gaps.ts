@@ -15,6 +15,8 @@ export class Gaps {
   readonly #ended: Gap[] = [];
   #open: Gap | undefined;
   #hasNews = false;
+  /** The time since the stream has ended. It is a gap only if the stream goes on after all. */
+  #afterEnd: Gap | undefined;
 
   get list(): readonly Gap[] {
     return this.#open === undefined ? this.#ended : [...this.#ended, this.#open];
@@ -23,6 +25,10 @@ export class Gaps {
   /** Notes that the present connection has shown more than what was known before it. */
   noteNews(): void {
     this.#hasNews = true;
+  }
+
+  noteStreamEnd(seq: number, at: Instant): void {
+    this.#afterEnd = { type: "gap", seq, begin: at };
   }
 
   /** Begins a gap, unless one goes on. A reload's becomes an ordinary one when connecting fails. */
@@ -39,7 +45,8 @@ export class Gaps {
   }
 
   end(at: Instant): void {
-    const gap = this.#open;
+    const gap = this.#open ?? this.#afterEnd;
+    this.#afterEnd = undefined;
     this.#open = undefined;
     // A gap of no length is none: an exporter's past has filled it.
     if (gap === undefined || at === gap.begin) return;
