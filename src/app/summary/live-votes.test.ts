@@ -122,6 +122,17 @@ it("gives no number of voters once a member that was asked has left the list", (
   expect(read(page).texts).toEqual(["2 votes seen"]);
 });
 
+it.each(["joins", "leaves"])("doesn't recount a win without requests when a member %s", (what) => {
+  const { page, answer, report, remove } = watch("my-raft");
+  report("b", "candidate", 2);
+  for (const voter of "ac") answer(voter, YES);
+  report("b", "leader", 2);
+  expect(read(page).texts).toEqual(["3 of 5 votes"]);
+  if (what === "joins") report("f", "follower", 2);
+  else remove("c");
+  expect(read(page).texts).toEqual(["3 votes seen"]);
+});
+
 it("gives unknown votes no tally", () => {
   const { page, stand, answer, report } = watch("my-raft");
   stand(2);
