@@ -104,14 +104,15 @@ interface LabelInput {
 
 /**
  * Returns “current” for the exporting node's label if the word can't be shown inside the node, and
- * otherwise "". If a value or a vote count is drawn inside the node, this also clears the flag for
- * its eye icon.
+ * otherwise "". This also hides its eye icon for as long as a value or a vote count is drawn inside
+ * the node.
  */
 function currentWord({ nodes, values, rings }: Scene, i: number, node: ClusterNode): string {
   if (!node.isExporter) return "";
   const radius = nodes.radii[i] ?? 0;
   const isTaken = rings.has(i) || values.has(i);
   if (isTaken) nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
+  else nodes.flags[i] = (nodes.flags[i] ?? 0) | NODE_FLAG.current;
   // Beside a value, the word would seem to say that the value is up to date.
   if (values.has(i)) return "";
   return !isTaken && saysCurrentInside(statusOf(node), radius) ? "" : CURRENT;

@@ -6,7 +6,7 @@ import type { VoteTally } from "../../history/tell/election-replay/index.ts";
 import { svgFile } from "../pen/svg-pen.ts";
 import { INITIAL_CAMERA, fitCamera } from "./camera.ts";
 import { createSceneComposer } from "./compose-scene.ts";
-import type { Scene } from "./scene.ts";
+import { NODE_FLAG, type Scene } from "./scene.ts";
 
 const WIDE = { width: 1_280, height: 500 };
 
@@ -60,6 +60,14 @@ test.each([
     expect(svg).toContain(`<title>node-2: ${tally.text}</title>`);
   },
 );
+
+test("the current node gets its eye back when its ring goes", () => {
+  const { become, compose } = stage(5, WIDE);
+  const hasEye = ({ nodes }: Scene): boolean => ((nodes.flags[1] ?? 0) & NODE_FLAG.current) !== 0;
+  become("node-2", "current|leader", 2);
+  expect(hasEye(compose([COUNTED]).scene)).toBe(false);
+  expect(hasEye(compose().scene)).toBe(true);
+});
 
 test("terms get their full colour only while running members disagree", () => {
   const { become, compose } = stage(3, WIDE);
