@@ -59,6 +59,19 @@ it("accepts null, the Go dialect, and whatever our own sources send", () => {
   expect(remarksOn(printed, event({ payload: { Term: 1 } }))).toEqual([]);
 });
 
+it("accepts the fields of other types of message while they are empty", () => {
+  const empty = { nodes: null, action: "", node: null, source: "", target: "", details: "" };
+  const node = { uuid: "a" };
+  const messages = [
+    { type: "state", data: { ...empty, nodes: [node] } },
+    { type: "nodechange", data: { ...empty, action: "add", node } },
+    event({ nodes: [], action: "" }),
+  ];
+  expect(remarksOn(...messages)).toEqual([]);
+  expect(remarksOn(event({ action: "add" }))).toHaveLength(1);
+  expect(remarksOn(state({ staet: "" }))).toHaveLength(1);
+});
+
 it("misses no optional field in a replayed past", () => {
   const bare: Message = { type: "state", nodes: [{ uuid: "a" }] };
   expect(absentFields([bare])[0]?.found).toBe("No node has `state`.");

@@ -1,7 +1,18 @@
-/** Rewrites the messages of pfsd's unfinished exporter in the form that the schema describes. */
+/**
+ * Rewrites messages in the form that the schema describes, if their exporter has one struct for all
+ * types of message, as pfsd's unfinished exporter has.
+ */
 import { type JsonObject, isObject } from "../../src/core/base/index.ts";
 
-const SIBLINGS: ReadonlySet<string> = new Set(["nodes", "action", "node", "event"]);
+/** The fields of `data`, each with the type of message that it belongs to. */
+const OWNERS: ReadonlyMap<string, string> = new Map([
+  ["nodes", "state"],
+  ["action", "nodechange"],
+  ["node", "nodechange"],
+  ["source", "event"],
+  ["target", "event"],
+  ["details", "event"],
+]);
 
 function isZero(value: unknown): boolean {
   if (typeof value !== "object" || value === null) return value === "" || value === null;
@@ -14,9 +25,9 @@ function isZero(value: unknown): boolean {
 export function specifiedForm(message: JsonObject): JsonObject {
   const { type, data } = message;
   if (!isObject(data)) return message;
-  const hasSiblings = "event" in data || (type === "event" && "node" in data);
-  if (!hasSiblings) return message;
-  const used = Object.entries(data).filter(([key, value]) => !SIBLINGS.has(key) || !isZero(value));
+  const isSibling = (key: string): boolean => key === "event" || (OWNERS.get(key) ?? type) !== type;
+  const used = Object.entries(data).filter(([key, value]) => !isSibling(key) || !isZero(value));
+  if (used.length === Object.keys(data).length && !("event" in data)) return message;
   const { event, ...others } = Object.fromEntries(used);
   // Go omits an empty list of nodes, so add it back.
   if (type === "state") return { ...message, data: { nodes: [], ...others } };
