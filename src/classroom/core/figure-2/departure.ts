@@ -15,7 +15,10 @@ import {
 import { CAUSES } from "./rules.text.ts";
 
 export interface Departure {
-  /** `allowed`: a sound variation of Raft. `unexplained`: a bug here or in the simulator. */
+  /**
+   * `allowed`: a sound variation of Raft. `unexplained`: a bug here or in the simulator, or a state
+   * that only a broken rule leads to, such as a leader of term 0. One step can't tell which.
+   */
   readonly kind: "allowed" | "broken" | "unexplained";
   readonly causes: readonly string[];
   readonly differences: readonly Difference[];
@@ -40,7 +43,7 @@ export function departureOf(step: Step, expected: Outcome, name: NameOf): Depart
     if (!left.every(stays)) causes.push(cause);
     left = left.filter(stays);
   }
-  causes.push(...left.map((difference) => additionBehind(difference, step) ?? afterEffectOf(step)));
+  causes.push(...left.map((difference) => additionBehind(difference, step)));
   const kind = causes.some((cause) => cause?.isBroken) ? "broken" : "allowed";
   return {
     kind: causes.includes(undefined) ? "unexplained" : kind,
@@ -98,13 +101,6 @@ function additionBehind(difference: Difference, step: Step): Cause | undefined {
   )
     return { text: CAUSES.members };
   return undefined;
-}
-
-/** A broken rule can leave a state that Raft never reaches, such as a leader of term 0. */
-function afterEffectOf({ before }: Step): Cause | undefined {
-  const faults = FAULTS.filter(({ id }) => before.options.broken.includes(id));
-  if (faults.length === 0) return undefined;
-  return { text: CAUSES.afterEffect(faults.map(({ title }) => title)), isBroken: true };
 }
 
 function causeOfNextIndex({ actual }: Difference, { before, input }: Step): Cause | undefined {

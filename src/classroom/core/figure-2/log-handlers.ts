@@ -1,11 +1,9 @@
 /** The handlers of Figures 2 and 13 for the log, worked out from a server's state before the step. */
 import { lastIndex, termAt } from "../raft/index.ts";
-import { type MessageWith, entryName } from "./outcome.ts";
+import { type MessageWith, entryName, voteText } from "./outcome.ts";
 import { RULES, compared, entryRange, equated } from "./rules.text.ts";
 import { checkReplyTerm, checkRequestTerm, isLoneVoter, tryCommit } from "./shared-rules.ts";
 import type { Walk } from "./walk.ts";
-
-const FOLLOWING = { role: "follower", timer: "restarted" } as const;
 
 /** The figure doesn't say when entries are sent, so `sent` is the simulator's count of requests. */
 export function onWrite(walk: Walk, sent: number): void {
@@ -16,7 +14,8 @@ export function onWrite(walk: Walk, sent: number): void {
   walk.check(RULES.leads, role === "leader", `it is a ${role}`);
   walk.lookAt(index);
   walk.act(RULES.appendOwn, true, `entry ${lastEntry}`, { lastEntry });
-  walk.act(RULES.replicate, followers > 0, `now to ${sent} of ${followers} followers`);
+  const rest = sent < followers ? "; the rest must wait" : "";
+  walk.act(RULES.replicate, followers > 0, `now to ${sent} of ${followers} followers${rest}`);
   if (role === "leader" && isLoneVoter(walk.before)) tryCommit(walk, index, index);
 }
 
@@ -25,7 +24,7 @@ export function onAppendEntries(walk: Walk, request: MessageWith<"prevLogTerm">)
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = request;
   const last = lastIndex(log);
   checkRequestTerm(walk, request);
-  walk.act(RULES.follow, true, "", FOLLOWING);
+  followSender(walk);
 
   walk.lookAt(prevLogIndex);
   walk.check(RULES.hasPrevious, last >= prevLogIndex, compared(last, prevLogIndex));
@@ -43,8 +42,13 @@ export function onAppendEntries(walk: Walk, request: MessageWith<"prevLogTerm">)
   walk.act(RULES.add, firstNew <= end, entryRange(firstNew, end), { lastEntry });
 
   const to = Math.min(leaderCommit, end);
-  const values = `${commitIndex} → ${to} = min(leaderCommit ${leaderCommit}, request’s last index ${end})`;
-  walk.act(RULES.followCommit, to > commitIndex, values, { commitIndex: to });
+  const minimum = `min(leaderCommit ${leaderCommit}, request’s last index ${end})`;
+  if (leaderCommit > commitIndex && to <= commitIndex) {
+    walk.skip(RULES.followCommit, `stays ${commitIndex}, as ${minimum} = ${to}`);
+  } else {
+    const values = `${commitIndex} → ${to} = ${minimum}`;
+    walk.act(RULES.followCommit, to > commitIndex, values, { commitIndex: to });
+  }
   walk.expected.reply = !walk.hasFailed;
 }
 
@@ -62,11 +66,15 @@ export function onAppendReply(walk: Walk, reply: MessageWith<"success">): void {
     nextIndex: new Map(nextIndex).set(from, next - 1),
   });
   const newMatch = Math.max(match, index);
-  const values = `matchIndex → ${newMatch}, nextIndex → ${newMatch + 1}`;
-  walk.act(RULES.match, index > match || index >= next, values, {
-    matchIndex: new Map(matchIndex).set(from, newMatch),
-    nextIndex: new Map(nextIndex).set(from, newMatch + 1),
-  });
+  // With etcd's RPCs, a follower may reply with its commit index instead.
+  const source = walk.before.options.rules === "paper" ? "request’s last index" : "reply’s index";
+  if (index > match || index >= next) {
+    const values = `${source} ${index}: matchIndex → ${newMatch}, nextIndex → ${newMatch + 1}`;
+    walk.act(RULES.match, true, values, {
+      matchIndex: new Map(matchIndex).set(from, newMatch),
+      nextIndex: new Map(nextIndex).set(from, newMatch + 1),
+    });
+  } else walk.skip(RULES.match, `${source} ${index}: matchIndex stays ${match}`);
   tryCommit(walk, newMatch);
 }
 
@@ -75,7 +83,7 @@ export function onInstallSnapshot(walk: Walk, request: MessageWith<"snapshot">):
   const { index, term } = request.snapshot;
   checkRequestTerm(walk, request);
   walk.expected.reply = !walk.hasFailed;
-  walk.act(RULES.follow, true, "", FOLLOWING);
+  followSender(walk);
   walk.lookAt(index);
   walk.check(RULES.snapshotIsNew, index > log.snapshot.index, compared(index, log.snapshot.index));
   const lastEntry = entryName(index, term);
@@ -89,4 +97,12 @@ export function onInstallSnapshot(walk: Walk, request: MessageWith<"snapshot">):
     commitIndex: index,
     lastEntry,
   });
+}
+
+/** A candidate that yields to the leader of its own term keeps its vote. */
+function followSender(walk: Walk): void {
+  const { role, votedFor } = walk.expected;
+  const values =
+    role === "follower" ? "" : `was a ${role}; votedFor stays ${voteText(votedFor, walk.name)}`;
+  walk.act(RULES.follow, true, values, { role: "follower", timer: "restarted" });
 }

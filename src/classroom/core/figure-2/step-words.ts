@@ -67,6 +67,10 @@ export function sideEffectsOf(step: Step): string {
   const sentences: string[] = [];
   if (changed.length > 0 && disk === "up to date")
     sentences.push(`It saves ${listOf(changed)} to disk before it sends anything.`);
+  if (output.node.applied > before.applied)
+    sentences.push(
+      `Its state machine catches up: lastApplied ${before.applied} → ${output.node.applied}.`,
+    );
   if (timer === "left running") sentences.push("Its election timer was not restarted.");
   return sentences.join(" ");
 }

@@ -42,9 +42,9 @@ test.each([1, 2, 3])("both ways visit each decision of random run %i once", (see
   };
   expect(titles.length).toBeGreaterThan(10);
   expect(walk(findDecisions(history, { at: 0 }).next, "next")).toEqual(titles);
-  expect(walk(findDecisions(history, { at: run.until }).shown, "previous")).toEqual(
-    titles.toReversed(),
-  );
+  // The run may end on a message that changes nothing, which is shown but is no decision.
+  const end = findDecisions(history, { at: run.until });
+  expect(walk(end.count > 0 ? end.shown : end.previous, "previous")).toEqual(titles.toReversed());
   expect(history.world).toBe(world);
 });
 
@@ -65,7 +65,7 @@ test("a long stretch of heartbeats is skipped in both directions", () => {
   expect(findDecisions(history, { at: seconds(20) }).next?.at).toBe(QUIET.until);
 });
 
-test("a single step to an idle heartbeat shows its handler", () => {
+test("a single step to an idle heartbeat or its reply shows its handler", () => {
   const history = played({ ...QUIET, until: seconds(30) });
   const results = Array.from({ length: 10 }, () => {
     history.step();
@@ -73,4 +73,5 @@ test("a single step to an idle heartbeat shows its handler", () => {
     return shown?.at === history.world.now ? shown.result : undefined;
   });
   expect(results).toContain("Reply: success = true, term = 1.");
+  expect(results).toContain("commitIndex stays 1.");
 });
