@@ -178,3 +178,39 @@ test("on a phone, More opens the rules, and an action shows its own", async ({ p
   await page.keyboard.press("w");
   await expect(title(page)).toContainText("S1 got a client’s write");
 });
+
+test("looking back into an exercise's opening counts, but acting there doesn't", async ({
+  plain,
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await plain.visit("#exercise=another-leader");
+  await button(page, "Rules").click();
+  await stepUntil(page, text.previous, /→Commit and apply/);
+  await expect(page.locator(".exercise-verdict.open")).toBeInViewport({ ratio: 0.99 });
+  await page.keyboard.press("c");
+  await expect(page.locator(".exercise-verdict.refused")).toBeVisible();
+});
+
+test("the dock's labels are whole on a large screen, and the projector's dock opens the rules", async ({
+  plain,
+  page,
+}) => {
+  const cutOff = () =>
+    page
+      .locator(".playground-dock :is(.button, .ellipsis)")
+      .evaluateAll((all) =>
+        all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent),
+      );
+  await page.setViewportSize({ width: 1920, height: 1080 });
+  await plain.visit(`#run=${encodeRun({ ...ELECTION, until: seconds(5) })}`);
+  await button(page, "Choose S1").click();
+  expect(await cutOff()).toEqual([]);
+  await button(page, "Cut off S1").click();
+  await button(page, "Crash S1").click();
+  await expect(button(page, "Restart S1").last()).toBeVisible();
+  await page.keyboard.press("p");
+  await page.locator(".projected").getByRole("button", { name: "Rules" }).click();
+  await expect(title(page)).toBeVisible();
+  expect(await cutOff()).toEqual([]);
+});

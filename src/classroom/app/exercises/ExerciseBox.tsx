@@ -7,6 +7,7 @@ import {
   Judge,
   type ExerciseResult,
   runTextUntil,
+  withWholeOpening,
 } from "../../core/exercises/index.ts";
 import { type Microseconds, decodeRun } from "../../core/simulation/index.ts";
 import { setHash } from "../../../app/browser/index.ts";
@@ -127,7 +128,7 @@ function useJudgement(exercise: Exercise, runText: string | undefined): Exercise
     if (run?.ok !== true) return undefined;
     let timer: number | undefined;
     const goOn = (): void => {
-      const next = judge.follow(run.value, EVENTS_AT_ONCE);
+      const next = judge.follow(withWholeOpening(exercise, run.value), EVENTS_AT_ONCE);
       const conditions = next?.type === "refused" ? [] : judge.conditions;
       const latest = { judgement: next, conditions };
       if (next === undefined) timer = window.setTimeout(goOn);

@@ -210,6 +210,13 @@ export function startOf(exercise: Exercise): Run {
   return { setup: exercise.setup, actions, until: world.now };
 }
 
+/** Completes a run that was only rewound into the exercise's opening. Other runs stay as they are. */
+export function withWholeOpening(exercise: Exercise, run: Run): Run {
+  const start = startOf(underRules(exercise, run.setup));
+  if (run.until >= start.until) return run;
+  return encodeRun(run) === encodeRun(runUntil(start, run.until)) ? start : run;
+}
+
 /** Cuts an encoded run off at the time `until`. Invalid text is returned unchanged. */
 export function runTextUntil(text: string, until: Microseconds): string {
   const run = decodeRun(text);
