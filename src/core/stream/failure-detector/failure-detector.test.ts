@@ -114,6 +114,16 @@ describe("a documented reply", () => {
     expect(run(6, `${CALLS}, ca put`)).toBe("unresponsive");
   });
 
+  it("is not expected because another member sends it without being called", () => {
+    const { run } = watch("bcd");
+    run(1, "ad beat, da beat-reply");
+    expect(run(8, "ac beat, ba beat-reply")).toBe("unknown");
+  });
+
+  it("may be late only for its own call", () => {
+    expect(watch().run(20, `${CALLS}, +900, ba entry-reply`)).toBe("unknown");
+  });
+
   it("is not expected to another kind of call", () => {
     expect(after(20, `${CALLS}, ac entry, ca entry-reply`).run(20, CALLS)).toBe("unknown");
   });

@@ -12,7 +12,7 @@ export interface InboundKind {
   readonly name: string | typeof POOL;
   /** If it is named as a reply: the kind of its call. */
   readonly repliesTo: string | undefined;
-  /** It may take any time: it is named as a reply, or every follower sends one for each call. */
+  /** It may take any time whatever its name, because every follower sends one for each call. */
   mayBeLate: boolean;
   /** One for each follower that is up. */
   readonly series: MessageSeries[];
@@ -47,7 +47,8 @@ export class MessageSeries {
 
   expectReply({ name, index, lastAt, periodMs }: CallSeries): void {
     if (index === this.calls.length) this.calls.push(new ReplyCounter(name));
-    this.calls[index]?.expectReply(lastAt, timeoutOf(this.kind, periodMs));
+    const withinMs = name === this.kind.repliesTo ? Infinity : timeoutOf(this.kind, periodMs);
+    this.calls[index]?.expectReply(lastAt, withinMs);
   }
 
   endSilence(wasOutage: boolean): void {
@@ -72,10 +73,11 @@ export class MessageSeries {
   /** A round ends when a follower sends again, or when its time is up. */
   #beginRoundIfDue(at: number): void {
     const { kind } = this;
-    const longestMs = Math.max(ROUND_MS, timeoutOf(kind, this.spanMs / (this.messages || 1)));
+    const guessedMs = timeoutOf(kind, this.spanMs / (this.messages || 1));
+    const longestMs = kind.repliesTo === undefined ? Math.max(ROUND_MS, guessedMs) : Infinity;
     if (this.heardAt < kind.roundAt && at - kind.roundAt <= longestMs) return;
     kind.roundAt = at;
-    kind.mayBeLate = kind.repliesTo !== undefined || kind.series.every(isOnePerCall);
+    kind.mayBeLate = kind.series.every(isOnePerCall);
     for (const { rounds } of kind.series) rounds.expectReply(at, longestMs);
   }
 
