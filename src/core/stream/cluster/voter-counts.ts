@@ -148,11 +148,13 @@ export function seesOnlyMinority(counts: VoterCounts): boolean {
 
 /**
  * Whether the voters that are out of sight are enough to elect a leader among themselves. In a
- * single node's view, that includes those which it calls down.
+ * single node's view, that includes those which it calls down. Learners count too, since such a
+ * leader may have given them a vote.
  */
 export function mayHaveUnseenMajority(counts: VoterCounts): boolean {
-  const { voters, up, down, listed, exporters } = counts;
-  const unseen = voters - up - (exporters > 0 ? 0 : down);
+  if (hasMajority(counts) === "yes") return false;
+  const { members, up, down, listed, exporters } = counts;
+  const unseen = members - up - (exporters > 0 ? 0 : down);
   return listed === 0 || unseen >= majorityOf(counts);
 }
 
