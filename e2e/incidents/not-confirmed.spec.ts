@@ -76,7 +76,8 @@ test("a count of the voters heard has no warning colour, card or advice", async 
   const calm = await colours();
 
   const beats = [event("a", "b", "heartbeat"), event("a", "c", "heartbeat")];
-  const round = [later(500), ...beats, later(500), event("b", "a", "put")];
+  // Within half a period, one message for each call would pass for a reply.
+  const round = [later(300), ...beats, later(700), event("b", "a", "put")];
   exporter.send(...Array.from({ length: 20 }, () => round).flat());
   // The new name shows that the page has read all of this.
   exporter.send(update({ uuid: "a", commonName: "first" }));
