@@ -1,9 +1,10 @@
 /** The rings of votes, and the labels that must stay as they are while the roles change. */
-import { expect, test } from "vitest";
+import { assert, expect, test } from "vitest";
 import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
 import type { Size } from "../../base/index.ts";
 import type { VoteTally } from "../../history/tell/election-replay/index.ts";
 import { svgFile } from "../pen/svg-pen.ts";
+import { ringParts } from "../theme/index.ts";
 import { INITIAL_CAMERA, fitCamera } from "./camera.ts";
 import { createSceneComposer } from "./compose-scene.ts";
 import { NODE_FLAG, type Scene } from "./scene.ts";
@@ -60,6 +61,18 @@ test.each([
     expect(svg).toContain(`<title>node-2: ${tally.text}</title>`);
   },
 );
+
+test("among nine segments the notch sticks out of the ring, and arrows end before it", () => {
+  const { uuids, become, compose } = stage(9, WIDE);
+  become("node-2", "candidate", 2);
+  const { scene } = compose([{ ...COUNTED, ballots: uuids.map((voter) => ({ voter })) }]);
+  const ring = scene.rings.get(1);
+  assert(ring);
+  const notch = ringParts(ring, ring.votes).find(({ name }) => name === "notch");
+  const [x = 0, y = 0] = notch?.d.match(/-?[\d.]+/g)?.map(Number) ?? [];
+  expect(Math.hypot(x, y)).toBeGreaterThan(ring.reach + 5);
+  expect(Math.hypot(x, y)).toBeLessThan(scene.nodes.reach[1] ?? 0);
+});
 
 test("the current node gets its eye back when its ring goes", () => {
   const { become, compose } = stage(5, WIDE);

@@ -9,6 +9,7 @@ import {
   PALETTES,
   type RingVotes,
   inkOn,
+  notchOverhang,
   radiusInRing,
   ringCount,
   ringParts,
@@ -42,8 +43,10 @@ export function composeRings({ nodes }: Scene, picture: RingInput): Scene["rings
     const radius = Math.round(fullRadius(picture, node));
     const ring = voteRing(Math.max(LEAST_RADIUS, radius));
     nodes.radii[node] = radiusInRing(ring, NODE_STATUSES[nodes.status[node] ?? 0] ?? "unknown");
-    nodes.reach[node] = ring.reach + (radius > LEAST_RADIUS ? CLEARANCE : 0);
-    rings.set(node, { ...ring, votes: votesOf(tally, isOfEntry), text: tally.text, isOfEntry });
+    const ringVotes = votesOf(tally, isOfEntry);
+    const clearance = CLEARANCE + notchOverhang(ring, ringVotes);
+    nodes.reach[node] = ring.reach + (radius > LEAST_RADIUS ? clearance : 0);
+    rings.set(node, { ...ring, votes: ringVotes, text: tally.text, isOfEntry });
   }
   return rings;
 }
@@ -74,7 +77,8 @@ export function ringPlate(
     pen.text(count.text, 0, count.size * 0.35, { ...font, anchor: "middle" });
   };
   const title = `${nodes.name[node]}: ${text}`;
-  const size = { width: 2 * reach, height: 2 * reach };
+  const width = 2 * (reach + notchOverhang(ring, votes));
+  const size = { width, height: width };
   const at = { x: nodes.x[node] ?? 0, y: nodes.y[node] ?? 0 };
   return {
     ...size,

@@ -25,7 +25,7 @@ export interface RingVotes {
 interface Radii {
   readonly inner: number;
   readonly outer: number;
-  /** How far the notch and the election timer extend. */
+  /** How far the election timer extends, and the notch without its overhang. */
   readonly reach: number;
 }
 
@@ -53,6 +53,8 @@ const LONE_VOTE = 1 / 9;
 /** The least width of a segment for its mark. A tick would make a narrow one look pale from afar. */
 const MARKED_WIDTH = { granted: 11, refused: 6 };
 const SMALLEST_FONT = 9;
+/** Between this many segments, a notch that stays inside the ring is lost from afar. */
+const MANY_VOTERS = 7;
 
 /**
  * Returns the size of the ring for a node of this radius. It takes the room that every node has for
@@ -78,6 +80,11 @@ export function ringCount({ inner }: VoteRing, { granted, voters }: RingVotes) {
   return size < SMALLEST_FONT ? undefined : { text, size };
 }
 
+/** How far the notch sticks out beyond the ring's reach. It still ends before a label's letters. */
+export function notchOverhang({ reach }: Radii, { voters = 0 }: RingVotes): number {
+  return voters < MANY_VOTERS ? 0 : Math.min(8, Math.round(reach * 0.18));
+}
+
 /** Returns the layers of the ring, from back to front. */
 export function ringParts(ring: Radii, votes: RingVotes): readonly RingPart[] {
   const { inner, outer } = ring;
@@ -97,7 +104,7 @@ export function ringParts(ring: Radii, votes: RingVotes): readonly RingPart[] {
     parts.push(...segmentParts(ring, i < granted ? "granted" : notGranted, i * turn, turn));
   }
   if (voters !== undefined && votes.hidesMajority !== true)
-    parts.push(...notchParts(ring, majorityOf({ voters }) * turn));
+    parts.push(...notchParts(ring, majorityOf({ voters }) * turn, notchOverhang(ring, votes)));
   return parts;
 }
 
@@ -140,12 +147,18 @@ function segmentParts(
 }
 
 /** A wedge across the ring, with a rim that sets it off from a filled segment. */
-function notchParts({ inner, outer, reach }: Radii, turn: number): readonly RingPart[] {
+function notchParts(
+  { inner, outer, reach }: Radii,
+  turn: number,
+  overhang: number,
+): readonly RingPart[] {
   const half = Math.max(3.5, (outer - inner) * 0.36);
+  const head = half + overhang * 0.75;
+  const top = reach + overhang;
   const tip = inner * 0.92;
   const d = turnedPath(
-    [-half, half, half / 4, -half / 4],
-    [-reach, -reach, -tip, -tip],
+    [-head, head, half / 4, -half / 4],
+    [-top, -top, -tip, -tip],
     1,
     2 * Math.PI * turn,
   );
