@@ -139,3 +139,29 @@ test("a lesson draws the same ring, and shows the notch once it has asked for it
   await expect(ring.filter({ has: page.locator("[data-part=notch]") })).toHaveText("3/5");
   await expect(ring).toHaveCount(0);
 });
+
+test.describe("on a projector", () => {
+  test.use({ hasPanel: false, viewport: { width: 1_280, height: 720 } });
+
+  test("the sentence keeps its size when it grows and gets a button", async ({
+    raftglass,
+    exporter,
+    clock,
+  }) => {
+    const votes = new Elections(5, false);
+    const sentence = raftglass.summary.getByRole("paragraph");
+    exporter.greeting = [votes.calm()];
+    await raftglass.visit(`?projector&exporter=${encodeURIComponent(exporter.address)}`);
+    await expect(raftglass.health).toContainText("leads");
+    await clock.stop();
+    exporter.send(...votes.wait(), votes.become(3, "inactive"), ...votes.wait());
+    exporter.send(votes.become(1, "inactive"), ...votes.stand(2), ...votes.wait());
+    await expect(sentence).toContainText("asking for votes");
+    const size = await sentence.evaluate((element) => getComputedStyle(element).fontSize);
+    exporter.send(...votes.grant(4, 2), ...votes.grant(5, 2), votes.become(2, "leader"));
+    exporter.send(...votes.wait());
+    await expect(sentence).toHaveText(/^node-2 was elected.*tolerates no more failures/);
+    await expect(raftglass.summary.getByRole("button", { name: /slow motion/i })).toBeVisible();
+    await expect(sentence).toHaveCSS("font-size", size);
+  });
+});

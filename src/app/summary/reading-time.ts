@@ -1,7 +1,7 @@
 /** How long the summary's sentences may be, and how long they stay. */
 
-/** Sentences of up to this many letters all have one size. Details give way to keep within it. */
-export const USUAL_LETTERS = 100;
+/** About this many letters fit beside the buttons. Details give way to keep within it. */
+const USUAL_LETTERS = 100;
 
 const WORD_MS = 250;
 
