@@ -5,9 +5,11 @@ import { captureText } from "../../src/app/capture/capture.text.ts";
 import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { Command } from "../support/command.ts";
+import { EmbeddingPage, PAGE } from "../support/embedding-page.ts";
 import { Exporter } from "../support/exporter.ts";
 import { changeSource, health, source } from "../support/find.ts";
 import { countSaved, storeSaved } from "../support/saved-sessions.ts";
+import { SUB_FOLDER, staticServer } from "../support/servers.ts";
 import { node, nodechange, state } from "../support/wire.ts";
 
 /** Three members, whose hosts all report the same. */
@@ -155,6 +157,66 @@ for (const when of ["in view", "while the tab is away", "with saving turned off"
     if (!isSaving) expect(await countSaved(page, "chunks")).toBe(0);
   });
 }
+
+test("another cluster ends a recording, which is saved whole", async ({ page, cluster }) => {
+  await page.addInitScript(() => Reflect.deleteProperty(window, "showSaveFilePicker"));
+  await cluster.open(page);
+  await button(page, "Timeline").click();
+  await button(page, captureText.record).click();
+  await cluster.elect(page);
+  const download = page.waitForEvent("download");
+  await cluster.replace();
+  const file = readFileSync(await (await download).path(), "utf8");
+  expect(file.match(/nodechange/g)).toHaveLength(3);
+  expect(file).not.toContain("prod-1");
+  await expect(page.getByText(pageText.recordingStopped)).toBeVisible();
+  await button(page, pageText.openEarlier).click();
+  await expectRecordedElection(page);
+});
+
+test("an embedded page goes on reporting and obeying with another cluster", async ({
+  page,
+  cluster,
+}) => {
+  const embedding = new EmbeddingPage(page);
+  const last = async (type: string) => (await embedding.said(type)).at(-1);
+  const site = await staticServer({ "embedding.html": PAGE });
+  const folder = `http://127.0.0.1:${site.port}${SUB_FOLDER}`;
+  const framed = `${folder}?embed&exporter=${cluster.hosts[0]?.address}`;
+  await embedding.open(`${folder}embedding.html`, framed);
+  await embedding.ready();
+  await embedding.say({ type: "ping" });
+  await expect.poll(async () => (await last("state"))?.sentence).toContain("node-1 leads");
+  await cluster.replace();
+  await expect.poll(async () => (await last("state"))?.sentence).toContain("prod-1 leads");
+  cluster.change(4, "follower");
+  await expect.poll(async () => (await last("change"))?.sentence).toContain("node-4");
+  await embedding.say({ type: "pause", id: 1 });
+  expect((await embedding.answer(1)).type).toBe("done");
+  await expect.poll(async () => (await last("time"))?.playing).toBe(false);
+  await site.close();
+});
+
+test("an offered session outlasts the limit on age, whichever tab tidies up", async ({
+  page,
+  context,
+  cluster,
+}) => {
+  await page.clock.setSystemTime(Date.now() - 3 * 86_400_000);
+  await cluster.open(page);
+  await cluster.elect(page);
+  await cluster.replace();
+  await expect(page.getByText(pageText.otherCluster)).toBeVisible();
+  await page.clock.setSystemTime(Date.now());
+  const other = await context.newPage();
+  await other.goto(cluster.page);
+  await expect.poll(() => countSaved(page, "sessions")).toBe(3);
+  await other.reload();
+  await changeSource(other);
+  await expect(other.getByText(captureText.lastSession.older(1))).toBeVisible();
+  await button(page, pageText.openEarlier).click();
+  await expectRecordedElection(page);
+});
 
 test("every saved session can be opened, and all are deleted", async ({ page, cluster }) => {
   const { open, older, forgetAll } = captureText.lastSession;

@@ -75,6 +75,7 @@ export function startApp(): RunningApp {
     readSavedPast: address.isEmbedded
       ? undefined
       : (store, urls) => captureOf(store).readSavedPast(urls),
+    // An embedding page that may not get live data would get it from the reopened recording.
     endSavedSession: address.isEmbedded ? undefined : (store) => captureOf(store).endSession(),
     capacity: Number(readStored("memory")),
     recording: asksForRecording(address) ? window.location.href : undefined,

@@ -3,6 +3,7 @@ import { instant, sumOf } from "../../core/base/index.ts";
 import { LINE, createLineWriter, headerLine } from "../../core/stream/recording/index.ts";
 import { hostAndPort } from "../sources/index.ts";
 import { captureText } from "./capture.text.ts";
+import { endedMark } from "./open-sessions.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 import { gapLines, holdsFrame, isWhole, readStretches, unpackChunks } from "./saved-lines.ts";
 import { type SavedSession, type SessionStorage, sizeOfChunk } from "./session-storage.ts";
@@ -21,7 +22,7 @@ export interface SessionRecording {
 
 /**
  * Returns the sessions that are not `open`, the newest first. Deletes those beyond the limits, except
- * the newest and the `spared` ones.
+ * the newest, the `spared` ones, and the one that each open tab has ended last.
  */
 export async function keepClosedSessions(
   storage: SessionStorage,
@@ -37,7 +38,8 @@ export async function keepClosedSessions(
     const { id, until, bytes } = session;
     total += bytes ?? sumOf((await storage.chunks(id)).map(sizeOfChunk));
     const isWithin = now - until <= KEPT.ms && total <= KEPT.bytes;
-    if (isWithin || kept.length === 0 || spared.includes(id)) kept.push(session);
+    const isSpared = spared.includes(id) || open.has(endedMark(id));
+    if (isWithin || kept.length === 0 || isSpared) kept.push(session);
     else await storage.remove(id);
   }
   return kept;
