@@ -11,7 +11,7 @@
 import { type Instant, START, instant } from "../../core/base/index.ts";
 import { SHORT_GAP_MS } from "../../core/history/detect/tracks/gaps.ts";
 import { type Cluster, isSameCluster } from "../../core/stream/cluster/index.ts";
-import { type Stamp, endOfPast } from "../../core/stream/merge/missed-past.ts";
+import { type Stamp, endOfPast, sendingTime } from "../../core/stream/merge/missed-past.ts";
 import { type DecodeResult, type Frame, originTraits } from "../../core/stream/protocol/index.ts";
 import type { Past } from "../../core/stream/relay/index.ts";
 import type { BrowserEnvironment } from "./environment.ts";
@@ -36,6 +36,8 @@ interface Reload {
   readonly lastStamp: Stamp | undefined;
   /** When the page began to connect. */
   readonly askedAt: Instant;
+  /** Set once an attempt has failed. What answers then may have another clock. */
+  hasFailed?: true;
   /** A relay's news of its exporter, which must wait until its past has filled the gap. */
   relayed?: SourceStatus | undefined;
 }
@@ -104,11 +106,13 @@ export class Resumption {
     const last = messages.at(-1);
     if (last?.ok === true) this.#lastTs = last.value.ts;
     this.#hasFrames = true;
-    this.#filler.endGap();
-    const relayed = this.#reload?.relayed;
+    const { relayed, lastStamp, hasFailed, askedAt = START } = this.#reload ?? {};
     this.#reload = undefined;
     if (relayed !== undefined) this.onStatus(relayed);
-    this.#sink.onFrame({ at: this.#inOrder(at), wire }, messages, isVerbatim);
+    // A loading page reads its first frame late, and the inbox dates the next ones by that one.
+    const readAt = this.#inOrder(at);
+    const sentAt = hasFailed ? readAt : sendingTime(this.#lastTs, lastStamp, askedAt, readAt);
+    this.#sink.onFrame({ at: this.#filler.resume(sentAt, readAt), wire }, messages, isVerbatim);
   }
 
   readonly onRefusal: Sink["onRefusal"] = (at, ...refused) => {
@@ -126,6 +130,7 @@ export class Resumption {
     if (reload !== undefined) {
       reload.relayed = status.type === "open" && status.relayed ? status : undefined;
       if (reload.relayed !== undefined) return;
+      if (status.type === "offline") reload.hasFailed = true;
       // One dead host is no failure to connect, while the others are still being tried.
       if (status.type === "offline" && !this.isOpen && this.#deps.hasStandby()) return;
     }
@@ -155,13 +160,14 @@ export class Resumption {
     this.onSwitch(at);
   }
 
-  #beginReloadGap({ until, lastStamp }: ReplayEnd): void {
+  #beginReloadGap({ until, lastLineAt, lastStamp }: ReplayEnd): void {
     this.#hasFrames = true;
     this.#lastTs = lastStamp?.ts;
     this.#before = this.#sink.knownCluster?.();
-    // An exporter that sends all the time is known only up to its last frame.
-    const isSteady = originTraits(this.#before?.origin).includesPeerReports;
-    const leftAt = (isSteady ? this.#sink.knownUntil?.() : undefined) ?? until;
+    // An exporter that sends all the time is known only up to its last frame. Later ones may have
+    // been waiting to be read when the page went.
+    const { includesPeerReports, isDemo } = originTraits(this.#before?.origin);
+    const leftAt = includesPeerReports || isDemo ? lastLineAt : until;
     this.#reload = { leftAt, lastStamp, askedAt: this.now() };
     this.#filler.onStatus({ type: "connecting", at: leftAt, attempt: 1, isReload: true }, leftAt);
   }
