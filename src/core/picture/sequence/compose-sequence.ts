@@ -212,6 +212,7 @@ export function composeLanesAndAxis(
     dayShift,
     cutName: input.cutName ?? nameCutter(() => lanes.map((lane) => lane.shortName)),
     kindName: (kind) => eventLog.kinds.textOf(kind),
+    labelAt: (seq) => eventLog.labelAt(seq),
     lookOf: looksOf(eventLog.kinds),
     nameOf: (lane) => history.tracks.nodes.get(order[lane] ?? "")?.name ?? "",
   };

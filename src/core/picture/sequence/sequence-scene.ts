@@ -160,6 +160,8 @@ export interface SequenceScene {
   readonly liveTime: Instant;
   readonly dayShift: DayShift;
   readonly kindName: (kind: number) => string;
+  /** The details of an event as they were sent, if they say more than its kind. */
+  readonly labelAt: (seq: number) => string | undefined;
   readonly lookOf: LookOf;
   readonly nameOf: (lane: number) => string;
 }

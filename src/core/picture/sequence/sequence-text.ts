@@ -27,6 +27,7 @@ export function kindCountText(kind: string, repeats: number): string {
 
 interface ArrowNames {
   readonly kindName: (kind: number) => string;
+  readonly labelAt: (seq: number) => string | undefined;
   readonly nameOf: (lane: number) => string;
   readonly dayShift: DayShift;
 }
@@ -48,10 +49,11 @@ interface MessageFacts {
 }
 
 export function arrowText(arrows: Arrows, n: number, names: ArrowNames): string {
-  const { kindName, nameOf, dayShift } = names;
+  const { kindName, labelAt, nameOf, dayShift } = names;
+  const label = arrows.repeats[n] === 1 ? labelAt(arrows.seq[n] ?? 0) : undefined;
   const flags = arrows.flags[n] ?? 0;
   const facts = {
-    kind: kindName(arrows.kind[n] ?? 0),
+    kind: label ?? kindName(arrows.kind[n] ?? 0),
     repeats: arrows.repeats[n] ?? 1,
     from: nameOf(arrows.source[n] ?? 0),
     to: (flags & ARROW_FLAG.self) === 0 ? nameOf(arrows.target[n] ?? 0) : "itself",

@@ -118,7 +118,7 @@ export function rowText(row: SequenceRow, { history, dayShift }: SequenceInput):
   const ends = (end: "source" | "target"): string =>
     links.every((link) => link[end] === event[end]) ? nameOf(event[end]) : "several nodes";
   const facts = {
-    kind: event.details,
+    kind: count === 1 && links.length === 1 ? (event.label ?? event.details) : event.details,
     repeats: count,
     from: ends("source"),
     to: links.length === 1 && event.source === event.target ? "itself" : ends("target"),
