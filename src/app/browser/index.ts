@@ -18,6 +18,6 @@ export { type Preferences, announcesAlarms, createPreferences } from "./preferen
 export { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";
 export { daemonExporters } from "./daemon-exporters.ts";
 export { withoutAliases } from "./exporter-aliases.ts";
-export { readMetaTag } from "./meta-tag.ts";
+export { readMetaTag } from "../sources/meta-tag.ts";
 export { describeFailure, reportFailure } from "./failure.ts";
 export { keepScreenAwake } from "./wake-lock.ts";

@@ -2,7 +2,7 @@
 import { DELAY_TICK_MS, OwnDelay, splitAddresses } from "../../core/base/index.ts";
 import { binaryFrameText } from "../../core/stream/protocol/index.ts";
 import { type PageAccess, withPast } from "../../core/stream/relay/index.ts";
-import { readMetaTag } from "../browser/meta-tag.ts";
+import { readMetaTag } from "./meta-tag.ts";
 import { validExporters } from "./address.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";
 import {
