@@ -4,6 +4,7 @@ import type { NodeLabel } from "./node-label.ts";
 import { createSpriteCache } from "./sprite-cache.ts";
 
 const LABEL: Omit<NodeLabel, "name" | "width"> = {
+  isTermBold: false,
   problem: "",
   problemColor: "#b84300",
   detail: "follower",

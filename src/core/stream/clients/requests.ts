@@ -24,7 +24,8 @@ export function requestsOf(cluster: Cluster): readonly MemberRequest[] {
   const known = listed.get(cluster);
   if (known !== undefined) return known;
   const all: MemberRequest[] = [];
-  const gone = cluster.removed?.filter(({ uuid }) => !cluster.nodes.get(uuid)?.isDescribed) ?? [];
+  const gone: readonly ClusterNode[] =
+    cluster.removed?.filter(({ uuid }) => !cluster.nodes.get(uuid)?.isDescribed) ?? [];
   for (const node of [...gone, ...cluster.nodes.values()]) {
     if (node.requests === undefined) continue;
     const member = { uuid: node.uuid, name: nameOf(node) };
