@@ -24,12 +24,11 @@ export function requestsOf(cluster: Cluster): readonly MemberRequest[] {
   const known = listed.get(cluster);
   if (known !== undefined) return known;
   const all: MemberRequest[] = [];
-  const gone: readonly ClusterNode[] =
-    cluster.removed?.filter(({ uuid }) => !cluster.nodes.get(uuid)?.isDescribed) ?? [];
+  const gone = cluster.removed?.filter(({ uuid }) => !cluster.nodes.get(uuid)?.isDescribed) ?? [];
   for (const node of [...gone, ...cluster.nodes.values()]) {
     if (node.requests === undefined) continue;
     const member = { uuid: node.uuid, name: nameOf(node) };
-    const isOfRemoved = gone.includes(node);
+    const isOfRemoved = gone.some((each) => each === node);
     for (const seen of node.requests)
       all.push({ ...seen, ...member, ...(isOfRemoved && { isOfRemoved }) });
   }
