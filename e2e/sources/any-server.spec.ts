@@ -1,4 +1,5 @@
 /** The page against servers that refuse its Origin or its query, or that restart politely. */
+import type { Request } from "@playwright/test";
 import {
   hasNoQuery,
   hasOwnOrigin,
@@ -8,6 +9,9 @@ import { headerText } from "../../src/app/header/header.text.ts";
 import { Command } from "../support/command.ts";
 import { source } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
+
+/** The page also aborts the probes that are answered. */
+const isRefused = (request: Request) => request.failure()?.errorText !== "net::ERR_ABORTED";
 
 test("an exporter that refuses the Origin is shown: started late, restarted and killed", async ({
   page,
@@ -22,7 +26,7 @@ test("an exporter that refuses the Origin is shown: started late, restarted and 
     const exporter = await startStrictExporter({ admits: hasOwnOrigin, port, leader });
     await expect(raftglass.health).toContainText(`node-${leader} leads`, { timeout: 30_000 });
     await expect(source(page)).toContainText(address);
-    const missed = page.waitForEvent("requestfailed");
+    const missed = page.waitForEvent("requestfailed", isRefused);
     exporter.stop(goodbye);
     await missed;
     await expect(raftglass.badge).toHaveText(goodbye ? "ended" : "unreachable");
@@ -57,7 +61,7 @@ test("a refused query is dropped without an outage, and a polite restart is foll
   const { address, port, stop } = await startStrictExporter(strict);
   await raftglass.open(address);
   await expect(page.getByText(/^No problems since /)).toBeVisible();
-  const missed = page.waitForEvent("requestfailed");
+  const missed = page.waitForEvent("requestfailed", isRefused);
   stop("server shutting down");
   await missed;
   await expect(raftglass.badge).toHaveText("ended");

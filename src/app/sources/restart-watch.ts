@@ -31,8 +31,9 @@ export function watchForRestart(
   let changedAt = environment.now();
   let nextSocketAt = changedAt;
   let hasLeft = false;
-  /** A probe went unanswered, and no socket has opened since. */
+  /** A probe went unanswered, so the next answer means that the exporter is back. */
   let isMissed = false;
+  let wasProbeSlow = false;
   let stop: Close = nothing;
 
   const pauseMs = ({ share, minMs, maxMs }: Pause): number =>
@@ -40,6 +41,7 @@ export function watchForRestart(
   const probe = (): void => {
     const begin = environment.now();
     stop = environment.probe(route.url, (hasAnswered) => {
+      wasProbeSlow = environment.now() - begin > PROBE_MS / 2;
       // A probe says nothing if the page slept through it.
       if (environment.now() - begin > 2 * PROBE_MS) probeLater();
       else onProbed(hasAnswered);
@@ -60,7 +62,8 @@ export function watchForRestart(
     if (hasOpened && hasLeft) return onBack();
     if (!hasOpened && !hasLeft) changedAt = environment.now();
     hasLeft = !hasOpened;
-    isMissed = !hasOpened;
+    // A slow exporter was there all along. One that refused the probe may have just come back.
+    isMissed = !hasOpened || !wasProbeSlow;
     nextSocketAt = environment.now() + pauseMs(SOCKET_PAUSE);
     probeLater();
   };
