@@ -2,7 +2,7 @@
 import { type Pair, slowdownOf } from "./slowdown.ts";
 import { median } from "./table.ts";
 import { type Result, type Target, type Timing, formatNumber } from "./targets.ts";
-import { type Row, formatTarget, holds } from "./verdicts.ts";
+import { type Row, formatTarget, holds, listedRows } from "./verdicts.ts";
 
 type Side = "ours" | "theirs";
 export type Round = Readonly<Record<Side, readonly Result[]>>;
@@ -37,7 +37,7 @@ function amountRow(rounds: readonly Round[], what: string, limit: Target): Row {
 }
 
 export function compareRounds(rounds: readonly Round[]): readonly Row[] {
-  return (rounds[0]?.ours ?? []).map((result) =>
+  return listedRows(rounds[0]?.ours ?? [], (result) =>
     result.timing === undefined
       ? amountRow(rounds, result.what, result.limit)
       : timingRow(rounds, result.what, result.timing),

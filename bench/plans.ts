@@ -12,7 +12,7 @@ import { FORM } from "./form.ts";
 import { buildBenchmarks, buildCommit, copyBenchmarks } from "./other-commit.ts";
 import { closeWithUs } from "./processes.ts";
 import type { Result } from "./targets.ts";
-import { type Outcome, RESULT_HEAD, formatResults, rowOf } from "./verdicts.ts";
+import { type Outcome, RESULT_HEAD, formatResults, listedRows } from "./verdicts.ts";
 
 export interface Plan {
   readonly title: string;
@@ -53,7 +53,7 @@ export const BESIDE_PEERS: Plan = {
   failsByFigures: FORM === "full",
   async *run(name) {
     const results = await runInChild(ROOT, name, FORM, "inherit");
-    yield results === "crashed" ? results : results.map(rowOf);
+    yield results === "crashed" ? results : listedRows(results);
   },
 };
 

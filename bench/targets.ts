@@ -18,6 +18,8 @@ interface Measured {
   /** What is judged: the ratio if there is one, or else the figure. Absent without a peer. */
   readonly value?: number;
   readonly aim?: Target | undefined;
+  /** It checks that the benchmark did what it should, and gets a row only if it fails. */
+  readonly isSelfCheck?: boolean;
 }
 
 /** Each row is guarded: a timing by another commit, and an amount by its limit. */
@@ -86,5 +88,7 @@ export function judgeAmount(what: string, ours: Figure, limit: Target): void {
 }
 
 export function judgeChecks(what: string, checks: readonly boolean[]): void {
-  judgeAmount(what, [checks.filter((holds) => !holds).length, "failed checks"], ["≤", 0]);
+  const value = checks.filter((holds) => !holds).length;
+  const figure = formatFigure([value, "failed checks"]);
+  results.push({ what, figure, ratio: "", value, limit: ["≤", 0], isSelfCheck: true });
 }

@@ -42,6 +42,14 @@ export function rowOf(result: Result): Row {
   return { cells, verdict: verdictOf(result) };
 }
 
+/** Makes a row of each result, except for the self-checks that pass. */
+export function listedRows(results: readonly Result[], toRow = rowOf): readonly Row[] {
+  return results.flatMap((result) => {
+    const row = toRow(result);
+    return result.isSelfCheck === true && row.verdict === "ok" ? [] : [row];
+  });
+}
+
 function formatVerdict(verdict: RowVerdict): string {
   if (FORM === "tiny") return "not judged";
   return isFailure(verdict) ? `**${verdict}**` : verdict;

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
-import type { Result } from "../bench/targets.ts";
-import { isFailure, rowOf } from "../bench/verdicts.ts";
+import { compareRounds } from "../bench/comparison.ts";
+import { type Result, judgeAmount, judgeChecks, results } from "../bench/targets.ts";
+import { isFailure, listedRows, rowOf } from "../bench/verdicts.ts";
 
 const ROW = { what: "a row", figure: "", ratio: "" };
 const TIMED = { ...ROW, timing: { value: 1, unit: "ms", isRate: false } };
@@ -17,4 +18,17 @@ it.each<[Result, string, boolean]>([
 ])("the benchmark result %j is %s", (result, expected, fails) => {
   const { verdict } = rowOf(result);
   expect([verdict, isFailure(verdict)]).toEqual([expected, fails]);
+});
+
+it("lists a self-check only if it fails, also against another commit", () => {
+  judgeChecks("passes", [true, true]);
+  judgeChecks("fails", [true, false]);
+  judgeAmount("an amount", [0, "frames"], ["≤", 0]);
+  const ours = results.splice(-3);
+  for (const rows of [listedRows(ours), compareRounds([{ ours, theirs: ours }])]) {
+    expect(rows.map(({ cells, verdict }) => [cells[0], isFailure(verdict)])).toEqual([
+      ["fails", true],
+      ["an amount", false],
+    ]);
+  }
 });
