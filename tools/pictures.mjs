@@ -7,6 +7,7 @@ import { writeFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { setTimeout } from "node:timers/promises";
 import { chromium } from "@playwright/test";
+import { exportAllRoles } from "./pictures-roles.mjs";
 import { encodeSmallPng } from "./small-png.mjs";
 
 const CLI = "dist/server/cli.js";
@@ -121,6 +122,16 @@ const PICTURES = {
     await page.getByRole("button", { name: "Crash", disabled: false }).waitFor();
     await page.waitForTimeout(SETTLE_MS);
     return film(page, () => loseLeaderAndWrite(page));
+  },
+  async roles(page) {
+    await page.setViewportSize({ width: 900, height: 720 });
+    const exporter = await exportAllRoles();
+    page.once("close", exporter.close);
+    await open(page, [exporter.url]);
+    await waitForText(page, "leads");
+    await page.waitForTimeout(SETTLE_MS);
+    exporter.startElection();
+    return [await shoot(page, page.locator(".stage"))];
   },
   async partition(page) {
     await open(page, ["serve"], "?sample=partition");

@@ -39,7 +39,7 @@ const MESSAGES: ReadonlyMap<unknown, ObjectShape> = new Map([
   ["event", SHAPES.EventMessage],
 ]);
 const STATE_WORDS = ["current", "leader", "candidate", "follower", "inactive", "learner"];
-const SEE_REFERENCE = "docs/reference/export-api.md lists the fields.";
+const SEE_REFERENCE = "docs/reference/export-api.md and export-extensions.md list the fields.";
 
 export class FieldCheck {
   /** False for Raftglass's own sources, such as logs, whose fields no user can change. */

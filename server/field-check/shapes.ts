@@ -49,5 +49,5 @@ export function expectationFor(value: unknown, shape: ObjectShape): string | und
   if (typeof value !== "string") return "text";
   if (shape.enum?.includes(value) === false) return `one of ${shape.enum.join(", ")}`;
   const isMalformed = shape.pattern !== undefined && !new RegExp(shape.pattern).test(value);
-  return isMalformed ? "written as in docs/reference/export-api.md" : undefined;
+  return isMalformed ? "written as in docs/reference/export-extensions.md" : undefined;
 }
