@@ -126,8 +126,7 @@ export class MessageRules {
 
 /** Whether the sender was restarted between the two messages. */
 export function isOtherInstance(before: Sent, after: Sent): boolean {
-  const [was, is] = [before, after].map(
-    ({ message }) => message.payload?.["instance"] ?? undefined,
-  );
-  return was !== undefined && is !== undefined && was !== is;
+  const earlier = before.message.payload?.["instance"];
+  const later = after.message.payload?.["instance"];
+  return earlier != null && later != null && earlier !== later;
 }
