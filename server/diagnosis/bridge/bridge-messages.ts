@@ -9,7 +9,7 @@ import type {
   RaftFacts,
   StateMessage,
 } from "../../../src/core/stream/protocol/index.ts";
-import { definedFields } from "./client/json.ts";
+import { definedFields } from "../../../src/core/base/schemas.ts";
 import type { ClusterFacts, MemberCondition, MemberFacts } from "./cluster-facts.ts";
 import { deriveEvents } from "./derive.ts";
 import { membersById } from "./derived-event.ts";

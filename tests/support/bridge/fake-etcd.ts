@@ -2,7 +2,7 @@
 import { isObject } from "../../../src/core/base/index.ts";
 import { type FakeGrpc, type FakeGrpcCall, type FakeGrpcReply, fakeGrpc } from "./fake-grpc.ts";
 import { type FakeServer, fakeServer } from "./fake-server.ts";
-import { TEXT, validate } from "../../../server/diagnosis/bridge/client/json.ts";
+import { TEXT, validate } from "../../../src/core/base/schemas.ts";
 import {
   decodeMessage,
   encodeMessage,

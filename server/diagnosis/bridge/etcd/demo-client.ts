@@ -3,7 +3,7 @@ import { type Result, displayText, fail, ok, parseJson } from "../../../../src/c
 import type { CallFailure, MemberClient, StoredRange } from "../../../real-etcd/member-client.ts";
 import { MAX_TEXT_LENGTH, statusFailure } from "../client/failure.ts";
 import { type HttpClient, createHttpClient } from "../client/http-client.ts";
-import { TEXT, objectWith, validate } from "../client/json.ts";
+import { TEXT, objectWith, validate } from "../../../../src/core/base/schemas.ts";
 import { rangeRequest, readRange, readTransaction, transactionRequest } from "./demo-store.ts";
 import { readMembers, readVars } from "./etcd-responses.ts";
 import { STATUS, alarmsIn } from "./problems/alarms.ts";

@@ -7,7 +7,14 @@ import type {
   Pair,
   StoredRange,
 } from "../../../real-etcd/member-client.ts";
-import { ANY_LIST, TEXT, WHOLE_NUMBER, objectWith, validItems, validate } from "../client/json.ts";
+import {
+  ANY_LIST,
+  TEXT,
+  WHOLE_NUMBER,
+  objectWith,
+  validItems,
+  validate,
+} from "../../../../src/core/base/schemas.ts";
 
 const PAIRS_LIMIT = 1_000;
 const VALUE_LENGTH = 60;

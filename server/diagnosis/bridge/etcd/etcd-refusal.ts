@@ -11,7 +11,7 @@ import {
   statusFailure,
 } from "../client/failure.ts";
 import type { GrpcReply } from "../client/grpc-client.ts";
-import { TEXT, objectWith, validate } from "../client/json.ts";
+import { TEXT, objectWith, validate } from "../../../../src/core/base/schemas.ts";
 
 export interface EtcdRefusal extends RequestFailure {
   /** The error came from etcd itself, so the transport works. */

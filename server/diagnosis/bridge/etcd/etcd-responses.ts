@@ -12,7 +12,7 @@ import {
   validEntries,
   validItems,
   validate,
-} from "../client/json.ts";
+} from "../../../../src/core/base/schemas.ts";
 import type { LogProgress, MemberRole } from "../cluster-facts.ts";
 
 /** `raft.status` of `/debug/vars`: the member's own Raft state, correct without a quorum too. */

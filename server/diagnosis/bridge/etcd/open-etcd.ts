@@ -5,7 +5,7 @@ import { type CredentialFlags, readCredentials } from "../client/credentials.ts"
 import { parseEndpoints } from "../client/endpoint.ts";
 import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 import type { HttpClient, TlsKeys } from "../client/http-client.ts";
-import { TEXT, objectWith, validate } from "../client/json.ts";
+import { TEXT, objectWith, validate } from "../../../../src/core/base/schemas.ts";
 import { type Patience, SILENT_AFTER_MS, inTime } from "../client/pacing.ts";
 import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
 import { createPollingBridge } from "../polled-cluster.ts";

@@ -5,7 +5,7 @@ import type { User } from "../client/credentials.ts";
 import type { ProcessClock } from "../../../shared/clock.ts";
 import type { EtcdMethod, EtcdClient } from "./etcd-client.ts";
 import type { RequestFailure } from "../client/failure.ts";
-import { objectWith, validate } from "../client/json.ts";
+import { objectWith, validate } from "../../../../src/core/base/schemas.ts";
 import { NOT_ETCD } from "./etcd-responses.ts";
 
 export interface EtcdSession {

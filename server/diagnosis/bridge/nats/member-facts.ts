@@ -2,7 +2,7 @@
 import { displayText } from "../../../../src/core/base/index.ts";
 import type { LinkFault } from "../../../../src/core/stream/protocol/index.ts";
 import { faultOf } from "../client/failure.ts";
-import { definedFields } from "../client/json.ts";
+import { definedFields } from "../../../../src/core/base/schemas.ts";
 import type { MemberCondition, MemberFacts, TrafficCounters } from "../cluster-facts.ts";
 import { type Reachability, type ServerReport, CONTACT_LOST_MS } from "./reachability.ts";
 import type { NatsServerStatus } from "./server-status.ts";

@@ -11,7 +11,7 @@ import {
   objectWith,
   validItems,
   validate,
-} from "../client/json.ts";
+} from "../../../../src/core/base/schemas.ts";
 
 /** `/varz`: the server's identity. */
 export interface ServerIdentity {

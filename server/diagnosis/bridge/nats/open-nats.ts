@@ -5,7 +5,7 @@ import { type TlsFlags, readTls } from "../client/credentials.ts";
 import { type EndpointKind, parseEndpoints } from "../client/endpoint.ts";
 import { NO_ANSWER, type RequestFailure } from "../client/failure.ts";
 import { inTime } from "../client/pacing.ts";
-import { definedFields } from "../client/json.ts";
+import { definedFields } from "../../../../src/core/base/schemas.ts";
 import { DIFFERENT_CLUSTERS, findCluster } from "../find-cluster.ts";
 import { createPollingBridge } from "../polled-cluster.ts";
 import { createNatsCluster, isUnnamed } from "./nats-cluster.ts";

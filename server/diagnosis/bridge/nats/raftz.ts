@@ -13,7 +13,7 @@ import {
   objectWith,
   validEntries,
   validate,
-} from "../client/json.ts";
+} from "../../../../src/core/base/schemas.ts";
 import type { LogProgress, MemberRole } from "../cluster-facts.ts";
 import { NAME, NOT_NATS, PEER_ID, type Replica } from "./nats-responses.ts";
 

@@ -3,7 +3,7 @@ import { type Result, displayText, fail, ok, parseJson } from "../../../../src/c
 import type { User } from "../client/credentials.ts";
 import { MAX_TEXT_LENGTH, NEEDS_USER, type RequestFailure } from "../client/failure.ts";
 import { type HttpClient, type TlsKeys, createHttpClient } from "../client/http-client.ts";
-import { TEXT, objectWith, validate } from "../client/json.ts";
+import { TEXT, objectWith, validate } from "../../../../src/core/base/schemas.ts";
 import {
   NOT_RABBITMQ,
   type Overview,

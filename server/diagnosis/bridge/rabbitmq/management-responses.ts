@@ -14,7 +14,7 @@ import {
   strictList,
   validItems,
   validate,
-} from "../client/json.ts";
+} from "../../../../src/core/base/schemas.ts";
 
 /** The status of one quorum queue. Nodes have names such as `rabbit@host`. */
 export interface QueueResponse {

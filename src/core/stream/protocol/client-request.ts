@@ -67,7 +67,10 @@ export const REQUESTS_LIMIT = 8;
 /** The most characters of a key or value that are kept. */
 export const VALUE_LIMIT = 100;
 
-/** Reads a node's `requests`. Requests and fields of the wrong shape are ignored. */
+/**
+ * Reads a node's `requests`. Requests and fields of the wrong shape are ignored. This has no schema,
+ * because it runs for each report of such a node, and a value's masking depends on its key.
+ */
 export function clientRequests(list: readonly unknown[]): readonly ClientRequest[] {
   const requests = list.slice(-REQUESTS_LIMIT).flatMap((json) => clientRequest(json) ?? []);
   return [...new Map(requests.map((request) => [request.id, request])).values()];

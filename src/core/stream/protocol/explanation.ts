@@ -2,113 +2,75 @@
  * Parses the explanations that a source attaches to its messages, such as why a leader changed
  * according to the logs.
  */
-import { type JsonObject, isObject } from "../../base/index.ts";
-import { finite, ownField, optionalText } from "./read-field.ts";
-import { uuidOf } from "./uuid.ts";
+import * as v from "valibot";
+import type { JsonObject } from "../../base/index.ts";
+import {
+  FINITE,
+  IF_TRUE,
+  TEXT,
+  ifValid,
+  sparseObject,
+  validItems,
+  validate,
+} from "../../base/schemas.ts";
+import { UUID } from "./uuid.ts";
 
-const TYPES = ["election", "started", "restarted", "lost-contact", "added", "removed"] as const;
-const CONFIDENCES = ["proven", "probable", "unknown"] as const;
-const LIST_LIMIT = 100;
+/** The most items that are read of a list in an explanation or a problem. */
+export const LIST_LIMIT = 100;
+export const UUIDS = validItems(UUID, LIST_LIMIT);
 
-/** A line of a log file. */
-export interface ExplainedPlace {
-  readonly file: string;
-  readonly line: number;
-  /**
-   * Set if the file is a series of JSON objects without line breaks. `line` then counts objects.
-   */
-  readonly isObject?: true;
-}
+/** The fields that name a line of a log file. */
+export const PLACE_FIELDS = {
+  file: v.string(),
+  line: FINITE,
+  /** The file is a series of JSON objects without line breaks, and `line` counts objects. */
+  isObject: IF_TRUE,
+};
 
-export interface Explanation {
+const WARNING = sparseObject({ ...PLACE_FIELDS, text: TEXT, count: v.fallback(FINITE, 1) });
+
+const COUNT = v.fallback(v.pipe(FINITE, v.transform(Math.floor)), 0);
+const TRIES = v.pipe(
+  sparseObject({ all: COUNT, failed: COUNT }),
+  v.check(({ all, failed }) => failed >= 0 && failed <= all),
+);
+
+const EXPLANATION = sparseObject({
   /** A later explanation with the same id replaces this one, or retracts it if it has no type. */
-  readonly id: string;
-  readonly type: (typeof TYPES)[number];
+  id: v.string(),
+  type: v.picklist(["election", "started", "restarted", "lost-contact", "added", "removed"]),
   /** When it happened, as a Unix time in milliseconds on the same clock as the message's `ts`. */
-  readonly at: number;
+  at: FINITE,
   /** When the cluster had a leader again, or the member returned. */
-  readonly until?: number;
+  until: ifValid(FINITE),
   /** The winner was only heard of at `at`, and may have been elected long before. */
-  readonly firstSeen?: true;
+  firstSeen: IF_TRUE,
+  term: ifValid(FINITE),
   /** The affected member, or the winner of an election. */
-  readonly node?: string;
-  readonly term?: number;
+  node: ifValid(UUID),
   /** The previous leader. */
-  readonly before?: string;
-  readonly candidates: readonly string[];
-  /** Who voted for the winner. */
-  readonly voters: readonly string[];
+  before: ifValid(UUID),
+  /** The cause, as a sentence. Absent in explanations about a member. */
+  reason: ifValid(v.string()),
   /**
    * The attempts to elect a leader, up to the next explained election, and how many had no winner.
    */
-  readonly tries?: { readonly all: number; readonly failed: number };
-  /** The cause, as a sentence. Absent in explanations about a member. */
-  readonly reason?: string;
-  readonly confidence: (typeof CONFIDENCES)[number];
-  readonly evidence: readonly ExplainedPlace[];
+  tries: ifValid(TRIES),
+  candidates: UUIDS,
+  /** Who voted for the winner. */
+  voters: UUIDS,
+  confidence: v.fallback(v.picklist(["proven", "probable", "unknown"]), "unknown"),
+  evidence: validItems(sparseObject(PLACE_FIELDS), LIST_LIMIT),
   /** If the cause is unknown: the most frequent warnings near it, each with its first line. */
-  readonly warnings?: readonly ExplainedWarning[];
-}
+  warnings: ifValid(v.pipe(validItems(WARNING, LIST_LIMIT), v.minLength(1))),
+});
 
-interface ExplainedWarning extends ExplainedPlace {
-  readonly text: string;
-  readonly count: number;
-}
+export type Explanation = v.InferOutput<typeof EXPLANATION>;
 
 /** Parses one explanation. Returns undefined if a required field is missing. */
 export function readExplanation(json: JsonObject): Explanation | undefined {
-  const id = optionalText(ownField(json, "id"));
-  const said = ownField(json, "type");
-  const type = TYPES.find((known) => known === said);
-  const at = finite(ownField(json, "at"));
-  if (id === undefined || type === undefined || at === undefined) return undefined;
-  const until = finite(ownField(json, "until"));
-  const term = finite(ownField(json, "term"));
-  const node = uuidOf(ownField(json, "node"));
-  const before = uuidOf(ownField(json, "before"));
-  const reason = optionalText(ownField(json, "reason"));
-  const tries = ownField(json, "tries");
-  const [all = 0, failed = 0] = ["all", "failed"].map((key) =>
-    isObject(tries) ? Math.floor(finite(ownField(tries, key)) ?? 0) : 0,
-  );
-  const warnings = listIn(ownField(json, "warnings")).filter(isObject).flatMap(readWarning);
-  return {
-    id,
-    type,
-    at,
-    ...(until !== undefined && until >= at && { until }),
-    ...(ownField(json, "firstSeen") === true && { firstSeen: true }),
-    ...(term !== undefined && { term }),
-    ...(node !== undefined && { node }),
-    ...(before !== undefined && { before }),
-    ...(reason !== undefined && { reason }),
-    ...(isObject(tries) && failed >= 0 && failed <= all && { tries: { all, failed } }),
-    candidates: uuidsIn(ownField(json, "candidates")),
-    voters: uuidsIn(ownField(json, "voters")),
-    confidence: CONFIDENCES.find((known) => known === ownField(json, "confidence")) ?? "unknown",
-    evidence: listIn(ownField(json, "evidence")).flatMap(readPlace),
-    ...(warnings.length > 0 && { warnings }),
-  };
-}
-
-function readWarning(json: JsonObject): readonly ExplainedWarning[] {
-  const text = optionalText(ownField(json, "text")) ?? "";
-  const count = finite(ownField(json, "count")) ?? 1;
-  return readPlace(json).map((place) => ({ ...place, text, count }));
-}
-
-export function readPlace(json: unknown): readonly ExplainedPlace[] {
-  if (!isObject(json)) return [];
-  const file = optionalText(ownField(json, "file"));
-  const line = finite(ownField(json, "line"));
-  if (file === undefined || line === undefined) return [];
-  return [{ file, line, ...(ownField(json, "isObject") === true && { isObject: true }) }];
-}
-
-export function listIn(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value.slice(0, LIST_LIMIT) : [];
-}
-
-export function uuidsIn(value: unknown): readonly string[] {
-  return listIn(value).flatMap((item) => uuidOf(item) ?? []);
+  const explanation = validate(EXPLANATION, json);
+  if (explanation?.until === undefined || explanation.until >= explanation.at) return explanation;
+  const { until: _tooEarly, ...withoutEnd } = explanation;
+  return withoutEnd;
 }

@@ -2,10 +2,18 @@
  * Parses the problems that a source reports. Each carries its own text, so the page can show kinds
  * that it doesn't know. `core/problems` writes them; docs/reference/export-api.md has the format.
  */
-import { type JsonObject, isObject } from "../../base/index.ts";
-import { type ExplainedPlace, listIn, readPlace, uuidsIn } from "./explanation.ts";
-import { finite, ownField, optionalText } from "./read-field.ts";
-import { uuidOf } from "./uuid.ts";
+import * as v from "valibot";
+import type { JsonObject } from "../../base/index.ts";
+import {
+  FINITE,
+  IF_TRUE,
+  ifValid,
+  sparseObject,
+  validItems,
+  validate,
+} from "../../base/schemas.ts";
+import { LIST_LIMIT, PLACE_FIELDS, UUIDS } from "./explanation.ts";
+import { UUID } from "./uuid.ts";
 
 /**
  * What a problem does to the cluster while it lasts, the worst first. `no-vote`: its members do not
@@ -26,81 +34,101 @@ const LINK_FAULTS = [
 ] as const;
 export type LinkFault = (typeof LINK_FAULTS)[number];
 
-/** `from` is running but can't reach `to`, which refuses or doesn't answer. Both are uuids. */
-export interface FailingLink {
-  readonly from: string;
-  readonly to: string;
-  /** Why the connection fails, if the source says so. */
-  readonly fault?: LinkFault;
-}
+const TEXT_LIMIT = 4_000;
+const SHORT_TEXT = v.pipe(
+  v.string(),
+  v.transform((text) => text.slice(0, TEXT_LIMIT)),
+);
+const MEMBER = v.pipe(UUID, SHORT_TEXT);
 
+const FAILING_LINK = sparseObject({
+  from: MEMBER,
+  to: MEMBER,
+  /** Why the connection fails, if the source says so. */
+  fault: ifValid(v.picklist(LINK_FAULTS)),
+});
+/** `from` is running but can't reach `to`, which refuses or doesn't answer. Both are uuids. */
+export type FailingLink = v.InferOutput<typeof FAILING_LINK>;
+
+const SIDE = v.pipe(UUIDS, v.minLength(1));
 /** The uuids on each side of a partition. The unaffected side comes last. */
 export type Sides = readonly (readonly string[])[];
 
-/**
- * A log line that supports a problem. A bridge quotes a field of the system's API instead, and
- * gives no file or line.
- */
-export interface Evidence extends Partial<ExplainedPlace> {
+const QUOTE_FIELDS = {
   /** The program's own line, without its wrapper and with secrets masked. */
-  readonly text: string;
+  text: v.fallback(SHORT_TEXT, ""),
   /**
    * A short form of `text`: the message and its most important field, verbatim, with “…” for
    * omissions. Absent if it would be no shorter.
    */
-  readonly quote?: string;
-  readonly at?: number;
+  quote: ifValid(SHORT_TEXT),
   /** Context such as “its last line” or “150 times in 2 logs”, or the member a bridge queried. */
-  readonly note?: string;
-}
+  note: ifValid(SHORT_TEXT),
+  at: ifValid(FINITE),
+};
+const LOG_QUOTE = sparseObject({ ...PLACE_FIELDS, ...QUOTE_FIELDS });
+const API_QUOTE = sparseObject(QUOTE_FIELDS);
+/**
+ * A log line that supports a problem. A bridge quotes a field of the system's API instead, and
+ * gives no file or line.
+ */
+export type Evidence = v.InferOutput<typeof API_QUOTE> & Partial<v.InferOutput<typeof LOG_QUOTE>>;
 
-export interface NextStep {
-  readonly check: string;
+const NEXT_STEP = sparseObject({
+  check: v.fallback(SHORT_TEXT, ""),
   /** A shell command for the check. It changes nothing, and is safe to paste. */
-  readonly command?: string;
+  command: ifValid(SHORT_TEXT),
   /** A link to the procedure in the system's own documentation. */
-  readonly url?: string;
-}
+  url: ifValid(SHORT_TEXT),
+});
+export type NextStep = v.InferOutput<typeof NEXT_STEP>;
 
-/** When a member last gave a sign of life. */
-export interface LastSign {
-  readonly member: string;
-  readonly at: number;
+const LAST_SIGN = sparseObject({
+  member: MEMBER,
+  at: FINITE,
   /** The other member that heard from `member`, if the sign of life is second-hand. */
-  readonly seenBy?: string;
-}
+  seenBy: ifValid(MEMBER),
+});
+/** When a member last gave a sign of life. */
+export type LastSign = v.InferOutput<typeof LAST_SIGN>;
 
-export interface Problem {
+const PROBLEM = sparseObject({
   /** A later problem with the same id replaces this one, or retracts it if it has no kind. */
-  readonly id: string;
-  readonly kind: string;
-  readonly effect: Effect;
+  id: SHORT_TEXT,
+  kind: SHORT_TEXT,
+  effect: v.fallback(v.picklist(EFFECTS), "risk"),
   /** The uuids of the affected members, not those that report it. Empty for the whole cluster. */
-  readonly members: readonly string[];
+  members: UUIDS,
   /**
    * When the problem began, as a Unix time in milliseconds on the same clock as the message's `ts`.
    */
-  readonly from: number;
+  from: FINITE,
   /** Set if the problem may have begun before `from`. */
-  readonly beganUnseen?: true;
+  beganUnseen: IF_TRUE,
   /** When the problem ended. Absent while it lasts. */
-  readonly until?: number;
-  readonly count: number;
-  readonly confidence: "proven" | "probable";
+  until: ifValid(FINITE),
+  count: v.fallback(FINITE, 1),
+  confidence: v.fallback(v.picklist(["proven", "probable"]), "probable"),
+  title: ifValid(SHORT_TEXT),
+  brief: ifValid(SHORT_TEXT),
+  label: ifValid(SHORT_TEXT),
+  sentence: SHORT_TEXT,
+  next: v.fallback(NEXT_STEP, { check: "" }),
+  /** The lines that show the problem, at most two. */
+  evidence: validItems<Evidence>(v.union([LOG_QUOTE, API_QUOTE]), LIST_LIMIT),
+  links: validItems(FAILING_LINK, LIST_LIMIT),
+  sides: ifValid(v.pipe(validItems(SIDE, LIST_LIMIT), v.minLength(2))),
+  /** The last sign of life of each affected member that has gone silent. */
+  lastSigns: validItems(LAST_SIGN, LIST_LIMIT),
+});
+
+export interface Problem extends v.InferOutput<typeof PROBLEM> {
   /** The heading of the problem's card: “No majority”, “etcd-3 can't join”. */
   readonly title: string;
   /** A clause for the header: “etcd-1's disk is full”. */
   readonly brief: string;
   /** Shown under a member's name and in the timeline: “crashed: disk full”. */
   readonly label: string;
-  readonly sentence: string;
-  readonly next: NextStep;
-  /** The lines that show the problem, at most two. */
-  readonly evidence: readonly Evidence[];
-  readonly links: readonly FailingLink[];
-  readonly sides?: Sides;
-  /** The last sign of life of each affected member that has gone silent. */
-  readonly lastSigns: readonly LastSign[];
 }
 
 /** A problem whose times have been converted from Unix time to instants. */
@@ -113,67 +141,18 @@ export interface ReportedProblem extends Problem {
   readonly isObserved?: true;
 }
 
-const TEXT_LIMIT = 4_000;
-
 /** Parses one problem. Returns undefined if a required field is missing. */
 export function readProblem(json: JsonObject): Problem | undefined {
-  const { id, kind, sentence, title, brief, label } = textsOf(json, TEXTS);
-  const from = finite(ownField(json, "from"));
-  const until = finite(ownField(json, "until"));
-  if (id === undefined || kind === undefined || sentence === undefined || from === undefined)
-    return undefined;
-  const next = ownField(json, "next");
-  const objects = (key: string): JsonObject[] => listIn(ownField(json, key)).filter(isObject);
-  const sides = listIn(ownField(json, "sides"))
-    .map((side) => uuidsIn(side))
-    .filter((side) => side.length > 0);
+  const problem = validate(PROBLEM, json);
+  if (problem === undefined) return undefined;
+  const { kind, from, until, title, brief, label } = problem;
   return {
-    id,
-    kind,
-    effect: EFFECTS.find((known) => known === ownField(json, "effect")) ?? "risk",
-    members: uuidsIn(ownField(json, "members")),
-    from,
-    ...(ownField(json, "beganUnseen") === true && { beganUnseen: true }),
+    ...problem,
     ...(until !== undefined && { until: Math.max(from, until) }),
-    count: finite(ownField(json, "count")) ?? 1,
-    confidence: ownField(json, "confidence") === "proven" ? "proven" : "probable",
     title: title ?? kind,
     brief: brief ?? title ?? kind,
     label: label ?? kind,
-    sentence,
-    next: { check: "", ...(isObject(next) && textsOf(next, ["check", "command", "url"])) },
-    evidence: objects("evidence").map((each) => {
-      const at = finite(ownField(each, "at"));
-      const texts = textsOf(each, ["text", "quote", "note"]);
-      return { ...readPlace(each)[0], text: "", ...texts, ...(at !== undefined && { at }) };
-    }),
-    links: objects("links").flatMap((each) => {
-      const { from, to } = textsOf(each, ["from", "to"], uuidOf);
-      const fault = LINK_FAULTS.find((known) => known === ownField(each, "fault"));
-      return from === undefined || to === undefined ? [] : { from, to, ...(fault && { fault }) };
-    }),
-    ...(sides.length > 1 && { sides }),
-    lastSigns: objects("lastSigns").flatMap((each) => {
-      const { member, ...seen } = textsOf(each, ["member", "seenBy"], uuidOf);
-      const at = finite(ownField(each, "at"));
-      return member === undefined || at === undefined ? [] : { member, at, ...seen };
-    }),
   };
-}
-
-const TEXTS = ["id", "kind", "sentence", "title", "brief", "label"] as const;
-
-function textsOf<Key extends string>(
-  json: JsonObject,
-  keys: readonly Key[],
-  read = optionalText,
-): Partial<Record<Key, string>> {
-  const texts: Partial<Record<Key, string>> = {};
-  for (const key of keys) {
-    const text = read(ownField(json, key));
-    if (text !== undefined) texts[key] = text.slice(0, TEXT_LIMIT);
-  }
-  return texts;
 }
 
 /** The same problem on a clock that is `byMs` ahead. */

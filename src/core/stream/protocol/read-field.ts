@@ -1,6 +1,6 @@
 /**
- * Reads fields of parsed JSON and checks their types. It uses no library: zod and valibot are as
- * fast, but would make the page larger.
+ * Reads fields of parsed JSON and checks their types. Code that runs for each message uses these
+ * functions, which allocate nothing. Rarer parts, such as problems, have valibot schemas.
  */
 
 import { type JsonObject } from "../../base/index.ts";

@@ -1,10 +1,13 @@
 /** Reads uuids. Many Raft libraries number their members, so a number is read as its digits. */
+import * as v from "valibot";
 import { isObject, parseJson } from "../../base/index.ts";
 import { finite } from "./read-field.ts";
 
 export function uuidOf(value: unknown): string | undefined {
   return typeof value === "string" ? value : finite(value)?.toString();
 }
+
+export const UUID = v.pipe(v.unknown(), v.transform(uuidOf), v.string());
 
 /** Whether a message, or any in a batch, names a node by a number. */
 export function hasNumericUuid(json: unknown): boolean {

@@ -2,7 +2,7 @@
 import * as v from "valibot";
 import { displayText, parseJson } from "../../../../../src/core/base/index.ts";
 import type { ProcessClock } from "../../../../shared/clock.ts";
-import { TEXT, objectWith, validItems, validate } from "../../client/json.ts";
+import { TEXT, objectWith, validItems, validate } from "../../../../../src/core/base/schemas.ts";
 import type { Symptom } from "../../cluster-facts.ts";
 import type { EtcdClient } from "../etcd-client.ts";
 import { type MemberReport, memberName } from "../member-report.ts";

@@ -5,7 +5,7 @@
 import { displayText } from "../../../../../src/core/base/index.ts";
 import type { ProcessClock } from "../../../../shared/clock.ts";
 import type { TlsKeys } from "../../client/http-client.ts";
-import { definedFields } from "../../client/json.ts";
+import { definedFields } from "../../../../../src/core/base/schemas.ts";
 import type { ClusterFacts, MemberFacts, Symptom } from "../../cluster-facts.ts";
 import { type EtcdClient, createEtcdClient } from "../etcd-client.ts";
 import { type MemberListResponse, readMembers } from "../etcd-responses.ts";

@@ -6,7 +6,7 @@ import { type ClientRequest, request as requestHttp } from "node:http";
 import { request as requestHttps } from "node:https";
 import { type PeerCertificate, TLSSocket, checkServerIdentity } from "node:tls";
 import { displayText } from "../../../../../src/core/base/index.ts";
-import { validate } from "../../client/json.ts";
+import { validate } from "../../../../../src/core/base/schemas.ts";
 import { HEX_ID } from "../etcd-responses.ts";
 
 export interface ShownCertificate {
