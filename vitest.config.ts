@@ -29,7 +29,8 @@ interface Project {
 function project(name: string, settings: Project): TestProjectInlineConfiguration {
   const { include, exclude = [], timeoutMs = 90_000, skipsLongTag = false } = settings;
   return {
-    plugins: [boundImports],
+    // Coverage would count the statements that the plugin adds.
+    plugins: process.argv.includes("--coverage") ? [] : [boundImports],
     test: {
       name,
       include,
@@ -62,6 +63,12 @@ export default defineConfig(({ mode }) => {
       projects: isQuick ? [quick] : [quick, ...long],
       // Many tests mostly wait for sockets and timers, so two cores can carry three workers.
       maxWorkers: 3,
+      coverage: {
+        include: ["{src,server}/**/*.{ts,tsx}"],
+        exclude: ["**/*.test.{ts,tsx}"],
+        reporter: ["text-summary", "html"],
+        reportsDirectory: "dist/coverage",
+      },
     },
   };
 });
