@@ -25,7 +25,7 @@ import {
   recordingParts,
   wholeHistoryOf,
 } from "../../src/diagnosis/core/logs/index.ts";
-import { sourceFreshness } from "../../src/core/stream/analysis/index.ts";
+import { sourceFreshness } from "../../src/core/stream/failure-detector/index.ts";
 import type { HistoryForms } from "../diagnosis/answer/history-forms.ts";
 import { jsonParts, logsJson, recordingJson } from "../diagnosis/answer/history-json.ts";
 import { type ListenFailure, listenToExporters } from "../diagnosis/sources/listen.ts";

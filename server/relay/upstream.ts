@@ -1,6 +1,6 @@
 /** The relay's connections to its exporters: their log events, counters and health. */
 import { duration, instant, formatDuration } from "../../src/core/base/index.ts";
-import { HeartbeatPace, freshnessOf } from "../../src/core/stream/analysis/index.ts";
+import { HeartbeatPace, freshnessOf } from "../../src/core/stream/failure-detector/index.ts";
 import { type Handover, type LinkHandlers, Merger } from "../../src/core/stream/merge/index.ts";
 import { type DecodeResult, decode } from "../../src/core/stream/protocol/index.ts";
 import type { ExporterLink, Past } from "../../src/core/stream/relay/index.ts";

@@ -1,7 +1,7 @@
 /** What daemons' own exporters show when a leader is lost. They behave like one written for libraft. */
 import { expect, it } from "vitest";
 import { duration } from "../../src/core/base/index.ts";
-import { sourceFreshness } from "../../src/core/stream/analysis/index.ts";
+import { sourceFreshness } from "../../src/core/stream/failure-detector/index.ts";
 import type { Message } from "../../src/core/stream/protocol/index.ts";
 import { verdictAt } from "../support/verdicts.ts";
 import { merged } from "../verification/laws/merge.ts";

@@ -7,8 +7,10 @@ import {
   type HealthCheck,
 } from "../../../src/diagnosis/core/answer/index.ts";
 import { countOf } from "../../../src/core/base/index.ts";
-import { QUIET_LOGS_MS } from "../../../src/core/stream/analysis/index.ts";
-import { REPLICATION_TIMEOUT_MS } from "../../../src/core/stream/observer/index.ts";
+import {
+  QUIET_LOGS_MS,
+  REPLICATION_TIMEOUT_MS,
+} from "../../../src/core/stream/failure-detector/index.ts";
 import type { HistoryForms } from "./history-forms.ts";
 import { LogClock } from "../live/log-clock.ts";
 

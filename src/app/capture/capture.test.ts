@@ -1,7 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import { decode, encode } from "../../core/stream/protocol/index.ts";
 import { instant } from "../../core/base/index.ts";
-import { Observer, ObserverJournal } from "../../core/stream/observer/index.ts";
+import { ObserverJournal } from "../../core/stream/journal/index.ts";
+import { Observer } from "../../core/stream/observer/index.ts";
 import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { fakeSession } from "../../../tests/support/app/fake-session.ts";
 import { type Session, type SourceName, createAppStore, Attachments } from "../store/index.ts";

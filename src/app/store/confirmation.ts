@@ -1,7 +1,7 @@
 /** Decides whether recent messages still confirm the state in view, and when they last did. */
 import { type Instant, since } from "../../core/base/index.ts";
-import { isFromLogs, mayBeIdle, sourceFreshness } from "../../core/stream/analysis/index.ts";
-import type { Cluster } from "../../core/stream/cluster/index.ts";
+import { mayBeIdle, sourceFreshness } from "../../core/stream/failure-detector/index.ts";
+import { isFromLogs, type Cluster } from "../../core/stream/cluster/index.ts";
 import { isPictureStale } from "./connection-phase.ts";
 import type { AppState } from "./app-store.ts";
 import type { Session, SourceName } from "./session.ts";

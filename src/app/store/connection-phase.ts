@@ -6,10 +6,10 @@ import {
   type Freshness,
   freshnessOf,
   isPauseAGap,
-  isFromLogs,
   mayBeIdle,
   sourceFreshness,
-} from "../../core/stream/analysis/index.ts";
+} from "../../core/stream/failure-detector/index.ts";
+import { isFromLogs } from "../../core/stream/cluster/index.ts";
 import { type Instant, since } from "../../core/base/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
 import type { AppState } from "./app-store.ts";

@@ -1,11 +1,11 @@
 /** Gathers what the page knows of an instant, and asks the core for the situation. */
 import type { Instant } from "../../core/base/index.ts";
 import { outageClockAt } from "../../core/history/explain/index.ts";
+import { silenceLimits } from "../../core/stream/failure-detector/index.ts";
 import {
   type OutageClock,
   type Situation,
   type TimedOutage,
-  silenceLimits,
   situationOf,
 } from "../../core/stream/analysis/index.ts";
 import { lastKnownCluster } from "../../core/stream/cluster/index.ts";

@@ -15,7 +15,8 @@ import {
   type LastElection,
 } from "./recent-past.ts";
 import { FRESH_MS } from "./reading-time.ts";
-import { type Situation, isFromLogs } from "../../core/stream/analysis/index.ts";
+import { isFromLogs } from "../../core/stream/cluster/index.ts";
+import type { Situation } from "../../core/stream/analysis/index.ts";
 
 export interface ElectionSentence {
   readonly lead: string;

@@ -1,6 +1,7 @@
 /** For tests: a session whose clock the test controls. */
 import { type Instant, instant } from "../../../src/core/base/index.ts";
-import { Observer, ObserverJournal } from "../../../src/core/stream/observer/index.ts";
+import { ObserverJournal } from "../../../src/core/stream/journal/index.ts";
+import { Observer } from "../../../src/core/stream/observer/index.ts";
 import { type EventLog, createEventLog } from "../../../src/core/stream/event-log/index.ts";
 import { Inbox } from "../../../src/app/store/inbox.ts";
 import {

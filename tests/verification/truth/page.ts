@@ -4,7 +4,7 @@ import { type Instant, instant, ok } from "../../../src/core/base/index.ts";
 import { episodesOf } from "../../../src/core/history/explain/index.ts";
 import { episodeSentence, incidentRow } from "../../../src/core/history/tell/cards/index.ts";
 import type { Incident } from "../../../src/core/history/detect/incidents/index.ts";
-import { silenceLimits } from "../../../src/core/stream/analysis/index.ts";
+import { silenceLimits } from "../../../src/core/stream/failure-detector/index.ts";
 import type { Source } from "../../../src/app/sources/index.ts";
 import {
   type Assessment,

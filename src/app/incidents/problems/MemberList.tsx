@@ -1,7 +1,6 @@
 /** Lists each member's state and last sign of life on the first card. */
 import { displayText } from "../../../core/base/index.ts";
-import { isFromLogs } from "../../../core/stream/analysis/index.ts";
-import { showsMetadata } from "../../../core/stream/cluster/index.ts";
+import { isFromLogs, showsMetadata } from "../../../core/stream/cluster/index.ts";
 import type { Problem } from "../../../core/stream/protocol/index.ts";
 import { type Session, instantFormat } from "../../store/index.ts";
 import { dayOf, useAppStore } from "../../ui/page/index.ts";

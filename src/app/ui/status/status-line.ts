@@ -7,11 +7,10 @@ import {
   formatDuration,
   formatWholeSeconds,
 } from "../../../core/base/index.ts";
+import { freshnessOf } from "../../../core/stream/failure-detector/index.ts";
 import {
   type ClusterState,
   type WorstTrouble,
-  freshnessOf,
-  isFromLogs,
   type Situation,
   type SituationKind,
   isFailing,
@@ -31,7 +30,7 @@ import {
   type AppState,
   testFaultAt,
 } from "../../store/index.ts";
-import { nameOf } from "../../../core/stream/cluster/index.ts";
+import { isFromLogs, nameOf } from "../../../core/stream/cluster/index.ts";
 import { occasionOf } from "./occasion.ts";
 
 export interface StatusLine {

@@ -2,7 +2,8 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import { markStale, snapshotFrame } from "../../stream/cluster/index.ts";
-import { Observer, ObserverJournal } from "../../stream/observer/index.ts";
+import { ObserverJournal } from "../../stream/journal/index.ts";
+import { Observer } from "../../stream/observer/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { NODE_FIELD_TYPES } from "../../stream/protocol/message.ts";
 import { PastObserver } from "./past-observer.ts";

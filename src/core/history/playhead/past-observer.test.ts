@@ -1,9 +1,10 @@
 /** The observer's earlier state is rebuilt from a journal that may keep few of its frames. */
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import type { SharedMemory } from "../../stream/observer/journal.ts";
+import type { SharedMemory } from "../../stream/journal/journal.ts";
 import { type Instant, instant } from "../../base/index.ts";
-import { Observer, ObserverJournal } from "../../stream/observer/index.ts";
+import { ObserverJournal } from "../../stream/journal/index.ts";
+import { Observer } from "../../stream/observer/index.ts";
 import { type DecodeResult, decode, encode } from "../../stream/protocol/index.ts";
 import { anyMessage } from "../../../../tests/support/core/index.ts";
 import { PastObserver } from "./past-observer.ts";

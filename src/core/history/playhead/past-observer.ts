@@ -1,13 +1,8 @@
 /** Rebuilds an observer's earlier state from the last copy in the journal and what came since. */
 import { type Instant, firstIndexWhere } from "../../base/index.ts";
-import { SegmentReader } from "../../stream/journal-reader/segment-reader.ts";
-import {
-  type ConnectionStatus,
-  type JournalEntry,
-  type JournalSegment,
-  type Observer,
-  type ObserverJournal,
-} from "../../stream/observer/index.ts";
+import { SegmentReader } from "../../stream/journal/segment-reader.ts";
+import type { JournalEntry, JournalSegment, ObserverJournal } from "../../stream/journal/index.ts";
+import type { ConnectionStatus, Observer } from "../../stream/observer/index.ts";
 
 interface Reading<Status extends ConnectionStatus> {
   readonly segment: JournalSegment<Status>;

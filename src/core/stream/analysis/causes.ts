@@ -6,9 +6,9 @@ import {
   isIsolated,
   isUnreachable,
   lastLeaderOf,
+  isFromLogs,
 } from "../cluster/index.ts";
 import type { ClusterState, Problem } from "../protocol/index.ts";
-import { isFromLogs } from "./freshness.ts";
 import { causesFirst, worstFirst } from "./problem-order.ts";
 
 /** What became of the last leader, or what tells rival leaders apart. */

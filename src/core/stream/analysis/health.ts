@@ -1,7 +1,6 @@
 /** Words a situation: who leads or what is wrong, how many voters are up, and how many may fail. */
 import { type Duration, displayText, since, formatDuration } from "../../base/index.ts";
-import { majorityOf, nameOf } from "../cluster/index.ts";
-import { isFromLogs } from "./freshness.ts";
+import { majorityOf, nameOf, isFromLogs } from "../cluster/index.ts";
 import { noLeaderTextOf } from "./no-leader-text.ts";
 import { absenceClause, briefsOf, candidatesText, causeText, leadersText } from "./reasons.ts";
 import { type Situation, isHearsay } from "./situation.ts";

@@ -37,15 +37,3 @@ export {
 } from "./reasons.ts";
 export { noLeaderText, noLeaderTextOf } from "./no-leader-text.ts";
 export { createNarrator } from "./narrate.ts";
-export {
-  MessagePace,
-  QUIET_LOGS_MS,
-  freshnessOf,
-  isPauseAGap,
-  mayBeIdle,
-  isFromLogs,
-  silenceLimits,
-  type Freshness,
-  sourceFreshness,
-} from "./freshness.ts";
-export { HeartbeatPace } from "./heartbeats.ts";

@@ -11,9 +11,9 @@ import {
   isUnreachable,
   majorityOf,
   seesOnlyMinority,
+  isFromLogs,
 } from "../cluster/index.ts";
 import { habitsOf } from "../protocol/index.ts";
-import { isFromLogs } from "./freshness.ts";
 
 export interface Members {
   /** The one node that reports to us, if other nodes may see the cluster differently. */

@@ -10,11 +10,11 @@ import {
   assess,
   isIsolated,
   seesOnlyMinority,
+  isFromLogs,
 } from "../cluster/index.ts";
 import type { Problem, ReportedProblem } from "../protocol/index.ts";
 import { type Split, type SplitLeaders, splitAmong, splitLeaders } from "../splits/index.ts";
 import { type Cause, fateOfLeader, causesOf, rivalryOf } from "./causes.ts";
-import { isFromLogs } from "./freshness.ts";
 import { mainProblemOf } from "./main-problem.ts";
 import { type Members, confinedViewerOf, membersByPart } from "./members.ts";
 import { type MissingEvidence, type Standing, isOutageState, standingOf } from "./standing.ts";

@@ -3,7 +3,7 @@
  * entries under their own term, as in pfsd, so that terms can't be compared. There, a member's
  * entry 10 of term 3 is the one that it sent or received during term 3.
  */
-import { readCall } from "../observer/index.ts";
+import { readCall } from "../journal/index.ts";
 import { START } from "../../base/index.ts";
 import { type EventMessage, type NodeReport, parseNodeState } from "../protocol/index.ts";
 

@@ -3,7 +3,7 @@ import {
   type MessageTime,
   REPLICATION_TIMEOUT_MS,
   elapsed,
-} from "../../../stream/observer/index.ts";
+} from "../../../stream/failure-detector/index.ts";
 import { FINDING_DEFAULTS } from "./findings.ts";
 import { type Judgement, type Scan, PROVEN, UNCHECKED, newestOf } from "./judgement.ts";
 

@@ -6,7 +6,7 @@ import {
   type MessageTime,
   REPLICATION_TIMEOUT_MS,
   elapsed,
-} from "../../../stream/observer/index.ts";
+} from "../../../stream/failure-detector/index.ts";
 import { CATCH_UP_LIMIT_MS, GapTrend } from "../../../stream/replicated-log/index.ts";
 import { SKEW_MS } from "../../../stream/protocol/index.ts";
 import type { MemberTimestamps } from "./answer-state.ts";

@@ -3,7 +3,8 @@
  * the requests that it sends as the leader. ledger.ts keeps one such record for each member.
  */
 import type { JsonObject } from "../../../base/index.ts";
-import { type MessageTime, wholeNumber } from "../../../stream/observer/index.ts";
+import type { MessageTime } from "../../../stream/failure-detector/index.ts";
+import { wholeNumber } from "../../../stream/journal/index.ts";
 import type { RaftFacts } from "../../../stream/protocol/index.ts";
 
 /** Where a member's log ends, by the best evidence. */

@@ -1,6 +1,6 @@
 /** Joins the parts of a finding that a short gap has interrupted. */
 import type { StreamFinding } from "../../../problems/index.ts";
-import { REPLICATION_TIMEOUT_MS } from "../../../stream/observer/index.ts";
+import { REPLICATION_TIMEOUT_MS } from "../../../stream/failure-detector/index.ts";
 
 /**
  * Detectors end their findings at a gap, and must find them anew. A finding goes on if the same one

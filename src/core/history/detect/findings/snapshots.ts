@@ -2,7 +2,7 @@
 import type { Instant } from "../../../base/index.ts";
 import type { ClusterChange, KnownNodes } from "../../../stream/cluster/index.ts";
 import type { EventMessage } from "../../../stream/protocol/index.ts";
-import { wholeNumber } from "../../../stream/observer/index.ts";
+import { wholeNumber } from "../../../stream/journal/index.ts";
 import type { SnapshotIncident } from "../incidents/index.ts";
 import { MemberSnapshots } from "../replicated-log/snapshots.ts";
 import { type Detector, Findings, type Moment } from "./findings.ts";

@@ -1,6 +1,6 @@
 /** Notices writes that were seen to stay uncommitted for long, and were then committed after all. */
 import type { Instant } from "../../../base/index.ts";
-import type { ReplicationFact } from "../../../stream/observer/index.ts";
+import type { ReplicationFact } from "../../../stream/journal/index.ts";
 import {
   type SettledWrites,
   type TermRun,

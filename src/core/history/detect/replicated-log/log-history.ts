@@ -2,10 +2,10 @@
 import { type Instant, START, instant } from "../../../base/index.ts";
 import {
   CELL_MEMBERS_LIMIT,
-  type ConnectionStatus,
   type ObserverJournal,
   reportOf,
-} from "../../../stream/observer/index.ts";
+} from "../../../stream/journal/index.ts";
+import type { ConnectionStatus } from "../../../stream/observer/index.ts";
 import { habitsOf } from "../../../stream/protocol/index.ts";
 import type {
   EntryId,

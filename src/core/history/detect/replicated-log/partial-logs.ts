@@ -2,7 +2,7 @@
  * Works out the beginning of the logs whose end isn't reported. A member has the leader's entries
  * up to its `matchIndex`, and the committed ones up to its `commitIndex`.
  */
-import { type ReplicationFact, wholeNumber } from "../../../stream/observer/index.ts";
+import { type ReplicationFact, wholeNumber } from "../../../stream/journal/index.ts";
 import {
   type MemberLog,
   type ReplicatedLogs,

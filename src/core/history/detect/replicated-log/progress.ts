@@ -9,7 +9,7 @@ import {
   type ReportFact,
   impliedLeaderLog,
   wholeNumber,
-} from "../../../stream/observer/index.ts";
+} from "../../../stream/journal/index.ts";
 import { type ExporterHabits, committedIn } from "../../../stream/protocol/index.ts";
 import { type LogBar, type LogBars, willCatchUp } from "../../../stream/replicated-log/index.ts";
 import { TERMS_LIMIT } from "./runs.ts";

@@ -29,7 +29,7 @@ import {
   CELL_MEMBERS_LIMIT,
   impliedLeaderLog,
   wholeNumber,
-} from "../../../stream/observer/index.ts";
+} from "../../../stream/journal/index.ts";
 import { type ExporterHabits, committedIn } from "../../../stream/protocol/index.ts";
 import {
   type SettledWrites,

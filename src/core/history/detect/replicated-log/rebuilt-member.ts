@@ -1,6 +1,6 @@
 /** What is known of one member's log, and how new entries extend or overwrite it. */
 import type { Instant } from "../../../base/index.ts";
-import { type CallFact, type ReportFact, wholeNumber } from "../../../stream/observer/index.ts";
+import { type CallFact, type ReportFact, wholeNumber } from "../../../stream/journal/index.ts";
 import type { ExporterHabits } from "../../../stream/protocol/index.ts";
 import {
   type MemberLog,

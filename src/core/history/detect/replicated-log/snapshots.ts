@@ -1,6 +1,6 @@
 /** Follows the snapshots that members are sent, from the first call until their logs show them. */
 import type { Instant } from "../../../base/index.ts";
-import type { SnapshotFact } from "../../../stream/observer/index.ts";
+import type { SnapshotFact } from "../../../stream/journal/index.ts";
 import { CATCH_UP_LIMIT_MS, type SentSnapshot } from "../../../stream/replicated-log/index.ts";
 
 /** A snapshot that comes in parts has stopped if none came for this long. */

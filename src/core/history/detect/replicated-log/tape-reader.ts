@@ -3,7 +3,7 @@
  * From any chunk on, it rebuilds the members' logs and their progress.
  */
 import { type Instant, firstIndexWhere } from "../../../base/index.ts";
-import type { ReplicationFact, LogTape } from "../../../stream/observer/index.ts";
+import type { ReplicationFact, LogTape } from "../../../stream/journal/index.ts";
 import type { ExporterHabits } from "../../../stream/protocol/index.ts";
 import { LateCommits } from "./late-commits.ts";
 import { PartialLogs } from "./partial-logs.ts";

@@ -1,6 +1,6 @@
 /** Follows one entry while the logs are rebuilt, and notes each step when it first shows. */
 import { entryOf } from "../../../base/index.ts";
-import type { CallFact, ReplicationFact, ReplyFact } from "../../../stream/observer/index.ts";
+import type { CallFact, ReplicationFact, ReplyFact } from "../../../stream/journal/index.ts";
 import {
   type EntryId,
   type LogCall,

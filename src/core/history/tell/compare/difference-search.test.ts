@@ -1,11 +1,8 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type Instant, instant } from "../../../base/index.ts";
-import {
-  Observer,
-  ObserverJournal,
-  type ConnectionStatus,
-} from "../../../stream/observer/index.ts";
+import { ObserverJournal } from "../../../stream/journal/index.ts";
+import { Observer, type ConnectionStatus } from "../../../stream/observer/index.ts";
 import type { Cluster } from "../../../stream/cluster/index.ts";
 import { decode } from "../../../stream/protocol/index.ts";
 import { compareClusters, hasCommonNodes } from "./compare-clusters.ts";

@@ -6,12 +6,11 @@
 import { type Instant, instant } from "../../../base/index.ts";
 import type {
   ObserverJournal,
-  ConnectionStatus,
   JournalEntry,
   JournalSegment,
-  Observer,
-} from "../../../stream/observer/index.ts";
-import { SegmentReader } from "../../../stream/journal-reader/segment-reader.ts";
+} from "../../../stream/journal/index.ts";
+import type { ConnectionStatus, Observer } from "../../../stream/observer/index.ts";
+import { SegmentReader } from "../../../stream/journal/segment-reader.ts";
 import {
   type Cluster,
   type ClusterNode,

@@ -2,22 +2,16 @@
 import type { Instant } from "../../base/index.ts";
 import type { DecodeResult, Message, NodeReport } from "../protocol/index.ts";
 import {
-  type ConnectionStatus,
   type JournalEntry,
   type JournalFrame,
   type JournalSegment,
   STATUS,
   UNDERSTOOD,
-  FLOAT_BYTES,
-  LastNumbers,
-  MESSAGE,
-  type MessageWriter,
-  type NumberLog,
-  REFUSAL,
-  STATE,
-  type Template,
-  type TemplateTable,
-} from "../observer/index.ts";
+} from "./journal-segment.ts";
+import { FLOAT_BYTES, type NumberLog } from "./number-log.ts";
+import { LastNumbers, MESSAGE, type MessageWriter, REFUSAL, STATE } from "./message-log.ts";
+import type { Template, TemplateTable } from "./templates.ts";
+import type { ConnectionStatus } from "../observer/index.ts";
 
 const NOTHING: readonly DecodeResult[] = [];
 

@@ -4,7 +4,7 @@
  * either that nothing changed or that nothing is known.
  */
 import { type Duration, type Instant, clamp, duration } from "../../base/index.ts";
-import type { Cluster, KnownNodes } from "../cluster/index.ts";
+import { type Cluster, type KnownNodes, isFromLogs } from "../cluster/index.ts";
 import { type Origin, originTraits } from "../protocol/index.ts";
 
 export type Freshness = "live" | "quiet" | "silent";
@@ -87,14 +87,6 @@ export function silenceLimits(usual: Duration | undefined): { quiet: Duration; s
 export function freshnessOf(age: Duration, usual: Duration | undefined): Freshness {
   const { quiet, silent } = silenceLimits(usual);
   return age >= silent ? "silent" : age >= quiet ? "quiet" : "live";
-}
-
-export function isFromLogs({
-  origin,
-}: {
-  readonly origin?: Cluster["origin"] | undefined;
-}): boolean {
-  return originTraits(origin).isLogs;
 }
 
 /**

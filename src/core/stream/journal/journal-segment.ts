@@ -6,7 +6,7 @@ import type { Instant } from "../../base/index.ts";
 import { bytesOfNode } from "../cluster/index.ts";
 import type { DecodeResult } from "../protocol/index.ts";
 import { MessageWriter } from "./message-log.ts";
-import type { Observer, ConnectionStatus } from "./observer.ts";
+import type { Observer, ConnectionStatus } from "../observer/index.ts";
 import { TemplateTable } from "./templates.ts";
 
 export interface JournalFrame {

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { instant, requireValue } from "../../base/index.ts";
-import { Observer, ObserverJournal } from "../observer/index.ts";
+import { ObserverJournal } from "./journal.ts";
+import { Observer } from "../observer/index.ts";
 import { SegmentReader } from "./segment-reader.ts";
 
 it.each([-1, 0, 5])("a journal that is cut at %s ms goes on with one stretch from there", (at) => {

@@ -3,7 +3,7 @@
  * and its last reported role, so only the messages that it no longer sends give it away.
  */
 import type { Instant } from "../../base/index.ts";
-import { MessagePace } from "../analysis/index.ts";
+import { MessagePace } from "./freshness.ts";
 import {
   type ClusterNode,
   type KnownNodes,

@@ -6,7 +6,7 @@ import { type Instant, requireValue } from "../../base/index.ts";
 import type { DecodeResult } from "../protocol/index.ts";
 import { JournalSegment } from "./journal-segment.ts";
 import { LogTape } from "./log-tape.ts";
-import type { Observer, ConnectionStatus } from "./observer.ts";
+import type { Observer, ConnectionStatus } from "../observer/index.ts";
 
 /**
  * What the journal needs of the event log. The two share one memory limit, and forget their oldest

@@ -1,0 +1,16 @@
+// `SegmentReader` is imported from its own file, so that the page loads it only when needed.
+export type { JournalEntry, JournalSegment } from "./journal-segment.ts";
+export { ObserverJournal } from "./journal.ts";
+export {
+  type CallFact,
+  type ReplicationFact,
+  type ReplyFact,
+  type ReportFact,
+  type RequestFact,
+  impliedLeaderLog,
+  wholeNumber,
+  type SnapshotFact,
+  endInRefusal,
+  readCall,
+} from "./log-facts.ts";
+export { CELL_MEMBERS_LIMIT, type LogTape, TAPE_LIMIT, reportOf } from "./log-tape.ts";
