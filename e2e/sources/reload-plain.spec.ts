@@ -286,7 +286,7 @@ test.describe("several hosts", () => {
   });
 });
 
-test("a session and a bookmark of 0.6.0 open whole", async ({ page, cluster }) => {
+test("a session and a resume point of 0.6.0 open whole", async ({ page, cluster }) => {
   const file = new URL("../../tests/fixtures/released/0.6.0/saved-session.json", import.meta.url);
   const sample = readFileSync(file, "utf8").replaceAll(
     "127.0.0.1:21604",

@@ -1,5 +1,5 @@
-/** The ways in which a page can go and return. All of them end in a reload with a bookmark. */
-import { writeBookmark } from "./bookmark.ts";
+/** The ways in which a page can go and return. All of them end in a reload with a resume point. */
+import { writeResumePoint } from "./resume-point.ts";
 
 /** Why a page may soon be gone without a chance to write anything. */
 export type Departure = "hidden" | "navigating";
@@ -8,8 +8,8 @@ export type Departure = "hidden" | "navigating";
 const NAVIGATION_MS = 20_000;
 
 interface LeavingPage {
-  leaveBookmark(): void;
-  /** Keeps a bookmark up to date, until this is called with undefined. */
+  leaveResumePoint(): void;
+  /** Keeps a resume point up to date, until this is called with undefined. */
   expectDeparture(departure: Departure | undefined): void;
   /** Whether a reload would bring back all that the page shows. */
   readonly survivesReload: boolean;
@@ -28,7 +28,7 @@ export function watchLeaving(page: LeavingPage): void {
     clearTimeout(navigation);
     navigation = undefined;
     hasLeft = false;
-    writeBookmark(undefined);
+    writeResumePoint(undefined);
     review();
   };
   review();
@@ -43,7 +43,7 @@ export function watchLeaving(page: LeavingPage): void {
     review();
   });
   window.addEventListener("pagehide", () => {
-    if (!hasLeft) page.leaveBookmark();
+    if (!hasLeft) page.leaveResumePoint();
     clearTimeout(navigation);
     hasLeft = true;
     review();

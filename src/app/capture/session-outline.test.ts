@@ -1,4 +1,4 @@
-/** What a bookmark keeps of the time that a reload doesn't read again. */
+/** What a resume point keeps of the time that a reload doesn't read again. */
 import { expect, it } from "vitest";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { START, instant } from "../../core/base/index.ts";
@@ -15,7 +15,7 @@ it("keeps the gap between the end of a stream and the exporter's return", () => 
   outline.onStatus({ type: "open", at: instant(9_000) });
   outline.add(state, instant(9_000));
   const writer = { id: "session", end: () => undefined } as unknown as SessionWriter;
-  const last = outline.bookmark(writer, 0)?.elections.at(-1);
+  const last = outline.resumePoint(writer, 0)?.elections.at(-1);
   expect(last?.at).toBe(9_000);
   expect(last?.wire).toContain('"afterGap":true');
 });

@@ -51,20 +51,20 @@ export class PlayheadState {
 
   /** The fields that tables show, updated a few times a second. */
   get tables(): Pick<AppState, "tableCluster" | "version" | "counts"> {
-    const { cluster, tally } = this.observer;
+    const { cluster, messageCounts } = this.observer;
     const since = instant(Math.max(this.from, this.#at - RATE_MS));
-    const received = tally.total - this.#before.at(since).tally.total;
+    const received = messageCounts.total - this.#before.at(since).messageCounts.total;
     const rate = (received * 1_000) / Math.max(MIN_RATE_MS, this.#at - since);
     return {
       tableCluster: cluster,
       version: this.eventLog.next,
-      counts: { ...tally.counts(this.#at, cluster.nodes.values()), rate },
+      counts: { ...messageCounts.snapshot(this.#at, cluster.nodes.values()), rate },
     };
   }
 
   /** The number of messages that arrived after the instant in view. */
   get newMessages(): number {
-    return this.#live.journal.observer.tally.total - this.observer.tally.total;
+    return this.#live.journal.observer.messageCounts.total - this.observer.messageCounts.total;
   }
 
   /** Describes the connection as it was at the instant in view, as if that instant were live. */

@@ -75,8 +75,8 @@ export class Publisher {
     } else if (isDue && !isPaused && this.#isCounting()) {
       // No frame has come, but the message rate is still falling to 0, so update the counts.
       this.#publishedAt = wall;
-      const { tally, cluster } = this.#intake.observer;
-      this.#store.getState().publishCounts(tally.counts(now, cluster.nodes.values()));
+      const { messageCounts, cluster } = this.#intake.observer;
+      this.#store.getState().publishCounts(messageCounts.snapshot(now, cluster.nodes.values()));
     }
     const left = everyMs - (wall - this.#publishedAt);
     const isWaiting = this.#isDirty || (!isPaused && this.#isCounting());
@@ -96,11 +96,11 @@ export class Publisher {
   }
 
   #snapshot(now: Instant, isDue: boolean): Observation & Partial<Tables> {
-    const { cluster, tally, status, lastFrameAt, openedAt, lastMessageAt, pace } =
+    const { cluster, messageCounts, status, lastFrameAt, openedAt, lastMessageAt, pace } =
       this.#intake.observer;
     return {
       ...(isDue && {
-        counts: tally.counts(now, cluster.nodes.values()),
+        counts: messageCounts.snapshot(now, cluster.nodes.values()),
         version: this.#intake.eventLog.next,
         tableCluster: cluster,
       }),

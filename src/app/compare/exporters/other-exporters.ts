@@ -101,11 +101,11 @@ export class OtherExporter implements Sink {
   }
 
   connection(): Connection {
-    const { status, lastFrameAt, openedAt, lastMessageAt, pace, tally } = this.#observer;
+    const { status, lastFrameAt, openedAt, lastMessageAt, pace, messageCounts } = this.#observer;
     const name = { type: "live", url: this.url } as const;
     const facts = { status, lastFrameAt, openedAt, lastMessageAt, usualPause: pace.usualPause };
     const now = this.now();
-    const counts = tally.counts(now, this.cluster.nodes.values());
+    const counts = messageCounts.snapshot(now, this.cluster.nodes.values());
     return describeConnection({ ...facts, session: { name }, counts }, now);
   }
 

@@ -162,7 +162,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     for (const each of messages) {
       // Nearly all of a stream is events between known nodes. These are only counted.
       if (each.type === "event" && observer.saysNothingNew(each, at)) {
-        observer.tally.message("event");
+        observer.messageCounts.addMessage("event");
         receipt.plainEvents += 1;
       } else this.#tellObserver(ok(each), at, receipt);
     }

@@ -43,7 +43,7 @@ function receive({ observer, journal }: Live, { at: time, wire }: Received): voi
   const decoded = decode(wire);
   for (const one of decoded) {
     if (one.ok && one.value.type === "event" && observer.saysNothingNew(one.value, at)) {
-      observer.tally.message("event");
+      observer.messageCounts.addMessage("event");
       events += 1;
     } else {
       observer.apply(one, at);
@@ -61,11 +61,14 @@ function summaryOf({
   lastFrameAt,
   lastMessageAt,
   connections,
-  tally,
+  messageCounts,
   pace,
 }: Observer) {
   // The rate is an average, and depends on when it was asked for.
-  const { rate: _, ...counts } = tally.counts(lastFrameAt ?? instant(0), cluster.nodes.values());
+  const { rate: _, ...counts } = messageCounts.snapshot(
+    lastFrameAt ?? instant(0),
+    cluster.nodes.values(),
+  );
   return {
     cluster,
     status,

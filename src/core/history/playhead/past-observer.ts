@@ -83,6 +83,6 @@ function replay<Status extends ConnectionStatus>(
   const { at, bytes, events, decoded, isUnderstood } = entry;
   observer.onFrame(at, bytes);
   for (const one of decoded) observer.apply(one, at);
-  if (events > 0) observer.tally.message("event", events);
+  if (events > 0) observer.messageCounts.addMessage("event", events);
   if (isUnderstood) observer.onMessage(at);
 }

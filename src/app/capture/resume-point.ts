@@ -1,17 +1,19 @@
 /**
- * The *bookmark* is what a page leaves for the next page in its tab, so that this can go on with the
- * saved session. It is written as the page goes, when IndexedDB would be too slow, and removed as it
- * is read, so that a duplicated tab finds none.
+ * The *resume point* is what a page leaves for the next page in its tab, so that this can go on
+ * with the saved session. It is written as the page goes, when IndexedDB would be too slow, and
+ * removed as it is read, so that a duplicated tab finds none.
+ *
+ * Its storage key is `bookmark`, which released pages have written.
  */
 import * as v from "valibot";
 import { instant } from "../../core/base/index.ts";
 import { readStoredJson, writeStored } from "../browser/index.ts";
 
 const NUMBER = v.pipe(v.number(), v.minValue(0), v.maxValue(1e14));
-/** An instant of the page that wrote the bookmark. */
+/** An instant of the page that wrote the resume point. */
 const INSTANT = v.pipe(NUMBER, v.transform(instant));
 
-const BOOKMARK = v.object({
+const RESUME_POINT = v.object({
   /** The saved session's id. */
   id: v.string(),
   /** The cluster's exporters, without tokens. */
@@ -33,16 +35,16 @@ const BOOKMARK = v.object({
   isHidden: v.optional(v.boolean()),
 });
 
-export type Bookmark = Readonly<v.InferOutput<typeof BOOKMARK>>;
+export type ResumePoint = Readonly<v.InferOutput<typeof RESUME_POINT>>;
 
-export function writeBookmark(bookmark: Bookmark | undefined): void {
-  writeStored("bookmark", JSON.stringify(bookmark ?? null));
+export function writeResumePoint(resumePoint: ResumePoint | undefined): void {
+  writeStored("bookmark", JSON.stringify(resumePoint ?? null));
 }
 
-export function takeBookmark(): Bookmark | undefined {
+export function takeResumePoint(): ResumePoint | undefined {
   const stored = readStoredJson("bookmark");
-  if (stored !== null) writeBookmark(undefined);
-  const { success, output } = v.safeParse(BOOKMARK, stored);
+  if (stored !== null) writeResumePoint(undefined);
+  const { success, output } = v.safeParse(RESUME_POINT, stored);
   return success && (output.isHidden !== true || wasDiscarded()) ? output : undefined;
 }
 

@@ -6,7 +6,7 @@ import type { Message, DecodeError, RefusalReason } from "../protocol/index.ts";
 /** The rate averages over about this time. */
 const RATE_WINDOW = duration(2_000);
 
-export class Tally {
+export class MessageCounts {
   #sums = { frames: 0, bytes: 0, connections: 0, refused: 0 };
   #messages = { state: 0, nodechange: 0, event: 0 };
   #refusedBy = new Map<RefusalReason, number>();
@@ -24,23 +24,23 @@ export class Tally {
   }
 
   /** Counts a frame. `bytes` is its length as sent. */
-  frame(bytes: number): void {
+  addFrame(bytes: number): void {
     this.#sums.frames += 1;
     this.#sums.bytes += bytes;
   }
 
-  message(type: Message["type"], count = 1): void {
+  addMessage(type: Message["type"], count = 1): void {
     this.#messages[type] += count;
   }
 
-  refusal(at: Instant, refusal: DecodeError): void {
+  addRefusal(at: Instant, refusal: DecodeError): void {
     this.#sums.refused += 1;
     const number = this.#sums.refused;
     this.#ring[(number - 1) % REFUSALS_LIMIT] = { ...refusal, at, number };
     this.#refusedBy.set(refusal.reason, (this.#refusedBy.get(refusal.reason) ?? 0) + 1);
   }
 
-  connected(): void {
+  addConnection(): void {
     this.#sums.connections += 1;
   }
 
@@ -48,7 +48,7 @@ export class Tally {
    * Returns a copy of the counts. Each call also updates the message rate, from the time since the
    * last.
    */
-  counts(now: Instant, nodes: Iterable<ClusterNode>): ProtocolCounts {
+  snapshot(now: Instant, nodes: Iterable<ClusterNode>): ProtocolCounts {
     let contradictions = 0;
     for (const node of nodes) if (node.hasSeveralRoles) contradictions += 1;
     return {
@@ -61,8 +61,8 @@ export class Tally {
     };
   }
 
-  copy(): Tally {
-    const copy = new Tally();
+  copy(): MessageCounts {
+    const copy = new MessageCounts();
     copy.#sums = { ...this.#sums };
     copy.#messages = { ...this.#messages };
     copy.#refusedBy = new Map(this.#refusedBy);
@@ -118,4 +118,4 @@ export interface ProtocolCounts {
 }
 
 export const REFUSALS_LIMIT = 50;
-export const NO_COUNTS = new Tally().counts(START, []);
+export const NO_COUNTS = new MessageCounts().snapshot(START, []);
