@@ -74,7 +74,7 @@ test("a cut that lasts now is not drawn in an election from before it", () => {
   expect(new Set(splits)).toEqual(new Set([undefined]));
 });
 
-/** Witnesses report twice a second. `sidesAt` gives sides such as "abc de", and a wins at second 6. */
+/** Daemons report twice a second. `sidesAt` gives sides such as "abc de", and a wins at second 6. */
 function watchSides(sidesAt: (second: number) => string): Session {
   const { live, advance } = fakePage();
   const all = ["a", "b", "c", "d", "e"];

@@ -123,12 +123,12 @@ describe("a split between c and the others", () => {
   const apart = state({ witnesses, reach }, ...roles);
   const asks: Message = { type: "event", source: "c", target: "a", details: "request-vote" };
 
-  it("is not claimed of a witness that has long been quiet", () => {
+  it("is not claimed of a daemon that has long been quiet", () => {
     expect(told(whole, asks, 1, apart, 3).splits).toHaveLength(1);
     expect(told(whole, asks, 10, apart, 3).splits).toEqual([]);
   });
 
-  it("is known to last only until that witness's last sign of life", () => {
+  it("is known to last only until that daemon's last sign of life", () => {
     const { splits } = told(whole, 1, apart, 4, asks, 20, whole, 5);
     expect(splits.map(({ from, until }) => Math.round((until! - from) / 1_000))).toEqual([4]);
   });

@@ -30,12 +30,12 @@ export class LateFrames {
     const { at } = arrived;
     const clock = this.#clock;
     const { observer, findings } = this.#intake;
-    // Witnesses are weighed in the order in which their sockets are read, which no `ts` can undo.
-    const isWeighed = observer.known.origin?.witnesses !== undefined;
+    // Local views are merged in the order in which their sockets are read, which no `ts` can undo.
+    const hasMergedViews = observer.known.origin?.witnesses !== undefined;
     const gapSince = this.#gapBefore(at);
-    if (isWeighed && gapSince !== undefined) clock.restart(at);
+    if (hasMergedViews && gapSince !== undefined) clock.restart(at);
     const frame = clock.date(arrived, messages);
-    const goesByArrival = isWeighed || !clock.isDated;
+    const goesByArrival = hasMergedViews || !clock.isDated;
     if (goesByArrival && gapSince !== undefined && messages.some(({ ok }) => ok)) {
       this.#intake.noteStall(gapSince, frame.at);
       this.#wokeAt = frame.at;

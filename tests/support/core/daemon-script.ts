@@ -1,6 +1,6 @@
 /** For tests: what one daemon's exporter sends, as a script. Members are letters; times are seconds. */
 import type { Message, NodeReport } from "../../../src/core/stream/protocol/index.ts";
-import { Witness } from "../../../src/core/stream/witness/index.ts";
+import { LocalView } from "../../../src/core/stream/local-view/index.ts";
 
 interface Timed {
   readonly at: number;
@@ -20,7 +20,7 @@ export function daemon(own: string, leader = "a", members = "abc"): DaemonScript
 
 export class DaemonScript {
   readonly #own: string;
-  readonly #witness = new Witness();
+  readonly #localView = new LocalView();
   #unread: Timed[] = [];
 
   constructor(own: string) {
@@ -70,10 +70,10 @@ export class DaemonScript {
     return due.toSorted((a, b) => a.at - b.at);
   }
 
-  /** The daemon's witness, once it has read the script up to this second. */
-  witnessAt(second: number): Witness {
-    for (const { at, message } of this.take(second)) this.#witness.read(message, at);
-    return this.#witness;
+  /** The daemon's local view, once it has read the script up to this second. */
+  viewAt(second: number): LocalView {
+    for (const { at, message } of this.take(second)) this.#localView.read(message, at);
+    return this.#localView;
   }
 
   #node(uuid: string, state: string): NodeReport {

@@ -85,7 +85,7 @@ it.each([
     [away("down", 0, 2_000), away("unreachable", 2_000)],
     away("unreachable", 0),
   ],
-])("makes one absence of the witnesses' verdicts on %s", (_, verdicts, settled) => {
+])("makes one absence of the merged views' verdicts on %s", (_, verdicts, settled) => {
   expect(settledAbsences(verdicts, { witnesses: { own: [], heard: [] } })).toEqual([settled]);
   expect(settledAbsences(verdicts, {})).toEqual(verdicts);
 });

@@ -4,7 +4,7 @@
  */
 import { type Origin, originTraits } from "../protocol/index.ts";
 import { type ClusterNode, isLeading, isCutOff, isLearner } from "./cluster-node.ts";
-import { type Cluster, type KnownNodes, WITNESS_NODES_LIMIT, leadersOf } from "./cluster.ts";
+import { type Cluster, type KnownNodes, LOCAL_VIEW_NODES_LIMIT, leadersOf } from "./cluster.ts";
 import {
   type YesNoUnknown,
   type VoterCounts,
@@ -83,14 +83,14 @@ function leadershipOf(
   return leaderless === "no" && majority !== "no" ? "one" : "unknown";
 }
 
-/** Whether the source's word that a member runs is a sign of life, and not a witness's hearsay. */
+/** Whether the source's word that a member runs is a sign of life, and not one daemon's guess. */
 export function isVouchedFor(
   { uuid, view }: ClusterNode,
   { nodes, counts, origin }: KnownNodes,
 ): boolean {
   if (origin?.witnesses !== undefined) return origin.witnesses.heard.includes(uuid);
   if (view !== undefined || counts.exporters === 0) return true;
-  return nodes.size > WITNESS_NODES_LIMIT || ![...nodes.values()].some((node) => node.view);
+  return nodes.size > LOCAL_VIEW_NODES_LIMIT || ![...nodes.values()].some((node) => node.view);
 }
 
 /** The members that this one is known to miss, in a merged stream. */

@@ -43,7 +43,7 @@ export function revisedBy(
 ): readonly ClusterNode[] {
   if (node === undefined) return NONE;
   if (isNewPeer(cluster, node, event, at)) return [{ ...node, isPeer: true }];
-  // Merged witnesses report their own roles.
+  // In merged local views, the members report their own roles.
   if (node.view?.isOwn === false) return NONE;
   if (node.isInactive || !isLeaderKind(event.details)) return NONE;
   const endsAbsence = node.absence !== undefined || cluster.counts.lastLeaders > 0;

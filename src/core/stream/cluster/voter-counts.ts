@@ -115,7 +115,10 @@ export function countVoters(nodes: Iterable<ClusterNode>): VoterCounts {
   return counts;
 }
 
-/** A stream that is no witness's may still be one node's view, unless it has Raft's facts. */
+/**
+ * Whether the stream has only this node's view. If `ViewReader` hasn't decided that, it is assumed
+ * of a `current` node without Raft facts.
+ */
 export function isSingleExporter(node: ClusterNode): boolean {
   return node.isExporter && !node.isStale && (node.view?.isOwn ?? node.raft === undefined);
 }

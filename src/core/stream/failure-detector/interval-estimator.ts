@@ -28,7 +28,7 @@ export class IntervalEstimator {
     this.lastAt = at;
     if (pause < ROUND_MS) return;
     this.#roundAt = at;
-    if (pause >= this.patience()) this.steadySince = at;
+    if (pause >= this.timeoutMs()) this.steadySince = at;
     if (pause === Infinity) return;
     this.#pauses.push(pause);
     if (this.#pauses.length > PAUSES.most) this.#pauses.shift();
@@ -37,12 +37,12 @@ export class IntervalEstimator {
   }
 
   /** How long a pause may last before it means something. */
-  patience(leastMs = EVIDENCE_MS): number {
+  timeoutMs(leastMs = EVIDENCE_MS): number {
     return Math.max(leastMs, MISSED_PAUSES * (this.usualPause ?? 0));
   }
 
   hasStopped(at: number, leastMs = EVIDENCE_MS): boolean {
-    return this.usualPause !== undefined && at - this.lastAt >= this.patience(leastMs);
+    return this.usualPause !== undefined && at - this.lastAt >= this.timeoutMs(leastMs);
   }
 }
 

@@ -150,11 +150,11 @@ export class Connections {
 
   open(url: string, asksPast = true): void {
     const deps = this.#deps;
-    // A silent witness is asked anew, but its silence remains evidence.
-    const { witness } = this.streamOf(url) ?? {};
+    // When a silent daemon is reconnected, keep its local view: the silence remains evidence.
+    const { localView } = this.streamOf(url) ?? {};
     this.#close(url);
     const link: Link = {
-      stream: new ExporterStream(url, deps.now(), witness?.isOwnView ? witness : undefined),
+      stream: new ExporterStream(url, deps.now(), localView?.isOwnView ? localView : undefined),
       neededAt: deps.now(),
       close() {},
     };
@@ -206,9 +206,9 @@ export class Connections {
     const needed = [watched.url, ...this.pinned];
     if (watched.isAccepted && !(watched.hasPast && originTraits(watched.origin).hasMemberReports))
       needed.push(...this.#standbys(others));
-    // Each witness knows something that no other does.
-    const witnesses = this.streams.filter(({ witness }) => witness.isOwnView);
-    if (new Set(witnesses.map(({ own }) => own)).size > 1) needed.push(...others);
+    // Each daemon knows something that no other does.
+    const views = this.streams.filter(({ localView }) => localView.isOwnView);
+    if (new Set(views.map(({ own }) => own)).size > 1) needed.push(...others);
     if (!watched.isLive) {
       const hasFailed = watched.isSilent || watched.lostAt !== undefined;
       return {

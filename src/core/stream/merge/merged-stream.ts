@@ -87,8 +87,8 @@ export class MergedStream {
   review(at: Instant): void {
     const sources = this.#deps.sources();
     if (sources.length === 0) return;
-    const changes = this.#cluster.settleAll(at);
-    const hasNewReach = this.#cluster.conclude(at);
+    const changes = this.#cluster.resolveAll(at);
+    const hasNewReach = this.#cluster.updateOrigin(at);
     const hasNewList = this.#lacksList && !this.#cluster.isPartial();
     if (hasNewReach || hasNewList || (this.#hasSkipped && sources.length === 1))
       this.#write({ ...this.#cluster.state(), ...this.#stamp(at) }, at);
@@ -100,9 +100,9 @@ export class MergedStream {
    */
   restate(at: Instant, lost?: string): void {
     const watched = this.#deps.watched();
-    this.#cluster.settleAll(at);
+    this.#cluster.resolveAll(at);
     this.#cluster.loseExporterOf(lost ?? "", at);
-    this.#cluster.conclude(at);
+    this.#cluster.updateOrigin(at);
     this.#write(
       { ...this.#cluster.state(), ...this.#stamp(at), ...carriedProblems(watched.problems, at) },
       at,
@@ -166,13 +166,13 @@ export class MergedStream {
     const isSource = sources.includes(stream);
     if (message.type === "event")
       return isSource && this.seen.add(message, stream, at) ? [message] : [];
-    // Most reports only bring new indexes, which change no ruling.
+    // Most reports only bring new indexes, which change no member's merged state.
     const isRoutine =
       message.type === "nodechange" &&
       message.action === "update" &&
       comparableStatus(stream.nodes.get(message.node.uuid)) === before[0];
-    if (!isRoutine) this.#cluster.convene(at);
-    if (this.#cluster.hasCouncil) return this.#ruledNews(stream, message, at, isRoutine);
+    if (!isRoutine) this.#cluster.updateViews(at);
+    if (this.#cluster.mergesViews) return this.#newsInLocalView(stream, message, at, isRoutine);
     const changes = reports.flatMap(({ uuid }, index) => {
       const status = comparableStatus(stream.nodes.get(uuid));
       const hasChanged = status !== before[index];
@@ -180,7 +180,7 @@ export class MergedStream {
         if (comparableStatus(other.nodes.get(uuid)) !== status)
           other.missedChange ??= { since: at, reportedBy: stream };
       if (!isSource) return [];
-      return this.#cluster.settle(
+      return this.#cluster.resolve(
         uuid,
         sources,
         at,
@@ -189,7 +189,7 @@ export class MergedStream {
     });
     if (stream !== watched) return changes.map((change) => ({ ...change, ...stampOf(message) }));
     if (message.type === "state") {
-      this.#cluster.settleAll(at);
+      this.#cluster.resolveAll(at);
       const { partial: _, ...rest } = message;
       return [this.#cluster.isAllAsWatched() ? message : { ...rest, ...this.#cluster.state() }];
     }
@@ -220,8 +220,8 @@ export class MergedStream {
     return timers.length === 0 ? news : [...news, ...timers];
   }
 
-  /** The news in a witness's report. Unless it is routine, it may change the ruling on any member. */
-  #ruledNews(
+  /** The news in a daemon's report. Unless it is routine, it may change any member's merged state. */
+  #newsInLocalView(
     stream: ExporterStream,
     message: StateMessage | NodeChangeMessage,
     at: Instant,
@@ -234,9 +234,9 @@ export class MergedStream {
       Object.keys(message.node).length === 1;
     const changes = isRoutine
       ? reportsIn(message).flatMap(({ uuid }) =>
-          this.#cluster.settle(uuid, this.#deps.sources(), at),
+          this.#cluster.resolve(uuid, this.#deps.sources(), at),
         )
-      : this.#cluster.settleAll(at);
+      : this.#cluster.resolveAll(at);
     const { problems, explanations } = isWatched ? message : {};
     const told = {
       ...stampOf(message),
@@ -244,7 +244,7 @@ export class MergedStream {
       ...(explanations && { explanations }),
     };
     const needsState = (isWatched && message.type === "state") || problems || explanations;
-    if ((!isRoutine && this.#cluster.conclude(at)) || needsState)
+    if ((!isRoutine && this.#cluster.updateOrigin(at)) || needsState)
       return [{ ...this.#cluster.state(), ...told }];
     return [
       ...changes.map((change) => ({ ...change, ...told })),

@@ -22,7 +22,7 @@ export function sidesByReach(origin: Origin | undefined): readonly ReadonlySet<s
 }
 
 /**
- * Whether `origin.reach` outweighs the events. Witnesses, and exporters without terms, speak of
+ * Whether `origin.reach` outweighs the events. Local views, and exporters without terms, speak of
  * Raft's own connections. Those that collect their peers' reports speak of the connections between
  * the exporters, which may fail while Raft's messages pass.
  */

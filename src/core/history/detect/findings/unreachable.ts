@@ -44,7 +44,7 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
       detail: isSilent ? "no messages" : "no reports",
       members: [uuid],
       // A first `state` may name its exporter only after this node.
-      // Among merged witnesses it is we who miss the member, not the watched one.
+      // In merged local views it is we who miss the member, not the watched one.
       others: wasSeen && !after.view && this.#viewer !== undefined ? [this.#viewer] : [],
       from,
       began: changeBy(from, wasSeen && !isLate),
@@ -130,7 +130,7 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
     const follows = (uuid: string): boolean => (roleOf(uuid) ?? "leader") !== "leader";
     const since = new Map<string, number>();
     this.#ofLeaders.clear();
-    // Whom a leader misses among witnesses is a matter for the health rule.
+    // Whom a leader misses in merged local views is a matter for the health rule.
     for (const { from, misses } of (origin?.witnesses ? undefined : origin?.reach) ?? []) {
       // A leader's links aren't judged in an exporter's replayed past, which leaves out the
       // replies.

@@ -21,7 +21,10 @@ export interface ElectionTerm {
   readonly at: Instant;
 }
 
-/** `isFound`: the node stood already when it came into sight, so that round may be an older election's. */
+/**
+ * `isFound`: the node stood already when it came into sight, so that round may be an older
+ * election's.
+ */
 type SeenCandidacy = Candidacy & { readonly isFound: boolean };
 
 /** The most candidacies that one incident lists. */
@@ -181,7 +184,7 @@ export function followCandidates(
       // Keep only a node's latest candidacy: no earlier one can belong to the next election.
       const term = newTermOf(change);
       const { before } = change;
-      // Among witnesses, a role without a term was only another member's word.
+      // In merged local views, a role without a term was only another member's word.
       const wasHearsay = origin?.witnesses !== undefined && before?.raft === undefined;
       const isFound = before === undefined || wasHearsay || before.isStale || isUnreachable(before);
       candidates.set(uuid, { at, isFound, ...(term !== undefined && { term }) });

@@ -58,7 +58,7 @@ export interface LeaderlessIncident extends IncidentBase, Beginning, Readonly<Vo
   readonly wasOutOfSight?: true;
   /** Set if this is the view of a single node. The other nodes may then have a leader. */
   readonly exporter?: string;
-  /** That node is a witness, so all that is known is that it had no leader itself. */
+  /** The stream is that node's local view, so all that is known is that it had no leader itself. */
   readonly isOwnView?: true;
   /** When it began, a node that was cut off still claimed to lead. */
   readonly hadCutOffLeader?: true;
@@ -203,7 +203,7 @@ function leaderToFollow(
 /** Whether nobody leads. `replaced` is how many of the leaders don't count. */
 function lacksLeader({ members }: ClusterUpdate, replaced: number): YesNoUnknown {
   const { view, leaders, counts } = members;
-  // A witness always knows whether it has a leader itself.
+  // A daemon always knows whether it has a leader itself.
   if (view !== undefined && leaders.size === 0 && counts.mayLead === 0) return "yes";
   return isLeaderless(replaced === 0 ? counts : { ...counts, leaders: counts.leaders - replaced });
 }

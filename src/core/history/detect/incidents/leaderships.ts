@@ -88,7 +88,7 @@ export class Leaderships {
     this.#wasBlind = false;
   }
 
-  /** A leader that asks for votes has ended its reign, even if that was out of a witness's sight. */
+  /** A leader that asks for votes has ended its reign, even if that was out of one daemon's sight. */
   noteCandidate(uuid: string): void {
     if (!this.#open.has(uuid)) this.#unresigned.delete(uuid);
   }
@@ -165,7 +165,7 @@ export class Leaderships {
     // A node that claimed to lead when first seen, and only now has a majority, wasn't elected now.
     const isOldLeader = change === undefined && !hasReturned && this.#foundClaiming.has(uuid);
     this.#foundClaiming.delete(uuid);
-    const isWitnessed =
+    const isFromLocalViews =
       members.view !== undefined ||
       members.exporter === uuid ||
       members.get(uuid)?.view !== undefined;
@@ -176,7 +176,9 @@ export class Leaderships {
     const wasOutOfSight =
       !this.#wasBlind && (previous?.cutOff === true || before?.absence !== undefined);
     const continues =
-      hasReturned && previous?.uuid === uuid && (isWitnessed || (reportsSameTerm && wasOutOfSight));
+      hasReturned &&
+      previous?.uuid === uuid &&
+      (isFromLocalViews || (reportsSameTerm && wasOutOfSight));
     this.#open.set(uuid, {
       uuid,
       ...(continues && { continues }),

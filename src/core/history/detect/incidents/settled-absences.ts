@@ -1,4 +1,7 @@
-/** Witnesses need a while to tell a dead member from a frozen one. This drops their passing verdicts. */
+/**
+ * Merged local views need a while to tell a dead member from a frozen one. This drops their passing
+ * verdicts.
+ */
 import type { Origin } from "../../../stream/protocol/index.ts";
 import type { Absence } from "./kinds/absence.ts";
 

@@ -21,7 +21,7 @@ export interface LossEvidence {
   /** The times in which too few voters were left. */
   readonly shortages: readonly Incident[];
   /** Whether the stream joins the views of several exporters. */
-  readonly hasWitnesses: boolean;
+  readonly hasMergedViews: boolean;
 }
 
 /** What the roles showed. A leader that hands over and leads until its successor does is not lost. */
@@ -110,23 +110,27 @@ export function cutOffFromMajority(
 }
 
 /**
- * Witnesses show a partition only some seconds after a new leader has missed the old one, and can't
- * date it. If the old leader took no part in the election either, it was probably apart already.
+ * Merged local views show a partition only some seconds after a new leader has missed the old one,
+ * and can't date it. If the old leader took no part in the election either, it was probably apart
+ * already.
  */
 export function cutFoundLater(
   incident: ElectionIncident,
-  { before, splits, hasWitnesses }: LossEvidence,
+  { before, splits, hasMergedViews }: LossEvidence,
 ): LeaderLoss | undefined {
   const lost = observedLoss(incident);
   if (lost !== undefined && lost.how !== "stepped down") return undefined;
-  if (!hasWitnesses || !wasMissedBy(before.uuid, incident)) return undefined;
+  if (!hasMergedViews || !wasMissedBy(before.uuid, incident)) return undefined;
   const { uuid } = before;
   const next = splits.find(({ begin }) => begin >= incident.begin);
   if (!next?.beganUnseen || !isInMinority(next, uuid)) return undefined;
   return { uuid, how: "was cut off", at: incident.begin, isLate: true, isProbable: true };
 }
 
-/** Whether the old leader led on after the election, or stepped down and was silent while others voted. */
+/**
+ * Whether the old leader led on after the election, or stepped down and was silent while others
+ * voted.
+ */
 function wasMissedBy(uuid: string, incident: ElectionIncident): boolean {
   if (incident.type === "two-leaders") {
     const { begin, end = begin, transferredTo } = incident;

@@ -33,7 +33,10 @@ export interface QuorumIncident extends IncidentBase {
   readonly unknown?: readonly string[];
   /** Set if all this is the view of a single node, which may itself be the one cut off. */
   readonly exporter?: string;
-  /** That node is a witness, and not merely the `current` one in a list of roles. */
+  /**
+   * The stream is that node's local view, and the node is not merely the `current` one in a list of
+   * roles.
+   */
   readonly isOwnView?: true;
 }
 

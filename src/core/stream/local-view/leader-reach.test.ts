@@ -2,16 +2,16 @@
 import { describe, expect, it } from "vitest";
 import { DaemonScript, beats, daemon } from "../../../../tests/support/core/daemon-script.ts";
 import type { Reach } from "../protocol/index.ts";
-import { Following } from "./following.ts";
+import { LeaderReach } from "./leader-reach.ts";
 
 /** The reach at that second, while `a` leads. */
 function reachAt(until: number, ...scripts: DaemonScript[]): readonly Reach[] | undefined {
-  const following = new Following();
+  const leaderReach = new LeaderReach();
   const reaches = beats(0, until).map((second) => {
-    const witnesses = scripts.map((script) => script.witnessAt(second));
-    const witness = witnesses.find(({ own }) => own === "a");
-    const leader = { uuid: "a", witness, since: witness?.roleSince ?? 0 };
-    return following.reachAt(second * 1_000, [leader], witnesses, ["a", "b", "c"]);
+    const views = scripts.map((script) => script.viewAt(second));
+    const view = views.find(({ own }) => own === "a");
+    const leader = { uuid: "a", view, since: view?.roleSince ?? 0 };
+    return leaderReach.reachAt(second * 1_000, [leader], views, ["a", "b", "c"]);
   });
   return reaches.at(-1);
 }

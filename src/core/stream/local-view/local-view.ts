@@ -1,11 +1,14 @@
 /**
- * A *witness* is an exporter that sends one daemon's own view. The daemon knows its own role, which
- * messages have arrived, and whom it fails to reach. All else in its stream is hearsay, and that it
- * sends a message proves nothing about the receiver.
+ * A *local view* is what one daemon knows first-hand: its own role, which messages have arrived,
+ * and which peers it fails to reach. The roles that it reports for its peers are second-hand, and a
+ * message that it sends proves nothing about the receiver.
  *
- * This class reads one stream, before any merging, and keeps that first-hand evidence.
+ * This class reads one exporter's stream, before any merging, and keeps that evidence. It also
+ * decides whether the stream is a local view at all (`isOwnView`). For example, a stream that marks
+ * b as `current`, and has only messages to and from b, is one. If it also has messages from a to c,
+ * or c's term, it comes from an exporter that sees the whole cluster.
  */
-import { WITNESS_NODES_LIMIT } from "../cluster/index.ts";
+import { LOCAL_VIEW_NODES_LIMIT } from "../cluster/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -28,22 +31,23 @@ import {
 /** The shortest silence of a leader that means something, once somebody has given up on it. */
 export const LEADER_SILENCE_MS = 500;
 /** A daemon that says that it stops has done so within this time. */
-const LAST_WORDS_MS = 1_000;
+const SHUTDOWN_MS = 1_000;
 
-/** What a witness knows and says of one member. */
+/** What the daemon knows and says of one member. */
 class Peer {
   state: NodeState;
-  /** When the witness last changed its word on this member, or first gave it. */
+  /** When the daemon first reported this member's present state. */
   changedAt: number;
-  /** When the witness last stopped calling it inactive. */
+  /** When the daemon last stopped calling it inactive. */
   returnedAt = -Infinity;
-  /** When the witness last stopped following it. */
+  /** When the daemon last stopped following it. */
   leftAt = -Infinity;
+  /** When its last message arrived at the daemon. */
   heardAt = -Infinity;
-  /** Its messages, and those in both directions, since the witness last began to follow it. */
+  /** Its messages, and those in both directions, since the daemon last began to follow it. */
   arrivals = new IntervalEstimator();
   exchanges = new IntervalEstimator();
-  /** What the witness has sent to it as its follower. */
+  /** What the daemon has sent to it as its follower. */
   readonly sent = new NamedIntervals();
 
   constructor(state: NodeState, at: number) {
@@ -56,7 +60,7 @@ class Peer {
   }
 }
 
-export class Witness {
+export class LocalView {
   /** The uuid of the member that runs the exporter; empty until it is known. */
   own = "";
   /** All members, including the own one. */
@@ -65,9 +69,9 @@ export class Witness {
   followed: string | undefined;
   /** Whether the exporter has ever named a peer as leader. Some report only their own role. */
   namesLeaders = false;
-  /** The first message, and the last sign of life. */
+  /** The times of the stream's first message, and of the daemon's last sign of life. */
   firstAt = Infinity;
-  spokeAt = -Infinity;
+  lastActiveAt = -Infinity;
   /** The events between the daemon and its peers, in its present role. */
   traffic = new IntervalEstimator();
   firstEventAt = Infinity;
@@ -82,24 +86,27 @@ export class Witness {
   hasStopped = false;
   #hasList = false;
   /** The stream has said something that no single daemon could know first-hand. */
-  #knowsMore = false;
+  #isClusterWide = false;
   /** The members whose present state a daemon would not send. They suspend the view. */
-  readonly #odd = new Set<string>();
-  /** How often it has told what only a peer knows. Once may be a slip, but twice ends the view. */
-  #slips = 0;
+  readonly #implausible = new Set<string>();
+  /**
+   * How often it has reported what only a peer can know. Once may be a bug, but twice ends the
+   * view.
+   */
+  #foreignFacts = 0;
 
   /** Whether all that the stream has said fits one daemon's own view. */
   get isOwnView(): boolean {
-    return this.#fits && this.peers.size > 1 && this.peers.has(this.own);
+    return this.#isPlausible && this.peers.size > 1 && this.peers.has(this.own);
   }
 
   /** The daemon has been removed from the cluster, or has yet to join it. */
   get isOutside(): boolean {
-    return this.#fits && this.own !== "" && !this.isOwnView;
+    return this.#isPlausible && this.own !== "" && !this.isOwnView;
   }
 
-  get #fits(): boolean {
-    return this.#hasList && !this.#knowsMore && this.#odd.size === 0;
+  get #isPlausible(): boolean {
+    return this.#hasList && !this.#isClusterWide && this.#implausible.size === 0;
   }
 
   get role(): NodeRole | undefined {
@@ -116,7 +123,7 @@ export class Witness {
     );
   }
 
-  callsInactive(uuid: string): boolean {
+  reportsInactive(uuid: string): boolean {
     return this.peers.get(uuid)?.state.isInactive === true;
   }
 
@@ -130,7 +137,7 @@ export class Witness {
 
   /** Whether a message of this member has arrived lately. */
   hears(uuid: string, at: number): boolean {
-    return at - this.heardAt(uuid) < EVIDENCE_MS && !this.callsInactive(uuid);
+    return at - this.heardAt(uuid) < EVIDENCE_MS && !this.reportsInactive(uuid);
   }
 
   /** Whether the daemon has lost touch with a leader that its exporter still names. */
@@ -146,14 +153,14 @@ export class Witness {
 
   read(message: Message, at: number): void {
     this.failureDetector.read(message, at);
-    if (this.#knowsMore) {
+    if (this.#isClusterWide) {
       // A stream that goes on after its own node has stopped is a central exporter's.
-      this.hasStopped &&= at - this.spokeAt < LAST_WORDS_MS;
+      this.hasStopped &&= at - this.lastActiveAt < SHUTDOWN_MS;
       return;
     }
     this.firstAt = Math.min(this.firstAt, at);
     // A list that only repeats itself, as after a reconnect, is no sign that Raft runs.
-    if (message.type !== "state" || !this.#hasList) this.spokeAt = at;
+    if (message.type !== "state" || !this.#hasList) this.lastActiveAt = at;
     if (message.type === "event") return this.#readEvent(message, at);
     if (message.type === "state") this.#readState(message, at);
     else if (message.action === "delete") this.#remove(message.node.uuid);
@@ -170,8 +177,8 @@ export class Witness {
       receiver.exchanges.add(at);
       if (target === this.followed) receiver.sent.add(details, at);
     } else if (target !== this.own) {
-      this.#slips += 1;
-      this.#knowsMore = this.#slips > 1;
+      this.#foreignFacts += 1;
+      this.#isClusterWide = this.#foreignFacts > 1;
     } else if (outcome === "delivered") {
       sender.heardAt = at;
       this.#noteArrival(sender, details, at);
@@ -180,7 +187,7 @@ export class Witness {
     this.traffic.add(at);
   }
 
-  /** Clients' writes come and go, so they are no part of a rhythm. */
+  /** Clients' writes come and go, so they don't count towards the usual interval. */
   #noteArrival({ arrivals, exchanges }: Peer, details: string, at: number): void {
     if (isUnprompted(details) || details === "write") return;
     arrivals.add(at);
@@ -192,37 +199,39 @@ export class Witness {
   #readState({ nodes, partial, origin }: StateMessage, at: number): void {
     const { showsRealCalls, includesPeerReports, isDemo } = originTraits(origin);
     const isMerged = (origin?.witnesses ?? origin?.reach) !== undefined;
-    this.#knowsMore = !showsRealCalls || includesPeerReports || isDemo || isMerged;
+    this.#isClusterWide = !showsRealCalls || includesPeerReports || isDemo || isMerged;
     if (nodes.length > 0 && partial !== true) {
       this.#hasList = true;
       const listed = new Set(nodes.map(({ uuid }) => uuid));
       for (const uuid of this.peers.keys()) if (!listed.has(uuid)) this.#remove(uuid);
     }
-    for (const node of nodes) if (!this.#knowsMore) this.#readReport(node, at);
+    for (const node of nodes) if (!this.#isClusterWide) this.#readReport(node, at);
   }
 
   #readReport({ uuid, state: text, raft }: NodeReport, at: number): void {
     const peer = this.peers.get(uuid);
     const state = text === undefined && peer ? peer.state : parseNodeState(text ?? "");
     if (state.isExporter) this.own ||= uuid;
-    const isSlip = uuid !== this.own && (state.isExporter || raft?.term !== undefined);
-    if (isSlip) this.#slips += 1;
+    const isForeignFact = uuid !== this.own && (state.isExporter || raft?.term !== undefined);
+    if (isForeignFact) this.#foreignFacts += 1;
     // Only a request for its vote could tell it that a peer has become a candidate.
-    const isToldAll =
+    const knowsUnseenCandidate =
       uuid !== this.own &&
       peer !== undefined &&
       state.role === "candidate" &&
       this.firstEventAt === Infinity;
-    // A daemon stays `current`, and our own words come from other sources.
-    const hasOurWords = state.isUnknown || state.flags.some((flag) => flag !== "learner");
-    if (isSlip || hasOurWords || (uuid === this.own && !state.isExporter)) this.#odd.add(uuid);
-    else this.#odd.delete(uuid);
+    // A daemon stays `current`, and sends neither `unknown` nor flags such as `unreachable`.
+    const hasExtendedState = state.isUnknown || state.flags.some((flag) => flag !== "learner");
+    if (isForeignFact || hasExtendedState || (uuid === this.own && !state.isExporter))
+      this.#implausible.add(uuid);
+    else this.#implausible.delete(uuid);
     if (peer === undefined) this.peers.set(uuid, new Peer(state, at));
     else this.#update(uuid, peer, state, at);
-    this.hasStopped = this.callsInactive(this.own);
+    this.hasStopped = this.reportsInactive(this.own);
     // A daemon can't report its own death.
-    const isBeyondIt = this.hasStopped || this.#slips > 1;
-    this.#knowsMore = isBeyondIt || isToldAll || this.peers.size > WITNESS_NODES_LIMIT;
+    const exceedsOneDaemon = this.hasStopped || this.#foreignFacts > 1;
+    this.#isClusterWide =
+      exceedsOneDaemon || knowsUnseenCandidate || this.peers.size > LOCAL_VIEW_NODES_LIMIT;
   }
 
   #update(uuid: string, peer: Peer, state: NodeState, at: number): void {
@@ -230,16 +239,17 @@ export class Witness {
     peer.state = state;
     if (before.role === state.role && before.isInactive === state.isInactive) return;
     peer.changedAt = at;
-    this.spokeAt = at;
+    this.lastActiveAt = at;
     if (uuid === this.own) this.traffic = new IntervalEstimator();
     if (before.isInactive && !state.isInactive) peer.returnedAt = at;
   }
 
   #remove(uuid: string): void {
     this.peers.delete(uuid);
-    this.#odd.delete(uuid);
+    this.#implausible.delete(uuid);
   }
 
+  /** Updates `followed`. The intervals of a new leader's messages are measured afresh. */
   #noteWhoLeads(at: number): void {
     const { role } = this;
     let named: string | undefined;

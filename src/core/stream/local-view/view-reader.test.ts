@@ -1,4 +1,4 @@
-/** One example for each rule on what a witness's evidence adds to the cluster. */
+/** One example for each rule on what a local view adds to the cluster. */
 import { describe, expect, it } from "vitest";
 import { DaemonScript, beats, daemon } from "../../../../tests/support/core/daemon-script.ts";
 import { instant } from "../../base/index.ts";
@@ -84,11 +84,11 @@ describe("a view", () => {
   it("ends with the connection", () => {
     const reader = new ViewReader();
     changesOf(follower(), reader);
-    expect(reader.witness?.own).toBe("b");
+    expect(reader.localView?.own).toBe("b");
     reader.reset();
-    expect(reader.witness).toBeUndefined();
+    expect(reader.localView).toBeUndefined();
     changesOf(daemon("c").gets("a", beats(0, 3)), reader);
-    expect(reader.witness?.own).toBe("c");
+    expect(reader.localView?.own).toBe("c");
   });
 
   it("counts the voters that a leader hears", () => {
@@ -145,7 +145,7 @@ describe("a leader's end", () => {
     expect(remarksOf(follower().says(3.1, "a", "follower"))).toEqual({ hearsay: "heard" });
   });
 
-  it("is unexplained after a short pause, with `inactive`, or without a rhythm", () => {
+  it("is unexplained after a short pause, with `inactive`, or without a usual interval", () => {
     const unknown = { hearsay: "unknown" };
     expect(remarksOf(follower().says(3.75, "a", "follower"))).toEqual(unknown);
     expect(remarksOf(follower().says(3.1, "a", "inactive"))).toEqual(unknown);
@@ -157,7 +157,7 @@ describe("a leader's end", () => {
     expect(remarksOf(follower().says(5, "a", "follower").says(6, "a", "follower"))).toEqual({});
   });
 
-  it("is hearsay in a merged stream, unless it or the council says so", () => {
+  it("is hearsay in a merged stream, unless it or the view merger says so", () => {
     expect(remarksOf(merged("b").says(5, "a", "follower"))).toMatchObject({ hearsay: "silent" });
     expect(remarksOf(merged("a", "b").says(5, "a", "follower"))).toEqual({ quietMs: 2_000 });
     expect(remarksOf(merged("b").says(5, "a", "unreachable"))).toEqual({ quietMs: 2_000 });
