@@ -3,7 +3,8 @@ import { expect, it } from "vitest";
 import { instant } from "../../base/index.ts";
 import type { Message, NodeReport } from "../protocol/index.ts";
 import { EMPTY_CLUSTER, GHOST_LIMIT } from "./cluster.ts";
-import { apply, closeDraft, openDraft, reduce } from "./reduce.ts";
+import { closeDraft, openDraft } from "./draft.ts";
+import { apply, reduce } from "./reduce.ts";
 
 const T0 = instant(0);
 

@@ -2,7 +2,8 @@ import { describe, expect, it, test } from "vitest";
 import { instant } from "../../base/index.ts";
 import { EMPTY_CLUSTER, leadersOf } from "./cluster.ts";
 import { nameOf, statusOf } from "./cluster-node.ts";
-import { markStale, reduce } from "./reduce.ts";
+import { markStale } from "./stale.ts";
+import { reduce } from "./reduce.ts";
 
 function clusterOf(...states: readonly string[]) {
   const nodes = states.map((state, index) => ({ uuid: `${index}`, state }));

@@ -4,7 +4,8 @@ import { START } from "../../base/index.ts";
 import type { Message, NodeReport } from "../protocol/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "./cluster.ts";
 import { nameOf } from "./cluster-node.ts";
-import { apply, openDraft, reduce } from "./reduce.ts";
+import { openDraft } from "./draft.ts";
+import { apply, reduce } from "./reduce.ts";
 import { shortNodeNames } from "./short-names.ts";
 import { snapshotOf } from "./snapshot-frame.ts";
 

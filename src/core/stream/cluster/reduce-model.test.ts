@@ -8,7 +8,9 @@ import { type Instant, instant } from "../../base/index.ts";
 import { type Message, decode, encode } from "../protocol/index.ts";
 import { anyMessage, captureFrames } from "../../../../tests/support/core/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "./cluster.ts";
-import { apply, closeDraft, openDraft, markStale, reduce } from "./reduce.ts";
+import { closeDraft, openDraft } from "./draft.ts";
+import { markStale } from "./stale.ts";
+import { apply, reduce } from "./reduce.ts";
 import { NaiveReader, type Step } from "../../../../tests/support/core/naive-reader-fixture.ts";
 import { shortOrLong } from "../../../../tests/support/core/long.ts";
 

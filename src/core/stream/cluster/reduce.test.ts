@@ -4,7 +4,9 @@ import { instant } from "../../base/index.ts";
 import type { Message, NodeReport } from "../protocol/index.ts";
 import { CLUSTER_LIMIT, type ClusterChange, type Cluster, EMPTY_CLUSTER } from "./cluster.ts";
 import type { ClusterNode } from "./cluster-node.ts";
-import { apply, openDraft, markStale, reduce } from "./reduce.ts";
+import { openDraft } from "./draft.ts";
+import { markStale } from "./stale.ts";
+import { apply, reduce } from "./reduce.ts";
 
 const T0 = instant(0);
 

@@ -3,7 +3,8 @@ import { describe, expect, it, test } from "vitest";
 import { instant } from "../../base/index.ts";
 import type { Message } from "../protocol/index.ts";
 import { type Cluster, EMPTY_CLUSTER } from "./cluster.ts";
-import { markStale, reduce } from "./reduce.ts";
+import { markStale } from "./stale.ts";
+import { reduce } from "./reduce.ts";
 import {
   NO_VOTERS,
   hasMajority,

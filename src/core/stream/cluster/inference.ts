@@ -1,0 +1,80 @@
+/**
+ * The reducer's second step: what follows from a message, though the message doesn't say it.
+ *
+ * For example, the leader a is reported as `unknown`, and keeps its role for now. Then a
+ * `nodechange` makes b the leader. It says nothing of a, but this step takes a's role away, so that
+ * the page doesn't show two leaders.
+ */
+import { type Instant, instant } from "../../base/index.ts";
+import { type EventMessage, type Message, originTraits } from "../protocol/index.ts";
+import { lastLeaderOf, reviewAbsences } from "./absences.ts";
+import type { ClusterNode } from "./cluster-node.ts";
+import { fallenSilent, isNewSignOfLife, keepsSending, removedMember } from "./removed-members.ts";
+import { deposedLeaders, revisedBy } from "./unreported-leader.ts";
+import { voterChangeBy } from "./voter-change.ts";
+import { hasMajority, isLeaderless } from "./voter-counts.ts";
+import type { ClusterDraft } from "./draft.ts";
+import { type OnNodeChange, addGhost, removeNode, storeNodes } from "./node-edits.ts";
+
+/**
+ * Call this once the message itself has been applied. The last two arguments are from before that:
+ * the number of voters, if all were known, and the absent leader that had no successor yet.
+ */
+export function applyInferences(
+  draft: ClusterDraft,
+  message: Message,
+  at: Instant,
+  onChange: OnNodeChange,
+  votersBefore: number | undefined,
+  lastLeader: ClusterNode | undefined,
+): void {
+  if (message.type === "event") inferFromEvent(draft, message, at, onChange);
+  if (votersBefore !== undefined && draft.counts.voters !== votersBefore)
+    draft.voterChange = voterChangeBy(message, draft.nodes, at);
+
+  // A removed member is drawn only for as long as it keeps sending.
+  for (const { uuid } of fallenSilent(draft, at)) removeNode(draft, uuid, onChange);
+  // A leader that was reported as `unknown` loses its role once another node leads.
+  if (draft.counts.leaders > draft.counts.doubted)
+    storeNodes(draft, deposedLeaders(draft, at), onChange);
+  // The others' reports may rule out that an unreachable member leads.
+  if (message.type !== "event" && originTraits(draft.origin).hasMemberReports)
+    storeNodes(draft, reviewAbsences(draft, at), onChange);
+
+  // Last, note since when leader or majority are lacking. This waits for the end of the message,
+  // because a half-applied `state` never existed in the cluster.
+  if (isLeaderless(draft.counts) !== "yes") draft.leaderlessSince = undefined;
+  else
+    draft.leaderlessSince ??=
+      (lastLeader ?? lastLeaderOf(draft))?.absence?.since ?? lostAt(message, at);
+  if (hasMajority(draft.counts) !== "no") draft.noMajoritySince = undefined;
+  else draft.noMajoritySince ??= at;
+}
+
+/** When the leader was lost: when a reply deposed it, when it fell silent, or else now. */
+function lostAt(message: Message, at: Instant): Instant {
+  if (message.type === "nodechange" && message.deposedBy) return message.deposedBy.at;
+  const isSilent = message.type === "nodechange" && message.hearsay === "silent";
+  return isSilent ? instant(at - (message.quietMs ?? 0)) : at;
+}
+
+/**
+ * An `event` changes the cluster only if it reveals something, such as a sender that acts as the
+ * leader, or a node that no message has named before.
+ */
+function inferFromEvent(
+  draft: ClusterDraft,
+  message: EventMessage,
+  at: Instant,
+  onChange: OnNodeChange,
+): void {
+  storeNodes(draft, revisedBy(draft, message, at), onChange);
+  const { source, target } = message;
+  const former = removedMember(draft, source);
+  if (!former || keepsSending(former, message, at)) addGhost(draft, source, at, onChange);
+  if (former && isNewSignOfLife(former, at))
+    draft.removed = draft.removed?.map((each) =>
+      each === former ? { ...each, sentAt: at } : each,
+    );
+  if (!removedMember(draft, target)) addGhost(draft, target, at, onChange);
+}
