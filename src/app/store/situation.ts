@@ -1,4 +1,10 @@
-/** Gathers what the page knows of an instant, and asks the core for the situation. */
+/**
+ * Gathers what the page knows of an instant, and asks the core for the situation.
+ *
+ * For example, the connection was lost at 40 s, and it is now 55 s. The situation is that of the
+ * last message, so an outage doesn't grow while we can't see it. Doubts and partitions are added
+ * only while messages confirm the state.
+ */
 import type { Instant } from "../../core/base/index.ts";
 import { outageClockAt } from "../../core/history/explain/index.ts";
 import { silenceLimits } from "../../core/stream/failure-detector/index.ts";

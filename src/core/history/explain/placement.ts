@@ -1,5 +1,10 @@
 /**
- * The order in which incidents are explained. A cause goes first, though it may be noticed last.
+ * The order in which incidents are explained. `episodesOf` looks for an incident's cause only among
+ * those before it, but a cause is often noticed after its effect. So each sort of incident gets a
+ * head start, and is sorted as if it had begun that much earlier.
+ *
+ * For example, the leader is lost at 20 s, and the partition that cut it off shows only at 24 s.
+ * With its head start of 14 s, the partition is sorted at 10 s, and so can explain the outage.
  */
 import { STAGGER_MS, REACTION_MS } from "../../stream/protocol/index.ts";
 import type { Incident } from "../detect/incidents/index.ts";
@@ -20,6 +25,7 @@ const HEAD_START_MS = {
   consequence: -0.5,
 } as const;
 
+/** The incident's sort key. It changes no time that users see. */
 export function placeOf(incident: Incident): number {
   return incident.begin - headStartOf(incident);
 }

@@ -1,6 +1,16 @@
 /**
  * Works out the *situation*: what is known of a cluster at one instant, as data. The header, the
  * sentence above the picture, the first card, announcements, alarms and `status` only word it.
+ *
+ * `factsOf` gathers the facts, and `conclude` picks the main thing to say: first from the members'
+ * roles, and then from the ongoing problems, which may override it. For three voters:
+ *
+ * | what is known                               | kind        | level                     |
+ * | ------------------------------------------- | ----------- | ------------------------- |
+ * | a leads, b and c follow                     | led         | good                      |
+ * | a leads, c is down                          | led         | warning                   |
+ * | a is down, b is a candidate                 | leaderless  | warning, bad past `grace` |
+ * | a leads, but a full disk stops writes       | writes-fail | bad                       |
  */
 import { type Duration, type Instant, START, instant, since } from "../../base/index.ts";
 import {
@@ -21,7 +31,7 @@ import { type MissingEvidence, type Standing, isOutageState, standingOf } from "
 
 export type TimedOutage = "leaderless" | "quorum-lost";
 
-/** When a time without a leader or a majority began, by the account of the past. */
+/** When a time without a leader or a majority began, according to the history's incidents. */
 export interface OutageClock {
   readonly begin: Instant;
   /** If false, it may have begun earlier. */
@@ -37,6 +47,7 @@ interface Circumstances {
   readonly at?: Instant;
   /** For this long a missing leader is only a warning, because elections take time. */
   readonly grace?: Duration;
+  /** The problems that are ongoing at `at`. */
   readonly lasting?: readonly ReportedProblem[] | undefined;
   readonly doubt?: MissingEvidence | undefined;
   /** The sides that the messages show, perhaps before a problem says so. */
@@ -139,6 +150,9 @@ export function situationOf(cluster: Cluster, circumstances: Circumstances = {})
   return { ...facts, ...timed, ...(outageClock && { outageClock }) };
 }
 
+/**
+ * Dates an outage by the history, which may know an earlier beginning than the present roles show.
+ */
 function withClock(
   conclusion: Conclusion,
   { begin, isExact, crashed = "" }: OutageClock,
@@ -171,6 +185,7 @@ function factsOf(
   const { leaders, working } = standing;
   const split = found && { ...found, ...splitLeaders(found, cluster) };
   const sides = (found ?? splitAmong(lasting, cluster))?.sides ?? [];
+  // If more voters work than can be on the largest side, some of them are on other sides.
   const [, ...smaller] = sides.map(({ voters }) => voters).toSorted((a, b) => b - a);
   const apart = smaller.reduce((sum, voters) => sum + voters, 0);
   const areVotersApart = apart > 0 && working > cluster.counts.voters - apart;
@@ -203,12 +218,12 @@ const ONLY_PROBLEM: Conclusion = {
   hasProblem: true,
 };
 
-function conclude(facts: Facts, assessment: Assessment, isLate: boolean): Conclusion {
+function conclude(facts: Facts, assessment: Assessment, isPastGrace: boolean): Conclusion {
   const { cluster, lasting, leaders, doubt } = facts;
-  if (cluster.origin?.status?.headline !== undefined) return ofGroups(facts);
+  if (cluster.origin?.status?.headline !== undefined) return concludeForGroups(facts);
   if (cluster.origin?.inconclusive)
     return lasting.length > 0 ? ONLY_PROBLEM : { kind: "unknown", level: "unknown" };
-  const roles = ofRoles(facts, assessment, isLate);
+  const roles = concludeFromRoles(facts, assessment, isPastGrace);
   if (doubt !== undefined && roles.trouble === undefined) {
     const doubted = { ...roles, level: "unknown", isInDoubt: true } as const;
     return doubt.isOfLeader ? { ...doubted, kind: "leader-unconfirmed", subjects: [] } : doubted;
@@ -216,16 +231,17 @@ function conclude(facts: Facts, assessment: Assessment, isLate: boolean): Conclu
   // If all problems are our own findings, prefer what the roles show: an election or a second
   // leader says more. The exception is a claimant that is known to be cut off. It may have been
   // replaced, so it must not be said to lead.
-  const isToldByRoles =
+  const doRolesSayMore =
     roles.outlook !== undefined ||
     roles.level === "bad" ||
     (leaders.length === 0 && assessment.leadership !== "one");
-  return lasting.every(({ isObserved }) => isObserved && isToldByRoles)
+  return lasting.every(({ isObserved }) => isObserved && doRolesSayMore)
     ? roles
-    : ofProblems(facts, roles);
+    : concludeFromProblems(facts, roles);
 }
 
-function ofGroups({ state, cluster }: Facts): Conclusion {
+/** With many Raft groups the roles show only one, so this follows the source's own verdict. */
+function concludeForGroups({ state, cluster }: Facts): Conclusion {
   const kind = "groups";
   if (isOutageState(state)) return { kind, level: "bad", trouble: "problem" };
   if (state === "healthy") return { kind, level: "good" };
@@ -236,10 +252,10 @@ function ofGroups({ state, cluster }: Facts): Conclusion {
 }
 
 /** What follows from the members' roles and the count of voters, without the problems. */
-function ofRoles(
+function concludeFromRoles(
   facts: Facts,
   { leadership, majority, spare, claimants }: Assessment,
-  isLate: boolean,
+  isPastGrace: boolean,
 ): Conclusion {
   const { cluster, state, leaders, viewer, minority, candidates, split } = facts;
   const { counts } = cluster;
@@ -257,7 +273,7 @@ function ofRoles(
   if (leadership === "none")
     return {
       kind: "leaderless",
-      level: isLate ? "bad" : "warning",
+      level: isPastGrace ? "bad" : "warning",
       trouble: "leaderless",
       begin: cluster.leaderlessSince,
       cause,
@@ -277,10 +293,12 @@ function ofRoles(
     const level = majority === "unknown" ? "unknown" : trouble || split ? "warning" : "good";
     return { ...ledBy(claimants), level, trouble, cause };
   }
+  // From here on, it is unknown who leads.
   const isLogs = isFromLogs(cluster);
   // Without a `state` there may be members that nobody named.
-  const isOfKnown = counts.listed === 0 && counts.voters > 0 && counts.mayLead === 0 && !isLogs;
-  const kind = isOfKnown ? "no-known-leader" : "unknown";
+  const noKnownNodeLeads =
+    counts.listed === 0 && counts.voters > 0 && counts.mayLead === 0 && !isLogs;
+  const kind = noKnownNodeLeads ? "no-known-leader" : "unknown";
   const unknown = { kind, level: "unknown", trouble, cause } as const;
   if (seesOnlyMinority(counts))
     return {
@@ -300,7 +318,8 @@ function ledBy(subjects: readonly ClusterNode[]): Omit<Conclusion, "level"> {
   return { kind: "led", subjects, begin: leader?.isFirstSight ? undefined : leader?.changedAt };
 }
 
-function ofProblems(facts: Facts, roles: Conclusion): Conclusion {
+/** What follows when problems are ongoing. `roles` is what the roles alone would say. */
+function concludeFromProblems(facts: Facts, roles: Conclusion): Conclusion {
   const { cluster, state, leaders, lasting, causes, spare = 0 } = facts;
   const outage = { level: "bad", trouble: "problem", subjects: leaders } as const;
   if (state === "no-writes") return { ...outage, kind: "writes-fail" };

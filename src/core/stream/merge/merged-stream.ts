@@ -1,6 +1,17 @@
 /**
  * Writes the merged stream: each event once, and each change of the `MergedCluster`, all dated by
  * the watched exporter's clock.
+ *
+ * For example, a's exporter is *watched* (the primary one; see `merger.ts`), and b's is merged too:
+ *
+ * | from | message                    | what is written                              |
+ * | ---- | -------------------------- | -------------------------------------------- |
+ * | a    | a sends a heartbeat to b   | the frame, unchanged                         |
+ * | b    | the same heartbeat         | nothing: it is a duplicate                   |
+ * | a    | b is unreachable           | nothing: b's own exporter knows better       |
+ * | b    | b is a candidate in term 3 | a `nodechange`, with `ts` moved to a's clock |
+ *
+ * Frames enter at `add`, and `#newsIn` decides what is new in each message.
  */
 import { type Instant, START, instant } from "../../base/index.ts";
 import { carriedProblems } from "../observer/index.ts";
@@ -41,6 +52,7 @@ const SAME_CLOCK_MS = 350;
 const USABLE_PAST_MS = 10_000;
 
 export class MergedStream {
+  /** The time of the last frame written. No later frame is dated before it. */
   lastAt = START;
   readonly seen: SeenEvents;
   readonly #deps: MergedStreamDeps;
@@ -77,6 +89,8 @@ export class MergedStream {
         news.push(each);
     const isSame =
       news.length === understood.length && news.every((each, i) => each === understood[i]);
+    // Pass the watched exporter's frame on as it came, if merging changed nothing or it is
+    // unreadable.
     if (isWatched && isSame && !this.#hasSkipped) return this.#send(frame, messages);
     if (isWatched && understood.length === 0) return this.#send(frame, messages);
     if (isWatched) this.#hasSkipped ||= understood.some(({ seq }) => seq !== undefined);
@@ -142,6 +156,7 @@ export class MergedStream {
     }
   }
 
+  /** Whether a report from a stream's past is a change that the merged stream has yet to show. */
   #wasMissed(report: NodeReport, stream: ExporterStream, at: Instant): boolean {
     const shown = this.#cluster.nodes.shown.get(report.uuid);
     if (shown === undefined || at < shown.changedAt - SAME_CLOCK_MS) return false;
@@ -157,6 +172,7 @@ export class MergedStream {
     return stream.nodes.has(report.uuid) && this.#cluster.nodes.isNews(report);
   }
 
+  /** Reads a message into its stream. Returns the messages that the merged stream needs for it. */
   #newsIn(stream: ExporterStream, message: Message, at: Instant): readonly Message[] {
     const watched = this.#deps.watched();
     const reports = reportsIn(message);
@@ -176,6 +192,7 @@ export class MergedStream {
     const changes = reports.flatMap(({ uuid }, index) => {
       const status = comparableStatus(stream.nodes.get(uuid));
       const hasChanged = status !== before[index];
+      // The other exporters should report this change too. One that doesn't may be frozen.
       for (const other of hasChanged ? sources : [])
         if (comparableStatus(other.nodes.get(uuid)) !== status)
           other.missedChange ??= { since: at, reportedBy: stream };
@@ -188,6 +205,15 @@ export class MergedStream {
       );
     });
     if (stream !== watched) return changes.map((change) => ({ ...change, ...stampOf(message) }));
+    return this.#newsInWatched(message, changes, at);
+  }
+
+  /** The watched exporter's message passes unchanged, unless merging shows its nodes differently. */
+  #newsInWatched(
+    message: StateMessage | NodeChangeMessage,
+    changes: readonly Message[],
+    at: Instant,
+  ): readonly Message[] {
     if (message.type === "state") {
       this.#cluster.resolveAll(at);
       const { partial: _, ...rest } = message;
@@ -195,15 +221,14 @@ export class MergedStream {
     }
     if (this.#cluster.isAsWatched(message.node.uuid)) return [message];
     const { problems, explanations } = message;
-    const told = {
+    const extras = {
       ...stampOf(message),
       ...(problems && { problems }),
       ...(explanations && { explanations }),
     };
-    return ((problems ?? explanations) ? [this.#cluster.state()] : changes).map((each) => ({
-      ...each,
-      ...told,
-    }));
+    // Problems and explanations need a message to carry them, even if no node has changed.
+    const news = (problems ?? explanations) ? [this.#cluster.state()] : changes;
+    return news.map((each) => ({ ...each, ...extras }));
   }
 
   /** A timer holds only for the time of its message, so it is passed on at once and never kept. */
@@ -238,20 +263,21 @@ export class MergedStream {
         )
       : this.#cluster.resolveAll(at);
     const { problems, explanations } = isWatched ? message : {};
-    const told = {
+    const extras = {
       ...stampOf(message),
       ...(problems && { problems }),
       ...(explanations && { explanations }),
     };
     const needsState = (isWatched && message.type === "state") || problems || explanations;
     if ((!isRoutine && this.#cluster.updateOrigin(at)) || needsState)
-      return [{ ...this.#cluster.state(), ...told }];
+      return [{ ...this.#cluster.state(), ...extras }];
     return [
-      ...changes.map((change) => ({ ...change, ...told })),
+      ...changes.map((change) => ({ ...change, ...extras })),
       ...(isKeepAlive && isWatched ? [message] : []),
     ];
   }
 
+  /** The `ts` of a message that we make ourselves: `at`, by the watched exporter's clock. */
   #stamp(at: Instant): { readonly ts?: number } {
     const { offset } = this.#deps.watched();
     return offset === undefined ? {} : { ts: at - offset };

@@ -1,4 +1,11 @@
-/** Finds the elections in logs: by term, or by the leader that each one produced. */
+/**
+ * Finds the elections in logs: by term, or by the leader that each one produced.
+ *
+ * For example, b logs that it is a candidate in term 5, c that it voted for b in term 5, and b that
+ * it leads. The term joins those lines into one election. If the lines have no term, b's candidacy
+ * is paired with the leadership that follows it. If only the win is logged, that alone counts as an
+ * election. Numbered rules are those of docs/reference/diagnosis-rules.md.
+ */
 import { entryOf, groupBy, only } from "../../../../core/base/index.ts";
 import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
@@ -18,13 +25,27 @@ export function findElections(
   sources: LeadershipSources,
 ): readonly PlainElection[] {
   const leaders = all.filter(({ isResumed }) => isResumed !== true);
-  const { facts } = sources;
+  // The first two passes note here whose elections they have found.
+  const explained = new Set<LogLeadership | undefined>();
+  const withTerms = electionsWithTerms(leaders, sources, explained);
+  const withoutTerms = electionsWithoutTerms(leaders, sources, withTerms, explained);
+  // If no candidacy was logged, each new leader counts as an election.
+  const others = leaders.filter((leadership) => !explained.has(leadership)).map(wonBy);
+  return [...withTerms, ...withoutTerms, ...others].toSorted((a, b) => a.at - b.at);
+}
+
+/** Groups the candidacies and votes by their terms. Returns the elections, the oldest first. */
+function electionsWithTerms(
+  leaders: readonly LogLeadership[],
+  sources: LeadershipSources,
+  explained: Set<LogLeadership | undefined>,
+): readonly PlainElection[] {
   const { named } = sources.members;
   const { resets } = sources.roster;
+  // Terms start again when a cluster is reset, so the key also counts the resets so far.
   const keyOf = (term: number | undefined, at: number): unknown =>
     resets.length === 0 ? term : `${firstFrom(resets, justAfter(at))} ${term}`;
   const leaderships = groupBy(leaders, ({ term, from }) => keyOf(term, from));
-  const explained = new Set<LogLeadership | undefined>();
   // Share equal lists to save memory: a small cluster has few combinations of votes or candidates.
   const shared = sharing<LogVote>((a, b) => isSameVote(a, b) && a.granted === b.granted);
   const sharedMembers = sharing<LogMember>((a, b) => a === b);
@@ -78,6 +99,16 @@ export function findElections(
         add(term, round, round === inTime.at(-1) ? leadership : undefined);
     }
   });
+  return inTerms.toSorted((a, b) => a.at - b.at);
+}
+
+/** Pairs the candidacies that log no term with the next leader, if that follows soon enough. */
+function electionsWithoutTerms(
+  leaders: readonly LogLeadership[],
+  { facts, members: { named } }: LeadershipSources,
+  withTerms: readonly PlainElection[],
+  explained: Set<LogLeadership | undefined>,
+): readonly PlainElection[] {
   const answers = besideElections(facts).filter(({ fact }) => fact.type === "pre-voted");
   /** Finds who asked for pre-votes but has no log file here, from the others' replies. */
   const askers = (from: number, to: number): readonly LogMember[] =>
@@ -86,10 +117,9 @@ export function findElections(
       const isSameCampaign = leadershipFrom(leaders, at) === leadershipFrom(leaders, from);
       return asker.files.length === 0 && isSameCampaign ? asker : [];
     });
-  const sorted = inTerms.toSorted((a, b) => a.at - b.at);
-  const withoutTerms = campaignsIn(facts, leaders).flatMap(({ at, lastAt, next, ...campaign }) => {
+  return campaignsIn(facts, leaders).flatMap(({ at, lastAt, next, ...campaign }) => {
     const candidates = [...campaign.candidates];
-    const inTerm = sorted[firstFrom(sorted, at)];
+    const inTerm = withTerms[firstFrom(withTerms, at)];
     // If an election with a term follows closely, this campaign was only its pre-vote.
     if (inTerm !== undefined && inTerm.at - at <= NOTICE_MS) return [];
     const isApart = next?.isHearsay === true && next.from - at > SETTLE_MS;
@@ -101,9 +131,6 @@ export function findElections(
     const won = { ...wonBy(next), candidates: [...new Set([...candidates, next.leader])] };
     return next.isHearsay ? won : { ...won, at };
   });
-  // If no candidacy was logged, each new leader counts as an election.
-  const others = leaders.filter((leadership) => !explained.has(leadership)).map(wonBy);
-  return [...sorted, ...withoutTerms, ...others].toSorted((a, b) => a.at - b.at);
 }
 
 /** Returns a function that replaces a list with an equal one that it has seen before, if any. */

@@ -1,4 +1,13 @@
-/** Joins sets of clocks that are aligned within each set but not with each other. */
+/**
+ * Joins sets of clocks that are aligned within each set but not with each other.
+ *
+ * For example, votes have aligned the clocks of a and b, but c took no part in them: the sets are
+ * {a, b} and {c}. Twice, an hour apart, c logs a new leader 40 s after a logs the same event. Each
+ * such pair of lines is a *sign* of the offset. The two agree, so c joins the first set with an
+ * offset of 40 s. One sign would not do, because c may have been frozen for those 40 s.
+ *
+ * Two sets are joined at a time, the surest pair first, until one is left.
+ */
 import { groupBy } from "../../../../../core/base/index.ts";
 import { ZONE_LIMIT_MS, nearestZone } from "../../read/log-time.ts";
 import { CLOCK_ERROR_MS, HOUR_MS, NOTICE_MS, SAME_EVENT_MS } from "../../read/times.ts";
@@ -8,6 +17,7 @@ import type { ClockSign } from "./clock-signs.ts";
 /** Clocks that are aligned with each other. Offsets and errors are relative to the first one. */
 export type ClockSet = Map<ClockRun, MemberClock>;
 
+/** Two sets to join. `shift` is how far the clocks of `other` are ahead of those of `known`. */
 interface Join {
   readonly known: ClockSet;
   readonly other: ClockSet;
@@ -23,26 +33,28 @@ interface Crossing {
 
 /** All clocks, relative to the first clock of the first set. Mutates the sets. */
 export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[]): ClockSet {
-  const places = new Map(sets.flatMap((set, place) => [...set.keys()].map((run) => [run, place])));
+  const setIndexes = new Map(
+    sets.flatMap((set, index) => [...set.keys()].map((run) => [run, index])),
+  );
   let crossings = signs.flatMap((sign): Crossing | [] => {
-    const a = places.get(sign.first);
-    const b = places.get(sign.second);
+    const a = setIndexes.get(sign.first);
+    const b = setIndexes.get(sign.second);
     return a === undefined || b === undefined || a === b ? [] : { sign, a, b };
   });
-  let open = sets;
+  let remaining = sets;
   for (;;) {
-    const [first = new Map<ClockRun, MemberClock>(), second] = open;
+    const [first = new Map<ClockRun, MemberClock>(), second] = remaining;
     if (second === undefined) return first;
     const join = bestJoin(sets, crossings);
     if (join === undefined) {
       // Without evidence of an offset between the remaining sets, assume that there is none.
-      for (const set of open.slice(1))
+      for (const set of remaining.slice(1))
         for (const [run, { offsetMs }] of set) first.set(run, { offsetMs });
       return first;
     }
     const { known, other, shift } = join;
     for (const [run, clock] of other) known.set(run, sumOf(clock, shift));
-    open = open.filter((set) => set !== other);
+    remaining = remaining.filter((set) => set !== other);
     const kept = sets.indexOf(known);
     const gone = sets.indexOf(other);
     for (const crossing of crossings) {
@@ -63,7 +75,7 @@ function sumOf(a: MemberClock, b: MemberClock): MemberClock {
  * Picks two sets to join. It prefers sets that agree, then a measured offset, and lastly a guess.
  */
 function bestJoin(sets: readonly ClockSet[], crossings: readonly Crossing[]): Join | undefined {
-  let moved: Join | undefined;
+  let measured: Join | undefined;
   let guess: Join | undefined;
   for (const between of byPair(crossings, sets.length)) {
     const { a = -1, b = -1 } = between[0] ?? {};
@@ -74,10 +86,10 @@ function bestJoin(sets: readonly ClockSet[], crossings: readonly Crossing[]): Jo
     if (shift === undefined) continue;
     const isSure = [shift, ...known.values()].every(({ errorMs }) => errorMs !== undefined);
     if (isSure && shift.offsetMs === 0) return { known, other, shift };
-    if (isSure) moved ??= { known, other, shift };
+    if (isSure) measured ??= { known, other, shift };
     guess ??= { known, other, shift: { offsetMs: shift.offsetMs } };
   }
-  return moved ?? guess;
+  return measured ?? guess;
 }
 
 /**
@@ -91,6 +103,7 @@ function* byPair(crossings: readonly Crossing[], sets: number): Iterable<readonl
   yield* [...groupBy(crossings, pairOf).values()].slice(1);
 }
 
+/** Restates a sign between two clocks as evidence of how far `other` is ahead of `known`. */
 function offsetSignOf(sign: ClockSign, known: ClockSet, other: ClockSet): OffsetSign {
   const { type, first, second, differences, at, precisionMs, mayBeLocal } = sign;
   const isSecond = other.has(second);
@@ -134,6 +147,7 @@ function estimateClock(signs: readonly OffsetSign[]): MemberClock | undefined {
     SAME_EVENT_MS + (signs.some(({ precisionMs }) => precisionMs >= 1_000) ? 1_000 : 0);
   const offsetsOf = (type: OffsetSign["type"]): readonly number[] =>
     signs.flatMap((sign) => (sign.type === type ? sign.offsets : [])).toSorted((a, b) => a - b);
+  // Effects follow their causes, which bounds the offset from both sides.
   const low = offsetsOf("at-least").at(-1) ?? -Infinity;
   const high = offsetsOf("at-most")[0] ?? Infinity;
   const isPossible = (ms: number): boolean => ms >= low - errorMs && ms <= high + errorMs;
@@ -143,6 +157,7 @@ function estimateClock(signs: readonly OffsetSign[]): MemberClock | undefined {
     const isDelay = mayBeChance && Math.abs(ms) > errorMs && Math.abs(ms) <= NOTICE_MS;
     return type === "together" || (type === "deposed" && !isDelay);
   });
+  // Tight bounds are the best evidence. Next come shared events, and then a logged drift.
   if (!isPossible(0) && Math.abs(high - low) <= 2 * errorMs)
     return { offsetMs: (low + high) / 2, errorMs };
   // If an offset of zero is impossible, a smaller share of agreeing signs is enough.
