@@ -105,7 +105,7 @@ it.each([
   ["older than a day", [1, 25], 1, ["1"]],
   ["the newest, however old", [900, 901], 1, ["900"]],
   ["too large together", [1, 2, 3], 25, ["1", "2"]],
-  ["bookmarked", [1, 48], 1, ["1", "48"]],
+  ["named by the resume point", [1, 48], 1, ["1", "48"]],
 ])("keeps or deletes closed sessions: %s", async (_, hoursAgo, megabytes, kept) => {
   const shelf = new MemoryStorage();
   const chunk = { number: 0, packed: new Uint8Array(megabytes * 1e6) };

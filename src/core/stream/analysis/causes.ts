@@ -1,4 +1,8 @@
-/** Finds why a cluster is in trouble, as far as its present state tells. */
+/**
+ * Finds why a cluster is in trouble, as far as its present state tells.
+ *
+ * A *claimant* is a node that reports the role of leader, whether or not it can act as one.
+ */
 import {
   type Cluster,
   type ClusterNode,
@@ -78,6 +82,7 @@ export function causesOf(
   const isOfOtherGroups =
     state === "no-writes" && !isFromLogs(cluster) && hasMajority(cluster.counts) === "yes";
   const leaderless = isOfOtherGroups ? ofEffect("no-leader") : [];
+  // The first of these lists that isn't empty is the answer.
   const choices = [
     state === "unknown" ? lasting.filter((problem) => saysAllUnreachable(problem, cluster)) : [],
     state === "split" ? ofEffect("split") : [],

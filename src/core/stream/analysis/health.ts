@@ -1,4 +1,8 @@
-/** Words a situation: who leads or what is wrong, how many voters are up, and how many may fail. */
+/**
+ * Turns a `Situation` into the texts of the page's header and of `status`: who leads or what is
+ * wrong, how many voters are up, and how many may fail. The verdict itself is made in
+ * `situation.ts`.
+ */
 import { type Duration, displayText, since, formatDuration } from "../../base/index.ts";
 import { majorityOf, nameOf, isFromLogs } from "../cluster/index.ts";
 import { noLeaderTextOf } from "./no-leader-text.ts";
@@ -48,8 +52,8 @@ export function healthOf(
   const [headline, lastKnown] = headlinesOf(situation, span, problems);
   const isOutage = trouble === "problem" && isOutageState(state);
   const counts = countsOf(situation, isOutage);
-  const isViewUntold = trouble === "leaderless" || situation.outlook === "too-few";
-  const isProblemUntold = trouble === "problem" && kind !== "only-problem";
+  const needsViewer = trouble === "leaderless" || situation.outlook === "too-few";
+  const needsProblem = trouble === "problem" && kind !== "only-problem";
   return {
     ...counts,
     state,
@@ -57,13 +61,13 @@ export function healthOf(
     headline,
     lastKnown,
     hasDuration: lasted !== "",
-    viewer: isViewUntold && viewer ? viewerName(viewer) : undefined,
+    viewer: needsViewer && viewer ? viewerName(viewer) : undefined,
     cause: cause ? causeText(cause, cluster) : isOutage ? problems : "",
     problem: situation.hasProblem ? problems : "",
     doubt:
       situation.isInDoubt && doubt && `Health not confirmed: ${displayText(doubt.clause, 400)}`,
     outlook: outlookText(situation),
-    quorum: [isProblemUntold && problems, ...counts.figures].filter(Boolean).join(" · "),
+    quorum: [needsProblem && problems, ...counts.figures].filter(Boolean).join(" · "),
   };
 }
 
@@ -75,6 +79,7 @@ function problemsText({ kind, cluster, causes }: Situation): string {
 
 type Headlines = readonly [present: string, lastKnown: string];
 
+/** `span` is the outage's duration, such as " for 4.2 s", or empty. */
 function headlinesOf(situation: Situation, span: string, problems: string): Headlines {
   const { kind, cluster, subjects = [], causes } = situation;
   const names = subjects.map(nameOf);
@@ -83,25 +88,27 @@ function headlinesOf(situation: Situation, span: string, problems: string): Head
     case "no-members":
       return ["No node known yet", "no node"];
     case "groups":
-      return bothOf(cluster.origin?.status?.headline ?? "");
+      return withLastKnown(cluster.origin?.status?.headline ?? "");
     case "led":
       return [`${name} leads`, `${name} led`];
     case "writes-fail":
       return [`${name} leads, but writes fail`, `${name} led, but writes failed`];
     case "rival-leaders":
-      return bothOf(names.length > 1 ? leadersText(names) : displayText(causes[0]?.title ?? ""));
+      return withLastKnown(
+        names.length > 1 ? leadersText(names) : displayText(causes[0]?.title ?? ""),
+      );
     case "leaderless":
-      return bothOf(`${noLeaderTextOf(cluster, situation.outageClock?.hadClaimant)}${span}`);
+      return withLastKnown(`${noLeaderTextOf(cluster, situation.outageClock?.hadClaimant)}${span}`);
     case "no-majority":
       return noMajorityText(situation, span);
     case "electing":
-      return bothOf("Election under way");
+      return withLastKnown("Election under way");
     case "claimed":
       return [`${name} claims to lead`, `${name} claimed to lead`];
     case "leader-unconfirmed":
       return ["Leader not confirmed", ""];
     case "no-known-leader":
-      return bothOf(`None of ${cluster.counts.voters} known nodes leads`);
+      return withLastKnown(`None of ${cluster.counts.voters} known nodes leads`);
     case "only-problem":
       return [problems, ""];
     case "unknown":
@@ -111,7 +118,7 @@ function headlinesOf(situation: Situation, span: string, problems: string): Head
 }
 
 function noMajorityText({ viewer, minority, outlook }: Situation, span: string): Headlines {
-  if (viewer === undefined) return bothOf(`No majority${span}`);
+  if (viewer === undefined) return withLastKnown(`No majority${span}`);
   if (minority && outlook === "too-few")
     return [
       `No majority: ${absenceClause(minority.inactive.map(nameOf), "inactive")}`,
@@ -125,7 +132,7 @@ function noMajorityText({ viewer, minority, outlook }: Situation, span: string):
  * state is out of date. That form only has its first letter in lower case. So the headline must not
  * begin with a node's name, nor have a verb, which would need the past tense.
  */
-function bothOf(headline: string): Headlines {
+function withLastKnown(headline: string): Headlines {
   return [headline, `${headline.charAt(0).toLowerCase()}${headline.slice(1)}`];
 }
 
@@ -141,6 +148,7 @@ const OUTLOOK_TEXTS = {
   "out-of-reach": "No majority in reach",
 } as const;
 
+/** The texts that count voters. They are left out where a count would mislead. */
 function countsOf(
   situation: Situation,
   isOutage: boolean,

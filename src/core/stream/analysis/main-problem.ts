@@ -4,6 +4,7 @@ import type { Problem } from "../protocol/index.ts";
 import { causesFirst } from "./problem-order.ts";
 import type { ClusterState } from "./standing.ts";
 
+/** `lasting` are the ongoing problems. Undefined unless writes fail or the cluster is degraded. */
 export function mainProblemOf(
   state: ClusterState,
   cluster: Cluster,
@@ -22,6 +23,7 @@ export function mainProblemOf(
   );
 }
 
+/** Whether the problem concerns a member that is unreachable or silent. */
 export function isOfAbsentMember({ members }: Problem, { nodes }: Cluster): boolean {
   return members.some((uuid) => nodes.get(uuid)?.absence);
 }

@@ -75,8 +75,9 @@ function minorityAmong(nodes: readonly ClusterNode[], { counts }: Cluster): Mino
 }
 
 /**
- * Where a loser keeps its role, a candidate of a term that has had a leader asks for nothing. In
- * other systems such a candidate may be asking for pre-votes.
+ * The members that are asking for votes. In some systems the loser of an election keeps the role of
+ * candidate, so there a candidate is left out if its term has had a leader. In other systems such a
+ * candidate may be asking for pre-votes.
  */
 function candidatesAmong(
   nodes: readonly ClusterNode[],

@@ -1,4 +1,6 @@
-/** The words for the causes of trouble, and for those who are involved. */
+/**
+ * Phrases that several texts share: the cause of an outage, lists of problems, and who is involved.
+ */
 import { capital, compareNames, countOf, displayText, groupBy, listOf } from "../../base/index.ts";
 import { type Cluster, type ClusterNode, isFrozen, nameOf } from "../cluster/index.ts";
 import { type Problem, originTraits } from "../protocol/index.ts";
@@ -27,7 +29,9 @@ const CAUSE_TEXTS = {
   "older-term": "has the older term and can't commit",
 } as const;
 
-/** A source's own sentence, which comes as one text, without a beginning that is already shown. */
+/**
+ * Removes the headline `shown` from the start of a source's sentence, so that it isn't said twice.
+ */
 export function sentenceAfter(shown: string, sentence: string): string {
   return sentence.startsWith(`${shown}. `) ? sentence.slice(shown.length + 2) : sentence;
 }
@@ -48,13 +52,13 @@ const BRIEF_LENGTH = 120;
  * Describes each problem in a clause. Members in the same state share one: “a and c are probably
  * down”.
  */
-export function clausesOf(told: readonly Problem[], cluster: Cluster): readonly string[] {
+export function clausesOf(problems: readonly Problem[], cluster: Cluster): readonly string[] {
   const nameIn = ({ members: [uuid = "", second], label, brief }: Problem): string | undefined => {
     const node = second === undefined ? cluster.nodes.get(uuid) : undefined;
     // Only clauses of the form “NAME is LABEL” can be combined.
     return node && brief === `${nameOf(node)} is ${label}` ? nameOf(node) : undefined;
   };
-  const alike = groupBy(told, (each) => (nameIn(each) === undefined ? each.brief : each.label));
+  const alike = groupBy(problems, (each) => (nameIn(each) === undefined ? each.brief : each.label));
   return [...alike.values()].map((same) => {
     const names = [...new Set(same.flatMap((each) => nameIn(each) ?? []))].toSorted(compareNames);
     const who = names.length > 3 ? `${names.length} members` : listOf(names);
@@ -64,17 +68,17 @@ export function clausesOf(told: readonly Problem[], cluster: Cluster): readonly 
 }
 
 /** Sums up the problems in one line for the header: “a's disk is full; c is unreachable”. */
-export function briefsOf(told: readonly Problem[], cluster: Cluster): string {
-  const briefs = [...clausesOf(told, cluster)];
+export function briefsOf(problems: readonly Problem[], cluster: Cluster): string {
+  const briefs = [...clausesOf(problems, cluster)];
   // Capitalise the first clause, unless it may begin with a member's name.
-  const begun = capital(briefs[0] ?? "");
-  const [one] = told;
+  const capitalised = capital(briefs[0] ?? "");
+  const [one] = problems;
   if (
     one?.effect === "split" ||
     (one?.members.length === 0 && one.title !== one.brief) ||
-    one?.title === begun
+    one?.title === capitalised
   )
-    briefs[0] = begun;
+    briefs[0] = capitalised;
   const named = briefs.slice(0, briefs.join("").length > BOTH_LENGTH || briefs.length > 2 ? 1 : 2);
   const more = briefs.length - named.length;
   return `${named.join("; ")}${more > 0 ? `, and ${countOf(more, "more problem")}` : ""}`;

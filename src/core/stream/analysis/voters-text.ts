@@ -11,6 +11,7 @@ export function votersText(situation: Situation): readonly string[] {
   return [view ? `seen from ${nameOf(view)}` : "", count].filter(Boolean);
 }
 
+/** Counts the voters, but never calls more of them up than the source has heard first-hand. */
 function vouchedText(situation: Situation): string {
   const { cluster, vouched, working, lost, majority, viewer, areVotersApart } = situation;
   const { counts } = cluster;

@@ -11,17 +11,18 @@ export function keptRequests<Item extends { readonly request: ClientRequest }>(
 ): readonly Item[] {
   const older = all
     .slice(0, -NEWEST)
-    .filter(({ request }) => worthOf(request) > 0)
-    .toSorted((a, b) => worthOf(a.request) - worthOf(b.request));
+    .filter(({ request }) => priorityOf(request) > 0)
+    .toSorted((a, b) => priorityOf(a.request) - priorityOf(b.request));
   const kept = new Set([...older, ...all.slice(-NEWEST)].slice(-REQUESTS_LIMIT));
   return all.filter((each) => kept.has(each));
 }
 
 /**
- * Open requests matter most, and the user's more than a script's. A settled retry stays while there
- * is room, because the marks on its entry come from it.
+ * An older request's priority; 0 drops it. Unfinished requests matter most, and the user's more
+ * than a script's. A successful write with a serial number stays while there is room, because the
+ * log shows that number on its entry.
  */
-function worthOf(request: ClientRequest): number {
+function priorityOf(request: ClientRequest): number {
   if (request.answer === undefined || canRetry(request)) return request.background ? 2 : 3;
   return request.serial !== undefined && request.answer === "ok" ? 1 : 0;
 }

@@ -1,4 +1,7 @@
-/** Tells a client's request in a headline and a sentence that explains it. */
+/**
+ * Describes a client's request in a headline and an explanation. A request's `answer` is what the
+ * client was told, and its `outcome` is what really happened in the cluster.
+ */
 import { displayText } from "../../base/index.ts";
 import type { ClientRequest } from "../protocol/index.ts";
 import { OBSTACLE_TEXT, pairText, shown } from "./request-text.ts";
@@ -15,7 +18,9 @@ export function requestSentence(request: ClientRequest, member: string): Request
       return [`The retry of ${pairText(request)} was refused.`, why.trim()];
     return [`The ${what} was refused.`, `${why}The client can safely ask again.`];
   }
-  return kind === "write" ? ofWrite(request, member, why) : ofRead(request, member, why);
+  return kind === "write"
+    ? writeSentence(request, member, why)
+    : readSentence(request, member, why);
 }
 
 /** Why a request failed. The member's own words outrank what the source has observed. */
@@ -24,7 +29,7 @@ function reasonOf({ error, obstacle }: ClientRequest, member: string): string {
   return obstacle === undefined ? "" : `${member} ${OBSTACLE_TEXT[obstacle]}. `;
 }
 
-function ofWrite(request: ClientRequest, member: string, why: string): RequestSentence {
+function writeSentence(request: ClientRequest, member: string, why: string): RequestSentence {
   const { answer, outcome, index, retryOf } = request;
   const pair = pairText(request);
   const asEntry = index === undefined ? "" : ` as entry ${index}`;
@@ -58,7 +63,7 @@ function whyRepeated({ forgotten, serial }: ClientRequest): string {
     : "It had been applied under another serial number, so it looked new.";
 }
 
-function ofRead(request: ClientRequest, member: string, why: string): RequestSentence {
+function readSentence(request: ClientRequest, member: string, why: string): RequestSentence {
   const { kind, key, answer, outcome } = request;
   const rule =
     kind === "read"

@@ -1,4 +1,8 @@
-/** Words a client's request for the table and for the client's box. */
+/**
+ * Short texts for a client's request, in the table of requests and beside the client in the graph:
+ * what it asked (`askedText`), what it was told (`toldText`), and what really happened
+ * (`happenedText`). The last two can differ: a write may get no answer, and still be committed.
+ */
 import { displayText } from "../../base/index.ts";
 import type { ClientRequest, RequestObstacle } from "../protocol/index.ts";
 
@@ -7,9 +11,9 @@ export interface TonedText {
   readonly tone: "plain" | "good" | "unsure" | "bad";
 }
 
-const LETTERS = 24;
+const TEXT_LIMIT = 24;
 
-export const shown = (text: string): string => displayText(text, LETTERS);
+export const shown = (text: string): string => displayText(text, TEXT_LIMIT);
 
 /** "x = 7". A source may keep a write's value to itself. */
 export function pairText({ kind, key, value }: ClientRequest): string {

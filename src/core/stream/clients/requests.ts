@@ -17,11 +17,11 @@ export interface MemberRequest extends SeenRequest {
   readonly isOfRemoved?: true;
 }
 
-const listed = new WeakMap<Cluster, readonly MemberRequest[]>();
+const cache = new WeakMap<Cluster, readonly MemberRequest[]>();
 
 /** The requests of all members, including removed ones, oldest first. */
 export function requestsOf(cluster: Cluster): readonly MemberRequest[] {
-  const known = listed.get(cluster);
+  const known = cache.get(cluster);
   if (known !== undefined) return known;
   const all: MemberRequest[] = [];
   const gone = cluster.removed?.filter(({ uuid }) => !cluster.nodes.get(uuid)?.isDescribed) ?? [];
@@ -33,7 +33,7 @@ export function requestsOf(cluster: Cluster): readonly MemberRequest[] {
       all.push({ ...seen, ...member, ...(isOfRemoved && { isOfRemoved }) });
   }
   all.sort((a, b) => a.request.id - b.request.id);
-  listed.set(cluster, all);
+  cache.set(cluster, all);
   return all;
 }
 

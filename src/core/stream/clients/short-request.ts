@@ -2,18 +2,18 @@
 import { displayText } from "../../base/index.ts";
 import type { ClientRequest } from "../protocol/index.ts";
 
-export function shortRequest(request: ClientRequest, most: number): ClientRequest {
+export function shortRequest(request: ClientRequest, maxLength: number): ClientRequest {
   const { key, value, latest } = request;
   return {
     ...request,
-    key: endOf(key, most),
-    ...(value !== undefined && { value: displayText(value, most) }),
-    ...(latest !== undefined && { latest: displayText(latest, most) }),
+    key: endOf(key, maxLength),
+    ...(value !== undefined && { value: displayText(value, maxLength) }),
+    ...(latest !== undefined && { latest: displayText(latest, maxLength) }),
   };
 }
 
 /** Keys are often paths, which differ at their ends. */
-function endOf(key: string, most: number): string {
-  const letters = Array.from(displayText(key, key.length));
-  return letters.length > most ? `…${letters.slice(1 - most).join("")}` : key;
+function endOf(key: string, maxLength: number): string {
+  const characters = Array.from(displayText(key, key.length));
+  return characters.length > maxLength ? `…${characters.slice(1 - maxLength).join("")}` : key;
 }

@@ -1,6 +1,10 @@
 /**
  * Decides whether a member that is frozen or cut off may lead. It can't report its role, but a
  * leader needs a majority, so the reports of the others can rule it out.
+ *
+ * For example, a leads b and c, and becomes unreachable. It gets an `absence` with `isLastLeader`,
+ * and whether anybody leads is unknown. Then b and c become candidates. a can have no majority
+ * without them, so it `isLeftBehind`, and the cluster is known to have no leader.
  */
 import type { Instant } from "../../base/index.ts";
 import {
@@ -61,6 +65,7 @@ export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly Clu
     if (leftBehind === 0 && !(isOver && lastLeaders > 0)) return NONE;
     return changeAbsences(cluster, { isLeftBehind: false, ...(isOver && { isLastLeader: false }) });
   }
+  // A visible node leads, so the absent leader has a successor.
   if (leaders > doubted) {
     const isFollowed = leftBehind < absent && isLeaderFollowed(cluster);
     if (!isFollowed && lastLeaders === 0) return NONE;
@@ -69,6 +74,8 @@ export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly Clu
       ...(isFollowed && { isLeftBehind: true }),
     });
   }
+  // No visible node is known to lead. An election among enough voters rules out the absent ones
+  // too.
   if ((leftBehind === absent && doubted === 0) || !isMajorityElecting(cluster)) return NONE;
   const absence = { since: at, isLastLeader: true, isLeftBehind: true };
   const deposed = [...nodes.values()]

@@ -37,9 +37,9 @@ export function assess(cluster: Cluster): Assessment {
 }
 
 /**
- * The demo calls a leader cut off if its own links reach no majority, but any other voter only if
- * it can't be part of one. So while all voters run, one that is not cut off proves a majority, which
- * may need that leader's vote.
+ * Corrects "no majority" for a simulation with cut links. The simulator calls a leader cut off if
+ * its own links reach no majority, but any other voter only if it can't be part of one. So while
+ * all voters run, one that is not cut off proves a majority, which may need that leader's vote.
  */
 export function withIndirectVotes(
   counted: CountsAssessment,
@@ -93,7 +93,7 @@ export function isVouchedFor(
   return nodes.size > LOCAL_VIEW_NODES_LIMIT || ![...nodes.values()].some((node) => node.view);
 }
 
-/** The members that this one is known to miss, in a merged stream. */
+/** The members that this one is known not to reach, in a merged stream. */
 export function missedBy(uuid: string, { origin }: KnownNodes): readonly string[] {
   return origin?.reach?.find(({ from }) => from === uuid)?.misses ?? [];
 }

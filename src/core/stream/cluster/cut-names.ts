@@ -1,4 +1,9 @@
-/** Abbreviates names, keeping the parts that distinguish them from each other. */
+/**
+ * Abbreviates names, keeping the parts that distinguish them from each other.
+ *
+ * Cutting off the end would give "storage-eu-1-prod" and "storage-eu-2-prod" the same label. So the
+ * names are put into a trie, and the parts at which it branches, here the digits, are always kept.
+ */
 
 /** Abbreviates a name to `letters` characters, or to more if it needs more to stay distinct. */
 export type CutName = (name: string, letters: number) => string;

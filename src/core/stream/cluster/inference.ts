@@ -10,7 +10,7 @@ import { type EventMessage, type Message, originTraits } from "../protocol/index
 import { lastLeaderOf, reviewAbsences } from "./absences.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { fallenSilent, isNewSignOfLife, keepsSending, removedMember } from "./removed-members.ts";
-import { deposedLeaders, revisedBy } from "./unreported-leader.ts";
+import { deposedLeaders, nodesChangedBy } from "./unreported-leader.ts";
 import { voterChangeBy } from "./voter-change.ts";
 import { hasMajority, isLeaderless } from "./voter-counts.ts";
 import type { ClusterDraft } from "./draft.ts";
@@ -68,7 +68,7 @@ function inferFromEvent(
   at: Instant,
   onChange: OnNodeChange,
 ): void {
-  storeNodes(draft, revisedBy(draft, message, at), onChange);
+  storeNodes(draft, nodesChangedBy(draft, message, at), onChange);
   const { source, target } = message;
   const former = removedMember(draft, source);
   if (!former || keepsSending(former, message, at)) addGhost(draft, source, at, onChange);

@@ -1,4 +1,8 @@
-/** Dates the cuts in `origin.cuts` by our own clock. */
+/**
+ * A *cut* is a broken network link that the source reports in `origin.cuts`. This converts its time
+ * from the source's clock to ours. For example, a cut with `since: 5000`, in a message with `ts:
+ * 8000`, began 3 s before that message arrived.
+ */
 import { type Instant, instant } from "../../base/index.ts";
 import type { ReportedCut } from "../protocol/index.ts";
 
@@ -31,6 +35,7 @@ export function datedCuts(
   });
 }
 
+/** Whether the cut has a time that couldn't be converted yet, because its message had no `ts`. */
 export function awaitsDate({ beganUnseen, since }: KnownCut): boolean {
   return beganUnseen && since !== undefined;
 }

@@ -1,6 +1,7 @@
 /**
  * Decides when a removed member is still drawn. One that never learns of its removal goes on
- * sending, and is a ghost for as long as it does. A reply that was on its way brings nobody back.
+ * sending, and is drawn as a ghost (a node known only from events) for as long as it does. A reply
+ * that was on its way brings nobody back.
  */
 import type { Instant } from "../../base/index.ts";
 import {

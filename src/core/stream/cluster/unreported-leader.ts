@@ -1,4 +1,12 @@
-/** Infers unreported leaders and members from the messages that they send. */
+/**
+ * Infers unreported leaders and members from the messages that they send.
+ *
+ * For example, the leader went down 2 s ago, and b, which is still reported as a follower, sends
+ * heartbeats. "No leader" would probably be false, so b's role becomes `unknown`: it may lead.
+ *
+ * A *doubted* leader is one that was later reported as `unknown`. Its own heartbeats end the doubt,
+ * and another node's end its role. A *ghost* is a node that only events have named.
+ */
 import { type Instant, since } from "../../base/index.ts";
 import { type EventMessage, originTraits, requestKindOf, isLeaderKind } from "../protocol/index.ts";
 import type { ClusterNode } from "./cluster-node.ts";
@@ -30,12 +38,12 @@ export function saysNothingNew(cluster: EventContext, event: EventMessage, at: I
       nodes.has(event.target) ||
       removedMember(cluster, event.target) !== undefined) &&
     fallenSilent(cluster, at).length === 0 &&
-    revisedBy(cluster, event, at, sender).length === 0
+    nodesChangedBy(cluster, event, at, sender).length === 0
   );
 }
 
 /** Returns updated copies of the nodes that the event changes. */
-export function revisedBy(
+export function nodesChangedBy(
   cluster: EventContext,
   event: EventMessage,
   at: Instant,
@@ -46,6 +54,7 @@ export function revisedBy(
   // In merged local views, the members report their own roles.
   if (node.view?.isOwn === false) return NONE;
   if (node.isInactive || !isLeaderKind(event.details)) return NONE;
+  // From here on, the sender acts as a leader.
   const endsAbsence = node.absence !== undefined || cluster.counts.lastLeaders > 0;
   if (endsAbsence && node.role === "unknown" && (event.outcome ?? "delivered") === "delivered")
     return withHiddenLeader(cluster, node);

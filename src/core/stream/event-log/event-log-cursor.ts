@@ -1,4 +1,8 @@
-/** Reads an event log incrementally, and restarts when earlier records become invalid. */
+/**
+ * Feeds a listener the event log's new records, so that it can keep a summary without reading
+ * everything again. The cursor restarts from the oldest record if the log was cut (its newest
+ * records were dropped), or if the ring buffer has overwritten records that were still unread.
+ */
 import { type Instant, START, instant } from "../../base/index.ts";
 import type { Cluster, ClusterNode } from "../cluster/index.ts";
 import { RECORD } from "./columns.ts";

@@ -3,7 +3,7 @@ import type { EventMessage } from "../protocol/index.ts";
 
 /** How many records before a failure are searched for the report that the message was sent. */
 export const FAILURE_LOOKBACK = 128;
-const MOST = { links: 16_384, idLength: 128 };
+const LIMITS = { links: 16_384, idLength: 128 };
 
 export class FailureLinks {
   /** Ring buffers of the latest messages that were sent with an id. */
@@ -17,7 +17,7 @@ export class FailureLinks {
   #older = new Map<number, number>();
 
   add(seq: number, { id, outcome = "delivered" }: EventMessage): void {
-    if (id === undefined || id.length > MOST.idLength) return;
+    if (id === undefined || id.length > LIMITS.idLength) return;
     if (outcome === "delivered") {
       this.#ids[seq % FAILURE_LOOKBACK] = id;
       this.#seqs[seq % FAILURE_LOOKBACK] = seq;
@@ -25,7 +25,7 @@ export class FailureLinks {
     }
     const sent = this.#seqs[this.#ids.indexOf(id)] ?? -Infinity;
     if (sent >= seq || seq - sent >= FAILURE_LOOKBACK) return;
-    if (this.#newer.size === MOST.links) {
+    if (this.#newer.size === LIMITS.links) {
       this.#older = this.#newer;
       this.#newer = new Map<number, number>();
     }

@@ -21,7 +21,7 @@ export interface KeptMessage {
 }
 
 /** Records that are dropped together, which is cheaper than dropping each. */
-interface Box {
+interface Block {
   /** The sequence number of its first record. */
   readonly first: number;
   readonly messages: KeptMessage[];
@@ -30,9 +30,9 @@ interface Box {
 }
 
 /** The records of one kind, oldest first. */
-interface Shelf {
-  readonly boxes: Box[];
-  newest: Box | undefined;
+interface Bucket {
+  readonly blocks: Block[];
+  newest: Block | undefined;
   size: number;
 }
 
@@ -41,17 +41,17 @@ export const KEPT_LIMIT = 2_000_000;
 const FRAME_LIMIT = KEPT_LIMIT / 4;
 /** What a record costs apart from its frame's text, in characters. */
 const RECORD_SIZE = 64;
-const BOX_SIZE = 24_000;
-/** Further kinds share shelves, so that the fullest is quickly found. */
-const EVENT_SHELVES = 63;
+const BLOCK_SIZE = 24_000;
+/** Further kinds share buckets, so that the fullest is quickly found. */
+const EVENT_BUCKETS = 63;
 /** The number of records after which a frame that is still kept counts as long-lived. */
 const LONG_LIFE = 131_072;
 
 export class KeptFrames {
   /** Whether any message has come, kept or not. */
   hasMessages = false;
-  readonly #changes: Shelf = createShelf();
-  readonly #shelves = [...Array.from({ length: EVENT_SHELVES }, createShelf), this.#changes];
+  readonly #changes: Bucket = createBucket();
+  readonly #buckets = [...Array.from({ length: EVENT_BUCKETS }, createBucket), this.#changes];
   #size = 0;
   #copiedUntil = 0;
 
@@ -59,9 +59,9 @@ export class KeptFrames {
   add(message: KeptMessage, kind?: number): void {
     this.hasMessages = true;
     if (message.frame.wire.length > FRAME_LIMIT) return;
-    const shelf = kind === undefined ? undefined : this.#shelves[kind % EVENT_SHELVES];
-    this.#put(shelf ?? this.#changes, message);
-    while (this.#size > KEPT_LIMIT) this.#dropBox();
+    const bucket = kind === undefined ? undefined : this.#buckets[kind % EVENT_BUCKETS];
+    this.#put(bucket ?? this.#changes, message);
+    while (this.#size > KEPT_LIMIT) this.#evictBlock();
     if (message.seq >= this.#copiedUntil + 2 * LONG_LIFE) this.#copyBefore(message.seq - LONG_LIFE);
   }
 
@@ -73,40 +73,40 @@ export class KeptFrames {
   cut(next: number): void {
     this.#copiedUntil = Math.min(this.#copiedUntil, next);
     this.#size = 0;
-    for (const shelf of this.#shelves) {
-      const messages = shelf.boxes.flatMap((box) => box.messages);
-      Object.assign(shelf, createShelf());
-      for (const message of messages) if (message.seq < next) this.#put(shelf, message);
+    for (const bucket of this.#buckets) {
+      const messages = bucket.blocks.flatMap((block) => block.messages);
+      Object.assign(bucket, createBucket());
+      for (const message of messages) if (message.seq < next) this.#put(bucket, message);
     }
   }
 
   #between(first: number, end: number): readonly KeptMessage[] {
-    return this.#shelves
-      .flatMap(({ boxes }) => boxes.filter((box) => box.first < end))
+    return this.#buckets
+      .flatMap(({ blocks }) => blocks.filter((block) => block.first < end))
       .flatMap(({ messages }) => messages.filter(({ seq }) => seq >= first && seq < end));
   }
 
-  #put(shelf: Shelf, message: KeptMessage): void {
+  #put(bucket: Bucket, message: KeptMessage): void {
     const { seq, frame } = message;
-    let box = shelf.newest;
-    const isCounted = box?.lastFrame === frame;
-    if (box === undefined || (box.size >= BOX_SIZE && !isCounted)) {
-      box = { first: seq, messages: [], lastFrame: frame, size: 0 };
-      shelf.boxes.push(box);
-      shelf.newest = box;
+    let block = bucket.newest;
+    const isCounted = block?.lastFrame === frame;
+    if (block === undefined || (block.size >= BLOCK_SIZE && !isCounted)) {
+      block = { first: seq, messages: [], lastFrame: frame, size: 0 };
+      bucket.blocks.push(block);
+      bucket.newest = block;
     }
     const size = RECORD_SIZE + (isCounted ? 0 : frame.wire.length);
-    box.messages.push(message);
-    box.lastFrame = frame;
-    box.size += size;
-    shelf.size += size;
+    block.messages.push(message);
+    block.lastFrame = frame;
+    block.size += size;
+    bucket.size += size;
     this.#size += size;
   }
 
-  #dropBox(): void {
-    const fullest = this.#shelves.reduce((a, b) => (b.size > a.size ? b : a));
-    const size = fullest.boxes.shift()?.size ?? 0;
-    if (fullest.boxes.length === 0) fullest.newest = undefined;
+  #evictBlock(): void {
+    const fullest = this.#buckets.reduce((a, b) => (b.size > a.size ? b : a));
+    const size = fullest.blocks.shift()?.size ?? 0;
+    if (fullest.blocks.length === 0) fullest.newest = undefined;
     fullest.size -= size;
     this.#size -= size;
   }
@@ -119,6 +119,6 @@ export class KeptFrames {
   }
 }
 
-function createShelf(): Shelf {
-  return { boxes: [], newest: undefined, size: 0 };
+function createBucket(): Bucket {
+  return { blocks: [], newest: undefined, size: 0 };
 }

@@ -6,7 +6,7 @@ import { firstIndexWhere, sumOf } from "../../base/index.ts";
 import { detailsLabel } from "../protocol/index.ts";
 
 /** The labels of one kind. Each holds from its sequence number up to the next, so repeats are free. */
-interface Shelf {
+interface Bucket {
   readonly seqs: number[];
   readonly labels: (string | undefined)[];
   size: number;
@@ -19,45 +19,45 @@ const ENTRY_SIZE = 40;
 
 export class EventLabels {
   /** Indexed by the id of the kind, with holes for kinds that never had a label. */
-  readonly #shelves: Shelf[] = [];
+  readonly #buckets: Bucket[] = [];
   #size = 0;
 
   add(seq: number, kind: number, sentDetails: unknown): void {
     if (sentDetails === undefined && this.#size === 0) return;
     const label = sentDetails === undefined ? undefined : detailsLabel(sentDetails);
-    if (label === this.#shelves[kind]?.labels.at(-1)) return;
-    this.#shelves[kind] ??= { seqs: [], labels: [], size: 0 };
-    const shelf = this.#shelves[kind];
-    shelf.seqs.push(seq);
-    shelf.labels.push(label);
-    shelf.size += sizeOf(label);
+    if (label === this.#buckets[kind]?.labels.at(-1)) return;
+    this.#buckets[kind] ??= { seqs: [], labels: [], size: 0 };
+    const bucket = this.#buckets[kind];
+    bucket.seqs.push(seq);
+    bucket.labels.push(label);
+    bucket.size += sizeOf(label);
     this.#size += sizeOf(label);
     while (this.#size > SIZE_LIMIT) {
-      const fullest = this.#shelves.reduce((a, b) => (b.size > a.size ? b : a));
+      const fullest = this.#buckets.reduce((a, b) => (b.size > a.size ? b : a));
       this.#remove(fullest, 0, Math.ceil(fullest.seqs.length / 4));
     }
   }
 
   at(seq: number, kind: number): string | undefined {
-    const shelf = this.#shelves[kind];
-    return shelf?.labels[countBefore(shelf, seq + 1) - 1];
+    const bucket = this.#buckets[kind];
+    return bucket?.labels[countBefore(bucket, seq + 1) - 1];
   }
 
   /** Forgets the labels from `next` on, whose numbers the event log will use again. */
   cut(next: number): void {
-    for (const shelf of Object.values(this.#shelves))
-      this.#remove(shelf, countBefore(shelf, next), Infinity);
+    for (const bucket of Object.values(this.#buckets))
+      this.#remove(bucket, countBefore(bucket, next), Infinity);
   }
 
-  #remove(shelf: Shelf, start: number, count: number): void {
-    shelf.seqs.splice(start, count);
-    const size = sumOf(shelf.labels.splice(start, count).map(sizeOf));
-    shelf.size -= size;
+  #remove(bucket: Bucket, start: number, count: number): void {
+    bucket.seqs.splice(start, count);
+    const size = sumOf(bucket.labels.splice(start, count).map(sizeOf));
+    bucket.size -= size;
     this.#size -= size;
   }
 }
 
-function countBefore({ seqs }: Shelf, seq: number): number {
+function countBefore({ seqs }: Bucket, seq: number): number {
   return firstIndexWhere(0, seqs.length, (index) => (seqs[index] ?? 0) >= seq);
 }
 

@@ -11,6 +11,7 @@ export class RecordRing {
   lastAt = instant(0);
   /** The instant of the last record that was forgotten. */
   forgottenAt: Instant | undefined;
+  /** How often the newest records were dropped, which invalidates stored sequence numbers. */
   cuts = 0;
   /** A lower bound for `first`, so that dropped records don't reappear after a cut or a resize. */
   #oldest = 0;
@@ -25,6 +26,9 @@ export class RecordRing {
     return Math.max(this.#oldest, this.next - this.columns.at.length);
   }
 
+  /**
+   * A record's index in the columns. Their length is a power of two, so a mask does for a modulo.
+   */
   indexOf(seq: number): number {
     return seq & (this.columns.at.length - 1);
   }

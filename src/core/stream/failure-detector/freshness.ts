@@ -16,36 +16,36 @@ const BURST_MS = 20;
  * too.
  */
 const BURST_SAMPLE_MS = 1_000;
-const PAUSES = 32;
-const ENOUGH = 3;
+const KEPT_PAUSES = 32;
+const MIN_PAUSES = 3;
 /**
  * The usual pause is at most the longest of this many latest pauses, so that it drops quickly when
  * the stream speeds up.
  */
-const LATE_PAUSES = 8;
+const RECENT_PAUSES = 8;
 
 export class MessagePace {
   /**
-   * The longest pause that is normal for this stream: the 90th percentile of the last `PAUSES`, or
+   * The longest pause that is normal for this stream: the 90th percentile of the last `KEPT_PAUSES`, or
    * less if the latest ones were all shorter.
    */
   usualPause: Duration | undefined;
   /** The last pauses in milliseconds, oldest first. */
   #pauses: readonly number[] = [];
   #last: number | undefined;
-  #noted = 0;
+  #sampledAt = 0;
 
   record(at: Instant): void {
     const last = this.#last;
     this.#last = at;
-    if (last === undefined) this.#noted = at;
-    else if (at - last >= BURST_MS || at - this.#noted >= BURST_SAMPLE_MS) {
-      this.#noted = at;
-      this.#pauses = [...this.#pauses.slice(1 - PAUSES), at - last];
-      if (this.#pauses.length < ENOUGH) return;
+    if (last === undefined) this.#sampledAt = at;
+    else if (at - last >= BURST_MS || at - this.#sampledAt >= BURST_SAMPLE_MS) {
+      this.#sampledAt = at;
+      this.#pauses = [...this.#pauses.slice(1 - KEPT_PAUSES), at - last];
+      if (this.#pauses.length < MIN_PAUSES) return;
       const sorted = this.#pauses.toSorted((a, b) => a - b);
       const usual = sorted[Math.floor((sorted.length - 1) * 0.9)] ?? 0;
-      this.usualPause = duration(Math.min(usual, Math.max(...this.#pauses.slice(-LATE_PAUSES))));
+      this.usualPause = duration(Math.min(usual, Math.max(...this.#pauses.slice(-RECENT_PAUSES))));
     }
   }
 
@@ -55,7 +55,7 @@ export class MessagePace {
   }
 
   /**
-   * Takes over a usual pause that was measured elsewhere, as by a relay. It holds until `ENOUGH`
+   * Takes over a usual pause that was measured elsewhere, as by a relay. It holds until `MIN_PAUSES`
    * pauses are recorded here.
    */
   adopt(usualPause: Duration): void {
@@ -67,20 +67,22 @@ export class MessagePace {
     copy.usualPause = this.usualPause;
     copy.#pauses = this.#pauses;
     copy.#last = this.#last;
-    copy.#noted = this.#noted;
+    copy.#sampledAt = this.#sampledAt;
     return copy;
   }
 }
 
-const QUIET = { factor: 2.5, least: 2_500, most: 60_000, unknown: 6_000 };
-const SILENT = { factor: 10, least: 15_000, most: 300_000, unknown: 30_000 };
+/**
+ * Each limit is `factor` usual pauses, within `min` and `max` ms. Without a pace it is `unknown`
+ * ms.
+ */
+const QUIET = { factor: 2.5, min: 2_500, max: 60_000, unknown: 6_000 };
+const SILENT = { factor: 10, min: 15_000, max: 300_000, unknown: 30_000 };
 
 /** How long a source may send nothing before it is quiet, and before it is silent. */
 export function silenceLimits(usual: Duration | undefined): { quiet: Duration; silent: Duration } {
   const scaled = (rule: typeof QUIET): Duration =>
-    duration(
-      usual === undefined ? rule.unknown : clamp(usual * rule.factor, rule.least, rule.most),
-    );
+    duration(usual === undefined ? rule.unknown : clamp(usual * rule.factor, rule.min, rule.max));
   return { quiet: scaled(QUIET), silent: scaled(SILENT) };
 }
 

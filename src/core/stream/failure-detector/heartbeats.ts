@@ -29,6 +29,7 @@ export class HeartbeatPace {
    */
   #isPrinted = false;
   #pace = new MessagePace();
+  /** The latest series of evenly spaced heartbeats. */
   #run: { from: Instant; last: Instant; pauses: number } | undefined;
 
   get usualPause(): Duration | undefined {
@@ -50,6 +51,7 @@ export class HeartbeatPace {
     return isHeartbeat(details);
   }
 
+  /** Looks in a message for evidence that the source sends regularly. */
   note(message: Message, at: Instant): void {
     // When the source turns out to be printed lines, start again. It may have called itself logs at
     // first.
@@ -69,6 +71,7 @@ export class HeartbeatPace {
     }
   }
 
+  /** Measures the pause before any message. */
   record(at: Instant): void {
     this.#pace.record(at);
   }
@@ -92,6 +95,7 @@ export class HeartbeatPace {
     return copy;
   }
 
+  /** Extends the series of heartbeats, or starts a new one if this pause doesn't fit in. */
   #beat(at: Instant): void {
     const { from = at, last = at, pauses = -1 } = this.#run ?? {};
     const pause = at - last;

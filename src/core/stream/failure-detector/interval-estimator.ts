@@ -1,11 +1,16 @@
-/** Learns how often something happens, to tell when it has stopped. */
+/**
+ * Learns how often something happens, to tell when it has stopped.
+ *
+ * For example, after four heartbeats that are 2 s apart, `usualPause` is 2 s. They count as stopped
+ * after four such pauses: 8 s after the last one.
+ */
 
 /** How long a message proves that its sender is up. */
 export const EVIDENCE_MS = 5_000;
 /** Messages that are closer than this are one round. */
 const ROUND_MS = 100;
-/** An interval is known after `least` pauses, and is taken from the last `most`. */
-const PAUSES = { least: 3, most: 16 };
+/** An interval is known after `min` pauses, and is taken from the last `max`. */
+const PAUSES = { min: 3, max: 16 };
 /** Something has stopped when it is missing for this many of its usual pauses. */
 const MISSED_PAUSES = 4;
 /** Raft has few kinds of message, but an exporter may give each message a name of its own. */
@@ -31,18 +36,18 @@ export class IntervalEstimator {
     if (pause >= this.timeoutMs()) this.steadySince = at;
     if (pause === Infinity) return;
     this.#pauses.push(pause);
-    if (this.#pauses.length > PAUSES.most) this.#pauses.shift();
-    if (this.#pauses.length >= PAUSES.least)
+    if (this.#pauses.length > PAUSES.max) this.#pauses.shift();
+    if (this.#pauses.length >= PAUSES.min)
       this.usualPause = this.#pauses.toSorted((a, b) => b - a)[1];
   }
 
-  /** How long a pause may last before it means something. */
-  timeoutMs(leastMs = EVIDENCE_MS): number {
-    return Math.max(leastMs, MISSED_PAUSES * (this.usualPause ?? 0));
+  /** How long a pause must last to count as a stop. */
+  timeoutMs(minMs = EVIDENCE_MS): number {
+    return Math.max(minMs, MISSED_PAUSES * (this.usualPause ?? 0));
   }
 
-  hasStopped(at: number, leastMs = EVIDENCE_MS): boolean {
-    return this.usualPause !== undefined && at - this.lastAt >= this.timeoutMs(leastMs);
+  hasStopped(at: number, minMs = EVIDENCE_MS): boolean {
+    return this.usualPause !== undefined && at - this.lastAt >= this.timeoutMs(minMs);
   }
 }
 

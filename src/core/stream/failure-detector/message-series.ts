@@ -1,7 +1,13 @@
-/** Counts how one follower's messages of one kind line up with the calls, and with its peers'. */
+/**
+ * One follower's messages of one kind, such as b's `ack`s to its leader. The name may not say
+ * whether they are replies, so two kinds of evidence are counted, which `follower-status.ts`
+ * judges:
+ * - `calls`: does an `ack` follow each of the leader's messages (*calls*) of some kind?
+ * - `rounds`: does b send an `ack` whenever the other followers do?
+ */
 import { BURST_MS, ROUND_MS, ReplyCounter, sumOf } from "./reply-counter.ts";
 
-/** The past loses half its weight whenever it exceeds both of these. */
+/** The counts are halved whenever they exceed both of these, so that recent traffic weighs more. */
 const MEMORY = { ms: 120_000, messages: 64 };
 
 /** Stands for all kinds together that aren't named as replies, since `ack` and `nack` take turns. */
@@ -45,18 +51,25 @@ export class MessageSeries {
     this.kind = kind;
   }
 
+  /**
+   * Notes a call. A reply that is named after its call may take any time; others have a timeout.
+   */
   expectReply({ name, index, lastAt, periodMs }: CallSeries): void {
     if (index === this.calls.length) this.calls.push(new ReplyCounter(name));
     const withinMs = name === this.kind.repliesTo ? Infinity : timeoutOf(this.kind, periodMs);
     this.calls[index]?.expectReply(lastAt, withinMs);
   }
 
+  /**
+   * The follower is heard again. What it missed lowers its reply rate, unless that was an outage.
+   */
   endSilence(wasOutage: boolean): void {
     if (wasOutage) for (const counter of [this.rounds, ...this.calls]) counter.discardSilence();
     this.rounds.endSilence();
     for (const counter of this.calls) counter.endSilence();
   }
 
+  /** Counts one message of this kind. */
   receive(at: number, endsOutage: boolean): void {
     if (!endsOutage) {
       if (this.heardAt > -Infinity) this.spanMs += at - this.heardAt;

@@ -2,6 +2,13 @@
  * Tracks who answers each leader. Replies count for more than a reported `state`: a member that
  * answers is up, and a leader that gets answers leads, even if the exporter can't reach them
  * itself.
+ *
+ * For example, c's exporter dies, so c is reported as `unreachable`, but its `heartbeat-reply`
+ * still reaches the leader. `interpret` then inserts a `nodechange` that shows c as a follower. If
+ * the replies stop for 5 s, it inserts another, which restores the reported state.
+ *
+ * A *call* is a leader's heartbeat, append or snapshot request. Only the protocol's own names are
+ * recognised here; `FailureDetector` also learns other names.
  */
 import { type Instant, START, entryOf } from "../../base/index.ts";
 import type { KnownNodes } from "../cluster/index.ts";
@@ -64,7 +71,7 @@ interface Unreported {
   /**
    * Set while the member is shown with a role that was inferred from replies in this leader's term.
    */
-  shownBy?: LeaderTerm | undefined;
+  inferredFrom?: LeaderTerm | undefined;
 }
 
 /** How long a reply, an entry or a commit may take before that is a problem. */
@@ -160,6 +167,7 @@ export class Replies {
     for (const replies of this.#termless.values()) replies.delete(uuid);
   }
 
+  /** Notes who leads and who has no role. Returns the report, with a role if replies prove one. */
   #onReport(report: NodeReport, { nodes }: KnownNodes): NodeReport {
     const { uuid, state: text, raft } = report;
     if (text === undefined) return report;
@@ -182,13 +190,16 @@ export class Replies {
         this.#ageOfAnswer(each, uuid) < RECENT_MS &&
         [...nodes.values()].every((node) => (node.raft?.term ?? 0) <= each.term);
       const mayRun = originTraits(this.#origin).includesPeerReports && !state.isInactive;
-      const shownBy = mayRun ? [...this.terms.values()].find(isRecent) : undefined;
-      member = { text, state, since: this.now, shownBy };
+      const inferredFrom = mayRun ? [...this.terms.values()].find(isRecent) : undefined;
+      member = { text, state, since: this.now, inferredFrom };
       this.#unreported.set(uuid, member);
     }
-    return member.shownBy ? { ...report, ...shownReport(uuid, member, member.shownBy) } : report;
+    return member.inferredFrom
+      ? { ...report, ...inferredReport(uuid, member, member.inferredFrom) }
+      : report;
   }
 
+  /** Notes a call or a reply. Returns the roles that a reply proves for members that have none. */
   #onEvent(event: EventMessage, { nodes }: KnownNodes): readonly Message[] {
     const { source, target, details, payload, outcome = "delivered" } = event;
     if (details === "request-vote-reply" && outcome === "delivered") {
@@ -197,8 +208,8 @@ export class Replies {
     }
     const isReply = IS_REPLY.get(details);
     if (isReply === undefined) return NONE;
-    const said = payload?.["term"];
-    const term = typeof said === "number" ? said : undefined;
+    const sentTerm = payload?.["term"];
+    const term = typeof sentTerm === "number" ? sentTerm : undefined;
     this.areReported ||= isReply;
     if (this.terms.size + this.#unreported.size + this.#termless.size === 0) return NONE;
     const leader = isReply ? target : source;
@@ -208,61 +219,63 @@ export class Replies {
     // If a leader's own reports have no term, take the term from its calls.
     const isHidden = this.#unreported.size > 0 && this.#unreported.has(leader);
     const tellsTerm = !isReply && term !== undefined && (isHidden || this.#termless.has(leader));
-    const led = tellsTerm ? this.#termOf(leader, term) : this.terms.get(leader);
-    if (led === undefined || !nodes.has(member)) return NONE;
-    let exchange = led.exchanges.get(member);
+    const leadership = tellsTerm ? this.#termOf(leader, term) : this.terms.get(leader);
+    if (leadership === undefined || !nodes.has(member)) return NONE;
+    let exchange = leadership.exchanges.get(member);
     if (exchange === undefined) {
       exchange = { calls: [] };
-      led.exchanges.set(member, exchange);
+      leadership.exchanges.set(member, exchange);
     }
     if (!isReply) {
-      led.called = this.now;
-      if (led.challenge && elapsed(led.challenge.time, this.now) >= IN_FLIGHT_MS)
-        led.challenge = undefined;
+      leadership.called = this.now;
+      if (leadership.challenge && elapsed(leadership.challenge.time, this.now) >= IN_FLIGHT_MS)
+        leadership.challenge = undefined;
       exchange.calls.push(this.now.at);
       if (exchange.calls.length > UNANSWERED_ROUNDS) exchange.calls.shift();
       return NONE;
     }
     if (outcome !== "delivered") return NONE;
-    if (term !== undefined && term > led.term) {
-      led.answered = undefined;
-      led.refusal ??= { member, at: this.now.at };
+    if (term !== undefined && term > leadership.term) {
+      leadership.answered = undefined;
+      leadership.refusal ??= { member, at: this.now.at };
       return NONE;
     }
-    led.answered = this.now;
+    leadership.answered = this.now;
     exchange.answered = this.now;
-    if (this.#unreported.size === 0 || this.#isReplaced(led)) return NONE;
+    if (this.#unreported.size === 0 || this.#isReplaced(leadership)) return NONE;
+    // The reply shows that both ends run, so give each its role, if the source reports none.
     return [leader, member].flatMap((uuid) => {
       const silent = this.#unreported.get(uuid);
-      if (silent === undefined || silent.shownBy === led) return [];
+      if (silent === undefined || silent.inferredFrom === leadership) return [];
       const { isInactive, flags } = silent.state;
       if (isInactive && elapsed(silent.since, this.now) < SKEW_MS) return [];
       if (flags.includes("isolated")) return [];
       // Wait before showing a new leader: the old one may have answered it, and not yet have
       // reported that it stepped down.
-      if (uuid === leader && elapsed(led.since, this.now) < IN_FLIGHT_MS) return [];
-      silent.shownBy = led;
-      return inferred(shownReport(uuid, silent, led));
+      if (uuid === leader && elapsed(leadership.since, this.now) < IN_FLIGHT_MS) return [];
+      silent.inferredFrom = leadership;
+      return inferred(inferredReport(uuid, silent, leadership));
     });
   }
 
   #termOf(leader: string, term: number): LeaderTerm {
-    let led = this.terms.get(leader);
-    if (led === undefined || term > led.term) {
-      led = { leader, term, since: this.now, exchanges: new Map() };
-      this.terms.set(leader, led);
+    let leadership = this.terms.get(leader);
+    if (leadership === undefined || term > leadership.term) {
+      leadership = { leader, term, since: this.now, exchanges: new Map() };
+      this.terms.set(leader, leadership);
     }
-    return led;
+    return leadership;
   }
 
-  #ageOfAnswer(led: LeaderTerm, uuid: string): number {
-    const answered = uuid === led.leader ? led.answered : led.exchanges.get(uuid)?.answered;
+  #ageOfAnswer(leadership: LeaderTerm, uuid: string): number {
+    const answered =
+      uuid === leadership.leader ? leadership.answered : leadership.exchanges.get(uuid)?.answered;
     return answered === undefined ? Infinity : elapsed(answered, this.now);
   }
 
-  #isReplaced(led: LeaderTerm): boolean {
-    if (this.terms.get(led.leader) !== led) return true;
-    for (const { term } of this.terms.values()) if (term > led.term) return true;
+  #isReplaced(leadership: LeaderTerm): boolean {
+    if (this.terms.get(leadership.leader) !== leadership) return true;
+    for (const { term } of this.terms.values()) if (term > leadership.term) return true;
     return false;
   }
 
@@ -275,11 +288,11 @@ export class Replies {
     if (this.#unreported.size === 0) return NONE;
     const changes: Message[] = [];
     for (const [uuid, member] of this.#unreported) {
-      const { shownBy, state, text } = member;
-      if (shownBy === undefined) continue;
-      const quietMs = this.#ageOfAnswer(shownBy, uuid);
-      if (quietMs < REPLICATION_TIMEOUT_MS && !this.#isReplaced(shownBy)) continue;
-      member.shownBy = undefined;
+      const { inferredFrom, state, text } = member;
+      if (inferredFrom === undefined) continue;
+      const quietMs = this.#ageOfAnswer(inferredFrom, uuid);
+      if (quietMs < REPLICATION_TIMEOUT_MS && !this.#isReplaced(inferredFrom)) continue;
+      member.inferredFrom = undefined;
       // From an exporter without peer reports, `unknown` means “no news” and would keep the
       // inferred role. Use `unasked` instead, which clears it.
       const keepsRole = state.isUnknown && !originTraits(this.#origin).includesPeerReports;
@@ -290,9 +303,9 @@ export class Replies {
   }
 }
 
-function shownReport(uuid: string, { state }: Unreported, led: LeaderTerm): NodeReport {
-  const role = uuid === led.leader ? "leader" : "follower";
-  return { uuid, state: withFlags(role, state), raft: { term: led.term } };
+function inferredReport(uuid: string, { state }: Unreported, leadership: LeaderTerm): NodeReport {
+  const role = uuid === leadership.leader ? "leader" : "follower";
+  return { uuid, state: withFlags(role, state), raft: { term: leadership.term } };
 }
 
 function withFlags(word: string, { isExporter, flags }: NodeState): string {

@@ -1,6 +1,14 @@
 /**
  * Notices members that fall silent while the others go on. A frozen process keeps its connection
  * and its last reported role, so only the messages that it no longer sends give it away.
+ *
+ * For example, a sends heartbeats every 100 ms in term 2, and freezes. A second later, b reports
+ * that it is a candidate in term 3. `changesBefore` returns a `nodechange` that makes a `silent`.
+ * If a sends a heartbeat again, another one restores its role.
+ *
+ * It also tracks *deposed* leaders: those that have got a reply with a higher term. Some systems,
+ * such as pfsd, go on reporting such a node as leader. *Printed lines* are the output of a program
+ * that has no exporter.
  */
 import type { Instant } from "../../base/index.ts";
 import { MessagePace } from "./freshness.ts";
@@ -47,9 +55,9 @@ interface MemberActivity {
 
 /**
  * When another node campaigns in a newer term, the leader counts as silent if it has sent nothing
- * for this many of its usual pauses, and for at least `leastMs`.
+ * for this many of its usual pauses, and for at least `minMs`.
  */
-const LEADER_SILENCE = { pauses: 2.5, leastMs: 500 };
+const LEADER_SILENCE = { pauses: 2.5, minMs: 500 };
 /** Any member is silent once the others have replicated for so long without it. */
 const MEMBER_SILENCE_MS = 5_000;
 /**
@@ -81,7 +89,7 @@ export class SilentMembers {
 
   /**
    * Call this for a new connection. A deposed leader that keeps its role stays deposed: the new
-   * connection repeats its claim, but not the reply that ended its reign.
+   * connection repeats its claim, but not the reply that ended its leadership.
    */
   reconnect({ nodes, origin }: KnownNodes): void {
     const { keepsRoleWhenDeposed } = habitsOf(origin);
@@ -115,7 +123,7 @@ export class SilentMembers {
     if (this.#isDeposedClaim(message.node)) return NONE;
     // A report without a role comes from the source and not from the member, so it is no sign of
     // life.
-    const member = role === undefined ? this.#members.get(uuid) : this.#hear(uuid, at);
+    const member = role === undefined ? this.#members.get(uuid) : this.#noteActivity(uuid, at);
     if (member !== undefined) member.reported = undefined;
     if (role === undefined || role === "follower") return this.#deposedLeaders(at, cluster);
     const silent = this.#silentLeaders(raft?.term, at, cluster);
@@ -124,17 +132,22 @@ export class SilentMembers {
       : silent;
   }
 
-  /** Returns the message to apply in place of this one; see `#withoutRepeats` and `#dated`. */
+  /**
+   * Returns the message to apply in place of this one; see `#withoutRepeats` and
+   * `#withLossDetails`.
+   */
   amend(message: Message, at: Instant): Message {
     if (message.type === "event" || this.#members.size === 0) return message;
-    return message.type === "state" ? this.#withoutRepeats(message) : this.#dated(message, at);
+    return message.type === "state"
+      ? this.#withoutRepeats(message)
+      : this.#withLossDetails(message, at);
   }
 
   /**
    * Adds to a leader's `nodechange` how long it had been quiet, or which reply deposed it. A source
    * notices late that a leader is gone, so the last heartbeat gives a better time.
    */
-  #dated(message: NodeChangeMessage, at: Instant): Message {
+  #withLossDetails(message: NodeChangeMessage, at: Instant): Message {
     const member = this.#members.get(message.node.uuid);
     if (this.#isDeposedClaim(message.node))
       return { ...message, node: { uuid: message.node.uuid } };
@@ -147,11 +160,13 @@ export class SilentMembers {
       (raft?.term ?? 0) > deposedBy.term
     )
       member.deposedBy = undefined;
+    // A deposed leader reports that it has stepped down: add the reply that caused it.
     const { role = "leader", isInactive } = (deposedBy && parseNodeState(state)) ?? {};
     if (member !== undefined && (role !== "leader" || isInactive === true)) {
       member.deposedBy = undefined;
       if (isInactive !== true) return { ...message, deposedBy };
     }
+    // The reply that deposes a leader may arrive just before the report of its win.
     const reply = member?.highestReply;
     const isOutranked = reply && at - reply.at <= STEP_MS && reply.term > (raft?.term ?? Infinity);
     if (member && isOutranked && parseNodeState(state).role === "leader")
@@ -200,6 +215,7 @@ export class SilentMembers {
     return report;
   }
 
+  /** Notes the sender's sign of life. Returns its return, or the members that are now overdue. */
   #onEvent(event: EventMessage, at: Instant, cluster: KnownNodes): readonly NodeChangeMessage[] {
     const { source, details } = event;
     const sender = cluster.nodes.get(source);
@@ -208,8 +224,8 @@ export class SilentMembers {
     // nothing.
     if (sender === undefined || (sender.raft?.term === undefined && !isPrinted)) return NONE;
     this.#hasMessages = true;
-    const member = this.#hear(source, at);
-    // A deposed leader gets its old term back neither by its last calls nor by those of a new reign.
+    const member = this.#noteActivity(source, at);
+    // A deposed leader gets its old term back neither by its last calls nor by those of a new term.
     const { term = Infinity, at: deposedAt = -Infinity } = member.deposedBy ?? {};
     const isLastCall =
       member.deposedBy !== undefined &&
@@ -223,7 +239,8 @@ export class SilentMembers {
     } else this.#noteHigherTerm(event, at, cluster);
     if (sender.role === "leader" && hasSteppedDown(member, event, at, cluster))
       member.reported ??= sender;
-    if (member.reported !== undefined) return returnOf(member, member.reported, sender, details);
+    if (member.reported !== undefined)
+      return changeOnReturn(member, member.reported, sender, details);
     if (!isLeaderKind(requestKindOf(details))) return NONE;
     this.#hasReplies ||= isReply(details);
     const step = Math.floor(this.#busyMs / STEP_MS);
@@ -232,19 +249,20 @@ export class SilentMembers {
     // Look for silent members once a step, and only in printed lines. An exporter reports
     // unreachable members itself, and may not see every member's messages.
     if (step === Math.floor(this.#busyMs / STEP_MS) || !isPrinted) return NONE;
-    return this.#silence(at, cluster, ({ role }, { heardAtBusyMs, pace }) => {
+    return this.#markSilent(at, cluster, ({ role }, { heardAtBusyMs, pace }) => {
       const isExpected = role === "leader" && pace.usualPause !== undefined;
       return (isExpected || this.#hasReplies) && this.#busyMs - heardAtBusyMs >= MEMBER_SILENCE_MS;
     });
   }
 
+  /** Remembers a reply whose term is higher than its receiver's, since that deposes a leader. */
   #noteHigherTerm(event: EventMessage, at: Instant, { nodes }: KnownNodes): void {
     const { source, target, details, payload, outcome = "delivered" } = event;
     const term = payload?.["term"];
     if (typeof term !== "number" || outcome !== "delivered") return;
     const node = nodes.get(target);
     if (term <= (node?.raft?.term ?? term) || !isLeaderKind(requestKindOf(details))) return;
-    const leader = this.#members.get(target) ?? this.#hear(target, at);
+    const leader = this.#members.get(target) ?? this.#noteActivity(target, at);
     const reply = { uuid: source, term, at };
     if (term >= (leader.highestReply?.term ?? 0)) leader.highestReply = reply;
     if (node?.role === "leader") leader.deposedBy ??= reply;
@@ -253,7 +271,7 @@ export class SilentMembers {
   /** Ends the claim of a deposed leader whose successor was elected before it was deposed. */
   #deposedLeaders(at: Instant, cluster: KnownNodes): readonly NodeChangeMessage[] {
     if (cluster.counts.leaders < 2 || !habitsOf(cluster.origin).keepsRoleWhenDeposed) return NONE;
-    return this.#silence(
+    return this.#markSilent(
       at,
       cluster,
       ({ role }, { deposedBy }) => role === "leader" && deposedBy !== undefined,
@@ -269,11 +287,11 @@ export class SilentMembers {
     at: Instant,
     cluster: KnownNodes,
   ): readonly NodeChangeMessage[] {
-    const { pauses, leastMs } = LEADER_SILENCE;
+    const { pauses, minMs } = LEADER_SILENCE;
     const { keepsRoleWhenDeposed } = habitsOf(cluster.origin);
     const { isPrinted } = originTraits(cluster.origin);
-    return this.#silence(at, cluster, ({ role, raft }, { heardAt, pace, deposedBy }) => {
-      const limit = Math.max(leastMs, pauses * (pace.usualPause ?? Infinity));
+    return this.#markSilent(at, cluster, ({ role, raft }, { heardAt, pace, deposedBy }) => {
+      const limit = Math.max(minMs, pauses * (pace.usualPause ?? Infinity));
       const isChallenged = term === undefined ? isPrinted : (raft?.term ?? term) < term;
       return (
         role === "leader" &&
@@ -295,14 +313,18 @@ export class SilentMembers {
     if (term === undefined || this.#hasMessages || !originTraits(origin).isPrinted) return NONE;
     return [...nodes.values()].filter(isLeading).flatMap((node) => {
       const member = this.#members.get(node.uuid);
-      if (member === undefined || at - member.heardAt < LEADER_SILENCE.leastMs) return [];
+      if (member === undefined || at - member.heardAt < LEADER_SILENCE.minMs) return [];
       if ((node.raft?.term ?? term) >= term || isTakingPart(node) !== "yes") return [];
       member.reported ??= node;
       return inferredChange(node.uuid, "unknown");
     });
   }
 
-  #silence(
+  /**
+   * Returns a `nodechange` for each member that reports its own state, and for which `isSilent`
+   * holds.
+   */
+  #markSilent(
     at: Instant,
     { nodes, origin }: KnownNodes,
     isSilent: (node: ClusterNode, member: MemberActivity) => boolean,
@@ -318,7 +340,7 @@ export class SilentMembers {
         !reportsItself
       )
         return [];
-      const member = this.#members.get(uuid) ?? this.#hear(uuid, at);
+      const member = this.#members.get(uuid) ?? this.#noteActivity(uuid, at);
       if (!isSilent(node, member)) return [];
       member.reported ??= node;
       // Such a leader is quiet because it has stepped down in all but name.
@@ -334,7 +356,7 @@ export class SilentMembers {
     });
   }
 
-  #hear(uuid: string, at: Instant): MemberActivity {
+  #noteActivity(uuid: string, at: Instant): MemberActivity {
     let member = this.#members.get(uuid);
     if (member === undefined) {
       member = { heardAt: at, heardAtBusyMs: 0, pace: new MessagePace() };
@@ -362,7 +384,7 @@ function hasSteppedDown(
  * Returns the change for a silent member that has sent something again. It gets its last role back,
  * but a leader does so only if the message is one that leaders send.
  */
-function returnOf(
+function changeOnReturn(
   member: MemberActivity,
   reported: ClusterNode,
   { uuid, role, flags, raft, isExporter }: ClusterNode,

@@ -1,4 +1,7 @@
-/** Turns a source's `ts` into a time that never goes back, so that no problem gets younger. */
+/**
+ * Makes a source's `ts` monotonic, so that durations don't shrink when its clock is set back. Each
+ * step back is added to all later times: 9000, 2000, 2100 become 9000, 9000, 9100.
+ */
 import { isPlausibleTime, JITTER_MS } from "../protocol/index.ts";
 
 export class SteadyClock {
@@ -7,6 +10,7 @@ export class SteadyClock {
   /** The sum of the steps back. */
   #offset = 0;
 
+  /** `at` is the message's arrival by our clock. Undefined if `ts` is missing or implausible. */
   read(ts: number | undefined, at: number): number | undefined {
     if (ts === undefined || ts < 0 || !isPlausibleTime(ts)) return undefined;
     const back = this.#newest - ts - this.#offset;

@@ -32,7 +32,7 @@ const COPY_SHARE = 32;
 const TEMPLATES_LIMIT = 1_000_000;
 /** The estimated sizes of a copy of the observer, and of one entry in its map of nodes. */
 const OBSERVER_BYTES = 3_000;
-const PLACE_BYTES = 50;
+const MAP_ENTRY_BYTES = 50;
 /** The bytes that each frame takes: 8 for its instant, and 4 for its length. */
 const FRAME_BYTES = 12;
 
@@ -71,7 +71,7 @@ export class JournalSegment<Status extends ConnectionStatus> {
     const before = previous?.observer.cluster.nodes;
     let bytes = OBSERVER_BYTES;
     for (const [uuid, node] of observer.cluster.nodes) {
-      bytes += PLACE_BYTES + (before?.get(uuid) === node ? 0 : bytesOfNode(node));
+      bytes += MAP_ENTRY_BYTES + (before?.get(uuid) === node ? 0 : bytesOfNode(node));
     }
     this.#copyBytes = bytes;
   }

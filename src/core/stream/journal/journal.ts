@@ -1,6 +1,10 @@
 /**
  * The *journal* stores everything received, with periodic copies of the observer, so that the
  * cluster's state at any earlier instant can be rebuilt.
+ *
+ * It works like checkpoints and a write-ahead log. To show second 42, a reader takes the last
+ * segment that began before then, and replays its frames up to second 42 on its copy of the
+ * observer, which holds the cluster's state.
  */
 import { type Instant, requireValue } from "../../base/index.ts";
 import type { DecodeResult } from "../protocol/index.ts";

@@ -1,4 +1,10 @@
-/** What one message says about the replicated log, in a form that is small enough to keep. */
+/**
+ * What one message says about the replicated log, in a form that is small enough to keep.
+ *
+ * A *report* is a member's own account of its log. A *call* is a leader's AppendEntries, with or
+ * without entries, and a *request* is a write that a member forwards to the leader. `LogTape`
+ * stores these facts.
+ */
 import { type Instant, type JsonObject, hashOf, isObject } from "../../base/index.ts";
 import {
   ENTRIES_LIMIT,
@@ -125,7 +131,10 @@ export function impliedLeaderLog({
   return term && index > 0 ? { term, index } : undefined;
 }
 
-/** The index at which a refusal says that the member's log ends, or at most agrees with the leader's. */
+/**
+ * The index at which a refusal says that the member's log ends, or at most agrees with the
+ * leader's.
+ */
 export function endInRefusal(payload: JsonObject): number | undefined {
   const next = wholeNumber(payload["nextIndex"]);
   return wholeNumber(payload["lastLogIndex"]) ?? (next ? next - 1 : undefined);
@@ -135,6 +144,7 @@ export function entryIdOf(value: unknown): number | undefined {
   return typeof value === "string" ? hashOf(value.slice(0, ID_LIMIT)) : undefined;
 }
 
+/** Reads the payload of an AppendEntries or a heartbeat. Undefined if it has no term. */
 export function readCall(
   event: EventMessage,
   at: Instant,

@@ -2,6 +2,10 @@
  * The *tape* keeps the newest facts about the replicated log, and leaves out what an idle cluster
  * repeats. The members' logs are rebuilt from it only when somebody looks at them, so taking in a
  * message stays cheap.
+ *
+ * For example, a write adds the leader's call (its AppendEntries) to each follower, their replies,
+ * and the members' reports of their new indexes. Once a follower has accepted a heartbeat with the
+ * new commit index, further equal heartbeats add nothing.
  */
 import type { Instant } from "../../base/index.ts";
 import {
@@ -39,11 +43,11 @@ export interface TapeChunk {
 interface TapedMember {
   report: ReportFact;
   /** The calls that the member has not answered yet, oldest first. */
-  waiting: { readonly id: string | undefined; readonly call: CallFact }[];
+  unanswered: { readonly id: string | undefined; readonly call: CallFact }[];
   /**
    * The newest call to the member, if that was an accepted heartbeat. Repeats of it are not stored.
    */
-  settled: CallFact | undefined;
+  lastHeartbeat: CallFact | undefined;
   /** The last stored fact about a snapshot for this member. */
   snapshot?: SnapshotFact;
 }
@@ -59,7 +63,7 @@ export const CELL_MEMBERS_LIMIT = 9;
  */
 export const TAPE_LIMIT = 100_000;
 const CHUNK_WEIGHT = 2_048;
-const WAITING_LIMIT = 16;
+const UNANSWERED_LIMIT = 16;
 const ID_LIMIT = 256;
 /** A snapshot may be sent in many calls. Only one of them is stored per this interval. */
 const SNAPSHOT_PART_MS = 1_000;
@@ -78,6 +82,7 @@ export class LogTape {
   #weight = 0;
   #gapAt: Instant | undefined;
 
+  /** Stores a member's report if its role or its log has changed, or else its removal. */
   onChange({ at, before, after }: ClusterChange, ts: number | undefined, origin?: Origin): void {
     if (after === undefined) {
       if (before === undefined || !this.#members.has(before.uuid)) return;
@@ -93,7 +98,7 @@ export class LogTape {
       this.hasIndexes ||= (lastLogIndex ?? matchIndex ?? commitIndex) !== undefined;
       this.#add(report, 1 + (report.raft.lastEntries?.length ?? 0));
       if (known !== undefined) known.report = report;
-      else this.#members.set(after.uuid, { report, waiting: [], settled: undefined });
+      else this.#members.set(after.uuid, { report, unanswered: [], lastHeartbeat: undefined });
     }
   }
 
@@ -130,8 +135,8 @@ export class LogTape {
     this.#add({ type: "gap", at, ts: undefined });
     this.#gapAt = at;
     for (const member of this.#members.values()) {
-      member.waiting = [];
-      member.settled = undefined;
+      member.unanswered = [];
+      member.lastHeartbeat = undefined;
       const report = asOld({ ...member.report, at, ts: undefined }, origin);
       if (member.report.isOld || !report.isOld) continue;
       this.#add(report);
@@ -176,46 +181,50 @@ export class LogTape {
   ): void {
     const call = readCall(event, at, leader, to.report.member, originTraits(origin).isSimulation);
     if (call === undefined) return;
-    const { settled, waiting } = to;
+    const { lastHeartbeat, unanswered } = to;
     const isEmpty = call.last === call.previous;
     if (isEmpty && (call.isDropped || call.last + call.commitIndex === 0)) return;
-    if (isEmpty && settled !== undefined && saysTheSame(call, settled)) return;
-    // A heartbeat that names no entry, as in etcd, is settled at once: its reply would add nothing.
-    to.settled = call.last === 0 ? call : undefined;
+    if (isEmpty && lastHeartbeat !== undefined && saysTheSame(call, lastHeartbeat)) return;
+    // A heartbeat that names no entry, as in etcd, counts as accepted at once: its reply would add
+    // nothing.
+    to.lastHeartbeat = call.last === 0 ? call : undefined;
     this.#add(call, 1 + call.entries.length);
     if (call.isDropped || call.last === 0) return;
     const id = (event.id?.length ?? 0) > ID_LIMIT ? undefined : event.id;
-    waiting.push({ id, call });
-    if (waiting.length > WAITING_LIMIT) waiting.shift();
+    unanswered.push({ id, call });
+    if (unanswered.length > UNANSWERED_LIMIT) unanswered.shift();
   }
 
+  /**
+   * Stores a reply with the call that it answers, which is found by id, or else by term and index.
+   */
   #onReply(
     { id, ts, payload = {} }: EventMessage,
     at: Instant,
     leader: string,
     from: TapedMember,
   ): void {
-    const { waiting, report } = from;
+    const { unanswered, report } = from;
     const isAccepted = payload["success"] === true;
-    if (isAccepted ? waiting.length === 0 : payload["success"] !== false) return;
-    const said = wholeNumber(payload["term"]) ?? 0;
+    if (isAccepted ? unanswered.length === 0 : payload["success"] !== false) return;
+    const reported = wholeNumber(payload["term"]) ?? 0;
     const index = wholeNumber(payload["index"] ?? payload["matchIndex"]);
     const callId = id?.endsWith("-reply") ? id.slice(0, -"-reply".length) : undefined;
     const isPaired = callId !== undefined;
-    const place = waiting.findIndex(
+    const callIndex = unanswered.findIndex(
       ({ id: each, call }) =>
         call.leader === leader &&
         (isPaired
           ? each === callId
           : isAccepted
-            ? call.term === said && call.last === index
-            : call.term < said),
+            ? call.term === reported && call.last === index
+            : call.term < reported),
     );
-    const call = place < 0 ? undefined : waiting.splice(place, 1)[0]?.call;
+    const call = callIndex < 0 ? undefined : unanswered.splice(callIndex, 1)[0]?.call;
     if (isAccepted && call === undefined) return;
     const accepted = isAccepted ? call : undefined;
-    from.settled = accepted?.last === accepted?.previous ? accepted : undefined;
-    const term = accepted?.term ?? said;
+    from.lastHeartbeat = accepted?.last === accepted?.previous ? accepted : undefined;
+    const term = accepted?.term ?? reported;
     const matched = accepted?.last;
     this.#add({
       type: "reply",
@@ -254,12 +263,16 @@ export function reportOf(
   ts?: number,
   before?: ReportFact,
 ): ReportFact {
-  const { uuid: member, role: said, raft = NO_FACTS } = node;
+  const { uuid: member, role: reported, raft = NO_FACTS } = node;
   const isOut = node.isInactive || isUnreachable(node);
-  const role = isOut ? "out" : said === "leader" || said === "candidate" ? said : "other";
-  const mayStillLead = isOut || said === "unknown" || said === "leader";
+  const role = isOut
+    ? "out"
+    : reported === "leader" || reported === "candidate"
+      ? reported
+      : "other";
+  const mayStillLead = isOut || reported === "unknown" || reported === "leader";
   const formerTerm = mayStillLead ? before?.ledTerm : undefined;
-  const ledTerm = (said === "leader" ? node.raft?.term : undefined) ?? formerTerm;
+  const ledTerm = (reported === "leader" ? node.raft?.term : undefined) ?? formerTerm;
   return { type: "report", at, ts, member, role, ledTerm, isVoter: !isLearner(node), raft };
 }
 

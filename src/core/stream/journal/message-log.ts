@@ -1,4 +1,11 @@
-/** Stores messages in a few bytes each, by what differs from the messages before. */
+/**
+ * Stores messages in a few bytes each, by what differs from the messages before.
+ *
+ * A message is split into a *template* (its field names and strings) and its numbers. If b reports
+ * commit index 41 and then 42, the second report is stored as the index of the same template, and
+ * the difference 1. A *refusal* is the error for a message that couldn't be decoded.
+ * `segment-reader.ts` reads all this back.
+ */
 import {
   type DecodeResult,
   type EventMessage,
@@ -22,13 +29,13 @@ export const MESSAGE = 2;
 
 /** A node's report or a message as it is stored: the index of its template, and its numbers. */
 interface StoredReport {
-  readonly place: number;
+  readonly templateIndex: number;
   readonly numbers: readonly number[];
 }
 
 /** The estimated sizes of an object without its strings, and of one slot in `objects`. */
 const OBJECT_BYTES = 200;
-const PLACE_BYTES = 8;
+const SLOT_BYTES = 8;
 
 export class MessageWriter {
   readonly log = new NumberLog();
@@ -60,9 +67,9 @@ export class MessageWriter {
     } else this.#writeObject(this.#store(message.type === "event" ? summaryOf(message) : message));
   }
 
-  addObject(object: unknown, letters = 0): void {
+  addObject(object: unknown, characters = 0): void {
     this.objects.push(object);
-    this.#objectBytes += OBJECT_BYTES + 2 * letters;
+    this.#objectBytes += OBJECT_BYTES + 2 * characters;
   }
 
   get byteSize(): number {
@@ -90,7 +97,7 @@ export class MessageWriter {
       last.error.excerpt === excerpt;
     if (isRepeated) {
       this.objects.push(last);
-      this.#objectBytes += PLACE_BYTES;
+      this.#objectBytes += SLOT_BYTES;
     } else {
       this.addObject(decoded, sentence.length + excerpt.length);
       this.#lastRefusal = decoded;
@@ -100,14 +107,14 @@ export class MessageWriter {
   #store(object: object): StoredReport {
     const numbers: number[] = [];
     const before = this.templates.bytes;
-    const place = this.templates.placeOf(object, numbers);
+    const templateIndex = this.templates.indexOf(object, numbers);
     this.#objectBytes += this.templates.bytes - before;
-    return { place, numbers };
+    return { templateIndex, numbers };
   }
 
-  #writeObject({ place, numbers }: StoredReport, first = MESSAGE): void {
-    this.log.writeCount(first + place);
-    const last = this.#last.replace(place, this.templates.at(place), numbers);
+  #writeObject({ templateIndex, numbers }: StoredReport, first = MESSAGE): void {
+    this.log.writeCount(first + templateIndex);
+    const last = this.#last.replace(templateIndex, this.templates.at(templateIndex), numbers);
     for (const [index, number] of numbers.entries()) {
       this.log.writeNumber(number, last[index] ?? 0);
     }
@@ -142,8 +149,8 @@ export class MessageWriter {
 export class LastNumbers {
   readonly #numbers = new Map<number, readonly number[]>();
 
-  of(place: number, template: Template): readonly number[] {
-    return this.#numbers.get(place) ?? template.numbers;
+  of(templateIndex: number, template: Template): readonly number[] {
+    return this.#numbers.get(templateIndex) ?? template.numbers;
   }
 
   clear(): void {
@@ -151,9 +158,13 @@ export class LastNumbers {
   }
 
   /** Stores the template's new numbers, and returns the previous ones. */
-  replace(place: number, template: Template, numbers: readonly number[]): readonly number[] {
-    const last = this.of(place, template);
-    this.#numbers.set(place, numbers);
+  replace(
+    templateIndex: number,
+    template: Template,
+    numbers: readonly number[],
+  ): readonly number[] {
+    const last = this.of(templateIndex, template);
+    this.#numbers.set(templateIndex, numbers);
     return last;
   }
 }
@@ -169,6 +180,7 @@ function summaryOf({ type, source, target, details, outcome }: EventMessage): Ev
 
 function isSame(a: StoredReport, b: StoredReport | undefined): boolean {
   return (
-    a.place === b?.place && a.numbers.every((number, index) => Object.is(number, b.numbers[index]))
+    a.templateIndex === b?.templateIndex &&
+    a.numbers.every((number, index) => Object.is(number, b.numbers[index]))
   );
 }

@@ -1,4 +1,9 @@
-/** Stores numbers in as few bytes as they need: one for a small count or a small difference. */
+/**
+ * Stores numbers in as few bytes as they need: one for a small count or a small difference.
+ *
+ * Counts are varints, as in protobuf. Differences are zigzag-coded: 0, -1 and 1 become 1, 2 and 3.
+ * The code 0 announces a whole 8-byte float.
+ */
 
 /**
  * The largest difference that is stored as such. Beyond it, the whole number is stored in 8 bytes.

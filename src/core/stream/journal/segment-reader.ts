@@ -1,4 +1,12 @@
-/** Reads the entries of a journal segment in order. The segment may still be growing. */
+/**
+ * Reads the entries of a journal segment in order. The segment may still be growing. Each class
+ * undoes one layer of the encoding: `SegmentReader` that of `JournalSegment`, `MessageReader` that
+ * of `MessageWriter`, and `NumberReader` that of `NumberLog`.
+ *
+ * Most frames hold one event that changes nothing, and have only a time and a length. The others
+ * are *logged*: they have an entry in the byte log, which begins with the number of frames since
+ * the last.
+ */
 import type { Instant } from "../../base/index.ts";
 import type { DecodeResult, Message, NodeReport } from "../protocol/index.ts";
 import {
@@ -24,7 +32,7 @@ export class SegmentReader<Status extends ConnectionStatus> {
   #logged = 0;
   #hasLogged = false;
   /** An entry that was read ahead, and is kept because it is later than the instant asked for. */
-  #later: JournalEntry<Status> | undefined;
+  #peeked: JournalEntry<Status> | undefined;
 
   constructor(segment: JournalSegment<Status>) {
     this.#segment = segment;
@@ -33,9 +41,9 @@ export class SegmentReader<Status extends ConnectionStatus> {
 
   /** Returns the next entry, unless it is later than `until`. */
   next(until: Instant): JournalEntry<Status> | undefined {
-    const entry = this.#later ?? this.#read();
-    this.#later = entry !== undefined && entry.at > until ? entry : undefined;
-    return this.#later === undefined ? entry : undefined;
+    const entry = this.#peeked ?? this.#read();
+    this.#peeked = entry !== undefined && entry.at > until ? entry : undefined;
+    return this.#peeked === undefined ? entry : undefined;
   }
 
   /** The next entry that may change the cluster or the connection. */
@@ -110,11 +118,11 @@ class MessageReader {
     return { ok: true, value: { ...head, nodes: this.#readNodes() } as Message };
   }
 
-  #readObject(place: number): object {
-    const template = this.#templates.at(place);
-    const last = this.#last.of(place, template);
+  #readObject(templateIndex: number): object {
+    const template = this.#templates.at(templateIndex);
+    const last = this.#last.of(templateIndex, template);
     const numbers = last.map((number) => this.numbers.readNumber(number));
-    this.#last.replace(place, template, numbers);
+    this.#last.replace(templateIndex, template, numbers);
     return fill(template, numbers);
   }
 
@@ -162,32 +170,34 @@ const floatBytes = new Uint8Array(float.buffer);
 /** Reads back the numbers of a `NumberLog`, which may still be growing. */
 class NumberReader {
   readonly #log: NumberLog;
-  #place = 0;
+  #offset = 0;
 
   constructor(log: NumberLog) {
     this.#log = log;
   }
 
   get isAtEnd(): boolean {
-    return this.#place >= this.#log.length;
+    return this.#offset >= this.#log.length;
   }
 
+  /** Reads a varint: seven bits a byte, the lowest first. */
   readCount(): number {
     const { bytes } = this.#log;
     let count = 0;
     for (let factor = 1; ; factor *= 0x80) {
-      const byte = bytes[this.#place] ?? 0;
-      this.#place += 1;
+      const byte = bytes[this.#offset] ?? 0;
+      this.#offset += 1;
       if (byte < 0x80) return count + byte * factor;
       count += (byte - 0x80) * factor;
     }
   }
 
+  /** Reads a zigzag-coded difference from `last`. The code 0 means that a whole float follows. */
   readNumber(last: number): number {
     const code = this.readCount();
     if (code > 0) return last + (code % 2 === 0 ? -code / 2 : (code - 1) / 2);
-    floatBytes.set(this.#log.bytes.subarray(this.#place, this.#place + FLOAT_BYTES));
-    this.#place += FLOAT_BYTES;
+    floatBytes.set(this.#log.bytes.subarray(this.#offset, this.#offset + FLOAT_BYTES));
+    this.#offset += FLOAT_BYTES;
     return float[0] ?? 0;
   }
 }

@@ -27,26 +27,26 @@ export class TemplateTable {
   /** The estimated memory of all templates, in bytes. */
   bytes = 0;
   readonly #all: Template[] = [];
-  readonly #places = new Map<string, number>();
+  readonly #indexByKey = new Map<string, number>();
 
   /**
    * Returns the index of the object's template, adding one if needed. The object's numbers are
    * appended to `numbers`.
    */
-  placeOf(object: object, numbers: number[]): number {
+  indexOf(object: object, numbers: number[]): number {
     const fields = shorten(object as Fields);
     const key = split(fields, numbers);
-    const known = this.#places.get(key);
+    const known = this.#indexByKey.get(key);
     if (known !== undefined) return known;
-    const place = this.#all.length;
-    this.#places.set(copyString(key), place);
+    const index = this.#all.length;
+    this.#indexByKey.set(copyString(key), index);
     this.#all.push({ fields, numbers: [...numbers] });
     this.bytes += TEMPLATE_BYTES + 4 * key.length;
-    return place;
+    return index;
   }
 
-  at(place: number): Template {
-    return requireValue(this.#all[place], "a template is written before it is read");
+  at(index: number): Template {
+    return requireValue(this.#all[index], "a template is written before it is read");
   }
 }
 

@@ -25,7 +25,7 @@ import {
   NamedIntervals,
   IntervalEstimator,
   FailureDetector,
-  isUnprompted,
+  isUnsolicited,
 } from "../failure-detector/index.ts";
 
 /** The shortest silence of a leader that means something, once somebody has given up on it. */
@@ -189,7 +189,7 @@ export class LocalView {
 
   /** Clients' writes come and go, so they don't count towards the usual interval. */
   #noteArrival({ arrivals, exchanges }: Peer, details: string, at: number): void {
-    if (isUnprompted(details) || details === "write") return;
+    if (isUnsolicited(details) || details === "write") return;
     arrivals.add(at);
     exchanges.add(at);
     this.hasArrivals = true;

@@ -22,7 +22,7 @@ function sourcesAt(second: number, hosts: readonly Host[]): readonly ViewSource[
   );
 }
 
-function convenes(...hosts: Host[]): boolean {
+function merges(...hosts: Host[]): boolean {
   return new ViewMerger().update(sourcesAt(1, hosts), 1_000);
 }
 
@@ -53,19 +53,19 @@ const SILENT = "unreachable|silent";
 
 describe("the view merger", () => {
   it("needs the views of two members", () => {
-    expect(convenes(daemon("a"), daemon("b"))).toBe(true);
-    expect(convenes(daemon("a"), daemon("a"))).toBe(false);
+    expect(merges(daemon("a"), daemon("b"))).toBe(true);
+    expect(merges(daemon("a"), daemon("a"))).toBe(false);
   });
 
-  it("doesn't sit with an exporter that knows more than one daemon", () => {
-    expect(convenes(daemon("a"), daemon("b").says(1, "c", "current|follower"))).toBe(false);
+  it("doesn't merge an exporter that knows more than one daemon", () => {
+    expect(merges(daemon("a"), daemon("b").says(1, "c", "current|follower"))).toBe(false);
   });
 
-  it("sits with a daemon that says that it stops", () => {
-    expect(convenes(daemon("a"), daemon("b").says(1, "b", "inactive"))).toBe(true);
+  it("accepts a daemon that says that it stops", () => {
+    expect(merges(daemon("a"), daemon("b").says(1, "b", "inactive"))).toBe(true);
   });
 
-  it("sits with a daemon that has yet to join, and ignores its word", () => {
+  it("accepts a daemon that has yet to join, and ignores its reports", () => {
     expect(mergedState("c", 1, daemon("a"), daemon("c", "c", "c"))).toBe("follower, says a");
   });
 

@@ -1,6 +1,8 @@
 /**
  * Adds to a member's chosen report what only other exporters say of it, so that a merged stream
  * shows all that one host would. Roles, terms and logs are never mixed.
+ *
+ * For example, b's own exporter gives its role, but only the leader's knows b's `matchIndex`.
  */
 import { NODE_FIELDS, type NodeReport } from "../protocol/index.ts";
 import { type ExporterStream, roleOf } from "./exporter-stream.ts";
@@ -32,6 +34,7 @@ export function completedReport(
   return requests && requests !== report.requests ? { ...completed, requests } : completed;
 }
 
+/** Whether this exporter's own member is the only leader that is shown. */
 function leadsAlone({ own }: ExporterStream, shown: MergedNodes["shown"]): boolean {
   const leaders = [...shown.values()].filter(({ report }) => roleOf(report) === "leader");
   return leaders.length === 1 && leaders[0]?.report.uuid === own;

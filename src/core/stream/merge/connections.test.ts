@@ -34,11 +34,14 @@ it("allows for frames that are still queued after a stall of our own", () => {
 it.each([
   [10_000, 0],
   [13_000, 13_000],
-])("a stream that has been silent for %i ms was last dialled at %i", (silentMs, dialledAt) => {
-  const connections = afterSilence(silentMs);
-  connections.arrange(streamOf("a:current|leader b:follower"));
-  expect(connections.streamOf(STANDBY)?.dialledAt).toBe(dialledAt);
-});
+])(
+  "a stream that has been silent for %i ms was last dialled at %i",
+  (silentMs, connectingSince) => {
+    const connections = afterSilence(silentMs);
+    connections.arrange(streamOf("a:current|leader b:follower"));
+    expect(connections.streamOf(STANDBY)?.connectingSince).toBe(connectingSince);
+  },
+);
 
 it.each([
   [4_000, true],

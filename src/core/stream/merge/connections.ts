@@ -4,6 +4,9 @@
  *
  * If the watched exporter keeps no past, a few others stay connected as *standbys*. They could not
  * say afterwards what happened during a failover.
+ *
+ * The *watched* exporter is the primary one, and an exporter *hears* a member if it reports a role
+ * for it. Its *past* is its record of the last elections. `merger.ts` has an example.
  */
 import type { Instant, OwnDelay } from "../../base/index.ts";
 import { type Frame, originTraits, SKEW_MS } from "../protocol/index.ts";
@@ -57,14 +60,15 @@ const RECONNECT_MS = 12_500;
 export class Connections {
   /** The URLs of all known exporters, in the order of preference. */
   urls: readonly string[] = [];
+  /** The URLs that stay connected, whether or not they are needed. */
   pinned: readonly string[] = [];
   readonly #deps: ConnectionDeps;
   readonly #events: StreamEvents;
   readonly #links = new Map<string, Link>();
   /** The uuid of each exporter's own member, by URL, for the exporters that have answered. */
   readonly #members = new Map<string, string | undefined>();
-  #campaigns = new Map<string, number>();
-  #suspects: readonly ExporterStream[] = [];
+  #candidateSince = new Map<string, number>();
+  #lastOverdue: readonly ExporterStream[] = [];
 
   constructor(deps: ConnectionDeps, events: StreamEvents) {
     this.#deps = deps;
@@ -96,10 +100,10 @@ export class Connections {
   /** Whether an exporter is about to send its first message. */
   isConnecting(handshakeMs = HANDSHAKE_MS): boolean {
     return this.streams.some(
-      ({ url, openedAt, dialledAt, lastAt }) =>
+      ({ url, openedAt, connectingSince, lastAt }) =>
         this.stateOf(url) === "connecting" &&
         lastAt === undefined &&
-        (openedAt !== undefined || this.waited(dialledAt) < handshakeMs),
+        (openedAt !== undefined || this.waited(connectingSince) < handshakeMs),
     );
   }
 
@@ -120,11 +124,11 @@ export class Connections {
         stream.isOverdue(streams, waited) ||
         (this.#members.size === 0 &&
           !stream.isAccepted &&
-          this.waited(stream.dialledAt) > headStartMs),
+          this.waited(stream.connectingSince) > headStartMs),
     );
     for (const stream of overdue)
-      stream.isSilent ||= !wasStalled || this.#suspects.includes(stream);
-    this.#suspects = overdue;
+      stream.isSilent ||= !wasStalled || this.#lastOverdue.includes(stream);
+    this.#lastOverdue = overdue;
   }
 
   /** Opens the streams that are needed beside `watched`, and closes the others. */
@@ -148,6 +152,7 @@ export class Connections {
       if (isClosed(url)) this.open(url);
   }
 
+  /** Connects to an exporter, in place of any connection that it has. */
   open(url: string, asksPast = true): void {
     const deps = this.#deps;
     // When a silent daemon is reconnected, keep its local view: the silence remains evidence.
@@ -162,10 +167,10 @@ export class Connections {
     link.close = deps.connect(url, {
       asksPast,
       onOpen: () => {
-        const { lostAt, lastAt, dialledAt } = link.stream;
+        const { lostAt, lastAt, connectingSince } = link.stream;
         if ((lostAt ?? lastAt) !== undefined) link.stream = new ExporterStream(url, deps.now());
         link.stream.openedAt = deps.now();
-        if (lostAt !== undefined || this.waited(dialledAt) > SILENCE_MS)
+        if (lostAt !== undefined || this.waited(connectingSince) > SILENCE_MS)
           link.stream.returnedAt = deps.now();
       },
       onFrame: (frame) => {
@@ -217,6 +222,8 @@ export class Connections {
         atOnce: watched.hasPast ? 1 : STANDBYS,
       };
     }
+    // Keep the streams that add something, and then look for the exporters of the remaining
+    // members.
     const unheard = new Set(watched.unheard);
     const live = this.streams.filter(({ isLive }) => isLive);
     const toAsk = this.#membersToAsk(watched, live, now);
@@ -274,11 +281,11 @@ export class Connections {
     const all = [...nodes.values()];
     const hasLeader = all.some((node) => roleOf(node) === "leader");
     const candidates = all.filter((node) => hasLeader && roleOf(node)?.endsWith("candidate"));
-    this.#campaigns = new Map(
-      candidates.map(({ uuid }) => [uuid, this.#campaigns.get(uuid) ?? now]),
+    this.#candidateSince = new Map(
+      candidates.map(({ uuid }) => [uuid, this.#candidateSince.get(uuid) ?? now]),
     );
     return new Set(
-      [...this.#campaigns].flatMap(([uuid, since]) => (now - since > SKEW_MS / 2 ? uuid : [])),
+      [...this.#candidateSince].flatMap(([uuid, since]) => (now - since > SKEW_MS / 2 ? uuid : [])),
     );
   }
 }

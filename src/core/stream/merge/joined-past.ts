@@ -1,10 +1,11 @@
 /**
- * Joins the pasts of both sides of a partition, by merging them as if they were live.
+ * Joins the pasts of both sides of a partition, by merging them as if they were live. A *past* is
+ * the record of the last elections that an exporter sends to a new viewer.
  *
  * An exporter without viewers sleeps, so its past may have outdated reports of its peers. The
  * second past is therefore used only while each exporter calls the other's member unreachable: then
- * both were awake, and saw the same partition. They notice its end at different times, so the second
- * past still counts for a moment, while it hears a member that the first misses.
+ * both were awake, and saw the same partition. They notice its end at different times, so the
+ * second past still counts for a moment, while it hears a member that the first misses.
  */
 import { type Instant, START, instant } from "../../base/index.ts";
 import { type Frame, decode, SKEW_MS } from "../protocol/index.ts";
@@ -15,6 +16,7 @@ import { MergedStream } from "./merged-stream.ts";
 /** An exporter stays awake for this long after a change. */
 const AWAKE_MS = 5_000;
 
+/** Whether the first exporter reports the second one's member as unreachable. */
 function misses(stream: ExporterStream, { own = "" }: ExporterStream): boolean {
   return saysUnreachable(stream.nodes.get(own));
 }
@@ -55,9 +57,8 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
     {
       watched: () => near,
       sources: () => (areApart() || isHealing() ? [near, far] : [near]),
-      // The two sides notice a partition at different times, so wait for the other side's next
-      // frame.
       streams: () => [],
+      // The two sides notice a partition at different times, so wait for the other's next frame.
       isAwaited: (uuid) =>
         far.hears(uuid) &&
         other.frames.some(({ at }) => at + shift > now && at + shift < now + SKEW_MS),

@@ -1,6 +1,6 @@
 /**
- * Finds the exporter whose past contains the votes of the last election. An exporter that was cut
- * off during that election knows only who won.
+ * Finds the exporter whose *past* (its record of recent elections) contains the votes of the last
+ * election. An exporter that was cut off during that election knows only who won.
  */
 import { decode, electionKindOf } from "../protocol/index.ts";
 import type { Past } from "../relay/index.ts";

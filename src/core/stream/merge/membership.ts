@@ -2,6 +2,9 @@
  * Decides who is a member when exporters list different ones. A member that is cut off keeps its
  * old list, even if it has been removed since. So the list of the exporter that hears the newest
  * log counts, whichever exporter is watched.
+ *
+ * For example, c is cut off, and the leader a removes it. c's exporter still lists a, b and c, but
+ * a's log is newer, so the members are a and b.
  */
 import { originTraits } from "../protocol/index.ts";
 import { type ExporterStream, roleOf } from "./exporter-stream.ts";
@@ -9,15 +12,15 @@ import { type ExporterStream, roleOf } from "./exporter-stream.ts";
 /**
  * How recent a member list is, as numbers that are compared from left to right. Greater is newer.
  */
-type ListAge = readonly number[];
+type Recency = readonly number[];
 
-/** Caches `ageOf`, which reads every member, until the stream reports a member again. */
-const knownAges = new WeakMap<ExporterStream, { revision: number; age: ListAge }>();
+/** Caches `recencyOf`, which reads every member, until the stream reports a member again. */
+const recencyCache = new WeakMap<ExporterStream, { revision: number; recency: Recency }>();
 
 /** The stream with the newest complete list of members; among equals, the first. */
 export function newestListAmong(streams: readonly ExporterStream[]): ExporterStream | undefined {
   const complete = streams.filter(({ isPartial }) => !isPartial);
-  return complete.toSorted((a, b) => compare(ageOf(b), ageOf(a)))[0];
+  return complete.toSorted((a, b) => compare(recencyOf(b), recencyOf(a)))[0];
 }
 
 /**
@@ -28,18 +31,18 @@ export function newestListAmong(streams: readonly ExporterStream[]): ExporterStr
 export class MemberList {
   #members: ReadonlySet<string> | undefined;
   /** How recent that list is. */
-  #age: ListAge = [];
+  #recency: Recency = [];
 
   /** Returns the members, or undefined if none of these streams has a complete list. */
   update(streams: readonly ExporterStream[]): ReadonlySet<string> | undefined {
     const newest = newestListAmong(streams);
     if (newest === undefined) return undefined;
-    const age = ageOf(newest);
-    if (age === this.#age) return this.#members;
-    const isOlder = compare(age, this.#age) < 0;
+    const recency = recencyOf(newest);
+    if (recency === this.#recency) return this.#members;
+    const isOlder = compare(recency, this.#recency) < 0;
     if (isOlder && newest.isInMinority) return this.#members;
     this.#members = new Set(newest.nodes.keys());
-    this.#age = age;
+    this.#recency = recency;
     return this.#members;
   }
 }
@@ -69,22 +72,22 @@ export function addressOf(url: string): string {
   return url.replace(/^\w+:\/\/|\?.*/g, "").replace(/\/$/, "");
 }
 
-function ageOf(stream: ExporterStream): ListAge {
-  const known = knownAges.get(stream);
-  if (known?.revision === stream.revision) return known.age;
+function recencyOf(stream: ExporterStream): Recency {
+  const known = recencyCache.get(stream);
+  if (known?.revision === stream.revision) return known.recency;
   const ownLeads = roleOf(stream.nodes.get(stream.own ?? "")) === "leader";
   // Without terms or indexes, a majority knows more than a minority, and a leader than a follower.
-  const age = [...newestLogOf(stream), Number(!stream.isInMinority), Number(ownLeads)];
-  knownAges.set(stream, { revision: stream.revision, age });
-  return age;
+  const recency = [...newestLogOf(stream), Number(!stream.isInMinority), Number(ownLeads)];
+  recencyCache.set(stream, { revision: stream.revision, recency });
+  return recency;
 }
 
 /**
  * The term and index at which the newest log ends that the exporter hears of. A leader has every
  * entry of its term. A candidate's term says nothing, since it rises while the member is cut off.
  */
-function newestLogOf({ nodes }: ExporterStream): ListAge {
-  let newest: ListAge = [0, 0];
+function newestLogOf({ nodes }: ExporterStream): Recency {
+  let newest: Recency = [0, 0];
   for (const node of nodes.values()) {
     const role = roleOf(node);
     if (role === undefined) continue;
@@ -95,7 +98,7 @@ function newestLogOf({ nodes }: ExporterStream): ListAge {
   return newest;
 }
 
-function compare(a: ListAge, b: ListAge): number {
-  const place = a.findIndex((value, index) => value !== b[index]);
-  return place < 0 ? 0 : Math.sign((a[place] ?? 0) - (b[place] ?? 0));
+function compare(a: Recency, b: Recency): number {
+  const firstDifference = a.findIndex((value, index) => value !== b[index]);
+  return firstDifference < 0 ? 0 : Math.sign((a[firstDifference] ?? 0) - (b[firstDifference] ?? 0));
 }

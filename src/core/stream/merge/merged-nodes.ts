@@ -47,43 +47,41 @@ export class MergedNodes {
 
   /**
    * Returns the stream whose report of the member should be shown, or undefined to keep what is
-   * shown. `speaker` is the stream whose message prompted the choice: it has reported a change of
+   * shown. `sender` is the stream whose message prompted the choice: it has reported a change of
    * the member, or it is the member's own exporter.
    */
   choose(
     uuid: string,
     sources: readonly ExporterStream[],
     at: number,
-    speaker?: ExporterStream,
+    sender?: ExporterStream,
   ): ExporterStream | undefined {
-    if (!hasOwnReport(uuid, sources)) return this.#chooseAmong(uuid, sources, at, speaker);
+    if (!hasOwnReport(uuid, sources)) return this.#chooseAmong(uuid, sources, at, sender);
     const firstHand = sources.filter((stream) => !stream.hasHearsayOf(uuid));
     if (this.shown.get(uuid)?.isHearsay === true) return rankedFor(uuid, firstHand)[0];
-    return this.#chooseAmong(
-      uuid,
-      firstHand,
-      at,
-      speaker?.hasHearsayOf(uuid) ? undefined : speaker,
-    );
+    return this.#chooseAmong(uuid, firstHand, at, sender?.hasHearsayOf(uuid) ? undefined : sender);
   }
 
   #chooseAmong(
     uuid: string,
     streams: readonly ExporterStream[],
     at: number,
-    speaker: ExporterStream | undefined,
+    sender: ExporterStream | undefined,
   ): ExporterStream | undefined {
     const shown = this.shown.get(uuid);
     const source = streams.find((stream) => stream === shown?.source);
+    // The present source still reports a role. Keep it, unless the sender has something newer, or
+    // is the member's own exporter and doesn't lag.
     if (shown !== undefined && source?.hears(uuid) === true) {
-      if (speaker === undefined || !speaker.hears(uuid)) return source;
-      const report = speaker.nodes.get(uuid);
-      if (speaker.own !== uuid) return this.isNews(report) ? speaker : source;
-      const isFirm = at - Math.max(shown.changedAt, speaker.returnedAt) > SKEW_MS;
-      return isOlder(report, shown.report) || (!isFirm && wasShown(report, shown))
+      if (sender === undefined || !sender.hears(uuid)) return source;
+      const report = sender.nodes.get(uuid);
+      if (sender.own !== uuid) return this.isNews(report) ? sender : source;
+      const isSettled = at - Math.max(shown.changedAt, sender.returnedAt) > SKEW_MS;
+      return isOlder(report, shown.report) || (!isSettled && wasShown(report, shown))
         ? source
-        : speaker;
+        : sender;
     }
+    // The present source has lost the member. Take the best other one that doesn't lag.
     const ranked = rankedFor(uuid, streams);
     const [best] = ranked;
     if (shown === undefined || best === undefined) return best;
@@ -91,7 +89,7 @@ export class MergedNodes {
     if (at - shown.reportedAt > SKEW_MS && !isBeforeWin) return best;
     // Take `best` at once if no stream hears the member, or if the member has just returned: a
     // stream that has seen the return does not lag.
-    if (!best.hears(uuid) || (roleOf(shown.report) === undefined && speaker?.hears(uuid)))
+    if (!best.hears(uuid) || (roleOf(shown.report) === undefined && sender?.hears(uuid)))
       return best;
     return ranked.find((stream) => {
       const report = stream.nodes.get(uuid);
@@ -129,6 +127,9 @@ function rankedFor(uuid: string, streams: readonly ExporterStream[]): readonly E
     .toSorted((a, b) => rankOf(b, uuid) - rankOf(a, uuid));
 }
 
+/**
+ * From best to worst: the member's own exporter, a role, "down", "unreachable", and no information.
+ */
 function rankOf(stream: ExporterStream, uuid: string): number {
   const report = stream.nodes.get(uuid);
   if (stream.own === uuid && (stream.hears(uuid) || saysDown(report))) return 4;

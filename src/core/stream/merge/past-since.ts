@@ -1,4 +1,7 @@
-/** Cuts off the beginning of an exporter's past, for a viewer who has started afresh. */
+/**
+ * Cuts off the beginning of an exporter's *past* (its record of the last elections), for a viewer
+ * who has started afresh.
+ */
 import { START } from "../../base/index.ts";
 import { type Frame, decode, encodeSafely } from "../protocol/index.ts";
 import type { Past } from "../relay/index.ts";

@@ -1,11 +1,15 @@
 /**
  * Works out `origin.reach`. It is set when one exporter can't reach a member that another exporter
  * hears, which is the sign of a partition.
+ *
+ * For example, a's exporter calls c down, while b's reports it as a follower. b may just be slow to
+ * notice a crash, so that counts only after 2.5 s. It counts at once if a calls c unreachable while
+ * c's own exporter reports its role, unless one of them has only just reconnected.
  */
 import { IN_FLIGHT_MS, type Origin, STAGGER_MS } from "../protocol/index.ts";
 import { type ExporterStream, saysDown, saysUnreachable } from "./exporter-stream.ts";
 
-export class ReachWatch {
+export class ReachTracker {
   /**
    * When each disagreement began, by the exporter's URL and the uuid of the member that it can't
    * reach.

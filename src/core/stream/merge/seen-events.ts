@@ -1,4 +1,9 @@
-/** Recognises an event that another exporter has already reported. */
+/**
+ * Recognises an event that another exporter has already reported.
+ *
+ * Heartbeats without ids all look alike, so copies are counted for each exporter. If a has just
+ * reported two equal heartbeats, b's first two are duplicates, and its third is new.
+ */
 import { type EventMessage, SKEW_MS } from "../protocol/index.ts";
 import type { ExporterStream } from "./exporter-stream.ts";
 
@@ -40,8 +45,9 @@ export class SeenEvents {
    */
   add(event: EventMessage, { url, openedAt }: ExporterStream, at: number): boolean {
     const key = keyOf(event);
-    this.#age(at, key.length);
-    const { times, reported } = this.#young.get(key) ?? this.#renew(key, at);
+    this.#rotateIfDue(at, key.length);
+    const { times, reported } = this.#young.get(key) ?? this.#promote(key, at);
+    // Without an id, it can only be a copy of a recent event that this exporter was there to see.
     const since = event.id === undefined ? Math.max(at - SKEW_MS, openedAt ?? 0) : -Infinity;
     let index = reported.get(url) ?? 0;
     while ((times[index] ?? Infinity) < since) index += 1;
@@ -51,7 +57,10 @@ export class SeenEvents {
     return true;
   }
 
-  #renew(key: string, at: number): Copies {
+  /**
+   * Moves an event's entry to the young generation, or creates it, and drops its expired copies.
+   */
+  #promote(key: string, at: number): Copies {
     const copies: Copies = this.#old.get(key) ?? { times: [], reported: new Map() };
     const { times, reported } = copies;
     const expired = times.findLastIndex((time) => time < at - SKEW_MS);
@@ -61,7 +70,7 @@ export class SeenEvents {
     return copies;
   }
 
-  #age(at: number, length: number): void {
+  #rotateIfDue(at: number, length: number): void {
     const { since, events, characters } = this.#generation;
     const isFull = events >= GENERATION.events || characters >= GENERATION.characters;
     if (isFull || at - since >= GENERATION.milliseconds) {

@@ -17,7 +17,7 @@ export interface ReportedTimer {
  * The most members, and reports per member, that are kept. At one heartbeat a second, the reports
  * cover at least two hours.
  */
-const MOST = { members: 32, reports: 16_384 };
+const LIMITS = { members: 32, reports: 16_384 };
 
 export class ElectionTimers {
   /** Each member's reported timers, by uuid and oldest first. */
@@ -40,8 +40,8 @@ export class ElectionTimers {
     const { timeoutMs, leftMs } = electionTimer;
     const reports = entryOf(this.byMember, uuid, () => []);
     reports.push({ reportedAt: at, timeoutMs, endsAt: at + leftMs });
-    if (reports.length > MOST.reports) reports.splice(0, MOST.reports / 2);
+    if (reports.length > LIMITS.reports) reports.splice(0, LIMITS.reports / 2);
     const [oldest = ""] = this.byMember.keys();
-    if (this.byMember.size > MOST.members) this.byMember.delete(oldest);
+    if (this.byMember.size > LIMITS.members) this.byMember.delete(oldest);
   }
 }

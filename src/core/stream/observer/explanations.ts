@@ -5,13 +5,13 @@
 import { type Instant, type JsonObject, rewriteJson } from "../../base/index.ts";
 import { type Explanation, type Message, readExplanation, SECRETS } from "../protocol/index.ts";
 
-/** The most explanations or problems, and letters, in memory; the oldest are dropped first. */
+/** The most explanations or problems, and characters, in memory; the oldest are dropped first. */
 export const EXPLANATIONS_LIMIT = 100_000;
-const LETTERS_LIMIT = 25_000_000;
+const CHARACTERS_LIMIT = 25_000_000;
 
 export abstract class Reports<Report extends { readonly id: string }> {
-  readonly #byId = new Map<string, { readonly report: Report; readonly letters: number }>();
-  #letters = 0;
+  readonly #byId = new Map<string, { readonly report: Report; readonly characters: number }>();
+  #characters = 0;
   #list: readonly Report[] | undefined;
 
   protected abstract readonly field: "explanations" | "problems";
@@ -51,15 +51,15 @@ export abstract class Reports<Report extends { readonly id: string }> {
 
   protected put(report: Report): void {
     this.#drop(report.id);
-    const letters = JSON.stringify(report).length;
-    this.#byId.set(report.id, { report, letters });
-    this.#letters += letters;
-    while (this.#byId.size > EXPLANATIONS_LIMIT || this.#letters > LETTERS_LIMIT)
+    const characters = JSON.stringify(report).length;
+    this.#byId.set(report.id, { report, characters });
+    this.#characters += characters;
+    while (this.#byId.size > EXPLANATIONS_LIMIT || this.#characters > CHARACTERS_LIMIT)
       this.#drop(this.#byId.keys().next().value ?? "");
   }
 
   #drop(id: string): void {
-    this.#letters -= this.#byId.get(id)?.letters ?? 0;
+    this.#characters -= this.#byId.get(id)?.characters ?? 0;
     this.#byId.delete(id);
     this.#list = undefined;
   }

@@ -1,4 +1,7 @@
-/** Counts a session's frames, messages and refusals. Mutable: every message updates it. */
+/**
+ * Counts a session's frames, messages and *refusals*, which are the messages that were invalid.
+ * Mutable: every message updates it.
+ */
 import { type Instant, duration, START } from "../../base/index.ts";
 import type { ClusterNode } from "../cluster/index.ts";
 import type { Message, DecodeError, RefusalReason } from "../protocol/index.ts";

@@ -1,4 +1,8 @@
-/** Collects the problems that a source reports, and says which of them last at an instant. */
+/**
+ * Collects the problems that a source attaches to its messages, such as a full disk, and says which
+ * of them *last* (are ongoing) at an instant. The source dates them in Unix time, and they are
+ * stored as instants of the session.
+ */
 import type { Instant, JsonObject } from "../../base/index.ts";
 import {
   type Message,

@@ -1,6 +1,9 @@
 /**
  * Writes and parses the lines of a recording. Each line is JSON by itself, so that `jq` reads it,
  * and a file that was cut off plays up to the cut. See docs/reference/recordings.md.
+ *
+ * After a header, each line is `[milliseconds since the previous line, kind, text]`, such as
+ * `[12.5,"m","before the crash"]` for a marker.
  */
 import { type Instant, parseJson, isObject } from "../../base/index.ts";
 import { type Cluster, snapshotFrame } from "../cluster/index.ts";

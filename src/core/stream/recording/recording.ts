@@ -65,7 +65,7 @@ export class RecordingReader {
   isDone = false;
   #lines = "";
   #start = 0;
-  #number = 0;
+  #lineNumber = 0;
   /** Lines since the last entry. */
   #idle = 0;
   #firstComplaint = "";
@@ -89,17 +89,17 @@ export class RecordingReader {
   feed(lines: string): void {
     this.#lines = lines;
     // Some editors start a file with a byte-order mark.
-    this.#start = this.#number === 0 && lines.startsWith("\u{feff}") ? 1 : 0;
+    this.#start = this.#lineNumber === 0 && lines.startsWith("\u{feff}") ? 1 : 0;
   }
 
   /** Returns the next entry, or undefined if the reader needs another part or is done. */
   next(): RecordingEntry | undefined {
     while (!this.isDone && this.#start < this.#lines.length) {
-      if (this.#isEmpty()) continue;
+      if (this.#skipEmptyLine()) continue;
       const end = this.#lines.indexOf("\n", this.#start);
       const line = this.#lines.slice(this.#start, end === -1 ? undefined : end);
       this.#start = end === -1 ? this.#lines.length : end + 1;
-      this.#number += 1;
+      this.#lineNumber += 1;
       const read = this.#texts.read(line);
       const entry = read === undefined ? this.#skip(line, end === -1) : this.#entryOf(read);
       this.#idle = entry === undefined ? this.#idle + 1 : 0;
@@ -110,10 +110,10 @@ export class RecordingReader {
   }
 
   /** Skips an empty line. Millions of them fit into a short link, so this must be cheap. */
-  #isEmpty(): boolean {
+  #skipEmptyLine(): boolean {
     if (this.#lines.charCodeAt(this.#start) !== LINE_END) return false;
     this.#start += 1;
-    this.#number += 1;
+    this.#lineNumber += 1;
     return true;
   }
 
@@ -154,13 +154,14 @@ export class RecordingReader {
     if (line.type === "other" || line.type === LINE.binary) return undefined;
     if (line.type === LINE.marker) return this.#mark("marker", line.text);
     if (line.type === LINE.gap) return this.#mark("gap", line.text);
+    // A keyframe repeats what earlier frames said, so it is used only if there were none.
     return line.type === LINE.frame || this.#frames === 0 ? this.#frame(line.text) : undefined;
   }
 
   /** Reports a line that can't be read. */
   #skip(line: string, isLast: boolean): RecordingEntry | undefined {
     if (BLANK.test(line)) return undefined;
-    const sentence = `Line ${this.#number} is no frame: ${displayText(line, 60)}`;
+    const sentence = `Line ${this.#lineNumber} is no frame: ${displayText(line, 60)}`;
     if (this.skippedLines === 0) this.#firstComplaint = sentence;
     this.skippedLines += 1;
     this.isTruncated = isLast;

@@ -4,9 +4,12 @@ import type { SettledWrites, WriteFacts } from "./view.ts";
 
 type Name = Partial<Pick<WriteFacts, "kind" | "label">>;
 
-const VALUE_LETTERS = 24;
+const VALUE_LENGTH = 24;
 
-/** The entries' values are told only if `names` has one for each. */
+/**
+ * Such as "A write was lost: entry 7 of term 2 was never committed…". The entries' values are given
+ * only if `names` has one for each.
+ */
 export function describeLoss(writes: SettledWrites, names: readonly Name[]) {
   const { subject, entries, was, hasWrite } = wordsFor(writes, names);
   const lesson = `, so Raft promised ${was === "was" ? "it" : "them"} to no client`;
@@ -44,7 +47,7 @@ function wordsFor({ index, last, term }: SettledWrites, names: readonly Name[]) 
 }
 
 function valueOf({ kind, label = "" }: Name): string {
-  return kind === "no-op" ? "a no-op" : displayText(label.trim(), VALUE_LETTERS);
+  return kind === "no-op" ? "a no-op" : displayText(label.trim(), VALUE_LENGTH);
 }
 
 function isWrite({ kind = "write" }: Name): boolean {

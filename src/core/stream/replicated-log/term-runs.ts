@@ -1,4 +1,8 @@
-/** The terms of a log's entries, as sorted runs. The term of an entry between two runs is unknown. */
+/**
+ * The terms of a log's entries, as sorted runs. The term of an entry between two runs is unknown.
+ *
+ * This is run-length encoding: the terms 1, 1, 1, 3 are two runs, entries 1 to 3 and entry 4.
+ */
 import { firstIndexWhere } from "../../base/index.ts";
 
 /** Adjacent entries of one term. */

@@ -1,4 +1,7 @@
-/** Works out what the cuts that a source reports do to its network. Nothing here is inferred. */
+/**
+ * Works out the sides of a partition from the broken links (*cuts*) that a source lists in
+ * `origin.cuts`. Nothing here is inferred.
+ */
 import { type KnownCut, type KnownNodes, cutKey } from "../cluster/index.ts";
 import type { Sides } from "../protocol/index.ts";
 import { sidesOf } from "./sides.ts";
@@ -17,7 +20,7 @@ export function cutNetworkOf({ nodes, cuts = [] }: KnownNodes): CutNetwork {
   const links = cuts.filter(({ from, to }) => isMember(from) && isMember(to));
   if (links.length === 0) return { sides: [], last: undefined, single: [] };
   const keys = new Set(links.map(cutKey));
-  // A link that works one way parts nobody.
+  // A link that works one way separates nobody.
   const mutual = links.filter(({ from, to }) => keys.has(cutKey({ from: to, to: from })));
   const sides = sidesOf([...nodes.keys()].filter(isMember), mutual) ?? [];
   const sideOf = new Map(sides.flatMap((side) => side.map((uuid) => [uuid, side] as const)));

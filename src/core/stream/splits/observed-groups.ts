@@ -1,4 +1,10 @@
-/** Finds the groups of members that have no contact with each other, from their messages alone. */
+/**
+ * Finds the groups of members that have no contact with each other, from their messages alone.
+ *
+ * For example, a and b exchange heartbeats, and so do c, d and e, but the last contact between the
+ * two groups was 8 s ago. Both have kept sending since, so they are the sides of a partition. Had a
+ * and b sent nothing, they might have crashed, and there would be no sides.
+ */
 import type { Instant } from "../../base/index.ts";
 import { type ClusterNode, isUnreachable } from "../cluster/index.ts";
 import { CANDIDATE_PAUSE_MS } from "../protocol/index.ts";
@@ -15,7 +21,7 @@ export const APART_MS = 3_000;
  */
 export const SAME_CUT_MS = 1_500;
 /** The fewest rounds of messages within a group that show it to be running. */
-const LEAST_ROUNDS = 3;
+const MIN_ROUNDS = 3;
 
 /**
  * Finds the sides from messages alone. It starts with one group per member, and joins groups by
@@ -33,19 +39,19 @@ export function observedGroups(
     sentAt[path.from] = Math.max(sentAt[path.from] ?? 0, path.sentAt[0] ?? -Infinity);
   }
   const hasSent = (index: number, since: number): boolean => (sentAt[index] ?? since) > since;
-  const runs = members.map((node, index) => {
+  const isRunning = members.map((node, index) => {
     const isInDoubt = isUnreachable(node) || node.flags.includes("silent");
     return !node.isInactive && (!isInDoubt || hasSent(index, at - APART_MS));
   });
   let groups: MemberGroup[] = members.map((_, index) => [index]);
   let best: readonly MemberGroup[] = [];
   let joinedAt = Infinity;
-  const judge = (since: number): void => {
+  const considerGroups = (since: number): void => {
     // Skip groups that parted too recently, or at nearly the same time as the last pair that was
     // joined, which means by the same cut.
     if (at - since < APART_MS || joinedAt - since < SAME_CUT_MS) return;
     const alive = groups
-      .map((group) => group.filter((index) => runs[index]))
+      .map((group) => group.filter((index) => isRunning[index]))
       .filter((group) =>
         group.some((index) => hasSent(index, Math.max(since, at - CANDIDATE_PAUSE_MS))),
       );
@@ -57,11 +63,11 @@ export function observedGroups(
   for (const { from, to, contactAt } of contacts.toSorted((a, b) => b.contactAt - a.contactAt)) {
     const joined = groups.filter((group) => group.includes(from) || group.includes(to));
     if (joined.length < 2) continue;
-    judge(contactAt);
+    considerGroups(contactAt);
     joinedAt = contactAt;
     groups = [...groups.filter((group) => !joined.includes(group)), joined.flat()];
   }
-  judge(-Infinity);
+  considerGroups(-Infinity);
   return best;
 }
 
@@ -87,7 +93,7 @@ function areApart(
     return newestTime(losses) - oldestTime(losses) >= APART_MS;
   const activity = (own: MemberGroup, other: MemberGroup): number[][] => [
     ...times(own, other, "sentAt"),
-    ...times(own, own, "sentAt").filter((rounds) => rounds.length >= LEAST_ROUNDS),
+    ...times(own, own, "sentAt").filter((rounds) => rounds.length >= MIN_ROUNDS),
   ];
   const both = [activity(a, b), activity(b, a)];
   return Math.min(...both.map(newestTime)) - Math.max(...both.map(oldestTime)) >= APART_MS;
@@ -116,8 +122,8 @@ export function mayBeChance(
 
 /** Whether the newest rounds came as from a timer, and the next is not overdue. */
 function isSteady(sentAt: readonly number[], at: Instant): boolean {
-  const times = sentAt.slice(0, LEAST_ROUNDS + 1);
-  if (times.length <= LEAST_ROUNDS) return false;
+  const times = sentAt.slice(0, MIN_ROUNDS + 1);
+  if (times.length <= MIN_ROUNDS) return false;
   const pauses = times.map((time, index) => (times[index - 1] ?? at) - time);
   return Math.max(...pauses) < 1.5 * Math.min(...pauses.slice(1));
 }

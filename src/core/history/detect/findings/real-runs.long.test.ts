@@ -1,4 +1,4 @@
-/** The health rule on real hashicorp/raft processes whose streams lack a witness. */
+/** The health rule on real hashicorp/raft processes whose streams lack some evidence. */
 import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
