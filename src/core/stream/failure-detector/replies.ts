@@ -243,7 +243,12 @@ export class Replies {
     leadership.answered = this.now;
     exchange.answered = this.now;
     if (this.#unreported.size === 0 || this.#isReplaced(leadership)) return NONE;
-    // The reply shows that both ends run, so give each its role, if the source reports none.
+    return this.#inferRoles(leadership, member);
+  }
+
+  /** A reply shows that both ends run. Returns a role for each end for which none is reported. */
+  #inferRoles(leadership: LeaderTerm, member: string): readonly Message[] {
+    const { leader } = leadership;
     return [leader, member].flatMap((uuid) => {
       const silent = this.#unreported.get(uuid);
       if (silent === undefined || silent.inferredFrom === leadership) return [];

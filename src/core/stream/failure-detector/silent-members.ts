@@ -151,28 +151,23 @@ export class SilentMembers {
     const member = this.#members.get(message.node.uuid);
     if (this.#isDeposedClaim(message.node))
       return { ...message, node: { uuid: message.node.uuid } };
-    const { heardAt = at, pace, deposedBy } = member ?? {};
+    if (member === undefined) return message;
+    const { heardAt, pace, deposedBy, highestReply: reply } = member;
     const { state = "", raft } = message.node;
-    if (
-      member &&
-      deposedBy &&
-      parseNodeState(state).role === "leader" &&
-      (raft?.term ?? 0) > deposedBy.term
-    )
-      member.deposedBy = undefined;
-    // A deposed leader reports that it has stepped down: add the reply that caused it.
-    const { role = "leader", isInactive } = (deposedBy && parseNodeState(state)) ?? {};
-    if (member !== undefined && (role !== "leader" || isInactive === true)) {
-      member.deposedBy = undefined;
-      if (isInactive !== true) return { ...message, deposedBy };
+    if (deposedBy !== undefined) {
+      const { role, isInactive } = parseNodeState(state);
+      const isReelected = role === "leader" && (raft?.term ?? 0) > deposedBy.term;
+      const hasOtherRole = role !== undefined && role !== "leader";
+      if (isReelected || hasOtherRole || isInactive) member.deposedBy = undefined;
+      // It reports that it has stepped down: add the reply that caused it.
+      if (hasOtherRole && !isInactive) return { ...message, deposedBy };
     }
     // The reply that deposes a leader may arrive just before the report of its win.
-    const reply = member?.highestReply;
     const isOutranked = reply && at - reply.at <= STEP_MS && reply.term > (raft?.term ?? Infinity);
-    if (member && isOutranked && parseNodeState(state).role === "leader")
+    if (isOutranked && parseNodeState(state).role === "leader")
       member.deposedBy ??= { ...reply, at };
     const quietMs = at - heardAt;
-    const isKnown = pace?.usualPause !== undefined && quietMs > 0 && quietMs <= MEMBER_SILENCE_MS;
+    const isKnown = pace.usualPause !== undefined && quietMs > 0 && quietMs <= MEMBER_SILENCE_MS;
     return isKnown ? { ...message, quietMs } : message;
   }
 
@@ -241,14 +236,19 @@ export class SilentMembers {
       member.reported ??= sender;
     if (member.reported !== undefined)
       return changeOnReturn(member, member.reported, sender, details);
-    if (!isLeaderKind(requestKindOf(details))) return NONE;
+    return isLeaderKind(requestKindOf(details)) ? this.#onReplication(details, at, cluster) : NONE;
+  }
+
+  /** Advances `#busyMs` for a leader's message or a reply. Returns the members that are overdue. */
+  #onReplication(details: string, at: Instant, cluster: KnownNodes): readonly NodeChangeMessage[] {
     this.#hasReplies ||= isReply(details);
     const step = Math.floor(this.#busyMs / STEP_MS);
     this.#busyMs += Math.min(STEP_MS, Math.max(0, at - this.#busyAt));
     this.#busyAt = at;
     // Look for silent members once a step, and only in printed lines. An exporter reports
     // unreachable members itself, and may not see every member's messages.
-    if (step === Math.floor(this.#busyMs / STEP_MS) || !isPrinted) return NONE;
+    if (step === Math.floor(this.#busyMs / STEP_MS)) return NONE;
+    if (!originTraits(cluster.origin).isPrinted) return NONE;
     return this.#markSilent(at, cluster, ({ role }, { heardAtBusyMs, pace }) => {
       const isExpected = role === "leader" && pace.usualPause !== undefined;
       return (isExpected || this.#hasReplies) && this.#busyMs - heardAtBusyMs >= MEMBER_SILENCE_MS;

@@ -211,15 +211,11 @@ export class LogTape {
     const index = wholeNumber(payload["index"] ?? payload["matchIndex"]);
     const callId = id?.endsWith("-reply") ? id.slice(0, -"-reply".length) : undefined;
     const isPaired = callId !== undefined;
-    const callIndex = unanswered.findIndex(
-      ({ id: each, call }) =>
-        call.leader === leader &&
-        (isPaired
-          ? each === callId
-          : isAccepted
-            ? call.term === reported && call.last === index
-            : call.term < reported),
-    );
+    const callIndex = unanswered.findIndex(({ id: each, call }) => {
+      if (call.leader !== leader) return false;
+      if (isPaired) return each === callId;
+      return isAccepted ? call.term === reported && call.last === index : call.term < reported;
+    });
     const call = callIndex < 0 ? undefined : unanswered.splice(callIndex, 1)[0]?.call;
     if (isAccepted && call === undefined) return;
     const accepted = isAccepted ? call : undefined;
