@@ -22,7 +22,7 @@ import { WebSocket } from "ws";
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 /** What may be in the package. */
 const PACKED = [
-  /^package\.json$|^LICENSE$|^(README|CHANGELOG|CONTRIBUTING|SECURITY|bench\/README)\.md$/,
+  /^package\.json$|^LICENSE$|^(README|CHANGELOG|SECURITY|bench\/README)\.md$/,
   /^(clients|docs|deploy|samples|dist\/(server|page|exporter))\/[^.]/,
 ];
 /** What npm runs on the machine of whoever installs the package. */
@@ -30,6 +30,8 @@ const INSTALL_SCRIPTS = new Set(["preinstall", "install", "postinstall"]);
 /** Every licence that we bundle, except Zlib, has these words. A mere name or link doesn't. */
 const DISCLAIMER = /\bAS\s+IS\b/;
 const ZLIB_DISCLAIMER = "provided 'as-is'";
+/** The file that a relative link or an image in Markdown leads to. */
+const LINKED_FILE = /(?<=\]\()(?!\w+:)[^)#]+/g;
 const WAIT_MS = 180_000;
 
 if (!existsSync(join(ROOT, "dist/server/cli.js")) || !existsSync(join(ROOT, "dist/page"))) {
@@ -87,6 +89,16 @@ for (const kind of ["dependencies", "optionalDependencies", "peerDependencies"])
 for (const file of [about.types, "clients/export-api/schema.json", "samples/exporter.mjs"]) {
   assert.ok(existsSync(join(installed, file)), `the authors of exporters get ${file}`);
 }
+// Links to headings are checked in the checkout, by docs-links.test.ts.
+const deadLinks = packed.files
+  .filter(({ path }) => path.endsWith(".md"))
+  .flatMap(({ path }) => {
+    const targets = readFileSync(join(installed, path), "utf8").match(LINKED_FILE) ?? [];
+    return targets
+      .filter((target) => !existsSync(join(installed, dirname(path), target)))
+      .map((target) => `${path}: ${target}`);
+  });
+assert.deepEqual(deadLinks, [], "its pages link only to files that it has");
 const bundled = ["page", "server"].flatMap((part) => {
   const text = readFileSync(join(installed, "dist", part, "licenses.md"), "utf8");
   const withoutTerms = text
