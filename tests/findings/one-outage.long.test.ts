@@ -1,6 +1,7 @@
 /** An outage has one beginning on every surface, and is counted with the voters and terms of its time. */
 import { expect, it } from "vitest";
 import { incidentCards } from "../../src/app/incidents/cards/incident-cards.ts";
+import { answerHistoryIn } from "../../src/diagnosis/core/answer/parts/paragraphs.ts";
 import { replaysIn, shownIn, watchRun } from "../support/app/exporter-runs.ts";
 import { readRun } from "../support/server/exporter-runs.ts";
 import { verdictAt } from "../support/verdicts.ts";
@@ -95,4 +96,23 @@ it("lists a reign once, though its leader was out of sight after a cut", () => {
     "91:host-3",
     "93:host-2",
   ]);
+});
+
+it("names the member whose short log spoiled a long election", () => {
+  // host-1 asks with 54 entries in the terms 16 to 20 and 22, and the others have 59.
+  const steps = replaysIn(watchRun("pfsd-deposed").live).flatMap(
+    ({ replay }) => replay?.folded ?? [],
+  );
+  expect(steps.find(({ spoiler }) => spoiler)?.explanation).toContain(
+    "host-1 stood at least 6 times with a log that was behind.",
+  );
+});
+
+it.each([
+  ["pfsd-late-to-a-cut", true],
+  ["pfsd-deposed", false],
+])("says in the history of %s whether the leader may have been lost earlier", (name, isBound) => {
+  const { paragraphs } = answerHistoryIn(verdictAt(readRun(name).text)!.report);
+  const sentences = paragraphs.flatMap((paragraph) => paragraph.sentences);
+  expect(sentences.includes("The leader may have been lost before this time.")).toBe(isBound);
 });

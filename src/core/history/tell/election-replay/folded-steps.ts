@@ -5,7 +5,7 @@ import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { quoteExchange } from "./own-words.ts";
 import { type Phase, isAnswerTo, isReturn } from "./phases.ts";
-import type { ReplayStep, StepMessage } from "./replay.ts";
+import type { ReplayStep, Spoiler, StepMessage } from "./replay.ts";
 import {
   type StepWording,
   type WordingContext,
@@ -32,7 +32,7 @@ interface Failure {
   readonly reason: string;
   /** Whether the reason says which term it is about. */
   readonly namesTerm: boolean;
-  /** The names of the candidates that were refused by a voter with a more recent log. */
+  /** The candidates that were refused by a voter with a more recent log. */
   readonly behind: readonly string[];
 }
 
@@ -51,9 +51,13 @@ export function foldPhase(
   isOpen: boolean,
   context: WordingContext,
 ): FoldedPhase {
+  const inReachAgain = phase.drafts
+    .filter((draft) => isInReachAgain(draft, context))
+    .flatMap(({ changes }) => changes.slice(0, 1));
   if (phase.kind === "round") {
-    const hasReturn = phase.drafts.some((each) => isReturn(each) || isInReachAgain(each, context));
-    return { ...foldRound(phase, parts, isOpen, context), hasReturn };
+    const round = foldRound(phase, parts, isOpen, context);
+    const hasReturn = inReachAgain.length > 0 || phase.drafts.some(isReturn);
+    return { ...round, step: { ...round.step, inReachAgain }, hasReturn };
   }
   if (parts.length === 1) return { step: parts[0] };
   // The first step is named for the loss of the leader, whatever was reported just before.
@@ -69,7 +73,8 @@ export function foldPhase(
   const rest = parts.filter((part) => part !== main).map((part) => part.headline);
   const inOrder = { label, headline, explanation: sentences([explanation, ...rest]) };
   const messages = messagesOf(phase.drafts);
-  return { step: { ...join(parts), ...inOrder, messages, ...describePhase(phase, context) } };
+  const wording = { ...inOrder, messages, ...describePhase(phase, context) };
+  return { step: { ...join(parts), ...wording, inReachAgain } };
 }
 
 function describePhase(phase: Phase, context: WordingContext): Partial<ReplayStep> {
@@ -128,8 +133,8 @@ function candidatesOf(drafts: readonly StepDraft[]): readonly string[] {
 function newsIn(drafts: readonly StepDraft[], context: WordingContext): readonly string[] {
   return drafts.flatMap((draft) => {
     const { node = "", before, after } = draft.changes[0] ?? {};
-    // A restarted member may first be seen when it stands or votes.
     if (isInReachAgain(draft, context)) return `${context.nameOf(node)} is in reach again.`;
+    // A restarted member may first be seen when it stands or votes.
     if (draft.kind !== "role") return isReturn(draft) ? `${context.nameOf(node)} is back.` : [];
     const isNews = before?.role === "leader" || before?.isInactive !== after?.isInactive;
     return isNews ? describeStep(draft, context).headline : [];
@@ -179,7 +184,7 @@ function foldRound(
   const { reason = "", namesTerm = false } =
     term === undefined ? {} : explainFailure(term, context);
   const refused = own.filter((draft) => draft.campaign && state.ahead.has(draft.campaign));
-  const behind = candidatesOf(refused).map(nameOf);
+  const behind = candidatesOf(refused);
   const failure = {
     term,
     reason,
@@ -215,7 +220,10 @@ function describeFailures(run: readonly Failure[]): Omit<StepWording, "explanati
 }
 
 /** Gives a long run of failed rounds one step, with the commonest reason. */
-export function joinFailures(phases: readonly FoldedPhase[]): readonly ReplayStep[] {
+export function joinFailures(
+  phases: readonly FoldedPhase[],
+  nameOf: WordingContext["nameOf"],
+): readonly ReplayStep[] {
   const runs: [FoldedPhase, ...FoldedPhase[]][] = [];
   for (const phase of phases) {
     const run = runs.at(-1);
@@ -235,10 +243,11 @@ export function joinFailures(phases: readonly FoldedPhase[]): readonly ReplaySte
     const more = most.length > 1 ? ` and ${most.length - 1} more` : "";
     const isPlain = [0, run.length].includes(most.length) || namesTerm;
     const main = isPlain ? reason : `Term ${term}${more}: ${reason}`;
-    const explanation = sentences([
-      main,
-      most.length === run.length ? "" : describeSpoiler(failures),
-    ]);
+    const spoiler = most.length === run.length ? undefined : spoilerOf(failures);
+    const spoiled = spoiler
+      ? `${nameOf(spoiler.node)} stood at least ${spoiler.terms.length} times with a log that was behind.`
+      : "";
+    const explanation = sentences([main, spoiled]);
     // The picture is that of the round which the sentence explains.
     const { step } = run.find(({ failure }) => failure === most[0]) ?? run[0];
     const { kind, messages, cluster, tallies, picturedAt = step.at } = step;
@@ -251,19 +260,20 @@ export function joinFailures(phases: readonly FoldedPhase[]): readonly ReplaySte
       tallies,
       picturedAt,
       ...describeFailures(failures),
+      ...(spoiler && { spoiler }),
       explanation,
     };
   });
 }
 
-/** Names a member that stood again and again with a log that was behind. */
-function describeSpoiler(failures: readonly Failure[]): string {
-  const names = failures.flatMap(({ behind }) => behind);
-  const [rounds = []] = [...groupBy(names, (name) => name).values()].toSorted(
-    (a, b) => b.length - a.length,
-  );
-  if (rounds.length < 2) return "";
-  return `${rounds[0]} stood at least ${rounds.length} times with a log that was behind.`;
+/** The member that stood most often with a log that was behind, if it did so more than once. */
+function spoilerOf(failures: readonly Failure[]): Spoiler | undefined {
+  const candidates = [...new Set(failures.flatMap(({ behind }) => behind))].map((node) => ({
+    node,
+    terms: failures.filter(({ behind }) => behind.includes(node)).flatMap(({ term }) => term ?? []),
+  }));
+  const [first] = candidates.toSorted((a, b) => b.terms.length - a.terms.length);
+  return first !== undefined && first.terms.length > 1 ? first : undefined;
 }
 
 function describePreVotes({ drafts }: Phase, context: WordingContext): Partial<ReplayStep> {

@@ -71,7 +71,7 @@ export function replayElection(
     title: winner === undefined ? undecided : `How ${nameOf(winner)} was elected`,
     isComplete: eventLog.lastAt >= (span.to ?? Infinity) + LATE_REPORT_MS,
     steps,
-    folded: [...(cause ? [cause] : []), ...joinFailures(phases)],
+    folded: [...(cause ? [cause] : []), ...joinFailures(phases, nameOf)],
     sections: createSections(shown, steps, phases, context),
     isTimedAsReceived: !isStamped,
     votes: countVotes(all),

@@ -113,6 +113,10 @@ export interface ReplayStep {
   /** The members with their roles and terms after this step. */
   readonly cluster: Cluster;
   readonly changes: readonly RoleChange[];
+  /** For a folded step, the members that came back in reach, as after a thaw. */
+  readonly inReachAgain?: readonly { readonly node: string; readonly at: Instant }[];
+  /** For several failed rounds, the member that kept standing with a log that was behind. */
+  readonly spoiler?: Spoiler;
   /** What is sent in this step. */
   readonly messages: readonly StepMessage[];
   /** The requests of an earlier step that these messages answer. */
@@ -128,6 +132,12 @@ export interface ReplayStep {
    * none.
    */
   readonly explanation: string;
+}
+
+export interface Spoiler {
+  readonly node: string;
+  /** The terms in which a voter with a more recent log refused it. */
+  readonly terms: readonly number[];
 }
 
 /** The steps of one term, from the step `first` up to the next section. */
