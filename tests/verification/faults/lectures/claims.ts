@@ -126,6 +126,10 @@ export function claimsOfIncident(incident: Incident): readonly Claim[] {
     return [{ ...span, type: "two leaders", members: incident.leaders }];
   if (incident.type === "quorum-lost")
     return [{ ...span, type: "no majority", members: [], other: incident.exporter }];
+  if (incident.type === "broken-rule" && incident.endedBy !== undefined) {
+    const { uuid, term, begin, beganUnseen } = incident.endedBy;
+    return [{ type: "won", members: [uuid], term, from: begin, mayBeginEarlier: beganUnseen }];
+  }
   if (incident.type === "snapshot" && incident.isInstalled)
     return [{ type: "installed", members: [incident.uuid], from: until ?? from }];
   if (

@@ -1,10 +1,12 @@
 /** Plants mistakes in the account of a made-up past, each beside the true claim. */
 import { expect, it } from "vitest";
+import { instant } from "../../../../src/core/base/index.ts";
 import { fakePage } from "../../../support/app/fake-session.ts";
 import type { Claim, Happening, Spell } from "./claims.ts";
 import { brokenOutages, lateCauses } from "./judge-cards.ts";
 import { type Hearing, judgeClaim } from "./judge-claims.ts";
 import { PictureJudge, type StepPicture } from "./judge-pictures.ts";
+import { roundFaults } from "./judge-rounds.ts";
 import type { TrueMoment, TruePast } from "./true-past.ts";
 
 const ALL = ["a", "b", "c"];
@@ -118,5 +120,31 @@ it.each<[string, Partial<StepPicture>]>([
   expect([...judge.faultsOfStep(STEP)]).toEqual([]);
   expect([...judge.faultsOfStep({ ...STEP, ...planted })]).toEqual([
     expect.stringContaining(fault),
+  ]);
+});
+
+it.each([
+  ["a", 30_000, 0],
+  ["a", 20_000, 1],
+  ["a", 5_000, 1],
+  ["b", 45_000, 1],
+])("holds the return of %s at %i ms against the cut and the crash", (node, at, count) => {
+  const inReachAgain = [{ node, at: instant(at) }];
+  expect([...roundFaults({ inReachAgain }, hearing)]).toHaveLength(count);
+});
+
+it("finds a round in which a candidate's log is wrongly said to be behind", () => {
+  const refusal = {
+    at: 0,
+    voter: "b",
+    candidate: "a",
+    isPreVote: false,
+    isGranted: false,
+    isCounted: false,
+  };
+  const votes = [3, 4, 5].map((term) => ({ ...refusal, term, isBehind: term < 5 }));
+  const spoiler = { node: "a", terms: [3, 4, 5] };
+  expect([...roundFaults({ spoiler }, { ...hearing, truth: { ...truth, votes } })]).toEqual([
+    "the log of a was not behind in term 5",
   ]);
 });

@@ -19,6 +19,7 @@ import {
   testOf,
 } from "./judge-claims.ts";
 import { PictureJudge } from "./judge-pictures.ts";
+import { roundFaults } from "./judge-rounds.ts";
 import { TallyJudge } from "./judge-tallies.ts";
 import type { PlayedLecture, Viewer } from "./play.ts";
 import { ViewedPage } from "./surfaces.ts";
@@ -155,6 +156,8 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
     const replay = page.replayOf(election);
     const [fault] = replay ? pictures.faultsOf(replay) : [];
     if (fault) add("pictures", `${electionName(election)}: ${fault}`);
+    for (const step of replay?.folded ?? [])
+      for (const text of roundFaults(step, lecture)) add("wrong", text);
   }
   for (const text of differences(cards, page, viewer.stream)) add("differing", text);
   for (const text of tallies.faults) add("tallies", text);

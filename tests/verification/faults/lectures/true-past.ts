@@ -8,8 +8,10 @@ import {
 import {
   type LogEntry,
   type NodeChange,
+  type RaftNode,
   entriesBetween,
   lastIndex,
+  lastTerm,
 } from "../../../../src/classroom/core/raft/index.ts";
 import { nameOf } from "../simulated-cluster.ts";
 import { WARM_UP_MS } from "../views/trace.ts";
@@ -58,6 +60,8 @@ export interface TrueVote {
   readonly term: number;
   readonly isPreVote: boolean;
   readonly isGranted: boolean;
+  /** Whether the candidate's log was behind the voter's. */
+  readonly isBehind?: boolean;
   /** False for the answer as it is sent, and true once the candidate has got a yes in time. */
   readonly isCounted: boolean;
 }
@@ -156,6 +160,7 @@ export function voteCollector(votes: TrueVote[]): FactListener {
         term,
         isPreVote,
         isGranted: reply.granted,
+        isBehind: message.type === "request-vote" && isBehind(message, fact.before),
         isCounted: false,
       });
     }
@@ -171,6 +176,14 @@ export function voteCollector(votes: TrueVote[]): FactListener {
         isCounted: true,
       });
   };
+}
+
+function isBehind(
+  request: { lastLogIndex: number; lastLogTerm: number },
+  { log }: RaftNode,
+): boolean {
+  if (request.lastLogTerm !== lastTerm(log)) return request.lastLogTerm < lastTerm(log);
+  return request.lastLogIndex < lastIndex(log);
 }
 
 function changesIn({ data }: LogEntry): readonly NodeChange[] {

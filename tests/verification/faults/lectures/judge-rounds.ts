@@ -1,0 +1,28 @@
+/** Holds what a folded step of an election says of its members against the true past. */
+import type { ReplayStep } from "../../../../src/core/history/tell/election-replay/index.ts";
+import { type Hearing, momentsIn } from "./judge-claims.ts";
+import { type TrueMoment, isLinked, reaches } from "./true-past.ts";
+
+export function* roundFaults(
+  { inReachAgain = [], spoiler }: Pick<ReplayStep, "inReachAgain" | "spoiler">,
+  { truth, delayMs }: Pick<Hearing, "truth" | "delayMs">,
+): Generator<string> {
+  for (const { node, at } of inReachAgain) {
+    const wasAway = momentsIn(truth, 0, at).some((moment) => isAway(moment, node));
+    const isBack = momentsIn(truth, at - delayMs, at + delayMs).some((moment) =>
+      moment.running.some((other) => other !== node && reaches(moment, node, other)),
+    );
+    if (!wasAway || !isBack) yield `${node} is not in reach again at ${(at / 1_000).toFixed(1)}`;
+  }
+  if (spoiler === undefined || truth.votes === undefined) return;
+  const refusals = truth.votes.filter((vote) => vote.candidate === spoiler.node && vote.isBehind);
+  for (const term of spoiler.terms) {
+    if (!refusals.some((vote) => vote.term === term))
+      yield `the log of ${spoiler.node} was not behind in term ${term}`;
+  }
+}
+
+function isAway(moment: TrueMoment, member: string): boolean {
+  const { running, voters } = moment;
+  return !running.includes(member) || voters.some((each) => !isLinked(moment, member, each));
+}
