@@ -154,8 +154,10 @@ test("the header cuts off neither its pill nor a warning", async ({ page, plain 
   process.env["PATH"] = PATH;
   const command = await starting;
   await page.goto(command.page);
-  await expect(plain.summary).toContainText(/pfsd-1.*pfsd-2.*pfsd-3.*: Connection timed out/);
-  await expect(page.locator(".source-warning")).toContainText(/pfsd-3.*: Connection timed out/);
+  await expect(plain.summary).toContainText("See the warning under Incidents.");
+  await expect(page.locator(".source-warning")).toContainText(
+    /pfsd-1.*pfsd-2.*pfsd-3.*: Connection timed out/,
+  );
   for (const width of [390, 800, 1_280]) {
     await page.setViewportSize({ width, height: 664 });
     for (const part of [".summary p", ".pill"])

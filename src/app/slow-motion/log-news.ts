@@ -25,6 +25,7 @@ const NEWS_MS = 60_000;
 interface LogNews {
   readonly lead: string;
   readonly rest: string;
+  readonly gist?: string;
   readonly at: Instant;
   readonly entry?: EntryId;
   readonly isAboutEntry?: true;

@@ -2,6 +2,8 @@
 import { describeLeaderLoss } from "../../../src/app/incidents/alarms/use-explained-line.ts";
 import { votesInView } from "../../../src/app/store/votes-in-view.ts";
 import { SentenceTeller } from "../../../src/app/summary/sentence-teller.ts";
+import { wordingsOf, wordsOf } from "../../../src/app/summary/wordings.ts";
+import { writtenNames } from "../../../src/app/ui/controls/index.ts";
 import { connectionOf, statusLineOf } from "../../../src/app/ui/status/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import { readRun } from "../server/exporter-runs.ts";
@@ -9,6 +11,8 @@ import { fakePage } from "./fake-session.ts";
 
 interface ToldSentence {
   readonly text: string;
+  /** The ways to say it when it appeared, from the whole one on. */
+  readonly wordings: readonly string[];
   readonly isAboutVotes: boolean;
   readonly from: number;
   until: number;
@@ -30,13 +34,16 @@ function readPage() {
     const line = statusLineOf(state, now, connection);
     const loss = line.trouble === "leaderless" ? describeLeaderLoss(page.live, state.cluster) : "";
     const explained = { ...line, cause: line.cause || loss };
-    const { lead, rest, votes } = teller.tell(state, now, explained, connection);
-    const text = `${lead} ${rest}`
-      .replaceAll(/just now|(?:\d+ min )?[\d.]+ (?:m?s|min)\b(?: ago)?/g, "…")
-      .trim();
+    const sentence = teller.tell(state, now, explained, connection);
+    const text = wordsOf(sentence).replaceAll(
+      /just now|(?:\d+ min )?[\d.]+ (?:m?s|min)\b(?: ago)?/g,
+      "…",
+    );
     const last = told.at(-1);
     if (last) last.until = now;
-    if (last?.text !== text) told.push({ text, isAboutVotes: !!votes, from: now, until: now });
+    if (last?.text === text) return;
+    const wordings = wordingsOf(sentence, explained, writtenNames(state.cluster)).map(wordsOf);
+    told.push({ text, wordings, isAboutVotes: !!sentence.votes, from: now, until: now });
   };
   return {
     page,

@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { incidentsText } from "../incidents.text.ts";
 import { ConnectionCard } from "../alarms/index.ts";
 import { StartAfreshButton } from "../../afresh/StartAfreshButton.tsx";
+import { WholeNames } from "../../ui/controls/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { EvidenceContext, type RenderEvidence } from "./CardEvidence.tsx";
 import { CardList } from "./CardList.tsx";
@@ -27,6 +28,7 @@ export function IncidentsTab({ above, below, renderEvidence }: IncidentsTabProps
         <EvidenceContext value={renderEvidence}>
           <CardList session={session} />
         </EvidenceContext>
+        <WholeSentence />
         {below}
         <StartAfreshButton />
       </div>
@@ -34,5 +36,16 @@ export function IncidentsTab({ above, below, renderEvidence }: IncidentsTabProps
         <LeaderFigures session={session} />
       )}
     </>
+  );
+}
+
+/** The summary's sentence in full. It stands below the list, so that no card moves when it comes. */
+function WholeSentence() {
+  const sentence = useAppStore((state) => state.wholeSentence);
+  if (sentence === undefined) return null;
+  return (
+    <p className="whole-sentence wrap" dir="ltr">
+      <WholeNames text={sentence} />
+    </p>
   );
 }

@@ -19,6 +19,8 @@ export interface PanelState {
   readonly logLine: LogLinePlace | undefined;
   /** Whether the share panel has taken the side panel's place. */
   readonly isSharing: boolean;
+  /** The sentence above the picture in full, while it is shortened there. */
+  readonly wholeSentence: string | undefined;
 }
 
 export interface PanelActions {
@@ -40,6 +42,7 @@ export interface PanelActions {
   openIncident: (at: Instant | undefined, cardId?: string) => void;
   showLogLine: (line: LogLinePlace | undefined) => void;
   setSharing: (isSharing: boolean) => void;
+  setWholeSentence: (sentence: string | undefined) => void;
 }
 
 export const PANEL_RESET = { incidentAt: undefined, cardId: undefined, isSharing: false };
@@ -61,6 +64,7 @@ export function createPanelSlice(
     tab: "incidents",
     panelOpen: false,
     logLine: undefined,
+    wholeSentence: undefined,
     setTab(tab) {
       isUnasked = false;
       isOnlyForInspector = false;
@@ -108,5 +112,6 @@ export function createPanelSlice(
     },
     showLogLine: (logLine) => set({ logLine }),
     setSharing: (isSharing) => set({ isSharing }),
+    setWholeSentence: (wholeSentence) => set({ wholeSentence }),
   });
 }

@@ -5,7 +5,7 @@ export { Icon, Logo } from "./Icon.tsx";
 export { MarkedText } from "./MarkedText.tsx";
 export { NodeName, nodeLabel } from "./NodeName.tsx";
 export { AddressField, SearchField, Select } from "./Fields.tsx";
-export { shortLabel, withShortNames } from "./short-names.ts";
+export { shortLabel, withShortNames, writtenNames } from "./short-names.ts";
 export { DataSourceMark, StatusGlyph } from "./StatusGlyph.tsx";
 export { VoteMark } from "./VoteMark.tsx";
 export { StepDots } from "./StepDots.tsx";

@@ -16,6 +16,7 @@ export function describeLoss(writes: SettledWrites, names: readonly Name[]) {
   return {
     lead: `${subject} ${was} lost:`,
     rest: `${entries} ${was} never committed${hasWrite ? lesson : ""}.`,
+    gist: `${subject} ${was} lost before being committed.`,
   };
 }
 
@@ -29,6 +30,7 @@ export function describeLateCommit(
   return {
     lead: `${subject} ${was} committed after all:`,
     rest: `${entries} waited at least ${Math.floor(waitedMs / 1_000)} s for a majority.`,
+    gist: `${subject} ${was} committed after all.`,
   };
 }
 
