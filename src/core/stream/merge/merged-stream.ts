@@ -8,7 +8,7 @@
  * | ---- | -------------------------- | -------------------------------------------- |
  * | a    | a sends a heartbeat to b   | the frame, unchanged                         |
  * | b    | the same heartbeat         | nothing: it is a duplicate                   |
- * | a    | b is unreachable           | nothing: b's own exporter knows better       |
+ * | a    | b is unreachable           | b's own report instead: it is a follower     |
  * | b    | b is a candidate in term 3 | a `nodechange`, with `ts` moved to a's clock |
  *
  * Frames enter at `add`, and `#newsIn` decides what is new in each message.
