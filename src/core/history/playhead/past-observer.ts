@@ -1,7 +1,11 @@
 /** Rebuilds an observer's earlier state from the last copy in the journal and what came since. */
 import { type Instant, firstIndexWhere } from "../../base/index.ts";
-import { SegmentReader } from "../../stream/journal/segment-reader.ts";
-import type { JournalEntry, JournalSegment, ObserverJournal } from "../../stream/journal/index.ts";
+import {
+  SegmentReader,
+  type JournalEntry,
+  type JournalSegment,
+  type ObserverJournal,
+} from "../../stream/journal/index.ts";
 import type { ConnectionStatus, Observer } from "../../stream/observer/index.ts";
 
 interface Reading<Status extends ConnectionStatus> {

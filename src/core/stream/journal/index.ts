@@ -1,4 +1,3 @@
-// `SegmentReader` is imported from its own file, so that the page loads it only when needed.
 export type { JournalEntry, JournalSegment } from "./journal-segment.ts";
 export { ObserverJournal } from "./journal.ts";
 export {
@@ -14,3 +13,4 @@ export {
   readCall,
 } from "./log-facts.ts";
 export { CELL_MEMBERS_LIMIT, type LogTape, TAPE_LIMIT, reportOf } from "./log-tape.ts";
+export { SegmentReader } from "./segment-reader.ts";

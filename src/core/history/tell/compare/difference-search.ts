@@ -4,13 +4,13 @@
  * that it doesn't block the page.
  */
 import { type Instant, instant } from "../../../base/index.ts";
-import type {
-  ObserverJournal,
-  JournalEntry,
-  JournalSegment,
+import {
+  type ObserverJournal,
+  type JournalEntry,
+  type JournalSegment,
+  SegmentReader,
 } from "../../../stream/journal/index.ts";
 import type { ConnectionStatus, Observer } from "../../../stream/observer/index.ts";
-import { SegmentReader } from "../../../stream/journal/segment-reader.ts";
 import {
   type Cluster,
   type ClusterNode,
