@@ -106,3 +106,14 @@ it("names no long freeze after its last seconds, in which the majority was known
     "a unreachable for 26.0 s",
   );
 });
+
+it.each([
+  [{}, "Nothing can be committed"],
+  [{ c: "follower" }, "The others may have a leader."],
+])("grants the others a leader only if they are a majority (%#)", (more, consequence) => {
+  const cluster = createClusterFixture();
+  cluster.state(0, { a: "leader", b: "current|follower", ...more });
+  cluster.become(1_000, "a", "follower");
+  const outage = cluster.incidentsUntil(20_000).find(({ type }) => type === "leaderless")!;
+  expect(kindOf(outage).alarm?.text(outage, "", String).advice).toContain(consequence);
+});

@@ -10,6 +10,7 @@ import {
   hasMajority,
   isLeaderless,
   isTakingPart,
+  mayHaveUnseenMajority,
   seesOnlyMinority,
   tolerableFailures,
 } from "./voter-counts.ts";
@@ -99,4 +100,15 @@ test.each([
   [{ absent: 2, listed: 0 }, false],
 ])("with two of four voters up and %j, only a minority is in sight: %s", (counts, answer) => {
   expect(seesOnlyMinority({ ...NO_VOTERS, voters: 4, up: 2, ...counts })).toBe(answer);
+});
+
+test.each([
+  [["", "", "unknown", "unknown", "unknown"], true],
+  [["", "", "inactive", "unknown", "unknown"], false],
+  [["", "", "inactive", "unknown", "unknown", "follower|learner"], false],
+  [["", "", "inactive", "unknown", "unknown", "unknown|learner"], true],
+  [["current", "inactive", "inactive"], true],
+  [["current", "", "inactive", "inactive"], false],
+])("the unseen members of %j may have a leader: %s", (states, expected) => {
+  expect(mayHaveUnseenMajority(clusterOf(...states).counts)).toBe(expected);
 });

@@ -151,14 +151,19 @@ export function seesOnlyMinority(counts: VoterCounts): boolean {
 
 /**
  * Whether the voters that are out of sight are enough to elect a leader among themselves. In a
- * single node's view, that includes those which it calls down. Learners count too, since such a
- * leader may have given them a vote.
+ * single node's view, that includes those which it calls down. Unseen learners count too, since
+ * such a leader may have given them a vote.
  */
 export function mayHaveUnseenMajority(counts: VoterCounts): boolean {
   if (hasMajority(counts) === "yes") return false;
-  const { members, up, down, listed, exporters } = counts;
-  const unseen = members - up - (exporters > 0 ? 0 : down);
+  const { members, membersUp, membersDown, listed, exporters } = counts;
+  const unseen = members - membersUp - (exporters > 0 ? 0 : membersDown);
   return listed === 0 || unseen >= majorityOf(counts);
+}
+
+/** Whether it takes every member to elect a leader, as in a cluster of two. */
+export function needsEveryMember(counts: VoterCounts): boolean {
+  return counts.listed > 0 && counts.members === majorityOf(counts);
 }
 
 /** How many more voters may fail; negative without a majority, undefined if it is not known. */

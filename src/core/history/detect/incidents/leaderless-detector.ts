@@ -3,6 +3,7 @@ import { type Instant, instant, extended } from "../../../base/index.ts";
 import {
   isCandidate,
   isLeaderless,
+  needsEveryMember,
   isTakingPart,
   type YesNoUnknown,
 } from "../../../stream/cluster/index.ts";
@@ -60,6 +61,8 @@ export interface LeaderlessIncident extends IncidentBase, Beginning, Readonly<Vo
   readonly exporter?: string;
   /** The stream is that node's local view, so all that is known is that it had no leader itself. */
   readonly isOwnView?: true;
+  /** The others are too few to elect a leader without that node. */
+  readonly needsExporter?: true;
   /** When it began, a node that was cut off still claimed to lead. */
   readonly hadCutOffLeader?: true;
 }
@@ -78,6 +81,7 @@ interface OngoingElection extends Beginning, VoteCounts {
   readonly exporter: string | undefined;
   readonly hadCutOffLeader?: true;
   readonly isOwnView?: true;
+  readonly needsExporter?: true;
   readonly rounds: ElectionRounds;
 }
 
@@ -236,7 +240,7 @@ function isSeenToWin(winner: string, { changes }: ClusterUpdate): boolean {
 }
 
 function beginElection(
-  { seq, origin, members: { exporter, view, claimants, leaders } }: ClusterUpdate,
+  { seq, origin, members: { exporter, view, claimants, leaders, counts } }: ClusterUpdate,
   seenAt: Instant,
   began: Beginning,
   ledTerm = 0,
@@ -251,6 +255,7 @@ function beginElection(
     ...began,
     ...(claimants.size > leaders.size && { hadCutOffLeader: true }),
     ...(view !== undefined && { isOwnView: true }),
+    ...(exporter !== undefined && needsEveryMember(counts) && { needsExporter: true }),
     exporter,
     rounds: new ElectionRounds(
       isExact ? (lost.askedAt ?? begin) - LATE_ROLE_MS : -Infinity,

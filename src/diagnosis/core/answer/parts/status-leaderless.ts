@@ -1,7 +1,13 @@
 /** Words the status of a cluster that is known to have no leader. */
 import { countOf, listOf, plural } from "../../../../core/base/index.ts";
 import { type Situation, candidatesText } from "../../../../core/stream/analysis/index.ts";
-import { isCutOff, majorityOf, seesOnlyMinority } from "../../../../core/stream/cluster/index.ts";
+import {
+  isCutOff,
+  majorityOf,
+  mayHaveUnseenMajority,
+  needsEveryMember,
+  seesOnlyMinority,
+} from "../../../../core/stream/cluster/index.ts";
 import { originTraits } from "../../../../core/stream/protocol/index.ts";
 import type { FinalSituation } from "../final-situation.ts";
 import type { Report } from "../report.ts";
@@ -21,9 +27,15 @@ export function leaderlessText(found: FinalSituation): string {
   const other = isOfTwo ? " to this cluster; the other one may work" : "";
   const where = isOfGroup ? ` to this Raft group${rest}` : other || rest;
   const why = whyNoLeader(report.standing);
-  if (view && majority === "no")
-    return "it reaches no majority, and may be cut off itself. The others may have a leader.";
-  if (view) return `no leader${when}.${why} The others may have one.`;
+  const { counts } = report.cluster;
+  if (view && majority === "no") {
+    const others = mayHaveUnseenMajority(counts) ? " The others may have a leader." : "";
+    return `it reaches no majority, and may be cut off itself.${others}`;
+  }
+  if (view) {
+    const others = needsEveryMember(counts) ? "" : " The others may have one.";
+    return `no leader${when}.${why}${others}`;
+  }
   return `No leader${when}. Nothing can be written${where}.${why}`;
 }
 
