@@ -1,20 +1,23 @@
-/** Chooses the one problem that explains and dates the trouble of a cluster that has a leader. */
+/**
+ * Chooses the problem that best explains why, and since when, a cluster with a leader is unhealthy.
+ */
 import type { Cluster } from "../cluster/index.ts";
 import type { Problem } from "../protocol/index.ts";
 import { causesFirst } from "./problem-order.ts";
 import type { ClusterState } from "./standing.ts";
 
-/** `lasting` are the ongoing problems. Undefined unless writes fail or the cluster is degraded. */
+/** Returns undefined unless writes fail or the cluster is degraded. */
 export function mainProblemOf(
   state: ClusterState,
   cluster: Cluster,
-  lasting: readonly Problem[],
+  ongoing: readonly Problem[],
 ): Problem | undefined {
   if (state !== "no-writes" && state !== "degraded") return undefined;
-  const sorted = causesFirst(lasting);
+  const sorted = causesFirst(ongoing);
   if (state === "no-writes")
     return sorted.find(({ effect }) => effect === "no-writes" || effect === "no-leader");
-  // Slow commits come first: they delay every client, and a lost member doesn't.
+  // Writes still succeed here, so `no-commit` means slow commits. They come first, because they
+  // delay every client. Next come members that don't count towards a majority (`no-vote`).
   return (
     sorted.find(({ kind }) => kind === "no-commit") ??
     sorted.find(({ effect }) => effect === "no-vote") ??

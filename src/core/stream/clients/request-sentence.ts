@@ -1,6 +1,7 @@
 /**
  * Describes a client's request in a headline and an explanation. A request's `answer` is what the
- * client was told, and its `outcome` is what really happened in the cluster.
+ * client was told, and its `outcome` is what really happened in the cluster. `answer` is absent
+ * while the client waits, and `none` if it gave up. A *pair* is a key and value.
  */
 import { displayText } from "../../base/index.ts";
 import type { ClientRequest } from "../protocol/index.ts";

@@ -10,27 +10,28 @@ import { copyFields } from "./reported-node.ts";
 type KnownCluster = Pick<Cluster, "nodes" | "counts"> & { readonly origin?: Origin | undefined };
 
 /**
- * Encodes the cluster as a `state` frame. `origin` is used if the stream has none, and `carried`
- * adds the ongoing problems.
+ * Encodes the cluster as a `state` frame. Its `origin` names the system that the data comes from,
+ * and is `defaultOrigin` if the stream has named none.
  */
 export function snapshotFrame(
   cluster: KnownCluster,
-  origin?: Origin,
-  carried?: Pick<StateMessage, "ts" | "problems">,
+  defaultOrigin?: Origin,
+  ongoingProblems?: Pick<StateMessage, "ts" | "problems">,
 ): string {
-  return encode({ ...snapshotOf(cluster, origin), ...carried });
+  return encode({ ...snapshotOf(cluster, defaultOrigin), ...ongoingProblems });
 }
 
-export function snapshotOf(cluster: KnownCluster, origin?: Origin): StateMessage {
+export function snapshotOf(cluster: KnownCluster, defaultOrigin?: Origin): StateMessage {
   // Nodes that were only mentioned are left out: the next event names them again.
   const described = [...cluster.nodes.values()].filter((node) => node.isDescribed);
+  // Without a complete member list from this connection, there may be members that we don't know.
   const isPartial = described.length > 0 && cluster.counts.listed === 0;
-  const said = cluster.origin ?? origin;
+  const origin = cluster.origin ?? defaultOrigin;
   return {
     type: "state",
     nodes: described.map(reportOf),
     ...(isPartial && { partial: true }),
-    ...(said && { origin: said }),
+    ...(origin && { origin }),
   };
 }
 

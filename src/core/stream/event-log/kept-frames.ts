@@ -53,6 +53,7 @@ export class KeptFrames {
   readonly #changes: Bucket = createBucket();
   readonly #buckets = [...Array.from({ length: EVENT_BUCKETS }, createBucket), this.#changes];
   #size = 0;
+  /** The sequence number up to which `#copyBefore` has copied the texts. */
   #copiedUntil = 0;
 
   /** `kind` is the number of an event's kind, and absent for a change of a node. */
@@ -89,13 +90,13 @@ export class KeptFrames {
   #put(bucket: Bucket, message: KeptMessage): void {
     const { seq, frame } = message;
     let block = bucket.newest;
-    const isCounted = block?.lastFrame === frame;
-    if (block === undefined || (block.size >= BLOCK_SIZE && !isCounted)) {
+    const isFrameCounted = block?.lastFrame === frame;
+    if (block === undefined || (block.size >= BLOCK_SIZE && !isFrameCounted)) {
       block = { first: seq, messages: [], lastFrame: frame, size: 0 };
       bucket.blocks.push(block);
       bucket.newest = block;
     }
-    const size = RECORD_SIZE + (isCounted ? 0 : frame.wire.length);
+    const size = RECORD_SIZE + (isFrameCounted ? 0 : frame.wire.length);
     block.messages.push(message);
     block.lastFrame = frame;
     block.size += size;

@@ -51,10 +51,14 @@ export class HeartbeatPace {
     return isHeartbeat(details);
   }
 
-  /** Looks in a message for evidence that the source sends regularly. */
+  /**
+   * Decides from a message whether the source sends regularly. The evidence is a series of
+   * heartbeats, the kind of source (`origin`), steady traffic in one daemon's own `view`, or a
+   * keep-alive.
+   */
   note(message: Message, at: Instant): void {
-    // When the source turns out to be printed lines, start again. It may have called itself logs at
-    // first.
+    // A source may first be taken for log files, which count as regular at once. If it turns out to
+    // be a program's printed lines, wait for a heartbeat after all.
     if (message.type === "state" && !this.#isPrinted && originTraits(message.origin).isPrinted) {
       this.#isPrinted = true;
       this.isRegular = false;
@@ -71,7 +75,9 @@ export class HeartbeatPace {
     }
   }
 
-  /** Measures the pause before any message. */
+  /**
+   * Measures the pause before a message of any kind. Unlike `note`, it leaves `isRegular` alone.
+   */
   record(at: Instant): void {
     this.#pace.record(at);
   }
@@ -81,6 +87,7 @@ export class HeartbeatPace {
     this.#run = undefined;
   }
 
+  /** Takes a usual pause that is known from elsewhere, such as a relay, and trusts it at once. */
   adopt(usualPause: Duration): void {
     this.#pace.adopt(usualPause);
     this.isRegular = true;
@@ -97,6 +104,7 @@ export class HeartbeatPace {
 
   /** Extends the series of heartbeats, or starts a new one if this pause doesn't fit in. */
   #beat(at: Instant): void {
+    // The first heartbeat has no pause before it, so starting at -1 gives it a count of 0.
     const { from = at, last = at, pauses = -1 } = this.#run ?? {};
     const pause = at - last;
     const usual = pauses > 0 ? (last - from) / pauses : at - last;

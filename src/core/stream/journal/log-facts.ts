@@ -3,7 +3,7 @@
  *
  * A *report* is a member's own account of its log. A *call* is a leader's AppendEntries, with or
  * without entries, and a *request* is a write that a member forwards to the leader. `LogTape`
- * stores these facts.
+ * stores these facts. A *refusal* here is a reply that rejects a call, not a decoding error.
  */
 import { type Instant, type JsonObject, hashOf, isObject } from "../../base/index.ts";
 import {
@@ -15,7 +15,9 @@ import {
 } from "../protocol/index.ts";
 
 interface Timed {
+  /** When the message arrived, on our clock. */
   readonly at: Instant;
+  /** The source's own timestamp, in Unix time. */
   readonly ts: number | undefined;
 }
 

@@ -4,7 +4,7 @@
  * A message is split into a *template* (its field names and strings) and its numbers. If b reports
  * commit index 41 and then 42, the second report is stored as the index of the same template, and
  * the difference 1. A *refusal* is the error for a message that couldn't be decoded.
- * `segment-reader.ts` reads all this back.
+ * Events are stored only in part (see `summaryOf`). `segment-reader.ts` reads all this back.
  */
 import {
   type DecodeResult,
@@ -28,7 +28,7 @@ export const STATE = 1;
 export const MESSAGE = 2;
 
 /** A node's report or a message as it is stored: the index of its template, and its numbers. */
-interface StoredReport {
+interface SplitObject {
   readonly templateIndex: number;
   readonly numbers: readonly number[];
 }
@@ -46,7 +46,7 @@ export class MessageWriter {
   #lastRefusal: DecodeResult | undefined;
   /** An estimate of the memory of objects and new templates. */
   #objectBytes = 0;
-  #lastNodes: readonly StoredReport[] = [];
+  #lastNodes: readonly SplitObject[] = [];
 
   constructor(templates: TemplateTable) {
     this.templates = templates;
@@ -62,9 +62,9 @@ export class MessageWriter {
     if (message.type === "state") {
       const { nodes, ...head } = message;
       this.log.writeCount(STATE);
-      this.#writeObject(this.#store(head), 0);
+      this.#writeObject(this.#split(head), 0);
       this.#writeNodes(nodes);
-    } else this.#writeObject(this.#store(message.type === "event" ? summaryOf(message) : message));
+    } else this.#writeObject(this.#split(message.type === "event" ? summaryOf(message) : message));
   }
 
   addObject(object: unknown, characters = 0): void {
@@ -104,7 +104,7 @@ export class MessageWriter {
     }
   }
 
-  #store(object: object): StoredReport {
+  #split(object: object): SplitObject {
     const numbers: number[] = [];
     const before = this.templates.bytes;
     const templateIndex = this.templates.indexOf(object, numbers);
@@ -112,8 +112,8 @@ export class MessageWriter {
     return { templateIndex, numbers };
   }
 
-  #writeObject({ templateIndex, numbers }: StoredReport, first = MESSAGE): void {
-    this.log.writeCount(first + templateIndex);
+  #writeObject({ templateIndex, numbers }: SplitObject, codeOffset = MESSAGE): void {
+    this.log.writeCount(codeOffset + templateIndex);
     const last = this.#last.replace(templateIndex, this.templates.at(templateIndex), numbers);
     for (const [index, number] of numbers.entries()) {
       this.log.writeNumber(number, last[index] ?? 0);
@@ -125,7 +125,7 @@ export class MessageWriter {
    * only their count is written.
    */
   #writeNodes(reports: readonly NodeReport[]): void {
-    const nodes = reports.map((report) => this.#store(report));
+    const nodes = reports.map((report) => this.#split(report));
     this.log.writeCount(nodes.length);
     let same = 0;
     for (const [index, node] of nodes.entries()) {
@@ -174,11 +174,12 @@ export class LastNumbers {
  * outcome.
  */
 function summaryOf({ type, source, target, details, outcome }: EventMessage): EventMessage {
+  // Of an unknown kind, keep only whether it is a heartbeat, for which `ping` stands.
   const kind = KINDS.has(requestKindOf(details)) ? details : isHeartbeat(details) ? "ping" : "";
   return { type, source, target, details: kind, ...(outcome && { outcome }) };
 }
 
-function isSame(a: StoredReport, b: StoredReport | undefined): boolean {
+function isSame(a: SplitObject, b: SplitObject | undefined): boolean {
   return (
     a.templateIndex === b?.templateIndex &&
     a.numbers.every((number, index) => Object.is(number, b.numbers[index]))

@@ -28,7 +28,7 @@ import {
   isUnsolicited,
 } from "../failure-detector/index.ts";
 
-/** The shortest silence of a leader that means something, once somebody has given up on it. */
+/** A leader that a member has given up on counts as silent only after at least this long. */
 export const LEADER_SILENCE_MS = 500;
 /** A daemon that says that it stops has done so within this time. */
 const SHUTDOWN_MS = 1_000;
@@ -44,8 +44,9 @@ class Peer {
   leftAt = -Infinity;
   /** When its last message arrived at the daemon. */
   heardAt = -Infinity;
-  /** Its messages, and those in both directions, since the daemon last began to follow it. */
+  /** The intervals between its messages, since the daemon last began to follow it. */
   arrivals = new IntervalEstimator();
+  /** Like `arrivals`, but counting the messages in both directions. */
   exchanges = new IntervalEstimator();
   /** What the daemon has sent to it as its follower. */
   readonly sent = new NamedIntervals();
@@ -75,25 +76,30 @@ export class LocalView {
   /** The events between the daemon and its peers, in its present role. */
   traffic = new IntervalEstimator();
   firstEventAt = Infinity;
-  /** Whether the stream has shown one of Raft's own messages arrive, and any message leave. */
+  /** Whether any message from a peer has arrived, apart from writes and those of elections. */
   hasArrivals = false;
+  /** Whether the daemon has reported sending any message to a peer. */
   hasSent = false;
-  /** Whether messages of some peer have been seen to arrive regularly. */
+  /** Stronger than `hasArrivals`: some peer's messages have arrived at regular intervals. */
   showsArrivals = false;
   /** Who answers each leader. It is kept whether or not the stream is one daemon's view. */
   readonly failureDetector = new FailureDetector();
   /** The daemon has said that it stops. */
   hasStopped = false;
+  /** Whether a `state` has listed all members. */
   #hasList = false;
-  /** The stream has said something that no single daemon could know first-hand. */
+  /** Set for good once the stream has said more than a single daemon could know first-hand. */
   #isClusterWide = false;
-  /** The members whose present state a daemon would not send. They suspend the view. */
+  /**
+   * The members whose latest report a single daemon would not send. `isOwnView` is false until
+   * these reports are replaced.
+   */
   readonly #implausible = new Set<string>();
   /**
-   * How often it has reported what only a peer can know. Once may be a bug, but twice ends the
-   * view.
+   * Counts reports of what one daemon can't know, such as a peer's term or a message between two
+   * peers. One may be a bug in the exporter, but a second sets `#isClusterWide`.
    */
-  #foreignFacts = 0;
+  #impossibleReports = 0;
 
   /** Whether all that the stream has said fits one daemon's own view. */
   get isOwnView(): boolean {
@@ -140,15 +146,19 @@ export class LocalView {
     return at - this.heardAt(uuid) < EVIDENCE_MS && !this.reportsInactive(uuid);
   }
 
-  /** Whether the daemon has lost touch with a leader that its exporter still names. */
+  /**
+   * Whether the daemon has lost touch with a member that its exporter still reports as leader. If
+   * that leader's messages used to arrive regularly, it is lost once they stop.
+   */
   hasLost(leader: string, at: number): boolean {
     const peer = this.peers.get(leader);
     if (peer === undefined || this.role !== "follower") return true;
-    // A name that has outlasted a candidacy needs messages to confirm it: regular ones, or one that
-    // comes too late to be part of that election.
-    const isConfirmed = peer.arrivals.lastAt - this.roleSince >= STAGGER_MS;
-    const isOldName = this.hasArrivals && peer.leftAt > peer.changedAt && !isConfirmed;
-    return peer.arrivals.usualPause === undefined ? isOldName : peer.arrivals.hasStopped(at);
+    // Without regular messages, look for an outdated report. Say b follows a, times out, loses the
+    // election and is a follower again, while its exporter calls a the leader throughout. Then a
+    // counts as lost until one of its messages arrives too late to be part of that election.
+    const isHeardAfterElection = peer.arrivals.lastAt - this.roleSince >= STAGGER_MS;
+    const isOutdated = this.hasArrivals && peer.leftAt > peer.changedAt && !isHeardAfterElection;
+    return peer.arrivals.usualPause === undefined ? isOutdated : peer.arrivals.hasStopped(at);
   }
 
   read(message: Message, at: number): void {
@@ -177,8 +187,8 @@ export class LocalView {
       receiver.exchanges.add(at);
       if (target === this.followed) receiver.sent.add(details, at);
     } else if (target !== this.own) {
-      this.#foreignFacts += 1;
-      this.#isClusterWide = this.#foreignFacts > 1;
+      this.#impossibleReports += 1;
+      this.#isClusterWide = this.#impossibleReports > 1;
     } else if (outcome === "delivered") {
       sender.heardAt = at;
       this.#noteArrival(sender, details, at);
@@ -187,7 +197,7 @@ export class LocalView {
     this.traffic.add(at);
   }
 
-  /** Clients' writes come and go, so they don't count towards the usual interval. */
+  /** Writes and elections come and go, so they don't count towards the usual interval. */
   #noteArrival({ arrivals, exchanges }: Peer, details: string, at: number): void {
     if (isUnsolicited(details) || details === "write") return;
     arrivals.add(at);
@@ -212,8 +222,8 @@ export class LocalView {
     const peer = this.peers.get(uuid);
     const state = text === undefined && peer ? peer.state : parseNodeState(text ?? "");
     if (state.isExporter) this.own ||= uuid;
-    const isForeignFact = uuid !== this.own && (state.isExporter || raft?.term !== undefined);
-    if (isForeignFact) this.#foreignFacts += 1;
+    const isImpossibleReport = uuid !== this.own && (state.isExporter || raft?.term !== undefined);
+    if (isImpossibleReport) this.#impossibleReports += 1;
     // Only a request for its vote could tell it that a peer has become a candidate.
     const knowsUnseenCandidate =
       uuid !== this.own &&
@@ -222,14 +232,14 @@ export class LocalView {
       this.firstEventAt === Infinity;
     // A daemon stays `current`, and sends neither `unknown` nor flags such as `unreachable`.
     const hasExtendedState = state.isUnknown || state.flags.some((flag) => flag !== "learner");
-    if (isForeignFact || hasExtendedState || (uuid === this.own && !state.isExporter))
+    if (isImpossibleReport || hasExtendedState || (uuid === this.own && !state.isExporter))
       this.#implausible.add(uuid);
     else this.#implausible.delete(uuid);
     if (peer === undefined) this.peers.set(uuid, new Peer(state, at));
     else this.#update(uuid, peer, state, at);
     this.hasStopped = this.reportsInactive(this.own);
     // A daemon can't report its own death.
-    const exceedsOneDaemon = this.hasStopped || this.#foreignFacts > 1;
+    const exceedsOneDaemon = this.hasStopped || this.#impossibleReports > 1;
     this.#isClusterWide =
       exceedsOneDaemon || knowsUnseenCandidate || this.peers.size > LOCAL_VIEW_NODES_LIMIT;
   }

@@ -55,9 +55,9 @@ export function streamWithLastElection(
 }
 
 /**
- * Returns the leader's uuid if its exporter should be asked for the votes of its election. That is
- * the case if the election happened during the past of `watched`, which has not been shown yet, and
- * no open stream has the votes.
+ * Returns the leader's uuid if its exporter should be asked for the votes of its election.
+ * `watched` is the primary exporter (see `merger.ts`). We ask if its past is still to be shown and
+ * reaches back to before the election, but no open stream has the votes.
  */
 export function winnerOfMissedElection(
   watched: ExporterStream,

@@ -26,7 +26,8 @@ export class Problems extends Reports<ReportedProblem> {
   override add(message: Message, at: Instant): void {
     const { type, ts } = message;
     if (type === "event" || ts === undefined) return;
-    // Detect a looping recording that has started again: its `ts` jumps back.
+    // A looping recording has started again if its `ts` jumps back by more than network delay
+    // explains. Problems that began after the new `ts` have not happened yet, so end them.
     const isRewound = ts < this.#lastTs && ts - at < this.clockStart - JITTER_MS;
     if (type === "state" && isRewound) this.cutOff(at, ts - this.clockStart);
     this.#lastTs = ts;
@@ -45,7 +46,8 @@ export class Problems extends Reports<ReportedProblem> {
 
   /**
    * Ends the open problems at `at`, and marks them `cutOff`, because nobody will report their real
-   * end. A new connection reports again those that still last.
+   * end. A new connection reports again those that are still ongoing. With `beganAfter`, problems
+   * that began up to that instant stay open.
    */
   cutOff(at: Instant, beganAfter = -Infinity): void {
     for (const problem of this.list) {
@@ -72,18 +74,22 @@ export class Problems extends Reports<ReportedProblem> {
   }
 }
 
-/** The problems that last at that instant. Returns `last` if it has the same ones. */
+/**
+ * The problems that are ongoing at `at`, allowing `EXACT_MS` for rounding. Returns `previous` if it
+ * has the same ones.
+ */
 export function lastingAmong(
   problems: readonly ReportedProblem[],
   at: Instant,
-  last: readonly ReportedProblem[] = [],
+  previous: readonly ReportedProblem[] = [],
 ): readonly ReportedProblem[] {
   const lasting = problems.filter(
     ({ from, until = Infinity, cutOff }) =>
       from <= at + EXACT_MS && (cutOff ? at <= until : at + EXACT_MS < until),
   );
-  const isSame = lasting.length === last.length && lasting.every((each, i) => each === last[i]);
-  return isSame ? last : lasting;
+  const isSame =
+    lasting.length === previous.length && lasting.every((each, i) => each === previous[i]);
+  return isSame ? previous : lasting;
 }
 
 /**
