@@ -12,6 +12,7 @@ import {
   stateOf,
 } from "../../../../tests/support/core/layout-fixture.ts";
 import { createLayout } from "./layout.ts";
+import { memberLinks } from "./member-links.ts";
 
 type Step =
   | { type: "role"; node: number; state: number }
@@ -215,5 +216,36 @@ describe("saved positions", () => {
       true,
       false,
     ]);
+  });
+});
+
+describe("after members have left", () => {
+  function shrunk(count: number) {
+    const layout = settled(clusterOf(...names(count)));
+    const cluster = clusterOf(...names(count).toSpliced(2, 2));
+    layout.sync(cluster);
+    settle(layout);
+    return { layout, cluster };
+  }
+
+  it("a large cluster closes its gaps on request", () => {
+    const { layout, cluster } = shrunk(30);
+    const even = places(settled(cluster));
+    expect(places(layout)).not.toEqual(even);
+    layout.closeUp();
+    settle(layout);
+    expect(places(layout)).toEqual(even);
+  });
+
+  it.each([7, 30])("a copy of the layout of %i has the same places and pins", (count) => {
+    const { layout, cluster } = shrunk(count);
+    layout.pin("node-2", { x: 40, y: -30 }, memberLinks(cluster.nodes));
+    settle(layout);
+    const copy = layout.copyTo(layout.bounds);
+    copy.sync(cluster);
+    settle(copy);
+    expect([...copy.positions().keys()]).toEqual(["node-2"]);
+    for (const uuid of layout.uuids)
+      expect(distance(at(copy, uuid), at(layout, uuid))).toBeLessThan(1);
   });
 });

@@ -5,6 +5,7 @@ import {
   INITIAL_CAMERA,
   LARGEST_SCALE,
   SMALLEST_SCALE,
+  confineCamera,
   interpolateCamera,
   fitCamera,
   panCamera,
@@ -103,5 +104,34 @@ describe("a fit", () => {
   it("on a stage without size is the first camera", () => {
     const one = Float32Array.of(30);
     expect(fitCamera(one, one, { width: 0, height: 600 })).toBe(INITIAL_CAMERA);
+  });
+});
+
+describe("a camera that the user drags", () => {
+  const screen = { width: 900, height: 600 };
+
+  it("stays where it is among the nodes", () => {
+    const among = { x: 10, y: 10, scale: 2 };
+    const x = Float32Array.of(-100, 100, 0);
+    const y = Float32Array.of(-100, -100, 100);
+    expect(confineCamera(among, x, y, screen)).toBe(among);
+  });
+
+  it("can't lose sight of a lone node, and keeps its zoom", () => {
+    fc.assert(
+      fc.property(camera, point, (dragged, node) => {
+        const confined = confineCamera(
+          dragged,
+          Float32Array.of(node.x),
+          Float32Array.of(node.y),
+          screen,
+        );
+        const { x, y } = toScreen(confined, screen, node);
+        expect(Math.hypot(x - screen.width / 2, y - screen.height / 2)).toBeLessThan(
+          screen.height / 4,
+        );
+        expect(confined.scale).toBe(dragged.scale);
+      }),
+    );
   });
 });

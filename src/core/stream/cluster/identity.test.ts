@@ -27,3 +27,22 @@ it.each<[string, boolean | undefined, Message]>([
 ])("%s: %s", (_, expected, message) => {
   expect(isSameCluster(BEFORE, message)).toBe(expected);
 });
+
+it("knows an exporter that sends only events by their uuids", () => {
+  const ping = (source: string, target: string): Message => ({
+    type: "event",
+    source,
+    target,
+    details: "ping",
+  });
+  const before = reduce(EMPTY_CLUSTER, ping("a", "b"), START);
+  expect(isSameCluster(before, ping("c", "b"))).toBe(true);
+  expect(isSameCluster(before, ping("c", "d"))).toBe(false);
+  expect(isSameCluster(EMPTY_CLUSTER, ping("c", "d"))).toBe(true);
+});
+
+it("waits for a known member if an exporter adds its members one by one", () => {
+  const added = (uuid: string): Message => ({ type: "nodechange", action: "add", node: { uuid } });
+  expect(isSameCluster(BEFORE, added("d"))).toBeUndefined();
+  expect(isSameCluster(BEFORE, added("a"))).toBe(true);
+});
