@@ -1,6 +1,6 @@
 /**
  * Parses the problems that a source reports. Each carries its own text, so the page can show kinds
- * that it doesn't know. `core/problems` writes them; docs/reference/export-api.md has the format.
+ * that it doesn't know. `core/problems` writes them; see docs/reference/export-extensions.md.
  */
 import * as v from "valibot";
 import type { JsonObject } from "../../base/index.ts";
