@@ -4,7 +4,7 @@ import { CUT_OFF, STATUS_BY_PRIORITY } from "../../history/detect/tracks/index.t
 /** What happened to a node during the time in view. */
 export interface LaneActivity {
   readonly changes: number;
-  /** The node's status at the end of that time, as a code of `history/fold/node-tracks.ts`. */
+  /** The node's status at the end of that time, as a code of `node-tracks.ts`. */
   readonly lastStatus: number;
   readonly hasProblem?: boolean;
   /** The node is no longer a member, so it gets only a place that no member needs. */

@@ -22,7 +22,7 @@ export interface LaneRuns {
   x0: Int32Array;
   x1: Int32Array;
   row: Uint16Array;
-  /** The status of each stretch, as a code of `history/fold/node-tracks.ts`. */
+  /** The status of each stretch, as a code of `node-tracks.ts`. */
   code: Uint8Array;
 }
 
