@@ -4,7 +4,7 @@ export { explained, explanationsOf } from "./recording/explanations.ts";
 export { placesOf } from "./causes/evidence.ts";
 export { type HistoryChange, LiveHistory } from "./live/live-history.ts";
 export { isUndated, withoutYear, writeLogTime } from "./read/log-time.ts";
-export { looksLikeLog } from "./read/looks-like-log.ts";
+export { isKnownLogLine, looksLikeLog } from "./read/looks-like-log.ts";
 export { type LinePlace, LogReader, type ReadLogs } from "./read/log-reader.ts";
 export {
   type CauseKind,

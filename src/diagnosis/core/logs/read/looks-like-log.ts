@@ -1,9 +1,10 @@
 /** Tells a log from other files by its first lines. */
 import { FileBlocks } from "./forms/file-blocks.ts";
+import { SYSTEMS, factsIn } from "./systems/index.ts";
 import { unwrap } from "./wrappers/unwrap.ts";
 
 const LINES = 20;
-/** An arbitrary year for parsing. All that matters here is whether a line has a timestamp. */
+/** An arbitrary year for parsing. Here it only matters whether a line has a timestamp. */
 const YEAR = 2000;
 
 /** Whether most of a file's first lines have a timestamp. `beginning` is a few kilobytes long. */
@@ -28,4 +29,9 @@ export function looksLikeLog(beginning: string): boolean {
   return (
     first.length > 0 && 2 * first.filter(({ time }) => time !== undefined).length > first.length
   );
+}
+
+/** Whether the line is a statement that one of the supported systems logs. */
+export function isKnownLogLine(line: string): boolean {
+  return factsIn(unwrap(line, YEAR), SYSTEMS)?.facts !== undefined;
 }
