@@ -105,7 +105,8 @@ export function checkDialect({ frames, hasInvalidText }: ExporterProbe): DoctorS
   const words = [styleOf(texts), ...extrasOf(messages)].join(", ");
   const count = countOf(messages.length, "message");
   if (refused > 0) {
-    const found = `${words}; ${refused} of ${total} messages can't be understood.`;
+    const understood = messages.length > 0 ? `${words}; ` : "";
+    const found = `${understood}${refused} of ${total} messages can't be understood.`;
     const advice = "raftglass check lists them, with the reasons.";
     return { step: "dialect", verdict: "bad", found, advice };
   }
