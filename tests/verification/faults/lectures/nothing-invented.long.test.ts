@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { shownIn } from "../../../support/app/exporter-runs.ts";
 import { endOf } from "../../laws/stream.ts";
+import { scoreClients } from "./client-lecture.ts";
 import { lateCauses } from "./judge-cards.ts";
 import { judgeClaim } from "./judge-claims.ts";
 import { drawLecture } from "./lecture.ts";
@@ -34,4 +35,8 @@ it("tells of no election when a frozen leader wakes as its successor crashes", (
 it("blames no split for what a freeze had caused before it", () => {
   const { cards, hearing } = watch(91_004);
   expect([...lateCauses(cards, hearing)]).toEqual([]);
+});
+
+it("finds the entry of a retry that was forwarded twice", () => {
+  expect(scoreClients(drawLecture(583_032)).mistakes).toEqual([]);
 });

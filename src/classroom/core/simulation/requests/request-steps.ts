@@ -39,7 +39,8 @@ function noteProposal(draft: WorldDraft, host: Host, text: string, output: StepO
 function noteForwarded(draft: WorldDraft, from: NodeId, text: string, output: StepOutput): void {
   const forwarded = attemptsWith(draft, text).filter(({ isForwarded }) => isForwarded);
   const ofSender = forwarded.filter(({ node }) => node === from);
-  const attempts = ofSender.length > 0 ? ofSender : forwarded;
+  // The sender's attempts are the likeliest, but it may only have passed on another host's write.
+  const attempts = [...forwarded, ...ofSender];
   const write =
     attempts.findLast(({ entries }) => entries.every(({ fate }) => fate === "shared")) ??
     attempts.at(-1);
