@@ -46,7 +46,7 @@ it.each<[string, number, Partial<JudgedLecture>, Partial<JudgedLecture>]>([
 it.each<[string, number, JudgedLecture["source"], Partial<JudgedLecture>]>([
   ["overlapping: final cards", 57, "pfsd", { finalCards: { shown: 10, wrong: 1 } }],
   ["the demo: final cards", 23, "demo", { finalCards: { shown: 10, wrong: 1 } }],
-  ["the demo: without", 73, "demo", { mistakes: [WRONG] }],
+  ["the demo: without", 57, "demo", { mistakes: [WRONG] }],
   ["other sources", 103, "pfsd", { mistakes: [WRONG] }],
   ["winners", 3, "demo", { mistakes: [{ ...WRONG, kind: "winners" }] }],
   ["splits", 23, "demo", { splits: { watched: 1, told: 0 } }],

@@ -32,7 +32,7 @@ export function figuresOf(all: readonly JudgedLecture[]): readonly Figure[] {
       what: "overlapping, the demo: without a mistake",
       part: flawless(demo),
       whole: demo.length,
-      limit: atLeast(68),
+      limit: atLeast(75),
       aim: atLeast(97),
     },
     {
