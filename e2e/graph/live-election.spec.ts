@@ -62,6 +62,18 @@ test("a candidate shows its votes, and the winner keeps them for a moment", asyn
   expect(await plates()).not.toContain("3 of 5 votes");
 });
 
+test("the sentence names the lost leader, even if a candidate appears at the same moment", async ({
+  raftglass,
+  exporter,
+  clock,
+}) => {
+  await raftglass.complete();
+  await clock.stop();
+  const batch = [role(OLD, "inactive", 1), role(NEW, "candidate", 2)];
+  exporter.send(`[${batch.join(",")}]`, later(1_000));
+  await expect(raftglass.summary).toContainText("node-1 went down. node-2 is asking for votes");
+});
+
 test("a request's sentence stays until another member leads", async ({ raftglass, exporter }) => {
   const requests = [{ id: 1, kind: "write", key: "x", value: "7", answer: "none" }];
   exporter.send(

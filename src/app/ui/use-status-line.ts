@@ -11,14 +11,18 @@ export function useStatusLine(): StatusLine {
   const failure = useConnectionFailure();
   const read = useCallback(
     (state: AppState, now: Instant) =>
-      statusLineOf(
-        { ...state, cluster: withShortNames(state.cluster) },
-        now,
-        failure ?? connectionOf(state, now),
-      ),
+      lineWithShortNames(state, now, failure ?? connectionOf(state, now)),
     [failure],
   );
   return useSampled(read, isSameLine);
+}
+
+export function lineWithShortNames(
+  state: AppState,
+  now: Instant,
+  connection: Connection,
+): StatusLine {
+  return statusLineOf({ ...state, cluster: withShortNames(state.cluster) }, now, connection);
 }
 
 function isSameLine(a: StatusLine, b: StatusLine): boolean {

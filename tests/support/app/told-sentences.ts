@@ -1,10 +1,10 @@
 /** For tests: the sentences that a page shows above the picture, one after the other. */
-import { describeLeaderLoss } from "../../../src/app/incidents/alarms/use-explained-line.ts";
+import { lineWithCause } from "../../../src/app/incidents/alarms/use-explained-line.ts";
 import { votesInView } from "../../../src/app/store/votes-in-view.ts";
 import { SentenceTeller } from "../../../src/app/summary/sentence-teller.ts";
 import { wordingsOf, wordsOf } from "../../../src/app/summary/wordings.ts";
 import { writtenNames } from "../../../src/app/ui/controls/index.ts";
-import { connectionOf, statusLineOf } from "../../../src/app/ui/status/index.ts";
+import { connectionOf } from "../../../src/app/ui/status/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import { readRun } from "../server/exporter-runs.ts";
 import { fakePage } from "./fake-session.ts";
@@ -31,9 +31,7 @@ function readPage() {
     page.advance(now);
     const state = page.store.getState();
     const connection = connectionOf(state, now);
-    const line = statusLineOf(state, now, connection);
-    const loss = line.trouble === "leaderless" ? describeLeaderLoss(page.live, state.cluster) : "";
-    const explained = { ...line, cause: line.cause || loss };
+    const explained = lineWithCause(state, now, connection);
     const sentence = teller.tell(state, now, explained, connection);
     const text = wordsOf(sentence).replaceAll(
       /just now|(?:\d+ min )?[\d.]+ (?:m?s|min)\b(?: ago)?/g,

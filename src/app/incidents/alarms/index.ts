@@ -1,5 +1,5 @@
 export { Announcements } from "./Announcements.tsx";
-export { type ExplainedLine, useExplainedLine } from "./use-explained-line.ts";
+export { type ExplainedLine, lineWithCause, useExplainedLine } from "./use-explained-line.ts";
 export { ConnectionAdvice, ConnectionCard } from "./ConnectionCard.tsx";
 export { NowChip } from "./NowChip.tsx";
 export { type AlarmMonitor, type AlarmState, useAlarms } from "./alarm-monitor.ts";

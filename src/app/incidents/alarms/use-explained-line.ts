@@ -1,10 +1,11 @@
 /** Adds to the status line what only the history knows: how the leader was lost, and alarms. */
 import { useMemo } from "react";
+import type { Instant } from "../../../core/base/index.ts";
 import { type Alarm, compareUrgency, isUrgent } from "../../../core/history/tell/alarms/index.ts";
 import { LOSS_TEXTS, kindOf } from "../../../core/history/detect/incidents/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
-import { useStatusLine } from "../../ui/use-status-line.ts";
-import type { Session, AppState } from "../../store/index.ts";
+import { lineWithShortNames, useStatusLine } from "../../ui/use-status-line.ts";
+import type { Connection, Session, AppState } from "../../store/index.ts";
 import { alarmsText } from "./alarms.text.ts";
 import { memberNames } from "../../ui/session-history.ts";
 import { useAlarmText, useAlarms } from "./alarm-monitor.ts";
@@ -26,12 +27,26 @@ export function useExplainedLine(): ExplainedLine {
   const warning = line.trouble === undefined ? attention.find(isWarning) : undefined;
   const alarm = warning && textOf(warning, alarms).title;
   const advice = attention[0] === undefined ? line.advice : textOf(attention[0], alarms).advice;
-  const isLeaderless = session !== undefined && line.trouble === "leaderless";
-  const cause = line.cause || (isLeaderless ? describeLeaderLoss(session, cluster) : "");
+  const cause = causeOf(line, session, cluster);
   return useMemo(
     () => ({ ...line, cause, advice, alarm, warning: alarm ?? line.warning }),
     [line, cause, advice, alarm],
   );
+}
+
+/** The status line of exactly this state, with its cause. It knows nothing of alarms. */
+export function lineWithCause(state: AppState, now: Instant, connection: Connection): StatusLine {
+  const line = lineWithShortNames(state, now, connection);
+  return { ...line, cause: causeOf(line, state.session, state.cluster) };
+}
+
+function causeOf(
+  line: StatusLine,
+  session: Session | undefined,
+  cluster: AppState["cluster"],
+): string {
+  const isLeaderless = session !== undefined && line.trouble === "leaderless";
+  return line.cause || (isLeaderless ? describeLeaderLoss(session, cluster) : "");
 }
 
 /** Confirmed alarms that need attention, the most urgent first; none while the past is in view. */
