@@ -193,7 +193,7 @@ describe("raftglass doctor", () => {
     const { out } = await runCommand(["doctor", url, "--wait", "0.1"]);
     expect(out).toContain("close that viewer");
     expect(out).not.toContain("restart");
-    expect(out).toMatch(/\nNothing is wrong, but it has sent nothing that Raftglass could show\.$/);
+    expect(out).toMatch(/\nNo step failed, but it has sent nothing that Raftglass could show\.$/);
   });
 
   it.each([

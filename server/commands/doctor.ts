@@ -55,7 +55,7 @@ export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<E
  */
 function conclusion(steps: readonly DoctorStep[]): string {
   if (!steps.some(({ step, verdict }) => step === "dialect" && verdict === "good"))
-    return "Nothing is wrong, but it has sent nothing that Raftglass could show.";
+    return "No step failed, but it has sent nothing that Raftglass could show.";
   return steps.some(({ step }) => step === "page")
     ? "Its messages are fine, but a page doesn't get them directly: see the step “page”."
     : "Raftglass can show it.";
