@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { type MeasuredBrowser, openChromium } from "./chromium.ts";
 import { median, table } from "./table.ts";
-import { judgeRatio } from "./targets.ts";
+import { judgeAlone, judgeRatio } from "./targets.ts";
 import { sized } from "./form.ts";
 
 interface Case {
@@ -49,6 +49,8 @@ async function measure(chromium: MeasuredBrowser, url: string, seconds: number):
 export async function benchDrawing(pages: string): Promise<void> {
   const runs = sized({ tiny: 1, short: 1, full: 5 });
   const seconds = sized({ tiny: 0.2, short: 1, full: 3 });
+  // A comparison of two commits reads only our own figures.
+  const hasPeer = sized({ tiny: true, round: false, full: true });
   const rows: string[][] = [];
   for (const { nodes, packets, moving, factor } of sized({
     tiny: CASES.filter((each) => each.nodes === 50),
@@ -61,18 +63,19 @@ export async function benchDrawing(pages: string): Promise<void> {
     for (let run = 0; run < runs; run++) {
       const chromium = await openChromium({ uncapped: true });
       ours.push(await measure(chromium, `${pages}/ours.html${query}`, seconds));
-      peer.push(await measure(chromium, `${pages}/peer.html${query}`, seconds));
+      if (hasPeer) peer.push(await measure(chromium, `${pages}/peer.html${query}`, seconds));
       await chromium.close();
     }
     const a = median(ours.map(({ cpuMs }) => cpuMs));
     const b = median(peer.map(({ cpuMs }) => cpuMs));
     const what = `${nodes} nodes, ${packets} packets, ${moving ? "moving" : "still"}`;
-    judgeRatio(what, [a, "ms"], [b, "force-graph"], ["≤", 1 / factor]);
+    if (hasPeer) judgeRatio(what, [a, "ms"], [b, "force-graph"], ["≤", 1 / factor]);
+    else judgeAlone(what, [a, "ms"]);
     rows.push([
       `${nodes} / ${packets}`,
       moving ? "moving" : "still",
       a.toFixed(2),
-      b.toFixed(2),
+      hasPeer ? b.toFixed(2) : "",
       median(ours.map(({ drawn }) => drawn)).toFixed(0),
     ]);
   }
