@@ -23,6 +23,8 @@ export interface JsonRewrite {
   readonly text: (key: string, text: string) => string;
   /** Called before the object's fields are rewritten. */
   readonly object?: (key: string, object: JsonObject) => JsonObject;
+  /** Rewrites a field's name. Names that become equal get a number, as in `name (2)`. */
+  readonly name?: (name: string) => string;
 }
 
 /** Values nested deeper than this become null: `JSON.parse` accepts them, but our stack can't. */
@@ -43,9 +45,31 @@ export function rewriteJson<Json>(json: Json, rewrite: JsonRewrite): Json {
       (name) => [name, visit(name, object[name], depth + 1)] as const,
     );
     const isSame = fields.every(([name, field]) => Object.is(field, object[name]));
-    return isSame ? object : Object.fromEntries(fields);
+    const rewritten = isSame ? object : Object.fromEntries(fields);
+    return rewrite.name === undefined ? rewritten : renameFields(rewritten, rewrite.name);
   };
   return visit("", json, 0) as Json;
+}
+
+function renameFields(object: JsonObject, rename: (name: string) => string): JsonObject {
+  const names = Object.keys(object);
+  if (names.every((name) => rename(name) === name)) return object;
+  const taken = new Set(names);
+  // Counting on from the last number keeps this linear, however many names become equal.
+  const lastNumbers = new Map<string, number>();
+  const fields = names.map((name) => {
+    const wanted = rename(name);
+    if (wanted === name) return [name, object[name]] as const;
+    let free = wanted;
+    while (taken.has(free)) {
+      const number = (lastNumbers.get(wanted) ?? 1) + 1;
+      lastNumbers.set(wanted, number);
+      free = `${wanted} (${number})`;
+    }
+    taken.add(free);
+    return [free, object[name]] as const;
+  });
+  return Object.fromEntries(fields);
 }
 
 function optionIn(item: unknown): string | undefined {

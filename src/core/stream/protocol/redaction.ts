@@ -4,11 +4,11 @@ import {
   type JsonRewrite,
   hashOf,
   maskField,
-  maskSecrets,
   mayHoldSecret,
   rewriteJson,
 } from "../../base/index.ts";
 import { frameParts } from "./frame-parts.ts";
+import { rewriteJsonInText } from "./json-in-text.ts";
 import { ownEvidence } from "./own-line.ts";
 import { withExactUuids } from "./uuid.ts";
 
@@ -17,27 +17,53 @@ export interface Redaction extends JsonRewrite {
   readonly mayApply: (json: string) => boolean;
 }
 
-/** The redaction applied to everything that Raftglass writes or sends. */
-export const SECRETS: Redaction = {
+/** JSON in a text in JSON is read to this depth, and below it masked as text, to spare the stack. */
+const TEXT_DEPTH = 4;
+/** Matches the usual field names, which are too short and plain to hold a secret. */
+const PLAIN_NAME = /^[\w-]{0,40}$/;
+
+/** Creates the rewrite that masks any JSON. It reads JSON in texts and names to `depth` levels. */
+function createMasking(depth: number): Required<JsonRewrite> {
+  const inner = depth > 0 ? createMasking(depth - 1) : undefined;
+  const text = (key: string, value: string): string => {
+    if (inner === undefined || !value.includes('"') || !mayHoldSecret(value))
+      return maskField(key, value);
+    const masked = rewriteJsonInText(value, (json, source) => rewriteSource(json, source, inner));
+    return maskField(key, masked);
+  };
+  return {
+    text,
+    name: (name) => (PLAIN_NAME.test(name) ? name : text("", name)),
+    object: (_, object) => maskTogether(object),
+  };
+}
+
+const MASKING = createMasking(TEXT_DEPTH);
+
+/** The redaction of a frame that holds no other frames. */
+const FRAME_SECRETS: Redaction = {
+  ...MASKING,
   mayApply: (json) => json.includes("quote") || mayHoldSecret(json),
-  text(key, text) {
-    // The field `past` holds whole frames as strings, so each is redacted as a frame.
-    if (key === "past") return redactFrame(text);
-    return key === "details" ? redactDetails(text) : maskField(key, text);
-  },
-  object: (key, object) => (key === "evidence" ? ownEvidence(object) : maskTogether(object)),
+  object: (key, object) =>
+    key === "evidence" ? ownEvidence(object) : withMaskedCommand(maskTogether(object)),
 };
 
-/** Redacts the text of an event's `details`, which may be JSON itself. */
+/** The redaction applied to everything that Raftglass writes or sends. */
+export const SECRETS: Redaction = {
+  ...FRAME_SECRETS,
+  // The field `past` holds whole frames as strings, so each is redacted as a frame.
+  text: (key, text) =>
+    key === "past" ? redactFrame(text, FRAME_SECRETS) : MASKING.text(key, text),
+};
+
+/** Redacts the text of an event's `details`, which may be or hold JSON itself. */
 export function redactDetails(text: string): string {
-  if (!/^[[{]/.test(text)) return maskSecrets(text);
-  // JSON within this JSON is masked as text, so that hostile nesting can't exhaust the stack.
-  return maskSecrets(redactFrame(text, { ...SECRETS, text: maskField }));
+  return MASKING.text("details", text);
 }
 
 /** Masks secrets that can only be recognised from the surrounding object. */
 function maskTogether(object: JsonObject): JsonObject {
-  const { name, value, command } = object;
+  const { name, value } = object;
   const masked: Record<string, unknown> = {};
   // Container environments list variables as name/value pairs.
   if (typeof name === "string" && typeof value === "string")
@@ -51,7 +77,6 @@ function maskTogether(object: JsonObject): JsonObject {
   for (const [key, field] of Object.entries(object))
     if (typeof field === "number" && /pass(?:word|wd)$/i.test(key))
       masked[key] = maskField(key, `${field}`);
-  if (command !== undefined && "applied" in object) masked["command"] = maskCommand(command);
   const isSame = Object.entries(masked).every(([key, field]) => field === object[key]);
   return isSame ? object : { ...object, ...masked };
 }
@@ -61,12 +86,14 @@ function maskTogether(object: JsonObject): JsonObject {
  * `raftglass check` can still tell nearly all different commands apart, but nobody can recover the
  * secret.
  */
-function maskCommand(command: unknown): unknown {
-  const masked = rewriteJson(command, { text: SECRETS.text });
-  if (masked === command) return command;
+function withMaskedCommand(object: JsonObject): JsonObject {
+  if (!("applied" in object)) return object;
+  const { command } = object;
+  const masked = rewriteJson(command, MASKING);
+  if (masked === command) return object;
   // `rewriteJson` limits the depth, so `JSON.stringify` can't overflow the stack.
   const whole = JSON.stringify(rewriteJson(command, { text: (_, text) => text }));
-  return { masked, hash: hashOf(whole) & 0xff };
+  return { ...object, command: { masked, hash: hashOf(whole) & 0xff } };
 }
 
 /** Redacts one frame. Returns the original string if nothing needs redacting. */
@@ -82,11 +109,16 @@ export function redactFrame(wire: string, redaction = SECRETS): string {
     }
     if (unread !== "") redacted += redaction.text("", unread.trimEnd()) + spaceAfter(unread);
     unread = "";
-    const exact = withExactUuids(json, text);
-    const rewritten = rewriteJson(exact, redaction);
-    redacted += rewritten === exact ? text : JSON.stringify(rewritten) + spaceAfter(text);
+    redacted += rewriteSource(json, text, redaction);
   }
   return unread === "" ? redacted : redacted + redaction.text("", unread);
+}
+
+/** Rewrites `json`, which was parsed from `source`. Returns `source` if nothing changes. */
+function rewriteSource(json: unknown, source: string, rewrite: JsonRewrite): string {
+  const exact = withExactUuids(json, source);
+  const rewritten = rewriteJson(exact, rewrite);
+  return rewritten === exact ? source : JSON.stringify(rewritten) + spaceAfter(source);
 }
 
 function spaceAfter(text: string): string {

@@ -1,0 +1,52 @@
+/** Finds the JSON inside a text, such as the object in `apply {"key":"x"} at 7`. */
+import { parseJson } from "../../base/index.ts";
+
+/** Matches the start of an object, of a list of texts, or of a quoted text with a quote in it. */
+const START = /[[{]\s*"|"[^"]*\\"/g;
+/** A false start may cost a pass over the whole text, so the search ends after this many. */
+const FALSE_STARTS = 16;
+
+/**
+ * Replaces each JSON value in a text by what `rewrite` makes of it. `rewrite` gets the value and its
+ * source, and returns the new source. Of a value that is cut off, the whole parts are rewritten.
+ */
+export function rewriteJsonInText(
+  text: string,
+  rewrite: (json: unknown, source: string) => string,
+): string {
+  let rewritten = "";
+  let done = 0;
+  let from = 0;
+  for (let falseStarts = 0; falseStarts < FALSE_STARTS;) {
+    START.lastIndex = from;
+    const start = START.exec(text)?.index;
+    if (start === undefined) break;
+    const source = text.slice(start, endOfValue(text, start));
+    const json = source === "" ? undefined : parseJson(source);
+    if (json === undefined) {
+      falseStarts += 1;
+      from = start + 1;
+      continue;
+    }
+    rewritten += text.slice(done, start) + rewrite(json, source);
+    done = start + source.length;
+    from = done;
+  }
+  return rewritten + text.slice(done);
+}
+
+/** Returns the position after the bracket or quote that closes the one at `start`, or `start`. */
+function endOfValue(text: string, start: number): number {
+  let depth = 0;
+  let isInString = false;
+  for (let at = start; at < text.length; at++) {
+    const character = text[at];
+    if (character === '"') isInString = !isInString;
+    else if (isInString) {
+      if (character === "\\") at += 1;
+    } else if (character === "{" || character === "[") depth += 1;
+    else if (character === "}" || character === "]") depth -= 1;
+    if (depth === 0 && !isInString) return at + 1;
+  }
+  return start;
+}

@@ -1,0 +1,105 @@
+import fc from "fast-check";
+import { describe, expect, it } from "vitest";
+import { START } from "../../base/index.ts";
+import { createLineWriter, redactRecording } from "../recording/index.ts";
+import { decode, redactFrame } from "./index.ts";
+
+const event = (details: unknown): string =>
+  JSON.stringify({ type: "event", data: { source: "a", target: "b", details } });
+const PAIR = JSON.stringify({ key: "db/password", value: "MADEUP1" });
+const MASKED_PAIR = PAIR.replace("MADEUP1", "***");
+const token = (number: number): string => `hvs.MADEUPabcdefghijklmnop${number}`;
+
+describe("a secret in a field's name", () => {
+  it.each([
+    ["nats://user:MADEUP@10.0.0.2:4222", "nats://user:***@10.0.0.2:4222"],
+    ["/v1/kv?token=MADEUP", "/v1/kv?token=***"],
+    [token(1), "***"],
+    [PAIR, MASKED_PAIR],
+  ])("is masked in %s", (name, masked) => {
+    expect(redactFrame(event({ lag: { [name]: 3 } }))).toBe(event({ lag: { [masked]: 3 } }));
+  });
+
+  it("loses no field, and renames none that has no secret", () => {
+    const leases = { [token(1)]: 1, "*** (2)": 2, [token(2)]: 3, "***": 4 };
+    const masked = { "*** (3)": 1, "*** (2)": 2, "*** (4)": 3, "***": 4 };
+    expect(redactFrame(event(leases))).toBe(event(masked));
+  });
+});
+
+it.each([
+  ["alone", (json: string) => json],
+  ["between words", (json: string) => `[raft] apply ${json} at 7, then ${json}`],
+  ["in quotes", (json: string) => `id="7" command=${JSON.stringify(json)}`],
+  ["in a list that was cut off", (json: string) => `[${json},{"key":"a`],
+  ["after a false start", (json: string) => `{"} ${json}`],
+])("JSON in a text is masked %s", (_, within) => {
+  const details = (json: string) => event({ command: within(json) });
+  expect(redactFrame(details(PAIR))).toBe(details(MASKED_PAIR));
+  expect(redactFrame(event(within(PAIR)))).toBe(event(within(MASKED_PAIR)));
+});
+
+it("a frame without a secret stays byte for byte", () => {
+  const wire = event({ token: true, command: 'put { "key": "x", "n": 12345678901234567890 }' });
+  expect(redactFrame(` ${wire}\n`)).toBe(` ${wire}\n`);
+});
+
+it("no secret is left, wherever it is nested, and masking again changes nothing", () => {
+  const word = fc.stringMatching(/^MADEUP[a-z\d]{20}$/);
+  const text = fc
+    .tuple(fc.constantFrom("nats://user:#@host:4222", "hvs.#", "http://host/?token=#"), word)
+    .map(([form, secret]) => form.replace("#", secret));
+  const secret = fc.oneof(
+    text,
+    fc.array(text, { minLength: 1 }).map((names) => Object.fromEntries(names.map((n) => [n, 1]))),
+    word.map((value) => ({ key: "db/password", value })),
+    word.map((value) => ({ name: "API_TOKEN", value })),
+    word.map((value) => ({ password: value })),
+  );
+  const wrapping = fc.constantFrom<(inner: unknown) => unknown>(
+    (inner) => ({ type: "apply", command: inner }),
+    (inner) => [1, inner],
+    (inner) => JSON.stringify(inner),
+    (inner) => `apply ${JSON.stringify(inner, null, 1)} (entry 7)`,
+    (inner) => ({ [JSON.stringify(inner)]: true }),
+  );
+  fc.assert(
+    fc.property(secret, fc.array(wrapping, { maxLength: 4 }), (inner, wrappings) => {
+      const wire = event(wrappings.reduce<unknown>((value, wrap) => wrap(value), inner));
+      const masked = redactFrame(wire);
+      expect(masked).not.toContain("MADEUP");
+      expect(decode(masked)).toMatchObject([{ ok: true }]);
+      expect(redactFrame(masked)).toBe(masked);
+      expect(redactFrame(JSON.stringify({ past: [wire] }))).toBe(
+        JSON.stringify({ past: [masked] }),
+      );
+      const line = createLineWriter()(START, "f", wire);
+      expect(line).not.toContain("MADEUP");
+      expect(redactRecording(createLineWriter("input")(START, "f", wire))).toBe(line);
+    }),
+  );
+});
+
+// Quadratic work would take minutes on each of these.
+describe("hostile input", { tags: "long" }, () => {
+  it.each(['{"', '{""}', '"\\', '["a",', "{ ", '{"a":1}'])("of many times %s is masked", (part) => {
+    expect(redactFrame(event(`password=MADEUP ${part.repeat(300_000)}`))).not.toContain("MADEUP");
+  });
+
+  it("with many names that become equal keeps them all", () => {
+    const names = Array.from({ length: 50_000 }, (_, at) => [token(at), at] as const);
+    const masked = redactFrame(JSON.stringify(Object.fromEntries(names)));
+    expect(Object.keys(JSON.parse(masked) as object)).toHaveLength(names.length);
+    expect(masked).not.toContain("MADEUP");
+  });
+
+  it.each(["past", "command"])("that nests texts in %s exhausts no stack", (field) => {
+    // These escapes, unlike `\"`, don't double in length at each level.
+    const quoted = (json: string): string =>
+      `"${json.replaceAll("\\", "\\u005c").replaceAll('"', "\\u0022")}"`;
+    let wire = '"password=MADEUP"';
+    for (let level = 0; level < 100; level += 1)
+      wire = `{"${field}":${"[".repeat(190)}${quoted(wire)}${"]".repeat(190)}}`;
+    expect(redactFrame(wire)).not.toContain("MADEUP");
+  });
+});
