@@ -3,7 +3,9 @@ import { readFileSync } from "node:fs";
 import { type Page, test as base, expect } from "@playwright/test";
 import { captureText } from "../../src/app/capture/capture.text.ts";
 import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
+import { startText } from "../../src/app/start/start.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
+import { parseRecording } from "../../tests/support/core/parse-recording.ts";
 import { Command } from "../support/command.ts";
 import { EmbeddingPage, PAGE } from "../support/embedding-page.ts";
 import { Exporter } from "../support/exporter.ts";
@@ -92,6 +94,15 @@ async function expectElection(page: Page): Promise<void> {
   await expect(elections(page)).toHaveCount(1);
 }
 
+async function connectElsewhere(page: Page): Promise<void> {
+  const other = await Exporter.open({ port: 0, greeting: [state(node(7, "leader"))] });
+  await changeSource(page);
+  await page.getByLabel(startText.connect.label).fill(other.address);
+  await page.getByLabel(startText.connect.label).press("Enter");
+  await expect(health(page)).toContainText("node-7");
+  await other.kill();
+}
+
 async function expectRecordedElection(page: Page): Promise<void> {
   await expect(source(page)).toContainText("recording");
   await expect(elections(page)).toHaveCount(1);
@@ -158,20 +169,53 @@ for (const when of ["in view", "while the tab is away", "with saving turned off"
   });
 }
 
-test("another cluster ends a recording, which is saved whole", async ({ page, cluster }) => {
+test("a recording goes on with another cluster, and ends with the source", async ({
+  page,
+  cluster,
+}) => {
   await page.addInitScript(() => Reflect.deleteProperty(window, "showSaveFilePicker"));
   await cluster.open(page);
   await button(page, "Timeline").click();
   await button(page, captureText.record).click();
   await cluster.elect(page);
-  const download = page.waitForEvent("download");
   await cluster.replace();
-  const file = readFileSync(await (await download).path(), "utf8");
-  expect(file.match(/nodechange/g)).toHaveLength(3);
-  expect(file).not.toContain("prod-1");
-  await expect(page.getByText(pageText.recordingStopped)).toBeVisible();
-  await button(page, pageText.openEarlier).click();
-  await expectRecordedElection(page);
+  await expect(page.getByText(pageText.otherCluster)).toBeVisible();
+  await expect(health(page)).toContainText("prod-1 leads");
+  const sentAt = Date.now();
+  cluster.change(1, "follower");
+  await expect(health(page)).not.toContainText("leads");
+  const shownAt = Date.now();
+  const download = page.waitForEvent("download");
+  await connectElsewhere(page);
+  const recording = parseRecording(readFileSync(await (await download).path(), "utf8"));
+  if (!recording.ok) throw new Error(recording.error);
+  const { header, frames, gaps: changes } = recording.value;
+  expect(frames.map(({ wire }) => /nodechange|prod-1/.exec(wire)?.[0]).slice(1)).toEqual([
+    ...Array.from({ length: 3 }, () => "nodechange"),
+    "prod-1",
+    "nodechange",
+  ]);
+  expect(changes.map(({ text }) => text)).toEqual(["lost", "open"]);
+  // The header and the lines are dated by two clocks, which may drift apart a little.
+  const recordedAt = (header.start ?? 0) + (frames.at(-1)?.at ?? 0);
+  expect(recordedAt).toBeGreaterThan(sentAt - 500);
+  expect(recordedAt).toBeLessThan(shownAt + 500);
+});
+
+test("turning saving off in one tab stops the others", async ({ page, context, cluster }) => {
+  const other = await context.newPage();
+  await cluster.open(page);
+  await cluster.open(other);
+  await expect.poll(() => countSaved(page, "sessions")).toBe(2);
+  await changeSource(page);
+  await page.getByLabel(captureText.lastSession.save).uncheck();
+  await cluster.elect(other);
+  // A session that ends would save its last lines.
+  await connectElsewhere(other);
+  await changeSource(other);
+  await expect(other.getByLabel(captureText.lastSession.save)).not.toBeChecked();
+  await expect.poll(() => countSaved(page, "chunks")).toBe(0);
+  expect(await countSaved(page, "sessions")).toBe(0);
 });
 
 test("an embedded page goes on reporting and obeying with another cluster", async ({
@@ -302,5 +346,20 @@ test("a session and a resume point of 0.6.0 open whole", async ({ page, cluster 
   await changeSource(page);
   await button(page, captureText.lastSession.open).click();
   await expectRecordedElection(page);
+  await expect(page.getByText(captureText.past.damaged)).toBeHidden();
+});
+
+test("a session and a resume point of 0.7.0 open whole", async ({ page, cluster }) => {
+  const file = new URL("../../tests/fixtures/released/0.7.0/saved-session.json", import.meta.url);
+  const [host] = cluster.hosts;
+  const sample = readFileSync(file, "utf8").replaceAll("127.0.0.1:26031", host?.address ?? "");
+  const { bookmark } = JSON.parse(sample) as { bookmark: { end: { unsaved: string } } };
+  const [, , keyframe = ""] = JSON.parse(bookmark.end.unsaved.split("\n")[0] ?? "") as string[];
+  if (host !== undefined) host.greeting = [keyframe];
+  await storeSaved(page, cluster.page, sample);
+  await page.addInitScript(() => localStorage.setItem("raftglass.panel.live", "true"));
+  await page.goto(cluster.page);
+  await expectElection(page);
+  await expect(gaps(page)).toHaveCount(0);
   await expect(page.getByText(captureText.past.damaged)).toBeHidden();
 });

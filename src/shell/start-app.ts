@@ -1,6 +1,6 @@
 /** Creates the app in the browser, from the page's address and what its server wrote into it. */
 import { type RunningApp, createApp } from "./create-app.ts";
-import { captureOf } from "../app/capture/capture.ts";
+import { captureOf, hasCapture } from "../app/capture/capture.ts";
 import { browserEnvironment } from "../app/sources/index.ts";
 import {
   SAMPLE_ELECTION,
@@ -75,8 +75,11 @@ export function startApp(): RunningApp {
     readSavedPast: address.isEmbedded
       ? undefined
       : (store, urls) => captureOf(store).readSavedPast(urls),
-    // An embedding page that may not get live data would get it from the reopened recording.
-    endSavedSession: address.isEmbedded ? undefined : (store) => captureOf(store).endSession(),
+    endSavedSession(store) {
+      const reopen = hasCapture(store) ? captureOf(store).endSession() : undefined;
+      // An embedding page that may not get live data would get it from the reopened recording.
+      return address.isEmbedded ? undefined : reopen;
+    },
     capacity: Number(readStored("memory")),
     recording: asksForRecording(address) ? window.location.href : undefined,
     opensLater: namesSample,

@@ -118,3 +118,37 @@ test("a disk that can't keep up ends it before the memory is full", { tags: "lon
   expect(output.text.length).toBeLessThan(70_000_000);
   expect(parseRecording(output.text).ok).toBe(true);
 });
+
+test.each([
+  ["no past", [], ["9100 open", "9200 present"]],
+  [
+    "a past within the gap",
+    [5_000, 7_000],
+    ["5000 open", "5000 past", "7000 past", "9200 present"],
+  ],
+  ["an older past", [-9_000, 7_000], ["7000 open", "7000 summary", "7000 past", "9200 present"]],
+])("another cluster with %s is recorded at its true times", async (_, past, expected) => {
+  const { environment, output, recorder, say } = recording();
+  recorder.add({ at: instant(3_000), kind: "g", text: "lost" });
+  environment.pass(9_000);
+  recorder.add({ at: instant(10_000), kind: "g", text: "open" });
+  // The new session's instant 0, on the recording's clock.
+  let zero = 9_000;
+  const now = () => instant(environment.now() - recorder.startedAt - zero);
+  recorder.continueWith({ now, keyframe: () => "summary" });
+  environment.pass(100);
+  recorder.add({ at: now(), kind: "g", text: "open" });
+  environment.pass(100);
+  zero = past[0] ?? zero;
+  for (const at of past) say(at - zero, "past");
+  say(now(), "present");
+  await recorder.stop();
+  let at = 0;
+  const lines = output.text.trim().split("\n").slice(2);
+  const written = lines.map((line) => {
+    const [interval, , text] = JSON.parse(line) as [number, string, string];
+    at += interval;
+    return `${at} ${text}`;
+  });
+  expect(written).toEqual(["2000 lost", ...expected]);
+});

@@ -2,6 +2,7 @@
 import { type Instant, instant } from "../../core/base/index.ts";
 import {
   LINE,
+  type LineKind,
   type RecordingHeader,
   createLineWriter,
   headerLine,
@@ -42,6 +43,13 @@ interface LiveRecorderDeps {
   readonly onEnd: (recorded: FinishedRecording) => void;
 }
 
+/** The session of another cluster, with which a recording goes on. */
+interface NextSession {
+  readonly now: () => Instant;
+  /** Returns a frame with the cluster's current state. */
+  readonly keyframe: () => string | undefined;
+}
+
 export class LiveRecorder {
   bytes = 0;
   readonly where;
@@ -49,6 +57,15 @@ export class LiveRecorder {
   readonly #deps: LiveRecorderDeps;
   readonly #line = createLineWriter();
   readonly #encoder = new TextEncoder();
+  /** The source's instant at which the recording began. */
+  #origin: number;
+  /** The time of the last line, since the recording began. */
+  #lastAt = 0;
+  /** When the connection opened. That line waits for the next, which may be of another cluster. */
+  #openedAt: number | undefined;
+  /** Set from `continueWith` until the new session's first frame is written. */
+  #next: NextSession | undefined;
+  #hasSkipped = false;
   #frames = 0;
   #waiting: string[] = [];
   #waitingLength = 0;
@@ -61,6 +78,7 @@ export class LiveRecorder {
 
   constructor(deps: LiveRecorderDeps) {
     this.#deps = deps;
+    this.#origin = deps.at;
     this.where = deps.output.where;
     this.startedAt = deps.clock.now();
     this.#committedAt = this.startedAt;
@@ -71,14 +89,27 @@ export class LiveRecorder {
 
   add({ at, kind, text }: RecordedLine): void {
     if (this.#isOver) return;
-    if (kind === LINE.frame) this.#frames += 1;
-    this.#add(this.#line(instant(at - this.#deps.at), kind, text));
+    // A new session's clock jumps ahead if its exporter begins with a past.
+    if (this.#next !== undefined)
+      this.#origin = this.#next.now() - (this.#deps.clock.now() - this.startedAt);
+    const time = at - this.#origin;
+    if (kind === LINE.gap && text === "open") this.#openedAt = time;
+    else if (kind === LINE.frame) this.#addFrame(time, text);
+    else this.#addLine(time, kind, text);
     if (this.#waitingLength > BACKLOG_LIMIT) void this.stop(TOO_SLOW);
     else if (this.#waitingLength > WRITE_SIZE) void this.#write();
   }
 
+  /** Goes on with another session, whose clock begins anew. The gap lasts until that connects. */
+  continueWith(next: NextSession): void {
+    this.#next = next;
+    this.#openedAt = undefined;
+    this.#hasSkipped = false;
+  }
+
   async stop(failure?: string): Promise<void> {
     if (this.#isOver) return;
+    this.#endGap(Infinity);
     this.#isOver = true;
     this.#failure = failure;
     this.#dropTimer();
@@ -93,6 +124,32 @@ export class LiveRecorder {
     const { name } = output;
     const heldBack = output.heldBack?.();
     onEnd({ name, bytes: this.bytes, frames: this.#frames, failure: this.#failure, heldBack });
+  }
+
+  #addFrame(time: number, wire: string): void {
+    if (this.#next !== undefined && time < this.#lastAt) {
+      // The new cluster's past reaches back into what is written, and a file can't go back in time.
+      this.#hasSkipped = true;
+      return;
+    }
+    const summary = this.#hasSkipped ? this.#next?.keyframe() : undefined;
+    this.#next = undefined;
+    this.#frames += 1;
+    if (summary !== undefined) this.#addLine(time, LINE.frame, summary);
+    this.#addLine(time, LINE.frame, wire);
+  }
+
+  #addLine(time: number, kind: LineKind, text: string): void {
+    this.#endGap(time);
+    this.#lastAt = Math.max(this.#lastAt, time);
+    this.#add(this.#line(instant(time), kind, text));
+  }
+
+  /** Writes that the connection has opened, dated at `latest` if frames of a past begin then. */
+  #endGap(latest: number): void {
+    if (this.#openedAt === undefined) return;
+    this.#add(this.#line(instant(Math.min(this.#openedAt, latest)), LINE.gap, "open"));
+    this.#openedAt = undefined;
   }
 
   #add(line: string): void {

@@ -15,6 +15,10 @@ export class Attachments {
     return this.#byFactory.get(create) as Value;
   }
 
+  has(create: unknown): boolean {
+    return this.#byFactory.has(create);
+  }
+
   /** Forgets all objects, so that each is created anew when it is next asked for. */
   clear(): void {
     this.#byFactory.clear();
