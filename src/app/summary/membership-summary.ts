@@ -60,7 +60,10 @@ function describeMembership(
   if (at === undefined) return undefined;
   const { wins, losses, members } = turningPoints(session);
   const isOvertaken = [...wins, ...losses, ...members].some((turn) => turn > at && turn <= now);
-  const unread = memberChanges(session, at - SHORTEST_READING_MS, now);
+  const recent = memberChanges(session, at - SHORTEST_READING_MS, now);
+  // Only a member's last change says whether it is there.
+  const lastOf = new Map(recent.map((change) => [change.uuid ?? change.node, change]));
+  const unread = recent.filter((change) => lastOf.get(change.uuid ?? change.node) === change);
   const untold = unread.filter(({ event, uuid = "" }) => event === "added" || uuid !== toldLeaver);
   // The new majority stays for as long as the leader's departure is told.
   const isRead = isOvertaken && now - at >= SHORTEST_READING_MS;
@@ -70,8 +73,8 @@ function describeMembership(
   // Each kind of change stands where it last happened, so that the sentence ends with the newest.
   const kinds = [...groupBy(untold.toReversed(), ({ event }) => event)].toReversed();
   const parts = kinds.map(([event, group]) => {
-    const names = new Set(group.toReversed().map(({ node, uuid }) => (uuid ? nameOf(uuid) : node)));
-    const who = names.size > NAMED_LIMIT ? countOf(names.size, "member") : listOf([...names]);
+    const names = group.toReversed().map(({ node, uuid }) => (uuid ? nameOf(uuid) : node));
+    const who = names.length > NAMED_LIMIT ? countOf(names.length, "member") : listOf(names);
     return event === "added" ? text.joined(who) : text.left(who);
   });
   const { counts } = cluster;

@@ -58,6 +58,18 @@ describe.each([
     );
   });
 
+  it.each([
+    ["delete d,add d,delete e", "d joined the cluster. e left the cluster."],
+    ["add f,delete f,add g", "f left the cluster. g joined the cluster."],
+  ])("tells only each member's last change: %s", (changes, says) => {
+    const { change, pass, sentence } = watch();
+    for (const [action = "", name = ""] of changes.split(",").map((each) => each.split(" "))) {
+      change(action, name);
+      pass(1_000);
+    }
+    expect(sentence()?.split(" A majority")[0]).toBe(says);
+  });
+
   it("tells a join before a later failure, and not again after it", () => {
     const { change, pass, sentence } = watch();
     change("add", "f");
