@@ -3,17 +3,18 @@
  * it may no longer be true.
  */
 import type { Instant } from "../../core/base/index.ts";
-import { isCandidate, isLeading, isTakingPart } from "../../core/stream/cluster/index.ts";
+import { isLeading, isTakingPart } from "../../core/stream/cluster/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { type AppState, splitInView } from "../store/index.ts";
 import { FRESH_MS, readingMs } from "./reading-time.ts";
 import type { SummarySentence } from "./summary.text.ts";
+import { isVoteAsTold } from "./vote-summary.ts";
 
 export interface ShownSentence {
   readonly sentence: SummarySentence;
   /** When a sentence on this subject appeared. */
   readonly since: Instant;
-  /** Fingerprints of the members, and of the verdict on them. While they stay, the sentence is true. */
+  /** Fingerprints of the members, and of the verdict on them. A change may make the sentence false. */
   readonly members: string;
   readonly verdict: string;
 }
@@ -42,8 +43,7 @@ export function holdSentence(
   const isReasonKept = next.lacksReason && !sentence.lacksReason && sentence.lead === next.lead;
   if (subject === undefined || now - since >= (isReasonKept ? FRESH_MS : readingMs(sentence)))
     return fresh;
-  if (sentence.votes)
-    return next.votes && areCandidates(sentence.votes.candidates, state) ? shown : fresh;
+  if (sentence.votes) return next.votes && isVoteAsTold(sentence.votes, state) ? shown : fresh;
   if (shown.verdict !== verdict || next.isAboutEntry) return fresh;
   if (sentence.isAboutEntry) return shown;
   if (sentence.election === "first") return next.election === "first" ? fresh : shown;
@@ -64,14 +64,10 @@ function subjectOf({
   return claims?.split && "split";
 }
 
-function areCandidates(uuids: readonly string[], { cluster }: AppState): boolean {
-  return uuids.every((uuid) => {
-    const node = cluster.nodes.get(uuid);
-    return node !== undefined && isCandidate(node);
-  });
-}
-
-/** Who is there, who leads, and on which side. It is the same for followers and candidates. */
+/**
+ * Who is there, who leads, on which side, and how many may vote. It is the same for followers and
+ * candidates.
+ */
 function membersOf(state: AppState): string {
   const members = [...state.cluster.nodes.values()].map((node) => [
     node.uuid,
@@ -80,5 +76,5 @@ function membersOf(state: AppState): string {
     isLeading(node) && node.raft?.term,
   ]);
   const sides = splitInView(state)?.sides.map((side) => side.members);
-  return JSON.stringify([members, sides]);
+  return JSON.stringify([members, sides, state.cluster.counts.voters]);
 }

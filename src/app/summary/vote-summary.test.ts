@@ -78,6 +78,44 @@ it.each([
   expect(aboutVotes()).toEqual([ASKING, `No winner yet. ${reason}`]);
 });
 
+it("stops missing an answer once it has come", () => {
+  const { stand, answer, pass, sentence } = afterCrash();
+  for (let round = 0; round < 2; round += 1) {
+    stand("b");
+    answer("c", "b", "granted");
+    pass(3_500);
+  }
+  expect(sentence()).toBe("No winner yet. No answer came in time from d and e.");
+  answer("d", "b", "refused");
+  expect(sentence()).toBe("No winner yet. No answer came in time from e.");
+  answer("e", "b", "refused");
+  expect(sentence()).not.toContain("No answer");
+});
+
+it("doesn't say that the members vote again once the last candidate has given up", () => {
+  const { stand, answer, pass, change, sentence } = afterCrash();
+  for (let round = 0; round < 2; round += 1) {
+    stand("b", { latencyMs: 9_000 });
+    answer("c", "b", "granted");
+    pass(3_000);
+  }
+  expect(sentence()).toContain("The members vote again");
+  change("update", "b", "follower");
+  pass(100);
+  expect(sentence()).toBe("No leader for …. a went down. No winner after 1 round of voting.");
+});
+
+it("names the new majority as soon as a learner is promoted", () => {
+  const { change, pass, sentence } = plainExporter(["leader", "", "", "", "", "learner"]);
+  change("update", "a", "inactive");
+  change("update", "b", "candidate");
+  pass(500);
+  expect(sentence()).toContain("needs 3");
+  change("update", "f", "follower");
+  pass(100);
+  expect(sentence()).toContain("needs 4");
+});
+
 it("invents no reason for a refusal", () => {
   const { stand, answer, pass, sentence } = afterCrash();
   stand("b");

@@ -6,6 +6,7 @@ import { describeFailure } from "../../core/history/tell/election-replay/index.t
 import { type Situation, absenceClause } from "../../core/stream/analysis/index.ts";
 import {
   type ClusterNode,
+  isCandidate,
   isIsolated,
   isLearner,
   majorityOf,
@@ -17,10 +18,15 @@ import { failureInView, votesInView } from "../store/votes-in-view.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { describeCandidate } from "./election-summary.ts";
 import { failedRounds, lastWonTerm, turningPoints } from "./recent-past.ts";
-import { type SummarySentence, summaryText as text } from "./summary.text.ts";
+import { type SummarySentence, type ToldVote, summaryText as text } from "./summary.text.ts";
 
 /** The first round may begin this long before the source shows the trouble. */
 const NOTICE_MS = 2_000;
+
+/** Why nobody has won. */
+interface Reason extends Pick<ToldVote, "isAboutAnswers"> {
+  readonly words: string;
+}
 
 /**
  * The whole sentence during a vote without a working leader. Undefined if there is no such vote, or
@@ -40,19 +46,32 @@ export function describeVote(
   const obstacle = describeObstacle(situation, line);
   const reason =
     (candidates.length > 0 && explainTooFew(situation)) || explainFailure(state, situation);
-  if (reason) return aboutVotes(obstacle || text.noWinner, reason);
+  if (reason) return withReason(obstacle || text.noWinner, reason);
   // Where the source has words of its own for votes, the picture can't count them.
-  if (describeCandidate(state, situation)) return undefined;
-  const needed = neededVotes(state, candidates);
+  if (candidates.length === 0 || describeCandidate(state, situation)) return undefined;
+  const told = standing(state, candidates);
   const hasFailed = state.session !== undefined && failedRounds(state.session, at) > 0;
   if (hasFailed)
     return {
-      ...aboutVotes(obstacle || text.noWinner, text.votingGoesOn(needed)),
+      ...aboutVotes(obstacle || text.noWinner, text.votingGoesOn(told.needed), told),
       lacksReason: true,
     };
-  if (candidates.length === 0) return undefined;
-  const asking = describeAsking(state, candidates);
-  return aboutVotes(obstacle || line.cause || text.noLeader, asking, candidates);
+  return aboutVotes(obstacle || line.cause || text.noLeader, describeAsking(state, told), told);
+}
+
+/**
+ * Whether a sentence about a vote is still true, although the newest one has other words. What it
+ * says of voters' answers never is: such words change when one of them answers.
+ */
+export function isVoteAsTold(
+  { candidates, needed, isAboutAnswers }: ToldVote,
+  state: AppState,
+): boolean {
+  if (isAboutAnswers || (needed && needed !== neededVotes(state, candidates))) return false;
+  return candidates.every((uuid) => {
+    const node = state.cluster.nodes.get(uuid);
+    return node !== undefined && isCandidate(node);
+  });
 }
 
 /** Tells of candidates that stand against a leader that still works, and why they have failed. */
@@ -67,17 +86,26 @@ export function describeChallenge(
     ({ changedAt = Infinity }) => at - changedAt >= LATE_REPORT_MS,
   );
   if (candidates.length === 0) return undefined;
+  const told = standing(state, candidates);
   const reason = explainFailure(state, situation);
-  if (reason === undefined) return aboutVotes(describeAsking(state, candidates), "", candidates);
-  return aboutVotes(`${askingClause(state, candidates)}.`, reason, candidates);
+  if (reason === undefined) return aboutVotes(describeAsking(state, told), "", told);
+  return withReason(
+    describeAsking(state, { candidates: told.candidates }),
+    reason,
+    told.candidates,
+  );
 }
 
-function aboutVotes(
+function aboutVotes(lead: string, rest: string, told?: Partial<ToldVote>): SummarySentence {
+  return { lead, rest, votes: { subject: lead + rest, candidates: [], ...told } };
+}
+
+function withReason(
   lead: string,
-  rest: string,
-  named: readonly ClusterNode[] = [],
+  { words, isAboutAnswers = false }: Reason,
+  candidates: readonly string[] = [],
 ): SummarySentence {
-  return { lead, rest, votes: { subject: lead + rest, candidates: named.map(({ uuid }) => uuid) } };
+  return aboutVotes(lead, words, { isAboutAnswers, candidates });
 }
 
 /** The sentence for candidates among too few running voters. */
@@ -123,35 +151,37 @@ function membersApart({ cluster, split }: Situation): readonly string[] {
   return [...isolated, ...minorities.flatMap(({ members }) => members)];
 }
 
-function askingClause(state: AppState, candidates: readonly ClusterNode[]): string {
-  const names = candidates.map(({ uuid }) => shortLabel(state.cluster, uuid));
-  return absenceClause(names, text.asking);
+type Standing = Pick<ToldVote, "candidates" | "needed">;
+
+function standing(state: AppState, nodes: readonly ClusterNode[]): Standing {
+  const candidates = nodes.map(({ uuid }) => uuid);
+  return { candidates, needed: neededVotes(state, candidates) };
 }
 
-function describeAsking(state: AppState, candidates: readonly ClusterNode[]): string {
-  const clause = askingClause(state, candidates);
-  const needed = neededVotes(state, candidates);
+function describeAsking({ cluster }: AppState, { candidates, needed }: Standing): string {
+  const names = candidates.map((uuid) => shortLabel(cluster, uuid));
+  const clause = absenceClause(names, text.asking);
   return needed === undefined ? `${clause}.` : text.needs(clause, candidates.length, needed);
 }
 
 /** The majority, unless the number of voters is in doubt. */
-function neededVotes(state: AppState, candidates: readonly ClusterNode[]): number | undefined {
+function neededVotes(state: AppState, candidates: readonly string[]): number | undefined {
   const { counts } = state.cluster;
   const isInDoubt = votesInView(state).tallies.some(
-    ({ candidate, fraction }) => !fraction && candidates.some(({ uuid }) => uuid === candidate),
+    ({ candidate, fraction }) => !fraction && candidates.includes(candidate),
   );
   return isInDoubt || counts.listed === 0 ? undefined : majorityOf(counts);
 }
 
 /** Too few voters in reach outweigh whatever those answer. */
-function explainTooFew({ cluster: { counts }, missing }: Situation): string | undefined {
+function explainTooFew({ cluster: { counts }, missing }: Situation): Reason | undefined {
   const inReach = counts.voters - missing.filter(({ node }) => !isLearner(node)).length;
   const areTooFew = counts.listed > 0 && inReach < majorityOf(counts);
-  return areTooFew ? text.tooFew(inReach, counts.voters) : undefined;
+  return areTooFew ? { words: text.tooFew(inReach, counts.voters) } : undefined;
 }
 
 /** Rounds from before the present trouble, or the last change among the members, explain nothing. */
-function explainFailure(state: AppState, situation: Situation): string | undefined {
+function explainFailure(state: AppState, situation: Situation): Reason | undefined {
   const { cluster, split, outageClock, at } = situation;
   const { wins, members } = turningPoints(state.session);
   const troubleAt = Math.max(split?.since ?? -Infinity, outageClock?.begin ?? -Infinity);
@@ -160,5 +190,9 @@ function explainFailure(state: AppState, situation: Situation): string | undefin
     .reduce((latest, turn) => Math.max(latest, turn), troubleAt - NOTICE_MS);
   const scope = { since, wonTerm: lastWonTerm(state.session, at), apart: membersApart(situation) };
   const failure = failureInView(state, scope);
-  return failure && describeFailure(failure, (uuid) => shortLabel(cluster, uuid));
+  if (failure === undefined) return undefined;
+  return {
+    words: describeFailure(failure, (uuid) => shortLabel(cluster, uuid)),
+    isAboutAnswers: failure.hindrance === "silent" || failure.hindrance === "refused",
+  };
 }
