@@ -204,6 +204,23 @@ describe("what arrives", () => {
     expect(notes()).toContain("a went down, it was leader");
   });
 
+  it("announces a member that is away or back, but not in place of a new leader", () => {
+    const { say, state: appState, publish } = opened();
+    say(0, state("a", "b", "c"));
+    say(1_000, update("a", "leader"));
+    publish(1_000);
+    say(3_000, update("a", "unreachable"));
+    publish(3_000);
+    expect(appState().announcement).toMatch(/^a does not answer/);
+    say(3_300, update("a", "leader"));
+    say(3_400, update("c", "inactive"));
+    publish(5_000);
+    expect(appState().announcement).toBe("a answers again, as leader. c went down");
+    say(8_000, update("c", "follower"));
+    publish(8_000);
+    expect(appState().announcement).toBe("c is back as follower");
+  });
+
   it("is logged but not announced if it belongs to an abridged past", () => {
     const { say, state: appState, publish, notes } = opened();
     const silence = appState().announcement;
