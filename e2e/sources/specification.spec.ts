@@ -61,7 +61,7 @@ test("the specification's examples read plainly, and show no election", async ({
   await expect(raftglass.health).toContainText("No majority: node-2 is inactive");
   await clock.pass(3_000);
   exporter.send(NODECHANGE);
-  await expect(sentence).toHaveText("Connected. node-1 leads.");
+  await expect(sentence).toHaveText("node-2 is back. node-1 leads.");
   exporter.send(EVENT);
   await expect(page.getByText("write-request").first()).toBeVisible();
   await expect(raftglass.summary.getByRole("button")).toHaveText(["Messages", /^Incidents/]);

@@ -3,6 +3,8 @@
  * and writes that can't commit.
  */
 import type { Instant } from "../../core/base/index.ts";
+import type { Incident } from "../../core/history/detect/incidents/index.ts";
+import { stopsWrites } from "../../core/stream/analysis/index.ts";
 import type { ClusterNode } from "../../core/stream/cluster/index.ts";
 import {
   type EntryId,
@@ -43,17 +45,24 @@ function recentLateCommit(session: Session, now: Instant): LogNews | undefined {
   const history = replicatedLogOf(session);
   const late = history.lastLateCommit(now);
   if (late === undefined || now - late.at >= NEWS_MS) return undefined;
-  const { stored, majority } = history.write({ index: late.last, term: late.term }) ?? {};
+  const { stored, majority, committed } =
+    history.write({ index: late.last, term: late.term }) ?? {};
   const since = stored?.[0]?.at;
   if (since === undefined || majority === undefined) return undefined;
   // If a majority had the write early, its leader may have committed it just before it died.
   const waitedMs = Math.min(majority.at, late.at) - since;
-  // Where every write is slow, one more is no news.
+  if (waitedMs < LATE_COMMIT_MS) return undefined;
+  // In a slow cluster every write waits. Only one that outlived its leader, or an outage, was at risk.
   const wasHindered = sessionHistory(session).incidents.some(
-    ({ begin, end = now }) => begin <= late.at && end >= since,
+    (each) => stopsCommits(each) && each.begin < since + waitedMs && (each.end ?? now) > since,
   );
-  if (waitedMs < LATE_COMMIT_MS || !wasHindered) return undefined;
+  if (!wasHindered && committed?.withEntry === undefined) return undefined;
   return { ...newsOf(late), ...describeLateCommit(late, namesOf(history, late), waitedMs) };
+}
+
+function stopsCommits(incident: Incident): boolean {
+  if (incident.type === "problem") return stopsWrites(incident.problem);
+  return incident.type === "leaderless" || incident.type === "quorum-lost";
 }
 
 function newsOf({ index, term, at }: SettledWrites) {

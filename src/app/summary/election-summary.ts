@@ -25,6 +25,8 @@ export interface ElectionSentence {
   readonly election: LastElection;
   /** The uuid of the old leader, if the sentence says how it was lost. */
   readonly lost?: string;
+  /** The uuid of the old leader, if the sentence says that it is back. */
+  readonly returned?: string | undefined;
 }
 
 export function describeElection(state: AppState, now: Instant): ElectionSentence | undefined {
@@ -47,11 +49,12 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   const wentDown = lost.how === "went inactive" && lost.transferredTo !== winner;
   if (wentDown && lost.uuid === winner)
     return { ...told, rest: `${when}, after it ${text.cameBack}.` };
-  const rest = `${when}, after ${who} ${how}.${wentDown && isBack ? ` ${text.isBack(who)}` : ""}`;
+  const returned = wentDown && isBack ? lost.uuid : undefined;
+  const rest = `${when}, after ${who} ${how}.${returned ? ` ${text.isBack(who)}` : ""}`;
   // Set `lost` only if the old leader's state is unchanged since the election. Otherwise the
   // summary must describe that node separately.
   const isUnchanged = (old?.absence?.since ?? old?.changedAt ?? 0) <= at;
-  return { ...told, rest, ...(isUnchanged && { lost: lost.uuid }) };
+  return { ...told, rest, returned, ...(isUnchanged && { lost: lost.uuid }) };
 }
 
 export function isFresh(election: ElectionSentence, now: Instant): boolean {

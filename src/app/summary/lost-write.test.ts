@@ -3,9 +3,18 @@ import { expect, it } from "vitest";
 import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
 import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { requireValue } from "../../core/base/index.ts";
+import { leadersOf } from "../../core/stream/cluster/index.ts";
+import type { AppState } from "../store/index.ts";
+import { wordsOf } from "./wordings.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { summarize } from "./summarize.ts";
 import { connectionOf, statusLineOf } from "../ui/status/index.ts";
+
+function sentenceIn(state: AppState) {
+  const now = requireValue(state.session, "a source is open").liveTime();
+  const connection = connectionOf(state, now);
+  return summarize(state, now, statusLineOf(state, now, connection), connection);
+}
 
 it("tells of a lost write at once, without the older election", { tags: "long" }, () => {
   const { environment, state } = watchDemo(5, 1);
@@ -41,6 +50,53 @@ it("tells from real etcd's log alone of a write that commits late", { tags: "lon
   expect(sentence.entry).toEqual({ index: 43, term: 10 });
 });
 
+it.for([0.5, 0.25, 0.1])(
+  "takes no ordinary write for a late one at speed %d",
+  { tags: "long" },
+  (speed) => {
+    const { environment, state } = watchDemo(5, 1, speed);
+    const leads = new Set<string>();
+    // The script crashes the leader and splits the cluster, and writes all the while.
+    for (let ms = 0; ms < 54_000; ms += 500) {
+      environment.pass(500 / speed);
+      leads.add(sentenceIn(state()).lead);
+    }
+    expect([...leads].join()).toContain("was elected");
+    expect([...leads].join()).not.toContain("after all");
+  },
+);
+
+it(
+  "tells a lost write before trouble that lasts, and briefly before newer trouble",
+  { tags: "long" },
+  () => {
+    const { environment, state } = watchDemo(5, 1);
+    environment.pass(54_000);
+    while (!sentenceIn(state()).lead.includes("lost")) environment.pass(100);
+    const report = (node: object, more?: object): string => {
+      const data = { action: "update", node };
+      environment.socket.send(JSON.stringify({ type: "nodechange", data, ...more }));
+      environment.pass(300);
+      return wordsOf(sentenceIn(state()));
+    };
+    const leader = leadersOf(state().cluster)[0]?.uuid;
+    const problem = {
+      id: "p",
+      kind: "disk",
+      effect: "risk",
+      from: 1,
+      title: "A disk is slow",
+      sentence: "Look.",
+    };
+    expect(report({ uuid: leader }, { ts: environment.unixTime(), problems: [problem] })).toMatch(
+      /^Writes were lost: x = 5, .* to no client\. A disk is slow/,
+    );
+    expect(report({ uuid: leader, state: "inactive" })).toMatch(
+      /^Writes were lost before being committed\. No leader/,
+    );
+  },
+);
+
 const READ = { id: 900, kind: "read", key: "x" };
 
 it.for([
@@ -48,17 +104,7 @@ it.for([
   ["the user has made another request", { requests: [READ] }, /are back\. node-\d leads/],
 ] as const)("leaves out the news of a write once %s", { tags: "long" }, ([, change, told]) => {
   const { environment, state } = watchDemo(5, 1);
-  const read = (): string => {
-    const now = requireValue(state().session, "the demo is open").liveTime();
-    const connection = connectionOf(state(), now);
-    const { lead, rest } = summarize(
-      state(),
-      now,
-      statusLineOf(state(), now, connection),
-      connection,
-    );
-    return `${lead} ${rest}`;
-  };
+  const read = (): string => wordsOf(sentenceIn(state()));
   environment.pass(63_000);
   expect(read()).toContain("Writes were lost");
   const follower = [...state().cluster.nodes.values()].find(({ role }) => role === "follower");

@@ -44,7 +44,7 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
   return { between, cards: shownIn(page).cards.map(({ text }) => text) };
 }
 
-const REFUSED = "Unlike in Raft, pfsd’s followers refuse until they time out.";
+const REFUSED = "Unlike in Raft, pfsd’s followers refuse to vote until they time out.";
 const SPLIT = "The cluster has split: host-5 reaches only host-1, and a majority takes 3.";
 
 it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%i", (first) => {
@@ -68,7 +68,7 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
 
 it.each([1, 2, 5])("shows one cut link as one, from host-%i", (first) => {
   expect(watch("one-link", first).between("17:19", "17:54")).toEqual([
-    `degraded | host-5 leads | host-1 is not answering the leader. ${REFUSED} | 1 links`,
+    `degraded | host-5 leads | host-1 is not answering the leader. host-1 is asking for votes. ${REFUSED} | 1 links`,
   ]);
 });
 

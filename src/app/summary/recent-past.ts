@@ -8,7 +8,7 @@ import {
   isOneChange,
   kindOf,
 } from "../../core/history/detect/incidents/index.ts";
-import { isTakingPart, leadersOf } from "../../core/stream/cluster/index.ts";
+import { type ClusterNode, isTakingPart, leadersOf } from "../../core/stream/cluster/index.ts";
 import { sessionElections } from "../slow-motion/index.ts";
 import { type AppState, type Session, confirmedTime, sessionHistory } from "../store/index.ts";
 import { incidentAt } from "../ui/session-history.ts";
@@ -186,6 +186,11 @@ export function hasMemberNews(session: Session, after: number, now: Instant): bo
     ({ type, begin }) =>
       (type === "absence" || type === "member-event") && begin > after && begin <= now,
   );
+}
+
+/** When a member that is missing went away. */
+export function absentSince({ absence, changedAt }: ClusterNode): number {
+  return absence?.since ?? changedAt ?? -Infinity;
 }
 
 /** Whether a problem has ended in this time, so that its sentence stood until then. */

@@ -27,7 +27,11 @@ function read(state: AppState, alarm?: string): string {
 
 it.each([
   [2, "44:50", "host-4 was elected 13 s ago, after host-1 went down. host-1 is back."],
-  [2, "45:16", "No winner yet. Unlike in Raft, pfsd’s followers refuse until they time out."],
+  [
+    2,
+    "45:16",
+    "No winner yet. Unlike in Raft, pfsd’s followers refuse to vote until they time out.",
+  ],
   [2, "45:22", "host-1 was elected 4 s ago, after host-4 stopped answering."],
   [4, "45:22", "Nothing has arrived for 11 s. Until then, messages came every second."],
   // These two did not see the election, which was earlier.
@@ -219,6 +223,36 @@ it("tells a fresh election before an older absence and an alarm, and an old one 
   expect(read(state())).toBe("n0 and n4 are down. The cluster tolerates no more failures.");
 });
 
+it("keeps the button of an old election while its cause lasts, however that is worded", () => {
+  const { state, send } = watch("host0");
+  const problem = { id: "p", kind: "unreachable", effect: "no-vote", from: 1, members: ["n0"] };
+  const report = (states: string): void => {
+    const nodes = states.split(" ").map((role, i) => ({ uuid: `n${i}`, state: role }));
+    const isLost = states.includes("unreachable");
+    const problems = isLost ? [{ ...problem, title: "n0 is unreachable", sentence: "Look." }] : [];
+    const data = { nodes, origin: { kind: "etcd" } };
+    send(0, JSON.stringify({ type: "state", data, ts: 1_000, problems }));
+  };
+  report("leader follower follower");
+  report("unknown|unreachable candidate follower");
+  for (let i = 0; i < 60; i++) report("unknown|unreachable leader follower");
+  expect(sentenceOf(state())).toMatchObject({ lead: "n0 is unreachable.", election: "later" });
+});
+
+it("says who is back, also beside an election or another absence", () => {
+  const { state, report } = watchSecondCrash();
+  const elected = "n1 was elected 1 s ago, after n0 went down.";
+  report("inactive leader follower follower follower");
+  expect(read(state())).toBe(`${elected} n4 is back.`);
+  report("follower leader follower follower follower");
+  expect(read(state())).toBe(`${elected} n0 is back. n4 is back too.`);
+  for (let i = 0; i < 30; i++) report("follower leader inactive inactive follower");
+  report("follower leader inactive follower follower");
+  expect(read(state())).toBe("n3 is back. n2 is down.");
+  report("inactive leader inactive follower follower");
+  expect(read(state())).toMatch(/^n0 and n2 are down\./);
+});
+
 it("tells a newer absence in place of a fresh election", () => {
   const { state, report } = watchSecondCrash();
   report("inactive leader follower follower follower");
@@ -273,7 +307,7 @@ it.each([
   for (let i = 0; i < 6; i++) send(0, stateOf(states.split(" ")));
   expect(read(state())).toBe(says);
   send(0, stateOf(states.replaceAll("inactive", "follower").split(" ")));
-  expect(read(state())).toMatch(/^Connected\. n\d leads\.$/);
+  expect(read(state())).toMatch(/^n\d (is|and n\d are) back\. n\d leads\.$/);
   expect(latestElection(state())).toBeUndefined();
 });
 
@@ -309,6 +343,21 @@ it("holds an election of 19 words for 4.75 s against other news, but not against
   const second = hold(undefined, sentenceOf(state()));
   report("inactive leader follower follower follower");
   expect(hold(second, news).sentence).toBe(news);
+});
+
+it("holds no election against another verdict on the same members", () => {
+  const { state } = watchSecondCrash();
+  const now = nowIn(state());
+  const line = statusLineOf(state(), now, connectionOf(state(), now));
+  const shown = holdSentence(undefined, sentenceOf(state()), state(), now, line);
+  const next = { lead: "n1 leads, but writes fail.", rest: "" };
+  expect(holdSentence(shown, next, state(), now, line)).toBe(shown);
+  for (const change of [
+    { state: "no-writes" },
+    { occasion: "other" },
+    { isUnconfirmed: true },
+  ] as const)
+    expect(holdSentence(shown, next, state(), now, { ...line, ...change }).sentence).toBe(next);
 });
 
 it("gives an election its 3 s anew when its sentence says something else, but not for its age", () => {

@@ -8,11 +8,11 @@ import { runInRealTime } from "../../../server/classroom/simulation/real-time-pa
 import { createSimulationMessages } from "../../../server/classroom/simulation/simulation-exporter.ts";
 import { startApp } from "./app-fixture.ts";
 
-export function watchDemo(nodes: number, seed: number) {
+export function watchDemo(nodes: number, seed: number, speed = 1) {
   const started = startApp();
   const { environment } = started;
   let world = worldWithLeader(demoSetup({ nodes, seed, chaos: true }));
-  const messages = createSimulationMessages(world, { speed: 1, ...demoReporting(world) });
+  const messages = createSimulationMessages(world, { speed, ...demoReporting(world) });
   const frames: string[] = [];
   const send = (frame: string): void => {
     frames.push(frame);
@@ -23,7 +23,7 @@ export function watchDemo(nodes: number, seed: number) {
   send(messages.initialState(world, environment.unixTime()));
   runInRealTime({
     world,
-    speed: 1,
+    speed,
     schedule: demoSchedule(world.now),
     clock: { now: () => environment.now(), after: (ms, call) => environment.timer(ms, call) },
     onFact: messages.onFact,

@@ -15,7 +15,7 @@ export function describeFailure(
     voters.length > NAMED_LIMIT ? countOf(voters.length, "voter") : listNames(voters, nameOf);
   const sentences = {
     "log-behind": `${nameOf(candidate)} was refused, as its log is behind.`,
-    "follower-waits": "Unlike in Raft, pfsd’s followers refuse until they time out.",
+    "follower-waits": "Unlike in Raft, pfsd’s followers refuse to vote until they time out.",
     "leader-stays": "Unlike in Raft, a pfsd leader refuses to vote, and stays.",
     ignored: "Unlike in Figure 2, etcd ignores candidates while it has a leader.",
     split: "The votes were split, so nobody got a majority.",
