@@ -29,26 +29,6 @@ export interface ExporterHandlers {
   onClose(end: ConnectionEnd): void;
 }
 
-type FrameHandlers = Omit<ExporterHandlers, "onOpen" | "onClose">;
-
-/** Handlers that call `before` at a frame of any kind, and then pass the frame on. */
-export function frameHandlers(handlers: Partial<FrameHandlers>, before: () => void): FrameHandlers {
-  return {
-    onText(text) {
-      before();
-      handlers.onText?.(text);
-    },
-    onBinary(bytes) {
-      before();
-      handlers.onBinary?.(bytes);
-    },
-    onTooLong(bytes) {
-      before();
-      handlers.onTooLong?.(bytes);
-    },
-  };
-}
-
 /** Receives a stream to record. `time` backdates an event, and is on the recorder's clock. */
 export interface RecorderHandlers extends ExporterHandlers {
   onOpen(lines: boolean, time?: number): void;

@@ -1,13 +1,12 @@
 /** Finds out whether an exporter admits a browser's page, by sending that page's Origin. */
 import { hasBlockedPort } from "../../src/core/stream/relay/index.ts";
 import { systemClock } from "../shared/clock.ts";
-import { QUERY_PATIENCE_MS, askingForPast } from "./asking-for-past.ts";
+import { QUERY_PATIENCE_MS, attemptsWith } from "./attempts.ts";
 import { type ConnectionProblem, baseUrlOf } from "./connection-problem.ts";
 import {
   type ConnectExporter,
   type ConnectionEnd,
   connectToExporter,
-  frameHandlers,
   mayBeRefusal,
   pageOriginOf,
 } from "./exporter-client.ts";
@@ -58,7 +57,7 @@ interface Visit {
 function visit(url: string, { origin, asksPast, stop }: TestOptions): Promise<Visit> {
   const plain: ConnectExporter = (address, handlers) =>
     connectToExporter(address, handlers, { origin });
-  const connect = asksPast ? askingForPast(plain, systemClock) : plain;
+  const connect = attemptsWith(plain, systemClock, asksPast);
   return new Promise((resolve) => {
     if (stop.aborted) return;
     let timer: NodeJS.Timeout | undefined;
@@ -72,8 +71,9 @@ function visit(url: string, { origin, asksPast, stop }: TestOptions): Promise<Vi
       resolve(result);
     };
     const disconnect = connect(url, {
-      ...frameHandlers({}, () => finish({})),
       onText: (firstText) => finish({ firstText }),
+      onBinary: () => finish({}),
+      onTooLong: () => finish({}),
       onOpen() {
         timer = setTimeout(() => finish({}), QUERY_PATIENCE_MS);
       },

@@ -1,13 +1,9 @@
 /** Stays connected to one exporter, for the relay, the recorder and `status`. */
 import { backoffDelay } from "../../src/core/base/index.ts";
+import { PATIENCE_MS } from "../../src/core/stream/relay/index.ts";
 import type { ProcessClock } from "../shared/clock.ts";
-import { askingForPast } from "./asking-for-past.ts";
-import {
-  type ConnectExporter,
-  type ConnectionEnd,
-  type ExporterHandlers,
-  frameHandlers,
-} from "./exporter-client.ts";
+import { attemptsWith } from "./attempts.ts";
+import type { ConnectExporter, ConnectionEnd, ExporterHandlers } from "./exporter-client.ts";
 
 export interface ReconnectOptions {
   readonly url: string;
@@ -25,25 +21,20 @@ interface ReconnectHandlers extends Omit<ExporterHandlers, "onClose"> {
   onClose(end: ConnectionEnd, waitMs: number): void;
 }
 
-/** A shorter connection counts as a failed attempt, so the retry delay keeps growing. */
-const LASTING_MS = 5_000;
-
 export class ReconnectingClient {
   readonly #options: ReconnectOptions;
   readonly #handlers: ReconnectHandlers;
   readonly #dial: ConnectExporter;
   #failures = 0;
   #openedAt: number | undefined;
-  /** The last connection was closed at once, without a frame. */
-  #wasTurnedAway = false;
   /** Ends the connection, or the wait for the next. */
   #stop = (): void => {};
 
   constructor(options: ReconnectOptions, handlers: ReconnectHandlers) {
     this.#options = options;
     this.#handlers = handlers;
-    const { asksPast, connect, clock } = options;
-    this.#dial = asksPast ? askingForPast(connect, clock) : connect;
+    const { asksPast = false, connect, clock } = options;
+    this.#dial = attemptsWith(connect, clock, asksPast);
     this.#connect();
   }
 
@@ -61,40 +52,22 @@ export class ReconnectingClient {
     const { url, clock } = this.#options;
     const handlers = this.#handlers;
     this.#openedAt = undefined;
-    let hasFrame = false;
-    let held: { readonly lines: boolean; readonly cancel: () => void } | undefined;
-    const reportOpen = (): void => {
-      if (held === undefined) return;
-      const { lines, cancel } = held;
-      held = undefined;
-      cancel();
-      handlers.onOpen(lines);
-    };
-    const disconnect = this.#dial(url, {
-      ...frameHandlers(handlers, () => {
-        hasFrame = true;
-        reportOpen();
-      }),
+    this.#stop = this.#dial(url, {
       onOpen: (lines) => {
         this.#openedAt = clock.now();
-        // An exporter that accepts and closes again and again is one outage, not one each time.
-        if (this.#wasTurnedAway) held = { lines, cancel: clock.after(LASTING_MS, reportOpen) };
-        else handlers.onOpen(lines);
+        handlers.onOpen(lines);
       },
-      onClose: (end) => {
-        held?.cancel();
-        this.#wasTurnedAway = end.hasHungUp === true && !hasFrame && !this.#hasLasted();
-        handlers.onClose(end, this.#retryLater());
-      },
+      onText: (text) => handlers.onText(text),
+      onBinary: (bytes) => handlers.onBinary(bytes),
+      onTooLong: (bytes) => handlers.onTooLong(bytes),
+      onClose: (end) => handlers.onClose(end, this.#retryLater()),
     });
-    this.#stop = () => {
-      held?.cancel();
-      disconnect();
-    };
   }
 
   #hasLasted(): boolean {
-    return this.#openedAt !== undefined && this.#options.clock.now() - this.#openedAt >= LASTING_MS;
+    return (
+      this.#openedAt !== undefined && this.#options.clock.now() - this.#openedAt >= PATIENCE_MS
+    );
   }
 
   #retryLater(): number {

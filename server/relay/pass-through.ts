@@ -11,7 +11,7 @@ import type { WebSocket } from "ws";
 import { maskSecrets } from "../../src/core/base/index.ts";
 import { binaryFrameText, redactFrame } from "../../src/core/stream/protocol/index.ts";
 import { PAST_PARAMETER, type PageAccess } from "../../src/core/stream/relay/index.ts";
-import { askingForPast } from "../exporter/asking-for-past.ts";
+import { attemptsWith } from "../exporter/attempts.ts";
 import { BUFFER_LIMIT } from "../exporter/broadcast.ts";
 import { GOING_AWAY, TOO_BIG, TRY_AGAIN_LATER } from "../exporter/close-codes.ts";
 import { type ConnectionEnd, connectToExporter } from "../exporter/exporter-client.ts";
@@ -97,7 +97,7 @@ export class PassThrough implements PassedStreams {
   /** Accepts the viewer only once the exporter has accepted us, so that "connected" is true. */
   #pass(url: string, request: IncomingMessage, socket: Duplex, head: Buffer): void {
     const asksPast = new URLSearchParams(request.url?.split("?")[1]).has(PAST_PARAMETER);
-    const connect = asksPast ? askingForPast(connectToExporter, systemClock) : connectToExporter;
+    const connect = attemptsWith(connectToExporter, systemClock, asksPast);
     let viewer: WebSocket | undefined;
     let longest = 0;
     const send = (data: string | Buffer): void => {

@@ -12,7 +12,7 @@ type Serve = (socket: FakeSocket) => void;
 
 const greet: Serve = (socket) => {
   socket.accept();
-  socket.send("{}");
+  socket.send('{"type":"state","data":{"nodes":[]}}');
 };
 const drop: Serve = (socket) => socket.close();
 const closeWith =

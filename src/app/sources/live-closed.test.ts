@@ -44,17 +44,21 @@ describe("a connection that ends", () => {
     expect(sink.lastStatus?.type).toBe("open");
   });
 
-  test("with that code each time is opened ever more seldom, however long each lasts", () => {
+  test.each([
+    ["at once, if each lasts", 5_000, Array.from({ length: 7 }, () => backoffDelays(1)[0])],
+    ["ever more seldom, if none lasts", 4_999, backoffDelays(7)],
+  ])("with that code each time is opened again %s", (_, lastsMs, expected) => {
     const { environment, sink } = connectLiveSource();
     const waits: number[] = [];
     for (let i = 0; i < 7; i++) {
-      environment.pass(60_000);
+      environment.socket.send("{}");
+      environment.pass(lastsMs);
       environment.socket.close(1_000);
       waits.push(retryDelay(sink));
       environment.pass(retryDelay(sink));
       environment.socket.accept();
     }
-    expect(waits).toEqual(backoffDelays(7));
+    expect(waits).toEqual(expected);
   });
 
   test("after lasting starts the back-off anew", () => {

@@ -2,8 +2,7 @@
 import { type Instant, duration, instant } from "../../core/base/index.ts";
 import { type ExporterLink, RELAY_PARAMETER } from "../../core/stream/relay/index.ts";
 import { type ConnectionLimits, connectionLimitsOf } from "./address-space.ts";
-import { Attempt, type Route } from "./attempt.ts";
-import type { BrowserEnvironment, LocalNetworkPermission, SocketHandlers } from "./environment.ts";
+import type { BrowserEnvironment, LocalNetworkPermission } from "./environment.ts";
 import {
   type ConnectionContext,
   type ConnectionEvent,
@@ -14,6 +13,7 @@ import {
   sourceStatusOf,
 } from "./reconnection.ts";
 import { watchForRestart } from "./restart-watch.ts";
+import { type AttemptHandlers, type Route, attemptRoute } from "./route.ts";
 import type { Close, OpenSource, Sink, Source, SourceStatus } from "./source.ts";
 
 interface LiveOptions {
@@ -225,7 +225,7 @@ class LiveConnection {
   #connect(phase: ConnectionPhase): void {
     const sink = this.#sink;
     try {
-      const handlers: SocketHandlers = {
+      const handlers: AttemptHandlers = {
         onOpen: (link) => this.#opened(link),
         // Called tens of thousands of times a second: do nothing else here.
         onText: (wire) => {
@@ -239,9 +239,10 @@ class LiveConnection {
           sink.onRefusal(at, refusal, bytes, data);
         },
         onExporterLink: (link) => this.#reportLink(link),
+        onNewHandshake: () => this.#handle({ type: "new-handshake" }),
         onClose: (details) => this.#handle({ type: "closed", details }),
       };
-      this.#closeSocket = new Attempt(this.#route, this.#environment, handlers, phase).close;
+      this.#closeSocket = attemptRoute(this.#route, this.#environment, handlers, phase);
     } catch {
       this.#handle({ type: "thrown" });
     }

@@ -3,6 +3,7 @@
  * `backoff.ts` in core/base says how long to wait.
  */
 import { type Instant, backoffDelay, duration, later, since } from "../../core/base/index.ts";
+import { PATIENCE_MS } from "../../core/stream/relay/index.ts";
 import type { ConnectionLimits } from "./address-space.ts";
 import type { LocalNetworkPermission, SocketClosed } from "./environment.ts";
 import type { BlockedReason, OfflineReason, SourceStatus } from "./source.ts";
@@ -15,8 +16,6 @@ const PERMISSION_MS = duration(60_000);
  * browser that never answers reaches it.
  */
 const DIAGNOSIS_MS = duration(4_000);
-/** A connection that closes sooner counts as a failure, so that the backoff keeps growing. */
-const STABLE_MS = duration(5_000);
 /** With a frame this recent, an open connection needs no retry. */
 const FRESH_MS = duration(2_000);
 
@@ -71,6 +70,7 @@ export type ConnectionPhase =
 export type ConnectionEvent =
   | { readonly type: "timeout" }
   | { readonly type: "opened" }
+  | { readonly type: "new-handshake" }
   | { readonly type: "closed"; readonly details: SocketClosed }
   | { readonly type: "thrown" }
   | { readonly type: "permission"; readonly permission: LocalNetworkPermission }
@@ -116,6 +116,7 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
     const { attempt, isCheckingPermission, asking } = phase;
     const { now, limits, lastFrameAt } = context;
     if (event.type === "opened") return { type: "open", since: now, attempt };
+    if (event.type === "new-handshake") return { ...phase, timeoutAt: later(now, CONNECT_MS) };
     if (event.type === "closed") {
       const { details } = event;
       return details.wasAccepted
@@ -276,13 +277,10 @@ function afterClose(
   { code, isClean, closeText }: SocketClosed,
   context: ConnectionContext,
 ): ConnectionPhase {
-  const isNormal = code === CLOSED_NORMALLY;
-  if (isNormal && closeText !== "") {
+  if (code === CLOSED_NORMALLY && closeText !== "") {
     return { type: "ended", since: context.now, attempt, closeText };
   }
-  // The exporter may be restarting or may have nothing more to send: keep backing off either way.
-  const isStable = !isNormal && since(openedAt, context.now) >= STABLE_MS;
-  const failures = isStable ? 1 : attempt;
+  const failures = since(openedAt, context.now) >= PATIENCE_MS ? 1 : attempt;
   if (!isClean) return offline("lost", failures, context);
   const details: CloseDetails = code === NO_CODE ? {} : { code };
   return offline(

@@ -6,9 +6,9 @@
  * probe without an answer a socket decides, which is closed as soon as it opens.
  */
 import { isLoopbackUrl } from "./address.ts";
-import type { Route } from "./attempt.ts";
 import { type BrowserEnvironment, PROBE_MS, type SocketHandlers } from "./environment.ts";
 import { CONNECT_MS } from "./reconnection.ts";
+import type { Route } from "./route.ts";
 import type { Close } from "./source.ts";
 
 /** A pause is a share of the time since the last change, because most restarts come at once. */

@@ -26,3 +26,10 @@ export {
   writePast,
 } from "./past.ts";
 export { type PageAccess, closeAdvice, hasBlockedPort, shellAddress } from "./reaching.ts";
+export {
+  Attempt,
+  type AttemptMemory,
+  type AttemptOwner,
+  PATIENCE_MS,
+  type SocketEvents,
+} from "./attempt.ts";

@@ -41,12 +41,17 @@ export function writePast({ frames, ...rest }: Past): string {
   return JSON.stringify({ past: frames.map(({ at, wire }) => [at, wire]), ...rest });
 }
 
+/** A quick test, which doesn't parse the text. */
+export function looksLikePast(wire: string): boolean {
+  return wire.startsWith(BEGINNING);
+}
+
 /**
  * Parses a past, or returns undefined for any other message. Frames that are out of order or later
  * than `now` are left out.
  */
 export function readPast(wire: string): Past | undefined {
-  if (!wire.startsWith(BEGINNING)) return undefined;
+  if (!looksLikePast(wire)) return undefined;
   const json = parseJson(wire);
   if (!isObject(json)) return undefined;
   const { past, start, now, revises } = json;

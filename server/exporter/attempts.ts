@@ -1,0 +1,45 @@
+/** The commands' side of an attempt to connect. Unlike a browser, they see why a handshake failed. */
+import {
+  Attempt,
+  type AttemptMemory,
+  type AttemptOwner,
+  withPast,
+} from "../../src/core/stream/relay/index.ts";
+import type { ProcessClock } from "../shared/clock.ts";
+import { type ConnectExporter, type ConnectionEnd, mayBeRefusal } from "./exporter-client.ts";
+
+/** An exporter that stays silent for this long may ignore our URL, and a command must answer soon. */
+export const QUERY_PATIENCE_MS = 1_500;
+
+/** Returns a function that makes one attempt at each call. All are for the same exporter. */
+export function attemptsWith(
+  connect: ConnectExporter,
+  clock: ProcessClock,
+  asksPast: boolean,
+): ConnectExporter {
+  const memory: AttemptMemory = { acceptsQuery: false, wasTurnedAway: false };
+  return (url, handlers) => {
+    const owner: AttemptOwner<boolean, ConnectionEnd> = {
+      open: (way, socket) =>
+        connect(way === "query" ? withPast(url) : url, {
+          onOpen: (lines) => socket.onOpen(lines),
+          onText(text) {
+            if (socket.onFrame(text)) handlers.onText(text);
+          },
+          onBinary(bytes) {
+            if (socket.onFrame()) handlers.onBinary(bytes);
+          },
+          onTooLong(bytes) {
+            if (socket.onFrame()) handlers.onTooLong(bytes);
+          },
+          onClose: (end) => socket.onClose(end),
+        }),
+      after: (milliseconds, call) => clock.after(milliseconds, call),
+      secondSocketMs: QUERY_PATIENCE_MS,
+      mayBeRefusal,
+      onOpen: (lines) => handlers.onOpen(lines),
+      onClose: (end) => handlers.onClose(end),
+    };
+    return new Attempt(asksPast ? "query" : "plain", owner, memory).close;
+  };
+}
