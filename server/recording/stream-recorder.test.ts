@@ -5,6 +5,7 @@ import { instant } from "../../src/core/base/index.ts";
 import { LINE, RECORDING_LIMITS } from "../../src/core/stream/recording/index.ts";
 import { type Recording, parseRecording } from "../../tests/support/core/parse-recording.ts";
 import { NOON, carriedBy, problem, stateWith } from "../../tests/support/core/problem-fixture.ts";
+import { brokenEnd } from "../../tests/support/relay/simulated-exporter.ts";
 import { createManualClock } from "../../tests/support/server/manual-clock.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { connectToBridge } from "../diagnosis/bridge/bridge-exporter.ts";
@@ -48,6 +49,34 @@ it("hangs up on a bridge whose first word can't be written", async () => {
     frames: 0,
   });
   expect(isWatched).toBe(false);
+});
+
+it.each([
+  ["stays short if each connection lasts", 5_000, [500, 500, 500]],
+  ["grows if none does", 4_999, [500, 1_000, 2_000]],
+])("after a close with code 1000, the wait %s", (_, lastsMs, expected) => {
+  const clock = createManualClock();
+  const connectedAt: number[] = [];
+  const recorder = new StreamRecorder({
+    connect: () => {
+      connectedAt.push(clock.now());
+      return () => {};
+    },
+    sink: { bytes: 0, files: [], startNextFile: () => undefined, write() {}, close() {} },
+    header: () => ({ source: "ws://x", start: 0 }),
+    clock,
+    say: () => {},
+  });
+  const waits = expected.map(() => {
+    recorder.onOpen(false);
+    recorder.onText(STATE);
+    clock.advance(lastsMs);
+    const closedAt = clock.now();
+    recorder.onClose({ ...brokenEnd("idle"), code: 1000 });
+    clock.advance(10_000);
+    return (connectedAt.at(-1) ?? 0) - closedAt;
+  });
+  expect(waits).toEqual(expected);
 });
 
 const nodesIn = (wire: string | undefined): unknown =>

@@ -20,6 +20,7 @@ import {
   readRecordingLine,
   redactRecording,
 } from "../../src/core/stream/recording/index.ts";
+import { PATIENCE_MS } from "../../src/core/stream/relay/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import type { ConnectionEnd, RecorderHandlers } from "../exporter/exporter-client.ts";
 import type { ProcessClock } from "../shared/clock.ts";
@@ -74,6 +75,7 @@ export class StreamRecorder implements RecorderHandlers {
   #retryDelayMs = MIN_RETRY_MS;
   /** A frame has come on this connection. */
   #hasSpoken = false;
+  #openedAt = 0;
   #isOver = false;
   #disconnect = (): void => {};
   #cancelRetry = (): void => {};
@@ -102,6 +104,7 @@ export class StreamRecorder implements RecorderHandlers {
   }
 
   onOpen(lines: boolean, time?: number): void {
+    this.#openedAt = this.#options.clock.now();
     if (this.#startedAt === undefined) {
       this.#startedAt = time ?? this.#options.clock.now();
       this.#copiesLines = lines;
@@ -160,8 +163,10 @@ export class StreamRecorder implements RecorderHandlers {
   }
 
   onClose({ code, isGoodbye, problem }: ConnectionEnd): void {
-    // After a normal closure the exporter may have nothing more to send: keep backing off.
-    if (this.#hasSpoken && code !== NORMAL_CLOSURE) this.#retryDelayMs = MIN_RETRY_MS;
+    // After a quick normal closure the exporter may have nothing more to send: keep backing off.
+    const hasLasted = this.#options.clock.now() - this.#openedAt >= PATIENCE_MS;
+    if (this.#hasSpoken && (hasLasted || code !== NORMAL_CLOSURE))
+      this.#retryDelayMs = MIN_RETRY_MS;
     this.#hasSpoken = false;
     if (this.#startedAt === undefined) this.#end("failed", `${problem.found} ${problem.advice}`);
     else if (isGoodbye) this.#end("over");
