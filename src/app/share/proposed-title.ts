@@ -1,9 +1,10 @@
 /** Proposes a title for a shared time range: an incident in that range, or else who leads. */
+import { separateGaps } from "../../core/history/explain/index.ts";
 import { isOutage } from "../../core/history/tell/cards/index.ts";
 import { LOSS_TEXTS, type NameOfUuid } from "../../core/history/detect/incidents/index.ts";
 import { type IncidentCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
-import type { Session, AppState } from "../store/index.ts";
+import { type Session, type AppState, sessionHistory } from "../store/index.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import { leadershipSentence, describeHealth } from "../ui/status/index.ts";
@@ -17,8 +18,9 @@ export function proposedTitle(
 ): string {
   if (name === "all") return sessionTitle(session);
   const nameOf = (uuid: string): string => nodeLabel(state.tableCluster, uuid);
+  const cards = incidentCards(session, nameOf, separateGaps(sessionHistory(session).cards));
   return (
-    incidentTitle(timeRange, incidentCards(session, nameOf), nameOf) ??
+    incidentTitle(timeRange, cards, nameOf) ??
     leadershipSentence(describeHealth(state, state.session?.playheadTime() ?? timeRange.to))
   );
 }

@@ -19,7 +19,13 @@ import { Icon } from "../../ui/controls/index.ts";
 import { useStatusLine } from "../../ui/use-status-line.ts";
 import { CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
-import { cardSentence, chosenCard, incidentCards, isFirstCard } from "./incident-cards.ts";
+import {
+  cardSentence,
+  chosenCard,
+  incidentCards,
+  isFirstCard,
+  steadyCards,
+} from "./incident-cards.ts";
 import { FirstCard } from "./FirstCard.tsx";
 import { type KeyboardEvent, useState } from "react";
 
@@ -45,7 +51,8 @@ export function CardList({ session }: { session: Session }) {
   // Render whenever the header does, so that both show the same number of seconds.
   useStatusLine();
   const most = useSampled(isReading) ? LISTED_WHILE_READING : LISTED;
-  const { cards, from } = sessionHistory(session);
+  const { from } = sessionHistory(session);
+  const cards = steadyCards(session);
   const nameOf = memberNames(session, cluster);
   const { isOpen, toggle } = useOpenCard(session, cards);
   const hasProblem = cards.some(isFirstCard);

@@ -2,9 +2,12 @@
 import { type Incident, isProblem, worstProblem } from "../detect/incidents/index.ts";
 import type { Account } from "./account.ts";
 import { type Episode, episodeOf, oldestFirst } from "./episode.ts";
+import { mergeGaps } from "./repeated-gaps.ts";
 import { isOutageIncident, meet } from "./subjects.ts";
 
-export function cardsOf({ incidents, episodes }: Account): readonly Episode[] {
+export function cardsOf(account: Account): readonly Episode[] {
+  const { incidents } = account;
+  const episodes = mergeGaps(account.episodes);
   const lasting = new Set<Incident>(
     incidents.filter(isProblem).filter(({ end }) => end === undefined),
   );

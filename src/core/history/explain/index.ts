@@ -11,3 +11,4 @@ export { type Episode, episodesOf } from "./episode.ts";
 export { isInMinority, isReported } from "./subjects.ts";
 export { outageClockAt } from "./outage-clock.ts";
 export { HANDOVER_MS } from "./rules/excuses.ts";
+export { isHarmlessGap, repeatedGapsOf, separateGaps } from "./repeated-gaps.ts";

@@ -1,6 +1,6 @@
 /** The times without a connection. */
 import type { Instant } from "../../../base/index.ts";
-import type { Incident } from "../incidents/index.ts";
+import type { ClusterUpdate, Incident } from "../incidents/index.ts";
 
 /** Incidents go on through a gap up to this long, if the cluster is the same on both sides. */
 export const SHORT_GAP_MS = 10_000;
@@ -9,7 +9,14 @@ const ATTEMPT_MS = 1_000;
 /** The most gaps in memory; the oldest is dropped first. */
 const GAPS_LIMIT = 10_000;
 
-type Gap = Extract<Incident, { type: "gap" }>;
+export type Gap = Extract<Incident, { type: "gap" }>;
+
+/** Compares the cluster after a gap with the one before it. */
+interface Comparison {
+  readonly isUnchanged: boolean;
+  add(update: ClusterUpdate): void;
+  isUndecided(now: Instant): boolean;
+}
 
 export class Gaps {
   readonly #ended: Gap[] = [];
@@ -17,6 +24,9 @@ export class Gaps {
   #hasNews = false;
   /** The time since the stream has ended. It is a gap only if the stream goes on after all. */
   #afterEnd: Gap | undefined;
+  #openedAt: Instant | undefined;
+  /** Set from the beginning of a gap until it is known whether the cluster has changed. */
+  #comparison: Comparison | undefined;
 
   get list(): readonly Gap[] {
     return this.#open === undefined ? this.#ended : [...this.#ended, this.#open];
@@ -27,19 +37,43 @@ export class Gaps {
     this.#hasNews = true;
   }
 
+  /** Marks the last gap, once the new connection has shown the cluster as it was. */
+  compare(update: ClusterUpdate): void {
+    const comparison = this.#comparison;
+    if (comparison === undefined || this.#open !== undefined) return;
+    comparison.add(update);
+    if (comparison.isUndecided(update.at)) return;
+    this.#comparison = undefined;
+    const gap = comparison.isUnchanged ? this.#ended.pop() : undefined;
+    if (gap !== undefined) this.#ended.push({ ...gap, isUnchanged: true });
+  }
+
   noteStreamEnd(seq: number, at: Instant): void {
     this.#afterEnd = { type: "gap", seq, begin: at };
   }
 
-  /** Begins a gap, unless one goes on. A reload's becomes an ordinary one when connecting fails. */
-  begin(seq: number, at: Instant, isReload: boolean): void {
+  /**
+   * Begins a gap, unless one goes on. A reload's becomes an ordinary one when connecting fails.
+   * `heardAt` is when the last event or change came, and `comparison` holds the cluster as it is.
+   */
+  begin(
+    seq: number,
+    at: Instant,
+    isReload: boolean,
+    heardAt: Instant,
+    comparison: Comparison,
+  ): void {
     const connectedMs = at - (this.#ended.at(-1)?.end ?? -Infinity);
     const wasAttempt = !isReload && !this.#hasNews && connectedMs < ATTEMPT_MS;
     const earlier = this.#open ?? (wasAttempt ? this.#ended.pop() : undefined);
+    if (earlier === undefined || this.#comparison === undefined) this.#comparison = comparison;
+    const openedAt = this.#openedAt ?? at;
     this.#open = {
       type: "gap",
       seq: earlier?.seq ?? seq,
       begin: earlier?.begin ?? at,
+      connectedMs: earlier?.connectedMs ?? at - openedAt,
+      silentMs: earlier?.silentMs ?? at - Math.max(openedAt, heardAt),
       ...(isReload && { isReload }),
     };
   }
@@ -47,8 +81,10 @@ export class Gaps {
   end(at: Instant): void {
     const gap = this.#open ?? this.#afterEnd;
     this.#afterEnd = undefined;
-    this.#open = undefined;
+    this.#openedAt = at;
     // A gap of no length is none: an exporter's past has filled it.
+    if (this.#open === undefined || at === this.#open.begin) this.#comparison = undefined;
+    this.#open = undefined;
     if (gap === undefined || at === gap.begin) return;
     this.#hasNews = false;
     this.#ended.push({ ...gap, end: at });

@@ -22,6 +22,8 @@ import {
   isNamedBy,
   mainIncident,
 } from "./episode-text.ts";
+import { gapsSentence } from "./gaps-text.ts";
+import { repeatedGapsOf } from "../../explain/repeated-gaps.ts";
 import {
   TOGETHER_MS,
   type SplitSubject,
@@ -36,6 +38,8 @@ const SEQUELS_LIMIT = 3;
 
 /** If the source explains the election itself, its reason is preferred to what we infer. */
 export function episodeSentence(episode: Episode, context: GroupContext): string {
+  const gaps = repeatedGapsOf(episode);
+  if (gaps.length > 0) return gapsSentence(gaps);
   const { cause, incidents, elections } = episode;
   const explanations = episodeExplanations(episode);
   const [first] = explanations;
