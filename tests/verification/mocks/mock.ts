@@ -33,7 +33,8 @@ export class Mock {
   readonly #delayMs: number;
   readonly #frames: [number, unknown][] = [];
 
-  constructor(seed: number) {
+  /** With `usualNames`, calls and replies are named as in the manual, whatever the seed. */
+  constructor(seed: number, { usualNames = false } = {}) {
     const random = seededRandom(hashOf(`mock ${seed}`));
     this.random = random;
     this.all = Array.from({ length: random.oneOf([3, 5, 7]) }, (_, index) => index);
@@ -43,7 +44,7 @@ export class Mock {
     this.current = random.oneOf([0, 0, 1, -1]);
     this.#terms = random.oneOf(["none", "own", "all"] as const);
     this.#request = random.oneOf(["write-request", "put", "MsgProp", "mkdir"]);
-    this.#names = random.oneOf(NAMES);
+    this.#names = usualNames ? NAMES[0] : random.oneOf(NAMES);
     this.#delayMs = random.oneOf([2, 20, 120]);
   }
 

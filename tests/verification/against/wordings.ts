@@ -1,0 +1,177 @@
+/**
+ * The ways in which exporters name their events. A *wording* maps the manual's names to the
+ * `details` that are sent in their place. `$from` and `$to` stand for the members' names, and `$n`
+ * for a number that rises with each call and is repeated in its reply.
+ */
+
+export interface Wording {
+  readonly details: Readonly<Record<string, unknown>>;
+  /** Its replies are not named `NAME-reply`, so they can only be guessed. */
+  readonly isGuessed?: boolean;
+}
+
+export type Wordings = Readonly<Record<string, Wording>>;
+
+function calls(beat: unknown, beatReply: unknown, write: unknown, writeReply: unknown): Wording {
+  return {
+    details: {
+      heartbeat: beat,
+      "heartbeat-reply": beatReply,
+      "append-entries": write,
+      "append-entries-reply": writeReply,
+    },
+  };
+}
+
+/** Each reply is named like its call, with `-reply` in place of the `~`, or else at the end. */
+function named(beat: string, write: string): Wording {
+  const call = (text: string): string => text.replace("~", "");
+  const reply = (text: string): string =>
+    (text.includes("~") ? text.replace("~", "-reply") : `${text}-reply`).replace("$to", "$from");
+  return calls(call(beat), reply(beat), call(write), reply(write));
+}
+
+function guessed(...details: Parameters<typeof calls>): Wording {
+  return { ...calls(...details), isGuessed: true };
+}
+
+export const OF_CALLS: Wordings = {
+  usual: named("heartbeat", "append-entries"),
+  "own words": named("tick", "replicate"),
+  "two words": named("log idle", "log append"),
+  "three words": named("raft keep alive", "raft send entries"),
+  "trailing numbers": named("msg-8", "msg-3"),
+  "numbered phases": named("phase-3", "phase-2"),
+  "numbers after a space": named("type 8", "type 3"),
+  "dotted names": named("raft.ping", "raft.copy"),
+  "a member's name": named("ping~ $to", "copy~ $to"),
+  "to and from": calls(
+    "probe to $to",
+    "probe-reply from $from",
+    "copy to $to",
+    "copy-reply from $from",
+  ),
+  "usual, to and from": calls(
+    "heartbeat to $to",
+    "heartbeat-reply from $from",
+    "append-entries to $to",
+    "append-entries-reply from $from",
+  ),
+  "usual, with fields": named("heartbeat~ term=1 commit=7", "append-entries~ term=1 index=$n"),
+  "own, with fields": named("tick~ seq=$n", "replicate~ seq=$n bytes=512"),
+  "own, with counters": named("tick~ #$n", "replicate~ #$n"),
+  "own, with paths": named("stat~ /", "mkdir~ /home/$n"),
+  objects: calls(
+    { type: "heartbeat", term: 1 },
+    { type: "heartbeat-reply", term: 1 },
+    { type: "append-entries", index: "$n" },
+    { type: "append-entries-reply", index: "$n" },
+  ),
+  "objects of a shard": calls(
+    { type: "heartbeat", shard: 3 },
+    { type: "heartbeat", shard: 3, reply: true },
+    { type: "append-entries", shard: 3 },
+    { type: "append-entries", shard: 3, reply: true },
+  ),
+  "objects as text": named('{"op":"tick~","seq":$n}', '{"op":"store~","seq":$n}'),
+  "camel case": calls("Heartbeat", "HeartbeatResponse", "AppendEntries", "AppendEntriesResponse"),
+  acks: guessed("heartbeat", "ack", "append_entries", "ack"),
+  "ping and pong": guessed("ping", "pong", "copy", "stored"),
+  "numbered operations": guessed("op-1", "op-2", "op-3", "op-4"),
+  "two words, no suffix": guessed("peer ping", "peer pong", "peer store", "peer stored"),
+  sentences: guessed(
+    "$from sends a heartbeat to $to",
+    "$from answers $to",
+    "$from sends entry $n to $to",
+    "$from has stored entry $n",
+  ),
+};
+
+function votes(request: unknown, granted: unknown, refused: unknown): Wording {
+  return { details: { "request-vote": request, "vote-granted": granted, "vote-refused": refused } };
+}
+
+export const OF_VOTES: Wordings = {
+  usual: votes("request-vote", "vote-granted", "vote-refused"),
+  "usual, with a term": votes("request-vote term=2", "vote-granted term=2", "vote-refused term=2"),
+  "to and from": votes("request-vote to $to", "vote-granted from $from", "vote-refused from $from"),
+  "a field granted": votes(
+    "RequestVote term=2",
+    "RequestVoteReply term=2 granted=true",
+    "RequestVoteReply term=2 granted=false",
+  ),
+  "the request's name and granted": votes(
+    "RequestVote term=2",
+    "RequestVote term=2 granted=true",
+    "RequestVote term=2 granted=false",
+  ),
+  "the request's name and a result": votes(
+    "RequestVote term=2",
+    "RequestVote term=2 result=granted",
+    "RequestVote term=2 result=denied",
+  ),
+  "the request's name and an arrow": votes(
+    "request-vote 2",
+    "request-vote 2 -> true",
+    "request-vote 2 -> false",
+  ),
+  "an argument": votes("RequestVote(2)", "VoteGranted(true)", "VoteGranted(false)"),
+  "an argument and a term": votes(
+    "RequestVote term=2",
+    "VoteGranted(true) term=2",
+    "VoteGranted(false) term=2",
+  ),
+  "yes and no": votes("vote_request term=2", "vote_granted: yes term=2", "vote_granted: no term=2"),
+  objects: votes(
+    { type: "RequestVote", term: 2 },
+    { type: "RequestVoteResponse", term: 2, voteGranted: true },
+    { type: "RequestVoteResponse", term: 2, voteGranted: false },
+  ),
+  "objects with a value": votes(
+    { type: "request_vote", term: 2 },
+    { type: "vote_granted", term: 2, value: true },
+    { type: "vote_granted", term: 2, value: false },
+  ),
+  sentences: votes(
+    "$from asks $to for a vote in term 2",
+    "$from votes for $to in term 2",
+    "vote not granted: the log of $to is behind",
+  ),
+  "own words": votes("ballot open", "ballot yes", "ballot no"),
+};
+
+/** Each text is its own wording of the event `name`. */
+function texts(name: string, all: readonly unknown[]): Wordings {
+  const entries = all.map((details) => {
+    const title = typeof details === "string" ? details : JSON.stringify(details);
+    return [title, { details: { [name]: details } }] as const;
+  });
+  return Object.fromEntries(entries);
+}
+
+/** What a follower says when it misses its leader. */
+export const OF_COMPLAINTS = texts("complaint", [
+  "heartbeat overdue",
+  "heartbeat overdue by 3s",
+  "heartbeat late: $n ms",
+  "heartbeat timeout after 300ms",
+  "heartbeat missing from $to",
+  "no heartbeat for $n s",
+  "append-entries expected since 12:00:03",
+  "request-vote postponed by 150ms",
+  { type: "heartbeat", status: "overdue" },
+]);
+
+/** What a leader sends in place of a heartbeat that got no reply. */
+export const OF_FAILED_CALLS = texts("failed-call", [
+  "heartbeat to $to failed: EOF",
+  "heartbeat error=timeout",
+  "heartbeat (retry $n)",
+]);
+
+/** What a follower sends in place of a bare reply. */
+export const OF_WORDY_REPLIES = texts("wordy-reply", [
+  "heartbeat-reply busy compacting 3 files",
+  "heartbeat-reply ok",
+  "heartbeat-reply lag=$n",
+]);
