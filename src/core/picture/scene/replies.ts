@@ -2,7 +2,7 @@
  * Pairs a reply with its request. Without latencies both are reported at almost the same instant,
  * and the pictures would lose the order of cause and effect.
  */
-import { electionKindOf, isReply, requestKindOf } from "../../stream/protocol/index.ts";
+import { electionKindOf, isReply, isReplyTo } from "../../stream/protocol/index.ts";
 import { isLostAt, RECORD, type EventLog, VOTE } from "../../stream/event-log/index.ts";
 import { DEFAULT_FLIGHT_MS } from "../arrows/index.ts";
 
@@ -28,7 +28,7 @@ export function replyDelayMs(eventLog: EventLog, seq: number): number {
     if (source[index] !== target[reply] || target[index] !== source[reply]) continue;
     if (record[index] !== RECORD.event || isLostAt(columns, index)) continue;
     const asked = kinds.textOf(kind[index] ?? 0);
-    if (isVote ? electionKindOf(asked) === "request" : asked === requestKindOf(details))
+    if (isVote ? electionKindOf(asked) === "request" : isReplyTo(details, asked))
       return latency[index] === 0 ? (at[reply] ?? 0) - (at[index] ?? 0) : Infinity;
   }
   return Infinity;

@@ -4,6 +4,7 @@
  */
 import type { EventLogHistory } from "../../history/intake/index.ts";
 import { OUTCOME, type EventLog } from "../../stream/event-log/index.ts";
+import { UNREAD, familyOf } from "../../stream/protocol/index.ts";
 import { type SequenceSearch, type SearchCondition, termRangeOf } from "./sequence-search.ts";
 
 export interface EventMatcher {
@@ -117,12 +118,24 @@ function evaluateNames(
     return key === "word" ? lower.includes(text) : lower === text;
   };
   for (let id = before.kinds; id < eventLog.kinds.size; id++) {
-    kinds[id] = says(eventLog.kinds.textOf(id)) ? 1 : 0;
+    const kind = eventLog.kinds.textOf(id);
+    kinds[id] = says(kind) || (key === "kind" && otherNamesOf(kind).some(says)) ? 1 : 0;
   }
   for (let id = before.nodes; id < eventLog.uuids.size; id++) {
     const uuid = eventLog.uuids.textOf(id);
     nodes[id] = says(nameOf(uuid)) || says(uuid) ? 1 : 0;
   }
+}
+
+/** Saved links may call a kind by its family, or by what version 0.7.0 made of its other words. */
+function otherNamesOf(kind: string): readonly string[] {
+  const family = familyOf(kind);
+  return kind.endsWith(UNREAD) ? [family, `${family} granted=…`] : [family];
+}
+
+/** Whether the label has a value between the name and `-reply`, as `phase-2-reply` has. */
+function isValuedReply(name: string, kind: string, label: string): boolean {
+  return kind === `${name}-reply` && label.includes("-reply") && !label.includes(kind);
 }
 
 function createTest({
@@ -138,6 +151,12 @@ function createTest({
   };
   const labelOf = (index: number): string | undefined =>
     eventLog.labelAt(eventLog.first + eventLog.indexOf(index - eventLog.first))?.toLowerCase();
+  const isLabelled = (text: string, index: number): boolean => {
+    const label = labelOf(index);
+    if (label === undefined) return false;
+    const kind = eventLog.kinds.textOf(eventLog.columns.kind[index] ?? 0).toLowerCase();
+    return label === text || isValuedReply(text, kind, label);
+  };
   return (compiled, index) => {
     const { condition, kinds, nodes } = compiled;
     const { key, text } = condition;
@@ -146,7 +165,7 @@ function createTest({
     const isTarget = nodes[columns.target[index] ?? 0] === 1;
     switch (key) {
       case "kind":
-        return kinds[columns.kind[index] ?? 0] === 1 || labelOf(index) === text;
+        return kinds[columns.kind[index] ?? 0] === 1 || isLabelled(text, index);
       case "from":
         return isSource;
       case "to":

@@ -4,6 +4,7 @@ import {
   arrowsOf,
   createSequenceFixture,
 } from "../../../../tests/support/core/sequence-fixture.ts";
+import { readDetails } from "../../stream/protocol/details.ts";
 import { MAX_SEARCH_LENGTH, parseSearch, quotedForSearch } from "./sequence-search.ts";
 
 function gestures(text: string): unknown {
@@ -102,5 +103,39 @@ describe("what a search shows", () => {
 
   it("leaves out the hidden kinds as the graph does", () => {
     expect(found("node:node-1", new Set(["heartbeat"]))).toEqual([answer]);
+  });
+});
+
+describe("a search for a kind", () => {
+  function finds(kind: string, sent: unknown): boolean {
+    const fixture = createSequenceFixture();
+    fixture.receive(0, { type: "state", nodes: [{ uuid: "a" }, { uuid: "b" }] });
+    fixture.send(100, "a", "b", readDetails(sent));
+    const parsed = parseSearch(`kind:"${kind}"`);
+    if (!parsed.ok) throw new Error(parsed.error);
+    return arrowsOf(fixture.scene(0, 1_000, { search: parsed.value })).length > 0;
+  }
+
+  // In 0.6.0 a kind was the whole text, and in 0.7.0 mostly its first word.
+  it.each<[unknown, string[]]>([
+    ["log append", ["log append", "log"]],
+    ["log append-reply", ["log append-reply", "log"]],
+    [{ type: "client read" }, ["client"]],
+    ["step-2", ["step-2", "step"]],
+    ["step-2-reply", ["step-2-reply", "step", "step-reply"]],
+    ["heartbeat overdue by 3s", ["heartbeat overdue by 3s", "heartbeat"]],
+    ["VoteGranted(false)", ["VoteGranted(false)", "VoteGranted"]],
+    ["request-vote term=2 granted=true", ["request-vote granted=…"]],
+  ])("finds %j under the names of every release", (sent, kinds) => {
+    expect(kinds.filter((kind) => finds(kind, sent))).toEqual(kinds);
+  });
+
+  it.each([
+    ["log idle", "log append"],
+    ["heartbeat-reply term=3", "heartbeat"],
+    ["heartbeat reply=true", "heartbeat"],
+    ["heartbeat overdue", "heartbeat"],
+  ])("doesn't find %j as %j", (sent, kind) => {
+    expect(finds(kind, sent)).toBe(false);
   });
 });

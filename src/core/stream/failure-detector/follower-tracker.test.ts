@@ -6,8 +6,9 @@ it("lets no reply to an old write vouch for a follower that misses the heartbeat
   // As with pfsd, a call is reported only where it arrives.
   const exchange = (followers: readonly string[], call: string, at: number): void => {
     for (const follower of followers) {
-      tracker.noteCall(follower, call, true, at);
-      tracker.noteMessage(follower, `${call}-reply`, at);
+      tracker.noteCall({ type: "event", source: "a", target: follower, details: call }, true, at);
+      const details = `${call}-reply`;
+      tracker.noteMessage({ type: "event", source: follower, target: "a", details }, at);
     }
   };
   for (let at = 1_000; at <= 10_000; at += 1_000) exchange(["b", "c", "d"], "heartbeat", at);

@@ -10,6 +10,7 @@ import {
   type DecodeResult,
   type EventMessage,
   KNOWN_KINDS,
+  withoutUnread,
   type NodeReport,
   isHeartbeat,
   requestKindOf,
@@ -175,7 +176,8 @@ export class LastNumbers {
  */
 function summaryOf({ type, source, target, details, outcome }: EventMessage): EventMessage {
   // Of an unknown kind, keep only whether it is a heartbeat, for which `ping` stands.
-  const kind = KINDS.has(requestKindOf(details)) ? details : isHeartbeat(details) ? "ping" : "";
+  const isKnown = KINDS.has(requestKindOf(withoutUnread(details)));
+  const kind = isKnown ? details : isHeartbeat(details) ? "ping" : "";
   return { type, source, target, details: kind, ...(outcome && { outcome }) };
 }
 

@@ -11,7 +11,7 @@ import type {
 } from "../../../history/tell/election-replay/index.ts";
 import type { NodeStatus } from "../../../stream/cluster/index.ts";
 import { RECORD, type EventLogEvent, type RequestNote } from "../../../stream/event-log/index.ts";
-import { requestKindOf } from "../../../stream/protocol/index.ts";
+import { isReplyTo } from "../../../stream/protocol/index.ts";
 
 /** Idle time that is longer than this gets a row of its own. */
 export const PAUSE_MS = 500;
@@ -89,7 +89,7 @@ export function pauseText(
 export function areAnswered(requests: RowMessages, replies: RowMessages): boolean {
   const { event, links } = replies;
   const isPlainReply = replies.isReply && event.isGranted === undefined;
-  if (!isPlainReply || requestKindOf(event.details) !== requests.event.details) return false;
+  if (!isPlainReply || !isReplyTo(event.details, requests.event.details)) return false;
   if (links.length !== requests.links.length) return false;
   if ([...links, ...requests.links].some(({ isLost }) => isLost)) return false;
   const answered = new Set(links.map(({ source, target }) => `${target} ${source}`));

@@ -5,7 +5,12 @@
  */
 import { firstIndexWhere } from "../../../base/index.ts";
 import { type ClusterChange, statusOf } from "../../../stream/cluster/index.ts";
-import { electionKindOf, knownKindOf, requestKindOf } from "../../../stream/protocol/index.ts";
+import {
+  electionKindOf,
+  isReplyTo,
+  knownKindOf,
+  requestKindOf,
+} from "../../../stream/protocol/index.ts";
 import {
   FAILURE_LOOKBACK,
   NO_EDGE,
@@ -350,7 +355,8 @@ function placeOf(rows: readonly SequenceRow[], sent: RowMessages): number {
     const [from, to] = messages.isReply ? [target, source] : [source, target];
     if (!messages.links.some((link) => link.source === from && link.target === to)) continue;
     const kind = messages.event.details;
-    if (requestKindOf(kind) !== details && !(isVote && electionKindOf(kind) === "reply")) continue;
+    const isAnswer = isReplyTo(kind, details) || (isVote && electionKindOf(kind) === "reply");
+    if (kind !== details && !isAnswer) continue;
     if (!messages.isReply) unanswered += messages.count;
     else if (unanswered > 0) unanswered -= 1;
     else if (at - messages.event.at <= PAIRING.earlyMs) return index;

@@ -1,0 +1,61 @@
+import fc from "fast-check";
+import { expect, it } from "vitest";
+import { kindOfDetails } from "./details-kind.ts";
+import { provenKind } from "./details-proof.ts";
+import { withoutUnread } from "./kinds.ts";
+
+const kindOf = (sent: unknown) => provenKind(kindOfDetails(sent), sent);
+
+it.each<[unknown, string]>([
+  ["heartbeat term=2 commit=39", "heartbeat"],
+  ["heartbeat to beta", "heartbeat"],
+  ["append-entries prev=40/1 entries=[put x, put y]", "append-entries"],
+  ["AppendEntriesArgs{Term: 2, LeaderId: oak, PrevLogIndex: 40}", "AppendEntriesArgs"],
+  [{ type: "heartbeat", term: 2, leader: "oak" }, "heartbeat"],
+  [{ type: "heartbeat", shard: 3 }, "heartbeat"],
+  [{ type: "heartbeat", shard: 0, queued: 1 }, "heartbeat"],
+  ['{"type":"heartbeat","shard":3}', "heartbeat"],
+  ["RequestVote from oak for term 2", "RequestVote"],
+  ["request-vote term=2 preVote=false", "request-vote"],
+  [{ type: "request-vote", term: 1, shard: 3 }, "request-vote"],
+  ["vote-granted term=3", "vote-granted"],
+  [{ type: "vote-refused", term: 1, shard: 3 }, "vote-refused"],
+  // These names prove no role and no vote anyway.
+  ["heartbeat-reply busy compacting 3 files", "heartbeat-reply"],
+  ["request-vote-reply granted=false because of the log", "request-vote-reply"],
+  ["write-request mkdir /a", "write-request"],
+])("understands %j", (sent, kind) => {
+  expect(kindOf(sent)).toBe(kind);
+});
+
+it.each<[unknown, string]>([
+  ["heartbeat overdue by 300ms", "heartbeat …"],
+  ["heartbeat from n1 is 450ms late", "heartbeat …"],
+  ["heartbeat to n3 failed: EOF", "heartbeat …"],
+  [{ type: "heartbeat", status: "missed", since_ms: 900 }, "heartbeat …"],
+  ["append-entries from n1: log mismatch at 40", "append-entries …"],
+  ["RequestVote term=2 result=granted", "RequestVote …"],
+  ["request-vote term=2 granted=true", "request-vote …"],
+  ["request-vote 2 ✓", "request-vote …"],
+  [{ rpc: "request-vote", voteGranted: false }, "request-vote …"],
+  [{ rpc: "request-vote", granted: 1 }, "request-vote …"],
+  ["pre-vote term=2 ok=true", "pre-vote …"],
+  ["VoteGranted(false)", "VoteGranted …"],
+  ["vote granted false", "vote granted …"],
+  ["vote granted: 0", "vote granted …"],
+  ["vote_granted: no", "vote_granted …"],
+  [{ type: "vote_granted", value: false }, "vote_granted …"],
+  [{ type: "vote_granted", value: 0 }, "vote_granted …"],
+])("lets %j prove nothing", (sent, kind) => {
+  expect(kindOf(sent)).toBe(kind);
+});
+
+it("never changes the name, whatever follows it", () => {
+  const name = fc.constantFrom("heartbeat", "RequestVote", "vote-granted");
+  fc.assert(
+    fc.property(name, fc.jsonValue(), (type, rest) => {
+      for (const sent of [{ type, rest }, `${type} 1 ${JSON.stringify(rest)}`])
+        expect(withoutUnread(kindOf(sent))).toBe(kindOfDetails(sent));
+    }),
+  );
+});
