@@ -11,7 +11,10 @@ function event(source: string, target: string, details: string): object {
 }
 
 /** `a` calls its followers each second for 20 s, and their replies take 600 ms. */
-async function statusIf(replies: (uuid: string, second: number) => boolean): Promise<object> {
+async function statusIf(
+  replies: (uuid: string, second: number) => boolean,
+  isListed = true,
+): Promise<object> {
   const followers = FOLLOWERS.map((uuid) => ({ uuid, state: "follower" }));
   const nodes = [{ uuid: "a", state: "current|leader" }, ...followers];
   const lines: unknown[] = [{ format: "raftglass-recording", version: 1 }];
@@ -20,7 +23,9 @@ async function statusIf(replies: (uuid: string, second: number) => boolean): Pro
     lines.push([at - now, "f", JSON.stringify(message)]);
     now = at;
   };
-  send(0, { type: "state", data: { nodes } });
+  send(0, { type: "state", data: { nodes: isListed ? nodes : [] } });
+  for (const node of isListed ? [] : nodes)
+    send(0, { type: "nodechange", data: { action: "add", node } });
   for (let second = 1; second <= 20; second++) {
     for (const uuid of FOLLOWERS) send(1_000 * second, event("a", uuid, "heartbeat"));
     for (const uuid of FOLLOWERS.filter((each) => replies(each, second)))
@@ -55,4 +60,9 @@ it("says that writes fail when slow replies stop", async () => {
 it("names a majority that was silent from the start", async () => {
   const sentence: unknown = expect.stringContaining("from c, d or e (3 of 5 voters, a majority)");
   expect(await statusIf((uuid) => uuid === "b")).toMatchObject({ code: 3, status: { sentence } });
+});
+
+it("says that it lacks a list if the members were only added one by one", async () => {
+  const sentence: unknown = expect.stringContaining("no list of all members has come");
+  expect(await statusIf(() => true, false)).toMatchObject({ code: 3, status: { sentence } });
 });

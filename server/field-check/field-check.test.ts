@@ -97,3 +97,17 @@ it("finds only a true mistake in recordings of real exporters", { tags: "long" }
     "`data.payload.entries` has an invalid value. It must be an array.",
   ]);
 });
+
+it.each([
+  ["has only stateless nodes", [undefined, undefined], 1],
+  ["lists no follower", ["leader", "inactive"], 1],
+  ["evidently leaves out blanks", ["leader", undefined], 0],
+  ["names its followers", ["leader", "follower"], 0],
+])("names a missing state only where it leaves doubt: the exporter %s", (_, states, count) => {
+  const whole = { commonName: "n", addr: "n:7000" };
+  const nodes = states.map((each, index) => ({ uuid: `u${index}`, ...whole, state: each }));
+  const node = { uuid: "u0", ...whole };
+  const update = { type: "nodechange", data: { action: "update", node } };
+  const remarks = remarksOn({ type: "state", data: { nodes } }, update);
+  expect(remarks.filter((each) => each.startsWith("`node.state` is missing"))).toHaveLength(count);
+});

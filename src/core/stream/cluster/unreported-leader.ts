@@ -21,7 +21,7 @@ type EventContext = Pick<Cluster, "nodes" | "counts"> & {
 };
 
 /** Wait this long before inferring, to ignore late messages of an old leader or removed node. */
-const UNREPORTED_MS = 2_000;
+export const UNREPORTED_MS = 2_000;
 const NONE: readonly ClusterNode[] = [];
 
 /** True if the event names no new node, and changes none. */

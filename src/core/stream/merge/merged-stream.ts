@@ -14,6 +14,7 @@
  * Frames enter at `add`, and `#newsIn` decides what is new in each message.
  */
 import { type Instant, START, instant } from "../../base/index.ts";
+import { withBlanks } from "../cluster/index.ts";
 import { carriedProblems } from "../observer/index.ts";
 import {
   type DecodeResult,
@@ -84,9 +85,12 @@ export class MergedStream {
     const understood = messages.filter((each) => each.ok).map(({ value }) => value);
     // This runs for every frame, and loops are much faster than `flatMap`.
     const news: Message[] = [];
-    for (const message of understood)
+    for (const sent of understood) {
+      // Exporters may differ in leaving out blanks, so the merged stream has them all.
+      const message = withBlanks(stream, sent);
       for (const each of this.#withTimers(this.#newsIn(stream, message, at), stream, message))
         news.push(each);
+    }
     const isSame =
       news.length === understood.length && news.every((each, i) => each === understood[i]);
     // Pass the watched exporter's frame on as it came, if merging changed nothing or it is

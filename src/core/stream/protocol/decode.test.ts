@@ -167,6 +167,7 @@ describe("what is not understood becomes a refusal with its reason and raw text"
     ["7", "not-a-message", "this is a number."],
     ['"state"', "not-a-message", "this is text."],
     ["{}", "unknown-type", '"type" must be text; it is missing.'],
+    ['{"Type":"state","Data":{}}', "unknown-type", '"Type" must be written "type"'],
     ['{"type":["state"]}', "unknown-type", "it is an array."],
     ['{"type":"State","data":{}}', "unknown-type", 'The type "State" is unknown'],
     ['{"type":"toString","data":{}}', "unknown-type", 'The type "toString" is unknown'],

@@ -17,6 +17,8 @@ function unconfirmed(leader: string, report: Report): string {
   if (doubt.endsWith("."))
     return `Health not confirmed: ${leader} leads. ${warningSentence(doubt)}`;
   if (doubt !== "") return `Health not confirmed: ${leader} leads, but ${doubt}.`;
+  if (!isOfLogs && cluster.counts.listed === 0)
+    return `Health not confirmed: ${leader} leads, but no list of all members has come.`;
   if (!isOfLogs) return `${leader} claims to lead, but no majority is known to follow it.`;
   const isSole = hasOneMember(report);
   const more = nodes.size === 1 && !isSole ? " Add the logs of any other members." : "";

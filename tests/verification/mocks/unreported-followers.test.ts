@@ -1,0 +1,60 @@
+/** Judges exporters that never say "follower": one leaves out blanks, another announces only winners. */
+import { describe, expect, it } from "vitest";
+import { verdictAt, verdictsOf } from "../../support/verdicts.ts";
+import { END_MS, Mock, TURN_MS } from "./mock.ts";
+import { FAULTY, SOUND } from "./scripts.ts";
+
+const SEEDS = [1, 2, 3, 4, 5, 6];
+const TIMES = [TURN_MS - 1_000, TURN_MS + 3_000, END_MS];
+const everybody = (): boolean => true;
+
+describe("an exporter that leaves out blank states", () => {
+  it.each([
+    ["a handover", SOUND],
+    ["replies, and requests that end", SOUND],
+    ["one stops", FAULTY],
+    ["all stop", FAULTY],
+  ])("gets the same verdicts as one that sends them: %s", { tags: "long" }, (name, scripts) => {
+    for (const seed of SEEDS) {
+      const mock = new Mock(seed);
+      scripts[name]!(mock);
+      const blank = mock.recording.replaceAll("current|follower", "current");
+      const [sent, omitted] = [String.raw`,\"state\":\"\"`, ""].map((field) =>
+        verdictsOf(blank.replaceAll(String.raw`,\"state\":\"follower\"`, field), TIMES).map(
+          ({ code, sentence }) => `${code} ${sentence}`,
+        ),
+      );
+      expect(omitted).toEqual(sent);
+    }
+  });
+});
+
+describe("an exporter that announces only the winner", () => {
+  /** Member 0 leads until the turn, and member 1 from then on. Nothing has a term. */
+  function verdictAfter(seed: number, script: (mock: Mock) => void) {
+    const mock = new Mock(seed);
+    mock.beats(everybody, TURN_MS);
+    mock.update(TURN_MS + 200, 1, "leader");
+    script(mock);
+    return verdictAt(mock.recording.replaceAll(/,\\"raft\\":\{\\"term\\":\d\}/g, ""));
+  }
+  const lead = (mock: Mock, leader: number, answers: (member: number) => boolean): void => {
+    mock.leader = leader;
+    mock.beats(answers, END_MS, TURN_MS + 200);
+  };
+
+  it.each(SEEDS)("has one leader if the old one answers it (seed %i)", (seed) => {
+    const verdict = verdictAfter(seed, (mock) => lead(mock, 1, everybody));
+    expect(verdict).toMatchObject({ state: "healthy", leaders: ["n1"] });
+  });
+
+  it.each(SEEDS)("has two if the old one doesn't, or calls too (seed %i)", (seed) => {
+    const isDeaf = verdictAfter(seed, (mock) => lead(mock, 1, (member) => member !== 0));
+    const bothCall = verdictAfter(seed, (mock) => {
+      lead(mock, 0, everybody);
+      lead(mock, 1, everybody);
+    });
+    const isRefused = verdictAfter(seed, (mock) => lead(mock, 0, everybody));
+    expect([isDeaf, bothCall, isRefused].map((each) => each?.code)).toEqual([4, 4, 4]);
+  });
+});
