@@ -57,6 +57,16 @@ it.each<[string, readonly RaftFacts[], object]>([
     [{ lastLogIndex: 9 }, { matchIndex: 4 }],
     { measure: "matchIndex", bars: [{ end: 9 }, { end: 4 }] },
   ],
+  [
+    "a match index that only a silent member has",
+    [{ commitIndex: 9 }, { commitIndex: 9 }, { commitIndex: 7, matchIndex: 0 }],
+    { measure: "commitIndex", bars: [{ end: 9 }, { end: 7 }, { end: 9 }] },
+  ],
+  [
+    "followers that have no index in common",
+    [{ commitIndex: 9 }, { commitIndex: 9 }, { matchIndex: 7 }],
+    { measure: "matchIndex", bars: [{ end: 9 }, { end: 7 }, { end: 9 }] },
+  ],
   ["nine members", Array.from({ length: 9 }, () => log(1)), { type: "cells" }],
   [
     "sixty members",

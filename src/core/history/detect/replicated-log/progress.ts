@@ -161,7 +161,8 @@ export class ReplicationProgress {
     let committed = -1;
     let longest = 0;
     for (const { member, role, ledTerm = 0, raft, isOld } of reports) {
-      const own = role === "leader" ? (raft.lastLogIndex ?? raft.commitIndex) : undefined;
+      const isUnmatched = role === "leader" || raft.matchIndex === undefined;
+      const own = isUnmatched ? (raft.lastLogIndex ?? raft.commitIndex) : undefined;
       // A new leader's match indexes are 0 until it has asked.
       const end = wholeNumber(measure === "matchIndex" ? raft.matchIndex || own : raft[measure]);
       if (end !== undefined && !isOld)
@@ -198,8 +199,13 @@ export class ReplicationProgress {
   }
 }
 
+/** The best index that all have who report any, so that none loses its bar; else the best of any. */
 function measureOf(reports: readonly ReportFact[]): LogBars["measure"] | undefined {
-  return MEASURES.find((name) => reports.some(({ raft }) => raft[name] !== undefined));
+  const known = reports
+    .map(({ raft }) => MEASURES.filter((name) => raft[name] !== undefined))
+    .filter(({ length }) => length > 0);
+  const some = MEASURES.filter((name) => known.some((names) => names.includes(name)));
+  return some.find((name) => known.every((names) => names.includes(name))) ?? some[0];
 }
 
 function rateBetween(from: Sample, to: Pick<Sample, "at" | "head">): number {
