@@ -22,6 +22,17 @@ async function talk(page: Page): Promise<void> {
   await press(page, "Pause");
 }
 
+test("an answer leaves a server that crashes", async ({ page, plain }) => {
+  await begin(plain);
+  await press(page, "Write to S1");
+  await expect(page.locator(".ring-client")).toContainText(/x = C.*saved/);
+  await press(page, "Pause");
+  for (const name of ["Crash S1", "Restart S1"]) {
+    await press(page, name);
+    await expect(page.locator(".ring-client")).toBeHidden();
+  }
+});
+
 test("writes commit late, are retried and are lost, and a read is stale", async ({
   page,
   plain,

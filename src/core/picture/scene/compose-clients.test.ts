@@ -16,6 +16,8 @@ function stage(count: number, size = { width: 760, height: 500 }) {
   fixture.layout.tick(Infinity);
   return {
     uuids,
+    report: (at: number, uuid: string, state: string) =>
+      fixture.receive(at, { type: "nodechange", action: "update", node: { uuid, state } }),
     compose: (at: number, more = {}) => composer(fixture.at(at, { size, ...more })),
     ask: (at: number, uuid: string) =>
       fixture.receive(at, {
@@ -39,6 +41,17 @@ test("a request travels, is answered and leaves, with no frame in between", () =
     [undefined, 0, Infinity],
     ["client: write x = 7, ✓ saved", 0, 11_600],
   ]);
+});
+
+test("an answer leaves a member that crashes, and doesn't return with it", () => {
+  const { ask, report, compose } = stage(3);
+  ask(1_000, "node-1");
+  report(2_000, "node-2", "inactive");
+  expect(compose(2_000).scene.clients).toHaveLength(1);
+  report(3_000, "node-1", "inactive");
+  expect(compose(3_000).scene.clients).toEqual([]);
+  report(4_000, "node-1", "follower");
+  expect(compose(4_000).scene.clients).toEqual([]);
 });
 
 test.each([3, 5, 9])("each of %i members has room for its value and its client", (count) => {

@@ -90,9 +90,14 @@ function requestsInView({ cluster, at, step, stepReports }: ClientInput): readon
       .filter(({ request }) => request.index === entry.index && request.term === entry.term)
       .slice(-1);
   }
-  const present = requestsOf(cluster).filter((seen) =>
-    seen.request.answer ? at < leavesAt(seen) : cluster.nodes.get(seen.uuid)?.isStale === false,
-  );
+  const present = requestsOf(cluster).filter((seen) => {
+    const member = cluster.nodes.get(seen.uuid);
+    const { answer } = seen.request;
+    if (answer === undefined) return member?.isStale === false;
+    // A member that has since crashed, or has another role, must not seem to go on answering.
+    const isOutlived = answer !== "none" && (member?.changedAt ?? 0) > (seen.answeredAt ?? 0);
+    return at < leavesAt(seen) && !isOutlived;
+  });
   return present
     .filter((seen) => seen === present.findLast(({ uuid }) => uuid === seen.uuid))
     .slice(-MOST_CLIENTS);

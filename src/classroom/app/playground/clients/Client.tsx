@@ -15,6 +15,7 @@ export function Client({ state, layout }: { state: SimulationState; layout: Ring
 
 /**
  * The id of the request to show: the last one made or answered, if recent, or else a pending one.
+ * An answer leaves a server that crashes.
  */
 function shownRequestId(appState: AppState): number | undefined {
   const simulation = simulationOf(appState);
@@ -24,6 +25,13 @@ function shownRequestId(appState: AppState): number | undefined {
   const last = explanations.findLast(
     ({ at, request }) => at < oldest || (at <= state.at && request !== undefined),
   );
-  if (last !== undefined && last.at >= oldest) return last.request;
+  if (last !== undefined && last.at >= oldest) {
+    const asked = state.requests.find(({ request }) => request.id === last.request);
+    const server = state.nodes.find(({ id }) => id === asked?.node);
+    const hasCrashed = explanations
+      .slice(explanations.lastIndexOf(last))
+      .some(({ kind, uuid, at }) => kind === "stopped" && uuid === server?.uuid && at <= state.at);
+    if (!hasCrashed || (asked?.request.answer ?? "none") === "none") return last.request;
+  }
   return state.requests.findLast(({ request }) => request.answer === undefined)?.request.id;
 }
