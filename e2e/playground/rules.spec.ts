@@ -78,7 +78,7 @@ test("a refused vote and a rejected append, forwards and backwards", async ({ pl
   const mark = page.getByRole("img", { name: /^S3/ }).locator(".compared-entry");
   await expect(mark).toBeInViewport({ ratio: 0.9 });
 
-  const toEnd = await stepUntil(page, text.next, /No decision follows/);
+  const toEnd = await stepUntil(page, text.next, /Nothing more happens for now/);
   await expect(button(page, text.next)).toBeDisabled();
   await retrace(page, "k", [...toVote, ...toAppend, ...toEnd]);
 
@@ -90,7 +90,7 @@ test("a refused vote and a rejected append, forwards and backwards", async ({ pl
 
 test("Figure 8: an old entry on a majority is not committed", async ({ plain, page }) => {
   await plain.visit(`?rules#run=${encodeRun(figure8("e"))}`);
-  await expect(title(page)).toContainText("before the picture");
+  await expect(title(page)).toContainText(/ago|just now/);
   const titles = await stepUntil(page, text.previous, /✓matchIndex ≥ N.*✗log\[N\]/);
   await expect(deciding(page)).toHaveText("✗log[N].term = currentTerm? 2 ≠ 4§5.4.2");
   await expect(panel(page)).toContainText("commitIndex stays");

@@ -66,6 +66,7 @@ function countVotes(walk: Walk, votes: ReadonlySet<NodeId>): void {
     nextIndex: new Map(members.map((id) => [id, next])),
     matchIndex: new Map(members.map((id) => [id, 0])),
   });
+  walk.act(RULES.heartbeats, members.length > 1, "");
   const lastEntry = entryName(next, expected.currentTerm);
   walk.lookAt(next);
   walk.act(RULES.noOp, true, `entry ${lastEntry}`, { lastEntry });

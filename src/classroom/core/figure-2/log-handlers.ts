@@ -37,7 +37,14 @@ export function onAppendEntries(walk: Walk, request: MessageWith<"prevLogTerm">)
     entries.find(({ index, term }) => index > log.snapshot.index && termAt(log, index) !== term)
       ?.index ?? Infinity;
   const end = prevLogIndex + entries.length;
-  walk.act(RULES.cut, firstNew <= last, `deletes ${entryRange(firstNew, last)}`);
+  const rival = entries.find(({ index }) => index === firstNew && index <= last);
+  if (rival !== undefined) {
+    const conflict = `index ${firstNew}: ${equated(termAt(log, firstNew) ?? 0, rival.term)}`;
+    walk.act(RULES.cut, true, `${conflict}; deletes ${entryRange(firstNew, last)}`);
+  } else if (firstNew > end && (entries.length > 0 || last > end)) {
+    // A late or repeated request brings nothing new, and must not shorten the log.
+    walk.skip(RULES.cut, `no conflict: the log still ends at ${last}`);
+  } else walk.skip(RULES.cut, "");
   const lastEntry = entryName(end, entries.at(-1)?.term ?? 0);
   walk.act(RULES.add, firstNew <= end, entryRange(firstNew, end), { lastEntry });
 
@@ -52,7 +59,12 @@ export function onAppendEntries(walk: Walk, request: MessageWith<"prevLogTerm">)
   walk.expected.reply = !walk.hasFailed;
 }
 
-export function onAppendReply(walk: Walk, reply: MessageWith<"success">): void {
+/** `nextAfter` is the simulator's nextIndex after the step, which may differ from the figure's. */
+export function onAppendReply(
+  walk: Walk,
+  reply: MessageWith<"success">,
+  nextAfter: number | undefined,
+): void {
   const { nextIndex, matchIndex } = walk.expected;
   const { from, success, index } = reply;
   const next = nextIndex.get(from) ?? 1;
@@ -62,7 +74,9 @@ export function onAppendReply(walk: Walk, reply: MessageWith<"success">): void {
   // No log is inconsistent at index 0, so such a refusal was for the request's term.
   const isForTerm = !success && index === 0;
   walk.check(RULES.success, success, isForTerm ? "false, for an old term" : `${success}`);
-  walk.otherwise(RULES.retry, !isForTerm && next > 1, `nextIndex ${next} → ${next - 1}`, {
+  const now = nextAfter ?? next - 1;
+  const change = now === next ? `nextIndex stays ${next}` : `nextIndex ${next} → ${now}`;
+  walk.otherwise(RULES.retry, !isForTerm && next > 1, now < next ? "done" : "idle", change, {
     nextIndex: new Map(nextIndex).set(from, next - 1),
   });
   const newMatch = Math.max(match, index);

@@ -1,6 +1,6 @@
 /** Says what a server was given and what it did, from the simulator's input and output alone. */
 import { listOf } from "../../../core/base/index.ts";
-import { type RaftMessage, lastIndex } from "../raft/index.ts";
+import { NOBODY, type RaftMessage, lastIndex } from "../raft/index.ts";
 import { type NameOf, type Step, outcomeOf } from "./outcome.ts";
 import { entryRange } from "./rules.text.ts";
 
@@ -59,9 +59,12 @@ export function resultOf({ before, input, output }: Step, name: NameOf): string 
 export function sideEffectsOf(step: Step): string {
   const { before, output } = step;
   const { timer, disk } = outcomeOf(step);
+  const { term, vote } = output.node;
+  // A vote in a new term is a new vote, even if it goes to the same server as the last.
+  const hasVoted = vote !== before.vote || (term !== before.term && vote !== NOBODY);
   const changed = [
-    ...(output.node.term === before.term ? [] : ["currentTerm"]),
-    ...(output.node.vote === before.vote ? [] : ["votedFor"]),
+    ...(term === before.term ? [] : ["currentTerm"]),
+    ...(hasVoted ? ["votedFor"] : []),
     ...(output.node.log === before.log ? [] : ["the log"]),
   ];
   const sentences: string[] = [];

@@ -75,3 +75,16 @@ test("a single step to an idle heartbeat or its reply shows its handler", () => 
   expect(results).toContain("Reply: success = true, term = 1.");
   expect(results).toContain("commitIndex stays 1.");
 });
+
+test("the links of 0.7.0 open the same decisions", () => {
+  const history = played(randomRun(1, 150, { invariants: [] }).run);
+  const titles = [99_684, 409_492, 493_000, 996_868].map(
+    (at) => findDecisions(history, { at, place: 1 }).shown?.title,
+  );
+  expect(titles).toEqual([
+    "node-1 got node-2’s RequestVote",
+    "node-3 got node-2’s RequestVote reply",
+    "node-1 timed out",
+    "node-3 got node-2’s RequestVote",
+  ]);
+});
