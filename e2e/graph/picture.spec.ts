@@ -266,7 +266,7 @@ test("the sides of a split move apart, and come back", async ({ page, raftglass,
   await expect.poll(() => raftglass.places(UUIDS)).toEqual(before);
 });
 
-test("the legend has room for all that an election draws", async ({
+test("the legend has room for all that an election draws, and keeps it", async ({
   page,
   clock,
   raftglass,
@@ -282,4 +282,17 @@ test("the legend has room for all that an election draws", async ({
     await expect(page.locator(".legend-row").getByText(name, { exact: true })).toBeInViewport({
       ratio: 0.9,
     });
+
+  const row = page.locator(".legend-recent");
+  const before = await row.textContent();
+  exporter.send(later(60_000), ...heartbeats());
+  await clock.pass(2_000);
+  await expect(row).toHaveText(before ?? "");
+
+  await page.setViewportSize({ width: 1_100, height: 620 });
+  await page.getByRole("button", { name: pictureText.legend.open }).click();
+  const spilled = await page
+    .locator(".legend-statuses .legend-kind")
+    .evaluateAll((all) => all.filter((each) => each.scrollHeight > each.clientHeight + 1).length);
+  expect(spilled).toBe(0);
 });

@@ -43,6 +43,7 @@ export const pictureText = {
     unused: "no longer used",
     lost: "lost",
     votes: "votes; notch: majority",
+    liveVotes: "votes",
     copies: "have the entry; notch: majority",
     timer: "election timer",
     empty: "empty: no entry applied yet",

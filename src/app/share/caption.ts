@@ -3,7 +3,7 @@ import { displayText } from "../../core/base/index.ts";
 import type { Scene } from "../../core/picture/scene/index.ts";
 import { NODE_STATUSES, statusText } from "../../core/picture/theme/index.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
-import { legendEntries } from "../graph/legend/legend-entries.ts";
+import { imageEntries } from "../graph/legend/legend-entries.ts";
 import type { ImageCaption } from "./paint-caption.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import { leadershipSentence, describeHealth } from "../ui/status/index.ts";
@@ -39,7 +39,7 @@ export function filmCaptionOf(appState: AppState, title: string, scene: Scene): 
 }
 
 /**
- * Returns the page's legend, plus the roles that no node's label names. The reader of an image
+ * Returns the marks in the picture, plus the roles that no node's label names. The reader of an image
  * can't open the full legend to look those up.
  */
 function legendOf(state: AppState, scene: Scene | undefined): ImageCaption["legend"] {
@@ -51,7 +51,7 @@ function legendOf(state: AppState, scene: Scene | undefined): ImageCaption["lege
   );
   const roles = NODE_STATUSES.filter((_, status) => unnamed.has(status));
   return [
-    ...legendEntries(state, state.session.playheadTime(), scene),
+    ...imageEntries(state, state.session.playheadTime(), scene),
     ...roles.map((role) => ({ type: "role", role, text: statusText(role) }) as const),
   ];
 }

@@ -73,6 +73,13 @@ it("its caption says when and where it was, what it shows, and the kinds in view
   expect(captionOf(state, "At last node-a leads", scene).state).toBeUndefined();
 });
 
+it("its legend leaves out a kind that is hidden", () => {
+  const state = { ...liveView(), hiddenKinds: new Set(["request-vote"]) };
+  expect(captionOf(state, "", sceneOf(state)).legend).not.toContainEqual(
+    expect.objectContaining({ type: "kind" }),
+  );
+});
+
 function splitPage() {
   const page = simulatedPage();
   page.act({
@@ -120,7 +127,11 @@ it("shows the step in slow motion, in colour, with the sides of that time", () =
     const scene = sceneOf(state);
     expect([scene.greyed, scene.divide?.captions.at(-1)?.text]).toEqual([false, "cut"]);
     expect(captionOf(state, "", scene).state).toContain(headline);
-    expect(graphSvg(scene, state, "")).toMatch(/class="caption".*>granted<.*>refused</s);
+    const listed = captionOf(state, "", scene).legend.map(({ text }) => text);
+    const isGranted = replay.steps[step]?.messages.some(({ vote }) => vote === "granted");
+    expect(listed.includes("granted")).toBe(isGranted);
+    expect(listed.includes("votes; notch: majority")).toBe(scene.rings.size > 0);
+    expect(listed).not.toContain("refused");
     return scene.nodes.x.join();
   });
   expect(new Set(places).size).toBe(1);

@@ -11,7 +11,9 @@ import { LegendSigns } from "./LegendSigns.tsx";
 import { type KindCount, legendRows } from "./legend-rows.ts";
 
 const text = pictureText.legend;
-const ARROWS = (["link", "reply", "traffic", "unused", "lost", "timer"] as const).map(signEntry);
+const ARROWS = (["link", "reply", "traffic", "unused", "lost", "timer", "empty"] as const).map(
+  signEntry,
+);
 const HINDERED = { stroke: "var(--alarm)" };
 
 export function Legend({ id, onClose }: { id: string; onClose: () => void }) {

@@ -1,16 +1,18 @@
 /**
- * The legend row below the graph. It explains the kinds of message in view, the rings of a large
+ * The legend row below the graph. It explains the kinds of message seen so far, the rings of a large
  * cluster, and what was cut from the names.
  */
 import { useCallback, useId, useRef, useState, useSyncExternalStore } from "react";
 import { hasLearnerRing, shortNamesOf } from "../../../core/picture/scene/index.ts";
+import { originTraits } from "../../../core/stream/protocol/index.ts";
 import type { StageControls } from "../../store/index.ts";
 import { pictureText } from "../picture.text.ts";
 import { useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";
 import { LegendSigns } from "./LegendSigns.tsx";
-import { legendEntries } from "./legend-entries.ts";
+import { type LegendEntry, legendEntries } from "./legend-entries.ts";
 import { Legend } from "./Legend.tsx";
+import { steadyEntries } from "./steady-entries.ts";
 
 const text = pictureText.legend;
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -29,7 +31,7 @@ export function LegendRow({ stage }: { stage: StageControls }) {
       {isOpen && <Legend id={id} onClose={close} />}
       <div className={isSlow ? "legend-row muted legend-of-step" : "legend-row muted"}>
         <span className="legend-recent">
-          <Entries stage={stage} />
+          <Entries stage={stage} isSlow={isSlow} />
           <Rings />
         </span>
         <PacketsNote stage={stage} />
@@ -49,19 +51,26 @@ export function LegendRow({ stage }: { stage: StageControls }) {
   );
 }
 
-/** Names a kind as soon as its first packet is drawn, and drops it at one of the page's ticks. */
-function Entries({ stage }: { stage: StageControls }) {
+/** Names a kind as soon as its first packet is drawn, and keeps it for the session. */
+function Entries({ stage, isSlow }: { stage: StageControls; isSlow: boolean }) {
   const version = useSyncExternalStore(
     (listener) => stage.subscribe(listener),
     () => stage.lastScene && `${stage.lastScene.sightings?.version} ${stage.lastScene.rings.size}`,
   );
-  const entries = useSampled(
+  const inView = useSampled(
     useCallback(
       (state, now) => (version === undefined ? [] : legendEntries(state, now, stage.lastScene)),
       [stage, version],
     ),
     isSame,
   );
+  const isSimulation = useAppStore(({ cluster }) => originTraits(cluster.origin).isSimulation);
+  const source = useAppStore(({ session }) => session?.name);
+  const [listed, setListed] = useState({ source, entries: [] as readonly LegendEntry[] });
+  if (isSlow) return <LegendSigns entries={inView} />;
+  const before = listed.source === source ? listed.entries : [];
+  const entries = steadyEntries(before, inView, isSimulation);
+  if (!isSame(entries, before)) setListed({ source, entries });
   return <LegendSigns entries={entries} />;
 }
 

@@ -10,22 +10,31 @@ import { requestKindOf } from "../../../core/stream/protocol/index.ts";
 import type { AppState } from "../../store/index.ts";
 import { stageSession } from "../stage/staged-session.ts";
 import { createViewport } from "../stage/viewport.ts";
-import { legendEntries } from "./legend-entries.ts";
+import { type LegendEntry, legendEntries } from "./legend-entries.ts";
+import { steadyEntries } from "./steady-entries.ts";
 
 /** A cluster with the members a and b. One of more than 15 members has hardly any arrows. */
 function watch(count = 2) {
   const others = Array.from({ length: count - 2 }, (_, n) => `n${n}`);
   const fixture = createPictureFixture(["a", "b", ...others]);
   const compose = createSceneComposer(fixture.eventLog);
-  const namesAt = (at: number, more?: Partial<PictureInput>): string => {
+  const entriesAt = (at: number, more?: Partial<PictureInput>): readonly LegendEntry[] => {
     const picture = fixture.at(at, more);
     const state = { session: { eventLog: fixture.eventLog }, cluster: picture.cluster } as AppState;
-    return legendEntries(state, picture.at, compose(picture).scene)
+    return legendEntries(state, picture.at, compose(picture).scene);
+  };
+  const namesAt = (at: number, more?: Partial<PictureInput>): string => {
+    return entriesAt(at, more)
       .map(({ text }) => text)
       .filter((text) => text !== "more traffic")
       .join(", ");
   };
-  return { ...fixture, namesAt };
+  let row: readonly LegendEntry[] = [];
+  const rowAt = (at: number): string => {
+    row = steadyEntries(row, entriesAt(at), false);
+    return row.map(({ text }) => text).join(", ");
+  };
+  return { ...fixture, namesAt, rowAt };
 }
 
 function seen(...words: readonly string[]) {
@@ -74,7 +83,17 @@ it("names a hidden kind, but not its losses", () => {
   expect(namesAt(50, { hiddenKinds: new Set(["heartbeat"]) })).toBe("heartbeat");
 });
 
-it("names every packet of the demo, and no kind that has long gone", { tags: "long" }, () => {
+it("the row keeps every kind in its order, and an election comes before rarer kinds", () => {
+  const { send, rowAt } = seen("install-snapshot", "heartbeat");
+  expect(rowAt(2)).toMatch(/^heartbeat, install-snapshot, more traffic/);
+  for (const details of ["gossip", "VoteGranted", "RequestVote"])
+    send(60_000, "a", "b", { details });
+  const row = rowAt(60_002);
+  expect(row).toMatch(/^heartbeat, RequestVote, granted, install-snapshot, gossip, more traffic/);
+  expect(rowAt(600_000)).toBe(row);
+});
+
+it("names every packet of the demo, in a row that never changes", { tags: "long" }, () => {
   const { environment, state } = watchDemo(5, 1);
   const session = requireValue(state().session, "the demo is open");
   const view = { layout: createLayout(), viewport: createViewport(() => true) };
@@ -83,6 +102,7 @@ it("names every packet of the demo, and no kind that has long gone", { tags: "lo
   const surroundings = { size, theme: "light", reducedMotion: false, hovered: undefined } as const;
   const drawnAt = new Map<string, number>();
   const wrong: string[] = [];
+  const firstRow = steadyEntries([], [], true);
   // A crash, a restart and a split.
   for (let ms = 0; ms < 45_000; ms += 100) {
     environment.pass(100);
@@ -93,6 +113,9 @@ it("names every packet of the demo, and no kind that has long gone", { tags: "lo
       ...arrows.filter((arrow) => arrow.state === "used").map(({ kind }) => kind),
     ].map((kind) => voteOfKind(kind) ?? requestKindOf(kind));
     const entries = legendEntries(state(), picture.at, scene);
+    // This fixture names no origin, so it is not known to be a demo, which omits the sign.
+    const marks = entries.filter(({ text }) => text !== "more traffic");
+    expect(steadyEntries(firstRow, marks, true)).toEqual(firstRow);
     for (const kind of drawn) {
       drawnAt.set(kind, ms);
       if (!entries.some(({ text }) => text === kind)) wrong.push(`${ms} ms: ${kind} is missing`);

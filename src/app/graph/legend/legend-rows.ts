@@ -52,7 +52,7 @@ interface KindsInView {
 
 const ROUTINE = ["append-entries", "heartbeat"];
 /**
- * The order of the kinds in the legend row. A narrow row drops its last entries, so routine traffic
+ * The order of the kinds in an image's legend. A video drops its last entries, so routine traffic
  * comes last. For the same reason, an exporter's own kinds are listed newest first.
  */
 const ORDER = [
