@@ -53,6 +53,40 @@ test("cells follow the playhead, and Enter replays a write @smoke", async ({
   expect(bytes.toString()).toMatch(/class="replicated-log".*Committed up to 4/s);
 });
 
+test("a committed entry is filled, an open one hollow, and both show that they can be played", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  exporter.greeting = GREETING;
+  await raftglass.open(exporter.address);
+  const log = logOf(page);
+  const committed = log.getByRole("gridcell", { name: /^entry 3,/ }).first();
+  const open = log.getByRole("gridcell", { name: /^entry 4,/ }).first();
+  const WHITE = "rgb(255, 255, 255)";
+  await page.emulateMedia({ colorScheme: "light" });
+  for (const hollow of [open, log.locator(".log-legend .open")]) {
+    await expect(hollow).toHaveCSS("background-color", WHITE);
+    await expect(hollow).toHaveCSS("border-style", "dashed");
+  }
+  const fill = await committed.evaluate((cell) => getComputedStyle(cell).backgroundColor);
+  expect(fill).not.toBe(WHITE);
+  await expect(log.locator(".log-legend .committed")).toHaveCSS("background-color", fill);
+
+  const hasSign = (cell: typeof open) =>
+    cell.evaluate((each) => getComputedStyle(each, "::before").content !== "none");
+  expect([await hasSign(committed), await hasSign(open)]).toEqual([false, false]);
+  await committed.hover();
+  await committed.press("ArrowRight");
+  expect([await hasSign(committed), await hasSign(open)]).toEqual([true, true]);
+
+  const svg = (await saved(page, "image", shareText.image.graphSvg)).bytes.toString();
+  // Two open entries, and the legend's.
+  expect(
+    svg.match(/<path d="([^"]+)" fill="#ffffff"\/>\s*<path d="\1"[^>]*dasharray/g),
+  ).toHaveLength(3);
+});
+
 test("cells name their entries, and their labels contain what they show", async ({
   page,
   raftglass,

@@ -4,8 +4,6 @@ import { Command } from "../support/command.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";
 
-const TRANSPARENT = "rgba(0, 0, 0, 0)";
-
 const button = (page: Page, name: string): Locator => page.getByRole("button", { name }).first();
 
 /**
@@ -40,8 +38,8 @@ for (const colorScheme of ["light", "dark"] as const) {
       const answers = page.locator(".step-answer");
       await plain.visit("#lesson=old-terms/c/question");
       await expect(page.locator(".entry-cell.asked").first()).toHaveCSS(
-        "border-color",
-        TRANSPARENT,
+        "background-image",
+        /linear-gradient/,
       );
       await page.keyboard.press("1");
       await expect(answers.first()).toHaveCSS("outline-style", "solid");

@@ -40,19 +40,14 @@ function logsEndingIn(index: number, term: number, commitIndex: number): string 
   return state(...FIVE.map((node) => ({ ...node, raft })));
 }
 
-test("terms of one colour differ, and a badge leaves a long term in view", async ({
-  page,
-  raftglass,
-  exporter,
-}) => {
+test("a badge leaves a long term in view", async ({ page, raftglass, exporter }) => {
   await page.setViewportSize({ width: 1_100, height: 640 });
   exporter.greeting = [logsEndingIn(1, 234, 1), logsEndingIn(2, 234, 2), logsEndingIn(3, 235, 2)];
   await raftglass.open(exporter.address);
   const cells = page.locator(".log-row .entry-cell");
-  await expect(cells.nth(1)).toHaveCSS("background-image", "none");
-  await expect(cells.nth(2)).toHaveCSS("background-image", /gradient.*none/);
+  await expect(cells.nth(2)).toContainText("235");
   exporter.send(logsEndingIn(3, 258, 3));
-  await expect(cells.nth(2)).toHaveCSS("background-image", /gradient.*gradient/);
+  await expect(cells.nth(2)).toContainText("258");
   const badge = await cells.nth(2).locator(".log-badge").boundingBox();
   const term = await cells.nth(2).locator("b").boundingBox();
   expect((badge?.y ?? Infinity) + (badge?.height ?? 0)).toBeLessThanOrEqual(term?.y ?? 0);

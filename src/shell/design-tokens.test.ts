@@ -1,7 +1,14 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { PROBLEM_COLORS } from "../core/picture/problems/problem-look.ts";
-import { GOLD, PALETTES, TERM_TINT, inkOn, termColor } from "../core/picture/theme/index.ts";
+import {
+  ENTRY_FILL,
+  GOLD,
+  PALETTES,
+  TERM_TINT,
+  inkOn,
+  termColor,
+} from "../core/picture/theme/index.ts";
 import { TIMELINE_COLORS } from "../app/timeline/canvas/text-painter.ts";
 
 const css = readFileSync(new URL("../app/ui/styles/tokens.css", import.meta.url), "utf8");
@@ -43,6 +50,8 @@ test("the style sheet and the timeline have the same colours, in both themes", (
 test("a term has the same colour in the graph and in the playground", () => {
   const parts = readFileSync(new URL("../app/ui/log-grid/log-grid.css", import.meta.url), "utf8");
   expect(parts).toContain(`--term-tint: ${100 * TERM_TINT}%;`);
+  for (const fill of Object.values(ENTRY_FILL))
+    expect(parts).toContain(`var(--term) ${100 * fill}%, var(--background)`);
   const colors = [...parts.matchAll(/--term: (#\w+);/g)].map(([, color]) => color);
   expect(Array.from({ length: 16 }, (_, n) => termColor(n + 1))).toEqual([...colors, ...colors]);
 });
@@ -83,6 +92,39 @@ test.each(["light", "dark"] as const)(
     }
   },
 );
+
+test.each(["light", "dark"] as const)(
+  "in the %s theme, a committed entry is legible, and differs from a hollow one in grey",
+  (theme) => {
+    const { background, surface, ink } = PALETTES[theme];
+    const ground = rgb(background);
+    for (const term of TERMS) {
+      const fill = term.map((c, i) => c * ENTRY_FILL[theme] + ground[i]! * (1 - ENTRY_FILL[theme]));
+      expect(contrast(ink, fill)).toBeGreaterThan(4.5);
+      expect(contrast(surface, fill)).toBeGreaterThan(1.4);
+    }
+  },
+);
+
+function hueOf(term: number): number {
+  const [r = 0, g = 0, b = 0] = rgb(termColor(term));
+  return (Math.atan2(Math.sqrt(3) * (g - b), 2 * r - g - b) * 180) / Math.PI;
+}
+
+test("terms that meet in Figures 7 and 8 differ in hue", () => {
+  const figure7 = ["1114455666", "11144556666", "111445566677", "1114444", "11122233333"];
+  const neighbours = figure7.flatMap((log) => log.match(/(\d)(?!\1)\d/g) ?? []);
+  const columns = Array.from({ length: 12 }, (_, at) => figure7.map((log) => log[at]).join(""));
+  for (const group of [...neighbours, ...columns, "1234", "235", "45"]) {
+    const terms = [...new Set(Array.from(group, Number))];
+    for (const [at, one] of terms.entries()) {
+      for (const other of terms.slice(at + 1)) {
+        const angle = Math.abs(hueOf(one) - hueOf(other));
+        expect(Math.min(angle, 360 - angle), `${one} and ${other}`).toBeGreaterThan(40);
+      }
+    }
+  }
+});
 
 test("no term has nearly the colour of a role", () => {
   const roles = Object.values(PALETTES).flatMap(({ status }) => [

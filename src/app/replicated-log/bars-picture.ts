@@ -81,6 +81,7 @@ export function barsPicture(
   };
   const ticks = zero - STUB < MIN_LABELLED_GAP ? [0] : [span, span / 2, 0].filter(Number.isInteger);
   const rate = context.isLastKnown ? 0 : Math.round(view.entriesPerSecond);
+  const hasTails = commitIndex !== undefined && view.measure !== "commitIndex";
   return {
     type: "bars",
     numbers: text.numbers[view.measure],
@@ -95,7 +96,7 @@ export function barsPicture(
     }),
     caption: commitIndex === undefined ? undefined : text.committedUpTo(commitIndex, rate),
     note: view.omitted > 0 ? text.omitted(view.omitted) : "",
-    legend: ["stored", "missing", "commit"],
+    legend: hasTails ? ["bar", "open", "missing", "commit"] : ["bar", "missing", "commit"],
   };
 }
 

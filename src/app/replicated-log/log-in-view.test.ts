@@ -43,3 +43,19 @@ it("calls a bar up to date only while a majority's indexes are known", () => {
   expect(rowsAfter(["leader"], own, ...MATCHED)).toEqual(["up to date", "up to date", "1 behind"]);
   expect(rowsAfter(["leader", "follower"], own, ...MATCHED)).toEqual(["at index 3"]);
 });
+
+it.each<[string, RaftFacts, readonly string[]]>([
+  ["cells", LOG, ["committed", "open", "commit"]],
+  [
+    "cells without a commit index",
+    { term: 2, lastLogIndex: 3, lastLogTerm: 2, logTerms: "1:2" },
+    ["stored"],
+  ],
+  ["bars by last index", { lastLogIndex: 3, commitIndex: 2 }, ["bar", "open", "missing", "commit"]],
+  ["bars by commit index", { commitIndex: 2 }, ["bar", "missing", "commit"]],
+])("the legend of %s has the signs that can be drawn", (_, raft, legend) => {
+  const { advance, store } = fakePage();
+  const nodes = ["leader", "follower"].map((state) => ({ uuid: state, state, raft }));
+  advance(0, encode({ type: "state", nodes }));
+  expect(logInView(store.getState())?.legend).toEqual(legend);
+});

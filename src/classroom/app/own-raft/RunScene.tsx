@@ -49,9 +49,10 @@ export function RunScene(props: { run: TestRun; at: Instant; proof: readonly Mes
   if (proof.length > 0) ring.unshift([text.key.proof, <i key="proof" className="key-proof" />]);
   const logs: LegendItem[] = [
     [playgroundText.number],
+    [text.key.committed, <i key="committed" className="entry-cell committed t1" />],
     [
       text.key.unknown,
-      <span key="unknown" className="entry-cell unknown">
+      <span key="unknown" className="entry-cell stored unknown">
         ?
       </span>,
     ],
@@ -59,7 +60,7 @@ export function RunScene(props: { run: TestRun; at: Instant; proof: readonly Mes
     [text.key.applied, <i key="applied" className="key-applied" />],
   ];
   if (cluster.nodes.some(({ facts }) => facts.log.isOpen))
-    logs.splice(2, 0, [text.key.open, <b key="open">?</b>]);
+    logs.splice(3, 0, [text.key.open, <b key="open">?</b>]);
   return (
     <div className="playground-scene" data-crowded={cluster.nodes.length > 5}>
       <RunRing cluster={cluster} messages={messages} />

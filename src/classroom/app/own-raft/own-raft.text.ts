@@ -33,6 +33,7 @@ export const ownRaftText = {
     `${first === last ? `entry ${last}` : `entries ${first} to ${last}`}: term ${term}`,
   key: {
     proof: "proof",
+    committed: "committed",
     unknown: "term not reported",
     open: "end not reported",
     commit: "commit index",

@@ -20,7 +20,7 @@ export function PictureLegend(props: { className?: string; items: readonly Legen
 
 export const ENTRY_LEGEND: readonly LegendItem[] = [
   [pictureText.entries.number],
-  [pictureText.entries.committed, <i key="committed" className="entry-cell committed agreed t1" />],
+  [pictureText.entries.committed, <i key="committed" className="entry-cell committed t1" />],
   [pictureText.entries.open, <i key="open" className="entry-cell open t1" />],
 ];
 

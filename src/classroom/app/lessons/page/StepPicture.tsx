@@ -33,6 +33,7 @@ export function StepPicture(props: {
   const hasTimers = lessonView === "picture";
   const key = <PictureLegend items={stepLegend(planned, { hasPicture, hasLogs, hasTimers })} />;
   const about = planned.step.prediction?.about ?? [];
+  const asked = open.state === "answered" || open.state === "finished" ? [] : about;
   // Reserve columns for the whole lesson, except on a projector, where space is short.
   const columns = columnCount(props.isProjected ? plan.steps.slice(0, index + 1) : plan.steps);
   return (
@@ -53,7 +54,7 @@ export function StepPicture(props: {
           planned={planned}
           columns={columns}
           hasCommands={hasCommands}
-          about={open.state === "answered" || open.state === "finished" ? [] : about}
+          about={asked}
         />
       )}
       {view === "logs" && lessonView === "both" && (
@@ -64,7 +65,9 @@ export function StepPicture(props: {
         {key}
         <TryButton found={found} open={open} />
       </div>
-      {hasLogs && !hasPicture && <FigureParts plan={plan} index={index} state={simulation} />}
+      {hasLogs && !hasPicture && (
+        <FigureParts plan={plan} index={index} state={simulation} about={asked} />
+      )}
       <div id={KEY_POPOVER} popover="auto">
         {key}
       </div>

@@ -2,7 +2,7 @@
  * Thumbnails for the parts of a figure in the Raft paper. Parts that the lesson hasn't reached are
  * empty.
  */
-import type { LessonPlan } from "../../../core/lessons/index.ts";
+import type { LessonEntry, LessonPlan } from "../../../core/lessons/index.ts";
 import type { SimulationState } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";
 import { lessonText } from "../lessons.text.ts";
@@ -10,9 +10,15 @@ import { useActions } from "../../../../app/ui/page/index.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { figurePartOf } from "../lesson-plans.ts";
 import { termClass } from "../../../../app/ui/term-class.ts";
-import { statusOfServer } from "../../picture/index.ts";
+import { logRows, statusOfServer } from "../../picture/index.ts";
 
-export function FigureParts(props: { plan: LessonPlan; index: number; state: SimulationState }) {
+export function FigureParts(props: {
+  plan: LessonPlan;
+  index: number;
+  state: SimulationState;
+  /** The entries that an open question asks about. */
+  about: readonly LessonEntry[];
+}) {
   const { plan, index, state } = props;
   const actions = useActions();
   const parts = plan.steps.flatMap((planned, position) => {
@@ -32,12 +38,12 @@ export function FigureParts(props: { plan: LessonPlan; index: number; state: Sim
               }
             >
               {name}
-              <SmallLogs state={simulationState(planned.world)} />
+              <SmallLogs state={simulationState(planned.world)} about={[]} />
             </Button>
           ) : (
             <span className="figure-part">
               {name} {position === index && lessonText.now}
-              {position === index && <SmallLogs state={state} />}
+              {position === index && <SmallLogs state={state} about={props.about} />}
             </span>
           )}
         </li>
@@ -46,15 +52,15 @@ export function FigureParts(props: { plan: LessonPlan; index: number; state: Sim
   );
 }
 
-function SmallLogs({ state }: { state: SimulationState }) {
-  return state.nodes.map((node) => (
+function SmallLogs({ state, about }: { state: SimulationState; about: readonly LessonEntry[] }) {
+  return logRows(state, undefined, about).map(({ node, cells }) => (
     <span key={node.id} className="small-log">
       <span translate="no">
         {statusOfServer(node) === "leader" ? <b>{node.name}</b> : node.name}
       </span>
-      {node.log.map(({ index, term }) => (
-        <i key={index} className={termClass(term)}>
-          {term}
+      {cells.map((cell) => (
+        <i key={cell.index} className={`entry-cell ${cell.state} ${termClass(cell.term)}`}>
+          {cell.term}
         </i>
       ))}
     </span>
