@@ -8,6 +8,7 @@ import { LEADER_KINDS } from "../../printed/index.ts";
 import {
   type LogPosition,
   type NodeReport,
+  parseNodeState,
   positionOf,
 } from "../../../../core/stream/protocol/index.ts";
 import type { MessageEvidence, OnViolation } from "../../../../core/history/detect/violation.ts";
@@ -50,6 +51,8 @@ export class SafetyRules {
   ): void {
     const { term = 0, commitIndex = 0 } = raft;
     const record = this.terms.of(term);
+    const isCandidate = parseNodeState(state ?? "unknown").role === "candidate";
+    this.#votes.onReport(record, node, isCandidate, raft.votedFor ?? "");
     const lastLog = positionOf(raft.lastLogIndex, raft.lastLogTerm);
     if (lastLog === undefined || lastLog.term > term) return;
     const log = { ...lastLog, node, proof };
@@ -90,6 +93,10 @@ export class SafetyRules {
       this.#onLeaderCommit(record, source, leaderCommit, sent);
       this.#commits.checkMade(record, sent.at);
     }
+  }
+
+  onEnd(): void {
+    this.#votes.onEnd();
   }
 
   onVote(term: number, reply: Sent, isGranted: boolean): void {

@@ -30,6 +30,10 @@ export class TermRecord {
    * Each node's vote. A candidate's own is assumed, unless the program's candidates ask themselves.
    */
   readonly votes = new Map<string, KnownVote>();
+  /** Whether each node has reported a vote for itself, or as a candidate only one for another. */
+  readonly ownVotes = new Map<string, "cast" | "skipped">();
+  /** Reports each node's double vote. It is held back while its own vote may be wrongly assumed. */
+  readonly heldBack = new Map<string, () => void>();
   /** Each voter's refusals, by candidate. */
   readonly refusals = new Map<string, Map<string, Sent>>();
   /** The most up-to-date end of each node's log during this term, among entries of older terms. */
