@@ -144,9 +144,12 @@ function placeLabel(
 ): SceneLabel | undefined {
   const { node, problem, detail, term, leastDetail = "" } = request;
   const least = [{ problem: "", detail: leastDetail, term: undefined }];
-  // The lines to try under the name. If there is a problem to show, the term and then the role are
-  // dropped before the label moves to another side. The node's shape shows the role anyway.
+  // The lines to try under the name. A problem first shares its line with the role, because in a
+  // split the terms explain the two leaders. Then the term and the role are dropped, before the
+  // label moves to another side. The node's shape shows the role anyway.
   const details = [{ problem, detail, term }];
+  if (problem !== "" && term !== undefined && !["", problem].includes(leastDetail))
+    details.push({ problem: `${leastDetail}, ${problem}`, detail: "", term });
   if (problem !== "")
     details.push(
       { problem, detail, term: undefined },
