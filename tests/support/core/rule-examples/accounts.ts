@@ -124,6 +124,14 @@ export const ACCOUNTS: Examples = {
     ],
     { origin: { witnesses: { own: [], heard: [] } } },
   ),
+  deposedBesideOldLeader: lost(
+    "was deposed",
+    20,
+    [{ ...twoLeaders(25, 35), leaders: ["c", "b"] } as Incident],
+    {
+      leaderships: [{ ...A_LEADS, deposedBy: { uuid: "b", term: 2, at: second(20) } }, B_LEADS],
+    },
+  ),
 
   withoutFlicker: {
     resultWith: (rules) =>

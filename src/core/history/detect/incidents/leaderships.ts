@@ -6,7 +6,7 @@ import {
   isUnreachable,
   seesOnlyMinority,
 } from "../../../stream/cluster/index.ts";
-import { originTraits } from "../../../stream/protocol/index.ts";
+import { type HigherTerm, originTraits } from "../../../stream/protocol/index.ts";
 
 export interface Leadership {
   readonly uuid: string;
@@ -26,6 +26,8 @@ export interface Leadership {
   readonly continues?: true;
   /** The node was reported as down at its end, and nothing was missed before the next leader. */
   readonly wentDown?: true;
+  /** The reply with a higher term that ended it. */
+  readonly deposedBy?: HigherTerm;
 }
 
 /** The most leaderships in memory; the oldest is dropped first. */
@@ -124,7 +126,11 @@ export class Leaderships {
         }),
       );
     else if (node?.deposedBy !== undefined && !members.leaders.has(uuid))
-      this.#end({ ...leadership, end: instant(Math.max(leadership.begin, node.deposedBy.at)) });
+      this.#end({
+        ...leadership,
+        end: instant(Math.max(leadership.begin, node.deposedBy.at)),
+        deposedBy: node.deposedBy,
+      });
     else if (node?.absence !== undefined)
       this.#end({
         ...leadership,

@@ -169,7 +169,19 @@ export function tooFewAnswers(
   const lack = lacks[countBefore(lacks, incident.begin) - 1];
   if (incident.type !== "two-leaders" || observedLoss(incident) !== undefined || lack === undefined)
     return undefined;
+  // If an even older leader is the one that still claims to lead, the lack is that one's.
+  if (!incident.leaders.includes(before.uuid)) return undefined;
   if (lack.begin < before.begin || (lack.end ?? Infinity) < incident.begin - VOTING_MS)
     return undefined;
   return { uuid: before.uuid, how: "lost contact with the majority", at: lack.begin, isLate: true };
+}
+
+/** While an old leader that is cut off claims to lead, the fall of its successor is no incident. */
+export function deposedBesideOldLeader(
+  incident: ElectionIncident,
+  { before: { uuid, deposedBy } }: LossEvidence,
+): LeaderLoss | undefined {
+  if (incident.type !== "two-leaders" || observedLoss(incident) !== undefined) return undefined;
+  if (deposedBy === undefined || incident.leaders.includes(uuid)) return undefined;
+  return { uuid, how: "was deposed", at: deposedBy.at, deposedBy };
 }
