@@ -15,6 +15,8 @@ import {
 export interface VoteFacts {
   /** A hash of the event's `id`, which may be long. */
   readonly id?: number | undefined;
+  /** For a reply whose `id` is its request's with `-reply` added, the hash of that request's. */
+  readonly requestId?: number | undefined;
   /** Unix milliseconds by the sender's clock. */
   readonly ts?: number | undefined;
   /**
@@ -32,6 +34,7 @@ export interface VoteFacts {
  * and reasons.
  */
 const VOTE_FACTS_LIMIT = 65_536;
+const REPLY = "-reply";
 
 export class VoteFactStore {
   /** The facts by sequence number, in two halves, so that the older half can be dropped at once. */
@@ -52,8 +55,11 @@ export class VoteFactStore {
     }
     const id = event.id === undefined ? undefined : hashOf(event.id);
     if (payload !== undefined) {
+      const requestId = event.id?.endsWith(REPLY)
+        ? hashOf(event.id.slice(0, -REPLY.length))
+        : undefined;
       const { term, call, lastLog, isGranted, isPreVote } = new ElectionFields(event);
-      this.#newer.set(seq, { id, ts, term, call, lastLog, isGranted, isPreVote });
+      this.#newer.set(seq, { id, requestId, ts, term, call, lastLog, isGranted, isPreVote });
     } else if ((id ?? ts ?? this.at(seq)) !== undefined) {
       // An event without a payload has only an id and a time to store. Store even empty facts if
       // this sequence number has old ones: `EventLog.cut` drops records and reuses their numbers.

@@ -1,10 +1,14 @@
 /** Holds what a folded step of an election says of its members against the true past. */
 import type { ReplayStep } from "../../../../src/core/history/tell/election-replay/index.ts";
 import { type Hearing, momentsIn } from "./judge-claims.ts";
-import { type TrueMoment, isLinked, reaches } from "./true-past.ts";
+import { type TrueMoment, isLinked, reaches, reachesMajority } from "./true-past.ts";
 
 export function* roundFaults(
-  { inReachAgain = [], spoiler }: Pick<ReplayStep, "inReachAgain" | "spoiler">,
+  {
+    inReachAgain = [],
+    stranded = [],
+    spoiler,
+  }: Pick<ReplayStep, "inReachAgain" | "stranded" | "spoiler">,
   { truth, delayMs }: Pick<Hearing, "truth" | "delayMs">,
 ): Generator<string> {
   for (const { node, at } of inReachAgain) {
@@ -13,6 +17,10 @@ export function* roundFaults(
       moment.running.some((other) => other !== node && reaches(moment, node, other)),
     );
     if (!wasAway || !isBack) yield `${node} is not in reach again at ${(at / 1_000).toFixed(1)}`;
+  }
+  for (const { node, at } of stranded) {
+    if (momentsIn(truth, at - delayMs, at + delayMs).every((each) => reachesMajority(each, node)))
+      yield `${node} could reach a majority at ${(at / 1_000).toFixed(1)}`;
   }
   if (spoiler === undefined || truth.votes === undefined) return;
   const refusals = truth.votes.filter((vote) => vote.candidate === spoiler.node && vote.isBehind);

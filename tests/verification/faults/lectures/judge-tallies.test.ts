@@ -2,6 +2,8 @@ import { expect, test } from "vitest";
 import { faultsOfTally, hasHappened } from "./judge-tallies.ts";
 import type { TrueMoment, TruePast } from "./true-past.ts";
 
+const OVERTAKEN = "a later term has overtaken it";
+
 const TRUTH: TruePast = {
   faults: [],
   // Only the candidate knows that c has been added.
@@ -51,6 +53,23 @@ test.each([
   const ballots = yes.split("").map((voter) => ({ voter, vote: "granted" as const }));
   const tally = { candidate: "a", term, ballots, granted: yes.length, text: "" };
   expect([...faultsOfTally({ tally, isPreVote: false, now: 5_000 }, TRUTH, 1_000)]).toEqual(faults);
+});
+
+test.each([
+  ["just won", [{ type: "won", at: 5, member: "a", term: 2 }], 5_000, []],
+  ["won long ago", [{ type: "won", at: 5, member: "a", term: 2 }], 7_000, ["its win is old"]],
+  ["stands again", [{ type: "entered term", at: 9, member: "a", term: 3 }], 5_000, [OVERTAKEN]],
+  ["has been replaced", [{ type: "won", at: 9, member: "b", term: 3 }], 5_000, [OVERTAKEN]],
+  [
+    "may not be known to be replaced",
+    [{ type: "won", at: 4_500, member: "b", term: 3 }],
+    5_000,
+    [],
+  ],
+] as const)("judges the ring of a member that %s", (_, later, now, faults) => {
+  const tally = { candidate: "a", term: 2, ballots: [], granted: 1, text: "" };
+  const truth = { ...TRUTH, events: [...TRUTH.events, ...later] };
+  expect([...faultsOfTally({ tally, isPreVote: false, now }, truth, 1_000)]).toEqual(faults);
 });
 
 test.each([

@@ -6,7 +6,10 @@ import type {
   VoteTally,
 } from "../../../../src/core/history/tell/election-replay/index.ts";
 import type { PlayedLecture } from "./play.ts";
-import type { TruePast } from "./true-past.ts";
+import type { TrueEvent, TruePast } from "./true-past.ts";
+
+/** For this long, a win counts as one that has just happened. */
+const WINNER_MS = 5_000;
 
 interface Reading {
   readonly tally: VoteTally;
@@ -34,7 +37,7 @@ export class TallyJudge {
   }
 }
 
-/** Each mark must have been cast. A tally that claims to be whole must not lack a vote, or a voter. */
+/** Each mark must have been cast, and lately. A tally that claims to be whole must not lack a vote, or a voter. */
 export function* faultsOfTally(
   { tally, isPreVote, now }: Reading,
   { votes = [], moments, events }: TruePast,
@@ -58,6 +61,7 @@ export function* faultsOfTally(
       each.type === "stood" && each.member === candidate && each.term === (term ?? each.term),
   );
   if (!isPreVote && !hasStood) yield "it never stood";
+  if (!isPreVote) yield* faultsOfAge({ tally, isPreVote, now }, events, delayMs);
   // Without a total, it claims only the marks that it shows.
   if (fraction === undefined) return;
   const counted = cast.filter(({ isCounted, at }) => isCounted && at < now - delayMs);
@@ -65,6 +69,24 @@ export function* faultsOfTally(
   const recent = moments.filter(({ at }) => Math.abs(at - now) <= delayMs);
   if (recent.every(({ voterCounts }) => voterCounts?.get(candidate) !== ballots.length))
     yield "the number of voters is wrong";
+}
+
+/** A ring belongs to the candidate's present attempt, or to the win that has just happened. */
+function* faultsOfAge(
+  { tally: { candidate, term }, now }: Reading,
+  events: TruePast["events"],
+  delayMs: number,
+): Generator<string> {
+  const isOwn = (each: TrueEvent): boolean =>
+    each.member === candidate && each.term === (term ?? each.term) && each.at <= now;
+  const stood = events.findLast((each) => each.type === "stood" && isOwn(each));
+  if (stood === undefined) return;
+  const known = events.filter(({ at }) => at >= stood.at && at < now - delayMs);
+  const isOver = ({ type, member, term: later }: TrueEvent): boolean =>
+    later > stood.term && (type === "won" || (type === "entered term" && member === candidate));
+  const won = known.find((each) => each.type === "won" && isOwn(each));
+  if (won !== undefined && won.at < now - delayMs - WINNER_MS) yield "its win is old";
+  else if (known.some(isOver)) yield "a later term has overtaken it";
 }
 
 /** Whether the candidate had a round in which each of these voters did what the reason says. */

@@ -133,6 +133,19 @@ it.each([
   expect([...roundFaults({ inReachAgain }, hearing)]).toHaveLength(count);
 });
 
+it.each([
+  ["a", 20_000, 0],
+  ["a", 5_000, 1],
+  ["b", 20_000, 1],
+])(
+  "holds the claim that %s had no majority in reach at %i ms against the cut",
+  (node, at, count) => {
+    expect([...roundFaults({ stranded: [{ node, at: instant(at) }] }, hearing)]).toHaveLength(
+      count,
+    );
+  },
+);
+
 it("finds a round in which a candidate's log is wrongly said to be behind", () => {
   const refusal = {
     at: 0,

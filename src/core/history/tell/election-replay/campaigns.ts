@@ -1,6 +1,6 @@
 /** Sorts role changes, vote requests and replies by the candidate's attempt that they belong to. */
-import { entryOf, firstIndexWhere } from "../../../base/index.ts";
-import { isCandidate, statusOf } from "../../../stream/cluster/index.ts";
+import { entryOf, firstIndexWhere, groupBy } from "../../../base/index.ts";
+import { type ClusterNode, isCandidate, statusOf } from "../../../stream/cluster/index.ts";
 import { preVoteKindOf, LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import {
   type ChangeRecord,
@@ -20,6 +20,8 @@ export interface Campaign {
   readonly first: ChangeRecord | MessageRecord;
   /** The report that the node is a candidate. */
   candidacy?: ChangeRecord;
+  /** It reports a vote for another node. pfsd does that if it times out just as it is asked. */
+  skipsOwnVote?: boolean;
   /** The vote requests of each round, by voter. Asking a voter again begins another round. */
   readonly rounds: Map<string, MessageRecord>[];
   readonly answers: VoteAnswer[];
@@ -41,10 +43,11 @@ interface OpenRequest {
  */
 const NEARBY = 8;
 
-export function findCampaigns({
-  changes,
-  messages,
-}: Pick<ElectionRecords, "changes" | "messages">): readonly Campaign[] {
+/** `members` are as they are now: a vote that is reported later than the role leaves no record. */
+export function findCampaigns(
+  { changes, messages }: Pick<ElectionRecords, "changes" | "messages">,
+  members: readonly ClusterNode[] = [],
+): readonly Campaign[] {
   const requests = messages.filter(({ kind }) => kind === "request");
   const finder = new CampaignFinder(new RepeatedRequests(changes, requests));
   for (const each of [...changes, ...requests].toSorted((a, b) => a.record - b.record)) {
@@ -52,14 +55,31 @@ export function findCampaigns({
     else if (isCandidacy(each)) finder.addCandidacy(each);
   }
   for (const message of messages) if (message.kind === "reply") finder.addReply(message);
+  const { campaigns } = finder;
+  const reports = groupBy(
+    [...changes.flatMap(({ before, after }) => [before, after]), ...members],
+    (report) => `${report?.raft?.term ?? ""} ${report?.uuid}`,
+  );
+  for (const each of campaigns)
+    if (!each.isPreVote && skipsOwnVote(reports.get(`${each.term} ${each.node}`) ?? []))
+      each.skipsOwnVote = true;
   const denied = findOtherVotes(changes, messages);
-  return finder.campaigns.filter(
+  return campaigns.filter(
     ({ node, term, isPreVote, rounds, candidacy }) =>
       isPreVote ||
       rounds.length > 0 ||
       !candidacy ||
       candidacy.after?.raft?.votedFor === node ||
       !denied.has(`${term} ${node}`),
+  );
+}
+
+/** Whether a node's reports of one term have a candidate's vote for another, and none for itself. */
+function skipsOwnVote(reports: readonly (ClusterNode | undefined)[]): boolean {
+  const votes = reports.flatMap((report) => (report?.raft?.votedFor ? report : []));
+  return (
+    votes.some(({ role }) => role === "candidate") &&
+    votes.every(({ uuid, raft }) => raft?.votedFor !== uuid)
   );
 }
 
@@ -147,20 +167,26 @@ class CampaignFinder {
     const term = reply.vote === "granted" ? reply.term : undefined;
     const all = this.#requestsBetween(target, source);
     const next = firstIndexWhere(0, all.length, (i) => (all[i]?.request.record ?? 0) > record);
-    const [open] = all
-      .slice(Math.max(0, next - NEARBY), next + NEARBY)
-      .filter(({ request, campaign }) =>
-        reply.call === undefined || request.call === undefined
-          ? mayAnswer(reply, request) && mayBeIn(campaign, term)
-          : reply.call === request.call,
-      )
-      .toSorted((a, b) => mismatch(reply, a) - mismatch(reply, b));
+    const near = all.slice(Math.max(0, next - NEARBY), next + NEARBY);
+    const named = near.filter(({ request: { id } }) => id !== undefined && id === reply.requestId);
+    const fitting = near.filter(({ request, campaign }) =>
+      reply.call === undefined || request.call === undefined
+        ? mayAnswer(reply, request) && mayBeIn(campaign, term)
+        : reply.call === request.call,
+    );
+    const [open] = (named.length > 0 ? named : fitting).toSorted(
+      (a, b) => mismatch(reply, a) - mismatch(reply, b),
+    );
     if (open !== undefined) open.isAnswered = true;
     const campaign =
       open?.campaign ??
       this.#find(target, isPreVote, term, record) ??
       this.#findReportedLate(reply, term) ??
       this.#begin(target, isPreVote, term, reply);
+    // pfsd may grant a vote with the number of the next term, in which the candidate stands later.
+    const isTooEarly =
+      reply.requestId !== undefined && campaign.first.at - reply.at > LATE_REPORT_MS;
+    if (open === undefined && isTooEarly) return;
     campaign.answers.push({ reply, request: open?.request });
   }
 

@@ -10,6 +10,7 @@ import {
   type StepWording,
   type WordingContext,
   briefNames,
+  describeOwnVote,
   describeStep,
   explainFailure,
   listNames,
@@ -181,8 +182,11 @@ function foldRound(
     const explanation = sentences([words, "No winner is seen yet.", ...news]);
     return { step: { ...step, label, headline, explanation } };
   }
-  const { reason = "", namesTerm = false } =
-    term === undefined ? {} : explainFailure(term, context);
+  const {
+    reason = "",
+    namesTerm = false,
+    isStranded = false,
+  } = term === undefined ? {} : explainFailure(term, context);
   const refused = own.filter((draft) => draft.campaign && state.ahead.has(draft.campaign));
   const behind = candidatesOf(refused);
   const failure = {
@@ -201,7 +205,12 @@ function foldRound(
     return { step: { ...step, ...wording }, failure };
   }
   const explanation = sentences([reason || headline, ...news]);
-  return { step: { ...step, ...describeFailures([failure]), explanation }, failure };
+  const candidacies = (state.byTerm.get(term) ?? []).map(({ node, first }) => ({
+    node,
+    at: first.at,
+  }));
+  const stranded = isStranded && { stranded: candidacies };
+  return { step: { ...step, ...describeFailures([failure]), explanation, ...stranded }, failure };
 }
 
 function describeFailures(run: readonly Failure[]): Omit<StepWording, "explanation"> {
@@ -235,21 +244,26 @@ export function joinFailures(
     const steps = run.map(({ step }) => step);
     if (run.length < RUN) return steps;
     const failures = run.flatMap(({ failure }) => failure ?? []);
-    const explained = failures.filter(({ reason }) => reason !== "");
-    const [most = []] = [...groupBy(explained, ({ reason }) => reason).values()].toSorted(
+    const explained = run.filter(({ failure }) => failure?.reason);
+    const byReason = [...groupBy(explained, ({ failure }) => failure?.reason).values()].toSorted(
       (a, b) => b.length - a.length,
     );
-    const { term, reason = "", namesTerm = false } = most[0] ?? {};
-    const more = most.length > 1 ? ` and ${most.length - 1} more` : "";
-    const isPlain = [0, run.length].includes(most.length) || namesTerm;
-    const main = isPlain ? reason : `Term ${term}${more}: ${reason}`;
+    const [most = []] = byReason;
+    // That nobody could win for several rounds matters more than the commonest reason.
+    const first = byReason.find((rounds) => rounds.length > 1 && rounds[0]?.step.stranded) ?? most;
+    const tell = (rounds: readonly FoldedPhase[]): string => {
+      const { term, reason = "", namesTerm = false } = rounds[0]?.failure ?? {};
+      const more = rounds.length > 1 ? ` and ${rounds.length - 1} more` : "";
+      const isPlain = [0, run.length].includes(rounds.length) || namesTerm;
+      return isPlain ? reason : `Term ${term}${more}: ${reason}`;
+    };
     const spoiler = most.length === run.length ? undefined : spoilerOf(failures);
     const spoiled = spoiler
       ? `${nameOf(spoiler.node)} stood at least ${spoiler.terms.length} times with a log that was behind.`
       : "";
-    const explanation = sentences([main, spoiled]);
+    const explanation = sentences([tell(first), spoiled || tell(most)]);
     // The picture is that of the round which the sentence explains.
-    const { step } = run.find(({ failure }) => failure === most[0]) ?? run[0];
+    const { step } = first[0] ?? run[0];
     const { kind, messages, cluster, tallies, picturedAt = step.at } = step;
     const joined = join([run[0].step, ...steps.slice(1)]);
     return {
@@ -261,6 +275,7 @@ export function joinFailures(
       picturedAt,
       ...describeFailures(failures),
       ...(spoiler && { spoiler }),
+      stranded: first.flatMap((round) => round.step.stranded ?? []),
       explanation,
     };
   });
@@ -334,7 +349,7 @@ function describeRequest(
     messages: messagesOf([...words, ...requests]),
     explanation: sentences([
       ...words.map((draft) => describeStep(draft, context).headline),
-      term === undefined ? "" : "It votes for itself.",
+      describeOwnVote(campaign),
       rivals.length > 0 ? `${listNames(rivals, nameOf)} ${stand}, too.` : "",
       ...newsIn(drafts, context),
       describeEqual(requests.slice(-1), context)?.explanation ?? "",

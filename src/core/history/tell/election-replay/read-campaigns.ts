@@ -48,7 +48,7 @@ export class CampaignReader {
   /** Leaves out a campaign that was not watched from its start, since votes may be missing. */
   read(members: readonly ClusterNode[], { origin }: Cluster): readonly WatchedCampaign[] {
     const { watched, ...records } = this.#readRecords(members);
-    const campaigns = findCampaigns(records);
+    const campaigns = findCampaigns(records, members);
     return members.flatMap(({ uuid, role, raft }) => {
       const isPreVote = role === "pre-candidate";
       const campaign = campaigns.findLast(
@@ -66,11 +66,15 @@ export class CampaignReader {
         );
         return { campaign, win: undefined, isBeaten };
       }
-      const win = records.changes.findLast(
+      const wins = records.changes.filter(
         (change) =>
           change.node === uuid && isWin(change) && change.after?.raft?.term === raft?.term,
       );
-      return win === undefined ? [] : { campaign, win, isBeaten: false };
+      // Only the first is the win. A leader that thaws, or is in sight again, seems to win anew.
+      const win = wins.find((each) => raft?.term !== undefined || mayWin(each, campaign));
+      if (win === undefined) return [];
+      const isReplaced = records.changes.some((change) => isLaterWin(change, win));
+      return isReplaced ? [] : { campaign, win, isBeaten: false };
     });
   }
 
@@ -128,6 +132,16 @@ export class CampaignReader {
       return electionKindOf(details) ?? preVoteKindOf(details) ?? "unknown";
     });
   }
+}
+
+/** Whether a win without a term may be the campaign's. Requests can be reported after it. */
+function mayWin({ record, at }: ChangeRecord, { first, candidacy }: Campaign): boolean {
+  return candidacy ? record > candidacy.record : at > first.at - LATE_REPORT_MS;
+}
+
+function isLaterWin(change: ChangeRecord, { node, record, after }: ChangeRecord): boolean {
+  const isLaterTerm = (change.after?.raft?.term ?? Infinity) > (after?.raft?.term ?? 0);
+  return isWin(change) && change.node !== node && change.record > record && isLaterTerm;
 }
 
 /** Whether this is a win, after the campaign began, of its term or a later one. */

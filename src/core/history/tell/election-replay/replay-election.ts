@@ -57,7 +57,7 @@ export function replayElection(
   const shown = all.filter((_, index) => index < FIRST_STEPS || index >= all.length - LAST_STEPS);
   const isStamped = shown.every((draft) => firstRecord(draft)?.ts !== undefined);
   const timeOf: TimeOfRecord = (record) => (isStamped ? record?.ts : record?.at) ?? NaN;
-  const context = { state: new ElectionState(records, drafts, cluster), span, nameOf };
+  const context = { state: new ElectionState(records, drafts, cluster, eventLog), span, nameOf };
   const first = firstRecord(shown[0]) as TimedRecord;
   const cause = createCause(drafts, first, context);
   const start = timeOf(first) - (first.at - (cause ?? first).at);

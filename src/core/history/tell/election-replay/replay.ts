@@ -117,6 +117,8 @@ export interface ReplayStep {
   readonly inReachAgain?: readonly { readonly node: string; readonly at: Instant }[];
   /** For several failed rounds, the member that kept standing with a log that was behind. */
   readonly spoiler?: Spoiler;
+  /** For failed rounds, the candidacies that are said to have had no majority in reach. */
+  readonly stranded?: readonly { readonly node: string; readonly at: Instant }[];
   /** What is sent in this step. */
   readonly messages: readonly StepMessage[];
   /** The requests of an earlier step that these messages answer. */

@@ -165,8 +165,13 @@ function describeCandidacy(campaign: Campaign, context: WordingContext): StepWor
   return {
     label,
     headline: `${label} in term ${term}${isFirst ? "" : ", too"}.`,
-    explanation: (isFirst && explainTallies(term - 1, context)) || "It votes for itself.",
+    explanation: (isFirst && explainTallies(term - 1, context)) || describeOwnVote(campaign),
   };
+}
+
+export function describeOwnVote({ term, skipsOwnVote }: Campaign): string {
+  if (term === undefined) return "";
+  return skipsOwnVote ? "Its own vote goes to another candidate." : "It votes for itself.";
 }
 
 function hasStood(campaign: Campaign, { begun }: ElectionState): boolean {
@@ -174,34 +179,56 @@ function hasStood(campaign: Campaign, { begun }: ElectionState): boolean {
   return begun.some((one) => one !== campaign && one.node === node && one.isPreVote === isPreVote);
 }
 
-/** Why the candidates of a term did not win; empty if the steps so far don't show it. */
+/**
+ * Why the candidates of a term did not win; empty if the steps so far don't show it. `isStranded`
+ * means that they could not have won, whatever the voters had answered.
+ */
 export function explainFailure(
   term: number,
   context: WordingContext,
-): { readonly reason: string; readonly namesTerm: boolean } {
-  const obstacle = explainObstacle(term, context);
-  return { reason: obstacle ?? explainTallies(term, context), namesTerm: obstacle === undefined };
+): { readonly reason: string; readonly namesTerm: boolean; readonly isStranded: boolean } {
+  const shortage = explainShortage(term, context);
+  const obstacle = shortage ?? explainObstacle(term, context);
+  return {
+    reason: obstacle ?? explainTallies(term, context),
+    namesTerm: obstacle === undefined,
+    isStranded: shortage !== undefined,
+  };
 }
 
-/** What stood in the candidates' way; undefined if only the votes can say. */
-function explainObstacle(term: number, context: WordingContext): string | undefined {
-  const { state, nameOf } = context;
+/** Why no candidate of the term could reach a majority; undefined if one may have. */
+function explainShortage(term: number, { state, span }: WordingContext): string | undefined {
   const campaigns = state.byTerm.get(term) ?? [];
-  const { counts, origin } = state.cluster;
+  const { counts } = state.cluster;
   const down = state.down.get(term) ?? 0;
   const needed = majorityOf(counts);
   if (counts.listed > 0 && counts.voters - down < needed)
     return `${down} of ${counts.voters} voters ${plural(down, "was", "were")} down, and a majority takes ${needed}.`;
-  const split = context.span.splits.find(
-    (each) =>
-      campaigns.length > 0 &&
-      campaigns.every(
-        ({ node, first: { at } }) =>
-          each.begin <= at && at < (each.end ?? Infinity) && isInMinority(each, node),
-      ),
-  );
+  if (campaigns.length === 0) return undefined;
+  const inReachOf = (campaign: Campaign): string[] => [...(state.inReach.get(campaign) ?? [])];
+  const isStranded = (split: Election["splits"][number], campaign: Campaign): boolean => {
+    const { node, first } = campaign;
+    if (first.at < split.begin || first.at >= (split.end ?? Infinity)) return false;
+    // The larger side has no majority either, once too many of its members are away.
+    const { sides } = split.problem;
+    const beyond = new Set(sides.filter((side) => !side.includes(node)).flat());
+    const left = inReachOf(campaign).filter((voter) => !beyond.has(voter));
+    const isOnSide = sides.flat().includes(node);
+    return isInMinority(split, node) || (counts.listed > 0 && isOnSide && left.length < needed);
+  };
+  const split = span.splits.find((each) => campaigns.every((one) => isStranded(each, one)));
   if (split?.problem.confidence === "proven")
     return `The cluster had split into ${split.problem.sides.length} sides, and no candidate could reach a majority.`;
+  const { size } = new Set(campaigns.flatMap(inReachOf));
+  if (counts.listed === 0 || size >= needed) return undefined;
+  return `Only ${size} of ${counts.voters} voters ${plural(size, "was", "were")} in reach, and a majority takes ${needed}.`;
+}
+
+/** What else stood in the candidates' way; undefined if only the votes can say. */
+function explainObstacle(term: number, { state, nameOf }: WordingContext): string | undefined {
+  const campaigns = state.byTerm.get(term) ?? [];
+  const { counts, origin } = state.cluster;
+  const needed = majorityOf(counts);
   const isHopeless = ({ answers }: Campaign): boolean =>
     new Set(answers.flatMap(({ reply }) => (reply.isLost ? [] : reply.source))).size + 1 < needed;
   const showsAnswers =
@@ -215,6 +242,7 @@ function explainObstacle(term: number, context: WordingContext): string | undefi
   if (only && ahead)
     return `${nameOf(only.node)}’s log was behind that of ${listNames(ahead, nameOf)}.`;
   if (habitsOf(origin).votesOnlyAsCandidate && state.unjoined.has(term)) return PFSD_FOLLOWERS;
+  if (campaigns.some(({ skipsOwnVote }) => skipsOwnVote)) return undefined;
   if (campaigns.length < 2 || (state.hasVotes && state.isLost(term))) return undefined;
   return `${listNames(
     campaigns.map(({ node }) => node),
