@@ -287,7 +287,8 @@ describe("addresses", () => {
     send("b", ...election());
     pass(1_000);
     expect(seen().watched).toBe("b");
-    expect(state().notice).toContain("b:10100 took over");
+    pass(60_000);
+    expect(state().advice).toContain("open b:10100, which took over");
   });
 
   it("from the daemon that served the page need no click", () => {

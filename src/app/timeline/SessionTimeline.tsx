@@ -50,7 +50,8 @@ function MountedTimeline(
   return (
     <>
       <ReadingLine
-        text={text ?? (isFolded ? "" : hint)}
+        text={text}
+        fallback={isFolded ? "" : hint}
         tools={stage !== undefined && !isFolded && <ZoomButtons stage={stage} />}
       >
         {stage !== undefined && !isSharing && <TimeRangeTools stage={stage} />}

@@ -12,7 +12,9 @@ import { useActions, useAppStore } from "./page/index.ts";
 
 export function ReadingLine(props: {
   /** The text to show while there is no hint, notice or error. */
-  text: string;
+  text: string | undefined;
+  /** Shown if there is no text and no advice either. */
+  fallback: string;
   /** Buttons that belong to the text. */
   children?: ReactNode;
   /** Controls at the right end of the line. */
@@ -22,6 +24,9 @@ export function ReadingLine(props: {
   const notice = useAppStore((state) => state.notice);
   const errorMessage = useAppStore((state) => state.errorMessage);
   const offer = useAppStore((state) => state.offer);
+  const advice = useAppStore((state) => state.advice);
+  const text = pointed ?? props.text;
+  const look = text === undefined && advice !== undefined ? " is-advice" : "";
   const isFree = notice === undefined && errorMessage === undefined;
   return (
     <div className="reading-line small">
@@ -31,8 +36,8 @@ export function ReadingLine(props: {
       {errorMessage !== undefined && <ErrorText key={errorMessage} text={errorMessage} />}
       {isFree && offer !== undefined && <OfferText {...offer} />}
       {isFree && offer === undefined && (
-        <p className="reading-text ellipsis" aria-hidden={pointed !== undefined}>
-          {pointed ?? props.text}
+        <p className={`reading-text ellipsis${look}`} aria-hidden={pointed !== undefined}>
+          {text ?? advice ?? props.fallback}
         </p>
       )}
       {props.children}

@@ -16,6 +16,8 @@ export interface NoticesState {
   readonly errorMessage: string | undefined;
   /** A confirmation such as “Link copied”, which disappears by itself. */
   readonly notice: string | undefined;
+  /** Advice that stays for as long as it holds. It has no button, for which the picture would shrink. */
+  readonly advice: string | undefined;
   /** A sentence about what the pointer is on. */
   readonly hint: { readonly picture: Picture; readonly text: string } | undefined;
   /** The text of the live region for screen readers. */
@@ -26,6 +28,7 @@ export interface NoticesActions {
   showError: (message: string) => void;
   dismissError: () => void;
   setOffer: (offer: Offer | undefined) => void;
+  setAdvice: (advice: string | undefined) => void;
   showNotice: (notice: string) => void;
   /** Sets the hint. `undefined` clears it, unless another picture has set it since. */
   setHint: (picture: Picture, text: string | undefined) => void;
@@ -34,7 +37,12 @@ export interface NoticesActions {
 
 const NOTICE_MS = 4_000;
 
-export const NOTICES_RESET = { errorMessage: undefined, offer: undefined, announcement: "" };
+export const NOTICES_RESET = {
+  errorMessage: undefined,
+  offer: undefined,
+  advice: undefined,
+  announcement: "",
+};
 
 export const createNoticesSlice: Slice<NoticesState & NoticesActions> = (set, get) => {
   let noticeTimer: ReturnType<typeof setTimeout> | undefined;
@@ -45,6 +53,7 @@ export const createNoticesSlice: Slice<NoticesState & NoticesActions> = (set, ge
     showError: (errorMessage) => set({ errorMessage }),
     dismissError: () => set({ errorMessage: undefined }),
     setOffer: (offer) => set({ offer }),
+    setAdvice: (advice) => set({ advice }),
     showNotice(notice) {
       clearTimeout(noticeTimer);
       noticeTimer = setTimeout(() => set({ notice: undefined }), NOTICE_MS);
