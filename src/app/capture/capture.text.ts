@@ -16,6 +16,7 @@ export const captureText = {
   past: {
     title: "the saved session",
     damaged: "A part of the saved session is damaged or was not saved. The rest is shown.",
+    slow: "The saved session took too long to load, so some of the past is missing.",
     tooLong: "The saved session is long, so of its older part only the last elections are shown.",
   },
   lastSession: {

@@ -16,6 +16,7 @@ import { type DecodeResult, type Frame, originTraits } from "../../core/stream/p
 import type { Past } from "../../core/stream/relay/index.ts";
 import type { BrowserEnvironment } from "./environment.ts";
 import { GapFiller } from "./gap-filler.ts";
+import { SavedNames } from "./saved-names.ts";
 import { movedStatus } from "./source-with-past.ts";
 import type { Close, ReplayEnd, SavedPast, Sink, SourceStatus } from "./source.ts";
 
@@ -57,6 +58,7 @@ export class Resumption {
   /** The cluster before a gap, until a message has shown whether it is still the same. */
   #before: Cluster | undefined;
   #reload: Reload | undefined;
+  #names = new SavedNames();
   #stopReplay: Close | undefined;
   #isClosed = false;
 
@@ -85,7 +87,7 @@ export class Resumption {
 
   /** Shows the saved past as last known, and then calls `connect`. */
   async replay(reading: Promise<SavedPast | undefined>, connect: () => void): Promise<void> {
-    this.onStatus({ type: "connecting", at: START, attempt: 1 });
+    this.onStatus({ type: "connecting", at: START, attempt: 1, isRestoring: true });
     const saved = await reading;
     if (this.#isClosed) return;
     if (saved === undefined) return connect();
@@ -101,7 +103,9 @@ export class Resumption {
     });
   }
 
-  onFrame({ at, wire }: Frame, messages: readonly DecodeResult[], isVerbatim: boolean): void {
+  onFrame(frame: Frame, received: readonly DecodeResult[], isVerbatim: boolean): void {
+    const { at } = frame;
+    const { wire, messages } = this.#names.asSaved({ wire: frame.wire, messages: received });
     if (!this.#admits(messages)) return;
     const last = messages.at(-1);
     if (last?.ok === true) this.#lastTs = last.value.ts;
@@ -112,7 +116,8 @@ export class Resumption {
     // A loading page reads its first frame late, and the inbox dates the next ones by that one.
     const readAt = this.#inOrder(at);
     const sentAt = hasFailed ? readAt : sendingTime(this.#lastTs, lastStamp, askedAt, readAt);
-    this.#sink.onFrame({ at: this.#filler.resume(sentAt, readAt), wire }, messages, isVerbatim);
+    const dated = { at: this.#filler.resume(sentAt, readAt), wire };
+    this.#sink.onFrame(dated, messages, isVerbatim && wire === frame.wire);
   }
 
   readonly onRefusal: Sink["onRefusal"] = (at, ...refused) => {
@@ -144,8 +149,9 @@ export class Resumption {
    * Takes an exporter's past, which ends at `at` with the state `present`. The first one begins the
    * page's history, and a later one fills the gap before it.
    */
-  onPast(past: Past, at: Instant, present: readonly DecodeResult[]): void {
-    if (!this.#admits(present)) return;
+  onPast(received: Past, at: Instant, present: readonly DecodeResult[]): void {
+    if (!this.#admits(this.#names.messagesAsSaved(present))) return;
+    const past = this.#names.pastAsSaved(received);
     const { lastStamp, askedAt = START, leftAt = Infinity } = this.#reload ?? {};
     const end = endOfPast(past, lastStamp, askedAt, this.#inOrder(at));
     // A slow reload would cut the incidents in two, so even a past without news is of use then.
@@ -164,6 +170,7 @@ export class Resumption {
     this.#hasFrames = true;
     this.#lastTs = lastStamp?.ts;
     this.#before = this.#sink.knownCluster?.();
+    this.#names = new SavedNames(this.#before);
     // An exporter that sends all the time is known only up to its last frame. Later ones may have
     // been waiting to be read when the page went.
     const { includesPeerReports, isDemo } = originTraits(this.#before?.origin);

@@ -136,12 +136,19 @@ function offline(reason: OfflineReason, rest: object = {}): SourceStatus {
 }
 
 describe("no connection", () => {
+  test.each(["http-page", "https-page", "no-permission"] as const)(
+    "because of %s suspects the browser, if the exporter has never answered",
+    (reason) => {
+      expect(at(1_000, { status: offline(reason) }).sentence).toContain("the browser blocks it");
+    },
+  );
+
   test.each([
     ["refused", "unreachable", "host:10100 no longer answers."],
     ["no-websocket", "not-an-exporter", "Something answers at host:10100, but opens no"],
-    ["http-page", "unreachable", "No connection to host:10100: the browser blocks it"],
-    ["https-page", "unreachable", "the browser blocks it"],
-    ["no-permission", "unreachable", "the browser blocks it"],
+    ["http-page", "unreachable", "host:10100 no longer answers."],
+    ["https-page", "unreachable", "host:10100 no longer answers."],
+    ["no-permission", "unreachable", "host:10100 no longer answers."],
     ["file-page", "refused", "host:10100 answers, but it refused this page."],
     ["timeout", "offline", "host:10100 did not answer in time."],
     ["lost", "offline", "The connection to host:10100 broke."],

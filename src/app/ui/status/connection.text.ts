@@ -20,6 +20,8 @@ export const connectionText = {
   playAgain: "Play again",
   reconnect: "Reconnect",
   connecting: (host: string) => `Connecting to ${host}.`,
+  restoring: "Restoring what this tab saw before the reload.",
+  connectsNext: "Then the page connects again.",
   noAnswer:
     "No answer yet: the exporter may hang. If the browser asks whether this page may reach " +
     "your network, allow it.",
@@ -58,6 +60,12 @@ type OfflineStatus = Extract<SourceStatus, { type: "offline" }>;
 const CLOSE_TEXT_LENGTH = 120;
 const OFFLINE = { state: "offline", badge: "offline" } as const;
 const UNREACHABLE = { state: "unreachable", badge: "unreachable" } as const;
+/** These suspect the browser, which is ruled out once it has let this tab reach the exporter. */
+const BROWSER_REASONS: ReadonlySet<OfflineReason> = new Set([
+  "http-page",
+  "https-page",
+  "no-permission",
+]);
 const ENABLE_EXPORT = "is pfsd running with -enable-export?";
 
 /**
@@ -69,7 +77,8 @@ export function offlineText(
   url: string,
   hasAnswered: boolean,
 ): OfflineText {
-  return OFFLINE_TEXTS[status.reason](host, status, url, hasAnswered);
+  const reason = hasAnswered && BROWSER_REASONS.has(status.reason) ? "refused" : status.reason;
+  return OFFLINE_TEXTS[reason](host, status, url, hasAnswered);
 }
 
 type OfflineTextOf = (

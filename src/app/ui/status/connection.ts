@@ -34,6 +34,14 @@ const NOTHING_OPEN: Words = {
   advice: text.openSomething,
 };
 
+const RESTORING: Words = {
+  ...NO_RETRY,
+  state: "connecting",
+  badge: "restoring",
+  sentence: text.restoring,
+  advice: text.connectsNext,
+};
+
 const SIMULATED: Words = {
   ...NO_RETRY,
   state: "playing",
@@ -70,7 +78,7 @@ function wordsOf(facts: ConnectionFacts, now: Instant): Words {
   if (status === undefined) return connecting(host, undefined);
   switch (status.type) {
     case "connecting":
-      return connecting(host, status.asking);
+      return status.isRestoring ? RESTORING : connecting(host, status.asking);
     case "open":
       return connected(openPhaseOf(facts, status.at, now), isRelayed(status), host, now);
     case "offline": {

@@ -228,6 +228,10 @@ describe("a source that sends nothing", () => {
       { type: "connecting", at: instant(0), attempt: 1 },
       "Connecting | No node known yet | Connecting to host:10100.",
     ],
+    [
+      { type: "connecting", at: instant(0), attempt: 1, isRestoring: true },
+      "Restoring | Restoring the past | Restoring what this tab saw before the reload.",
+    ],
     [OPEN, "Waiting | No node known yet | Connected to host:10100; waiting for the first message."],
     [
       { type: "offline", at: instant(0), attempt: 1, reason: "refused" },
@@ -252,4 +256,16 @@ test.each([
   const line = lineAt(5_900, { cluster: clusterOf(DOWN, "", "", "", "") }, name);
   expect(line).toMatchObject({ pill, tone: "plain", isBad: true, isAlarm: false });
   expect(line.headline).toBe("No leader for 3 s");
+});
+
+test("a retry changes nothing in the header of a page that has never connected", () => {
+  const now = instant(1_000);
+  const failed: AppState = {
+    ...INITIAL_STATE,
+    session: fakeSession(() => now, LIVE),
+    status: { type: "offline", at: now, attempt: 1, reason: "refused" },
+  };
+  const retrying: AppState = { ...failed, status: { type: "connecting", at: now, attempt: 2 } };
+  const failure = connectionOf(failed, now);
+  expect(statusLineOf(retrying, now, failure)).toEqual(statusLineOf(failed, now, failure));
 });
