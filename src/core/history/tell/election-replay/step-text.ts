@@ -83,11 +83,11 @@ function describeGap({ changes }: StepDraft, { state, nameOf }: WordingContext):
   ].filter(Boolean);
   return {
     label: "A gap in the stream",
-    headline: "The source was out of reach for a while.",
+    headline: "The stream was interrupted for a while.",
     explanation:
       found.length > 0
         ? `Afterwards ${found.join(", and ")}.`
-        : "What happened meanwhile was not seen.",
+        : "Some of what happened meanwhile may be missing.",
   };
 }
 
