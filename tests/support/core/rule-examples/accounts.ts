@@ -127,7 +127,7 @@ export const ACCOUNTS: Examples = {
   deposedBesideOldLeader: lost(
     "was deposed",
     20,
-    [{ ...twoLeaders(25, 35), leaders: ["c", "b"] } as Incident],
+    [unanswered(20, 35), { ...twoLeaders(25, 35), leaders: ["c", "b"] } as Incident],
     {
       leaderships: [{ ...A_LEADS, deposedBy: { uuid: "b", term: 2, at: second(20) } }, B_LEADS],
     },

@@ -100,6 +100,8 @@ export function reportJson(report: IncidentExport): string {
     })),
     tenures: leaderships.map((leadership) => ({
       ...leadership,
+      // The incidents tell this, and the exported fields stay as they are.
+      deposedBy: undefined,
       name: nameOf(leadership.uuid),
       beginTime: report.dateAt(leadership.begin),
     })),
