@@ -109,6 +109,12 @@ describe("on real pfsd daemons", { tags: "long" }, () => {
     expect(spans(playedWithReloads(file, reloads), "leaderless")).toEqual(whole);
   });
 
+  it("slow motion doesn't blame the source for a reload", () => {
+    const [outage] = replaysIn(playedWithReloads(fixture("released/0.6.0/pfsd-reload-in-outage")));
+    const gap = outage?.replay?.steps.find(({ kind }) => kind === "gap");
+    expect(gap?.headline).toBe("The stream was interrupted for a while.");
+  });
+
   it("released links to either half of an outage open the same step", () => {
     const session = playedWithReloads(fixture("released/0.6.0/pfsd-reload-in-outage"));
     const replays = replaysIn(session);
