@@ -1,0 +1,103 @@
+/** Reads the words of the sentence as a viewer does, and says when each claim in them is true. */
+
+/** What is true at one instant. Members go by their names. */
+export interface Moment {
+  readonly at: number;
+  readonly members: readonly string[];
+  /** The numbers of voters that members count. They differ while a change is on its way. */
+  readonly voterCounts: readonly number[];
+  readonly running: readonly string[];
+  /** The members that are down, frozen or behind a cut. */
+  readonly away: readonly string[];
+  /** The members that have been away, now or earlier. */
+  readonly everAway: readonly string[];
+  readonly claimants: readonly string[];
+  readonly canCommit: boolean;
+  readonly candidates: readonly string[];
+  /** Known only of written streams. */
+  readonly answers?: {
+    /** The voters that owe a candidate an answer to its last request, or owed one and said nothing since. */
+    readonly silent: readonly string[];
+    /** Each is a voter and a candidate, to which its last answer was no. */
+    readonly refusals: readonly string[];
+  };
+}
+
+type Words = Readonly<Record<string, string>>;
+
+interface Claim {
+  readonly words: RegExp;
+  holds(moment: Moment, words: Words): boolean;
+}
+
+const NAME = String.raw`n\d+`;
+/** Names, or a number of members that is too large to name them. */
+const WHO = String.raw`(?<who>(?:${NAME}(?:, | and ))*${NAME}|\d+ (?:nodes|members|voters))`;
+
+function about(predicate: string): RegExp {
+  return new RegExp(`(?:^|[.:] )${WHO} ${predicate}`, "g");
+}
+
+/** Whether all who are named are in the list, or it has as many as are counted. */
+function areIn(list: readonly string[], { who = "" }: Words): boolean {
+  if (/^\d/.test(who)) return list.length >= Number.parseInt(who, 10);
+  return namesIn(who).every((name) => list.includes(name));
+}
+
+function namesIn(who = ""): readonly string[] {
+  return who.match(new RegExp(NAME, "g")) ?? [];
+}
+
+function isMajority({ voterCounts }: Moment, { needed, voters }: Words): boolean {
+  return voterCounts.some(
+    (count) => Math.floor(count / 2) + 1 === Number(needed) && count === Number(voters ?? count),
+  );
+}
+
+export const CLAIMS: Readonly<Record<string, Claim>> = {
+  leads: {
+    words: about("(?:leads|was elected|was reported as leader)"),
+    holds: ({ claimants }, words) => areIn(claimants, words),
+  },
+  "no leader": {
+    words: /No (?:leader|winner yet|majority)/g,
+    holds: ({ canCommit }) => !canCommit,
+  },
+  down: {
+    words: about("(?:is|are) (?:down|unreachable|cut off)"),
+    holds: ({ away }, words) => areIn(away, words),
+  },
+  back: {
+    words: about("(?:is|are) back"),
+    holds: ({ running, everAway }, words) => areIn(running, words) && areIn(everAway, words),
+  },
+  joined: {
+    words: about("joined the cluster"),
+    holds: ({ members }, words) => areIn(members, words),
+  },
+  left: {
+    words: about("left the cluster"),
+    holds: ({ members }, { who }) => namesIn(who).every((name) => !members.includes(name)),
+  },
+  "new majority": { words: /majority is now (?<needed>\d+) of (?<voters>\d+)/g, holds: isMajority },
+  "votes needed": { words: /(?:needs?|a majority takes) (?<needed>\d+)/g, holds: isMajority },
+  "too few": {
+    words: /(?:With \d+|Only \d+) of (?<voters>\d+) voters/g,
+    holds: ({ voterCounts, canCommit }, { voters }) =>
+      !canCommit && voterCounts.includes(Number(voters)),
+  },
+  asking: {
+    words: about("(?:is|are) asking for votes"),
+    holds: ({ candidates }, words) => areIn(candidates, words),
+  },
+  "voting again": { words: /vote again/g, holds: ({ candidates }) => candidates.length > 0 },
+  "no answer": {
+    words: new RegExp(`No answer came in time from ${WHO}`, "g"),
+    holds: ({ answers }, words) => !answers || areIn(answers.silent, words),
+  },
+  refused: {
+    words: about(`refused to vote for (?<candidate>${NAME})`),
+    holds: ({ answers }, { who, candidate }) =>
+      !answers || namesIn(who).every((voter) => answers.refusals.includes(`${voter} ${candidate}`)),
+  },
+};

@@ -1,0 +1,63 @@
+/** Turns a simulated lecture into a trial of the sentence. */
+import { drawLecture } from "../faults/lectures/lecture.ts";
+import { play } from "../faults/lectures/play.ts";
+import {
+  type TrueEvent,
+  type TrueMoment,
+  type TruePast,
+  canCommit,
+  isLinked,
+} from "../faults/lectures/true-past.ts";
+import type { Moment } from "./claims.ts";
+import type { Trial } from "./judge.ts";
+
+/** The lecture of this seed, as its first viewer gets it. A sound one has only planned changes. */
+export function lectureTrial(seed: number, isSound: boolean): Trial {
+  const plan = isSound
+    ? ({ count: 3, possible: ["handover", "remove"], isApart: true } as const)
+    : {};
+  const { truth, delayMs, viewers } = play(drawLecture(seed, plan));
+  const everAway = new Set<string>();
+  const moments = truth.moments.map((moment): Moment => {
+    const { at, voters, running, claimants, lingering = [] } = moment;
+    const away = [...moment.terms.keys()].filter(
+      (name) => !running.includes(name) || voters.some((other) => !isLinked(moment, name, other)),
+    );
+    for (const name of away) everAway.add(name);
+    return {
+      at,
+      members: membersAt(at, truth),
+      voterCounts: [voters.length, ...(moment.voterCounts?.values() ?? [])],
+      running,
+      away,
+      everAway: [...everAway],
+      claimants: [...claimants, ...lingering],
+      canCommit: claimants.some((name) => canCommit(moment, name)),
+      candidates: running.filter((name) => mayBeAsking(name, moment, truth.events)),
+    };
+  });
+  return { stream: viewers[0]!.stream, moments, delayMs };
+}
+
+/** A change of members counts from its proposal. */
+function membersAt(now: number, { moments, events }: TruePast): readonly string[] {
+  const members = new Set(moments[0]!.voters);
+  for (const { type, member, at } of events) {
+    if (at > now) break;
+    if (type === "added") members.add(member);
+    if (type === "removed") members.delete(member);
+  }
+  return [...members];
+}
+
+/** The truth has no roles, but a candidate has stood, or asked for pre-votes, in its present term. */
+function mayBeAsking(name: string, moment: TrueMoment, events: readonly TrueEvent[]): boolean {
+  const hasAsked = events.some(
+    ({ type, member, term, at }) =>
+      (type === "stood" || type === "sounded out") &&
+      member === name &&
+      term === moment.terms.get(name) &&
+      at <= moment.at,
+  );
+  return hasAsked && !moment.claimants.includes(name);
+}
