@@ -171,7 +171,10 @@ export interface Viewer {
 export const SECOND_STATE_MS = 1_000;
 
 function stateLedBy(commonName: string): string {
-  const nodes = [{ uuid: "a", commonName, state: "leader" }, { uuid: "b" }, { uuid: "c" }];
+  const nodes = [
+    { uuid: "a", commonName, state: "leader" },
+    ...["b", "c"].map((uuid) => ({ uuid, state: "follower" })),
+  ];
   return JSON.stringify({ type: "state", data: { nodes } });
 }
 

@@ -1,5 +1,6 @@
 /** The card above the incidents that says what is wrong with the connection, and what to do. */
 import type { Connection, ConnectionState } from "../../store/index.ts";
+import { isGapPassing } from "../cards/incident-cards.ts";
 import { ExporterOffers } from "./ExporterOffers.tsx";
 import { alarmsText } from "./alarms.text.ts";
 import { useActions, useConnection, useSampled, useAppStore } from "../../ui/page/index.ts";
@@ -24,13 +25,17 @@ const WITHOUT_ADVICE: ReadonlySet<ConnectionState> = new Set([
  */
 export function ConnectionCard() {
   const isEmpty = useAppStore((state) => state.cluster.nodes.size === 0);
+  const isPassing = useSampled(
+    ({ session, status }) =>
+      status?.type !== "open" && session !== undefined && isGapPassing(session),
+  );
   // The source's warning is shown in full here, because the summary may be too short for it.
   const warning = useAppStore((state) =>
     state.greyed ? undefined : state.cluster.origin?.warning,
   );
   return (
     <>
-      {!isEmpty && <ConnectionAdvice className="connection-card" />}
+      {!isEmpty && !isPassing && <ConnectionAdvice className="connection-card" />}
       {warning && <p className="connection-card source-warning wrap">{warning}</p>}
     </>
   );

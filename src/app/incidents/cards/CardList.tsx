@@ -24,7 +24,7 @@ import {
   chosenCard,
   incidentCards,
   isFirstCard,
-  steadyCards,
+  isGapPassing,
 } from "./incident-cards.ts";
 import { FirstCard } from "./FirstCard.tsx";
 import { type KeyboardEvent, useState } from "react";
@@ -51,8 +51,8 @@ export function CardList({ session }: { session: Session }) {
   // Render whenever the header does, so that both show the same number of seconds.
   useStatusLine();
   const most = useSampled(isReading) ? LISTED_WHILE_READING : LISTED;
-  const { from } = sessionHistory(session);
-  const cards = steadyCards(session);
+  const { cards: all, from } = sessionHistory(session);
+  const cards = isGapPassing(session) ? all.slice(0, -1) : all;
   const nameOf = memberNames(session, cluster);
   const { isOpen, toggle } = useOpenCard(session, cards);
   const hasProblem = cards.some(isFirstCard);

@@ -5,7 +5,7 @@ import { encode } from "../../../core/stream/protocol/index.ts";
 import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { proposedTitle } from "../../share/proposed-title.ts";
 import { sessionHistory } from "../../store/index.ts";
-import { cardAt, cardSentence, incidentCards, steadyCards } from "./incident-cards.ts";
+import { cardAt, cardSentence, incidentCards, isGapPassing } from "./incident-cards.ts";
 
 const ledBy = (leader: string): string =>
   encode({
@@ -52,9 +52,10 @@ const IDLE: Round = { lastsMs: 60_000 };
 
 it("merges the card, and keeps each gap for the band and the reports", () => {
   const { live, titles, sentences } = watch(times(5, () => IDLE));
-  expect(titles).toEqual(["No connection 5 times, for 2.0 s in all"]);
+  expect(titles).toEqual(["5 short gaps, 2.0 s in all"]);
   expect(sentences).toBe(
-    "The cluster looked the same after each gap, but what happened in them is not known. " +
+    "The connection was lost briefly, and what happened meanwhile is not known. " +
+      "The cluster looked the same after each gap. " +
       "Each came about 60 s into a connection, so the server or a proxy may have an idle timeout.",
   );
   const { incidents, episodes } = sessionHistory(live);
@@ -66,8 +67,8 @@ it.each<[string, Round, string]>([
   ["hides a change of leader", { ...IDLE, leaderAfter: "b" }, "No connection for 400 ms"],
 ])("a gap that %s keeps its own card", (_, odd, title) => {
   const { titles } = watch([IDLE, IDLE, odd, IDLE]);
-  expect(titles.filter((each) => each.startsWith("No connection"))).toEqual([
-    "No connection 3 times, for 1.2 s in all",
+  expect(titles.filter((each) => /connection|gaps/.test(each))).toEqual([
+    "3 short gaps, 1.2 s in all",
     title,
   ]);
 });
@@ -80,6 +81,8 @@ it("names the silence, if that is what the connections have in common", () => {
   const rounds = [20_000, 5_000, 44_000].map((busyMs) => ({ busyMs, lastsMs: busyMs + 60_000 }));
   expect(watch(rounds).sentences).toContain("Each came about 60 s into a silence");
   expect(watch(rounds.slice(1)).sentences).not.toContain("idle timeout");
+  const mostlyIdle = [IDLE, IDLE, IDLE, ...rounds.slice(0, 1)];
+  expect(watch(mostlyIdle).sentences).toContain("Each came about 60 s into a silence");
 });
 
 it("takes the time between the gaps for none of them", () => {
@@ -92,9 +95,9 @@ it("takes the time between the gaps for none of them", () => {
 it("lists a further gap only once it has lasted", () => {
   const { live, now, advance } = watch([IDLE]);
   advance(now + 60_000, "lost");
-  expect(steadyCards(live)).toHaveLength(1);
+  expect(isGapPassing(live)).toBe(true);
   advance(now + 62_000);
-  expect(steadyCards(live)).toHaveLength(2);
+  expect(isGapPassing(live)).toBe(false);
 });
 
 type Between = (least: number, most: number) => number;

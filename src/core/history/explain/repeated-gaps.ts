@@ -3,7 +3,7 @@ import type { Incident } from "../detect/incidents/index.ts";
 import { type Gap, SHORT_GAP_MS } from "../detect/tracks/gaps.ts";
 import { type Episode, episodeOf } from "./episode.ts";
 
-/** A gap that comes later than this after the last one begins a new card. */
+/** A gap this long after the last one begins a new card. It leaves room for a timeout of 1 h. */
 const REPEAT_MS = 3_900_000;
 
 export function isHarmlessGap(incident: Incident): incident is Gap {

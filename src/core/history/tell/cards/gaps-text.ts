@@ -13,33 +13,32 @@ const lengthOf = ({ begin, end = begin }: Gap): number => end - begin;
 
 export function gapsTitle(gaps: readonly Gap[]): string {
   const total = formatDuration(duration(sumOf(gaps.map(lengthOf))));
-  return `No connection ${gaps.length} times, for ${total} in all`;
+  return `${gaps.length} short gaps, ${total} in all`;
 }
 
 export function gapsSentence(gaps: readonly Gap[]): string {
   const seen =
-    "The cluster looked the same after each gap, but what happened in them is not known.";
-  const evidence =
-    timeoutText(gaps, "connectedMs", "into a connection") ??
-    timeoutText(gaps, "silentMs", "into a silence");
-  return evidence === undefined
-    ? seen
-    : `${seen} ${evidence}, so the server or a proxy may have an idle timeout.`;
+    "The connection was lost briefly, and what happened meanwhile is not known. " +
+    "The cluster looked the same after each gap.";
+  const connections = equalTimes(gaps, "connectedMs");
+  const silences = equalTimes(gaps, "silentMs");
+  const { count, usualMs } = silences.count > connections.count ? silences : connections;
+  if (count < LEAST_EQUAL || 2 * count <= gaps.length) return seen;
+  const which = count === gaps.length ? "Each" : `${count} of them`;
+  const what = count > connections.count ? "silence" : "connection";
+  return (
+    `${seen} ${which} came about ${Math.round(usualMs / 1_000)} s into a ${what}, ` +
+    "so the server or a proxy may have an idle timeout."
+  );
 }
 
 /**
- * A timeout ends most connections after the same time, and leaves the server listening. A daemon
- * that keeps crashing does so at any time, or is away for a while.
+ * Counts the gaps that a timeout would explain. It ends connections after the same time, and leaves
+ * the server listening. A daemon that keeps crashing does so at any time, or is away for a while.
  */
-function timeoutText(
-  gaps: readonly Gap[],
-  measure: "connectedMs" | "silentMs",
-  what: string,
-): string | undefined {
+function equalTimes(gaps: readonly Gap[], measure: "connectedMs" | "silentMs") {
   const times = gaps.flatMap((gap) => (lengthOf(gap) <= FIRST_RETRY_MS && gap[measure]) || []);
-  const usual = median(times) ?? 0;
-  const equal = times.filter((time) => Math.abs(time - usual) <= TOLERANCE * usual).length;
-  if (usual < PATIENCE_MS || equal < LEAST_EQUAL || 2 * equal <= gaps.length) return undefined;
-  const which = equal === gaps.length ? "Each" : `${equal} of them`;
-  return `${which} came about ${Math.round(usual / 1_000)} s ${what}`;
+  const usualMs = median(times) ?? 0;
+  const equal = times.filter((time) => Math.abs(time - usualMs) <= TOLERANCE * usualMs);
+  return { count: usualMs < PATIENCE_MS ? 0 : equal.length, usualMs };
 }
