@@ -144,7 +144,7 @@ test("goes through the table, the tabs, the filters and the dialogs", async ({
     await page.keyboard.press("Escape");
   });
 
-  await test.step("a live region tells when the leader changes, and nothing else", async () => {
+  await test.step("a live region tells when the leader changes, but not who stands", async () => {
     await raftglass.tab(pageText.panels.titles.nodes);
     exporter.send(nodechange("update", { uuid: SECOND, state: "candidate" }));
     await expect(raftglass.row("node-2")).toContainText("candidate");

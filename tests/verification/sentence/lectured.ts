@@ -11,6 +11,8 @@ import {
 import type { Moment } from "./claims.ts";
 import type { Trial } from "./judge.ts";
 
+const MOMENT_MS = 100;
+
 /** The lecture of this seed, as its first viewer gets it. A sound one has only planned changes. */
 export function lectureTrial(seed: number, isSound: boolean): Trial {
   const plan = isSound
@@ -50,14 +52,18 @@ function membersAt(now: number, { moments, events }: TruePast): readonly string[
   return [...members];
 }
 
-/** The truth has no roles, but a candidate has stood, or asked for pre-votes, in its present term. */
+/**
+ * The truth has no roles, but a candidate has stood, or asked for pre-votes, in its present term. A
+ * leader counts if it stood since the moment before, because a whole election may fit in between.
+ */
 function mayBeAsking(name: string, moment: TrueMoment, events: readonly TrueEvent[]): boolean {
-  const hasAsked = events.some(
+  const since = moment.claimants.includes(name) ? moment.at - MOMENT_MS : -Infinity;
+  return events.some(
     ({ type, member, term, at }) =>
       (type === "stood" || type === "sounded out") &&
       member === name &&
       term === moment.terms.get(name) &&
+      at >= since &&
       at <= moment.at,
   );
-  return hasAsked && !moment.claimants.includes(name);
 }
