@@ -64,12 +64,12 @@ function Entries({ stage, isSlow }: { stage: StageControls; isSlow: boolean }) {
     ),
     isSame,
   );
-  const isSimulation = useAppStore(({ cluster }) => originTraits(cluster.origin).isSimulation);
+  const origin = useAppStore(({ cluster }) => cluster.origin);
   const source = useAppStore(({ session }) => session?.name);
   const [listed, setListed] = useState({ source, entries: [] as readonly LegendEntry[] });
   if (isSlow) return <LegendSigns entries={inView} />;
   const before = listed.source === source ? listed.entries : [];
-  const entries = steadyEntries(before, inView, isSimulation);
+  const entries = steadyEntries(before, inView, originTraits(origin));
   if (!isSame(entries, before)) setListed({ source, entries });
   return <LegendSigns entries={entries} />;
 }

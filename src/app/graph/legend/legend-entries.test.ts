@@ -31,7 +31,7 @@ function watch(count = 2) {
   };
   let row: readonly LegendEntry[] = [];
   const rowAt = (at: number): string => {
-    row = steadyEntries(row, entriesAt(at), false);
+    row = steadyEntries(row, entriesAt(at));
     return row.map(({ text }) => text).join(", ");
   };
   return { ...fixture, namesAt, rowAt };
@@ -102,7 +102,8 @@ it("names every packet of the demo, in a row that never changes", { tags: "long"
   const surroundings = { size, theme: "light", reducedMotion: false, hovered: undefined } as const;
   const drawnAt = new Map<string, number>();
   const wrong: string[] = [];
-  const firstRow = steadyEntries([], [], true);
+  const traits = { isDemo: true, isSimulation: true };
+  const firstRow = steadyEntries([], [], traits);
   // A crash, a restart and a split.
   for (let ms = 0; ms < 45_000; ms += 100) {
     environment.pass(100);
@@ -115,7 +116,7 @@ it("names every packet of the demo, in a row that never changes", { tags: "long"
     const entries = legendEntries(state(), picture.at, scene);
     // This fixture names no origin, so it is not known to be a demo, which omits the sign.
     const marks = entries.filter(({ text }) => text !== "more traffic");
-    expect(steadyEntries(firstRow, marks, true)).toEqual(firstRow);
+    expect(steadyEntries(firstRow, marks, traits)).toEqual(firstRow);
     for (const kind of drawn) {
       drawnAt.set(kind, ms);
       if (!entries.some(({ text }) => text === kind)) wrong.push(`${ms} ms: ${kind} is missing`);
