@@ -84,6 +84,8 @@ export default defineConfig({
         chunkSizeWarningLimit: Infinity,
         rolldownOptions: {
           output: {
+            // The minifier can inline a `const`, but not the `var` that Vite would make of it.
+            topLevelVar: false,
             // All that the page imports statically is one script. By default, each part that it shares
             // with a later feature would be a request of its own.
             codeSplitting: {
