@@ -68,7 +68,9 @@ for (const hasExtensions of [true, false]) {
       exporter.send(...votes.stand(2), ...votes.grant(3, 2), ...votes.wait());
       await expect.poll(() => ringOf(raftglass, 2)).toBe("granted granted open | open open");
       if (hasExtensions) expect(await showsTimer(raftglass, 2)).toBe(true);
-      await expect(page.getByText("notch: majority")).toBeVisible();
+      await expect(
+        page.locator(".legend-recent").getByText("votes", { exact: true }),
+      ).toBeVisible();
       exporter.send(...votes.grant(4, 2), votes.become(2, "leader"), ...votes.wait());
       await expect.poll(() => ringOf(raftglass, 2)).toBe("granted granted granted | open open");
       await expect(spoken(page)).toHaveText("node-2: 3 of 5 votes; a majority is 3.");
