@@ -1,4 +1,6 @@
 /** Terms decide who leads, whatever the order of reports, and a claim lapses without evidence. */
+import { readFileSync } from "node:fs";
+import { gunzipSync } from "node:zlib";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../src/core/base/index.ts";
 import { nodeStatusText } from "../../src/core/picture/labels/label-text.ts";
@@ -87,6 +89,24 @@ describe("a pfsd leader that gets a reply with a higher term", () => {
     const start = state(PFSD, "candidate", "follower", "current|follower");
     const { labels } = told(start, reply("b", "a", 2), become("a", "leader", 1), ...wins("b", 3));
     expect(labels).toEqual(["deposed", "leader", "follower"]);
+  });
+
+  it.each([
+    ["was sent with its last ones", 1.79e12, 20, "deposed"],
+    ["was sent seconds later", 1.79e12, 3_000, "leader"],
+    ["has a ts in seconds", 1.79e9, 3, "leader"],
+  ])("leads on only if a late heartbeat shows that: one that %s", (_, ts, later, label) => {
+    const heartbeat = { type: "event", source: "a", target: "c", details: "heartbeat" } as const;
+    const late = { ...heartbeat, payload: { term: 1 }, ts: ts + later };
+    const deposing = { ...reply("b", "a", 2), ts };
+    const { labels } = told(THREE, 1, deposing, become("b", "candidate", 3), 3, late);
+    expect(labels[0]).toBe(label);
+  });
+
+  it("begins no second reign in the recording of a stalled page", () => {
+    const file = new URL("../fixtures/recordings/pfsd-late-heartbeat.ndjson.gz", import.meta.url);
+    const { report } = verdictAt(gunzipSync(readFileSync(file)).toString())!;
+    expect(report.leaders.map(({ term }) => term)).toEqual([36, 44]);
   });
 });
 

@@ -9,7 +9,7 @@
  */
 import { type Instant, since } from "../../base/index.ts";
 import { type EventMessage, originTraits, requestKindOf, isLeaderKind } from "../protocol/index.ts";
-import type { ClusterNode } from "./cluster-node.ts";
+import { type ClusterNode, isDeposed } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 import { fallenSilent, isNewSignOfLife, keepsSending, removedMember } from "./removed-members.ts";
 
@@ -59,6 +59,8 @@ export function nodesChangedBy(
   if (endsAbsence && node.role === "unknown" && (event.outcome ?? "delivered") === "delivered")
     return withHiddenLeader(cluster, node);
   if (node.isDoubted === true) return [withoutDoubt(node)];
+  // A late call of the term in which it was deposed shows no hidden leader.
+  if (isDeposed(node) && event.payload?.["term"] === node.raft?.term) return NONE;
   const deposed = deposedLeaders(cluster, at);
   const isHidden =
     node.role === "follower" && (deposed.length > 0 || isUnreportedLeader(cluster, node, at));
