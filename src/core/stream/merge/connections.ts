@@ -26,6 +26,8 @@ export interface LinkHandlers {
 export interface ConnectionDeps {
   now(): Instant;
   readonly delay?: OwnDelay;
+  /** Up to this instant, frames with a `ts` were given the times at which they were due. */
+  sortedUntil?(): Instant;
   /** How long to wait for the first exporter before trying others, if less than the usual wait. */
   readonly headStartMs?: number;
   /** Connects, and reconnects with growing pauses, until the returned function is called. */
@@ -114,14 +116,9 @@ export class Connections {
   findSilent(wasStalled: boolean): void {
     const { streams } = this;
     const { headStartMs = Infinity } = this.#deps;
-    const waited = (since: number): number => {
-      const span = this.#deps.now() - since;
-      const lost = this.#deps.delay?.lostWithin(span) ?? 0;
-      return span - lost - Math.min(lost, BACKLOG_MS);
-    };
     const overdue = streams.filter(
       (stream) =>
-        stream.isOverdue(streams, waited) ||
+        stream.isOverdue(streams, (since) => this.#listenedTo(stream, since)) ||
         (this.#members.size === 0 &&
           !stream.isAccepted &&
           this.waited(stream.connectingSince) > headStartMs),
@@ -129,6 +126,16 @@ export class Connections {
     for (const stream of overdue)
       stream.isSilent ||= !wasStalled || this.#lastOverdue.includes(stream);
     this.#lastOverdue = overdue;
+  }
+
+  /** For how long since `since` a frame of this stream would have been noticed. */
+  #listenedTo({ offset, lateMs }: ExporterStream, since: number): number {
+    const now = this.#deps.now();
+    // A stall hides no silence of a stream whose frames were dated afterwards.
+    const isDated = offset !== undefined && lateMs <= SKEW_MS;
+    const from = Math.max(since, (isDated ? this.#deps.sortedUntil?.() : undefined) ?? since);
+    const lost = this.#deps.delay?.lostWithin(now - from) ?? 0;
+    return now - since - lost - Math.min(lost, BACKLOG_MS);
   }
 
   /** Opens the streams that are needed beside `watched`, and closes the others. */
