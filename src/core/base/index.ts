@@ -11,7 +11,7 @@ export { compareNames } from "./compare-names.ts";
 export { copyRing, ringLength } from "./ring.ts";
 export { capital, terminalText, displayText } from "./text.ts";
 export { during } from "./during.ts";
-export { entryOf, groupBy, only, joinBytes, mapSome, median, sumOf } from "./lists.ts";
+export { entryOf, groupBy, only, isSameList, joinBytes, mapSome, median, sumOf } from "./lists.ts";
 export { shortNames } from "./short-names.ts";
 export { DELAY_TICK_MS, OwnDelay } from "./own-delay.ts";
 export { WallClock } from "./wall-clock.ts";

@@ -3,7 +3,7 @@
  * the latest problem.
  */
 import { useId, useMemo, useRef } from "react";
-import { type Instant, compareNames, displayText } from "../../../core/base/index.ts";
+import { type Instant, compareNames, displayText, isSameList } from "../../../core/base/index.ts";
 import { memberState, problemsByMember } from "../../../core/problems/index.ts";
 import {
   type AllGroups,
@@ -177,8 +177,4 @@ function movesOf(before: GroupTally | undefined, after: GroupTally): ReadonlyMap
 
 function sizesIn({ led, none, unknown }: GroupTally): readonly number[] {
   return [...led.values(), none, unknown].map(({ length }) => length);
-}
-
-function isSameList(a: readonly unknown[], b: readonly unknown[]): boolean {
-  return a.length === b.length && a.every((each, index) => each === b[index]);
 }
