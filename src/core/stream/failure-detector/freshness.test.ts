@@ -40,6 +40,14 @@ describe("pace", () => {
     expect(pace.usualPause).toBe(3_000);
   });
 
+  it("is worked out anew after each pause, and apart from that of a copy", () => {
+    const pace = paceOf(every(1_000, 4));
+    const copy = pace.copy();
+    expect(pace.usualPause).toBe(1_000);
+    for (const at of [6_000, 9_000]) pace.record(instant(at));
+    expect([pace.usualPause, copy.usualPause]).toEqual([3_000, 1_000]);
+  });
+
   it("forgets long pauses once eight shorter ones have come", () => {
     const pace = paceOf(every(10_000, 30));
     for (let n = 1; n <= 8; n++) pace.record(instant(290_000 + n * 1_000));
