@@ -11,7 +11,7 @@ import { instantFormat } from "../store/index.ts";
 const BARE_TIME =
   /\b(?:since|from|to|at|until) (?:[\d-]{10} )?\d\d:\d\d:\d\d(?!\w|[.:]\d| UTC| log time)/g;
 
-// Memoized, because each seek renders up to 200 cards whose sentences stay the same.
+// Memoized, because an open card is rendered at each update, while its sentences stay the same.
 export const CardText = memo(function CardText({ text }: { text: string }) {
   const isLocal = /^UTC./.test(useAppStore(instantFormat).zone);
   return (

@@ -7,6 +7,7 @@ import { isOutage } from "../../../core/history/tell/cards/index.ts";
 import {
   type Session,
   type AppState,
+  type FormatInstant,
   instantFormat,
   lastConfirmation,
   sessionHistory,
@@ -14,20 +15,22 @@ import {
 import { needsAnswer } from "../../store/session-logs.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { jumpToStart, memberNames } from "../../ui/session-history.ts";
-import { useActions, useSampled, useAppStore, useEventLogVersion } from "../../ui/page/index.ts";
+import { watchElection } from "../../slow-motion/index.ts";
+import {
+  dayOf,
+  usePage,
+  useSampled,
+  useAppStore,
+  useEventLogVersion,
+} from "../../ui/page/index.ts";
 import { Icon } from "../../ui/controls/index.ts";
 import { useStatusLine } from "../../ui/use-status-line.ts";
-import { CardView } from "./CardView.tsx";
+import { type CardControls, CardDetails, CardView } from "./CardView.tsx";
 import { calmSince } from "./calm-since.ts";
-import {
-  cardSentence,
-  chosenCard,
-  incidentCards,
-  isFirstCard,
-  isGapPassing,
-} from "./incident-cards.ts";
+import { type IncidentCard, chosenCard, isFirstCard, isGapPassing } from "./incident-cards.ts";
+import { wordedCards } from "./worded-cards.ts";
 import { FirstCard } from "./FirstCard.tsx";
-import { type KeyboardEvent, useState } from "react";
+import { type KeyboardEvent, useLayoutEffect, useMemo, useRef, useState } from "react";
 
 const LISTED = 200;
 /**
@@ -54,12 +57,14 @@ export function CardList({ session }: { session: Session }) {
   const { cards: all, from } = sessionHistory(session);
   const cards = isGapPassing(session) ? all.slice(0, -1) : all;
   const nameOf = memberNames(session, cluster);
-  const { isOpen, toggle } = useOpenCard(session, cards);
+  const incidentAt = useAppStore((state) => state.incidentAt);
+  const cardId = useAppStore((state) => state.cardId);
+  const openId = chosenCard(cards, { incidentAt, cardId })?.id;
   const hasProblem = cards.some(isFirstCard);
   const hasFirst = hasProblem || needsAnswer(session.logs);
   const newest = cards.filter((group) => !isFirstCard(group)).slice(-most);
-  const listed = incidentCards(session, nameOf, newest).toReversed();
-  const buttonOf = useRovingTabIndex(listed.map(({ id }) => id));
+  const listed = wordedCards(session, nameOf, newest).toReversed();
+  const { controls, tabStop } = useControls(session, listed, openId);
   const isByTest = Boolean(session.testFaults?.at(-1)?.cause);
   const calm = isLive && isConfirmed && !hasFirst ? calmSince(session) : undefined;
   return (
@@ -77,16 +82,20 @@ export function CardList({ session }: { session: Session }) {
           {listed.map((card) => (
             <CardView
               key={card.id}
-              card={card}
-              session={session}
-              sentence={cardSentence(session, card, nameOf)}
-              nameOf={nameOf}
-              elections={card.elections}
-              isOpen={isOpen(card)}
+              id={card.id}
+              title={card.title}
+              time={timeOf(card, format, session)}
+              sentence={card.sentence}
+              hasElection={card.elections.length > 0}
               isLater={card.begin > playheadTime}
               isNow={card.end === undefined && isOutage(card) && isLive && !isByTest}
-              onToggle={() => toggle(card)}
-              button={buttonOf(card.id)}
+              tabIndex={card.id === tabStop ? 0 : -1}
+              controls={controls}
+              details={
+                card.id === openId ? (
+                  <CardDetails card={card} session={session} nameOf={nameOf} />
+                ) : undefined
+              }
             />
           ))}
         </ol>
@@ -104,23 +113,43 @@ const isReading = ({ session }: AppState): boolean =>
 
 const viewedSession = ({ session, time }: AppState): unknown => time ?? session;
 
+function timeOf(card: IncidentCard, format: FormatInstant, session: Session): string {
+  const at = card.since ?? card.titleAt;
+  const time = `${dayOf(format, at, session)}${format(at)}`;
+  if (card.cause.heardAfter !== undefined) return incidentsText.by(time);
+  return card.since === undefined ? time : incidentsText.since(time);
+}
+
 /**
- * Tracks which card is open. Opening one also seeks to the start of its incident, unless that
- * incident is still going on in a live source.
+ * Returns the cards' controls, and the id of the card that is the list's only tab stop. Opening a
+ * card also seeks to the start of its incident, unless that is still going on in a live source.
  */
-function useOpenCard(session: Session, cards: readonly Episode[]) {
-  const actions = useActions();
-  const incidentAt = useAppStore((state) => state.incidentAt);
-  const cardId = useAppStore((state) => state.cardId);
-  const chosen = chosenCard(cards, { incidentAt, cardId });
-  const isOpen = ({ id }: Episode): boolean => id === chosen?.id;
-  const toggle = (card: Episode): void => {
-    if (isOpen(card)) actions.openIncident(undefined);
-    else if (card.end === undefined && session.name.type !== "recording") {
-      actions.openIncident(card.begin, card.id);
-    } else jumpToStart(actions, card, session);
-  };
-  return { isOpen, toggle };
+function useControls(session: Session, listed: readonly Episode[], openId: string | undefined) {
+  const { store, actions } = usePage();
+  const [focused, focus] = useState<string | undefined>(undefined);
+  // A card that was not rendered again must still act on its newest episode.
+  const shown = useRef({ listed, openId });
+  useLayoutEffect(() => {
+    shown.current = { listed, openId };
+  });
+  const controls = useMemo((): CardControls => {
+    const cardOf = (id: string): Episode | undefined =>
+      shown.current.listed.find((card) => card.id === id);
+    const toggle = (id: string): void => {
+      const card = cardOf(id);
+      if (card === undefined || id === shown.current.openId) actions.openIncident(undefined);
+      else if (card.end === undefined && session.name.type !== "recording") {
+        actions.openIncident(card.begin, id);
+      } else jumpToStart(actions, card, session);
+    };
+    const watch = (id: string): void => {
+      const elections = cardOf(id)?.elections ?? [];
+      const won = elections.findLast(({ winner }) => winner !== undefined);
+      watchElection(store, won ?? elections.at(-1));
+    };
+    return { toggle, watch, focus, moveFocus };
+  }, [store, actions, session]);
+  return { controls, tabStop: (listed.find(({ id }) => id === focused) ?? listed[0])?.id };
 }
 
 const STEPS: Readonly<Record<string, (index: number, count: number) => number>> = {
@@ -130,20 +159,7 @@ const STEPS: Readonly<Record<string, (index: number, count: number) => number>> 
   End: (_, count) => count - 1,
 };
 
-/**
- * Makes the cards' buttons one tab stop, with arrow keys to move between them. `keys` has one key
- * for each button, in order. Each button must be in an `h3` inside an `ol`.
- */
-function useRovingTabIndex(keys: readonly string[]) {
-  const [focused, setFocused] = useState<string | undefined>(undefined);
-  const stop = focused !== undefined && keys.includes(focused) ? focused : keys[0];
-  return (key: string) => ({
-    tabIndex: key === stop ? 0 : -1,
-    onFocus: () => setFocused(key),
-    onKeyDown: moveFocus,
-  });
-}
-
+/** Arrow keys move between the cards' buttons. Each button must be in an `h3` inside an `ol`. */
 function moveFocus(event: KeyboardEvent<HTMLButtonElement>): void {
   const step = Object.hasOwn(STEPS, event.key) ? STEPS[event.key] : undefined;
   if (step === undefined) return;

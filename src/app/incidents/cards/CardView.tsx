@@ -2,7 +2,7 @@
  * An incident's card: what happened, when and why. When open, it also lists the steps, and has
  * buttons to replay and share the incident.
  */
-import { type ComponentProps, useId, useMemo, useRef } from "react";
+import { type KeyboardEvent, type ReactNode, memo, useId, useMemo, useRef } from "react";
 import { episodeExplanations } from "../../../core/history/tell/cards/index.ts";
 import type { Election } from "../../../core/history/explain/index.ts";
 import {
@@ -18,34 +18,41 @@ import { CardText } from "../CardText.tsx";
 import { formatOffset, incidentsText } from "../incidents.text.ts";
 import { LogTime } from "../../ui/LogTime.tsx";
 import { usePassFocusOn } from "../../ui/pass-focus-on.ts";
-import { dayOf, useActions, usePage, useAppStore } from "../../ui/page/index.ts";
+import { useActions, usePage, useAppStore } from "../../ui/page/index.ts";
 import { Button, StatusGlyph } from "../../ui/controls/index.ts";
 import { type IncidentCard, cardSteps } from "./incident-cards.ts";
 import { jumpToStart, timeRangeAround } from "../../ui/session-history.ts";
 import { ProblemDetails } from "../problems/ProblemDetails.tsx";
 
-export function CardView(props: {
-  card: IncidentCard;
-  session: Session;
+/** What the controls of the cards do. It is the same object for as long as the list is shown. */
+export interface CardControls {
+  readonly toggle: (id: string) => void;
+  readonly watch: (id: string) => void;
+  readonly focus: (id: string) => void;
+  readonly moveFocus: (event: KeyboardEvent<HTMLButtonElement>) => void;
+}
+
+/**
+ * Each change of the history makes all episodes anew. So a card gets only the plain values that it
+ * shows, and is rendered again only when one of them differs.
+ */
+export const CardView = memo(function CardView(props: {
+  id: string;
+  title: string;
+  time: string;
   sentence: string;
-  elections: readonly Election[];
-  nameOf: NameOfUuid;
-  isOpen: boolean;
+  hasElection: boolean;
   isLater: boolean;
   isNow: boolean;
-  onToggle: () => void;
-  button: ComponentProps<"button">;
+  tabIndex: number;
+  controls: CardControls;
+  /** Only the open card has them. */
+  details: ReactNode;
 }) {
-  const { card, sentence, isOpen, isLater, isNow } = props;
-  const { since, title, titleAt } = card;
-  const format = useAppStore(instantFormat);
-  const id = useId();
-  const { store } = usePage();
-  const election =
-    props.elections.findLast(({ winner }) => winner !== undefined) ?? props.elections.at(-1);
-  const at = since ?? titleAt;
-  const time = `${dayOf(format, at, props.session)}${format(at)}`;
-  const exactTime = since === undefined ? time : incidentsText.since(time);
+  const { id, isNow, tabIndex, controls, details } = props;
+  const sentenceId = useId();
+  const isOpen = details !== undefined;
+  const toggle = (): void => controls.toggle(id);
   return (
     <li className={`card${isOpen ? " open" : ""}${isNow ? " now" : ""}`}>
       <header>
@@ -53,41 +60,44 @@ export function CardView(props: {
           <Button
             className="card-button"
             aria-expanded={isOpen}
-            aria-describedby={id}
-            onClick={props.onToggle}
-            {...props.button}
+            aria-describedby={sentenceId}
+            tabIndex={tabIndex}
+            onClick={toggle}
+            onFocus={() => controls.focus(id)}
+            onKeyDown={controls.moveFocus}
           >
-            <bdi>{title}</bdi>
+            <bdi>{props.title}</bdi>
           </Button>
         </h3>
         <time>
-          {card.cause.heardAfter === undefined ? exactTime : incidentsText.by(time)}
-          {isLater && <span className="hidden"> {incidentsText.later}</span>}
+          {props.time}
+          {props.isLater && <span className="hidden"> {incidentsText.later}</span>}
         </time>
       </header>
-      <p id={id}>
-        <CardText text={sentence} />
+      <p id={sentenceId}>
+        <CardText text={props.sentence} />
       </p>
-      {election !== undefined && (
+      {props.hasElection && (
         <div className="buttons">
           <SlowMotionButton
             className={`button small watch-button${isNow || isOpen ? " primary" : ""}`}
-            tabIndex={props.button.tabIndex}
-            onClick={() => watchElection(store, election)}
+            tabIndex={tabIndex}
+            onClick={() => controls.watch(id)}
           />
-          <Button tabIndex={-1} aria-expanded={isOpen} onClick={props.onToggle}>
+          <Button tabIndex={-1} aria-expanded={isOpen} onClick={toggle}>
             {incidentsText.details}
           </Button>
         </div>
       )}
-      {isOpen && <CardDetails {...props} />}
+      {details}
     </li>
   );
-}
+});
 
-function CardDetails({ card, session, nameOf, elections }: ComponentProps<typeof CardView>) {
+export function CardDetails(props: { card: IncidentCard; session: Session; nameOf: NameOfUuid }) {
+  const { card, session, nameOf } = props;
   const actions = useActions();
-  const { begin, end, incidents } = card;
+  const { begin, end, incidents, elections } = card;
   const [explanation] = episodeExplanations(card);
   const [link] = incidents.flatMap((incident) => kindOf(incident).link?.(incident) ?? []);
   const problems = incidents.filter(isProblem).map(({ problem }) => problem);
