@@ -34,12 +34,16 @@ export class NaiveReader {
   /** Those of them that a `delete` removed. */
   deleted = new Set<Believed | undefined>();
 
+  /** Whether this connection leaves out blank states, once it has shown that. */
+  omitsBlanks: boolean | undefined = undefined;
+
   read(step: Step, at: number): void {
     const members = this.nodes.filter((node) => !node.ghost);
     if (step === "reconnected") {
       for (const node of this.nodes) node.fromBefore = true;
       this.doubted.clear();
       this.former = [];
+      this.omitsBlanks = undefined;
       this.hasReport = false;
       this.origin = undefined;
       this.since = undefined;
@@ -82,7 +86,19 @@ export class NaiveReader {
     return this.nodes.find((node) => node.uuid === uuid);
   }
 
+  private noteBlanks(reports: readonly NodeReport[], isList: boolean, at: number): void {
+    if (reports.some(({ state }) => state === "" || /\bfollower\b/i.test(state ?? ""))) {
+      for (const node of this.omitsBlanks ? this.nodes : [])
+        if (node.role === "follower" && !node.current)
+          Object.assign(node, { role: "unknown", torn: false, changedAt: at });
+      this.omitsBlanks = false;
+    } else if (isList && reports.some(lacksState) && reports.some((it) => it.state !== undefined))
+      this.omitsBlanks ??= true;
+  }
+
   private change(message: Exclude<Message, { type: "event" }>, at: number): void {
+    if (message.type === "state") this.noteBlanks(message.nodes, true, at);
+    else if (message.action !== "delete") this.noteBlanks([message.node], false, at);
     if (message.type === "state") {
       if (message.origin) this.origin = message.origin;
       // A cluster that exports has at least one node: this says nothing.
@@ -132,7 +148,8 @@ export class NaiveReader {
     );
   }
 
-  private describe(report: NodeReport, at: number): Believed {
+  private describe(sent: NodeReport, at: number): Believed {
+    const report = this.omitsBlanks && lacksState(sent) ? { ...sent, state: "" } : sent;
     const known = this.find(report.uuid);
     const node = known ?? ghost(report.uuid);
     if (!known) this.nodes.push(node);
@@ -153,6 +170,9 @@ export class NaiveReader {
     return node;
   }
 }
+
+const lacksState = ({ commonName, addr, state }: NodeReport): boolean =>
+  Boolean(commonName && addr) && state === undefined;
 
 const leads = (node: Believed): boolean =>
   node.role === "leader" && !node.inactive && !node.fromBefore;

@@ -14,7 +14,6 @@
  * Frames enter at `add`, and `#newsIn` decides what is new in each message.
  */
 import { type Instant, START, instant } from "../../base/index.ts";
-import { withBlanks } from "../cluster/index.ts";
 import { carriedProblems } from "../observer/index.ts";
 import {
   type DecodeResult,
@@ -87,7 +86,7 @@ export class MergedStream {
     const news: Message[] = [];
     for (const sent of understood) {
       // Exporters may differ in leaving out blanks, so the merged stream has them all.
-      const message = withBlanks(stream, sent);
+      const message = stream.withBlanks(sent);
       for (const each of this.#withTimers(this.#newsIn(stream, message, at), stream, message))
         news.push(each);
     }
