@@ -4,7 +4,7 @@
  */
 import type { EventLogHistory } from "../../history/intake/index.ts";
 import { OUTCOME, type EventLog } from "../../stream/event-log/index.ts";
-import { UNREAD, familyOf } from "../../stream/protocol/index.ts";
+import { UNREAD, familyOf, isReply, requestKindOf } from "../../stream/protocol/index.ts";
 import { type SequenceSearch, type SearchCondition, termRangeOf } from "./sequence-search.ts";
 
 export interface EventMatcher {
@@ -130,6 +130,7 @@ function evaluateNames(
 /** Saved links may call a kind by its family, or by what version 0.7.0 made of its other words. */
 function otherNamesOf(kind: string): readonly string[] {
   const family = familyOf(kind);
+  if (isReply(kind)) return [family, `${familyOf(requestKindOf(kind))}-reply`];
   return kind.endsWith(UNREAD) ? [family, `${family} granted=…`] : [family];
 }
 

@@ -121,6 +121,7 @@ describe("a search for a kind", () => {
     ["log append", ["log append", "log"]],
     ["log append-reply", ["log append-reply", "log"]],
     [{ type: "client read" }, ["client"]],
+    [{ type: "log append", reply: true }, ["log-reply"]],
     ["step-2", ["step-2", "step"]],
     ["step-2-reply", ["step-2-reply", "step", "step-reply"]],
     ["heartbeat overdue by 3s", ["heartbeat overdue by 3s", "heartbeat"]],

@@ -1,14 +1,15 @@
 /** Finds the JSON inside a text, such as the object in `apply {"key":"x"} at 7`. */
-import { parseJson } from "../../base/index.ts";
+import { MASK, mayHoldSecret, parseJson } from "../../base/index.ts";
 
 /** Matches the start of an object, of a list of texts, or of a quoted text with a quote in it. */
 const START = /[[{]\s*"|"[^"]*\\"/g;
-/** A false start may cost a pass over the whole text, so the search ends after this many. */
+/** A false start may cost a pass over the whole text, so the search gives up after this many. */
 const FALSE_STARTS = 16;
 
 /**
  * Replaces each JSON value in a text by what `rewrite` makes of it. `rewrite` gets the value and its
  * source, and returns the new source. Of a value that is cut off, the whole parts are rewritten.
+ * If the search gives up, the rest of the text is masked, unless it can hold no secret.
  */
 export function rewriteJsonInText(
   text: string,
@@ -20,7 +21,7 @@ export function rewriteJsonInText(
   for (let falseStarts = 0; falseStarts < FALSE_STARTS;) {
     START.lastIndex = from;
     const start = START.exec(text)?.index;
-    if (start === undefined) break;
+    if (start === undefined) return rewritten + text.slice(done);
     const source = text.slice(start, endOfValue(text, start));
     const json = source === "" ? undefined : parseJson(source);
     if (json === undefined) {
@@ -32,7 +33,8 @@ export function rewriteJsonInText(
     done = start + source.length;
     from = done;
   }
-  return rewritten + text.slice(done);
+  const rest = text.slice(from);
+  return rewritten + text.slice(done, from) + (mayHoldSecret(rest) ? MASK : rest);
 }
 
 /** Returns the position after the bracket or quote that closes the one at `start`, or `start`. */

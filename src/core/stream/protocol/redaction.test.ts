@@ -39,6 +39,12 @@ it.each([
   expect(redactFrame(event(within(PAIR)))).toBe(event(within(MASKED_PAIR)));
 });
 
+it("a text with too many false starts loses its rest", () => {
+  const redacted = redactFrame(event('{"x"}\n'.repeat(20) + PAIR));
+  expect(redacted).not.toContain("MADEUP");
+  expect(redactFrame(redacted)).toBe(redacted);
+});
+
 it("a frame without a secret stays byte for byte", () => {
   const wire = event({ token: true, command: 'put { "key": "x", "n": 12345678901234567890 }' });
   expect(redactFrame(` ${wire}\n`)).toBe(` ${wire}\n`);
