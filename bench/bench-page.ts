@@ -17,6 +17,7 @@ export interface BenchPage {
 const SIZE = { width: 1280, height: 800 };
 const LOOK_MS = 50;
 const PATIENCE_MS = 30_000;
+const REPORT_MS = 1_000;
 
 interface Evaluated {
   readonly result: { readonly value?: unknown };
@@ -38,8 +39,11 @@ export async function openPage(devtools: Devtools, pixelRatio: number): Promise<
   const metrics = { ...SIZE, deviceScaleFactor: pixelRatio, mobile: false };
   await send("Emulation.setDeviceMetricsOverride", metrics);
   await send("Page.enable");
-  await send("Runtime.enable");
   devtools.onFailure(sessionId, (words) => console.error(`The page failed: ${words}`));
+  // While `Runtime` is enabled, the page works out the source positions of all that it compiles. So
+  // it is enabled only at the end, and then reports the exceptions so far, unless the page hangs.
+  const reportFailures = (): Promise<unknown> =>
+    Promise.race([send("Runtime.enable").catch(() => undefined), sleep(REPORT_MS)]);
 
   const run = async (expression: string): Promise<unknown> => {
     const options = { expression, awaitPromise: true, returnByValue: true };
@@ -67,12 +71,16 @@ export async function openPage(devtools: Devtools, pixelRatio: number): Promise<
       const end = performance.now() + PATIENCE_MS;
       // A script that fails was run too early: the page is not there yet.
       while ((await run(call(script, argument)).catch(() => false)) !== true) {
-        if (performance.now() > end) throw new Error(`Waited in vain for ${script.toString()}`);
+        if (performance.now() > end) {
+          await reportFailures();
+          throw new Error(`Waited in vain for ${script.toString()}`);
+        }
         await sleep(LOOK_MS);
       }
     },
     send,
     close: async () => {
+      await reportFailures();
       await devtools.send("Target.disposeBrowserContext", context);
     },
   };

@@ -27,6 +27,7 @@ async function wholePageMs(address: string): Promise<number> {
   await page.goto(address);
   await page.until(() => window.delays.length > 0);
   const [time = NaN] = await page.evaluate(() => window.delays);
+  await page.close();
   await chromium.close();
   return time;
 }
