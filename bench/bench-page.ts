@@ -11,6 +11,8 @@ export interface BenchPage {
   /** Waits until it is true in the page. */
   until<A = undefined>(script: (argument: A) => boolean, argument?: A): Promise<void>;
   send<T = unknown>(method: string, params?: object): Promise<T>;
+  /** Reads the metrics that `Performance.enable` has started. Times are in seconds. */
+  metrics(): Promise<(name: string) => number>;
   close(): Promise<void>;
 }
 
@@ -22,6 +24,16 @@ const REPORT_MS = 1_000;
 interface Evaluated {
   readonly result: { readonly value?: unknown };
   readonly exceptionDetails?: { readonly exception?: { readonly description?: string } };
+}
+
+interface Metrics {
+  readonly metrics: readonly { readonly name: string; readonly value: number }[];
+}
+
+/** Starts to count the processor time of the page's main thread. The result reads it, in ms. */
+export async function meterMainThread(page: BenchPage): Promise<() => Promise<number>> {
+  await page.send("Performance.enable", { timeDomain: "threadTicks" });
+  return async () => 1_000 * (await page.metrics())("ThreadTime");
 }
 
 export async function openPage(devtools: Devtools, pixelRatio: number): Promise<BenchPage> {
@@ -79,6 +91,10 @@ export async function openPage(devtools: Devtools, pixelRatio: number): Promise<
       }
     },
     send,
+    metrics: async () => {
+      const all = await send<Metrics>("Performance.getMetrics");
+      return (metric) => all.metrics.find(({ name }) => name === metric)?.value ?? NaN;
+    },
     close: async () => {
       await reportFailures();
       await devtools.send("Target.disposeBrowserContext", context);

@@ -34,6 +34,7 @@ async function runInChild(
 ): Promise<readonly Result[] | "crashed"> {
   const child = fork(join(root, "dist/bench/runner/run.js"), [name, `--${form}`], {
     cwd: root,
+    env: { ...process.env, RAFTGLASS_BENCH_ROOT: ROOT },
     stdio: ["inherit", stdout, "inherit", "ipc"],
     // JSON would turn NaN and Infinity into null.
     serialization: "advanced",

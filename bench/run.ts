@@ -14,6 +14,9 @@ import { benchFollow } from "./follow.ts";
 import { benchFlood } from "./flood.ts";
 import { benchFanOut } from "./relay-fan-out.ts";
 import { benchSlowViewers } from "./relay-slow-viewers.ts";
+import { benchDrag, benchElection } from "./laptop.ts";
+import { benchLecture } from "./lecture.ts";
+import { benchReload } from "./reload.ts";
 import { benchLogs } from "./logs.ts";
 import { benchSimulation } from "./simulation.ts";
 import { benchSimulatedPicture } from "./simulated-picture.ts";
@@ -37,6 +40,10 @@ import type { Sites } from "./viewer.ts";
 /** In the order of the table, which begins with what most users notice: watching a cluster. */
 const BENCHES: Readonly<Record<string, () => Promise<void> | void>> = {
   everyday: () => startSites().then(benchEveryday),
+  election: () => startPages().then(benchElection),
+  drag: () => startPages().then(benchDrag),
+  reload: () => startSites().then(benchReload),
+  lecture: benchLecture,
   weight: () => startSites().then(benchWeight),
   "to-picture": () => startSites().then(benchToPicture),
   "taking-in": () => startSites().then(benchTakingIn),

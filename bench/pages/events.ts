@@ -43,6 +43,9 @@ if (stage !== null) {
     .linkDirectionalParticleColor(() => "#4fa8ff")
     // A share of the way per frame: as long in flight as ours.
     .linkDirectionalParticleSpeed(1 / (FLIGHT_MS / 16.7))
+    .onRenderFramePost(() => {
+      window.bench.frames += 1;
+    })
     .zoom(1, 0)
     .centerAt(0, 0, 0);
   (graph.d3Force("link") as ForceLink<object, Ends> | undefined)?.distance(RING);
