@@ -122,6 +122,23 @@ test("a dead exporter's past is shown, and goes on when it restarts", async ({ p
   await expect(page.getByText(pageText.otherCluster)).toBeHidden();
 });
 
+test("a page whose first connection failed keeps its past", async ({ page, cluster }) => {
+  await cluster.stop();
+  await page.addInitScript(() => localStorage.setItem("raftglass.panel.live", "true"));
+  await page.goto(cluster.page);
+  await expect(source(page)).toContainText("unreachable");
+  await cluster.start();
+  await expect(health(page)).toContainText("node-1 leads");
+  await cluster.elect(page);
+  await expect.poll(() => countSaved(page, "chunks")).toBeGreaterThan(0);
+  await cluster.stop();
+  await page.reload();
+  await expect(health(page)).toContainText(/last known/i);
+  await expect(elections(page)).toHaveCount(1);
+  await cluster.start();
+  await expectElection(page);
+});
+
 test("a reload in mid-outage leaves one card, which mentions it", async ({ page, cluster }) => {
   await cluster.open(page);
   await cluster.loseLeader(page);
