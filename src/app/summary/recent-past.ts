@@ -9,6 +9,7 @@ import {
   kindOf,
 } from "../../core/history/detect/incidents/index.ts";
 import { type ClusterNode, isTakingPart, leadersOf } from "../../core/stream/cluster/index.ts";
+import { isGapPassing } from "../incidents/cards/incident-cards.ts";
 import { sessionElections } from "../slow-motion/index.ts";
 import { type AppState, type Session, confirmedTime, sessionHistory } from "../store/index.ts";
 import { incidentAt } from "../ui/session-history.ts";
@@ -241,6 +242,8 @@ export function hasTroubleLasted(session: Session, ms: number, now: Instant): bo
   });
 }
 
+/** Counts the cards that are listed. */
 export function countCards({ session }: AppState): number {
-  return session === undefined ? 0 : sessionHistory(session).cards.length;
+  if (session === undefined) return 0;
+  return sessionHistory(session).cards.length - Number(isGapPassing(session));
 }

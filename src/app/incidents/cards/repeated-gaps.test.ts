@@ -5,6 +5,7 @@ import { encode } from "../../../core/stream/protocol/index.ts";
 import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { proposedTitle } from "../../share/proposed-title.ts";
 import { sessionHistory } from "../../store/index.ts";
+import { countCards } from "../../summary/recent-past.ts";
 import { cardAt, cardSentence, incidentCards, isGapPassing } from "./incident-cards.ts";
 
 const ledBy = (leader: string): string =>
@@ -98,6 +99,19 @@ it("lists a further gap only once it has lasted", () => {
   expect(isGapPassing(live)).toBe(true);
   advance(now + 62_000);
   expect(isGapPassing(live)).toBe(false);
+});
+
+it("counts a further gap only once it has lasted", () => {
+  const { store, inbox, now, advance } = watch([IDLE]);
+  const countAt = (ms: number, wire?: string): number => {
+    advance(now + ms, wire);
+    return countCards(store.getState());
+  };
+  expect([countAt(7_000), countAt(8_000, "lost")]).toEqual([1, 1]);
+  inbox.onStatus({ type: "open", at: instant(now + 8_400) });
+  const after = [8_500, 9_000, 10_000, 11_000];
+  expect([countAt(8_400, ledBy("a")), ...after.map((ms) => countAt(ms))]).toEqual([1, 1, 1, 1, 1]);
+  expect([countAt(16_000, "lost"), countAt(18_000)]).toEqual([1, 2]);
 });
 
 type Between = (least: number, most: number) => number;
