@@ -44,6 +44,8 @@ class PastPlayhead extends ClockPlayhead {
   /** The sequence number of the first record not yet checked for a leader change to announce. */
   #announcedUntil = 0;
   #at: Instant | undefined;
+  /** Where the recording ended when the viewer went to its end, unless they have moved since. */
+  #followedEnd: Instant | undefined;
   #tablesUpdatedAt = -Infinity;
   #isDirty = false;
   readonly #simulation: PausedSimulation;
@@ -92,7 +94,10 @@ class PastPlayhead extends ClockPlayhead {
 
   override goLive(): void {
     if (this.#hasLive) this.#return(true);
-    else super.goLive();
+    else {
+      this.#followedEnd = this.#live.liveTime();
+      this.seek(this.#followedEnd);
+    }
   }
 
   override pauseLive(): void {
@@ -160,7 +165,15 @@ class PastPlayhead extends ClockPlayhead {
     }
   }
 
+  /** Keeps a playhead that was sent to the end there, while more of the recording is read. */
+  #followEnd(): void {
+    const isThere = this.clock.at === this.#followedEnd && !this.clock.isPlaying;
+    this.#followedEnd = isThere ? this.#live.liveTime() : undefined;
+    if (this.#followedEnd !== undefined) this.clock.seek(this.#followedEnd);
+  }
+
   protected advance(): void {
+    this.#followEnd();
     const before = this.clock.at;
     const end = this.clock.advance(this.wall(), this.range);
     if (!this.#isRead) this.#waitForReading(before);
