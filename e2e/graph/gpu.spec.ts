@@ -101,9 +101,13 @@ function watchRest(canvas: HTMLCanvasElement): (dx: number, dy: number) => numbe
     if (pair === undefined) throw new Error("No frame was painted directly.");
     const [moving, resting] = pair;
     const shift = 4 * (dy * width + dx);
-    const differs = (value: number, at: number): boolean =>
-      at % 4 === 1 && Math.abs(value - (resting[at + shift] ?? value)) > 48;
-    return moving.filter(differs).length;
+    let count = 0;
+    // Green stands for the brightness.
+    for (let at = 1; at < moving.length; at += 4) {
+      const green = moving[at] ?? 0;
+      if (Math.abs(green - (resting[at + shift] ?? green)) > 48) count += 1;
+    }
+    return count;
   };
 }
 
