@@ -1,7 +1,6 @@
 /** The graph on Chromium's GPU path, with an emulated GPU and a screen of high density. */
-import type { Page } from "@playwright/test";
+import type { Locator, Page } from "@playwright/test";
 import { expect, test } from "../support/fixtures.ts";
-import type { Raftglass } from "../support/raftglass.ts";
 import { UUIDS, event, heartbeats } from "../support/wire.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
@@ -24,11 +23,11 @@ test.use({
 });
 
 /**
- * How many canvases of the graph show more than one colour. They are read through copies, because
+ * How many of these canvases show more than one colour. They are read through copies, because
  * reading a canvas takes it off the GPU.
  */
-function countPictures({ graph }: Raftglass): Promise<number> {
-  return graph.evaluate((host) => {
+function countPictures(canvases: Locator): Promise<number> {
+  return canvases.evaluateAll((all: HTMLCanvasElement[]) => {
     const hasPicture = (canvas: HTMLCanvasElement): boolean => {
       const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d", {
         willReadFrequently: true,
@@ -38,7 +37,7 @@ function countPictures({ graph }: Raftglass): Promise<number> {
       const pixels = new Uint32Array(image?.data.buffer ?? new ArrayBuffer(0));
       return pixels.some((pixel) => pixel !== pixels[0]);
     };
-    return [...host.querySelectorAll("canvas")].filter(hasPicture).length;
+    return all.filter(hasPicture).length;
   });
 }
 
@@ -61,12 +60,15 @@ test("the picture and its packets come back after a reset of the GPU", async ({
 }) => {
   await raftglass.showAtRest(exporter.address);
   await clock.stop();
-  const before = await countPictures(raftglass);
+  const canvases = raftglass.graph.locator("canvas");
+  const before = await countPictures(canvases);
   exporter.send(event(FIRST, SECOND, "write-request"));
-  await expect.poll(() => countPictures(raftglass)).toBeGreaterThan(before);
-  const pictures = await countPictures(raftglass);
+  await expect.poll(() => countPictures(canvases)).toBeGreaterThan(before);
+  const pictures = await countPictures(canvases);
   await resetGpu(page);
-  await expect.poll(() => countPictures(raftglass)).toBe(pictures);
+  await expect.poll(() => countPictures(raftglass.canvas)).toBe(1);
+  // The canvases may come back in several frames, and then a packet leaves a spare image.
+  await expect.poll(() => countPictures(canvases)).toBeGreaterThanOrEqual(pictures);
 });
 
 /**
