@@ -71,6 +71,15 @@ describe("an exporter that announces only the winner", () => {
     expect(verdict?.report.leaders.map(({ name }) => name)).toEqual(["n0", "n1"]);
   });
 
+  it.each(SEEDS)("takes a repeated claim for a win if the other leader goes (seed %i)", (seed) => {
+    const verdict = verdictAfter(seed, (mock) => {
+      lead(mock, 1, everybody);
+      mock.update(END_MS + 500, 0, "leader");
+      mock.update(END_MS + 510, 1, "follower");
+    });
+    expect(verdict?.leaders).toEqual(["n0"]);
+  });
+
   it.each(SEEDS)("believes the old claim again if the old leader calls again (seed %i)", (seed) => {
     const verdict = verdictAfter(seed, (mock) => {
       mock.leader = 1;

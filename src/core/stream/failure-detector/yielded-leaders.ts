@@ -3,7 +3,13 @@
  * has *yielded* if it answers a later leader's calls, and makes none of its own. It is shown as a
  * follower until it calls again.
  */
-import { type KnownNodes, UNREPORTED_MS, isLeading, nodeStateText } from "../cluster/index.ts";
+import {
+  type ClusterNode,
+  type KnownNodes,
+  UNREPORTED_MS,
+  isLeading,
+  nodeStateText,
+} from "../cluster/index.ts";
 import {
   type EventMessage,
   type Message,
@@ -20,29 +26,48 @@ const PAUSES = 3;
 export class YieldedLeaders {
   /** When each of them was found to have yielded. */
   readonly #since = new Map<string, number>();
+  /** The last of them that a `nodechange` has called leader again. That may have been a new win. */
+  #claimant: string | undefined;
 
   reset(): void {
     this.#since.clear();
   }
 
-  /** Returns the change of its sender's role that an event reveals, if any. */
+  /** Returns the change of role that comes before this message, if any. */
   changeBy(
-    event: EventMessage,
+    message: Message,
     at: number,
     cluster: KnownNodes,
     detector: FailureDetector,
   ): NodeChangeMessage | undefined {
     if (cluster.counts.leaders < 2 && this.#since.size === 0) return undefined;
-    const { source: uuid } = event;
+    if (message.type === "state") return undefined;
+    if (message.type === "nodechange") return this.#claimAfter(message, cluster);
+    const { source: uuid } = message;
     const node = cluster.nodes.get(uuid);
     if (node === undefined) return undefined;
     const since = this.#since.get(uuid);
     const callsAgain = (detector.callsOf(uuid)?.ledUntil ?? -Infinity) > (since ?? Infinity);
     if (callsAgain) this.#since.delete(uuid);
-    else if (hasYielded(event, cluster, detector)) this.#since.set(uuid, at);
+    else if (hasYielded(message, cluster, detector)) this.#since.set(uuid, at);
     else return undefined;
-    const state = nodeStateText({ ...node, role: callsAgain ? "leader" : "follower" });
-    return { type: "nodechange", action: "update", node: { uuid, state }, isInferred: true };
+    return roleChange(node, callsAgain ? "leader" : "follower");
+  }
+
+  /** Believes a repeated claim once the leader that stood against it is gone. */
+  #claimAfter(
+    { action, node: report }: NodeChangeMessage,
+    { nodes, counts }: KnownNodes,
+  ): NodeChangeMessage | undefined {
+    if (this.#since.has(report.uuid) && claimsToLead(report)) this.#claimant = report.uuid;
+    const rival = nodes.get(report.uuid);
+    const endsLead = action === "delete" || (report.state !== undefined && !claimsToLead(report));
+    if (!rival || !isLeading(rival) || !endsLead || counts.leaders > 1) return undefined;
+    const claimant = nodes.get(this.#claimant ?? "");
+    this.#claimant = undefined;
+    return claimant && this.#since.delete(claimant.uuid)
+      ? roleChange(claimant, "leader")
+      : undefined;
   }
 
   /** Returns the message without the old claims that it repeats beside another leader's. */
@@ -64,6 +89,11 @@ export class YieldedLeaders {
       ? { ...message, nodes: message.nodes.map(amended) }
       : { ...message, node: amended(message.node) };
   }
+}
+
+function roleChange(node: ClusterNode, role: "leader" | "follower"): NodeChangeMessage {
+  const report = { uuid: node.uuid, state: nodeStateText({ ...node, role }) };
+  return { type: "nodechange", action: "update", node: report, isInferred: true };
 }
 
 function claimsToLead({ state = "" }: NodeReport): boolean {
