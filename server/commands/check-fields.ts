@@ -3,9 +3,11 @@ import type { CheckReport, CheckResult } from "../../src/classroom/core/check/in
 import { type Instant, instant } from "../../src/core/base/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import { FieldCheck } from "../field-check/field-check.ts";
+import { MissingStates } from "../field-check/missing-states.ts";
 
 export class FieldFindings {
   readonly #fields = new FieldCheck();
+  readonly #states = new MissingStates();
   readonly #findings: CheckResult[] = [];
   #start: Instant | undefined;
 
@@ -21,7 +23,9 @@ export class FieldFindings {
   add(frame: Frame, sender = ""): void {
     this.#start ??= frame.at;
     const at = instant(Math.max(0, frame.at - this.#start));
-    for (const { found, advice } of this.#fields.add(frame.wire)) {
+    const mistakes = this.#fields.add(frame.wire);
+    const doubts = this.#fields.isExporter ? this.#states.add(frame.wire) : [];
+    for (const { found, advice } of [...mistakes, ...doubts]) {
       const sentence = `${sender && `${sender}: `}${found} ${advice}`;
       this.#findings.push({ level: "noted", kind: "field", at, sentence, nodes: [] });
     }

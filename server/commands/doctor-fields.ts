@@ -3,6 +3,7 @@ import { decode } from "../../src/core/stream/protocol/index.ts";
 import type { ExporterProbe } from "../exporter/exporter-probe.ts";
 import { absentFields } from "../field-check/absent-fields.ts";
 import { FieldCheck } from "../field-check/field-check.ts";
+import { MissingStates } from "../field-check/missing-states.ts";
 import type { DoctorStep } from "./doctor-step.ts";
 
 export function checkFields({ frames }: ExporterProbe): readonly DoctorStep[] {
@@ -10,7 +11,9 @@ export function checkFields({ frames }: ExporterProbe): readonly DoctorStep[] {
   const fields = new FieldCheck();
   const mistakes = texts.flatMap((text) => fields.add(text));
   const messages = texts.flatMap(decode).flatMap((each) => (each.ok ? each.value : []));
-  const absent = fields.isExporter ? absentFields(messages) : [];
+  const states = new MissingStates();
+  const doubts = texts.flatMap((text) => states.add(text));
+  const absent = fields.isExporter ? [...doubts, ...absentFields(messages)] : [];
   return [...mistakes, ...absent].map((remark) => ({
     step: "fields",
     verdict: "noted",

@@ -1,8 +1,13 @@
 /** Which fields get a remark, and which don't. */
 import { readdirSync } from "node:fs";
 import { expect, it } from "vitest";
+import type { CheckReport } from "../../src/classroom/core/check/index.ts";
+import { START } from "../../src/core/base/index.ts";
 import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
+import { FieldFindings } from "../commands/check-fields.ts";
+import { checkFields } from "../commands/doctor-fields.ts";
+import type { ExporterProbe } from "../exporter/exporter-probe.ts";
 import { absentFields } from "./absent-fields.ts";
 import { FieldCheck, REMARKS_LIMIT } from "./field-check.ts";
 
@@ -108,6 +113,11 @@ it.each([
   const nodes = states.map((each, index) => ({ uuid: `u${index}`, ...whole, state: each }));
   const node = { uuid: "u0", ...whole };
   const update = { type: "nodechange", data: { action: "update", node } };
-  const remarks = remarksOn({ type: "state", data: { nodes } }, update);
-  expect(remarks.filter((each) => each.startsWith("`node.state` is missing"))).toHaveLength(count);
+  const frames = [{ type: "state", data: { nodes } }, update].map((each) => JSON.stringify(each));
+  const check = new FieldFindings();
+  for (const wire of frames) check.add({ at: START, wire });
+  const { findings } = check.addedTo({ findings: [], noted: 0 } as unknown as CheckReport);
+  const steps = checkFields({ frames } as unknown as ExporterProbe);
+  for (const said of [findings.map(({ sentence }) => sentence), steps.map(({ found }) => found)])
+    expect(said.filter((each) => each.startsWith("`node.state` is missing"))).toHaveLength(count);
 });

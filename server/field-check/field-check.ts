@@ -12,7 +12,6 @@ import {
   readOrigin,
 } from "../../src/core/stream/protocol/index.ts";
 import { specifiedForm } from "./go-dialect.ts";
-import { MissingStates } from "./missing-states.ts";
 import { SHAPES, type ObjectShape, expectationFor, fieldOf, resolved } from "./shapes.ts";
 import { meantName } from "./spelling.ts";
 
@@ -40,14 +39,12 @@ const MESSAGES: ReadonlyMap<unknown, ObjectShape> = new Map([
   ["event", SHAPES.EventMessage],
 ]);
 const STATE_WORDS = ["current", "leader", "candidate", "follower", "inactive", "learner"];
-const SEND_FOLLOWER = 'For a follower, send "follower" or "". In Go, remove `omitempty`.';
 const SEE_REFERENCE = "docs/reference/export-api.md and export-extensions.md list the fields.";
 
 export class FieldCheck {
   /** False for Raftglass's own sources, such as logs, whose fields no user can change. */
   isExporter = true;
   readonly #said = new Set<string>();
-  readonly #missingStates = new MissingStates();
   #fresh: FieldRemark[] = [];
 
   /** Returns the remarks on this frame that no earlier frame has caused. */
@@ -57,8 +54,6 @@ export class FieldCheck {
     this.#fresh = [];
     for (const message of frameParts(wire).flatMap(({ json }) => json))
       if (isObject(message)) this.#checkMessage(message);
-    if (this.isExporter && this.#missingStates.leavesDoubt(wire))
-      this.#say("`node.state` is missing, so the node keeps its last role.", SEND_FOLLOWER);
     return this.#fresh;
   }
 
