@@ -115,6 +115,17 @@ describe("after a stall, the backlog", () => {
     expect(backlog.sortedUntil).toBe(0);
   });
 
+  it("no longer vouches for a silence once a frame of the stall comes after the hold", () => {
+    const { environment, backlog, a, stall } = page();
+    a.send(2_000);
+    backlog.timer(100, () => {});
+    stall(3_000);
+    environment.pass(2_000);
+    expect(backlog.sortedUntil).toBe(5_000);
+    a.send(2_500);
+    expect(backlog.sortedUntil).toBe(0);
+  });
+
   it("holds only so many frames", () => {
     const { ran, a, stall } = page();
     stall(3_000);
