@@ -1,6 +1,5 @@
 /** The card above the incidents that says what is wrong with the connection, and what to do. */
 import type { Connection, ConnectionState } from "../../store/index.ts";
-import { isGapPassing } from "../cards/incident-cards.ts";
 import { ExporterOffers } from "./ExporterOffers.tsx";
 import { alarmsText } from "./alarms.text.ts";
 import { useActions, useConnection, useSampled, useAppStore } from "../../ui/page/index.ts";
@@ -23,12 +22,8 @@ const WITHOUT_ADVICE: ReadonlySet<ConnectionState> = new Set([
  * Shows advice about a broken connection, and the source's warning if it has one. While no node is
  * known the advice is left out, because the empty graph shows it instead.
  */
-export function ConnectionCard() {
+export function ConnectionCard({ isPassing }: { readonly isPassing: boolean }) {
   const isEmpty = useAppStore((state) => state.cluster.nodes.size === 0);
-  const isPassing = useSampled(
-    ({ session, status }) =>
-      status?.type !== "open" && session !== undefined && isGapPassing(session),
-  );
   // The source's warning is shown in full here, because the summary may be too short for it.
   const warning = useAppStore((state) =>
     state.greyed ? undefined : state.cluster.origin?.warning,

@@ -4,9 +4,10 @@ import { incidentsText } from "../incidents.text.ts";
 import { ConnectionCard } from "../alarms/index.ts";
 import { StartAfreshButton } from "../../afresh/StartAfreshButton.tsx";
 import { WholeNames } from "../../ui/controls/index.ts";
-import { useAppStore } from "../../ui/page/index.ts";
+import { useAppStore, useSampled } from "../../ui/page/index.ts";
 import { EvidenceContext, type RenderEvidence } from "./CardEvidence.tsx";
 import { CardList } from "./CardList.tsx";
+import { isGapPassing } from "./incident-cards.ts";
 import { LeaderFigures } from "./LeaderFigures.tsx";
 
 interface IncidentsTabProps {
@@ -18,13 +19,17 @@ interface IncidentsTabProps {
 
 export function IncidentsTab({ above, below, renderEvidence }: IncidentsTabProps) {
   const session = useAppStore((state) => state.session);
+  const isPassing = useSampled(
+    (state) =>
+      state.status?.type !== "open" && state.session !== undefined && isGapPassing(state.session),
+  );
   if (session === undefined) return null;
   const { logs } = session;
   return (
     <>
       <div className="pane cards" role="region" aria-label={incidentsText.title} tabIndex={0}>
         {/* Log files get no connection card, because it is normal for them to end. */}
-        {logs === undefined ? <ConnectionCard /> : above}
+        {logs === undefined ? <ConnectionCard isPassing={isPassing} /> : above}
         <EvidenceContext value={renderEvidence}>
           <CardList session={session} />
         </EvidenceContext>
