@@ -71,7 +71,7 @@ test("sent at once, they show no election either", async ({ raftglass, exporter 
   exporter.greeting = [STATE, NODECHANGE, EVENT];
   await raftglass.open(exporter.address);
   await expect(raftglass.health).toContainText("2 of 2 voters up");
-  await expect(raftglass.summary).toContainText("Connected.");
+  await expect(raftglass.summary.locator("p")).toHaveText("node-2 is back. node-1 leads.");
   await expect(raftglass.summary.getByRole("button")).toHaveText(["Messages", /^Incidents/]);
 });
 
