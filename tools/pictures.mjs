@@ -176,7 +176,7 @@ const PICTURES = {
     const logs = ["a", "b", "c"].map((id) => `samples/election/etcd-${id}.log`);
     await open(page, ["--follow", ...logs]);
     await waitForText(page, "Last known");
-    await page.getByRole("button", { name: "Incidents" }).click();
+    await waitForText(page, "Watch it in slow motion");
   },
   async bridge(page) {
     await open(page, ["tests/support/bridge/recordings/split-then-leader-dies.ndjson.gz"]);
