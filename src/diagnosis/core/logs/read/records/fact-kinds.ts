@@ -4,7 +4,7 @@
 import type { KeptFact, LoggedFact } from "../log-fact.ts";
 import { memoizeWeak } from "../../../../../core/base/index.ts";
 
-type Ballot = Extract<
+export type Ballot = Extract<
   KeptFact,
   { readonly type: "requested" | "was-requested" | "voted" | "received-vote" }
 >;
