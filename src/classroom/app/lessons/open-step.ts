@@ -1,6 +1,16 @@
 /**
  * Opens a lesson's simulation at the chosen step, and reports when it is ready. Closes the lesson
  * when another source replaces the simulation.
+ *
+ * The page's store says which step the user wants, and which source is open. `openStepState` says
+ * how far the opening has come. For example, the user goes to the first step of a lesson:
+ *
+ * 1. `LessonDriver` sees the new place, and `openStep` notes it as `requested`.
+ * 2. `openCluster` opens an empty simulation, and notes it as `session`. Later steps reuse it.
+ * 3. `openStep` notes that simulation's state as `previousState`, and loads the step's run into it.
+ * 4. The simulation publishes another state. That is the step's, so `useIsStepOpen` turns true.
+ *
+ * During each wait the user may choose another step or source, so each is followed by a check.
  */
 import { useEffect } from "react";
 import { useStore } from "zustand";
@@ -14,7 +24,7 @@ import {
 } from "../../core/simulation/index.ts";
 import { LECTURE_RUN, readAddress } from "../../../app/browser/index.ts";
 import { type PageContextValue, usePage, useAppStore } from "../../../app/ui/page/index.ts";
-import type { LessonPlace, Session, AppState } from "../../../app/store/index.ts";
+import type { LessonPlace, Session, AppState, AppStore } from "../../../app/store/index.ts";
 import { lessonText } from "./lessons.text.ts";
 import { type SimulationState, controlsOf, simulationOf } from "../simulation-view.ts";
 import { findStep, instantOfPlace, needsNoSimulation, missingStepText } from "./lesson-plans.ts";
@@ -45,11 +55,16 @@ export function useIsStepOpen(place: LessonPlace, state: SimulationState | undef
   );
 }
 
-/** Whether the user has opened another source. */
-function wasReplaced(session: Session | undefined): boolean {
+/** Whether `session` is the simulation that was opened for lessons. */
+function isOwn(session: Session | undefined): boolean {
   const { session: own } = openStepState.getState();
   // Compare names, not sessions: viewing the past of a source creates another session object.
-  return own !== undefined && session?.name !== own.name;
+  return own !== undefined && session?.name === own.name;
+}
+
+/** Whether the user has opened another source. */
+function wasReplaced(session: Session | undefined): boolean {
+  return openStepState.getState().session !== undefined && !isOwn(session);
 }
 
 /**
@@ -57,8 +72,8 @@ function wasReplaced(session: Session | undefined): boolean {
  * step, so that Back can return there. Otherwise returns undefined.
  */
 export function finishedStep({ lesson, session }: AppState): LessonPlace | undefined {
-  const { session: own, requested } = openStepState.getState();
-  if (lesson !== undefined || own === undefined || wasReplaced(session)) return undefined;
+  if (lesson !== undefined || !isOwn(session)) return undefined;
+  const { requested } = openStepState.getState();
   const last = readAddress().lecture.at(-1);
   const isLast = last !== undefined && last.id === requested?.id && last.step === requested.step;
   return isLast ? { ...last, part: "end" } : undefined;
@@ -74,8 +89,7 @@ async function openStep(requested: LessonPlace, page: PageContextValue): Promise
   if (requested.id === LECTURE_RUN) return openLectureRun(requested, page);
   const found = findStep(requested);
   if (found === undefined) return failWith(missingStepText(requested), page);
-  const { session } = openStepState.getState();
-  const isOpen = session !== undefined && session.name === store.getState().session?.name;
+  const isOpen = isOwn(store.getState().session);
   openStepState.setState({ requested, previousState: "unknown" });
   if (!isOpen && !(await openCluster(found.plan.lesson.setup, requested, page))) return false;
   // Return to the live view first. That publishes a state, which must not be taken for the step's.
@@ -109,8 +123,8 @@ async function openLectureRun(requested: LessonPlace, page: PageContextValue): P
   controls?.openRun(text, instant(inMilliseconds(from ?? 0)));
   controls?.pause();
   const before = simulationOf(store.getState())?.state;
-  await waitUntil(store, (now) => now.session !== session || simulationOf(now)?.state !== before);
-  if (from === undefined && isWanted(requested) && store.getState().session === session)
+  await waitInSession(session, store, (now) => simulationOf(now)?.state !== before);
+  if (from === undefined && isCurrent(requested, session, store))
     controls?.playFor(duration(inMilliseconds(until)));
   return true;
 }
@@ -124,28 +138,33 @@ async function openCluster(
   openStepState.setState({ session: undefined });
   await actions.openRun(encodeRun({ setup, actions: [], until: 0 }));
   const { session } = store.getState();
-  if (!isWanted(requested) || session?.controls === undefined) return false;
+  if (session?.controls === undefined || !isCurrent(requested, session, store)) return false;
   openStepState.setState({ session });
-  await waitUntil(store, (state) => state.session !== session || state.simulation !== undefined);
-  return isWanted(requested) && store.getState().session === session;
+  await waitInSession(session, store, (now) => now.simulation !== undefined);
+  return isCurrent(requested, session, store);
 }
 
-/** Whether `place` is still the latest request. The user may have moved on while it was opening. */
-const isWanted = (place: LessonPlace): boolean => openStepState.getState().requested === place;
+/** The check after a wait: `place` is still the latest request, and `session` is still open. */
+function isCurrent(place: LessonPlace, session: Session | undefined, store: AppStore): boolean {
+  return openStepState.getState().requested === place && store.getState().session === session;
+}
 
 function failWith(errorMessage: string, { store }: PageContextValue): false {
   store.getState().showError(errorMessage);
   return false;
 }
 
-function waitUntil(
-  store: PageContextValue["store"],
+/** Waits until the condition holds, or until `session` is no longer open. */
+function waitInSession(
+  session: Session | undefined,
+  store: AppStore,
   condition: (state: AppState) => boolean,
 ): Promise<void> {
+  const isOver = (state: AppState): boolean => state.session !== session || condition(state);
   return new Promise((resolve) => {
-    if (condition(store.getState())) return resolve();
+    if (isOver(store.getState())) return resolve();
     const stop = store.subscribe((state) => {
-      if (!condition(state)) return;
+      if (!isOver(state)) return;
       stop();
       resolve();
     });
