@@ -10,19 +10,17 @@ export function Button({ className = "button small", ...more }: ComponentProps<"
 interface LabelledButtonProps extends ComponentProps<"button"> {
   label: string;
   keys?: string;
-  pressed?: boolean;
 }
 
 /** A button with an icon; its label is also its tooltip. */
 export function LabelledButton(props: LabelledButtonProps) {
-  const { label, keys, pressed, className = "", ...more } = props;
+  const { label, keys, className = "", ...more } = props;
   return (
     <button
       type="button"
       className={`icon-button ${className}`}
       aria-label={label}
       title={keys === undefined ? label : `${label} (${keys})`}
-      aria-pressed={pressed}
       aria-keyshortcuts={keys}
       {...more}
     />
