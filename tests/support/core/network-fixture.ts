@@ -12,7 +12,6 @@ import {
   membershipOf,
   optionsFor,
   restartNode,
-  startNode,
   step,
   applyWrite,
 } from "../../../src/classroom/core/raft/index.ts";
@@ -123,5 +122,5 @@ export class TestNetwork {
 
 /** A node that has never run. */
 export function loneNode(id: number, voters: readonly number[], options: Changes = {}): RaftNode {
-  return startNode(optionsFor(id, options), membershipOf(voters));
+  return restartNode(optionsFor(id, options), emptyDisk(membershipOf(voters))).node;
 }

@@ -1,9 +1,10 @@
 import { describe, expect, it } from "vitest";
-import { membershipOf, optionsFor, startNode } from "../../../src/classroom/core/raft/index.ts";
+import { membershipOf } from "../../../src/classroom/core/raft/index.ts";
+import { loneNode } from "../../support/core/network-fixture.ts";
 import { deviationOf } from "./deviations.ts";
 
 const leader = {
-  ...startNode(optionsFor(1, { rules: "etcd" }), membershipOf([1, 2])),
+  ...loneNode(1, [1, 2], { rules: "etcd" }),
   role: "leader",
 } as const;
 const remove = (...nodes: readonly number[]) =>

@@ -31,6 +31,6 @@ export {
 } from "./log/types.ts";
 export { isJoint, hasLearner, isMember, isVoter, votersOf } from "./membership.ts";
 export { jointVoteResult, jointCommittedIndex, quorumSize } from "./quorum.ts";
-export { restartNode, startNode } from "./start.ts";
+export { restartNode } from "./start.ts";
 export { step } from "./step.ts";
 export { ticksUntilDue } from "./timers.ts";

@@ -2,18 +2,13 @@
 import { applyCommitted } from "./apply.ts";
 import { closeNodeDraft, openNodeDraft } from "./draft.ts";
 import type { StepOutput } from "./inputs.ts";
-import { type Disk, emptyDisk } from "./log/disk.ts";
+import type { Disk } from "./log/disk.ts";
 import { type Log, lastIndex } from "./log/log.ts";
-import { type Membership, NOBODY } from "./log/types.ts";
+import { NOBODY } from "./log/types.ts";
 import { adoptLatestMembership } from "./membership-in-log.ts";
 import type { RaftNode } from "./node.ts";
 import type { RaftOptions } from "./options.ts";
 import { restartElectionTimer } from "./roles.ts";
-
-/** A node of a new cluster with this membership. */
-export function startNode(options: RaftOptions, membership: Membership): RaftNode {
-  return restartNode(options, emptyDisk(membership)).node;
-}
 
 /**
  * Starts a node from its disk. The state machine must be restored from the snapshot; committed

@@ -12,8 +12,7 @@ import {
   votersOf,
 } from "../../../../src/classroom/core/raft/index.ts";
 import { namesOf } from "../../../../src/classroom/core/invariants/index.ts";
-import type { SteppedFact } from "../../../../src/classroom/core/simulation/world/fact.ts";
-import type { Explanation, NameOfNode } from "./explanation-text.ts";
+import type { Explanation, NameOfNode, SteppedFact } from "./explanation-text.ts";
 
 export function explainElections(fact: SteppedFact, nameOf: NameOfNode): readonly Explanation[] {
   const { before, output } = fact;

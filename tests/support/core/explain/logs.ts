@@ -10,8 +10,7 @@ import {
   termAt,
 } from "../../../../src/classroom/core/raft/index.ts";
 import { namesOf } from "../../../../src/classroom/core/invariants/index.ts";
-import type { SteppedFact } from "../../../../src/classroom/core/simulation/world/fact.ts";
-import type { Explanation, NameOfNode } from "./explanation-text.ts";
+import type { Explanation, NameOfNode, SteppedFact } from "./explanation-text.ts";
 
 export function explainLogs(fact: SteppedFact, nameOf: NameOfNode): readonly Explanation[] {
   const { before, output } = fact;

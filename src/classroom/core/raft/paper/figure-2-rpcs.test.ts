@@ -1,6 +1,7 @@
 /** Figure 2 of the Raft paper, rule by rule: the state, AppendEntries and RequestVote. */
 import { describe, expect, it } from "vitest";
-import { applyWrite, optionsFor, startNode, step } from "../index.ts";
+import { applyWrite, step } from "../index.ts";
+import { loneNode } from "../../../../../tests/support/core/network-fixture.ts";
 import {
   FIVE,
   append,
@@ -21,7 +22,7 @@ import {
 
 describe("the state", () => {
   it("starts in term 0, without a vote, a log or a commit", () => {
-    expect(startNode(optionsFor(1), FIVE)).toMatchObject({
+    expect(loneNode(1, FIVE.voters)).toMatchObject({
       role: "follower",
       term: 0,
       vote: 0,

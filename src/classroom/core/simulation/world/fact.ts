@@ -69,7 +69,5 @@ export type WorldFact = { readonly at: Microseconds } & (
   | { readonly type: "acted"; readonly action: Action; readonly refusal?: string }
 );
 
-export type SteppedFact = Extract<WorldFact, { type: "stepped" }>;
-
 /** Receives each fact. The world is a mutable draft: read it at once, and don't keep its lists. */
 export type FactListener = (fact: WorldFact, world: World) => void;
