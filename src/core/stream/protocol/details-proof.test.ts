@@ -20,6 +20,11 @@ it.each<[unknown, string]>([
   [{ type: "request-vote", term: 1, shard: 3 }, "request-vote"],
   ["vote-granted term=3", "vote-granted"],
   [{ type: "vote-refused", term: 1, shard: 3 }, "vote-refused"],
+  [{ type: "vote-granted", term: 2, timestamp: "2027-01-03T10:00:00Z" }, "vote-granted"],
+  [{ type: "RequestVote", term: 2, sender: "oak", receiver: "elm" }, "RequestVote"],
+  ["heartbeat src=oak dest=elm", "heartbeat"],
+  ["vote-granted by elm", "vote-granted"],
+  ["append-entries nextIndex=4", "append-entries"],
   // These names prove no role and no vote anyway.
   ["heartbeat-reply busy compacting 3 files", "heartbeat-reply"],
   ["request-vote-reply granted=false because of the log", "request-vote-reply"],

@@ -31,7 +31,7 @@ const LENGTH_LIMIT = 1_024;
 const ENTRIES = /entries["']? ?[=:] ?\[(?:.*\])?/is;
 /** Matches a member's name, as in `to beta` or `leaderId=beta`. */
 const MEMBER =
-  /(\b(?:from|to|for) |(?:from|to|leader|candidate|voter|peer|node|source|target|src|dst|addr|id)[=:] ?)[\w.-]+/gi;
+  /(\b(?:from|to|for|by) |(?:from|to|leader|candidate|voter|peer|node|source|target|sender|receiver|src|de?st|addr|id)[=:] ?)[\w.-]+/gi;
 /** Matches the flags of a request. Any other `true` or `false` may be an answer. */
 const FLAG = /(?:pre.?vote|transfer|done)[=:] ?(?:true|false)|(?:reply|response)[=:] ?false/gi;
 /** Matches a number or an id, also after a letter as in `t=3`, and the value of an empty field. */
@@ -40,11 +40,11 @@ const NUMBER = /\b(?:[a-z][=:#])?[a-z]*\d[a-z\d]*|(?<=\w[=:] ?)(?:none|null)\b/g
 const WORD = /\p{Lu}+(?!\p{Ll})|[\p{L}\p{So}]\p{Ll}*/gu;
 const RAFT_WORDS: ReadonlySet<string> = new Set(
   [
-    "term index idx log entry entries commit committed prev previous last current included offset",
+    "term index idx log entry entries commit committed prev previous next last current included offset",
     "leader leadership candidate voter peer node server group source target src dst id ip addr",
     "type kind rpc method event op operation action command cmd name msg message dir direction phase",
-    "raft request req args heartbeat",
-    "seq round count num len size bytes time ts data from to for in at is sent some",
+    "raft request req args heartbeat sender receiver dest",
+    "seq round count num len size bytes time timestamp ts data from to for by in at is sent some",
   ].flatMap((line) => line.split(" ")),
 );
 
