@@ -24,6 +24,7 @@ it.each<[unknown, string]>([
   [{ type: "RequestVote", term: 2, sender: "oak", receiver: "elm" }, "RequestVote"],
   ["heartbeat src=oak dest=elm", "heartbeat"],
   ["vote-granted by elm", "vote-granted"],
+  ["heartbeat from raft@oak", "heartbeat"],
   ["append-entries nextIndex=4", "append-entries"],
   // These names prove no role and no vote anyway.
   ["heartbeat-reply busy compacting 3 files", "heartbeat-reply"],
@@ -42,6 +43,7 @@ it.each<[unknown, string]>([
   ["RequestVote term=2 result=granted", "RequestVote …"],
   ["request-vote term=2 granted=true", "request-vote …"],
   ["request-vote 2 ✓", "request-vote …"],
+  ["request-vote n2->granted", "request-vote …"],
   [{ rpc: "request-vote", voteGranted: false }, "request-vote …"],
   [{ rpc: "request-vote", granted: 1 }, "request-vote …"],
   ["pre-vote term=2 ok=true", "pre-vote …"],

@@ -29,9 +29,9 @@ function claimOf(name: string): Claim | undefined {
 const LENGTH_LIMIT = 1_024;
 /** Matches a list of entries, whose contents are the application's. */
 const ENTRIES = /entries["']? ?[=:] ?\[(?:.*\])?/is;
-/** Matches a member's name, as in `to beta` or `leaderId=beta`. */
+/** Matches a member's name, as in `to beta`, `to raft@beta` or `leaderId=beta`. */
 const MEMBER =
-  /(\b(?:from|to|for|by) |(?:from|to|leader|candidate|voter|peer|node|source|target|sender|receiver|src|de?st|addr|id)[=:] ?)[\w.-]+/gi;
+  /(\b(?:from|to|for|by) |(?:from|to|leader|candidate|voter|peer|node|source|target|sender|receiver|src|de?st|addr|id)[=:] ?)[\w.@-]+/gi;
 /** Matches the flags of a request. Any other `true` or `false` may be an answer. */
 const FLAG = /(?:pre.?vote|transfer|done)[=:] ?(?:true|false)|(?:reply|response)[=:] ?false/gi;
 /** Matches a number or an id, also after a letter as in `t=3`, and the value of an empty field. */
