@@ -5,7 +5,7 @@ import { markStale, snapshotFrame } from "../../stream/cluster/index.ts";
 import { ObserverJournal } from "../../stream/journal/index.ts";
 import { Observer } from "../../stream/observer/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
-import { NODE_FIELD_TYPES } from "../../stream/protocol/message.ts";
+import { NODE_FIELD_TYPES } from "../../stream/protocol/node-fields.ts";
 import { PastObserver } from "./past-observer.ts";
 
 const VALUES = { string: ["first", "second"], number: [1.5, 0], boolean: [true, false] };

@@ -6,7 +6,7 @@
  * the page doesn't show two leaders.
  */
 import { type Instant, instant } from "../../base/index.ts";
-import { type EventMessage, type Message, originTraits } from "../protocol/index.ts";
+import { type EventMessage, originTraits } from "../protocol/index.ts";
 import { lastLeaderOf, reviewAbsences } from "./absences.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { fallenSilent, isNewSignOfLife, keepsSending, removedMember } from "./removed-members.ts";
@@ -14,6 +14,7 @@ import { deposedLeaders, nodesChangedBy } from "./unreported-leader.ts";
 import { voterChangeBy } from "./voter-change.ts";
 import { hasMajority, isLeaderless } from "./voter-counts.ts";
 import type { ClusterDraft } from "./draft.ts";
+import type { InterpretedMessage } from "./interpreted-message.ts";
 import { type OnNodeChange, addGhost, removeNode, storeNodes } from "./node-edits.ts";
 
 /**
@@ -22,7 +23,7 @@ import { type OnNodeChange, addGhost, removeNode, storeNodes } from "./node-edit
  */
 export function applyInferences(
   draft: ClusterDraft,
-  message: Message,
+  message: InterpretedMessage,
   at: Instant,
   onChange: OnNodeChange,
   votersBefore: number | undefined,
@@ -52,7 +53,7 @@ export function applyInferences(
 }
 
 /** When the leader was lost: when a reply deposed it, when it fell silent, or else now. */
-function lostAt(message: Message, at: Instant): Instant {
+function lostAt(message: InterpretedMessage, at: Instant): Instant {
   if (message.type === "nodechange" && message.deposedBy) return message.deposedBy.at;
   const isSilent = message.type === "nodechange" && message.hearsay === "silent";
   return isSilent ? instant(at - (message.quietMs ?? 0)) : at;

@@ -4,7 +4,8 @@
  * don't count, because they may stop at any time.
  */
 import { type Duration, type Instant, duration } from "../../base/index.ts";
-import { type Message, isHeartbeat, originTraits } from "../protocol/index.ts";
+import type { InterpretedMessage } from "../cluster/index.ts";
+import { isHeartbeat, originTraits } from "../protocol/index.ts";
 import { MessagePace, promisesMessages } from "./freshness.ts";
 
 /**
@@ -56,7 +57,7 @@ export class HeartbeatPace {
    * heartbeats, the kind of source (`origin`), steady traffic in one daemon's own `view`, or a
    * keep-alive.
    */
-  note(message: Message, at: Instant): void {
+  note(message: InterpretedMessage, at: Instant): void {
     // A source may first be taken for log files, which count as regular at once. If it turns out to
     // be a program's printed lines, wait for a heartbeat after all.
     if (message.type === "state" && !this.#isPrinted && originTraits(message.origin).isPrinted) {

@@ -5,6 +5,7 @@
  */
 import {
   type ClusterNode,
+  type InterpretedChange,
   type KnownNodes,
   UNREPORTED_MS,
   isLeading,
@@ -39,7 +40,7 @@ export class YieldedLeaders {
     at: number,
     cluster: KnownNodes,
     detector: FailureDetector,
-  ): NodeChangeMessage | undefined {
+  ): InterpretedChange | undefined {
     if (cluster.counts.leaders < 2 && this.#since.size === 0) return undefined;
     if (message.type === "state") return undefined;
     if (message.type === "nodechange") return this.#claimAfter(message, cluster);
@@ -58,7 +59,7 @@ export class YieldedLeaders {
   #claimAfter(
     { action, node: report }: NodeChangeMessage,
     { nodes, counts }: KnownNodes,
-  ): NodeChangeMessage | undefined {
+  ): InterpretedChange | undefined {
     if (this.#since.has(report.uuid) && claimsToLead(report)) this.#claimant = report.uuid;
     const rival = nodes.get(report.uuid);
     const endsLead = action === "delete" || (report.state !== undefined && !claimsToLead(report));
@@ -91,7 +92,7 @@ export class YieldedLeaders {
   }
 }
 
-function roleChange(node: ClusterNode, role: "leader" | "follower"): NodeChangeMessage {
+function roleChange(node: ClusterNode, role: "leader" | "follower"): InterpretedChange {
   const report = { uuid: node.uuid, state: nodeStateText({ ...node, role }) };
   return { type: "nodechange", action: "update", node: report, isInferred: true };
 }

@@ -2,12 +2,12 @@
 import { describe, expect, it } from "vitest";
 import { DaemonScript, beats, daemon } from "../../../../tests/support/core/daemon-script.ts";
 import { instant } from "../../base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../cluster/index.ts";
-import type { Message, NodeChangeMessage } from "../protocol/index.ts";
+import { EMPTY_CLUSTER, type InterpretedChange, reduce } from "../cluster/index.ts";
+import type { Message } from "../protocol/index.ts";
 import { ViewReader } from "./view-reader.ts";
 
 /** The changes of nodes that the reader makes of the script. */
-function changesOf(script: DaemonScript, reader = new ViewReader()): readonly NodeChangeMessage[] {
+function changesOf(script: DaemonScript, reader = new ViewReader()): readonly InterpretedChange[] {
   let cluster = EMPTY_CLUSTER;
   return script.take(Infinity).flatMap(({ at, message }) => {
     const change = reader.read(message, at, cluster);
@@ -17,7 +17,7 @@ function changesOf(script: DaemonScript, reader = new ViewReader()): readonly No
   });
 }
 
-function viewsOf(script: DaemonScript): readonly NodeChangeMessage["view"][] {
+function viewsOf(script: DaemonScript): readonly InterpretedChange["view"][] {
   return changesOf(script).flatMap(({ view }) => view ?? []);
 }
 

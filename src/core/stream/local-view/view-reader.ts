@@ -9,15 +9,14 @@
  * and not that it stepped down, which b can't know.
  */
 import { entryOf } from "../../base/index.ts";
-import { type KnownNodes, isLeading } from "../cluster/index.ts";
 import {
-  type Message,
-  type NodeChangeMessage,
-  type NodeReport,
+  type InterpretedChange,
+  type InterpretedMessage,
+  type KnownNodes,
   type View,
-  parseNodeState,
-  STEADY_MS,
-} from "../protocol/index.ts";
+  isLeading,
+} from "../cluster/index.ts";
+import { type Message, type NodeReport, parseNodeState, STEADY_MS } from "../protocol/index.ts";
 import { EVIDENCE_MS, IntervalEstimator, type FailureDetector } from "../failure-detector/index.ts";
 import { LEADER_SILENCE_MS, LocalView } from "./local-view.ts";
 
@@ -52,7 +51,7 @@ export class ViewReader {
   }
 
   /** Reads a message. Returns the change of the view that follows from it, if any. */
-  read(message: Message, at: number, { nodes }: KnownNodes): Message | undefined {
+  read(message: Message, at: number, { nodes }: KnownNodes): InterpretedChange | undefined {
     const localView = this.#localView;
     // A peer that is heard again changes the count, and the next event may be seconds away.
     if (message.type === "event" && message.target === localView.own) {
@@ -75,7 +74,7 @@ export class ViewReader {
   }
 
   /** Returns the messages to apply for one that comes from a local view, or from merged ones. */
-  interpret(message: Message, at: number, cluster: KnownNodes): readonly Message[] {
+  interpret(message: Message, at: number, cluster: KnownNodes): readonly InterpretedMessage[] {
     if (message.type === "event") {
       if (cluster.origin?.witnesses && cluster.nodes.get(message.source)?.role === "leader")
         entryOf(this.#leaders, message.source, () => new IntervalEstimator()).add(at);
@@ -99,7 +98,7 @@ export class ViewReader {
     { uuid, state }: NodeReport,
     at: number,
     { nodes, origin }: KnownNodes,
-  ): Pick<NodeChangeMessage, "quietMs" | "hearsay"> | undefined {
+  ): Pick<InterpretedChange, "quietMs" | "hearsay"> | undefined {
     const node = nodes.get(uuid);
     if (state === undefined || node === undefined || !isLeading(node)) return undefined;
     const { role, isInactive } = parseNodeState(state);
@@ -120,7 +119,7 @@ export class ViewReader {
   }
 
   /** A leader that has only just come into the daemon's reach may have been elected long ago. */
-  #lateLeader({ uuid }: NodeReport, at: number): Pick<NodeChangeMessage, "isLate"> | undefined {
+  #lateLeader({ uuid }: NodeReport, at: number): Pick<InterpretedChange, "isLate"> | undefined {
     const peer = this.localView?.peers.get(uuid);
     return peer?.isNamedLeader && at - peer.returnedAt < EVIDENCE_MS ? { isLate: true } : undefined;
   }
@@ -155,6 +154,6 @@ function hasOwnFacts(message: Message, own: string): boolean {
   return reports.some(({ uuid, raft }) => uuid === own && raft !== undefined);
 }
 
-function inferred(node: NodeReport): NodeChangeMessage {
+function inferred(node: NodeReport): InterpretedChange {
   return { type: "nodechange", action: "update", node, isInferred: true };
 }

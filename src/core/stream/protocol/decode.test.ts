@@ -1,7 +1,8 @@
 /** What docs/reference/export-api.md says about reading, as far as one frame can show them. */
 import { describe, expect, it, test } from "vitest";
 import { decode } from "./decode.ts";
-import type { Message, DecodeError } from "./message.ts";
+import type { Message } from "./message.ts";
+import type { DecodeError } from "./refusal.ts";
 
 /** The zero-valued siblings that Go's `omitempty` does not omit. */
 const NO_NODE = { uuid: "", commonName: "", state: "", addr: "" };

@@ -1,5 +1,5 @@
 /** Recognises a `ts` that is not in milliseconds, an easy mistake in a new exporter. */
-import type { DecodeError } from "./message.ts";
+import type { DecodeError } from "./refusal.ts";
 
 export const ODD_TIME: DecodeError = {
   reason: "wrong-shape",

@@ -1,6 +1,30 @@
 /** Creates the errors for what can't be decoded, each with an excerpt of what was sent. */
 import { copyString, entryOf, fail } from "../../base/index.ts";
-import type { DecodeError, RefusalReason } from "./message.ts";
+
+/** Why a frame, or one message in a batch, was refused. */
+export type RefusalReason =
+  | "not-text"
+  | "left-out"
+  | "too-long"
+  | "not-json"
+  | "not-a-message"
+  | "unknown-type"
+  | "unknown-action"
+  | "wrong-shape"
+  | "empty-uuid"
+  | "batch-too-long"
+  | "too-many-nodes"
+  | "too-many-names"
+  | "two-roles";
+
+/** A frame or message that could not be decoded: counted and listed, never thrown. */
+export interface DecodeError {
+  readonly reason: RefusalReason;
+  /** Says what is wrong, and where. */
+  readonly sentence: string;
+  /** The beginning of the original text. */
+  readonly excerpt: string;
+}
 
 export const EXCERPT_LENGTH = 2_000;
 

@@ -1,6 +1,7 @@
 /** Notes how a leader's role ended, remembers that for the next incident, and describes it. */
 import { type Instant, since } from "../../../base/index.ts";
 import {
+  type HigherTerm,
   isCandidate,
   isIsolated,
   isTakingPart,
@@ -9,7 +10,6 @@ import {
   isFrozen,
 } from "../../../stream/cluster/index.ts";
 import {
-  type HigherTerm,
   type Origin,
   habitsOf,
   originTraits,

@@ -3,10 +3,11 @@ import { type Instant, instant, extended } from "../../../base/index.ts";
 import { type ClusterUpdate, LATE_ROLE_MS, awaitsRole } from "./incident-detector.ts";
 import {
   type ClusterNode,
+  type HigherTerm,
   isUnreachable,
   seesOnlyMinority,
 } from "../../../stream/cluster/index.ts";
-import { type HigherTerm, originTraits } from "../../../stream/protocol/index.ts";
+import { originTraits } from "../../../stream/protocol/index.ts";
 
 export interface Leadership {
   readonly uuid: string;

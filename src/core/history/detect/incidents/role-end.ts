@@ -1,6 +1,6 @@
 /** How a leader was lost, and the type of the rule that decides it as the leader's role ends. */
 import type { Instant } from "../../../base/index.ts";
-import type { HigherTerm } from "../../../stream/protocol/index.ts";
+import type { HigherTerm } from "../../../stream/cluster/index.ts";
 import type { ClusterUpdate } from "./incident-detector.ts";
 import type { NodeLoss } from "./members.ts";
 
