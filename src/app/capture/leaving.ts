@@ -7,22 +7,27 @@ export type Departure = "hidden" | "navigating";
 /** A page that is still there after this long is not navigating any more. */
 const NAVIGATION_MS = 20_000;
 
-interface LeavingPage {
+interface LeavingSession {
   leaveResumePoint(): void;
   /** Keeps a resume point up to date, until this is called with undefined. */
   expectDeparture(departure: Departure | undefined): void;
+}
+
+interface LeavingPage {
+  readonly savedSessions: LeavingSession | undefined;
   /** Whether a reload would bring back all that the page shows. */
   readonly survivesReload: boolean;
 }
 
 export function watchLeaving(page: LeavingPage): void {
-  if (!("addEventListener" in globalThis)) return;
+  const saved = page.savedSessions;
+  if (saved === undefined || !("addEventListener" in globalThis)) return;
   let hasLeft = false;
   let navigation: number | undefined;
   const review = (): void => {
-    if (hasLeft) page.expectDeparture(undefined);
-    else if (navigation !== undefined) page.expectDeparture("navigating");
-    else page.expectDeparture(document.hidden ? "hidden" : undefined);
+    if (hasLeft) saved.expectDeparture(undefined);
+    else if (navigation !== undefined) saved.expectDeparture("navigating");
+    else saved.expectDeparture(document.hidden ? "hidden" : undefined);
   };
   const stay = (): void => {
     clearTimeout(navigation);
@@ -43,7 +48,7 @@ export function watchLeaving(page: LeavingPage): void {
     review();
   });
   window.addEventListener("pagehide", () => {
-    if (!hasLeft) page.leaveResumePoint();
+    if (!hasLeft) saved.leaveResumePoint();
     clearTimeout(navigation);
     hasLeft = true;
     review();
