@@ -41,6 +41,14 @@ it("knows an exporter that sends only events by their uuids", () => {
   expect(isSameCluster(EMPTY_CLUSTER, ping("c", "d"))).toBe(true);
 });
 
+it("compares the start only if the earlier connection has described its members", () => {
+  const started: Message = { ...listing("a b c"), origin: { startedAt: 1 } };
+  const ping: Message = { type: "event", source: "a", target: "b", details: "ping" };
+  const onlyEvents = reduce(EMPTY_CLUSTER, ping, START);
+  expect(isSameCluster(onlyEvents, started)).toBe(true);
+  expect(isSameCluster(reduce(onlyEvents, listing("a b c"), START), started)).toBe(false);
+});
+
 it("waits for a known member if an exporter adds its members one by one", () => {
   const added = (uuid: string): Message => ({ type: "nodechange", action: "add", node: { uuid } });
   expect(isSameCluster(BEFORE, added("d"))).toBeUndefined();

@@ -36,8 +36,12 @@ it.each<[string, unknown[]]>([
       "heartbeat reply=true",
       { type: "heartbeat", reply: true },
       { type: "response", rpc: "heartbeat" },
+      // The name and a field both say that it is a reply.
+      "heartbeat-reply reply=true",
+      { type: "heartbeat-reply", direction: "response" },
     ],
   ],
+  ["RequestVoteResponse", [{ type: "RequestVoteResponse", reply: true }]],
   [
     "mkdir",
     ["mkdir /a", "mkdir a/b.txt", 'mkdir "vote failed"', "mkdir /ping", { op: "mkdir", name: "a" }],
