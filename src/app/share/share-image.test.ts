@@ -80,6 +80,15 @@ it("its legend leaves out a kind that is hidden", () => {
   );
 });
 
+it("its legend explains the notch of a vote's ring, also outside slow motion", () => {
+  const page = splitPage();
+  // Alone, a server stands for election again and again.
+  page.act({ type: "partition", groups: [[5], [1, 2, 3, 4]] });
+  page.pass(14_000);
+  const state = page.store.getState();
+  expect(captionOf(state, "", sceneOf(state)).legend[0]?.text).toBe("votes; notch: majority");
+});
+
 function splitPage() {
   const page = simulatedPage();
   page.act({
