@@ -1,7 +1,7 @@
 /** The picture: nothing jumps, what the viewer put somewhere stays there, and filters filter. */
 import { Exporter } from "../support/exporter.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { chooseInHeader } from "../support/find.ts";
+import { chooseInHeader, sourceMenu } from "../support/find.ts";
 import { later } from "../support/page-clock.ts";
 import { distance } from "../support/raftglass.ts";
 import { FIVE, UUIDS, event, heartbeats, node, nodechange, state } from "../support/wire.ts";
@@ -295,4 +295,22 @@ test("the legend has room for all that an election draws, and keeps it", async (
     .locator(".legend-statuses .legend-kind")
     .evaluateAll((all) => all.filter((each) => each.scrollHeight > each.clientHeight + 1).length);
   expect(spilled).toBe(0);
+});
+
+test("the legend keeps nothing of the last source", async ({ page, raftglass, exporter }) => {
+  const row = page.locator(".legend-recent");
+  const other = await Exporter.open();
+  try {
+    await raftglass.open(exporter.address);
+    exporter.beat(500, () => [event(FIRST, SECOND, "gossip"), event(FIRST, THIRD, "heartbeat")]);
+    await expect(row).toContainText("gossip");
+    await sourceMenu(page).click();
+    await raftglass.hosts.fill(other.address);
+    await raftglass.hosts.press("Enter");
+    other.beat(500, () => [event(FIRST, SECOND, "ping")]);
+    await expect(row).toContainText("ping");
+    await expect(row).not.toContainText(/gossip|heartbeat/);
+  } finally {
+    await other.kill();
+  }
 });

@@ -4,6 +4,7 @@
  */
 import { useCallback, useId, useRef, useState, useSyncExternalStore } from "react";
 import { hasLearnerRing, shortNamesOf } from "../../../core/picture/scene/index.ts";
+import { looksOf } from "../../../core/picture/theme/index.ts";
 import { originTraits } from "../../../core/stream/protocol/index.ts";
 import type { StageControls } from "../../store/index.ts";
 import { pictureText } from "../picture.text.ts";
@@ -59,7 +60,12 @@ function Entries({ stage, isSlow }: { stage: StageControls; isSlow: boolean }) {
   );
   const inView = useSampled(
     useCallback(
-      (state, now) => (version === undefined ? [] : legendEntries(state, now, stage.lastScene)),
+      (state, now) => {
+        const scene = version === undefined ? undefined : stage.lastScene;
+        // Until the next animation frame, the scene may still be that of the last source.
+        const isOwn = state.session && scene?.lookOf === looksOf(state.session.eventLog.kinds);
+        return isOwn ? legendEntries(state, now, scene) : [];
+      },
       [stage, version],
     ),
     isSame,
