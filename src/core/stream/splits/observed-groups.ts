@@ -101,7 +101,8 @@ function areApart(
 
 /**
  * Whether random events may have left this group apart. On a real side, somebody leads, campaigns
- * or sends to all of that side at a steady pace, unless the members' terms differ.
+ * or keeps in contact with all of that side at a steady pace, unless the members' terms differ.
+ * Calls that go unanswered show no side, because that is how the calls between sides look.
  */
 export function mayBeChance(
   group: MemberGroup,
@@ -110,7 +111,9 @@ export function mayBeChance(
   at: Instant,
 ): boolean {
   const terms = new Set(members.flatMap(({ raft }) => raft?.term ?? []));
-  const steady = paths.filter(({ to, sentAt }) => group.includes(to) && isSteady(sentAt, at));
+  const steady = paths.filter(
+    (path) => group.includes(path.to) && isSteady(path.sentAt, at) && isInContact(path, paths),
+  );
   const callsAll = (sender: number): boolean =>
     steady.filter(({ from }) => from === sender).length >= Math.max(1, group.length - 1);
   return (
@@ -118,6 +121,13 @@ export function mayBeChance(
     group.every((index) => members[index]?.role === "follower") &&
     !group.some(callsAll)
   );
+}
+
+/** Whether the newest round is itself a contact, or the one before it has had its reply. */
+function isInContact(path: MemberPath, paths: readonly MemberPath[]): boolean {
+  const [newest = 0, previous = 0] = path.sentAt;
+  const back = paths.find(({ from, to }) => from === path.to && to === path.from);
+  return path.contactAt >= newest || (back !== undefined && back.contactAt >= previous);
 }
 
 /** Whether the newest rounds came as from a timer, and the next is not overdue. */
