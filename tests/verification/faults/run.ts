@@ -3,6 +3,7 @@ import { randomInt } from "node:crypto";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { ExportedRaft } from "../../support/exporter/exported-raft.ts";
+import type { Launcher } from "../../support/launcher.ts";
 import { describeMistakes, rowsOf, tableOf } from "./aims.ts";
 import { ETCD_KINDS, runEtcd } from "./etcd-cluster.ts";
 import { judgeLectures } from "./lectures/run.ts";
@@ -53,9 +54,9 @@ const STORM_SHARE = 0.4;
 type Options = ReturnType<typeof readOptions>;
 
 /** Returns the exit code: 1 if an aim is missed. */
-export async function main(words: readonly string[]): Promise<number> {
+export async function main(words: readonly string[], { ownUrl }: Launcher): Promise<number> {
   if (words[0] === "--views") return judgeViews(words.slice(1));
-  if (words[0] === "--lectures") return judgeLectures(words.slice(1));
+  if (words[0] === "--lectures") return judgeLectures(words.slice(1), ownUrl);
   let options: Options;
   try {
     options = readOptions(words);

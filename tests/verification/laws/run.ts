@@ -3,7 +3,9 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { shortOrLong } from "../../support/core/long.ts";
 import { SEED } from "../../support/core/seed.ts";
+import type { Launcher } from "../../support/launcher.ts";
 import { breaksLimit, printFigures } from "../limits.ts";
+import { Workers } from "../workers.ts";
 import type { Violation } from "./comparisons.ts";
 import { type Failure, failureLines, writeSmallest } from "./failure.ts";
 import { type Outcome, figuresOf } from "./figures.ts";
@@ -34,6 +36,19 @@ const SHARE = 10;
 /** A slow law about several exporters gets one in so many of their runs. */
 const SLOW_SHARE = 4;
 
+/** All trials of a run go to one worker, because they share the answers to that run. */
+interface Task {
+  readonly run: Run;
+  readonly trials: readonly { readonly lawName: string; readonly seed: number }[];
+}
+
+const WORKERS = new Workers(({ run, trials }: Task) =>
+  trials.map(({ lawName, seed }) => {
+    const { original, violations } = tryLaw(lawNamed(lawName), run, seed);
+    return { lawName, seed, seconds: original.seconds.length, violations };
+  }),
+);
+
 /** A row of the table. */
 class Tally {
   trials = 0;
@@ -53,7 +68,7 @@ class Tally {
 }
 
 /** Returns the exit code: 1 if a limit is broken. */
-export function main(args: readonly string[]): number {
+export async function main(args: readonly string[], { ownUrl }: Launcher): Promise<number> {
   const options = readOptions(args);
   if (options === undefined) {
     console.error(USAGE);
@@ -63,23 +78,28 @@ export function main(args: readonly string[]): number {
   const tallies = new Map(laws.map((law) => [law, new Tally()]));
   const failures: Failure[] = [];
   const outcomes: Outcome[] = [];
-  for (const [place, recorded] of runs.entries()) {
-    // The answers to a run are kept for as long as the run is, so each gets a short-lived copy.
-    const run = { ...recorded };
-    for (const [law, tally] of tallies) {
+  const tasks = runs.map((run, place) => {
+    const trials = laws.flatMap((law, index) => {
       // Few runs have several exporters, so the laws about those get them all, unless slow.
       const ofPeers = law.isSlow ? SLOW_SHARE : 1;
-      const turn = place + laws.indexOf(law) + (seeds[0] ?? 0);
+      const turn = place + index + (seeds[0] ?? 0);
       const isInShare = turn % (law.needsPeers ? ofPeers : SHARE) === 0;
-      if (!appliesTo(law, run) || (isShare && !isInShare)) continue;
-      for (const seed of law.isRandom ? seeds : seeds.slice(0, 1)) {
-        const { original, violations } = tryLaw(law, run, seed);
-        tally.add(original.seconds.length, violations);
-        outcomes.push({ seed: law.isRandom ? seed : undefined, hasFailed: violations.length > 0 });
-        if (violations.length > 0) failures.push({ law, run: recorded, seed, violations });
-      }
+      if (!appliesTo(law, run) || (isShare && !isInShare)) return [];
+      return (law.isRandom ? seeds : seeds.slice(0, 1)).map((seed) => ({
+        lawName: law.name,
+        seed,
+      }));
+    });
+    return { run, trials };
+  });
+  await WORKERS.run(ownUrl, tasks, (results, { run }) => {
+    for (const { lawName, seed, seconds, violations } of results) {
+      const law = lawNamed(lawName);
+      tallies.get(law)!.add(seconds, violations);
+      outcomes.push({ seed: law.isRandom ? seed : undefined, hasFailed: violations.length > 0 });
+      if (violations.length > 0) failures.push({ law, run, seed, violations });
     }
-  }
+  });
   printTable(tallies, runs);
   for (const [index, failure] of failures.entries()) {
     console.log(["", ...failureLines(failure)].join("\n"));
@@ -91,6 +111,10 @@ export function main(args: readonly string[]): number {
   const figures = figuresOf(outcomes);
   printFigures(figures);
   return figures.some(breaksLimit) ? 1 : 0;
+}
+
+function lawNamed(name: string): Law {
+  return LAWS.find((law) => law.name === name)!;
 }
 
 /** Undefined if the arguments are wrong, or leave nothing to try. */

@@ -1,6 +1,5 @@
 /** The command `npm run verify -- raft`, for both its main thread and its workers. */
 
-import { isMainThread, parentPort } from "node:worker_threads";
 import type { Launcher } from "../../support/launcher.ts";
 import { readOptions } from "./options.ts";
 import { checkSeed } from "./seed.ts";
@@ -24,13 +23,4 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
   const { report, steps } = checkSeed(seed, options.value.steps, true);
   console.log(report ?? `Seed ${seed}: nothing fell in ${steps} steps.`);
   return report === undefined ? 0 : FALLEN;
-}
-
-if (!isMainThread) {
-  parentPort?.on(
-    "message",
-    ({ seed, steps }: { readonly seed: number; readonly steps: number }) => {
-      parentPort?.postMessage(checkSeed(seed, steps, false), []);
-    },
-  );
 }

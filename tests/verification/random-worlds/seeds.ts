@@ -1,10 +1,14 @@
 /** Checks many random worlds on several cores, and prints violations as they are found. */
 
-import { Worker } from "node:worker_threads";
+import { Workers } from "../workers.ts";
 import type { CheckOptions } from "./options.ts";
-import type { SeedResult } from "./seed.ts";
+import { type SeedResult, checkSeed } from "./seed.ts";
 
 const PROGRESS_INTERVAL_MS = 10_000;
+
+const WORKERS = new Workers(({ seed, steps }: { seed: number; steps: number }) =>
+  checkSeed(seed, steps, false),
+);
 
 /** Returns true when no property was violated. */
 export async function checkSeeds(
@@ -13,7 +17,6 @@ export async function checkSeeds(
 ): Promise<boolean> {
   const started = performance.now();
   const seconds = (): number => (performance.now() - started) / 1_000;
-  let next = from;
   let done = 0;
   let total = 0;
   let violations = 0;
@@ -29,25 +32,8 @@ export async function checkSeeds(
     reportedAt = performance.now();
     console.error(`${done} of ${seeds} seeds, ${total} steps, ${seconds().toFixed(0)} s`);
   };
-  const work = async (): Promise<void> => {
-    const worker = new Worker(new URL(bundle));
-    await new Promise<void>((resolve, reject) => {
-      const give = (): void => {
-        if (next < from + seeds) {
-          worker.postMessage({ seed: next, steps }, []);
-          next += 1;
-        } else resolve();
-      };
-      worker.on("error", reject);
-      worker.on("message", (checked: SeedResult) => {
-        take(checked);
-        give();
-      });
-      give();
-    });
-    await worker.terminate();
-  };
-  await Promise.all(Array.from({ length: Math.min(workers, seeds) }, work));
+  const tasks = Array.from({ length: seeds }, (_, index) => ({ seed: from + index, steps }));
+  await WORKERS.run(bundle, tasks, take, workers);
   const each = (seconds() * 1e6) / Math.max(1, total);
   console.log(
     `${done} seeds, ${total} steps in ${seconds().toFixed(0)} s (${each.toFixed(1)} µs each): ` +

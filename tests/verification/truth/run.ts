@@ -1,7 +1,7 @@
 /** The command `npm run verify -- truth`, for both its main thread and its workers. */
 import { parseArgs } from "node:util";
-import { Worker, isMainThread, parentPort, workerData } from "node:worker_threads";
 import type { Launcher } from "../../support/launcher.ts";
+import { Workers } from "../workers.ts";
 import { observersNamed } from "./observers.ts";
 import { QUESTIONS, type Tally } from "./scorecard.ts";
 import { type Score, watchWorld } from "./watch-world.ts";
@@ -14,8 +14,10 @@ With --observer TEXT, only the observers whose names contain that text watch.`;
 const FALSE_CLAIM = 4;
 /** With fewer, the share of "not known" is a matter of luck. */
 const ENOUGH_WORLDS = 100;
-/** Nearly all objects die with their world: with this room few are ever copied. */
-const WORKER_MEMORY = { maxYoungGenerationSizeMb: 192 };
+
+const WORKERS = new Workers(({ seed, observer }: { seed: number; observer: string }) =>
+  watchWorld(seed, observersNamed(observer)),
+);
 
 /** Returns the exit code. */
 export async function main(args: readonly string[], { ownUrl }: Launcher): Promise<number> {
@@ -44,48 +46,14 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
     return falseClaims.length === 0 ? 0 : FALSE_CLAIM;
   }
   const sum = new Summary();
-  await watchWorlds({ worlds, from, workers, observer }, ownUrl, (world) => sum.add(world));
+  const tasks = Array.from({ length: worlds }, (_, index) => ({ seed: from + index, observer }));
+  await WORKERS.run(ownUrl, tasks, (world) => sum.add(world), workers);
   sum.print();
   const mute = observers.filter(
     ({ name, knowsLeader }) => worlds >= ENOUGH_WORLDS && sum.leaderShare(name) < knowsLeader,
   );
   for (const { name } of mute) console.log(`${name} says too seldom who leads.`);
   return sum.isTrue && mute.length === 0 ? 0 : FALSE_CLAIM;
-}
-
-async function watchWorlds(
-  {
-    worlds,
-    from,
-    workers,
-    observer,
-  }: Record<"worlds" | "from" | "workers", number> & { observer: string },
-  bundle: string,
-  onWorld: (world: readonly Score[]) => void,
-): Promise<void> {
-  let next = from;
-  const work = async (): Promise<void> => {
-    const worker = new Worker(new URL(bundle), {
-      resourceLimits: WORKER_MEMORY,
-      workerData: observer,
-    });
-    await new Promise<void>((resolve, reject) => {
-      const give = (): void => {
-        if (next < from + worlds) {
-          worker.postMessage(next, []);
-          next += 1;
-        } else resolve();
-      };
-      worker.on("error", reject);
-      worker.on("message", (world: readonly Score[]) => {
-        onWorld(world);
-        give();
-      });
-      give();
-    });
-    await worker.terminate();
-  };
-  await Promise.all(Array.from({ length: Math.min(workers, worlds) }, work));
 }
 
 class Summary {
@@ -168,11 +136,4 @@ class Summary {
 
 function row(name: string, cells: readonly string[]): void {
   console.log(`| ${name} | ${cells.join(" | ")} |`);
-}
-
-if (!isMainThread) {
-  const observers = observersNamed(String(workerData));
-  parentPort?.on("message", (seed: number) =>
-    parentPort?.postMessage(watchWorld(seed, observers), []),
-  );
 }

@@ -3,6 +3,7 @@ import { randomInt } from "node:crypto";
 import { parseArgs } from "node:util";
 import { ExportedRaft } from "../../../support/exporter/exported-raft.ts";
 import { breaksLimit, printFigures } from "../../limits.ts";
+import { Workers } from "../../workers.ts";
 import { ETCD_KINDS, runEtcd } from "../etcd-cluster.ts";
 import { buildMember, runReal } from "../real-cluster.ts";
 import { settleScore } from "../score-file.ts";
@@ -13,6 +14,7 @@ import { FAULTS, LECTURE_KINDS, type Lecture, drawLecture, shortestLecture } fro
 import { type PlayedLecture, play } from "./play.ts";
 import { lectureOf } from "./real-lecture.ts";
 import { type LectureScore, MISTAKES, type Mistake, scoreLecture } from "./score.ts";
+import type { TrueFault } from "./true-past.ts";
 
 const WHOLE = ["--runs", "200", "--apart", "30"];
 const USAGE = `Usage: npm run verify -- lectures [OPTIONS]
@@ -43,8 +45,15 @@ const OPTIONS = {
   help: { type: "boolean", default: false },
 } as const;
 
+interface Outcome {
+  readonly faults: readonly TrueFault[];
+  readonly score: LectureScore;
+}
+
+const WORKERS = new Workers(giveSimulated);
+
 /** Returns the exit code: 1 if a limit is broken, or with `--compare` if the score has changed. */
-export async function judgeLectures(args: readonly string[]): Promise<number> {
+export async function judgeLectures(args: readonly string[], bundle: string): Promise<number> {
   const { values } = parseArgs({ args: args.length === 0 ? WHOLE : [...args], options: OPTIONS });
   const { etcd, hashicorp, compare, update, help } = values;
   const isReal = hashicorp || etcd !== undefined;
@@ -65,21 +74,26 @@ export async function judgeLectures(args: readonly string[]): Promise<number> {
   const kinds = LECTURE_KINDS.filter(
     (kind) => !etcd || kind === "three-sides" || ETCD_KINDS.includes(kind),
   );
+  const isApart = (seed: number): boolean => seed >= first + runs;
+  const seeds = Array.from({ length: runs + apart }, (_, index) => first + index);
+  const lectures = seeds.map((seed) =>
+    drawLecture(seed, { count: faults, possible: kinds, isApart: isApart(seed) }),
+  );
   const scores: JudgedLecture[] = [];
   let failures = 0;
-  for (let seed = first; seed < first + runs + apart; seed += 1) {
-    const isApart = seed >= first + runs;
-    const lecture = drawLecture(seed, { count: faults, possible: kinds, isApart });
-    const played = isReal ? await playReal(lecture, etcd) : play(lecture);
-    const score = isReal ? scoreLecture(played) : scoreSimulated(lecture, played);
+  const take = (outcome: Outcome, lecture: Lecture): void => {
+    const { score } = outcome;
+    const { seed } = lecture;
     const source = isReal ? "real" : lecture.source;
-    scores.push({ ...score, source, isApart });
-    if (score.mistakes[0] === undefined) continue;
+    scores.push({ ...score, source, isApart: isApart(seed) });
+    if (score.mistakes[0] === undefined) return;
     failures += 1;
-    const size = isApart ? "--runs 0 --apart 1" : "--runs 1";
-    describe(`--seed ${seed} ${size} (${source})`, played, score);
+    const size = isApart(seed) ? "--runs 0 --apart 1" : "--runs 1";
+    describe(`--seed ${seed} ${size} (${source})`, outcome);
     if (!isReal && !usesScore && failures <= shrinks) describeShortest(lecture, score.mistakes[0]);
-  }
+  };
+  if (isReal) for (const lecture of lectures) take(await giveReal(lecture, etcd), lecture);
+  else await WORKERS.run(bundle, lectures, take);
   console.log(`\nSeeds ${first} to ${first + scores.length - 1}`);
   printTable(scores);
   const figures = figuresOf(scores);
@@ -92,10 +106,17 @@ export async function judgeLectures(args: readonly string[]): Promise<number> {
   return isAccepted && hasFewCards ? 0 : 1;
 }
 
-function scoreSimulated(lecture: Lecture, played: PlayedLecture): LectureScore {
+function giveSimulated(lecture: Lecture): Outcome {
+  const played = play(lecture);
   const past = scoreLecture(played);
   const { claims, mistakes } = scoreClients(lecture);
-  return { ...past, clientClaims: claims.length, mistakes: [...past.mistakes, ...mistakes] };
+  const score = { ...past, clientClaims: claims.length, mistakes: [...past.mistakes, ...mistakes] };
+  return { faults: played.truth.faults, score };
+}
+
+async function giveReal(lecture: Lecture, etcd: string | undefined): Promise<Outcome> {
+  const played = await playReal(lecture, etcd);
+  return { faults: played.truth.faults, score: scoreLecture(played) };
 }
 
 async function playReal(lecture: Lecture, etcd: string | undefined): Promise<PlayedLecture> {
@@ -109,8 +130,8 @@ async function playReal(lecture: Lecture, etcd: string | undefined): Promise<Pla
   }
 }
 
-function describe(title: string, { truth }: PlayedLecture, { mistakes }: LectureScore): void {
-  const actions = truth.faults.map(
+function describe(title: string, { faults, score: { mistakes } }: Outcome): void {
+  const actions = faults.map(
     ({ kind, members, from, until }) =>
       `${kind} ${members.join()} from ${from / 1_000} to ${until / 1_000}`,
   );
@@ -125,8 +146,7 @@ function describeShortest(lecture: Lecture, { kind }: Mistake): void {
     return mistakes.some((mistake) => mistake.kind === kind);
   };
   const shortest = shortestLecture(lecture, fails);
-  const played = play(shortest);
-  describe("The shortest lecture that shows it", played, scoreSimulated(shortest, played));
+  describe("The shortest lecture that shows it", giveSimulated(shortest));
 }
 
 function totalOf(
