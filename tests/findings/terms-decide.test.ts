@@ -222,3 +222,23 @@ describe("a member that stays a candidate in a stream without terms", () => {
     expect(header).toContain("3 of 3 voters up · tolerates 1 failure");
   });
 });
+
+describe.each(["etcd", "nats", "rabbitmq"])("a leader whose %s bridge polls late", (kind) => {
+  const start = state({ kind }, "leader", "follower", "follower");
+  const late = become("a", "unreachable|no answer in time", 1);
+
+  it("has one reign if it reports the same term again", () => {
+    const poll = [late, become("a", "leader", 1), 5];
+    expect(told(start, 5, ...poll, ...poll).terms).toEqual([1]);
+  });
+
+  it("has one reign if it is its followers that answer late", () => {
+    const others = (text: string): Step[] => [become("b", text, 1), become("c", text, 1)];
+    const steps = [...others("unreachable|no answer in time"), 1, ...others("follower")];
+    expect(told(start, 5, ...steps, 5).terms).toEqual([1]);
+  });
+
+  it("has a second reign if it reports a later term", () => {
+    expect(told(start, 5, late, become("a", "leader", 2), 5).terms).toEqual([1, 2]);
+  });
+});

@@ -178,8 +178,9 @@ export class Leaderships {
       members.get(uuid)?.view !== undefined;
     const previous = this.#ended.at(-1);
     // Nobody is elected twice in a term, so its own report of the same term proves one reign.
-    const reportsSameTerm =
-      said !== undefined && said === last && originTraits(origin).hasMemberReports;
+    // A bridge asks the members, and passes their reports on.
+    const { hasMemberReports, isBridge } = originTraits(origin);
+    const reportsSameTerm = said !== undefined && said === last && (hasMemberReports || isBridge);
     const wasOutOfSight =
       !this.#wasBlind && (previous?.cutOff === true || before?.absence !== undefined);
     const continues =
