@@ -116,6 +116,52 @@ describe("the viewport", () => {
     },
   );
 
+  it.each([1, 2, 3, 5, 9, 60])("keeps one of %i nodes in view wherever it zooms in", (count) => {
+    const layout = layoutOf(count);
+    for (const x of [5, 200, 400, 795])
+      for (const y of [5, 300, 450]) {
+        const viewport = createViewport(() => false);
+        glide(viewport, layout);
+        for (let notch = 0; notch < 30; notch++) {
+          viewport.zoom(SIZE, 1.2, { x, y });
+          glide(viewport, layout);
+        }
+        const { camera } = viewport;
+        const places = layout.uuids.map((uuid) => toScreen(camera, SIZE, layout.positionOf(uuid)!));
+        expect(places.some(({ x, y }) => x > 0 && x < 800 && y > 0 && y < 600)).toBe(true);
+      }
+  });
+
+  it.each([1, 5, 60, 1_000])(
+    "zooms sixfold onto one of %i nodes, and out to a quarter",
+    (count) => {
+      const layout = layoutOf(count);
+      const viewport = createViewport(() => false);
+      glide(viewport, layout);
+      const fitted = viewport.camera.scale;
+      const scaleAfter = (factor: number): number => {
+        for (let notch = 0; notch < 40; notch++) {
+          viewport.zoom(SIZE, factor, toScreen(viewport.camera, SIZE, layout.positionOf("n0")!));
+          glide(viewport, layout);
+        }
+        return viewport.camera.scale;
+      };
+      expect(scaleAfter(1.2)).toBe(6);
+      expect(scaleAfter(1 / 1.2)).toBeCloseTo(fitted / 4, 1);
+    },
+  );
+
+  it("zooms out further while a node is pinned far away", () => {
+    const layout = layoutOf(5);
+    const viewport = createViewport(() => true);
+    layout.pin("n0", { x: 8_000, y: 0 });
+    glide(viewport, layout);
+    const fitted = viewport.camera.scale;
+    viewport.zoom(SIZE, 1 / 2, { x: 400, y: 300 });
+    expect(fitted).toBeLessThan(1 / 4);
+    expect(viewport.camera.scale).toBeCloseTo(fitted / 2, 5);
+  });
+
   it("moved in the middle of a glide stays where the viewer put it", () => {
     const viewport = createViewport(() => false);
     const layout = layoutOf(5);

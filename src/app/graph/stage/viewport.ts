@@ -12,7 +12,7 @@ import {
   fitCamera,
   panCamera,
   isSameCamera,
-  zoomCamera,
+  zoomOnNodes,
 } from "../../../core/picture/scene/index.ts";
 
 export type Viewport = ReturnType<typeof createViewport>;
@@ -27,6 +27,7 @@ export function createViewport(reducedMotion: () => boolean) {
   let isFitting = true;
   let isFirst = true;
   let lastSize: Size | undefined;
+  let lastLayout: Layout | undefined;
 
   const move = (to: Camera): void => {
     camera = to;
@@ -42,6 +43,7 @@ export function createViewport(reducedMotion: () => boolean) {
     },
     /** Eases the camera towards its target. Returns true while it is still moving. */
     advance(layout: Layout, size: Size, elapsedMs: number): boolean {
+      lastLayout = layout;
       if (layout.count === 0) return false;
       const resized = size !== lastSize;
       lastSize = size;
@@ -65,7 +67,7 @@ export function createViewport(reducedMotion: () => boolean) {
       isFitting = true;
     },
     zoom(size: Size, factor: number, around: Point): void {
-      move(zoomCamera(camera, size, factor, around));
+      if (lastLayout?.count) move(zoomOnNodes(camera, size, factor, around, lastLayout));
     },
     pan(byX: number, byY: number): void {
       move(panCamera(camera, byX, byY));

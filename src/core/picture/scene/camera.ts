@@ -128,6 +128,36 @@ export function confineCamera(
   return confined;
 }
 
+/** The user can zoom out until the cluster has this share of its fitted size. */
+const SMALLEST_SHARE = 1 / 4;
+/** How often a step that zooms in too far is halved before it is given up. */
+const HALVINGS = 6;
+
+/**
+ * Zooms like `zoomCamera`, but only as far as the nodes can still be seen: out until the cluster is
+ * small, and in while a node is in view. Over a node, that allows the largest scale.
+ */
+export function zoomOnNodes(
+  camera: Camera,
+  screen: Size,
+  factor: number,
+  around: Point,
+  { x, y }: { readonly x: Float32Array; readonly y: Float32Array },
+): Camera {
+  const smallest = (fitCamera(x, y, screen).scale * SMALLEST_SHARE) / camera.scale;
+  // The limit rises when a far node returns. A camera that is beyond it then stays where it is.
+  let step = Math.max(factor, Math.min(1, smallest));
+  for (let tries = 0; tries < HALVINGS; tries++) {
+    const next = confineCamera(zoomCamera(camera, screen, step, around), x, y, screen);
+    const isInView = (atX: number, i: number): boolean =>
+      Math.abs(atX - next.x) * next.scale < screen.width / 2 - MARGIN &&
+      Math.abs((y[i] ?? 0) - next.y) * next.scale < screen.height / 2 - MARGIN;
+    if (step <= 1 || x.some(isInView)) return next;
+    step = Math.sqrt(step);
+  }
+  return camera;
+}
+
 /** Interpolates between two cameras, with `share` from 0 to 1. The scale changes geometrically. */
 export function interpolateCamera(from: Camera, to: Camera, share: number): Camera {
   return {
