@@ -141,6 +141,23 @@ const holdersOf = ({ setup, groups, others }: Case): readonly string[] =>
 
 export const status = commandOf(STATUS);
 
+/**
+ * Like `status`, for a step that checks the members other than `known`. If no address of theirs is
+ * known, the command has a placeholder.
+ */
+export function statusOfOthers(found: Case, known = found.members): string | undefined {
+  const isOther = (uuid: string): boolean => !known.includes(uuid);
+  const members = found.setup.members.filter(isOther);
+  const leaders = found.setup.leaders?.filter(isOther) ?? [];
+  return status({ ...found, setup: { ...found.setup, members, leaders } });
+}
+
+/** Whether `status` names no member, and so asks the one on the machine where it is run. */
+export function asksOwnHost({ program, embedder }: Setup): boolean {
+  if (program === "etcd") return embedder === "k3s" || embedder === "rke2";
+  return program !== undefined && program !== "nats" && program !== "tikv";
+}
+
 export const memberList = commandOf(
   {
     ...STATUS,

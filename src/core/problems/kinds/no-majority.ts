@@ -12,7 +12,7 @@
 import { countOf, displayText, listOf, plural } from "../../base/index.ts";
 import { majorityOf } from "../../stream/cluster/index.ts";
 import type { NextStep } from "../../stream/protocol/index.ts";
-import { riskyStep, status, step, replicaList } from "../commands.ts";
+import { riskyStep, status, statusOfOthers, step, replicaList } from "../commands.ts";
 import type { Case, KindOfProblem, AffectedGroups, ProblemWords } from "../finding.ts";
 
 const NAMED = 3;
@@ -109,7 +109,10 @@ export const NO_MAJORITY: KindOfProblem = {
     const back = "Ask each member for its state. If some are down, bring them back.";
     const isUnanswered = found.them !== "" && UNANSWERED.has(found.detail ?? "");
     const [check, who] = isUnanswered ? [reach, "members"] : [back, "they"];
-    return riskyStep(found, check, `If ${who} are gone for good`, status(found));
+    // Several members that get no answers are "the other members" to each other.
+    const isAlone = isUnanswered && found.others?.length === 1;
+    const command = isAlone ? statusOfOthers(found, found.others) : status(found);
+    return riskyStep(found, check, `If ${who} are gone for good`, command);
   },
 };
 

@@ -1,5 +1,13 @@
 /** The kinds of problem with a member's data, or the room for it. */
-import { step, etcdctl, status, onData, spaceLeft, storedIds } from "../commands.ts";
+import {
+  asksOwnHost,
+  step,
+  etcdctl,
+  statusOfOthers,
+  onData,
+  spaceLeft,
+  storedIds,
+} from "../commands.ts";
 import type { KindOfProblem, Case } from "../finding.ts";
 
 /**
@@ -80,7 +88,8 @@ export const CORRUPT: KindOfProblem = {
         ? "If its version has just changed, read the upgrade notes first. "
         : "";
     const check = "See that the other members work, and keep a copy of the files.";
-    return step(upgrade + check, status(found));
+    const where = asksOwnHost(setup) ? " Run this on another member." : "";
+    return step(upgrade + check + where, statusOfOthers(found));
   },
 };
 
