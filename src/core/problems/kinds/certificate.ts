@@ -63,8 +63,12 @@ export const CERTIFICATE: KindOfProblem = {
       : `${who}'s ${what} ${tense("has been", "was")} rejected`;
     const why = otherAddress ? ` It doesn't cover ${otherAddress}.` : (WHY.get(detail) ?? "");
     const brief = effect === "risk" ? `${who}'s certificate is rejected` : `${who} can't join`;
+    const whose = members.length === 0 ? "a peer certificate" : `${who}'s certificate`;
+    const rejection = members.length === 0 ? `${whose} is rejected` : brief;
     return {
-      brief: members.length === 0 ? "a peer certificate is rejected" : brief,
+      // A short answer may have room only for the brief. Dates get into it, because certificates
+      // that were issued together expire together.
+      brief: detail === "expired" ? `${whose} has expired or is not valid yet` : rejection,
       title: `${who}'s certificate is rejected`,
       label: "certificate rejected",
       sentence: `${rejected} ${when}.${why}${unsure}`,
