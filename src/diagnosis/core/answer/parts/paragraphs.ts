@@ -224,13 +224,19 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
   const { clock, end, isOfLogs, problems } = report;
   const { at, lastAt, elections, attempts } = run;
   const [first = run.win?.election] = elections;
-  const stood = elections.flatMap((each) => each.candidates);
-  const names = [...new Set([...stood, ...attempts.map((each) => each.candidate)])];
+  const tried = new Set(attempts.map((each) => each.candidate));
+  // An election also lists those who joined it after the run, even the later winner. So name a
+  // member that has a log only if one of these attempts is its own.
+  const hasTried = (name: string): boolean =>
+    tried.size === 0 || tried.has(name) || report.missing.includes(name);
+  const stood = elections.flatMap((each) => each.candidates).filter(hasTried);
+  const names = [...new Set([...stood, ...tried])];
   const next = report.attempts[firstFrom(report.attempts, lastAt + 1)]?.at;
   const news = leaderNamed(report, "announced", at, next);
   const count = attempts.length || elections.reduce((sum, it) => sum + (it.tries?.all ?? 1), 0);
   const isOne = !isStreak(run) && count <= Math.max(1, names.length);
-  if (first !== undefined && elections.length > 0 && isOne) return ofElection(first, report, news);
+  if (first !== undefined && elections.length > 0 && isOne)
+    return ofElection({ ...first, candidates: first.candidates.filter(hasTried) }, report, news);
   // Include the attempts' terms too, because a late candidacy belongs to no election.
   const votes = attempts.filter(({ stage }) => stage === "vote");
   const terms = [...elections, ...votes]
@@ -255,7 +261,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
     isOfLogs && !isOver && end - lastAt <= Math.max(1_000, (2 * (lastAt - at)) / count);
   const lastTime = `${clock.time(lastAt)}${mayGoOn ? " or later" : ""}`;
   const until = lastAt === at ? "" : `, until ${isLast ? "the logs end" : lastTime}`;
-  const tried = `${listOf(names) || "Members"} tried to get elected ${often}${inTerms}${until}.`;
+  const summary = `${listOf(names) || "Members"} tried to get elected ${often}${inTerms}${until}.`;
   const outcome = news ?? "No winner was logged.";
   const lost = attempts.filter((attempt) => attempt.outcome === "lost").length;
   const open = count - failedCount(run) - lost;
@@ -263,7 +269,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
   const why = first !== undefined && first.confidence !== "unknown" ? first : undefined;
   return {
     at,
-    sentences: [`${tried} ${outcome}${undecided}`, ...(why ? [reasonText(why, at, report)] : [])],
+    sentences: [`${summary} ${outcome}${undecided}`, ...(why ? [reasonText(why, at, report)] : [])],
     places: [...(why?.evidence ?? []), ...placeRanges(linesOf(attempts, report))],
   };
 }
