@@ -304,13 +304,10 @@ export function circumstance(loss: LossContext): ElectionCause | undefined {
 }
 
 /** Detects that only heartbeats were lost: the leader was running, and got the vote request. */
-export function heartbeatsLost({
-  leader,
-  from,
-  at,
-  index,
-  candidates,
-}: LossContext): ElectionCause | undefined {
+export function heartbeatsLost(loss: LossContext): ElectionCause | undefined {
+  const { leader, from, at, index } = loss;
+  // A removed member gets no heartbeats anyway, so its candidacy says nothing about them.
+  const candidates = loss.candidates.filter((one) => removed(one, "was", 0, loss) === undefined);
   // If a candidate's log lacks its candidacy, it may also lack a transfer, which looks the same.
   const lacksCandidacy = (candidate: LogMember): boolean =>
     candidate.files.length > 0 &&
@@ -324,7 +321,8 @@ export function heartbeatsLost({
   if (index.find(leader, justAfter(from), at - CLOCK_ERROR_MS, isOtherRole)) return undefined;
   const evidence = index
     .own(leader, at, at + CLOCK_ERROR_MS)
-    .filter(({ fact }) => ["was-requested", "outdated", "voted"].includes(fact.type));
+    .filter(({ fact }) => ["was-requested", "outdated", "voted"].includes(fact.type))
+    .filter(({ fact }) => candidates.some(({ names }) => names.includes(fact.other ?? "")));
   if (evidence.length === 0 || hadGivenUp(leader, at - AT_ONCE_MS, index)) return undefined;
   const what = `Heartbeats from ${leader.name} probably did not arrive`;
   const detail = "it was running and received the vote request";
