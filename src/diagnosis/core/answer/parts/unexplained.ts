@@ -19,6 +19,7 @@ import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { timesText } from "./places.ts";
 import type { AnswerStatus } from "./status.ts";
 import { leaderNamed } from "./leaders.ts";
+import { begun } from "./status-phrases.ts";
 
 interface AnswerWarning {
   /** How often the warning appears, such as “212 times”. */
@@ -93,7 +94,7 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
     const check = [found?.check, NO_PROBLEM].filter(Boolean).join(" ");
     return { heading: "", warnings: [], ...found, check };
   }
-  const { sentence, at, until } = trouble;
+  const { sentence, at, until, place } = trouble;
   const span = aroundTrouble(at, until ?? end);
   const found = frequentWarnings(logs, span);
   const from = Math.max(span.from, Math.min(begin, ...found.map((each) => each.at ?? begin)));
@@ -108,7 +109,9 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
   const none = problems.length > 0 ? "" : `Raftglass found no unusual warnings or errors ${when}.`;
   const add = `Add the ${plural(missing.length, "log")} of ${listOf(missing)}, if you can.`;
   const checks = [
-    readOn(found, before !== undefined),
+    place
+      ? `Read ${fileName(place.file)} from line ${place.line}.`
+      : readOn(found, before !== undefined),
     end - at < NOTICE_MS / 3 && !isUndated(end) && ENDS_EARLY,
     // If the state is unknown, the headline already asks for the missing logs.
     missing.length > 0 && (status.state !== "unknown" || report.groups) && add,
@@ -139,6 +142,8 @@ interface UnexplainedTrouble {
   readonly at: number;
   /** When the trouble ended. Absent if it is ongoing. */
   readonly until?: number;
+  /** The line that states the trouble, if there is one. */
+  readonly place?: Place;
 }
 
 /** Finds unexplained trouble at the end of the logs, or else the last unexplained leader change. */
@@ -146,6 +151,9 @@ function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | u
   const { problems, elections, leaders, clock, groups } = report;
   const lasting = problems.filter(({ until }) => until === undefined);
   if (hasCauseNear(lasting, report.end, Infinity)) return undefined;
+  const isLeaderless = status.leaders.length === 0 && lasting.length === 0;
+  const resignation = isLeaderless ? lastResignation(report) : undefined;
+  if (resignation !== undefined) return resignation;
   // A leaderless group that nobody complains about may have been deleted, which needs no cause.
   const isQuiet = groups?.state === "unknown" && !groups.tally.unknown.some((it) => it.complaint);
   const since = (isQuiet ? undefined : status.since) ?? lasting[0]?.from;
@@ -161,6 +169,21 @@ function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | u
   if (loss === undefined) return undefined;
   const when = `${clock.time(loss.at)}${loss.isSeen ? "" : " or earlier"}`;
   return { ...loss, sentence: `${loss.lostLeader} lost the lead at ${when}. ${NO_CAUSE}` };
+}
+
+/** The resignation that ended the last leadership, if its line gives a reason. */
+function lastResignation({ logs, groups, leaders, clock }: Report): UnexplainedTrouble | undefined {
+  const facts = groups === undefined ? logs?.facts : undefined;
+  const said = facts?.findLast(({ fact }) => fact.trouble === "resigned" && fact.why !== undefined);
+  if (said === undefined || said.at < (leaders.at(-1)?.from ?? -Infinity)) return undefined;
+  const { owner, at, fact, file, line } = said;
+  const when = isUndated(at) ? "" : ` at ${clock.time(at)}`;
+  const why = displayText(fact.why ?? "", 100);
+  return {
+    sentence: `${begun(owner.name)} gave up the lead${when} (${why}).`,
+    at,
+    place: { file, line },
+  };
 }
 
 /** Why the last leader stepped down, if its own line says so. */

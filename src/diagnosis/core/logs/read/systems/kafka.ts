@@ -31,6 +31,23 @@ function raftLine(
 }
 
 const RESIGNED: LogFact = { type: "trouble", trouble: "resigned" };
+const RENOUNCED: LogFact = { type: "noticed", leads: false };
+
+/**
+ * An event failed, and the active controller gives up the lead. The earliest versions say only that
+ * it is reverting. Captures the event and the exception.
+ */
+const FAILED_EVENT =
+  String.raw`(\w+)[^:]{0,80}: (?:event )?` +
+  String.raw`(?:failed with (?:unknown server exception )?|unable to start processing because of )` +
+  String.raw`(\w+)[^.]* at epoch \d[^.]*\. +(?:Renouncing leadership|Reverting to last)`;
+
+function failedEvent([event, exception]: readonly string[]): Facts {
+  // This exception is no reason to resign: it tells the controller that it has been replaced.
+  if (exception === "NotLeaderException") return RENOUNCED;
+  const why = `${event} failed with ${exception}`;
+  return [{ type: "trouble", trouble: "resigned", why }, RENOUNCED];
+}
 
 /**
  * Parses a list of voters. A writer that isn't in it is an observer: a broker, or a controller that
@@ -121,7 +138,10 @@ const LINES: readonly LinePattern[] = [
     ([term]) => [{ type: "noticed", leads: true, term: Number(term) }],
     CONTROLLER,
   ),
-  raftLine("Renouncing the leadership", () => [{ type: "noticed", leads: false }], CONTROLLER),
+  raftLine(FAILED_EVENT, failedEvent, CONTROLLER),
+  // Later versions give an unexpected exception to a fault handler, whose line names no writer.
+  line(`Encountered [\\w ]+ fault: ${FAILED_EVENT}`, ([, ...words]) => failedEvent(words)),
+  raftLine(".*Renouncing (?:the )?leadership", () => RENOUNCED, CONTROLLER),
   // Only a ZooKeeper-based broker logs as `KafkaServer`. It isn't a Raft member, but its start
   // shows that an earlier crash is over.
   line(/\[KafkaServer id=\d+\] started/, () => [
@@ -148,7 +168,13 @@ export const KAFKA: LogSystem = {
   name: "Kafka",
   withoutRaft: "This Kafka uses ZooKeeper, not Raft. Its controller's elections are not read.",
   product: "kafka",
-  words: ["RaftManager", "controller at epoch", "Renouncing", "KafkaServer id"],
+  words: [
+    "RaftManager",
+    "controller at epoch",
+    "Renouncing",
+    "Reverting to last",
+    "KafkaServer id",
+  ],
   lines: LINES,
   signs: KAFKA_SIGNS.map(withWriter(writerIn)),
   logger: /\[RaftManager |kafka\.raft|__cluster_metadata/,
