@@ -127,6 +127,7 @@ describe("the viewport", () => {
           glide(viewport, layout);
         }
         const { camera } = viewport;
+        expect(camera.scale).toBe(6);
         const places = layout.uuids.map((uuid) => toScreen(camera, SIZE, layout.positionOf(uuid)!));
         expect(places.some(({ x, y }) => x > 0 && x < 800 && y > 0 && y < 600)).toBe(true);
       }

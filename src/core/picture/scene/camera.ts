@@ -130,12 +130,12 @@ export function confineCamera(
 
 /** The user can zoom out until the cluster has this share of its fitted size. */
 const SMALLEST_SHARE = 1 / 4;
-/** How often a step that zooms in too far is halved before it is given up. */
-const HALVINGS = 6;
+/** Zooming in keeps the centre of one node at least this many pixels inside the screen. */
+const KEPT_INSIDE = 40;
 
 /**
- * Zooms like `zoomCamera`, but only as far as the nodes can still be seen: out until the cluster is
- * small, and in while a node is in view. Over a node, that allows the largest scale.
+ * Zooms like `zoomCamera`, but so that the nodes can still be seen. Zooming out stops when the
+ * cluster is small. Zooming in on empty ground takes the nearest node along.
  */
 export function zoomOnNodes(
   camera: Camera,
@@ -146,16 +146,21 @@ export function zoomOnNodes(
 ): Camera {
   const smallest = (fitCamera(x, y, screen).scale * SMALLEST_SHARE) / camera.scale;
   // The limit rises when a far node returns. A camera that is beyond it then stays where it is.
-  let step = Math.max(factor, Math.min(1, smallest));
-  for (let tries = 0; tries < HALVINGS; tries++) {
-    const next = confineCamera(zoomCamera(camera, screen, step, around), x, y, screen);
-    const isInView = (atX: number, i: number): boolean =>
-      Math.abs(atX - next.x) * next.scale < screen.width / 2 - MARGIN &&
-      Math.abs((y[i] ?? 0) - next.y) * next.scale < screen.height / 2 - MARGIN;
-    if (step <= 1 || x.some(isInView)) return next;
-    step = Math.sqrt(step);
-  }
-  return camera;
+  const next = zoomCamera(camera, screen, Math.max(factor, Math.min(1, smallest)), around);
+  if (factor <= 1) return next;
+  const reachX = Math.abs(screen.width / 2 - KEPT_INSIDE) / next.scale;
+  const reachY = Math.abs(screen.height / 2 - KEPT_INSIDE) / next.scale;
+  // For each node, the nearest camera that shows it. That is `next` if the node is in view.
+  const showing = Array.from(x, (atX, i): Camera => {
+    const atY = y[i] ?? 0;
+    return {
+      x: clamp(next.x, atX - reachX, atX + reachX),
+      y: clamp(next.y, atY - reachY, atY + reachY),
+      scale: next.scale,
+    };
+  });
+  const shift = (to: Camera): number => Math.hypot(to.x - next.x, to.y - next.y);
+  return showing.reduce((best, each) => (shift(each) < shift(best) ? each : best));
 }
 
 /** Interpolates between two cameras, with `share` from 0 to 1. The scale changes geometrically. */
