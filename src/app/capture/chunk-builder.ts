@@ -34,9 +34,12 @@ interface ChunkHeader {
 }
 
 interface OpenChunk extends ChunkHeader {
+  /** The line that it begins with; empty if it has no keyframe, or if nothing is known yet. */
+  readonly keyframe: string;
+  /** The lines after that. */
   lines: (string | RecordedLine)[];
-  /** An `empty` one has at most a keyframe. One that was `dropped` takes no more lines. */
-  state: "empty" | "filling" | "dropped";
+  /** It has grown too long, and takes no more lines. */
+  isDropped?: true;
 }
 
 /** A chunk that is complete. */
@@ -48,14 +51,14 @@ export interface SealedChunk extends Readonly<ChunkHeader> {
 export class ChunkBuilder {
   /** The instant of the last line that was formatted. */
   lastAt: Instant;
+  /** The chunk that the next line goes into. */
+  open: OpenChunk;
   readonly #deps: ChunkBuilderDeps;
   readonly #line: ReturnType<typeof createLineWriter>;
-  #open: OpenChunk;
   /** Without a frame there would be nothing to play, so no chunk is sealed. */
   #hasFrames: boolean;
-  #sinceKeyframe = 0;
-  /** While this is 0, as at first, a keyframe is due. */
-  #keyframeLength = 0;
+  /** The number of characters until a keyframe is due. */
+  #untilKeyframe = 0;
   /**
    * Whether lines have ever arrived too fast and been dropped. That may happen again, so from then
    * on lines are formatted only when they are really saved.
@@ -68,69 +71,58 @@ export class ChunkBuilder {
     this.#hasFrames = lastAt !== undefined;
     this.lastAt = lastAt ?? START;
     this.#line = createLineWriter("output", lastAt);
-    this.#open = this.#begin(number);
-  }
-
-  /** The chunk that the next line goes into. */
-  get open(): Readonly<OpenChunk> {
-    return this.#open;
+    this.open = this.#begin(number);
   }
 
   /** If the open chunk then has more than `limit` characters, it is dropped. */
   add(line: RecordedLine, limit: number): void {
-    const open = this.#open;
+    const { open } = this;
     this.#hasFrames ||= line.kind === LINE.frame;
-    if (open.state === "dropped") return;
+    if (open.isDropped) return;
     const kept = this.#wasOverrun ? line : this.#textOf(line);
     const { length } = typeof kept === "string" ? kept : kept.text;
     open.lines.push(kept);
     open.letters += length;
-    open.state = "filling";
-    this.#sinceKeyframe += length;
+    this.#untilKeyframe -= length;
     if (open.letters <= limit) return;
-    open.state = "dropped";
+    open.isDropped = true;
     open.lines = [];
     this.#wasOverrun = true;
     // After the hole, playback needs a keyframe.
-    this.#sinceKeyframe = Infinity;
+    this.#untilKeyframe = 0;
   }
 
   /** The text of the open chunk so far. */
   text(): string {
-    const lines = this.#open.lines.map((line) => this.#textOf(line));
+    const lines = this.open.lines.map((line) => this.#textOf(line));
     // A line is dated from the one before it, so it must not be formatted twice.
-    this.#open.lines = lines;
-    return lines.join("");
+    this.open.lines = lines;
+    return this.open.keyframe + lines.join("");
   }
 
   /** Ends the open chunk and begins the next, unless it is empty. Returns it, unless it was dropped. */
   seal(): SealedChunk | undefined {
-    const { number, hasKeyframe, wall, state } = this.#open;
-    if (!this.#hasFrames || state === "empty") return undefined;
+    const { number, hasKeyframe, wall, keyframe, lines, isDropped } = this.open;
+    if (!this.#hasFrames || (lines.length === 0 && !isDropped)) return undefined;
     const text = this.text();
-    const letters = text.length - (hasKeyframe ? this.#keyframeLength : 0);
+    const letters = text.length - keyframe.length;
     const sealed = { number, text, letters, hasKeyframe, wall, lastAt: this.lastAt };
-    this.#open = this.#begin(number + 1);
-    return state === "dropped" ? undefined : sealed;
+    this.open = this.#begin(number + 1);
+    return isDropped ? undefined : sealed;
   }
 
   #begin(number: number): OpenChunk {
     const wall = this.#deps.wall();
-    const due = Math.max(KEYFRAME_EVERY, this.#keyframeLength * KEYFRAME_SHARE);
-    const hasKeyframe = this.#sinceKeyframe >= due || this.#keyframeLength <= SMALL_KEYFRAME;
-    const first = hasKeyframe ? this.#keyframe() : "";
-    return { number, letters: first.length, hasKeyframe, wall, lines: [first], state: "empty" };
-  }
-
-  /** Returns the line of a new keyframe, which is empty if nothing is known yet. */
-  #keyframe(): string {
-    const text = this.#deps.keyframe();
-    const at = this.#deps.now();
-    const line = text === undefined ? "" : this.#textOf({ at, kind: LINE.keyframe, text });
-    this.#hasFrames ||= text !== undefined;
-    this.#keyframeLength = line.length;
-    this.#sinceKeyframe = 0;
-    return line;
+    const hasKeyframe = this.#untilKeyframe <= 0;
+    const text = hasKeyframe ? this.#deps.keyframe() : undefined;
+    let keyframe = "";
+    if (text !== undefined) {
+      keyframe = this.#textOf({ at: this.#deps.now(), kind: LINE.keyframe, text });
+      this.#hasFrames = true;
+      if (keyframe.length > SMALL_KEYFRAME)
+        this.#untilKeyframe = Math.max(KEYFRAME_EVERY, keyframe.length * KEYFRAME_SHARE);
+    }
+    return { number, letters: keyframe.length, hasKeyframe, wall, keyframe, lines: [] };
   }
 
   #textOf(line: string | RecordedLine): string {
