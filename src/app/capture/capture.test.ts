@@ -24,7 +24,7 @@ const FIVE = encode({
 /** A source that the test plays, in a page that listens. */
 function watched(
   name: SourceName = { type: "live", url: "ws://host:10100/" },
-  shelf?: MemoryStorage,
+  shelf = new MemoryStorage(),
 ) {
   const environment = new FakeEnvironment();
   const store = createAppStore();

@@ -4,6 +4,8 @@ import { encode } from "../../core/stream/protocol/index.ts";
 import { CAPTURE, captureFrames } from "../../../tests/support/core/index.ts";
 import { startLiveApp, startApp } from "../../../tests/support/app/app-fixture.ts";
 import { Capture } from "./capture.ts";
+import { MemoryStorage } from "./memory-storage.ts";
+import type { CaptureClock } from "./saved-sessions.ts";
 import { createExcerptLink } from "./excerpt.ts";
 import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
 import { inflateLink } from "../files/open/link-encoding.ts";
@@ -23,11 +25,12 @@ function read(text: string | undefined) {
 
 function listening(app: ReturnType<typeof startApp>) {
   const { environment } = app;
-  return new Capture(app.app.store, {
+  const clock: CaptureClock = {
     now: () => environment.now(),
     timer: (milliseconds, fire) => environment.timer(milliseconds, fire),
     wall: () => 1_000_000 + environment.now(),
-  });
+  };
+  return new Capture(app.app.store, clock, new MemoryStorage());
 }
 
 describe("a time range of a live stream", () => {

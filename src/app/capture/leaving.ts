@@ -14,20 +14,19 @@ interface LeavingSession {
 }
 
 interface LeavingPage {
-  readonly savedSessions: LeavingSession | undefined;
+  readonly savedSessions: LeavingSession;
   /** Whether a reload would bring back all that the page shows. */
   readonly survivesReload: boolean;
 }
 
 export function watchLeaving(page: LeavingPage): void {
-  const saved = page.savedSessions;
-  if (saved === undefined || !("addEventListener" in globalThis)) return;
+  if (!("addEventListener" in globalThis)) return;
   let hasLeft = false;
   let navigation: number | undefined;
   const review = (): void => {
-    if (hasLeft) saved.expectDeparture(undefined);
-    else if (navigation !== undefined) saved.expectDeparture("navigating");
-    else saved.expectDeparture(document.hidden ? "hidden" : undefined);
+    const hidden = document.hidden ? "hidden" : undefined;
+    const departure = navigation === undefined ? hidden : "navigating";
+    page.savedSessions.expectDeparture(hasLeft ? undefined : departure);
   };
   const stay = (): void => {
     clearTimeout(navigation);
@@ -48,7 +47,7 @@ export function watchLeaving(page: LeavingPage): void {
     review();
   });
   window.addEventListener("pagehide", () => {
-    if (!hasLeft) saved.leaveResumePoint();
+    if (!hasLeft) page.savedSessions.leaveResumePoint();
     clearTimeout(navigation);
     hasLeft = true;
     review();
