@@ -3,13 +3,13 @@ import { setTimeout as sleep } from "node:timers/promises";
 import {
   type PaceName,
   advance,
-  autopilotFor,
   createWorld,
   encodeRun,
   leaderOf,
   seconds,
   setupOf,
 } from "../src/classroom/core/simulation/index.ts";
+import { autopilotFor } from "../src/classroom/core/simulation/inputs/setup.ts";
 import { openChromium } from "./chromium.ts";
 import { median, table } from "./table.ts";
 import { judgeRatio } from "./targets.ts";

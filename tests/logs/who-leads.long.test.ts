@@ -1,6 +1,7 @@
 /** Rules of who leads that real logs have taught, each with the right value. */
 import { describe, expect, it } from "vitest";
-import { type LogHistory, changesWhere, historyEnd } from "../../src/diagnosis/core/logs/index.ts";
+import { type LogHistory, historyEnd } from "../../src/diagnosis/core/logs/index.ts";
+import { changesWhere } from "../../src/diagnosis/core/logs/history/log-history.ts";
 import { assess } from "../../src/core/stream/cluster/index.ts";
 import {
   type LogLines,

@@ -3,12 +3,12 @@ import { describe, expect, it } from "vitest";
 import {
   LiveHistory,
   LogReader,
-  explanationsOf,
   hasRoles,
   historyOf,
-  messagesOf,
   wholeHistoryOf,
 } from "../../../src/diagnosis/core/logs/index.ts";
+import { explanationsOf } from "../../../src/diagnosis/core/logs/recording/explanations.ts";
+import { messagesOf } from "../../../src/diagnosis/core/logs/recording/to-recording.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import { EMPTY_CLUSTER, assess, reduce } from "../../../src/core/stream/cluster/index.ts";
 import { type Message, decode } from "../../../src/core/stream/protocol/index.ts";

@@ -1,6 +1,6 @@
 export { StepDock } from "./StepDock.tsx";
 export { SlowMotionBadge, StepSentence } from "./StepSentence.tsx";
-export { SampleButtons, SlowMotionButton, WatchButton, latestElection } from "./WatchButton.tsx";
+export { SampleButtons, SlowMotionButton, WatchButton } from "./WatchButton.tsx";
 export { replayParameters, followReplayLinks } from "./replay-links.ts";
 export { logNews, strandedWrite } from "./log-news.ts";
 export { replayOf, sessionElections, watchElection, watchWrite } from "./slow-motion.ts";

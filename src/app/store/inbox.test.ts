@@ -8,7 +8,7 @@ import { createEventLog } from "../../core/stream/event-log/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
 import { createAppStore } from "./index.ts";
 import { Inbox } from "./inbox.ts";
-import { REFUSALS_LIMIT } from "../../core/stream/observer/index.ts";
+import { REFUSALS_LIMIT } from "../../core/stream/observer/message-counts.ts";
 
 function opened(capacity?: number) {
   const eventLog = createEventLog(capacity);

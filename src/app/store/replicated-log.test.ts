@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { watchLog } from "../../../tests/support/app/watched-log.ts";
 import { instant, ok, randomFrom } from "../../core/base/index.ts";
 import { PastObserver } from "../../core/history/playhead/index.ts";
-import { TAPE_LIMIT } from "../../core/stream/journal/index.ts";
+import { TAPE_LIMIT } from "../../core/stream/journal/log-tape.ts";
 import type { Message, RaftFacts } from "../../core/stream/protocol/index.ts";
 import { type LogView, cellAt } from "../../core/stream/replicated-log/index.ts";
 

@@ -5,7 +5,7 @@ import { START, requireValue } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 import { listHosts, restoreTokens } from "../header/host-list.ts";
 import type { AppState } from "../store/index.ts";
-import { latestElection } from "../slow-motion/index.ts";
+import { latestElection } from "../slow-motion/WatchButton.tsx";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { hasLastingProblem, summarize } from "./summarize.ts";
 import type { SummarySentence } from "./summary.text.ts";

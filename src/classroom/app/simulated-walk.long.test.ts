@@ -13,14 +13,13 @@ import { type Action, type Run, decodeRun, encodeRun, setupOf } from "../core/si
 import { Timeline } from "../../core/picture/timeline/index.ts";
 import { SessionController } from "../../app/store/session-controller.ts";
 import { fakePort } from "../../../tests/support/app/fake-port.ts";
-import { openSimulation } from "./simulation/index.ts";
+import { type SimulationStart, openSimulation } from "./simulation/open-simulation.ts";
 import { FakeEnvironment } from "../../../tests/support/app/fake-environment.ts";
 import { createAppStore } from "../../app/store/index.ts";
 import { openPlayhead } from "../../app/playback/index.ts";
 import { createPictureSummary, summarizeFigures } from "../../../tests/support/app/fake-viewer.ts";
-import { initialMembers } from "../../core/stream/event-log/index.ts";
+import { initialMembers } from "../../core/stream/event-log/event-log-cursor.ts";
 import { shortOrLong } from "../../../tests/support/core/long.ts";
-import type { SimulationStart } from "./simulation/open-simulation.ts";
 
 /** Longer than the pause between two reports of tables and truth. */
 const SOON_MS = 300;

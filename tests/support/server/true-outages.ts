@@ -4,12 +4,8 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import { instant } from "../../../src/core/base/index.ts";
-import {
-  type LogHistory,
-  historyEnd,
-  messagesOf,
-  unwrap,
-} from "../../../src/diagnosis/core/logs/index.ts";
+import { type LogHistory, historyEnd, unwrap } from "../../../src/diagnosis/core/logs/index.ts";
+import { messagesOf } from "../../../src/diagnosis/core/logs/recording/to-recording.ts";
 import {
   type Cluster,
   EMPTY_CLUSTER,

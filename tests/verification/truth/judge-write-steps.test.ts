@@ -4,9 +4,9 @@ import { writeReplayOf } from "../../../src/app/slow-motion/writes.ts";
 import {
   ClusterReporter,
   inMilliseconds,
-  randomRun,
   replay,
 } from "../../../src/classroom/core/simulation/index.ts";
+import { randomRun } from "../../../src/classroom/core/simulation/search/random-run.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import type {
   ReplayStep,

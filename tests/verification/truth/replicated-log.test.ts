@@ -21,9 +21,9 @@ import {
   type Run,
   type World,
   heldLog,
-  randomRun,
   replay,
 } from "../../../src/classroom/core/simulation/index.ts";
+import { randomRun } from "../../../src/classroom/core/simulation/search/random-run.ts";
 import { watchLog } from "../../support/app/watched-log.ts";
 import { shortOrLong } from "../../support/core/long.ts";
 

@@ -1,7 +1,8 @@
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { NODE_FLAG, type Scene, createScene } from "../../../core/picture/scene/index.ts";
+import { NODE_FLAG, type Scene } from "../../../core/picture/scene/index.ts";
+import { createScene } from "../../../core/picture/scene/scene.ts";
 import { FakeCanvas, FakeImageData } from "../../../../tests/support/app/fake-canvas.ts";
 import { ScenePainter } from "./index.ts";
 import { shortOrLong } from "../../../../tests/support/core/long.ts";

@@ -10,7 +10,8 @@ import { shortOrLong } from "../../../../tests/support/core/long.ts";
 import { instant, randomFrom } from "../../../core/base/index.ts";
 import { PrintedLineReader } from "../printed/index.ts";
 import { StreamCheck } from "./stream-check.ts";
-import { ClusterReporter, createWorld, randomRun, replay } from "../simulation/index.ts";
+import { ClusterReporter, createWorld, replay } from "../simulation/index.ts";
+import { randomRun } from "../simulation/search/random-run.ts";
 
 function counted(...steps: readonly Step[]): readonly string[] {
   const found = checked(steps).findings.filter(({ kind }) => kind === "too-few-votes");

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { frameInLine } from "../printed/index.ts";
+import { frameInLine } from "../printed/printed-line.ts";
 import { ORIGIN_FRAME } from "../../../core/stream/protocol/index.ts";
 import { type CheckReport, StreamCheck } from "./stream-check.ts";
 

@@ -1,7 +1,7 @@
 /** Who leads when a program prints its messages, but not its roles. */
 import { expect, it } from "vitest";
 import { instant } from "../../../core/base/index.ts";
-import { frameInLine } from "./index.ts";
+import { frameInLine } from "./printed-line.ts";
 import { decode } from "../../../core/stream/protocol/index.ts";
 import { EMPTY_CLUSTER, assess, reduce } from "../../../core/stream/cluster/index.ts";
 

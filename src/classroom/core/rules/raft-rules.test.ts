@@ -3,13 +3,13 @@ import { instant } from "../../../core/base/index.ts";
 import {
   PACES,
   advance,
-  autopilotFor,
   ClusterReporter,
   createWorld,
   seconds,
   setupOf,
 } from "../simulation/index.ts";
-import { frameInLine } from "../printed/index.ts";
+import { autopilotFor } from "../simulation/inputs/setup.ts";
+import { frameInLine } from "../printed/printed-line.ts";
 import { decode } from "../../../core/stream/protocol/index.ts";
 import { type Violation, evidenceText } from "../../../core/history/detect/violation.ts";
 import { RaftRules } from "./raft-rules.ts";

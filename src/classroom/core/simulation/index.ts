@@ -36,7 +36,6 @@ export {
   type PaceName,
   type SimulationSetup,
   type SetupOptions,
-  autopilotFor,
   checkSetup,
   setupOf,
 } from "./inputs/setup.ts";
@@ -54,7 +53,6 @@ export {
 export { type Microseconds, NEVER, inMilliseconds, milliseconds, seconds } from "./inputs/time.ts";
 export { createTrace } from "./run/trace.ts";
 export { type FoundViolation, hunt, simplifyRun, violationIn } from "./search/hunt.ts";
-export { randomRun } from "./search/random-run.ts";
 export { SHORT_SCRIPTS } from "./search/short-scripts.ts";
 export { PropertyMonitor } from "./search/monitor.ts";
 export { wasCommitted } from "./world/commits.ts";

@@ -4,7 +4,6 @@ export {
   type InitialMembers,
   EventLogCursor,
   type EventLogListener,
-  initialMembers,
   instantOfRecord,
 } from "./event-log-cursor.ts";
 export type { Note, RequestNote } from "./notes.ts";

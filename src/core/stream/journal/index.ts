@@ -12,5 +12,5 @@ export {
   endInRefusal,
   readCall,
 } from "./log-facts.ts";
-export { CELL_MEMBERS_LIMIT, type LogTape, TAPE_LIMIT, reportOf } from "./log-tape.ts";
+export { CELL_MEMBERS_LIMIT, type LogTape, reportOf } from "./log-tape.ts";
 export { SegmentReader } from "./segment-reader.ts";

@@ -1,18 +1,16 @@
 export { type LogOutline, outlineOf } from "./history/outline.ts";
 export { clockOffsetAt } from "./place/clocks/clocks.ts";
-export { explained, explanationsOf } from "./recording/explanations.ts";
+export { explained } from "./recording/explanations.ts";
 export { placesOf } from "./causes/evidence.ts";
 export { type HistoryChange, LiveHistory } from "./live/live-history.ts";
 export { isUndated, withoutYear, writeLogTime } from "./read/log-time.ts";
 export { isKnownLogLine, looksLikeLog } from "./read/looks-like-log.ts";
 export { type LinePlace, LogReader, type ReadLogs } from "./read/log-reader.ts";
 export {
-  type CauseKind,
   type LogHistory,
   type MemberEvent,
   type MemberGap,
   type TimedFact,
-  changesWhere,
   historyEnd,
   latestEnd,
   mayHaveLedOn,
@@ -45,7 +43,7 @@ export {
 export { hasRoles, historyOf, wholeHistoryOf } from "./analyse.ts";
 export { plainHistory } from "./history/history.ts";
 export { recordingParts, recordingText } from "./recording/history-recording.ts";
-export { type TimedMessage, messagesOf } from "./recording/to-recording.ts";
+export type { TimedMessage } from "./recording/to-recording.ts";
 export { type FrequentWarning, aroundTrouble, frequentWarnings } from "./causes/unexplained.ts";
 export { natsPeerId } from "./read/systems/index.ts";
 export { unfolded } from "./read/forms/field-lines.ts";

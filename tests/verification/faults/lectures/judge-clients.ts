@@ -1,5 +1,5 @@
 /** Holds the page's table of requests, and the members' values, against what is true at that moment. */
-import { isEmpty } from "../../../../src/core/picture/scene/index.ts";
+import { isEmpty } from "../../../../src/core/picture/scene/compose-values.ts";
 import { termAt } from "../../../../src/classroom/core/raft/index.ts";
 import { type World, hostOf } from "../../../../src/classroom/core/simulation/index.ts";
 import {

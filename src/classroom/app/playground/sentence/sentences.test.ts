@@ -5,9 +5,9 @@ import {
   type Run,
   encodeRun,
   milliseconds,
-  randomRun,
   replay,
 } from "../../../core/simulation/index.ts";
+import { randomRun } from "../../../core/simulation/search/random-run.ts";
 import { EXERCISES, briskCluster, startOf } from "../../../core/exercises/index.ts";
 import type { TimedExplanation } from "../../simulation-view.ts";
 import { simulationState } from "../../simulation/index.ts";

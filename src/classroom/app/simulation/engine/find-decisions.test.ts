@@ -1,14 +1,8 @@
 /** Back and Next reach every decision of a run, and leave the run as it is. */
 import { expect, test } from "vitest";
 import { decisionOf, isDecision } from "../../../core/figure-2/index.ts";
-import {
-  type Run,
-  nameOfHost,
-  randomRun,
-  replay,
-  seconds,
-  setupOf,
-} from "../../../core/simulation/index.ts";
+import { type Run, nameOfHost, replay, seconds, setupOf } from "../../../core/simulation/index.ts";
+import { randomRun } from "../../../core/simulation/search/random-run.ts";
 import type { DecisionPlace } from "../../simulation-view.ts";
 import { findDecisions } from "./find-decisions.ts";
 import { RunHistory } from "./run-history.ts";

@@ -2,12 +2,12 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import {
   type Action,
-  autopilotFor,
   decodeRun,
   encodeRun,
   replay,
   setupOf,
 } from "../../../core/simulation/index.ts";
+import { autopilotFor } from "../../../core/simulation/inputs/setup.ts";
 import { RunHistory } from "./run-history.ts";
 import { shortOrLong } from "../../../../../tests/support/core/long.ts";
 

@@ -1,14 +1,6 @@
 import { describe, expect, it } from "vitest";
-import {
-  type World,
-  advance,
-  autopilotFor,
-  createWorld,
-  leaderOf,
-  PACES,
-  seconds,
-  setupOf,
-} from "../index.ts";
+import { type World, advance, createWorld, leaderOf, PACES, seconds, setupOf } from "../index.ts";
+import { autopilotFor } from "../inputs/setup.ts";
 
 /** Whether there is a leader that a majority of the voters follows in its term. */
 function isLed(world: World): boolean {

@@ -3,14 +3,9 @@ import { expect, test } from "vitest";
 import { instant } from "../../../../core/base/index.ts";
 import { EMPTY_CLUSTER, apply, openDraft } from "../../../../core/stream/cluster/index.ts";
 import { decode, readExplanation } from "../../../../core/stream/protocol/index.ts";
-import {
-  LogReader,
-  type ReadLogs,
-  explanationsOf,
-  historyOf,
-  messagesOf,
-  recordingText,
-} from "../index.ts";
+import { LogReader, type ReadLogs, historyOf, recordingText } from "../index.ts";
+import { explanationsOf } from "./explanations.ts";
+import { messagesOf } from "./to-recording.ts";
 import { parseRecording } from "../../../../../tests/support/core/parse-recording.ts";
 
 const SAMPLES = new URL("../../../../../tests/fixtures/logs/etcd-3.5-json/", import.meta.url);
