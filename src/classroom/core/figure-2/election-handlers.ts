@@ -6,7 +6,7 @@ import {
   checkReplyTerm,
   checkRequestTerm,
   isLoneVoter,
-  majorityOf,
+  checkMajority,
   tryCommit,
 } from "./shared-rules.ts";
 import type { Walk } from "./walk.ts";
@@ -57,7 +57,7 @@ export function onVoteReply(walk: Walk, reply: MessageWith<"granted">): void {
 function countVotes(walk: Walk, votes: ReadonlySet<NodeId>): void {
   const { before, expected } = walk;
   if (!walk.hasFailed) expected.votes = votes.size;
-  const { holds, count } = majorityOf(before, (id) => votes.has(id));
+  const { holds, count } = checkMajority(before, (id) => votes.has(id));
   walk.check(RULES.elected, holds, count);
   const next = lastIndex(before.log) + 1;
   const members = [...votersOf(before.membership), ...before.membership.learners];

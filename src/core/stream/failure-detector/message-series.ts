@@ -5,7 +5,7 @@
  * - `calls`: does an `ack` follow each of the leader's messages (*calls*) of some kind?
  * - `rounds`: does b send an `ack` whenever the other followers do?
  */
-import { BURST_MS, ROUND_MS, ReplyCounter, sumOf } from "./reply-counter.ts";
+import { BURST_MS, ROUND_MS, ReplyCounter, combineCounters } from "./reply-counter.ts";
 
 /** The counts are halved whenever they exceed both of these, so that recent traffic weighs more. */
 const MEMORY = { ms: 120_000, messages: 64 };
@@ -110,5 +110,7 @@ function timeoutOf({ mayBeLate }: InboundKind, periodMs: number): number {
 function isOnePerCall({ calls, messages }: MessageSeries): boolean {
   const matches = ({ expected }: ReplyCounter): boolean =>
     Math.abs(expected - messages) <= Math.max(1, messages / 25);
-  return messages > 0 && (calls.length === 0 || calls.some(matches) || matches(sumOf(calls)));
+  return (
+    messages > 0 && (calls.length === 0 || calls.some(matches) || matches(combineCounters(calls)))
+  );
 }

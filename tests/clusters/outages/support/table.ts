@@ -28,7 +28,7 @@ export function outageTable(judged: readonly JudgedOutage[]): string {
   const sums = [...new Set(judged.map(({ system }) => system))].flatMap((system) => {
     const own = judged.filter((each) => each.system === system).flatMap((each) => each.rows);
     return [...new Set(own.map(({ source }) => source))].map((source) =>
-      sumOf(
+      totalsLine(
         `${system}, ${source}`,
         own.filter((row) => row.source === source),
       ),
@@ -41,7 +41,7 @@ export function outageTable(judged: readonly JudgedOutage[]): string {
     ...rows.map(lineOf),
     "",
     ...sums,
-    sumOf(`all ${judged.length} runs`, rows),
+    totalsLine(`all ${judged.length} runs`, rows),
     `"healthy" at ${healthy.length} of ${instants} instants of failing writes`,
     ...healthy,
     ...(["worked", "failed", "not run"] as const).map(
@@ -72,7 +72,7 @@ function columns(...cells: readonly string[]): string {
   return cells.map((cell, index) => cell.padEnd(widths[index] ?? 0)).join(" ");
 }
 
-function sumOf(name: string, rows: readonly OutageRow[]): string {
+function totalsLine(name: string, rows: readonly OutageRow[]): string {
   const { right, of } = scoreOf(rows);
   return `${name.padEnd(24)} ${right} of ${of} right, ${((100 * right) / of).toFixed(1)} %`;
 }

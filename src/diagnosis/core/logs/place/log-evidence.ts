@@ -2,7 +2,7 @@
 import { groupBy } from "../../../../core/base/index.ts";
 import type { Habits } from "../read/log-fact.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../read/log-reader.ts";
-import { habitsOf } from "../read/systems/index.ts";
+import { logHabitsOf } from "../read/systems/index.ts";
 import { splitAtLeaps } from "./clocks/clock-leaps.ts";
 import { clockRunsOf, withoutRepeatedLines } from "./clocks/clock-runs.ts";
 import { type Clocks, type RunClocks, alignClocks } from "./clocks/clocks.ts";
@@ -105,7 +105,7 @@ function evidenceOf(
     key: chosen?.key,
     facts,
     ...signsOf(read, members, facts),
-    habits: habitsOf(facts[0]?.system),
+    habits: logHabitsOf(facts[0]?.system),
     clocks,
     clockJumps: jumpsIn(runClocks, facts),
     stepsBack,

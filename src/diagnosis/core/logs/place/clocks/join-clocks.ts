@@ -53,7 +53,7 @@ export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[
       return first;
     }
     const { known, other, shift } = join;
-    for (const [run, clock] of other) known.set(run, sumOf(clock, shift));
+    for (const [run, clock] of other) known.set(run, shiftedBy(clock, shift));
     remaining = remaining.filter((set) => set !== other);
     const kept = sets.indexOf(known);
     const gone = sets.indexOf(other);
@@ -65,7 +65,7 @@ export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[
   }
 }
 
-function sumOf(a: MemberClock, b: MemberClock): MemberClock {
+function shiftedBy(a: MemberClock, b: MemberClock): MemberClock {
   const offsetMs = a.offsetMs + b.offsetMs;
   if (a.errorMs === undefined || b.errorMs === undefined) return { offsetMs };
   return { offsetMs, errorMs: a.errorMs + b.errorMs };

@@ -21,7 +21,7 @@ export function systemNamed(name: string | undefined): LogSystem | undefined {
   return SYSTEMS.find((system) => system.name === name);
 }
 
-export function habitsOf(systemName: string | undefined): Habits {
+export function logHabitsOf(systemName: string | undefined): Habits {
   const system = systemNamed(systemName);
   if (system === undefined) return {};
   const { name: _n, words: _w, lines: _l, signs: _s, product: _p, groups, ...habits } = system;
