@@ -24,7 +24,7 @@ export interface DoctorStep {
 /** The length of the longest name of a step. */
 const STEP_WIDTH = 13;
 
-export function linesOf({ verdict, step, found, advice }: DoctorStep): readonly string[] {
+export function formatStep({ verdict, step, found, advice }: DoctorStep): readonly string[] {
   const line = `${verdict.padEnd(5)}  ${step.padEnd(STEP_WIDTH)}  ${found}`;
   return advice === undefined ? [line] : [line, `${" ".repeat(5 + 2 + STEP_WIDTH)}  → ${advice}`];
 }

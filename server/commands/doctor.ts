@@ -6,7 +6,7 @@ import { EXIT, type ExitCode, type Io, untilStopped } from "../shared/io.ts";
 import { checkFields } from "./doctor-fields.ts";
 import { checkCertificate, checkName, checkPort, probeTargetOf } from "./doctor-network.ts";
 import { checkPage } from "./doctor-page.ts";
-import { type DoctorStep, linesOf } from "./doctor-step.ts";
+import { type DoctorStep, formatStep } from "./doctor-step.ts";
 import {
   checkDialect,
   checkFirstFrame,
@@ -35,7 +35,7 @@ export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<E
     const next = await Promise.race([all.next(), ended]);
     if (next === "stopped" || next.done === true) break;
     steps.push(next.value);
-    if (flags.json !== true) for (const line of linesOf(next.value)) io.out(line);
+    if (flags.json !== true) for (const line of formatStep(next.value)) io.out(line);
   }
   // Ending the generator closes its open connection. A step that is running ends by itself.
   void all.return(undefined);

@@ -1,6 +1,10 @@
 /** Shortens long names of members, so that they leave room for the rest of a sentence. */
 import type { Problem } from "../../../src/core/stream/protocol/index.ts";
-import { type LogMember, isAddress, isWildcard } from "../../../src/diagnosis/core/logs/index.ts";
+import {
+  type LogMember,
+  isAddress,
+  isWildcardAddress,
+} from "../../../src/diagnosis/core/logs/index.ts";
 
 const LONG = 32;
 const KEPT = 20;
@@ -20,7 +24,7 @@ export function addressesOfIds(
   );
   const addresses = new Map<string, string>();
   for (const { name, names } of members) {
-    const [address, other] = names.filter((each) => isAddress(each) && !isWildcard(each));
+    const [address, other] = names.filter((each) => isAddress(each) && !isWildcardAddress(each));
     if (UUID.test(name) && address && !other && !disputed.has(name)) addresses.set(name, address);
   }
   return addresses;

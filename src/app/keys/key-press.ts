@@ -59,7 +59,7 @@ function countsByPlace(press: KeyPress): boolean {
 }
 
 /** The names under which a table may list this key. What it types comes before its place. */
-export function namesOf(press: KeyPress): readonly string[] {
+export function keyNamesOf(press: KeyPress): readonly string[] {
   const { key } = press;
   // Letters are in lower case, so that Caps Lock makes no difference.
   const typed = key.length === 1 ? key.toLowerCase() : key;
@@ -69,5 +69,5 @@ export function namesOf(press: KeyPress): readonly string[] {
 
 /** The digit that the key stands for, if any. */
 export function digitOf(press: KeyPress): string | undefined {
-  return namesOf(press).find((name) => /^\d$/.test(name));
+  return keyNamesOf(press).find((name) => /^\d$/.test(name));
 }

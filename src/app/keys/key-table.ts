@@ -1,5 +1,5 @@
 /** Defines the format of a table of keys, and reads such tables for listeners and tooltips. */
-import { type KeyPress, hasModifier, namesOf } from "./key-press.ts";
+import { type KeyPress, hasModifier, keyNamesOf } from "./key-press.ts";
 
 /**
  * A table of keyboard shortcuts. Each row has the keys' labels and their description, both for the
@@ -33,7 +33,7 @@ export function actionOf<Table extends KeyTable>(
   const { shiftKey = false, ctrlKey = false, metaKey = false } = press;
   const isModified = hasModifier(press);
   if (isModified && (ctrlKey || metaKey)) return undefined;
-  const names = namesOf(press).flatMap((name) => [
+  const names = keyNamesOf(press).flatMap((name) => [
     ...(shiftKey ? [`Shift+${name}`] : []),
     isModified ? `Alt+${name}` : name,
   ]);

@@ -2,7 +2,7 @@
  * The summary's sentences about an election that nobody has won yet. Each has about a dozen words,
  * and leaves the counting to the picture: first who stands, and after a failed round the reason.
  */
-import { describeFailure } from "../../core/history/tell/election-replay/index.ts";
+import { describeFailedRound } from "../../core/history/tell/election-replay/index.ts";
 import { type Situation, absenceClause } from "../../core/stream/analysis/index.ts";
 import {
   type ClusterNode,
@@ -192,7 +192,7 @@ function explainFailure(state: AppState, situation: Situation): Reason | undefin
   const failure = failureInView(state, scope);
   if (failure === undefined) return undefined;
   return {
-    words: describeFailure(failure, (uuid) => shortLabel(cluster, uuid)),
+    words: describeFailedRound(failure, (uuid) => shortLabel(cluster, uuid)),
     isAboutAnswers: failure.hindrance === "silent" || failure.hindrance === "refused",
   };
 }

@@ -3,7 +3,12 @@ import { isSameList, memoizeWeak } from "../../../core/base/index.ts";
 import type { NameOfUuid } from "../../../core/history/detect/incidents/index.ts";
 import type { Episode } from "../../../core/history/explain/index.ts";
 import { type Session, sessionHistory, testFaultAt } from "../../store/index.ts";
-import { type IncidentCard, cardSentence, incidentCards, isSilent } from "./incident-cards.ts";
+import {
+  type IncidentCard,
+  cardSentence,
+  incidentCards,
+  isSessionSilent,
+} from "./incident-cards.ts";
 
 interface WordedCard extends IncidentCard {
   readonly sentence: string;
@@ -26,7 +31,7 @@ export function wordedCards(
   episodes: readonly Episode[],
 ): readonly WordedCard[] {
   const kept = keptFor(sessionHistory(session).incidents);
-  const isSourceSilent = isSilent(session);
+  const isSourceSilent = isSessionSilent(session);
   const inputsOf = ({ begin }: Episode, uuids: readonly string[]): readonly unknown[] => [
     isSourceSilent,
     testFaultAt(session, begin),

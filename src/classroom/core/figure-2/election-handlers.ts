@@ -1,6 +1,6 @@
 /** Figure 2's handlers for elections, worked out from a server's state before the step. */
 import { NOBODY, type NodeId, lastIndex, lastTerm, votersOf } from "../raft/index.ts";
-import { type MessageWith, entryName, voteRequestText, voteText } from "./outcome.ts";
+import { type MessageWith, indexAndTerm, voteRequestText, voteText } from "./outcome.ts";
 import { RULES, compared } from "./rules.text.ts";
 import {
   checkReplyTerm,
@@ -67,7 +67,7 @@ function countVotes(walk: Walk, votes: ReadonlySet<NodeId>): void {
     matchIndex: new Map(members.map((id) => [id, 0])),
   });
   walk.act(RULES.heartbeats, members.length > 1, "");
-  const lastEntry = entryName(next, expected.currentTerm);
+  const lastEntry = indexAndTerm(next, expected.currentTerm);
   walk.lookAt(next);
   walk.act(RULES.noOp, true, `entry ${lastEntry}`, { lastEntry });
 }

@@ -1,6 +1,6 @@
 /** The handlers of Figures 2 and 13 for the log, worked out from a server's state before the step. */
 import { lastIndex, termAt } from "../raft/index.ts";
-import { type MessageWith, entryName, voteText } from "./outcome.ts";
+import { type MessageWith, indexAndTerm, voteText } from "./outcome.ts";
 import { RULES, compared, entryRange, equated } from "./rules.text.ts";
 import { checkReplyTerm, checkRequestTerm, isLoneVoter, tryCommit } from "./shared-rules.ts";
 import type { Walk } from "./walk.ts";
@@ -9,7 +9,7 @@ import type { Walk } from "./walk.ts";
 export function onWrite(walk: Walk, sent: number): void {
   const { role, log, term } = walk.before;
   const index = lastIndex(log) + 1;
-  const lastEntry = entryName(index, term);
+  const lastEntry = indexAndTerm(index, term);
   const followers = walk.expected.nextIndex.size;
   walk.check(RULES.leads, role === "leader", `it is a ${role}`);
   walk.lookAt(index);
@@ -45,7 +45,7 @@ export function onAppendEntries(walk: Walk, request: MessageWith<"prevLogTerm">)
     // A late or repeated request brings nothing new, and must not shorten the log.
     walk.skip(RULES.cut, `no conflict: the log still ends at ${last}`);
   } else walk.skip(RULES.cut, "");
-  const lastEntry = entryName(end, entries.at(-1)?.term ?? 0);
+  const lastEntry = indexAndTerm(end, entries.at(-1)?.term ?? 0);
   walk.act(RULES.add, firstNew <= end, entryRange(firstNew, end), { lastEntry });
 
   const to = Math.min(leaderCommit, end);
@@ -100,7 +100,7 @@ export function onInstallSnapshot(walk: Walk, request: MessageWith<"snapshot">):
   followSender(walk);
   walk.lookAt(index);
   walk.check(RULES.snapshotIsNew, index > log.snapshot.index, compared(index, log.snapshot.index));
-  const lastEntry = entryName(index, term);
+  const lastEntry = indexAndTerm(index, term);
   const hasEntry = termAt(log, index) === term;
   walk.act(RULES.keepTail, hasEntry, `it has entry ${lastEntry}`, {
     lastIncludedIndex: index,

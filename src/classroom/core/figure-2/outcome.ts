@@ -56,7 +56,7 @@ const LABELS: Partial<Record<keyof Outcome, string>> = {
   disk: "the disk",
 };
 
-export function entryName(index: number, term: number): string {
+export function indexAndTerm(index: number, term: number): string {
   return `${index} of term ${term}`;
 }
 
@@ -75,7 +75,7 @@ export function unchanged(node: RaftNode): Outcome {
     votedFor: node.vote,
     votes: role === "candidate" ? node.votes.filter(({ granted }) => granted).length : undefined,
     voteRequest: undefined,
-    lastEntry: entryName(lastIndex(log), lastTerm(log)),
+    lastEntry: indexAndTerm(lastIndex(log), lastTerm(log)),
     lastIncludedIndex: log.snapshot.index,
     commitIndex: node.commitIndex,
     timer: role === "leader" ? undefined : "left running",

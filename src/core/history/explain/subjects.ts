@@ -91,7 +91,7 @@ export function beginTogether(a: Incident, b: Incident, withinMs: number): boole
 }
 
 /** Whether the incident is a fault that is in force at this instant. */
-export function lastsAt(incident: Incident, at: number): boolean {
+export function isFaultInForceAt(incident: Incident, at: number): boolean {
   return isFault(incident) && incident.begin <= at + TOGETHER_MS && at < (incident.end ?? Infinity);
 }
 

@@ -6,7 +6,7 @@ import { isObject } from "../../base/index.ts";
 import { storedText } from "./client-request.ts";
 import { type NamedEntry, namedEntries } from "./entry-name.ts";
 import { finite, ownField, optionalText } from "./read-field.ts";
-import { uuidOf } from "./uuid.ts";
+import { readUuid } from "./uuid.ts";
 
 /** The numeric facts, in display order. They are named as in Figure 2 of the Raft paper. */
 export const RAFT_NUMBERS = [
@@ -64,7 +64,7 @@ export function raftFacts(json: unknown, onLow?: () => void): RaftFacts | undefi
   }
   const vote = ownField(json, "votedFor");
   // Libraries that number their members write 0 or -1 for no vote.
-  const votedFor = vote === 0 || vote === -1 ? undefined : uuidOf(vote);
+  const votedFor = vote === 0 || vote === -1 ? undefined : readUuid(vote);
   if (votedFor !== undefined) facts.votedFor = votedFor;
   const logTerms = optionalText(ownField(json, "logTerms"));
   if (logTerms !== undefined && LOG_TERMS.test(logTerms)) facts.logTerms = logTerms;

@@ -2,7 +2,7 @@
 import { displayText, isObject } from "../../base/index.ts";
 import type { LastSign } from "./problem.ts";
 import { finite, ownField, optionalText } from "./read-field.ts";
-import { uuidOf } from "./uuid.ts";
+import { readUuid } from "./uuid.ts";
 
 /** The states that a cluster can be in, the worst first. */
 export const STATES = [
@@ -46,12 +46,12 @@ export function readStatus(json: unknown): ReportedHealth | undefined {
   if (state === undefined || sentence === undefined) return undefined;
   const since = finite(ownField(json, "since"));
   const at = finite(ownField(json, "at"));
-  const leaders = itemsOf(ownField(json, "leaders"))?.flatMap((name) => safe(uuidOf(name)) ?? []);
+  const leaders = itemsOf(ownField(json, "leaders"))?.flatMap((name) => safe(readUuid(name)) ?? []);
   const lastSigns = (itemsOf(ownField(json, "lastSigns")) ?? [])
     .filter(isObject)
     .flatMap((sign) => {
-      const member = safe(uuidOf(ownField(sign, "member")));
-      const seenBy = safe(uuidOf(ownField(sign, "seenBy")));
+      const member = safe(readUuid(ownField(sign, "member")));
+      const seenBy = safe(readUuid(ownField(sign, "seenBy")));
       const time = finite(ownField(sign, "at"));
       return member && time !== undefined ? { member, at: time, ...(seenBy && { seenBy }) } : [];
     });

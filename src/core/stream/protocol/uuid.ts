@@ -3,11 +3,11 @@ import * as v from "valibot";
 import { isObject, parseJson } from "../../base/index.ts";
 import { finite } from "./read-field.ts";
 
-export function uuidOf(value: unknown): string | undefined {
+export function readUuid(value: unknown): string | undefined {
   return typeof value === "string" ? value : finite(value)?.toString();
 }
 
-export const UUID = v.pipe(v.unknown(), v.transform(uuidOf), v.string());
+export const UUID = v.pipe(v.unknown(), v.transform(readUuid), v.string());
 
 /** Whether a message, or any in a batch, names a node by a number. */
 export function hasNumericUuid(json: unknown): boolean {

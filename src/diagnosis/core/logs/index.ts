@@ -48,7 +48,7 @@ export { type FrequentWarning, aroundTrouble, frequentWarnings } from "./causes/
 export { natsPeerId } from "./read/systems/index.ts";
 export { unfolded } from "./read/forms/field-lines.ts";
 export { possibleWriters } from "./place/members/possible-writers.ts";
-export { isAddress, isWildcard } from "./place/members/addresses.ts";
+export { isAddress, isWildcardAddress } from "./place/members/addresses.ts";
 export { ENDS_TOO_SOON } from "./history/health-doubts.ts";
 export { between, firstFrom, lastBy, leadershipFrom } from "./history/fact-index.ts";
 export {

@@ -19,7 +19,7 @@ export function skippedNote(
     .slice(0, MOST_NAMED)
     .map(quoted);
   const which = quotes.length === 0 ? "" : `, with ${listOf(quotes)}`;
-  return `${linesOf(skipped)} ${isOneLine ? "is" : "are"} skipped${which}.`;
+  return `${lineNumbersText(skipped)} ${isOneLine ? "is" : "are"} skipped${which}.`;
 }
 
 export function columnsNote(labels: readonly string[]): string | false {
@@ -36,7 +36,7 @@ export function namelessQuestion({ line }: PastedText): string {
 }
 
 /** Lists the rows' line numbers, as in "Line 2" or "Lines 1 and 5". */
-export function linesOf(rows: readonly PastedText[]): string {
+export function lineNumbersText(rows: readonly PastedText[]): string {
   const lines = [...new Set(rows.map(({ line }) => line))].toSorted((a, b) => a - b);
   return `${plural(lines.length, "Line")} ${firstOf(lines.map(String))}`;
 }

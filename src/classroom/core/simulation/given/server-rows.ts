@@ -3,7 +3,7 @@ import { type Result, fail, ok, plural } from "../../../../core/base/index.ts";
 import { joinedRows } from "./continued-rows.ts";
 import type { NarrowedTable } from "./further-columns.ts";
 import { CORNER_LABEL, INDEX_LABEL, NAME_LABEL, ROLE_NAME, isIndexLabel } from "./labels.ts";
-import { columnsNote, linesOf, quoted, skippedNote } from "./notes.ts";
+import { columnsNote, lineNumbersText, quoted, skippedNote } from "./notes.ts";
 import { checkForPairs } from "./pairs.ts";
 import {
   type TableLayout,
@@ -62,7 +62,7 @@ export function layoutByRows({
       numbered !== undefined &&
         `Line ${numbered} is read as headings, with a column for each entry.`,
       wrapped.length > 0 &&
-        `${linesOf(wrapped)} ${plural(wrapped.length, "is", "are")} read as part of the log above.`,
+        `${lineNumbersText(wrapped)} ${plural(wrapped.length, "is", "are")} read as part of the log above.`,
       indexHint(sorted.value),
       headingsHint(servers),
       titleHint(doubtful),
@@ -169,7 +169,7 @@ function headingsHint(servers: readonly PastedRow[]): string | false {
 function titleHint(doubtful: readonly PastedRow[]): string | false {
   if (doubtful.length === 0) return false;
   const read = plural(doubtful.length, "is read as a log", "are read as logs");
-  return `${linesOf(doubtful)} ${read}. Delete any that is a title or a page number.`;
+  return `${lineNumbersText(doubtful)} ${read}. Delete any that is a title or a page number.`;
 }
 
 /** Finds a row such as "Leader: 1", which may say who leads instead of being a log. */

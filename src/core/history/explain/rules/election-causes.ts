@@ -8,7 +8,7 @@ import {
   isCrash,
   isFault,
   isFinding,
-  lastsAt,
+  isFaultInForceAt,
   leaderLossOf,
   meet,
 } from "../subjects.ts";
@@ -46,7 +46,7 @@ export function followersAway(earlier: Incident, incident: Incident): boolean {
   return (
     isFault(earlier) &&
     leaderLossOf(incident)?.how === "lost contact with the majority" &&
-    lastsAt(earlier, lostAtOf(incident))
+    isFaultInForceAt(earlier, lostAtOf(incident))
   );
 }
 

@@ -9,7 +9,7 @@ import {
   isOutageIncident,
   isReported,
   isSplit,
-  lastsAt,
+  isFaultInForceAt,
   meet,
 } from "../subjects.ts";
 
@@ -22,7 +22,7 @@ export function reportedBySource(earlier: Incident, incident: Incident): boolean
 
 /** One of the missing voters has a fault that lasts. */
 export function voterAway(earlier: Incident, incident: Incident): boolean {
-  return lastsAt(earlier, incident.begin) && isAboutLostVoter(earlier, incident);
+  return isFaultInForceAt(earlier, incident.begin) && isAboutLostVoter(earlier, incident);
 }
 
 /** The source reports why one of the missing voters can't vote. */
@@ -64,13 +64,13 @@ export function olderCut(earlier: Incident, incident: Incident): boolean {
     incident.type === "problem" &&
     incident.beganUnseen === true &&
     isSplit(earlier) &&
-    lastsAt(earlier, incident.begin)
+    isFaultInForceAt(earlier, incident.begin)
   );
 }
 
 /** The lack of a majority goes to the newest fault that lasted then, whomever it hit. */
 export function lastingFault(earlier: Incident, incident: Incident): boolean {
-  return lastsAt(earlier, incident.begin);
+  return isFaultInForceAt(earlier, incident.begin);
 }
 
 /** Voters were lost in the same moment. */

@@ -13,6 +13,6 @@ export {
 export { replayElection } from "./replay-election.ts";
 export { type LiveVotes, LiveVoteCounter, NO_VOTES } from "./live-votes.ts";
 export type { RoundFailure, RoundScope } from "./failed-rounds.ts";
-export { describeFailure } from "./live-vote-text.ts";
+export { describeFailedRound } from "./live-vote-text.ts";
 export { quoteCandidate } from "./own-words.ts";
 export { recordsLaterLost } from "./later-lost.ts";

@@ -7,7 +7,7 @@ import { listNames } from "./step-text.ts";
 /** More voters than this are counted instead of named. */
 const NAMED_LIMIT = 3;
 
-export function describeFailure(
+export function describeFailedRound(
   { hindrance, candidate, voters }: RoundFailure,
   nameOf: NameOfUuid,
 ): string {

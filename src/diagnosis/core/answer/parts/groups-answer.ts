@@ -14,7 +14,7 @@ import {
   type AnswerHistory,
   type AnswerParagraph,
   answerHistoryIn,
-  linesOf,
+  citedPlaces,
 } from "./paragraphs.ts";
 import { placeRanges } from "./places.ts";
 import { partText } from "./groups-status.ts";
@@ -104,5 +104,5 @@ function ofWave(wave: readonly GroupChange[], report: Report, groups: AllGroups)
       ? `"${group}" ${elected}${when}: ${leader}.`
       : `${capital(partText(last.length, groups.count, groups))} ${elected}${often}` +
         `${end === begin ? when : `, ${isUnseen ? "by" : "until"} ${end}`}: ${listOf(took)}.`;
-  return { at, sentences: [sentence], places: placeRanges(linesOf(wave, report)) };
+  return { at, sentences: [sentence], places: placeRanges(citedPlaces(wave, report)) };
 }

@@ -54,7 +54,9 @@ export function answerHistoryIn(report: Report): AnswerHistory {
     .filter(({ winner }) => winner !== undefined)
     .map((win) => {
       const last = lastAttempts.get(win);
-      return last ? { ...win, at: last.at, reason: "", evidence: linesOf([last], report) } : win;
+      return last
+        ? { ...win, at: last.at, reason: "", evidence: citedPlaces([last], report) }
+        : win;
     });
   const runs = all.filter(({ at }) => at < (churnOf(at)?.from ?? Infinity));
   const failures = runs
@@ -76,7 +78,7 @@ export function answerHistoryIn(report: Report): AnswerHistory {
   return { paragraphs: withRestartsJoined(paragraphs, report), summary };
 }
 
-export function linesOf(all: readonly { place?: Place | undefined }[], { logs }: Report) {
+export function citedPlaces(all: readonly { place?: Place | undefined }[], { logs }: Report) {
   const places = all.flatMap(({ place }) => place ?? []);
   return logs === undefined ? places : placesOf(places, logs);
 }
@@ -128,7 +130,7 @@ function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
       const first = firstFrom(report.attempts, at);
       const tries = report.attempts.slice(first, first + candidates.length);
       const own = tries.filter(({ candidate }) => candidate === winner).slice(0, 1);
-      return { ...election, reason: "", evidence: linesOf(own, report) };
+      return { ...election, reason: "", evidence: citedPlaces(own, report) };
     }
     if (winner !== undefined && beginnings.some(({ from }) => from > before && from <= at))
       return { ...election, reason: "", evidence: [] };
@@ -270,7 +272,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
   return {
     at,
     sentences: [`${summary} ${outcome}${undecided}`, ...(why ? [reasonText(why, at, report)] : [])],
-    places: [...(why?.evidence ?? []), ...placeRanges(linesOf(attempts, report))],
+    places: [...(why?.evidence ?? []), ...placeRanges(citedPlaces(attempts, report))],
   };
 }
 

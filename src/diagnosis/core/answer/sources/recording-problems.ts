@@ -1,7 +1,11 @@
 /** The problems of a recording: those that its source reports, or else those that we find. */
 import { listOf, plural } from "../../../../core/base/index.ts";
 import { safeStep } from "../../../../core/problems/index.ts";
-import { programOf, setupOf, streamProblems } from "../../../../core/history/intake/index.ts";
+import {
+  programOf,
+  problemSetupOf,
+  streamProblems,
+} from "../../../../core/history/intake/index.ts";
 import { isMemberCode } from "../../../../core/history/detect/tracks/index.ts";
 import { isLearner } from "../../../../core/stream/cluster/index.ts";
 import { type Problem, lastsAt } from "../../../../core/stream/protocol/index.ts";
@@ -55,7 +59,7 @@ function observedProblems(recording: RecordingHistory, { time }: AnswerClock): r
   findings.scan(end);
   findings.detectors.splits.search(cluster, end);
   const past = { incidents, absences: absences.list, leaderships: leadershipsIn(recording) };
-  return streamProblems(findings, past, cluster, setupOf(cluster, nameOf, time));
+  return streamProblems(findings, past, cluster, problemSetupOf(cluster, nameOf, time));
 }
 
 /**

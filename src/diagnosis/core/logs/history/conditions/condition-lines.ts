@@ -11,7 +11,7 @@ import { around } from "../fact-index.ts";
 import type { BlamedSign } from "../log-history.ts";
 import type { Lookup } from "../lookup.ts";
 
-export function linesOf(kind: ProblemKind, lookup: Lookup): readonly BlamedSign[] {
+export function blamedSignsOf(kind: ProblemKind, lookup: Lookup): readonly BlamedSign[] {
   const { blames } = KINDS[kind];
   if (blames === undefined) return [];
   const lines = [...lookup.signs(kind), ...(kind === "removed" ? unawareOfRemoval(lookup) : [])]

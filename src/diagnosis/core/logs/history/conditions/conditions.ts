@@ -12,7 +12,7 @@ import { silenceTells, timeRangeAt } from "../../place/coverage.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { isHint } from "../../read/sign.ts";
 import { LOOP_MS, NOTICE_MS, QUIET_MS, REPEAT_MS, RETRY_MS } from "../../read/times.ts";
-import { linesOf } from "./condition-lines.ts";
+import { blamedSignsOf } from "./condition-lines.ts";
 import { firstFrom } from "../fact-index.ts";
 import type { BlamedSign, Condition } from "../log-history.ts";
 import type { Lookup } from "../lookup.ts";
@@ -25,7 +25,7 @@ const NEAR_SIGNS = 20;
 
 export function conditionsIn(lookup: Lookup): readonly Condition[] {
   return (Object.keys(KINDS) as ProblemKind[]).flatMap((kind) =>
-    [...groupBy(linesOf(kind, lookup), ({ member }) => member).values()].flatMap((own) =>
+    [...groupBy(blamedSignsOf(kind, lookup), ({ member }) => member).values()].flatMap((own) =>
       spansOf(kind, own, lookup),
     ),
   );

@@ -15,7 +15,7 @@ export function isLoopback(host: string): boolean {
 /**
  * Whether this is a listen address such as `0.0.0.0:8300`, which stands for any address of a host.
  */
-export function isWildcard(address: string): boolean {
+export function isWildcardAddress(address: string): boolean {
   return /^(?:0\.0\.0\.0|\[[0:]+\]|::|\*)?:\d+$/.test(address);
 }
 

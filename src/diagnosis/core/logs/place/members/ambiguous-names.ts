@@ -3,7 +3,7 @@ import { entryOf, groupBy, mapSome } from "../../../../../core/base/index.ts";
 import { type KeptFact, type LoggedFact, areOfOneLine } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { factRecord } from "../../read/records/fact-record.ts";
-import { isAddress, isWildcard } from "./addresses.ts";
+import { isAddress, isWildcardAddress } from "./addresses.ts";
 import { roleConflictsIn } from "./role-conflicts.ts";
 
 /**
@@ -18,7 +18,9 @@ export function withoutAmbiguousNames(
   const ambiguous = new Set([...vagueWildcards(uses), ...disputedNames(uses, facts, ends)]);
   for (const name of settled) ambiguous.delete(name);
   if (ambiguous.size === 0) return facts;
-  const addresses = new Set([...ambiguous].filter((name) => isAddress(name) || isWildcard(name)));
+  const addresses = new Set(
+    [...ambiguous].filter((name) => isAddress(name) || isWildcardAddress(name)),
+  );
   return mapSome(facts, (logged, index) => {
     const { fact, term } = logged;
     if (fact.type === "named") return ambiguous.has(fact.name) ? undefined : logged;
@@ -63,7 +65,7 @@ function usesIn(facts: readonly LoggedFact[]): Uses {
  * The wildcard addresses that identify nobody. One identifies a member only if its port is unique.
  */
 function vagueWildcards(uses: Uses): readonly string[] {
-  const wildcards = [...uses].filter(([name]) => isWildcard(name));
+  const wildcards = [...uses].filter(([name]) => isWildcardAddress(name));
   if (wildcards.length === 0) return [];
   const portOf = (name: string): string | undefined => /:\d+$/.exec(name)?.[0];
   const byPort = groupBy(uses.keys(), portOf);

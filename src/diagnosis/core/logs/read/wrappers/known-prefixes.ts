@@ -1,7 +1,7 @@
 /** Cuts what kubectl, container runtimes, journald, syslog and loggers put before a message. */
 import { isObject, parseJson } from "../../../../../core/base/index.ts";
 import { pairsIn } from "./records.ts";
-import { timeOf, timestampAt } from "./timestamps.ts";
+import { logTimeOf, timestampAt } from "./timestamps.ts";
 import { type Unwrapping, setTime, addLabels } from "../unwrapped-line.ts";
 
 /** kubectl's prefix `[pod/NAME/CONTAINER] `, or Docker Compose's `NAME-1  | `. */
@@ -89,7 +89,7 @@ export function cutPrefixes(state: Unwrapping, year: number): void {
   const [, seconds, fraction] = cut(SINCE_BOOT) ?? [];
   const found = timestampAt(state.message, year);
   if (seconds !== undefined)
-    state.time ??= { ...timeOf(Number(seconds) * 1_000, fraction, false), lacks: "boot" };
+    state.time ??= { ...logTimeOf(Number(seconds) * 1_000, fraction, false), lacks: "boot" };
   if (found !== undefined || seconds !== undefined) {
     setTime(state, found?.time);
     // Drop a wrapper's fields, so that its `id` or `error` isn't mistaken for the program's.

@@ -69,7 +69,10 @@ export function timestampAt(text: string, year: number): Timestamp | undefined {
   const unix = UNIX.exec(text);
   if (unix === null) return undefined;
   const [whole, seconds, decimals, parts] = unix;
-  return { time: timeOf(Number(seconds) * 1_000, decimals ?? parts, true), length: whole.length };
+  return {
+    time: logTimeOf(Number(seconds) * 1_000, decimals ?? parts, true),
+    length: whole.length,
+  };
 }
 
 let lastDay = { digits: 0, at: 0 };
@@ -111,12 +114,20 @@ function timestampOf(found: RegExpExecArray, text: string, usual: number): Times
   const [zone = "", sign, hours = "0", minutes = "0", name = "Z"] =
     ZONE.exec(text.slice(found[0].length)) ?? [];
   const ahead = (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes));
-  const time = timeOf(at - (ahead + (ZONES.get(name) ?? 0) * 60) * 60_000, fraction, zone !== "");
+  const time = logTimeOf(
+    at - (ahead + (ZONES.get(name) ?? 0) * 60) * 60_000,
+    fraction,
+    zone !== "",
+  );
   const lacks = year === undefined ? "year" : first !== undefined && day <= 12 && "order";
   return { time: lacks ? { lacks, ...time } : time, length: found[0].length + zone.length };
 }
 
-export function timeOf(seconds: number, fraction: string | undefined, hasZone: boolean): LogTime {
+export function logTimeOf(
+  seconds: number,
+  fraction: string | undefined,
+  hasZone: boolean,
+): LogTime {
   if (fraction === undefined) return { at: seconds, precisionMs: 1_000, hasZone };
   const precisionMs = Math.max(0.001, 1_000 / 10 ** fraction.length);
   return { at: seconds + Number(`0.${fraction}`) * 1_000, precisionMs, hasZone };
