@@ -99,6 +99,14 @@ describe("a step that checks the other members", () => {
     expect(next?.command).toMatch(/^ETCDCTL_ENDPOINTS=URLS /);
   });
 
+  it("asks that member rather than those that are known to be down", () => {
+    const tries = [4, 6, 8].map((at) =>
+      etcd(at, `I | raft: a1000000000000a1 became candidate at term ${at}`),
+    );
+    const logs = { "m1.log": [...starts(1), ...tries], "m2.log": PASTES("damaged-member-alone") };
+    expect(textOf(logs)).not.toContain("10.0.0.2:2379 etcdctl");
+  });
+
   it("says where to run a command that asks its own host", () => {
     const { problems } = answerTo(
       "[2026-03-10 09:00:00,000] INFO [RaftManager id=1] Starting request manager with voters: []",

@@ -109,9 +109,11 @@ export const NO_MAJORITY: KindOfProblem = {
     const back = "Ask each member for its state. If some are down, bring them back.";
     const isUnanswered = found.them !== "" && UNANSWERED.has(found.detail ?? "");
     const [check, who] = isUnanswered ? [reach, "members"] : [back, "they"];
-    // Several members that get no answers are "the other members" to each other.
-    const isAlone = isUnanswered && found.others?.length === 1;
-    const command = isAlone ? statusOfOthers(found, found.others) : status(found);
+    // If only the complaining member's address is known, asking it would check nobody else.
+    const { setup, others = [] } = found;
+    const addressed = setup.members.filter((uuid) => setup.settingsOf(uuid).clientUrl);
+    const isAlone = isUnanswered && addressed.length === 1 && addressed[0] === others[0];
+    const command = isAlone ? statusOfOthers(found, others) : status(found);
     return riskyStep(found, check, `If ${who} are gone for good`, command);
   },
 };
