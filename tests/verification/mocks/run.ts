@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { type Verdict, verdictsOf } from "../../support/verdicts.ts";
 import { marksOfTwin, verdictsOfTwin } from "./judge-twins.ts";
-import { type Marks, OF_FAULTY, OF_SOUND, TOLERATED, firstMark } from "./marks.ts";
+import { type Marks, OF_FAULTY, OF_SOUND, firstMark, outcomeOf } from "./marks.ts";
 import { Mock } from "./mock.ts";
 import { FAULTY, SOUND, type Scripts } from "./scripts.ts";
 import { FAULTS, type Twin, twinOf } from "./twins.ts";
@@ -31,7 +31,7 @@ interface Trial {
   readonly marks: Marks;
 }
 
-/** Returns the exit code: 1 if any mock gets a mark that is not tolerated. */
+/** Returns the exit code: 1 if any mock gets a mark that is not tolerated or known, or loses a known one. */
 export function main(args: readonly string[]): number {
   const { values } = parseArgs({ args: [...args], options: OPTIONS });
   const first = Number(values.seed ?? randomInt(1, 1e8));
@@ -43,14 +43,14 @@ export function main(args: readonly string[]): number {
   const seeds = Array.from({ length: runs }, (_, index) => first + index);
   const half = seeds.slice(0, Math.ceil(runs / 2));
   const { out } = values;
-  const given = [
-    ...score("sound mocks", seeds, (seed) => scripted(seed, SOUND, OF_SOUND), out),
-    ...score("faulty mocks", half, (seed) => scripted(seed, FAULTY, OF_FAULTY), out),
-    ...FAULTS.flatMap((fault) =>
+  const passes = [
+    score("sound mocks", seeds, (seed) => scripted(seed, SOUND, OF_SOUND), out),
+    score("faulty mocks", half, (seed) => scripted(seed, FAULTY, OF_FAULTY), out),
+    ...FAULTS.map((fault) =>
       score(`twins where ${fault}`, half, (seed) => twinned(twinOf(seed, fault)), out),
     ),
   ];
-  return given.every((mark) => TOLERATED.has(mark)) ? 0 : 1;
+  return passes.every(Boolean) ? 0 : 1;
 }
 
 /** The seeds take turns with the scripts. */
@@ -69,17 +69,23 @@ function twinned(twin: Twin): Trial {
   return { description, recording, verdicts: verdictsOfTwin(twin), marks: marksOfTwin(twin) };
 }
 
-/** Prints each mock that is marked, and then the counts. Returns the marks that were given. */
+/** Prints each mock that is marked, and then the counts. Returns whether all pass. */
 function score(
   title: string,
   seeds: readonly number[],
   trialOf: (seed: number) => Trial,
   folder: string | undefined,
-): readonly string[] {
+): boolean {
+  let passes = true;
   const counts = new Map<string, number>();
   for (const seed of seeds) {
     const { description, recording, verdicts, marks } = trialOf(seed);
     const found = firstMark(marks, verdicts);
+    const outcome = outcomeOf(title, seed, found?.mark);
+    if (outcome === "failed" || outcome === "mended") passes = false;
+    if (outcome === "known") console.log("A known failure:");
+    if (outcome === "mended")
+      console.log(`Seed ${seed} of the ${title} no longer fails. Take it out of KNOWN_FAILURES.`);
     for (const mark of Object.keys(marks))
       counts.set(mark, (counts.get(mark) ?? 0) + Number(mark === found?.mark));
     // Many twins report too few replies to show their fault, so those are only counted.
@@ -92,5 +98,5 @@ function score(
   }
   const cells = [...counts].map(([mark, count]) => `${count} ${mark}`);
   console.log(`${seeds.length} ${title}, from seed ${seeds[0]}: ${cells.join(", ")}`);
-  return [...counts].flatMap(([mark, count]) => (count > 0 ? mark : []));
+  return passes;
 }
