@@ -6,6 +6,7 @@
 import { groupBy, mapSome } from "../../../core/base/index.ts";
 import { factRecord } from "./read/records/fact-record.ts";
 import { type LogEvidence, clustersIn, isOfGroup, logEvidenceOf } from "./place/log-evidence.ts";
+import { withoutUnusedStores } from "./place/unused-stores.ts";
 import { type IndexedHistory, historyIn } from "./history/history.ts";
 import { untriedWinIn } from "./history/health-doubts.ts";
 import { areOfOneLine } from "./read/log-fact.ts";
@@ -14,7 +15,8 @@ import type { ReadLogs } from "./read/log-reader.ts";
 import { findingsIn, withCrashLoops } from "./causes/diagnose.ts";
 import { quoted } from "./causes/evidence.ts";
 import { systemNamed } from "./read/systems/index.ts";
-import { GroupLeaders, holdersIn } from "./causes/groups/group-changes.ts";
+import { GroupLeaders } from "./causes/groups/group-changes.ts";
+import { Replicas } from "./causes/groups/replicas.ts";
 import { withGroupFindings, silentServers } from "./causes/groups/group-findings.ts";
 import { doubtOfLeaderless } from "./causes/leaderless-members.ts";
 import { diagnosisFrom } from "./causes/log-problems.ts";
@@ -91,15 +93,16 @@ export function hasRoles({ allGroups }: LogHistory): boolean {
  * the current time, and `unfetched` names the logs that can't be read at the moment.
  */
 export function analyse(
-  evidence: LogEvidence,
+  all: LogEvidence,
   logs: ReadLogs,
   now = 0,
   unfetched?: ReadonlySet<string>,
 ): LogHistory {
-  const naming = systemNamed(evidence.facts[0]?.system)?.groups;
+  const naming = systemNamed(all.facts[0]?.system)?.groups;
   const keys = new Set<string>();
   if (naming !== undefined)
-    for (const { group } of evidence.facts) if (group !== undefined) keys.add(group);
+    for (const { group } of all.facts) if (group !== undefined) keys.add(group);
+  const evidence = { ...all, facts: withoutUnusedStores(all.facts, all.members.named) };
   if (naming === undefined || keys.size < 2)
     return diagnosed(historyIn(evidence, logs, now, unfetched));
   const key = naming.metadata.find((name) => keys.has(name));
@@ -118,23 +121,35 @@ export function analyse(
     otherGroups: evidence.groups.flatMap(({ name }) => (keys.has(name) ? [] : name)),
   };
   const facts = evidence.facts.filter(({ group }) => group !== undefined && kinds.has(group));
-  const stated = findingsIn(indexed);
-  const first = new GroupLeaders(facts, indexed, stated);
+  const ofAll = findingsIn(indexed);
+  const replicas = new Replicas(facts, indexed, ofAll);
+  // Without a metadata group, the servers need no majority of their own, unless one asks for it.
+  const mayDoWithout =
+    !hasMetadata && evidence.habits.stallsSilently && lookup.signs("no-majority").length === 0;
+  const stated = ofAll.filter(
+    (each) => !(mayDoWithout && each.kind === "no-majority" && replicas.outlast(each)),
+  );
+  const first = new GroupLeaders(facts, indexed, stated, replicas);
   const found = [...stated, ...silentServers(first, lookup, stated, naming.logsStepDown)];
-  const leaders = found.length === stated.length ? first : new GroupLeaders(facts, indexed, found);
+  const leaders =
+    found.length === stated.length ? first : new GroupLeaders(facts, indexed, found, replicas);
   const nouns = [...new Set(kinds.values())].toSorted().toReversed();
-  const lacksMajority = found.some(({ kind }) => kind === "no-majority");
   const groups = {
     noun: { one: nouns.join(" or "), many: nouns.map((noun) => `${noun}s`).join(" and ") },
     count: kinds.size,
     hasMetadata,
     changes: leaders.changes,
-    holders: holdersIn(lacksMajority ? facts : [], indexed.members),
+    holders: replicas.holders,
     untriedFrom: untriedWinIn(evidence.facts, lookup.end),
   };
   const kept = groupBy(logs.signs, ({ sign, file, line }) => sign.group && `${line} ${file}`);
-  const findings = withGroupFindings(found, leaders, groups, ({ file, line, at }) =>
-    (kept.get(`${line} ${file}`) ?? []).slice(-1).map((sign) => quoted(sign, at, history)),
+  const findings = withGroupFindings(
+    found,
+    leaders,
+    groups,
+    ({ file, line, at }) =>
+      (kept.get(`${line} ${file}`) ?? []).slice(-1).map((sign) => quoted(sign, at, history)),
+    (outage) => (evidence.habits.stallsSilently ? replicas.countLostIn(outage) : 0),
   );
   const caveat = history.caveat ?? doubtOfLeaderless(lookup, findings);
   return { ...history, caveat, allGroups: { ...groups, ...diagnosisFrom(findings, lookup) } };

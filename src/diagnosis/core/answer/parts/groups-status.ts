@@ -87,7 +87,8 @@ function strandedWords(standing: GroupsStanding): Record<"headline" | "sentence"
   const headline = capital(
     `${tally.total === 1 ? `one ${groups.noun.one}` : part} ${lost} majority`,
   );
-  const also = metadata?.state === "no-leader" ? ", and so has the metadata group" : "";
+  const isStalled = metadata?.state === "no-leader" || metadata?.state === "no-writes";
+  const also = isStalled ? ", and so has the metadata group" : "";
   const more = tally.unknown.length - length;
   const led = tally.total - tally.unknown.length;
   const sentences = [

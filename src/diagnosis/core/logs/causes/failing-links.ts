@@ -1,6 +1,6 @@
 /** Decides which member to blame for a failing link, since both ends complain about each other. */
 import { during, groupBy } from "../../../../core/base/index.ts";
-import { CLOCK_ERROR_MS, NOTICE_MS, RETRY_MS, AT_ONCE_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, RETRY_MS, AT_ONCE_MS } from "../read/times.ts";
 import { lastBy } from "../history/fact-index.ts";
 import { lostPeers, isAnswer, isSilent, lastEnd, overlapping } from "../history/links.ts";
 import type { HowDown, TimedSign, Period, FailedLink } from "../history/log-history.ts";
@@ -97,6 +97,10 @@ function peerRuns(link: FailedLink, late: number, lookup: Lookup): boolean {
   const isReverse = (other: FailedLink): boolean =>
     other.by === peer && other.peer === by && other.until > from && isSilent(other);
   if (early > lookup.end && lookup.history.links.some(isReverse)) return true;
+  // Where each end logs a loss once and then falls silent, that line is all that shows it running.
+  const isMutual = (other: FailedLink): boolean =>
+    other.by === peer && other.peer === by && Math.abs(other.from - from) <= NOTICED_MS;
+  if (lookup.history.habits.stallsSilently && lookup.history.links.some(isMutual)) return true;
   const logs = Math.min(
     lookup.next(`writes ${peer}`, early),
     lookup.next(`complains ${peer}`, early),

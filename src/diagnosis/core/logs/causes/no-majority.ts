@@ -84,7 +84,8 @@ function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly 
     // If the leader keeps leading, it must have a majority with members that these logs don't name.
     const mustStepDown =
       lookup.history.habits.stepsDown && open.every(({ kind }) => kind !== "behind");
-    const limitMs = mustStepDown ? NOTICE_MS : isWhole ? Infinity : REPEAT_MS;
+    const isSilent = stallsSilently(from, late, lookup);
+    const limitMs = mustStepDown ? NOTICE_MS : isWhole || isSilent ? Infinity : REPEAT_MS;
     const leader = lookup.leadershipAt(late)?.leader.name;
     if (late - from > limitMs && leader && !outAt(open, from, lookup).includes(leader)) continue;
     // A member that forces a new cluster drops the others, but they carry on under their leader.
@@ -98,7 +99,8 @@ function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly 
     const isFelt = isShutDown
       ? ranOn && runningAt(late, from, lookup).length > 0
       : ranOn || until === Infinity;
-    const strands = isShutDown && until === Infinity && leavesLeaderBehind(from, lookup);
+    const strands =
+      until === Infinity && (isSilent || (isShutDown && leavesLeaderBehind(from, lookup)));
     if (strands || (isFelt && late >= settled)) outages.push({ from, until, isCounted: true });
   }
   return outages;
@@ -112,6 +114,27 @@ function leavesLeaderBehind(at: number, lookup: Lookup): boolean {
   if (leader === undefined) return false;
   const life = lookup.statusAt(leader, lookup.end)?.life;
   return life !== "down" && life !== "absent";
+}
+
+/**
+ * Rule 5: whether most voters are down at `at`, while another runs on until `late` and would log
+ * nothing about it. Its log may end with the last loss, or go on for hours as if it still led.
+ * Members that are merely out of reach don't count: they may have a majority of their own.
+ */
+function stallsSilently(at: number, late: number, lookup: Lookup): boolean {
+  const { habits, facts, members } = lookup.history;
+  if (!habits.stallsSilently || runningAt(late, at, lookup).length === 0) return false;
+  // Servers that are known only as somebody's peers may be voters too.
+  const known = new Set(members.flatMap(({ names }) => names));
+  if (facts.some(({ fact }) => fact.isClustered && !known.has(fact.other))) return false;
+  // A queue may have replicas on only some of the servers. Those log about it.
+  const ofQueue = facts.filter(
+    ({ fact, group }) => group && fact.type !== "named" && !habits.groups?.metadata.includes(group),
+  );
+  const holders = new Set(ofQueue.map(({ owner }) => owner.name));
+  const voters = holders.size > 0 ? [...holders] : votersAt(lookup.history, at).names;
+  const out = voters.filter((name) => lookup.statusAt(name, at)?.life === "down").length;
+  return majorityAmong({ count: voters.length, isWhole: false }, { out }) === "no";
 }
 
 /** The members that are not down at `at`, and whose logs continue at least until `since`. */

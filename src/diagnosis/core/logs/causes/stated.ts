@@ -57,6 +57,10 @@ function isRoutine(condition: Condition, lookup: Lookup): boolean {
       lookup.history.facts.some(({ fact }) => fact.type === "role" || fact.type === "started");
     return until - from < NOTICE_MS || (isOnce && isNew);
   }
+  // A follower that has just found its leader asks once for the entries that it missed.
+  const asksOnce = telling[0]?.sign.detail === "resend" && countIn(telling) === 1;
+  const foundAt = asksOnce ? lookup.next(`joins ${member}`, lastAt - CLOCK_ERROR_MS) : Infinity;
+  if (foundAt <= lastAt + CLOCK_ERROR_MS) return true;
   if (KINDS[kind].ends === "quiet" && basis !== "stated") {
     // Rule 2: a leader's late heartbeats end with its leadership.
     const isReplaced =

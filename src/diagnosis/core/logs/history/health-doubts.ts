@@ -41,10 +41,23 @@ export function doubtOfHealth(history: LogHistory, logs: ReadLogs): string | und
     if (words)
       return `The last line of ${displayText(member.name)} says "${words}", so it may have stopped`;
   }
+  const outsider = history.habits.groups?.startsAlone && stillAloneIn(history);
+  const leader = leaders.findLast(({ isAlone }) => !isAlone)?.leader.name;
+  if (outsider && leader && outsider !== leader)
+    return `No line shows that ${displayText(outsider)} is in one cluster with ${displayText(leader)}`;
   const unheard = unheardSinceOutage(history, last);
   if (unheard !== undefined)
     return `No line shows ${displayText(unheard)} running since the majority was lost`;
   return doubtOfSearch(logs.subjects, facts);
+}
+
+/** A member that may still lead its own one-member cluster when the logs end. */
+function stillAloneIn({ leaders, statuses }: LogHistory): string | undefined {
+  const mayLast = ({ isAlone, leader, end }: LogLeadership): boolean =>
+    isAlone === true &&
+    (end?.latest ?? Infinity) === Infinity &&
+    statuses.kinds.findLast(({ member }) => member === leader)?.status.life === "absent";
+  return leaders.find(mayLast)?.leader.name;
 }
 
 /** A voter without a log of which nothing is known since the leader last lost its majority. */

@@ -65,6 +65,8 @@ class MemberState {
   side: object | undefined;
   /** True if the member began as a cluster of one, and has not joined the others yet. */
   isAlone = false;
+  /** True if the member will give up its latest win, to join the others. */
+  isYetToJoin = false;
   /** When the member last stopped leading, according to its own log. Infinity while it leads. */
   ledUntil = -Infinity;
   /** True if the member has had a leader since its start. */
@@ -269,7 +271,8 @@ class LeadershipReader {
     const { leader, term, from } = leadership;
     const { roster } = this.#sources;
     const state = this.#states.of(leader);
-    if (this.#isYetToJoin(leader, from)) {
+    state.isYetToJoin = this.#isYetToJoin(leadership);
+    if (state.isYetToJoin) {
       state.isAlone = true;
       state.side = {};
     }
@@ -284,8 +287,9 @@ class LeadershipReader {
       }
       if (isSameSide) state.side = {};
       // A winner that knows nobody may be about to join the others, unless their logs ended long
-      // ago.
-      state.isAlone ||= this.#isolated.has(leader) && this.#hasCompany(leader, from);
+      // ago, or they are the ones that will join.
+      if (!this.#states.of(rival).isYetToJoin)
+        state.isAlone ||= this.#isolated.has(leader) && this.#hasCompany(leader, from);
       if (!state.isAlone && other.leadership.isAlone !== true) other.meetRival(from, leader);
       if (!other.isOpen) state.side = this.#states.of(rival).side;
     }
@@ -304,14 +308,28 @@ class LeadershipReader {
    * A RabbitMQ node elects itself at its first start, and again at each reset while it joins. If it
    * knew other members long before joining, it may really have led them.
    */
-  #isYetToJoin(member: LogMember, at: number): boolean {
+  #isYetToJoin(leadership: LogLeadership): boolean {
+    const { leader: member, from: at } = leadership;
     const { index, members } = this.#sources;
-    const joinsAt = timeAfter(index.all(member, "joined"), at);
+    const saidAt = timeAfter(index.all(member, "joined"), at);
+    const joinsAt = Math.min(saidAt, this.#followsAfterReset(leadership));
     if (joinsAt === Infinity) return false;
     const namesOther = ({ fact }: TimedFact): boolean =>
       peerIn(fact) !== undefined || othersIn(fact).some((name) => members.named(name) !== member);
     const metAt = index.all(member).find(namesOther)?.at ?? joinsAt;
     return joinsAt - Math.max(at, metAt) <= RETRY_MS;
+  }
+
+  /**
+   * When the winner of a metadata group next follows a leader, if that is in no later term. A term
+   * has only one leader, so the winner has left its own group for another. Otherwise Infinity.
+   */
+  #followsAfterReset({ leader, from, term = -Infinity }: LogLeadership): number {
+    const { index, habits } = this.#sources;
+    if (habits.groups?.startsAlone !== true) return Infinity;
+    const next = index.find(leader, from, Infinity, ({ fact }) => fact.leader !== undefined);
+    if (next === undefined || !habits.groups.metadata.includes(next.group ?? "")) return Infinity;
+    return (next.term ?? Infinity) <= term ? next.at : Infinity;
   }
 
   /** Whether a line continues something whose beginning the logs lack: a campaign, or retries. */

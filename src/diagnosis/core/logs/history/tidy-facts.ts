@@ -222,11 +222,14 @@ function firstOfStart(
   // An OVSDB server without peers elects itself before it logs its start.
   let isSole = false;
   for (let index = first - 1; at - (before[index]?.at ?? -Infinity) <= withinMs; index -= 1) {
-    const { fact, owner: writer } = before[index] ?? {};
+    const { fact, owner: writer, group } = before[index] ?? {};
     if (fact === undefined || writer !== owner) continue;
     const isFollower = fact.role === "follower";
     isSole ||= fact.role === "leader" && fact.isSole === true;
-    const isInRaft = (isLate || isSole) && (fact.type === "role" || fact.type === "follows");
+    // RabbitMQ's metadata group also votes, and asks for entries, before the node announces its start.
+    const isOfMetadata = isLate && group?.includes("metadata") === true && fact.type !== "joined";
+    const isInRaft =
+      isOfMetadata || ((isLate || isSole) && (fact.type === "role" || fact.type === "follows"));
     if (!isFollower && !isInRaft && fact.type !== "named" && fact.type !== "members") break;
     first = index;
   }

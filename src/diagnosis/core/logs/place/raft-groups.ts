@@ -7,6 +7,7 @@ import { CLOCK_ERROR_MS, NOTICE_MS } from "../read/times.ts";
 import type { LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { type MemberFact, type LogMembers, findMembers, othersIn } from "./members/members.ts";
 import { SameNames } from "./members/same-names.ts";
+import { unusedStoreFacts } from "./unused-stores.ts";
 import { productOf } from "../read/products.ts";
 import { besideElections, distinctFacts } from "../read/records/fact-kinds.ts";
 import { systemNamed } from "../read/systems/index.ts";
@@ -48,13 +49,14 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
       const groups = groupSegments(members.facts, ({ group }) => group);
       if (groups.size > 1) groups.delete(undefined);
       const cluster = clusters.length > 1 ? `${system} of ${members.all[0]?.name}` : undefined;
+      const unused = unusedStoreFacts(members.facts, members.named);
       return Array.from(groups, ([key, own]) => ({
         name: key ?? cluster,
         key,
         cluster: members.all,
         isOneOfMany: systemNamed(system)?.groups !== undefined,
         // Skip the count for an unnamed group, which is never listed or compared.
-        elections: (key ?? cluster) === undefined ? 0 : electionsIn(own),
+        elections: (key ?? cluster) === undefined ? 0 : electionsIn(own, unused),
         get members() {
           return systemNamed(system)?.knowsMembersBy === "peer ids"
             ? withPeersOf(own, members)
@@ -161,11 +163,12 @@ function writersAmong(members: LogMembers["all"]): number {
 }
 
 /** Counts the terms that had a candidate or a leader. If lines have no terms, counts the wins. */
-function electionsIn(facts: readonly MemberFact[]): number {
+function electionsIn(facts: readonly MemberFact[], unused: ReadonlySet<MemberFact>): number {
   const terms = new Set<number>();
   let leaders = 0;
-  facts.forEach(({ fact, term }) => {
-    if (fact.type !== "role" || (fact.role !== "leader" && fact.role !== "candidate")) return;
+  facts.forEach((logged) => {
+    const { fact, term } = logged;
+    if ((fact.role !== "leader" && fact.role !== "candidate") || unused.has(logged)) return;
     if (term !== undefined) terms.add(term);
     if (fact.role === "leader") leaders += 1;
   });

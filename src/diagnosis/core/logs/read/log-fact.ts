@@ -103,7 +103,12 @@ export type LogFact =
   | { readonly type: "outdated"; readonly other: string; readonly isReply?: true }
   | { readonly type: "added" | "removed"; readonly other: string; readonly address?: string }
   /** The writer is connected to `other` again, or received one of its regular pings. */
-  | ({ readonly type: "reconnected" | "pinged"; readonly other: string } & PeerAddress)
+  | ({
+      readonly type: "reconnected" | "pinged";
+      readonly other: string;
+      /** `other` is a server of the writer's cluster, and not just one that asks to join. */
+      readonly isClustered?: true;
+    } & PeerAddress)
   /** The line shows only that the writer exists, and `other` too if that is given. */
   | ({ readonly type: "mentions"; readonly other?: string; readonly address?: string } & Labels)
   /** The writer started as the only member of its cluster. */
@@ -235,6 +240,8 @@ interface GroupNaming {
   readonly kindOf: (group: string) => string | undefined;
   /** A group's leader logs that it steps down when it is replaced while running. */
   readonly logsStepDown?: true;
+  /** A server first leads a metadata group of its own, which it resets to join the others'. */
+  readonly startsAlone?: true;
 }
 
 export type Product = Pick<Setup, "program" | "process" | "embedder">;
@@ -259,6 +266,8 @@ export interface LogSystem {
   readonly logger?: RegExp;
   /** A leader that reaches no majority says so, and steps down, within seconds. */
   readonly stepsDown?: true;
+  /** Nobody logs a lost majority: a leader stays in its role, and a follower's pre-votes are silent. */
+  readonly stallsSilently?: true;
   /** The system logs no reconnections, but repeats a connection error at least this often. */
   readonly complainsEveryMs?: number;
   /** Matches a connection error which shows that earlier attempts have failed too. */

@@ -46,6 +46,12 @@ const LOGGED_AT_ONCE: ReadonlySet<CauseKind> = new Set([
 ]);
 
 const unknown = (reason: string): Reason => ({ reason, confidence: "unknown", evidence: [] });
+const FOUNDED: Reason = {
+  reason: "It probably started a new cluster.",
+  confidence: "probable",
+  evidence: [],
+  cause: "cluster-started",
+};
 const FIRST = unknown("No earlier election was recognised in these logs.");
 const UNKNOWN = unknown("Raftglass doesn't recognise the cause.");
 const UNSEEN = unknown("The logs don't show its election.");
@@ -369,7 +375,12 @@ function reasonOf(found: ElectionCause, { at }: PlainElection, sources: Sources)
 function ofFirst({ election, before }: Turn, { history, index }: Sources): Reason {
   const { at } = election;
   const [candidate] = election.candidates;
-  if (!before) return (history.facts[0]?.at ?? at) >= at - NOTICED_MS ? FIRST : UNKNOWN;
+  if (!before) {
+    if ((history.facts[0]?.at ?? at) >= at - NOTICED_MS) return FIRST;
+    // The node that the others join need not be the first to start.
+    const followsLoneWin = history.leaders.some(({ isAlone, from }) => isAlone && from < at);
+    return followsLoneWin && election.term === 1 ? FOUNDED : UNKNOWN;
+  }
   const near = candidate && index.own(candidate, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS);
   const loss = near?.find(({ fact }) => before.leader.names.includes(fact.lost ?? ""));
   if (loss === undefined || loss.owner === before.leader) return UNKNOWN;

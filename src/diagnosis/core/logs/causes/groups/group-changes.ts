@@ -14,7 +14,8 @@ import {
 import type { TimedFact } from "../../history/log-history.ts";
 import type { LogMembers } from "../../place/members/members.ts";
 import { type Lookup, mayOutvote } from "../../history/lookup.ts";
-import type { AllGroups, GroupChange, GroupComplaint } from "../../history/all-groups.ts";
+import type { GroupChange, GroupComplaint } from "../../history/all-groups.ts";
+import type { Replicas } from "./replicas.ts";
 
 /** After this many election rounds without a winner, a group may count as leaderless. */
 const ROUNDS = 3;
@@ -50,12 +51,21 @@ class Server {
   returnedAt = -Infinity;
 }
 
-/** `ends`: the server's process ends. `leaves`: it becomes unreachable. `returns`: it is back. */
-type ServerEvent = readonly [at: number, type: "ends" | "leaves" | "returns", server: string];
+/**
+ * `ends`: the server's process ends. `leaves`: it becomes unreachable. `returns`: it is back. The
+ * server goes on leading the groups that the event `spares`.
+ */
+type ServerEvent = readonly [
+  at: number,
+  type: "ends" | "leaves" | "returns",
+  server: string,
+  spares?: (group: string) => boolean,
+];
 
 function serverEventsOf(
   lookup: Lookup,
   findings: readonly ProblemFinding[],
+  replicas: Replicas,
 ): readonly ServerEvent[] {
   const { facts, members, uncovered } = lookup.history;
   const names = members.map(({ name }) => name);
@@ -67,30 +77,42 @@ function serverEventsOf(
     // Any group may have lost its leader in a time that no log covers.
     for (const { from } of uncovered) events.push([justAfter(from), "ends", name]);
   }
-  for (const { kind, effect, members: own, from, until = Infinity } of findings) {
-    // A server doesn't log that it lost the majority if there is no metadata group, or if its log
-    // has already ended.
-    const wouldNotSay = (name: string): boolean =>
-      lookup.leaderships.length === 0 || lookup.endOf(name) < from;
-    const isOfAll = kind === "no-majority" && effect === undefined;
-    for (const name of isOfAll ? names.filter(wouldNotSay) : effect === "no-vote" ? own : [])
+  for (const finding of findings) {
+    const { kind, effect, members: own, from, until = Infinity } = finding;
+    if (kind === "no-majority" && effect === undefined)
+      events.push(...eventsOfOutage(finding, lookup, replicas));
+    for (const name of effect === "no-vote" ? own : [])
       events.push([from, "leaves", name], [until, "returns", name]);
   }
   return events.filter(([at]) => at <= lookup.end).toSorted(([a], [b]) => a - b);
 }
 
-/** The servers that hold each group: those that log about it, or are named as its leader. */
-export function holdersIn(
-  facts: readonly TimedFact[],
-  { named }: LogMembers,
-): AllGroups["holders"] {
-  const holders = new Map<string, Set<string>>();
-  for (const { fact, owner, group = "" } of facts) {
-    const own = entryOf(holders, group, () => new Set<string>());
-    own.add(owner.name);
-    if (fact.leader !== undefined) own.add(named(fact.leader).name);
-  }
-  return holders;
+/** Rule 5: while the servers lack a majority, a leader that wouldn't log so isn't believed. */
+function eventsOfOutage(
+  outage: ProblemFinding,
+  lookup: Lookup,
+  replicas: Replicas,
+): readonly ServerEvent[] {
+  const { from, until = Infinity } = outage;
+  const { members, habits } = lookup.history;
+  // Where no leader ever logs it, each group's own replicas decide, as far as they are known.
+  const times = habits.stallsSilently ? replicas.failuresIn(outage) : [from];
+  return times.flatMap((at) => {
+    const majorities = habits.stallsSilently ? replicas.majoritiesAt(at) : undefined;
+    const isAnyLost = [...(majorities?.values() ?? [])].includes("no");
+    return members.flatMap(({ name }): readonly ServerEvent[] => {
+      // A server doesn't log that it lost the majority if there is no metadata group, or if its log
+      // has already ended.
+      const wouldSay = lookup.leaderships.length > 0 && lookup.endOf(name) >= from;
+      if (wouldSay && !isAnyLost) return [];
+      const spares = (group: string): boolean =>
+        wouldSay ? majorities?.get(group) !== "no" : majorities?.get(group) === "yes";
+      return [
+        [at, "leaves", name, spares],
+        [until, "returns", name],
+      ];
+    });
+  });
 }
 
 export class GroupLeaders {
@@ -110,10 +132,11 @@ export class GroupLeaders {
     facts: readonly TimedFact[],
     known: IndexedHistory,
     findings: readonly ProblemFinding[],
+    replicas: Replicas,
   ) {
     this.#lookup = known.lookup;
     this.#isPartial = mayOutvote(known.lookup);
-    const events = serverEventsOf(known.lookup, findings);
+    const events = serverEventsOf(known.lookup, findings, replicas);
     let next = 0;
     for (const timed of facts) {
       for (; next < events.length; next++) {
@@ -132,7 +155,7 @@ export class GroupLeaders {
     return entryOf(this.servers, name, () => new Server());
   }
 
-  #applyServerEvent([at, type, name]: ServerEvent): void {
+  #applyServerEvent([at, type, name, spares]: ServerEvent): void {
     const server = this.#server(name);
     if (type === "returns") {
       server.returnedAt = at;
@@ -144,6 +167,7 @@ export class GroupLeaders {
       return server.left.clear();
     }
     for (const group of server.led) {
+      if (spares?.(group.name)) continue;
       this.#set(group, { at, state: "unknown" });
       server.left.set(group, group.last);
     }

@@ -15,20 +15,26 @@ import {
 } from "../../history/all-groups.ts";
 import type { Period } from "../../history/log-history.ts";
 import type { GroupLeaders, LostLead } from "./group-changes.ts";
-import { duration, during, formatWholeSeconds } from "../../../../../core/base/index.ts";
+import {
+  countOf,
+  duration,
+  during,
+  formatWholeSeconds,
+  listOf,
+} from "../../../../../core/base/index.ts";
 import { firstFrom, between } from "../../history/fact-index.ts";
-
-const OF_METADATA = "This is about the metadata group.";
 
 /**
  * Adds the groups' problems to `found`, the findings about the servers and the metadata group.
- * `quote` returns the log line of a complaint, if its text was kept.
+ * `quote` returns the log line of a complaint, if its text was kept. `countStalled` returns how
+ * many groups an outage of the servers stalls without any complaint.
  */
 export function withGroupFindings(
   found: readonly ProblemFinding[],
   leaders: GroupLeaders,
   { noun, hasMetadata }: Pick<AllGroups, "noun" | "hasMetadata">,
   quote: (complaint: GroupComplaint) => readonly Evidence[],
+  countStalled: (outage: ProblemFinding) => number,
 ): readonly ProblemFinding[] {
   const absorbed = new Set<ProblemFinding>();
   const stalls = stallsIn(leaders.changes).map(({ from, until, changes }): ProblemFinding => {
@@ -70,8 +76,15 @@ export function withGroupFindings(
   const rest = found.flatMap((finding): readonly ProblemFinding[] => {
     const { kind, effect, members } = finding;
     if (absorbed.has(finding)) return [];
-    if (["no-majority", "churn", "split-brain"].includes(kind))
-      return [hasMetadata ? { ...finding, remark: OF_METADATA } : finding];
+    if (["no-majority", "churn", "split-brain"].includes(kind)) {
+      const stalled = kind === "no-majority" ? countStalled(finding) : 0;
+      const about = [
+        ...(hasMetadata ? ["the metadata group"] : []),
+        ...(stalled > 0 ? [countOf(stalled, noun.one, noun.many)] : []),
+      ];
+      if (about.length === 0) return [finding];
+      return [{ ...finding, remark: `This is about ${listOf(about)}.` }];
+    }
     const own = effect === "no-vote" ? leaders.servers.get(members[0] ?? "")?.losses : undefined;
     return [{ ...finding, wasLeader: false, remark: own && failover(finding, own, noun) }];
   });

@@ -56,7 +56,11 @@ const LINES: readonly LinePattern[] = [
   nodeLine(String.raw`node ${NODE} down: (\w+)`, ([other = "", how]) =>
     lostLink(other, how === "net_tick_timeout" ? "silent" : "closed"),
   ),
-  nodeLine(`(?:rabbit on )?node ${NODE} up$`, ([other = ""]) => ({ type: "reconnected", other })),
+  nodeLine(`(rabbit on )?node ${NODE} up$`, ([isRabbit, other = ""]) => ({
+    type: "reconnected",
+    other,
+    ...(isRabbit && { isClustered: true }),
+  })),
   {
     pattern: new RegExp(`${PROCESS}Khepri clustering: Node ${NODE} successfully added`),
     read: () => owned({ type: "joined" }, undefined, METADATA),
@@ -116,7 +120,9 @@ export const RABBITMQ: LogSystem = {
   ),
   groups: {
     metadata: [METADATA],
+    startsAlone: true,
     kindOf: (group) => (group.includes(" in ") ? "queue" : "Raft group"),
   },
   namesLeader: true,
+  stallsSilently: true,
 };

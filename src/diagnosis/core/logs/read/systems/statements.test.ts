@@ -193,7 +193,8 @@ statements(
     => trouble resigned it was removed from the group; role follower
   node 'r@mq-0' down: connection_closed => trouble lost-connection r@mq-0 closed
   node r@mq down: net_tick_timeout => trouble lost-connection r@mq silent
-  rabbit on node 'r@mq-0' up => reconnected r@mq-0
+  node 'r@mq-0' up => reconnected r@mq-0
+  rabbit on node 'r@mq-0' up => reconnected r@mq-0 true
   SIGTERM received - shutting down => trouble shutdown
   RabbitMQ is asked to stop... => trouble shutdown
   BOOT FAILED => started true true
