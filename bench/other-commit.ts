@@ -14,6 +14,8 @@ import { join, resolve } from "node:path";
 const BUILDS = "dist/bench/commits";
 const LOCK = "package-lock.json";
 const VITE = ["node_modules/vite/bin/vite.js", "build", "--logLevel", "warn"];
+/** All packages are for development, and npm would omit them under the checks' `NODE_ENV`. */
+const INSTALL = ["ci", "--ignore-scripts", "--include=dev"];
 
 /** The hash of the commit, if git knows one by that name. */
 export function findCommit(name: string): string | undefined {
@@ -40,7 +42,7 @@ export function buildCommit(hash: string): string {
   const archive = execFileSync("git", ["archive", hash], { maxBuffer: Infinity });
   execFileSync("tar", ["-xf", "-"], { cwd: folder, input: archive });
   if (sharesPackages) symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
-  else runIn(folder, "npm", "ci", "--ignore-scripts");
+  else runIn(folder, "npm", ...INSTALL);
   runIn(folder, process.execPath, ...VITE);
   writeFileSync(stamp, "");
   return folder;
