@@ -122,6 +122,24 @@ it("the short answer says that a certificate has expired, even beside another pr
   expect(others).toContain("c3000000000000c3's certificate has expired or is not valid yet");
 });
 
+describe("a certificate with wrong dates", () => {
+  const ERROR = "x509: certificate has expired or is not yet valid";
+  const NOW = ": current time 2026-03-10T09:00:01Z";
+  const rejects = (second: number, error: string): string =>
+    `2026-03-10T09:00:0${second}.000Z W | rafthttp: health check for peer c3000000000000c3 ` +
+    `could not connect: ${error}`;
+
+  it.each([
+    ["has expired", `${NOW} is after 2026-03-10T08:00:00Z`],
+    ["is not valid yet", `${NOW} is before 2026-03-10T10:00:00Z`],
+    ["has expired or is not valid yet", ""],
+  ])("%s, even if a later line says less", (flaw, times) => {
+    const [problem] = answerTo(rejects(1, ERROR + times), rejects(6, ERROR)).problems;
+    expect(problem?.sentence).toContain(` It ${flaw}.`);
+    expect(problem?.next.command).toContain("-issuer -dates -in");
+  });
+});
+
 describe("a vote request that the leader refuses", () => {
   const logs = logsOf("handover-beside-removed-member");
 

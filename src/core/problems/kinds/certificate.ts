@@ -1,15 +1,19 @@
 /**
- * The problem that other members reject a member's peer certificate. `detail` is a key of `WHY`,
- * `distrusts` if the member rejects their certificates instead, or `plain` if only one side uses
- * TLS. `otherAddress` is the name that the certificate lacks.
+ * The problem that other members reject a member's peer certificate. `detail` is a key of `WHY` or
+ * `DATES`, `distrusts` if the member rejects their certificates instead, or `plain` if only one
+ * side uses TLS. `otherAddress` is the name that the certificate lacks.
  */
 import { curl, memberList, path, step } from "../commands.ts";
 import type { KindOfProblem } from "../finding.ts";
 
+const DATES = new Map<string | undefined, string>([
+  ["expired", "has expired"],
+  ["early", "is not valid yet"],
+  ["dates", "has expired or is not valid yet"],
+]);
 const WHY = new Map<string | undefined, string>([
   ["authority", " It is signed by an authority that is not trusted."],
   ["issuer", " Its issuer's certificate is not allowed to sign others."],
-  ["expired", " It has expired, or is not valid yet."],
   ["name", " It doesn't cover the name or address that is used."],
   ["usage", " It isn't issued for both server and client use."],
 ]);
@@ -24,7 +28,7 @@ const ALL = ["the certificate", show("-issuer -dates -ext subjectAltName,extende
 /** For each `detail`, what to check and the command that shows it. */
 const SHOWN = new Map<string | undefined, readonly string[]>([
   ["authority", ["the certificate against the others' CA", VERIFY]],
-  ["expired", ["the certificate's issuer and dates", show("-issuer -dates")]],
+  ["dates", ["the certificate's issuer and dates", show("-issuer -dates")]],
   ["name", ["the certificate's names", show("-ext subjectAltName")]],
   ["usage", ["the certificate's key usage", show("-ext extendedKeyUsage")]],
 ]);
@@ -61,14 +65,16 @@ export const CERTIFICATE: KindOfProblem = {
     const rejected = them
       ? `${them} ${tense(`${have} `, "")}rejected ${who}'s ${what}`
       : `${who}'s ${what} ${tense("has been", "was")} rejected`;
-    const why = otherAddress ? ` It doesn't cover ${otherAddress}.` : (WHY.get(detail) ?? "");
+    const dates = DATES.get(detail);
+    const flaw = otherAddress ? `doesn't cover ${otherAddress}` : dates;
+    const why = flaw ? ` It ${flaw}.` : (WHY.get(detail) ?? "");
     const brief = effect === "risk" ? `${who}'s certificate is rejected` : `${who} can't join`;
     const whose = members.length === 0 ? "a peer certificate" : `${who}'s certificate`;
     const rejection = members.length === 0 ? `${whose} is rejected` : brief;
     return {
       // A short answer may have room only for the brief. Dates get into it, because certificates
       // that were issued together expire together.
-      brief: detail === "expired" ? `${whose} has expired or is not valid yet` : rejection,
+      brief: dates ? `${whose} ${dates}` : rejection,
       title: `${who}'s certificate is rejected`,
       label: "certificate rejected",
       sentence: `${rejected} ${when}.${why}${unsure}`,
@@ -92,7 +98,7 @@ export const CERTIFICATE: KindOfProblem = {
       );
     if (detail === "distrusts")
       return step(`Verify another member's certificate with ${who}'s CA.`, `${VERIFY} FILE`);
-    const [what, command] = SHOWN.get(detail) ?? ALL;
+    const [what, command] = SHOWN.get(DATES.has(detail) ? "dates" : detail) ?? ALL;
     const wait = found.probably ? "" : " Don't restart the others until this is fixed.";
     const file = path(settings.peerCertificate, "FILE");
     return step(`On ${who}, check ${what}.${wait}`, `${command} ${file}`);

@@ -192,6 +192,7 @@ describe("a peer certificate", () => {
   it.each([
     [{}, undefined],
     [{ validTo: "Dec 26 11:00:00 2026 GMT" }, "expired"],
+    [{ validFrom: "Dec 28 11:00:00 2026 GMT" }, "early"],
     [{ issuer: "CN=other" }, "authority"],
     [{ issuerKey: "4a82" }, "authority"],
     [{ coversHost: false }, "name"],

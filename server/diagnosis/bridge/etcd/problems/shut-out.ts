@@ -78,7 +78,7 @@ export function createShutOutWatch(clock: ProcessClock) {
         const flaw = certificate && flawOf(certificate, answerOf(sound)?.certificate, at);
         if (flaw === undefined) return [];
         const { detail, text } = flaw;
-        const confidence = detail === "expired" ? "proven" : "probable";
+        const confidence = detail === "expired" || detail === "early" ? "proven" : "probable";
         const about = { members: [id], evidence: [{ text, note }], holdMs: HOLD_MS };
         return [{ kind: "certificate", detail, confidence, ...about }];
       }),
@@ -107,7 +107,7 @@ export function flawOf(
   if (shown.isSelfSigned && works?.isSelfSigned !== false) return undefined;
   const { issuer, issuerKey, validFrom, validTo, names } = shown;
   if (at > Date.parse(validTo)) return { detail: "expired", text: `notAfter: ${validTo}` };
-  if (at < Date.parse(validFrom)) return { detail: "expired", text: `notBefore: ${validFrom}` };
+  if (at < Date.parse(validFrom)) return { detail: "early", text: `notBefore: ${validFrom}` };
   if (works === undefined) return undefined;
   if (issuer !== works.issuer)
     return { detail: "authority", text: `issuer: ${issuer} (the leader's: ${works.issuer})` };

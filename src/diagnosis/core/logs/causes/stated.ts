@@ -133,9 +133,10 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
   const { kind, member, from, began, until, basis, lines } = condition;
   const stated = lines.filter(({ sign }) => sign.basis === undefined);
   const best = stated.length > 0 ? stated : lines.filter(({ sign }) => sign.basis !== "supporting");
-  // Prefer the error itself to the summary that often follows it.
+  // Prefer the error itself to the summary that often follows it, or that doesn't say which of a
+  // certificate's dates is wrong.
   const told =
-    best.findLast(({ sign }) => sign.detail && !sign.isSummary) ??
+    best.findLast(({ sign }) => sign.detail && !sign.isSummary && sign.detail !== "dates") ??
     best.findLast(({ sign }) => sign.detail) ??
     best.at(-1) ??
     lines[0];

@@ -145,7 +145,10 @@ const FAULTS: readonly (readonly [LinkFault, RegExp])[] = [
 const CERTIFICATE_FAULTS: readonly (readonly [string, RegExp])[] = [
   ["issuer", /parent certificate cannot sign|not authorized to sign other/],
   ["authority", /unknown (?:certificate )?authority|unknown ca/i],
-  ["expired", /expired|not yet valid/i],
+  ["expired", /current time \S+ is after/],
+  ["early", /current time \S+ is before/],
+  // Without those times, Go's error and the TLS alert "expired certificate" stand for both cases.
+  ["dates", /expired|not yet valid/i],
   ["name", /is valid for|not valid for|IP SANs|does not match any|Common Name/i],
   ["usage", /key usage/i],
   [
