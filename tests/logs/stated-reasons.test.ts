@@ -64,6 +64,25 @@ describe("a Kafka controller whose event fails", () => {
     expect(unexplained?.sentence).not.toContain("gave up");
   });
 
+  it("needs server.log, not more of controller.log, to show who leads now", () => {
+    const replayed = (id: number): string =>
+      line(9, `INFO [QuorumController id=${id}] Replayed TopicRecord for topic a.`);
+    const text = textOf({
+      "a.log": [leads(0, 1, 7), line(5, `${OLD}${RENOUNCING}`), replayed(1)],
+      "b.log": [leads(5, 2, 8), replayed(2)],
+    });
+    expect(text).toMatch(/^Leader not known\. [^.]+: add each controller's server\.log\./);
+    expect(text).toContain("node 2 won in term 8.");
+    expect(text).not.toContain("only warnings");
+  });
+
+  it("has a whole line above its stack trace", () => {
+    const notesOf = (next: string): string =>
+      textOf({ "a.log": [leads(0, 1, 7), line(5, `${OLD}${RENOUNCING}`), next] });
+    expect(notesOf("java.lang.IllegalStateException: no partition")).not.toContain("join them");
+    expect(notesOf("(org.apache.kafka.controller.QuorumController)")).toContain("join them");
+  });
+
   it("leads if it was elected again", () => {
     const lines = [leads(0, 1, 7), line(5, `${OLD}${RENOUNCING}`), leads(6, 1, 8)];
     const { status, unexplained } = answerTo(...lines);

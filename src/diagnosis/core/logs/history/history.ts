@@ -125,7 +125,9 @@ export function historyIn(
     links: [],
     diagnosis: { problems: [], lastSigns: [] },
   };
-  const doubt = isFiltered ? doubtOfComplaints(logs.signs) : doubtOfHealth(history, logs);
+  const doubt = isFiltered
+    ? doubtOfComplaints(logs.signs, evidence.facts)
+    : doubtOfHealth(history, logs);
   const lookup = new Lookup(
     Object.assign(history, { caveat: caveat ?? doubt ?? evidence.doubt }),
     now,

@@ -57,11 +57,18 @@ export function doubtOfSearch(
 }
 
 /**
- * The caveat for logs of which `hasOnlyComplaints` is true. It says "some lines" if gossip
- * announced a new leader, because that line isn't a warning.
+ * The caveat for logs of which `hasOnlyComplaints` is true. It says "some lines" if gossip or
+ * the application announced a new leader, because that line isn't a warning.
  */
-export function doubtOfComplaints(signs: readonly { readonly sign: Sign }[]): string {
-  const kept = signs.some(({ sign }) => sign.kind === "leads") ? "some lines" : "warnings";
+export function doubtOfComplaints(
+  signs: readonly { readonly sign: Sign }[],
+  facts: readonly TimedFact[],
+): string {
+  const win = facts.find(({ fact }) => fact.type === "noticed" && fact.leads);
+  // Nobody has filtered Kafka's `controller.log`: Raft's own lines go to another file.
+  if (win?.system === "Kafka")
+    return "Raft's own lines are missing: add each controller's server.log";
+  const kept = win || signs.some(({ sign }) => sign.kind === "leads") ? "some lines" : "warnings";
   return `If only ${kept} were kept, the trouble may be over: add the rest`;
 }
 

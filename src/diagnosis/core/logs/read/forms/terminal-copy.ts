@@ -17,6 +17,8 @@ const STACK_FRAME = new RegExp(
   String.raw`^(?:goroutine \d+ \[|(?: +|/)\S+\.go:\d+| +at [\w.$/]+\(|` +
     String.raw`[\w./-]+\.(?:\(\*\w+\)\.)?\w+\((?:\{?0x|\)$|\.{3}))`,
 );
+/** The first line of Java's stack trace, which a logger prints below its message. */
+const EXCEPTION = /^(?:[a-z]\w*\.)+[A-Z][\w$]*(?:Exception|Error)(?::|$)/;
 /** A pager's mark at the end of a cut line. Excludes `=>` and the end of an Erlang process id. */
 const PAGER_MARK = /(?:[^\d=][$…]|(?<!\W=|<\d+(?:\.\d+){2,4})>)$/;
 /** A stricter `PAGER_MARK` for when only one line has it: a final `>` that closes no `<`. */
@@ -64,9 +66,9 @@ export function terminalCopyForm(first: readonly string[]): LineForm | undefined
   if (isMarked || isCut) return cutOff(width);
   // Only warn here: the text after a paste's longest line could also be the author's remark.
   const mayWrap = lines.length < PASTE_LINES && full.length > 0 && full.length === continued.length;
-  return mayWrap && !continued.some((text) => TIME.test(text) || END_OF_COPY.test(text))
-    ? { ...cutOff(Infinity), mayWrap }
-    : undefined;
+  const standsAlone = (text: string): boolean =>
+    TIME.test(text) || END_OF_COPY.test(text) || EXCEPTION.test(text);
+  return mayWrap && !continued.some(standsAlone) ? { ...cutOff(Infinity), mayWrap } : undefined;
 }
 
 /** Whether a line ends inside quotes or braces, or with the space at which `fold -s` breaks. */
