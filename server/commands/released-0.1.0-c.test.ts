@@ -60,11 +60,9 @@ test.each(["./logs-disk-full", "./export.csv", "./logs.tar.zst.xz", "./with-prob
 );
 
 test("the JSON of problems has every field", async () => {
-  const answers = await printed("history ./logs-disk-full");
-  // These logs need no assumption, so `assumed` is checked with logs that have no time zone.
-  const [other] = (await printed("history ./logs-of-streams")) as { assumed: unknown }[];
-  answers.push({ assumed: other?.assumed });
-  expect(lostFields("json-history-problems.json", answers)).toEqual([]);
+  expect(
+    lostFields("json-history-problems.json", await printed("history ./logs-disk-full")),
+  ).toEqual([]);
 });
 
 test("an exporter's own problem is shown, and a withdrawn one is not", async () => {

@@ -49,17 +49,6 @@ it("a few lines that are in alphabetical order by chance need no word", () => {
   expect(notesOf({ "a.log": lines })).not.toContain("order");
 });
 
-it("a long log in time order needs no word for one tie that recurs", () => {
-  const lines = [1, 2, 3, 4, 5, 6].flatMap((term) => [
-    `2026-01-05T10:0${term}:00.100Z [INFO]  raft: entering candidate state: term=${term}`,
-    `2026-01-05T10:0${term}:00.200Z [INFO]  raft: election won: term=${term} tally=2`,
-    `2026-01-05T10:0${term}:00.200Z [INFO]  raft: entering leader state: leader="Node at a:1"`,
-  ]);
-  expect(lines.toSorted()).toEqual(lines);
-  expect(leadersOf({ "a.log": lines })).toHaveLength(6);
-  expect(notesOf({ "a.log": lines })).not.toContain("order");
-});
-
 it("a few lines with one step back may be newest first, which matters to their ties", () => {
   const lines = [
     "2026/01/05 10:00:00 [INFO]  main: Performing first node setup",

@@ -41,19 +41,14 @@ export class LineOrder {
   get assumption(): "sorted" | "alphabetical" | "unordered" | "newest" | "unclear" | undefined {
     const { texts, steps } = this;
     if (texts.isSorted) return "sorted";
-    const ties = this.#ties;
-    // Lines that begin with their time are in alphabetical order anyway, however many there are.
-    // So report it only if the ties could matter, or are too many for chance.
-    const matters =
-      ties.decideAnswer ||
-      texts.hasTiesAround ||
-      ties.areMany ||
-      (ties.decideState && steps.isLong);
+    const hasTies = this.#ties.count > 0;
+    // A few lines are often in alphabetical order by chance, so report it only if it could matter.
+    const matters = this.#ties.decideAnswer || texts.hasTiesAround || (hasTies && steps.isLong);
     const isInOrder = texts.mayRun(steps.isNewestFirst ? "down" : "up");
     if (matters && isInOrder && !this.isOfUnsortedFile) return "alphabetical";
     if (steps.isUnordered && !steps.isSlight) return "unordered";
     // In a newest-first export, lines with the same time may or may not have been reversed too.
-    const hasUnsureTies = this.isTurned && steps.isOfStore && ties.exist;
+    const hasUnsureTies = this.isTurned && steps.isOfStore && hasTies;
     if (this.mayBeNewestFirst) return "unclear";
     return hasUnsureTies || (steps.isNewestFirst && steps.isLong) ? "newest" : undefined;
   }

@@ -6,7 +6,7 @@ const STAMP = /^.{0,80}?\d:\d\d:\d\d[\d.,]*/;
  * A log counts as sorted if this many different pairs of lines are in alphabetical order, although
  * their timestamps are equal or missing.
  */
-export const TIES = 5;
+const TIES = 5;
 const NEAR_LETTERS = 4_000;
 
 /** The keys that `sort` may use: bytes in the C locale, and mainly letters and digits in others. */
@@ -40,7 +40,7 @@ function ordersOf(before: string, text: string, orders: typeof ORDERS): typeof O
   });
 }
 
-export const shapeOf = (text: string): string => text.replaceAll(/\d+/g, "").slice(0, 160);
+const shapeOf = (text: string): string => text.replaceAll(/\d+/g, "").slice(0, 160);
 
 /** A line's prefix up to the end of its timestamp, with the digits removed. */
 export const headOf = (text: string): string => shapeOf(STAMP.exec(text)?.[0] ?? "");

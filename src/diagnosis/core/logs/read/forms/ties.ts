@@ -4,7 +4,7 @@
 import { type KeptFact, type LogFact, type OwnedFact, isStop } from "../log-fact.ts";
 import type { CandidateLine } from "../message-finder.ts";
 import { termIn } from "../records/fact-record.ts";
-import { TIES, digitStep, shapeOf } from "./text-order.ts";
+import { digitStep } from "./text-order.ts";
 
 /** The maximum number of facts with the same time that are compared with each other. */
 const TIED_FACTS = 30;
@@ -77,20 +77,10 @@ interface LastChange {
 
 /** Tracks the lines that report changes and share a timestamp, so that their order may matter. */
 export class TiedChanges {
+  count = 0;
   /** True if swapping two lines with the same time could change the answer. */
   decideAnswer = false;
   readonly #last = new Map<string | undefined, LastChange>();
-  /** The first line of each tie, without its digits. A tie that recurs is no further evidence. */
-  readonly #shapes = new Set<string>();
-
-  get exist(): boolean {
-    return this.#shapes.size > 0;
-  }
-
-  /** True if there are too many different ties for all to be in alphabetical order by chance. */
-  get areMany(): boolean {
-    return this.#shapes.size >= TIES;
-  }
 
   /** True if some member's final state depends on the order of lines with the same time. */
   get decideState(): boolean {
@@ -112,7 +102,7 @@ export class TiedChanges {
     const isTie = last.at === time.at && digitStep(last.text, text) === undefined;
     const tied = last.at === time.at ? last.tied : [];
     if (isTie && last.text !== text) {
-      if (!this.areMany) this.#shapes.add(shapeOf(last.text));
+      this.count += 1;
       for (const { fact, member, group } of found.facts)
         for (const first of tied.filter((each) => each.member === member && each.group === group)) {
           this.decideAnswer ||= mayChangeAnswer(first.fact, fact);
