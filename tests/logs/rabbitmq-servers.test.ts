@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
 import { historyOf, wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
-import { type LogLines, readLines } from "../support/server/log-samples.ts";
+import { type LogLines, readLines, sampleLogs } from "../support/server/log-samples.ts";
 
 function answerIn(logs: LogLines) {
   const read = readLines(logs);
@@ -54,6 +54,15 @@ const lose = (second: number, nodes: string, peer: string): Line => [
   second,
   nodes,
   `node rabbit@${peer} down: connection_closed`,
+];
+const forget = (second: number, node: string): readonly Line[] => [
+  [second, "a", `${QUEUE}: removing member (replica) on node rabbit@${node}`],
+  [second + 6, "a", `Asked to remove all stream replicas from node rabbit@${node}`],
+];
+const refuse = (second: number, nodes: string, peer: string): Line => [
+  second,
+  nodes,
+  `** Connection attempt from node rabbit@${peer} rejected. Invalid challenge reply. **`,
 ];
 const withMnesia = (nodes: string): readonly Line[] => [...start(nodes), ...meet(40, nodes)];
 const withKhepri = (nodes: string): readonly Line[] => [
@@ -130,6 +139,23 @@ describe.each([
     expect(answerIn(logsOf("abcde", [...lines, lose(400, "a", "b")])).headline).toBe(LOST);
   });
 
+  test("a node that is forgotten and joins again counts again", () => {
+    const again = [...boots(200, "b"), ...meet(210, "abc"), follow(220, "b", QUEUE, "a")];
+    const lines = [...three, lose(100, "ac", "b"), ...forget(120, "b"), ...again];
+    const answer = answerIn(logsOf("abc", [...lines, lose(300, "ac", "b"), lose(400, "a", "c")]));
+    expect(answer.headline).toBe(LOST);
+  });
+
+  test("forgetting dead nodes mends nothing if their replicas can't be removed", () => {
+    const failed = (second: number, node: string): Line => [
+      second,
+      "a",
+      `${QUEUE}: failed to remove member (replica) on node rabbit@${node}, error: timeout`,
+    ];
+    const tried = [...forget(300, "b"), failed(305, "b"), ...forget(320, "c"), failed(325, "c")];
+    expect(answerIn(logsOf("abc", [...killed, ...tried])).headline).toBe(LOST);
+  });
+
   test("shutting all nodes down is no outage", () => {
     const stop = (second: number, node: string): Line => [second, node, "SIGTERM received"];
     const lines = [...three, stop(100, "b"), stop(105, "c"), stop(110, "a")];
@@ -168,4 +194,104 @@ test.each(["a", "b", "c"])("%s leads the metadata once Khepri is enabled", (seed
   expect(answer.members.find(({ state }) => state === "metadata leader")?.name).toBe(
     `rabbit@${seed}`,
   );
+});
+
+test("nodes that run no Raft group lack neither a leader nor a majority", () => {
+  const losses = [lose(100, "ac", "b"), lose(200, "a", "c")];
+  const beforeKhepri = withMnesia("abc").filter(([, , text]) => !text.includes(STORE));
+  for (const lines of [withMnesia("abc"), beforeKhepri]) {
+    const answer = answerIn(logsOf("abc", [...lines, ...losses]));
+    expect(answer.problems.flatMap(({ members }) => members)).toEqual(["rabbit@b", "rabbit@c"]);
+    expect(answer.outages).toEqual([]);
+  }
+  expect(answerIn(logsOf("abc", [...withMnesia("abc"), ...losses])).state).toBe("unknown");
+});
+
+test("a queue that was shrunk to one replica outlasts the other nodes", () => {
+  const shrunk = [...forget(70, "b"), ...forget(80, "c")].filter(([, , it]) => it.includes(QUEUE));
+  const lines = [...withMnesia("abc"), ...declare(60, "abc"), ...shrunk];
+  const answer = answerIn(logsOf("abc", [...lines, lose(100, "ac", "b"), lose(200, "a", "c")]));
+  expect(answer.headline).toBe(LED);
+  expect(answer.outages).toEqual([]);
+});
+
+test("a connection that no boot follows ends the outage", () => {
+  const cut = [lose(100, "a", "b"), lose(100, "a", "c")];
+  const mended: Line[] = [
+    [200, "a", "node rabbit@b up"],
+    [200, "a", "node rabbit@c up"],
+    [900, "a", "compacting"],
+  ];
+  const lines = [...withMnesia("abc"), ...declare(60, "abc"), ...cut, ...mended];
+  expect(answerIn(logsOf("abc", lines)).problems.filter(({ until }) => !until)).toEqual([]);
+});
+
+test("a newcomer with another cookie hasn't joined", () => {
+  const lines = [...withMnesia("ab"), ...declare(60, "ab"), refuse(100, "a", "c")];
+  const answer = answerIn(logsOf("ab", [...lines, refuse(100, "a", "d"), refuse(120, "a", "c")]));
+  expect(answer.problems.flatMap(({ members }) => members)).toEqual(["rabbit@c", "rabbit@d"]);
+});
+
+test("of two nodes that refuse each other, neither is blamed for its cookie", () => {
+  const cut = [lose(100, "a", "b"), lose(100, "b", "a")];
+  const refusals = [101, 120].flatMap((at) => [refuse(at, "a", "b"), refuse(at, "b", "a")]);
+  const lines = [...withMnesia("ab"), ...declare(60, "ab"), ...cut, ...refusals];
+  const refused = answerIn(logsOf("ab", lines)).problems.filter((it) => it.kind === "not-joined");
+  expect(refused.map(({ members }) => members)).toEqual([[]]);
+});
+
+describe("real servers", () => {
+  const KILLED = { "3.13": "outages/rabbitmq-3.13-killed", "4.2": "outages/rabbitmq-4.2-killed" };
+  const COOKIE = "rabbitmq-changes/4.2-cookie";
+
+  /** The answer at a time of day, from the logs of the nodes with these numbers. */
+  function answerAt(folder: string, time: string, nodes = "123") {
+    const logs = Object.entries(sampleLogs(folder))
+      .filter(([file]) => nodes.includes(file.charAt(1)))
+      .map(([file, lines]) => [file, lines.filter((line) => line.slice(11, 19) < time)] as const);
+    const answer = answerIn(Object.fromEntries(logs));
+    const lasting = answer.problems.filter(({ until }) => until === undefined);
+    return { ...answer, lasting, blamed: lasting.flatMap(({ members }) => members) };
+  }
+
+  test.each(Object.values(KILLED))("one node's return doesn't bring another back: %s", (folder) => {
+    expect(answerAt(folder, "14:52:40", "23").blamed).toEqual(["r1@localhost"]);
+  });
+
+  test.each(Object.values(KILLED))("a node that is still booting has no vote: %s", (folder) => {
+    expect(answerAt(folder, "14:52:00").headline).toBe(LOST);
+    expect(answerAt(folder, "14:52:40").headline).toBe(LED);
+  });
+
+  test("with Mnesia, a partition ends although no node is announced", () => {
+    expect(answerAt(KILLED["3.13"], "14:54:35").state).toBe("healthy");
+  });
+
+  test.each(["13", "23"])("a node that only a cut-off one has lost is not out: %s", (nodes) => {
+    const answer = answerAt(KILLED["3.13"], "14:54:20", nodes);
+    expect(answer.blamed).toEqual(["r3@localhost"]);
+    expect(answer.headline).toBe(LED);
+  });
+
+  test.each(["3.13", "4.2"])("nodes that were removed are not missed: %s", (version) => {
+    for (const nodes of ["123", "13", "23", "3"]) {
+      const answer = answerAt(`rabbitmq-changes/${version}-shrunk`, "24", nodes);
+      expect(answer.headline).toBe(LED);
+      expect(answer.lasting).toEqual([]);
+      expect(answer.servers).toContain("r3@localhost");
+    }
+  });
+
+  test.each(["123", "12", "13", "23", "1", "2", "3"])("a wrong cookie in logs %s", (nodes) => {
+    const answer = answerAt(COOKIE, "14:53:55", nodes);
+    expect(answer.blamed).toEqual(["r3@localhost"]);
+    expect(answer.lasting[0]?.sentence).toContain("cookie differs");
+    expect(JSON.stringify(answer.lasting)).not.toContain("hasn't joined");
+  });
+
+  test("a refusal ends with the next connection, and hides no later outage", () => {
+    expect(answerAt(COOKIE, "14:54:09").state).toBe("healthy");
+    const { lasting } = answerAt(COOKIE, "24");
+    expect(lasting.map(({ kind }) => kind)).toEqual(["unreachable", "unreachable", "no-majority"]);
+  });
 });

@@ -82,11 +82,15 @@ export const NOT_JOINED: KindOfProblem = {
   mayPass: true,
   etcdPage: "op-guide/runtime-configuration/",
 
-  words: (found) => ({
-    brief: `${found.who} hasn't joined`,
-    label: "not joined",
-    sentence: `${found.who} ${failureOf(found)}.`,
-  }),
+  words: (found) => {
+    // A member whose cookie has changed did join, but is kept out now.
+    const hasJoined = found.detail === "changed cookie";
+    return {
+      brief: `${found.who} ${hasJoined ? "is refused" : "hasn't joined"}`,
+      label: hasJoined ? "refused" : "not joined",
+      sentence: `${found.who} ${failureOf(found)}.`,
+    };
+  },
   next: (found) => step(checkOf(found), commandOf(found)),
 };
 
@@ -98,7 +102,7 @@ function failureOf({ detail, at, when, tense, until, setup, hasLeft, quoted }: C
     const why = "more than one server is in bootstrap mode, and each leads a cluster of its own";
     return `${tense("isn't", "wasn't")} added: ${why}`;
   }
-  if (detail === "cookie") {
+  if (detail === "cookie" || detail === "changed cookie") {
     const why = `its Erlang cookie ${tense("differs", "differed")} from that of the others`;
     return `${tense("is", "was")} refused: ${why}`;
   }
@@ -123,7 +127,8 @@ function commandOf(found: Case): string | undefined {
 }
 
 function checkOf({ who, detail = "", setup: { program } }: Case): string {
-  if (detail === "cookie") return "See that all nodes have the same .erlang.cookie.";
+  if (detail === "cookie" || detail === "changed cookie")
+    return "See that all nodes have the same .erlang.cookie.";
   if (detail === "alone" && (program === "consul" || program === "nomad"))
     return (
       `See that as many servers run as bootstrap_expect says, and that ${who} has the right ` +

@@ -16,7 +16,7 @@ import { findingsIn, withCrashLoops } from "./causes/diagnose.ts";
 import { quoted } from "./causes/evidence.ts";
 import { systemNamed } from "./read/systems/index.ts";
 import { GroupLeaders } from "./causes/groups/group-changes.ts";
-import { Replicas } from "./causes/groups/replicas.ts";
+import { Replicas, withoutFailedRemovals } from "./causes/groups/replicas.ts";
 import { withGroupFindings, silentServers } from "./causes/groups/group-findings.ts";
 import { doubtOfLeaderless } from "./causes/leaderless-members.ts";
 import { diagnosisFrom } from "./causes/log-problems.ts";
@@ -65,10 +65,16 @@ export function worstClusterIn(
   return { evidence: { ...worst.evidence, doubt } };
 }
 
-export function diagnosed(indexed: IndexedHistory): LogHistory {
-  const findings = withCrashLoops(findingsIn(indexed));
+export function diagnosed(indexed: IndexedHistory, found = findingsIn(indexed)): LogHistory {
+  const findings = withCrashLoops(found);
   const caveat = indexed.history.caveat ?? doubtOfLeaderless(indexed.lookup, findings);
   return { ...indexed.history, caveat, diagnosis: diagnosisFrom(findings, indexed.lookup) };
+}
+
+/** Diagnoses servers that run no Raft group, and so need neither a leader nor a majority. */
+function diagnosedWithoutRaft(indexed: IndexedHistory): LogHistory {
+  const found = findingsIn(indexed).filter(({ kind }) => kind !== "no-majority");
+  return { ...diagnosed(indexed, found), statuses: withoutRoles(indexed.history.statuses) };
 }
 
 /** Like `historyOf`, but covers all Raft groups, in `allGroups`, if the cluster has several. */
@@ -102,7 +108,10 @@ export function analyse(
   const keys = new Set<string>();
   if (naming !== undefined)
     for (const { group } of all.facts) if (group !== undefined) keys.add(group);
-  const evidence = { ...all, facts: withoutUnusedStores(all.facts, all.members.named) };
+  const used = withoutUnusedStores(all.facts, all.members.named);
+  const evidence = { ...all, facts: withoutFailedRemovals(used) };
+  if (used !== all.facts && used.every(({ group, fact }) => !group || fact.type === "started"))
+    return diagnosedWithoutRaft(historyIn(evidence, logs, now, unfetched));
   if (naming === undefined || keys.size < 2)
     return diagnosed(historyIn(evidence, logs, now, unfetched));
   const key = naming.metadata.find((name) => keys.has(name));

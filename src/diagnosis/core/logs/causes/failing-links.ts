@@ -52,9 +52,14 @@ export function blamedFor(
   const early = links.map((link) => ({ ...link, from: link.from - CLOCK_ERROR_MS }));
   const steps = lostPeers(early);
   const towards = groupBy(links, ({ peer }) => peer);
+  const refusals = lookup.history.conditions.filter(
+    ({ lines }) => lines[0].sign.detail === "changed cookie",
+  );
   return links.map((link) => {
     const { by, peer, from } = link;
     const own = absenceOf(by, link, lookup);
+    // A node whose cookie is wrong loses its peers through no fault of theirs.
+    if (during(refusals, from, from + NOTICED_MS).some(({ member }) => member === by)) return own;
     const late = lookup.lastMoment(own.until);
     const lost = (name: string, at: number): number =>
       lastBy(steps.get(name) ?? [], at)?.count ?? 0;
@@ -64,7 +69,12 @@ export function blamedFor(
     if (lookup.endOf(peer) === -Infinity && lost(by, countedAt) > 1) {
       const missing = (name: string) => during(towards.get(name) ?? [], from, late);
       const hasWonSince = lookup.leads(peer, late) && !lookup.leads(peer, from);
-      const isMissed = missing(by).some((each) => lookup.isWithLeader(each.by, late));
+      // A node that lost the informant at that time would also have logged the loss of the peer.
+      const isWitness = (other: FailedLink): boolean =>
+        lookup.history.habits.connectsNodes === true && Math.abs(other.from - from) <= NOTICED_MS;
+      const isMissed = missing(by).some(
+        (each) => lookup.isWithLeader(each.by, late) || isWitness(each),
+      );
       if ((hasWonSince || isMissed) && missing(peer).every((each) => each.by === by)) return own;
     }
     const peerLeads = lookup.leads(peer, late);

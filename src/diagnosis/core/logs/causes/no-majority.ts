@@ -124,6 +124,8 @@ function leavesLeaderBehind(at: number, lookup: Lookup): boolean {
 function stallsSilently(at: number, late: number, lookup: Lookup): boolean {
   const { habits, facts, members } = lookup.history;
   if (!habits.stallsSilently || runningAt(late, at, lookup).length === 0) return false;
+  // Without a line about any Raft group, the servers may run none.
+  if (facts.every(({ group }) => group === undefined)) return false;
   // Servers that are known only as somebody's peers may be voters too.
   const known = new Set(members.flatMap(({ names }) => names));
   if (facts.some(({ fact }) => fact.isClustered && !known.has(fact.other))) return false;
@@ -132,6 +134,10 @@ function stallsSilently(at: number, late: number, lookup: Lookup): boolean {
     ({ fact, group }) => group && fact.type !== "named" && !habits.groups?.metadata.includes(group),
   );
   const holders = new Set(ofQueue.map(({ owner }) => owner.name));
+  for (const { fact } of ofQueue) {
+    if (fact.replica === "dropped") holders.delete(fact.other);
+    if (fact.replica === "kept") holders.add(fact.other);
+  }
   const voters = holders.size > 0 ? [...holders] : votersAt(lookup.history, at).names;
   const out = voters.filter((name) => lookup.statusAt(name, at)?.life === "down").length;
   return majorityAmong({ count: voters.length, isWhole: false }, { out }) === "no";

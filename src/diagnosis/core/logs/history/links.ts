@@ -97,6 +97,11 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
     .filter(({ sign, by, at }) => !isProbable(sign) || lookup.statusAt(by, at)?.life !== "absent")
     .filter((complaint) => !isOwnClosing(complaint) && !isLateRetry(complaint, lookup))
     .filter((complaint) => complaint.at < droppedAt(complaint))
+    // An Erlang node stays connected after its removal, until it is stopped.
+    .filter(
+      ({ peer = "", at }) =>
+        !lookup.history.habits.connectsNodes || lookup.statusAt(peer, at)?.life !== "absent",
+    )
     // If the writer has lost its leader too, a peer's campaign doesn't show that the peer is cut
     // off.
     .filter(
@@ -256,7 +261,8 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
   ];
   if (lookup.isMember(peer)) ends.push(next(`absent ${peer}`), next(`absent ${by}`));
   // A host name can't be matched to its IP address, so any new connection counts for it.
-  else
+  // An Erlang node has only one name, so another node's return says nothing about it.
+  else if (!lookup.history.habits.connectsNodes)
     ends.push(next(/[a-z]/i.test(hostOf(peer)) ? `connects ${by}` : `hears ${by} ${hostOf(peer)}`));
   // After the complainer restarts or its log ends, it is enough that anyone hears from the peer.
   const gone = Math.min(next(`start ${by}`), lookup.endOf(by));

@@ -26,6 +26,9 @@ export class Roster {
    * True if only the leader logs a removal in this system, so other members' lists may be stale.
    */
   readonly #leaderRemoves: boolean;
+  readonly #addsSilently: boolean;
+  /** When each member was removed, in a system that logs no additions. */
+  readonly #forgotten = new Map<LogMember, number>();
   /** Each member's latest term, and when its term last went back because of a restore or a wipe. */
   readonly terms = new PerMember((): { term?: number; resetAt: number } => ({
     resetAt: -Infinity,
@@ -39,6 +42,7 @@ export class Roster {
     this.#named = named;
     this.#ends = ends;
     this.#leaderRemoves = habits.leadersOnly?.includes("removed") === true;
+    this.#addsSilently = habits.connectsNodes === true;
     this.#lists = settledLists(besideElections(facts), named);
     // A list with a single voter isn't complete if other members keep logging after it (rule 6).
     const isOutlived = ({ owner, at }: TimedFact): boolean =>
@@ -88,6 +92,7 @@ export class Roster {
   /** Updates the roster with the next fact. Facts must come in order of time. */
   add(timed: TimedFact): void {
     const { fact, term, owner } = timed;
+    if (this.#forgotten.size > 0) this.#readmit(timed);
     if (fact.type === "role") {
       const last = this.terms.of(owner);
       for (const [member, by] of this.#removers) if (by === owner) this.#removers.delete(member);
@@ -104,9 +109,21 @@ export class Roster {
     } else if (!isBallot(fact) && fact.type !== "follows") this.#addChange(timed);
   }
 
+  /** No line says that a node is added again. It is back once it is in touch with the cluster. */
+  #readmit({ fact, owner, at }: TimedFact): void {
+    const peers = fact.isClustered ? [owner, this.#named(fact.other)] : [];
+    for (const member of fact.leader === undefined ? peers : [owner]) {
+      if (at <= (this.#forgotten.get(member) ?? Infinity) + CLOCK_ERROR_MS) continue;
+      this.#forgotten.delete(member);
+      this.present.add(member);
+    }
+  }
+
   #addChange(timed: TimedFact): void {
     const { fact, owner } = timed;
     const list = this.#lists.get(timed);
+    if (fact.type === "removed" && this.#addsSilently)
+      this.#forgotten.set(this.#named(fact.other), timed.at);
     // An observer counts as a learner at once, even if this list is immediately replaced.
     if (fact.type === "members" && fact.isObserver)
       for (const name of fact.learners ?? []) this.learners.add(this.#named(name));

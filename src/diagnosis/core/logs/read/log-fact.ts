@@ -111,6 +111,8 @@ export type LogFact =
     } & PeerAddress)
   /** The line shows only that the writer exists, and `other` too if that is given. */
   | ({ readonly type: "mentions"; readonly other?: string; readonly address?: string } & Labels)
+  /** The writer is removing the replica that `other` holds, or has failed to. */
+  | { readonly type: "mentions"; readonly other: string; readonly replica: "dropped" | "kept" }
   /** The writer started as the only member of its cluster. */
   | { readonly type: "mentions"; readonly isSole: true }
   /** The writer is a client of the servers, and runs no Raft. */
@@ -268,6 +270,11 @@ export interface LogSystem {
   readonly stepsDown?: true;
   /** Nobody logs a lost majority: a leader stays in its role, and a follower's pre-votes are silent. */
   readonly stallsSilently?: true;
+  /**
+   * Each server is an Erlang node. It has one name, logs each connection that it gains or loses, and
+   * connects early in its boot, long before it can vote.
+   */
+  readonly connectsNodes?: true;
   /** The system logs no reconnections, but repeats a connection error at least this often. */
   readonly complainsEveryMs?: number;
   /** Matches a connection error which shows that earlier attempts have failed too. */

@@ -2,15 +2,33 @@
 import { during, entryOf } from "../../../../../core/base/index.ts";
 import type { ProblemFinding } from "../../../../../core/problems/index.ts";
 import type { AllGroups } from "../../history/all-groups.ts";
+import { between } from "../../history/fact-index.ts";
 import type { IndexedHistory } from "../../history/history.ts";
 import type { TimedFact } from "../../history/log-history.ts";
 import type { Lookup } from "../../history/lookup.ts";
 import { majorityAmong } from "../../history/majority.ts";
-import { CLOCK_ERROR_MS } from "../../read/times.ts";
+import { besideElections } from "../../read/records/fact-kinds.ts";
+import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../../read/times.ts";
+
+/**
+ * Drops the removal of a server if a group then failed to give up its replica there, as it does
+ * without a majority. That group still counts the server as a voter.
+ */
+export function withoutFailedRemovals(facts: readonly TimedFact[]): readonly TimedFact[] {
+  const failures = besideElections(facts).filter(({ fact }) => fact.replica === "kept");
+  if (failures.length === 0) return facts;
+  const hasFailed = ({ fact, at }: TimedFact): boolean =>
+    between(failures, at - QUIET_MS, at + QUIET_MS).some((each) => each.fact.other === fact.other);
+  return facts.filter((timed) => timed.fact.type !== "removed" || !hasFailed(timed));
+}
 
 export class Replicas {
   /** The servers that hold each group: those that log about it, or are named as its leader. */
   readonly holders: AllGroups["holders"];
+  /** For each group, when the servers' replicas were removed. */
+  readonly #dropped = new Map<string, Map<string, number>>();
+  /** Like `holders`, but with the servers whose replicas were removed. */
+  readonly #everHolders = new Map<string, Set<string>>();
   readonly #lookup: Lookup;
   readonly #absences: readonly ProblemFinding[];
 
@@ -20,16 +38,32 @@ export class Replicas {
     { lookup, members }: IndexedHistory,
     findings: readonly ProblemFinding[],
   ) {
-    const holders = new Map<string, Set<string>>();
     const lacksMajority = findings.some(({ kind }) => kind === "no-majority");
-    for (const { fact, owner, group = "" } of lacksMajority ? facts : []) {
-      const own = entryOf(holders, group, () => new Set<string>());
+    for (const { fact, owner, at, group = "" } of lacksMajority ? facts : []) {
+      const own = entryOf(this.#everHolders, group, () => new Set<string>());
       own.add(owner.name);
       if (fact.leader !== undefined) own.add(members.named(fact.leader).name);
+      const dropped = entryOf(this.#dropped, group, () => new Map<string, number>());
+      // A server that takes part well after its removal has got a new replica.
+      if (at > (dropped.get(owner.name) ?? Infinity) + NOTICE_MS && fact.type !== "mentions")
+        dropped.delete(owner.name);
+      if (fact.replica === undefined) continue;
+      const { name } = members.named(fact.other);
+      own.add(name);
+      if (fact.replica === "dropped") dropped.set(name, at);
+      else dropped.delete(name);
     }
-    this.holders = holders;
+    this.holders = new Map(
+      Array.from(this.#everHolders.keys(), (group) => [group, new Set(this.#holdersAt(group))]),
+    );
     this.#lookup = lookup;
     this.#absences = findings.filter(({ effect }) => effect === "no-vote");
+  }
+
+  #holdersAt(group: string, at = Number.MAX_VALUE): readonly string[] {
+    const dropped = this.#dropped.get(group);
+    const all = [...(this.#everHolders.get(group) ?? [])];
+    return all.filter((name) => at < (dropped?.get(name) ?? Infinity));
   }
 
   /**
@@ -42,10 +76,13 @@ export class Replicas {
     const works = (name: string): boolean =>
       !away.has(name) && this.#lookup.endOf(name) >= at - CLOCK_ERROR_MS;
     return new Map(
-      Array.from(this.holders, ([group, own]) => {
-        const out = [...own].filter(isDown).length;
-        const working = [...own].filter(works).length;
-        return [group, majorityAmong({ count: own.size, isWhole: false }, { working, out })];
+      Array.from(this.#everHolders, ([group, { size }]) => {
+        const own = this.#holdersAt(group, at);
+        const out = own.filter(isDown).length;
+        const working = own.filter(works).length;
+        // A group that was shrunk may be smaller than any usual size.
+        const isWhole = own.length < size && working === own.length;
+        return [group, majorityAmong({ count: own.length, isWhole }, { working, out })];
       }),
     );
   }

@@ -5,6 +5,7 @@ import { type TimedSign, plainSign } from "../../read/records/sign-record.ts";
 import { isHint, isProbable } from "../../read/sign.ts";
 import { EXIT_MS, NOTICE_MS } from "../../read/times.ts";
 import { withBlame, withLockout } from "./blame.ts";
+import { withCookieBlame } from "./cookies.ts";
 import { lifeAfter } from "./deaths.ts";
 import { unawareOfRemoval } from "./removals.ts";
 import { around } from "../fact-index.ts";
@@ -20,7 +21,8 @@ export function blamedSignsOf(kind: ProblemKind, lookup: Lookup): readonly Blame
     .filter((timed) => !isRefuted(kind, timed, lookup))
     .map((timed) => extended(plainSign(timed), partiesOf(kind, timed, lookup)));
   if (blames === "odd end") return withBlame(lines, lookup);
-  return blames === "locked out" ? withLockout(lines, lookup) : lines;
+  if (blames !== "locked out") return lines;
+  return withLockout(lines, lookup).map((line) => withCookieBlame(line, lookup));
 }
 
 function partiesOf(

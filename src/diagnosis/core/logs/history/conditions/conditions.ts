@@ -130,6 +130,7 @@ function overAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup: Loo
     back,
     kind === "not-a-member" ? listedAt(line, lookup) : Infinity,
     kind === "not-joined" ? reachedAt(line, lookup) : Infinity,
+    kind === "not-joined" ? acceptedAt(line, lookup) : Infinity,
     // A server logs "no known peers" only once, so silence doesn't end that problem.
     sign.detail === "alone" ? Infinity : quiet(isCalled ? REPEAT_MS : QUIET_MS),
   );
@@ -205,6 +206,15 @@ function listedAt({ member, by, lastAt, file, line }: BlamedSign, { history }: L
       each.fact.names.some((name) => names.includes(name)),
   );
   return list?.at ?? Infinity;
+}
+
+/** When two Erlang nodes connect after a refusal, which shows that their cookies match. */
+function acceptedAt({ by, peer, lastAt }: BlamedSign, lookup: Lookup): number {
+  if (!lookup.history.habits.connectsNodes) return Infinity;
+  return Math.min(
+    lookup.next(`hears ${by} ${peer}`, lastAt),
+    lookup.next(`hears ${peer} ${by}`, lastAt),
+  );
 }
 
 /** When a leader first reached the member, in systems whose followers don't log that. */

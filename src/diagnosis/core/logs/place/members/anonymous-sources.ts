@@ -126,6 +126,8 @@ function hasTwoViews(facts: readonly LoggedFact[]): boolean {
   return views
     .toSorted((a, b) => a.at - b.at)
     .some(({ view: { key, excludes, withinMs }, group, at }) => {
+      // A member that joins a cluster gives up its own terms, and may meet the same numbers again.
+      if (key === "joined") latest.clear();
       const isSecond = excludes.some((other) => {
         const apart = at - (latest.get(`${group} ${other}`) ?? -Infinity);
         return apart <= withinMs && (apart > 0 || other !== key);
@@ -142,6 +144,7 @@ interface View {
 }
 
 function viewOf({ fact, term, system }: LoggedFact): View | undefined {
+  if (fact.type === "joined") return { key: "joined", excludes: [], withinMs: 0 };
   const isWin = fact.role === "leader";
   const follows = fact.type === "follows" && fact.leader !== undefined;
   if (systemNamed(system)?.knowsMembersBy === "names") {

@@ -61,6 +61,17 @@ const LINES: readonly LinePattern[] = [
     other,
     ...(isRabbit && { isClustered: true }),
   })),
+  // `forget_cluster_node` logs these once it has removed the node. Version 3.13 lacks the first.
+  nodeLine(
+    `(?:Will remove all queues|Asked to remove all stream replicas) from node ${NODE}`,
+    ([other = ""]) => ({ type: "removed", other }),
+  ),
+  groupLine(String.raw`removing member \(replica\) on node ${NODE}`, ([other = ""]) => [
+    { type: "mentions", other, replica: "dropped" },
+  ]),
+  groupLine(String.raw`failed to remove member \(replica\) on node ${NODE}, `, ([other = ""]) => [
+    { type: "mentions", other, replica: "kept" },
+  ]),
   {
     pattern: new RegExp(`${PROCESS}Khepri clustering: Node ${NODE} successfully added`),
     read: () => owned({ type: "joined" }, undefined, METADATA),
@@ -106,6 +117,8 @@ export const RABBITMQ: LogSystem = {
     ..."leader,Leader,term ,term:,vote,election,Starting,SIGTERM,asked to stop".split(","),
     "BOOT FAILED",
     "ully added to",
+    " remove all ",
+    "(replica) on",
     "node           :",
     " down: ",
     " up\n",
@@ -125,4 +138,5 @@ export const RABBITMQ: LogSystem = {
   },
   namesLeader: true,
   stallsSilently: true,
+  connectsNodes: true,
 };
