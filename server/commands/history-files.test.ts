@@ -107,7 +107,15 @@ describe("the recording that history writes", () => {
     expect(out).toContain("1 line about Raft could not be read.");
   });
 
-  const COLLECTIONS = new Set(["explained", "faults", "outages", "repaired", "stories", "truths"]);
+  const COLLECTIONS = new Set([
+    "explained",
+    "faults",
+    "outages",
+    "rabbitmq-changes",
+    "repaired",
+    "stories",
+    "truths",
+  ]);
   const foldersIn = (folder: string): readonly string[] =>
     readdirSync(folder, { withFileTypes: true })
       .filter((entry) => entry.isDirectory())
