@@ -176,6 +176,9 @@ const PICTURES = {
     const logs = ["a", "b", "c"].map((id) => `samples/election/etcd-${id}.log`);
     await open(page, ["--follow", ...logs]);
     await waitForText(page, "Last known");
+    // The panel may have opened by itself.
+    const name = "Incidents";
+    await page.getByRole("button", { name }).or(page.getByRole("tab", { name })).click();
     await waitForText(page, "Watch it in slow motion");
   },
   async bridge(page) {
