@@ -22,12 +22,13 @@ export function withCookieBlame(line: BlamedSign, lookup: Lookup): BlamedSign {
   const all = [...nodes.keys()].filter(isOfCluster);
   const countLost = (name: string): number =>
     all.filter((other) => areApart(name, other, at + CLOCK_ERROR_MS, lookup)).length;
-  const [own, theirs] = [countLost(by), countLost(peer)];
-  const hasMost = 2 * own < all.length;
+  const lostByWriter = countLost(by);
+  const lostByPeer = countLost(peer);
+  const writerHasMost = 2 * lostByWriter < all.length;
   const changed = { ...sign, detail: "changed cookie" };
-  if (own > theirs && !hasMost) return { ...turned, sign: changed };
-  const isPeers = theirs > own || (hasMost && lookup.endOf(peer) < at);
-  return isPeers
+  if (lostByWriter > lostByPeer && !writerHasMost) return { ...turned, sign: changed };
+  const blamesPeer = lostByPeer > lostByWriter || (writerHasMost && lookup.endOf(peer) < at);
+  return blamesPeer
     ? { ...line, sign: changed }
     : { ...line, sign: changed, member: undefined, other: undefined };
 }
