@@ -48,7 +48,11 @@ export function doubtOfHealth(history: LogHistory, logs: ReadLogs): string | und
   const unheard = unheardSinceOutage(history, last);
   if (unheard !== undefined)
     return `No line shows ${displayText(unheard)} running since the majority was lost`;
-  return doubtOfSearch(logs.subjects, facts);
+  const replaced = unheardSinceLeading(history, last);
+  return (
+    doubtOfSearch(logs.subjects, facts) ??
+    (replaced && `No line shows ${displayText(replaced)} running since it led`)
+  );
 }
 
 /** A member that may still lead its own one-member cluster when the logs end. */
@@ -75,6 +79,33 @@ function unheardSinceOutage(
     !names.some((each) => heard.has(each)) &&
     !signs.some(({ sign, peer }) => sign.kind === "unreachable" && peer === name);
   return members.find(isUnknown)?.name;
+}
+
+/**
+ * A replaced leader whose log ends while it still led, and of which nothing is known since. Had it
+ * run on, it would have logged its successor, so it has failed or its log is incomplete (rule 1).
+ */
+function unheardSinceLeading(history: LogHistory, last: LogLeadership): string | undefined {
+  const { ends, leaders, statuses, facts, signs, habits, group } = history;
+  // Among many groups, only the metadata group's old leader is sure to log that.
+  if (group && habits.groups?.metadata.includes(group) === false) return undefined;
+  for (const [member, end] of ends) {
+    if (member === last.leader || end >= last.from - CLOCK_ERROR_MS) continue;
+    const own = leaders.findLast(({ leader }) => leader === member);
+    if (own === undefined || (own.end?.latest ?? Infinity) <= end) continue;
+    const status = statuses.kinds.findLast((each) => each.member === member)?.status;
+    if (status?.why !== "silent") continue;
+    const since = leaders.find(({ from }) => from > end)?.from ?? end;
+    const isHeard = between(facts, since - CLOCK_ERROR_MS, Infinity).some(({ fact }) =>
+      member.names.includes(heardIn(fact) ?? ""),
+    );
+    const isMissed = signs.some(
+      ({ sign, peer, lastAt }) =>
+        sign.kind === "unreachable" && peer === member.name && lastAt > end,
+    );
+    if (!isHeard && !isMissed) return member.name;
+  }
+  return undefined;
 }
 
 /**
