@@ -226,6 +226,16 @@ test("a connection that no boot follows ends the outage", () => {
   expect(answerIn(logsOf("abc", lines)).problems.filter(({ until }) => !until)).toEqual([]);
 });
 
+test("a node that is lost during its boot has been down all along", () => {
+  const boot: Line[] = [lose(100, "ac", "b"), [200, "ac", "node rabbit@b up"]];
+  const lines = [...withMnesia("abc"), ...declare(60, "abc"), ...boot];
+  const [booting] = answerIn(logsOf("abc", lines)).problems;
+  const { problems } = answerIn(logsOf("abc", [...lines, lose(210, "ac", "b")]));
+  expect(booting?.sentence).toContain("may still be starting");
+  expect(problems).toMatchObject([{ from: booting?.from, members: ["rabbit@b"] }]);
+  expect(problems[0]?.sentence).toContain("its log ends");
+});
+
 test("a newcomer with another cookie hasn't joined", () => {
   const lines = [...withMnesia("ab"), ...declare(60, "ab"), refuse(100, "a", "c")];
   const answer = answerIn(logsOf("ab", [...lines, refuse(100, "a", "d"), refuse(120, "a", "c")]));
@@ -261,6 +271,12 @@ describe("real servers", () => {
   test.each(Object.values(KILLED))("a node that is still booting has no vote: %s", (folder) => {
     expect(answerAt(folder, "14:52:00").headline).toBe(LOST);
     expect(answerAt(folder, "14:52:40").headline).toBe(LED);
+  });
+
+  test.each(Object.values(KILLED))("a booting node is not called down: %s", (folder) => {
+    const [dead, booting] = answerAt(folder, "14:52:00").lasting;
+    expect(dead?.sentence).toMatch(/^r1@localhost.* its log ends/);
+    expect(booting?.sentence).toMatch(/^r2@localhost.* may still be starting/);
   });
 
   test("with Mnesia, a partition ends although no node is announced", () => {

@@ -67,6 +67,8 @@ export interface Occurrence extends Particulars {
   readonly crashedAt?: number | undefined;
   /** When a member that was out of reach logged its start. */
   readonly startedAt?: number | undefined;
+  /** Whether a member that was down is connected again, but no line shows that it serves. */
+  readonly isBooting?: boolean;
   /** Whether the problem ended because the member was dropped from the member list. */
   readonly hasLeft?: boolean;
   readonly count: number;

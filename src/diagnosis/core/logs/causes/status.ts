@@ -9,7 +9,7 @@ import {
 } from "../../../../core/stream/analysis/index.ts";
 import { type Cluster, lacksLog, isTakingPart } from "../../../../core/stream/cluster/index.ts";
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
-import { censusAt } from "../history/census.ts";
+import { censusAt, isDownOrBooting } from "../history/census.ts";
 import {
   type AllGroups,
   type GroupChange,
@@ -134,7 +134,7 @@ function strandedAmong(
     return [];
   return leaderless.filter(({ group }) => {
     const own = [...(holders.get(group) ?? [])];
-    const out = own.filter((name) => nodes.get(name)?.isInactive).length;
+    const out = own.filter((name) => isDownOrBooting(nodes.get(name))).length;
     return majorityAmong({ count: own.length, isWhole: false }, { out }) === "no";
   });
 }

@@ -160,6 +160,7 @@ function findingOf(
     hasLeft: until < Infinity && lookup.statusAt(member, until)?.life === "absent",
     forMs: until === Infinity ? silenceOf(member, from, lookup) : undefined,
     startedAt,
+    isBooting: until === Infinity && lookup.statusAt(member, lookup.end)?.why === "booting",
     wasLeader,
     isFormerLeader: wasLeader && !leads,
     effect: isOut ? "no-vote" : "risk",

@@ -71,12 +71,18 @@ const REMARKS: Readonly<Record<NonNullable<MemberStatus["why"]>, string>> = {
   shutdown: "it was shut down",
   sealed: "it is sealed",
   stopped: "it does not respond, and its log is silent",
+  booting: "it is connected again, but may still be starting",
   silent: "no recent sign of life",
   "no log": "no log of its own",
   unfetched: "its log can't be fetched",
   lost: "it has lost contact with another member",
   abandoned: "the others no longer follow it",
 };
+
+/** Whether the node's Raft isn't running, even if its process is. */
+export function isDownOrBooting(node: ClusterNode | undefined): boolean {
+  return node !== undefined && (node.isInactive || node.otherWords.includes(REMARKS.booting));
+}
 
 export function changeOf({ times, kinds, terms }: StatusChanges, index: number): NodeChangeMessage {
   const ts = times[index] as number;
@@ -93,7 +99,8 @@ export function changeOf({ times, kinds, terms }: StatusChanges, index: number):
 }
 
 const stateOf = memoizeWeak(({ member, status }: StatusKind): string => {
-  const { life, role, isLearner, isLeaderless } = status;
+  const { role, isLearner, isLeaderless } = status;
+  const life = status.why === "booting" ? "unknown" : status.life;
   const why = status.why ?? (member.files.length === 0 && "no log");
   const words = [
     life === "down" ? "inactive" : (role ?? (life === "up" && "running")),

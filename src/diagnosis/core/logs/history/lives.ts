@@ -39,6 +39,8 @@ interface Life {
   readonly starts: readonly TimedFact[];
   readonly logsEndAt: number;
   readonly downtimes: Downtime[];
+  /** The parts of its downtimes in which peers were connected to it again. */
+  readonly boots: { readonly at: number; until: number }[];
 }
 
 export class Lives {
@@ -61,6 +63,7 @@ export class Lives {
       starts: index.all(member, "started"),
       logsEndAt: ends.get(member) ?? -Infinity,
       downtimes: [],
+      boots: [],
     }));
     facts.forEach((timed) => this.#add(timed));
     for (const [member, at] of ends) this.#logsAgain(member, at);
@@ -105,6 +108,13 @@ export class Lives {
     return last !== undefined && at < last.until ? last : undefined;
   }
 
+  /** Whether the member's process is connected again, although its Raft still counts as down. */
+  isBooting(member: LogMember, at: number): boolean {
+    const boot = lastBy(this.#lives.of(member).boots, at);
+    const down = this.downtimeAt(member, at);
+    return boot !== undefined && down !== undefined && down.at < boot.at && at < boot.until;
+  }
+
   /** The first downtime that begins at or after that time. */
   nextDowntime(member: LogMember, from: number): Downtime | undefined {
     const all = this.downtimes(member);
@@ -125,8 +135,7 @@ export class Lives {
     const other = name === undefined ? undefined : this.#sources.members.named(name);
     if (fact.type !== "trouble") {
       const isSign = fact.type === "reconnected" || fact.type === "pinged";
-      if (other !== undefined && isSign && !this.#mayBeBooting(other, timed))
-        this.#runs(other, at, true);
+      if (other !== undefined && isSign) this.#connects(other, timed);
       if (other !== undefined && fact.type === "removed") this.#removed.add(other);
       if (other !== undefined && fact.type === "added") this.#removed.delete(other);
     } else if (fact.trouble === "shutdown" || fact.trouble === "sealed") {
@@ -142,6 +151,8 @@ export class Lives {
     } else if (fact.trouble === "lost-connection" && other !== undefined) {
       const ending = this.#lasting(other);
       if (ending !== undefined && fact.loss === "closed") this.#exits.add(ending);
+      const boot = this.#lives.of(other).boots.at(-1);
+      if (boot?.until === Infinity && down === undefined) boot.until = at;
       // Don't blame the peer if the writer is leaving, since it then loses all its connections.
       const leaves = down !== undefined || this.#removed.has(owner);
       if (!leaves && other !== owner && this.#hasStopped(other, timed))
@@ -167,6 +178,13 @@ export class Lives {
     if (index.events(member, "closed", known, last - NOTICE_MS).length > 0) return false;
     const isOverdue = at - last > (this.#sources.habits.paceMs ?? Infinity);
     return isOverdue || fact.loss === "closed";
+  }
+
+  #connects(member: LogMember, timed: TimedFact): void {
+    const { at } = timed;
+    const { boots } = this.#lives.of(member);
+    if (this.#mayBeBooting(member, timed)) boots.push({ at, until: Infinity });
+    else this.#runs(member, at, true);
   }
 
   /**

@@ -133,8 +133,19 @@ export interface MemberStatus {
    * Whether the member runs. `up` needs a recent sign of life; `absent` means not in the cluster.
    */
   readonly life: "up" | "down" | "unknown" | "absent";
-  /** Why the member is down, or why its state is unknown. */
-  readonly why?: HowDown | "silent" | "no log" | "unfetched" | "lost" | "abandoned" | undefined;
+  /**
+   * Why the member is down, or why its state is unknown. `booting` follows a `HowDown`: the process
+   * is connected again, so only its Raft counts as down, and users aren't told that it is.
+   */
+  readonly why?:
+    | HowDown
+    | "booting"
+    | "silent"
+    | "no log"
+    | "unfetched"
+    | "lost"
+    | "abandoned"
+    | undefined;
   readonly isLearner?: true | undefined;
   /** True if the member is up, and the cluster is known to have no leader. */
   readonly isLeaderless?: true | undefined;

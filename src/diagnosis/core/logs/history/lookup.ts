@@ -1,5 +1,5 @@
 /** Looks up in a history who led at a time, and when a member next started or was heard. */
-import { entryOf, firstIndexWhere, groupBy, mapSome, only } from "../../../../core/base/index.ts";
+import { entryOf, firstIndexWhere, groupBy, only } from "../../../../core/base/index.ts";
 import { timeRangeAt } from "../place/coverage.ts";
 import { hostOf } from "../place/members/addresses.ts";
 import { PerMember } from "../place/members/per-member.ts";
@@ -132,16 +132,22 @@ export class Lookup {
     return index === undefined ? undefined : kinds[index]?.status;
   }
 
-  /** The periods in which the member was down. Each ends at its next change of status. */
+  /** The periods in which the member was down. Each includes the boots that follow it. */
   downtimesOf(name: string): readonly Downtime[] {
     const { times, kinds } = this.history.statuses;
     const own = this.#statuses.get(name) ?? [];
-    return mapSome(own, (index, place) => {
+    const downtimes: Downtime[] = [];
+    own.forEach((index, place) => {
       const status = kinds[index]?.status;
-      if (status?.life !== "down") return undefined;
+      if (status?.life !== "down") return;
+      const at = times[index] ?? 0;
       const until = times[own[place + 1] ?? times.length] ?? Infinity;
-      return { at: times[index] ?? 0, until, how: status.why as HowDown };
+      const last = downtimes.at(-1);
+      const goesOn = status.why === "booting" || status.why === last?.how;
+      if (goesOn && last?.until === at) last.until = until;
+      else if (status.why !== "booting") downtimes.push({ at, until, how: status.why as HowDown });
     });
+    return downtimes;
   }
 
   /** The leaderships in force at `at`. A split brain has two, with the newer one last. */

@@ -282,7 +282,8 @@ class StatusReader {
       );
     const down = lives.downtimeAt(member, at);
     // A member whose log can't be fetched isn't known to be down: it may have restarted.
-    if (down !== undefined && !isUnfetched) return stateOf("down", down.how);
+    if (down !== undefined && !isUnfetched)
+      return stateOf("down", lives.isBooting(member, at) ? "booting" : down.how);
     const { lost } = known;
     const isLost = lost !== undefined && (at < lost.at + REPEAT_MS || last < lost.at + REPEAT_MS);
     if (!writes && !isHeard) return stateOf("unknown", why);
