@@ -39,6 +39,23 @@ it.each([
   expect(redactFrame(event(within(PAIR)))).toBe(event(within(MASKED_PAIR)));
 });
 
+it("64-bit numbers in a text stay exact beside a secret", () => {
+  const integer = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 64n });
+  fc.assert(
+    fc.property(integer, (id) => {
+      const ids = `"from":${id},"ids":[${id + 1n},1000000000000000],"note":"lease ${id}"`;
+      const inner = (pair: string) => `{${ids},"put":${pair}}`;
+      const details = (pair: string) => event(`${inner(pair)} ${JSON.stringify(inner(pair))}`);
+      expect(redactFrame(details(PAIR))).toBe(details(MASKED_PAIR));
+    }),
+  );
+});
+
+it("a long number in a text is masked if it is the secret", () => {
+  const details = 'put {"key":"db/password","value":"1234567890123456789"}';
+  expect(redactFrame(event(details))).not.toMatch(/\d{16}/);
+});
+
 it("a text with too many false starts loses its rest", () => {
   const redacted = redactFrame(event('{"x"}\n'.repeat(20) + PAIR));
   expect(redacted).not.toContain("MADEUP");

@@ -28,8 +28,7 @@ function createMasking(depth: number): Required<JsonRewrite> {
   const text = (key: string, value: string): string => {
     if (inner === undefined || !value.includes('"') || !mayHoldSecret(value))
       return maskField(key, value);
-    const masked = rewriteJsonInText(value, (json, source) => rewriteSource(json, source, inner));
-    return maskField(key, masked);
+    return maskField(key, rewriteJsonInText(value, inner));
   };
   return {
     text,
