@@ -156,6 +156,29 @@ describe.each([
     expect(answerIn(logsOf("abc", [...killed, ...tried])).headline).toBe(LOST);
   });
 
+  test("a broken link between two followers costs no majority", () => {
+    const cut: Line[] = [
+      [100, "b", "node rabbit@c down: net_tick_timeout"],
+      [101, "c", "node rabbit@b down: net_tick_timeout"],
+      [200, "abc", "compacting"],
+    ];
+    for (const more of [[], meet(160, "bc")]) {
+      const answer = answerIn(logsOf("abc", [...three, ...cut, ...more]));
+      expect(answer.headline).toBe(LED);
+      expect(answer.outages).toEqual([]);
+    }
+  });
+
+  test.each([
+    ["abc", ["rabbit@b"]],
+    ["a", []],
+  ])("the survivor isn't blamed for a returning node's cookie, in logs %s", (nodes, blamed) => {
+    const back = [...boots(300, "b"), refuse(301, "a", "b"), refuse(320, "a", "b")];
+    const { problems } = answerIn(logsOf(nodes, [...killed, ...back]));
+    const refused = problems.filter(({ kind }) => kind === "not-joined");
+    expect(refused.map(({ members }) => members)).toEqual([blamed]);
+  });
+
   test("shutting all nodes down is no outage", () => {
     const stop = (second: number, node: string): Line => [second, node, "SIGTERM received"];
     const lines = [...three, stop(100, "b"), stop(105, "c"), stop(110, "a")];
@@ -236,6 +259,17 @@ test("a node that is lost during its boot has been down all along", () => {
   expect(problems[0]?.sentence).toContain("its log ends");
 });
 
+test.each([
+  ["c", "unknown"],
+  ["ac", "healthy"],
+])("if a queue's new leader is logged by %s, the state is %s", (followers, state) => {
+  const first = [...withMnesia("abc"), ...declare(60, "abc")].filter(
+    ([, , it]) => !it.includes(STORE),
+  );
+  const second = [wins(100, "b", QUEUE, 2), follow(100, followers, QUEUE, "b", 2)];
+  expect(answerIn(logsOf("abc", [...first, ...second])).state).toBe(state);
+});
+
 test("a newcomer with another cookie hasn't joined", () => {
   const lines = [...withMnesia("ab"), ...declare(60, "ab"), refuse(100, "a", "c")];
   const answer = answerIn(logsOf("ab", [...lines, refuse(100, "a", "d"), refuse(120, "a", "c")]));
@@ -277,6 +311,12 @@ describe("real servers", () => {
     const [dead, booting] = answerAt(folder, "14:52:00").lasting;
     expect(dead?.sentence).toMatch(/^r1@localhost.* its log ends/);
     expect(booting?.sentence).toMatch(/^r2@localhost.* may still be starting/);
+  });
+
+  test.each(["14:49:14", "14:49:19"])("a node that has yet to join doesn't lead at %s", (time) => {
+    const answer = answerAt(COOKIE, time);
+    expect(answer.sentence).toMatch(/^r2@localhost leads/);
+    expect(answer.outages).toEqual([]);
   });
 
   test("with Mnesia, a partition ends although no node is announced", () => {

@@ -1,10 +1,11 @@
 /** Finds the members that were down or out of reach. */
-import { groupBy } from "../../../../core/base/index.ts";
+import { during, groupBy } from "../../../../core/base/index.ts";
 import { type ProblemFinding, changeBetween, changeBy } from "../../../../core/problems/index.ts";
 import type { FailingLink } from "../../../../core/stream/protocol/index.ts";
 import { between, firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
 import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
+import { majorityAmong, votersAt } from "../history/majority.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { isProbable, isHint } from "../read/sign.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
@@ -219,9 +220,23 @@ function losesVote(
       signs.every(({ sign }) => (sign.fault ?? "closed") === "closed"));
   if (mayPass && late - from < NOTICE_MS / 2) return false;
   if (leader !== undefined) return others.includes(leader);
+  if (lookup.history.habits.connectsNodes && keepsMajority(member, late, lookup)) return false;
   // A log that ends early may just have been copied earlier, unless connections were refused.
   const since = signs.some(({ sign }) => sign.fault === "refused") ? -Infinity : from;
   return lookup.endOf(member) > since || !mayOutvote(lookup, since);
+}
+
+/** Whether a node that logs each lost peer has logged some, but is still connected to a majority. */
+function keepsMajority(member: string, at: number, lookup: Lookup): boolean {
+  const own = during(lookup.history.links, at).filter(({ by, peer }) =>
+    [by, peer].includes(member),
+  );
+  const lost = new Set(own.flatMap(({ by, peer }) => [by, peer]));
+  const isKept = (name: string): boolean =>
+    !lost.has(name) && lookup.statusAt(name, at)?.life !== "down";
+  const voters = votersAt(lookup.history, at);
+  const working = 1 + voters.names.filter(isKept).length;
+  return own.some(({ by }) => by === member) && majorityAmong(voters, { working }) === "yes";
 }
 
 /** When the member was added to the cluster, if nobody heard from it between then and `from`. */

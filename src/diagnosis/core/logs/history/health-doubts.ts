@@ -86,9 +86,10 @@ function unheardSinceOutage(
  * run on, it would have logged its successor, so it has failed or its log is incomplete (rule 1).
  */
 function unheardSinceLeading(history: LogHistory, last: LogLeadership): string | undefined {
-  const { ends, leaders, statuses, facts, signs, habits, group } = history;
-  // Among many groups, only the metadata group's old leader is sure to log that.
-  if (group && habits.groups?.metadata.includes(group) === false) return undefined;
+  const { ends, leaders, statuses, facts, signs, habits } = history;
+  // In some of a system's many groups, such as NATS's streams, only the winner logs an election.
+  const latest = between(facts, last.from - CLOCK_ERROR_MS, Infinity);
+  if (habits.groups && latest.every(({ fact }) => fact.leader === undefined)) return undefined;
   for (const [member, end] of ends) {
     if (member === last.leader || end >= last.from - CLOCK_ERROR_MS) continue;
     const own = leaders.findLast(({ leader }) => leader === member);

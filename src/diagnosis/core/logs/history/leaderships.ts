@@ -5,13 +5,13 @@
 import { only } from "../../../../core/base/index.ts";
 import { type LogMember, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
-import { peerIn } from "../place/members/unnamed-writers.ts";
 import { startsUp } from "../read/log-fact.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { saidOf } from "../read/records/wording.ts";
-import { CLOCK_ERROR_MS, NOTICED_MS, RETRY_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
+import { CLOCK_ERROR_MS, NOTICED_MS, SETTLE_MS, STARTING_MS } from "../read/times.ts";
 import { datesWin } from "./elections.ts";
-import { between, justAfter, timeAfter } from "./fact-index.ts";
+import { between, justAfter } from "./fact-index.ts";
+import { isYetToJoin } from "./joining.ts";
 import type { LogLeadership, TimedFact } from "./log-history.ts";
 import { formerLeaderIn } from "./lost-leaders.ts";
 import { OpenLeadership, type LeadershipSources } from "./open-leadership.ts";
@@ -271,7 +271,7 @@ class LeadershipReader {
     const { leader, term, from } = leadership;
     const { roster } = this.#sources;
     const state = this.#states.of(leader);
-    state.isYetToJoin = this.#isYetToJoin(leadership);
+    state.isYetToJoin = isYetToJoin(leadership, this.#sources);
     if (state.isYetToJoin) {
       state.isAlone = true;
       state.side = {};
@@ -301,35 +301,6 @@ class LeadershipReader {
     if (this.#recent.push(open) > REMEMBERED) this.#recent.shift();
     this.#open = [...this.#open.filter(({ isOpen }) => isOpen), open];
     return open;
-  }
-
-  /**
-   * Whether a member's win is in a cluster of its own, which it later gives up to join the others.
-   * A RabbitMQ node elects itself at its first start, and again at each reset while it joins. If it
-   * knew other members long before joining, it may really have led them.
-   */
-  #isYetToJoin(leadership: LogLeadership): boolean {
-    const { leader: member, from: at } = leadership;
-    const { index, members } = this.#sources;
-    const saidAt = timeAfter(index.all(member, "joined"), at);
-    const joinsAt = Math.min(saidAt, this.#followsAfterReset(leadership));
-    if (joinsAt === Infinity) return false;
-    const namesOther = ({ fact }: TimedFact): boolean =>
-      peerIn(fact) !== undefined || othersIn(fact).some((name) => members.named(name) !== member);
-    const metAt = index.all(member).find(namesOther)?.at ?? joinsAt;
-    return joinsAt - Math.max(at, metAt) <= RETRY_MS;
-  }
-
-  /**
-   * When the winner of a metadata group next follows a leader, if that is in no later term. A term
-   * has only one leader, so the winner has left its own group for another. Otherwise Infinity.
-   */
-  #followsAfterReset({ leader, from, term = -Infinity }: LogLeadership): number {
-    const { index, habits } = this.#sources;
-    if (habits.groups?.startsAlone !== true) return Infinity;
-    const next = index.find(leader, from, Infinity, ({ fact }) => fact.leader !== undefined);
-    if (next === undefined || !habits.groups.metadata.includes(next.group ?? "")) return Infinity;
-    return (next.term ?? Infinity) <= term ? next.at : Infinity;
   }
 
   /** Whether a line continues something whose beginning the logs lack: a campaign, or retries. */
