@@ -4,10 +4,12 @@ import { type Instant, instant } from "../../src/core/base/index.ts";
 import type { Frame } from "../../src/core/stream/protocol/index.ts";
 import { FieldCheck } from "../field-check/field-check.ts";
 import { MissingStates } from "../field-check/missing-states.ts";
+import { UnreadDetails } from "../field-check/unread-details.ts";
 
 export class FieldFindings {
   readonly #fields = new FieldCheck();
   readonly #states = new MissingStates();
+  readonly #details = new UnreadDetails();
   readonly #findings: CheckResult[] = [];
   #start: Instant | undefined;
 
@@ -24,7 +26,9 @@ export class FieldFindings {
     this.#start ??= frame.at;
     const at = instant(Math.max(0, frame.at - this.#start));
     const mistakes = this.#fields.add(frame.wire);
-    const doubts = this.#fields.isExporter ? this.#states.add(frame.wire) : [];
+    const doubts = this.#fields.isExporter
+      ? [...this.#states.add(frame.wire), ...this.#details.add(frame.wire)]
+      : [];
     for (const { found, advice } of [...mistakes, ...doubts]) {
       const sentence = `${sender && `${sender}: `}${found} ${advice}`;
       this.#findings.push({ level: "noted", kind: "field", at, sentence, nodes: [] });

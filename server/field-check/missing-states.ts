@@ -23,13 +23,17 @@ export class MissingStates {
     return this.#hasRemarked ? [REMARK] : [];
   }
 
+  get #isSettled(): boolean {
+    return typeof this.#habit.omitsBlanks === "boolean";
+  }
+
   /** Whether the frame has a whole node without a state, which may or may not mean a follower. */
   #leavesDoubt(wire: string): boolean {
-    if (this.#habit.omitsBlanks !== undefined) return false;
+    if (this.#isSettled) return false;
     return decode(wire).some((decoded) => {
       if (!decoded.ok) return false;
       const message = withBlanks(this.#habit, decoded.value);
-      if (message.type === "event" || this.#habit.omitsBlanks !== undefined) return false;
+      if (message.type === "event" || this.#isSettled) return false;
       if (message.type === "state") return message.nodes.some(lacksOnlyState);
       return message.action !== "delete" && lacksOnlyState(message.node);
     });

@@ -70,13 +70,41 @@ describe.each([true, false])("with terms: %s", (hasTerms) => {
     pass(500);
     expect(tallies()).toEqual([text]);
   });
+
+  it.each([
+    [["leader", "current", "", ""], "2 of 5 votes"],
+    [["leader", "", "current", ""], "2 votes seen"],
+  ])("keeps the total only if the candidate reported the join: %j", (states, text) => {
+    const { change, event, stand, pass, tallies } = cluster(states, hasTerms);
+    change("add", "e");
+    for (const target of "cd") event("a", target, "heartbeat");
+    pass(10_000);
+    stand("b", 2, "cd", "c");
+    pass(500);
+    expect(tallies()).toEqual([text]);
+  });
 });
 
+it.each(["vote-refused reason=already-voted", "vote-refused d->b"])(
+  "keeps the ring at %s",
+  (refusal) => {
+    const { become, ask, event, pass, tallies } = cluster(["inactive", "", "", "", ""]);
+    become("b", "candidate", 2);
+    ask("b", "cde");
+    event("c", "b", "vote-granted latency=3ms");
+    event("d", "b", refusal);
+    pass(500);
+    expect(tallies()).toEqual(["2 of 5 votes"]);
+  },
+);
+
 it.each([
-  ["id-c", "0 of 3 votes"],
-  ["id-b", "1 of 3 votes"],
-])("counts a candidate that reports a vote for %s as %s", (votedFor, text) => {
-  const { change, stand, pass, tallies } = cluster(["inactive", "", ""]);
+  ["pfsd", "id-c", "0 of 3 votes"],
+  ["pfsd", "id-b", "1 of 3 votes"],
+  ["my-raft", "b:7000", "1 of 3 votes"],
+])("counts a candidate of %s that reports a vote for %s as %s", (kind, votedFor, text) => {
+  const { send, change, stand, pass, tallies } = cluster(["inactive", "", ""]);
+  send("state", { nodes: [], origin: { kind } });
   stand("b", 2, "c");
   pass(100);
   change("update", "b", "candidate", inTerm(2, { votedFor }));

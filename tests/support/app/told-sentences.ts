@@ -90,6 +90,7 @@ export function plainExporter(states: readonly string[], fields: object = {}) {
   pass(STEP_MS);
   return {
     ...reader,
+    send,
     event,
     pass,
     change: (action: string, name: string, state = "follower", more: object = {}): void =>

@@ -35,7 +35,9 @@ export class NaiveReader {
   deleted = new Set<Believed | undefined>();
 
   /** Whether this connection leaves out blank states, once it has shown that. */
-  omitsBlanks: boolean | undefined = undefined;
+  omitsBlanks: boolean | "maybe" | undefined = undefined;
+  /** Nodes that were listed without a state, and have got none since. */
+  stateless = new Set<Believed>();
 
   read(step: Step, at: number): void {
     const members = this.nodes.filter((node) => !node.ghost);
@@ -88,12 +90,22 @@ export class NaiveReader {
 
   private noteBlanks(reports: readonly NodeReport[], isList: boolean, at: number): void {
     if (reports.some(({ state }) => state === "" || /\bfollower\b/i.test(state ?? ""))) {
-      for (const node of this.omitsBlanks ? this.nodes : [])
-        if (node.role === "follower" && !node.current)
-          Object.assign(node, { role: "unknown", torn: false, changedAt: at });
+      for (const node of this.omitsBlanks === true ? this.nodes : []) {
+        if (node.role !== "follower" || node.current) continue;
+        Object.assign(node, { role: "unknown", torn: false, changedAt: at });
+      }
       this.omitsBlanks = false;
-    } else if (isList && reports.some(lacksState) && reports.some((it) => it.state !== undefined))
-      this.omitsBlanks ??= true;
+      return;
+    }
+
+    if (isList && reports.some(lacksState)) this.omitsBlanks ??= "maybe";
+    const knowsPeer = reports.some(({ state }) => state !== undefined && !/current/i.test(state));
+    if (this.omitsBlanks !== "maybe" || !knowsPeer) return;
+    this.omitsBlanks = true;
+    for (const node of this.nodes) {
+      const isBlank = this.stateless.has(node) && !node.fromBefore && node.name && node.addr;
+      if (isBlank) this.describe({ uuid: node.uuid, state: "" }, at, false);
+    }
   }
 
   private change(message: Exclude<Message, { type: "event" }>, at: number): void {
@@ -107,14 +119,14 @@ export class NaiveReader {
         (node) => message.partial || message.nodes.some(({ uuid }) => uuid === node.uuid),
       );
       for (const report of message.nodes)
-        this.describe(report, at).listed ||= message.partial !== true;
+        this.describe(report, at, message.partial !== true).listed ||= message.partial !== true;
     } else if (message.action === "delete") {
       this.deleted.add(this.find(message.node.uuid));
       this.nodes = this.nodes.filter((node) => node.uuid !== message.node.uuid);
     } else if (message.action === "add" || !this.isDeletedAndDown(message.node)) {
       const isAdded = !this.find(message.node.uuid);
       const hasList = this.nodes.some((node) => node.listed && !node.fromBefore);
-      this.describe(message.node, at).listed ||= isAdded && hasList;
+      this.describe(message.node, at, isAdded && hasList).listed ||= isAdded && hasList;
     }
     this.hasReport = true;
   }
@@ -148,8 +160,8 @@ export class NaiveReader {
     );
   }
 
-  private describe(sent: NodeReport, at: number): Believed {
-    const report = this.omitsBlanks && lacksState(sent) ? { ...sent, state: "" } : sent;
+  private describe(sent: NodeReport, at: number, isListed: boolean): Believed {
+    const report = this.omitsBlanks === true && lacksState(sent) ? { ...sent, state: "" } : sent;
     const known = this.find(report.uuid);
     const node = known ?? ghost(report.uuid);
     if (!known) this.nodes.push(node);
@@ -158,7 +170,13 @@ export class NaiveReader {
     if (report.commonName !== undefined) node.name = report.commonName;
     if (report.addr !== undefined) node.addr = report.addr;
     const { role } = node;
+    const isFirst = node.ghost || node.fromBefore;
+    if (report.state === undefined && isFirst && (isListed || lacksState(report))) {
+      this.stateless.add(node);
+      if (node.fromBefore) readState(node, "unknown");
+    }
     if (report.state !== undefined) {
+      this.stateless.delete(node);
       readState(node, report.state);
       if (leads(node) && /(^|\|)\s*unknown\s*($|\|)/i.test(report.state)) this.doubted.add(node);
       else this.doubted.delete(node);

@@ -13,8 +13,17 @@ function withoutTerms({ recording }: Mock): string {
 }
 
 describe("an exporter that leaves out blank states", () => {
+  /** The verdicts if blank states are sent, and if they are left out. */
+  function verdictsOfBoth(mock: Mock) {
+    const blank = mock.recording.replaceAll("current|follower", "current");
+    return [String.raw`,\"state\":\"\"`, ""].map((field) =>
+      verdictsOf(blank.replaceAll(String.raw`,\"state\":\"follower\"`, field), TIMES).map(
+        ({ code, sentence }) => `${code} ${sentence}`,
+      ),
+    );
+  }
+
   it.each([
-    ["a handover", SOUND],
     ["replies, and requests that end", SOUND],
     ["one stops", FAULTY],
     ["all stop", FAULTY],
@@ -22,14 +31,45 @@ describe("an exporter that leaves out blank states", () => {
     for (const seed of SEEDS) {
       const mock = new Mock(seed);
       scripts[name]!(mock);
-      const blank = mock.recording.replaceAll("current|follower", "current");
-      const [sent, omitted] = [String.raw`,\"state\":\"\"`, ""].map((field) =>
-        verdictsOf(blank.replaceAll(String.raw`,\"state\":\"follower\"`, field), TIMES).map(
-          ({ code, sentence }) => `${code} ${sentence}`,
-        ),
-      );
+      const [sent, omitted] = verdictsOfBoth(mock);
       expect(omitted).toEqual(sent);
     }
+  });
+
+  it("is in doubt only at a leader without replies, until a handover", { tags: "long" }, () => {
+    const doubt: unknown = expect.stringMatching(
+      /^3 .*n0 leads, but the exporter sends no "state" for /,
+    );
+    for (const seed of SEEDS) {
+      const mock = new Mock(seed);
+      SOUND["a handover"]!(mock);
+      const hasReplies = /source\\":\\"n2\\"[^}]*details\\":\\"(?!vote)/.test(mock.recording);
+      const [[first, ...later] = [], omitted] = verdictsOfBoth(mock);
+      expect(omitted).toEqual([mock.current === 0 && !hasReplies ? doubt : first, ...later]);
+    }
+  });
+});
+
+describe("an exporter that gives only its own node a state", () => {
+  function verdictAfter(seed: number, script: (mock: Mock) => void) {
+    const mock = new Mock(seed);
+    mock.current = 0;
+    script(mock);
+    return verdictAt(mock.recording.replaceAll(String.raw`,\"state\":\"follower\"`, ""));
+  }
+
+  it.each(SEEDS)("is not healthy if one peer has never answered (seed %i)", (seed) => {
+    const verdict = verdictAfter(seed, (mock) => mock.beats((member) => member !== 2));
+    expect(verdict?.code).toBe(3);
+    expect(verdict?.sentence).toContain('sends no "state" for n2,');
+  });
+
+  it.each(SEEDS)("knows nothing of its peers once it has stepped down (seed %i)", (seed) => {
+    const verdict = verdictAfter(seed, (mock) => {
+      mock.beats(everybody, TURN_MS - 200);
+      mock.every(1_000, (at) => mock.update(at, 0, "follower", 2), END_MS, TURN_MS);
+    });
+    expect(verdict).toMatchObject({ code: 3, state: "unknown", leaders: [] });
   });
 });
 
@@ -105,5 +145,40 @@ describe("an unreported leader whose heartbeats have a word that is not understo
       return verdictAt(withoutTerms(mock))?.state;
     });
     expect(states).toEqual(["unknown", "no-leader"]);
+  });
+});
+
+describe("an unreported leader whose heartbeats get no replies", () => {
+  const FAILED = "heartbeat to n2 failed: EOF";
+
+  /** The leader sends `usual`, and now and then `FAILED`. After its death, n1 sends `later`. */
+  function stateAfter(seed: number, usual: string, later: string, to = 2, outcome?: string) {
+    const mock = new Mock(seed);
+    const callAll = (at: number): void => {
+      for (const follower of mock.followers) mock.event(at, 0, follower, `${usual} seq=${at}`);
+    };
+    mock.every(mock.beatMs, callAll, TURN_MS - 200);
+    mock.every(7_000, (at) => mock.event(at, 0, 2, FAILED), TURN_MS - 200);
+    mock.update(TURN_MS, 0, "inactive");
+    const send = (at: number): void => mock.event(at, 1, to, later.replace("N", `${at}`), outcome);
+    mock.every(mock.beatMs, send, END_MS, TURN_MS);
+    return verdictAt(withoutTerms(mock))?.state;
+  }
+
+  it.each(SEEDS)("may lead if they have the dead leader's form (seed %i)", (seed) => {
+    expect(stateAfter(seed, "heartbeat cluster=prod", "heartbeat cluster=prod seq=N")).toBe(
+      "unknown",
+    );
+  });
+
+  it.each<[string, string, string, number?, string?]>([
+    ["another form", "heartbeat cluster=prod", "heartbeat cluster=test seq=N"],
+    ["a complaint", "heartbeat cluster=prod", "heartbeat overdue by N ms"],
+    ["a failed call", "heartbeat cluster=prod", FAILED],
+    ["a failed call beside plain heartbeats", "heartbeat", FAILED],
+    ["a call to the dead leader", "heartbeat cluster=prod", "heartbeat cluster=prod seq=N", 0],
+    ["a lost call", "heartbeat cluster=prod", "heartbeat cluster=prod seq=N", 2, "dropped"],
+  ])("is not shown by %s", (_, usual, later, to, outcome) => {
+    for (const seed of SEEDS) expect(stateAfter(seed, usual, later, to, outcome)).toBe("no-leader");
   });
 });

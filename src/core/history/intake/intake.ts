@@ -99,7 +99,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
         continue;
       }
       if (decoded.hasLowNumber) this.#noteLowNumber(at, receipt);
-      const message = this.observer.withBlanks(this.#withoutOddTime(decoded.value, at, receipt));
+      const message = this.observer.complete(this.#withoutOddTime(decoded.value, at, receipt));
       if (!receipt.isUnderstood) this.#noteSilenceBefore(message, at);
       receipt.isUnderstood = true;
 

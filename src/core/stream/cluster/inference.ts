@@ -10,6 +10,7 @@ import { type EventMessage, originTraits } from "../protocol/index.ts";
 import { lastLeaderOf, reviewAbsences } from "./absences.ts";
 import type { ClusterNode } from "./cluster-node.ts";
 import { fallenSilent, isNewSignOfLife, keepsSending, removedMember } from "./removed-members.ts";
+import { followersLeftBy } from "./stateless-peers.ts";
 import { deposedLeaders, nodesChangedBy } from "./unreported-leader.ts";
 import { voterChangeBy } from "./voter-change.ts";
 import { hasMajority, isLeaderless } from "./voter-counts.ts";
@@ -17,27 +18,35 @@ import type { ClusterDraft } from "./draft.ts";
 import type { InterpretedMessage } from "./interpreted-message.ts";
 import { type OnNodeChange, addGhost, removeNode, storeNodes } from "./node-edits.ts";
 
-/**
- * Call this once the message itself has been applied. The last two arguments are from before that:
- * the number of voters, if all were known, and the absent leader that had no successor yet.
- */
+/** What was so before a message. */
+interface FactsBefore {
+  /** The number of voters, if all were known. */
+  readonly votersBefore: number | undefined;
+  /** The absent leader that had no successor yet. */
+  readonly lastLeader: ClusterNode | undefined;
+  /** The leaders that the message is about. */
+  readonly leaders: readonly ClusterNode[];
+}
+
+/** Call this once the message itself has been applied. */
 export function applyInferences(
   draft: ClusterDraft,
   message: InterpretedMessage,
   at: Instant,
   onChange: OnNodeChange,
-  votersBefore: number | undefined,
-  lastLeader: ClusterNode | undefined,
+  { votersBefore, lastLeader, leaders }: FactsBefore,
 ): void {
   if (message.type === "event") inferFromEvent(draft, message, at, onChange);
   if (votersBefore !== undefined && draft.counts.voters !== votersBefore)
-    draft.voterChange = voterChangeBy(message, draft.nodes, at);
+    draft.voterChange = voterChangeBy(message, draft, at);
 
   // A removed member is drawn only for as long as it keeps sending.
   for (const { uuid } of fallenSilent(draft, at)) removeNode(draft, uuid, onChange);
   // A leader that was reported as `unknown` loses its role once another node leads.
   if (draft.counts.leaders > draft.counts.doubted)
     storeNodes(draft, deposedLeaders(draft, at), onChange);
+  // A peer that followed only by its replies has no known role once its leader is gone.
+  storeNodes(draft, followersLeftBy(leaders, draft.nodes, at), onChange);
   // The others' reports may rule out that an unreachable member leads.
   if (message.type !== "event" && originTraits(draft.origin).hasMemberReports)
     storeNodes(draft, reviewAbsences(draft, at), onChange);

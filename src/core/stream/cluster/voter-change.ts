@@ -3,16 +3,31 @@
  * whose log is older counts other voters than we do.
  */
 import type { Instant } from "../../base/index.ts";
-import { type LogPosition, type Message, isBehind, positionOf } from "../protocol/index.ts";
+import {
+  type LogPosition,
+  type Message,
+  isBehind,
+  originTraits,
+  positionOf,
+} from "../protocol/index.ts";
 import type { ClusterNode } from "./cluster-node.ts";
-import type { Cluster, VoterChange } from "./cluster.ts";
+import type { Cluster, KnownNodes, VoterChange } from "./cluster.ts";
 
 /** A larger cluster's logs are not searched, or each of many joins would visit every node. */
 const NODES_LIMIT = 64;
 
-export function voterChangeBy(message: Message, nodes: Cluster["nodes"], at: Instant): VoterChange {
+export function voterChangeBy(message: Message, cluster: KnownNodes, at: Instant): VoterChange {
   const uuid = message.type === "nodechange" ? message.node.uuid : undefined;
-  return { at, uuid, log: newestLog(nodes) };
+  return { at, uuid, log: newestLog(cluster.nodes), reporter: findReporter(cluster) };
+}
+
+/** The member whose list of members the stream has. A merged stream or a demo has nobody's. */
+function findReporter({ nodes, origin }: KnownNodes): string | undefined {
+  const isMerged = (origin?.witnesses ?? origin?.reach) !== undefined;
+  if (isMerged || originTraits(origin).isDemo || nodes.size > NODES_LIMIT) return undefined;
+
+  const own = [...nodes.values()].filter(({ isExporter, isStale }) => isExporter && !isStale);
+  return own.length === 1 ? own[0]?.uuid : undefined;
 }
 
 /** Whether the member's log may lack the last change of voters. */

@@ -26,6 +26,10 @@ it.each<[unknown, string]>([
   ["vote-granted by elm", "vote-granted"],
   ["heartbeat from raft@oak", "heartbeat"],
   ["append-entries nextIndex=4", "append-entries"],
+  ["vote-granted term=2 reason=up-to-date", "vote-granted"],
+  [{ type: "vote-granted", cluster: "prod", shard: 1 }, "vote-granted"],
+  ["vote-denied reason=stale-log term=2", "vote-denied"],
+  [{ type: "vote-denied", reason: "no newer log" }, "vote-denied"],
   // These names prove no role and no vote anyway.
   ["heartbeat-reply busy compacting 3 files", "heartbeat-reply"],
   ["request-vote-reply granted=false because of the log", "request-vote-reply"],
@@ -53,6 +57,10 @@ it.each<[unknown, string]>([
   ["vote_granted: no", "vote_granted …"],
   [{ type: "vote_granted", value: false }, "vote_granted …"],
   [{ type: "vote_granted", value: 0 }, "vote_granted …"],
+  ["vote-granted result=denied term=2", "vote-granted …"],
+  ["vote-granted granted=no term=2", "vote-granted …"],
+  [{ type: "vote-granted", error: "connection refused" }, "vote-granted …"],
+  [{ type: "vote-granted", delivered: false }, "vote-granted …"],
 ])("lets %j prove nothing", (sent, kind) => {
   expect(kindOf(sent)).toBe(kind);
 });

@@ -1,7 +1,12 @@
 /** Sorts role changes, vote requests and replies by the candidate's attempt that they belong to. */
 import { entryOf, firstIndexWhere, groupBy } from "../../../base/index.ts";
 import { type ClusterNode, isCandidate, statusOf } from "../../../stream/cluster/index.ts";
-import { preVoteKindOf, LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
+import {
+  type Origin,
+  habitsOf,
+  preVoteKindOf,
+  LATE_REPORT_MS,
+} from "../../../stream/protocol/index.ts";
 import {
   type ChangeRecord,
   type ElectionRecords,
@@ -46,6 +51,7 @@ const NEARBY = 8;
 /** `members` are as they are now: a vote that is reported later than the role leaves no record. */
 export function findCampaigns(
   { changes, messages }: Pick<ElectionRecords, "changes" | "messages">,
+  origin: Origin | undefined,
   members: readonly ClusterNode[] = [],
 ): readonly Campaign[] {
   const requests = messages.filter(({ kind }) => kind === "request");
@@ -56,13 +62,7 @@ export function findCampaigns(
   }
   for (const message of messages) if (message.kind === "reply") finder.addReply(message);
   const { campaigns } = finder;
-  const reports = groupBy(
-    [...changes.flatMap(({ before, after }) => [before, after]), ...members],
-    (report) => `${report?.raft?.term ?? ""} ${report?.uuid}`,
-  );
-  for (const each of campaigns)
-    if (!each.isPreVote && skipsOwnVote(reports.get(`${each.term} ${each.node}`) ?? []))
-      each.skipsOwnVote = true;
+  if (habitsOf(origin).skipsOwnVote) markSkippedVotes(campaigns, changes, members);
   const denied = findOtherVotes(changes, messages);
   return campaigns.filter(
     ({ node, term, isPreVote, rounds, candidacy }) =>
@@ -72,6 +72,22 @@ export function findCampaigns(
       candidacy.after?.raft?.votedFor === node ||
       !denied.has(`${term} ${node}`),
   );
+}
+
+/** Other systems always vote for themselves, and may write that vote as an address or a name. */
+function markSkippedVotes(
+  campaigns: readonly Campaign[],
+  changes: readonly ChangeRecord[],
+  members: readonly ClusterNode[],
+): void {
+  const reports = groupBy(
+    [...changes.flatMap(({ before, after }) => [before, after]), ...members],
+    (report) => `${report?.raft?.term ?? ""} ${report?.uuid}`,
+  );
+  for (const each of campaigns) {
+    const own = reports.get(`${each.term} ${each.node}`) ?? [];
+    if (!each.isPreVote && skipsOwnVote(own)) each.skipsOwnVote = true;
+  }
 }
 
 /** Whether a node's reports of one term have a candidate's vote for another, and none for itself. */

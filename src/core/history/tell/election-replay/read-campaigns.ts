@@ -48,7 +48,7 @@ export class CampaignReader {
   /** Leaves out a campaign that was not watched from its start, since votes may be missing. */
   read(members: readonly ClusterNode[], { origin }: Cluster): readonly WatchedCampaign[] {
     const { watched, ...records } = this.#readRecords(members);
-    const campaigns = findCampaigns(records, members);
+    const campaigns = findCampaigns(records, origin, members);
     return members.flatMap(({ uuid, role, raft }) => {
       const isPreVote = role === "pre-candidate";
       const campaign = campaigns.findLast(
@@ -79,10 +79,10 @@ export class CampaignReader {
   }
 
   /** The campaigns of all members that were seen to begin at `since` or later. */
-  readSince(since: number): readonly Campaign[] {
+  readSince(since: number, { origin }: Cluster): readonly Campaign[] {
     const records = this.#readRecords([], since - LATE_REPORT_MS);
     const lastWin = records.changes.findLast(isWin);
-    return findCampaigns(records).filter(
+    return findCampaigns(records, origin).filter(
       ({ first, rounds }) =>
         first.at >= since && first.record > (lastWin?.record ?? -1) && rounds.length > 0,
     );

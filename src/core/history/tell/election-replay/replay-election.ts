@@ -51,7 +51,8 @@ export function replayElection(
   nameOf: NameOfUuid,
 ): ElectionReplay | undefined {
   const records = readElection(eventLog, cluster, span);
-  const drafts = orderSteps(records, findCampaigns(records), span, votersAtEnd(records));
+  const campaigns = findCampaigns(records, cluster.origin);
+  const drafts = orderSteps(records, campaigns, span, votersAtEnd(records));
   const all = drafts.filter(({ kind }) => kind !== "silent");
   if (all.length === 0) return undefined;
   const shown = all.filter((_, index) => index < FIRST_STEPS || index >= all.length - LAST_STEPS);
