@@ -7,9 +7,10 @@ import {
   freshnessOf,
   isPauseAGap,
   mayBeIdle,
+  promisesMessages,
   sourceFreshness,
 } from "../../core/stream/failure-detector/index.ts";
-import { isFromLogs } from "../../core/stream/cluster/index.ts";
+import { isFromLogs, isLeaderless } from "../../core/stream/cluster/index.ts";
 import { type Instant, since } from "../../core/base/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
 import type { AppState } from "./app-store.ts";
@@ -20,8 +21,11 @@ export type ConnectionFacts = Pick<
   "status" | "lastFrameAt" | "openedAt" | "lastMessageAt" | "usualPause" | "counts"
 > &
   Partial<Pick<AppState, "cluster" | "takeoverUrl">> & {
-    readonly session: Pick<Session, "name" | "waited"> | undefined;
+    readonly session: SessionFacts | undefined;
   };
+
+/** To describe an earlier instant, or an exporter that isn't watched, give only the name. */
+type SessionFacts = Pick<Session, "name" | "waited"> & Partial<Pick<Session, "journal">>;
 
 /**
  * The phase of an open connection. `from` is when its last message came, or else when it opened.
@@ -94,6 +98,25 @@ function receivingPhase(
   // pause.
   const isBehind = waited < age / 2 && freshnessOf(waited, usualPause) === "live";
   return { type: isBehind ? "behind" : "receiving", freshness, from };
+}
+
+/**
+ * If the source is only quiet because its cluster waits for an election, returns since when it has
+ * reported no leader. Without a leader there are no heartbeats, so an exporter that sends nothing
+ * else has nothing to say until a timeout ends. The state is still only last known, because some
+ * exporters end with their leader.
+ */
+export function electionPauseSince(facts: ConnectionFacts, phase: OpenPhase): Instant | undefined {
+  const { cluster, session, lastFrameAt } = facts;
+  const isQuiet = phase.type === "receiving" && phase.freshness === "quiet";
+  // A later frame that could not be read may have named a leader.
+  if (!isQuiet || lastFrameAt !== phase.from || cluster === undefined) return undefined;
+
+  const { counts, origin, leaderlessSince = phase.from } = cluster;
+  const needsLeaderToSend =
+    session?.journal?.observer.pace.sendsKeepAlives === false && !promisesMessages(origin);
+  const mayElect = isLeaderless(counts) === "yes" && counts.down < counts.voters;
+  return needsLeaderToSend && mayElect ? leaderlessSince : undefined;
 }
 
 /** Whether only a relay's greeting has come on this connection, with the state of no node in it. */

@@ -37,6 +37,8 @@ export const connectionText = {
   notKeepingUp: "The browser or its network is not keeping up.",
   noChange: (age: string) => `no change for ${age}`,
   mayElect: "Still connected. A cluster that is electing a leader may send nothing.",
+  noLeaderReported: (age: Duration) => `No leader has been reported for ${inSeconds(age)}.`,
+  timeoutsRun: "Timeouts may still be running.",
   quietLogs: "No new lines. That is normal for a healthy cluster, and for one that is all down.",
   stopped: (host: string) => `${host} has stopped sending.`,
   takeBack: `${STREAM_TAKEN} Reconnecting takes it back.`,

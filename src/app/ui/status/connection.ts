@@ -4,6 +4,7 @@ import { hostAndPort } from "../../sources/index.ts";
 import {
   type ConnectionFacts,
   type OpenPhase,
+  electionPauseSince,
   isRelayed,
   isStaleAt,
   openPhaseOf,
@@ -79,8 +80,10 @@ function wordsOf(facts: ConnectionFacts, now: Instant): Words {
   switch (status.type) {
     case "connecting":
       return status.isRestoring ? RESTORING : connecting(host, status.asking);
-    case "open":
-      return connected(openPhaseOf(facts, status.at, now), isRelayed(status), host, now);
+    case "open": {
+      const phase = openPhaseOf(facts, status.at, now);
+      return explainedSilence(facts, phase, now) ?? connected(phase, isRelayed(status), host, now);
+    }
     case "offline": {
       const { retryAt } = status;
       return {
@@ -109,6 +112,25 @@ function connecting(host: string, asking: true | undefined): Words {
     badge: "connecting",
     sentence: text.connecting(host),
     advice: asking === undefined ? "" : text.noAnswer,
+  };
+}
+
+/** The words for a silence whose likely reason is known. */
+function explainedSilence(
+  facts: ConnectionFacts,
+  phase: OpenPhase,
+  now: Instant,
+): Words | undefined {
+  const leaderlessSince = electionPauseSince(facts, phase);
+  if (leaderlessSince === undefined) return undefined;
+
+  return {
+    ...NO_RETRY,
+    state: "quiet",
+    silence: "election",
+    badge: "waiting",
+    sentence: text.noLeaderReported(since(leaderlessSince, now)),
+    advice: text.timeoutsRun,
   };
 }
 
