@@ -31,8 +31,12 @@ const LOG_FOLDER = /\/logs\b/;
 const NO_INPUT = /^(expected|truth|entries|members|json-)|-truth\.|\.md$/;
 const OF_LOGS = ["status", "history"];
 const OF_RECORDINGS = [...OF_LOGS, "check"];
-/** The share has one in so many inputs. */
+/** The share has one in so many inputs, and all that a release has got wrong. */
 const SHARE = 6;
+const KEPT = "tests/fixtures/kept/";
+const ALWAYS_SHARED = new Set(
+  plainStreams(1).flatMap((each) => (each.isAlwaysShared ? each.name : [])),
+);
 
 export function digestOf(parts: readonly (string | Uint8Array)[]): string {
   const hash = createHash("sha256");
@@ -42,7 +46,7 @@ export function digestOf(parts: readonly (string | Uint8Array)[]): string {
 
 /** It depends on the name alone, so a new input moves no other into the share or out of it. */
 export function isInShare(name: string): boolean {
-  return hashOf(name) % SHARE === 0;
+  return name.startsWith(KEPT) || ALWAYS_SHARED.has(name) || hashOf(name) % SHARE === 0;
 }
 
 /** Writes the streams into `folder`. */

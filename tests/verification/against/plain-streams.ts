@@ -7,22 +7,23 @@ import { Mock } from "../mocks/mock.ts";
 import { voteText } from "./answer.ts";
 import type { Truth } from "./mistakes.ts";
 import { STORIES, type Story } from "./stories.ts";
-import type { Wording } from "./wordings.ts";
+import type { Report, Wording } from "./wordings.ts";
 
 interface PlainStream {
   readonly name: string;
+  readonly isAlwaysShared: boolean;
   readonly write: () => { readonly recording: string; readonly truth: Truth };
 }
 
-interface Report {
+interface MockReport {
   readonly uuid: string;
   readonly state: string;
 }
 
 /** A mock's frame. Its members are `n0`, `n1` and so on. */
 type Frame =
-  | { type: "state"; data: { nodes: readonly Report[] } }
-  | { type: "nodechange"; data: { action: string; node: Report } }
+  | { type: "state"; data: { nodes: readonly MockReport[] } }
+  | { type: "nodechange"; data: { action: string; node: MockReport } }
   | { type: "event"; data: { source: string; target: string; details: string } };
 
 /** A name with a digit looks like a value in `details`, and one without like any other word. */
@@ -35,20 +36,27 @@ export function plainStreams(seed: number): readonly PlainStream[] {
   return STORIES.flatMap((story) =>
     Object.entries(story.wordings).map(([title, wording]) => {
       const name = `${story.name} | ${title}`;
-      return { name, write: () => written(story, wording, hashOf(`${name} ${seed}`)) };
+      const write = () => written(story, wording, hashOf(`${name} ${seed}`));
+      return { name, isAlwaysShared: story.isAlwaysShared === true, write };
     }),
   );
 }
 
 function written(story: Story, wording: Wording, seed: number): ReturnType<PlainStream["write"]> {
   const mock = new Mock(seed, { usualNames: true });
+  if (wording.isAtLeader) mock.current = 0;
   story.script(mock);
   const members = mock.random.oneOf<readonly string[]>(MEMBERS);
   const exporter = new PlainExporter(members, wording, story.hasTerm ? { term: 2 } : undefined);
   const [header, ...lines] = mock.recording.trimEnd().split("\n");
-  const plain = lines.map((line) => {
+  let at = 0;
+  const plain = lines.flatMap((line) => {
     const [delay, type, text] = JSON.parse(line) as [number, string, string];
-    return JSON.stringify([delay, type, JSON.stringify(exporter.send(JSON.parse(text) as Frame))]);
+    at += delay;
+    const messages = [exporter.send(JSON.parse(text) as Frame), ...exporter.repeatAt(at)];
+    return messages.map((message, index) =>
+      JSON.stringify([index === 0 ? delay : 0, type, JSON.stringify(message)]),
+    );
   });
   const { names, leaders, candidates, votes } = exporter;
   return {
@@ -75,6 +83,8 @@ class PlainExporter {
   readonly #term: object | undefined;
   /** How many of each call have gone from one member to another. */
   readonly #calls = new Map<string, number>();
+  readonly #lastReports = new Map<string, Report>();
+  #repeatedAt = 0;
 
   constructor(names: readonly string[], wording: Wording, term: object | undefined) {
     this.names = names;
@@ -93,15 +103,35 @@ class PlainExporter {
       this.votes.add(voteText(source, target, name !== "vote-refused"));
     const details = this.#details(name, source, target);
     const payload = name.includes("vote") ? this.#term : undefined;
-    return { type, data: { source, target, details, payload } };
+    const ends = { source: this.#uuidOf(data.source), target: this.#uuidOf(data.target) };
+    return { type, data: { ...ends, details, payload } };
   }
 
-  #node({ uuid, state }: Report): object {
+  /** The updates that are due, if the wording repeats any. */
+  repeatAt(at: number): readonly object[] {
+    const { repeat } = this.#wording;
+    if (repeat === undefined || at - this.#repeatedAt < 1_000) return [];
+
+    this.#repeatedAt = at;
+    return [...this.#lastReports.values()].map((report) => ({
+      type: "nodechange",
+      data: { action: "update", node: repeat(report) },
+    }));
+  }
+
+  #node({ uuid, state }: MockReport): object {
     const name = this.#nameOf(uuid);
     if (state.endsWith("leader")) this.leaders.add(name);
     if (state.endsWith("candidate")) this.candidates.add(name);
     const raft = this.candidates.has(name) ? this.#term : undefined;
-    return { uuid: name, commonName: name, addr: `${name}.example:7000`, state, raft };
+    const addr = `${name}.example:7000`;
+    const report = { uuid: this.#uuidOf(uuid), commonName: name, addr, state, raft };
+    this.#lastReports.set(uuid, report);
+    return this.#wording.report?.(report) ?? report;
+  }
+
+  #uuidOf(uuid: string): string {
+    return this.#wording.hasOwnUuids ? `7f3a-${uuid}` : this.#nameOf(uuid);
   }
 
   #nameOf(uuid: string): string {

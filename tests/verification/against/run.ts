@@ -13,7 +13,7 @@ import { outdatedIn, readStored, store } from "./stored.ts";
 const USAGE = `Usage, after a build: npm run verify -- against [COMMIT] [OPTIONS]
 
   COMMIT        the commit to compare with (default: the last release)
-  --share       a sixth of the inputs; without a commit, against the stored answers, as in CI
+  --share       about a fifth of the inputs; without a commit, against the stored answers, as in CI
   --store       store the commit's answers to the share, as those of the last release
   --only TEXT   only the inputs with this text in their names
   --seed N      other sizes, rates and members' names for the streams (default: 1)

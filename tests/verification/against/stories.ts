@@ -5,6 +5,8 @@ import {
   OF_CALLS,
   OF_COMPLAINTS,
   OF_FAILED_CALLS,
+  OF_OWN_ROLE,
+  OF_REPORTS,
   OF_VOTES,
   OF_WORDY_REPLIES,
   type Wordings,
@@ -21,6 +23,8 @@ export interface Story {
   readonly isSampled: boolean;
   /** Its election has a term. That is an extension, but without it `history` lists no votes. */
   readonly hasTerm?: boolean;
+  /** Its answer depends on every part of its wordings, so CI's share has it in each of them. */
+  readonly isAlwaysShared?: boolean;
 }
 
 const NO_LEADER = -1;
@@ -145,6 +149,13 @@ const WORDY_REPLIES: Scripts = {
   },
 };
 
+const LEADER_STAYS: Scripts = {
+  "all reply": (m) => m.beats(everybody),
+  "no replies": SOUND["no replies"]!,
+};
+
+const OF_ALL_REPORTS: Wordings = { ...OF_REPORTS, ...OF_OWN_ROLE };
+
 function stories(scripts: Scripts, failed: Story["failed"], wordings: Wordings): readonly Story[] {
   return Object.entries(scripts).map(([name, script]) => ({
     name,
@@ -164,6 +175,15 @@ export const STORIES: readonly Story[] = [
     ...story,
     name: `${story.name}, with a term`,
     hasTerm: true,
+    isAlwaysShared: story.name === "an unreported candidate wins",
+  })),
+  ...stories(LEADER_STAYS, () => [], OF_ALL_REPORTS),
+  ...stories({ "one stops": ONE_STOPS["one stops"]! }, () => [2], OF_ALL_REPORTS),
+  ...stories({ "all stop": allStop! }, (m) => m.followers, OF_ALL_REPORTS),
+  ...stories({ "a handover": SOUND["a handover"]! }, () => [], OF_REPORTS),
+  ...stories(ELECTIONS, () => [0], OF_REPORTS).map((story) => ({
+    ...story,
+    isAlwaysShared: story.name === "a successor wins",
   })),
   ...stories(COMPLAINTS, () => [0], OF_COMPLAINTS),
   ...stories(FAILED_CALLS, (m) => m.followers, OF_FAILED_CALLS),

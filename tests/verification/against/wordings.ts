@@ -1,13 +1,30 @@
 /**
  * The ways in which exporters name their events. A *wording* maps the manual's names to the
  * `details` that are sent in their place. `$from` and `$to` stand for the members' names, and `$n`
- * for a number that rises with each call and is repeated in its reply.
+ * for a number that rises with each call and is repeated in its reply. A wording may also change how
+ * the nodes are reported.
  */
+
+export interface Report {
+  readonly uuid: string;
+  readonly commonName: string;
+  readonly addr: string;
+  readonly state: string;
+  readonly raft: object | undefined;
+}
 
 export interface Wording {
   readonly details: Readonly<Record<string, unknown>>;
   /** Its replies are not named `NAME-reply`, so they can only be guessed. */
   readonly isGuessed?: boolean;
+  /** What is sent in place of a node's report. */
+  readonly report?: (report: Report) => object;
+  /** An update that is sent for each node once a second, made from its last report. */
+  readonly repeat?: (report: Report) => object;
+  /** Its uuids have nothing in common with the members' names. */
+  readonly hasOwnUuids?: boolean;
+  /** The first leader is the `current` node, whatever the seed. */
+  readonly isAtLeader?: boolean;
 }
 
 export type Wordings = Readonly<Record<string, Wording>>;
@@ -138,6 +155,68 @@ export const OF_VOTES: Wordings = {
     "vote not granted: the log of $to is behind",
   ),
   "own words": votes("ballot open", "ballot yes", "ballot no"),
+  "a reason": votes("request-vote", "vote-granted reason=up-to-date", "vote-refused reason=voted"),
+  "other fields": votes(
+    "request-vote term=2",
+    "vote-granted latency=3ms votedFor=$to",
+    "vote-refused latency=3ms",
+  ),
+  "objects of a cluster": votes(
+    { type: "request-vote", term: 2 },
+    { type: "vote-granted", term: 2, cluster: "prod", shard: 1 },
+    { type: "vote-refused", term: 2, cluster: "prod", shard: 1 },
+  ),
+  "a field that denies": votes(
+    "request-vote",
+    "vote-granted result=ok",
+    "vote-granted result=denied",
+  ),
+  "the paper's fields": votes(
+    "RequestVote term=2 candidateId=$from.example lastLogIndex=7 lastLogTerm=1",
+    "RequestVoteReply term=2 voteGranted=true",
+    "RequestVoteReply term=2 voteGranted=false",
+  ),
+  "an arrow between names": {
+    ...votes("request-vote $from->$to", "vote-granted $from->$to", "vote-refused $from->$to"),
+    hasOwnUuids: true,
+  },
+};
+
+/** As Go's `omitempty` does with a follower's blank state. */
+function withoutBlank(report: Report): object {
+  const state = report.state.replace(/\|?follower/, "");
+  return { ...report, state: state || undefined };
+}
+
+const keepAlive = ({ uuid }: Report): object => ({ uuid });
+const withoutState = (report: Report): object => ({ ...report, state: undefined });
+
+/** The ways in which exporters report their nodes. */
+export const OF_REPORTS: Wordings = {
+  "blank states": {
+    details: {},
+    report: (report) => ({ ...report, state: report.state.replace(/\|?follower/, "") }),
+  },
+  "blanks left out": { details: {}, report: withoutBlank },
+  "blanks left out, at the leader": { details: {}, report: withoutBlank, isAtLeader: true },
+  "blanks left out, with keep-alives": { details: {}, report: withoutBlank, repeat: keepAlive },
+  "blanks left out, with guessed replies": {
+    ...guessed("ping", "pong", "copy", "stored"),
+    report: withoutBlank,
+    isAtLeader: true,
+  },
+  "whole reports repeated": { details: {}, repeat: (report) => report },
+  "unchanged states left out": { details: {}, repeat: withoutState },
+};
+
+/** For stories in which the first leader stays, this is an exporter that knows only its own role. */
+export const OF_OWN_ROLE: Wordings = {
+  "only its own role, which it doesn't repeat": {
+    details: {},
+    report: withoutBlank,
+    repeat: withoutState,
+    isAtLeader: true,
+  },
 };
 
 /** Each text is its own wording of the event `name`. */

@@ -1,0 +1,58 @@
+/** Holds the commands against the inputs that some release has got wrong, and their controls. */
+import { fileURLToPath } from "node:url";
+import { expect, it } from "vitest";
+import { runCommand, unwrapped } from "../../tests/support/server/run-command.ts";
+
+async function answer(command: string, name: string) {
+  const file = new URL(`../../tests/fixtures/kept/${name}.ndjson.gz`, import.meta.url);
+  const { code, out } = await runCommand([...command.split(" "), fileURLToPath(file)]);
+  return { code, text: unwrapped(out) };
+}
+
+it.each([
+  // Both followers stop, just as the calls change.
+  ["calls-reworded", 3, /Health not confirmed/],
+  ["index-grows", 3, /Health not confirmed/],
+  // The writes end in a sound cluster, whose other calls get no replies.
+  ["control-idle-after-writes", 0, /Healthy/],
+  ["control-idle-guessed", 3, /Health not confirmed/],
+  ["control-numbered-names", 0, /Healthy/],
+  // The exporter gives only its own node a state.
+  ["own-role-healthy", 3, /alpha leads, but the exporter sends no "state" for beta and gamma/],
+  ["own-role-no-leader", 3, /Leader not known/],
+  ["own-role-update", 0, /Healthy: alpha has led/],
+  ["control-own-leader-answered", 0, /Healthy: alpha has led .* 3 of 3 voters up/],
+  // The exporter leaves out blank states.
+  ["control-blank-own-led-first", 0, /Healthy: gamma has led/],
+  ["control-blank-peer-leads", 0, /Healthy: beta has led/],
+  ["control-blank-restart", 0, /Healthy: alpha has led/],
+  // The leader is dead. In the first, its successor is not reported.
+  ["hidden-leader", 4, /^alpha, the leader, has been down.* Leader not known/],
+  ["control-overdue-no-leader", 4, /^No leader/],
+])("the status of %s is %i", async (name, code, sentence) => {
+  const status = await answer("status", name);
+  expect(status.text).toMatch(sentence);
+  expect(status.code).toBe(code);
+});
+
+it.each([
+  ["vote-with-field", "with the votes of delta, epsilon."],
+  ["control-denied-name", "with the votes of delta, epsilon."],
+  ["control-denying-field", "with the votes of gamma, delta."],
+])("the winner of %s won %s", async (name, votes) => {
+  expect((await answer("history", name)).text).toContain(votes);
+});
+
+it("counts a refusal that gives its reason", async () => {
+  const { text } = await answer("history --json", "refusal-with-reason");
+  const { elections } = JSON.parse(text) as { elections: { votes: unknown[] }[] };
+  expect(elections.at(-1)?.votes).toContainEqual(
+    expect.objectContaining({ from: "gamma", for: "beta", granted: false }),
+  );
+});
+
+it("finds the double vote of a student's candidate that forgets to store its own", async () => {
+  const { code, text } = await answer("check", "double-vote-excused");
+  expect(code).toBe(4);
+  expect(text).toContain("S1 voted for S2 and for S1 in term 1");
+});
