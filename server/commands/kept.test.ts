@@ -19,7 +19,11 @@ it.each([
   ["control-numbered-names", 0, /Healthy/],
   // The exporter gives only its own node a state.
   ["own-role-healthy", 3, /alpha leads, but the exporter sends no "state" for beta and gamma/],
-  ["own-role-no-leader", 3, /Leader not known/],
+  [
+    "own-role-no-leader",
+    3,
+    /Leader not known: the exporter sends no "state" for alpha and gamma\./,
+  ],
   ["own-role-update", 0, /Healthy: alpha has led/],
   ["control-own-leader-answered", 0, /Healthy: alpha has led .* 3 of 3 voters up/],
   // The exporter leaves out blank states.

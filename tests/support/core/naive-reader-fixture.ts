@@ -71,6 +71,7 @@ export class NaiveReader {
   }
 
   private beat(sender: Believed, at: number): void {
+    if (this.omitsBlanks === "maybe") this.stateless.delete(sender);
     if (this.doubted.delete(sender)) return;
     // A follower in term 0 has only said that it exists.
     if (this.doubted.size === 0 && (sender.raft as RaftFacts | undefined)?.term !== 0) return;
@@ -98,8 +99,11 @@ export class NaiveReader {
       return;
     }
 
-    if (isList && reports.some(lacksState)) this.omitsBlanks ??= "maybe";
-    const knowsPeer = reports.some(({ state }) => state !== undefined && !/current/i.test(state));
+    const hasState = reports.some(({ state }) => state !== undefined);
+    if (isList && hasState && reports.some(lacksState)) this.omitsBlanks ??= "maybe";
+    const knowsPeer = reports.some(
+      ({ state }) => state !== undefined && (!/current/i.test(state) || /inactive/i.test(state)),
+    );
     if (this.omitsBlanks !== "maybe" || !knowsPeer) return;
     this.omitsBlanks = true;
     for (const node of this.nodes) {

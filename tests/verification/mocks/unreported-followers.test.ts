@@ -182,3 +182,21 @@ describe("an unreported leader whose heartbeats get no replies", () => {
     for (const seed of SEEDS) expect(stateAfter(seed, usual, later, to, outcome)).toBe("no-leader");
   });
 });
+
+it("counts the peers without a state that answer the leader of a large cluster", () => {
+  const peers = Array.from({ length: 70 }, (_, index) => `n${index + 1}`);
+  const nodes = ["n0", ...peers].map((uuid) => ({
+    uuid,
+    commonName: uuid,
+    addr: `${uuid}:7000`,
+    ...(uuid === "n0" && { state: "current|leader" }),
+  }));
+  const replies = peers.map((source) => ({
+    type: "event",
+    data: { source, target: "n0", details: "heartbeat-reply" },
+  }));
+  const lines = [{ type: "state", data: { nodes } }, ...replies].map((message, at) =>
+    JSON.stringify([at, message]),
+  );
+  expect(verdictAt(lines.join("\n"))?.sentence).toMatch(/^Healthy: .* 71 of 71 voters up/);
+});

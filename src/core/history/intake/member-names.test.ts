@@ -41,3 +41,9 @@ describe.each([
     expect(kindOf(details)).toBe(kind);
   });
 });
+
+it("keeps a numeric type that is also a member's uuid", () => {
+  const data = { source: 3, target: 1, details: { type: 3 } };
+  const [decoded] = decode(JSON.stringify({ type: "event", data }));
+  expect(decoded).toMatchObject({ value: { details: "type 3" } });
+});

@@ -52,6 +52,7 @@ it.each<[string, readonly Message[], string]>([
     [update("a", "current"), update("b", "candidate")],
     "follower candidate follower",
   ],
+  ["the death of its own node", [update("a", "current|inactive")], "leader follower follower"],
   ["a follower that is spelled out", [update("b", "follower")], "leader follower unknown"],
   [
     "a reply, a peer's state, and the leader's end",
@@ -60,6 +61,18 @@ it.each<[string, readonly Message[], string]>([
   ],
 ])("knows the roles after %s", (_, messages, roles) => {
   expect(rolesIn(after([LIST, ...messages]))).toBe(roles);
+});
+
+it("takes no peer that sends heartbeats for a blank follower", () => {
+  const beat: Message = { type: "event", source: "b", target: "a", details: "heartbeat" };
+  const messages = [LIST, update("a", "current"), beat, update("c", "inactive")];
+  expect(rolesIn(after(messages))).toBe("follower unknown follower");
+});
+
+it("learns no habit from a list without any state", () => {
+  const bare: Message = { type: "state", nodes: [report("a"), report("b"), report("c")] };
+  const messages = [bare, update("a", "leader"), update("a"), bare];
+  expect(rolesIn(after(messages))).toBe("leader unknown unknown");
 });
 
 it("keeps no role from before a reconnect", () => {

@@ -14,7 +14,7 @@ import type { Cluster } from "./cluster.ts";
 import { fallenSilent, isNewSignOfLife, keepsSending, removedMember } from "./removed-members.ts";
 
 /** The parts of a cluster that are needed to interpret an event. */
-type EventContext = Pick<Cluster, "nodes" | "counts"> & {
+type EventContext = Pick<Cluster, "nodes" | "counts" | "omitsBlanks"> & {
   readonly origin?: Cluster["origin"] | undefined;
   readonly removed?: Cluster["removed"] | undefined;
   readonly leaderlessSince?: Instant | undefined;
@@ -55,6 +55,10 @@ export function nodesChangedBy(
   if (node.view?.isOwn === false) return NONE;
   if (node.isInactive || !isLeaderKind(event.details)) return NONE;
   // From here on, the sender acts as a leader.
+  const mayPassForBlank = cluster.omitsBlanks === "maybe" && node.isStateless && !node.actsAsLeader;
+  if (mayPassForBlank && node.role === "unknown") {
+    return [{ ...node, actsAsLeader: true }, ...deposedLeaders(cluster, at)];
+  }
   const endsAbsence = node.absence !== undefined || cluster.counts.lastLeaders > 0;
   if (endsAbsence && node.role === "unknown" && (event.outcome ?? "delivered") === "delivered")
     return withHiddenLeader(cluster, node);

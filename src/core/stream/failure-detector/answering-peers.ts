@@ -4,24 +4,42 @@
  * which may be down.
  */
 import { type InterpretedChange, type KnownNodes, isLeading } from "../cluster/index.ts";
-import { type EventMessage, originTraits } from "../protocol/index.ts";
+import {
+  type EventMessage,
+  isLeaderKind,
+  isReply,
+  knownKindOf,
+  originTraits,
+  requestKindOf,
+} from "../protocol/index.ts";
 import type { FailureDetector } from "./failure-detector.ts";
 
 /** Returns the change of role that the event shows, if any. `detector` must have read the event. */
 export function findAnsweringPeer(
-  { source, target }: EventMessage,
+  event: EventMessage,
   { nodes, counts, origin }: KnownNodes,
   detector: FailureDetector,
 ): InterpretedChange | undefined {
   if (counts.mayLead === 0) return undefined;
 
+  const { source, target } = event;
   const peer = nodes.get(source);
   const leader = nodes.get(target);
   const lacksRole = peer?.isStateless && peer.role === "unknown" && !peer.isStale;
   if (!lacksRole || leader === undefined || !isLeading(leader)) return undefined;
   if (!originTraits(origin).showsRealCalls) return undefined;
-  if (detector.statusOf(source, target).kind !== "responding") return undefined;
+
+  // The detector doesn't follow large clusters, in which only the protocol's own replies count.
+  const answers = detector.isTracking
+    ? detector.statusOf(source, target).kind === "responding"
+    : isReplyToLeader(event);
+  if (!answers) return undefined;
 
   const node = { uuid: source, state: "follower" };
   return { type: "nodechange", action: "update", node, isInferred: true };
+}
+
+function isReplyToLeader({ details, outcome = "delivered" }: EventMessage): boolean {
+  const kind = knownKindOf(details) ?? "";
+  return outcome === "delivered" && isReply(kind) && isLeaderKind(requestKindOf(kind));
 }

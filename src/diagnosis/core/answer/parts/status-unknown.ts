@@ -100,7 +100,8 @@ export function unknownText({
         ? ` The last one was ${last.name}.`
         : "";
   const hint = last === undefined ? leaderHint(report) : undefined;
-  return `${cause}${begun(hint ?? "Leader not known.")}${led}${logsToAdd(missing, report)}`;
+  const why = doubt === undefined ? "" : `: ${displayText(doubt.clause, 400)}`;
+  return `${cause}${begun(hint ?? `Leader not known${why}.`)}${led}${logsToAdd(missing, report)}`;
 }
 
 /**
