@@ -56,6 +56,9 @@ function described(cluster: Cluster): unknown[] {
         isFirstSight: _sight,
         absence: _absence,
         isListed: _isListed,
+        // A list must call such a node `unknown` if it would otherwise seem to leave out blanks.
+        isStateless: _isStateless,
+        actsAsLeader: _actsAsLeader,
         ...node
       }) => node,
     );
