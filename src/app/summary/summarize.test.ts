@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { fakeStorage, startApp, startLiveApp } from "../../../tests/support/app/app-fixture.ts";
+import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
 import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { START, requireValue } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
@@ -71,6 +72,23 @@ function watch(hosts: string) {
   };
   return { ...all, socket, send };
 }
+
+it("lets a calm demo say what it shows, until something happens", () => {
+  const { environment, state } = watchDemo(5, 1);
+  environment.pass(1_000);
+  expect(read(state())).toMatch(
+    /^node-\d leads\. It takes the clients’ writes, and the others copy its log\.$/,
+  );
+
+  environment.pass(14_000);
+  expect(read(state())).toContain("was elected");
+});
+
+it("speaks of no others in a demo of one node", () => {
+  const { state, send } = watch("host0");
+  send(0, stateOf(["leader"], "simulation"));
+  expect(read(state())).toBe("Connected. No election has been seen so far.");
+});
 
 it("puts a member that is down before an alarm, and an alarm before calm", () => {
   const { state, send } = watch("host0");
