@@ -32,7 +32,7 @@ it("tells of a lost write at once, without the older election", { tags: "long" }
     if (next.lead.includes("lost")) told.push({ text: `${lead} ${rest}`, index: entry?.index });
   }
   const loss =
-    "Writes were lost: x = 5, x = 7 and x = 9 (entries 7 to 9 of term 2) were never committed, so Raft promised them to no client.";
+    "Writes were lost: x = 5, x = 7 and x = 9 (entries 7 to 9 of term 2) were never committed, so Raft never reported them as saved.";
   expect(told.slice(0, 30)).toEqual(Array.from({ length: 30 }, () => ({ text: loss, index: 7 })));
   expect(told.at(-1)).toEqual({ text: loss, index: 7 });
 });
@@ -89,7 +89,7 @@ it(
       sentence: "Look.",
     };
     expect(report({ uuid: leader }, { ts: environment.unixTime(), problems: [problem] })).toMatch(
-      /^Writes were lost: x = 5, .* to no client\. A disk is slow/,
+      /^Writes were lost: x = 5, .* as saved\. A disk is slow/,
     );
     expect(report({ uuid: leader, state: "inactive" })).toMatch(
       /^Writes were lost before being committed\. No leader/,

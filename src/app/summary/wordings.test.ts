@@ -39,7 +39,7 @@ test("a doubt stays beside every claim, and a lost write stays uncommitted", () 
   const doubt = "Health not confirmed: c lacks 1 entry. It may be slow";
   const sentence = withCaveat(describeLoss(writes, [{}]), doubt, summaryText.unconfirmed);
   expect(wordings(sentence).slice(1)).toEqual([
-    "A write was lost: entry 36 of term 125 was never committed, so Raft promised it to no client. Health not confirmed.",
+    "A write was lost: entry 36 of term 125 was never committed, so Raft never reported it as saved. Health not confirmed.",
     "A write was lost before being committed. Health not confirmed.",
     "a leads. Health not confirmed. See Incidents for more.",
     "See Incidents for more.",

@@ -12,7 +12,7 @@ const VALUE_LENGTH = 24;
  */
 export function describeLoss(writes: SettledWrites, names: readonly Name[]) {
   const { subject, entries, was, hasWrite } = wordsFor(writes, names);
-  const lesson = `, so Raft promised ${was === "was" ? "it" : "them"} to no client`;
+  const lesson = `, so Raft never reported ${was === "was" ? "it" : "them"} as saved`;
   return {
     lead: `${subject} ${was} lost:`,
     rest: `${entries} ${was} never committed${hasWrite ? lesson : ""}.`,
