@@ -77,7 +77,7 @@ test("a page whose scripts were paused gives bounds for what it missed", async (
     await dialog.dismiss();
     await resumed;
 
-    await expect(page.getByText(/ago or earlier\./).first()).toBeVisible();
+    await expect(page.getByText(/at [\d:.]+ or earlier\./).first()).toBeVisible();
     const card = page.locator(".card", { hasText: "without data" }).first();
     await expect(card.locator("header time")).toHaveText(/^by /);
     await expect(card.getByRole("heading")).not.toContainText(" for ");

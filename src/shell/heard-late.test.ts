@@ -46,9 +46,11 @@ function watch({ hasTimestamps = false, hasEvents = true, stateOfA = "leader" } 
     const { eventLog } = session;
     const cards = incidentCards(session, String);
     const notes = Array.from({ length: eventLog.next }, (_, seq) => eventLog.noteAt(seq));
+    const election = describeElection(state(), session.liveTime());
     return {
       headline: healthOf(situationInView(state(), session.liveTime())).headline,
-      when: describeElection(state(), session.liveTime())?.rest,
+      when: election?.rest,
+      secondsSince: election && Math.floor((session.liveTime() - election.at) / 1_000),
       row: notes.findLast((note) => note?.type === "change")?.sentence,
       titles: cards.map(({ title }) => title),
       story: cards.map((card) => cardSentence(session, card, String)).join(" "),
@@ -66,7 +68,8 @@ function watch({ hasTimestamps = false, hasEvents = true, stateOfA = "leader" } 
 }
 
 const BOUNDS = {
-  when: "2 s ago or earlier.",
+  when: expect.stringMatching(/^at [\d:.]+ or earlier\.$/) as unknown,
+  secondsSince: 2,
   row: "b became leader (at this time or earlier)",
   gaps: 1,
 };
@@ -131,14 +134,22 @@ it("keeps exact times if the messages have timestamps", () => {
   const { stall, failOver, seen } = watch({ hasTimestamps: true });
   stall(8_000);
   failOver();
-  expect(seen()).toMatchObject({ when: "6 s ago, after a went down.", gaps: 0 });
+  expect(seen()).toMatchObject({
+    when: "just now, after a went down.",
+    secondsSince: 6,
+    gaps: 0,
+  });
 });
 
 it("makes no gap of ordinary slowness", () => {
   const { stall, failOver, seen } = watch();
   stall(3_000);
   failOver();
-  expect(seen()).toMatchObject({ when: "2 s ago, after a went down.", gaps: 0 });
+  expect(seen()).toMatchObject({
+    when: "just now, after a went down.",
+    secondsSince: 2,
+    gaps: 0,
+  });
 });
 
 it("blames nobody for missing answers until it has caught up", () => {

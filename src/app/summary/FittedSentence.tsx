@@ -10,7 +10,10 @@ import { type SummarySentence, summaryText } from "./summary.text.ts";
 import { wordingsOf, wordsOf } from "./wordings.ts";
 
 /** Matches what changes as time passes: an age, or any other number. */
-const TICKING = new RegExp(`${summaryText.justNow}|\\d+(?: \\w+ ago)?`, "g");
+const TICKING = new RegExp(
+  `${summaryText.justNow}|${summaryText.underAMinuteAgo}|\\d+(?: \\w+ ago)?`,
+  "g",
+);
 
 export function FittedSentence(props: { sentence: SummarySentence; line: ExplainedLine }) {
   const { sentence, line } = props;

@@ -18,6 +18,8 @@ import { FRESH_MS } from "./reading-time.ts";
 import { isFromLogs } from "../../core/stream/cluster/index.ts";
 import type { Situation } from "../../core/stream/analysis/index.ts";
 
+const MINUTE_MS = 60_000;
+
 export interface ElectionSentence {
   readonly lead: string;
   readonly rest: string;
@@ -35,7 +37,7 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   if (session === undefined || election === undefined) return undefined;
   const { winner, at, wasElected, stillClaimed, lost } = election;
   const nameOf = memberNames(session, cluster);
-  const when = describeWhen(state, at, now);
+  const when = describeWhen(state, election, now);
   const lead = (wasElected ? text.elected : text.seenLeading)(nameOf(winner));
   const told = { lead, at, election };
   if (election.isHeardLate) return { ...told, rest: `${when} ${text.orEarlier}.` };
@@ -73,10 +75,14 @@ export function isOldNews(state: AppState, told: ElectionSentence, now: Instant)
   );
 }
 
-function describeWhen(state: AppState, at: Instant, now: Instant): string {
+/** Says when the election was. It counts no seconds, so that the sentence stands still to be read. */
+function describeWhen(state: AppState, { at, isHeardLate }: LastElection, now: Instant): string {
   const isPresent = state.time === undefined && state.session?.name.type !== "recording";
-  if (!isPresent) return `at ${instantFormat(state)(at)}`;
-  return now - at < 1_000 ? text.justNow : `${formatColumnAge(at, now)} ago`;
+  // An election that was heard late has only a latest time, which a rough age would blur.
+  if (!isPresent || isHeardLate) return `at ${instantFormat(state)(at)}`;
+
+  if (now - at < FRESH_MS) return text.justNow;
+  return now - at < MINUTE_MS ? text.underAMinuteAgo : `${formatColumnAge(at, now)} ago`;
 }
 
 /**

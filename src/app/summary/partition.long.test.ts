@@ -54,7 +54,7 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
     `no-writes | host-5 leads, but writes fail | The cluster has split. ${REFUSED} | 0 links`,
   ]);
   const twoLeaders = between("14:19.5", "14:37").map((text) =>
-    text.replace(/just now|\d+ s ago/, "…"),
+    text.replace(/just now|under a minute ago/, "…"),
   );
   expect([...new Set(twoLeaders)]).toEqual(
     [

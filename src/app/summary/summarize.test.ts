@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { fakeStorage, startApp, startLiveApp } from "../../../tests/support/app/app-fixture.ts";
 import { watchDemo } from "../../../tests/support/app/demo-fixture.ts";
+import { watchExporter } from "../../../tests/support/app/watched-exporter.ts";
 import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { START, requireValue } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
@@ -27,17 +28,17 @@ function read(state: AppState, alarm?: string): string {
 }
 
 it.each([
-  [2, "44:50", "host-4 was elected 13 s ago, after host-1 went down. host-1 is back."],
+  [2, "44:50", "host-4 was elected just now, after host-1 went down. host-1 is back."],
   [
     2,
     "45:16",
     "No winner yet. Unlike in Raft, pfsd’s followers refuse to vote until they time out.",
   ],
-  [2, "45:22", "host-1 was elected 4 s ago, after host-4 stopped answering."],
+  [2, "45:22", "host-1 was elected just now, after host-4 stopped answering."],
   [4, "45:22", "Nothing has arrived for 11 s. Until then, messages came every second."],
   // These two did not see the election, which was earlier.
-  [4, "45:30", /^host-1 was reported as leader \d s ago or earlier\.$/],
-  [2, "46:25", /^host-4 was reported as leader 14 s ago, after host-1 lost contact/],
+  [4, "45:30", /^host-1 was reported as leader at [\d:.]+ or earlier\.$/],
+  [2, "46:25", /^host-4 was reported as leader just now, after host-1 lost contact/],
 ])("summarizes what pfsd's host-%i reported until 13:%s", (host, until, says) => {
   expect(read(watchRun(`pfsd-five-host-${host}`, `13:${until}`).store.getState())).toMatch(says);
 });
@@ -257,9 +258,26 @@ it("keeps the button of an old election while its cause lasts, however that is w
   expect(sentenceOf(state())).toMatchObject({ lead: "n0 is unreachable.", election: "later" });
 });
 
+it("counts no seconds since an election", () => {
+  const { environment, change, seen } = watchExporter();
+  environment.pass(5_000);
+  change("a", "inactive");
+  environment.pass(1_000);
+  change("b", "candidate");
+  environment.pass(100);
+  change("b", "leader");
+
+  const ages = new Set<string | undefined>();
+  for (let second = 0; second < 130; second += 1) {
+    environment.pass(1_000);
+    ages.add(/^b was elected (.*), after a went down/.exec(seen().sentence)?.[1]);
+  }
+  expect([...ages]).toEqual(["just now", "under a minute ago", "1 min ago", "2 min ago"]);
+});
+
 it("says who is back, also beside an election or another absence", () => {
   const { state, report } = watchSecondCrash();
-  const elected = "n1 was elected 1 s ago, after n0 went down.";
+  const elected = "n1 was elected just now, after n0 went down.";
   report("inactive leader follower follower follower");
   expect(read(state())).toBe(`${elected} n4 is back.`);
   report("follower leader follower follower follower");

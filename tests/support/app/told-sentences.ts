@@ -34,7 +34,7 @@ function readPage() {
     const explained = lineWithCause(state, now, connection);
     const sentence = teller.tell(state, now, explained, connection);
     const text = wordsOf(sentence).replaceAll(
-      /just now|(?:\d+ min )?[\d.]+ (?:m?s|min)\b(?: ago)?/g,
+      /just now|under a minute ago|(?:\d+ min )?[\d.]+ (?:m?s|min)\b(?: ago)?/g,
       "…",
     );
     const last = told.at(-1);
