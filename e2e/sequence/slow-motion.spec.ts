@@ -6,6 +6,8 @@ import { mergeRun } from "../../tests/support/pfsd-runs.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { axeFinds } from "../support/axe.ts";
 import { expect, test } from "../support/fixtures.ts";
+import { later } from "../support/page-clock.ts";
+import { UUIDS, event, nodechange } from "../support/wire.ts";
 
 const sentenceOf = (page: Page) => page.locator(".step-sentence");
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
@@ -56,6 +58,35 @@ test("a clicker steps through a live election, and a link opens at a step @smoke
 
   await button(page, text.backToLive).click();
   await expect(page).not.toHaveURL(/election=/);
+});
+
+test("the latest messages leave during slow motion, and return after it", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const pane = page.getByRole("region", { name: "Latest messages" });
+  const [first = "", second = "", ...voters] = UUIDS;
+  await raftglass.open(exporter.address);
+  await expect(raftglass.health).toContainText("node-1 leads");
+  exporter.send(
+    nodechange("update", { uuid: first, state: "inactive" }),
+    later(300),
+    nodechange("update", { uuid: second, state: "candidate" }),
+    ...voters.map((voter) => event(second, voter, "request-vote")),
+    later(300),
+    ...voters.map((voter) => event(voter, second, "vote")),
+    nodechange("update", { uuid: second, state: "leader" }),
+  );
+  await expect(pane).toContainText("node-2 became leader");
+
+  await button(page, text.watch).click();
+  await expect(sentenceOf(page)).toBeVisible();
+  await expect(pane).toHaveCount(0);
+  await expect(button(page, "Latest")).toHaveCount(0);
+
+  await button(page, text.backToLive).click();
+  await expect(pane).toContainText("node-2 became leader");
 });
 
 test("the start page plays a real election to its winner", async ({ plain }) => {

@@ -2,13 +2,15 @@
 import { useState } from "react";
 import { flushSync } from "react-dom";
 import { readStored, writeStored } from "../../browser/index.ts";
+import type { AppState } from "../../store/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 
-/** `eventLog` is set if the pane is on offer. It gives way to the side panel, which is as wide. */
+/** `eventLog` is set if the pane is on offer. */
 export function useLatestPane(hasRoom: boolean) {
   const [isFolded, setFolded] = useState(() => readStored("latest") === "folded");
-  const eventLog = useAppStore(({ session, stageOnly, panelOpen, isSharing }) => {
-    if (!hasRoom || stageOnly || panelOpen || isSharing || session?.logs) return undefined;
+  const eventLog = useAppStore((state) => {
+    const { session } = state;
+    if (!hasRoom || givesWay(state) || session?.logs) return undefined;
     // Until the first message, it is not known whether the source has a log.
     return session?.frames?.hasMessages ? session.eventLog : undefined;
   });
@@ -18,4 +20,12 @@ export function useLatestPane(hasRoom: boolean) {
     document.querySelector<HTMLElement>(".latest, .to-latest")?.focus();
   };
   return { eventLog, isFolded, toggle };
+}
+
+/**
+ * The pane gives way to a side panel, which is as wide. It also leaves during slow motion, where it
+ * would list what happened after the step in view.
+ */
+function givesWay({ stageOnly, panelOpen, isSharing, slowMotion }: AppState): boolean {
+  return stageOnly || panelOpen || isSharing || slowMotion !== undefined;
 }
