@@ -23,6 +23,13 @@ test("no line is red while all is well", async ({ plain, page }) => {
   await expect(failed).toHaveCSS("background-color", "rgba(0, 0, 0, 0)");
 });
 
+test("values stand apart from their rule, also in a grey line", async ({ plain, page }) => {
+  await plain.visit(`?rules#run=${HEALTHY}`);
+  const line = page.locator("[data-mark=idle]", { hasText: "none: all are committed" });
+  await expect(line).toHaveCSS("font-weight", "400");
+  await expect(line.locator("b")).toHaveCSS("font-weight", /^[67]00$/);
+});
+
 test("the rules return when More closes, unless they were closed", async ({ plain, page }) => {
   const title = page.getByRole("region", { name: text.label }).getByRole("heading");
   await plain.visit(`?rules#run=${HEALTHY}`);

@@ -88,6 +88,21 @@ test("a refused vote and a rejected append, forwards and backwards", async ({ pl
   await expect(deciding(page)).toContainText("votedFor → S1");
 });
 
+test("the ring shows what the line in view sends", async ({ plain, page }) => {
+  const leaving = page.locator(".unsent-messages .message");
+  const inFlight = page.locator(".ring-picture > .moving-parts .message");
+  await plain.visit(`?rules=1000-1#run=${encodeRun({ ...ELECTION, until: seconds(5) })}`);
+  await expect(deciding(page)).toContainText("Ask the others for their votes");
+  await expect(leaving).toHaveCount(2);
+  await expect(inFlight).toHaveCount(0);
+
+  await stepUntil(page, text.next, /S2 got S1’s RequestVote/);
+  await expect(leaving.locator(".vote-mark").first()).toBeVisible();
+
+  await page.keyboard.press("e");
+  await expect(leaving, "without the rules, the ring shows only the network").toHaveCount(0);
+});
+
 test("Figure 8: an old entry on a majority is not committed", async ({ plain, page }) => {
   await plain.visit(`?rules#run=${encodeRun(figure8("e"))}`);
   await expect(title(page)).toContainText(/ago|just now/);

@@ -46,6 +46,7 @@ function stateOf(...nodes: readonly SimulatedNode[]): SimulationState {
     setup: setupOf(),
     nodes,
     inFlight: [],
+    unsent: [],
     groups: [],
     isolated: [],
     network: { latency: 0, jitter: 0, loss: 0 },

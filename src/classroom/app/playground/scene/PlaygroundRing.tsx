@@ -26,6 +26,7 @@ import { Client } from "../clients/Client.tsx";
 import { networkText } from "../../simulation.text.ts";
 import { openSide } from "../playground-state.ts";
 import { useRules } from "../rules/rules-state.ts";
+import { UnsentArrows, UnsentSigns } from "../rules/UnsentMessages.tsx";
 import { AimedLink, CutLink } from "./CutLink.tsx";
 import { lostMessages } from "./cuts.ts";
 import { inspectMessage } from "./inspect-message.ts";
@@ -74,12 +75,14 @@ export function PlaygroundRing({
           {canAct && aimed && <AimedLink way={aimed} />}
           {line && <path className="network-cut" d={pathOf([line])} />}
           <MessageArrows state={state} layout={layout} />
+          <UnsentArrows state={state} layout={layout} />
         </>
       }
       overlay={
         <>
           {cuts.length > 0 && <p className="hidden">{cuts.map(networkText.isCut).join(" ")}</p>}
           <TimersAndMessages layout={layout} canAct={canAct} />
+          <UnsentSigns state={state} layout={layout} hasVotes={canAct} />
           <Client state={state} layout={layout} />
         </>
       }

@@ -1,6 +1,7 @@
 /** The true state of a world, as the panels and the picture show it. */
 import {
   type NodeId,
+  type RaftMessage,
   type RaftNode,
   entriesBetween,
   hasLearner,
@@ -26,6 +27,7 @@ import type {
   SimulatedMessage,
   SimulatedNode,
   SimulationState,
+  UnsentMessage,
   VoteCount,
 } from "../../simulation-view.ts";
 import { instantOf } from "../simulation-time.ts";
@@ -48,6 +50,7 @@ export function simulationState(world: World): SimulationState {
     setup,
     nodes: hosts.map((host) => simulatedNode(host, world, terms, maxEntries)),
     inFlight: network.inFlight.slice(-MAX_MESSAGES).toReversed().map(simulatedMessage),
+    unsent: hosts.flatMap(waitingMessages).slice(0, MAX_MESSAGES).map(unsentMessage),
     groups: network.groups,
     isolated: network.isolated,
     cuts: network.cuts,
@@ -59,15 +62,16 @@ export function simulationState(world: World): SimulationState {
 }
 
 function simulatedMessage({ id, message, sentAt, arrivesAt }: NetworkPacket): SimulatedMessage {
-  return {
-    id,
-    from: uuidOf(message.from),
-    to: uuidOf(message.to),
-    kind: message.type,
-    sentAt: instantOf(sentAt),
-    arrivesAt: instantOf(arrivesAt),
-    body: message,
-  };
+  const { from, to, kind, body } = unsentMessage(message);
+  return { id, from, to, kind, sentAt: instantOf(sentAt), arrivesAt: instantOf(arrivesAt), body };
+}
+
+function unsentMessage(message: RaftMessage): UnsentMessage {
+  return { from: uuidOf(message.from), to: uuidOf(message.to), kind: message.type, body: message };
+}
+
+function waitingMessages({ status, pendingWrite }: Host): readonly RaftMessage[] {
+  return status === "running" ? (pendingWrite?.messages ?? []) : [];
 }
 
 /** The true state of a node, as the page shows it. */
