@@ -1,6 +1,11 @@
-/** The graph on Chromium's GPU path, with an emulated GPU and a screen of high density. */
+/** The canvases on Chromium's GPU path, with an emulated GPU and a screen of high density. */
 import type { Locator, Page } from "@playwright/test";
+import { timelineText } from "../../src/app/timeline/time.text.ts";
+import { chooseFromTime } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
+import { later } from "../support/page-clock.ts";
+import { share } from "../support/saving.ts";
+import { sequenceOf } from "../support/sequence.ts";
 import { UUIDS, event, heartbeats } from "../support/wire.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
@@ -23,22 +28,26 @@ test.use({
 });
 
 /**
- * How many of these canvases show more than one colour. They are read through copies, because
- * reading a canvas takes it off the GPU.
+ * The number of pixels of each canvas that differ from its first. They are read through copies,
+ * because reading a canvas takes it off the GPU.
  */
-function countPictures(canvases: Locator): Promise<number> {
-  return canvases.evaluateAll((all: HTMLCanvasElement[]) => {
-    const hasPicture = (canvas: HTMLCanvasElement): boolean => {
+function countInk(canvases: Locator): Promise<readonly number[]> {
+  return canvases.evaluateAll((all: HTMLCanvasElement[]) =>
+    all.map((canvas) => {
       const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext("2d", {
         willReadFrequently: true,
       });
       copy?.drawImage(canvas, 0, 0);
       const image = copy?.getImageData(0, 0, canvas.width, canvas.height);
       const pixels = new Uint32Array(image?.data.buffer ?? new ArrayBuffer(0));
-      return pixels.some((pixel) => pixel !== pixels[0]);
-    };
-    return all.filter(hasPicture).length;
-  });
+      return pixels.reduce((count, pixel) => count + Number(pixel !== pixels[0]), 0);
+    }),
+  );
+}
+
+/** How many of these canvases show more than one colour. */
+async function countPictures(canvases: Locator): Promise<number> {
+  return (await countInk(canvases)).filter((ink) => ink > 0).length;
 }
 
 async function resetGpu(page: Page): Promise<void> {
@@ -69,6 +78,47 @@ test("the picture and its packets come back after a reset of the GPU", async ({
   await expect.poll(() => countPictures(raftglass.canvas)).toBe(1);
   // The canvases may come back in several frames, and then a packet leaves a spare image.
   await expect.poll(() => countPictures(canvases)).toBeGreaterThanOrEqual(pictures);
+});
+
+/** Waits until the canvases are at rest, resets the GPU, and expects the same pictures again. */
+async function expectRepainted(page: Page, canvases: Locator, count: number): Promise<void> {
+  let before: readonly number[] = [];
+  await expect(async () => {
+    const last = before;
+    before = await countInk(canvases);
+    expect(before.filter((ink) => ink > 0)).toHaveLength(count);
+    expect(before).toEqual(last);
+  }).toPass({ intervals: [1_000] });
+
+  await resetGpu(page);
+  // Edges may be smoothed differently after the reset.
+  const shares = async () => (await countInk(canvases)).map((ink, n) => ink / (before[n] ?? 0));
+  await expect.poll(shares).toEqual(before.map(() => expect.closeTo(1, 1)));
+}
+
+test.describe("while paused, a reset of the GPU leaves nothing blank", () => {
+  test.use({ hasPanel: false, hasTimeline: true });
+
+  test.beforeEach(async ({ page, clock, raftglass, exporter }) => {
+    await raftglass.showAtRest(exporter.address);
+    await sequenceOf(page).choose("Both");
+    const before = await raftglass.records();
+    exporter.send(...heartbeats().flatMap((message) => [later(200), message]));
+    await expect.poll(() => raftglass.records()).toBe(before + heartbeats().length);
+    await clock.pass(500);
+    await page.getByRole("button", { name: "Pause" }).click();
+  });
+
+  test("in the folded sequence, the timeline and the plots", async ({ page }) => {
+    await chooseFromTime(page, timelineText.plots);
+    await expectRepainted(page, page.locator("#sequence canvas, #dock canvas"), 4);
+  });
+
+  test("in the sequence on a time axis, and in the preview of an image", async ({ page }) => {
+    await sequenceOf(page).fold.uncheck();
+    await share(page);
+    await expectRepainted(page, page.locator("#sequence canvas, .share-preview canvas"), 2);
+  });
 });
 
 /**

@@ -21,3 +21,4 @@ export { withoutAliases } from "./exporter-aliases.ts";
 export { readMetaTag } from "../sources/meta-tag.ts";
 export { describeFailure, reportFailure } from "./failure.ts";
 export { keepScreenAwake } from "./wake-lock.ts";
+export { onCanvasReset } from "./canvas-reset.ts";

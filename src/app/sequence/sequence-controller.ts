@@ -14,6 +14,7 @@ import {
   createSequenceComposer,
 } from "../../core/picture/sequence/index.ts";
 import { type SequenceStyle, type SequenceTarget, SequencePainter } from "./canvas/index.ts";
+import { onCanvasReset } from "../browser/index.ts";
 import { createTicker, watchPage } from "../graph/stage/index.ts";
 import {
   type Actions,
@@ -83,6 +84,10 @@ export class MountedSequence implements SequenceControls {
         if (now.version === before.version || performance.now() >= this.#rowsDue) request();
       }),
       sequenceSettings.subscribe(() => this.#applySettings()),
+      onCanvasReset(this.#canvas, () => {
+        this.#sequence?.painter.forget();
+        request();
+      }),
     ];
     this.#applySettings();
   }

@@ -1,6 +1,7 @@
 /** A preview of the image as it will be saved, with its caption. */
 import { useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
+import { onCanvasReset } from "../browser/index.ts";
 import { shareText } from "./export.text.ts";
 import { sequenceSaver } from "../sequence/index.ts";
 import type { Instant } from "../../core/base/index.ts";
@@ -37,7 +38,13 @@ export function Preview({ shared }: { shared: ShareInput }) {
     };
     const first = window.setTimeout(draw, FIRST_MS);
     const next = window.setInterval(draw, EVERY_MS);
+    const redraw = (): void => {
+      drawnAt = undefined;
+      draw();
+    };
+    const stopListening = canvas.current && onCanvasReset(canvas.current, redraw);
     return () => {
+      stopListening?.();
       window.clearTimeout(first);
       window.clearInterval(next);
     };

@@ -60,7 +60,7 @@ export class SequencePainter {
   readonly #canvas: HTMLCanvasElement;
   readonly #context: CanvasRenderingContext2D | null;
   readonly #composer: SequenceComposer;
-  readonly #strips = new ArrowStrips();
+  #strips = new ArrowStrips();
   readonly #selection = createArrows();
   #ratio = 1;
   #last: SequenceScene | undefined;
@@ -80,6 +80,12 @@ export class SequencePainter {
     if (this.#canvas.width === w && this.#canvas.height === h) return;
     this.#canvas.width = w;
     this.#canvas.height = h;
+  }
+
+  /** Forgets what has been painted, on the canvas and on the strips, after they were emptied. */
+  forget(): void {
+    this.#paintedRows = "";
+    this.#strips = new ArrowStrips();
   }
 
   paint(input: SequenceInput, style: SequenceStyle): PaintedSequence {

@@ -9,6 +9,7 @@ import {
 } from "../../../core/picture/theme/index.ts";
 import type { TimeWindow } from "../../../core/picture/axis/time-window.ts";
 import type { PlotData } from "../../../core/history/tell/figures/index.ts";
+import { onCanvasReset } from "../../browser/index.ts";
 
 export interface PlotsInput {
   readonly plotted: PlotData;
@@ -61,21 +62,30 @@ export function mountPlots(hosts: PlotHosts, deps: PlotsDeps): PlotsStage {
       }),
     ];
   };
+  const draw = (next: PlotsInput): void => {
+    const { plotted, width, left } = next;
+    const isOther = input?.left !== left;
+    const isWider = input?.width !== width;
+    input = next;
+    const names = JSON.stringify(plotted.kinds.map(({ kind }) => deps.lookOf(kind)));
+    if (plots.length === 0 || names !== kinds || isOther) make(next);
+    else if (isWider) for (const plot of plots) plot.setSize({ width, height: plot.height });
+    kinds = names;
+    const rates = [plotted.perSecond, ...plotted.kinds.map(({ perSecond }) => perSecond)];
+    plots[0]?.setData(dataOf(plotted.at, rates));
+    plots[1]?.setData(dataOf(plotted.at, [plotted.active]));
+  };
+  // A redraw wouldn't do: uPlot remembers the colours and the font that it gave to the old context.
+  const remake = (): void => {
+    if (input === undefined) return;
+    make(input);
+    draw(input);
+  };
+  const closers = [hosts.rates, hosts.active].map((host) => onCanvasReset(host, remake));
   return {
-    draw(next) {
-      const { plotted, width, left } = next;
-      const isOther = input?.left !== left;
-      const isWider = input?.width !== width;
-      input = next;
-      const names = JSON.stringify(plotted.kinds.map(({ kind }) => deps.lookOf(kind)));
-      if (plots.length === 0 || names !== kinds || isOther) make(next);
-      else if (isWider) for (const plot of plots) plot.setSize({ width, height: plot.height });
-      kinds = names;
-      const rates = [plotted.perSecond, ...plotted.kinds.map(({ perSecond }) => perSecond)];
-      plots[0]?.setData(dataOf(plotted.at, rates));
-      plots[1]?.setData(dataOf(plotted.at, [plotted.active]));
-    },
+    draw,
     close() {
+      for (const close of closers) close();
       for (const plot of plots) plot.destroy();
       plots = [];
     },
