@@ -101,7 +101,32 @@ test("a time range that is too long for a link says so at once, and offers the f
   await expect(source(page)).toContainText("recording");
 });
 
-test("the last seconds go on with the live view, until they have a title", async ({
+test("the last seconds stay until they are chosen again", async ({
+  page,
+  clock,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.open(exporter.address);
+  await expect(raftglass.badge).toHaveText("live");
+  await clock.pass(12_000);
+  const panel = await share(page);
+  const { titles } = shareText.timeRange;
+  const range = panel.getByText(/^\d\d:\d\d:\d\d to /);
+  const opened = (await range.textContent()) ?? "";
+
+  const records = await raftglass.records();
+  exporter.send(...calm());
+  await expect.poll(() => raftglass.records()).toBeGreaterThan(records);
+  await clock.pass(12_000);
+  await expect(range).toHaveText(opened);
+  await expect(panel.getByRole("button", { pressed: true })).toHaveText(titles.recent);
+
+  await panel.getByRole("button", { name: titles.recent }).click();
+  await expect(range).not.toHaveText(opened);
+});
+
+test("the first seconds grow with the live view, until they have a title", async ({
   page,
   raftglass,
   exporter,

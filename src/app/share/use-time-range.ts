@@ -1,10 +1,10 @@
 /**
  * Tracks the time range that is shared. While the share panel is open, the range is marked on the
- * timeline, where its ends can be dragged. A range that ends now, such as the last 10 s, follows
- * the live view.
+ * timeline, where its ends can be dragged. A range that has no end yet, such as "All", grows with
+ * the live view. The last 10 s stay as they were when chosen, so that nothing slides out of them.
  */
 import { useCallback, useLayoutEffect, useState } from "react";
-import { instant } from "../../core/base/index.ts";
+import { type Instant, instant } from "../../core/base/index.ts";
 import {
   TIME_RANGE_NAMES,
   type TimeRange,
@@ -27,7 +27,7 @@ export interface SharedTimeRange {
   /** The time range reaches up to now, so it changes every second. */
   readonly goesOn: boolean;
   readonly choose: (name: TimeRangeName) => void;
-  /** Stops a time range from following the live view, by marking it as it is now. */
+  /** Marks a time range that depends on the live view, so that it stays as it is now. */
   readonly hold: () => void;
 }
 
@@ -43,10 +43,13 @@ export function useTimeRange(session: Session): SharedTimeRange {
     (state: AppState) => chosenTimeRange({ ...state, incidentAt, cardId }, session, choice),
     [session, choice, incidentAt, cardId],
   );
-  // Sample once a second, because the last 10 s move on even while no message arrives.
+  // Sample once a second, because a range may grow even while no message arrives.
   const chosen = useSampled(read, isSameChoice, undefined, nothing);
   const { name, timeRange, goesOn } = chosen;
-  const mark = useCallback((marked: TimeRange) => setChoice({ name: "marked", marked }), []);
+  const mark = useCallback(
+    (marked: TimeRange) => setChoice((old) => ({ ...old, name: "marked", marked })),
+    [],
+  );
   useLayoutEffect(() => {
     store.getState().markTimeRange(timeRange);
     const unsubscribe = store.subscribe(({ timeRange: onStrip }) => {
@@ -60,9 +63,10 @@ export function useTimeRange(session: Session): SharedTimeRange {
   }, [store, timeRange, name, before, mark]);
   return {
     ...chosen,
-    choose: (next) => setChoice({ ...choice, name: next }),
+    choose: (next) => setChoice({ ...choice, name: next, madeAt: session.liveTime() }),
     hold: () => {
-      if (goesOn) mark(timeRange);
+      const isRecentOfLive = name === "recent" && isLiveView(store.getState(), session);
+      if (goesOn || isRecentOfLive) mark(timeRange);
     },
   };
 }
@@ -70,27 +74,34 @@ export function useTimeRange(session: Session): SharedTimeRange {
 interface Choice {
   readonly name: TimeRangeName;
   readonly marked: TimeRange | undefined;
+  /** The live time at which the choice was made. In the live view, the last 10 s end there. */
+  readonly madeAt: Instant;
 }
 
 function firstChoice(state: AppState, session: Session): Choice {
   const marked = state.slowMotion ? undefined : (state.timeRange ?? state.time?.loop);
-  const proposed = proposedTimeRange(currentTimeRanges(state, session, marked));
+  const madeAt = session.liveTime();
+  const proposed = proposedTimeRange(currentTimeRanges(state, session, { marked, madeAt }));
   // For log files propose everything, because usually nothing happened in their last seconds.
   const isLogged = session.name.type === "recording" && session.name.isLogged === true;
-  return { name: isLogged && proposed === "recent" ? "all" : proposed, marked };
+  return { name: isLogged && proposed === "recent" ? "all" : proposed, marked, madeAt };
 }
 
 function chosenTimeRange(state: AppState, session: Session, choice: Choice): ChosenTimeRange {
-  const timeRanges = currentTimeRanges(state, session, choice.marked);
+  const timeRanges = currentTimeRanges(state, session, choice);
   const { [choice.name]: timeRange } = timeRanges;
   const name = timeRange === undefined ? "recent" : choice.name;
-  const isLive = state.time === undefined && session.name.type === "live";
+  const isLive = isLiveView(state, session);
   return {
     names: TIME_RANGE_NAMES.filter((one) => timeRanges[one] !== undefined),
     name,
     timeRange: timeRange ?? timeRanges.recent,
     goesOn: isLive && name !== "marked" && timeRange?.to === timeRanges.all.to,
   };
+}
+
+function isLiveView({ time }: AppState, { name }: Session): boolean {
+  return time === undefined && name.type === "live";
 }
 
 /** The card of the incident that is open, if any. */
@@ -108,7 +119,7 @@ export function openedCard(
 function currentTimeRanges(
   state: AppState,
   session: Session,
-  marked: TimeRange | undefined,
+  { marked, madeAt }: Omit<Choice, "name">,
 ): TimeRanges {
   const times = state.slowMotion?.replay.steps.map(({ at }) => at);
   const replayed = times && {
@@ -118,7 +129,7 @@ function currentTimeRanges(
   return timeRangesOf({
     first: state.time?.from ?? session.fullEventLog.from,
     last: session.liveTime(),
-    at: session.playheadTime(),
+    at: isLiveView(state, session) ? madeAt : session.playheadTime(),
     loop: marked,
     incident: replayed ?? openedCard(state, session),
   });
