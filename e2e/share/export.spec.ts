@@ -227,3 +227,24 @@ test("the report of a recording covers all of it", async ({ page, plain, context
   const report = await page.evaluate(() => navigator.clipboard.readText());
   expect(report).toMatch(/^### .*\n- `node-1`.*to the last message.*from a recording\.\n$/s);
 });
+
+test("while one file is written, the other buttons show that they wait", async ({
+  page,
+  plain,
+}) => {
+  await sample(page, plain);
+  const panel = await share(page);
+  const buttons = panel.locator(".share-file");
+  const replay = buttons.filter({ hasText: shareText.replay.title });
+  // The replay file needs the page's own files, so it waits for as long as they don't arrive.
+  await page.route("**/files.json", () => undefined);
+  await replay.press("Enter");
+  await expect(buttons).toHaveCount(5);
+  for (const button of await buttons.all()) await expect(button).toBeDisabled();
+  await expect(replay).toBeFocused();
+  await buttons.first().click({ force: true });
+  await expect(page.getByRole("menu")).toHaveCount(0);
+
+  await panel.getByRole("button", { name: shareText.stop, exact: true }).click();
+  for (const button of await buttons.all()) await expect(button).toBeEnabled();
+});

@@ -21,7 +21,12 @@ import { ShareIcon } from "./ShareIcon.tsx";
 
 const text = shareText.link;
 
-export function CopyLink(props: { link: SharedLink; isRun: boolean; onReplay: () => void }) {
+export function CopyLink(props: {
+  link: SharedLink;
+  isRun: boolean;
+  isBusy: boolean;
+  onReplay: () => void;
+}) {
   const { link, isRun } = props;
   const { store } = usePage();
   const page = useLinkPage();
@@ -52,7 +57,7 @@ export function CopyLink(props: { link: SharedLink; isRun: boolean; onReplay: ()
         <p className="small" role="status">
           {isRun ? text.runTooLong : text.tooLong(bytes, limit)}
         </p>
-        <Button className="button primary" onClick={props.onReplay}>
+        <Button className="button primary" aria-disabled={props.isBusy} onClick={props.onReplay}>
           <ShareIcon name="file" />
           {shareText.replay.save}
         </Button>

@@ -38,7 +38,12 @@ export function FileButtons(props: FileButtonsProps) {
     <div className="share-files">
       <ImageButton {...props} />
       <VideoButton {...props} />
-      <button type="button" className="share-file" onClick={props.onReplay}>
+      <button
+        type="button"
+        className="share-file"
+        aria-disabled={props.jobs.isBusy}
+        onClick={props.onReplay}
+      >
         <FileText icon="file" {...replay} />
       </button>
       <DataButton {...props} />
@@ -57,7 +62,12 @@ function ImageButton({ shared, jobs }: FileButtonsProps) {
     onChoose: () => jobs.run(() => saveImage(shared, kind, format)),
   }));
   return (
-    <MenuButton name={`${image.title} ${image.text}`} className="share-file" groups={[{ items }]}>
+    <MenuButton
+      name={`${image.title} ${image.text}`}
+      className="share-file"
+      isDisabled={jobs.isBusy}
+      groups={[{ items }]}
+    >
       <FileText icon="image" {...image} />
     </MenuButton>
   );
@@ -74,7 +84,9 @@ function VideoButton({ shared, jobs, onVideo }: FileButtonsProps) {
       type="button"
       className="share-file"
       disabled={format === undefined}
+      aria-disabled={jobs.isBusy}
       onClick={() => {
+        if (jobs.isBusy) return;
         onVideo();
         jobs.run((control) => saveVideo(shared, control), texts);
       }}
@@ -101,7 +113,12 @@ function DataButton({ shared, jobs }: FileButtonsProps) {
   };
   const items = [report("csv"), report("json"), recording];
   return (
-    <MenuButton name={`${data.title} ${data.text}`} className="share-file" groups={[{ items }]}>
+    <MenuButton
+      name={`${data.title} ${data.text}`}
+      className="share-file"
+      isDisabled={jobs.isBusy}
+      groups={[{ items }]}
+    >
       <FileText icon="table" {...data} />
     </MenuButton>
   );
@@ -112,7 +129,12 @@ function ReportButton({ shared, jobs }: FileButtonsProps) {
   const copy = (): void =>
     jobs.run((control) => copyReport(shared, control), { title: report.running });
   return (
-    <button type="button" className="share-file share-report" onClick={copy}>
+    <button
+      type="button"
+      className="share-file share-report"
+      aria-disabled={jobs.isBusy}
+      onClick={copy}
+    >
       <FileText
         icon="report"
         title={report.title}

@@ -120,7 +120,13 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
       <TimeRangeSwitch shared={timeRange} begins={link.type === "ready" ? link.from : undefined} />
       <LogLines session={session} areIncluded={hasLines} onChange={setHasLines} />
       {/* The key resets the button, which may still show a link made for the other choice. */}
-      <CopyLink key={`${hasLines}`} link={link} isRun={isRun} onReplay={saveReplayFile} />
+      <CopyLink
+        key={`${hasLines}`}
+        link={link}
+        isRun={isRun}
+        isBusy={jobs.isBusy}
+        onReplay={saveReplayFile}
+      />
       {mayHoldBackFiles() && <p className="small muted">{shareText.mayAsk}</p>}
       <FileButtons shared={shared} jobs={jobs} onVideo={timeRange.hold} onReplay={saveReplayFile} />
       <Progress jobs={jobs} />

@@ -19,6 +19,8 @@ interface RunningJob {
 
 export interface Jobs {
   readonly running: RunningJob | undefined;
+  /** No other job can start now, which the buttons that start one must show. */
+  readonly isBusy: boolean;
   /** Why the last job failed, if it did. */
   readonly failure: string | undefined;
   /**
@@ -42,11 +44,13 @@ export function useJobs(onDone?: (sentence: string) => void): Jobs {
   const report = onDone ?? ((sentence: string): void => store.getState().showNotice(sentence));
   const stop = running?.stop;
   useEffect(() => stop, [stop]);
+  const isBusy = running !== undefined;
   return {
     running,
+    isBusy,
     failure,
     run(work, texts) {
-      if (running !== undefined) return;
+      if (isBusy) return;
       setFailure(undefined);
       const controller = new AbortController();
       const job: RunningJob = {

@@ -10,6 +10,8 @@ export function MenuButton(props: {
   className?: string;
   title?: string;
   isDetached?: boolean;
+  /** The menu doesn't open, but the button can keep the focus. */
+  isDisabled?: boolean;
   children: ReactNode;
 }) {
   const { name, groups, className = "button", title, children } = props;
@@ -22,6 +24,7 @@ export function MenuButton(props: {
         className={className}
         aria-haspopup="menu"
         aria-expanded={opener !== undefined}
+        aria-disabled={props.isDisabled}
         aria-label={name}
         title={title}
         // Keep the focus in the open menu when its button is pressed. Otherwise the menu would
@@ -31,6 +34,7 @@ export function MenuButton(props: {
         // the keys that close it.
         onKeyDown={({ key }) => (key === "Escape" || key === "Tab") && close()}
         onClick={({ currentTarget }) => {
+          if (props.isDisabled === true) return;
           currentTarget.focus();
           setOpener(opener ? undefined : { current: currentTarget });
         }}
