@@ -154,3 +154,32 @@ test.describe("the ring, its names and its values grow, and nothing scrolls", ()
     });
   }
 });
+
+test("a long sentence keeps off the top edge, and a request takes one line", async ({ page }) => {
+  const command = await Command.start("demo", "--no-chaos", "--port=0", "--export-port=0");
+  try {
+    const stage = new DemoStage(page, command.page);
+    await stage.open();
+    await stage.endScript();
+    await page.setViewportSize({ width: 1_920, height: 1_080 });
+    await page.keyboard.press("Shift+P");
+    const { row } = await stage.write("no answer", "More", "Crash followers and write");
+    await expect(stage.sentence).toContainText("got no answer");
+    expect((await stage.sentence.locator("> p").boundingBox())?.y).toBeGreaterThanOrEqual(10);
+
+    const told = row.getByText(/no answer|not committed/);
+    await expect(told).toHaveCount(2);
+    for (const hall of HALLS) {
+      await page.setViewportSize(hall);
+      await expect.poll(() => told.evaluateAll(countLines)).toEqual([1, 1]);
+    }
+  } finally {
+    await command.stop();
+  }
+});
+
+function countLines(elements: Element[]): readonly number[] {
+  return elements.map((element) =>
+    Math.round(element.clientHeight / Number.parseFloat(getComputedStyle(element).lineHeight)),
+  );
+}
