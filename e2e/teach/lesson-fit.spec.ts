@@ -76,3 +76,14 @@ test("a frame of 390x400 shows the picture, the text and the button", async ({ p
   await expect(page.locator(".ring-server")).toHaveCount(5);
   expect(await misfits(page)).toEqual([]);
 });
+
+test("the cards above the lessons have single line spacing", async ({ page, plain }) => {
+  await page.setViewportSize({ width: 1_280, height: 720 });
+  await plain.open();
+  await page.getByRole("button", { name: "Contents", exact: true }).click();
+  const texts = page.locator(".lesson-starts .choice small");
+  await expect(texts).toHaveCount(3);
+  // Each takes at most two lines of 16 px.
+  for (const text of await texts.all())
+    expect((await text.boundingBox())?.height).toBeLessThanOrEqual(32);
+});
