@@ -8,6 +8,7 @@ import { instantFormat } from "../../store/index.ts";
 import { FeedRow } from "./FeedRow.tsx";
 import { eventsText } from "./events.text.ts";
 import type { FeedIndex } from "./feed-index.ts";
+import { useRouteRoom } from "./route-room.ts";
 import { onRowKey } from "./row-keys.ts";
 
 const { list } = eventsText;
@@ -23,6 +24,7 @@ export function FeedList(props: {
   const scroller = useRef<HTMLDivElement>(null);
   const [isScrolled, setScrolled] = useState(false);
   const part = useRowWindow(scroller, index.records, "--feed-row");
+  const room = useRouteRoom(scroller);
   useScrollAnchor(scroller, index, part.rowPx, part.measure);
   useLayoutEffect(() => {
     const element = scroller.current;
@@ -44,7 +46,7 @@ export function FeedList(props: {
     const seq = index.seqAt(row);
     if (seq === undefined) continue;
     const key = (index.added - row) % elements;
-    rows.push(<FeedRow key={key} {...{ seq, row, eventLog, cluster, format }} />);
+    rows.push(<FeedRow key={key} {...{ seq, row, eventLog, cluster, format, room }} />);
   }
   return (
     <div className="feed-frame message-list">

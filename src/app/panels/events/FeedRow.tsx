@@ -11,11 +11,10 @@ import { KindSwatch } from "../../ui/KindSwatch.tsx";
 import { useAppStore, usePage } from "../../ui/page/index.ts";
 import type { FormatInstant } from "../../store/index.ts";
 import { eventsText } from "./events.text.ts";
+import { ROUTE_ARROW, type RouteRoom, fitRouteName } from "./route-room.ts";
 import { sentMessage } from "./sent-message.ts";
 
 const SENTENCE_LENGTH = 240;
-/** Node names are cut to this length, so that sender and receiver both fit in a row. */
-const NAME_LENGTH = 13;
 
 export const FeedRow = memo(function FeedRow(props: {
   seq: number;
@@ -26,8 +25,9 @@ export const FeedRow = memo(function FeedRow(props: {
   eventLog: EventLog;
   cluster: Cluster;
   format: FormatInstant;
+  room: RouteRoom;
 }) {
-  const { seq, row, count, eventLog, cluster, format } = props;
+  const { seq, row, count, eventLog, cluster, format, room } = props;
   const { store, actions } = usePage();
   const id = useId();
   // Log files have no JSON: there, the row's time opens its line.
@@ -53,7 +53,7 @@ export const FeedRow = memo(function FeedRow(props: {
       }
       onClick={hasJson ? open : undefined}
     >
-      {event && <EventLine event={event} count={count} cluster={cluster} format={format} />}
+      {event && <EventLine {...{ event, count, cluster, format, room }} />}
       {note && <NoteLine note={note} format={format} />}
       {hasJson && (
         <Button
@@ -73,8 +73,9 @@ function EventLine(props: {
   count: number | undefined;
   cluster: Cluster;
   format: FormatInstant;
+  room: RouteRoom;
 }) {
-  const { event, count = 1, cluster, format } = props;
+  const { event, count = 1, cluster, format, room } = props;
   const { at, source, target, details, label, outcome, latencyMs, isGranted } = event;
   const tag =
     outcome === "delivered"
@@ -89,12 +90,12 @@ function EventLine(props: {
       </LogTime>
       <KindSwatch kind={details} />
       <span className="feed-route">
-        <RouteName cluster={cluster} uuid={source} />
+        <RouteName cluster={cluster} uuid={source} other={target} room={room} />
         <span className="muted" aria-hidden="true">
-          →
+          {ROUTE_ARROW}
         </span>
         <span className="hidden">{eventsText.list.to}</span>
-        <RouteName cluster={cluster} uuid={target} />
+        <RouteName cluster={cluster} uuid={target} other={source} room={room} />
       </span>
       <span className="feed-kind muted">
         <KindName kind={details} label={label} />
@@ -108,10 +109,12 @@ function EventLine(props: {
   );
 }
 
-function RouteName({ cluster, uuid }: { cluster: Cluster; uuid: string }) {
+function RouteName(props: { cluster: Cluster; uuid: string; other: string; room: RouteRoom }) {
+  const { cluster, uuid, other, room } = props;
+  const { cut } = shortNamesOf(cluster);
   return (
     <bdi translate="no" className="name" title={nodeLabel(cluster, uuid)}>
-      {shortNamesOf(cluster).cut(shortLabel(cluster, uuid), NAME_LENGTH)}
+      {fitRouteName(shortLabel(cluster, uuid), shortLabel(cluster, other), cut, room)}
     </bdi>
   );
 }

@@ -8,6 +8,7 @@ import { usePassFocusOn } from "../../ui/pass-focus-on.ts";
 import { FeedRow } from "./FeedRow.tsx";
 import { eventsText } from "./events.text.ts";
 import { createLatestIndex } from "./latest-index.ts";
+import { useRouteRoom } from "./route-room.ts";
 import { onRowKey } from "./row-keys.ts";
 
 const text = eventsText.latest;
@@ -20,7 +21,8 @@ export function LatestPane({ eventLog, onFold }: { eventLog: EventLog; onFold: (
   const format = useAppStore(instantFormat);
   const catchUp = useMemo(() => createLatestIndex(eventLog), [eventLog]);
   const { events, changes } = catchUp();
-  const shared = { eventLog, cluster, format };
+  const room = useRouteRoom(pane);
+  const shared = { eventLog, cluster, format, room };
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrows move among its buttons
     <div

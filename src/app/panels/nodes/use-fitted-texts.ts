@@ -1,20 +1,15 @@
-/**
- * Shortens names and addresses to fit their columns. CSS would cut off the end, which is usually
- * the part in which they differ.
- */
+/** Fits the names and addresses of the node table to their columns. */
 import { type RefObject, useLayoutEffect, useMemo, useState } from "react";
 import { shallow } from "zustand/shallow";
 import { shortNamesOf } from "../../../core/picture/scene/index.ts";
-import { type CutName, lettersThatFit, nameCutter } from "../../../core/stream/cluster/index.ts";
+import { nameCutter } from "../../../core/stream/cluster/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
+import { fitText } from "../fit-text.ts";
 import { type NodeColumn, type NodeRowState, addressOf } from "./node-columns.tsx";
 import type { NodeRow } from "./node-rows.ts";
 
 /** The widths in em of the two icons beside a name, including their gaps in nodes.css. */
 const ICON_EM = { status: 1.4, source: 1.5 };
-const CACHED_WIDTHS = 10_000;
-const widths = new Map<string, number>();
-let context: CanvasRenderingContext2D | null = null;
 
 export function useFittedTexts(
   table: RefObject<HTMLElement | null>,
@@ -46,8 +41,8 @@ export function useFittedTexts(
   return ({ node, name }) => {
     const icons = available.em * (ICON_EM.status + (node.isExporter ? ICON_EM.source : 0));
     return {
-      fittedName: fitted(name, shortNamesOf(cluster).cut, `600 ${font}`, available.name - icons),
-      fittedAddress: fitted(
+      fittedName: fitText(name, shortNamesOf(cluster).cut, `600 ${font}`, available.name - icons),
+      fittedAddress: fitText(
         withoutScheme(addressOf(node)),
         cutAddress,
         font,
@@ -59,22 +54,4 @@ export function useFittedTexts(
 
 function withoutScheme(address: string): string {
   return address.replace(/^https?:\/\//, "");
-}
-
-function fitted(text: string, cut: CutName, font: string, available: number): string {
-  if (available <= 0) return text;
-  const letters = lettersThatFit(text, cut, (short) => widthOf(short, font) <= available);
-  return cut(text, letters);
-}
-
-function widthOf(text: string, font: string): number {
-  const key = `${font} ${text}`;
-  const known = widths.get(key);
-  context ??= document.createElement("canvas").getContext("2d");
-  if (known !== undefined || context === null) return known ?? 0;
-  if (widths.size >= CACHED_WIDTHS) widths.clear();
-  context.font = font;
-  const { width } = context.measureText(text);
-  widths.set(key, width);
-  return width;
 }
