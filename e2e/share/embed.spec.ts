@@ -271,3 +271,33 @@ test("in a page of the same origin a live exporter needs no click", async ({ pag
   await expect.poll(async () => (await embedding.said("state")).at(-1)?.source).toBe("live");
   await site.close();
 });
+
+test("the manual's frame shows a lesson at once, and can be controlled", async ({
+  page,
+  exporter,
+}) => {
+  const manual = await readFile("docs/reference/embedding.md", "utf8");
+  const [, place] = /<iframe src="http:\/\/127\.0\.0\.1:10101\/([^"]+)"/.exec(manual) ?? [];
+  const server = await pageServer();
+  const origin = `http://127.0.0.1:${server.port}`;
+  const options = ["--port", "0", "--exporter", exporter.address, "--embed-from", origin];
+  const command = await Command.start("serve", ...options);
+  try {
+    const embedding = new EmbeddingPage(page);
+    await embedding.open(origin, `${command.page}${place}`);
+    await page.locator("iframe").evaluate((frame) => {
+      frame.setAttribute("width", "640");
+      frame.setAttribute("height", "400");
+    });
+    await expect(embedding.frame.locator(".ring-server").first()).toBeInViewport();
+    await expect(embedding.frame.getByRole("dialog")).toHaveCount(0);
+
+    await embedding.ready();
+    await embedding.say({ type: "load", sample: true, id: 1 });
+    expect((await embedding.answer(1)).type).toBe("done");
+    await expect(embedding.frame.locator("#graph")).toBeVisible();
+  } finally {
+    await command.stop();
+    await server.close();
+  }
+});
