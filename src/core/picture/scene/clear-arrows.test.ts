@@ -141,6 +141,26 @@ it.each([
 });
 
 it.each([
+  [5, 2, DESKTOP, false],
+  [5, 2, DESKTOP, true],
+  [5, 2, PHONE, false],
+  [5, 1, PHONE, false],
+  [7, 3, DESKTOP, false],
+])("keeps the crosses of a split apart: %i nodes, %i cut off, %j, step %s", (...setup) => {
+  const [count, minority, size, isStep] = setup;
+  for (const candidate of namesOf(count)) {
+    const { plates } = election(count, candidate, size, minority, isStep);
+    const crosses = plates.filter(({ key }) => key.startsWith("cross"));
+    const gaps = crosses.flatMap((cross, i) =>
+      crosses.slice(0, i).map((other) => distance(cross, other) / cross.width),
+    );
+    expect(crosses.length).toBeGreaterThan(0);
+    // A cross's lines take up a little over two thirds of its plate.
+    expect(Math.min(...gaps), candidate).toBeGreaterThan(0.8);
+  }
+});
+
+it.each([
   [9, { width: 760, height: 441 }, 50],
   [5, { width: 390, height: 282 }, 30],
 ])("has no stubs or hairpins in the replay of %i nodes in %j", (count, size, least) => {

@@ -13,6 +13,8 @@ import type { Divide, Scene } from "./scene.ts";
 const BEFORE_LINE = 20;
 /** The distance between the points of the divider at which a path may aim, in pixels. */
 const AIM_STEP = 16;
+/** Two paths whose ends are closer than this would overlap with their crosses or arrowheads. */
+const ENDS_APART = 20;
 /**
  * The cost of a path that crosses a name, and of one that ends where another does. Both are counted
  * like pixels by which the path misses its natural end.
@@ -55,28 +57,37 @@ export function layDividedPaths(
   }
 }
 
-/** Returns the routes' curves, of which those to another side end at the dividing line. */
+/**
+ * Returns the routes' curves, of which those to another side end at the dividing line. Each avoids
+ * the ends of the earlier ones only, so that a new route moves no other.
+ */
 export function endAtDividers(routes: readonly Route[], scene: Scene): readonly Curve[] {
-  const lines = routes.map(({ from, to }) => scene.divide?.lineBetween(from, to));
-  const curves = routes.map(({ curve, isLost }, i) => stopAtDivider(curve, lines[i], isLost));
-  for (const [i, route] of routes.entries()) {
-    const x = lines[i];
-    const direct = curves[i] ?? route.curve;
-    if (x === undefined || !passesOverMember(direct, route.from, scene)) continue;
-    const siblings = curves.filter((_, k) => k !== i && routes[k]?.from === route.from);
-    curves[i] = wayPastMembers(route, x, siblings, scene) ?? direct;
-  }
-  return curves;
+  const ends: Point[] = [];
+  return routes.map((route) => {
+    const x = scene.divide?.lineBetween(route.from, route.to);
+    if (x === undefined) return route.curve;
+
+    const direct = stopAtDivider(route.curve, x, route.isLost);
+    const isClear = !passesOverMember(direct, route.from, scene) && !endsNear(direct, ends);
+    const curve = isClear ? direct : (clearWay(route, x, ends, scene) ?? direct);
+    ends.push(pointOn(curve, 1));
+    return curve;
+  });
+}
+
+function endsNear(curve: Curve, ends: readonly Point[]): boolean {
+  const end = pointOn(curve, 1);
+  return ends.some((other) => distance(other, end) < ENDS_APART);
 }
 
 /**
  * Finds a way to the dividing line at `x` on which no member stands, since packets that fly over a
- * member seem to reach it. `siblings` are the sender's other curves.
+ * member seem to reach it. If possible, it keeps away from the `ends` of other curves.
  */
-function wayPastMembers(
+function clearWay(
   { curve, from, isLost }: Route,
   x: number,
-  siblings: readonly Curve[],
+  ends: readonly Point[],
   scene: Scene,
 ): Curve | undefined {
   const { divide, nodes, labels } = scene;
@@ -87,11 +98,10 @@ function wayPastMembers(
   let leastCost = Infinity;
   for (let y = AIM_STEP; y < (divide?.curves[0]?.spanY ?? 0); y += AIM_STEP) {
     const aimed = stopAtDivider(aimAt(curve, sender, { x, y }), x, isLost);
-    const end = pointOn(aimed, 1);
-    let cost = distance(end, naturalEnd);
+    let cost = distance(pointOn(aimed, 1), naturalEnd);
     if (cost >= leastCost || passesOverMember(aimed, from, scene)) continue;
     if (texts.some(({ box }) => touches(aimed, box, 0))) cost += COST.name;
-    if (siblings.some((other) => distance(pointOn(other, 1), end) < AIM_STEP)) cost += COST.sameEnd;
+    if (endsNear(aimed, ends)) cost += COST.sameEnd;
     if (cost >= leastCost) continue;
     best = aimed;
     leastCost = cost;
@@ -123,8 +133,7 @@ function passesOverMember(curve: Curve, from: number, { nodes }: Scene): boolean
  * Scales a curve so that it stops short of the dividing line at `x`. If `isLost`, the point where
  * its message is lost stops there; otherwise its end does.
  */
-function stopAtDivider(curve: Curve, x: number | undefined, isLost: boolean): Curve {
-  if (x === undefined) return curve;
+function stopAtDivider(curve: Curve, x: number, isLost: boolean): Curve {
   const way = Math.abs(x - curve.x);
   const reach = Math.abs(pointOn(curve, isLost ? LOST_AT : 1).x - curve.x) || 1;
   const by = Math.max(way / 2, way - BEFORE_LINE) / reach;
