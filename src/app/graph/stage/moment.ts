@@ -7,10 +7,19 @@ import type { AppState } from "../../store/index.ts";
 import { reportsInView } from "../../store/reports-in-view.ts";
 import { drawnCutLinks, drawnSplit } from "../../store/split-in-view.ts";
 import { votesInView } from "../../store/votes-in-view.ts";
+import { wasCutAt } from "./past-cuts.ts";
 
 type Moment = Pick<
   PictureInput,
-  "cluster" | "at" | "step" | "votes" | "stepReports" | "cutLinks" | "greyed" | "isLastKnown"
+  | "cluster"
+  | "at"
+  | "step"
+  | "votes"
+  | "stepReports"
+  | "cutLinks"
+  | "wasCut"
+  | "greyed"
+  | "isLastKnown"
 >;
 
 function momentOf(state: AppState): Moment {
@@ -18,8 +27,9 @@ function momentOf(state: AppState): Moment {
   const at = session?.playheadTime() ?? START;
   const step = slowMotion?.replay.steps[slowMotion.step];
   const cutLinks = drawnCutLinks(state);
+  const wasCut: Moment["wasCut"] = session && ((...loss) => wasCutAt(session, ...loss));
   return step === undefined
-    ? { at, cluster, votes: votesInView(state), cutLinks, greyed, isLastKnown }
+    ? { at, cluster, votes: votesInView(state), cutLinks, wasCut, greyed, isLastKnown }
     : {
         at,
         cluster: step.cluster,

@@ -12,4 +12,10 @@ export {
   flightMsOf,
   longestFlightMs,
 } from "./timetable.ts";
-export { type EdgeLook, edgeLooksAt, isSameLook, labelTraffic } from "./traffic-arrows.ts";
+export {
+  type EdgeLook,
+  type IsLossOver,
+  edgeLooksAt,
+  isSameLook,
+  labelTraffic,
+} from "./traffic-arrows.ts";

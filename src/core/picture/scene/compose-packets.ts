@@ -4,7 +4,7 @@
  */
 import { clamp, type Instant, instant } from "../../base/index.ts";
 import { NO_EDGE, type EventLog, VOTE } from "../../stream/event-log/index.ts";
-import { pointOn, LOST_AT } from "../arrows/index.ts";
+import { type IsLossOver, pointOn, LOST_AT } from "../arrows/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
 import { GRANTED_VOTE, REFUSED_VOTE } from "../theme/index.ts";
 import {
@@ -131,13 +131,14 @@ const LOST_MS = 500;
 
 /**
  * Returns the crosses that mark recently lost packets, and when they next change. Skips `broken`
- * edges, which have a permanent cross.
+ * edges, which have a permanent cross, and losses whose cause is over.
  */
 export function crossesAt(
   at: Instant,
   packets: PacketsInFlight,
   paths: PacketPaths,
   broken: ReadonlySet<number>,
+  isLossOver: IsLossOver,
 ): { readonly crosses: readonly Cross[]; readonly nextAt: number } {
   const { lost } = packets.traffic;
   const crosses: Cross[] = [];
@@ -145,6 +146,7 @@ export function crossesAt(
   for (const { seq, edge, kind, at: sentAt } of lost) {
     const since = instant(sentAt + packets.waitMs(seq) + packets.flightMs(seq) * LOST_AT);
     if (at >= since + LOST_MS || paths.visible[edge] !== 1 || broken.has(edge)) continue;
+    if (isLossOver(edge, sentAt)) continue;
     nextAt = Math.min(nextAt, at < since ? since : since + LOST_MS);
     if (at < since) continue;
     const { x, y } = pointOn(curveOf(paths, edge), LOST_AT);
