@@ -297,6 +297,32 @@ test("the legend has room for all that an election draws, and keeps it", async (
   expect(spilled).toBe(0);
 });
 
+test("in a full legend, marks that are over give way to one that is drawn", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const entry = (name: string) => page.locator(".legend-recent").getByText(name, { exact: true });
+  await page.setViewportSize({ width: 390, height: 664 });
+  await raftglass.show(exporter.address);
+  await raftglass.complete();
+  const election = ["request-vote", "vote-granted", "vote-refused", "append-entries"];
+  exporter.send(...heartbeats(), ...election.map((kind) => event(SECOND, THIRD, kind)));
+  exporter.beat(500, () => [...heartbeats(), event(THIRD, FIRST, "lease")]);
+  await expect(entry("request-vote")).toBeInViewport({ ratio: 0.9 });
+  await expect(entry("lease")).toBeAttached();
+  await expect(entry("lease")).not.toBeInViewport();
+
+  exporter.send(later(11_000));
+  for (const name of ["lease", "heartbeat", "reply"])
+    await expect(entry(name)).toBeInViewport({ ratio: 0.9 });
+  await expect(entry("refused")).not.toBeInViewport();
+
+  exporter.send(event(SECOND, THIRD, "vote-refused"));
+  await expect(entry("refused")).toBeInViewport({ ratio: 0.9 });
+  await expect(entry("lease")).toBeInViewport({ ratio: 0.9 });
+});
+
 test("the legend keeps nothing of the last source", async ({ page, raftglass, exporter }) => {
   const row = page.locator(".legend-recent");
   const other = await Exporter.open();

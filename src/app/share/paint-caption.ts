@@ -86,7 +86,7 @@ export function captionLayout({
   const { size, line } = STYLES.note;
   if (isFilm || legend.length > 0) y += line;
   for (const entry of legend) {
-    const indent = (entry.type === "sign" ? SIGNS[entry.sign].width : SYMBOL) + GAP.symbol;
+    const indent = indentOf(entry);
     const width = indent + textWidth(entry.text, size);
     if (x + width > MARGIN + TEXT_WIDTH) {
       if (isFilm) break;
@@ -98,6 +98,12 @@ export function captionLayout({
     x += width + GAP.entry;
   }
   return { height: y + 16, texts, symbols };
+}
+
+/** The room that an entry's symbol takes before its text. */
+function indentOf(entry: Entry): number {
+  if (entry.type === "note") return 0;
+  return (entry.type === "sign" ? SIGNS[entry.sign].width : SYMBOL) + GAP.symbol;
 }
 
 /** The caption's height below an image of that width, in the image's units. */
@@ -130,7 +136,7 @@ function paintSymbol(pen: Pen, { x, y, ...entry }: CaptionSymbol, theme: ThemeNa
     pen.group({ ...at, scale: 0.7 }, () => paintRing(pen, RING_SIGN, entry.isOfEntry, theme));
   } else if (entry.type === "kind") {
     paintKindSymbol(pen, entry.kind, { ...at, size: 5, width: 1.5 }, theme);
-  } else {
+  } else if (entry.type === "sign") {
     const stroke = entry.sign === "lost" || entry.sign === "failing" ? alarm : muted;
     const look = entry.sign === "traffic" ? { fill: muted } : { stroke, width: 2 };
     pen.group({ x, y: y - 7 }, () => pen.path(SIGNS[entry.sign].d, { ...look, cap: "round" }));

@@ -6,14 +6,12 @@ import { useActions, useAppStore, formatNumber, useEventLogVersion } from "../..
 import { KindName, kindLabel } from "../../ui/KindName.tsx";
 import { KindSwatch } from "../../ui/KindSwatch.tsx";
 import { Button, DataSourceMark, StatusGlyph } from "../../ui/controls/index.ts";
-import { VOTE_ENTRIES, signEntry } from "./legend-entries.ts";
+import { VOTE_ENTRIES, noteEntry, signEntry } from "./legend-entries.ts";
 import { LegendSigns } from "./LegendSigns.tsx";
 import { type KindCount, legendRows } from "./legend-rows.ts";
 
 const text = pictureText.legend;
-const ARROWS = (["link", "reply", "traffic", "unused", "lost", "timer", "empty"] as const).map(
-  signEntry,
-);
+const ARROWS = (["link", "reply", "traffic", "unused", "lost", "timer"] as const).map(signEntry);
 const HINDERED = { stroke: "var(--alarm)" };
 
 export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
@@ -21,7 +19,7 @@ export function Legend({ id, onClose }: { id: string; onClose: () => void }) {
     <PanelCover id={id} title={text.name} closeLabel={text.close} onClose={onClose}>
       <Kinds />
       <div className="legend-statuses muted">
-        <LegendSigns entries={[...ARROWS, ...VOTE_ENTRIES]} />
+        <LegendSigns entries={[...ARROWS, noteEntry("empty"), ...VOTE_ENTRIES]} />
       </div>
       <Statuses />
     </PanelCover>

@@ -11,11 +11,15 @@ import { pictureText } from "../picture.text.ts";
 import { useSampled, useAppStore } from "../../ui/page/index.ts";
 import { Button } from "../../ui/controls/index.ts";
 import { LegendSigns } from "./LegendSigns.tsx";
-import { type LegendEntry, legendEntries } from "./legend-entries.ts";
+import { type LegendEntry, noteEntry } from "./legend-entries.ts";
 import { Legend } from "./Legend.tsx";
-import { steadyEntries } from "./steady-entries.ts";
+import { marksInView, steadyEntries } from "./steady-entries.ts";
+import { useRowOrder } from "./use-row-order.ts";
 
 const text = pictureText.legend;
+const NO_ENTRIES: readonly LegendEntry[] = [];
+/** They say which ring of a large cluster holds the voters, and which the learners. */
+const RING_NOTES = [noteEntry("innerRing"), noteEntry("outerRing")];
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 export function LegendRow({ stage }: { stage: StageControls }) {
@@ -31,10 +35,7 @@ export function LegendRow({ stage }: { stage: StageControls }) {
     <>
       {isOpen && <Legend id={id} onClose={close} />}
       <div className={isSlow ? "legend-row muted legend-of-step" : "legend-row muted"}>
-        <span className="legend-recent">
-          <Entries stage={stage} isSlow={isSlow} />
-          <Rings />
-        </span>
+        <Entries stage={stage} isSlow={isSlow} />
         <PacketsNote stage={stage} />
         <SharedNames />
         <ResetLayout stage={stage} />
@@ -54,44 +55,43 @@ export function LegendRow({ stage }: { stage: StageControls }) {
 
 /** Names a kind as soon as its first packet is drawn, and keeps it for the session. */
 function Entries({ stage, isSlow }: { stage: StageControls; isSlow: boolean }) {
+  const inView = useMarksInView(stage);
+  const origin = useAppStore(({ cluster }) => cluster.origin);
+  const source = useAppStore(({ session }) => session?.name);
+
+  const [listed, setListed] = useState({ source, entries: NO_ENTRIES });
+  const before = listed.source === source ? listed.entries : NO_ENTRIES;
+  const entries = isSlow ? before : steadyEntries(before, inView, originTraits(origin));
+  if (!isSame(entries, before)) setListed({ source, entries });
+
+  const row = useRef<HTMLSpanElement>(null);
+  // Slow motion has a row of its own, which leaves the live one as it was.
+  const ordered = useRowOrder(row, { source, entries: isSlow ? NO_ENTRIES : before, inView });
+  return (
+    <span ref={row} className="legend-recent">
+      <LegendSigns entries={isSlow ? inView : ordered} />
+    </span>
+  );
+}
+
+/** The entries for what the stage draws now. It is the same list until they change. */
+function useMarksInView(stage: StageControls): readonly LegendEntry[] {
   const version = useSyncExternalStore(
     (listener) => stage.subscribe(listener),
     () => stage.lastScene && `${stage.lastScene.sightings?.version} ${stage.lastScene.rings.size}`,
   );
-  const inView = useSampled(
+  return useSampled(
     useCallback(
       (state, now) => {
         const scene = version === undefined ? undefined : stage.lastScene;
         // Until the next animation frame, the scene may still be that of the last source.
         const isOwn = state.session && scene?.lookOf === looksOf(state.session.eventLog.kinds);
-        return isOwn ? legendEntries(state, now, scene) : [];
+        const marks = isOwn ? marksInView(state, now, scene) : [];
+        return hasLearnerRing(state.cluster) ? [...marks, ...RING_NOTES] : marks;
       },
       [stage, version],
     ),
     isSame,
-  );
-  const origin = useAppStore(({ cluster }) => cluster.origin);
-  const source = useAppStore(({ session }) => session?.name);
-  const [listed, setListed] = useState({ source, entries: [] as readonly LegendEntry[] });
-  if (isSlow) return <LegendSigns entries={inView} />;
-  const before = listed.source === source ? listed.entries : [];
-  const entries = steadyEntries(before, inView, originTraits(origin));
-  if (!isSame(entries, before)) setListed({ source, entries });
-  return <LegendSigns entries={entries} />;
-}
-
-/**
- * Says which ring holds the voters and which the learners. A small cluster has only one ring, and
- * gets no such note.
- */
-function Rings() {
-  const hasRings = useAppStore(({ cluster }) => hasLearnerRing(cluster));
-  if (!hasRings) return null;
-  return (
-    <>
-      <span className="legend-rings">{text.innerRing}</span>
-      <span className="legend-rings">{text.outerRing}</span>
-    </>
   );
 }
 

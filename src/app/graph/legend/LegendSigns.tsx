@@ -29,6 +29,7 @@ function Sign({ entry }: { entry: LegendEntry }) {
   if (entry.type === "vote") return <VoteMark vote={entry.vote} />;
   if (entry.type === "ring") return <RingSign isOfEntry={entry.isOfEntry} />;
   if (entry.type === "current") return <DataSourceMark />;
+  if (entry.type === "note") return null;
   const { width, d } = SIGNS[entry.sign];
   return (
     <svg className={`arrow-sign sign-${entry.sign}`} viewBox={`0 0 ${width} 14`} aria-hidden="true">

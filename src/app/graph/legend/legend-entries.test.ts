@@ -1,17 +1,20 @@
 /** The legend's row, held against the scene that it explains. */
-import { expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { watchDemo } from "../../../../tests/support/app/demo-fixture.ts";
-import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
+import { createPictureFixture, textsOf } from "../../../../tests/support/core/picture-fixture.ts";
 import { requireValue } from "../../../core/base/index.ts";
 import { createLayout } from "../../../core/picture/layout/index.ts";
 import { type PictureInput, createSceneComposer } from "../../../core/picture/scene/index.ts";
 import { voteOfKind } from "../../../core/picture/theme/index.ts";
-import { requestKindOf } from "../../../core/stream/protocol/index.ts";
+import { type Origin, originTraits, requestKindOf } from "../../../core/stream/protocol/index.ts";
 import type { AppState } from "../../store/index.ts";
 import { stageSession } from "../stage/staged-session.ts";
 import { createViewport } from "../stage/viewport.ts";
 import { type LegendEntry, legendEntries } from "./legend-entries.ts";
-import { steadyEntries } from "./steady-entries.ts";
+import { marksInView, steadyEntries } from "./steady-entries.ts";
+
+const DEMO: Origin = { kind: "simulation" };
+const ROOMY = { width: 800, height: 600 };
 
 /** A cluster with the members a and b. One of more than 15 members has hardly any arrows. */
 function watch(count = 2) {
@@ -93,6 +96,38 @@ it("the row keeps every kind in its order, and an election comes before rarer ki
   expect(rowAt(600_000)).toBe(row);
 });
 
+describe("a demo's row", () => {
+  /** The votes that the row lists at `at`, and the words in the picture. */
+  function votesAt(fixture: ReturnType<typeof watch>, at: number, size = ROOMY) {
+    fixture.layout.resize(size);
+    fixture.layout.tick(Infinity);
+    const picture = fixture.at(at, { size });
+    const { scene } = createSceneComposer(fixture.eventLog)(picture);
+    const cluster = { ...picture.cluster, origin: DEMO };
+    const state = { session: { eventLog: fixture.eventLog }, cluster } as AppState;
+    const row = steadyEntries([], marksInView(state, picture.at, scene), originTraits(DEMO));
+    const listed = row.filter(({ type }) => type === "vote").map(({ text }) => text);
+    return { listed, written: textsOf(scene) };
+  }
+
+  it("leaves out a vote that has its word", () => {
+    expect(votesAt(seen("vote-granted"), 100)).toEqual({ listed: [], written: ["vote-granted"] });
+  });
+
+  it("explains a vote that has no room for its word", () => {
+    const tiny = { width: 150, height: 150 };
+    expect(votesAt(seen("vote-refused"), 1_000, tiny)).toEqual({
+      listed: ["refused"],
+      written: [],
+    });
+  });
+
+  it("explains votes that are too many for labels", () => {
+    const fixture = seen(...Array.from({ length: 5 }, () => "vote-granted"));
+    expect(votesAt(fixture, 100)).toEqual({ listed: ["granted"], written: [] });
+  });
+});
+
 it("names every packet of the demo, in a row that never changes", { tags: "long" }, () => {
   const { environment, state } = watchDemo(5, 1);
   const session = requireValue(state().session, "the demo is open");
@@ -114,8 +149,9 @@ it("names every packet of the demo, in a row that never changes", { tags: "long"
       ...arrows.filter((arrow) => arrow.state === "used").map(({ kind }) => kind),
     ].map((kind) => voteOfKind(kind) ?? requestKindOf(kind));
     const entries = legendEntries(state(), picture.at, scene);
-    // This fixture names no origin, so it is not known to be a demo, which omits the sign.
-    const marks = entries.filter(({ text }) => text !== "more traffic");
+    // This fixture names no origin, so it is not known to be a demo.
+    const demo = { ...state(), cluster: { ...state().cluster, origin: DEMO } };
+    const marks = marksInView(demo, picture.at, scene);
     expect(steadyEntries(firstRow, marks, traits)).toEqual(firstRow);
     for (const kind of drawn) {
       drawnAt.set(kind, ms);

@@ -14,6 +14,8 @@ export interface Plate extends Size {
   readonly text: string;
   /** It lies around a node, like a ring of votes, so packets stop before it. */
   readonly isOnNode?: boolean;
+  /** The vote whose mark it shows. */
+  readonly vote?: VoteOutcome | undefined;
   /** A cache key: plates that look the same share it. */
   readonly key: string;
   /** Paints the plate, centred on (0, 0). */
@@ -78,7 +80,7 @@ export function pill(text: string, { theme, color, size }: Ink, vote?: VoteOutco
     const look = { size, weight: 600, color: isFilled ? surface : color, maxWidth: letters + 6 };
     pen.text(text, mark / 2, size * BASELINE, { ...look, anchor: "middle" });
   };
-  return { text, width, height, key: `pill ${color} ${size} ${vote} ${text}`, paint };
+  return { text, vote, width, height, key: `pill ${color} ${size} ${vote} ${text}`, paint };
 }
 
 /** A vote's mark without text, for an arrow that has no room for a pill. */
@@ -86,7 +88,7 @@ export function voteMark(vote: VoteOutcome, { theme, color, size }: Ink): Plate 
   const paint = (pen: Pen): void =>
     paintVoteMark(pen, vote, { x: 0, y: 0, scale: size / 16, color }, theme);
   const width = size * 1.4;
-  return { text: "", width, height: width, key: `pill ${color} ${size} ${vote}`, paint };
+  return { text: "", vote, width, height: width, key: `pill ${color} ${size} ${vote}`, paint };
 }
 
 export function cross(reach: number, color: string): Plate {

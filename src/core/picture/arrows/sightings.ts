@@ -2,6 +2,8 @@
  * Remembers which kinds of packet are in view, for the legend. It is told of each message once, so
  * that nobody has to search the packets in every frame.
  */
+import { isSameList } from "../../base/index.ts";
+import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
 
 /**
  * A kind counts as in view for this long after its last packet has landed. That bridges the pause
@@ -10,8 +12,10 @@
 const LINGER_MS = 1_000;
 
 export class Sightings {
-  /** Grows when something comes into view, and when all is forgotten. */
+  /** Grows when something comes into view, when the bare votes change, and when all is forgotten. */
   version = 0;
+  /** The votes that are drawn without their word. */
+  bareVotes: readonly VoteOutcome[] = [];
   /** Until when each thing is in view: kinds by their ids, votes by `VOTE`, and lost packets. */
   #until = noSightings();
 
@@ -21,6 +25,11 @@ export class Sightings {
     const known = until[id] ?? -Infinity;
     if (at >= known) this.version += 1;
     until[id] = Math.max(known, landsAt + LINGER_MS);
+  }
+
+  noteBareVotes(votes: readonly VoteOutcome[]): void {
+    if (!isSameList(votes, this.bareVotes)) this.version += 1;
+    this.bareVotes = votes;
   }
 
   /** Returns the ids that are in view at `at`, in ascending order. */

@@ -3,6 +3,7 @@
  * instant can be drawn. Where an edge has too many to read, only some are drawn.
  */
 import { clamp, type Instant, instant } from "../../base/index.ts";
+import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
 import { NO_EDGE, type EventLog, VOTE } from "../../stream/event-log/index.ts";
 import { type IsLossOver, pointOn, LOST_AT } from "../arrows/index.ts";
 import { CIRCLE_LIMIT } from "../layout/index.ts";
@@ -32,6 +33,11 @@ interface PacketInput extends FlightInput {
  * that an event log uses.
  */
 const VOTE_KINDS = 8_000;
+
+/** Returns the id in `ScenePackets.kind` for the packets of such votes. */
+export function votePacketKind(outcome: VoteOutcome): number {
+  return VOTE_KINDS + VOTE[outcome];
+}
 
 /** Returns the name for an id in `ScenePackets.kind`. */
 export function packetKindName({ kinds }: EventLog, kind: number): string {

@@ -1,0 +1,17 @@
+/** Finds the votes that the picture draws without their word, which the legend must then explain. */
+import type { VoteOutcome } from "../../history/tell/election-replay/index.ts";
+import { votePacketKind } from "./compose-packets.ts";
+import type { Scene } from "./scene.ts";
+
+const OUTCOMES = ["granted", "refused"] as const;
+
+/** One label that spells an outcome out explains all its marks and packets. */
+export function bareVotesOf({ plates, packets }: Scene): readonly VoteOutcome[] {
+  const flying = packets.kind.subarray(0, packets.count);
+
+  return OUTCOMES.filter((outcome) => {
+    const marks = plates.filter(({ vote }) => vote === outcome);
+    const isDrawn = marks.length > 0 || flying.includes(votePacketKind(outcome));
+    return isDrawn && marks.every(({ text }) => text === "");
+  });
+}
