@@ -97,34 +97,45 @@ it("the row keeps every kind in its order, and an election comes before rarer ki
 });
 
 describe("a demo's row", () => {
-  /** The votes that the row lists at `at`, and the words in the picture. */
-  function votesAt(fixture: ReturnType<typeof watch>, at: number, size = ROOMY) {
+  /** What the row adds to its usual entries at `at`, the words in the picture, and what needs room. */
+  function addedAt(fixture: ReturnType<typeof watch>, at: number, size = ROOMY) {
     fixture.layout.resize(size);
     fixture.layout.tick(Infinity);
     const picture = fixture.at(at, { size });
     const { scene } = createSceneComposer(fixture.eventLog)(picture);
     const cluster = { ...picture.cluster, origin: DEMO };
     const state = { session: { eventLog: fixture.eventLog }, cluster } as AppState;
-    const row = steadyEntries([], marksInView(state, picture.at, scene), originTraits(DEMO));
-    const listed = row.filter(({ type }) => type === "vote").map(({ text }) => text);
-    return { listed, written: textsOf(scene) };
+    const marks = marksInView(state, picture.at, scene);
+    const row = steadyEntries([], marks, originTraits(DEMO));
+    const listed = row
+      .slice(steadyEntries([], [], originTraits(DEMO)).length)
+      .map(({ text }) => text);
+    return { listed, written: textsOf(scene), needed: marks.map(({ text }) => text) };
   }
 
-  it("leaves out a vote that has its word", () => {
-    expect(votesAt(seen("vote-granted"), 100)).toEqual({ listed: [], written: ["vote-granted"] });
+  it.each(["vote-granted", "timeout-now"])("leaves out %s, which has its word", (kind) => {
+    expect(addedAt(seen(kind), 100)).toMatchObject({ listed: [], written: [kind] });
   });
 
   it("explains a vote that has no room for its word", () => {
     const tiny = { width: 150, height: 150 };
-    expect(votesAt(seen("vote-refused"), 1_000, tiny)).toEqual({
+    expect(addedAt(seen("vote-refused"), 1_000, tiny)).toMatchObject({
       listed: ["refused"],
       written: [],
     });
   });
 
+  it("needs room for request-vote only while one flies without its word", () => {
+    const storm = seen(...Array.from({ length: 5 }, () => "request-vote"));
+    expect(addedAt(storm, 100).needed).toEqual(["request-vote"]);
+
+    const { needed, written } = addedAt(seen("request-vote", "heartbeat"), 700);
+    expect([needed, written]).toEqual([["heartbeat"], []]);
+  });
+
   it("explains votes that are too many for labels", () => {
     const fixture = seen(...Array.from({ length: 5 }, () => "vote-granted"));
-    expect(votesAt(fixture, 100)).toEqual({ listed: ["granted"], written: [] });
+    expect(addedAt(fixture, 100)).toMatchObject({ listed: ["granted"], written: [] });
   });
 });
 
