@@ -67,8 +67,8 @@ test("a scene whose key is unchanged has the same pixels", { tags: "long" }, () 
   painter.resize(SURROUNDINGS.size.width, SURROUNDINGS.size.height, 0.5);
   let before: { key: string | undefined; pixels: Buffer } | undefined;
   const sparedPaints: boolean[] = [];
-  // A write, a crash and an election.
-  for (let ms = 0; ms < 12_000; ms += 40) {
+  // A write, a crash, an election and a restart.
+  for (let ms = 0; ms < 22_000; ms += 40) {
     environment.pass(40);
     const state = { ...app.store.getState(), cluster: session.journal.observer.cluster };
     const { scene, backdropChanged } = staged.compose(state, SURROUNDINGS, Infinity);
