@@ -308,19 +308,19 @@ test("in a full legend, marks that are over give way to one that is drawn", asyn
   await raftglass.complete();
   const election = ["request-vote", "vote-granted", "vote-refused", "append-entries"];
   exporter.send(...heartbeats(), ...election.map((kind) => event(SECOND, THIRD, kind)));
-  exporter.beat(500, () => [...heartbeats(), event(THIRD, FIRST, "lease")]);
+  exporter.beat(500, () => [...heartbeats(), event(THIRD, FIRST, "renew-leader-lease")]);
   await expect(entry("request-vote")).toBeInViewport({ ratio: 0.9 });
-  await expect(entry("lease")).toBeAttached();
-  await expect(entry("lease")).not.toBeInViewport();
+  await expect(entry("renew-leader-lease")).toBeAttached();
+  await expect(entry("renew-leader-lease")).not.toBeInViewport();
 
   exporter.send(later(11_000));
-  for (const name of ["lease", "heartbeat", "reply"])
+  for (const name of ["renew-leader-lease", "heartbeat", "reply"])
     await expect(entry(name)).toBeInViewport({ ratio: 0.9 });
   await expect(entry("refused")).not.toBeInViewport();
 
   exporter.send(event(SECOND, THIRD, "vote-refused"));
   await expect(entry("refused")).toBeInViewport({ ratio: 0.9 });
-  await expect(entry("lease")).toBeInViewport({ ratio: 0.9 });
+  await expect(entry("renew-leader-lease")).toBeInViewport({ ratio: 0.9 });
 });
 
 test("the legend keeps nothing of the last source", async ({ page, raftglass, exporter }) => {
