@@ -1,4 +1,4 @@
-/** Tracks which message takes over the arrow of a vote: the first on its edge that is no vote. */
+/** Tracks which message takes over the arrow of a vote: the first on its edge that is about entries. */
 
 export interface Takeover {
   readonly seq: number;
@@ -9,17 +9,20 @@ export interface Takeover {
 const KEPT = 8;
 
 export class Takeovers {
-  /** The edges on which the last message was a vote, or a request for one. */
-  readonly #awaited = new Set<number>();
+  /** The edges that a vote or a request for one holds, and until when at most. */
+  readonly #heldUntil = new Map<number, number>();
   /** By edge, oldest first. */
   readonly #byEdge = new Map<number, readonly Takeover[]>();
 
-  onVote(edge: number): void {
-    this.#awaited.add(edge);
+  onVote(edge: number, until: number): void {
+    this.#heldUntil.set(edge, until);
   }
 
-  onOther(edge: number, seq: number, at: number): void {
-    if (!this.#awaited.delete(edge)) return;
+  onEntries(edge: number, seq: number, at: number): void {
+    const until = this.#heldUntil.get(edge) ?? -Infinity;
+    this.#heldUntil.delete(edge);
+    if (at > until) return;
+
     const earlier = this.#byEdge.get(edge) ?? [];
     this.#byEdge.set(edge, [...earlier, { seq, at }].slice(-KEPT));
   }

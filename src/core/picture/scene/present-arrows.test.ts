@@ -20,7 +20,8 @@ function cluster() {
 }
 
 describe("a vote's label", () => {
-  it.each(["append-entries", "heartbeat"])("leaves with its colour when %s follows", (details) => {
+  it("leaves with its colour when entries follow", () => {
+    const details = "append-entries";
     const { send, arrowsAt, textsAt } = cluster();
     const latencyMs = 300;
     send(0, "a", "b", { details: "request-vote", latencyMs });
@@ -41,7 +42,7 @@ describe("a vote's label", () => {
     const { send, compose, textsAt } = cluster();
     send(0, "a", "b", { details: "RequestVote" });
     send(1, "b", "a", { details: "VoteGranted" });
-    send(2, "a", "b");
+    send(2, "a", "b", { details: "append-entries" });
 
     expect(textsAt(990)).toContain("RequestVote");
     expect(compose(990).nextChangeAt).toBeLessThan(1_010);
@@ -55,16 +56,23 @@ describe("a vote's label", () => {
   ])("with a latency of %i ms stays for %i ms at least", (latencyMs, least) => {
     const { send, textsAt } = cluster();
     send(0, "a", "b", { details: "request-vote", latencyMs });
-    send(5, "a", "b", { latencyMs });
+    send(5, "a", "b", { details: "append-entries", latencyMs });
     expect([textsAt(least - 1), textsAt(least)]).toEqual([["request-vote"], []]);
   });
 
   it("stays if the next message is hidden, or takes another arrow", () => {
     const { send, textsAt } = cluster();
     send(0, "a", "b", { details: "request-vote" });
-    send(1_000, "a", "b");
+    send(1_000, "a", "b", { details: "AppendEntries" });
     send(1_000, "a", "c", { details: "append-entries" });
-    expect(textsAt(2_999, { hiddenKinds: new Set(["heartbeat"]) })).toEqual(["request-vote"]);
+    expect(textsAt(2_999, { hiddenKinds: new Set(["AppendEntries"]) })).toEqual(["request-vote"]);
+  });
+
+  it("stays if only heartbeats follow", () => {
+    const { send, textsAt } = cluster();
+    send(0, "a", "b", { details: "request-vote" });
+    for (let at = 50; at < 3_000; at += 50) send(at, "a", "b");
+    expect(textsAt(2_999)).toEqual(["request-vote"]);
   });
 
   it("leaves when its candidate gives up, but stays in the next campaign", () => {
