@@ -142,3 +142,31 @@ test("opened logs end in the problem, and its quoted line opens in the log", asy
   const shown = page.getByRole("region", { name: logsText.around }).locator("[aria-current=true]");
   await expect(shown).toContainText("NOSPACE");
 });
+
+test("a card's title doesn't break inside a name", async ({ page, raftglass, exporter }) => {
+  exporter.greeting = [state(...cluster(3))];
+  await raftglass.open(exporter.address);
+  await raftglass.complete();
+  exporter.send(report({ ...DISK, title: "node-3 is cut off from node-1 and node-2" }));
+  const title = firstCard(page).getByRole("heading", { level: 3 });
+  await expect(title).toContainText("cut off");
+
+  // Where a line ends depends on the font, so try many widths.
+  const brokenAt = await title.evaluate((heading: HTMLElement) => {
+    const hasBrokenName = (width: number): boolean => {
+      heading.style.flex = `0 0 ${width}px`;
+      const texts = document.createTreeWalker(heading, NodeFilter.SHOW_TEXT);
+      while (texts.nextNode()) {
+        for (const { 0: name, index } of (texts.currentNode.nodeValue ?? "").matchAll(/node-\d/g)) {
+          const range = new Range();
+          range.setStart(texts.currentNode, index);
+          range.setEnd(texts.currentNode, index + name.length);
+          if (range.getClientRects().length > 1) return true;
+        }
+      }
+      return false;
+    };
+    return Array.from({ length: 40 }, (_, step) => 100 + 4 * step).filter(hasBrokenName);
+  });
+  expect(brokenAt).toEqual([]);
+});

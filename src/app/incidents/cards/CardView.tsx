@@ -19,7 +19,7 @@ import { formatOffset, incidentsText } from "../incidents.text.ts";
 import { LogTime } from "../../ui/LogTime.tsx";
 import { usePassFocusOn } from "../../ui/pass-focus-on.ts";
 import { useActions, usePage, useAppStore } from "../../ui/page/index.ts";
-import { Button, StatusGlyph } from "../../ui/controls/index.ts";
+import { Button, StatusGlyph, WholeNames } from "../../ui/controls/index.ts";
 import { type IncidentCard, cardSteps } from "./incident-cards.ts";
 import { jumpToStart, timeRangeAround } from "../../ui/session-history.ts";
 import { ProblemDetails } from "../problems/ProblemDetails.tsx";
@@ -66,7 +66,9 @@ export const CardView = memo(function CardView(props: {
             onFocus={() => controls.focus(id)}
             onKeyDown={controls.moveFocus}
           >
-            <bdi>{props.title}</bdi>
+            <bdi>
+              <WholeNames text={props.title} />
+            </bdi>
           </Button>
         </h3>
         <time>

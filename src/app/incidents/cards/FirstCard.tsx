@@ -29,7 +29,7 @@ import { type SessionLogs, needsAnswer } from "../../store/session-logs.ts";
 import { CardEvidence } from "./CardEvidence.tsx";
 import { CardText } from "../CardText.tsx";
 import { dayOf, useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
-import { Button, shortLabel } from "../../ui/controls/index.ts";
+import { Button, WholeNames, shortLabel } from "../../ui/controls/index.ts";
 import { cardSentence, chosenCard, incidentCards, isFirstCard } from "./incident-cards.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { jumpToStart } from "../../ui/session-history.ts";
@@ -110,7 +110,9 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
       <h2 className="hidden">{text.name}</h2>
       <header>
         <h3 id={id}>
-          <bdi>{title}</bdi>
+          <bdi>
+            <WholeNames text={title} />
+          </bdi>
         </h3>
         <time>
           {isLastKnown
