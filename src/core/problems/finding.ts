@@ -3,6 +3,7 @@
  * `Setup` adds what is known of the cluster, and the two make a `Case`. The `KindOfProblem` turns
  * that case into sentences and a next step.
  */
+import type { YesNoUnknown } from "../stream/cluster/index.ts";
 import type {
   Effect,
   Evidence,
@@ -67,6 +68,8 @@ export interface Occurrence extends Particulars {
   readonly crashedAt?: number | undefined;
   /** When a member that was out of reach logged its start. */
   readonly startedAt?: number | undefined;
+  /** The address that a silent member had until its silence began. */
+  readonly formerAddress?: string;
   /** Whether a member that was down is connected again, but no line shows that it serves. */
   readonly isBooting?: boolean;
   /** Whether the problem ended because the member was dropped from the member list. */
@@ -152,6 +155,8 @@ export interface Setup {
   readonly lastLeader?: string | undefined;
   /** Whether a member is down or shut out at the end, so that a command shouldn't ask it. */
   readonly isOut?: (uuid: string) => boolean;
+  /** Whether a member of a stream runs, by its newest state. */
+  readonly runs?: (uuid: string) => YesNoUnknown;
   /** The source reports every cut itself, so the network doesn't explain a silence. */
   readonly knowsCuts?: boolean;
   readonly program: Program | undefined;
