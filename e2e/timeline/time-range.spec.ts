@@ -126,6 +126,35 @@ test("the last seconds stay until they are chosen again", async ({
   await expect(range).not.toHaveText(opened);
 });
 
+test("an image shows the present, though the last seconds stay", async ({
+  page,
+  clock,
+  raftglass,
+  exporter,
+}) => {
+  const caption = async (): Promise<string> => {
+    const svg = (await saved(page, "image", shareText.image.graphSvg)).bytes.toString();
+    return svg.slice(svg.indexOf('class="caption"'));
+  };
+  await raftglass.open(exporter.address);
+  await expect(raftglass.badge).toHaveText("live");
+  await clock.pass(12_000);
+  const title = (await share(page)).getByRole("textbox", { name: shareText.name });
+  const ofRange = await title.inputValue();
+  expect(await caption()).toContain(ofRange);
+
+  exporter.send(...calm(), ...takeover());
+  await expect(raftglass.health).toContainText("node-2 leads");
+  await clock.pass(2_000);
+  const present = await caption();
+  expect(present).toContain("node-2 leads");
+  expect(present).not.toContain(ofRange);
+  await expect(title).toHaveValue(ofRange);
+
+  await title.fill("What I see");
+  expect(await caption()).toMatch(/What I see.*node-2 leads/s);
+});
+
 test("the first seconds grow with the live view, until they have a title", async ({
   page,
   raftglass,

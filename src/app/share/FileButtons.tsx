@@ -27,6 +27,8 @@ const IMAGES = [
 
 interface FileButtonsProps {
   readonly shared: ShareInput;
+  /** The same with the title of an image, which may show a later moment than the time range. */
+  readonly ofImage: ShareInput;
   readonly jobs: Jobs;
   /** Called just before a video is recorded, for which the page plays the time range. */
   readonly onVideo: () => void;
@@ -36,7 +38,7 @@ interface FileButtonsProps {
 export function FileButtons(props: FileButtonsProps) {
   return (
     <div className="share-files">
-      <ImageButton {...props} />
+      <ImageButton {...props} shared={props.ofImage} />
       <VideoButton {...props} />
       <button
         type="button"

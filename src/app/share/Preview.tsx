@@ -11,7 +11,7 @@ import { appStateAt } from "../playback/index.ts";
 import { usePage } from "../ui/page/index.ts";
 import { drawImage, stateOfImage } from "./save-images.ts";
 import type { ShareInput } from "./save-files.ts";
-import { type SharedTimeRange, openedCard } from "./use-time-range.ts";
+import { type ChosenTimeRange, openedCard } from "./use-time-range.ts";
 
 /** A delay before drawing, so that typing a title stays fast. */
 const FIRST_MS = 100;
@@ -61,7 +61,7 @@ export function Preview({ shared }: { shared: ShareInput }) {
  * the instant in view if it is within the time range, and otherwise the range's end. For an
  * incident it is always within the incident itself, not in the seconds around it.
  */
-export function useImageState({ name, timeRange, goesOn }: SharedTimeRange): () => AppState {
+export function useImageState({ name, timeRange, goesOn }: ChosenTimeRange): () => AppState {
   const { store } = usePage();
   const { from, to } = timeRange;
   return useMemo(

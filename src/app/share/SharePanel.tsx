@@ -22,7 +22,7 @@ import { Progress } from "./Progress.tsx";
 import { proposedTitle } from "./proposed-title.ts";
 import { type ShareInput, saveReplay } from "./save-files.ts";
 import { useJobs } from "./use-job.ts";
-import { type SharedTimeRange, useTimeRange } from "./use-time-range.ts";
+import { type ChosenTimeRange, type SharedTimeRange, useTimeRange } from "./use-time-range.ts";
 import "./share.css";
 
 const TITLE_LENGTH = 200;
@@ -68,13 +68,9 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const timeRange = useTimeRange(session);
   const { name } = timeRange;
   const range = timeRange.timeRange;
-  const imageState = useImageState(timeRange);
-  // Propose a new title only when the time range changes: a title that keeps changing can't be
-  // edited.
-  const proposed = useMemo(
-    () => proposedTitle(imageState(), session, name, range),
-    [imageState, session, name, range],
-  );
+  const imageState = useImageState(timeRange.ofImage);
+  const proposed = useProposedTitle(session, timeRange);
+  const proposedForImage = useProposedTitle(session, timeRange.ofImage);
   const [typed, setTyped] = useState<string | undefined>(undefined);
   const theme = useTheme();
   const jobs = useJobs();
@@ -98,6 +94,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
     goesOn: timeRange.goesOn,
     hasLines,
   };
+  const image: ShareInput = { ...shared, title: typed ?? proposedForImage };
   const saveReplayFile = (): void =>
     jobs.run((control) => saveReplay(shared satisfies ShareInput, control), {
       title: shareText.replay.running,
@@ -105,7 +102,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const isRun = session.controls !== undefined;
   return (
     <div className="share-body">
-      <Preview shared={shared} />
+      <Preview shared={image} />
       <input
         className="field"
         aria-label={shareText.name}
@@ -114,7 +111,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         onChange={({ currentTarget }) => {
           setTyped(currentTarget.value);
           // Freeze the time range, so that it doesn't move on while the viewer types its title.
-          timeRange.hold();
+          if (timeRange.goesOn) timeRange.hold();
         }}
       />
       <TimeRangeSwitch shared={timeRange} begins={link.type === "ready" ? link.from : undefined} />
@@ -128,10 +125,27 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         onReplay={saveReplayFile}
       />
       {mayHoldBackFiles() && <p className="small muted">{shareText.mayAsk}</p>}
-      <FileButtons shared={shared} jobs={jobs} onVideo={timeRange.hold} onReplay={saveReplayFile} />
+      <FileButtons
+        shared={shared}
+        ofImage={image}
+        jobs={jobs}
+        onVideo={timeRange.hold}
+        onReplay={saveReplayFile}
+      />
       <Progress jobs={jobs} />
       <p className="small muted">{isRun ? shareText.link.holdsRun : shareText.link.holds}</p>
     </div>
+  );
+}
+
+/** Proposes a new title only when the time range changes: one that keeps changing can't be edited. */
+function useProposedTitle(session: Session, chosen: ChosenTimeRange): string {
+  const { name, timeRange } = chosen;
+  const stateInRange = useImageState(chosen);
+
+  return useMemo(
+    () => proposedTitle(stateInRange(), session, name, timeRange),
+    [stateInRange, session, name, timeRange],
   );
 }
 

@@ -19,19 +19,22 @@ import { type IncidentCard, chosenCard, incidentCards } from "../incidents/cards
 import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
 
-export interface SharedTimeRange {
+export interface ChosenTimeRange {
   /** The time ranges that the viewer can choose from now. */
   readonly names: readonly TimeRangeName[];
   readonly name: TimeRangeName;
   readonly timeRange: TimeRange;
   /** The time range reaches up to now, so it changes every second. */
   readonly goesOn: boolean;
+}
+
+export interface SharedTimeRange extends ChosenTimeRange {
+  /** The choice as an image takes it. It shows the present, so its last 10 s follow the live view. */
+  readonly ofImage: ChosenTimeRange;
   readonly choose: (name: TimeRangeName) => void;
   /** Marks a time range that depends on the live view, so that it stays as it is now. */
   readonly hold: () => void;
 }
-
-type ChosenTimeRange = Pick<SharedTimeRange, "names" | "name" | "timeRange" | "goesOn">;
 
 export function useTimeRange(session: Session): SharedTimeRange {
   const { store } = usePage();
@@ -45,6 +48,12 @@ export function useTimeRange(session: Session): SharedTimeRange {
   );
   // Sample once a second, because a range may grow even while no message arrives.
   const chosen = useSampled(read, isSameChoice, undefined, nothing);
+  const readOfImage = useCallback(
+    (state: AppState) =>
+      chosenTimeRange({ ...state, incidentAt, cardId }, session, { ...choice, madeAt: undefined }),
+    [session, choice, incidentAt, cardId],
+  );
+  const ofImage = useSampled(readOfImage, isSameChoice, undefined, nothing);
   const { name, timeRange, goesOn } = chosen;
   const mark = useCallback(
     (marked: TimeRange) => setChoice((old) => ({ ...old, name: "marked", marked })),
@@ -63,6 +72,7 @@ export function useTimeRange(session: Session): SharedTimeRange {
   }, [store, timeRange, name, before, mark]);
   return {
     ...chosen,
+    ofImage,
     choose: (next) => setChoice({ ...choice, name: next, madeAt: session.liveTime() }),
     hold: () => {
       const isRecentOfLive = name === "recent" && isLiveView(store.getState(), session);
@@ -74,8 +84,11 @@ export function useTimeRange(session: Session): SharedTimeRange {
 interface Choice {
   readonly name: TimeRangeName;
   readonly marked: TimeRange | undefined;
-  /** The live time at which the choice was made. In the live view, the last 10 s end there. */
-  readonly madeAt: Instant;
+  /**
+   * The live time at which the choice was made. In the live view, the last 10 s end there, or without
+   * it at the present.
+   */
+  readonly madeAt: Instant | undefined;
 }
 
 function firstChoice(state: AppState, session: Session): Choice {
@@ -126,10 +139,11 @@ function currentTimeRanges(
     begin: instant(Math.min(...times)),
     end: instant(Math.max(...times)),
   };
+  const heldAt = isLiveView(state, session) ? madeAt : undefined;
   return timeRangesOf({
     first: state.time?.from ?? session.fullEventLog.from,
     last: session.liveTime(),
-    at: isLiveView(state, session) ? madeAt : session.playheadTime(),
+    at: heldAt ?? session.playheadTime(),
     loop: marked,
     incident: replayed ?? openedCard(state, session),
   });
