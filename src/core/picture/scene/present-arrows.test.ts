@@ -89,6 +89,18 @@ describe("a vote's label", () => {
     send(2_000, "a", "b", { details: "request-vote" });
     expect(textsAt(4_999)).toEqual(["request-vote"]);
   });
+
+  it("keeps its 3 s if the winner gave up another campaign just before", () => {
+    const { send, become, textsAt } = cluster();
+    become(400, "a", "candidate");
+    send(400, "a", "b", { details: "request-vote", latencyMs: 2 });
+    become(600, "a", "follower");
+    become(1_000, "a", "candidate");
+    send(1_005, "b", "a", { details: "vote-granted", latencyMs: 2 });
+    become(1_010, "a", "leader");
+
+    expect(textsAt(4_000)).toEqual(["vote-granted"]);
+  });
 });
 
 it.each(["timeout-now", "install-snapshot"])("the label of %s keeps its 3 s", (details) => {
