@@ -306,21 +306,34 @@ test("in a full legend, marks that are over give way to one that is drawn", asyn
   await page.setViewportSize({ width: 390, height: 664 });
   await raftglass.show(exporter.address);
   await raftglass.complete();
-  const election = ["request-vote", "vote-granted", "vote-refused", "append-entries"];
+  const election = [
+    "request-vote",
+    "vote-granted",
+    "vote-refused",
+    "append-entries",
+    "timeout-now",
+  ];
   exporter.send(...heartbeats(), ...election.map((kind) => event(SECOND, THIRD, kind)));
-  exporter.beat(500, () => [...heartbeats(), event(THIRD, FIRST, "renew-leader-lease")]);
+  exporter.beat(500, () => [...heartbeats(), event(THIRD, FIRST, "install-snapshot")]);
   await expect(entry("request-vote")).toBeInViewport({ ratio: 0.9 });
-  await expect(entry("renew-leader-lease")).toBeAttached();
-  await expect(entry("renew-leader-lease")).not.toBeInViewport();
+  await expect(entry("install-snapshot")).toBeAttached();
+  await expect(entry("install-snapshot")).not.toBeInViewport();
 
+  // The election's arrows lose their colour after 10 s, and its entries their places 15 s later.
   exporter.send(later(11_000));
-  for (const name of ["renew-leader-lease", "heartbeat", "reply"])
+  await expect(entry("install-snapshot")).not.toBeInViewport();
+  await expect(async () => {
+    exporter.send(later(2_000));
+    await expect(entry("install-snapshot")).toBeInViewport({ ratio: 0.9, timeout: 600 });
+  }).toPass();
+  for (const name of ["install-snapshot", "heartbeat", "reply"])
     await expect(entry(name)).toBeInViewport({ ratio: 0.9 });
-  await expect(entry("refused")).not.toBeInViewport();
+  await expect(entry("request-vote")).not.toBeInViewport();
 
-  exporter.send(event(SECOND, THIRD, "vote-refused"));
-  await expect(entry("refused")).toBeInViewport({ ratio: 0.9 });
-  await expect(entry("renew-leader-lease")).toBeInViewport({ ratio: 0.9 });
+  // So many requests get no label.
+  exporter.send(...Array.from({ length: 5 }, () => event(SECOND, THIRD, "request-vote")));
+  await expect(entry("request-vote")).toBeInViewport({ ratio: 0.9 });
+  await expect(entry("install-snapshot")).toBeInViewport({ ratio: 0.9 });
 });
 
 test("the legend keeps nothing of the last source", async ({ page, raftglass, exporter }) => {

@@ -13,11 +13,12 @@ import { Button } from "../../ui/controls/index.ts";
 import { LegendSigns } from "./LegendSigns.tsx";
 import { type LegendEntry, noteEntry } from "./legend-entries.ts";
 import { Legend } from "./Legend.tsx";
-import { marksInView, steadyEntries } from "./steady-entries.ts";
+import { type Marks, marksInView, steadyEntries } from "./steady-entries.ts";
 import { useRowOrder } from "./use-row-order.ts";
 
 const text = pictureText.legend;
 const NO_ENTRIES: readonly LegendEntry[] = [];
+const NO_MARKS: Marks = { drawn: [], listed: [], needed: [] };
 /** They say which ring of a large cluster holds the voters, and which the learners. */
 const RING_NOTES = [noteEntry("innerRing"), noteEntry("outerRing")];
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -55,27 +56,32 @@ export function LegendRow({ stage }: { stage: StageControls }) {
 
 /** Names a kind as soon as its first packet is drawn, and keeps it for the session. */
 function Entries({ stage, isSlow }: { stage: StageControls; isSlow: boolean }) {
-  const inView = useMarksInView(stage);
+  const marks = useMarksInView(stage);
   const origin = useAppStore(({ cluster }) => cluster.origin);
   const source = useAppStore(({ session }) => session?.name);
 
   const [listed, setListed] = useState({ source, entries: NO_ENTRIES });
   const before = listed.source === source ? listed.entries : NO_ENTRIES;
-  const entries = isSlow ? before : steadyEntries(before, inView, originTraits(origin));
+  const entries = isSlow ? before : steadyEntries(before, marks.listed, originTraits(origin));
   if (!isSame(entries, before)) setListed({ source, entries });
 
   const row = useRef<HTMLSpanElement>(null);
   // Slow motion has a row of its own, which leaves the live one as it was.
-  const ordered = useRowOrder(row, { source, entries: isSlow ? NO_ENTRIES : before, inView });
+  const ordered = useRowOrder(row, {
+    source,
+    isDemo: originTraits(origin).isDemo,
+    entries: isSlow ? NO_ENTRIES : before,
+    marks,
+  });
   return (
     <span ref={row} className="legend-recent">
-      <LegendSigns entries={isSlow ? inView : ordered} />
+      <LegendSigns entries={isSlow ? marks.listed : ordered} />
     </span>
   );
 }
 
-/** The entries for what the stage draws now. It is the same list until they change. */
-function useMarksInView(stage: StageControls): readonly LegendEntry[] {
+/** The entries for what the stage draws now. It is the same object until they change. */
+function useMarksInView(stage: StageControls): Marks {
   const version = useSyncExternalStore(
     (listener) => stage.subscribe(listener),
     () => stage.lastScene && `${stage.lastScene.sightings?.version} ${stage.lastScene.rings.size}`,
@@ -86,13 +92,21 @@ function useMarksInView(stage: StageControls): readonly LegendEntry[] {
         const scene = version === undefined ? undefined : stage.lastScene;
         // Until the next animation frame, the scene may still be that of the last source.
         const isOwn = state.session && scene?.lookOf === looksOf(state.session.eventLog.kinds);
-        const marks = isOwn ? marksInView(state, now, scene) : [];
-        return hasLearnerRing(state.cluster) ? [...marks, ...RING_NOTES] : marks;
+        const marks = isOwn ? marksInView(state, now, scene) : NO_MARKS;
+        return hasLearnerRing(state.cluster) ? withRingNotes(marks) : marks;
       },
       [stage, version],
     ),
     isSame,
   );
+}
+
+function withRingNotes({ drawn, listed, needed }: Marks): Marks {
+  return {
+    drawn: [...drawn, ...RING_NOTES],
+    listed: [...listed, ...RING_NOTES],
+    needed: [...needed, ...RING_NOTES],
+  };
 }
 
 /** Says how many messages one symbol in the picture stands for, if it is more than one. */

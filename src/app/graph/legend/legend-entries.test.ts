@@ -96,6 +96,17 @@ it("the row keeps every kind in its order, and an election comes before rarer ki
   expect(rowAt(600_000)).toBe(row);
 });
 
+it("makes no room for a kind that has its word, or for the width of arrows", () => {
+  const fixture = seen("heartbeat", "lease-renewal");
+  const picture = fixture.at(100);
+  const { scene } = createSceneComposer(fixture.eventLog)(picture);
+  const state = { session: { eventLog: fixture.eventLog }, cluster: picture.cluster } as AppState;
+  const { listed, needed } = marksInView(state, picture.at, scene);
+
+  expect(listed.map(({ text }) => text)).toEqual(["lease-renewal", "heartbeat", "more traffic"]);
+  expect(needed.map(({ text }) => text)).toEqual(["heartbeat"]);
+});
+
 describe("a demo's row", () => {
   /** What the row adds to its usual entries at `at`, the words in the picture, and what needs room. */
   function addedAt(fixture: ReturnType<typeof watch>, at: number, size = ROOMY) {
@@ -105,7 +116,7 @@ describe("a demo's row", () => {
     const { scene } = createSceneComposer(fixture.eventLog)(picture);
     const cluster = { ...picture.cluster, origin: DEMO };
     const state = { session: { eventLog: fixture.eventLog }, cluster } as AppState;
-    const marks = marksInView(state, picture.at, scene);
+    const marks = marksInView(state, picture.at, scene).listed;
     const row = steadyEntries([], marks, originTraits(DEMO));
     const listed = row
       .slice(steadyEntries([], [], originTraits(DEMO)).length)
@@ -125,12 +136,12 @@ describe("a demo's row", () => {
     });
   });
 
-  it("needs room for request-vote only while one flies without its word", () => {
+  it("needs room for request-vote only while one is drawn without its word", () => {
     const storm = seen(...Array.from({ length: 5 }, () => "request-vote"));
     expect(addedAt(storm, 100).needed).toEqual(["request-vote"]);
 
     const { needed, written } = addedAt(seen("request-vote", "heartbeat"), 700);
-    expect([needed, written]).toEqual([["heartbeat"], []]);
+    expect([needed, written]).toEqual([["heartbeat"], ["request-vote"]]);
   });
 
   it("explains votes that are too many for labels", () => {
@@ -162,7 +173,7 @@ it("names every packet of the demo, in a row that never changes", { tags: "long"
     const entries = legendEntries(state(), picture.at, scene);
     // This fixture names no origin, so it is not known to be a demo.
     const demo = { ...state(), cluster: { ...state().cluster, origin: DEMO } };
-    const marks = marksInView(demo, picture.at, scene);
+    const marks = marksInView(demo, picture.at, scene).listed;
     expect(steadyEntries(firstRow, marks, traits)).toEqual(firstRow);
     for (const kind of drawn) {
       drawnAt.set(kind, ms);

@@ -1,64 +1,86 @@
 /** Measures the legend's row, and lets idle entries give way while it is too short for the others. */
 import { type RefObject, useLayoutEffect, useMemo, useRef, useState } from "react";
 import type { SourceName } from "../../store/index.ts";
-import { IDLE_MS, giveWay } from "./give-way.ts";
+import {
+  type GivenWay,
+  type RowPlace,
+  NONE_GIVEN,
+  giveWay,
+  hasGivenWay,
+  nextStepInMs,
+} from "./give-way.ts";
 import type { LegendEntry } from "./legend-entries.ts";
-import { keyOf } from "./steady-entries.ts";
+import { type Marks, isGuest, keyOf } from "./steady-entries.ts";
 
 /** A timer may fire a little early by the page's clock. */
-const RECHECK_MS = IDLE_MS + 100;
-const NONE: readonly string[] = [];
+const SLACK_MS = 100;
 
 interface RowContent {
   readonly source: SourceName | undefined;
+  readonly isDemo: boolean;
   readonly entries: readonly LegendEntry[];
-  /** The entries whose marks are being drawn. */
-  readonly inView: readonly LegendEntry[];
+  readonly marks: Marks;
 }
 
 /** Returns the entries in the order in which to render them, as the children of `row`. */
 export function useRowOrder(
   row: RefObject<HTMLElement | null>,
-  { source, entries, inView }: RowContent,
+  { source, isDemo, entries, marks }: RowContent,
 ): readonly LegendEntry[] {
-  const [givenWay, setGivenWay] = useState({ source, keys: NONE });
-  const behind = givenWay.source === source ? givenWay.keys : NONE;
+  const [state, setState] = useState({ source, given: NONE_GIVEN });
+  const given: GivenWay = state.source === source ? state.given : NONE_GIVEN;
   const ordered = useMemo(() => {
-    const isBehind = (entry: LegendEntry): number => Number(behind.includes(keyOf(entry)));
+    const isBehind = (entry: LegendEntry): number => Number(hasGivenWay(given, keyOf(entry)));
     return entries.toSorted((a, b) => isBehind(a) - isBehind(b));
-  }, [entries, behind]);
-  const drawnUntil = useRef(new Map<string, number>());
+  }, [entries, given]);
+  const activeUntil = useRef(new Map<string, number>());
 
   useLayoutEffect(() => {
     const element = row.current;
     if (element === null) return undefined;
-    const drawn = new Set(inView.map(keyOf));
-    const until = drawnUntil.current;
+    const needed = new Set(marks.needed.map(keyOf));
+    const residents = marks.drawn.filter((entry) => !isGuest(entry, isDemo));
+    const active = new Set([...needed, ...residents.map(keyOf)]);
+    const until = activeUntil.current;
+    let timer: number | undefined;
 
-    const makeRoom = (): void => {
+    const measure = (): readonly RowPlace[] => {
       const fitting = countFitting(element);
       const now = performance.now();
-      const places = ordered.map(keyOf).map((key, index) => ({
-        key,
-        fits: index < fitting,
-        isDrawn: drawn.has(key),
-        idleMs: drawn.has(key) ? 0 : now - (until.get(key) ?? -Infinity),
-      }));
-      const keys = giveWay(places, behind);
-      if (keys !== behind) setGivenWay({ source, keys });
+      return ordered.map((entry, index) => {
+        const key = keyOf(entry);
+        return {
+          key,
+          fits: index < fitting,
+          needsRoom: needed.has(key),
+          isGuest: isGuest(entry, isDemo),
+          isVote: entry.type === "vote",
+          idleMs: active.has(key) ? 0 : now - (until.get(key) ?? -Infinity),
+        };
+      });
+    };
+
+    const makeRoom = (): void => {
+      const places = measure();
+      const next = giveWay(places, given);
+      if (next !== given) setState({ source, given: next });
+
+      const waitMs = nextStepInMs(places, given);
+      window.clearTimeout(timer);
+      if (waitMs < Infinity) timer = window.setTimeout(makeRoom, waitMs + SLACK_MS);
     };
 
     makeRoom();
     const observer = new ResizeObserver(makeRoom);
     observer.observe(element);
-    const timer = window.setTimeout(makeRoom, RECHECK_MS);
 
     return () => {
       observer.disconnect();
       window.clearTimeout(timer);
-      for (const key of drawn) until.set(key, performance.now());
+      const now = performance.now();
+      for (const key of active) until.set(key, now);
     };
-  }, [row, source, ordered, inView, behind]);
+  }, [row, source, isDemo, ordered, marks, given]);
 
   return ordered;
 }
