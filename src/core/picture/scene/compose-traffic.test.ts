@@ -316,14 +316,14 @@ describe("causal order", () => {
 });
 
 it.each([0, 400])(
-  "greys a heartbeat that is reported %i ms after its leader stepped down",
+  "drops a heartbeat that is reported %i ms after its leader stepped down",
   (ms) => {
     const { become, send, arrowsAt } = cluster();
     become(0, "a", "leader");
     send(4_000, "a", "b");
     become(5_000, "a", "follower");
     send(5_000 + ms, "a", "b");
-    expect(arrowsAt(6_500)).toEqual(["a → b unused"]);
+    expect(arrowsAt(6_500)).toEqual([]);
   },
 );
 

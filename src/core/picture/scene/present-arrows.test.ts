@@ -110,6 +110,42 @@ it.each(["timeout-now", "install-snapshot"])("the label of %s keeps its 3 s", (d
   expect([textsAt(2_999), textsAt(3_000)]).toEqual([[details], []]);
 });
 
+describe("an arrow", () => {
+  it.each([
+    ["leader", "heartbeat", "heartbeat-reply"],
+    ["candidate", "request-vote", "vote-refused"],
+  ])("of a %s leaves with its answer when it becomes a follower", (role, request, reply) => {
+    const { send, become, arrowsAt } = cluster();
+    become(0, "a", role);
+    send(5_000, "a", "b", { details: request, latencyMs: 100 });
+    send(5_100, "b", "a", { details: reply, latencyMs: 100 });
+    become(5_500, "a", "follower");
+
+    expect([5_500, 6_100, 9_000].map((at) => arrowsAt(at).length)).toEqual([2, 0, 0]);
+  });
+
+  it("of a frozen leader turns grey and stays, though its follower campaigns", () => {
+    const { send, become, arrowsAt } = cluster();
+    become(0, "a", "leader");
+    send(5_000, "a", "b");
+    send(5_000, "a", "c");
+    become(5_300, "b", "candidate");
+
+    expect(arrowsAt(9_000)).toContain("a → b unused");
+    expect(arrowsAt(30_000)).toEqual(["a → c unused"]);
+  });
+
+  it("that answers a node's next campaign stays", () => {
+    const { send, become, arrowsAt } = cluster();
+    become(0, "a", "candidate");
+    become(600, "a", "follower");
+    become(1_000, "a", "leader");
+    send(1_100, "b", "a", { details: "heartbeat-reply" });
+
+    expect(arrowsAt(3_000)).toHaveLength(1);
+  });
+});
+
 describe("a cross", () => {
   it.each(["heartbeat", "request-vote"])("of a %s leaves when its node is back", (details) => {
     const { send, become, compose, arrowsAt } = cluster();
