@@ -24,6 +24,7 @@ export class Exporter {
   readonly #server: Server;
   readonly #sockets: WebSocketServer;
   readonly #connections = new Set<Socket>();
+  readonly #muted = new WeakSet<WebSocket>();
   #beating: NodeJS.Timeout | undefined;
 
   private constructor({ greeting = [state(...FIVE)] }: ExporterOptions) {
@@ -65,7 +66,13 @@ export class Exporter {
   }
 
   send(...texts: readonly (string | Buffer)[]): void {
-    for (const viewer of this.#sockets.clients) for (const text of texts) viewer.send(text);
+    const viewers = [...this.#sockets.clients].filter((viewer) => !this.#muted.has(viewer));
+    for (const viewer of viewers) for (const text of texts) viewer.send(text);
+  }
+
+  /** The present viewers hear nothing more, though their sockets stay open. */
+  muteViewers(): void {
+    for (const viewer of this.#sockets.clients) this.#muted.add(viewer);
   }
 
   /** Speaks every so often from now on, until it is closed or `quiet` is called. */

@@ -14,6 +14,7 @@ const LATER = "the test lets time pass: ";
 export interface ClockControls {
   stop(): void;
   pass(ms: number): void;
+  shiftDate(ms: number): void;
 }
 
 declare const window: { testClock: ClockControls };
@@ -32,6 +33,7 @@ function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, 
   let ahead = 0;
   let passed = 0;
   let allowed = 0;
+  let dateShift = 0;
   let isStopped = false;
 
   const now = (): number => {
@@ -58,6 +60,11 @@ function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, 
     now();
     isStopped = true;
   };
+  const shiftDate = (ms: number): void => {
+    dateShift += ms;
+    // This makes the page read its clock, before the test lets more time pass.
+    document.dispatchEvent(new Event("visibilitychange"));
+  };
 
   class HeardSocket extends WebSocket {
     constructor(url: string, protocols?: string[]) {
@@ -83,9 +90,9 @@ function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, 
   }
 
   own.now = now;
-  Date.now = () => Math.round(realDate() + now() - readAt);
+  Date.now = () => Math.round(realDate() + now() - readAt) + dateShift;
   Object.assign(globalThis, {
-    testClock: { stop, pass } satisfies ClockControls,
+    testClock: { stop, pass, shiftDate } satisfies ClockControls,
     WebSocket: HeardSocket,
     setTimeout(run: () => void, delay = 0) {
       const id = setReal(() => {
@@ -131,5 +138,10 @@ export class PageClock {
   /** Jumps ahead, and fires the timeouts that are due by then. */
   pass(ms: number): Promise<void> {
     return this.#page.evaluate((by) => window.testClock.pass(by), ms);
+  }
+
+  /** Moves only the time of day, as a sleep or a correction by NTP does. */
+  shiftDate(ms: number): Promise<void> {
+    return this.#page.evaluate((by) => window.testClock.shiftDate(by), ms);
   }
 }

@@ -54,11 +54,13 @@ test("time in which only the time of day went on counts as sleep, and is never t
   vi.stubGlobal("performance", { now: () => 60_000 });
   const environment = browserEnvironment();
   const start = environment.now();
+  const earlier = environment.sleeps.length;
   const passed = [1_000, 35_000, -3_600_000].map((jump) => {
     vi.setSystemTime(Date.now() + jump);
     return environment.now() - start;
   });
   expect(passed).toEqual([0, 35_000, 35_000]);
+  expect(environment.sleeps.slice(earlier)).toEqual([{ from: start, to: start + 35_000 }]);
 });
 
 test("the time for which a hidden page was suspended is a delay", () => {

@@ -13,6 +13,7 @@ import {
   PROBE_MS,
   type PassThrough,
   type RelayMemory,
+  type Sleep,
   type SocketHandlers,
   binaryFrameError,
 } from "./environment.ts";
@@ -25,6 +26,7 @@ export function browserEnvironment(mayRest = (): boolean => true): BrowserEnviro
   return {
     page,
     now,
+    sleeps,
     unixTime: () => Date.now(),
     random: () => Math.random(),
     timer,
@@ -42,6 +44,7 @@ export function browserEnvironment(mayRest = (): boolean => true): BrowserEnviro
 
 /** If the time of day jumps ahead of the page's own clock by more than this, the machine slept. */
 const SLEEP_MS = 5_000;
+const sleeps: Sleep[] = [];
 let sleptMs = 0;
 let lastLead = Infinity;
 
@@ -52,8 +55,14 @@ let lastLead = Infinity;
 function now(): number {
   const awake = performance.now();
   const lead = Date.now() - awake;
-  if (lead - lastLead > SLEEP_MS) sleptMs += lead - lastLead;
+  const jump = lead - lastLead;
   lastLead = lead;
+
+  if (jump > SLEEP_MS) {
+    const from = awake + sleptMs;
+    sleeps.push({ from, to: from + jump });
+    sleptMs += jump;
+  }
   return awake + sleptMs;
 }
 

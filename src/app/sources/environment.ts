@@ -60,10 +60,18 @@ export interface PassThrough {
   open(handlers: SocketHandlers, asksPast: boolean): Close;
 }
 
+/** A time in which the machine slept, on the clock of `BrowserEnvironment.now`. */
+export interface Sleep {
+  readonly from: number;
+  readonly to: number;
+}
+
 export interface BrowserEnvironment {
   readonly page: PageLocation;
   /** Monotonic time in milliseconds. It includes the time in which the machine slept. */
   now(): number;
+  /** The sleeps that `now` has noticed, oldest first. It grows in place. */
+  readonly sleeps: readonly Sleep[];
   /** Milliseconds since 1970, by the machine's own clock, which can be corrected. */
   unixTime(): number;
   /** A number in [0, 1). */

@@ -25,7 +25,8 @@ export type ConnectionFacts = Pick<
   };
 
 /** To describe an earlier instant, or an exporter that isn't watched, give only the name. */
-type SessionFacts = Pick<Session, "name" | "waited"> & Partial<Pick<Session, "journal">>;
+type SessionFacts = Pick<Session, "name" | "waited" | "unansweredSleep"> &
+  Partial<Pick<Session, "journal">>;
 
 /**
  * The phase of an open connection. `from` is when its last message came, or else when it opened.

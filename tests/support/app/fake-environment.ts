@@ -5,6 +5,7 @@ import type { PageLocation } from "../../../src/app/sources/address-space.ts";
 import {
   type BrowserEnvironment,
   type LocalNetworkPermission,
+  type Sleep,
   type SocketHandlers,
   binaryFrameError,
 } from "../../../src/app/sources/environment.ts";
@@ -57,7 +58,7 @@ export class FakeSocket {
 }
 
 interface Timer {
-  readonly at: number;
+  at: number;
   readonly fire: () => void;
 }
 
@@ -77,6 +78,7 @@ export class FakeEnvironment implements BrowserEnvironment {
   throws = false;
   readonly sockets: FakeSocket[] = [];
   readonly timers = new Set<Timer>();
+  readonly sleeps: Sleep[] = [];
   readonly probes: string[] = [];
   /** Sockets that were opened while the page was hidden. */
   attemptsWhileHidden = 0;
@@ -161,6 +163,13 @@ export class FakeEnvironment implements BrowserEnvironment {
       next.fire();
     }
     this.time = until;
+  }
+
+  /** The machine sleeps, or its clock is set forward: time passes, but not for the timers. */
+  sleep(milliseconds: number): void {
+    this.sleeps.push({ from: this.time, to: this.time + milliseconds });
+    this.time += milliseconds;
+    for (const timer of this.timers) timer.at += milliseconds;
   }
 
   show(visible: boolean): void {

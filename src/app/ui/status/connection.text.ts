@@ -39,6 +39,9 @@ export const connectionText = {
   mayElect: "Still connected. A cluster that is electing a leader may send nothing.",
   noLeaderReported: (age: Duration) => `No leader has been reported for ${inSeconds(age)}.`,
   timeoutsRun: "Timeouts may still be running.",
+  // A page can't tell a sleep from a clock that was set forward.
+  nothingSinceSleep: "This device seems to have slept, and nothing has arrived since.",
+  mayBeDead: "The connection may be dead.",
   quietLogs: "No new lines. That is normal for a healthy cluster, and for one that is all down.",
   stopped: (host: string) => `${host} has stopped sending.`,
   takeBack: `${STREAM_TAKEN} Reconnecting takes it back.`,

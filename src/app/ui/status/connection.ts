@@ -121,6 +121,8 @@ function explainedSilence(
   phase: OpenPhase,
   now: Instant,
 ): Words | undefined {
+  if (facts.session?.unansweredSleep?.() !== undefined) return afterSleep(phase);
+
   const leaderlessSince = electionPauseSince(facts, phase);
   if (leaderlessSince === undefined) return undefined;
 
@@ -131,6 +133,22 @@ function explainedSilence(
     badge: "waiting",
     sentence: text.noLeaderReported(since(leaderlessSince, now)),
     advice: text.timeoutsRun,
+  };
+}
+
+/**
+ * The connection may well be sound, so a sleep alone makes it only quiet, which raises no alarm. The
+ * page doesn't reconnect by itself, because that could take the stream from another viewer.
+ */
+function afterSleep({ type, freshness }: OpenPhase): Words {
+  const state = freshness === "silent" && type !== "behind" ? "silent" : "quiet";
+  return {
+    ...RETRY,
+    state,
+    silence: "sleep",
+    badge: state,
+    sentence: text.nothingSinceSleep,
+    advice: text.mayBeDead,
   };
 }
 

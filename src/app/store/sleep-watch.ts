@@ -1,0 +1,60 @@
+/**
+ * Notices that nothing has arrived since the machine slept. A socket can die during a sleep without
+ * closing, and since the page never sends, it then looks like that of an idle exporter for hours.
+ */
+import { type Instant, instant } from "../../core/base/index.ts";
+import type { BrowserEnvironment, SourceStatus } from "../sources/index.ts";
+import { isRelayed } from "./connection-phase.ts";
+
+/**
+ * A shorter sleep casts no doubt. A connection usually outlasts it, and a clock that was set forward
+ * looks just the same.
+ */
+const LONG_SLEEP_MS = 30_000;
+/** How long the page listens after waking, before it doubts the connection. */
+const PATIENCE_MS = 3_000;
+
+type Machine = Pick<BrowserEnvironment, "now" | "sleeps" | "delay">;
+
+export class SleepWatch {
+  readonly #machine: Machine;
+  /** The number of sleeps before the last arrival. */
+  #answered: number;
+  /** The result of `unansweredSleep`, which stays the same until something arrives. */
+  #sleptAt: Instant | undefined;
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+    this.#answered = machine.sleeps.length;
+  }
+
+  /** Call this for each frame, and each change of the connection. */
+  noteArrival(): void {
+    this.#answered = this.#machine.sleeps.length;
+    this.#sleptAt = undefined;
+  }
+
+  /**
+   * When the machine fell asleep, if an open connection has brought nothing since. `now` is the
+   * source's newest instant.
+   */
+  unansweredSleep(status: SourceStatus | undefined, now: Instant): Instant | undefined {
+    // A relay sends bookmarks, so its connection is checked whether or not frames come.
+    if (status?.type !== "open" || isRelayed(status)) return undefined;
+
+    this.#sleptAt ??= this.#findSleep(now);
+    return this.#sleptAt;
+  }
+
+  #findSleep(now: Instant): Instant | undefined {
+    const { sleeps, delay } = this.#machine;
+    const sleep = sleeps.slice(this.#answered).find(({ from, to }) => to - from >= LONG_SLEEP_MS);
+    if (sleep === undefined) return undefined;
+
+    // A machine is busy when it wakes, and frames may be waiting for the page to read them.
+    const machineNow = this.#machine.now();
+    const awakeMs = machineNow - sleep.to;
+    const listenedMs = awakeMs - delay.lostWithin(awakeMs);
+    return listenedMs < PATIENCE_MS ? undefined : instant(now - (machineNow - sleep.from));
+  }
+}
