@@ -1,3 +1,4 @@
+import fc from "fast-check";
 import { expect, it } from "vitest";
 import { PRINTED_SECRETS } from "../../../tests/support/core/printed-secrets.ts";
 import { maskSecrets } from "./secrets.ts";
@@ -67,6 +68,37 @@ it.each([
   "--token is required",
 ])("keeps %s", (text) => {
   expect(maskSecrets(text)).toBe(text);
+});
+
+it("masks only the passwords among escaped URLs, however each is escaped", () => {
+  const escape = fc.constantFrom<(url: string) => string>(
+    (url) => url,
+    encodeURIComponent,
+    (url) => encodeURIComponent(encodeURIComponent(url)),
+    (url) => url.replaceAll("/", "\\/").replaceAll(":", "\\u003a"),
+    (url) => url.replaceAll(":", "&#58;").replaceAll("@", "&#x40;"),
+  );
+  const url = fc.constantFrom(
+    "https://app.example/login",
+    "http://10.0.0.1:2380/zürich/🙂",
+    "amqp://guest:SLOT@mq:5672",
+    "nats://SLOT@10.0.0.2:4222",
+    "root:SLOT@db:3306",
+  );
+  fc.assert(
+    fc.property(fc.array(fc.tuple(escape, url)), (urls) => {
+      const text = urls.map(([escaped, each]) => escaped(each)).join(" ");
+      expect(maskSecrets(text.replaceAll("SLOT", "hunter2"))).toBe(text.replaceAll("SLOT", "***"));
+    }),
+  );
+});
+
+it("masks thousands of secrets in one text, and keeps all between them", () => {
+  const lines = (secret: string): string =>
+    Array.from({ length: 5_000 }, (_, n) => `a%3A%2F%2Fu%3A${secret}%40b${n} pwd=${secret}`).join(
+      "\n",
+    );
+  expect(maskSecrets(lines("hunter2"))).toBe(lines("***"));
 });
 
 it("masks before it cuts a text for display", () => {
