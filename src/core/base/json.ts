@@ -53,12 +53,15 @@ export function rewriteJson<Json>(json: Json, rewrite: JsonRewrite): Json {
 
 function renameFields(object: JsonObject, rename: (name: string) => string): JsonObject {
   const names = Object.keys(object);
-  if (names.every((name) => rename(name) === name)) return object;
+  // Rename each only once: a name may hold JSON with such names, and the work would multiply.
+  const renamed = names.map((name) => rename(name));
+  if (renamed.every((name, at) => name === names[at])) return object;
+
   const taken = new Set(names);
   // Counting on from the last number keeps this linear, however many names become equal.
   const lastNumbers = new Map<string, number>();
-  const fields = names.map((name) => {
-    const wanted = rename(name);
+  const fields = names.map((name, at) => {
+    const wanted = renamed[at] ?? name;
     if (wanted === name) return [name, object[name]] as const;
     let free = wanted;
     while (taken.has(free)) {
