@@ -5,6 +5,7 @@ export { hashOf, nextRandom, randomFrom } from "./random.ts";
 export { backoffDelay } from "./backoff.ts";
 export { type NodePosition, type Point, type Size, clamp, distance } from "./geometry.ts";
 export { copyString } from "./copy-string.ts";
+export { EditedText } from "./edited-text.ts";
 export { extended } from "./extended.ts";
 export { firstIndexWhere } from "./binary-search.ts";
 export { compareNames } from "./compare-names.ts";

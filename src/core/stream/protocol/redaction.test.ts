@@ -56,10 +56,23 @@ it("a long number in a text is masked if it is the secret", () => {
   expect(redactFrame(event(details))).not.toMatch(/\d{16}/);
 });
 
-it("a text with too many false starts loses its rest", () => {
-  const redacted = redactFrame(event('{"x"}\n'.repeat(20) + PAIR));
-  expect(redacted).not.toContain("MADEUP");
-  expect(redactFrame(redacted)).toBe(redacted);
+describe.each([
+  ["Go's %q", (n: number) => `["SET" "key${n}" "v"]`],
+  ["Go's %+v", (n: number) => `{Key:"k${n}" Values:["a" "b"]}`],
+  ["Python's sets", (n: number) => `{"key${n}", "b"}`],
+  ["shortened JSON", (n: number) => `{"key":"k${n}","values":["a",…`],
+])("a long list in the form of %s", (_, entry) => {
+  const entries = Array.from({ length: 500 }, (__, n) => entry(n)).join(" ");
+
+  it("stays whole", () => {
+    const wire = event(`apply ${entries} term=3`);
+    expect(redactFrame(wire)).toBe(wire);
+  });
+
+  it("loses only the secret that follows it", () => {
+    const details = (pair: string) => event(`apply ${entries}\n${pair} term=3`);
+    expect(redactFrame(details(PAIR))).toBe(details(MASKED_PAIR));
+  });
 });
 
 it("a frame without a secret stays byte for byte", () => {
@@ -107,6 +120,11 @@ it("no secret is left, wherever it is nested, and masking again changes nothing"
 describe("hostile input", { tags: "long" }, () => {
   it.each(['{"', '{""}', '"\\', '["a",', "{ ", '{"a":1}'])("of many times %s is masked", (part) => {
     expect(redactFrame(event(`password=MADEUP ${part.repeat(300_000)}`))).not.toContain("MADEUP");
+  });
+
+  it.each(['{"a":', '["a",', '\\"', '["[",'])("hides no pair behind many times %s", (part) => {
+    const details = (pair: string) => event(`${part.repeat(300_000)}\n${pair}`);
+    expect(redactFrame(details(PAIR)) === details(MASKED_PAIR)).toBe(true);
   });
 
   it("with many names that become equal keeps them all", () => {

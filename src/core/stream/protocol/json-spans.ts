@@ -1,0 +1,152 @@
+/**
+ * Finds where the JSON values in a text begin and end, such as the object in `apply {"a":1} at 7`.
+ * This takes linear time, however much of the text only looks like JSON.
+ */
+
+export interface Span {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** Matches the start of an object, of a list of texts, or of a quoted text with a quote in it. */
+const START = /[[{]\s*"|"[^"]*\\"/g;
+/** Matches a value without quotes or brackets. A long integer may be padded with zeros. */
+const BARE_VALUE =
+  /true|false|null|-?(?:\d{16,20}(?![\w.])|(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)/y;
+const STRING_ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/y;
+/** Stands for a position: the text is not JSON here, or no bracket is open. */
+const NONE = -1;
+
+/** Yields the outermost values. Of a value that is damaged or cut off, it yields the whole parts. */
+export function* jsonSpans(text: string): Generator<Span> {
+  const reader = new ValueReader(text);
+  for (let start = nextStart(text, 0); start !== NONE;) {
+    const end = reader.endOfValue(start);
+    if (end !== NONE) yield { start, end };
+    start = nextStart(text, end === NONE ? start + 1 : end);
+  }
+}
+
+function nextStart(text: string, from: number): number {
+  START.lastIndex = from;
+  return START.exec(text)?.index ?? NONE;
+}
+
+/**
+ * Reads JSON's grammar, and remembers what has failed. In `{"a":{"b":["c"],` the first value is cut
+ * off, and so is the second, which was still open at that point. That one is not read again, or
+ * a million open brackets would each be read to the end of the text. Only `["c"]` is read twice.
+ */
+class ValueReader {
+  readonly #text: string;
+  /**
+   * At the position of each open bracket, the distance to the open bracket around it, or to `NONE`.
+   * All else is 0. So this is the stack of brackets, and afterwards marks those that never closed.
+   */
+  #openBrackets: Int32Array | undefined;
+  /** Where the last value that began with a quote broke off. */
+  #brokenStringEnd = 0;
+  #at = 0;
+  #innermost = NONE;
+
+  constructor(text: string) {
+    this.#text = text;
+  }
+
+  /** Returns the position after the value at `start`, or `NONE`. Ask from left to right. */
+  endOfValue(start: number): number {
+    this.#at = start;
+    const isWhole = this.#text[start] === '"' ? this.#readLoneString() : this.#readBrackets();
+    return isWhole ? this.#at : NONE;
+  }
+
+  #readLoneString(): boolean {
+    // A string that begins at an escaped quote of a broken one would break at the same place.
+    if (this.#at < this.#brokenStringEnd) return false;
+    if (this.#readString()) return true;
+
+    this.#brokenStringEnd = this.#at;
+    return false;
+  }
+
+  #readBrackets(): boolean {
+    this.#openBrackets ??= new Int32Array(this.#text.length);
+    const open = this.#openBrackets;
+    if (open[this.#at] !== 0) return false;
+
+    this.#innermost = NONE;
+    while (this.#readItem(open)) {
+      while (this.#innermost !== NONE && this.#take(this.#closingBracket())) this.#close(open);
+      if (this.#innermost === NONE) return true;
+      if (!this.#take(",") || !this.#readName()) return false;
+    }
+    return false;
+  }
+
+  /** Reads the brackets that open here, and then a plain value, unless the last of them is empty. */
+  #readItem(open: Int32Array): boolean {
+    while (this.#take("{") || this.#take("[")) {
+      const bracket = this.#at - 1;
+      open[bracket] = bracket - this.#innermost;
+      this.#innermost = bracket;
+
+      if (this.#peek() === this.#closingBracket()) return true;
+      if (!this.#readName()) return false;
+    }
+    return this.#peek() === '"' ? this.#readString() : this.#read(BARE_VALUE);
+  }
+
+  #close(open: Int32Array): void {
+    const bracket = this.#innermost;
+    this.#innermost -= open[bracket] ?? 0;
+    open[bracket] = 0;
+  }
+
+  #closingBracket(): string {
+    return this.#text[this.#innermost] === "{" ? "}" : "]";
+  }
+
+  /** Reads a field's name and its colon. The items of a list have none. */
+  #readName(): boolean {
+    if (this.#text[this.#innermost] === "[") return true;
+    return this.#peek() === '"' && this.#readString() && this.#take(":");
+  }
+
+  #readString(): boolean {
+    this.#at += 1;
+    for (;;) {
+      const character = this.#text.charAt(this.#at);
+      if (character === '"') return this.#take('"');
+      // This is a control character, or the end of the text.
+      if (character < " ") return false;
+      if (character !== "\\") this.#at += 1;
+      else if (!this.#read(STRING_ESCAPE)) return false;
+    }
+  }
+
+  #read(pattern: RegExp): boolean {
+    pattern.lastIndex = this.#at;
+    if (!pattern.test(this.#text)) return false;
+
+    this.#at = pattern.lastIndex;
+    return true;
+  }
+
+  /** Skips the next character after any spaces, if it is the expected one. */
+  #take(expected: string): boolean {
+    if (this.#peek() !== expected) return false;
+
+    this.#at += 1;
+    return true;
+  }
+
+  /** Skips spaces, and returns the next character. */
+  #peek(): string {
+    while (isSpace(this.#text.charAt(this.#at))) this.#at += 1;
+    return this.#text.charAt(this.#at);
+  }
+}
+
+function isSpace(character: string): boolean {
+  return character === " " || character === "\n" || character === "\t" || character === "\r";
+}
