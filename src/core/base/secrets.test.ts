@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, it } from "vitest";
 import { PRINTED_SECRETS } from "../../../tests/support/core/printed-secrets.ts";
-import { maskSecrets } from "./secrets.ts";
+import { maskField, maskSecrets } from "./secrets.ts";
 import { displayText } from "./text.ts";
 
 it.each(PRINTED_SECRETS)("masks the secret and nothing else in %s", (form) => {
@@ -99,6 +99,24 @@ it("masks thousands of secrets in one text, and keeps all between them", () => {
       "\n",
     );
   expect(maskSecrets(lines("hunter2"))).toBe(lines("***"));
+});
+
+it.each([
+  ["password", "hunter2", "***"],
+  ["db/password", 'a "b" c', "***"],
+  [`/config/${"tenant/".repeat(50)}api_key`, "hunter2", "***"],
+  ["--token", "hunter2", "***"],
+  ["Unseal Key 1", "hunter2", "***"],
+  ["tokens", "hunter2", "***"],
+  ["password", "", ""],
+  ["password", "none", "none"],
+  ["key", "user/7", "user/7"],
+  ["keyspace", "orders", "orders"],
+  ["client-key", "/etc/tls/client.key", "/etc/tls/client.key"],
+  ["password/changed", "yesterday", "yesterday"],
+  ["token-url", "https://a:hunter2@b", "https://a:***@b"],
+])("turns the field %s with the value %j into %j", (name, value, masked) => {
+  expect(maskField(name, value)).toBe(masked);
 });
 
 it("masks before it cuts a text for display", () => {

@@ -127,6 +127,12 @@ describe("hostile input", { tags: "long" }, () => {
     expect(redactFrame(details(PAIR)) === details(MASKED_PAIR)).toBe(true);
   });
 
+  it("with a long name for a long list is masked", () => {
+    const details = (last: string) =>
+      event({ ["n".repeat(500_000)]: [...Array.from({ length: 100_000 }, () => "a"), last] });
+    expect(redactFrame(details(token(1))) === details("***")).toBe(true);
+  });
+
   it("with many names that become equal keeps them all", () => {
     const names = Array.from({ length: 50_000 }, (_, at) => [token(at), at] as const);
     const masked = redactFrame(JSON.stringify(Object.fromEntries(names)));
