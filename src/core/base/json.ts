@@ -25,6 +25,8 @@ export interface JsonRewrite {
   readonly object?: (key: string, object: JsonObject) => JsonObject;
   /** Rewrites a field's name. Names that become equal get a number, as in `name (2)`. */
   readonly name?: (name: string) => string;
+  /** May choose another rewrite for all that one of the object's fields holds. */
+  readonly inField?: (object: JsonObject, name: string) => JsonRewrite | undefined;
 }
 
 /** Values nested deeper than this become null: `JSON.parse` accepts them, but our stack can't. */
@@ -32,23 +34,48 @@ const DEPTH_LIMIT = 200;
 
 /** Rewrites all strings and objects in a JSON value. Unchanged parts are not copied. */
 export function rewriteJson<Json>(json: Json, rewrite: JsonRewrite): Json {
-  const visit = (key: string, value: unknown, depth: number): unknown => {
-    if (typeof value === "string") return rewrite.text(key, value);
-    if (depth > DEPTH_LIMIT) return null;
-    if (Array.isArray(value)) {
-      const items = value.map((item, at) => visit(optionIn(value[at - 1]) ?? key, item, depth + 1));
-      return items.every((item, at) => Object.is(item, value[at])) ? value : items;
-    }
-    if (!isObject(value)) return value;
-    const object = rewrite.object?.(key, value) ?? value;
-    const fields = Object.keys(object).map(
-      (name) => [name, visit(name, object[name], depth + 1)] as const,
-    );
-    const isSame = fields.every(([name, field]) => Object.is(field, object[name]));
-    const rewritten = isSame ? object : Object.fromEntries(fields);
-    return rewrite.name === undefined ? rewritten : renameFields(rewritten, rewrite.name);
-  };
-  return visit("", json, 0) as Json;
+  return visit("", json, rewrite, 0) as Json;
+}
+
+function visit(key: string, value: unknown, rewrite: JsonRewrite, depth: number): unknown {
+  if (typeof value === "string") return rewrite.text(key, value);
+  if (depth > DEPTH_LIMIT) return null;
+  if (Array.isArray(value)) return visitItems(key, value, rewrite, depth + 1);
+  if (!isObject(value)) return value;
+
+  const object = visitFields(rewrite.object?.(key, value) ?? value, rewrite, depth + 1);
+  return rewrite.name === undefined ? object : renameFields(object, rewrite.name);
+}
+
+function visitItems(
+  key: string,
+  list: readonly unknown[],
+  rewrite: JsonRewrite,
+  depth: number,
+): readonly unknown[] {
+  let copy: unknown[] | undefined;
+  for (let at = 0; at < list.length; at += 1) {
+    const option = at > 0 ? optionIn(list[at - 1]) : undefined;
+    const item = visit(option ?? key, list[at], rewrite, depth);
+    if (Object.is(item, list[at])) continue;
+
+    copy ??= [...list];
+    copy[at] = item;
+  }
+  return copy ?? list;
+}
+
+function visitFields(object: JsonObject, rewrite: JsonRewrite, depth: number): JsonObject {
+  let copy: Record<string, unknown> | undefined;
+  for (const name of Object.keys(object)) {
+    const field = visit(name, object[name], rewrite.inField?.(object, name) ?? rewrite, depth);
+    if (Object.is(field, object[name])) continue;
+
+    // The copy has each name as its own, so even `__proto__` is assigned like any other.
+    copy ??= { ...object };
+    copy[name] = field;
+  }
+  return copy ?? object;
 }
 
 function renameFields(object: JsonObject, rename: (name: string) => string): JsonObject {

@@ -75,6 +75,17 @@ describe.each([
   });
 });
 
+it("each applied command of a batch gets one hash if it has a secret, and none otherwise", () => {
+  const applied = (command: unknown) => ({ applied: 7, command });
+  const hashed = (masked: unknown) => applied({ masked, hash: expect.any(Number) as number });
+  const commands = ["put key=a", "put password=MADEUP", applied({ token: "MADEUP" })];
+  expect(JSON.parse(redactFrame(JSON.stringify(commands.map(applied))))).toEqual([
+    applied("put key=a"),
+    hashed("put password=***"),
+    hashed(applied({ token: "***" })),
+  ]);
+});
+
 it("a frame without a secret stays byte for byte", () => {
   const wire = event({ token: true, command: 'put { "key": "x", "n": 12345678901234567890 }' });
   expect(redactFrame(` ${wire}\n`)).toBe(` ${wire}\n`);

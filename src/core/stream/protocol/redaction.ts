@@ -22,8 +22,10 @@ const TEXT_DEPTH = 4;
 /** Matches the usual field names, which are too short and plain to hold a secret. */
 const PLAIN_NAME = /^[\w-]{0,40}$/;
 
+type Masking = Required<Omit<JsonRewrite, "inField">>;
+
 /** Creates the rewrite that masks any JSON. It reads JSON in texts and names to `depth` levels. */
-function createMasking(depth: number): Required<JsonRewrite> {
+function createMasking(depth: number): Masking {
   const inner = depth > 0 ? createMasking(depth - 1) : undefined;
   const text = (key: string, value: string): string => {
     if (inner === undefined || !value.includes('"') || !mayHoldSecret(value))
@@ -39,21 +41,31 @@ function createMasking(depth: number): Required<JsonRewrite> {
 
 const MASKING = createMasking(TEXT_DEPTH);
 
+/** Creates the redaction of a frame whose texts are masked by `text`. */
+function createRedaction(text: Masking["text"]): Redaction {
+  const inCommand: Masking = {
+    ...MASKING,
+    text,
+    object: (key, object) => (key === "evidence" ? ownEvidence(object) : maskTogether(object)),
+  };
+  return {
+    ...inCommand,
+    mayApply: (json) => json.includes("quote") || mayHoldSecret(json),
+    object: (key, object) =>
+      key === "evidence" ? ownEvidence(object) : withMaskedCommand(maskTogether(object)),
+    // A command is masked as a whole. Doing that for each command within it would multiply the work.
+    inField: (object, name) => (name === "command" && "applied" in object ? inCommand : undefined),
+  };
+}
+
 /** The redaction of a frame that holds no other frames. */
-const FRAME_SECRETS: Redaction = {
-  ...MASKING,
-  mayApply: (json) => json.includes("quote") || mayHoldSecret(json),
-  object: (key, object) =>
-    key === "evidence" ? ownEvidence(object) : withMaskedCommand(maskTogether(object)),
-};
+const FRAME_SECRETS = createRedaction(MASKING.text);
 
 /** The redaction applied to everything that Raftglass writes or sends. */
-export const SECRETS: Redaction = {
-  ...FRAME_SECRETS,
+export const SECRETS = createRedaction((key, text) =>
   // The field `past` holds whole frames as strings, so each is redacted as a frame.
-  text: (key, text) =>
-    key === "past" ? redactFrame(text, FRAME_SECRETS) : MASKING.text(key, text),
-};
+  key === "past" ? redactFrame(text, FRAME_SECRETS) : MASKING.text(key, text),
+);
 
 /** Redacts the text of an event's `details`, which may be or hold JSON itself. */
 export function redactDetails(text: string): string {
@@ -73,10 +85,12 @@ function maskTogether(object: JsonObject): JsonObject {
     if (typeof object["key"] === "string" && typeof text === "string")
       masked[field] = maskField(object["key"], text);
   }
-  for (const [key, field] of Object.entries(object))
+  for (const key of Object.keys(object)) {
+    const field = object[key];
     if (typeof field === "number" && /pass(?:word|wd)$/i.test(key))
       masked[key] = maskField(key, `${field}`);
-  const isSame = Object.entries(masked).every(([key, field]) => field === object[key]);
+  }
+  const isSame = Object.keys(masked).every((key) => masked[key] === object[key]);
   return isSame ? object : { ...object, ...masked };
 }
 
