@@ -18,7 +18,14 @@ export { DELAY_TICK_MS, OwnDelay } from "./own-delay.ts";
 export { WallClock } from "./wall-clock.ts";
 export { countOf, inWords, listOf, plural } from "./words.ts";
 export { ADDRESSES_LIMIT, joinAddresses, parseAddresses, splitAddresses } from "./address-list.ts";
-export { MASK, maskField, maskForms, maskSecrets, mayHoldSecret } from "./secrets.ts";
+export {
+  MASK,
+  isSecretField,
+  maskField,
+  maskForms,
+  maskSecrets,
+  mayHoldSecret,
+} from "./secrets.ts";
 export { memoizeWeak } from "./memoize-weak.ts";
 export { cellsIn } from "./table-cells.ts";
 export { formatDuration, formatWholeSeconds } from "./format-duration.ts";

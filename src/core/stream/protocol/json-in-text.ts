@@ -2,18 +2,31 @@
 import { EditedText, type JsonRewrite, parseJson, rewriteJson } from "../../base/index.ts";
 import { jsonSpans } from "./json-spans.ts";
 
+interface RewrittenText {
+  readonly text: string;
+  /** There are quotes outside the values that were found, so some JSON may be damaged. */
+  readonly hasStrayQuotes: boolean;
+}
+
 /**
  * Replaces each JSON value in a text by what `rewrite` makes of it. Of a value that is cut off, the
- * whole parts are rewritten.
+ * whole parts are rewritten, and a string as far as it goes.
  */
-export function rewriteJsonInText(text: string, rewrite: JsonRewrite): string {
+export function rewriteJsonInText(text: string, rewrite: JsonRewrite): RewrittenText {
   const edited = new EditedText(text);
-  for (const { start, end } of jsonSpans(text)) {
+  let hasStrayQuotes = false;
+  let done = 0;
+  for (const { start, end, isCutOff } of jsonSpans(text)) {
+    hasStrayQuotes ||= text.indexOf('"', done) < start;
+    done = end;
+
     const source = text.slice(start, end);
-    const rewritten = rewriteExactly(source, rewrite);
+    const rewritten = isCutOff
+      ? rewriteExactly(`${source}"`, rewrite).slice(0, -1)
+      : rewriteExactly(source, rewrite);
     if (rewritten !== source) edited.replace(start, end, rewritten);
   }
-  return edited.toString();
+  return { text: edited.toString(), hasStrayQuotes: hasStrayQuotes || text.includes('"', done) };
 }
 
 /** Matches a 64-bit integer that `JSON.parse` may round. */

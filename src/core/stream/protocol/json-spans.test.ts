@@ -17,7 +17,16 @@ function valuesByTrial(text: string): readonly string[] {
     const isValue = /["\]}]$/.test(source) && parseJson(source) !== undefined;
     if (isValue) return [source, ...valuesByTrial(text.slice(end))];
   }
-  return valuesByTrial(text.slice(start + 1));
+
+  const string = cutOffString(text.slice(start));
+  if (string === undefined) return valuesByTrial(text.slice(start + 1));
+  return [string, ...valuesByTrial(text.slice(start + string.length))];
+}
+
+function cutOffString(text: string): string | undefined {
+  let part = text;
+  while (part !== "" && typeof parseJson(`${part}"`) !== "string") part = part.slice(0, -1);
+  return part.includes('\\"') ? part.replace(/[[{] *$/, "") : undefined;
 }
 
 it.each([
@@ -25,6 +34,8 @@ it.each([
   ['{"a":{"b":["c"],', ['["c"]']],
   ['["SET" "a"] ["GET","a"]', ['["GET","a"]']],
   ['id="7" command="{\\"a\\":1}"', ['"{\\"a\\":1}"']],
+  ['command="{\\"a\\":', ['"{\\"a\\":']],
+  ['"a\\" {\n"b":1}', ['"a\\" ', '{\n"b":1}']],
   ['{"index":00000000000000000007}', ['{"index":00000000000000000007}']],
 ])("finds the values in %s", (text, values) => {
   expect(valuesIn(text)).toEqual(values);

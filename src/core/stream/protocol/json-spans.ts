@@ -6,6 +6,8 @@
 export interface Span {
   readonly start: number;
   readonly end: number;
+  /** The value is a string that breaks off at `end`, so it lacks its closing quote. */
+  readonly isCutOff: boolean;
 }
 
 /** Matches the start of an object, of a list of texts, or of a quoted text with a quote in it. */
@@ -14,16 +16,19 @@ const START = /[[{]\s*"|"[^"]*\\"/g;
 const BARE_VALUE =
   /true|false|null|-?(?:\d{16,20}(?![\w.])|(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)/y;
 const STRING_ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/y;
-/** Stands for a position: the text is not JSON here, or no bracket is open. */
+/** Stands for a position: nothing was found, or no bracket is open. */
 const NONE = -1;
 
-/** Yields the outermost values. Of a value that is damaged or cut off, it yields the whole parts. */
+/**
+ * Yields the outermost values. Of an object or a list that is damaged or cut off, it yields the
+ * whole parts.
+ */
 export function* jsonSpans(text: string): Generator<Span> {
   const reader = new ValueReader(text);
   for (let start = nextStart(text, 0); start !== NONE;) {
-    const end = reader.endOfValue(start);
-    if (end !== NONE) yield { start, end };
-    start = nextStart(text, end === NONE ? start + 1 : end);
+    const span = reader.spanAt(start);
+    if (span !== undefined) yield span;
+    start = nextStart(text, span?.end ?? start + 1);
   }
 }
 
@@ -44,8 +49,6 @@ class ValueReader {
    * All else is 0. So this is the stack of brackets, and afterwards marks those that never closed.
    */
   #openBrackets: Int32Array | undefined;
-  /** Where the last value that began with a quote broke off. */
-  #brokenStringEnd = 0;
   #at = 0;
   #innermost = NONE;
 
@@ -53,20 +56,17 @@ class ValueReader {
     this.#text = text;
   }
 
-  /** Returns the position after the value at `start`, or `NONE`. Ask from left to right. */
-  endOfValue(start: number): number {
+  /** Reads the value at `start`, if there is one. Ask from left to right. */
+  spanAt(start: number): Span | undefined {
     this.#at = start;
-    const isWhole = this.#text[start] === '"' ? this.#readLoneString() : this.#readBrackets();
-    return isWhole ? this.#at : NONE;
-  }
+    const isString = this.#text[start] === '"';
+    const isWhole = isString ? this.#readString() : this.#readBrackets();
+    if (isWhole) return { start, end: this.#at, isCutOff: false };
+    if (!isString) return undefined;
 
-  #readLoneString(): boolean {
-    // A string that begins at an escaped quote of a broken one would break at the same place.
-    if (this.#at < this.#brokenStringEnd) return false;
-    if (this.#readString()) return true;
-
-    this.#brokenStringEnd = this.#at;
-    return false;
+    // A bracket at the end of the line may begin the next value.
+    const part = this.#text.slice(start, this.#at).replace(/[[{] *$/, "");
+    return part.includes('\\"') ? { start, end: start + part.length, isCutOff: true } : undefined;
   }
 
   #readBrackets(): boolean {

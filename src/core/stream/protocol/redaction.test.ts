@@ -32,11 +32,48 @@ it.each([
   ["between words", (json: string) => `[raft] apply ${json} at 7, then ${json}`],
   ["in quotes", (json: string) => `id="7" command=${JSON.stringify(json)}`],
   ["in a list that was cut off", (json: string) => `[${json},{"key":"a`],
+  ["in quotes that were cut off", (json: string) => JSON.stringify(`[${json},{}]`).slice(0, -3)],
+  ["after a stray quote", (json: string) => `path="C:\\" ${json}`],
   ["after a false start", (json: string) => `{"} ${json}`],
 ])("JSON in a text is masked %s", (_, within) => {
   const details = (json: string) => event({ command: within(json) });
   expect(redactFrame(details(PAIR))).toBe(details(MASKED_PAIR));
   expect(redactFrame(event(within(PAIR)))).toBe(event(within(MASKED_PAIR)));
+});
+
+describe("JSON in a text that is cut off anywhere", () => {
+  const cuts = (items: readonly object[]): readonly string[] =>
+    [JSON.stringify(items), JSON.stringify(JSON.stringify(items, null, 1))].flatMap((json) =>
+      Array.from(json, (_, at) => `apply ${json.slice(0, at)}`),
+    );
+
+  it("shows no secret whose name is still there", () => {
+    const items = [
+      { key: "db/password", lease: 7, value: "MADEUP1", latest: 'a"MADEUP2' },
+      { name: "API_TOKEN", value: "MADEUP3" },
+      ["--verbose", "--token", "MADEUP4"],
+    ];
+    for (const text of cuts(items)) expect(redactFrame(event(text))).not.toContain("MADEUP");
+  });
+
+  it("stays whole if it has no secret", () => {
+    const items = [
+      { key: "db/password", lease: 7 },
+      ["--name", "a", "--token-file", "/etc/token"],
+      { value: "docker://nginx", key: "image" },
+      { key: "user/7", value: 'say "hi" \\ é' },
+    ];
+    for (const text of cuts(items)) expect(redactFrame(event(text))).toBe(event(text));
+  });
+});
+
+it.each([
+  '[{"value":"§","name":"API_TOKEN"',
+  '{"key":"db/password","value":"§\n{"key":"a","value":"b"}',
+  '{"peer":"nats://user:§\n{"peer":"nats://host"}',
+  '{"image":"a"} "pulled" docker://nginx:latest\nwith password=§',
+])("masks only the secret in the damaged %j", (form) => {
+  expect(redactFrame(event(form.replace("§", "MADEUP1")))).toBe(event(form.replace("§", "***")));
 });
 
 it("64-bit numbers in a text stay exact beside a secret", () => {

@@ -7,6 +7,7 @@ import {
   mayHoldSecret,
   rewriteJson,
 } from "../../base/index.ts";
+import { maskDamagedJson } from "./damaged-json.ts";
 import { frameParts } from "./frame-parts.ts";
 import { rewriteJsonInText } from "./json-in-text.ts";
 import { ownEvidence } from "./own-line.ts";
@@ -30,7 +31,9 @@ function createMasking(depth: number): Masking {
   const text = (key: string, value: string): string => {
     if (inner === undefined || !value.includes('"') || !mayHoldSecret(value))
       return maskField(key, value);
-    return maskField(key, rewriteJsonInText(value, inner));
+
+    const { text: masked, hasStrayQuotes } = rewriteJsonInText(value, inner);
+    return maskField(key, hasStrayQuotes ? maskDamagedJson(masked) : masked);
   };
   return {
     text,
