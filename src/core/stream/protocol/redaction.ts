@@ -2,7 +2,9 @@
 import {
   type JsonObject,
   type JsonRewrite,
+  MASK,
   hashOf,
+  isSecretField,
   maskField,
   mayHoldSecret,
   rewriteJson,
@@ -75,19 +77,17 @@ export function redactDetails(text: string): string {
   return MASKING.text("details", text);
 }
 
-/** Masks secrets that can only be recognised from the surrounding object. */
+/**
+ * Masks secrets that can only be recognised from the surrounding object. Those within a value are
+ * left for that value's own turn.
+ */
 function maskTogether(object: JsonObject): JsonObject {
-  const { name, value } = object;
   const masked: Record<string, unknown> = {};
   // Container environments list variables as name/value pairs.
-  if (typeof name === "string" && typeof value === "string")
-    masked["value"] = maskField(name, value);
+  if (isSecretPair(object["name"], object["value"])) masked["value"] = MASK;
   // A client's request names its key beside the values.
-  for (const field of ["value", "latest"]) {
-    const text = masked[field] ?? object[field];
-    if (typeof object["key"] === "string" && typeof text === "string")
-      masked[field] = maskField(object["key"], text);
-  }
+  for (const field of ["value", "latest"])
+    if (isSecretPair(object["key"], object[field])) masked[field] = MASK;
   for (const key of Object.keys(object)) {
     const field = object[key];
     if (typeof field === "number" && /pass(?:word|wd)$/i.test(key))
@@ -95,6 +95,10 @@ function maskTogether(object: JsonObject): JsonObject {
   }
   const isSame = Object.keys(masked).every((key) => masked[key] === object[key]);
   return isSame ? object : { ...object, ...masked };
+}
+
+function isSecretPair(name: unknown, value: unknown): boolean {
+  return typeof name === "string" && typeof value === "string" && isSecretField(name, value);
 }
 
 /**
