@@ -19,9 +19,12 @@ export async function startBare(url: string): Promise<Serving> {
 }
 
 /** The command as a user starts it. */
-export async function startRelay(url: string): Promise<Serving> {
+export async function startRelay(
+  url: string,
+  nodeOptions: readonly string[] = [],
+): Promise<Serving> {
   const command = fileURLToPath(new URL("../../server/cli.js", import.meta.url));
-  const words = [command, "relay", url, "--port", "0", "--export-port", "0"];
+  const words = [...nodeOptions, command, "relay", url, "--port", "0", "--export-port", "0"];
   const child = spawn(process.execPath, words, { stdio: ["ignore", "pipe", "ignore"] });
   closeWithUs(child);
   const [line] = (await once(child.stdout, "data")) as [Buffer];

@@ -15,6 +15,7 @@ import { benchFlood } from "./flood.ts";
 import { benchFanOut } from "./relay-fan-out.ts";
 import { benchSlowViewers } from "./relay-slow-viewers.ts";
 import { benchDrag, benchElection } from "./laptop.ts";
+import { benchLargeFrames } from "./large-frames.ts";
 import { benchLecture } from "./lecture.ts";
 import { benchReload } from "./reload.ts";
 import { benchLogs } from "./logs.ts";
@@ -64,6 +65,7 @@ const BENCHES: Readonly<Record<string, () => Promise<void> | void>> = {
   simulation: benchSimulation,
   "fan-out": benchFanOut,
   "slow-viewers": benchSlowViewers,
+  "large-frames": benchLargeFrames,
 };
 const ALIASES = new Map([
   ["tape", "timeline"],
