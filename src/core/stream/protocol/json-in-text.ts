@@ -10,23 +10,41 @@ interface RewrittenText {
 
 /**
  * Replaces each JSON value in a text by what `rewrite` makes of it. Of a value that is cut off, the
- * whole parts are rewritten, and a string as far as it goes.
+ * whole parts are rewritten.
  */
 export function rewriteJsonInText(text: string, rewrite: JsonRewrite): RewrittenText {
   const edited = new EditedText(text);
   let hasStrayQuotes = false;
   let done = 0;
   for (const { start, end, isCutOff } of jsonSpans(text)) {
+    if (isCutOff) {
+      hasStrayQuotes = true;
+      continue;
+    }
+
     hasStrayQuotes ||= text.indexOf('"', done) < start;
     done = end;
 
     const source = text.slice(start, end);
-    const rewritten = isCutOff
-      ? rewriteExactly(`${source}"`, rewrite).slice(0, -1)
-      : rewriteExactly(source, rewrite);
+    const rewritten = rewriteExactly(source, rewrite);
     if (rewritten !== source) edited.replace(start, end, rewritten);
   }
   return { text: edited.toString(), hasStrayQuotes: hasStrayQuotes || text.includes('"', done) };
+}
+
+/** Rewrites each string that has a quote in it and breaks off, as far as it goes. */
+export function rewriteCutOffStrings(text: string, rewrite: JsonRewrite): string {
+  if (!text.includes('\\"')) return text;
+
+  const edited = new EditedText(text);
+  for (const { start, end, isCutOff } of jsonSpans(text)) {
+    if (!isCutOff) continue;
+
+    const source = text.slice(start, end);
+    const rewritten = rewriteExactly(`${source}"`, rewrite).slice(0, -1);
+    if (rewritten !== source) edited.replace(start, end, rewritten);
+  }
+  return edited.toString();
 }
 
 /** Matches a 64-bit integer that `JSON.parse` may round. */

@@ -76,6 +76,16 @@ it.each([
   expect(redactFrame(event(form.replace("§", "MADEUP1")))).toBe(event(form.replace("§", "***")));
 });
 
+it.each([
+  [String.raw`msg="login password=\"§\" ok"`, String.raw`MADEUP1\x01MADEUP2`],
+  [String.raw`msg="login password=\"§\" ok"`, "MADEUP1\tMADEUP2"],
+  [String.raw`msg="login \"bob\" password=§ ok"`, String.raw`MADEUP1\qMADEUP2`],
+  [String.raw`msg="read \"a\" -----BEGIN PRIVATE KEY-----§"`, "MADEUP1\nMADEUP2"],
+  ['["--token","§"]', "MADEUP1\nMADEUP2"],
+])("masks all of a secret that JSON's grammar would break off, in %j", (form, secret) => {
+  expect(redactFrame(event(form.replace("§", secret)))).toBe(event(form.replace("§", "***")));
+});
+
 it("64-bit numbers in a text stay exact beside a secret", () => {
   const integer = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 64n });
   fc.assert(
