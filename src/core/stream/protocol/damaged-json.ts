@@ -1,11 +1,12 @@
 /** Masks the secrets in JSON that is cut off or damaged, and so can't be parsed. */
 import { EditedText, MASK, isSecretField, maskForms } from "../../base/index.ts";
+import { isBeforeJsonLine } from "./json-spans.ts";
 
 /** Matches a brace, or a field of a pair up to the quote before its text. */
 const PAIR_PART = /[{}]|(?:^|")(key|name|value|latest)"\s*:\s*"/g;
 /** Matches an option in a list of arguments, up to the quote before its value. */
 const OPTION = /"(-[\w.-]+)"\s*,\s*(?=")/g;
-/** Matches the last word before a line that begins like JSON. */
+/** Matches the last word before a line that begins with a bracket. */
 const LAST_WORD = /(?<![^\s"])[^\s"]+(?=\r?\n[[{])/g;
 
 export function maskDamagedJson(text: string): string {
@@ -74,7 +75,9 @@ function endOfString(text: string, start: number): number {
  */
 function maskLineEnds(text: string): string {
   const masked = new EditedText(text);
-  for (const { 0: word, index } of text.matchAll(LAST_WORD))
-    masked.replace(index, index + word.length, maskForms(word));
+  for (const { 0: word, index } of text.matchAll(LAST_WORD)) {
+    const end = index + word.length;
+    if (isBeforeJsonLine(text, end)) masked.replace(index, end, maskForms(word));
+  }
   return masked.toString();
 }

@@ -1,6 +1,6 @@
 /** Rewrites the JSON inside a text, such as the object in `apply {"key":"x"} at 7`. */
 import { EditedText, type JsonRewrite, parseJson, rewriteJson } from "../../base/index.ts";
-import { jsonSpans } from "./json-spans.ts";
+import { isBeforeJsonLine, jsonSpans } from "./json-spans.ts";
 
 interface RewrittenText {
   readonly text: string;
@@ -41,10 +41,23 @@ export function rewriteCutOffStrings(text: string, rewrite: JsonRewrite): string
     if (!isCutOff) continue;
 
     const source = text.slice(start, end);
-    const rewritten = rewriteExactly(`${source}"`, rewrite).slice(0, -1);
+    const goesOn = end < text.length && !isBeforeJsonLine(text, end);
+    const rewritten = goesOn ? rewriteStart(source, rewrite) : rewriteUnclosed(source, rewrite);
     if (rewritten !== source) edited.replace(start, end, rewritten);
   }
   return edited.toString();
+}
+
+/**
+ * Rewrites the start of a string that goes on in a way that JSON forbids. A space stands in for the
+ * rest, because at a text's end `docker://nginx:latest` would be taken for a cut-off password.
+ */
+function rewriteStart(source: string, rewrite: JsonRewrite): string {
+  return rewriteUnclosed(`${source} `, rewrite).replace(/ $/, "");
+}
+
+function rewriteUnclosed(source: string, rewrite: JsonRewrite): string {
+  return rewriteExactly(`${source}"`, rewrite).slice(0, -1);
 }
 
 /** Matches a 64-bit integer that `JSON.parse` may round. */

@@ -16,6 +16,8 @@ const START = /[[{]\s*"|"[^"]*\\"/g;
 const BARE_VALUE =
   /true|false|null|-?(?:\d{16,20}(?![\w.])|(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?)/y;
 const STRING_ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/y;
+/** Matches a line break and the start of an object or a list, but not `[INFO]` or `[12:00]`. */
+const JSON_LINE = /\r?\n[[{]\s*(?:["[\]{}]|-?[\d.]+\s*(?:,|\]$)|$)/my;
 /** Stands for a position: nothing was found, or no bracket is open. */
 const NONE = -1;
 
@@ -30,6 +32,12 @@ export function* jsonSpans(text: string): Generator<Span> {
     if (span !== undefined) yield span;
     start = nextStart(text, span?.end ?? start + 1);
   }
+}
+
+/** Whether a line ends at this position, and the next one begins like JSON. */
+export function isBeforeJsonLine(text: string, position: number): boolean {
+  JSON_LINE.lastIndex = position;
+  return JSON_LINE.test(text);
 }
 
 function nextStart(text: string, from: number): number {

@@ -86,6 +86,15 @@ it.each([
   expect(redactFrame(event(form.replace("§", secret)))).toBe(event(form.replace("§", "***")));
 });
 
+it.each([
+  '[INFO] pulling "web" from docker://nginx:latest\n[INFO] done',
+  '[12:00] pulling "web" from docker://nginx:latest\n[12:01] done',
+  String.raw`msg="pull \"web\" docker://nginx:latest\x1b[0m"`,
+  'msg="pull \\"web\\" docker://nginx:latest\ndone"',
+])("takes no image's tag for a cut-off password in %j", (text) => {
+  expect(redactFrame(event(text))).toBe(event(text));
+});
+
 it("64-bit numbers in a text stay exact beside a secret", () => {
   const integer = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 64n });
   fc.assert(
