@@ -2,10 +2,10 @@
 import { EditedText, MASK, isSecretField, maskForms } from "../../base/index.ts";
 import { isBeforeJsonLine } from "./json-spans.ts";
 
-/** Matches a brace, or a field of a pair up to the quote before its text. */
-const PAIR_PART = /[{}]|(?:^|")(key|name|value|latest)"\s*:\s*"/g;
+/** Matches a brace, or a field up to the quote before its text. */
+const PAIR_PART = /[{}]|(?:^|")([\w-]+)"\s*:\s*"/g;
 /** Matches an option in a list of arguments, up to the quote before its value. */
-const OPTION = /"(-[\w.-]+)"\s*,\s*(?=")/g;
+const OPTION = /(?:^|")(-[\w.-]+)"\s*,\s*(?=")/g;
 /** Matches the last word before a line that begins with a bracket. */
 const LAST_WORD = /(?<![^\s"])[^\s"]+(?=\r?\n[[{])/g;
 
@@ -14,36 +14,75 @@ export function maskDamagedJson(text: string): string {
   return /^[[{]/.test(masked) ? maskLineEnds(masked) : masked;
 }
 
-/**
- * Masks the value of a pair whose name is a secret's, as in `{"key":"db/password","value":"hunt`.
- * The two may come in either order, with other fields between them, but no brace.
- */
+/** The text of a field, without its quotes. */
+interface Field {
+  readonly start: number;
+  readonly end: number;
+}
+
+/** The fields of one object that can form a pair, and the number of braces around them. */
+interface Pair {
+  readonly depth: number;
+  key?: Field;
+  name?: Field;
+  value?: Field;
+  latest?: Field;
+}
+
+/** Masks the value of a pair whose name is a secret's, as in `{"key":"db/password","value":"hunt`. */
 function maskPairs(text: string): string {
   const masked = new EditedText(text);
-  let name: string | undefined;
-  let value: { readonly start: number; readonly end: number } | undefined;
+  const secrets = [...secretsOfPairs(text)].toSorted((a, b) => a.start - b.start);
+  for (const { start, end } of secrets) masked.replace(start, end, MASK);
+  return masked.toString();
+}
+
+/** Name and value may come in either order, with other fields and whole objects between them. */
+function secretsOfPairs(text: string): ReadonlySet<Field> {
+  const secrets = new Set<Field>();
+  const open: Pair[] = [];
+  let depth = 0;
 
   PAIR_PART.lastIndex = 0;
   for (let part = PAIR_PART.exec(text); part !== null; part = PAIR_PART.exec(text)) {
-    const [, field] = part;
-    if (field === undefined) {
-      name = undefined;
-      value = undefined;
+    const [brace, name] = part;
+    if (name === undefined) {
+      if (brace === "}" && open.at(-1)?.depth === depth) open.pop();
+      depth += brace === "{" ? 1 : -1;
       continue;
     }
 
     const start = PAIR_PART.lastIndex;
     const end = endOfString(text, start);
     PAIR_PART.lastIndex = end;
-    if (field === "key" || field === "name") name = text.slice(start, end);
-    else value = { start, end };
+    if (!isPairField(name)) continue;
 
-    if (name === undefined || value === undefined) continue;
-    if (!isSecretField(name, text.slice(value.start, value.end))) continue;
-    masked.replace(value.start, value.end, MASK);
-    value = undefined;
+    const pair = pairAt(open, depth);
+    pair[name] = { start, end };
+    for (const secret of secretsOf(pair, text)) secrets.add(secret);
   }
-  return masked.toString();
+  return secrets;
+}
+
+function isPairField(name: string): name is Exclude<keyof Pair, "depth"> {
+  return name === "key" || name === "name" || name === "value" || name === "latest";
+}
+
+/** Returns the innermost of the open pairs, which is begun if there is none at this depth. */
+function pairAt(open: Pair[], depth: number): Pair {
+  const innermost = open.at(-1);
+  if (innermost?.depth === depth) return innermost;
+
+  const pair: Pair = { depth };
+  open.push(pair);
+  return pair;
+}
+
+function secretsOf({ key, name, value, latest }: Pair, text: string): readonly Field[] {
+  const textOf = (field?: Field): string => (field ? text.slice(field.start, field.end) : "");
+  const isSecret = (field: Field): boolean =>
+    isSecretField(textOf(key), textOf(field)) || isSecretField(textOf(name), textOf(field));
+  return [value, latest].filter((field) => field !== undefined).filter(isSecret);
 }
 
 /** Masks the argument after an option whose name is a secret's, as in `["--token", "hunt`. */
@@ -62,10 +101,13 @@ function maskOptions(text: string): string {
   return masked.toString();
 }
 
-/** Finds the closing quote. Without one, the string lasts to the end of its line. */
+/** Finds the closing quote. Without one, the string lasts until the next line of JSON. */
 function endOfString(text: string, start: number): number {
   let at = start;
-  while (at < text.length && text[at] !== '"' && text[at] !== "\n") at += text[at] === "\\" ? 2 : 1;
+  while (at < text.length && text[at] !== '"') {
+    if (text[at] === "\n" && isBeforeJsonLine(text, at)) return at;
+    at += text[at] === "\\" ? 2 : 1;
+  }
   return Math.min(at, text.length);
 }
 

@@ -95,6 +95,23 @@ it.each([
   expect(redactFrame(event(text))).toBe(event(text));
 });
 
+it.each([
+  '{"key":"db/password","meta":{"name":"a","value":"b"},"value":"§"',
+  '{"value":"§","meta":{"key":"pwd","value":"§"},"key":"db/password"',
+  '{"key":"db/password","name":"a","value":"§"',
+  '{"latest":"§","value":"§","key":"db/password"',
+  '{"key":"db/password","note":"}","value":"§"',
+  '{"key":"db/password","value":"§"} {"value":"b"',
+  String.raw`"a\" "apply [\n \"--token\",\n \"§\"\n]"`,
+])("finds the name of each secret in the damaged %j", (form) => {
+  const details = (secret: string): string => event(form.replaceAll("§", secret));
+  expect(redactFrame(details("MADEUP1"))).toBe(details("***"));
+});
+
+it("masks all lines of a pair's value", () => {
+  expect(redactFrame(event(PAIR.replace("MADEUP1", "MADEUP1\nMADEUP2")))).toBe(event(MASKED_PAIR));
+});
+
 it("64-bit numbers in a text stay exact beside a secret", () => {
   const integer = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 64n });
   fc.assert(
