@@ -112,6 +112,24 @@ it("masks all lines of a pair's value", () => {
   expect(redactFrame(event(PAIR.replace("MADEUP1", "MADEUP1\nMADEUP2")))).toBe(event(MASKED_PAIR));
 });
 
+describe("a URL that was cut off after its @", () => {
+  it.each([
+    "amqp://§@",
+    '["nats://user:§@",',
+    "peer=https%3A%2F%2Froot%3A§%40\nretrying",
+    String.raw`nats://user:§@\nretrying`,
+  ])("is masked in %j", (form) => {
+    expect(redactFrame(event(form.replace("§", "MADEUP1")))).toBe(event(form.replace("§", "***")));
+  });
+
+  it.each(["ssh://git@", "unix://@", "https://social.example/@", "http://host:80/users/@"])(
+    "stays whole in %j",
+    (text) => {
+      expect(redactFrame(event(text))).toBe(event(text));
+    },
+  );
+});
+
 it("64-bit numbers in a text stay exact beside a secret", () => {
   const integer = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 64n });
   fc.assert(
