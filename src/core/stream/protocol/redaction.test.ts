@@ -130,6 +130,15 @@ describe("a URL that was cut off after its @", () => {
   );
 });
 
+it.each([
+  [String.raw`?api_key=MADEUP1\nssl.password = MADEUP2 ok`, "?api_key=*** = *** ok"],
+  [String.raw`pwd=MADEUP1\\ntoken="MADEUP2" ok`, 'pwd=***"***" ok'],
+  [String.raw`pwd=MADEUP1\ntoken=MADEUP2 ok`, "pwd=*** ok"],
+  [String.raw`pwd=MADEUP1\nMADEUP2 ok`, "pwd=*** ok"],
+])("a secret hides no other behind an escaped line break in %j", (text, masked) => {
+  expect(redactFrame(event(text))).toBe(event(masked));
+});
+
 it("64-bit numbers in a text stay exact beside a secret", () => {
   const integer = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 64n });
   fc.assert(
