@@ -1,6 +1,6 @@
 /** Rewrites the JSON inside a text, such as the object in `apply {"key":"x"} at 7`. */
 import { EditedText, type JsonRewrite, parseJson, rewriteJson } from "../../base/index.ts";
-import { isBeforeJsonLine, jsonSpans } from "./json-spans.ts";
+import { type Span, isBeforeJsonLine, jsonSpans } from "./json-spans.ts";
 
 interface RewrittenText {
   readonly text: string;
@@ -10,50 +10,44 @@ interface RewrittenText {
 
 /**
  * Replaces each JSON value in a text by what `rewrite` makes of it. Of a value that is cut off, the
- * whole parts are rewritten.
+ * whole parts are rewritten, and a string as far as it goes, unless it is a loose one.
  */
 export function rewriteJsonInText(text: string, rewrite: JsonRewrite): RewrittenText {
   const edited = new EditedText(text);
   let hasStrayQuotes = false;
   let done = 0;
-  for (const { start, end, isCutOff } of jsonSpans(text)) {
-    if (isCutOff) {
-      hasStrayQuotes = true;
-      continue;
-    }
-
-    hasStrayQuotes ||= text.indexOf('"', done) < start;
+  for (const span of jsonSpans(text)) {
+    const { start, end, isCutOff } = span;
+    hasStrayQuotes ||= isCutOff || text.indexOf('"', done) < start;
     done = end;
+    if (isLooseString(text, span)) continue;
 
     const source = text.slice(start, end);
-    const rewritten = rewriteExactly(source, rewrite);
+    const rewritten = isCutOff ? rewriteUnclosed(source, rewrite) : rewriteExactly(source, rewrite);
     if (rewritten !== source) edited.replace(start, end, rewritten);
   }
   return { text: edited.toString(), hasStrayQuotes: hasStrayQuotes || text.includes('"', done) };
 }
 
-/** Rewrites each string that has a quote in it and breaks off, as far as it goes. */
-export function rewriteCutOffStrings(text: string, rewrite: JsonRewrite): string {
+/** Rewrites the part of each loose string that is JSON. */
+export function rewriteLooseStrings(text: string, rewrite: JsonRewrite): string {
   if (!text.includes('\\"')) return text;
 
   const edited = new EditedText(text);
-  for (const { start, end, isCutOff } of jsonSpans(text)) {
-    if (!isCutOff) continue;
+  for (const span of jsonSpans(text)) {
+    if (!isLooseString(text, span)) continue;
 
-    const source = text.slice(start, end);
-    const goesOn = end < text.length && !isBeforeJsonLine(text, end);
-    const rewritten = goesOn ? rewriteStart(source, rewrite) : rewriteUnclosed(source, rewrite);
-    if (rewritten !== source) edited.replace(start, end, rewritten);
+    // A space stands in for the rest: at a text's end, `docker://nginx:latest` has a password's form.
+    const source = text.slice(span.start, span.end);
+    const rewritten = rewriteUnclosed(`${source} `, rewrite).replace(/ $/, "");
+    if (rewritten !== source) edited.replace(span.start, span.end, rewritten);
   }
   return edited.toString();
 }
 
-/**
- * Rewrites the start of a string that goes on in a way that JSON forbids. A space stands in for the
- * rest, because at a text's end `docker://nginx:latest` would be taken for a cut-off password.
- */
-function rewriteStart(source: string, rewrite: JsonRewrite): string {
-  return rewriteUnclosed(`${source} `, rewrite).replace(/ $/, "");
+/** Whether a string may go on in a way that JSON forbids, such as with a tab or with Go's `\x01`. */
+function isLooseString(text: string, { end, isCutOff }: Span): boolean {
+  return isCutOff && end < text.length && !isBeforeJsonLine(text, end);
 }
 
 function rewriteUnclosed(source: string, rewrite: JsonRewrite): string {

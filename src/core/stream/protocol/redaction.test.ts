@@ -139,6 +139,11 @@ it.each([
   expect(redactFrame(event(text))).toBe(event(masked));
 });
 
+it("masks a pair in quotes that were cut off within another secret", () => {
+  const cut = JSON.stringify(`[${PAIR},{"password":"MADEUP2`).slice(0, -1);
+  expect(redactFrame(event(`${cut}\n${JSON.stringify([PAIR])}`))).not.toContain("MADEUP");
+});
+
 it("64-bit numbers in a text stay exact beside a secret", () => {
   const integer = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 64n });
   fc.assert(

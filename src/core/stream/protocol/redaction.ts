@@ -11,7 +11,7 @@ import {
 } from "../../base/index.ts";
 import { maskDamagedJson } from "./damaged-json.ts";
 import { frameParts } from "./frame-parts.ts";
-import { rewriteCutOffStrings, rewriteJsonInText } from "./json-in-text.ts";
+import { rewriteJsonInText, rewriteLooseStrings } from "./json-in-text.ts";
 import { ownEvidence } from "./own-line.ts";
 import { withExactUuids } from "./uuid.ts";
 
@@ -37,7 +37,7 @@ function createMasking(depth: number): Masking {
     const { text: masked, hasStrayQuotes } = rewriteJsonInText(value, inner);
     const sound = maskField(key, masked);
     // This comes last: masking up to a break would hide that a secret goes on beyond it.
-    return hasStrayQuotes ? maskDamagedJson(rewriteCutOffStrings(sound, inner)) : sound;
+    return hasStrayQuotes ? maskDamagedJson(rewriteLooseStrings(sound, inner)) : sound;
   };
   return {
     text,
