@@ -13,6 +13,7 @@ import {
 import { FileBlocks } from "./forms/file-blocks.ts";
 import { JOINED_LIMIT, aroundJoined, joinedLinesIn } from "./forms/joined-lines.ts";
 import { LineOrder } from "./forms/line-order.ts";
+import { withoutPadding } from "./forms/padding.ts";
 import { TurnedLog } from "./forms/turned-log.ts";
 import { LineIntake } from "./line-intake.ts";
 import { LogEdges } from "./log-edges.ts";
@@ -354,10 +355,12 @@ export class LogReader {
   #add(
     section: Section,
     read: ReturnType<FileContext["read"]>,
-    text: string,
+    padded: string,
     marks: number,
     number: number,
   ): void {
+    // Blocks that were never decoded as a whole have not been trimmed.
+    const text = padded.endsWith(" ") ? withoutPadding(padded) : padded;
     const { file, context, finder, order } = section;
     order.add(text, read);
     const { line, prefix, found } = finder.find(read, text, marks, this.#log.likely);

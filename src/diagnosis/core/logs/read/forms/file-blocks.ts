@@ -8,6 +8,7 @@ import { endWithBreaks } from "../wrappers/html-breaks.ts";
 import { isJsonDocument, jsonDocumentForm } from "./json/json-document.ts";
 import { LINE_LIMIT, LineCutter } from "./line-cutter.ts";
 import { type LineForm, preambleOf } from "./line-form.ts";
+import { withoutPadding } from "./padding.ts";
 import { reflowedJsonForm } from "./json/reflowed-json.ts";
 import { rsyslogDebugForm } from "./rsyslog-debug.ts";
 import { tableForm } from "./table.ts";
@@ -86,7 +87,7 @@ export class FileBlocks {
 
   end(): void {
     this.#addText(this.#decoder.decode(), true);
-    const rest = this.#inForm(this.#cutter?.end() ?? "") + (this.#form?.end() ?? "");
+    const rest = this.#inForm(this.#cutter?.end() ?? "") + withoutPadding(this.#form?.end() ?? "");
     this.#read(this.#waiting + rest);
   }
 
@@ -114,8 +115,9 @@ export class FileBlocks {
   }
 
   #begin(beginning: string): LineCutter {
-    const lines = beginning.replace(/^\u{feff}/u, "").split(/\r\n?|\n/);
-    if (lines.length > 1 && (beginning.length === BEGINNING || lines.at(-1) === "")) lines.pop();
+    const padded = beginning.replace(/^\u{feff}/u, "").split(/\r\n?|\n/);
+    if (padded.length > 1 && (beginning.length === BEGINNING || padded.at(-1) === "")) padded.pop();
+    const lines = padded.map(withoutPadding);
     const output = lines.slice(preambleOf(lines));
     const isDocument = isJsonDocument(output);
     this.#form = isDocument
@@ -127,12 +129,17 @@ export class FileBlocks {
     const titles = this.#form ? undefined : titlesIn(lines);
     if (titles?.size) this.#titles = titles;
     const hasBreaks = this.#form === undefined && endWithBreaks(output);
-    if (!hasBreaks) this.#form ??= terminalCopyForm(lines);
+    if (!hasBreaks) this.#form ??= terminalCopyForm(padded);
     return new LineCutter(isDocument, hasBreaks);
   }
 
-  #inForm(lines: string): string {
-    return this.#form?.add(lines.split("\n").slice(0, -1)) ?? lines;
+  /** Converts the lines to records, and trims them: first, unless the form joins folded lines. */
+  #inForm(text: string): string {
+    const form = this.#form;
+    if (form === undefined) return withoutPadding(text);
+
+    const convert = (lines: string): string => form.add(lines.split("\n").slice(0, -1));
+    return form.needsPadding ? withoutPadding(convert(text)) : convert(withoutPadding(text));
   }
 
   #read(text: string): void {

@@ -10,6 +10,8 @@ export interface LineForm {
   readonly wrapsAt?: number;
   /** True if the longest line may have been wrapped, but wasn't joined with the next one. */
   readonly mayWrap?: boolean;
+  /** True if the form measures its lines, so that they must keep the spaces at their ends. */
+  readonly needsPadding?: true;
   /** True if the file is an export, so that a log store chose the order of its records. */
   readonly isExport?: true;
   /** Returns the assumptions that are known only at the end of the file. */

@@ -1,6 +1,7 @@
 /** Repairs text copied from a terminal or an email, whose long lines were wrapped or cut off. */
 import { CUT_MARK } from "../search/line-block.ts";
 import { type LineForm, RecordPlacer, RECORD_LETTERS } from "./line-form.ts";
+import { marginOf, withoutMargin, withoutPadding } from "./padding.ts";
 
 const WIDTH = { least: 40, most: 400 } as const;
 const SHAPE_LETTERS = 12;
@@ -31,6 +32,20 @@ const PADDING = "    ";
 
 export function terminalCopyForm(first: readonly string[]): LineForm | undefined {
   const lines = first.filter((text) => text.trim() !== "");
+  // A space may be the last character before a fold, but not if every line ends in one.
+  const margin = marginOf(lines);
+  const bare = (some: readonly string[]) => some.map((text) => withoutMargin(text, margin));
+
+  const form = formOf(bare(lines));
+  return form && { ...form, needsPadding: true, add: (more) => form.add(bare(more)) };
+}
+
+/** Whether the line's own text reaches `width`. A pager may cut a line just after a space. */
+function fills(text: string, width: number): boolean {
+  return text.length === width && !text.endsWith("  ");
+}
+
+function formOf(lines: readonly string[]): LineForm | undefined {
   const width = lines.reduce((most, { length }) => Math.max(most, length), 0);
   if (width < WIDTH.least || width > WIDTH.most || !TIME.test(lines.join("\n"))) return undefined;
   const begins = beginningTest(lines, width);
@@ -55,7 +70,7 @@ export function terminalCopyForm(first: readonly string[]): LineForm | undefined
     return wrapped(width, begins, true);
   if (areAll || (differ(broken) && 2 * broken.length > continued.length))
     return wrapped(width, begins, false);
-  const widest = lines.filter(({ length }) => length === width);
+  const widest = lines.filter((text) => fills(text, width));
   const endings = new Set(widest.map((text) => shapeOf(text.slice(-2 * SHAPE_LETTERS))));
   const mark = widest.length >= 2 ? PAGER_MARK : LONE_MARK;
   const isMarked =
@@ -68,7 +83,8 @@ export function terminalCopyForm(first: readonly string[]): LineForm | undefined
   const mayWrap = lines.length < PASTE_LINES && full.length > 0 && full.length === continued.length;
   const standsAlone = (text: string): boolean =>
     TIME.test(text) || END_OF_COPY.test(text) || EXCEPTION.test(text);
-  return mayWrap && !continued.some(standsAlone) ? { ...cutOff(Infinity), mayWrap } : undefined;
+  const isDoubtful = mayWrap && !continued.map(withoutPadding).some(standsAlone);
+  return isDoubtful ? { ...cutOff(Infinity), mayWrap } : undefined;
 }
 
 /** Whether a line ends inside quotes or braces, or with the space at which `fold -s` breaks. */
@@ -96,11 +112,12 @@ function beginningTest(lines: readonly string[], width: number): (text: string) 
   const sure = lines.filter((text, at) => at === 0 || !overflows(lines[at - 1] ?? "", text, width));
   const first = lines[0]?.slice(0, SHAPE_LETTERS) ?? "";
   const shapes = new Set(sure.filter((text) => TIME.test(text)).map(beginning));
-  return (text) =>
+  const begins = (text: string): boolean =>
     OWN_LINE.test(text) ||
     SYSLOG.test(text) ||
     STACK_FRAME.test(text) ||
     (TIME.test(text) && (shapes.has(beginning(text)) || text.startsWith(first)));
+  return (text) => begins(withoutPadding(text));
 }
 
 /** Whether the first word of `next` would not have fitted at the end of `text`. */
@@ -149,5 +166,5 @@ function wrapped(width: number, begins: (text: string) => boolean, isAnywhere: b
 function cutOff(width: number): LineForm {
   const placer = new RecordPlacer();
   const whole = (text: string): string => text.slice(0, text.search(/[ ,][^ ,]*$|$/)) + CUT_MARK;
-  return placer.form((text) => placer.put(text.length === width ? whole(text) : text));
+  return placer.form((text) => placer.put(fills(text, width) ? whole(text) : text));
 }

@@ -1,12 +1,15 @@
 /**
  * Finds the lines that contain any of many words, in one pass over undecoded bytes. It uses an
- * Aho-Corasick automaton that treats a whole number as one symbol.
+ * Aho-Corasick automaton that treats a whole number, or a run of spaces, as one symbol.
  */
 import { LINE_END, ROW, createScanner, emptyAutomaton } from "./scanner.ts";
 
 export { LINE_END };
 
-/** Words, and the bit that a line gets if it has one. In a word, `#` stands for any number. */
+/**
+ * Words, and the bit that a line gets if it has one. In a word, `#` stands for any number. A word
+ * that ends in a newline is also found if spaces pad the line.
+ */
 export type MarkedWords = readonly [mark: number, words: readonly string[]];
 
 export interface MarkedLine {
@@ -26,6 +29,7 @@ export interface FoundLines {
 }
 
 const END_MARK = 1 << 30;
+const SPACE = " ".charCodeAt(0);
 const NUMBER = "#".charCodeAt(0);
 const NUMBER_BYTES = Array.from("0123456789.#", (letter) => letter.charCodeAt(0));
 /**
@@ -61,6 +65,7 @@ export class WordSearch {
     const fill = ({ prefix, fallback, endsInNumber }: (typeof queue)[0], row: number): void => {
       next.copyWithin(row, fallback, fallback + ROW);
       if (endsInNumber) for (const byte of NUMBER_BYTES) next[row + byte] = row;
+      if (prefix.letter === SPACE) next[row + SPACE] = row;
       for (const longer of prefix.next) {
         const { letter } = longer;
         const entry = next[row + letter] ?? 0;
@@ -105,14 +110,23 @@ export class WordSearch {
   }
 }
 
+/** The word in the automaton's symbols, and once more with padding if it ends a line. */
+function spellingsOf(word: string): readonly string[] {
+  const plain = word
+    .replaceAll(/[\d.#]+/g, "#")
+    .replaceAll("\\", "")
+    .replaceAll(/ +/g, " ");
+  return /\S\n$/.test(plain) ? [plain, `${plain.slice(0, -1)} \n`] : [plain];
+}
+
 function treeOf(all: readonly MarkedWords[]): { readonly root: Prefix; readonly size: number } {
   const root: Prefix = { letter: 0, next: [], marks: 0 };
   const encoder = new TextEncoder();
   let size = 1;
   for (const [mark, words] of all) {
-    for (const word of words) {
+    for (const word of words.flatMap(spellingsOf)) {
       let prefix = root;
-      for (const letter of encoder.encode(word.replaceAll(/[\d.#]+/g, "#").replaceAll("\\", ""))) {
+      for (const letter of encoder.encode(word)) {
         let longer = prefix.next.find((each) => each.letter === letter);
         if (longer === undefined) {
           longer = { letter, next: [], marks: 0 };

@@ -1,0 +1,76 @@
+/** Spaces at the ends of lines change no answer, unless a line was folded there. */
+import { describe, expect, test } from "vitest";
+import { LogReader } from "../../src/diagnosis/core/logs/index.ts";
+import {
+  type LogLines,
+  changeLines,
+  readLines,
+  sampleLogs,
+  terminalTextOf,
+} from "../support/server/log-samples.ts";
+
+const textOf = (logs: LogLines): string => terminalTextOf(readLines(logs));
+const withTwoSpaces = (logs: LogLines): LogLines => changeLines(logs, (line) => `${line}  `);
+
+/** Fills each line up to the width of a terminal in which the longest one fits. */
+function filled(logs: LogLines): LogLines {
+  const lengths = Object.values(logs).flatMap((lines) => lines.map(({ length }) => length));
+  const width = Math.max(...lengths) + 5;
+  return changeLines(logs, (line) => line.padEnd(width));
+}
+
+const rabbit = (time: string, text: string): string =>
+  `2026-05-11 ${time}.000000+00:00 [info] <0.9.0> ${text}`;
+const WIN = rabbit("09:00:00", "queue 'jobs' in vhost '/': candidate -> leader in term: 3");
+const LOSS = rabbit("09:10:00", "node rabbit@b down: connection_closed");
+const RETURN = rabbit("09:10:26", "node rabbit@b up");
+const TRAFFIC = rabbit("09:20:00", "accepting AMQP connection 10.0.9.4:50925 -> 10.0.0.1:5672");
+
+describe.each([withTwoSpaces, filled])("padded by %o", (pad) => {
+  test.each([
+    "consul",
+    "consul-json",
+    "etcd-3.4-default",
+    "nats",
+    "outages/nomad-shut-down",
+    "outages/kafka4-no-quorum",
+    "outages/ovsdb-pre-vote",
+    "outages/rabbitmq4-metadata-store",
+  ])("%s gives the same answer", (folder) => {
+    const logs = sampleLogs(folder);
+    expect(textOf(pad(logs))).toBe(textOf(logs));
+  });
+
+  test("the headers of tail still name the members", () => {
+    const parts = Object.entries(sampleLogs("rabbitmq"));
+    const logs = { "all.txt": parts.flatMap(([file, lines]) => [`==> ${file} <==`].concat(lines)) };
+    expect(textOf(pad(logs))).toBe(textOf(logs));
+  });
+});
+
+test.each([1, 2, 40])("a line with %d spaces is found deep in a large file", (spaces) => {
+  const filler = Array.from({ length: 1_500 }, () => rabbit("09:05:00", "x".repeat(20)));
+  const lines = [WIN, ...filler, LOSS, RETURN + " ".repeat(spaces), TRAFFIC];
+  const reader = new LogReader(2026);
+  const file = reader.open("rabbit@a.log", true);
+  file.add(new TextEncoder().encode(`${lines.join("\n")}\n`));
+  file.end();
+
+  expect(reader.result.facts.at(-1)?.fact).toMatchObject({ type: "reconnected" });
+});
+
+describe("a terminal's copy", () => {
+  const logs = sampleLogs("rabbitmq");
+  const factsOf = (some: LogLines) => readLines(some).facts.map(({ fact, term }) => [fact, term]);
+
+  test.each([60, 61, 62, 63, 64, 65, 66, 67])("keeps a space at a fold in column %d", (width) => {
+    const folded = changeLines(logs, (line) => line.match(new RegExp(`.{1,${width}}`, "g")) ?? "");
+    expect(factsOf(folded)).toEqual(factsOf(logs));
+    expect(factsOf(withTwoSpaces(folded))).toEqual(factsOf(logs));
+  });
+
+  test("is still known to be cut off if its short lines are padded", () => {
+    const cut = changeLines(sampleLogs("consul"), (line) => line.slice(0, 100).padEnd(100));
+    expect(textOf(cut)).toContain("cut off");
+  });
+});
