@@ -24,6 +24,7 @@ import {
   unconfirmed,
 } from "../diagnosis/answer/doubts.ts";
 import { type Part, fittedLines } from "../diagnosis/answer/fitted-lines.ts";
+import { earlierText } from "../diagnosis/answer/earlier-problems.ts";
 import { leftOutNotes } from "../diagnosis/answer/left-out.ts";
 import { addressesOfIds, nameShortener } from "../diagnosis/answer/short-names.ts";
 
@@ -280,13 +281,6 @@ function alsoText(problems: readonly Problem[], told: string): string {
   return briefs.length === 0
     ? ""
     : `Also: ${count}${briefs.slice(0, OTHERS_NAMED).join("; ")}.${rest}`;
-}
-
-function earlierText(ended: readonly Problem[]): string {
-  const last = ended.at(-1);
-  if (last === undefined) return "";
-  const lead = ended.length === 1 ? "Earlier" : `The last of ${ended.length} earlier problems`;
-  return `${lead}: ${last.sentence}`;
 }
 
 /**
