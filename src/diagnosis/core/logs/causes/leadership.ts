@@ -113,6 +113,23 @@ function isHandoverOrStop(
   );
 }
 
+/** The leader that won all these elections, if the logs could have shown another winner (rule 1). */
+function reelectedIn(run: readonly LogLeadership[], lookup: Lookup): string | undefined {
+  if (lookup.history.leadersFrom === "own wins") return undefined;
+  const first = lookup.leadershipsBefore(run[0]?.from ?? 0)[0]?.leader;
+  return run.every(({ leader }) => leader === first) ? first?.name : undefined;
+}
+
+/**
+ * Rule 11: whether a rolling restart fits these changes, in logs that wouldn't show one. It costs
+ * each member the lead at most once.
+ */
+function mayBePlanned(run: readonly LogLeadership[], lookup: Lookup): boolean {
+  if (lookup.history.leadersFrom !== "announcements") return false;
+  const losers = new Set(run.map(({ from }) => lookup.leadershipsBefore(from)[0]?.leader));
+  return losers.size === run.length;
+}
+
 function churns(
   lookup: Lookup,
   causes: readonly ProblemFinding[],
@@ -141,7 +158,8 @@ function churns(
       return false;
     return !isHandoverOrStop(before, leadership, lookup) && !isExplained(before, leadership);
   });
-  return churnRuns(changes, ({ from }) => from).map((run) => {
+  const runs = churnRuns(changes, ({ from }) => from).filter((run) => !mayBePlanned(run, lookup));
+  return runs.map((run) => {
     const from = run[0]?.from ?? 0;
     const lastAt = run.at(-1)?.from ?? 0;
     // A cause must overlap most of the leader changes, so look around the middle one.
@@ -150,13 +168,12 @@ function churns(
     const cuts = near.filter(({ times }) => times !== undefined);
     const behind =
       cuts.length > 0 ? cuts : near.filter(({ kind, detail }) => kind === "slow-disk" && !detail);
-    const first = lookup.leadershipsBefore(from)[0]?.leader;
     return {
       kind: "churn",
       members: [],
       others: [...new Set(behind.flatMap(({ members }) => members))],
       detail: cuts.length > 0 ? "cuts" : undefined,
-      lostLeader: run.every(({ leader }) => leader === first) ? first?.name : undefined,
+      lostLeader: reelectedIn(run, lookup),
       from,
       until: lookup.now >= lastAt + QUIET_MS ? lastAt : undefined,
       count: run.length,

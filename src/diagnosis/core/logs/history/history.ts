@@ -4,7 +4,12 @@ import { coverageOf } from "../place/coverage.ts";
 import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
 import { endsOf } from "../place/member-ends.ts";
 import { signsOfGroup } from "../place/timed-signs.ts";
-import { doubtOfComplaints, hasOnlyComplaints } from "../read/filtered-lines.ts";
+import {
+  doubtOfComplaints,
+  doubtOfControllerLog,
+  leaderSourceOf,
+  hasOnlyComplaints,
+} from "../read/filtered-lines.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import { plainFact } from "../read/records/fact-record.ts";
 import { plainSign } from "../read/records/sign-record.ts";
@@ -120,14 +125,15 @@ export function historyIn(
     namedLeaders: namedLeadersIn({ facts, signs, leaders, members: members.all }, evidence.facts),
     ...pick(logs, "objectFiles", "newestFirst", "turned", "warnings", "isYearAssumed"),
     isInconclusive: lack !== undefined,
+    leadersFrom: leaderSourceOf(ofGroup),
     missing,
     conditions: [],
     links: [],
     diagnosis: { problems: [], lastSigns: [] },
   };
-  const doubt = isFiltered
-    ? doubtOfComplaints(logs.signs, evidence.facts)
-    : doubtOfHealth(history, logs);
+  const doubt =
+    doubtOfControllerLog(evidence.facts) ??
+    (isFiltered ? doubtOfComplaints(logs.signs, evidence.facts) : doubtOfHealth(history, logs));
   const lookup = new Lookup(
     Object.assign(history, { caveat: caveat ?? doubt ?? evidence.doubt }),
     now,

@@ -5,6 +5,7 @@ import type { Coverage } from "../place/coverage.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
 import type { LogMember, TimedFact } from "../place/members/members.ts";
 import type { LogRole } from "../read/log-fact.ts";
+import type { LeaderSource } from "../read/filtered-lines.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import type { TimedSign } from "../read/records/sign-record.ts";
 import type { LastSign, LinkFault, Problem } from "../../../../core/stream/protocol/index.ts";
@@ -340,6 +341,7 @@ export interface LogHistory extends Pick<LogEvidence, AsPlaced>, Pick<ReadLogs, 
   readonly allGroups?: AllGroups;
   /** True if the logs can't show the cluster's state. `caveat` says why. */
   readonly isInconclusive: boolean;
+  readonly leadersFrom: LeaderSource;
   /** Why the last leader is in doubt: lines are unread or may be swapped, or the logs end soon. */
   readonly caveat?: string | undefined;
   /** The files that don't belong to any member of any group. */

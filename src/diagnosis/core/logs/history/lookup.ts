@@ -78,7 +78,9 @@ export class Lookup {
     this.now = Math.max(this.end, present);
     this.leaderships = only(leaders, ({ isAlone }) => !isAlone);
     this.#statuses = groupBy(statuses.kinds.keys(), (at) => statuses.kinds[at]?.member.name ?? "");
-    const telling = tellingSigns(signs, leaders.length > 0, history.coverage);
+    // Logs that merely announce leaders have no stronger signs to take the place of weak ones.
+    const showsLeader = leaders.length > 0 && history.leadersFrom !== "announcements";
+    const telling = tellingSigns(signs, showsLeader, history.coverage);
     this.#signs = groupBy(telling, ({ sign }) => sign.kind);
   }
 

@@ -25,9 +25,28 @@ export function tidyFacts(
   members: LogMembers,
   habits: Habits,
 ): readonly TimedFact[] {
-  const roles = withNoticedRoles(facts);
+  const roles = withNoticedRoles(withAnnouncedLeaders(facts));
   const told = withConfirmedLeaders(habits.announcesStepDown ? withLastStepDown(roles) : roles);
   return withTruePeers(withoutFalseLeaders(withProcessStarts(told, habits), members), members);
+}
+
+/**
+ * Makes a member follow the leader that its application announces, but only if Raft's own lines are
+ * missing. They tell a leader that the member has heard from one that it merely remembers.
+ */
+function withAnnouncedLeaders(facts: readonly TimedFact[]): readonly TimedFact[] {
+  if (!besideElections(facts).some(({ fact }) => fact.type === "announced")) return facts;
+
+  const withRoles = new Set<LogMember>();
+  for (const { fact, owner } of facts) if (fact.type === "role") withRoles.add(owner);
+
+  return mapSome(facts, (timed): TimedFact | undefined => {
+    const { fact, owner, term = 0 } = timed;
+    if (fact.type !== "announced") return timed;
+    if (withRoles.has(owner)) return undefined;
+    const { leader } = fact;
+    return factRecord(timed, owner, { type: "follows", ...(leader && { leader }), term });
+  });
 }
 
 /**

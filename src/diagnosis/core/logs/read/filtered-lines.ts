@@ -56,6 +56,28 @@ export function doubtOfSearch(
   return subject && `All lines mention ${subject}: those left out may show a problem`;
 }
 
+/** The caveat for Kafka's `controller.log`, which nobody has filtered, but lacks Raft's lines. */
+export function doubtOfControllerLog(facts: readonly TimedFact[]): string | undefined {
+  const isOfController = ({ fact }: TimedFact): boolean =>
+    fact.type === "noticed" || fact.type === "announced";
+  if (facts[0]?.system !== "Kafka" || leaderSourceOf(facts) === "raft") return undefined;
+  if (!facts.some(isOfController)) return undefined;
+  return "Raft's own lines are missing: add each controller's server.log";
+}
+
+/**
+ * The best lines that logs have about leaders:
+ * - `raft`: Raft's own.
+ * - `announcements`: the application names each leader, but no reason for a change.
+ * - `own wins`: the application says at most when it leads, so others may have led in between.
+ */
+export type LeaderSource = "raft" | "announcements" | "own wins";
+
+export function leaderSourceOf(facts: readonly TimedFact[]): LeaderSource {
+  if (facts.some(({ fact }) => fact.type === "role" || fact.type === "follows")) return "raft";
+  return facts.some(({ fact }) => fact.type === "announced") ? "announcements" : "own wins";
+}
+
 /**
  * The caveat for logs of which `hasOnlyComplaints` is true. It says "some lines" if gossip or
  * the application announced a new leader, because that line isn't a warning.
@@ -65,9 +87,6 @@ export function doubtOfComplaints(
   facts: readonly TimedFact[],
 ): string {
   const win = facts.find(({ fact }) => fact.type === "noticed" && fact.leads);
-  // Nobody has filtered Kafka's `controller.log`: Raft's own lines go to another file.
-  if (win?.system === "Kafka")
-    return "Raft's own lines are missing: add each controller's server.log";
   const kept = win || signs.some(({ sign }) => sign.kind === "leads") ? "some lines" : "warnings";
   return `If only ${kept} were kept, the trouble may be over: add the rest`;
 }

@@ -71,6 +71,8 @@ export type LogFact =
       readonly isSole?: true;
       readonly term?: number;
     }
+  /** The application reports, perhaps late, that `leader` leads, or nobody if that is absent. */
+  | { readonly type: "announced"; readonly leader?: string; readonly term: number }
   /** The writer has heard from the leader of `term`. */
   | { readonly type: "replicates"; readonly term: number }
   /** The writer sent a vote request to `other`, or received one from it. */

@@ -281,6 +281,7 @@ function outsideNames(
 /** The members that a fact names. */
 export function othersIn(fact: KeptFact): readonly string[] {
   if (fact.type === "follows") return [fact.leader, fact.lost].filter((name) => name !== undefined);
+  if (fact.type === "announced") return fact.leader === undefined ? [] : [fact.leader];
   if (fact.type === "members") return fact.names;
   if (fact.type === "transfer") return fact.to === undefined ? [] : [fact.to];
   // Skip connections, whose addresses may not match any member's known names.

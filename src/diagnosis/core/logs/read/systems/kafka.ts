@@ -35,18 +35,28 @@ const RENOUNCED: LogFact = { type: "noticed", leads: false };
 
 /**
  * An event failed, and the active controller gives up the lead. The earliest versions say only that
- * it is reverting. Captures the event and the exception.
+ * it is reverting, and print the controller's class in place of the event. Captures the event, if
+ * it is named, and the exception.
  */
 const FAILED_EVENT =
-  String.raw`(\w+)[^:]{0,80}: (?:event )?` +
+  String.raw`(?:\w+\.|(\w+)\b(?!\.))[^:]{0,80}: (?:event )?` +
   String.raw`(?:failed with (?:unknown server exception )?|unable to start processing because of )` +
   String.raw`(\w+)[^.]* at epoch \d[^.]*\. +(?:Renouncing leadership|Reverting to last)`;
 
 function failedEvent([event, exception]: readonly string[]): Facts {
   // This exception is no reason to resign: it tells the controller that it has been replaced.
   if (exception === "NotLeaderException") return RENOUNCED;
-  const why = `${event} failed with ${exception}`;
+  const why = `${event ?? "an event"} failed with ${exception}`;
   return [{ type: "trouble", trouble: "resigned", why }, RENOUNCED];
+}
+
+/** What a controller logs of each change of leader, from 3.3 on. Captures epoch and leader. */
+const NEW_EPOCH = String.raw`n the new epoch (\d+), the leader is (?:(\d+)\.|\(none)`;
+
+function announced([epoch, id]: readonly string[]): LogFact {
+  const term = Number(epoch);
+  if (id === undefined) return { type: "announced", term };
+  return { type: "announced", leader: node(id), term };
 }
 
 /**
@@ -134,13 +144,15 @@ const LINES: readonly LinePattern[] = [
     { type: "members", names: [node(id)], also: [host] },
   ]),
   raftLine(
-    String.raw`Becoming the active controller at epoch (\d+)`,
+    String.raw`(?:Becoming the active controller at|We were .* still the leader in the new) epoch (\d+)`,
     ([term]) => [{ type: "noticed", leads: true, term: Number(term) }],
     CONTROLLER,
   ),
   raftLine(FAILED_EVENT, failedEvent, CONTROLLER),
   // Later versions give an unexpected exception to a fault handler, whose line names no writer.
   line(`Encountered [\\w ]+ fault: ${FAILED_EVENT}`, ([, ...words]) => failedEvent(words)),
+  raftLine(`I${NEW_EPOCH}`, announced, CONTROLLER),
+  raftLine(`Renouncing .* i${NEW_EPOCH}`, (words) => [RENOUNCED, announced(words)], CONTROLLER),
   raftLine(".*Renouncing (?:the )?leadership", () => RENOUNCED, CONTROLLER),
   // Only a ZooKeeper-based broker logs as `KafkaServer`. It isn't a Raft member, but its start
   // shows that an earlier crash is over.
@@ -172,6 +184,7 @@ export const KAFKA: LogSystem = {
     "RaftManager",
     "controller at epoch",
     "Renouncing",
+    "the new epoch",
     "Reverting to last",
     "KafkaServer id",
   ],

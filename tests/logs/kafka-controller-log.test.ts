@@ -1,0 +1,98 @@
+/** Kafka's `controller.log`, which names leaders but lacks Raft's own lines. All lines are written. */
+import { expect, test } from "vitest";
+import { answerOf, reportOfLogs } from "../../src/diagnosis/core/answer/index.ts";
+import { wholeHistoryOf } from "../../src/diagnosis/core/logs/index.ts";
+import { type LogLines, readLines } from "../support/server/log-samples.ts";
+
+function line(second: number, text: string, prefix = "QuorumController id=2"): string {
+  const time = new Date(Date.UTC(2026, 3, 14, 10, 0, second)).toISOString();
+  return `[${time.slice(0, 10)} ${time.slice(11, 19)},000] INFO [${prefix}] ${text}`;
+}
+
+const hears = (second: number, epoch: number, leader: number | "(none)"): string =>
+  line(second, `In the new epoch ${epoch}, the leader is ${leader}.`);
+const wins = (second: number, epoch: number): string =>
+  line(second, `Becoming the active controller at epoch ${epoch}, next write offset 9.`);
+const renounces = (second: number, rest: string): string =>
+  line(second, `Renouncing the leadership ${rest}. Reverting to last committed offset 9.`);
+const replacedBy = (second: number, epoch: number, leader: number | "(none)"): string =>
+  renounces(
+    second,
+    `due to a metadata log event. We were the leader at epoch ${epoch - 1}, ` +
+      `but in the new epoch ${epoch}, the leader is ${leader}`,
+  );
+const becomes = (second: number, states: string): string =>
+  line(second, `Completed transition to ${states}`, "RaftManager id=2");
+
+function answerIn(logs: LogLines) {
+  const read = readLines(logs);
+  const { status, problems, unexplained } = answerOf(reportOfLogs(wholeHistoryOf(read), read));
+  return { ...status, unexplained, problems: problems.map(({ sentence }) => sentence) };
+}
+
+const answerTo = (...lines: readonly string[]) => answerIn({ "controller.log": lines });
+const FAILED = [11, 12, 13, 14].map((epoch) => hears(600 + 5 * (epoch - 11), epoch, "(none)"));
+
+test("a named leader ends the time without one, but shows no health", () => {
+  const { state, leaders, sentence } = answerTo(hears(0, 10, 1), ...FAILED, hears(616, 14, 3));
+  expect({ state, leaders }).toEqual({ state: "unknown", leaders: ["node 3"] });
+  expect(sentence).toContain("add each controller's server.log");
+});
+
+test.each([[[hears(0, 10, 1)]], [[]]])("epochs without a leader are still told: %#", (before) => {
+  const { leaders, sentence } = answerTo(...before, ...FAILED);
+  expect(leaders).toEqual([]);
+  expect(sentence).toContain("node 2 has had no leader since 10:10:00");
+});
+
+test("a leader that is replaced names its successor", () => {
+  expect(answerTo(wins(0, 7), replacedBy(60, 8, 3)).leaders).toEqual(["node 3"]);
+  expect(answerTo(wins(0, 7), replacedBy(60, 8, "(none)")).leaders).toEqual([]);
+});
+
+test("a leader may stay in office in a new epoch", () => {
+  const stays = line(
+    9,
+    "We were the leader in epoch 7, and are still the leader in the new epoch 8.",
+  );
+  const { leaders } = wholeHistoryOf(readLines({ "controller.log": [wins(0, 7), stays] }));
+  expect(leaders.at(-1)).toMatchObject({ term: 8, leader: { name: "node 2" } });
+});
+
+test("a leader that is only remembered from disk doesn't outrank server.log", () => {
+  const server = [becomes(0, "FollowerState(epoch=7, leaderId=1, voters=[1, 2, 3]) from null")];
+  const both = answerIn({ "server.log": server, "controller.log": [hears(0, 7, 1)] });
+  expect(both.leaders).toEqual([]);
+  expect(both.sentence).not.toContain("server.log");
+});
+
+test("a rolling restart is no instability", () => {
+  const changes = [2, 3, 4].flatMap((epoch) => [
+    epoch === 3 ? replacedBy(60 * epoch, epoch, "(none)") : hears(60 * epoch, epoch, "(none)"),
+    epoch === 2 ? wins(60 * epoch + 1, epoch) : hears(60 * epoch + 1, epoch, epoch === 3 ? 3 : 1),
+  ]);
+  expect(answerTo(hears(0, 1, 1), ...changes).problems).toEqual([]);
+});
+
+test.each([
+  ["shows no other winner", (at: number) => replacedBy(at, at + 1, "(none)"), true],
+  ["shows another winner", (at: number) => replacedBy(at, at + 1, 3), false],
+  ["can't show other winners", (at: number) => renounces(at, `at oldEpoch ${at}`), false],
+])("whether a leader was re-elected, if its log %s", (_, loses, isReelected) => {
+  const terms = [10, 40, 70, 100, 130, 160].flatMap((at) => [wins(at, at), loses(at + 20)]);
+  const problems = answerTo(...terms, wins(190, 190)).problems.join();
+  expect(problems).toMatch(/\d+ times/);
+  expect(problems.includes("re-elected")).toBe(isReelected);
+});
+
+test.each([
+  ["org.apache.kafka.controller.QuorumController@5f3a4b84", "an event"],
+  ["createTopics", "createTopics"],
+  ["handleCommit[baseOffset=12]", "handleCommit"],
+])("the event that failed, logged as %s, is %s", (logged, event) => {
+  const text =
+    `${logged}: failed with unknown server exception NullPointerException at epoch 4 in 912 us.` +
+    "  Reverting to last committed offset 1204.";
+  const { unexplained } = answerTo(wins(0, 4), line(60, text));
+  expect(unexplained?.sentence).toContain(`(${event} failed with NullPointerException)`);
+});
