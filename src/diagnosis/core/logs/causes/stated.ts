@@ -58,7 +58,7 @@ function isRoutine(condition: Condition, lookup: Lookup): boolean {
     return until - from < NOTICE_MS || (isOnce && isNew);
   }
   // A follower that has just found its leader asks once for the entries that it missed.
-  const asksOnce = telling[0]?.sign.detail === "resend" && countIn(telling) === 1;
+  const asksOnce = telling[0]?.sign.detail === "resend" && isOncePerStart(telling, lookup);
   const foundAt = asksOnce ? lookup.next(`joins ${member}`, lastAt - CLOCK_ERROR_MS) : Infinity;
   if (foundAt <= lastAt + CLOCK_ERROR_MS) return true;
   if (KINDS[kind].ends === "quiet" && basis !== "stated") {
@@ -231,4 +231,10 @@ function linksOf({ kind, lines }: Condition): readonly FailingLink[] {
     if (!links.has(other) || !isTurned) links.set(other, { from, to, fault });
   }
   return [...links.values()];
+}
+
+/** Whether no process has logged more than one of these lines. A follower catches up at each start. */
+function isOncePerStart(lines: readonly BlamedSign[], lookup: Lookup): boolean {
+  const starts = new Set(lines.map(({ by, at }) => lookup.last(`start ${by}`, at)));
+  return countIn(lines) === starts.size;
 }
