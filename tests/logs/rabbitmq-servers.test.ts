@@ -284,6 +284,195 @@ test("of two nodes that refuse each other, neither is blamed for its cookie", ()
   expect(refused.map(({ members }) => members)).toEqual([[]]);
 });
 
+describe("removing a node", () => {
+  const cluster = [...withKhepri("abc"), ...declare(60, "abc")];
+  const dead = [...cluster, lose(100, "ab", "c"), [900, "ab", "compacting"] as const];
+  const CLUSTER = "Removing node rabbit@c from cluster";
+  const QUEUES = "Asked to remove all quorum queue replicas from node rabbit@c";
+  const REPLICA = `${QUEUE}: removing member (replica) on node rabbit@c`;
+  const STREAMS = "Asked to remove all stream replicas from node rabbit@c";
+  const DONE = "Will remove all queues from node rabbit@c. The node is likely being removed.";
+  const FAILED =
+    'Failed to remove remote down node rabbit@c from Khepri cluster "a" due to timeout';
+  const KEPT = `${QUEUE}: failed to remove member (replica) on node rabbit@c within 15 seconds`;
+
+  const steps = (second: number, ...texts: readonly string[]): readonly Line[] =>
+    texts.map((text, place) => [second + place, "a", text]);
+
+  function outcomeOf(lines: readonly Line[]) {
+    const { problems, history } = answerIn(logsOf("abc", lines));
+    return {
+      isRemoved: JSON.stringify(history).includes("was removed"),
+      isMissed: problems.some(({ until }) => until === undefined),
+    };
+  }
+
+  test.each([
+    ["3.8 to 3.10", [CLUSTER, REPLICA]],
+    ["3.12, or peer discovery", [CLUSTER, QUEUES, REPLICA]],
+    ["3.13 with Khepri", [QUEUES, REPLICA, STREAMS]],
+    ["3.13 with Khepri and no queue there", [QUEUES, STREAMS]],
+    ["4.0 and 4.1", [DONE.replace("all", "all classic")]],
+    ["4.2.5", [DONE, QUEUES, STREAMS]],
+    ["4.2.6", [QUEUES, STREAMS, DONE]],
+    ["a second attempt", [QUEUES, STREAMS, FAILED, QUEUES, STREAMS, DONE]],
+  ])("is read in the lines of %s", (_, texts) => {
+    const outcome = outcomeOf([...dead, ...steps(200, ...texts)]);
+    expect(outcome).toEqual({ isRemoved: true, isMissed: false });
+  });
+
+  test.each<readonly [string, readonly Line[]]>([
+    ["only streams are moved", steps(200, STREAMS)],
+    ["only queues are moved", steps(200, QUEUES, REPLICA)],
+    ["it is only attempted", steps(200, CLUSTER)],
+    ["streams are moved long after queues", [...steps(200, QUEUES), ...steps(260, STREAMS)]],
+    ["another log moves the queues", [[200, "b", QUEUES], ...steps(201, STREAMS)]],
+    ["another node's queues are moved", steps(200, QUEUES.replace("@c", "@b"), STREAMS)],
+    ["the member list can't be changed", steps(200, QUEUES, STREAMS, FAILED)],
+    ["a replica's removal times out", steps(200, QUEUES, REPLICA, KEPT, STREAMS)],
+  ])("hides no dead node if %s", (_, lines) => {
+    expect(outcomeOf([...dead, ...lines])).toEqual({ isRemoved: false, isMissed: true });
+  });
+
+  test("is not what both kinds of shrinking do to a running node", () => {
+    const lines = [...cluster, ...steps(200, QUEUES, REPLICA, STREAMS)];
+    expect(outcomeOf(lines)).toEqual({ isRemoved: false, isMissed: false });
+  });
+
+  test("is undone by a failure in the answer for one group too", () => {
+    const read = readLines(logsOf("abc", [...dead, ...steps(200, QUEUES, STREAMS, FAILED)]));
+    expect(historyOf(read, STORE).events.map(({ type }) => type)).not.toContain("removed");
+  });
+});
+
+describe.each([
+  ["Mnesia", withMnesia],
+  ["Khepri", withKhepri],
+])("a peer's stop_app with %s", (_, form) => {
+  const cluster = [...form("abc"), ...declare(60, "abc"), [900, "ab", "compacting"] as const];
+  const says = (second: number, nodes: string, text: string): Line => [second, nodes, text];
+  const down = (second: number, nodes: string, peer = "c"): Line =>
+    says(second, nodes, `rabbit on node rabbit@${peer} down`);
+  const up = (second: number, nodes: string): Line =>
+    says(second, nodes, "rabbit on node rabbit@c up");
+
+  const answerTo = (nodes: string, ...lines: readonly Line[]) =>
+    answerIn(logsOf(nodes, [...cluster, ...lines]));
+  const sentencesOf = (nodes: string, ...lines: readonly Line[]) =>
+    answerTo(nodes, ...lines).problems.map(({ sentence }) => sentence);
+
+  test("costs its vote", () => {
+    expect(answerTo("ab", down(100, "ab"))).toMatchObject({
+      state: "degraded",
+      problems: [{ sentence: "rabbit@c has been down since 09:01:40." }],
+    });
+  });
+
+  test.each(["a", "ab"])("ends when it is up again, in logs %s", (nodes) => {
+    expect(sentencesOf(nodes, down(100, "ab"), up(120, "ab"))).toEqual([
+      "rabbit@c was down from 09:01:40 to 09:02:00.",
+    ]);
+  });
+
+  test("ends when it leads, if its return is not in the lines", () => {
+    const [sentence] = sentencesOf("ab", down(100, "ab"), follow(200, "ab", STORE, "c", 2));
+    expect(sentence).toContain("rabbit@c was down from 09:01:40 to 09:03:20.");
+  });
+
+  test("is one problem with the exit of its process", () => {
+    expect(sentencesOf("ab", down(100, "ab"), lose(200, "ab", "c"))).toEqual([
+      "rabbit@c has been down since 09:01:40.",
+    ]);
+  });
+
+  test("outlasts an announcement that is taken back at once", () => {
+    expect(sentencesOf("ab", down(100, "ab"), up(200, "ab"), down(200.01, "ab"))).toEqual([
+      "rabbit@c has been down since 09:01:40.",
+    ]);
+  });
+
+  test("is only a caveat while a missing log may show its removal", () => {
+    const { problems, sentence } = answerTo("a", down(100, "a"));
+    expect(problems).toEqual([]);
+    expect(sentence).toContain("rabbit@c has stopped: add the other logs");
+  });
+
+  test("is over once it is forgotten", () => {
+    const { problems, sentence } = answerTo("a", down(100, "a"), ...forget(120, "c"));
+    expect(problems.filter(({ until }) => until === undefined)).toEqual([]);
+    expect(sentence).not.toContain("has stopped");
+  });
+
+  test("is told from one log if both peers have stopped", () => {
+    const { problems } = answerTo("a", down(100, "a"), down(200, "a", "b"));
+    expect(problems.flatMap(({ members }) => members)).toEqual(["rabbit@c", "rabbit@b"]);
+  });
+
+  test("is not believed against the peer's own log", () => {
+    expect(sentencesOf("abc", down(100, "ab"), says(300, "c", "compacting"))).toEqual([]);
+  });
+
+  test.each([
+    ["connection_closed", 100.1],
+    ["net_tick_timeout", 100.1],
+    ["net_tick_timeout", 140],
+  ])("is not read into a loss by %s at %d s", (reason, second) => {
+    const loss = says(second, "ab", `node rabbit@c down: ${reason}`);
+    for (const nodes of ["a", "ab", "abc"])
+      expect(sentencesOf(nodes, down(100, "ab"), loss)).toEqual(sentencesOf(nodes, loss));
+  });
+
+  test("is not read into the boot of a peer", () => {
+    const boot = [lose(100, "ab", "c"), says(200, "ab", "node rabbit@c up"), up(200, "ab")];
+    const lines = [...boot, up(230, "ab")];
+    expect(sentencesOf("ab", ...lines, down(200.01, "ab"))).toEqual(sentencesOf("ab", ...lines));
+  });
+});
+
+describe("one node's log", () => {
+  const waits: Line = [7, "a", "Waiting for Mnesia tables for 30000 ms, 9 retries left"];
+  const migrates: Line = [6, "a", "Feature flags: `khepri_db`: starting migration of 20 tables"];
+  const hasMetadata = (...lines: readonly Line[]): boolean =>
+    answerIn(logsOf("a", [...start("a"), ...declare(60, "a"), ...lines])).sentence.includes(
+      "metadata",
+    );
+
+  test("has no metadata group if the node started with Mnesia", () => {
+    expect(hasMetadata(waits)).toBe(false);
+  });
+
+  test("has one if the node only waited for Mnesia in order to move to Khepri", () => {
+    expect(hasMetadata(migrates, waits)).toBe(true);
+  });
+
+  test("has one if the node then joins a shared store, or restarts without Mnesia", () => {
+    expect(hasMetadata(waits, follow(100, "a", STORE, "b"))).toBe(true);
+    expect(hasMetadata(waits, wins(199, "a", STORE, 2), ...boots(200, "a"))).toBe(true);
+  });
+});
+
+describe("a follower that asks for entries", () => {
+  const asks = (second: number): readonly Line[] => [
+    [second, "c", `${STORE}: follower did not have entry at 95 in 1. Requesting {id,rabbit@a}`],
+    follow(second + 0.1, "c", STORE, "a"),
+  ];
+  const restarts = (second: number): readonly Line[] => [
+    [second - 15, "c", "SIGTERM received"],
+    ...asks(second),
+    ...boots(second + 1, "c"),
+  ];
+  const kindsIn = (lines: readonly Line[]) =>
+    answerIn(logsOf("abc", [...withKhepri("abc"), ...lines])).problems.map(({ kind }) => kind);
+
+  test("is not behind if it does so once at each start", () => {
+    expect(kindsIn([...restarts(100), ...restarts(200)])).not.toContain("behind");
+  });
+
+  test("is behind if it goes on asking", () => {
+    expect(kindsIn([...restarts(100), ...asks(130), ...restarts(200)])).toContain("behind");
+  });
+});
+
 describe("real servers", () => {
   const KILLED = { "3.13": "outages/rabbitmq-3.13-killed", "4.2": "outages/rabbitmq-4.2-killed" };
   const COOKIE = "rabbitmq-changes/4.2-cookie";
@@ -336,6 +525,22 @@ describe("real servers", () => {
       expect(answer.lasting).toEqual([]);
       expect(answer.servers).toContain("r3@localhost");
     }
+  });
+
+  const STOP_APP = "rabbitmq-changes/3.13-stop-app";
+
+  test.each(["123", "12"])("stop_app lasts until start_app or removal, in logs %s", (nodes) => {
+    expect(answerAt(STOP_APP, "11:07:00", nodes).blamed).toEqual(["r3@localhost"]);
+    expect(answerAt(STOP_APP, "11:07:29", nodes).state).toBe("healthy");
+    expect(answerAt(STOP_APP, "24", nodes).state).toBe("healthy");
+  });
+
+  test("the last node's log shows that stop_app on both others cost the majority", () => {
+    expect(answerAt(STOP_APP, "11:08:20", "3").headline).toBe(LOST);
+  });
+
+  test("a node that doesn't log a removal doesn't miss the node that was stopped for it", () => {
+    expect(answerAt(STOP_APP, "24", "2").lasting).toEqual([]);
   });
 
   test.each(["123", "12", "13", "23", "1", "2", "3"])("a wrong cookie in logs %s", (nodes) => {

@@ -39,7 +39,7 @@ export function historyOf(
     wanted === undefined
       ? worstClusterIn(logs, clocksByHand).evidence
       : logEvidenceOf(logs, wanted, clocksByHand);
-  return diagnosed(historyIn(evidence, logs));
+  return diagnosed(historyIn({ ...evidence, facts: withoutFailedRemovals(evidence.facts) }, logs));
 }
 
 /**

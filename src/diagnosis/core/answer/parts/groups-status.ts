@@ -44,7 +44,9 @@ export function groupsStatusOf(
     ({ kind }) => kind !== "no-majority" || (none.length === 0 && ofMetadata === undefined),
   );
   const clauses = [...clausesOf(told, cluster).slice(0, 2), ofMetadata ?? []].flat();
-  const trouble = listOf(clauses) || (doubt ? DOUBTS[doubt] : "");
+  // With one server's lines, a caveat says more exactly what they leave open.
+  const doubts = { ...DOUBTS, ...(caveat && { "one server": caveat }) };
+  const trouble = listOf(clauses) || (doubt ? doubts[doubt] : "");
   if (none.length === 0 && stranded.length > 0) return { ...strandedWords(standing), trouble };
   const worst = none.length > 0 ? none : unknown;
   const leader = none.length > 0 ? "leader" : "known leader";

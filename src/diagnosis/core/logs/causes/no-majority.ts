@@ -94,7 +94,7 @@ function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly 
     if (during(all, lookup.leadershipAt(late)?.from ?? from, late).some(isDropped)) continue;
     // Shutting down or restarting the whole cluster is no outage: some member must keep running.
     const settled = from + EXIT_MS;
-    const isShutDown = open.every(({ detail }) => detail === "shutdown");
+    const isShutDown = open.every(({ detail }) => detail === "shutdown" || detail === "down");
     const ranOn = count > 1 && runningAt(settled, settled, lookup).length > 0;
     const isFelt = isShutDown
       ? ranOn && runningAt(late, from, lookup).length > 0

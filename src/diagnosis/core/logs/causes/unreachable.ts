@@ -39,12 +39,14 @@ function downtimes(lookup: Lookup): readonly UnreachablePeriod[] {
     .filter(({ peer }) => peer === undefined)
     .toSorted((a, b) => a.at - b.at);
   return lookup.history.members.flatMap(({ name: member }) => {
-    const own = shutdownSigns.filter(({ by }) => by === member);
+    const stops = shutdownSigns.filter(({ by }) => by === member);
+    const reports = lookup.signs("peer-down").filter(({ peer }) => peer === member);
     return lookup.downtimesOf(member).flatMap(({ at: from, until, how }, place, all) => {
       if (from > lookup.end) return [];
       // A leader that is told to stop counts as down only once it has stepped down.
       const isLate = how === "shutdown" && lookup.leads(member, from - CLOCK_ERROR_MS);
       const earliest = Math.max(from - RETRY_MS, lookup.last(`start ${member}`, from - 1));
+      const own = how === "down" ? reports : stops;
       const sign = own[firstFrom(own, isLate ? earliest : from - CLOCK_ERROR_MS)];
       const signs = sign !== undefined && sign.at < until ? [sign] : [];
       // A server that is leaving may still win an election.

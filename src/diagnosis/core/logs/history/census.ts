@@ -71,6 +71,7 @@ const REMARKS: Readonly<Record<NonNullable<MemberStatus["why"]>, string>> = {
   shutdown: "it was shut down",
   sealed: "it is sealed",
   stopped: "it does not respond, and its log is silent",
+  down: "another member says that it is down",
   booting: "it is connected again, but may still be starting",
   silent: "no recent sign of life",
   "no log": "no log of its own",

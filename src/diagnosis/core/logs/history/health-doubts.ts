@@ -3,6 +3,7 @@ import { capital, displayText } from "../../../../core/base/index.ts";
 import { writerOf } from "../read/fact-log.ts";
 import { doubtOfSearch } from "../read/filtered-lines.ts";
 import type { ReadLogs } from "../read/log-reader.ts";
+import { besideElections } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, REPEAT_MS } from "../read/times.ts";
 import { between, firstFrom } from "./fact-index.ts";
 import { heardIn } from "./lives.ts";
@@ -53,6 +54,22 @@ export function doubtOfHealth(history: LogHistory, logs: ReadLogs): string | und
     doubtOfSearch(logs.subjects, facts) ??
     (replaced && `No line shows ${displayText(replaced)} running since it led`)
   );
+}
+
+/** The caveat for a node that a peer saw stop, if a missing log may show that it was then removed. */
+export function doubtOfStoppedPeer({ facts, members }: LogHistory): string | undefined {
+  const events = besideElections(facts);
+  const report = events.findLast(({ fact }) => fact.type === "peer-down" && !fact.isMember);
+  const name = report?.fact.other;
+  if (report === undefined || name === undefined) return undefined;
+
+  // The node's own log, its removal, its return or a lost connection would say more.
+  const hasLog = members.some(({ names, files }) => names.includes(name) && files.length > 0);
+  const isOvertaken = between(events, report.at, Infinity).some(
+    ({ fact }) => fact.other === name && (fact.type !== "peer-down" || fact.isMember),
+  );
+  if (hasLog || isOvertaken) return undefined;
+  return `The node ${displayText(name)} has stopped: add the other logs, to see if it is still a member`;
 }
 
 /** A member that may still lead its own one-member cluster when the logs end. */

@@ -20,7 +20,7 @@ import { findElections } from "./elections.ts";
 import { cutsIn, eventsOf, placeOf } from "./events.ts";
 import { FactIndex } from "./fact-index.ts";
 import { gapsOf, uncoveredIn } from "./gaps.ts";
-import { doubtOfHealth } from "./health-doubts.ts";
+import { doubtOfHealth, doubtOfStoppedPeer } from "./health-doubts.ts";
 import { linksIn } from "./links.ts";
 import { Lives } from "./lives.ts";
 import type { LogHistory, Reason } from "./log-history.ts";
@@ -133,6 +133,7 @@ export function historyIn(
   };
   const doubt =
     doubtOfControllerLog(evidence.facts) ??
+    doubtOfStoppedPeer(history) ??
     (isFiltered ? doubtOfComplaints(logs.signs, evidence.facts) : doubtOfHealth(history, logs));
   const lookup = new Lookup(
     Object.assign(history, { caveat: caveat ?? doubt ?? evidence.doubt }),

@@ -127,6 +127,8 @@ export class Lives {
     this.#logsAgain(owner, at);
     const down = this.#lasting(owner);
     if (startsUp(fact) && down !== undefined) down.until = at;
+    if (fact.type === "peer-down" && fact.isMember) return this.#addReport(timed, fact.other);
+    if (fact.type === "follows" && fact.leader !== undefined) this.#leads(fact.leader, at);
     if (fact.type === "role" || fact.type === "follows") return this.#runs(owner, at);
     // A sealed server that acts as the leader must have been unsealed in missing lines (rule 10).
     const works = down?.how === "sealed" && this.#sources.habits.leadersOnly?.includes(fact.type);
@@ -141,8 +143,7 @@ export class Lives {
     } else if (fact.trouble === "shutdown" || fact.trouble === "sealed") {
       if (down === undefined) this.#begin(owner, at, fact.trouble);
       // Correct the reason: a member's ports may close just before it logs its shutdown.
-      else if (down.how === "stopped" && at - down.at <= CLOCK_ERROR_MS / 2)
-        down.how = fact.trouble;
+      else if (isHearsay(down) && at - down.at <= CLOCK_ERROR_MS / 2) down.how = fact.trouble;
     } else if (fact.trouble === "crashed") {
       // A crash without a timestamp can be dated only if all logs end there.
       const isPlaced = fact.mayBeLater !== true || this.end <= at + CLOCK_ERROR_MS / 2;
@@ -158,6 +159,22 @@ export class Lives {
       if (!leaves && other !== owner && this.#hasStopped(other, timed))
         this.#begin(other, at, "stopped");
     }
+  }
+
+  /** Believes a peer that reports a member down, unless the member's own log goes on (rule 10). */
+  #addReport({ owner, at }: TimedFact, name: string): void {
+    const member = this.#sources.members.named(name);
+    const isKnown = this.#lasting(member) !== undefined || this.livesOn(member, at);
+    // A server that is stopping no longer watches its peers.
+    if (isKnown || this.#lasting(owner) !== undefined) return;
+    this.#begin(member, at, "down");
+  }
+
+  /** Ends a reported downtime when the member has a follower, in case its return wasn't logged. */
+  #leads(name: string, at: number): void {
+    if (!this.#sources.habits.connectsNodes) return;
+    const member = this.#sources.members.named(name);
+    if (this.#lasting(member)?.how === "down") this.#runs(member, at);
   }
 
   /**
@@ -227,7 +244,7 @@ export class Lives {
       this.#lives.of(member).downtimes.pop();
       return;
     }
-    const hasExited = down.how === "stopped" || (isConnected && this.#exits.has(down));
+    const hasExited = isHearsay(down) || (isConnected && this.#exits.has(down));
     if (at - down.at > (hasExited ? CLOCK_ERROR_MS / 2 : RETRY_MS)) down.until = at;
   }
 
@@ -243,6 +260,11 @@ export class Lives {
   #begin(member: LogMember, at: number, how: HowDown): void {
     this.#lives.of(member).downtimes.push({ at, until: Infinity, how });
   }
+}
+
+/** Whether the downtime is known from other members, who see it only once the server has gone. */
+function isHearsay({ how }: Downtime): boolean {
+  return how === "stopped" || how === "down";
 }
 
 /** The member that a fact's writer has just heard from, and which must therefore be running. */

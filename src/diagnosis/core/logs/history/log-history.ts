@@ -123,8 +123,11 @@ export function latestEnd({ end }: LogLeadership): number | undefined {
   return end && end.earliest < end.latest && end.latest < Infinity ? end.latest : undefined;
 }
 
-/** Why a member is down. `stopped`: its log went silent, and its connections or pings ended. */
-export type HowDown = "shutdown" | "sealed" | "stopped";
+/**
+ * Why a member is down. `stopped`: its log went silent, and its connections or pings ended. `down`:
+ * a peer that is still connected to its process says so.
+ */
+export type HowDown = "shutdown" | "sealed" | "stopped" | "down";
 
 /** What the logs say of a member at some time. */
 export interface MemberStatus {

@@ -3,6 +3,7 @@
  * store and elects itself in it, even if the cluster keeps its metadata in Mnesia, without Raft.
  */
 import { groupBy } from "../../../../core/base/index.ts";
+import { besideElections } from "../read/records/fact-kinds.ts";
 import { factRecord } from "../read/records/fact-record.ts";
 import { systemNamed } from "../read/systems/index.ts";
 import { QUIET_MS } from "../read/times.ts";
@@ -55,7 +56,8 @@ export function unusedStoreFacts(
   const joint = sorted.find((each) => isOfStore(each) && isShared(each));
   const before = joint === undefined ? sorted : sorted.slice(0, sorted.indexOf(joint));
   const wins = before.filter((each) => isOfStore(each) && each.fact.role === "leader");
-  const servers = serversWithOwnStores(before, wins, named);
+  const lone = joint === undefined ? loneWinnerOnMnesia(sorted, wins) : undefined;
+  const servers = lone === undefined ? serversWithOwnStores(before, wins, named) : [lone.name];
   const leader = joint?.fact.leader === undefined ? undefined : named(joint.fact.leader);
   const lastWin = wins.findLast(({ owner }) => owner === leader);
   const stores = groupBy(sorted.filter(isOfStore), ({ owner }) => owner.name);
@@ -65,6 +67,25 @@ export function unusedStoreFacts(
     return firstUsed < 0 ? own : own.slice(0, firstUsed);
   });
   return new Set(unused);
+}
+
+/**
+ * The only node that has won in a store, if its last start used Mnesia. A node also waits for Mnesia
+ * while it moves its metadata to Khepri, as a new one does from 4.2 on, so that line isn't enough.
+ */
+function loneWinnerOnMnesia(
+  facts: readonly MemberFact[],
+  wins: readonly MemberFact[],
+): LogMember | undefined {
+  const winner = wins[0]?.owner;
+  if (winner === undefined || wins.some(({ owner }) => owner !== winner)) return undefined;
+
+  const own = besideElections(facts).filter(({ owner }) => owner === winner);
+  const start = own.findLastIndex(({ fact }) => fact.type === "started");
+  if (start < 0) return undefined;
+
+  const usesMnesia = own.slice(start).some(({ fact }) => fact.store === "mnesia");
+  return usesMnesia && own.every(({ fact }) => fact.store !== "khepri") ? winner : undefined;
 }
 
 /** Whether the fact shows that its group has another member. */

@@ -37,6 +37,9 @@ export type Trouble =
 /** How a connection was lost: the other end closed or refused it, or stopped responding. */
 export type Loss = "closed" | "silent";
 
+/** What RabbitMQ sets out to remove a node from, in the order in which it forgets one. */
+export type RemovalStep = "cluster" | "queues" | "streams";
+
 export type LogFact =
   /** The writer took this role. `isSole` means that it won as the only voter. */
   | {
@@ -104,6 +107,15 @@ export type LogFact =
   /** The writer learned of a higher term from `other`; with `isReply`, through a response. */
   | { readonly type: "outdated"; readonly other: string; readonly isReply?: true }
   | { readonly type: "added" | "removed"; readonly other: string; readonly address?: string }
+  /** The writer failed to take `other` off the member list. */
+  | { readonly type: "not-removed"; readonly other: string }
+  /** The server on `other` no longer runs, although its process may. */
+  | {
+      readonly type: "peer-down";
+      readonly other: string;
+      /** Other lines show that `other` was not stopped in order to be removed. */
+      readonly isMember?: true;
+    }
   /** The writer is connected to `other` again, or received one of its regular pings. */
   | ({
       readonly type: "reconnected" | "pinged";
@@ -115,6 +127,10 @@ export type LogFact =
   | ({ readonly type: "mentions"; readonly other?: string; readonly address?: string } & Labels)
   /** The writer is removing the replica that `other` holds, or has failed to. */
   | { readonly type: "mentions"; readonly other: string; readonly replica: "dropped" | "kept" }
+  /** The writer begins a step that may be part of removing the node `leaving`. */
+  | { readonly type: "mentions"; readonly leaving: string; readonly step: RemovalStep }
+  /** The writer loads its metadata from Mnesia, which has no Raft, or is moving it to Khepri. */
+  | { readonly type: "mentions"; readonly store: "mnesia" | "khepri" }
   /** The writer started as the only member of its cluster. */
   | { readonly type: "mentions"; readonly isSole: true }
   /** The writer is a client of the servers, and runs no Raft. */

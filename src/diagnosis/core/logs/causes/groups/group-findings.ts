@@ -93,7 +93,7 @@ export function withGroupFindings(
 
 /** Whether the server's process has ended. A server that is only cut off still has its replicas. */
 function isDown({ isFatal, detail }: ProblemFinding): boolean {
-  return isFatal === true || detail === "stopped" || detail === "shutdown";
+  return isFatal === true || detail === "stopped" || detail === "shutdown" || detail === "down";
 }
 
 /**

@@ -22,6 +22,8 @@ import { SameNames } from "./same-names.ts";
 import { type LogSource, namesOfSources } from "./source-names.ts";
 import { besideElections, distinctFacts } from "../../read/records/fact-kinds.ts";
 import { withoutBystanders } from "./bystanders.ts";
+import { withForgottenNodes } from "./forgotten-nodes.ts";
+import { withTruePeerStops } from "./stopped-peers.ts";
 
 export interface LogMember {
   readonly name: string;
@@ -70,7 +72,9 @@ interface MemberClues {
 export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {}): LogMembers {
   const { known = [] } = clues;
   const settled = known.flatMap(({ names }) => names);
-  const logged = withoutAmbiguousNames(withoutBystanders(all), clues.ends, settled);
+  // These come first, because a peer that is removed or has stopped must have been a member.
+  const meant = withTruePeerStops(withForgottenNodes(all));
+  const logged = withoutAmbiguousNames(withoutBystanders(meant), clues.ends, settled);
   const groups = new SameNames();
   for (const { names } of known) for (const name of names) groups.join(names[0] ?? name, name);
   const { ownerAt, mixed } = ownersOf(logged, clues.anonymous);
@@ -282,6 +286,7 @@ function outsideNames(
 export function othersIn(fact: KeptFact): readonly string[] {
   if (fact.type === "follows") return [fact.leader, fact.lost].filter((name) => name !== undefined);
   if (fact.type === "announced") return fact.leader === undefined ? [] : [fact.leader];
+  if (fact.type === "peer-down") return fact.isMember ? [fact.other] : [];
   if (fact.type === "members") return fact.names;
   if (fact.type === "transfer") return fact.to === undefined ? [] : [fact.to];
   // Skip connections, whose addresses may not match any member's known names.

@@ -192,7 +192,8 @@ function ownedSignOf({ fact, member: writer, group }: OwnedFact, said: string): 
 }
 
 function signOf(fact: LogFact, said: string): Sign | undefined {
-  if (fact.type === "added") return { kind: "added", peer: fact.other };
+  if (fact.type === "added" || fact.type === "peer-down")
+    return { kind: fact.type, peer: fact.other };
   if (fact.type === "role" && fact.role === "leader") return { kind: "leads" };
   if (fact.type === "role" && fact.role !== "follower")
     return { kind: "no-majority", detail: "votes" };

@@ -1,5 +1,5 @@
 /** The lines of RabbitMQ's Raft (Ra): a group for each quorum queue, and one for its metadata. */
-import type { LinePattern, LogFact, LogRole, LogSystem } from "../log-fact.ts";
+import type { LinePattern, LogFact, LogRole, LogSystem, RemovalStep } from "../log-fact.ts";
 import {
   type Facts,
   SHUTDOWN,
@@ -35,6 +35,10 @@ function nodeLine(rest: string, read: (words: readonly string[]) => LogFact): Li
   return line(String.raw`${PROCESS}\s*${rest}`, ([, ...words]) => read(words));
 }
 
+function removalStep(rest: string, step: RemovalStep): LinePattern {
+  return nodeLine(rest, ([leaving = ""]) => ({ type: "mentions", leaving, step }));
+}
+
 /**
  * A stricter `GROUP` that accepts only RabbitMQ's own names, since any program may log `word: `.
  */
@@ -61,17 +65,28 @@ const LINES: readonly LinePattern[] = [
     other,
     ...(isRabbit && { isClustered: true }),
   })),
-  // `forget_cluster_node` logs these once it has removed the node. Version 3.13 lacks the first.
-  nodeLine(
-    `(?:Will remove all queues|Asked to remove all stream replicas) from node ${NODE}`,
-    ([other = ""]) => ({ type: "removed", other }),
-  ),
+  nodeLine(`rabbit on node ${NODE} down$`, ([other = ""]) => ({ type: "peer-down", other })),
+  // From 4.0 on, this follows a successful removal. Until 4.1 it speaks of classic queues.
+  nodeLine(`Will remove all (?:classic )?queues from node ${NODE}`, ([other = ""]) => ({
+    type: "removed",
+    other,
+  })),
+  removalStep(`Removing node ${NODE} from cluster`, "cluster"),
+  removalStep(`Asked to remove all quorum queue replicas from node ${NODE}`, "queues"),
+  removalStep(`Asked to remove all stream replicas from node ${NODE}`, "streams"),
+  nodeLine(`Failed to remove remote (?:down )?node ${NODE} from Khepri`, ([other = ""]) => ({
+    type: "not-removed",
+    other,
+  })),
   groupLine(String.raw`removing member \(replica\) on node ${NODE}`, ([other = ""]) => [
     { type: "mentions", other, replica: "dropped" },
   ]),
-  groupLine(String.raw`failed to remove member \(replica\) on node ${NODE}, `, ([other = ""]) => [
-    { type: "mentions", other, replica: "kept" },
-  ]),
+  groupLine(
+    String.raw`failed to remove member \(replica\) on node ${NODE}(?:,| within) `,
+    ([other = ""]) => [{ type: "mentions", other, replica: "kept" }],
+  ),
+  nodeLine("Waiting for Mnesia tables", () => ({ type: "mentions", store: "mnesia" })),
+  nodeLine("Feature flags?:? `khepri_db`: ", () => ({ type: "mentions", store: "khepri" })),
   {
     pattern: new RegExp(`${PROCESS}Khepri clustering: Node ${NODE} successfully added`),
     read: () => owned({ type: "joined" }, undefined, METADATA),
@@ -118,6 +133,11 @@ export const RABBITMQ: LogSystem = {
     "BOOT FAILED",
     "ully added to",
     " remove all ",
+    "Removing node ",
+    " from Khepri",
+    "Waiting for Mnesia",
+    "khepri_db`:",
+    "rabbit on node",
     "(replica) on",
     "node           :",
     " down: ",

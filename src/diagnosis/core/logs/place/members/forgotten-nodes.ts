@@ -1,0 +1,53 @@
+/**
+ * Finds the RabbitMQ nodes that were removed from their cluster, where no single line says so.
+ * `forget_cluster_node` logs up to three steps, but each alone proves nothing: the first is only an
+ * attempt, and `rabbitmq-queues shrink` and `rabbitmq-streams shrink` log the other two.
+ */
+import type { LoggedFact, RemovalStep } from "../../read/log-fact.ts";
+import { besideElections } from "../../read/records/fact-kinds.ts";
+import { factRecord } from "../../read/records/fact-record.ts";
+import { NOTICE_MS } from "../../read/times.ts";
+
+const STEP_BEFORE: Partial<Record<RemovalStep, RemovalStep>> = {
+  queues: "cluster",
+  streams: "queues",
+};
+
+/** Adds a removal where one log has two successive steps for a node that isn't running. */
+export function withForgottenNodes(facts: readonly LoggedFact[]): readonly LoggedFact[] {
+  const events = besideElections(facts);
+  if (!events.some(({ fact }) => fact.leaving !== undefined)) return facts;
+
+  /** Both are keyed by the log and the node. */
+  const lastSteps = new Map<string, LoggedFact>();
+  const running = new Set<string>();
+  const removals = new Map<LoggedFact, LoggedFact>();
+  for (const logged of events) {
+    const { fact, source } = logged;
+    const key = `${source}\n${fact.leaving ?? fact.other}`;
+    if (fact.isClustered) running.add(key);
+    if (fact.type === "peer-down" || fact.trouble === "lost-connection") running.delete(key);
+    if (stepIn(logged) === undefined) continue;
+
+    const before = lastSteps.get(key);
+    lastSteps.set(key, logged);
+    if (before === undefined || running.has(key) || !continues(logged, before)) continue;
+    // A queue's own line is still needed, to tell which replicas are left.
+    const proof = fact.leaving === undefined ? before : logged;
+    const other = proof.fact.leaving ?? "";
+    removals.set(proof, factRecord(proof, undefined, { type: "removed", other }));
+  }
+
+  return removals.size === 0 ? facts : facts.map((logged) => removals.get(logged) ?? logged);
+}
+
+/** Older versions log the second step only queue by queue. */
+function stepIn({ fact }: LoggedFact): RemovalStep | undefined {
+  return fact.replica === undefined ? fact.step : "queues";
+}
+
+function continues(logged: LoggedFact, before: LoggedFact): boolean {
+  const step = stepIn(logged);
+  const isNext = step !== undefined && STEP_BEFORE[step] === stepIn(before);
+  return isNext && logged.time.at - before.time.at <= NOTICE_MS;
+}
