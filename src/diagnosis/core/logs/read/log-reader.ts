@@ -360,7 +360,7 @@ export class LogReader {
     number: number,
   ): void {
     // Blocks that were never decoded as a whole have not been trimmed.
-    const text = padded.endsWith(" ") ? withoutPadding(padded) : padded;
+    const text = withoutPadding(padded);
     const { file, context, finder, order } = section;
     order.add(text, read);
     const { line, prefix, found } = finder.find(read, text, marks, this.#log.likely);

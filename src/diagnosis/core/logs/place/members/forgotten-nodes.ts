@@ -24,7 +24,10 @@ export function withForgottenNodes(facts: readonly LoggedFact[]): readonly Logge
   const removals = new Map<LoggedFact, LoggedFact>();
   for (const logged of events) {
     const { fact, source } = logged;
-    const key = `${source}\n${fact.leaving ?? fact.other}`;
+    const node = fact.leaving ?? fact.other;
+    if (node === undefined) continue;
+
+    const key = `${source}\n${node}`;
     if (fact.isClustered) running.add(key);
     if (fact.type === "peer-down" || fact.trouble === "lost-connection") running.delete(key);
     if (stepIn(logged) === undefined) continue;
@@ -34,8 +37,7 @@ export function withForgottenNodes(facts: readonly LoggedFact[]): readonly Logge
     if (before === undefined || running.has(key) || !continues(logged, before)) continue;
     // A queue's own line is still needed, to tell which replicas are left.
     const proof = fact.leaving === undefined ? before : logged;
-    const other = proof.fact.leaving ?? "";
-    removals.set(proof, factRecord(proof, undefined, { type: "removed", other }));
+    removals.set(proof, factRecord(proof, undefined, { type: "removed", other: node }));
   }
 
   return removals.size === 0 ? facts : facts.map((logged) => removals.get(logged) ?? logged);

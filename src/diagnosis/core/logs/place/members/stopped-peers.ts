@@ -2,7 +2,7 @@
  * Decides when RabbitMQ's "rabbit on node X down" means that a member's server has stopped, as
  * after `stop_app`. A node logs the same line whenever it loses its connection to X.
  */
-import { groupBy } from "../../../../../core/base/index.ts";
+import { groupBy, mapSome } from "../../../../../core/base/index.ts";
 import type { LoggedFact } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { factRecord } from "../../read/records/fact-record.ts";
@@ -25,9 +25,11 @@ export function withTruePeerStops(facts: readonly LoggedFact[]): readonly Logged
   const links = all.map((link) => link.filter((logged) => !dropped.has(logged)));
   const ofMembers = reportsOfMembers(links);
 
-  return facts
-    .filter((logged) => !dropped.has(logged))
-    .map((logged) => (ofMembers.has(logged) ? asOfMember(logged) : logged));
+  return mapSome(facts, (logged) => {
+    if (!isReport(logged) && !isConnection(logged)) return logged;
+    if (dropped.has(logged)) return undefined;
+    return ofMembers.has(logged) ? asOfMember(logged) : logged;
+  });
 }
 
 const isReport = ({ fact }: LoggedFact): boolean => fact.type === "peer-down";

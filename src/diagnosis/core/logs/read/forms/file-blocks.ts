@@ -8,7 +8,7 @@ import { endWithBreaks } from "../wrappers/html-breaks.ts";
 import { isJsonDocument, jsonDocumentForm } from "./json/json-document.ts";
 import { LINE_LIMIT, LineCutter } from "./line-cutter.ts";
 import { type LineForm, preambleOf } from "./line-form.ts";
-import { withoutPadding } from "./padding.ts";
+import { withTrimmedLines, withoutPadding } from "./padding.ts";
 import { reflowedJsonForm } from "./json/reflowed-json.ts";
 import { rsyslogDebugForm } from "./rsyslog-debug.ts";
 import { tableForm } from "./table.ts";
@@ -87,7 +87,8 @@ export class FileBlocks {
 
   end(): void {
     this.#addText(this.#decoder.decode(), true);
-    const rest = this.#inForm(this.#cutter?.end() ?? "") + withoutPadding(this.#form?.end() ?? "");
+    const rest =
+      this.#inForm(this.#cutter?.end() ?? "") + withTrimmedLines(this.#form?.end() ?? "");
     this.#read(this.#waiting + rest);
   }
 
@@ -136,10 +137,10 @@ export class FileBlocks {
   /** Converts the lines to records, and trims them: first, unless the form joins folded lines. */
   #inForm(text: string): string {
     const form = this.#form;
-    if (form === undefined) return withoutPadding(text);
+    if (form === undefined) return withTrimmedLines(text);
 
     const convert = (lines: string): string => form.add(lines.split("\n").slice(0, -1));
-    return form.needsPadding ? withoutPadding(convert(text)) : convert(withoutPadding(text));
+    return form.needsPadding ? withTrimmedLines(convert(text)) : convert(withTrimmedLines(text));
   }
 
   #read(text: string): void {

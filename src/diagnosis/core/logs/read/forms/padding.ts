@@ -1,11 +1,17 @@
 /** Removes the spaces at the ends of lines, which some terminals add to a copy. */
 
-/** The lookbehind keeps the search linear in a long run of spaces. */
-const PADDING = /(?<! ) +(?=\n|$)/g;
+const SPACE = " ".charCodeAt(0);
 
-/** Trims the end of each line in `text`. Tabs stay, since they may end a table's empty column. */
-export function withoutPadding(text: string): string {
-  return text.endsWith(" ") || text.includes(" \n") ? text.replaceAll(PADDING, "") : text;
+/** Trims the end of a line. Tabs stay, since they may end a table's empty column. */
+export function withoutPadding(line: string): string {
+  let end = line.length;
+  while (end > 0 && line.charCodeAt(end - 1) === SPACE) end -= 1;
+  return end === line.length ? line : line.slice(0, end);
+}
+
+/** Trims each line of a text, whose lines all end in a newline. */
+export function withTrimmedLines(text: string): string {
+  return text.includes(" \n") ? text.split(" \n").map(withoutPadding).join("\n") : text;
 }
 
 /** The number of spaces in which all of the lines end. */
