@@ -26,6 +26,7 @@ export class RelayBrowser {
     return liveSource(`ws://localhost/?${RELAY_PARAMETER}`, {
       page: { protocol: "http:", hostname: "localhost" },
       now,
+      sleeps: [],
       timer,
       delay: new OwnDelay(now),
       measureDelay: () => nothing,
