@@ -74,3 +74,21 @@ describe("a terminal's copy", () => {
     expect(textOf(cut)).toContain("cut off");
   });
 });
+
+describe.each(["etcd-3.4-json", "faults/etcd-leader-cut-off"])("the JSON of %s", (folder) => {
+  const logs = sampleLogs(folder);
+  const factsOf = (some: LogLines) => readLines(some).facts.map(({ fact, term }) => [fact, term]);
+  const brokenBy = (piece: RegExp): LogLines =>
+    changeLines(logs, (line) => line.match(piece) ?? "");
+
+  test.each([80, 100, 120, 160])("keeps a space at a fold in column %d", (width) => {
+    const folded = brokenBy(new RegExp(`.{1,${width}}`, "g"));
+    expect(factsOf(folded)).toEqual(factsOf(logs));
+    expect(factsOf(withTwoSpaces(folded))).toEqual(factsOf(logs));
+  });
+
+  test.each([withTwoSpaces, filled])("may be wrapped at spaces, and padded by %o", (pad) => {
+    const wrapped = brokenBy(/\S.{0,119}(?= |$)|\S+/g);
+    expect(factsOf(pad(wrapped))).toEqual(factsOf(logs));
+  });
+});

@@ -125,7 +125,7 @@ export class FileBlocks {
       ? jsonDocumentForm()
       : (fieldLinesForm(output) ??
         rsyslogDebugForm(lines) ??
-        reflowedJsonForm(lines) ??
+        reflowedJsonForm(padded) ??
         tableForm(lines));
     const titles = this.#form ? undefined : titlesIn(lines);
     if (titles?.size) this.#titles = titles;

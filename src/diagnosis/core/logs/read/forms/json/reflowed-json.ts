@@ -1,14 +1,36 @@
 /** Repairs JSON lines that `fmt` or a mail program has wrapped at spaces, or run together. */
 import { parseJson } from "../../../../../../core/base/index.ts";
 import { type LineForm, RecordPlacer, RECORD_LETTERS } from "../line-form.ts";
+import { marginOf, withoutMargin, withoutPadding } from "../padding.ts";
 
 const BETWEEN = /(?<=\}) +(?=\{")/;
 
-export function reflowedJsonForm(first: readonly string[]): LineForm | undefined {
-  const isOpen = (text: string): boolean => text.startsWith('{"') && !text.trimEnd().endsWith("}");
+const isOpen = (text: string): boolean => text.startsWith('{"') && !text.trimEnd().endsWith("}");
+
+function endInOneColumn(lines: readonly string[]): boolean {
+  return new Set(lines.map(({ length }) => length >> 2)).size < 2;
+}
+
+/**
+ * Whether a terminal wrapped the records, all at the same column. A space before such a fold is
+ * part of the record, but if most lines end in several, they were only filled up to that column.
+ */
+function areFolded(padded: readonly string[]): boolean {
+  const open = padded.filter(isOpen);
+  if (endInOneColumn(open.map(withoutPadding))) return true;
+
+  const margin = marginOf(padded.filter((text) => text.trim() !== ""));
+  const filled = open.filter((text) => withoutMargin(text, margin).endsWith("  "));
+  return endInOneColumn(open) && 2 * filled.length <= open.length;
+}
+
+/** `padded` are the file's first lines, with the spaces at their ends. */
+export function reflowedJsonForm(padded: readonly string[]): LineForm | undefined {
+  // A terminal's folds are handled elsewhere.
+  if (areFolded(padded)) return undefined;
+
+  const first = padded.map(withoutPadding);
   const open = first.filter(isOpen);
-  // If all lines break at the same column, a terminal wrapped them, which is handled elsewhere.
-  if (new Set(open.map(({ length }) => length >> 2)).size < 2) return undefined;
   const records = first.join(" ").split(BETWEEN);
   const whole = records.filter((text) => parseJson(text) !== undefined);
   if (2 * whole.length <= Math.max(records.length, open.length)) return undefined;
