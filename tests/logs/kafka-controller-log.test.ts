@@ -50,6 +50,26 @@ test("a leader that is replaced names its successor", () => {
   expect(answerTo(wins(0, 7), replacedBy(60, 8, "(none)")).leaders).toEqual([]);
 });
 
+const ofNode = (id: number, text: string): string => text.replace("id=2", `id=${id}`);
+
+test("controllers that agree on a leader are not taken for filtered logs", () => {
+  const { state, leaders, sentence } = answerIn({
+    "c1.log": [ofNode(1, wins(0, 1))],
+    "c2.log": [hears(0, 1, 1)],
+    "c3.log": [ofNode(3, hears(0, 1, 1))],
+  });
+  expect({ state, leaders }).toEqual({ state: "unknown", leaders: ["node 1"] });
+  expect(sentence).toContain("add each controller's server.log");
+});
+
+test("the warnings of replaced leaders alone don't show who leads", () => {
+  const { leaders } = answerIn({
+    "c1.log": [ofNode(1, replacedBy(0, 2, 2))],
+    "c2.log": [replacedBy(60, 3, 3)],
+  });
+  expect(leaders).toEqual([]);
+});
+
 test("a leader may stay in office in a new epoch", () => {
   const stays = line(
     9,

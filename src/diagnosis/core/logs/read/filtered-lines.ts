@@ -103,6 +103,7 @@ export function hasOnlyComplaints(facts: readonly TimedFact[], writers: number):
     fact.type === "role" ||
     fact.type === "requested" ||
     fact.type === "pinged" ||
+    (fact.type === "announced" && fact.leader !== undefined && !fact.isWarning) ||
     (fact.type === "follows" && fact.leader !== undefined);
   // A single member's log needs no caveat: the answer covers only that member anyway.
   if (writers < 2 || facts.some(isNews)) return false;

@@ -75,7 +75,13 @@ export type LogFact =
       readonly term?: number;
     }
   /** The application reports, perhaps late, that `leader` leads, or nobody if that is absent. */
-  | { readonly type: "announced"; readonly leader?: string; readonly term: number }
+  | {
+      readonly type: "announced";
+      readonly leader?: string;
+      readonly term: number;
+      /** The line is also in a log that was filtered down to warnings. */
+      readonly isWarning?: true;
+    }
   /** The writer has heard from the leader of `term`. */
   | { readonly type: "replicates"; readonly term: number }
   /** The writer sent a vote request to `other`, or received one from it. */

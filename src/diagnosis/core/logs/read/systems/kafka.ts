@@ -53,10 +53,15 @@ function failedEvent([event, exception]: readonly string[]): Facts {
 /** What a controller logs of each change of leader, from 3.3 on. Captures epoch and leader. */
 const NEW_EPOCH = String.raw`n the new epoch (\d+), the leader is (?:(\d+)\.|\(none)`;
 
-function announced([epoch, id]: readonly string[]): LogFact {
+function announced([epoch, id]: readonly string[]): Extract<LogFact, { type: "announced" }> {
   const term = Number(epoch);
   if (id === undefined) return { type: "announced", term };
   return { type: "announced", leader: node(id), term };
+}
+
+/** A controller that was replaced names its successor in a warning. */
+function replaced(words: readonly string[]): Facts {
+  return [RENOUNCED, { ...announced(words), isWarning: true }];
 }
 
 /**
@@ -152,7 +157,7 @@ const LINES: readonly LinePattern[] = [
   // Later versions give an unexpected exception to a fault handler, whose line names no writer.
   line(`Encountered [\\w ]+ fault: ${FAILED_EVENT}`, ([, ...words]) => failedEvent(words)),
   raftLine(`I${NEW_EPOCH}`, announced, CONTROLLER),
-  raftLine(`Renouncing .* i${NEW_EPOCH}`, (words) => [RENOUNCED, announced(words)], CONTROLLER),
+  raftLine(`Renouncing .* i${NEW_EPOCH}`, replaced, CONTROLLER),
   raftLine(".*Renouncing (?:the )?leadership", () => RENOUNCED, CONTROLLER),
   // Only a ZooKeeper-based broker logs as `KafkaServer`. It isn't a Raft member, but its start
   // shows that an earlier crash is over.
