@@ -325,6 +325,7 @@ describe("removing a node", () => {
     ["only streams are moved", steps(200, STREAMS)],
     ["only queues are moved", steps(200, QUEUES, REPLICA)],
     ["it is only attempted", steps(200, CLUSTER)],
+    ["queues are moved after an attempt", [...steps(200, CLUSTER), ...steps(205, QUEUES, REPLICA)]],
     ["streams are moved long after queues", [...steps(200, QUEUES), ...steps(260, STREAMS)]],
     ["another log moves the queues", [[200, "b", QUEUES], ...steps(201, STREAMS)]],
     ["another node's queues are moved", steps(200, QUEUES.replace("@c", "@b"), STREAMS)],
@@ -332,6 +333,11 @@ describe("removing a node", () => {
     ["a replica's removal times out", steps(200, QUEUES, REPLICA, KEPT, STREAMS)],
   ])("hides no dead node if %s", (_, lines) => {
     expect(outcomeOf([...dead, ...lines])).toEqual({ isRemoved: false, isMissed: true });
+  });
+
+  test("may wait for a slow queue", () => {
+    const lines = [...dead, ...steps(200, QUEUES, REPLICA), ...steps(216, STREAMS)];
+    expect(outcomeOf(lines)).toEqual({ isRemoved: true, isMissed: false });
   });
 
   test("is not what both kinds of shrinking do to a running node", () => {

@@ -6,11 +6,13 @@
 import type { LoggedFact, RemovalStep } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { factRecord } from "../../read/records/fact-record.ts";
-import { NOTICE_MS } from "../../read/times.ts";
 
-const STEP_BEFORE: Partial<Record<RemovalStep, RemovalStep>> = {
-  queues: "cluster",
-  streams: "queues",
+/** For each step, the one that it follows, and how soon. */
+const STEP_BEFORE: Partial<Record<RemovalStep, { step: RemovalStep; withinMs: number }>> = {
+  // This follows a success at once. After a pause, somebody has shrunk the queues by hand.
+  queues: { step: "cluster", withinMs: 1_000 },
+  // The last queue may take 15 s to drop its replica.
+  streams: { step: "queues", withinMs: 30_000 },
 };
 
 /** Adds a removal where one log has two successive steps for a node that isn't running. */
@@ -50,6 +52,7 @@ function stepIn({ fact }: LoggedFact): RemovalStep | undefined {
 
 function continues(logged: LoggedFact, before: LoggedFact): boolean {
   const step = stepIn(logged);
-  const isNext = step !== undefined && STEP_BEFORE[step] === stepIn(before);
-  return isNext && logged.time.at - before.time.at <= NOTICE_MS;
+  const expected = step && STEP_BEFORE[step];
+  if (expected === undefined || expected.step !== stepIn(before)) return false;
+  return logged.time.at - before.time.at <= expected.withinMs;
 }
