@@ -316,6 +316,8 @@ describe("removing a node", () => {
     ["4.2.5", [DONE, QUEUES, STREAMS]],
     ["4.2.6", [QUEUES, STREAMS, DONE]],
     ["a second attempt", [QUEUES, STREAMS, FAILED, QUEUES, STREAMS, DONE]],
+    ["a success whose repeat fails", [CLUSTER, DONE, QUEUES, REPLICA, STREAMS, CLUSTER, FAILED]],
+    ["two steps whose repeat fails", [QUEUES, STREAMS, QUEUES, STREAMS, FAILED]],
   ])("is read in the lines of %s", (_, texts) => {
     const outcome = outcomeOf([...dead, ...steps(200, ...texts)]);
     expect(outcome).toEqual({ isRemoved: true, isMissed: false });
@@ -330,6 +332,8 @@ describe("removing a node", () => {
     ["another log moves the queues", [[200, "b", QUEUES], ...steps(201, STREAMS)]],
     ["another node's queues are moved", steps(200, QUEUES.replace("@c", "@b"), STREAMS)],
     ["the member list can't be changed", steps(200, QUEUES, STREAMS, FAILED)],
+    ["the last of three steps fails", steps(200, QUEUES, STREAMS, CLUSTER, FAILED)],
+    ["two attempts fail", steps(200, QUEUES, STREAMS, FAILED, QUEUES, STREAMS, FAILED)],
     ["a replica's removal times out", steps(200, QUEUES, REPLICA, KEPT, STREAMS)],
   ])("hides no dead node if %s", (_, lines) => {
     expect(outcomeOf([...dead, ...lines])).toEqual({ isRemoved: false, isMissed: true });

@@ -11,22 +11,14 @@ import { besideElections } from "../../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../../read/times.ts";
 
 /**
- * Drops the removal of a server if a group failed to give up its replica there, as it does without
- * a majority. That group still counts the server as a voter. A failure to change the member list
- * undoes only the attempts before it, so that a successful retry counts.
+ * Drops the removal of a server if a group then failed to give up its replica there, as it does
+ * without a majority. That group still counts the server as a voter.
  */
 export function withoutFailedRemovals(facts: readonly TimedFact[]): readonly TimedFact[] {
-  const failures = besideElections(facts).filter(
-    ({ fact }) => fact.replica === "kept" || fact.type === "not-removed",
-  );
+  const failures = besideElections(facts).filter(({ fact }) => fact.replica === "kept");
   if (failures.length === 0) return facts;
-
-  const undoes = (failure: TimedFact, { fact, at }: TimedFact): boolean =>
-    failure.fact.other === fact.other && (failure.fact.replica === "kept" || failure.at >= at);
-  const hasFailed = (removal: TimedFact): boolean =>
-    between(failures, removal.at - QUIET_MS, removal.at + QUIET_MS).some((failure) =>
-      undoes(failure, removal),
-    );
+  const hasFailed = ({ fact, at }: TimedFact): boolean =>
+    between(failures, at - QUIET_MS, at + QUIET_MS).some((each) => each.fact.other === fact.other);
   return facts.filter((timed) => timed.fact.type !== "removed" || !hasFailed(timed));
 }
 

@@ -6,6 +6,7 @@
 import type { LoggedFact, RemovalStep } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { factRecord } from "../../read/records/fact-record.ts";
+import { QUIET_MS } from "../../read/times.ts";
 
 /** For each step, the one that it follows, and how soon. */
 const STEP_BEFORE: Partial<Record<RemovalStep, { step: RemovalStep; withinMs: number }>> = {
@@ -15,13 +16,16 @@ const STEP_BEFORE: Partial<Record<RemovalStep, { step: RemovalStep; withinMs: nu
   streams: { step: "queues", withinMs: 30_000 },
 };
 
-/** Adds a removal where one log has two successive steps for a node that isn't running. */
+/**
+ * Adds a removal where one log has two successive steps for a node that isn't running, unless that
+ * attempt then fails.
+ */
 export function withForgottenNodes(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   const events = besideElections(facts);
   if (!events.some(({ fact }) => fact.leaving !== undefined)) return facts;
 
-  /** Both are keyed by the log and the node. */
-  const lastSteps = new Map<string, LoggedFact>();
+  /** Both are keyed by the log and the node. An attempt is the steps that it has logged so far. */
+  const attempts = new Map<string, LoggedFact[]>();
   const running = new Set<string>();
   const removals = new Map<LoggedFact, LoggedFact>();
   for (const logged of events) {
@@ -32,17 +36,32 @@ export function withForgottenNodes(facts: readonly LoggedFact[]): readonly Logge
     const key = `${source}\n${node}`;
     if (fact.isClustered) running.add(key);
     if (fact.type === "peer-down" || fact.trouble === "lost-connection") running.delete(key);
+
+    const earlier = attempts.get(key) ?? [];
+    if (fact.type === "not-removed") {
+      const undone = earlier.filter(({ time }) => logged.time.at - time.at <= QUIET_MS);
+      for (const step of undone) removals.delete(step);
+      attempts.delete(key);
+    }
     if (stepIn(logged) === undefined) continue;
 
-    const before = lastSteps.get(key);
-    lastSteps.set(key, logged);
+    const before = earlier.at(-1);
+    const attempt = repeatsStep(logged, earlier) ? [] : earlier;
+    attempt.push(logged);
+    attempts.set(key, attempt);
     if (before === undefined || running.has(key) || !continues(logged, before)) continue;
+
     // A queue's own line is still needed, to tell which replicas are left.
     const proof = fact.leaving === undefined ? before : logged;
     removals.set(proof, factRecord(proof, undefined, { type: "removed", other: node }));
   }
 
   return removals.size === 0 ? facts : facts.map((logged) => removals.get(logged) ?? logged);
+}
+
+/** Whether a new attempt begins. Versions differ in the order of the steps, but log each once. */
+function repeatsStep({ fact }: LoggedFact, attempt: readonly LoggedFact[]): boolean {
+  return fact.step !== undefined && attempt.some((earlier) => earlier.fact.step === fact.step);
 }
 
 /** Older versions log the second step only queue by queue. */
