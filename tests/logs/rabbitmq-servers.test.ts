@@ -407,6 +407,13 @@ describe.each([
     expect(sentence).toContain("rabbit@c has stopped: add the other logs");
   });
 
+  test("is only a caveat in logs that show no peer coming up", () => {
+    const lines = [...cluster, down(100, "ab")].filter(([, , text]) => !text.endsWith(" up"));
+    const { problems, sentence } = answerIn(logsOf("ab", lines));
+    expect(problems).toEqual([]);
+    expect(sentence).toContain("rabbit@c has stopped: add the other logs");
+  });
+
   test("is over once it is forgotten", () => {
     const { problems, sentence } = answerTo("a", down(100, "a"), ...forget(120, "c"));
     expect(problems.filter(({ until }) => until === undefined)).toEqual([]);

@@ -74,6 +74,7 @@ function isConnectionJustBefore(report: LoggedFact, other: LoggedFact | undefine
 /**
  * A node is also stopped in order to be removed, which only one of the others logs. So it is known
  * to be a member only if it returns, or if no running node's log is missing (rule 1).
+ * Logs in which no peer ever comes up were filtered or rotated, and can't show the latter.
  */
 function reportsOfMembers(links: readonly Link[]): ReadonlySet<LoggedFact> {
   const reports = new Set<LoggedFact>();
@@ -89,11 +90,15 @@ function reportsOfMembers(links: readonly Link[]): ReadonlySet<LoggedFact> {
     ({ source }) => source,
   );
   const aboutPeers = groupBy(open, ({ fact }) => fact.other);
+  const connections = links.flat().filter(isConnection);
+  const withConnections = new Set(connections.map(({ source }) => source));
   for (const report of open) {
     const peers = lastWords.get(report.source) ?? [];
     const away = peers.filter((logged) => !isConnection(logged)).length;
     const witnesses = new Set(aboutPeers.get(report.fact.other)?.map(({ source }) => source));
-    if (witnesses.size + away >= Math.max(USUAL_NODES, peers.length + 1)) reports.add(report);
+    const showsReturns = [...witnesses].some((source) => withConnections.has(source));
+    const hasAllLogs = witnesses.size + away >= Math.max(USUAL_NODES, peers.length + 1);
+    if (showsReturns && hasAllLogs) reports.add(report);
   }
   return reports;
 }
