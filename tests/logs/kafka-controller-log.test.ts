@@ -45,6 +45,12 @@ test.each([[[hears(0, 10, 1)]], [[]]])("epochs without a leader are still told: 
   expect(sentence).toContain("node 2 has had no leader since 10:10:00");
 });
 
+test("a standby without a leader asks for server.log, not for the lost leader's log", () => {
+  const { sentence } = answerTo(hears(0, 1, 1), hears(600, 2, "(none)"));
+  expect(sentence).toContain("add each controller's server.log");
+  expect(sentence).not.toContain("node 1 may have");
+});
+
 test("a leader that is replaced names its successor", () => {
   expect(answerTo(wins(0, 7), replacedBy(60, 8, 3)).leaders).toEqual(["node 3"]);
   expect(answerTo(wins(0, 7), replacedBy(60, 8, "(none)")).leaders).toEqual([]);

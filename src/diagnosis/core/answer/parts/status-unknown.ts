@@ -125,6 +125,10 @@ function ofLeaderlessMembers(
     report.leaders.length === 0 &&
     leaderNamed(report, "followed", report.end - NOTICE_MS, Infinity, names);
   if (followed) return `${own} ${followed}${logsToAdd(missing, report)}`;
+  // Announcements name no members but former leaders, so the caveat says best what to add.
+  const warning = report.cluster.origin?.warning;
+  if (report.logs?.leadersFrom === "announcements" && warning !== undefined)
+    return `${own} Other members, if any, may have one. ${displayText(warning, 400)}`;
   const others = [...report.cluster.nodes.values()].flatMap(({ uuid, isInactive }) =>
     names.includes(uuid) || isInactive || missing === undefined ? [] : uuid,
   );
