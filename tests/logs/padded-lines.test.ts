@@ -69,6 +69,12 @@ describe("a terminal's copy", () => {
     expect(factsOf(withTwoSpaces(folded))).toEqual(factsOf(logs));
   });
 
+  test("keeps a space at its only fold if its short lines are padded", () => {
+    const consul = sampleLogs("consul");
+    const folded = changeLines(consul, (line) => line.match(/.{1,160}/g) ?? "");
+    expect(textOf(changeLines(folded, (line) => line.padEnd(160)))).toBe(textOf(folded));
+  });
+
   test("is still known to be cut off if its short lines are padded", () => {
     const cut = changeLines(sampleLogs("consul"), (line) => line.slice(0, 100).padEnd(100));
     expect(textOf(cut)).toContain("cut off");

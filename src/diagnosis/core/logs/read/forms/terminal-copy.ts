@@ -32,12 +32,21 @@ const PADDING = "    ";
 
 export function terminalCopyForm(first: readonly string[]): LineForm | undefined {
   const lines = first.filter((text) => text.trim() !== "");
-  // A space may be the last character before a fold, but not if every line ends in one.
-  const margin = marginOf(lines);
+  const margin = addedMarginOf(lines);
   const bare = (some: readonly string[]) => some.map((text) => withoutMargin(text, margin));
 
   const form = formOf(bare(lines));
   return form && { ...form, needsPadding: true, add: (more) => form.add(bare(more)) };
+}
+
+/**
+ * The spaces that were added to every line. If the lines were filled to one width, a single space
+ * may instead be the last character before a fold.
+ */
+function addedMarginOf(lines: readonly string[]): number {
+  const margin = marginOf(lines);
+  const areFilled = lines.every(({ length }) => length === lines[0]?.length);
+  return areFilled && margin === 1 ? 0 : margin;
 }
 
 /** Whether the line's own text reaches `width`. A pager may cut a line just after a space. */
