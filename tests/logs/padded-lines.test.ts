@@ -10,6 +10,7 @@ import {
 } from "../support/server/log-samples.ts";
 
 const textOf = (logs: LogLines): string => terminalTextOf(readLines(logs));
+const factsOf = (some: LogLines) => readLines(some).facts.map(({ fact, term }) => [fact, term]);
 const withTwoSpaces = (logs: LogLines): LogLines => changeLines(logs, (line) => `${line}  `);
 
 /** Fills each line up to the width of a terminal in which the longest one fits. */
@@ -61,7 +62,6 @@ test.each([1, 2, 40])("a line with %d spaces is found deep in a large file", (sp
 
 describe("a terminal's copy", () => {
   const logs = sampleLogs("rabbitmq");
-  const factsOf = (some: LogLines) => readLines(some).facts.map(({ fact, term }) => [fact, term]);
 
   test.each([60, 61, 62, 63, 64, 65, 66, 67])("keeps a space at a fold in column %d", (width) => {
     const folded = changeLines(logs, (line) => line.match(new RegExp(`.{1,${width}}`, "g")) ?? "");
@@ -83,7 +83,6 @@ describe("a terminal's copy", () => {
 
 describe.each(["etcd-3.4-json", "faults/etcd-leader-cut-off"])("the JSON of %s", (folder) => {
   const logs = sampleLogs(folder);
-  const factsOf = (some: LogLines) => readLines(some).facts.map(({ fact, term }) => [fact, term]);
   const brokenBy = (piece: RegExp): LogLines =>
     changeLines(logs, (line) => line.match(piece) ?? "");
 
@@ -97,4 +96,11 @@ describe.each(["etcd-3.4-json", "faults/etcd-leader-cut-off"])("the JSON of %s",
     const wrapped = brokenBy(/\S.{0,119}(?= |$)|\S+/g);
     expect(factsOf(pad(wrapped))).toEqual(factsOf(logs));
   });
+});
+
+test.each([90, 140])("JSON may be folded after spaces, and in words longer than %d", (width) => {
+  const logs = sampleLogs("faults/etcd-leader-cut-off");
+  const piece = new RegExp(`.{1,${width}}$|.{0,${width - 1}} |.{${width}}`, "g");
+  const folded = changeLines(logs, (line) => line.match(piece) ?? "");
+  expect(factsOf(folded)).toEqual(factsOf(logs));
 });

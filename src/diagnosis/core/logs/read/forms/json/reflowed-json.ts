@@ -24,6 +24,16 @@ function areFolded(padded: readonly string[]): boolean {
   return endInOneColumn(open) && 2 * filled.length <= open.length;
 }
 
+/**
+ * The width at which `fold -s` has split words that were too long. Unlike `fmt`, it leaves a space
+ * at each other break.
+ */
+function wordLimitOf(padded: readonly string[]): number | undefined {
+  const width = padded.reduce((most, { length }) => Math.max(most, length), 0);
+  const keepsSpaces = padded.some((text) => text.length < width && text.endsWith(" "));
+  return keepsSpaces ? width : undefined;
+}
+
 /** `padded` are the file's first lines, with the spaces at their ends. */
 export function reflowedJsonForm(padded: readonly string[]): LineForm | undefined {
   // A terminal's folds are handled elsewhere.
@@ -34,7 +44,10 @@ export function reflowedJsonForm(padded: readonly string[]): LineForm | undefine
   const records = first.join(" ").split(BETWEEN);
   const whole = records.filter((text) => parseJson(text) !== undefined);
   if (2 * whole.length <= Math.max(records.length, open.length)) return undefined;
+
+  const wordLimit = wordLimitOf(padded);
   const placer = new RecordPlacer();
+  let gap = " ";
   let record = "";
   let line = 0;
   const finish = (): void => {
@@ -45,10 +58,11 @@ export function reflowedJsonForm(padded: readonly string[]): LineForm | undefine
     for (const piece of text.split(BETWEEN)) {
       if (piece.startsWith('{"')) finish();
       if (record === "") line = placer.line;
-      record += record === "" ? piece : ` ${piece}`;
+      record += record === "" ? piece : gap + piece;
       const isWhole = piece.endsWith("}") && parseJson(record) !== undefined;
       if (isWhole || !record.startsWith('{"') || record.length > RECORD_LETTERS) finish();
     }
+    gap = text.length === wordLimit ? "" : " ";
   }, finish);
   const widths = first.map((text) => (text.includes(" ") ? text.length : 0));
   return { ...form, wrapsAt: widths.reduce((most, width) => Math.max(most, width)) };
