@@ -4,8 +4,9 @@ import { shortOrLong } from "./tests/support/core/long.ts";
 import { boundImports } from "./tools/bound-imports.ts";
 
 // A random seed is drawn here, so that all workers get the same one.
-if (process.env["RAFTGLASS_SEED"] === "random")
+if (process.env["RAFTGLASS_SEED"] === "random") {
   process.env["RAFTGLASS_SEED"] = String(1 + Math.floor(Math.random() * 2 ** 31));
+}
 
 const ALL = "{src,server,tests,tools}/**/*.test.{ts,tsx}";
 const LONG = "{src,server,tests,tools}/**/*.{long,timed}.test.ts";
@@ -53,11 +54,13 @@ export default defineConfig(({ mode }) => {
   const isQuick = mode === "quick";
   const skipsLongTag = isQuick && process.env["RAFTGLASS_RUN_TAGGED"] !== "1";
   const quick = project("quick", { include: [ALL], exclude: [LONG], skipsLongTag });
+
   const long = [
     // CI runs these at low priority, where a test may wait minutes for a processor.
     project("long-virtual", { include: LONG_VIRTUAL, timeoutMs: 400_000 }),
     project("long-real", { include: [LONG], exclude: LONG_VIRTUAL }),
   ];
+
   return {
     test: {
       projects: isQuick ? [quick] : [quick, ...long],

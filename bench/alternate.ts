@@ -21,6 +21,7 @@ export async function* alternate(measure: Measure): AsyncGenerator<Outcome> {
       }
       round[side] = results;
     }
+
     rounds.push(round);
     // A machine that gets steadily busier must not always hit the same side.
     order.reverse();

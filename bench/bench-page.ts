@@ -43,15 +43,18 @@ export async function openPage(devtools: Devtools, pixelRatio: number): Promise<
     ...context,
     ...SIZE,
   });
+
   const { sessionId } = await devtools.send<{ sessionId: string }>("Target.attachToTarget", {
     targetId,
     flatten: true,
   });
+
   const send = <T>(method: string, params?: object) => devtools.send<T>(method, params, sessionId);
   const metrics = { ...SIZE, deviceScaleFactor: pixelRatio, mobile: false };
   await send("Emulation.setDeviceMetricsOverride", metrics);
   await send("Page.enable");
   devtools.onFailure(sessionId, (words) => console.error(`The page failed: ${words}`));
+
   // While `Runtime` is enabled, the page works out the source positions of all that it compiles. So
   // it is enabled only at the end, and then reports the exceptions so far, unless the page hangs.
   const reportFailures = (): Promise<unknown> =>
@@ -65,6 +68,7 @@ export async function openPage(devtools: Devtools, pixelRatio: number): Promise<
     }
     return result.value;
   };
+
   const call = (script: (argument: never) => unknown, argument: unknown): string =>
     `(${script.toString()})(${JSON.stringify(argument)})`;
 

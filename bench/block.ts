@@ -36,8 +36,9 @@ export function blockOf(batch: number, traffic: Traffic): Block {
 }
 
 function messageText(number: number, { changing, members }: Traffic): string {
-  if (!changing || number % CHANGE_EVERY !== CHANGE_EVERY >> 1)
+  if (!changing || number % CHANGE_EVERY !== CHANGE_EVERY >> 1) {
     return eventText(number, "append-entries", members);
+  }
   const change = Math.floor(number / CHANGE_EVERY);
   const node = 1 + (Math.floor(change / 2) % 4);
   const role = change % 2 === 0 ? "candidate" : "follower";

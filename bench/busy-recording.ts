@@ -23,10 +23,12 @@ export function busyRecording(messages: number, size: number): string {
     lines.push(JSON.stringify([at - lastAt, "f", JSON.stringify({ type, data, ts, seq })]));
     lastAt = at;
   };
+
   const call = (target: string, details: string, entryCount: number): void => {
     const id = `dnxxtodtoetf-${lines.length.toString(36)}`;
     const payload = { entryCount, leaderCommit: index, prevLogIndex: index, prevLogTerm: TERM };
     send("event", { source: LEADER, target, details, id, payload: { ...payload, term: TERM } });
+
     send("event", {
       source: target,
       target: LEADER,
@@ -39,15 +41,18 @@ export function busyRecording(messages: number, size: number): string {
   const exporters = followers.map((uuid) => `ws://${uuid}:10100/`);
   const nodes = members.map((uuid) => reportOf(uuid, index));
   send("state", { nodes, origin: { kind: "hashicorp/raft", exporters } });
+
   for (let round = 1; lines.length <= messages; round++) {
     at = round * ROUND_MS;
     for (const uuid of followers) call(uuid, "append-entries", ENTRIES_A_ROUND);
     index += ENTRIES_A_ROUND;
     if (round % 10 !== 0) continue;
     for (const uuid of followers) call(uuid, "heartbeat", 0);
-    for (const uuid of members)
+    for (const uuid of members) {
       send("nodechange", { action: "update", node: reportOf(uuid, index) });
+    }
   }
+
   return `${lines.slice(0, 1 + messages).join("\n")}\n`;
 }
 

@@ -30,13 +30,17 @@ function childrenCpuMs(): number {
 export function run([program, ...words]: Words, home: string): Cost {
   const cpu = childrenCpuMs();
   const began = performance.now();
+
   const { status, output, error } = spawnSync(program, words, {
     stdio: ["ignore", "pipe", "pipe", "pipe"],
     maxBuffer: Infinity,
     env: { PATH: process.env["PATH"], HOME: home, LC_ALL: "C" },
   });
+
   const wallMs = performance.now() - began;
-  if (status !== 0 || output[1]?.length === 0)
+  if (status !== 0 || output[1]?.length === 0) {
     throw new Error(`${program} failed: ${error?.message ?? String(output[2])}`);
+  }
+
   return { wallMs, cpuMs: childrenCpuMs() - cpu, memoryMb: Number(String(output[3])) / 1_000 };
 }

@@ -68,6 +68,7 @@ async function dragAround(page: BenchPage, from: Point, over: Promise<unknown>):
     };
     sent.push(mouse("mouseMoved", at));
   }
+
   await Promise.all([...sent, mouse("mouseReleased", at)]);
 }
 
@@ -101,18 +102,23 @@ export async function playScene<Figures>(
     await page.goto(`${pages}/events.html?${query.toString()}`);
     await page.until(() => window.bench.drawn > 0);
   }
+
   await page.evaluate(passFrames, FIRST_FRAMES);
   await sleep(WARM_UP_MS);
   const from = await page.evaluate(pointAt, leader);
-  if (scene === "drag")
+  if (scene === "drag") {
     await page.send("Input.dispatchMouseEvent", { type: "mouseMoved", ...from });
+  }
+
   const figures = await measure(page, (over) =>
     Promise.all([over, scene === "drag" ? dragAround(page, from, over) : crashLeader(demo.url)]),
   );
+
   const hasDragged =
     who === "ours"
       ? (await page.evaluate(pointAt, leader)).x !== from.x
       : await page.evaluate(() => document.querySelector("[data-dragged]") !== null);
+
   const hasElected = ((await findLeader(exporter)) ?? leader) !== leader;
   await page.close();
   demo.close();

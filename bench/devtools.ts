@@ -39,29 +39,38 @@ export async function connect(address: string): Promise<Devtools> {
   const failures = new Map<string, (words: string) => void>();
   const events = new EventEmitter();
   let last = 0;
+
   socket.on("message", (data: Buffer) => {
     const { id, result, error, method, sessionId, params } = JSON.parse(
       data.toString(),
     ) as Incoming;
     const asked = id === undefined ? undefined : pending.get(id);
     if (id !== undefined) pending.delete(id);
-    if (error !== undefined) asked?.reject(new Error(error.message));
-    else asked?.resolve(result);
+
+    if (error !== undefined) {
+      asked?.reject(new Error(error.message));
+    } else {
+      asked?.resolve(result);
+    }
+
     if (method !== undefined) events.emit(method, params);
     if (method === "Runtime.exceptionThrown" && sessionId !== undefined) {
       failures.get(sessionId)?.(params?.exceptionDetails?.exception?.description ?? "unknown");
     }
   });
+
   socket.on("close", () => {
     for (const { reject } of pending.values()) reject(new Error("Chromium is gone."));
     pending.clear();
   });
+
   await once(socket, "open");
   return {
     send: <T>(method: string, params: object = {}, sessionId?: string) =>
       new Promise<T>((resolve, reject) => {
         last += 1;
         const late = setTimeout(() => reject(new Error(`No answer to ${method}.`)), PATIENCE_MS);
+
         pending.set(last, {
           resolve: (result) => {
             clearTimeout(late);
@@ -72,6 +81,7 @@ export async function connect(address: string): Promise<Devtools> {
             reject(error);
           },
         });
+
         socket.send(JSON.stringify({ id: last, method, params, sessionId }));
       }),
     onFailure: (session, listener) => void failures.set(session, listener),

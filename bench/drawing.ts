@@ -33,6 +33,7 @@ async function measure(chromium: MeasuredBrowser, url: string, seconds: number):
   const page = await chromium.newPage();
   await page.goto(url);
   await page.until(() => window.bench.frames > 5);
+
   // Long enough for the flights to fill and for the engine to have compiled what is hot.
   await sleep(sized({ tiny: 150, short: 1_500, full: 2_000 }));
   const look = () => page.evaluate(() => ({ ...window.bench }));
@@ -43,12 +44,14 @@ async function measure(chromium: MeasuredBrowser, url: string, seconds: number):
   const cpu = chromium.cpuMs() - cpuBefore;
   await page.close();
   const frames = after.frames - before.frames;
+
   return { cpuMs: cpu / frames, drawn: (after.drawn - before.drawn) / frames };
 }
 
 export async function benchDrawing(pages: string): Promise<void> {
   const runs = sized({ tiny: 1, short: 1, full: 5 });
   const seconds = sized({ tiny: 0.2, short: 1, full: 3 });
+
   // A comparison of two commits reads only our own figures.
   const hasPeer = sized({ tiny: true, round: false, full: true });
   const rows: string[][] = [];
@@ -59,6 +62,7 @@ export async function benchDrawing(pages: string): Promise<void> {
     const query = `?nodes=${nodes}&packets=${packets}&moving=${moving ? 1 : 0}`;
     const ours: Measured[] = [];
     const peer: Measured[] = [];
+
     // They take turns, so a noisy minute of the machine falls on both.
     for (let run = 0; run < runs; run++) {
       const chromium = await openChromium({ uncapped: true });
@@ -66,11 +70,16 @@ export async function benchDrawing(pages: string): Promise<void> {
       if (hasPeer) peer.push(await measure(chromium, `${pages}/peer.html${query}`, seconds));
       await chromium.close();
     }
+
     const a = median(ours.map(({ cpuMs }) => cpuMs));
     const b = median(peer.map(({ cpuMs }) => cpuMs));
     const what = `${nodes} nodes, ${packets} packets, ${moving ? "moving" : "still"}`;
-    if (hasPeer) judgeRatio(what, [a, "ms"], [b, "force-graph"], ["≤", 1 / factor]);
-    else judgeAlone(what, [a, "ms"]);
+    if (hasPeer) {
+      judgeRatio(what, [a, "ms"], [b, "force-graph"], ["≤", 1 / factor]);
+    } else {
+      judgeAlone(what, [a, "ms"]);
+    }
+
     rows.push([
       `${nodes} / ${packets}`,
       moving ? "moving" : "still",
@@ -79,6 +88,7 @@ export async function benchDrawing(pages: string): Promise<void> {
       median(ours.map(({ drawn }) => drawn)).toFixed(0),
     ]);
   }
+
   const head = ["nodes / packets", "layout", "ours ms", "force-graph ms", "drawn"];
   console.log(table("Drawing: processor milliseconds per frame, all processes", head, rows));
   const chromium = await openChromium({ uncapped: true });

@@ -46,6 +46,7 @@ async function startSide(...flags: readonly string[]): Promise<Side> {
     (await Promise.race([once(child, "message"), over]))[0];
   const hosted = (await next()) as Hosted;
   const writer = new EtcdWriter(hosted.leader.url);
+
   return {
     ...hosted,
     child,
@@ -74,16 +75,20 @@ interface Seen {
 async function watch(port: number): Promise<Seen> {
   const seen: Seen = { facts: new Map(), details: new Set() };
   const socket = new WebSocket(`ws://127.0.0.1:${port}`);
+
   socket.on("message", (data: Buffer) => {
     for (const decoded of decode(data.toString())) {
       if (!decoded.ok) continue;
       const message = decoded.value;
-      if (message.type === "event" && (message.outcome ?? "delivered") === "delivered")
+      if (message.type === "event" && (message.outcome ?? "delivered") === "delivered") {
         seen.details.add(message.details);
-      if (message.type === "nodechange" && message.node.raft !== undefined)
+      }
+      if (message.type === "nodechange" && message.node.raft !== undefined) {
         seen.facts.set(message.node.uuid, message.node.raft);
+      }
     }
   });
+
   await once(socket, "open");
   return seen;
 }
@@ -109,9 +114,12 @@ async function compareRates(proxied: Side, direct: Side): Promise<void> {
   await runRound(proxied);
   const heldBefore = await proxied.heldMb();
   const before = processorMs(proxied);
-  for (let round = 0; round < ROUNDS; round += 1)
-    for (const side of round % 2 === 0 ? [direct, proxied] : [proxied, direct])
+  for (let round = 0; round < ROUNDS; round += 1) {
+    for (const side of round % 2 === 0 ? [direct, proxied] : [proxied, direct]) {
       await runRound(side);
+    }
+  }
+
   const after = processorMs(proxied);
   const rows = [
     [`${CLIENTS} clients`, "many"],
@@ -122,12 +130,14 @@ async function compareRates(proxied: Side, direct: Side): Promise<void> {
     const rateOf = ({ rates }: Side): number => median(rates[load].slice(1));
     judgeRatio(what, [rateOf(proxied), "puts/s"], [rateOf(direct), "direct"], ["≥", 0.7]);
   }
+
   const perPut = (ms: number): number => (ms * 1_000) / (ROUNDS * (PUTS.many + PUTS.one));
   judgeRatio(
     "the proxy's processor time",
     [perPut(after.proxy - before.proxy), "µs/put"],
     [perPut(after.members - before.members), "the members"],
   );
+
   const added = (await proxied.heldMb()) - heldBefore;
   judgeAmount(`memory added by ${ROUNDS + 1} times the puts`, [added, "MB"], ["≤", 2]);
   judgeAmount("peak memory under load", [mostMb(proxied), "MB"], ["<", 150]);
@@ -140,6 +150,7 @@ async function checkViewer(proxied: Side, direct: Side, seen: Seen): Promise<voi
     [...seen.facts.values()].some((raft) => raft.lastEntries?.at(-1)?.label === "last = put");
   await until(isNamed);
   await until(() => [leader, ...followers].every(({ uuid }) => hasAll(seen, uuid, proxied)));
+
   judgeChecks("every put is confirmed and seen", [
     writer.failed === 0,
     direct.writer.failed === 0,
@@ -161,13 +172,16 @@ async function checkStalls(proxied: Side, seen: Seen): Promise<void> {
   process.kill(follower.pid, "SIGCONT");
   const deadline = performance.now() + CATCH_UP_MS;
   let most = frozen;
-  while (!hasAll(seen, follower.uuid, proxied) && performance.now() < deadline)
+  while (!hasAll(seen, follower.uuid, proxied) && performance.now() < deadline) {
     most = Math.max(most, await proxied.heldMb());
+  }
+
   judgeAmount(`memory added by a snapshot of ${SNAPSHOT_MB} MB`, [most - frozen, "MB"], ["≤", 10]);
   judgeChecks("the snapshot arrived", [
     seen.details.has("install-snapshot") || FORM === "tiny",
     hasAll(seen, follower.uuid, proxied),
   ]);
+
   stalled.close();
 }
 

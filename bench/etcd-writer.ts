@@ -30,6 +30,7 @@ export class EtcdWriter {
         await this.put(`key-${left % 1_000}`, value);
       }
     };
+
     const { confirmed } = this;
     const began = performance.now();
     await Promise.all(Array.from({ length: clients }, write));
@@ -44,11 +45,16 @@ export class EtcdWriter {
         isConfirmed = trailers["grpc-status"] === "0";
       });
       call.on("error", reject);
+
       call.on("close", () => {
-        if (isConfirmed) this.confirmed += 1;
-        else this.failed += 1;
+        if (isConfirmed) {
+          this.confirmed += 1;
+        } else {
+          this.failed += 1;
+        }
         resolve();
       });
+
       call.resume();
       call.end(putRequest(key, value));
     });

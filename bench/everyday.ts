@@ -85,6 +85,7 @@ function ourCosts(chromium: MeasuredBrowser, sites: Sites, seconds: number): Pro
     await page.send("Input.dispatchKeyEvent", { ...space, type: "keyUp" });
     await page.until(() => window.raftglass.isPaused);
     await exporter.send({ type: "heartbeats", seconds: 1 });
+
     return { live, quiet, frames, paused: await costOf(chromium, beat()) };
   });
 }
@@ -99,11 +100,13 @@ function writeCosts(chromium: MeasuredBrowser, sites: Sites, seconds: number, ha
       toggle?.click();
       return false;
     }, hasLog);
+
     if (hasLog) await page.until(() => document.querySelector(".log-row .committed") !== null);
     // Until the columns are full, and move with each write.
     await exporter.send({ type: "writes", seconds: 2 * WARM_UP_S });
     const cost = await costOf(chromium, exporter.send({ type: "writes", seconds }));
     if (!hasLog) return { cost, changes: 0 };
+
     await sleep(REST_MS);
     return { cost, changes: await page.evaluate(countLogChanges, WATCHED_MS) };
   });
@@ -127,16 +130,19 @@ async function playgroundCost(chromium: MeasuredBrowser, sites: Sites, seconds: 
   await page.goto(`${sites.app}#run=${encodeRun({ setup: briskCluster(1), actions, until: 3e6 })}`);
   await page.until(() => document.querySelector(".ring-server") !== null);
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
+
   await page.until(() => {
     const button = document.querySelector<HTMLElement>(".play-pause");
     const isPlaying = button?.textContent.includes("Pause") === true;
     if (!isPlaying) button?.click();
     return isPlaying;
   });
+
   await page.until(() => document.querySelector(".message")?.getAnimations().length === 1);
   await sleep(WARM_UP_S * 1_000);
   const cost = await costOf(chromium, sleep(seconds * 1_000));
   await page.close();
+
   return cost;
 }
 
@@ -160,23 +166,28 @@ export async function benchEveryday(sites: Sites): Promise<void> {
     );
     await chromium.close();
   }
+
   for (const phase of ["live", "paused", "quiet", "playground"] as const) {
     const cost = median(ours.map((each) => each[phase]));
     judgeRatio(PHASES[phase], [cost, "ms/s"], [median(peer), "force-graph"], ["≤", TARGETS[phase]]);
   }
+
   judgeAmount(
     "painted while quiet",
     [median(ours.map(({ frames }) => frames)), "frames"],
     ["≤", 0],
   );
+
   const of = (name: keyof (typeof writes)[number]): number =>
     median(writes.map((run) => run[name]));
+
   judgeRatio(
     "writes, with the log",
     [of("cost"), "ms/s"],
     [of("folded"), "log folded"],
     ["≤", 1.2],
   );
+
   judgeAmount("log redrawn while quiet", [of("changes"), "times"], ["≤", 0]);
   console.log(`\nA page that only receives the heartbeats: ${median(empty).toFixed(0)} ms/s.`);
 }

@@ -35,6 +35,7 @@ export async function benchExporterCost(): Promise<void> {
   const exporting = new ExportedRaft();
   const plain = new ExportedRaft(exporting);
   process.once("exit", () => [plain, exporting].forEach((cluster) => cluster.remove()));
+
   async function compare(what: string, per: "s" | "write", target: Target): Promise<void> {
     const [ours, peer] = await Promise.all([measure(exporting, per), measure(plain, per)]);
     judgeRatio(what, [ours, `µs/${per}`], [peer, "no exporter"], target);

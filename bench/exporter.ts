@@ -59,12 +59,14 @@ function send(request: ExporterRequest): Promise<Sent> {
   if (request.type === "blast") return blast(request.messages, request.batch);
   if (request.type === "flood") return flood(request.perSecond, request.batch, request.seconds);
   if (request.type === "stamped") return stamped(request.perSecond, request.seconds);
+
   if (request.type === "writes") {
     return eachSecond(request.seconds, () => {
       lastIndex += 1;
       return writeTexts(lastIndex);
     });
   }
+
   return eachSecond(request.seconds, heartbeatTexts);
 }
 
@@ -73,6 +75,7 @@ async function write(bytes: Buffer): Promise<void> {
   const to = stream;
   if (to === undefined || to.destroyed) throw new Error("No viewer is connected.");
   if (to.write(bytes)) return;
+
   await new Promise<void>((resolve) => {
     const go = (): void => {
       to.off("drain", go);
@@ -103,11 +106,13 @@ async function flood(perSecond: number, batch: number, seconds: number): Promise
     const due = Math.floor((elapsed * perSecond) / 1_000 / batch);
     const pieces: Buffer[] = [];
     for (; frames < due; frames++) pieces.push(endless.next().value as Buffer);
-    for (; changes * CHANGE_MS < elapsed; changes++)
+    for (; changes * CHANGE_MS < elapsed; changes++) {
       pieces.push(frameOf(change(changes, announced)));
+    }
     await write(Buffer.concat(pieces));
     await sleep(SLICE_MS);
   }
+
   const messages = frames * batch + changes;
   return { began, ended: now(), messages, changes, announced: [...announced.values()] };
 }
@@ -132,6 +137,7 @@ async function stamped(perSecond: number, seconds: number): Promise<Sent> {
     if (texts.length > 0) await write(Buffer.concat(texts));
     await sleep(1);
   }
+
   return { began, ended: now(), messages: sent, changes: 0, announced: [] };
 }
 
@@ -153,6 +159,7 @@ async function eachSecond(
       await sleep(REPLY_MS);
     }
   }
+
   await sleep(Math.max(0, began + seconds * 1_000 - now()));
   return { began, ended: now(), messages: sent, changes: 0, announced: [] };
 }

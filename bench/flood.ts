@@ -67,6 +67,7 @@ async function flood(sites: Sites, each: (typeof CASES)[number], seconds: number
   const page = await openViewer(chromium, sites, "ours", exporter.url, meterInput, rememberLittle);
   const hands = await inputs(page);
   const over = new AbortController();
+
   const using = (async () => {
     for (let step = 0; !over.signal.aborted; step++) {
       const next = sleep(INPUT_EVERY_MS);
@@ -74,6 +75,7 @@ async function flood(sites: Sites, each: (typeof CASES)[number], seconds: number
       await next;
     }
   })();
+
   const heapMb: number[] = [];
   const watching = (async () => {
     while (!over.signal.aborted) {
@@ -81,6 +83,7 @@ async function flood(sites: Sites, each: (typeof CASES)[number], seconds: number
       await sleep(1_000);
     }
   })();
+
   const { perSecond, batch } = each;
   const sent = await exporter.send({ type: "flood", perSecond, batch, seconds });
   const lagMs = await caughtUp(page, sent);
@@ -90,6 +93,7 @@ async function flood(sites: Sites, each: (typeof CASES)[number], seconds: number
   await page.close();
   exporter.close();
   await chromium.close();
+
   return outcome;
 }
 
@@ -125,13 +129,16 @@ async function outcomeOf(
   await page.until(() => document.querySelector(".node-row") !== null);
   await sleep(500);
   const rows = await page.evaluate(rowsOfNodes);
-  if (counted === 0 || capShown === "" || rows.length === 0)
+  if (counted === 0 || capShown === "" || rows.length === 0) {
     throw new Error("The panels no longer show what this benchmark reads from them.");
+  }
+
   const areNodesRight =
     rows.length === sent.announced.length &&
     sent.announced.every(({ name, role, address }) =>
       rows.some((row) => row.name === name && row.address === address && row.role === wordOf(role)),
     );
+
   const settled = await heapOf(page, true);
   return { sent, lagMs, counted, areNodesRight, delays, heapMb: [...heapMb, settled], capShown };
 }
@@ -160,11 +167,13 @@ export async function benchFlood(sites: Sites): Promise<void> {
       each,
       seconds,
     );
+
     const pace = (sent.messages * 1_000) / (sent.ended - sent.began);
     const slowest = Math.max(...delays);
     const what = `${whole(each.perSecond)}/s`;
     judgeDelay(`${what}: slowest input`, slowest, ANSWER_MS);
     judgeAmount(`${what}: heap`, [Math.max(...heapMb), "MB"], ["≤", HEAP_LIMIT_MB]);
+
     // On slow cores even a bare page falls behind, so `taking-in` judges the pace beside one.
     judgeRatio(`${what}: taken in`, [pace, "/s"], [each.perSecond, "the pace offered"]);
     judgeChecks(`${what}: loses nothing`, [
@@ -172,6 +181,7 @@ export async function benchFlood(sites: Sites): Promise<void> {
       areNodesRight,
       /of 262,144 messages stored/.test(capShown),
     ]);
+
     rows.push([
       each.name,
       whole(pace),
@@ -183,6 +193,7 @@ export async function benchFlood(sites: Sites): Promise<void> {
       capShown,
     ]);
   }
+
   const head = [
     "stream",
     "taken in /s",
@@ -193,5 +204,6 @@ export async function benchFlood(sites: Sites): Promise<void> {
     `heap in MB, most / settled (≤ ${HEAP_LIMIT_MB})`,
     "the page says",
   ];
+
   console.log(table(`Flood of ${seconds} s`, head, rows));
 }

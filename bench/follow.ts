@@ -69,6 +69,7 @@ async function follow(logs: Logs, measured: number): Promise<Followed> {
     const openedMs = (await leads(elections - 1)) - began;
     const delays: number[] = [];
     await sleep(sized({ tiny: 200, full: 3_000 }));
+
     for (let turn = elections; turn < elections + measured; turn += 1) {
       const shown = leads(turn);
       await sleep(APART_MS.measured);
@@ -79,6 +80,7 @@ async function follow(logs: Logs, measured: number): Promise<Followed> {
       }
       delays.push((await shown) - at);
     }
+
     const slow = Math.max(delays[0] ?? 0, percentile(delays, 0.9));
     judgeDelay(`after ${name}`, slow, AIM_MS);
     return { name, openedMs, delays };
@@ -93,8 +95,11 @@ async function follow(logs: Logs, measured: number): Promise<Followed> {
 function whenShown(text: string): Promise<number> {
   return new Promise((resolve) => {
     const look = (): void => {
-      if (document.querySelector(".status-headline")?.textContent === text) resolve(Date.now());
-      else requestAnimationFrame(look);
+      if (document.querySelector(".status-headline")?.textContent === text) {
+        resolve(Date.now());
+      } else {
+        requestAnimationFrame(look);
+      }
     };
     look();
   });
@@ -104,8 +109,10 @@ export async function benchFollow(): Promise<void> {
   const all: Followed[] = [];
   const lengths = [5, 500, 5_000, 50_000];
   const busy = sized({ tiny: [5], short: [5, 5_000], round: lengths, full: lengths }).map(busyEtcd);
-  for (const logs of [...busy, QUIET_PFSD])
+  for (const logs of [...busy, QUIET_PFSD]) {
     all.push(await follow(logs, sized({ tiny: 1, short: 4, full: 20 })));
+  }
+
   const shortest = median(all[0]?.delays ?? []);
   const rows = all.map((each) => [
     each.name,
@@ -115,6 +122,7 @@ export async function benchFollow(): Promise<void> {
     (median(each.delays) / shortest).toFixed(1),
     `${whole(percentile(each.delays, 0.9))} ms`,
   ]);
+
   const head = ["before", "opening", "first", "median", "times row 1", "p90"];
   console.log(table("Following: from a new line to the header", head, rows));
 }

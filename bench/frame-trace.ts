@@ -20,6 +20,7 @@ export async function traceFrames(devtools: Devtools): Promise<FrameTrace> {
     transferMode: "ReturnAsStream",
     traceConfig: { includedCategories: ["viz"], excludedCategories: ["*"] },
   });
+
   return {
     async stop() {
       const [{ stream, dataLossOccurred }] = await Promise.all([
@@ -27,6 +28,7 @@ export async function traceFrames(devtools: Devtools): Promise<FrameTrace> {
         devtools.send("Tracing.end"),
       ]);
       if (dataLossOccurred) throw new Error("Chromium lost a part of its trace.");
+
       const text = await readStream(devtools, stream);
       const { traceEvents } = JSON.parse(text) as { traceEvents: readonly TraceEvent[] };
       return traceEvents
@@ -45,6 +47,7 @@ async function readStream(devtools: Devtools, handle: string): Promise<string> {
     text += data;
     if (eof) break;
   }
+
   await devtools.send("IO.close", { handle });
   return text;
 }

@@ -29,6 +29,7 @@ export async function inputs(page: BenchPage): Promise<Inputs> {
     // Later pages of this browser are measured as a first visit finds them.
     localStorage.removeItem("raftglass.panel.live");
   });
+
   const tabs = new Map<string, Spot>();
   for (const name of TABS) tabs.set(name, await page.evaluate(middleOf, `[data-tab="${name}"]`));
   const stage = await page.evaluate(middleOf, "#graph");
@@ -38,14 +39,17 @@ export async function inputs(page: BenchPage): Promise<Inputs> {
     await page.send("Input.dispatchMouseEvent", { ...button, type: "mousePressed" });
     await page.send("Input.dispatchMouseEvent", { ...button, type: "mouseReleased" });
   };
+
   const strike = async (key: object): Promise<void> => {
     await page.send("Input.dispatchKeyEvent", { ...key, type: "rawKeyDown" });
     await page.send("Input.dispatchKeyEvent", { ...key, type: "keyUp" });
   };
+
   const showTab = async (name: string): Promise<void> => {
     const spot = tabs.get(name);
     if (spot !== undefined) await press(spot);
   };
+
   return {
     showTab,
     // A press on the stage, two keys that walk its nodes, then another panel.

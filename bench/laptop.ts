@@ -49,6 +49,7 @@ async function timeDrag(page: BenchPage, act: Act): Promise<{ ms: number }> {
     await sleep(DRAG_MS);
     return (await readMainMs()) / ((await painted()) - before);
   };
+
   const watching = watch();
   await act(watching);
   return { ms: await watching };
@@ -67,13 +68,18 @@ async function measure(pages: string, { emulatesGpu, ...take }: Case): Promise<v
       checks.push(played.hasHappened);
     }
   }
+
   checks.push((await chromium.hasGpu()) === emulatesGpu);
   await chromium.close();
   const setup = `${emulatesGpu ? "emulated" : "no"} GPU, pixel ratio ${take.pixelRatio}`;
   const what = `${setup}: main thread`;
   const figure: Figure = [median(costs.ours), isDrag ? "ms/frame" : "ms"];
-  if (costs.peer.length === 0) judgeAlone(what, figure);
-  else judgeRatio(what, figure, [median(costs.peer), "force-graph"]);
+  if (costs.peer.length === 0) {
+    judgeAlone(what, figure);
+  } else {
+    judgeRatio(what, figure, [median(costs.peer), "force-graph"]);
+  }
+
   judgeChecks(`${setup}: the ${take.scene} took place so`, checks);
 }
 

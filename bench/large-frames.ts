@@ -79,6 +79,7 @@ export async function benchLargeFrames(): Promise<void> {
       ours.push((await relayingMs(text)) / megabytes);
       parsing.push(parsingMs(text) / megabytes);
     }
+
     judgeRatio(what, [median(ours), "ms/MB"], [median(parsing), "parsing"]);
   }
 }

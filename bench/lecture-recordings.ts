@@ -51,6 +51,7 @@ function recordDemo(): string {
   let next = { at: 0, call: (): void => {} };
   const add = (wire: string): void => void lines.push(write(instant(now), "f", wire));
   add(messages.initialState(world, DEMO_START));
+
   runInRealTime({
     world,
     speed: 1,
@@ -68,9 +69,11 @@ function recordDemo(): string {
       for (const wire of messages.takeNew(after, DEMO_START + now)) add(wire);
     },
   });
+
   while (now < DEMO_MINUTES * 60_000) {
     now = next.at;
     next.call();
   }
+
   return lines.join("");
 }

@@ -26,6 +26,7 @@ function timeStatus(path: string, home: string): { mainMs: number; cpuMs: number
     encoding: "utf8",
     env: { HOME: home },
   });
+
   // The exit code tells the cluster's health, and a recording may end in a fault.
   if (stdout === "" || stderr !== "") throw new Error(`status gave no answer: ${stderr}`);
   const [mainNs, allMicros] = JSON.parse(output[3] ?? "") as [number, number];

@@ -77,10 +77,12 @@ function benchBundle(folder: string): void {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(path, text);
   }
+
   const archive = join(folder, "bundle.tar.xz");
   run(["tar", "-I", "xz -1", "-cvf", archive, "-C", folder, "bundle"], folder);
   const pipe: Words = ["sh", "-c", 'tar -xOf "$0" | grep -cE "$1"', archive, WORDS];
   const [ours = 0, peer = 0] = costsOf([history(archive), pipe], folder).map(({ cpuMs }) => cpuMs);
+
   judgeRatio(
     `bundle of ${whole(PODS)} pods: processor`,
     [ours, "ms"],
@@ -93,6 +95,7 @@ function compareWithPeers(name: string, files: readonly string[], home: string):
   const commands: Words[] = [history(...files), ["grep", "-cE", WORDS, ...files]];
   const [ours, grep, lnav] = costsOf([...commands, ...viewer(files)], home);
   if (ours === undefined || grep === undefined) throw new Error("A command did not run.");
+
   compareWithLnav(name, ours, lnav);
   judgeRatio(
     `${name}: processor`,
@@ -100,6 +103,7 @@ function compareWithPeers(name: string, files: readonly string[], home: string):
     [Math.max(TICK_MS, grep.cpuMs), "grep"],
     TARGETS.grep,
   );
+
   return ours;
 }
 

@@ -21,6 +21,7 @@ export function* logOf(member: number, bytes: number): Generator<string> {
       lines.push(line);
       length += line.length;
     }
+
     if (length < 1e6) continue;
     written += length;
     yield lines.join("");
@@ -38,19 +39,23 @@ function line(at: number, caller: string, msg: string, more: object = {}): strin
 function chatter(n: number, at: number): string {
   const key = `/registry/pods/namespace-${n % 97}/pod-${n % 7_919}`;
   const took = `${100 + (n % 900)}.${n % 1_000}ms`;
-  if (n % 500 === 1)
+  if (n % 500 === 1) {
     return line(at, "etcdserver/raft.go:415", "leader failed to send out heartbeat on time", {
       to: IDS[n % 3],
       "heartbeat-interval": "100ms",
       "expected-duration": "200ms",
       "exceeded-duration": took,
     });
-  if (n % 50 === 2)
+  }
+
+  if (n % 50 === 2) {
     return line(at, "mvcc/kvstore_compaction.go:66", "finished scheduled compaction", {
       "compact-revision": n,
       took,
     });
-  if (n % 3 === 0)
+  }
+
+  if (n % 3 === 0) {
     return line(at, "traceutil/trace.go:171", `trace[${n * 7_919}] transaction`, {
       detail: `{read_only:false; response_revision:${n}; number_of_response:1; }`,
       duration: took,
@@ -59,6 +64,8 @@ function chatter(n: number, at: number): string {
       steps: [`trace[${n * 7_919}] 'process raft request'  (duration: ${took})`],
       step_count: 1,
     });
+  }
+
   return line(at, "etcdserver/util.go:170", "apply request took too long", {
     level: "warn",
     took,
@@ -86,6 +93,7 @@ export function electionLines(member: number, turn: number, at: number): readonl
       raft(5, `raft.node: ${id} elected leader ${winner} at term ${term}`),
     ];
   }
+
   return [
     raft(0, `${id} became candidate at term ${term}`),
     ...others.map((other) =>
@@ -106,6 +114,7 @@ export function* bundleFiles(pods: number): Generator<readonly [name: string, te
         const name = `app-${(Math.imul(pod * 7 + (n % 7), 2_654_435_761) >>> 0).toString(36)}`;
         return write(name, new Date(START + n * 7_919 + pod).toISOString(), n);
       }).join("");
+
     const items = repeat(
       100,
       (name, time, n) =>
@@ -113,6 +122,7 @@ export function* bundleFiles(pods: number): Generator<readonly [name: string, te
         `  message: ${name} ${n % 5 === 0 ? "became leader" : "pulled its image"}\n`,
     );
     for (const kind of ["events", "pod"]) yield [`${folder}/${kind}.yaml`, `---\nitems:\n${items}`];
+
     const lines = repeat(
       200,
       (name, time, n) =>
@@ -121,10 +131,13 @@ export function* bundleFiles(pods: number): Generator<readonly [name: string, te
           ? `leaderelection.go:325] error retrieving resource lock ${name}: connection refused\n`
           : `reflector.go:436] watch of *v1.ConfigMap ${name} ended with: too old version ${n}\n`),
     );
+
     yield [`${folder}/logs/current.log`, lines];
   }
-  for (const [member, name] of MEMBERS.entries())
+
+  for (const [member, name] of MEMBERS.entries()) {
     yield [`namespaces/etcd/pods/${name}/logs/current.log`, [...logOf(member, 1)].join("")];
+  }
 }
 
 const PFSD_PEERS = ["10.0.0.1", "10.0.0.2", "10.0.0.3"];
@@ -142,9 +155,12 @@ export function quietPfsdLines(member: number, from: number, until: number): rea
     ...pfsdElectionLines(member, 0, from + 5_000),
     pfsdLine(from + 6_000, `raft: New configuration applied: ${nodes.join(" ")} `),
   ];
-  for (let at = from + 60_000; at <= until; at += 60_000)
-    for (const ip of PFSD_PEERS.toSpliced(member, 1))
+  for (let at = from + 60_000; at <= until; at += 60_000) {
+    for (const ip of PFSD_PEERS.toSpliced(member, 1)) {
       lines.push(pfsdLine(at, `pnetserver: Got Ping from Node:%!(EXTRA globals.Node=${ip}:22081)`));
+    }
+  }
+
   return lines;
 }
 

@@ -32,6 +32,7 @@ async function open(site: string, files: readonly string[]): Promise<Opened> {
   await page.goto(site);
   await page.until(() => document.querySelector('input[type="file"]') !== null);
   await sleep(sized({ tiny: 200, full: 1_000 }));
+
   await page.evaluate(() => {
     window.delays = [0];
     let before = performance.now();
@@ -42,6 +43,7 @@ async function open(site: string, files: readonly string[]): Promise<Opened> {
     };
     requestAnimationFrame(look);
   });
+
   const cpu = chromium.cpuMs();
   const memory = chromium.memoryMb();
   const began = performance.now();
@@ -57,6 +59,7 @@ async function open(site: string, files: readonly string[]): Promise<Opened> {
   const [stillMs = Number.NaN] = await page.evaluate(() => window.delays);
   await page.close();
   await chromium.close();
+
   return { ...opened, memoryMb: most - memory, stillMs };
 }
 
@@ -79,12 +82,14 @@ function judgePage(all: readonly Opened[], commandMs: number): void {
   const wallMs = of((opened) => opened.wallMs);
   const cpuMs = of((opened) => opened.cpuMs);
   const memoryMb = of((opened) => opened.memoryMb);
+
   judgeRatio(
     "three logs in the page",
     [wallMs, "ms", cpuMs],
     [commandMs, "the command"],
     ["≤", LIMITS.timesCommand],
   );
+
   judgeAmount("three logs in the page: added memory", [memoryMb, "MB"], ["≤", LIMITS.memoryMb]);
   const cpu = seconds(cpuMs);
   const still = seconds(of(({ stillMs }) => stillMs));

@@ -20,8 +20,10 @@ export function recordingOf(messages: number, numbered = false): string {
     addr: `10.0.0.${n}:67890`,
     state: n === 0 ? "leader" : "follower",
   }));
+
   const lines = [headerLine({ title: "a million messages" })];
   lines.push(write(instant(0), "f", JSON.stringify({ type: "state", data: { nodes } })));
+
   for (let n = 1; n < messages; n++) {
     const content =
       n % CHANGE_EVERY === 0
@@ -31,9 +33,11 @@ export function recordingOf(messages: number, numbered = false): string {
             uuidOf(n * 7 + 1 + (n % 4)),
             n % 3 === 0 ? "append-entries" : "heartbeat",
           );
+
     const message = numbered ? { ...content, seq: n, ts: 1_790_000_000_000 + n * 3.6 } : content;
     lines.push(write(instant((n * HOUR_MS) / messages), "f", JSON.stringify(message)));
   }
+
   return lines.join("");
 }
 
@@ -58,6 +62,7 @@ export function measureParsing(text: string, messages = MESSAGES): number {
       count += 1;
     }
   }
+
   if (count !== messages) throw new Error(`${count} lines were read.`);
   return performance.now() - before;
 }

@@ -55,6 +55,7 @@ async function compare(
         site.close();
       }
     }
+
     const peer = [median(times.ordinary), "the ordinary page"] as const;
     judgeRatio(`the ${page}'s page in ${engine}`, [median(times.single), "ms"], peer, ["≤", SHARE]);
   }
@@ -65,6 +66,7 @@ export async function benchOneFile(): Promise<void> {
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
   await writePages(folder, (await startExporter()).url);
   const chromium = await openChromium({ uncapped: false });
+
   await compare("Chromium", folder, async (url) => {
     const page = await chromium.newPage();
     await page.goto(url);
@@ -73,10 +75,12 @@ export async function benchOneFile(): Promise<void> {
     await page.close();
     return ms;
   });
+
   await chromium.close();
   // A browser test already shows that WebKit can be driven.
   if (FORM === "tiny") return;
   if (!HAS_WEBKIT) return console.log(NO_WEBKIT);
+
   const webkit = await WebKit.start();
   await compare("WebKit", folder, async (url) => {
     await webkit.open(url);
@@ -84,5 +88,6 @@ export async function benchOneFile(): Promise<void> {
     await webkit.open("about:blank");
     return ms;
   });
+
   webkit.close();
 }

@@ -33,16 +33,23 @@ export function buildCommit(hash: string): string {
   const lock = execFileSync("git", ["show", `${hash}:${LOCK}`], { maxBuffer: Infinity });
   const sharesPackages = lock.equals(readFileSync(LOCK));
   const folder = resolve(BUILDS, sharesPackages ? hash : `${hash}-own-packages`);
+
   // A build that is interrupted leaves no stamp.
   const stamp = join(folder, "dist/complete");
   if (existsSync(stamp)) return folder;
+
   console.log(`Building ${hash} in ${folder}.`);
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   const archive = execFileSync("git", ["archive", hash], { maxBuffer: Infinity });
   execFileSync("tar", ["-xf", "-"], { cwd: folder, input: archive });
-  if (sharesPackages) symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
-  else runIn(folder, "npm", ...INSTALL);
+
+  if (sharesPackages) {
+    symlinkSync(resolve("node_modules"), join(folder, "node_modules"));
+  } else {
+    runIn(folder, "npm", ...INSTALL);
+  }
+
   runIn(folder, process.execPath, ...VITE);
   writeFileSync(stamp, "");
   return folder;

@@ -10,9 +10,11 @@ export async function servePages(folder: string): Promise<{ url: string; close()
     response.setHeader("Cross-Origin-Opener-Policy", "same-origin");
     serve(request, response);
   });
+
   await new Promise<void>((resolve) => {
     server.listen(0, "127.0.0.1", resolve);
   });
   const { port } = server.address() as AddressInfo;
+
   return { url: `http://127.0.0.1:${port}`, close: () => void server.close() };
 }

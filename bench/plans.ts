@@ -39,10 +39,12 @@ async function runInChild(
     // JSON would turn NaN and Infinity into null.
     serialization: "advanced",
   });
+
   closeWithUs(child);
   const received: Result[] = [];
   child.on("message", (all: Result[]) => received.push(...all));
   const [code] = (await once(child, "close")) as [number | null];
+
   return code === 0 && received.length > 0 ? received : "crashed";
 }
 
@@ -60,8 +62,12 @@ export const BESIDE_PEERS: Plan = {
 
 export function againstCommit(hash: string, bundlesSources: boolean): Plan {
   const roots = { ours: ROOT, theirs: buildCommit(hash) };
-  if (bundlesSources) buildBenchmarks(roots.theirs);
-  else copyBenchmarks(roots.theirs);
+  if (bundlesSources) {
+    buildBenchmarks(roots.theirs);
+  } else {
+    copyBenchmarks(roots.theirs);
+  }
+
   const form = FORM === "full" ? "round" : FORM;
   return {
     title: `Against ${hash}`,

@@ -14,12 +14,15 @@ export interface Exporter {
 export async function startExporter(members = NODES.length): Promise<Exporter> {
   const child = fork(fileURLToPath(new URL("exporter.js", import.meta.url)), [`${members}`]);
   const over = ended(child);
+
   const next = async (): Promise<Answer> => {
     const [answer] = (await Promise.race([once(child, "message"), over])) as [Answer];
     return answer;
   };
+
   const first = await next();
   if (first.type !== "port") throw new Error("The exporter did not say where it listens.");
+
   return {
     url: `ws://127.0.0.1:${first.port}`,
     async send(request) {

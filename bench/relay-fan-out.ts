@@ -39,17 +39,23 @@ async function fanOut(start: Start, protocols: string[], bursts: number): Promis
   const wanted = isCounting ? burst.length : BURST;
   const hasAll = (viewer: Counting | Reading): boolean =>
     ("bytes" in viewer ? viewer.bytes : viewer.frames) >= wanted;
+
   const clear = (): void => {
     for (const viewer of viewers) {
-      if ("bytes" in viewer) viewer.bytes = 0;
-      else viewer.frames = 0;
+      if ("bytes" in viewer) {
+        viewer.bytes = 0;
+      } else {
+        viewer.frames = 0;
+      }
     }
   };
+
   const send = async (): Promise<void> => {
     clear();
     await upstream.write(burst);
     await until(() => viewers.every(hasAll));
   };
+
   // Until what is hot is compiled.
   for (let warm = 0; warm < sized({ tiny: 1, full: 10 }); warm += 1) await send();
   const cpuBefore = cpuMsOf(serving.child.pid);
@@ -61,6 +67,7 @@ async function fanOut(start: Start, protocols: string[], bursts: number): Promis
   for (const viewer of viewers) viewer.close();
   serving.child.kill();
   upstream.close();
+
   return { perCpuSecond, perSecond };
 }
 
@@ -74,14 +81,17 @@ export async function benchFanOut(): Promise<void> {
     plain.push(await fanOut(startRelay, [], bursts));
     batched.push(await fanOut(startRelay, ["raftglass.v1"], bursts));
   }
+
   const rate = (runs: readonly Fanned[]): number =>
     median(runs.map(({ perCpuSecond }) => perCpuSecond));
+
   judgeRatio(
     "frames per processor second",
     [rate(plain), "/s"],
     [rate(bare), "a bare loop"],
     ["≥", LEAST_SHARE],
   );
+
   const rows = (
     [
       ["a bare ws loop", bare],
@@ -94,11 +104,13 @@ export async function benchFanOut(): Promise<void> {
     (rate(runs) / rate(bare)).toFixed(2),
     whole(median(runs.map(({ perSecond }) => perSecond))),
   ]);
+
   const head = [
     `one exporter to ${VIEWERS} viewers`,
     "frames delivered for a second of the processor",
     `of the bare loop (≥ ${LEAST_SHARE})`,
     "frames/s",
   ];
+
   console.log(table("Relay: fan-out, the same frames and sockets", head, rows));
 }

@@ -34,6 +34,7 @@ async function stream(upstream: RelayUpstream, seconds: number): Promise<readonl
     if (texts.length > 0) writes.push(upstream.write(Buffer.concat(texts)));
     await sleep(SLICE_MS);
   }
+
   return Promise.all(writes);
 }
 
@@ -48,11 +49,13 @@ export async function benchSlowViewers(): Promise<void> {
   const serving = await startRelay(upstream.url);
   await until(() => upstream.isConnected);
   await sleep(SETTLE_MS);
+
   const quick = await Promise.all(
     Array.from({ length: QUICK }, (_, index) =>
       readingViewer(serving.port, index % 2 === 0 ? [] : ["raftglass.v1"]),
     ),
   );
+
   const measure = async () => {
     await sleep(sized({ tiny: 100, full: SETTLE_MS }));
     for (const viewer of quick) {
@@ -64,25 +67,30 @@ export async function benchSlowViewers(): Promise<void> {
     const lags = quick.flatMap((viewer) => viewer.lags);
     return { write: percentile(writes, 0.99), lag: percentile(lags, 0.99) };
   };
+
   // A cold relay would be too easy to match.
   await stream(upstream, seconds / 2);
   const alone = await measure();
   const stalled = await Promise.all(
     Array.from({ length: STALLED }, () => stalledViewer(serving.port)),
   );
+
   // First the systems' own buffers swallow megabytes for each: until then nobody is stalled.
   for (let waited = 0; waited < sized({ tiny: 1, full: 15 }); waited += 1) {
     await stream(upstream, 1);
     if ((await figure(serving.port, "viewers_slow_total")) >= STALLED) break;
   }
+
   const { write, lag } = await measure();
   const slow = await figure(serving.port, "viewers_slow_total");
+
   judgeRatio(
     "the exporter's write, p99",
     [write, "ms"],
     [alone.write, "none stalled"],
     ["≤", MOST_RATIO],
   );
+
   judgeRatio("the readers' lag, p99", [lag, "ms"], [alone.lag, "none stalled"], ["≤", MOST_RATIO]);
   judgeAmount("peak memory", [mostMb(serving), "MB"], ["<", MEMORY_MB]);
   const areServed = quick.every(({ frames }) => frames >= PER_SECOND * seconds * 0.95);

@@ -57,13 +57,18 @@ export async function readingViewer(port: number, protocols: string[]): Promise<
   socket.on("close", (code) => {
     viewer.code = code;
   });
+
   socket.on("message", (data: Buffer) => {
     const text = data.toString("utf8");
-    if (protocols.length > 0) viewer.frames += framesIn(text);
-    else viewer.frames += 1;
+    if (protocols.length > 0) {
+      viewer.frames += framesIn(text);
+    } else {
+      viewer.frames += 1;
+    }
     const ts = STAMP.exec(text)?.[1];
     if (ts !== undefined) viewer.lags.push(performance.timeOrigin + performance.now() - Number(ts));
   });
+
   await once(socket, "open");
   return viewer;
 }

@@ -53,6 +53,7 @@ function saved(lines: readonly string[]): Saved {
     keyframe = `${JSON.stringify([0, "k", lastState])}\n`;
     text = "";
   }
+
   return { chunks, unsaved: text, until: at };
 }
 
@@ -61,6 +62,7 @@ async function store({ chunks, unsaved, until, url }: Saved & { url: string }): 
   const id = "bench";
   const start = Date.now() - until;
   const opening = indexedDB.open("raftglass", 1);
+
   opening.addEventListener("upgradeneeded", () => {
     const sessions = opening.result.createObjectStore("sessions", { keyPath: "id" });
     sessions.put({ id, source: url, from: start, until: start + until });
@@ -71,6 +73,7 @@ async function store({ chunks, unsaved, until, url }: Saved & { url: string }): 
       ofChunks.put({ id, number, packed: bytes, letters, hasKeyframe: true, ...times });
     }
   });
+
   await new Promise((resolve) => {
     opening.addEventListener("success", resolve);
   });
@@ -93,16 +96,19 @@ async function reload(site: string, session: Saved): Promise<Measured> {
   const url = `ws://127.0.0.1:${(exporter.address() as AddressInfo).port}/`;
   const chromium = await openChromium({ uncapped: false });
   const page = await chromium.newPage();
+
   // Any file of the site gives access to its storage.
   await page.goto(`${site}files.json`);
   await page.until(() => location.pathname === "/files.json");
   await page.evaluate(store, { ...session, url });
   const readMainMs = await meterMainThread(page);
   const cpuBefore = chromium.cpuMs();
+
   await Promise.all([
     once(exporter, "connection", { signal: AbortSignal.timeout(PATIENCE_MS) }),
     page.goto(`${site}?offline=off&exporter=${encodeURIComponent(url)}`),
   ]);
+
   const mainMs = await readMainMs();
   const cpuMs = chromium.cpuMs() - cpuBefore;
   const records = await page.evaluate(() => window.raftglass.records);
@@ -111,6 +117,7 @@ async function reload(site: string, session: Saved): Promise<Measured> {
   await page.close();
   await chromium.close();
   exporter.close();
+
   return { mainMs, cpuMs, isWhole };
 }
 
@@ -123,12 +130,15 @@ export async function benchReload({ app }: Sites): Promise<void> {
     parsing.push(parsingCpuMs(recording));
     runs.push(await reload(app, session));
   }
+
   const judge = (what: string, key: "mainMs" | "cpuMs"): void => {
     const ms = median(runs.map((run) => run[key]));
     judgeRatio(`after an hour of the demo: ${what}`, [ms, "ms"], [median(parsing), "parsing"]);
   };
+
   judge("main thread", "mainMs");
   judge("processor", "cpuMs");
+
   judgeChecks(
     "the replay had ended when the page connected",
     runs.map(({ isWhole }) => isWhole),

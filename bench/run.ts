@@ -125,6 +125,7 @@ async function runAll(names: readonly string[], plan: Plan): Promise<number> {
     }
     console.log(`\n${name} took ${((performance.now() - before) / 1_000).toFixed(0)} s.`);
   }
+
   console.log(`\n## Results\n\n${report()}\nSaved in ${plan.report}.`);
   const namesWith = (test: (row: Row) => boolean): string[] =>
     [...byBench].filter(([, rows]) => rows !== "crashed" && rows.some(test)).map(([name]) => name);
@@ -134,10 +135,17 @@ async function runAll(names: readonly string[], plan: Plan): Promise<number> {
   const minutes = ((performance.now() - began) / 60_000).toFixed(1);
   console.log(`\n${names.length - crashed.length} of ${names.length} ran, in ${minutes} minutes.`);
   if (crashed.length > 0) console.log(`CRASHED: ${crashed.join(", ")}.`);
-  if (FORM === "tiny") console.log("At this size the figures mean nothing.");
-  else if (failed.length > 0) console.log(`FAILED: ${failed.join(", ")}.`);
-  else if (unclear.length > 0) console.log(`Still UNCLEAR: ${unclear.join(", ")}.`);
-  else if (crashed.length === 0) console.log("Nothing failed.");
+
+  if (FORM === "tiny") {
+    console.log("At this size the figures mean nothing.");
+  } else if (failed.length > 0) {
+    console.log(`FAILED: ${failed.join(", ")}.`);
+  } else if (unclear.length > 0) {
+    console.log(`Still UNCLEAR: ${unclear.join(", ")}.`);
+  } else if (crashed.length === 0) {
+    console.log("Nothing failed.");
+  }
+
   return crashed.length > 0 || (plan.failsByFigures && failed.length > 0) ? 1 : 0;
 }
 

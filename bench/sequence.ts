@@ -45,6 +45,7 @@ async function measure(chromium: MeasuredBrowser, url: string, ms: number): Prom
   const ended = performance.now();
   await page.close();
   const frames = after.frames - before.frames;
+
   return {
     mainMs: (mainAfter - mainBefore) / frames,
     framesPerSecond: (frames * 1_000) / (ended - began),
@@ -66,9 +67,11 @@ export async function benchSequence(pages: string): Promise<void> {
       peer.push(await measure(chromium, `${pages}/sequence-elements.html${query}`, ms));
       await chromium.close();
     }
+
     const of = (list: readonly Measured[], what: keyof Measured): number =>
       median(list.map((one) => one[what]));
     judgeDelay(`${whole(arrows)} arrows, ${motion}`, of(ours, "mainMs"), FRAME_MS);
+
     rows.push([
       whole(arrows),
       motion,
@@ -79,6 +82,7 @@ export async function benchSequence(pages: string): Promise<void> {
       whole(of(ours, "drawn")),
     ]);
   }
+
   const head = [
     "arrows",
     "window",
@@ -88,5 +92,6 @@ export async function benchSequence(pages: string): Promise<void> {
     "frames/s",
     "in view",
   ];
+
   console.log(table("Sequence diagram: main thread per frame, window moving in each", head, rows));
 }

@@ -62,6 +62,7 @@ interface Reading {
 function read(): Promise<Reading> {
   const clock = document.querySelector(".scrub-now");
   const before = clock?.textContent;
+
   return new Promise((resolve) => {
     const look = (): void => {
       const text = clock?.textContent ?? "";
@@ -73,6 +74,7 @@ function read(): Promise<Reading> {
       const { frames } = window.raftglass;
       resolve({ simulated: whole * 1_000, real: performance.now(), frames });
     };
+
     look();
   });
 }
@@ -81,6 +83,7 @@ async function measure(sites: Sites, run: string, lengthMs: number): Promise<Mea
   const chromium = await openChromium({ uncapped: false });
   const page = await chromium.newPage();
   await page.goto(`${sites.app}#run=${run}`);
+
   // The picture is that of the operator's view.
   for (const label of ["More", "This run", "Operator’s view"]) {
     await page.until((text) => {
@@ -90,6 +93,7 @@ async function measure(sites: Sites, run: string, lengthMs: number): Promise<Mea
       return found !== undefined;
     }, label);
   }
+
   const button = '[aria-label="Play the simulation"]';
   await page.until((name) => document.querySelector(name) !== null, button);
   await page.evaluate((name) => document.querySelector<HTMLElement>(name)?.click(), button);
@@ -102,6 +106,7 @@ async function measure(sites: Sites, run: string, lengthMs: number): Promise<Mea
   await page.close();
   await chromium.close();
   const passed = (after.real - before.real) / 1_000;
+
   return {
     framesASecond: (after.frames - before.frames) / passed,
     timesRealTime: (after.simulated - before.simulated) / 1_000 / passed,
@@ -120,13 +125,19 @@ export async function benchSimulatedPicture(sites: Sites): Promise<void> {
       for (let round = 0; round < sized({ tiny: 1, short: 1, full: 3 }); round++) {
         all.push(await measure(sites, run, sized({ tiny: 200, short: 4_000, full: 10_000 })));
       }
+
       const middle = (figure: keyof Measured): number => median(all.map((each) => each[figure]));
       const frames = middle("framesASecond");
       const times = middle("timesRealTime");
       const what = `${size.voters + size.learners} nodes, ${pace} pace`;
       judgeRatio(what, [times * 1_000, "ms/s"], [1_000, "real time"], ["≥", TARGET]);
-      if (usual === undefined) usual = frames;
-      else judgeRatio(`${what}: frames`, [frames, "frames/s"], [usual, "5 nodes"], ["≥", TARGET]);
+
+      if (usual === undefined) {
+        usual = frames;
+      } else {
+        judgeRatio(`${what}: frames`, [frames, "frames/s"], [usual, "5 nodes"], ["≥", TARGET]);
+      }
+
       rows.push([
         `${size.voters + size.learners}`,
         pace,
@@ -137,6 +148,7 @@ export async function benchSimulatedPicture(sites: Sites): Promise<void> {
       ]);
     }
   }
+
   const head = ["nodes", "pace", "times real time", "frames/s", "main ms/s", "worker ms/s"];
   console.log(table("Simulation in the page: in trouble, at real time", head, rows));
 }

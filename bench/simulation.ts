@@ -33,6 +33,7 @@ function pace(world: World, length: number): number {
 export function benchSimulation(): void {
   const sample = MESSAGES / 5;
   const messageMs = measureParsing(recordingOf(sample), sample) / sample;
+
   const rows = CASES.map(({ voters, learners, messages, seconds: length }) => {
     const paces: number[] = [];
     let events = 0;
@@ -43,6 +44,7 @@ export function benchSimulation(): void {
       paces.push(pace(warm, length));
       events = (warm.steps * 5) / length;
     }
+
     const ratio = median(paces);
     judgeRatio(
       `a second of ${voters + learners} nodes`,
@@ -50,12 +52,14 @@ export function benchSimulation(): void {
       [messages * messageMs, `parsing ${whole(messages)} messages`],
       ["≤", 1],
     );
+
     return [
       `${voters} voters, ${learners} learners`,
       whole(events),
       `${whole(ratio)} (${whole(Math.min(...paces))}–${whole(Math.max(...paces))})`,
     ];
   });
+
   const head = ["cluster", "events a simulated second", "times real time"];
   console.log(table("Simulation: one core", head, rows));
 }

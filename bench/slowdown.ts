@@ -48,5 +48,6 @@ export function slowdownOf(pairs: readonly Pair[]): Slowdown {
   if (rounds < LEAST_ROUNDS) return { ...range, verdict: "unclear" };
   if (ratio > ALLOWED && range.least > SURELY.above) return { ...range, verdict: "slower" };
   if (ratio <= ALLOWED && range.most < SURELY.below) return { ...range, verdict: "ok" };
+
   return { ...range, verdict: "unclear" };
 }

@@ -31,9 +31,13 @@ function measure(what: string, members: number, folder: string): void {
     // This throws unless the answer is "Healthy".
     ours.push(run([process.execPath, COMMAND, "status", path], folder).cpuMs);
   }
+
   const figure: Figure = [median(ours), "ms"];
-  if (parsing.length === 0) judgeAlone(what, figure);
-  else judgeRatio(what, figure, [median(parsing), "parsing"], ["≤", AIM]);
+  if (parsing.length === 0) {
+    judgeAlone(what, figure);
+  } else {
+    judgeRatio(what, figure, [median(parsing), "parsing"], ["≤", AIM]);
+  }
 }
 
 export function benchStatus(): void {

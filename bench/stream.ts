@@ -68,10 +68,16 @@ export function frameOf(text: string): Buffer {
   const body = Buffer.from(text);
   const { length } = body;
   if (length < 126) return Buffer.concat([Buffer.from([0x81, length]), body]);
+
   const head = Buffer.alloc(length < 65_536 ? 4 : 10);
   head[0] = 0x81;
   head[1] = length < 65_536 ? 126 : 127;
-  if (length < 65_536) head.writeUInt16BE(length, 2);
-  else head.writeBigUInt64BE(BigInt(length), 2);
+
+  if (length < 65_536) {
+    head.writeUInt16BE(length, 2);
+  } else {
+    head.writeBigUInt64BE(BigInt(length), 2);
+  }
+
   return Buffer.concat([head, body]);
 }

@@ -64,11 +64,13 @@ async function measure(
     const sent = exporter.send({ type: "blast", messages: count, batch });
     return (await reached) - (await sent).began;
   };
+
   await blast(warmUp);
   const cpuBefore = chromium.cpuMs();
   const elapsedMs = await blast(messages);
   const cpuMs = chromium.cpuMs() - cpuBefore;
   await page.close();
+
   return { rate: (messages * 1_000) / elapsedMs, cpuMs };
 }
 
@@ -83,17 +85,24 @@ export async function benchTakingIn(sites: Sites): Promise<void> {
     for (let run = 0; run < sized({ tiny: 1, round: 1, short: 2, full: 5 }); run++) {
       const chromium = await openChromium({ uncapped: false });
       ours.push(await measure(chromium, sites, exporter, "ours", work));
-      if (FORM !== "round")
+      if (FORM !== "round") {
         bare.push((await measure(chromium, sites, exporter, "bare", work)).rate);
+      }
       await chromium.close();
     }
+
     exporter.close();
     const rates = ours.map(({ rate }) => rate);
     const figure: Figure = [median(rates), "/s", median(ours.map(({ cpuMs }) => cpuMs))];
-    if (bare.length === 0) judgeAlone(each.what, figure);
-    else judgeRatio(each.what, figure, [median(bare), "a bare page"], ["≥", each.share]);
+    if (bare.length === 0) {
+      judgeAlone(each.what, figure);
+    } else {
+      judgeRatio(each.what, figure, [median(bare), "a bare page"], ["≥", each.share]);
+    }
+
     rows.push([each.what, perSecond(rates), perSecond(bare)]);
   }
+
   const head = ["stream", "ours /s", "bare /s"];
   console.log(table("Taking in: messages per second, beside a bare page", head, rows));
 }

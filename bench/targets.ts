@@ -53,6 +53,7 @@ function formatFigure([value, unit]: Figure): string {
 export function judgeRatio(what: string, ours: Figure, [peer, name]: Peer, aim?: Target): void {
   const value = ours[0] / peer;
   const ratio = `${formatNumber(value)} × ${name}`;
+
   results.push({
     what,
     figure: formatFigure(ours),
@@ -72,6 +73,7 @@ export function judgeAlone(what: string, ours: Figure, reason = ""): void {
 export function judgeDelay(what: string, ms: number, aimMs: number): void {
   const ours: Figure = [ms, "ms"];
   const timing = timingOf(ours);
+
   results.push({
     what,
     figure: formatFigure(ours),

@@ -40,6 +40,7 @@ function measure(chromium: MeasuredBrowser, pages: string, take: Take): Promise<
     await page.send("Emulation.setCPUThrottlingRate", { rate: 1 });
     const frames = (await trace.stop()).filter((at) => at >= before.now && at < after.now);
     const seconds = after.now - before.now;
+
     return {
       framesPerSecond: frames.length / seconds,
       busyMsPerSecond: (1_000 * (after.busy - before.busy)) / seconds,
@@ -74,7 +75,9 @@ export async function benchThrottled(pages: string): Promise<void> {
       }
       judgeRuns(`${scene}, pixel ratio ${pixelRatio}`, runs);
     }
+
     judgeChecks(`the ${scene} took place`, checks);
   }
+
   await chromium.close();
 }

@@ -42,6 +42,7 @@ async function measure(site: string, path: string, count: number): Promise<Measu
   await page.close();
   if (count > 0) judgeDelay("seek by a click, p99", percentile(seeks, 0.99), SEEK_MS);
   await chromium.close();
+
   return { firstMs, openMs, cpuMs };
 }
 
@@ -50,6 +51,7 @@ async function seek(page: BenchPage, count: number): Promise<readonly number[]> 
   const timeline = '[aria-label="Timeline"] canvas';
   await page.until((selector) => document.querySelector(selector) !== null, timeline);
   await sleep(sized({ tiny: 200, full: 1_000 }));
+
   // A click seeks when it is let go.
   await page.evaluate(meterInput, ["pointerup"]);
   const box = await page.evaluate((selector) => {
@@ -66,6 +68,7 @@ async function seek(page: BenchPage, count: number): Promise<readonly number[]> 
     await page.send("Input.dispatchMouseEvent", { ...spot, type: "mouseReleased" });
     await page.until((so) => window.delays.length > so, n);
   }
+
   return page.evaluate(() => window.delays);
 }
 
@@ -82,6 +85,7 @@ export async function benchTimePage(): Promise<void> {
       bare.push(measureParsing(text));
       all.push(await measure(site.url, path, run === 0 ? sized({ tiny: 3, full: 100 }) : 0));
     }
+
     const of = (key: keyof Measured): number => median(all.map((each) => each[key]));
     judgeRatio(
       "open",
@@ -89,6 +93,7 @@ export async function benchTimePage(): Promise<void> {
       [median(bare), "parsing"],
       ["≤", OPEN_RATIO],
     );
+
     console.log(`\nThe page drew the recording's first frame after ${whole(of("firstMs"))} ms.`);
   } finally {
     site.close();

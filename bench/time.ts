@@ -46,6 +46,7 @@ async function opened(file: Blob) {
   const eventLog = createEventLog(MESSAGES * 2);
   const store = createAppStore();
   const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
+
   const clock = {
     now: () => performance.now(),
     timer: (ms: number, fire: () => void) => {
@@ -53,13 +54,16 @@ async function opened(file: Blob) {
       return () => clearTimeout(timer);
     },
   };
+
   const began = performance.now();
   let firstMs = 0;
+
   const open = await new Promise<ReturnType<ReturnType<typeof recordingSource>["open"]>>((done) => {
     const source = recordingSource(
       () => new EntryReader(openPlainRecording(blobBytes(file))),
       clock,
     );
+
     const begun = source.open({
       onFrame(frame) {
         if (firstMs === 0) firstMs = performance.now() - began;
@@ -73,6 +77,7 @@ async function opened(file: Blob) {
       },
     });
   });
+
   const session: Session = {
     name: { type: "recording", title: "a million messages" },
     eventLog,
@@ -85,6 +90,7 @@ async function opened(file: Blob) {
     setTap: () => undefined,
     retry: () => undefined,
   };
+
   store.getState().showSession(session);
   return { store, clock, firstMs };
 }
@@ -94,9 +100,11 @@ function seeks({ store, clock }: Awaited<ReturnType<typeof opened>>, count: numb
   const playhead = openPlayhead(store, clock);
   const { session } = store.getState();
   if (playhead === undefined || session === undefined) throw new Error("Nothing is open.");
+
   const compose = createSceneComposer(session.eventLog);
   const layout = createLayout();
   const hiddenKinds = new Set<string>();
+
   return Array.from({ length: count }, (_, n) => {
     // Spread evenly, and far from one another.
     const at = instant(((n * 0.618_033_988_75) % 1) * HOUR_MS);
@@ -104,6 +112,7 @@ function seeks({ store, clock }: Awaited<ReturnType<typeof opened>>, count: numb
     playhead.seek(at);
     const { cluster, greyed } = store.getState();
     layout.sync(cluster);
+
     compose({
       cluster,
       layout,
@@ -118,6 +127,7 @@ function seeks({ store, clock }: Awaited<ReturnType<typeof opened>>, count: numb
       reducedMotion: false,
       isPaused: true,
     });
+
     return performance.now() - before;
   });
 }
@@ -144,6 +154,7 @@ async function measured(file: Blob, text: string, runs: number) {
     cpu.push(ownCpuMs() - cpuBefore);
     first.push(firstMs);
   }
+
   return { open: median(whole), cpu: median(cpu), first: median(first), bare: median(bare) };
 }
 

@@ -19,16 +19,19 @@ export async function benchTimeline(pages: string): Promise<void> {
   const page = await chromium.newPage();
   await page.goto(`${pages}/timeline.html`);
   await page.until(() => Reflect.has(window, "timeline"));
+
   const { records, changes, readMs } = await page.evaluate(() => {
     const { records, changes, readMs } = window.timeline;
     return { records, changes, readMs };
   });
+
   const measure = (span: number, frames: number, isOurs: boolean): Promise<readonly number[]> =>
     page.evaluate((asked) => window.timeline.zoomed(asked.span, asked.frames, asked.isOurs), {
       span,
       frames,
       isOurs,
     });
+
   // As everywhere: what is measured is what the engine has compiled.
   for (const [, span] of SPANS) await measure(span, sized({ tiny: 1, full: 100 }), true);
   await measure(60_000, 5, false);
@@ -38,14 +41,17 @@ export async function benchTimeline(pages: string): Promise<void> {
     const plain = await measure(span, sized({ tiny: 1, short: 5, full: 20 }), false);
     const a = median(ours);
     const b = median(plain);
+
     judgeRatio(
       `a frame that spans ${words}`,
       [a, "ms"],
       [b, "drawing every change"],
       ["≤", MOST_RATIO],
     );
+
     rows.push([words, a.toFixed(2), percentile(ours, 0.99).toFixed(2), b.toFixed(1)]);
   }
+
   await page.close();
   await chromium.close();
   const head = ["window", "ours ms", "p99 ms", "each change ms"];

@@ -31,6 +31,7 @@ async function delaysOf(
       again();
     });
   }
+
   // The meter sees only the canvas. In the first second, our packets are still animated elements.
   await exporter.send({ type: "stamped", perSecond, seconds: sized({ tiny: 0, full: 2 }) });
   await page.evaluate(() => {
@@ -42,6 +43,7 @@ async function delaysOf(
   await page.close();
   exporter.close();
   await chromium.close();
+
   // What came too late to be seen counts as the slowest, not as nothing.
   return [...delays, ...Array.from({ length: sent.messages - delays.length }, () => Infinity)];
 }
@@ -59,12 +61,16 @@ export async function benchToPicture(sites: Sites): Promise<void> {
         slowest.get(who)?.push(percentile(delays, 0.99));
       }
     }
+
     const [ours = 0, bare = 0, peer = 0] = WHO.map((who) => median(slowest.get(who) ?? []));
-    if (isTarget)
+    if (isTarget) {
       judgeRatio("socket to frame, p99", [ours, "ms"], [bare, "an empty page"], ["≤", SHARE]);
+    }
+
     const ms = (value: number): string => (value === Infinity ? "> 500" : value.toFixed(1));
     rows.push([whole(rate), ms(ours), ms(bare), rate > PEER_MOST ? "–" : ms(peer)]);
   }
+
   const head = ["messages/s", "ours", "empty page", "force-graph"];
   console.log(table("From socket to picture: p99 in milliseconds", head, rows));
 }

@@ -26,11 +26,15 @@ export async function openViewer(
   for (const script of prepare) await page.prepare(script);
   const address = who === "ours" ? sites.app : `${sites.pages}/${who}.html`;
   await page.goto(`${address}?exporter=${encodeURIComponent(exporter)}`);
+
   if (who === "ours") {
     const [first] = NODES;
     await page.until((uuid) => window.raftglass.placeOf(uuid) !== undefined, first?.uuid ?? "");
     await page.until(() => document.querySelector(".summary p") !== null);
     await page.evaluate(() => window.raftglass.idle());
-  } else await page.until(() => window.bench.drawn > 0);
+  } else {
+    await page.until(() => window.bench.drawn > 0);
+  }
+
   return page;
 }

@@ -43,6 +43,7 @@ export async function benchWeight({ pages }: Sites): Promise<void> {
     ours.push(await wholePageMs(demo.url));
     react.push(await wholePageMs(emptyPage));
   }
+
   demo.close();
   judgeRatio(
     "until the whole page is there",

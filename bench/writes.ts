@@ -13,6 +13,7 @@ export function writeTexts(index: number): readonly (readonly string[])[] {
   const leader = nodeAt(0).uuid;
   const followers = NODES.slice(1).map(({ uuid }) => uuid);
   const before = index - 1;
+
   const payload = {
     term: 1,
     prevLogIndex: before,
@@ -20,9 +21,11 @@ export function writeTexts(index: number): readonly (readonly string[])[] {
     entryCount: 1,
     leaderCommit: before,
   };
+
   const calls = followers.map((target, at) =>
     eventText({ source: leader, target, details: "append-entries", id: `${index}-${at}`, payload }),
   );
+
   const replies = followers.flatMap((source, at) => [
     reportText(source, index, before),
     eventText({
@@ -33,6 +36,7 @@ export function writeTexts(index: number): readonly (readonly string[])[] {
       payload: { term: 1, success: true },
     }),
   ]);
+
   return [
     [reportText(leader, index, before), ...calls],
     [...replies, reportText(leader, index, index)],

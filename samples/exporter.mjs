@@ -18,8 +18,11 @@ server.on("connection", (viewer) => {
 function broadcast(type, data) {
   for (const viewer of server.clients) {
     // A viewer that stops reading must not fill the daemon's memory.
-    if (viewer.bufferedAmount > 1_000_000) viewer.terminate();
-    else viewer.send(JSON.stringify({ type, data }));
+    if (viewer.bufferedAmount > 1_000_000) {
+      viewer.terminate();
+    } else {
+      viewer.send(JSON.stringify({ type, data }));
+    }
   }
 }
 

@@ -76,6 +76,7 @@ it.each([
       state = (state * 48_271) % 2_147_483_647;
       return 0.8 + (0.4 * state) / 2_147_483_647;
     };
+
     let right = 0;
     for (let trial = 0; trial < 1_000; trial++) {
       const { verdict } = await compare((isOurs) =>
@@ -83,6 +84,7 @@ it.each([
       );
       if (verdict === expected) right += 1;
     }
+
     expect(right).toBeGreaterThanOrEqual(980);
   },
 );

@@ -22,12 +22,14 @@ export const boundImports: Plugin = {
     for (const statement of this.parse(head).body.toReversed()) {
       if (statement.type !== "ImportDeclaration") continue;
       const { source, specifiers, start, end } = statement;
+
       const names = specifiers.flatMap((each) =>
         each.type === "ImportSpecifier" && each.imported.type === "Identifier"
           ? `${each.imported.name}: ${each.local.name}`
           : [],
       );
       if (!source.value.startsWith(".") || names.length !== specifiers.length) continue;
+
       const module = `module$${start}`;
       // Every line keeps its number, so the source map stays right.
       const lineEnds = code.slice(start, end).replaceAll(/[^\n]/g, "");
@@ -35,6 +37,7 @@ export const boundImports: Plugin = {
       const text = `import * as ${module} from ${source.raw}; ${constants}`;
       bound = bound.slice(0, start) + text + lineEnds + bound.slice(end);
     }
+
     return { code: bound, map: null };
   },
 };

@@ -17,14 +17,17 @@ export function installPackage(name, version, folder) {
   const prefix = join(folder, `${name}-${version}`);
   const quiet = ["--ignore-scripts", "--no-save", "--no-audit", "--no-fund", "--loglevel=error"];
   const args = ["install", "--prefix", prefix, ...quiet, `${name}@${version}`];
+
   // Out of the checkout: npm's settings there are not for this.
   const { status, stderr } = spawnSync("npm", args, {
     cwd: folder,
     encoding: "utf8",
     timeout: FETCH_MS,
   });
+
   const modules = join(prefix, "node_modules");
   if (status === 0 && existsSync(join(modules, name))) return { modules };
+
   const why = (stderr ?? "").split("\n").find((line) => line.startsWith("npm error"));
   return { problem: `${name}@${version} can't be installed (${why ?? "npm gave no answer"})` };
 }

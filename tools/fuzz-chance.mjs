@@ -31,6 +31,7 @@ export function spoiled(chance, bytes) {
   for (let times = 1 + below(chance, 4); times > 0; times -= 1) {
     const at = below(chance, result.length + 1);
     const end = Math.min(result.length, at + below(chance, 1 + below(chance, 40)));
+
     const put = oneOf(chance, [
       () => Buffer.alloc(0),
       () => Buffer.from([oneOf(chance, NASTY)]),
@@ -38,7 +39,9 @@ export function spoiled(chance, bytes) {
       () => bytesOf(chance, 1 + below(chance, 8)),
       () => Buffer.concat([result.subarray(at, end), result.subarray(at, end)]),
     ]);
+
     result = Buffer.concat([result.subarray(0, at), put(), result.subarray(end)]);
   }
+
   return result;
 }

@@ -5,14 +5,17 @@ import { below, bytesOf, oneOf, spoiled } from "./fuzz-chance.mjs";
 function frameOf({ first, payload, mask, length = payload.length }) {
   const masked = mask === undefined ? 0 : 0x80;
   let head;
-  if (length < 126) head = Buffer.from([first, masked | length]);
-  else if (length < 65_536) head = Buffer.from([first, masked | 126, length >> 8, length & 255]);
-  else {
+  if (length < 126) {
+    head = Buffer.from([first, masked | length]);
+  } else if (length < 65_536) {
+    head = Buffer.from([first, masked | 126, length >> 8, length & 255]);
+  } else {
     head = Buffer.alloc(10);
     head[0] = first;
     head[1] = masked | 127;
     head.writeBigUInt64BE(BigInt(length), 2);
   }
+
   if (mask === undefined) return Buffer.concat([head, payload]);
   const hidden = payload.map((byte, index) => byte ^ mask[index % 4]);
   return Buffer.concat([head, mask, hidden]);
@@ -26,18 +29,24 @@ export function randomFrame(chance) {
   const which = chance();
   const payload = bytesOf(chance, chance() < 0.8 ? below(chance, 20) : oneOf(chance, LENGTHS));
   const mask = chance() < 0.97 ? bytesOf(chance, 4) : undefined;
+
   // Text, binary, ping and pong, whole.
   if (which < 0.6) {
     const plain = Buffer.from("hello");
     return frameOf({ first: oneOf(chance, [0x81, 0x82, 0x89, 0x8a]), payload: plain, mask });
   }
-  if (which < 0.7)
+
+  if (which < 0.7) {
     return frameOf({ first: oneOf(chance, [0x01, 0x02, 0x00, 0x80]), payload, mask });
+  }
+
   if (which < 0.75) return frameOf({ first: 0x88, payload, mask });
   if (which < 0.9) return frameOf({ first: below(chance, 256), payload, mask });
+
   if (which < 0.95) {
     return frameOf({ first: 0x82, payload, mask, length: oneOf(chance, WRONG_LENGTHS) });
   }
+
   return bytesOf(chance, 1 + below(chance, 60));
 }
 

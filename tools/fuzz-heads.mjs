@@ -78,11 +78,13 @@ export function randomHead(chance) {
   const said = chance() < 0.7 ? [...HANDSHAKE] : ["Host"];
   for (let more = below(chance, 6); more > 0; more -= 1) said.push(oneOf(chance, names));
   if (chance() < 0.2) said.splice(below(chance, said.length), 1);
+
   const lines = said.map((name) => {
     // Mostly the value that is taken: what is odd is one thing at a time.
     const value = chance() < 0.7 ? HEADERS[name][0] : oneOf(chance, HEADERS[name]);
     return `${name}: ${value}`;
   });
+
   const method = chance() < 0.8 ? "GET" : oneOf(chance, METHODS);
   const version = chance() < 0.9 ? "HTTP/1.1" : oneOf(chance, VERSIONS);
   const first = `${method} ${oneOf(chance, PATHS)} ${version}`;
@@ -92,6 +94,7 @@ export function randomHead(chance) {
   if (which < 0.45) return head.subarray(0, below(chance, head.length));
   if (which < 0.5) return bytesOf(chance, 1 + below(chance, 300));
   if (which < 0.6) return Buffer.concat([head, bytesOf(chance, below(chance, 200))]);
+
   return head;
 }
 
@@ -106,5 +109,6 @@ export function goodHandshake(token) {
     "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==",
     ...(token === undefined ? [] : [`Authorization: Bearer ${token}`]),
   ];
+
   return `${lines.join("\r\n")}\r\n\r\n`;
 }

@@ -47,10 +47,12 @@ export class Server {
     child.stderr.setEncoding("utf8").on("data", (text) => {
       server.#talk = `${server.#talk}${text}`.slice(-4_000);
     });
+
     const [line] = await Promise.race([
       once(child.stdout.setEncoding("utf8"), "data"),
       once(child, "exit").then(() => [""]),
     ]);
+
     server.exporter = Number(/ws:\/\/[^\s/]+:([0-9]+)/.exec(line)?.[1]);
     server.page = Number(/http:\/\/[^\s/]+:([0-9]+)/.exec(line)?.[1]);
     server.#assert(server.exporter > 0 && server.page > 0, `it did not start: ${line}`);
@@ -71,10 +73,12 @@ export class Server {
       () => {},
     );
     this.#assert(answer?.status === 200, `its page answers ${answer?.status}`);
+
     // Those who just talked may still get a goodbye, and fill the places of viewers.
     while (!(await isServed(this.exporter, headers, this.#mustKnow, signal))) {
       this.#assert(!signal.aborted, `a new viewer waits for ${SLOW_MS / 1_000} s`);
     }
+
     this.#assert(!/\n {4}at /.test(this.#talk), "it logged an error of its own");
   }
 

@@ -56,10 +56,14 @@ async function sendHeads(chance, port) {
   const closed = eventOf(socket, "close");
   for (let heads = 1 + below(chance, 4); heads > 0; heads -= 1) {
     const head = randomHead(chance);
-    if (head.includes("pgrade")) sent.handshakes += 1;
-    else sent.requests += 1;
+    if (head.includes("pgrade")) {
+      sent.handshakes += 1;
+    } else {
+      sent.requests += 1;
+    }
     socket.write(head);
   }
+
   socket.once("data", () => socket.end());
   if (chance() < 0.3) socket.end();
   await closed;
@@ -71,14 +75,19 @@ async function sendFrames(chance, port, token) {
   const closed = eventOf(socket, "close");
   sent.handshakes += 1;
   socket.write(goodHandshake(token));
+
   socket.once("data", () => {
     const frames = Array.from({ length: 1 + below(chance, 40) }, () => randomFrame(chance));
     sent.frames += frames.length;
-    if (chance() < 0.1) for (const frame of frames) socket.write(frame);
-    else socket.write(Buffer.concat(frames));
+    if (chance() < 0.1) {
+      for (const frame of frames) socket.write(frame);
+    } else {
+      socket.write(Buffer.concat(frames));
+    }
     socket.setTimeout(PATIENCE_MS);
     if (chance() < 0.7) socket.end();
   });
+
   socket.resume();
   await closed;
 }
@@ -89,25 +98,31 @@ async function hostileExporter(chance) {
     socket.on("error", () => {});
     socket.once("data", (data) => void speakTo(socket, data.toString("latin1")));
   });
+
   const speakTo = async (socket, head) => {
     if (chance() < 0.1) {
       socket.end(chance() < 0.5 ? randomHead(chance) : bytesOf(chance, 200));
       return;
     }
+
     const key = /sec-websocket-key: (\S+)/i.exec(head)?.[1] ?? "";
     const accept = createHash("sha1").update(`${key}258EAFA5-E914-47DA-95CA-C5AB0DC85B11`);
+
     socket.write(
       "HTTP/1.1 101 Switching Protocols\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n" +
         `Sec-WebSocket-Accept: ${accept.digest("base64")}\r\n\r\n`,
     );
+
     for (let batches = 10 + below(chance, 100); batches > 0 && !socket.destroyed; batches -= 1) {
       const batch = Array.from({ length: 100 }, () => randomMessage(chance));
       sent.messages += batch.length;
       const taken = socket.write(Buffer.concat(batch));
       if (!taken) await Promise.race(["drain", "close"].map((event) => eventOf(socket, event)));
     }
+
     socket.end(randomEnd(chance));
   };
+
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
   return { port: server.address().port, close: () => server.close() };
@@ -127,8 +142,11 @@ const targets = [
 async function sendOne() {
   const { server, token } = oneOf(chance, targets);
   const port = chance() < 0.7 ? server.exporter : server.page;
-  if (chance() < 0.6) await sendHeads(chance, port);
-  else await sendFrames(chance, server.exporter, token);
+  if (chance() < 0.6) {
+    await sendHeads(chance, port);
+  } else {
+    await sendFrames(chance, server.exporter, token);
+  }
 }
 
 const since = performance.now();
@@ -140,12 +158,15 @@ try {
       while (total() < until) await sendOne();
     });
     await Promise.all(sending);
+
     for (const { server } of targets) {
       await server.check();
       most = Math.max(most, server.memory);
     }
+
     if (most > MEMORY_LIMIT) throw new Error(`A server grew to ${most} bytes.`);
   }
+
   hostile.close();
   for (const { server } of targets) await server.stop();
 } catch (error) {

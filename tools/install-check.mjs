@@ -31,6 +31,7 @@ function installsFromGit() {
 function refusesOldNode() {
   const { program, problem } = nodeOf(18, folder);
   assert.ok(program !== undefined, problem);
+
   for (const [script, sentence] of [
     ["dist/server/cli.js", /^Raftglass needs Node [\d.]+ or newer\. This is Node 18\.[\d.]+\n$/],
     ["tools/prepare.mjs", /^Building Raftglass needs Node .* This is Node 18\..*\n$/],
@@ -48,10 +49,12 @@ async function windowsCheckoutRuns(checkout) {
     recursive: true,
     verbatimSymlinks: true,
   });
+
   run("npm", ["run", "format", "--", "--check"], checkout);
   const begun = performance.now();
   const args = ["start", "--", "--port", "0", "--export-port", "0"];
   const start = spawn("npm", args, { cwd: checkout, detached: true });
+
   // npm, a shell and the program are one group of processes.
   const group = -(start.pid ?? 0);
   const ended = once(start, "close");
@@ -62,6 +65,7 @@ async function windowsCheckoutRuns(checkout) {
     said += text;
     if (/http:\/\/\S+/.test(said)) break;
   }
+
   assert.match(said, /http:\/\/\S+/, "npm start prints the page's address");
   // `npm install -g .` links to this file, which `npm start` has just built again.
   run(join(checkout, "dist/server/cli.js"), ["--version"], checkout);
@@ -69,6 +73,7 @@ async function windowsCheckoutRuns(checkout) {
   process.kill(group, "SIGINT");
   await ended;
   process.off("exit", stop);
+
   return seconds;
 }
 

@@ -39,18 +39,22 @@ function refusedAmong(imports: readonly Import[]): readonly Import[] {
   const root = mkdtempSync(join(tmpdir(), "raftglass-layers-"));
   onTestFinished(() => rmSync(root, { recursive: true, maxRetries: 5 }));
   copyFileSync(LAYERS, join(root, ".oxlintrc.json"));
+
   for (const [index, { folder, code, isTest }] of imports.entries()) {
     mkdirSync(join(root, folder), { recursive: true });
     writeFileSync(join(root, folder, `case-${index}${isTest ? ".test" : ""}.ts`), code);
   }
+
   const { stdout } = spawnSync(process.execPath, [LINTER, "--format", "json"], {
     cwd: root,
     encoding: "utf8",
   });
+
   const { diagnostics } = JSON.parse(stdout) as {
     diagnostics: { code?: string; filename: string }[];
   };
   const refusals = diagnostics.filter(({ code }) => code?.includes("no-restricted-imports"));
+
   return imports.filter((_, index) =>
     refusals.some(({ filename }) => filename.includes(`case-${index}.`)),
   );
@@ -93,6 +97,7 @@ it("refuses imports between those two, of an entry point, and of a later stage",
     ...importsOf(["server/commands", "server/relay"], ["src/shell/a.ts"]),
     ...importsOf(["src/diagnosis/core/logs/read"], ["src/diagnosis/core/logs/causes/a.ts"]),
   ];
+
   expect(refusedAmong(imports)).toEqual(imports);
 });
 

@@ -28,12 +28,14 @@ test("the page needs no function that the oldest browsers lack", { tags: "long" 
 test("finds newer functions, but not our own of the same name", { tags: "long" }, () => {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-newer-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
+
   const files = {
     "tsconfig.json": "{}",
     "new.ts": 'URL.canParse("…………"); document.body.checkVisibility(); requestIdleCallback(close);',
     "old.ts": "const own = { canParse() {} }; own.canParse(); structuredClone(JSON.parse('1'));",
   };
   for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+
   expect(usesIn(join(folder, "tsconfig.json"))).toEqual([
     "new.ts URL/canParse_static",
     "new.ts Element/checkVisibility",

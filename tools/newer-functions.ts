@@ -25,6 +25,7 @@ export function findNewerFunctions(config: string): readonly NewerFunction[] {
   try {
     const project = compiler.updateSnapshot({ openProjects: [config] }).getProject(config);
     if (project === undefined) throw new Error(`The compiler can't open ${config}.`);
+
     const { checker, rootFiles } = project;
     return rootFiles.flatMap((file) => {
       const words = [...readFileSync(file, "utf8").matchAll(/\w+/g)];
@@ -47,15 +48,18 @@ export function newerFeatures(): ReadonlySet<string> {
   for (const [name, { __compat: compat, ...members }] of Object.entries<Identifier>(api)) {
     // Global functions stand at the top of the data, but their pages belong to Window.
     if (isNewer(compat)) features.add(name).add(`Window/${name}`);
-    for (const [member, { __compat: ofMember }] of Object.entries(members))
+    for (const [member, { __compat: ofMember }] of Object.entries(members)) {
       if (isNewer(ofMember)) features.add(`${name}/${member}`);
+    }
   }
+
   return features;
 }
 
 function isNewer(compat: CompatStatement | undefined): boolean {
   if (compat === undefined) return false;
   const { chrome, safari, safari_ios: ios } = compat.support;
+
   const hadIt = (support: typeof chrome, version: number): boolean =>
     [support ?? []]
       .flat()
@@ -63,6 +67,7 @@ function isNewer(compat: CompatStatement | undefined): boolean {
         const isPlain = !prefix && !alias && !flags;
         return isPlain && added !== false && Number.parseFloat(added.replace("≤", "")) <= version;
       });
+
   const oldest = OLDEST_BROWSERS;
   return !(
     hadIt(chrome, oldest.chrome) &&

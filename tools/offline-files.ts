@@ -22,6 +22,7 @@ export function offlineFiles(source: string): Plugin {
       async handler({ dir }) {
         if (dir === undefined) throw new Error("The page is built into a folder.");
         const files = await hashesIn(dir);
+
         // Who saves the page into one file asks for this one.
         const names = JSON.stringify({ files: Object.keys(files) });
         await writeFile(join(dir, LIST), names);
@@ -45,11 +46,13 @@ async function hashesIn(dir: string): Promise<Record<string, string>> {
     .map((path) => path.split(sep).join("/"))
     .filter((path) => path !== WORKER && path !== LIST && !/(^|\/)\./.test(path))
     .toSorted();
+
   const hashes: [string, string][] = [];
   for (const path of paths) {
     const bytes = await readFile(join(dir, path));
     hashes.push([path, hashOf(bytes)]);
   }
+
   return Object.fromEntries(hashes);
 }
 

@@ -109,11 +109,13 @@ const bundled = ["page", "server"].flatMap((part) => {
         !DISCLAIMER.test(entry) || (/^.*\bZlib\b/.test(entry) && !entry.includes(ZLIB_DISCLAIMER)),
     )
     .map((entry) => entry.split("\n")[0]);
+
   assert.deepEqual(
     withoutTerms,
     [],
     `the ${part} has each licence's text (tools/license-texts.ts)`,
   );
+
   // A package may have two: "(MIT AND Zlib)".
   return Array.from(text.matchAll(/^## .+? \((.+)\)$/gm), ([, license]) =>
     license.replace(/[()]/g, "").split(" AND "),

@@ -22,11 +22,13 @@ export async function exportAllRoles() {
     send("event", { source: `${from}`, target: `${to}`, details, ...fields });
   const nodes = STATES.map((state, index) => nodeOf(index + 1, state, 1));
   server.on("connection", () => send("state", { nodes }));
+
   const heartbeats = setInterval(() => {
     report(1, 2, "heartbeat");
     report(2, 1, "heartbeat-reply");
     report(1, 5, "heartbeat", { outcome: "dropped" });
   }, HEARTBEAT_MS);
+
   return {
     url: `ws://127.0.0.1:${server.address().port}`,
     startElection() {

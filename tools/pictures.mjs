@@ -78,6 +78,7 @@ async function film(page, play) {
     frames.push({ screenshot: Buffer.from(data, "base64"), ms: performance.now() - start });
     isOver = hasEnded;
   }
+
   return frames;
 }
 
@@ -85,6 +86,7 @@ async function film(page, play) {
 async function loseLeaderAndWrite(page) {
   const actions = page.getByRole("group", { name: "Act on this cluster" });
   const summary = page.getByRole("region", { name: "Summary" });
+
   const press = async (name) => {
     const button = actions.getByRole("button", { name, disabled: false });
     // The film has no pointer, so the button lights up for a moment first.
@@ -92,10 +94,12 @@ async function loseLeaderAndWrite(page) {
     await button.click({ delay: 400 });
     await page.mouse.move(0, 0);
   };
+
   const read = async (text, ms) => {
     await summary.getByText(text).waitFor();
     await setTimeout(ms);
   };
+
   await setTimeout(1_200);
   await press("Crash");
   await read("was elected", 2_200);
@@ -105,10 +109,12 @@ async function loseLeaderAndWrite(page) {
   await read("can't commit", 300);
   await press("Write");
   await read("got no answer", 0);
+
   await page
     .getByRole("banner")
     .getByText(/only \S+ can commit/)
     .waitFor();
+
   await setTimeout(2_500);
   await press("Heal");
   await read("was lost", 300);
@@ -237,8 +243,10 @@ for (const name of names) {
     frames.at(-1).ms = LAST_FRAME_MS;
     const picture = await encodeSmallPng(browser, frames);
     const size = `${Math.round(picture.length / 1_000)} kB`;
-    if (picture.length >= MOST_BYTES)
+    if (picture.length >= MOST_BYTES) {
       throw new Error(`It has ${size}, and must stay under ${MOST_BYTES / 1_000} kB.`);
+    }
+
     writeFileSync(path, picture);
     const seconds = Math.round(frames.reduce((sum, { ms }) => sum + ms, 0) / 1_000);
     const length = frames.length > 1 ? `, ${frames.length} frames in ${seconds} s` : "";

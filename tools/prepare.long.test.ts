@@ -33,11 +33,13 @@ it("builds for npm start only if a source has changed, or the last build is gone
     "dist/page/index.html": "",
     "dist/server/cli.js": "",
   });
+
   const builds = (args = ["--if-changed"], FAIL = "0"): boolean =>
     spawnSync(process.execPath, [join(folder, "tools/prepare.mjs"), ...args], {
       encoding: "utf8",
       env: { ...process.env, FAIL },
     }).stdout.includes("built");
+
   expect([builds([]), builds(), builds([])]).toEqual([true, false, true]);
   writeFileSync(join(folder, "src/main.ts"), "// edited");
   expect([builds(undefined, "1"), builds(), builds()]).toEqual([true, true, false]);
@@ -54,10 +56,12 @@ it("builds neither for a global install of a built checkout, nor for packing wit
     "dist/page/index.html": "",
     "dist/server/cli.js": "",
   });
+
   const builds = (settings: NodeJS.ProcessEnv): boolean =>
     spawnSync(process.execPath, [join(folder, "tools/prepare.mjs")], {
       env: { ...process.env, ...settings },
     }).stdout.includes("built");
+
   expect(builds({ npm_command: "pack", npm_config_ignore_scripts: "true" })).toBe(false);
   expect(builds({ npm_config_global: "true" })).toBe(true);
   expect(builds({ npm_config_global: "true" })).toBe(false);

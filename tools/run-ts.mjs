@@ -43,6 +43,7 @@ async function bundle(root, entry) {
       },
     },
   });
+
   return pathToFileURL(join(outDir, "bundle.mjs")).href;
 }
 

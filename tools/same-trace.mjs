@@ -83,9 +83,13 @@ for (const { exact, hashes } of others) {
     console.error(`  but ${hashes[place]} on Node ${exact}.`);
   }
 }
-if (differences > 0) process.exitCode = 1;
-else if (others.length === 0) console.log("Nothing was compared: it takes two versions of Node.");
-else console.log(`The same seeds gave the same traces on ${all.length} versions of Node.`);
+if (differences > 0) {
+  process.exitCode = 1;
+} else if (others.length === 0) {
+  console.log("Nothing was compared: it takes two versions of Node.");
+} else {
+  console.log(`The same seeds gave the same traces on ${all.length} versions of Node.`);
+}
 if (missing > 0 && !allowMissing) {
   console.error(
     `${missing} of ${VERSIONS.length} versions of Node are missing, so this fails. Get`,

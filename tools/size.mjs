@@ -33,6 +33,7 @@ async function visit(browser, address, selector) {
     performance.getEntriesByType("resource").map(({ name }) => new URL(name).pathname),
   );
   await page.close();
+
   return paths.filter((path) => /\.(js|css)$/.test(path));
 }
 
@@ -45,6 +46,7 @@ function report(name, paths) {
   const requests = `${files.length} files; at most ${MOST_REQUESTS}`;
   print(total, `${name}; at most ${MOST_BYTES.toLocaleString("en")} (${requests})`);
   if (total > 0 && total <= MOST_BYTES && files.length <= MOST_REQUESTS) return;
+
   for (const [bytes, path] of files) print(bytes, `  ${path}`);
   console.error(
     total === 0 ? "Nothing was measured." : `Too many bytes, or over ${MOST_REQUESTS} files.`,

@@ -22,9 +22,13 @@ async function changesIn(base64) {
     if (colour === lastPixels?.[index]) continue;
     const run = changes.at(-1);
     const isAdjacent = run !== undefined && run[0] + run[2] === index && index % width !== 0;
-    if (isAdjacent && colour === pixels[index - 1]) run[2] += 1;
-    else changes.push([index, colour & 0xff_ff_ff, 1]);
+    if (isAdjacent && colour === pixels[index - 1]) {
+      run[2] += 1;
+    } else {
+      changes.push([index, colour & 0xff_ff_ff, 1]);
+    }
   }
+
   globalThis.lastPixels = pixels;
   return JSON.stringify(changes);
 }
@@ -40,17 +44,21 @@ function distance(one, other) {
 /** The 255 most frequent distinct colours, and the index of the nearest one for each colour. */
 function paletteOf(frames) {
   const counts = new Map();
-  for (const [, colour, length] of frames.flat())
+  for (const [, colour, length] of frames.flat()) {
     counts.set(colour, (counts.get(colour) ?? 0) + length);
+  }
+
   const colours = [];
   for (const [colour, count] of [...counts].toSorted((a, b) => b[1] - a[1])) {
     const isDistinct = count > FLAT_AREA || colours.every((other) => distance(colour, other) > 12);
     if (isDistinct && colours.length < 255) colours.push(colour);
   }
+
   const nearest = (colour) => {
     const distances = colours.map((other) => distance(colour, other));
     return distances.indexOf(Math.min(...distances));
   };
+
   return { colours, indexes: new Map([...counts.keys()].map((one) => [one, nearest(one)])) };
 }
 
@@ -85,6 +93,7 @@ function encodeFrames(frames, width, height) {
     chunk("PLTE", Buffer.from([0, ...colours].flatMap(rgbOf))),
     chunk("tRNS", Buffer.of(0)),
   ];
+
   let sequence = 0;
   for (const [number, { changes, ms }] of frames.entries()) {
     const { left, top, across, down } = boundsOf(changes, width);
@@ -94,12 +103,14 @@ function encodeFrames(frames, width, height) {
       const start = (Math.floor(at / width) - top) * (across + 1) + 1 + (at % width) - left;
       rows.fill(indexes.get(colour) + 1, start, start + length);
     }
+
     const data = deflateSync(rows, { level: 9 });
     const delay = bigEndian(2, Math.round(ms), 1_000);
     chunks.push(
       chunk("fcTL", bigEndian(4, sequence, across, down, left, top), delay, Buffer.of(0, 1)),
     );
     sequence += 1;
+
     if (number === 0) {
       chunks.push(chunk("IDAT", data));
     } else {
@@ -107,6 +118,7 @@ function encodeFrames(frames, width, height) {
       sequence += 1;
     }
   }
+
   return Buffer.concat([...chunks, chunk("IEND")]);
 }
 

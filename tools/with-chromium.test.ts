@@ -42,6 +42,7 @@ async function runWithoutBrowser(installer: string): Promise<SpawnSyncReturns<st
     "node_modules/@playwright/test/index.js": `exports.chromium = { executablePath: () => "downloaded" };`,
     "node_modules/@playwright/test/cli.js": installer,
   });
+
   const env = { ...process.env, RAFTGLASS_CHROMIUM: "", CHROMIUM_PATH: "" };
   const command = [process.execPath, "--print", "process.env.RAFTGLASS_CHROMIUM"];
   const args = ["--require", join(cwd, "bare.cjs"), "tool.mjs", ...command];

@@ -48,6 +48,7 @@ if (stage !== null) {
     })
     .zoom(1, 0)
     .centerAt(0, 0, 0);
+
   (graph.d3Force("link") as ForceLink<object, Ends> | undefined)?.distance(RING);
   const links = new Map<string, Ends>();
 
@@ -63,6 +64,7 @@ if (stage !== null) {
         if (source !== target) links.set(`${source} ${target}`, { source, target });
       }
     }
+
     graph.graphData({ nodes: placed, links: [...links.values()] });
   };
 
@@ -70,8 +72,9 @@ if (stage !== null) {
   socket.addEventListener("message", ({ data }: MessageEvent<string>) => {
     const message = JSON.parse(data) as ExporterMessage;
     window.bench.drawn += 1;
-    if (message.type === "state" && links.size === 0) setNodes(message.data.nodes ?? []);
-    else if (message.type === "event") {
+    if (message.type === "state" && links.size === 0) {
+      setNodes(message.data.nodes ?? []);
+    } else if (message.type === "event") {
       const { source, target } = message.data.event ?? message.data;
       const link = links.get(`${source} ${target}`);
       if (link !== undefined) graph.emitParticle(link);

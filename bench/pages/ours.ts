@@ -74,6 +74,7 @@ function frame(now: number): void {
     const event = events[sent % events.length];
     if (event !== undefined) eventLog.appendEvent(instant(sent / perMs), event);
   }
+
   if (moving) {
     for (const [index, node] of nodes.entries()) {
       const { dx, dy } = swayed(index, now);
@@ -82,6 +83,7 @@ function frame(now: number): void {
     }
     version += 1;
   }
+
   const { scene, backdropChanged } = compose({
     cluster,
     layout,
@@ -95,6 +97,7 @@ function frame(now: number): void {
     hiddenKinds,
     reducedMotion: false,
   });
+
   painter.paint(scene, backdropChanged);
   window.bench.frames += 1;
   window.bench.drawn += scene.packets.count;

@@ -16,6 +16,7 @@ if (stage !== null) {
   const data = nodes.map((node) => ({ ...node, fx: node.x, fy: node.y }));
   const links = edges.map((edge, index) => ({ ...edge, index }));
   const order = new Map(links.map((link) => [link as object, link.index]));
+
   new ForceGraph(stage)
     .width(SIZE.width)
     .height(SIZE.height)

@@ -19,6 +19,7 @@ function Nodes() {
     });
     return () => socket.close();
   }, []);
+
   useEffect(() => {
     window.bench.drawn = uuids.length;
   }, [uuids]);

@@ -19,11 +19,13 @@ export function sceneFromAddress(): BenchScene {
   const query = new URL(location.href).searchParams;
   const count = Number(query.get("nodes"));
   const packets = Number(query.get("packets"));
+
   const nodes = Array.from({ length: count }, (_, i) => {
     const radius = 360 * Math.sqrt((i + 0.5) / count);
     const angle = i * Math.PI * (3 - Math.sqrt(5));
     return { id: `node-${i}`, x: radius * 1.6 * Math.cos(angle), y: radius * Math.sin(angle) };
   });
+
   // The shape of Raft's traffic, a star around the leader, and a little between the others.
   const edges: { source: string; target: string }[] = [];
   for (let i = 1; i < count; i++) {
@@ -31,6 +33,7 @@ export function sceneFromAddress(): BenchScene {
     // Not back to the leader: those packets would wait, and fewer would be drawn.
     edges.push({ source: `node-${i}`, target: `node-${(i + NEIGHBOUR) % count || 1}` });
   }
+
   const radius = count <= 5 ? 22 : count <= 50 ? 14 : count <= 1_000 ? 4 : 3;
   return { nodes, edges, packets, radius, moving: query.get("moving") === "1" };
 }

@@ -33,6 +33,7 @@ export function sequenceScene() {
     const change = { at: instant(0), after: node };
     eventLog.appendNote(instant(0), { type: "change", change, sentence: "" });
   }
+
   // Kind and target take turns of different lengths: the same two meet again far away.
   for (let n = 0; n < ARROWS * WINDOWS; n++) {
     eventLog.appendEvent(instant((n * SPAN_MS) / ARROWS), {
@@ -43,16 +44,19 @@ export function sequenceScene() {
       latencyMs: LATENCY_MS * (0.5 + (n % 13) / 13),
     });
   }
+
   const history = new EventLogHistory(eventLog);
   history.read({ cluster, until: eventLog.next });
   const order = history.tracks.byName.map(({ uuid }) => uuid);
   const composer = createSequenceComposer(eventLog);
+
   const matcher = createEventMatcher({
     eventLog,
     search: EMPTY_SEARCH,
     hiddenKinds: new Set(),
     nameOf: (uuid) => uuid,
   });
+
   const inputAt = (from: number, span: number): SequenceInput => ({
     eventLog,
     history,
@@ -67,6 +71,7 @@ export function sequenceScene() {
     liveTime: eventLog.lastAt,
     playheadTime: eventLog.lastAt,
   });
+
   return { composer, inputAt, last: (WINDOWS - 1) * SPAN_MS };
 }
 

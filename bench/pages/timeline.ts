@@ -58,6 +58,7 @@ function fillEventLog(): void {
 function elect(at: number, election: number, next: number): void {
   const old = uuidOf(7 * election);
   const other = uuidOf(next + 3);
+
   const states: readonly (readonly [string, string])[] = [
     [old, "inactive"],
     [uuidOf(next), "candidate"],
@@ -109,6 +110,7 @@ function drawOurs(window: TimeWindow): void {
     liveTime: HOUR_MS,
     markers: [],
   });
+
   painter.paint(scene, "dark");
   settle(ours);
 }
@@ -120,6 +122,7 @@ function drawPlain(window: TimeWindow): void {
   const { left, columns } = measureTimeline(SIZE);
   const context = plainContext;
   if (context === null) return;
+
   const palette = PALETTES.dark;
   context.fillStyle = palette.surface;
   context.fillRect(0, 0, SIZE.width, SIZE.height);
@@ -137,6 +140,7 @@ function drawPlain(window: TimeWindow): void {
       context.fillRect(x(from), 14 + index * row, Math.max(1, x(to) - x(from)), row);
     }
   }
+
   const counts = new Uint32Array(columns);
   const { at, record } = eventLog.columns;
   for (let seq = eventLog.first; seq < eventLog.next; seq += 1) {
@@ -145,12 +149,15 @@ function drawPlain(window: TimeWindow): void {
     const column = Math.floor((((at[place] ?? 0) - begin) / span) * columns);
     if (column >= 0 && column < columns) counts[column] = (counts[column] ?? 0) + 1;
   }
+
   const most = Math.max(1, ...counts);
   context.fillStyle = palette.muted;
+
   for (let n = 0; n < columns; n += 1) {
     const height = (12 * (counts[n] ?? 0)) / most;
     context.fillRect(left + n, 78 - height, 1, height);
   }
+
   settle(plain);
 }
 
@@ -179,10 +186,15 @@ window.timeline = {
       const span = spanMs * (1 + (frames - n) / frames);
       const window = windowPlacing(Math.min(HOUR_MS - span / 2, around), 0.5, span);
       const began = performance.now();
-      if (isOurs) drawOurs(window);
-      else drawPlain(window);
+      if (isOurs) {
+        drawOurs(window);
+      } else {
+        drawPlain(window);
+      }
+
       times.push(performance.now() - began);
     }
+
     return times;
   },
 };

@@ -47,9 +47,13 @@ export class Reporter {
   constructor(target: string, now: () => number = Date.now) {
     this.#target = target;
     this.#now = now;
-    if (target === "-") this.#use(process.stdout);
-    else if (target.startsWith("tcp:")) this.#connect();
-    else this.#use(createWriteStream(target));
+    if (target === "-") {
+      this.#use(process.stdout);
+    } else if (target.startsWith("tcp:")) {
+      this.#connect();
+    } else {
+      this.#use(createWriteStream(target));
+    }
   }
 
   /** Names all nodes. Call it whenever a process or a new cluster starts. */
@@ -98,10 +102,13 @@ export class Reporter {
       this.dropped += 1;
       return;
     }
+
     const isFull = (this.#out?.writableLength ?? this.#waitingBytes) + line.length > QUEUE_BYTES;
-    if (this.#isClosed || isFull) this.dropped += 1;
-    else if (this.#out !== undefined) this.#out.write(line);
-    else {
+    if (this.#isClosed || isFull) {
+      this.dropped += 1;
+    } else if (this.#out !== undefined) {
+      this.#out.write(line);
+    } else {
       this.#waiting.push(line);
       this.#waitingBytes += line.length;
     }

@@ -28,6 +28,7 @@ test("two that agree, then differ, then one is gone and says nothing any more", 
   const other = await Exporter.open();
   exporter.beat();
   other.beat();
+
   // The clock of a stream begins with it, and not with the page.
   await plain.open();
   await clock.pass(60_000);
@@ -47,6 +48,7 @@ test("two that agree, then differ, then one is gone and says nothing any more", 
     nodechange("update", { uuid: FIRST, commonName: "node-1", state: "follower" }),
     nodechange("update", { uuid: SECOND, commonName: "node-2", state: "leader" }),
   );
+
   await expect(verdictIn(page)).toContainText("2 exporters disagree on 3 items.");
   await expect(table.getByRole("row", { name: /^leads differs for/ })).toContainText("node-2");
   await expect(table.getByRole("row", { name: /^node-2 differs for/ })).toHaveText(

@@ -66,17 +66,21 @@ test("two files under one clock: aligned, stepped through, where they differ, an
   await expect(alignment).toContainText("Shifted by hand: B begins 2.5 s before A.");
   await button(page, sideBySideText.later).click();
   await expect(alignment).toContainText("Shifted by hand: B begins 2.4 s before A.");
+
   // The earlier beginning is that of both.
   await page.keyboard.press("Tab");
   await page.keyboard.press("Home");
   await expect(pane(page, "A")).toContainText("Begins in 2.4 s.");
+
   // The transport's clock is the page's, and tells the time of A.
   const both = playhead(dialogOf(page));
   await expect(both).toHaveText("−00:02.400");
+
   await expect(dialogOf(page).getByRole("slider")).toHaveAttribute(
     "aria-valuetext",
     "−00:02.400 · before the beginning",
   );
+
   await both.getByRole("button").click();
   await expect(both).toHaveText(/^\d\d:\d\d:57\.600$/);
   await both.getByRole("button").click();
@@ -114,6 +118,7 @@ test("what is no recording is refused; a third one has no place; the same twice 
   await button(page, "Dismiss").click();
   await drop(page, A);
   await expect(verdict(page)).toContainText("No difference at this moment.");
+
   // The same instant is painted the same, to the pixel.
   await expect(end(page, 10_000)).toBeVisible();
   await page.keyboard.press("Home");
@@ -125,6 +130,7 @@ test("what is no recording is refused; a third one has no place; the same twice 
   await drop(page, B);
   await expect(dialogOf(page).getByRole("alert")).toContainText("no more than two can be");
   await expect(pane(page, "B").getByRole("heading")).toContainText("a.ndjson");
+
   // Another one for B is chosen in its place.
   await button(page, sideBySideText.chooseAnother).click();
   await dialogOf(page).getByRole("button", { name: sideBySideText.sample.title }).click();
@@ -137,22 +143,27 @@ test("what is no recording is refused; a third one has no place; the same twice 
 async function counterOf(page: Page) {
   const devtools = await page.context().newCDPSession(page);
   await devtools.send("Performance.enable");
+
   return async () => {
     const maps = await devtools.send("Runtime.evaluate", {
       expression: "Map.prototype",
     });
+
     const { objects } = await devtools.send("Runtime.queryObjects", {
       prototypeObjectId: maps.result.objectId ?? "",
       objectGroup: "held",
     });
+
     const { result } = await devtools.send("Runtime.callFunctionOn", {
       objectId: objects.objectId ?? "",
       functionDeclaration: "function () { return this.length; }",
       objectGroup: "held",
     });
+
     await devtools.send("Runtime.releaseObjectGroup", { objectGroup: "held" });
     const { metrics } = await devtools.send("Performance.getMetrics");
     const of = (name: string) => metrics.find((metric) => metric.name === name)?.value ?? NaN;
+
     return {
       nodes: of(pageText.panels.titles.nodes),
       listeners: of("JSEventListeners"),
@@ -167,6 +178,7 @@ test("nothing is left of it when it closes", async ({ page, plain, clock }) => {
   await clock.stop();
   await page.getByLabel("Recording").setInputFiles(A);
   const held = await counterOf(page);
+
   const round = async (): Promise<void> => {
     await changeSource(page);
     await page.getByRole("button", { name: /^Compare with another recording…/ }).click();
@@ -178,21 +190,25 @@ test("nothing is left of it when it closes", async ({ page, plain, clock }) => {
     await expect(dialogOf(page)).toBeHidden();
     await plain.idle();
   };
+
   await round();
   await round();
   const before = await held();
   for (let again = 0; again < 4; again += 1) await round();
+
   // What one comparison needs is more than what differs by chance. Chromium may keep the last
   // dialog until another replaces it, whereas a leak grows with every round.
   const grownAfterRound = async (): Promise<number> => {
     await round();
     return (await held()).nodes - before.nodes;
   };
+
   await expect.poll(grownAfterRound).toBeLessThan(50);
   const after = await held();
   expect(after.listeners - before.listeners).toBeLessThan(10);
   expect(before.maps).toBeGreaterThan(0);
   expect(after.maps - before.maps).toBeLessThan(10);
+
   // Nor does anything go on.
   const frames = await plain.frames();
   await page.evaluate(async () => {
@@ -206,10 +222,12 @@ test("nothing is left of it when it closes", async ({ page, plain, clock }) => {
       const closed = new Promise<void>((resolve) => {
         close = resolve;
       });
+
       await page.route("**/recordings/*", async (route) => {
         await closed;
         await route.continue();
       });
+
       await changeSource(page);
       await page.getByRole("button", { name: /^Compare with another recording…/ }).click();
       const asked = page.waitForRequest("**/recordings/*");
@@ -222,6 +240,7 @@ test("nothing is left of it when it closes", async ({ page, plain, clock }) => {
       await page.unroute("**/recordings/*");
       await plain.idle();
     };
+
     await leaveEarly();
     const first = await held();
     for (let again = 0; again < 4; again += 1) await leaveEarly();

@@ -37,6 +37,7 @@ test("a link opens both of this server, and its parameter goes with the comparis
   await expect(source(page)).toContainText(/five-nodes/);
   const { searchParams } = new URL(page.url());
   expect([searchParams.has("beside"), searchParams.get("recording")]).toEqual([false, own]);
+
   // Nothing had the focus before the comparison: what plays the one that is left has it now.
   await expect(playButton(page)).toBeFocused();
   await page.keyboard.press("Home");
@@ -49,12 +50,14 @@ test("a link opens both of this server, and its parameter goes with the comparis
       response.setHeader("Access-Control-Allow-Origin", "*");
       response.writeHead(url === "/b.ndjson" ? 200 : 404).end(url === "/b.ndjson" ? B.buffer : "");
     });
+
     const link = (...seconds: readonly string[]): string => {
       const address = new URL(server.page);
       address.searchParams.set("recording", own);
       for (const second of seconds) address.searchParams.append("beside", second);
       return address.href;
     };
+
     const b = `http://127.0.0.1:${other.port}/b.ndjson`;
     await page.goto(link(b));
     const question = pane(page, "B").getByRole("heading", { name: "A link wants to open" });
@@ -70,6 +73,7 @@ test("a link opens both of this server, and its parameter goes with the comparis
     await expect(pane(page, "B").getByRole("heading")).toContainText("b.ndjson");
     await expect(pane(page, "B").getByRole("alert")).toContainText("no more than two can be");
     expect(asked).toEqual(["/b.ndjson"]);
+
     // Agreed to in this tab: a reload is no new question.
     await page.reload();
     await expect(pane(page, "B").getByRole("heading")).toContainText("b.ndjson");
@@ -93,6 +97,7 @@ test("what comes while the first one is read is compared, and its markers are sh
       [9_000, "late"],
     ]).buffer.toString(),
   );
+
   await plain.open();
   await page.goto(`${page.url()}?recording=${encodeURIComponent(slow.url)}`);
   await page.getByRole("button", { name: "Open", exact: true }).click();

@@ -47,6 +47,7 @@ test("each key of time goes where help says, with the focus beside the pictures 
   await expect(at).toHaveText("00:04.100");
   await press(",");
   await expect(at).toHaveText("00:04.000");
+
   // Backwards, slower, and forwards again.
   await clock.stop();
   await press("r");
@@ -56,6 +57,7 @@ test("each key of time goes where help says, with the focus beside the pictures 
   await press("r");
   await expect(speedValue(dialogOf(page))).toHaveText("0.5×");
   await press(" ");
+
   // Space presses the button that has the focus, which paused it.
   await expect(button(page, "Play")).toBeVisible();
   await press("l");
@@ -135,6 +137,7 @@ test("to where they differ next and back, and help tells the keys", async ({ pag
   await expect(timeOf(page, "A")).toHaveText("00:04.000");
   await button(page, sideBySideText.previousDivergence).click();
   await expect(said).toHaveText("None before this, of 2.");
+
   // Elsewhere it is not said any more; shifted, they are compared anew.
   await page.keyboard.press("End");
   await expect(said).toHaveText("");
@@ -167,6 +170,7 @@ test("on a phone both are seen, and each half says what its own recording does",
   await page.setViewportSize({ width: 390, height: 844 });
   await page.emulateMedia({ colorScheme: "dark" });
   await plain.open();
+
   // Around each change of either.
   const instants = [4_000, 7_000, 8_000, 9_500].flatMap((change) => [change - 1, change]);
   await open(
@@ -177,6 +181,7 @@ test("on a phone both are seen, and each half says what its own recording does",
     ),
     AWAY,
   );
+
   await expect(end(page)).toBeVisible();
   const a = await pane(page, "A").boundingBox();
   const b = await pane(page, "B").boundingBox();
@@ -190,13 +195,16 @@ test("on a phone both are seen, and each half says what its own recording does",
     expect(first).toEqual({ at: first.at, ...folded(A, first.at) });
     expect(second).toEqual({ at: first.at - 2_000, ...folded(AWAY, first.at - 2_000) });
   };
+
   const seek = dialogOf(page).getByRole("slider", { name: sideBySideText.playhead });
   await seek.press("Home");
+
   for (const at of instants) {
     await seek.press("]");
     await expect(timeOf(page, "A")).toHaveText(`00:0${(at / 1_000).toFixed(3)}`);
     for (const both of await halves(page, 1)) expectOwn(both);
   }
+
   await page.getByRole("application", { name: "Cluster graph of A" }).press("ArrowRight");
   const selected = (letter: "A" | "B") =>
     pane(page, letter).getByRole("status").filter({ hasText: "selected" });

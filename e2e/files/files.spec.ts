@@ -43,8 +43,9 @@ test("a file without times opens, and the page says how it spaces the messages",
 async function drop(page: Page, ...files: readonly string[]): Promise<void> {
   const client = await page.context().newCDPSession(page);
   const data = { items: [], files: [...files], dragOperationsMask: 1 };
-  for (const type of ["dragEnter", "dragOver", "drop"] as const)
+  for (const type of ["dragEnter", "dragOver", "drop"] as const) {
     await client.send("Input.dispatchDragEvent", { type, x: 200, y: 200, data });
+  }
 }
 
 test("a folder that is dropped opens as the logs of a cluster", async ({ page, plain }) => {
@@ -86,6 +87,7 @@ test("?recording= that comes slowly is shown as it comes, and can be stopped", a
   const slow = await slowServer(await readFile(CAPTURE, "utf8"));
   await plain.open();
   const address = `${page.url()}?recording=${encodeURIComponent(slow.url)}`;
+
   const open = async (): Promise<void> => {
     await page.goto(address);
     const agreed = page.getByRole("button", { name: "Open", exact: true });
@@ -94,6 +96,7 @@ test("?recording= that comes slowly is shown as it comes, and can be stopped", a
       "Opening slow.ndjson",
     );
   };
+
   const stop = page.getByRole("button", { name: "Stop", exact: true });
   const progress = page.getByRole("progressbar", { name: openFileText.progress });
   await open();
@@ -135,12 +138,15 @@ test("what is chosen on the start page keeps the focus while it opens", async ({
   const answered = new Promise<void>((resolve) => {
     answer = resolve;
   });
+
   await page.route("**/assets/*", async (route) => {
     await answered;
     await route.continue();
   });
+
   await page.keyboard.press("Enter");
   await expect(playground).toHaveAttribute("aria-busy", "true");
+
   // What is chosen meanwhile is not opened too.
   await page.getByRole("button", { name: startText.lesson.start }).dispatchEvent("click");
   // A browser takes the focus from what can't have it when it next paints.

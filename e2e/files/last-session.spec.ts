@@ -40,6 +40,7 @@ test("the start page offers the last session, which shows what was seen", async 
   await expect(offer(page)).toBeVisible();
   await page.getByRole("button", { name: lastSession.open, exact: true }).press("Enter");
   await expect(plain.health).toContainText("node-2 leads");
+
   // The offer is gone, and what plays has the focus: its keys work at once.
   await expectToPlayByKeys(page);
 });
@@ -108,20 +109,25 @@ test("a killed browser offers the last session, which shows what was seen up to 
   const first = await launched();
   await first.raftglass.show(exporter.address);
   await first.raftglass.page.getByRole("button", { name: timelineText.label }).click();
+
   const record = first.raftglass.page.getByRole("button", {
     name: captureText.record,
     exact: true,
   });
+
   await expect(record).toBeVisible();
   exporter.send(...takeover());
   let said = 0;
+
   exporter.beat(EVERY_MS, () => {
     said += 1;
     return [nodechange("update", { uuid: THIRD, addr: `10.0.9.9:${said}` })];
   });
+
   await expect(first.raftglass.health).toContainText("node-2 leads");
   await expect.poll(() => counted(first.raftglass)).toBeGreaterThan(0);
   const before = await counted(first.raftglass);
+
   // However slowly this machine writes: the second chunk from now on holds all that was seen.
   const written = await chunks(first.raftglass.page);
   await expect.poll(() => chunks(first.raftglass.page)).toBeGreaterThan(written + 1);
@@ -146,6 +152,7 @@ test("a killed browser offers the last session, which shows what was seen up to 
   const restored = await counted(second.raftglass);
   expect(restored).toBeGreaterThanOrEqual(before);
   expect(restored).toBeLessThanOrEqual(after);
+
   // And all before that, from its beginning on.
   await playButton(page).press("Home");
   await expect(second.raftglass.health).toContainText("node-1 leads");

@@ -45,12 +45,14 @@ test("a recording that is pasted opens, unless it goes into a field", async ({
   await plain.open();
   await expect(page.getByLabel(startText.connect.label)).toBeVisible();
   await paste(page, TWO, "input");
+
   await expect(async () => {
     await paste(page, "no recording");
     await expect(page.getByRole("alert")).toContainText("What was pasted can't be opened.", {
       timeout: 1_000,
     });
   }).toPass();
+
   await page.getByRole("button", { name: "Dismiss" }).click();
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await page.evaluate((text) => navigator.clipboard.writeText(text), TWO);
@@ -63,11 +65,13 @@ test("a recording that is pasted opens, unless it goes into a field", async ({
   await test.step("a gzipped file opens, and one that is cut plays up to the cut", async () => {
     await changeSource(page);
     const capture = await readFile(CAPTURE);
+
     const file = (name: string, buffer: Buffer) => ({
       name,
       mimeType: "application/gzip",
       buffer,
     });
+
     const compressed = gzipSync(capture);
     await page.getByLabel("Recording").setInputFiles(file("run.ndjson.gz", compressed));
     await plain.tab(pageText.panels.titles.nodes);
@@ -87,6 +91,7 @@ test("?recording= from another server is asked about, then shown", async ({ page
     asked.push(`${url} ${headers.cookie ?? "-"} ${headers.referer ?? "-"}`);
     response.writeHead(200, { "Access-Control-Allow-Origin": "*" }).end(TWO);
   });
+
   const url = `http://127.0.0.1:${other.port}/open.ndjson`;
   await page.goto(`${server.page}?recording=${encodeURIComponent(url)}`);
   const question = page.getByRole("heading", { name: "A link wants to open the recording at" });
@@ -101,6 +106,7 @@ test("?recording= from another server is asked about, then shown", async ({ page
   await expect(source(page)).toContainText(/open\.ndjson/);
   await expect(source(page)).toContainText("recording");
   expect(asked).toEqual(["/open.ndjson - -"]);
+
   // Agreed to in this tab: a reload is no new question, and the address still says what is shown.
   await page.reload();
   await expect(source(page)).toContainText(/open\.ndjson/);
@@ -119,11 +125,13 @@ test("a link that holds a recording shows it, and connects to nothing @smoke", a
   await raftglass.open(exporter.address);
   await expect(raftglass.badge).toHaveText("live");
   const { attempts } = exporter;
+
   // Into a page that is open, and into a new one.
   const goToHash = (to: string): Promise<void> =>
     page.evaluate((hash) => {
       window.location.hash = hash;
     }, to);
+
   await goToHash(`#recording=${compressed}`);
   await expect(source(page)).toContainText("two nodes");
   await page.reload();

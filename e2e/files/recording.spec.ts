@@ -69,6 +69,7 @@ test("what was recorded opens again and shows the same", async ({
     format: "raftglass-recording",
     source: `ws://${exporter.address}/`,
   });
+
   expect(lines.map(([, kind]) => kind)).toEqual(["k", ...Array.from({ length: 6 }, () => "f")]);
   const names = await raftglass.names.allTextContents();
 
@@ -90,6 +91,7 @@ test("the program and the page record the same frames of a stream", async ({
 }, info) => {
   await withoutPicker(page);
   const path = info.outputPath("program.ndjson");
+
   // It ends when the exporter says goodbye; the limit is for a test that fails before that.
   const words = ["record", exporter.address, "-o", path, "--for", "120"];
   const program = run(process.execPath, [CLI, ...words]);
@@ -97,12 +99,14 @@ test("the program and the page record the same frames of a stream", async ({
   await raftglass.show(exporter.address);
   await page.getByRole("button", { name: captureText.record, exact: true }).click();
   await expect(page.getByRole("button", { name: STOP })).toBeVisible();
+
   const texts = [
     ...Array.from({ length: 300 }, (_, n) => event(UUIDS[n % 5] ?? "", UUIDS[0] ?? "", `k${n}`)),
     state(...FIVE),
     '{"type":"nonsense"}',
     "no JSON at all \u2028 \ud83d\ude80",
   ];
+
   exporter.send(...texts, Buffer.from([1, 2, 3]));
   await raftglass.tab(pageText.panels.titles.protocol);
   await expect(raftglass.fact("not-text")).toHaveText("1");
@@ -117,9 +121,11 @@ test("the program and the page record the same frames of a stream", async ({
   const pageLines = await ofPage;
   const programLines = await ofProgram;
   if (pageLines === undefined || programLines === undefined) throw new Error("a file is missing");
+
   // The program was there from the greeting on, and stays until its end.
   expect(framesOf(pageLines)).toEqual(texts);
   expect(framesOf(programLines)).toEqual([state(...FIVE), ...texts]);
+
   for (const { lines } of [pageLines, programLines]) {
     expect(lines.filter(([, kind]) => kind === "b").map(([, , text]) => text)).toEqual(["AQID"]);
   }
@@ -139,16 +145,19 @@ test("to a file of the viewer's it is written as it comes, and a crash loses lit
       return folder.getFileHandle("mine.ndjson", { create: true });
     };
   });
+
   const read = (): Promise<string> =>
     page.evaluate(async () => {
       const folder = await navigator.storage.getDirectory();
       const handle = await folder.getFileHandle("mine.ndjson");
       return (await handle.getFile()).text();
     });
+
   await raftglass.show(exporter.address);
   await page.getByRole("button", { name: captureText.record, exact: true }).click();
   await expect(page.getByRole("button", { name: STOP })).toBeVisible();
   exporter.send(event(UUIDS[0] ?? "", UUIDS[1] ?? "", "early"), later(5_000));
+
   // It is in the file while the recording goes on.
   await expect.poll(read).toContain("early");
   const records = await raftglass.records();

@@ -18,10 +18,12 @@ async function embed(page: Page, port: number, rest: string): Promise<EmbeddingP
     `http://127.0.0.1:${server.port}/`,
     `http://127.0.0.1:${port}${SUB_FOLDER}?embed${rest}`,
   );
+
   await page.addStyleTag({
     content: "iframe { width: 390px; height: 400px; margin-bottom: 300vh }",
   });
   await embedding.ready();
+
   return embedding;
 }
 
@@ -48,6 +50,7 @@ test("the page scrolls over an embedded graph, and a button undoes zooming", asy
     const type = y === 300 ? "touchStart" : "touchMove";
     await browser.send("Input.dispatchTouchEvent", { type, touchPoints: [{ x: 200, y }] });
   }
+
   await browser.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   await expect.poll(scrolled).toBeGreaterThan(100);
   await expect(reset).toBeHidden();

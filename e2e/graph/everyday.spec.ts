@@ -23,6 +23,7 @@ async function countFrames(page: Page): Promise<() => Promise<number>> {
       return real(callback);
     };
   });
+
   return () => page.evaluate(() => window.asked);
 }
 
@@ -34,6 +35,7 @@ test("a packet flies between its nodes, also when they are dragged", async ({
   await raftglass.show(exporter.address);
   await raftglass.idle();
   exporter.send(slowMessage(FIRST, SECOND));
+
   const away = async (): Promise<number> => {
     const packet = await halfway(page);
     const from = await raftglass.placeOf(FIRST);
@@ -44,6 +46,7 @@ test("a packet flies between its nodes, also when they are dragged", async ({
     const halfPath = { x: x - (to.y - from.y) * aside, y: y + (to.x - from.x) * aside };
     return packet === undefined ? Infinity : distance(packet, halfPath);
   };
+
   await expect.poll(away).toBeLessThan(8);
   const before = await raftglass.placeOf(FIRST);
   await raftglass.graph.focus();
@@ -63,6 +66,7 @@ test("heartbeats need no loop of frames, and nothing is drawn after the last pac
   await raftglass.show(exporter.address);
   await raftglass.complete();
   await raftglass.idle();
+
   // By a running clock, a packet's flight could be over before a slow machine draws the next frame.
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + 15_000);
   await page.clock.runFor(3_000);
@@ -75,6 +79,7 @@ test("heartbeats need no loop of frames, and nothing is drawn after the last pac
   expect(await flights()).toHaveLength(8);
   await page.clock.resume();
   await raftglass.idle();
+
   // One for each message at most; a loop would ask for 36 in 600 ms, and for more if they differ.
   expect((await asked()) - before).toBeLessThan(16);
   // Arrows turn grey ten seconds after the last message.
@@ -82,9 +87,11 @@ test("heartbeats need no loop of frames, and nothing is drawn after the last pac
   const landed = await asked();
   const painted = await raftglass.frames();
   await page.clock.runFor(5_000);
+
   // The strip of time moves once a second, the picture not at all. A loop would ask for 300.
   expect((await asked()) - landed).toBeLessThanOrEqual(10);
   expect(await raftglass.frames()).toBe(painted);
+
   // Nor once the silent picture is grey.
   await page.clock.fastForward(70_000);
   await raftglass.idle();
@@ -101,12 +108,14 @@ test("paused, nothing runs while messages arrive", async ({ page, raftglass, exp
   await raftglass.graph.focus();
   await page.keyboard.press("Space");
   const records = await raftglass.records();
+
   const watch = async (seconds: number): Promise<void> => {
     for (let second = 0; second < seconds; second++) {
       exporter.send(...heartbeats());
       await page.clock.runFor(1_000);
     }
   };
+
   await watch(3);
   const before = await asked();
   await watch(5);

@@ -76,6 +76,7 @@ test("the picture and its packets come back after a reset of the GPU", async ({
   const pictures = await countPictures(canvases);
   await resetGpu(page);
   await expect.poll(() => countPictures(raftglass.canvas)).toBe(1);
+
   // The canvases may come back in several frames, and then a packet leaves a spare image.
   await expect.poll(() => countPictures(canvases)).toBeGreaterThanOrEqual(pictures);
 });
@@ -130,35 +131,42 @@ function watchRest(canvas: HTMLCanvasElement): (dx: number, dy: number) => numbe
   const { width, height } = canvas;
   const context = canvas.getContext("2d");
   if (context === null) throw new Error("The canvas has no context.");
+
   const read = (): Uint8ClampedArray => {
     const copy = new OffscreenCanvas(width, height).getContext("2d", { willReadFrequently: true });
     copy?.drawImage(canvas, 0, 0);
     return copy?.getImageData(0, 0, width, height).data ?? new Uint8ClampedArray();
   };
+
   const reset = context.resetTransform.bind(context);
   const put = context.putImageData.bind(context);
   let isDirect = false;
   let pair: readonly [Uint8ClampedArray, Uint8ClampedArray] | undefined;
+
   context.resetTransform = () => {
     isDirect = true;
     reset();
   };
+
   context.putImageData = (...words: readonly unknown[]) => {
     const moving = isDirect ? read() : undefined;
     Reflect.apply(put, undefined, words);
     if (moving !== undefined) pair = [moving, read()];
     isDirect = false;
   };
+
   return (dx, dy) => {
     if (pair === undefined) throw new Error("No frame was painted directly.");
     const [moving, resting] = pair;
     const shift = 4 * (dy * width + dx);
     let count = 0;
+
     // Green stands for the brightness.
     for (let at = 1; at < moving.length; at += 4) {
       const green = moving[at] ?? 0;
       if (Math.abs(green - (resting[at + shift] ?? green)) > 48) count += 1;
     }
+
     return count;
   };
 }
@@ -173,6 +181,7 @@ test("the picture doesn't jump when a dragged node comes to rest", async ({
   await raftglass.idle();
   const differing = await raftglass.canvas.evaluateHandle(watchRest);
   await raftglass.drag(SECOND, -60, 40);
+
   const [inPlace, ...shifted] = await differing.evaluate((count) => [
     count(0, 0),
     count(1, 0),
@@ -180,6 +189,7 @@ test("the picture doesn't jump when a dragged node comes to rest", async ({
     count(0, 1),
     count(0, -1),
   ]);
+
   // A shift by one pixel of the screen, which is half a CSS pixel, would change far more.
   expect(inPlace).toBeLessThan(Math.min(...shifted) / 10);
 });

@@ -12,12 +12,14 @@ test("dragging keeps all nodes whole, and panning keeps some in view", async ({
 }) => {
   await raftglass.showAtRest(exporter.address);
   const { x, y, width, height } = (await raftglass.graph.boundingBox())!;
+
   const countWhole = async (): Promise<number> => {
     const radius = await page.evaluate(() => window.raftglass.discs[0]?.radius ?? Infinity);
     const places = await raftglass.places(UUIDS);
     return places.filter((at) => Math.min(at.x, at.y, width - at.x, height - at.y) >= 1.3 * radius)
       .length;
   };
+
   const dragged = UUIDS[3]!;
   const from = await raftglass.placeOf(dragged);
   const to = middle(await raftglass.places(UUIDS));
@@ -32,6 +34,7 @@ test("dragging keeps all nodes whole, and panning keeps some in view", async ({
     await page.mouse.move(x + width, y + height, { steps: 3 });
     await page.mouse.up();
   }
+
   await raftglass.idle();
   expect(await countWhole()).toBeGreaterThan(0);
   expect(await countWhole()).toBeLessThan(5);
@@ -43,6 +46,7 @@ test.describe(() => {
   test("a serial number of 16 digits stays on its cell", async ({ page, raftglass, exporter }) => {
     const entry = { index: 1, term: 1 };
     const raft = { term: 1, lastLogIndex: 1, lastLogTerm: 1, commitIndex: 1, lastEntries: [entry] };
+
     const write = {
       kind: "write",
       key: "x",
@@ -50,10 +54,12 @@ test.describe(() => {
       serial: Number.MAX_SAFE_INTEGER,
       ...entry,
     };
+
     const requests = [
       { ...write, id: 1, answer: "none" },
       { ...write, id: 2, answer: "ok" },
     ];
+
     exporter.greeting = [
       state(...FIVE.map((node, i) => ({ ...node, raft, ...(i === 0 && { requests }) }))),
     ];

@@ -42,10 +42,12 @@ test("a candidate shows its votes, and the winner keeps them for a moment", asyn
     vote(FIRST),
     ...TWO_SECONDS,
   );
+
   await expect.poll(plates).toContain("2 of 5 votes");
   await expect(raftglass.summary).toContainText(
     "node-1 went down. node-2 is asking for votes, and needs 3.",
   );
+
   expect(await page.evaluate(() => window.raftglass.terms)).toEqual({
     "node-2": 2,
     "node-3": 2,
@@ -82,6 +84,7 @@ test("a request's sentence stays until another member leads", async ({ raftglass
     later(1_000),
     role(OLD, "follower", 1),
   );
+
   await expect(raftglass.health).toContainText("No leader");
   for (let n = 0; n < 20; n += 1) exporter.send(later(2_000), role(OLD, "follower", 1));
   await expect(raftglass.health).toContainText(/No leader for 4\d/);

@@ -49,6 +49,7 @@ test("nothing jumps: not when roles change, not when `state` comes again", async
   await raftglass.show(exporter.address);
   await raftglass.idle();
   const before = await raftglass.places(UUIDS);
+
   exporter.send(
     nodechange("update", node(1, "current|inactive")),
     nodechange("update", node(2, "candidate")),
@@ -58,6 +59,7 @@ test("nothing jumps: not when roles change, not when `state` comes again", async
     state(...FIVE.toReversed().map((one) => ({ ...one, state: "unknown" }))),
     nodechange("update", { uuid: SECOND, commonName: "another name" }),
   );
+
   await expect(raftglass.row("another name")).toHaveCount(1);
   // Unknown is no information: the roles reported before stay.
   await expect(raftglass.health).toContainText("node-3 leads");
@@ -78,9 +80,11 @@ test("places survive a reload, for each cluster its own", async ({ page, raftgla
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.names).toHaveCount(5);
   await raftglass.idle();
+
   for (const [index, place] of (await raftglass.places(UUIDS)).entries()) {
     expect(distance(place, before[index] ?? { x: 0, y: 0 })).toBeLessThan(1);
   }
+
   await raftglass.show(other.address);
   await raftglass.idle();
   expect(await raftglass.places(UUIDS)).toEqual(untouched);
@@ -94,6 +98,7 @@ test("places survive a reload, for each cluster its own", async ({ page, raftgla
         );
         return backgroundColor;
       });
+
     const LIGHT = "rgb(247, 245, 240)";
     const DARK = "rgb(21, 23, 28)";
     expect(await darkness()).toBe(LIGHT);
@@ -111,10 +116,12 @@ test("zoom, pan and fit; dragging pins a node", async ({ page, raftglass, export
   await raftglass.show(exporter.address);
   await raftglass.idle();
   const fitted = await raftglass.places(UUIDS);
+
   const spread = async (): Promise<number> => {
     const [a = { x: 0, y: 0 }, b = { x: 0, y: 0 }] = await raftglass.places([FIRST, THIRD]);
     return distance(a, b);
   };
+
   const whole = await spread();
   await chooseInHeader(page, pictureText.zoom.in);
   await expect.poll(spread).toBeCloseTo(whole * 1.3, 0);
@@ -143,6 +150,7 @@ test("zoom, pan and fit; dragging pins a node", async ({ page, raftglass, export
 
   await chooseInHeader(page, pictureText.zoom.all);
   await raftglass.idle();
+
   for (const [index, place] of (await raftglass.places(UUIDS)).entries()) {
     expect(distance(place, fitted[index] ?? place)).toBeLessThan(0.5);
   }
@@ -205,13 +213,16 @@ test("names lose what all of them share, and the pointer tells them in full", as
       .getByRole("slider", { name: timelineText.label })
       .locator("canvas")
       .first();
+
     const pixels = () => timeline.evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
     const before = await pixels();
+
     // While the exporter is silent, the timeline looks the same.
     const afterMessage = () => {
       exporter.send(state(...nodes));
       return pixels();
     };
+
     await expect.poll(afterMessage).not.toBe(before);
     await expect(pointed).toBeVisible();
   });
@@ -254,8 +265,10 @@ test("the sides of a split move apart, and come back", async ({ page, raftglass,
   await raftglass.idle();
   const before = await raftglass.places(UUIDS);
   const beat = (from: number, to: number) => event(node(from).uuid, node(to).uuid, "heartbeat");
-  for (let round = 0; round < 6; round++)
+  for (let round = 0; round < 6; round++) {
     exporter.send(later(1_000), beat(1, 5), beat(2, 3), beat(2, 4));
+  }
+
   await expect(raftglass.summary).toContainText(
     "The cluster has split: node-1 and node-5 get no messages from the others.",
   );
@@ -278,10 +291,19 @@ test("the legend has room for all that an election draws, and keeps it", async (
   await clock.stop();
   const kinds = ["request-vote", "vote-granted", "vote-refused", "append-entries"];
   exporter.send(...heartbeats(), ...kinds.map((kind) => event(SECOND, THIRD, kind)));
-  for (const name of ["request-vote", "granted", "refused", "append-entries", "heartbeat", "reply"])
+
+  for (const name of [
+    "request-vote",
+    "granted",
+    "refused",
+    "append-entries",
+    "heartbeat",
+    "reply",
+  ]) {
     await expect(page.locator(".legend-row").getByText(name, { exact: true })).toBeInViewport({
       ratio: 0.9,
     });
+  }
 
   const row = page.locator(".legend-recent");
   const before = await row.textContent();
@@ -306,6 +328,7 @@ test("in a full legend, marks that are over give way to one that is drawn", asyn
   await page.setViewportSize({ width: 390, height: 664 });
   await raftglass.show(exporter.address);
   await raftglass.complete();
+
   const election = [
     "request-vote",
     "vote-granted",
@@ -313,6 +336,7 @@ test("in a full legend, marks that are over give way to one that is drawn", asyn
     "append-entries",
     "timeout-now",
   ];
+
   exporter.send(...heartbeats(), ...election.map((kind) => event(SECOND, THIRD, kind)));
   exporter.beat(500, () => [...heartbeats(), event(THIRD, FIRST, "install-snapshot")]);
   await expect(entry("request-vote")).toBeInViewport({ ratio: 0.9 });
@@ -322,12 +346,16 @@ test("in a full legend, marks that are over give way to one that is drawn", asyn
   // The election's arrows lose their colour after 10 s, and its entries their places 15 s later.
   exporter.send(later(11_000));
   await expect(entry("install-snapshot")).not.toBeInViewport();
+
   await expect(async () => {
     exporter.send(later(2_000));
     await expect(entry("install-snapshot")).toBeInViewport({ ratio: 0.9, timeout: 600 });
   }).toPass();
-  for (const name of ["install-snapshot", "heartbeat", "reply"])
+
+  for (const name of ["install-snapshot", "heartbeat", "reply"]) {
     await expect(entry(name)).toBeInViewport({ ratio: 0.9 });
+  }
+
   await expect(entry("request-vote")).not.toBeInViewport();
 
   // So many requests get no label.

@@ -51,10 +51,12 @@ test("a vote has short sentences of one size, and a retry loses no vote", async 
   const sentence = raftglass.summary.getByRole("paragraph");
   const plates = () => page.evaluate(() => window.raftglass.plates);
   const size = await sentence.evaluate((element) => getComputedStyle(element).fontSize);
+
   const expectSentence = async (words: string | RegExp): Promise<void> => {
     await expect(sentence).toHaveText(words);
     await expect(sentence).toHaveCSS("font-size", size);
   };
+
   const round = [...ask(2, [1, 3, 4, 5]), say(3, 2, "vote-granted")];
   exporter.send(become(1, "inactive"), become(2, "candidate"), ...round, ...seconds(1));
   await expectSentence("node-1 went down. node-2 is asking for votes, and needs 3.");

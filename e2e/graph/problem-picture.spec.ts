@@ -43,10 +43,12 @@ test("a problem and its failing link follow the playhead", async ({ page, plain 
     await expect(timeline).toHaveAttribute("aria-valuenow", "120000");
     await plain.idle();
   };
+
   await openAtEnd(recording(DISK_FULL));
   const legend = page.getByText(pictureText.legend.failing);
   await expect(legend).toBeVisible();
   await plain.idle();
+
   // The plate of “refused”, just above its letters.
   const { x, y } = middle(await plain.places([FOLLOWER.uuid, FULL.uuid]));
   const onPlate = () => plain.chromaAt({ x, y: y - 8 });

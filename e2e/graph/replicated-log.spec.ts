@@ -65,10 +65,12 @@ test("a committed entry is filled, an open one hollow, and both show that they c
   const open = log.getByRole("gridcell", { name: /^entry 4,/ }).first();
   const WHITE = "rgb(255, 255, 255)";
   await page.emulateMedia({ colorScheme: "light" });
+
   for (const hollow of [open, log.locator(".log-legend .open")]) {
     await expect(hollow).toHaveCSS("background-color", WHITE);
     await expect(hollow).toHaveCSS("border-style", "dashed");
   }
+
   const fill = await committed.evaluate((cell) => getComputedStyle(cell).backgroundColor);
   expect(fill).not.toBe(WHITE);
   await expect(log.locator(".log-legend .committed")).toHaveCSS("background-color", fill);
@@ -98,6 +100,7 @@ test("cells name their entries, and their labels contain what they show", async 
     term: 1,
     label,
   }));
+
   exporter.greeting = [
     state(...FIVE.map((node) => ({ ...node, raft: { ...raft(3, 2), lastEntries: written } }))),
   ];
@@ -126,6 +129,7 @@ test("a name that doesn't fit its cell can be read whole without a mouse", async
     "/app/config/colour = a rather long value, in more than one line",
     "W".repeat(64),
   ];
+
   const lastEntries = labels.map((label, at) => ({ index: 3 + at, term: 1, label }));
   exporter.greeting = [
     state(...FIVE.map((node) => ({ ...node, raft: { ...raft(4, 3), lastEntries } }))),
@@ -143,6 +147,7 @@ test("a name that doesn't fit its cell can be read whole without a mouse", async
     .first()
     .getByRole("gridcell", { name: /^entry 4,/ })
     .click();
+
   const whole = log.getByText(`Entry 4: ${labels[1]}`);
   await expect(whole).toBeInViewport({ ratio: 1 });
   expect(await whole.evaluate((line) => line.scrollWidth - line.clientWidth)).toBe(0);
@@ -183,6 +188,7 @@ test("of sixty members, bars show the leader and those furthest behind", async (
     ...node,
     raft: at === 41 ? raft(1_350, 1_350) : at === 50 ? raft(4_999, 4_999) : raft(5_000, 5_000),
   }));
+
   exporter.greeting = [state(...nodes)];
   await raftglass.open(exporter.address);
   const bars = logOf(page).getByRole("img");

@@ -94,10 +94,12 @@ for (const viewport of SIZES) {
         event(UUIDS[1] ?? "", UUIDS[1] ?? "", "timeout-now"),
         event(GHOST, UUIDS[2] ?? "", "request-vote-reply"),
       ];
+
       // In one frame: who comes later finds its place at the rim.
       exporter.greeting = [`[${messages.join()}]`];
       await raftglass.show(exporter.address, 6);
       await steady(page);
+
       // Far from both ends of a step of fading.
       await clock.pass(15_000);
       await raftglass.idle();

@@ -19,6 +19,7 @@ async function ringOf({ canvas }: Raftglass, member: number): Promise<string> {
   const colors = await canvas.evaluate((element: HTMLCanvasElement, uuid) => {
     const { x = 0, y = 0 } = window.raftglass.placeOf(uuid) ?? {};
     const [radius = 0] = window.raftglass.ringRadii;
+
     const colorAt = (fifths: number): string => {
       const angle = (2 * Math.PI * fifths) / 5;
       const image = element
@@ -26,9 +27,11 @@ async function ringOf({ canvas }: Raftglass, member: number): Promise<string> {
         ?.getImageData(x + radius * Math.sin(angle), y - radius * Math.cos(angle), 1, 1);
       return image?.data.slice(0, 3).join() ?? "";
     };
+
     // The middle of a segment has its tick or bar.
     return [0, 1, 2, 3, 4].map((n) => ({ segment: colorAt(n + 0.25), end: colorAt(n + 1) }));
   }, uuidOf(member));
+
   return colors
     .map(({ segment, end }) => `${SIGNS[segment] ?? "open"}${SIGNS[end] === "notch" ? " |" : ""}`)
     .join(" ");
@@ -93,6 +96,7 @@ for (const hasExtensions of [true, false]) {
         ...votes.grant(4, 2),
         ...votes.grant(5, 3),
       );
+
       exporter.send(votes.refuse(3, 2), votes.refuse(5, 2), votes.refuse(2, 3), ...votes.wait());
       await expect.poll(() => ringOf(raftglass, 2)).toBe("granted granted open | refused refused");
       await expect.poll(() => ringOf(raftglass, 3)).toBe("granted granted open | open refused");
@@ -107,6 +111,7 @@ for (const hasExtensions of [true, false]) {
       exporter.send(votes.become(3, "inactive"), votes.become(4, "inactive"));
       exporter.send(...votes.stand(2), ...votes.grant(5, 2));
       for (let n = 0; n < 35; n++) exporter.send(...votes.wait());
+
       // After a minute the labels stop counting seconds, so nothing in the picture changes.
       await expect
         .poll(() => page.evaluate(() => window.raftglass.details["node-1"]))
@@ -114,10 +119,12 @@ for (const hasExtensions of [true, false]) {
       await expect.poll(() => ringOf(raftglass, 2)).toBe("granted granted open | open open");
       await raftglass.idle();
       const painted = await raftglass.frames();
+
       exporter.send(
         nodechange("update", { uuid: uuidOf(2), addr: "10.0.0.99:1" }),
         ...votes.wait(),
       );
+
       await expect(raftglass.row("node-2")).toContainText("10.0.0.99");
       await raftglass.idle();
       expect(await raftglass.frames()).toBe(painted);

@@ -96,6 +96,7 @@ test("two leaders, no majority, at risk: the header says each in one line", asyn
   await raftglass.open(exporter.address);
   await expect(raftglass.badge).toHaveText("live");
   exporter.beat(200, votes);
+
   for (const { states, headline, sentence } of TROUBLES) {
     exporter.send(calm, later(2_000), ...votes(), later(2_000), ...votes(), later(2_000));
     exporter.send(all(states), later(2_000), ...votes());
@@ -132,6 +133,7 @@ test("what nobody confirms any more is called last known", async ({
   await expect(raftglass.summary).not.toContainText("No leader");
   exporter.send(...votes());
   await expect(raftglass.badge).toHaveText("live");
+
   // Whether it lasted through the silence is not known, so it is counted anew.
   exporter.send(later(2_100), ...votes());
   await expect(headline).toHaveText("No leader for 2 s or longer");
@@ -149,16 +151,19 @@ test("on a phone a long headline does not make the header grow", async ({
     ...node(i + 1, "leader"),
     commonName,
   }));
+
   exporter.greeting = [state(...leaders, node(3, "follower"))];
   await raftglass.open(exporter.address);
   await expect(raftglass.health).toContainText("Two leaders");
   exporter.send(KEEP_ALIVE, later(7_000));
   await expect(raftglass.health).toContainText("Last known");
+
   const [header, text, graph] = await Promise.all(
     [raftglass.header, page.locator(".status-text"), page.locator("#graph")].map((part) =>
       part.evaluate((element) => element.getBoundingClientRect().toJSON() as DOMRect),
     ),
   );
+
   expect(header?.height).toBe(76);
   expect(text?.top).toBeGreaterThanOrEqual(header?.top ?? NaN);
   expect(text?.bottom).toBeLessThanOrEqual(header?.bottom ?? NaN);
@@ -181,6 +186,7 @@ test("the open card counts the same seconds as the header", async ({
   await expect(
     page.getByRole("list", { name: incidentsText.list }).getByRole("heading"),
   ).toHaveText([/^No leader/]);
+
   // In every frame: both are drawn at once.
   await page.evaluate(() => {
     window.seconds = new Set();
@@ -193,10 +199,12 @@ test("the open card counts the same seconds as the header", async ({
     };
     read();
   });
+
   for (let step = 0; step < 7; step++) {
     exporter.send(...votes(), later(300));
     await page.evaluate(() => new Promise(requestAnimationFrame));
   }
+
   await expect(
     page.getByRole("list", { name: incidentsText.list }).getByRole("heading"),
   ).toHaveText([/^No leader for ([2-9]|\d\d) s$/]);

@@ -39,6 +39,7 @@ test("a card is rendered again when what it shows changes, and only then", async
     exporter.send(later(100), change(from, "follower"), later(2_000));
     await expect(cards(page).first()).toContainText(`node-${from + 1} was elected`);
   };
+
   const expectAsNew = async (): Promise<void> => {
     const kept = await markup(page);
     await raftglass.tab(pageText.panels.titles.nodes);
@@ -46,6 +47,7 @@ test("a card is rendered again when what it shows changes, and only then", async
     await raftglass.tab(pageText.panels.titles.incidents);
     await expect.poll(() => markup(page)).toEqual(kept);
   };
+
   await raftglass.show(exporter.address);
   await raftglass.tab(pageText.panels.titles.incidents);
   await clock.stop();

@@ -26,12 +26,14 @@ function captured(fromMs: number, untilMs: number): readonly string[] {
     const rounded = at - (at % 10);
     bursts.set(rounded, [...(bursts.get(rounded) ?? []), JSON.stringify(wire)]);
   }
+
   let now = fromMs;
   const frames = [...bursts].flatMap(([at, wires]) => {
     const wait = later(at - now);
     now = at;
     return [wait, `[${wires.join()}]`];
   });
+
   return [...frames, later(untilMs - now)];
 }
 
@@ -45,6 +47,7 @@ test("a failover is shown while it lasts, replayed, and read message by message 
   await raftglass.open(exporter.address);
   await expect(raftglass.badge).toHaveText("waiting");
   await clock.stop();
+
   // node-1 fails after 18.9 s, and node-3 is elected 8.2 s later.
   exporter.send(...captured(0, 20_000));
   await expect(titles(page).first()).toHaveText("No leader for 1 s");
@@ -52,6 +55,7 @@ test("a failover is shown while it lasts, replayed, and read message by message 
   await expect(cardList(page)).toContainText(
     "node-1 went down while it was leader. As node-1 sees it, nothing can be committed until",
   );
+
   // The lines of an outage grow while it lasts.
   await titles(page).first().getByRole("button").click();
   await expect(steps(page).first()).toContainText("node-1, the leader, goes down");
@@ -68,6 +72,7 @@ test("a failover is shown while it lasts, replayed, and read message by message 
   await page.getByRole("button", { name: incidentsText.replay, exact: true }).click();
   await expect(page.getByRole("button", { name: timeText.goLive })).toBeVisible();
   await expect(raftglass.health).toContainText("node-1 leads");
+
   await expect(async () => {
     await clock.pass(2_000);
     await expect(raftglass.health).toContainText("No leader", { timeout: 200 });
@@ -88,16 +93,19 @@ test("a failover is shown while it lasts, replayed, and read message by message 
     await page.getByRole("button", { name: timeText.goLive }).click();
     await raftglass.tab(pageText.panels.titles.incidents);
     exporter.send(...captured(29_000, 75_000));
+
     for (const sentence of [
       "node-3 went down while it was leader. node-4 won after at least 2 rounds.",
       "node-4 went down while it was leader. node-3 won after at least 2 rounds.",
     ]) {
       await expect(cardList(page)).toContainText(sentence);
     }
+
     await page.getByText(incidentsText.figures.name).click();
     const figures = page.getByRole("region", { name: incidentsText.figures.name });
     await expect(figures).toContainText("4 elections and 3 changes of leader in");
     await expect(page.getByText(/^\d\d\.\d % with a leader$/)).toBeVisible();
+
     // A click goes to where one began: the later cards stay, and the figures are those of then.
     await titles(page).nth(1).getByRole("button").click();
     await expect(raftglass.health).toContainText("node-3 leads");
@@ -123,9 +131,11 @@ test("keys walk through the cards, and the focus stays when one opens or closes"
   exporter.send(later(100), nodechange("update", node(2, "leader")), later(200));
   await expect(titles(page)).toHaveText(["Lead handed over"]);
   await expect(cardList(page)).toContainText("node-1 handed the lead to node-2.");
+
   // A handover is no problem.
   await expect(page.getByText(/^No problems since /)).toBeVisible();
   await expect(raftglass.health).toContainText("node-2 leads");
+
   // More than a second later it is another incident.
   exporter.send(later(1_100), nodechange("update", node(2, "inactive")), later(200));
   await expect(titles(page)).toHaveText([/^No leader/, "Lead handed over"]);

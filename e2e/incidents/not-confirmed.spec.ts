@@ -36,6 +36,7 @@ test("a voter that is sent a snapshot leaves health unconfirmed, without an alar
     member("b", "follower", 500),
     member("c", "follower", 20),
   ];
+
   const origin = { kind: "myraft", exporters: [] };
   exporter.greeting = [JSON.stringify({ type: "state", data: { nodes, origin } })];
   await raftglass.open(exporter.address);
@@ -63,6 +64,7 @@ test("a count of the voters heard has no warning colour, card or advice", async 
   exporter.greeting = [JSON.stringify({ type: "state", data: { nodes } })];
   await raftglass.open(exporter.address);
   await raftglass.complete();
+
   const colours = async () => {
     const parts = page
       .locator(".status, .status-headline")
@@ -72,6 +74,7 @@ test("a count of the voters heard has no warning colour, card or advice", async 
       all.map((part) => getComputedStyle(part)).map((style) => style.color + style.backgroundColor),
     );
   };
+
   await expect(raftglass.health).toContainText("3 of 3 voters up");
   const calm = await colours();
 
@@ -79,6 +82,7 @@ test("a count of the voters heard has no warning colour, card or advice", async 
   // Within half a period, one message for each call would pass for a reply.
   const round = [later(300), ...beats, later(700), event("b", "a", "put")];
   exporter.send(...Array.from({ length: 20 }, () => round).flat());
+
   // The new name shows that the page has read all of this.
   exporter.send(update({ uuid: "a", commonName: "first" }));
   await expect(raftglass.health).toContainText(/first leads.*2 of 3 voters heard/);

@@ -41,20 +41,24 @@ async function listening(page: Page): Promise<void> {
     window.tones = 0;
     window.isHidden = false;
     const { Notification: Real, OscillatorNode: Tone } = globalThis;
+
     class Noted extends Real {
       constructor(title: string, options: NotificationOptions = {}) {
         super(title, options);
         window.called.push({ title, body: options.body ?? "" });
       }
     }
+
     class Counted extends Tone {
       override start(when?: number): void {
         window.tones += 1;
         super.start(when);
       }
     }
+
     Object.assign(globalThis, { Notification: Noted, OscillatorNode: Counted });
     const start = globalThis.setInterval;
+
     globalThis.setInterval = ((run: () => void, everyMs: number) => {
       let ranAt = 0;
       return start(() => {
@@ -63,6 +67,7 @@ async function listening(page: Page): Promise<void> {
         run();
       }, everyMs);
     }) as typeof globalThis.setInterval;
+
     Object.defineProperty(document, "hidden", { get: () => window.isHidden });
   });
 }
@@ -82,6 +87,7 @@ test("a hidden page calls by a notification and a sound, where they are allowed"
   const sound = page.getByRole("button", { name: alarmsText.settings.sound, exact: true });
   await notification.click();
   await expect(notification).toHaveAttribute("aria-pressed", "true");
+
   // One hears at once what it sounds like.
   await sound.click();
   await expect(sound).toHaveAttribute("aria-pressed", "true");
@@ -90,15 +96,18 @@ test("a hidden page calls by a notification and a sound, where they are allowed"
   exporter.send(follower, ...voting(4));
   await expect(page.getByRole("alert")).toContainText("No leader");
   await expect.poll(() => page.evaluate(() => window.tones)).toBeGreaterThanOrEqual(2);
+
   // Whoever looks at the page sees the header.
   expect(await page.evaluate(() => window.called)).toEqual([]);
 
   exporter.send(leads);
   await expect(page.getByRole("alert")).toHaveCount(0);
+
   const before = await page.evaluate(() => {
     window.isHidden = true;
     return window.tones;
   });
+
   exporter.send(...voting(2), nodechange("update", node(2, "follower")), ...voting(4));
   const called = () => page.evaluate(() => window.called);
   await expect.poll(called).toHaveLength(1);
@@ -122,6 +131,7 @@ test("time alone raises no alarm: only messages confirm that nobody leads", asyn
   await setThreshold(page, 3);
   await page.getByRole("button", { name: alarmsText.settings.notification }).click();
   await page.keyboard.press("Escape");
+
   // So many pauses that it is known how often this source speaks.
   exporter.send(KEEP_ALIVE, ...voting(2));
   exporter.quiet();
@@ -131,11 +141,13 @@ test("time alone raises no alarm: only messages confirm that nobody leads", asyn
     window.isHidden = true;
   });
   const titles = () => page.evaluate(() => window.called.map(({ title }) => title));
+
   // How long a silence must last depends on the pace of the source.
   await expect(async () => {
     await clock.pass(15_000);
     expect(await titles()).toEqual([expect.stringContaining("No data")]);
   }).toPass({ intervals: [1_100] });
+
   // The next message reports a leader: that there was none for so long nobody knew in time.
   exporter.send(leads);
   await page.evaluate(() => {

@@ -131,10 +131,12 @@ test("opened logs end in the problem, and its quoted line opens in the log", asy
   await plain.open();
   const line = (second: number, level: string, msg: string, more = {}): string =>
     `${JSON.stringify({ level, ts: `2026-01-05T10:00:${second}.000Z`, msg, ...more })}\n`;
+
   const log = [
     line(10, "info", "a1000000000000a1 became leader at term 2"),
     line(20, "warn", "alarm raised", { alarm: "NOSPACE", from: "a1000000000000a1" }),
   ];
+
   const file = { name: "a.log", mimeType: "text/plain", buffer: Buffer.from(log.join("")) };
   await page.getByLabel(startText.recording.input).setInputFiles(file);
   await expect(plain.health).toContainText("a leads, but writes fail");
@@ -164,9 +166,12 @@ test("a card's title doesn't break inside a name", async ({ page, raftglass, exp
           if (range.getClientRects().length > 1) return true;
         }
       }
+
       return false;
     };
+
     return Array.from({ length: 40 }, (_, step) => 100 + 4 * step).filter(hasBrokenName);
   });
+
   expect(brokenAt).toEqual([]);
 });

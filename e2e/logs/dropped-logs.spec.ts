@@ -20,6 +20,7 @@ async function drop(page: Page, paths: readonly string[]): Promise<void> {
       text: await readFile(`${LOGS}${path}`, "utf8"),
     })),
   );
+
   await page.evaluate((dropped) => {
     const dataTransfer = new DataTransfer();
     for (const { name, text } of dropped) dataTransfer.items.add(new File([text], name));
@@ -34,6 +35,7 @@ test("three dropped logs say why the leader changed, and show the line @smoke", 
   await plain.open();
   // What takes files in is loaded by then.
   await expect(page.getByLabel(startText.recording.input)).toBeAttached();
+
   await expect(async () => {
     await drop(
       page,
@@ -41,6 +43,7 @@ test("three dropped logs say why the leader changed, and show the line @smoke", 
     );
     await expect(plain.health).toContainText("etcd-b", { timeout: 5_000 });
   }).toPass();
+
   const cards = page.getByRole("list", { name: incidentsText.list }).getByRole("listitem");
   await expect(cards.first()).toContainText(/etcd-a probably stopped \(.+\)\./);
   await cards.first().getByRole("button", { name: incidentsText.details }).click();
@@ -50,6 +53,7 @@ test("three dropped logs say why the leader changed, and show the line @smoke", 
   const around = page.getByRole("region", { name: logsText.around });
   await expect(around.locator("[aria-current=true]")).toContainText("starting an etcd server");
   await expect(page.getByRole("heading", { name: place })).toBeVisible();
+
   // The line took the playhead to its time, and the playhead takes the list along.
   const current = page.getByRole("list", { name: logsText.list }).locator("[aria-current=true]");
   await expect(current).toContainText("10:00:19.700");

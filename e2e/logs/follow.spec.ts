@@ -29,6 +29,7 @@ function linesOf(name: string): readonly TimedLine[] {
         .toString()
         .trimEnd()
         .split("\n");
+
       return texts.map((text) => {
         const time = TIME.exec(text);
         const fraction = /^\.\d+/.exec(text.slice((time?.index ?? 0) + 19))?.[0] ?? "0";
@@ -68,8 +69,9 @@ class Replay {
 
   #writeDue(): number {
     const now = Date.now() - this.#shiftMs;
-    for (const { file, text } of this.#lines.filter(({ at }) => at <= now))
+    for (const { file, text } of this.#lines.filter(({ at }) => at <= now)) {
       appendFileSync(this.#pathOf(file), `${this.#moved(text)}\n`);
+    }
     this.#lines = this.#lines.filter(({ at }) => at > now);
     return now;
   }
@@ -158,11 +160,14 @@ test("the header cuts off neither its pill nor a warning", async ({ page, plain 
   await expect(page.locator(".source-warning")).toContainText(
     /pfsd-1.*pfsd-2.*pfsd-3.*: Connection timed out/,
   );
+
   for (const width of [390, 800, 1_280]) {
     await page.setViewportSize({ width, height: 664 });
-    for (const part of [".summary p", ".pill"])
+    for (const part of [".summary p", ".pill"]) {
       await expect(page.locator(part)).toBeInViewport({ ratio: 1 });
+    }
   }
+
   await command.stop();
 });
 
@@ -172,10 +177,12 @@ test("followed logs answer for all streams, as the same files do", async ({
 }, info) => {
   const replay = new Replay("nats-two-replicas", "11:04:10", info, "2026-12-26");
   const command = await Command.start("-f", ...replay.files, "--port=0", "--export-port=0");
+
   const expectAnswer = async (): Promise<void> => {
     await expect(plain.health).toContainText(/\d of \d+ streams.* have no leader/);
     await expect(page.locator(".first-card.now:visible")).toContainText("metadata leader");
   };
+
   await page.goto(command.page);
   await expectAnswer();
   const said = await plain.summary.locator("p").innerText();

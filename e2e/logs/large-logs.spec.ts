@@ -61,6 +61,7 @@ test("the page shows how much it has read", async ({ page, plain }, info) => {
         super(url, options);
         // The worker that keeps time for the alarms sends messages without data.
         if (!String(url).includes("reading-worker")) return;
+
         let isHeld = false;
         this.addEventListener("message", (event: MessageEvent<{ type?: string }>) => {
           const { data, isTrusted } = event;
@@ -73,6 +74,7 @@ test("the page shows how much it has read", async ({ page, plain }, info) => {
       }
     };
   });
+
   await plain.open();
   await page.getByLabel(startText.recording.input).setInputFiles(paths);
   const bar = page.getByRole("progressbar", { name: openFileText.progress });
@@ -89,6 +91,7 @@ test("the page shows how much it has read", async ({ page, plain }, info) => {
 test("the command's threads read them, and it finds every election", async ({}, info) => {
   const paths = writeLogs(info);
   const thread = new Worker(new URL("reading-thread.js", SERVER));
+
   // It has given its pages away with the first file, and needs new ones for the second.
   for (const name of ["a.log", "b.log"]) {
     thread.postMessage({ path: paths[1], name, room: 1e6 }, []);
@@ -98,6 +101,7 @@ test("the command's threads read them, and it finds every election", async ({}, 
     });
     expect(event).toMatchObject({ type: "read", log: { sections: [{ file: name }] } });
   }
+
   await thread.terminate();
 
   const words = [fileURLToPath(new URL("cli.js", SERVER)), "history", "--json", ...paths];

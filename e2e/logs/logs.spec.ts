@@ -53,6 +53,7 @@ test("a log that ends at the very first instant is told with that time", async (
       `2026-01-05 ${time}.000000 I | raft: ${name}100000000a1 became follower at term 2\n`,
     ),
   });
+
   const files = [file("a", "10:00:00"), file("b", "10:01:00")];
   await page.getByLabel(startText.recording.input).setInputFiles(files);
   await expect(page.getByText(/^The log of a\w* ends at \d\d:\d\d:00;/)).toBeVisible();
@@ -151,6 +152,7 @@ test("in a live view of logs, a click shows the line that says why", async ({ pa
     const own = log.split("\n").filter((line) => line.startsWith("{"));
     lines.push(...own.map((line) => `[pod/etcd-${name}/etcd] ${line}`));
   }
+
   const timeOf = (line: string): string => /"ts":"([^"]+)/.exec(line)?.[1] ?? "";
   const text = lines.toSorted((a, b) => timeOf(a).localeCompare(timeOf(b))).join("\n");
   const command = await Command.reading(`${text}\n`, "-", "--port", "0", "--export-port", "0");
@@ -162,6 +164,7 @@ test("in a live view of logs, a click shows the line that says why", async ({ pa
   await link.click();
   const log = await opening;
   const line = log.getByRole("region", { name: logsText.around }).locator("[aria-current=true]");
+
   // The log as it came, with the lines of all members.
   const expected = text.split("\n")[number - 1] ?? "";
   await expect(line).toContainText(expected.slice(0, 150));
@@ -179,12 +182,14 @@ test("an election without a known cause shows the warnings, and the report has t
   await plain.open();
   const line = (second: number, level: string, msg: string): string =>
     `${JSON.stringify({ level, ts: `2026-01-05T10:00:${second}.000Z`, msg })}\n`;
+
   const log = [
     line(10, "info", "a1000000000000a1 became leader at term 2"),
     line(20, "warn", "accept4: too many open files"),
     line(21, "info", "a1000000000000a1 became follower at term 3"),
     line(22, "info", "a1000000000000a1 became leader at term 4"),
   ];
+
   const file = { name: "a.log", mimeType: "text/plain", buffer: Buffer.from(log.join("")) };
   await page.getByLabel(startText.recording.input).setInputFiles(file);
   const cards = page.getByRole("list", { name: incidentsText.list }).getByRole("listitem");
@@ -198,6 +203,7 @@ test("an election without a known cause shows the warnings, and the report has t
   )
     .getByRole("button", { name: new RegExp(shareText.report.title) })
     .click();
+
   await expect(page.getByRole("status").filter({ hasText: shareText.report.copied })).toBeVisible();
   const report = await page.evaluate(() => navigator.clipboard.readText());
   expect(report).toMatch(/^### a leads.*a\.log:2, once.*too many open files.*from 1 log\.\n$/s);
@@ -215,11 +221,13 @@ test.describe(() => {
     const ports = ["--port", "0", "--export-port", "0"];
     const command = await Command.start(folder, "--require-token", ...ports);
     await page.goto(command.page);
+
     // A decompressor that did not load would be a third file that could not be read.
     const skipped =
       /gone\.log was skipped[^]*old\.log\.bz2 was skipped[^.]*\.[^.]*\.[^.]*\. 2 archived/;
     await expect(page.getByText(skipped).first()).toBeVisible();
     await expect(page.getByText(/can't be loaded/)).toHaveCount(0);
+
     // The page may still be loading its other parts from this command.
     await page.close();
     await command.stop();
@@ -259,6 +267,7 @@ test.describe("a pasted log", () => {
       "2026/01/05 10:00:06 [WARN] serf: <b>something odd</b>",
       '2026/01/05 10:00:07 [WARN] raft: Heartbeat timeout from "" reached, starting election',
     );
+
     await expect(page.getByRole("banner")).toContainText("Leader not known");
     const card = page.locator(".first-card:visible");
     await expect(card).toContainText(

@@ -19,10 +19,11 @@ function start(...words: readonly string[]) {
   const child = spawn(process.execPath, ["--max-old-space-size=256", CLI, ...words]);
   stops.push(() => child.kill("SIGKILL"));
   let text = "";
-  for (const stream of [child.stdout, child.stderr])
+  for (const stream of [child.stdout, child.stderr]) {
     stream.setEncoding("utf8").on("data", (part: string) => {
       text += part;
     });
+  }
   return { child, ended: once(child, "close"), said: () => text.replaceAll(/\s+/g, " ") };
 }
 
@@ -40,6 +41,7 @@ test("--listen outlasts 1,000 connections with 1 MB each and no line end", async
   await expect.poll(said).toMatch(/^(?=.*http:).*lines to port \d+\./);
   const port = Number(/lines to port (\d+)/.exec(said())?.[1]);
   const sockets = [];
+
   // One at a time, so that none overflows the queue of those that are not accepted yet.
   while (sockets.length < 1_000) {
     const socket = connect(port, "127.0.0.1");
@@ -47,9 +49,11 @@ test("--listen outlasts 1,000 connections with 1 MB each and no line end", async
     sockets.push(socket);
     await new Promise((resolve) => socket.write(MEGABYTE, resolve));
   }
+
   await expect.poll(said).toContain("all connections reached the limit of 32 MB");
   await once(connect(port, "127.0.0.1").resume(), "close");
   await expect.poll(said).toContain("at most 1,000 may be open at once");
+
   // The command closes its side once it has read everything.
   await Promise.all(sockets.map((socket) => once(socket.end().resume(), "close")));
   expect((await fetch(/http:\S+/.exec(said())?.[0] ?? "")).status).toBe(200);
@@ -68,16 +72,17 @@ function* elections(count: number): Generator<string> {
 }
 
 function* regions(count: number): Generator<string> {
-  for (let id = 1; id <= count; id += 1)
+  for (let id = 1; id <= count; id += 1) {
     yield (
       `[2026/01/05 00:00:37.898 +00:00] [INFO] [raft.rs:1] ["[logterm: 6] cast vote for ` +
         `${id}1 [logterm: 6] at term 6"] [raft_id=${id}0] [region_id=${id}]\n`
     );
+  }
 }
 
 const TOO_MANY = { elections: () => elections(300_000), regions: () => regions(124_000) };
 
-for (const [what, lines] of Object.entries(TOO_MANY))
+for (const [what, lines] of Object.entries(TOO_MANY)) {
   test(`history refuses too many ${what}`, async () => {
     const { child, ended, said } = start("history", "-");
     // It stops reading when it refuses.
@@ -85,3 +90,4 @@ for (const [what, lines] of Object.entries(TOO_MANY))
     expect(await ended, said()).toEqual([1, null]);
     expect(said()).toMatch(/more than [\d,]+ events of Raft\. Open a shorter period/);
   });
+}

@@ -81,10 +81,12 @@ test("files of another build are not kept; the kept ones open when a proxy fails
   const before = await cacheNames(page);
   expect(before).toHaveLength(1);
   const script = await readFile(join(PAGE, "sw.js"), "utf8");
+
   // Another version, whose index.html is not the one that is served.
   more["sw.js"] = script
     .replace(/VERSION="[^"]+"/, 'VERSION="another"')
     .replace(/"index.html":"[^"]+"/, '"index.html":"another"');
+
   const settled = await page.evaluate(async () => {
     const registration = await navigator.serviceWorker.ready;
     const update = await registration.update();
@@ -95,6 +97,7 @@ test("files of another build are not kept; the kept ones open when a proxy fails
     });
     return worker?.state;
   });
+
   expect(settled).toBe("redundant");
   isUp = false;
   await page.reload();
@@ -112,15 +115,18 @@ async function anotherBuild(): Promise<Record<string, string>> {
   const worker = await readFile(join(PAGE, "sw.js"), "utf8");
   const index = await readFile(join(PAGE, "index.html"), "utf8");
   const script = `<script type="module" src="./${NEW_SCRIPT}"></script></head>`;
+
   const files: Record<string, string> = {
     "index.html": index.replace("</head>", script),
     [NEW_SCRIPT]: 'window.build = "another";',
   };
+
   const [, found = "{}"] = /FILES=(\{[^}]*\})/.exec(worker) ?? [];
   const list = JSON.parse(found) as Record<string, string>;
   for (const [path, text] of Object.entries(files)) {
     list[path] = createHash("sha256").update(text).digest("base64");
   }
+
   files["sw.js"] = worker
     .replace(/VERSION="[^"]+"/, 'VERSION="another"')
     .replace(found, JSON.stringify(list));
@@ -147,6 +153,7 @@ test("a new build is taken whole, once the old one has no page open", async ({ p
       async (cache) => (await (await caches.open(cache)).keys()).map(({ url }) => url),
       name,
     );
+
   expect((await paths(old)).some((url) => url.endsWith(NEW_SCRIPT))).toBe(false);
   await page.getByRole("button", { name: slowMotionText.sample.title }).click();
   await expect(source(page)).toContainText(slowMotionText.sample.source);
@@ -173,6 +180,7 @@ test("?offline=off has it all forgotten, until ?offline=on", async ({ page, site
   await page.goto(`${address}?offline=off`);
   await expect.poll(() => cacheNames(page)).toEqual([]);
   await expect.poll(workers).toBe(0);
+
   // Long after the page is there, by its own clock.
   await page.clock.install();
   await page.goto(address, { waitUntil: "networkidle" });
@@ -192,6 +200,7 @@ test("a file that a browser hands over is opened, and one that is gone is named"
     };
     Object.defineProperty(window, "launchQueue", { value: { setConsumer } });
   });
+
   await plain.open();
   const text = await readFile(CAPTURE, "utf8");
   await page.waitForFunction(() => window.launch !== undefined);
@@ -199,16 +208,19 @@ test("a file that a browser hands over is opened, and one that is gone is named"
     window.launch?.({ files: [{ getFile: () => Promise.reject(new Error("NotFoundError")) }] });
   });
   await expect(page.getByRole("alert")).toContainText("That file can't be read any more.");
+
   await page.evaluate((content) => {
     window.launch?.({
       files: [{ getFile: () => Promise.resolve(new File([content], "mine.ndjson")) }],
     });
   }, text);
+
   await expect(source(page)).toContainText("mine.ndjson");
   const manifest = JSON.parse(await readFile(join(PAGE, "manifest.webmanifest"), "utf8")) as {
     readonly icons: readonly { readonly src: string }[];
     readonly file_handlers: readonly { readonly accept: object }[];
   };
+
   expect(manifest.file_handlers[0]?.accept).toEqual({ "application/x-ndjson": [".ndjson"] });
   for (const { src } of manifest.icons) {
     expect((await readFile(join(PAGE, src))).length, src).toBeGreaterThan(100);

@@ -14,11 +14,13 @@ test("no line is red while all is well", async ({ plain, page }) => {
   await expect(panel).toContainText("none: all are committed");
   await expect(panel).toContainText("Nothing more happens for now.");
   await expect(failed).toHaveCount(0);
+
   while ((await failed.count()) === 0) {
     const before = (await panel.getByRole("heading").textContent()) ?? "";
     await page.keyboard.press("k");
     await expect(panel.getByRole("heading")).not.toHaveText(before);
   }
+
   await expect(failed).toContainText("on a majority?");
   await expect(failed).toHaveCSS("background-color", "rgba(0, 0, 0, 0)");
 });
@@ -40,6 +42,7 @@ test("the rules return when More closes, unless they were closed", async ({ plai
     await close();
     await expect(title).toHaveText(shown);
   }
+
   await page.keyboard.press("Escape");
   await moreButton(page).click();
   await moreButton(page).click();

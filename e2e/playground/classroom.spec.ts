@@ -34,6 +34,7 @@ test("keyboard alone: a server is inspected, frozen and written to, and then wat
     await tabTo(page, page.getByRole("button", { name, exact: true }));
     await keyboard.press("Enter");
   };
+
   await withActions(plain);
   await moreButton(page).press("Enter");
   await expect(more(page)).toHaveCount(0);
@@ -54,6 +55,7 @@ test("keyboard alone: a server is inspected, frozen and written to, and then wat
   await keyboard.press("Enter");
   await expect(more(page).getByRole("alert")).toBeVisible();
   await keyboard.press("Backspace");
+
   // These letters are keys of the playground, too.
   await keyboard.type("cwx");
   await keyboard.press("Enter");
@@ -95,14 +97,19 @@ test("a rule is broken, a run is found, and the page says which properties are v
   await verdict.getByRole("button", { name: brokenRulesText.nextStep }).click();
   await expect(verdict).toContainText(brokenRulesText.stepsPlayed(1, 8));
   await verdict.getByRole("button", { name: brokenRulesText.playToViolation }).click();
-  for (const played of [/[3-8] of 8 steps/, /[5-8] of 8 steps/, /[78] of 8 steps/])
+
+  for (const played of [/[3-8] of 8 steps/, /[5-8] of 8 steps/, /[78] of 8 steps/]) {
     await expect(verdict).toContainText(played);
+  }
+
   await expect(verdict).toContainText(brokenRulesText.happened);
   await expect(verdict).toContainText(/another property was violated\. Quorum Log/);
+
   const first = await page
     .getByRole("paragraph")
     .filter({ hasText: /^First violation: / })
     .textContent();
+
   expect(first).toMatch(/^First violation: S1 /);
   await expect(verdict).toContainText(first?.replace("First violation: ", "") ?? "?");
   await press(page, brokenRulesText.backToStart);
@@ -179,6 +186,7 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       await press(page, clusterText.breakRule.label);
       await more(page).getByRole("listitem").locator("summary").first().click();
       await expectAccessible(page, text, "cluster");
+
       for (const name of ["network", "run"] as const) {
         await openGroup(page, name);
         await expectAccessible(page, text, name);

@@ -51,6 +51,7 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
       await press(page, `Choose ${name}`);
       await press(page, `Crash ${name}`);
     }
+
     await press(page, "Deselect S5");
     await press(page, "Write to S1");
     await expect(page.locator(".ring-client")).toContainText("x = C");
@@ -74,14 +75,16 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
       await expect(row("retry x = C")).toContainText(happened);
       await expect(values).toHaveText([value, value, value]);
     }
+
     await expect(row("write x = C")).toContainText("#3");
     await expect(page.locator('.log-serial[data-serial="#3"]')).toHaveCount(6);
     await expect(page.locator(".entry-cell.skipped")).toHaveCount(3);
   });
 
   await test.step("a write to a leader that is cut off gets no answer", async () => {
-    for (const name of ["Restart S4", "Restart S5", "Choose S1", "Cut off S1"])
+    for (const name of ["Restart S4", "Restart S5", "Choose S1", "Cut off S1"]) {
       await press(page, name);
+    }
     await talk(page);
     await press(page, "Write to S1");
     await talk(page);
@@ -104,6 +107,7 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
     await talk(page);
     await expect(row("write x = E")).toContainText(/no answer\s*lost/);
   });
+
   expect(await axeFinds(page)).toEqual([]);
 
   await page.setViewportSize({ width: 390, height: 664 });
@@ -115,6 +119,7 @@ test("writes commit late, are retried and are lost, and a read is stale", async 
 test("every server has room for its client, also on a phone", async ({ page, plain }) => {
   await begin(plain);
   await press(page, "Pause");
+
   for (const size of [
     { width: 1_280, height: 720 },
     { width: 390, height: 664 },

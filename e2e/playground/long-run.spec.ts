@@ -56,11 +56,13 @@ test("a run too long for a link is saved, and opens again in the page", async ({
   await changeSource(page);
   await page.getByLabel("Recording").setInputFiles(file);
   await expect(plain.badge).toHaveText(/^recording$/i);
+
   // It plays as far as it has been read: how long that takes is a matter of the machine.
   await expect(async () => {
     await clock.pass(SECONDS * 1_000);
     await expect(plain.badge).toHaveText(/ended|over/i, { timeout: 500 });
   }).toPass();
+
   await expect(health).toContainText(leads);
 });
 
@@ -73,13 +75,16 @@ test("a link far from the beginning says what is missing, and shows what was set
   await plain.tab(pageText.panels.titles.events);
   const passedOver = page.getByText("Not all messages before");
   await expect(passedOver).toBeVisible();
+
   // There is no past to look at before it, but the run is known from its beginning.
   await toPlayground(page);
   await openGroup(page, "network");
+
   await expect(page.getByRole("slider", { name: "Loss" })).toHaveAttribute(
     "aria-valuetext",
     "10 %",
   );
+
   await openGroup(page, "run");
   await press(page, runText.replay);
   await toOperatorView(page);

@@ -49,6 +49,7 @@ test("keyboard alone: a message is opened, delayed and dropped", async ({ page, 
       await keyboard.press("i");
       await expect(heading).not.toHaveText(shown);
     }
+
     const title = await heading.innerText();
     expect(await axeFinds(page)).toEqual([]);
     await keyboard.press("Delete");
@@ -59,6 +60,7 @@ test("keyboard alone: a message is opened, delayed and dropped", async ({ page, 
 test("a link is selected by click or stroke, and then cut or mended", async ({ page, plain }) => {
   const { mouse, keyboard } = page;
   const sentence = page.locator(".playground-said p");
+
   // Nothing has been sent yet, so no message lies on a link.
   await plain.visit("#run=!2,('pace':'classroom'),!*,1000e");
   const boxOf = (name: string) =>
@@ -66,8 +68,10 @@ test("a link is selected by click or stroke, and then cut or mended", async ({ p
   const left = await boxOf("node-4");
   const right = await boxOf("node-3");
   if (left === null || right === null) throw new Error("The ring is not shown.");
+
   const x = (left.x + left.width + right.x) / 2;
   const y = left.y + left.height / 2;
+
   await test.step("neither clicking away nor dragging a server cuts anything", async () => {
     const chip = page.getByRole("button", { name: "Deselect" });
     await page.getByRole("button", { name: "Choose node-4" }).click();
@@ -83,6 +87,7 @@ test("a link is selected by click or stroke, and then cut or mended", async ({ p
     await mouse.up();
     await expect(page.getByRole("button", { name: "Heal" })).toBeDisabled();
   });
+
   for (const [at, words] of [
     [x, "between node-3 and node-4 was cut."],
     [x, "between node-3 and node-4 was mended."],
@@ -94,6 +99,7 @@ test("a link is selected by click or stroke, and then cut or mended", async ({ p
     await keyboard.press("Escape");
     await expect(sentence).toContainText(words);
   }
+
   await mouse.move(x, y - 25);
   await mouse.down();
   await mouse.move(x, y + 25, { steps: 2 });

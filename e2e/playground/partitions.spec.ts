@@ -12,10 +12,12 @@ test("on a phone the network is cut by a list and the keyboard, and the cut is d
   const cut = page.locator(".network-cut");
   await openGroup(page, "network");
   await expect(cut).toHaveAttribute("d", "");
+
   for (const name of ["node-1", "node-2"]) {
     await tabTo(page, page.getByRole("checkbox", { name }));
     await page.keyboard.press("Space");
   }
+
   await tabTo(page, page.getByRole("button", { name: networkText.cut }));
   await page.keyboard.press("Enter");
   await moreButton(page).click();

@@ -16,6 +16,7 @@ function measureText(): { smallest: number; isCutOff: boolean } {
       element.checkVisibility() &&
       [...element.childNodes].some((child) => child instanceof Text && child.data.trim() !== ""),
   );
+
   const sizes = shown.map((element) => Number.parseFloat(getComputedStyle(element).fontSize));
   const boxes = shown
     .filter((each) => !each.closest(".log-row"))
@@ -23,6 +24,7 @@ function measureText(): { smallest: number; isCutOff: boolean } {
   const isCutOff = boxes.some(
     (box) => box.left < 0 || box.right > innerWidth || box.bottom > innerHeight,
   );
+
   return { smallest: Math.min(...sizes), isCutOff };
 }
 
@@ -90,6 +92,7 @@ test("one key each crashes, restarts, times out and drops", async ({ plain }) =>
   const { page } = plain;
   await begin(plain);
   await button(page, "Pause").click();
+
   for (const [key, words] of [
     ["c", /^S1 crashed/],
     ["u", /^S1 restarted/],
@@ -98,11 +101,13 @@ test("one key each crashes, restarts, times out and drops", async ({ plain }) =>
     await page.keyboard.press(key);
     await expect(sentence(page)).toHaveText(words);
   }
+
   // Step by step: its requests leave once its vote is on the disk.
   await expect(async () => {
     await page.keyboard.press(".");
     expect(await page.locator(".message").count()).toBeGreaterThan(3);
   }).toPass({ intervals: [20] });
+
   await page.keyboard.press("Delete");
   await expect(sentence(page)).toHaveText(/^S.'s [\w ]+ S. was dropped\.\s*$/);
 });
@@ -135,6 +140,7 @@ test("the pointer chooses, crashes, restarts, cuts and drops", async ({ plain })
     await page.keyboard.press(".");
     expect(await page.locator(".message").count()).toBeGreaterThan(3);
   }).toPass({ intervals: [20] });
+
   await page.locator(".message").last().click();
   await button(page, "Drop it").click();
   await expect(sentence(page)).toHaveText(/^S.'s [\w ]+ S. was dropped\.\s*$/);
@@ -147,10 +153,12 @@ test("on a phone, the actions show names such as node-1 whole", async ({ page, p
       .evaluateAll((all) =>
         all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent),
       );
+
   await page.setViewportSize({ width: 390, height: 664 });
   await plain.visit("#run=!2,('pace':'classroom'),!!500000,'time-out-now',1**,6000000e");
   await expect(button(page, "Write to node-1")).toBeVisible();
   expect(await cutOff()).toEqual([]);
+
   for (const name of ["Cut off node-1", "Reconnect node-1", "Choose node-1", "Crash node-1"]) {
     await button(page, name).click();
     if (name !== "Choose node-1") await expect(button(page, name)).toBeHidden();

@@ -122,11 +122,13 @@ test("Figure 8 without its rule names the broken rule, and fits every screen", a
   await button(page, "Choose S1").click();
   await expect(title(page)).toContainText(/^S1/);
   await stepUntil(page, text.previous, /Broken rule “Commits old terms by counting”/);
+
   for (const { viewport, colorScheme } of LOOKS) {
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme });
     expect(await axeFinds(page)).toEqual([]);
   }
+
   const result = panel(page).getByText("commitIndex is now 2.");
   await page.setViewportSize({ width: 844, height: 390 });
   await expect(result).toBeInViewport({ ratio: 1 });
@@ -169,6 +171,7 @@ test("neither Next nor a link passes an open question", async ({ plain, page }) 
     { at: 1_000, text: "S1 stands." },
     { at: 100_000, text: "", question },
   ];
+
   const run = encodeRun({ ...ELECTION, until: seconds(5), captions });
   await plain.visit(`?rules#run=${run}`);
   await expect(panel(page)).toContainText(text.questionNext);
@@ -217,6 +220,7 @@ test("the dock's labels are whole on a large screen, and the projector's dock op
       .evaluateAll((all) =>
         all.filter((each) => each.scrollWidth > each.clientWidth).map((each) => each.textContent),
       );
+
   await page.setViewportSize({ width: 1920, height: 1080 });
   await plain.visit(`#run=${encodeRun({ ...ELECTION, until: seconds(5) })}`);
   await button(page, "Choose S1").click();

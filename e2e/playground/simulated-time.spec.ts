@@ -66,16 +66,19 @@ test("back to the beginning and forth by what changed: all is as it was then", a
     await button(page, timeText.previousMessage).click();
     await expect(plain.badge).toHaveText(PAST);
     await expect(now(page)).not.toHaveText(present);
+
     await expect(async () => {
       if (await on.isVisible()) await on.click();
       await expect(next).toBeVisible({ timeout: 500 });
     }).toPass();
+
     await expect(now(page)).toHaveText(present);
     // The first events may come within the same millisecond.
     await expect(async () => {
       await next.click();
       await expect(now(page)).not.toHaveText(present, { timeout: 500 });
     }).toPass();
+
     await expect(plain.badge).toHaveText(PRESENT);
   });
 
@@ -84,6 +87,7 @@ test("back to the beginning and forth by what changed: all is as it was then", a
     await expect(button(page, timeText.loop)).toHaveAttribute("aria-pressed", "true");
     for (let n = 0; n < 3; n += 1) await plain.graph.press(">");
     const instants: string[] = [];
+
     // It came back to an earlier instant.
     await expect
       .poll(
@@ -94,6 +98,7 @@ test("back to the beginning and forth by what changed: all is as it was then", a
         { intervals: [50] },
       )
       .toBe(true);
+
     await button(page, timeText.loop).click();
     await expect(button(page, timeText.loop)).toHaveAttribute("aria-pressed", "false");
   });
@@ -106,12 +111,14 @@ test("a key that is pressed in the instant of the first look back waits for it",
   await withLeader(plain);
   await speedUp(plain);
   const speed = speedValue(strip(page));
+
   // In one task: nothing can have come in between.
   await plain.graph.evaluate((graph) => {
     for (const key of ["PageUp", "<", "<"]) {
       graph.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
     }
   });
+
   // Slower is what the past plays, not the simulation.
   await expect(plain.badge).toHaveText(/^simulation replay$/i);
   await expect(speed).toHaveText("0.2×");
@@ -159,6 +166,7 @@ test("an act in the past forks: what came after is kept, and comes back", async 
     / s, 1 action dropped at 00:0/,
   );
   await expect(plain.health).toContainText(incidentsText.figures.leaderless);
+
   // Nothing of what came after is there to be gone to.
   await expect(button(page, timeText.toPresent)).toHaveCount(0);
 
@@ -202,18 +210,21 @@ test("a way that is gone once it is taken leaves the focus where the keys of tim
   const left = await now(page).innerText();
   await button(page, "Reopen the old run").press("Enter");
   await expect(now(page)).not.toHaveText(left);
+
   // It may stay, for the run that was open: then the focus stays with it.
   await keyboard.press("Home");
   await expect(plain.badge).toHaveText(PAST);
   await expect(button(page, "Play")).toBeFocused();
   await keyboard.press("End");
   await expect(plain.badge).toHaveText(PRESENT);
+
   // Whatever else takes it away.
   await button(page, "Reopen the old run").press("Home");
   await expect(plain.badge).toHaveText(PAST);
   await expect(button(page, "Play")).toBeFocused();
   await keyboard.press("End");
   await expect(plain.badge).toHaveText(PRESENT);
+
   // Whoever is elsewhere stays there.
   await plain.graph.press("PageUp");
   await expect(plain.badge).toHaveText(PAST);
@@ -223,10 +234,12 @@ test("a way that is gone once it is taken leaves the focus where the keys of tim
 test("in a frame a simulation is looked back at by messages", async ({ page, site }) => {
   const server = await pageServer();
   const embedding = new EmbeddingPage(page);
+
   await embedding.open(
     `http://127.0.0.1:${server.port}/`,
     `http://127.0.0.1:${site.port}${SUB_FOLDER}?embed`,
   );
+
   await embedding.ready();
   const time = async (): Promise<object | undefined> => (await embedding.said("time")).at(-1);
   await embedding.say({ type: "load", simulation: { voters: 3, seed: 4 }, id: 1 });

@@ -36,6 +36,7 @@ async function changes(raftglass: Raftglass): Promise<readonly string[]> {
     await expect(clock(page)).not.toHaveText(last);
     states.push(await seen(raftglass));
   }
+
   await back(page).press("Home");
   await expect(clock(page)).toHaveText("00:00.000");
   return [...states, await seen(raftglass)];
@@ -52,6 +53,7 @@ test("the page that replays tells what was simulated, from the disk and without 
   const { download } = await saved(page, "replay");
   await closeShare(page);
   await page.getByRole("tab", { name: pageText.panels.titles.nodes }).click();
+
   // Only the table names the candidate.
   await expect(plain.names).toHaveCount(5);
   const simulated = await changes(plain);
@@ -67,6 +69,7 @@ test("the page that replays tells what was simulated, from the disk and without 
   await play.press("End");
   await expect(replay.health).toContainText("node-1 leads");
   expect(await changes(replay)).toEqual(simulated);
+
   // It plays from there, by itself.
   await play.press("Space");
   await expect(clock(replay.page)).not.toHaveText("00:00.000");
@@ -80,11 +83,13 @@ test("the picture is that of the instant that is shown, present or past", async 
 }) => {
   await withLeader(plain);
   await plain.idle();
+
   const saving = async (): Promise<Buffer> => {
     const { bytes } = await saved(page, "image", shareText.image.graphPng);
     await closeShare(page);
     return bytes;
   };
+
   const present = await saving();
   // What is painted there is no empty ground.
   const blank = await context.newPage();
@@ -119,6 +124,7 @@ test("a film goes at the pace of what is seen, and leaves the simulation as it w
   const took = (performance.now() - began) / 1_000;
   const film = await watchedFilm(await context.newPage(), await readFile(await download.path()));
   expect(film.width).toBeGreaterThanOrEqual(1_280);
+
   // The simulation itself goes fifty times as fast: these 2 s would be a few frames.
   expect(film.length).toBeGreaterThan(1);
   expect(film.length).toBeLessThan(took + 0.5);

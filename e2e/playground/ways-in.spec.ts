@@ -15,6 +15,7 @@ test("a live cluster continues in the playground, with its names and its leader"
   await raftglass.show(exporter.address);
   const names = await raftglass.names.allInnerTexts();
   const leads = /\S+ leads/.exec(await raftglass.health.innerText())?.[0] ?? "nobody leads";
+
   // The connection stays open, and the test's clock halts while its exporter is silent.
   exporter.beat(500);
   await changeSource(raftglass.page);

@@ -39,6 +39,7 @@ test("the keys of graph and timeline work from the playground", async ({ page, p
     await expect(moreButton(page)).toBeVisible();
     return { y: one?.y ?? 0, apart: Math.abs((one?.x ?? 0) - (two?.x ?? 0)) };
   };
+
   const fitted = await after("0");
   expect((await after("-")).apart).toBeLessThan(0.9 * fitted.apart);
   expect((await after("Alt+ArrowUp")).y).toBeGreaterThan(fitted.y + 20);
@@ -73,10 +74,12 @@ test("a frame has the timeline and the sequence for all that it loads", async ({
   const server = await pageServer();
   const embedding = new EmbeddingPage(page);
   const { frame } = embedding;
+
   await embedding.open(
     `http://127.0.0.1:${server.port}/`,
     `http://127.0.0.1:${site.port}${SUB_FOLDER}?embed&time&view=diagram#run=${RUN}`,
   );
+
   await embedding.ready();
   const loads = [{ simulation: { voters: 3 } }, { run: RUN }, { lesson: "election/votes" }];
   for (const [id, load] of [undefined, ...loads].entries()) {
@@ -85,6 +88,7 @@ test("a frame has the timeline and the sequence for all that it loads", async ({
     await expect(frame.locator("#sequence")).toBeAttached();
     await expect(frame.getByRole("region", { name: "Time", exact: true })).toBeVisible();
   }
+
   await server.close();
 });
 
@@ -121,6 +125,7 @@ test("on a phone the ring stays in view beside More and Earlier", async ({ page,
   await button(page, "Crash S1").click();
   await moreButton(page).click();
   await expect(page.locator(".playground-side .did")).toHaveCount(1);
+
   // A click fails on a server that is covered.
   for (const name of ["S1", "S3", "S4"]) await button(page, `Choose ${name}`).click();
   await button(page, "Earlier").click();

@@ -22,6 +22,7 @@ test("its links open, and a run says that it follows etcd", async ({ page, plain
     if (link.includes("#run=")) await toOperatorView(page);
     await expect(plain.health).toContainText(health);
   }
+
   await toPlayground(page);
   await openGroup(page, "run");
   await expect(page.getByText(runText.rules.etcd)).toBeVisible();

@@ -83,11 +83,13 @@ test("strangers get nothing", async ({ rebound, local, evil }) => {
   const answer = await page.goto(`http://evil.test:${pagePort}/`);
   expect(answer?.status()).toBe(403);
   await expect(page.locator("body")).toContainText("does not answer to that host name");
+
   // A script of the attacker's, which was loaded in this very origin before its name led to us.
   expect(await page.evaluate(() => location.origin)).toBe(`http://evil.test:${pagePort}`);
   for (const path of ["/", "/index.html", "/icon.svg", "/assets/"]) {
     expect(await read(page, path)).toMatch(/^403 Raftglass does not answer to that host name/);
   }
+
   const exporterPort = portOf(local.exporter);
   expect(await firstMessage(page, `ws://evil.test:${exporterPort}`)).toBe("refused");
   expect(await firstMessage(page, `ws://127.0.0.1:${exporterPort}`)).toBe("refused");
@@ -99,9 +101,11 @@ test("strangers get nothing", async ({ rebound, local, evil }) => {
       expect(await firstMessage(page, url)).toBe("refused");
       expect(await firstMessage(page, url.replace("127.0.0.1", "localhost"))).toBe("refused");
     }
+
     // A sandboxed frame and a data: page have no origin to be known by.
     await page.goto("data:text/html,<h1>Evil</h1>");
     expect(await firstMessage(page, url)).toBe("refused");
+
     // A page of this machine may open the same sockets: it was the origin that was refused.
     await page.goto(`http://localhost:${evil.port}/`);
     expect(await firstMessage(page, url)).toContain('"type":"state"');
@@ -116,6 +120,7 @@ test("strangers get nothing", async ({ rebound, local, evil }) => {
       expect(await read(page, `${local.page}${path}`), path).toBe("blocked");
       expect(await read(page, `${local.page}${path}`, "no-cors"), path).toBe("blocked");
     }
+
     const loads = (tag: string, address: string): Promise<string> =>
       page.evaluate(
         ([name, src]) =>
@@ -128,12 +133,15 @@ test("strangers get nothing", async ({ rebound, local, evil }) => {
           }),
         [tag, address] as const,
       );
+
     expect(await loads("img", `${local.page}icon.svg`)).toBe("blocked");
     expect(await loads("script", `${local.page}${script}`)).toBe("blocked");
+
     // A frame fires its event for the browser's own page of refusal, too.
     await loads("iframe", local.page);
     const frame = page.frames().find((one) => one !== page.mainFrame());
     await expect.poll(() => frame?.url()).toMatch(/^chrome-error:/);
+
     // The exporter's answer to a plain request tells that something is there, and no more.
     expect(await read(page, `http://${local.exporter}/`)).toBe("blocked");
   });
@@ -169,6 +177,7 @@ test("from another address the link opens the page, and keeps its token out of s
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.names).toHaveCount(5);
   await expect(page).toHaveURL(`${link.origin}/`);
+
   // Nothing of the page can give it away: it is in a cookie that no script reads.
   const seen = await page.evaluate(() =>
     [document.cookie, document.documentElement.outerHTML, JSON.stringify(localStorage)].join(),
@@ -181,6 +190,7 @@ test("from another address the link opens the page, and keeps its token out of s
   await stranger.goto(`http://evil.test:${evil.port}/`);
   expect(await firstMessage(stranger, url)).toBe("refused");
   expect(await read(stranger, `${link.origin}/`)).toBe("blocked");
+
   // Another browser that got the exporter's address needs the token in it.
   await stranger.goto(`http://localhost:${evil.port}/`);
   expect(await firstMessage(stranger, url)).toBe("refused");
@@ -193,12 +203,14 @@ test("a link in another site's page opens it, too", async ({ rebound, evil }) =>
   const command = await Command.start("demo", "--host", "0.0.0.0", ...OPEN);
   const page = await rebound.newPage();
   await page.goto(`http://evil.test:${evil.port}/`);
+
   await page.evaluate((href) => {
     const link = document.createElement("a");
     link.href = href;
     link.textContent = "our cluster";
     document.body.append(link);
   }, command.page);
+
   await page.getByText("our cluster").click();
   await expect(new Raftglass(page, "").badge).toHaveText("live");
   await command.stop();
@@ -220,6 +232,7 @@ test("an https page may not open ws://, and says so", async ({ rebound, evil }) 
     const name = new URL(route.request().url()).pathname.slice(1);
     return route.fulfill({ path: join(PAGE, name === "" ? "index.html" : name) });
   });
+
   const raftglass = new Raftglass(await rebound.newPage(), site);
   await raftglass.open(`ws://exporter.test:${evil.port}`);
   await raftglass.page.getByRole("button", { name: "Connect", exact: true }).click();

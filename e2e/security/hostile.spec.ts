@@ -25,6 +25,7 @@ test("names are text: markup, bidi controls, zero width, a megabyte", async ({
       { ...node(5), commonName: "Z" + "\u0301".repeat(500), state: `follower|${MARKUP}` },
     ),
   ];
+
   await raftglass.show(exporter.address);
   await raftglass.idle();
   await expect(raftglass.table.getByRole("button", { name: "<img src=x" })).toHaveCount(1);
@@ -34,6 +35,7 @@ test("names are text: markup, bidi controls, zero width, a megabyte", async ({
     expect(name).not.toMatch(/[\u202a-\u202e\u2066-\u2069\u200b-\u200f]/);
     expect(name.length).toBeLessThan(60);
   }
+
   // A name that reorders what stands beside it is isolated.
   const isolated = await raftglass.names.evaluateAll((all) =>
     all.every((name) => name.firstElementChild?.localName === "bdi"),
@@ -44,16 +46,21 @@ test("names are text: markup, bidi controls, zero width, a megabyte", async ({
   const long = "u".repeat(1_000);
   exporter.send(event(node(1).uuid, node(2).uuid, MARKUP), event(huge, huge, huge));
   exporter.send(event(long, long, huge));
-  for (const tab of [pageText.panels.titles.events, pageText.panels.titles.protocol] as const)
+
+  for (const tab of [pageText.panels.titles.events, pageText.panels.titles.protocol] as const) {
     await raftglass.tab(tab);
+  }
+
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.names).toHaveCount(6);
+
   for (const name of await raftglass.names.all()) {
     await name.click();
     await raftglass.inspect();
     await expect(page.getByRole("tabpanel").getByRole("heading").first()).toBeVisible();
     await raftglass.tab(pageText.panels.titles.nodes);
   }
+
   await expect(page.locator("img, script:not([src])")).toHaveCount(0);
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(1_280);
 });
@@ -82,8 +89,10 @@ test("a name written from right to left turns no sentence round", async ({
           lefts.push(range.getBoundingClientRect().left);
         }
       }
+
       return [lefts[0], lefts[length + 1]];
     }, name.length);
+
     expect(first).toBeLessThan(rest ?? 0);
   }
 });
@@ -97,6 +106,7 @@ test("uuids that are words of JavaScript are uuids", async ({ page, raftglass, e
     state(...words.map((uuid, index) => ({ ...node(index + 1), uuid }))),
     event("__proto__", "constructor", "__proto__"),
   ];
+
   await raftglass.show(exporter.address);
   await expect(raftglass.names).toHaveText(FIVE.map(({ commonName }) => commonName));
   await raftglass.row("node-1").click();
@@ -105,6 +115,7 @@ test("uuids that are words of JavaScript are uuids", async ({ page, raftglass, e
   await raftglass.tab(pageText.panels.titles.events);
   await expect(raftglass.feed.first()).toContainText("__proto__");
   expect(await page.evaluate(() => "polluted" in {} || "source" in {})).toBe(false);
+
   // The address of a place is kept under that name, too.
   await raftglass.idle();
   await page.reload();
@@ -126,6 +137,7 @@ function garbage(count: number): readonly string[] {
   const valid = [...heartbeats(), state(...FIVE), nodechange("update", node(2, "candidate"))];
   const odd = ["", "null", "[]", "{}", "[[[]]]", "NaN", "\u0000", '"text"', "[".repeat(20_000)];
   const pick = (from: readonly string[]): string => from[Math.floor(draw() * from.length)] ?? "";
+
   return Array.from({ length: count }, () => {
     if (draw() < 0.2) return pick(odd);
     const text = pick(valid);
@@ -143,14 +155,17 @@ test("5,000 frames of garbage: counted, kept in bounds, and the stream goes on",
   await raftglass.show(exporter.address);
   await raftglass.tab(pageText.panels.titles.protocol);
   exporter.send(...garbage(5_000));
+
   const refusals = page
     .getByRole("tabpanel")
     .getByRole("listitem")
     .filter({ has: page.getByRole("group") });
+
   await expect(refusals).toHaveCount(50);
   exporter.send(state(...FIVE), nodechange("update", node(4, "leader")));
   const frames = fact(page, /^frames$/);
   await expect(frames).toHaveText("5,003");
+
   // The page answers, and the picture shows what is true now.
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.row("node-4")).toContainText("leader");
@@ -183,9 +198,11 @@ test("the feed draws only what is in view, however much came", async ({
 }) => {
   await raftglass.show(exporter.address);
   await raftglass.tab(pageText.panels.titles.events);
+
   for (let times = 0; times < 50; times += 1) {
     exporter.send(`[${Array.from({ length: 25 }, () => heartbeats().join()).join()}]`);
   }
+
   // If the batches take long enough, a note without a row says whose view the stream is.
   await expect(page.getByText(/10,006 (of 10,007 )?rows/)).toBeVisible();
   expect(await raftglass.feed.count()).toBeLessThan(150);

@@ -49,6 +49,7 @@ test("a click on a name selects the node, a click on an arrow the message", asyn
   await expect(sequence.card, "the selection outlasts the rows").toContainText("append-entries");
   await expect(page).toHaveURL(/fold=off/);
   await sequence.canvas.press("End");
+
   // Found and held, so that it stands still.
   await sequence.canvas.focus();
   await page.keyboard.press("ArrowRight");
@@ -56,12 +57,14 @@ test("a click on a name selects the node, a click on an arrow the message", asyn
   await page.keyboard.press("Escape");
   await expect(sequence.card).toBeHidden();
   const box = (await sequence.canvas.boundingBox()) ?? { x: 0, y: 0, width: 0, height: 0 };
+
   // Time runs down: the arrow crosses the whole width at some height.
   const column = (box.width - 100) / 5;
   const places = (box.height - 60) / 4;
   for (let n = 0; n < places && !(await sequence.card.isVisible()); n += 1) {
     await page.mouse.click(box.x + 92 + column * 2, box.y + box.height - 8 - n * 4);
   }
+
   await expect(sequence.card).toContainText("append-entries from node-1 to node-5");
   await page.mouse.click(box.x + 92 + column * 2.5, box.y + 12);
   await expect(raftglass.selected).toContainText("node-3 selected");
@@ -96,11 +99,13 @@ test("a link holds a search, and a search that can't be understood is answered",
     await expect(page).toHaveURL(/find=term%3A2\.\.3/);
     await expect(sequence.part).toContainText(sequenceText.noTerms);
     await sequence.expectCaption("0 messages in");
+
     const inTerm = nodechange("update", {
       uuid: LEADER,
       state: "current|leader",
       raft: { term: 3 },
     });
+
     exporter.send(later(300), inTerm, later(300));
     exporter.send(event(LEADER, SECOND, "heartbeat"), event(SECOND, LEADER, "heartbeat-reply"));
     await sequence.expectCaption("1 message in");
@@ -125,16 +130,19 @@ test("what is in view is saved as an SVG, whatever the names hold", async ({
   const sequence = await sequenceWith(raftglass, exporter, message);
   await sequence.expectCaption("1 message in");
   await sequence.part.getByRole("button", { name: sequenceText.menu }).click();
+
   const [download] = await Promise.all([
     page.waitForEvent("download"),
     page.getByRole("menuitem", { name: sequenceText.save("SVG") }).click(),
   ]);
+
   expect(download.suggestedFilename()).toBe("raftglass-diagram.svg");
   // As whoever gets the file opens it.
   const path = info.outputPath("sequence.svg");
   await download.saveAs(path);
   const opened = await page.context().newPage();
   await opened.goto(pathToFileURL(path).href);
+
   const found = await opened.evaluate(() => {
     const all = [...document.querySelectorAll("*")];
     return {
@@ -144,6 +152,7 @@ test("what is in view is saved as an SVG, whatever the names hold", async ({
       titles: [...document.querySelectorAll("g > title")].map(({ textContent }) => textContent),
     };
   });
+
   expect(found).toMatchObject({ root: "svg", scripts: 0, handlers: [] });
   // The last titles are those of the lanes: a name, then its role.
   const lanes = found.titles.slice(-names.length).map((title) => title.replace(/, \w+$/, ""));

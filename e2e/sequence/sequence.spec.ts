@@ -28,6 +28,7 @@ test("the sequence stands instead of the graph or beside it, and a link keeps wh
   await expect(raftglass.graph).toBeVisible();
   await expect(sequence.canvas).toBeVisible();
   await expect(page).toHaveURL(/view=both/);
+
   // Beside each other, the graph is still the first of them.
   await skip.press("Enter");
   await expect(raftglass.graph).toBeFocused();
@@ -44,10 +45,12 @@ test("in slow motion each step has a row, and a click goes to it", async ({ page
   const { canvas, fold } = sequenceOf(page);
   await expect(fold).toBeChecked();
   await expect(page.getByText("step 3 of 10")).toBeVisible();
+
   await expect(async () => {
     await canvas.click({ position: { x: 40, y: 60 } });
     expect(await page.getByText("step 1 of 10").isVisible()).toBe(true);
   }).toPass();
+
   await canvas.press("ArrowRight");
   await expect(page.getByText("step 2 of 10")).toBeVisible();
   await canvas.press("Escape");
@@ -66,6 +69,7 @@ test("arrow keys walk the messages and the nodes, and each is said", async ({
     event(SECOND, LEADER, "heartbeat-reply"),
     event(THIRD, THIRD, "write"),
   );
+
   await sequence.expectCaption("3 messages in");
   await sequence.canvas.focus();
   await page.keyboard.press("ArrowRight");
@@ -83,6 +87,7 @@ test("arrow keys walk the messages and the nodes, and each is said", async ({
   await expect(raftglass.selected).toContainText("node-2 selected");
   await raftglass.inspect();
   await expect(page.getByRole("heading", { name: "node-2" })).toBeVisible();
+
   // Now the messages of that node alone: node-3 wrote last.
   await page.keyboard.press("ArrowLeft");
   await expect(sequence.said).toHaveText("");
@@ -97,6 +102,7 @@ test("arrow keys walk the messages and the nodes, and each is said", async ({
       nodechange("update", node(1, "inactive")),
       later(200),
     );
+
     await raftglass.tab(pageText.panels.titles.nodes);
     await expect(raftglass.row("node-1")).toContainText("inactive");
     await sequence.card.getByRole("button", { name: sequenceText.seek }).click();

@@ -34,8 +34,11 @@ test("a clicker steps through a live election, and a link opens at a step @smoke
   await page.keyboard.press("PageDown");
   await expect(sentenceOf(page)).toContainText("Nobody wins term 2.");
   await button(page, text.unfold).click();
-  for (const key of ["ArrowRight", "PageDown", "PageDown", "PageUp"])
+
+  for (const key of ["ArrowRight", "PageDown", "PageDown", "PageUp"]) {
     await page.keyboard.press(key);
+  }
+
   await expect(sentenceOf(page)).toContainText("host-3 refuses host-2.");
   await expect(page.locator("[aria-current=step]")).toContainText("+2.4 s");
 
@@ -69,6 +72,7 @@ test("the latest messages leave during slow motion, and return after it", async 
   const [first = "", second = "", ...voters] = UUIDS;
   await raftglass.open(exporter.address);
   await expect(raftglass.health).toContainText("node-1 leads");
+
   exporter.send(
     nodechange("update", { uuid: first, state: "inactive" }),
     later(300),
@@ -78,6 +82,7 @@ test("the latest messages leave during slow motion, and return after it", async 
     ...voters.map((voter) => event(voter, second, "vote")),
     nodechange("update", { uuid: second, state: "leader" }),
   );
+
   await expect(pane).toContainText("node-2 became leader");
 
   await button(page, text.watch).click();
@@ -110,12 +115,14 @@ test("a lost write opens from a link, the sentence and the log, and can be share
 }) => {
   const { page } = plain;
   const { start, frames } = mergeRun("partition-a");
+
   const body = [
     { format: "raftglass-recording", version: 1, source: "ws://host-1", start },
     ...frames.map(({ at, wire }, n) => [at - (frames[n - 1]?.at ?? 0), "f", wire]),
   ]
     .map((line) => `${JSON.stringify(line)}\n`)
     .join("");
+
   await page.route("**/split.ndjson", (route) => route.fulfill({ body }));
   await page.emulateMedia({ reducedMotion: "reduce" });
   await plain.visit("?recording=split.ndjson&write=47-3&step=4");
@@ -133,6 +140,7 @@ test("a lost write opens from a link, the sentence and the log, and can be share
     .getByRole("gridcell", { name: /entry 47/i })
     .first()
     .press("Enter");
+
   await expect(page).toHaveURL(/write=47-5&step=\d+-\w+/);
   await page.keyboard.press("End");
   await page.locator("[role=gridcell] .log-badge").first().click();

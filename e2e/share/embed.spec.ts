@@ -10,10 +10,12 @@ import { timeText } from "../../src/app/timeline/time.text.ts";
 test("a frame is steered by messages, and tells what happens", async ({ page, site }) => {
   const server = await pageServer();
   const embedding = new EmbeddingPage(page);
+
   await embedding.open(
     `http://127.0.0.1:${server.port}/`,
     `http://127.0.0.1:${site.port}${SUB_FOLDER}?embed`,
   );
+
   await embedding.ready();
   await embedding.say({ type: "ping", id: 1 });
   expect(await embedding.answer(1)).toEqual({ raftglass: 1, type: "pong", id: 1, about: "ping" });
@@ -24,18 +26,21 @@ test("a frame is steered by messages, and tells what happens", async ({ page, si
   await embedding.say({ type: "load", recording, title: "a capture", id: 3 });
   expect((await embedding.answer(3)).type).toBe("done");
   await expect(source(embedding.frame)).toContainText("a capture");
+
   // Nothing of what lies around the picture.
   await expect(embedding.frame.getByRole("tablist")).toBeHidden();
   await expect(
     embedding.frame.getByRole("region", { name: timeText.label, exact: true }),
   ).toBeHidden();
   await expect(embedding.frame.getByRole("button", { name: /panels/ })).toBeHidden();
+
   const room = await embedding.frame
     .locator("html")
     .evaluate((root) => [
       root.scrollHeight <= root.clientHeight,
       root.scrollWidth <= root.clientWidth,
     ]);
+
   expect(room, "it fits its frame").toEqual([true, true]);
 
   await embedding.say({ type: "seek", at: 7_500, id: 4 });
@@ -70,18 +75,22 @@ test("a lesson is loaded and played, and instead of none those are named that ex
 }) => {
   const server = await pageServer();
   const embedding = new EmbeddingPage(page);
+
   await embedding.open(
     `http://127.0.0.1:${server.port}/`,
     `http://127.0.0.1:${site.port}${SUB_FOLDER}?embed`,
   );
+
   await embedding.ready();
   // Of two at once only the second is wanted; each is answered for itself.
   await embedding.say(
     { type: "load", lesson: "reads", id: 5 },
     { type: "load", lesson: "election/votes", id: 1 },
   );
+
   expect((await embedding.answer(5)).sentence).toContain("Something else was opened");
   expect((await embedding.answer(1)).type).toBe("done");
+
   // It can be played as soon as that was answered, and stands at its beginning until then.
   await embedding.say({ type: "play", id: 2 });
   expect((await embedding.answer(2)).type).toBe("done");
@@ -118,6 +127,7 @@ test("a lesson is loaded and played, and instead of none those are named that ex
     expect(await embedding.answer(id)).toMatchObject({ type: "error", about: "load" });
     expect((await embedding.answer(id)).sentence).toContain(sentence);
   }
+
   // What was open stays.
   await embedding.say({ type: "play", id: 4 });
   expect((await embedding.answer(4)).type).toBe("done");
@@ -130,10 +140,12 @@ test("a run is loaded as it was left, and what is none is answered in words", as
 }) => {
   const server = await pageServer();
   const embedding = new EmbeddingPage(page);
+
   await embedding.open(
     `http://127.0.0.1:${server.port}/`,
     `http://127.0.0.1:${site.port}${SUB_FOLDER}?embed`,
   );
+
   await embedding.ready();
   await embedding.say({ type: "load", simulation: { voters: 3, seed: 4 }, id: 1 });
   await embedding.answer(1);
@@ -147,6 +159,7 @@ test("a run is loaded as it was left, and what is none is answered in words", as
   const left = await state();
   const hash = (): Promise<string> =>
     embedding.frame.locator("html").evaluate(() => window.location.hash);
+
   /** In milliseconds; the text has it in microseconds. */
   const endOf = (text: string): number => Number(/,(\d+)[*e]$/.exec(text)?.[1]) / 1_000;
   // The address follows a little behind: up to where somebody leads, at least.
@@ -181,6 +194,7 @@ test("a run is loaded as it was left, and what is none is answered in words", as
     expect(answer).toMatchObject({ type: "error", about: "load" });
     expect(answer.sentence).toMatch(sentence);
   }
+
   // What was open stays.
   await embedding.say({ type: "ping", id: 5 });
   expect((await embedding.answer(5)).type).toBe("pong");
@@ -195,10 +209,12 @@ test("a live exporter is opened by a click in the frame, and nobody else learns 
 }) => {
   const server = await pageServer();
   const embedding = new EmbeddingPage(page);
+
   await embedding.open(
     `http://127.0.0.1:${server.port}/`,
     `http://127.0.0.1:${site.port}${SUB_FOLDER}?embed&exporter=127.0.0.1:${exporter.port}`,
   );
+
   await embedding.ready();
   await expect(embedding.frame.getByRole("button", { name: "Connect" })).toBeVisible();
   await embedding.say({ type: "load", exporter: `127.0.0.1:${exporter.port}`, id: 1 });
@@ -208,6 +224,7 @@ test("a live exporter is opened by a click in the frame, and nobody else learns 
   await expect(source(embedding.frame).getByRole("strong")).toHaveText("live");
   await embedding.say({ type: "ping", id: 2 });
   await embedding.answer(2);
+
   // Four looks later: the frame's own clock goes round as often as the one that looks.
   await embedding.frame.locator("html").evaluate(
     () =>
@@ -221,6 +238,7 @@ test("a live exporter is opened by a click in the frame, and nobody else learns 
         }, 200);
       }),
   );
+
   for (const type of ["state", "change", "time"]) expect(await embedding.said(type)).toEqual([]);
   // What is no secret is sent again.
   await embedding.say({ type: "load", sample: true });
@@ -244,12 +262,14 @@ test("raftglass can be framed by the sites that it was given, and answers them",
   await embedding.say({ type: "ping", id: 1 });
   await embedding.answer(1);
   await expect.poll(async () => (await embedding.said("state")).at(-1)?.source).toBe("live");
+
   // Any other site is refused by the browser, which says so in the console.
   const stranger = await browser.newPage();
   await new EmbeddingPage(stranger).open(
     `http://localhost:${server.port}/`,
     `${command.page}?embed`,
   );
+
   await expect.poll(() => stranger.frames()[1]?.url()).toMatch(/^chrome-error:/);
   await stranger.close();
   await command.stop();
@@ -260,10 +280,12 @@ test("in a page of the same origin a live exporter needs no click", async ({ pag
   const site = await staticServer({ "embedding.html": PAGE });
   const folder = `http://127.0.0.1:${site.port}${SUB_FOLDER}`;
   const embedding = new EmbeddingPage(page);
+
   await embedding.open(
     `${folder}embedding.html`,
     `${folder}?embed&exporter=127.0.0.1:${exporter.port}&theme=dark`,
   );
+
   await embedding.ready();
   await expect(source(embedding.frame).getByRole("strong")).toHaveText("live");
   await expect(embedding.frame.locator("html")).toHaveAttribute("data-theme", "dark");
@@ -285,10 +307,12 @@ test("the manual's frame shows a lesson at once, and can be controlled", async (
   try {
     const embedding = new EmbeddingPage(page);
     await embedding.open(origin, `${command.page}${place}`);
+
     await page.locator("iframe").evaluate((frame) => {
       frame.setAttribute("width", "640");
       frame.setAttribute("height", "400");
     });
+
     await expect(embedding.frame.locator(".ring-server").first()).toBeInViewport();
     await expect(embedding.frame.getByRole("dialog")).toHaveCount(0);
 

@@ -42,6 +42,7 @@ test("an image shows the cluster with title, time of day and source below", asyn
   const panel = await share(page);
   await panel.getByRole("textbox", { name: shareText.name }).fill('A title with <b> & "signs"');
   const png = (await saved(page, "image", image.graphPng)).bytes;
+
   // The page itself lets no text become a document.
   const blank = await context.newPage();
   const seen = await seenImage(blank, png);
@@ -59,6 +60,7 @@ test("an image shows the cluster with title, time of day and source below", asyn
     const count = (selector: string): number => read.querySelectorAll(selector).length;
     return { errors: count("parsererror"), nodes: count(".node"), caption };
   }, svg);
+
   expect(parsed).toMatchObject({ errors: 0, nodes: 5 });
   expect(parsed.caption[0]).toBe('A title with <b> & "signs"');
   expect(parsed.caption[1]).toMatch(/^node-\d leads$|^No leader/);
@@ -85,10 +87,12 @@ test("the incidents and figures as CSV and JSON, of all or of a time range", asy
   const rows = csv.trimEnd().split("\r\n");
   expect(rows[0]).toMatch(/^type,begin_ms,end_ms,lasted_ms,title,sentence/);
   expect(rows.filter((row) => row.startsWith("leaderless,")).length).toBeGreaterThan(2);
+
   const json = JSON.parse((await saved(page, "data", data.json)).bytes.toString()) as {
     readonly figures: { readonly elections: number };
     readonly episodes: readonly unknown[];
   };
+
   expect(json.figures.elections).toBeGreaterThan(2);
   const leaderships = rows.filter((row) => row.startsWith("tenure,")).length;
   expect(rows.length - 1).toBe(json.episodes.length + leaderships);
@@ -118,11 +122,13 @@ test("the sequence diagram as PNG and SVG, while it is shown", async ({ page, pl
   await panel.getByRole("button", { name: image.title }).click();
   await expect(page.getByRole("menuitem")).toHaveCount(4);
   await page.keyboard.press("Escape");
+
   await expect(async () => {
     const svg = (await saved(page, "image", image.sequenceSvg)).bytes.toString();
     expect(svg.match(/<title>/g)?.length).toBeGreaterThan(5);
     expect(svg).toContain('class="caption"');
   }).toPass();
+
   const png = (await saved(page, "image", image.sequencePng)).bytes;
   const seen = await seenImage(await context.newPage(), png);
   expect(seen.colors).toBeGreaterThan(8);
@@ -193,16 +199,19 @@ test("a film has its own pace, and leaves the viewer's speed and loop as they we
 }) => {
   await plain.open();
   const wires = [0, 1_500].map((at) => `[${at},${state(...FIVE)}]`);
+
   await page.getByLabel("Recording").setInputFiles({
     name: "short.ndjson",
     mimeType: "application/x-ndjson",
     buffer: Buffer.from(wires.join("\n")),
   });
+
   await expect(plain.badge).toHaveText("recording over");
   await plain.graph.press("r");
   await expect(playhead(page)).toHaveText(/^00:00/);
   const blank = await context.newPage();
   await page.bringToFront();
+
   // Backwards, a hundred times as fast, again and again.
   await plain.graph.press("l");
   await expect(speedValue(page)).toHaveText("−1×");
@@ -218,11 +227,13 @@ test("the report of a recording covers all of it", async ({ page, plain, context
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await sample(page, plain);
   await choose(page, timeRange.titles.recent);
+
   await (
     await share(page)
   )
     .getByRole("button", { name: new RegExp(shareText.report.title) })
     .click();
+
   await expect(page.getByRole("status").filter({ hasText: shareText.report.copied })).toBeVisible();
   const report = await page.evaluate(() => navigator.clipboard.readText());
   expect(report).toMatch(/^### .*\n- `node-1`.*to the last message.*from a recording\.\n$/s);
@@ -236,6 +247,7 @@ test("while one file is written, the other buttons show that they wait", async (
   const panel = await share(page);
   const buttons = panel.locator(".share-file");
   const replay = buttons.filter({ hasText: shareText.replay.title });
+
   // The replay file needs the page's own files, so it waits for as long as they don't arrive.
   await page.route("**/files.json", () => undefined);
   await replay.press("Enter");

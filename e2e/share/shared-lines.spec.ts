@@ -42,16 +42,19 @@ async function copied(page: Page, name: string): Promise<string> {
 async function outputsOf(page: Page): Promise<readonly string[]> {
   const { csv, json, recording } = shareText.data;
   const outputs: Buffer[] = [];
-  for (const format of [csv, json, recording])
+  for (const format of [csv, json, recording]) {
     outputs.push((await saved(page, "data", format)).bytes);
+  }
+
   const replay = String((await saved(page, "replay")).bytes);
   outputs.push(Buffer.from(replay.replaceAll(PROGRAM, "")));
   const [compressed = ""] = /[\w-]+$/.exec(await copied(page, shareText.link.copy)) ?? [];
   outputs.push(inflateRawSync(Buffer.from(compressed, "base64url")));
+
   return [...outputs.map(String), await copied(page, shareText.report.title)];
 }
 
-for (const [name, file, words] of SOURCES)
+for (const [name, file, words] of SOURCES) {
   test(`the lines of ${name} are shown, shared without secrets, or left out`, async ({
     page,
     context,
@@ -76,3 +79,4 @@ for (const [name, file, words] of SOURCES)
     expect(bare.findIndex((text) => text.includes(words) || text.includes("MADEUPKEY"))).toBe(-1);
     expect(bare.findIndex((text) => !/crashed|disk is full/.test(text))).toBe(-1);
   });
+}

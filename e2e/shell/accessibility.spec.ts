@@ -64,6 +64,7 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       busy(exporter);
       await raftglass.show(exporter.address, 6);
       await raftglass.row("node-1").click();
+
       for (const tab of [
         pageText.panels.titles.incidents,
         pageText.panels.titles.nodes,
@@ -72,10 +73,12 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       ] as const) {
         await raftglass.tab(tab);
         await expect(page.getByRole("tabpanel", { name: tab })).toBeVisible();
-        if (tab === pageText.panels.titles.protocol)
+        if (tab === pageText.panels.titles.protocol) {
           await page.locator("summary", { hasText: "not-json" }).click();
+        }
         await look(raftglass, tab);
       }
+
       await raftglass.inspect();
       await look(raftglass, "details of a node");
       const toggle = page.getByRole("button", { name: pictureText.legend.open });
@@ -132,6 +135,7 @@ for (const { viewport, colorScheme, text } of LOOKS) {
       await exporter.kill();
       await expect(raftglass.badge).toHaveText("unreachable");
       await look(raftglass, "refused");
+
       // The summary offers another exporter instead.
       await raftglass.tab(pageText.panels.titles.incidents);
       const button = raftglass.banner.getByRole("button", { name: "Reconnect" });
@@ -155,12 +159,14 @@ test("with text of twice the size the picture is pointed at where it is", async 
     document.documentElement.style.fontSize = "200%";
   });
   await raftglass.idle();
+
   for (const [index, uuid] of UUIDS.slice(0, 2).entries()) {
     const { x, y } = await raftglass.pointOf(uuid);
     await page.mouse.click(x, y);
     await expect(raftglass.selected).toContainText(`node-${index + 1} selected`);
     await raftglass.idle();
   }
+
   // Else the camera would follow, to show the whole cluster.
   await chooseInHeader(page, pictureText.zoom.in);
   await raftglass.idle();

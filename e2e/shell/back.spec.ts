@@ -13,6 +13,7 @@ function screensOf(page: Page) {
     await expect(screen).toBeVisible();
     await expect(list).toHaveCount(screen === list ? 1 : 0);
   };
+
   return {
     list,
     start: page.getByRole("heading", { name: startText.headline }),
@@ -52,6 +53,7 @@ test("Back and closing both return to the watched cluster", async ({ plain, expo
   await page.getByLabel(startText.connect.label).fill(exporter.address);
   await press(startText.connect.submit, cluster);
   const watched = page.url();
+
   // The connection stays open, and the test's clock halts while its exporter is silent.
   exporter.beat(500);
   await press(lessonListText.title, list);

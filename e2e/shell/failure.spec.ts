@@ -9,8 +9,9 @@ test.use({ expected: /broken on purpose|NotFoundError/ });
 async function breakHeader(page: Page): Promise<void> {
   await page.addInitScript(() => {
     Reflect.set(document, "createElement", (name: string) => {
-      if (name === "header" && !document.body.hasAttribute("data-mended"))
+      if (name === "header" && !document.body.hasAttribute("data-mended")) {
         throw new Error("<b>broken on purpose</b>");
+      }
       return document.createElementNS("http://www.w3.org/1999/xhtml", name);
     });
   });
@@ -23,6 +24,7 @@ test("the page renders anew when something else has removed its elements", async
 }) => {
   await raftglass.show(exporter.address);
   const header = await raftglass.header.elementHandle();
+
   // A content blocker does this. React then fails when it removes the element itself.
   await page.locator(".summary").evaluate((summary) => summary.remove());
   await page.keyboard.press("s");
@@ -42,6 +44,7 @@ test("an error before the first render is named", async ({ page, raftglass, expo
       },
     });
   });
+
   await raftglass.open(exporter.address);
   await expect(page.getByRole("alert")).toContainText("broken on purpose");
   await expect(page.getByRole("button")).toHaveText([pageText.failure.reload]);

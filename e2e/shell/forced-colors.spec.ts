@@ -18,6 +18,7 @@ function vanishedMarks(page: Page): Promise<readonly string[]> {
       const isEmpty = part === "" ? element.matches(":is(i, span):empty") : style.content === '""';
       return isEmpty && style.borderWidth === "0px" && style.backgroundColor === ground;
     };
+
     return [...document.querySelectorAll("#app *")]
       .filter((element) => element.checkVisibility())
       .filter((element) => ["", "::before", "::after"].some((part) => hasVanished(element, part)))
@@ -37,10 +38,12 @@ for (const colorScheme of ["light", "dark"] as const) {
     }) => {
       const answers = page.locator(".step-answer");
       await plain.visit("#lesson=old-terms/c/question");
+
       await expect(page.locator(".entry-cell.asked").first()).toHaveCSS(
         "background-image",
         /linear-gradient/,
       );
+
       await page.keyboard.press("1");
       await expect(answers.first()).toHaveCSS("outline-style", "solid");
       await expect(answers.last()).toHaveCSS("outline-style", "none");
@@ -54,10 +57,12 @@ for (const colorScheme of ["light", "dark"] as const) {
         await expect(page.locator(".log-row > .commit").first()).toBeVisible();
         expect(await vanishedMarks(page)).toEqual([]);
         const views = page.locator(".switch").first();
+
         await expect(views.getByRole("button", { pressed: true })).toHaveCSS(
           "outline-style",
           "solid",
         );
+
         const crash = button(page, "Crash the leader");
         await expect(crash).toBeEnabled();
         const enabled = await crash.evaluate((element) => getComputedStyle(element).color);

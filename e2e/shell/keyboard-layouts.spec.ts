@@ -10,8 +10,9 @@ const CTRL = 2;
 /** Presses the key at `code`, which types `key`. Playwright's own keyboard is always a US one. */
 async function press(page: Page, key: string, code: string, modifiers = 0): Promise<void> {
   const session = await page.context().newCDPSession(page);
-  for (const type of ["keyDown", "keyUp"] as const)
+  for (const type of ["keyDown", "keyUp"] as const) {
     await session.send("Input.dispatchKeyEvent", { type, key, code, modifiers });
+  }
   await session.detach();
 }
 
@@ -49,6 +50,7 @@ for (const [name, modifiers] of Object.entries({ AltGr: CTRL + ALT, Option: ALT 
     await expect(timeline).not.toHaveAttribute("aria-valuenow", "0");
     const middle = await timeline.getAttribute("aria-valuenow");
     await timeline.press("m");
+
     for (const focused of [timeline, playButton(page)]) {
       await focused.press("Home");
       await expect(timeline).toHaveAttribute("aria-valuenow", "0");

@@ -30,6 +30,7 @@ test("goes to the graph first, walks the nodes and inspects one", async ({
 
   await page.keyboard.press("Home");
   await expect(raftglass.selected).toHaveText("node-1 selected, leader");
+
   // The ring is read clockwise from the top.
   await page.keyboard.press("ArrowRight");
   await expect(raftglass.selected).toHaveText("node-2 selected, follower");
@@ -47,10 +48,12 @@ test("goes to the graph first, walks the nodes and inspects one", async ({
   await test.step("zooms, pans and shows all", async () => {
     await raftglass.graph.focus();
     await raftglass.idle();
+
     const spread = async (): Promise<number> => {
       const [a = { x: 0, y: 0 }, b = { x: 0, y: 0 }] = await raftglass.places([FIRST, SECOND]);
       return distance(a, b);
     };
+
     const whole = await spread();
     await page.keyboard.press("+");
     await expect.poll(spread).toBeCloseTo(whole * 1.25, 0);
@@ -73,6 +76,7 @@ test("goes to the graph first, walks the nodes and inspects one", async ({
     const [moved = before, pulled = other] = await raftglass.places([FIRST, SECOND]);
     expect(moved.x).toBeGreaterThan(before.x + 5);
     expect(moved.y).toBeGreaterThan(before.y + 5);
+
     // Its link pulls the other node part of the way.
     expect(pulled.x - other.x).toBeGreaterThan(0);
     expect(pulled.x - other.x).toBeLessThan((moved.x - before.x) / 2);
@@ -101,13 +105,16 @@ test("goes through the table, the tabs, the filters and the dialogs", async ({
   await page.keyboard.press("ArrowDown");
   await page.keyboard.press("Enter");
   await expect(raftglass.selected).toHaveText("node-2 selected, follower");
+
   // Back to the tabs, and along them.
   await page.getByRole("tab", { name: pageText.panels.titles.nodes }).focus();
   await page.keyboard.press("ArrowRight");
+
   await expect(page.getByRole("tab", { name: pageText.panels.titles.events })).toHaveAttribute(
     "aria-selected",
     "true",
   );
+
   await tabTo(page, page.getByRole("combobox", { name: "Kind" }));
   await page.keyboard.press("ArrowDown");
   await expect(page.getByRole("combobox", { name: "Kind" })).toHaveValue("n");

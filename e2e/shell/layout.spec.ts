@@ -146,15 +146,18 @@ async function expectWhole({ page, graph }: Raftglass, state: string): Promise<v
         view === "Graph" ? 0 : 5,
       );
       await expect(page.locator(".time-bar"), message).toBeInViewport({ ratio: 0.99 });
+
       const wrongs = async () => [
         ...(await overflowsIn(page)),
         ...(await intersectionsIn(page)),
         ...(await wrongsIn(page, [])),
       ];
+
       await expect.poll(wrongs, { message, intervals: [100] }).toEqual([]);
       // Axe is slow, so it sees one view in each window.
-      if (view !== (width === 844 ? "Log" : "Graph"))
+      if (view !== (width === 844 ? "Log" : "Graph")) {
         expect(await axeFinds(page), message).toEqual([]);
+      }
     }
   }
 }
@@ -166,10 +169,12 @@ test("a small window shows the demo's graph or its log, whole", async ({ page })
   const action = (name: string) =>
     page.getByRole("group", { name: demoText.group }).getByRole("button", { name });
   const sentence = raftglass.summary.locator("p");
+
   const measures = async () => [
     await raftglass.graph.boundingBox(),
     await sentence.evaluate((element) => getComputedStyle(element).fontSize),
   ];
+
   await page.emulateMedia({ reducedMotion: "reduce" });
   await raftglass.open();
   await expect(action("Split")).toBeEnabled();
@@ -205,5 +210,6 @@ test("a small window shows the demo's graph or its log, whole", async ({ page })
     await expect(raftglass.summary).toContainText("node-1");
     await expect(page.locator(".empty-note")).toHaveCount(0);
   });
+
   await command.stop();
 });

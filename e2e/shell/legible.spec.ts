@@ -19,6 +19,7 @@ test("long keys and values are shortened in the table and the discs", async ({
     answer: "none",
     outcome: "lost",
   }));
+
   const raft = { term: 1, lastLogIndex: 1, lastLogTerm: 1, commitIndex: 1, stored: write.value };
   exporter.greeting = [
     state(...FIVE.map((node, at) => ({ ...node, raft, requests: at === 0 ? requests : [] }))),
@@ -68,6 +69,7 @@ test("in a split of nine at 844x390, each name is nearest to its own disc", asyn
     await stage.endScript();
     await stage.press("Split");
     await expect(stage.raftglass.health).toContainText("Two leaders");
+
     const nearestDiscs = () =>
       page.evaluate(() => {
         const { names, discs } = window.raftglass;
@@ -78,6 +80,7 @@ test("in a split of nine at 844x390, each name is nearest to its own disc", asyn
           return gaps.indexOf(Math.min(...gaps));
         });
       });
+
     await expect.poll(nearestDiscs).toEqual([...Array(9).keys()]);
     // The winner shows its votes for a few seconds, and then its value.
     await expect

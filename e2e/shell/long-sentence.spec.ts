@@ -38,6 +38,7 @@ for (const { width, height, mode } of WINDOWS) {
   }) => {
     const sentence = raftglass.summary.getByRole("paragraph");
     const card = page.locator(".whole-sentence");
+
     const measures = async () => ({
       row: await raftglass.summary.boundingBox(),
       ...(await sentence.evaluate((text) => ({
@@ -45,6 +46,7 @@ for (const { width, height, mode } of WINDOWS) {
         isCutOff: text.scrollHeight > text.clientHeight + 3,
       }))),
     });
+
     await page.setViewportSize({ width, height });
     exporter.greeting = [calm()];
     await raftglass.visit(`?exporter=${encodeURIComponent(exporter.address)}&${mode}`);

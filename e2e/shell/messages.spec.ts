@@ -19,11 +19,13 @@ test("the keyboard opens a row, folds the pane and reaches all messages", async 
   const messages = page.getByRole("button", { name: "Messages", exact: true });
   exporter.greeting = GREETING;
   await raftglass.open(exporter.address);
+
   await expect(pane.getByRole("list").first().getByRole("listitem")).toHaveText([
     /write/,
     /heartbeat×4/,
     /heartbeat-reply×4/,
   ]);
+
   expect(await axeFinds(page)).toEqual([]);
   await pane.focus();
   for (const key of ["ArrowDown", "ArrowDown", "ArrowUp", "Enter"]) await page.keyboard.press(key);
@@ -65,6 +67,7 @@ test("nothing is covered at any size, and a phone has the button", async ({
     await page.setViewportSize({ width, height });
     await expect.poll(wrongs).toEqual([]);
   }
+
   await page.getByRole("button", { name: "Messages", exact: true }).click();
   await expect(raftglass.feed.first()).toBeInViewport();
   await raftglass.feed.first().click();

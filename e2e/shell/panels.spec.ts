@@ -52,10 +52,12 @@ test("the table is equal to the picture, and sorts as a person counts", async ({
   await expect(raftglass.names).toHaveText(names);
   await sortBy("Node").click();
   await expect(raftglass.names).toHaveText(names.toReversed());
+
   await expect(page.getByRole("columnheader", { name: "Node" })).toHaveAttribute(
     "aria-sort",
     "descending",
   );
+
   await sortBy("Role").click();
   await expect(raftglass.names.first()).toHaveText("node-1");
   await page.getByRole("button", { name: nodesText.columns }).click();
@@ -101,12 +103,14 @@ test("the feed: newest first, filtered by kind and node, and it can be paused", 
   await test.step("the feed tells changes in sentences", async () => {
     exporter.send(nodechange("update", node(1, "current|inactive")));
     await expect(raftglass.sentences.first()).toHaveText("node-1 went down, it was leader");
+
     exporter.send(
       nodechange("change", node(3, "leader")),
       nodechange("add", node(6)),
       nodechange("delete", node(5)),
       nodechange("delete", node(9)),
     );
+
     await page
       .getByRole("combobox", { name: "Kind" })
       .selectOption({ label: eventsText.filters.changesOnly });
@@ -130,6 +134,7 @@ test("the inspector: all that is known, observed or reported, and a uuid to copy
     lateHeartbeats: 9,
     slowDiskWrites: 5,
   };
+
   const leader = { ...node(1, "current|leader|learner"), raft };
   exporter.greeting = [state(leader, ...FIVE.slice(1)), ...heartbeats()];
   await raftglass.show(exporter.address);
@@ -147,6 +152,7 @@ test("the inspector: all that is known, observed or reported, and a uuid to copy
   await expect(raftglass.fact(inspectorText.raft.facts.slowDiskWrites)).toHaveText("5");
   await expect(raftglass.fact(inspectorText.facts.sent)).toHaveText("4");
   await expect(panel.getByText("node-1 went down, it was leader")).toBeVisible();
+
   for (const title of [
     inspectorText.facts.lastChange,
     inspectorText.facts.received,
@@ -155,9 +161,11 @@ test("the inspector: all that is known, observed or reported, and a uuid to copy
   ]) {
     await expect(panel.getByText(new RegExp(`^${title}\\s*observed$`))).toBeVisible();
   }
+
   await panel.getByRole("button", { name: inspectorText.facts.copyUuid }).click();
   await expect(panel.getByRole("status").filter({ hasText: pageText.copied })).toHaveCount(1);
   expect(await page.evaluate(() => navigator.clipboard.readText())).toBe(FIRST);
+
   // From a peer to the peer's own page.
   await panel.getByRole("button", { name: "node-2" }).click();
   await expect(page.getByRole("heading", { name: "node-2" })).toBeVisible();
@@ -165,6 +173,7 @@ test("the inspector: all that is known, observed or reported, and a uuid to copy
   // It reports nothing of Raft, and nothing is shown that only a simulation knows.
   await expect(panel.getByText(inspectorText.facts.sent)).toBeVisible();
   await expect(panel.getByText(inspectorText.raft.title)).toHaveCount(0);
+
   for (const fact of [
     "Term",
     "Voted for",
@@ -173,6 +182,7 @@ test("the inspector: all that is known, observed or reported, and a uuid to copy
   ]) {
     await expect(raftglass.fact(fact)).toHaveCount(0);
   }
+
   await expect(page.getByRole("tab", { name: "Simulation" })).toHaveCount(0);
   await expect(page.getByText("SIMULATION", { exact: true })).toHaveCount(0);
   await expect(page.getByRole("region", { name: "Logs" })).toHaveCount(0);
@@ -193,11 +203,13 @@ test("the protocol: counts, refusals with reason and raw text, and a copy as JSO
     Buffer.from([1, 2, 255]),
     nodechange("update", node(2, "leader|candidate")),
   );
+
   await raftglass.tab(pageText.panels.titles.protocol);
   await expect(raftglass.fact("event")).toHaveText("8");
   await expect(raftglass.fact("state")).toHaveText("1");
   await expect(raftglass.fact(protocolText.connections)).toHaveText("1");
   await expect(raftglass.fact(protocolText.contradictions)).toHaveText("1");
+
   for (const reason of [
     "not-json",
     "unknown-type",
@@ -208,6 +220,7 @@ test("the protocol: counts, refusals with reason and raw text, and a copy as JSO
   ]) {
     await expect(raftglass.fact(reason)).toHaveText("1");
   }
+
   await expect(page.getByText("6 invalid messages, newest first")).toBeVisible();
   await expect(page.getByText(/^\d+ of [\d,]+ messages stored$/)).toBeVisible();
   await page.locator("summary", { hasText: "not-json" }).click();
@@ -216,6 +229,7 @@ test("the protocol: counts, refusals with reason and raw text, and a copy as JSO
   await page.getByRole("button", { name: protocolText.copy }).click();
   await expect(page.getByText(pageText.copied)).toBeVisible();
   const copied: unknown = JSON.parse(await page.evaluate(() => navigator.clipboard.readText()));
+
   expect(copied).toMatchObject({
     messages: { state: 1, event: 8 },
     refused: 6,
@@ -235,6 +249,7 @@ test("the protocol: counts, refusals with reason and raw text, and a copy as JSO
     await chooseInHeader(page, headerText.more.stageOnly);
     await expect(raftglass.table).toHaveCount(0);
     await expect(raftglass.health).toContainText("Two leaders");
+
     // Even alone, the picture must not be taken for a live one.
     await expect(raftglass.pill).toBeInViewport();
     await page.keyboard.press("Escape");

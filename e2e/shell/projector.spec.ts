@@ -77,6 +77,7 @@ function sizesIn(page: Page): Promise<Readonly<Record<string, number>>> {
       const element = within.querySelector(selector);
       return element ? Number.parseFloat(getComputedStyle(element).fontSize) : 0;
     };
+
     const servers = Array.from(document.querySelectorAll(".ring-server"), (server) => {
       const { x, y, width } = server.getBoundingClientRect();
       return {
@@ -87,11 +88,13 @@ function sizesIn(page: Page): Promise<Readonly<Record<string, number>>> {
         value: fontOf(".stored-value"),
       };
     });
+
     const discs = servers.length > 0 ? servers : window.raftglass.discs;
     const unit = servers.length > 0 ? 1 : fontOf("html") / 16;
     const all = (key: keyof (typeof discs)[number]) => discs.map((disc) => disc[key] * unit);
     const disc = 2 * Math.min(...all("radius"));
     const span = (key: "x" | "y"): number => Math.max(...all(key)) - Math.min(...all(key)) + disc;
+
     return {
       ring: span("x") * span("y"),
       disc,
@@ -118,8 +121,9 @@ async function expectLargerInEveryHall(page: Page, key: string): Promise<void> {
     const usual = await settledSizes(page);
     await page.keyboard.press(key);
     const projected = await settledSizes(page);
-    for (const [part, size] of Object.entries(usual))
+    for (const [part, size] of Object.entries(usual)) {
       expect.soft(projected[part], `${part} at ${hall.width}`).toBeGreaterThan(1.03 * size);
+    }
     expect(await overflowOf(page)).toEqual([0, 0]);
     await page.keyboard.press(key);
   }
@@ -169,6 +173,7 @@ test("a long sentence keeps off the top edge, and a request takes one line", asy
 
     const told = row.getByText(/no answer|not committed/);
     await expect(told).toHaveCount(2);
+
     for (const hall of HALLS) {
       await page.setViewportSize(hall);
       await expect.poll(() => told.evaluateAll(countLines)).toEqual([1, 1]);

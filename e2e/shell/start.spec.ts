@@ -13,12 +13,14 @@ test("shows five named nodes, who leads, and packets @smoke", async ({ page }) =
   await raftglass.open();
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.names).toHaveText(["node-1", "node-2", "node-3", "node-4", "node-5"]);
+
   // Leaders fail again and again here, and a slow machine misses the first one.
   await expect(raftglass.health).toContainText(/node-\d leads/);
   await expect(raftglass.badge).toHaveText("live");
   await expect.poll(() => raftglass.frames()).toBeGreaterThan(10);
   await expect(page.getByRole("main")).toContainText(/heartbeat|append-entries/);
   await raftglass.complete();
+
   // It has printed one line, and the first Ctrl-C ends it.
   const { code, out } = await command.stop("SIGINT");
   // On Windows, one process can only kill another: it can't send it Ctrl-C.
@@ -34,10 +36,12 @@ test("on a static server, in a folder, the page offers what there is to do", asy
 }) => {
   await plain.open();
   await expect(page.getByLabel(startText.connect.label)).toBeVisible();
+
   await expect(page.getByRole("button", { name: /^Watch a/ })).toHaveText([
     /election/,
     /partition/,
   ]);
+
   await expect(page.getByRole("button", { name: startText.recording.choose })).toBeVisible();
   await page.getByText(startText.exporter.question).click();
   await expect(page.getByText("-enable-export")).toBeVisible();
@@ -92,6 +96,7 @@ test("there it connects to what is typed, and remembers it @smoke", async ({
     .getByRole("list", { name: startText.connect.recent })
     .getByText(exporter.address)
     .click();
+
   await expect(plain.badge).toHaveText("live");
   await plain.open();
   await page.getByRole("button", { name: /^Forget / }).click();
@@ -101,6 +106,7 @@ test("there it connects to what is typed, and remembers it @smoke", async ({
 test("a file that is dropped on the page is opened", async ({ plain, page }) => {
   await plain.open();
   await expect(page.getByLabel(startText.connect.label)).toBeVisible();
+
   const drag = (...types: readonly string[]) =>
     page.evaluate((dispatched) => {
       const dataTransfer = new DataTransfer();
@@ -112,6 +118,7 @@ test("a file that is dropped on the page is opened", async ({ plain, page }) => 
           ?.dispatchEvent(new DragEvent(type, { dataTransfer, bubbles: true }));
       }
     }, types);
+
   await drag("dragenter", "dragover");
   await expect(page.getByText(openFileText.drop)).toBeVisible();
   await drag("drop");
@@ -130,11 +137,13 @@ test("a recording of one's own plays to its end, and plays again", async ({
     `[0,{"type":"state","data":{"nodes":[{"uuid":"a","commonName":"alpha","state":"leader"}]}}]`,
     `[4000,{"type":"event","data":{"source":"a","target":"a","details":"write"}}]`,
   ];
+
   const file = (name: string, text: string) => ({
     name,
     mimeType: "application/x-ndjson",
     buffer: Buffer.from(text),
   });
+
   await page.getByLabel("Recording").setInputFiles(file("holiday.ndjson", "no recording\n"));
   await expect(page.getByRole("alert")).toContainText("holiday.ndjson can't be opened.");
   await page.getByRole("button", { name: "Dismiss" }).click();
@@ -142,11 +151,13 @@ test("a recording of one's own plays to its end, and plays again", async ({
   await plain.tab(pageText.panels.titles.nodes);
   await expect(plain.names).toHaveText(["alpha"]);
   await clock.stop();
+
   const playToEnd = (): Promise<void> =>
     expect(async () => {
       await clock.pass(4_000);
       await expect(plain.badge).toHaveText("recording over", { timeout: 500 });
     }).toPass({ intervals: [0] });
+
   await playToEnd();
   await plain.tab(pageText.panels.titles.incidents);
   await expect(plain.banner).toContainText("The recording is over.");

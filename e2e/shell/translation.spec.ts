@@ -32,12 +32,14 @@ for (const translator of [...BROWSERS, "script"] as const) {
       await expect(headline).toContainText(/node-\d LEADS/);
       const first = /node-\d/.exec((await headline.textContent()) ?? "")?.[0];
       await act("Write");
+
       await expect(
         page
           .locator(".log-pane")
           .getByText(/[A-Z]{4}/)
           .first(),
       ).toBeVisible();
+
       await act("Crash the leader");
       await expect(headline).toContainText(new RegExp(`(?!${first})node-\\d LEADS`));
       await expect(raftglass.summary).toContainText(/node-\d WAS ELECTED .*, AFTER node-\d WENT/);
@@ -67,6 +69,7 @@ for (const translator of BROWSERS) {
       });
       return JSON.stringify({ type: "state", data: { nodes } });
     };
+
     await translate(page, translator);
     exporter.greeting = [report("leader", "follower", "follower")];
     await raftglass.open(exporter.address);

@@ -62,6 +62,7 @@ test("in WebKit: a live cluster, the classroom file, and sharing slow motion", a
     await webkit.activate(shareText.report.title);
     await expect.poll(() => webkit.evaluate("notices")).toContain(shareText.report.copied);
     await webkit.activate(shareText.video.title);
+
     // On a slow machine, the video may have ended by itself.
     const stopSoon = `(document.querySelector(".share-progress progress")?.value > 0 &&
       document.querySelector(".share-progress button").click(), "savedFile" in window)`;

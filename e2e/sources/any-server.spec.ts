@@ -22,6 +22,7 @@ test("an exporter that refuses the Origin is shown: started late, restarted and 
   const command = await Command.start(address, "--port", "0", "--require-token");
   await page.goto(command.page);
   await expect(raftglass.badge).toHaveText("unreachable");
+
   for (const [leader, goodbye] of [["a", "shutting down"], ["b"], ["c"]] as const) {
     const exporter = await startStrictExporter({ admits: hasOwnOrigin, port, leader });
     await expect(raftglass.health).toContainText(`node-${leader} leads`, { timeout: 30_000 });
@@ -31,6 +32,7 @@ test("an exporter that refuses the Origin is shown: started late, restarted and 
     await missed;
     await expect(raftglass.badge).toHaveText(goodbye ? "ended" : "unreachable");
   }
+
   expect((await command.stop()).code).toBe(0);
 });
 
@@ -75,6 +77,7 @@ test("a refusal is told once, and the menu leads back to the demo", async ({ pag
     admits: () => false,
     refusal: "1008",
   });
+
   const demo = await Command.start("demo", "--port", "0", "--export-port", "0");
   await page.goto(`${demo.page}?exporter=${address}`);
   await expect.poll(() => requests.length).toBeGreaterThan(6);

@@ -27,6 +27,7 @@ test("live, quiet, then silent: the picture is greyed when it may be dead", asyn
   expect((await raftglass.header.boundingBox())?.height).toBe(48);
   await raftglass.complete();
   await raftglass.idle();
+
   // Above its eye.
   const { x, y } = await raftglass.placeOf(LEADER);
   const leader = { x, y: y - 28 };
@@ -157,6 +158,7 @@ test("an exporter is killed and started again: the picture greys, then heals, an
   await raftglass.complete();
   await raftglass.idle();
   const [leader = { x: 0, y: 0 }, ...others] = await raftglass.places(UUIDS);
+
   // Above its eye.
   const disc = { x: leader.x, y: leader.y - 28 };
   const colourful = await raftglass.chromaAt(disc);
@@ -211,6 +213,7 @@ test("no attempt while the page is hidden, and never two sockets", async ({
     await context.setOffline(true);
     await context.setOffline(false);
   }
+
   await expect(raftglass.badge).toHaveText("live");
   expect(again.mostAtOnce).toBe(1);
   await page.reload();

@@ -57,11 +57,13 @@ test("starting afresh outlasts a reload, and hides no dead member", async ({ pag
 
   await page.getByRole("banner").getByRole("button", { name: "Page menu", exact: true }).click();
   await page.getByRole("menuitem", { name: "Start afresh" }).click();
+
   const expectAfresh = async (): Promise<void> => {
     await expect(health).toContainText("2 of 3");
     await expect(page.locator(".cards")).toContainText(first.id);
     await expect(replays(page)).toHaveCount(0);
   };
+
   await expectAfresh();
   // The recording has gone on, and still has the election.
   const coming = page.waitForEvent("download");
@@ -87,6 +89,7 @@ test("a link names a living member, and says that it needs the token", async ({
     const writeText = async (text: string) => void Reflect.set(window, "copied", text);
     Object.defineProperty(navigator, "clipboard", { value: { writeText } });
   });
+
   const first = await cluster.start({ token });
   const { health } = await watch(page, first, `?token=${token}`);
   await cluster.kill(first);
@@ -95,10 +98,12 @@ test("a link names a living member, and says that it needs the token", async ({
   await expect(panel).toContainText("The reader needs the token");
   const copied = (): Promise<string> =>
     page.evaluate(() => String(Reflect.get(window, "copied") ?? ""));
+
   await expect(async () => {
     await panel.getByRole("button", { name: shareText.link.copy }).click();
     expect(await copied()).toContain("#recording=");
   }).toPass();
+
   const link = await copied();
   const { host, origin } = new URL(link);
   expect(cluster.others(first).map(({ exporter }) => exporter)).toContain(host);
@@ -125,6 +130,7 @@ test("files are not called saved, and the recorder keeps its copy", async ({ pag
     await page.getByRole("button", { name: button }).click();
     return readFile(await (await coming).path(), "utf8");
   };
+
   await record.click();
   const file = await fileOf(/^Stop ·/);
   await expect(page.getByRole("dialog")).toContainText("It may hold the file back");
@@ -142,6 +148,7 @@ test("alarms come without the page's own intervals, which a hidden tab slows", a
     localStorage.setItem("raftglass.alarms", JSON.stringify({ notify: true }));
     Object.defineProperty(document, "hasFocus", { value: () => false });
     const shown: string[] = [];
+
     class Notification extends EventTarget {
       static permission = "granted";
       constructor(title: string) {
@@ -149,8 +156,10 @@ test("alarms come without the page's own intervals, which a hidden tab slows", a
         shown.push(title);
       }
     }
+
     Object.assign(window, { Notification, shown });
   });
+
   const first = await cluster.start();
   await watch(page, first);
   for (const member of cluster.others(first)) await cluster.kill(member);
@@ -163,6 +172,7 @@ test("without locks, a new tab leaves the sessions of open tabs alone", async ({
   await context.addInitScript(asPlainHttp);
   // A lone member sends no messages, which three tabs would have to draw.
   const first = await cluster.start({ size: 1 });
+
   const sessionsIn = (page: Page): Promise<number> =>
     page.evaluate(async () => {
       const done = <T>(request: IDBRequest<T>): Promise<T> =>
@@ -184,6 +194,7 @@ test("without locks, a new tab leaves the sessions of open tabs alone", async ({
         },
       });
     });
+
     await page.goto(`http://${first.exporter}/`);
     await expect.poll(() => sessionsIn(page)).toBe(count);
     expect(await page.evaluate(() => "hasDeleted" in window)).toBe(false);

@@ -62,6 +62,7 @@ test("a finger or the keyboard aims at any member or link", async ({ page }) => 
     .getByRole("button", { name: "Deselect" })
     .locator("bdi")
     .innerText();
+
   await expect(page.locator(".replicated-log")).toBeVisible();
   expect(await stage.buttons.boundingBox()).toEqual(place);
   await stage.press("More", "Mend its link");
@@ -88,6 +89,7 @@ test("a request's sentence stays through a split and a reload", async ({ page })
   await expect(stage.raftglass.health).toContainText("Two leaders");
   await stage.press("Write");
   await expect(stage.sentence).toContainText("got no answer");
+
   // Even a sentence that something has overtaken stays for 5 s, so let many heartbeats pass.
   const records = () => page.evaluate(() => window.raftglass.records);
   await expect.poll(records).toBeGreaterThan((await records()) + 250);

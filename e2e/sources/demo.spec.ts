@@ -54,6 +54,7 @@ test("the first crash waits until the page reports that it is on the screen", as
   });
   const reports: Route[] = [];
   await page.route("**/demo/shown", (route) => void reports.push(route));
+
   try {
     await new Raftglass(page, command.page).open();
     await expect.poll(() => reports.length).toBe(1);
@@ -75,6 +76,7 @@ test("the playground's keys act on the demo, but not from a field", async ({ pag
     "--no-chaos",
     ...QUICKLY,
   );
+
   const raftglass = new Raftglass(page, command.page);
   const group = page.getByRole("group", { name: demoText.group });
   const asked: string[] = [];
@@ -102,6 +104,7 @@ test("the buttons act on the demo in view, and on no other stream", async ({ pag
     "--no-chaos",
     "--speed=5",
   );
+
   const raftglass = new Raftglass(page, command.page);
   const group = page.getByRole("group", { name: demoText.group });
   const button = (name: string) => group.getByRole("button", { name });
@@ -155,6 +158,7 @@ test("the simulation offers the exporter that has its port", async ({ page, expo
 test("on a phone the demo's dock keeps its height while the page loads", async ({ page }) => {
   const command = await Command.start("demo", "--port=0", "--export-port=0", "--no-chaos");
   await page.setViewportSize({ width: 390, height: 664 });
+
   await page.addInitScript(() => {
     const heights = new Set<number>();
     const measure = (): void => {
@@ -165,6 +169,7 @@ test("on a phone the demo's dock keeps its height while the page loads", async (
     };
     requestAnimationFrame(measure);
   });
+
   await new Raftglass(page, command.page).open();
   await expect(page.getByRole("button", { name: "Split" })).toBeEnabled();
   await page.evaluate(() => new Promise(requestAnimationFrame));

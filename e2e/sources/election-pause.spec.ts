@@ -33,6 +33,7 @@ test("the page waits for the election, and counts the seconds only for the eye",
     expect((await liveRegions(page)).join()).not.toMatch(/\d\ss\b|No data/);
     await clock.pass(1_000);
   }
+
   await expect(raftglass.pill).toContainText("Waiting");
   await expect(raftglass.badge).toHaveText("waiting");
   await expect(raftglass.health).toContainText("Last known: no leader");
@@ -44,6 +45,7 @@ test("the page waits for the election, and counts the seconds only for the eye",
     event(SECOND, THIRD, "heartbeat"),
     later(1_000),
   );
+
   await expect(raftglass.pill).toContainText("Live");
   await expect(page.getByRole("heading", { name: /No leader for 8\.3\ss/ })).toBeVisible();
   expect(exporter.attempts).toBe(1);

@@ -27,6 +27,7 @@ test.describe("in the lists of messages", () => {
       greeting: [state(...nodes), event(first, second, "write-request")],
     });
     const names = page.locator(".feed-route .name");
+
     const expectWholeEnds = async (): Promise<void> => {
       await expect(names).toHaveText([/^pfsd.*1$/, /^pfsd.*2$/]);
       const countClipped = () =>

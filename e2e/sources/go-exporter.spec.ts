@@ -27,6 +27,7 @@ for (const signal of ["SIGKILL", "SIGSTOP"] as const) {
       const steps = page.getByRole("navigation", { name: slowMotionText.steps });
       await expect(steps).toContainText(`${next.id} leads`);
       await expect(steps).toContainText("votes yes");
+
       // This part of the page is first needed after its server has gone.
       await page.getByRole("button", { name: "Share…" }).first().click();
       await expect(page.locator(".share-part").first()).toBeVisible();
@@ -54,6 +55,7 @@ test("the page of a leader that is cut off shows both sides", async ({ page }) =
       );
       await expect(raftglass.health).toContainText(`${next.id} leads`);
     }
+
     await cluster.heal();
     await expect(raftglass.summary).not.toContainText("has split");
   } finally {

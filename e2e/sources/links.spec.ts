@@ -31,11 +31,13 @@ test("a link on another site asks, and connects only after “Connect”", async
     response.writeHead(200, { "Content-Type": "text/html" });
     response.end(`<!doctype html><title>Blog</title><a href="${target}">Watch my cluster</a>`);
   });
+
   await page.goto(`http://localhost:${site.port}/`);
   await page.getByRole("link", { name: "Watch my cluster" }).click();
   const question = page.getByRole("heading", { name: "A link wants to connect to" });
   await expect(question).toContainText(exporter.address);
   await expect(page.getByText("take the stream away from another viewer")).toBeVisible();
+
   // The harmless answer has the focus.
   await expect(page.getByRole("button", { name: "Not now" })).toBeFocused();
   expect(exporter.attempts).toBe(0);
@@ -70,6 +72,7 @@ test("a foreign link with another name for the exporter asks too", async ({
     response.writeHead(200, { "Content-Type": "text/html" });
     response.end(`<!doctype html><a href="${server.page}?server=${exporter.address}">Watch</a>`);
   });
+
   await page.goto(`http://localhost:${site.port}/`);
   await page.getByRole("link", { name: "Watch" }).click();
   await page.getByRole("button", { name: "Not now" }).click();
@@ -126,10 +129,12 @@ test("not an exporter: a plain web server answers", async ({ raftglass, clock })
     const mute = await muteServer();
     await raftglass.open(`127.0.0.1:${mute.port}`);
     await expect(raftglass.badge).toHaveText("connecting");
+
     // The badge says so a little before the attempt begins, and with it its time.
     await mute.called;
     await clock.pass(11_000);
     await expect(raftglass.banner).toContainText("did not answer in time");
+
     // The next attempt takes as long: meanwhile the reason stays.
     await clock.pass(5_000);
     await expect(raftglass.banner).toContainText("Trying again");

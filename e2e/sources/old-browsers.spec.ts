@@ -25,10 +25,14 @@ test("the live page and its menu work without any newer function", async ({
       const type = Reflect.get(window, owner) as { prototype?: object } | undefined;
       const holder = member?.endsWith("_static") ? type : type?.prototype;
       if (member === undefined) continue;
-      if (owner === "Window") Reflect.deleteProperty(window, member);
-      else if (holder) Reflect.deleteProperty(holder, member.replace("_static", ""));
+      if (owner === "Window") {
+        Reflect.deleteProperty(window, member);
+      } else if (holder) {
+        Reflect.deleteProperty(holder, member.replace("_static", ""));
+      }
     }
   }, features);
+
   exporter.greeting = [state(...FIVE)];
   await page.setViewportSize({ width: 390, height: 664 });
   await raftglass.open(exporter.address);
@@ -64,6 +68,7 @@ test("a projector link asks for its wake lock again at the first key", async ({ 
     };
     Object.defineProperty(navigator, "wakeLock", { value: { request } });
   });
+
   await page.goto(`${CLASSROOM}?projector#lesson=clients`);
   await expect(page.locator("body")).toHaveAttribute("data-lock", "refused");
   await page.keyboard.press("ArrowRight");
@@ -90,15 +95,18 @@ test("says what to do if the main script can't be fetched", async ({
 test("every page says what to do without scripts", async ({ page, browser, raftglass }) => {
   await raftglass.open();
   const other = await browser.newPage({ javaScriptEnabled: false });
+
   const expectAdvice = async (advice: string) => {
     const text = await other.locator("body").innerText();
     expect(text).toContain(`Raftglass needs JavaScript. ${advice}`);
     expect(text).not.toContain("Loading");
   };
+
   await other.goto(page.url());
   await expectAdvice("Allow it");
   await other.goto(CLASSROOM);
   await expectAdvice("Open this file in a browser on a computer");
+
   for (const [file, advice] of [
     [await createExporterPage(load), "Allow it"],
     [await createReplayPage({ title: "A replay", text: "" }, load), "Open this file"],
@@ -108,5 +116,6 @@ test("every page says what to do without scripts", async ({ page, browser, raftg
     await other.goto(new URL("one-file", page.url()).href);
     await expectAdvice(advice);
   }
+
   await other.close();
 });

@@ -57,12 +57,15 @@ async function cuttable(port: number): Promise<{ port: number; cut(): void; clos
       from.pipe(to);
     }
   });
+
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
+
   const cut = (): void => {
     for (const socket of sockets) socket.destroy();
     sockets.clear();
   };
+
   return {
     port: (server.address() as AddressInfo).port,
     cut,
@@ -84,10 +87,12 @@ test("two viewers at once see one exporter live, in batches that they chose", as
   const first = new Raftglass(page, relay.page);
   await first.show("");
   await another.show(relay.exporter);
+
   for (const viewer of [first, another]) {
     await expect(viewer.badge).toHaveText("live");
     await expect(viewer.health).toContainText("node-1 leads");
   }
+
   expect(exporter.attempts).toBe(1);
   expect(headers[0]).toMatchObject({ type: "state", why: "joined" });
   await expect.poll(() => numbersIn(headers).length).toBeGreaterThan(20);
@@ -119,10 +124,12 @@ test("a cut is healed without a gap: what happened meanwhile is there", async ({
 
   const numbers = numbersIn(headers);
   expect(numbers).toEqual(numbers.map((_, index) => (numbers[0] ?? 0) + index));
+
   expect(headers.filter(({ type }) => type === "state").map(({ why }) => why)).toEqual([
     "joined",
     "resumed",
   ]);
+
   await raftglass.tab(pageText.panels.titles.protocol);
   await expect(
     raftglass.page.getByRole("tabpanel", { name: pageText.panels.titles.protocol }),
@@ -142,6 +149,7 @@ test("a relay that is restarted is found again, and its numbers begin anew", asy
   const port = Number(first.exporter.split(":")[1]);
   await first.stop("SIGKILL");
   await expect(raftglass.badge).toHaveText(/offline|unreachable|connecting/);
+
   // While nobody looked, another one was elected.
   exporter.greeting = [state(...FIVE.map((_, i) => node(i + 1, i === 2 ? "leader" : "follower")))];
   const second = await relayOf(exporter, port);
@@ -171,6 +179,7 @@ test("a relay says when it has no exporter; a silent restart is one outage", asy
   await first.kill();
   await expect(raftglass.summary).toContainText("is not connected to its exporter");
   await expect(raftglass.health).toContainText("Last known: node-1 led");
+
   // Nor is it live for a page that is opened meanwhile.
   await another.show(relay.exporter);
   for (const viewer of [raftglass, another]) await expect(viewer.badge).toHaveText("offline");
@@ -180,10 +189,12 @@ test("a relay says when it has no exporter; a silent restart is one outage", asy
   await expect(outages).toHaveCount(before + 1);
   next.send(state(...FIVE.map((_, i) => node(i + 1, i === 1 ? "leader" : "follower"))));
   next.beat();
+
   for (const viewer of [raftglass, another]) {
     await expect(viewer.badge).toHaveText("live");
     await expect(viewer.health).toContainText("node-2 leads");
   }
+
   await relay.stop();
   await next.kill();
 });

@@ -206,12 +206,14 @@ test("a recording goes on with another cluster, and ends with the source", async
   await connectElsewhere(page);
   const recording = parseRecording(readFileSync(await (await download).path(), "utf8"));
   if (!recording.ok) throw new Error(recording.error);
+
   const { header, frames, gaps: changes } = recording.value;
   expect(frames.map(({ wire }) => /nodechange|prod-1/.exec(wire)?.[0]).slice(1)).toEqual([
     ...Array.from({ length: 3 }, () => "nodechange"),
     "prod-1",
     "nodechange",
   ]);
+
   expect(changes.map(({ text }) => text)).toEqual(["lost", "open"]);
   // The header and the lines are dated by two clocks, which may drift apart a little.
   const recordedAt = (header.start ?? 0) + (frames.at(-1)?.at ?? 0);
@@ -227,6 +229,7 @@ test("turning saving off in one tab stops the others", async ({ page, context, c
   await changeSource(page);
   await page.getByLabel(captureText.lastSession.save).uncheck();
   await cluster.elect(other);
+
   // A session that ends would save its last lines.
   await connectElsewhere(other);
   await changeSource(other);
@@ -312,11 +315,14 @@ test("a page that returns from the back/forward cache is reloaded", async ({ pag
   await cluster.open(page);
   await cluster.elect(page);
   const loaded = page.waitForEvent("load");
+
   // Playwright turns that cache off, so the test sends its events.
   await page.evaluate(() => {
-    for (const type of ["pagehide", "pageshow"])
+    for (const type of ["pagehide", "pageshow"]) {
       dispatchEvent(new PageTransitionEvent(type, { persisted: true }));
+    }
   });
+
   await loaded;
   await expectElection(page);
   await expect(gaps(page)).toHaveCount(0);
@@ -353,6 +359,7 @@ test("a session and a resume point of 0.6.0 open whole", async ({ page, cluster 
     "127.0.0.1:21604",
     cluster.hosts[0]?.address ?? "",
   );
+
   const { bookmark } = JSON.parse(sample) as { bookmark: { state: string } };
   for (const host of cluster.hosts) host.greeting = [bookmark.state];
   await storeSaved(page, cluster.page, sample);

@@ -87,6 +87,7 @@ test("they stay on the first screen, and each row opens what was sent", async ({
   const dialog = page.getByRole("dialog", { name: "Message" });
   await expect(rows.first()).toContainText(/node-2.*node-1.*write-request/);
   await clock.pass(15_000);
+
   for (const [index, sent] of [EVENT, NODECHANGE, STATE, STATE].entries()) {
     await expect(rows.nth(index)).toBeInViewport({ ratio: 1 });
     await rows.nth(index).click();
@@ -159,22 +160,27 @@ test.describe("the tables", () => {
       await raftglass.show(exporter.address, 3);
       expect(await drawnNames(page)).toEqual(["node-a", "node-b", "node-c"]);
     });
+
     await test.step("add", async () => {
       exporter.send(change("add", node("d", "follower")));
       await expect.poll(() => drawnNames(page)).toContain("node-d");
     });
+
     await test.step("update", async () => {
       exporter.send(change("update", node("d", "inactive")));
       await expect(raftglass.row("node-d")).toContainText(/inactive/i);
     });
+
     await test.step("delete", async () => {
       exporter.send(change("delete", node("d", "inactive")));
       await expect.poll(() => drawnNames(page)).not.toContain("node-d");
     });
+
     await test.step("a later state replaces the nodes", async () => {
       exporter.send(stateOf(node("a", "current|leader"), node("b", "")));
       await expect.poll(() => drawnNames(page)).toEqual(["node-a", "node-b"]);
     });
+
     await test.step("event has a source, a target and details", async () => {
       exporter.send(event("b", "a", "chmod"));
       await raftglass.tab("Messages");
@@ -185,6 +191,7 @@ test.describe("the tables", () => {
   test("Node: each field, and each state", async ({ page, raftglass, exporter }) => {
     exporter.greeting = [THREE];
     await raftglass.show(exporter.address, 3);
+
     for (const [state, shown] of [
       ["inactive", /inactive/i],
       ["", /follower/i],
@@ -196,6 +203,7 @@ test.describe("the tables", () => {
         await expect(raftglass.row("node-b")).toContainText(shown);
       });
     }
+
     await test.step("leader, and current in either order", async () => {
       await expect(raftglass.row("node-a")).toContainText(/leader/i);
       exporter.send(change("update", node("a", "follower|current")));
@@ -205,6 +213,7 @@ test.describe("the tables", () => {
       await expect(raftglass.row("node-a")).toContainText(/current/i);
       await expect(raftglass.row("node-b")).not.toContainText(/current/i);
     });
+
     await test.step("uuid identifies the node, while commonName and addr change", async () => {
       const renamed = { uuid: "c", commonName: "attic", addr: "10.0.0.2:78901", state: "" };
       exporter.send(change("update", renamed));
@@ -224,20 +233,24 @@ test("any framing: binary frames, several lines, numeric uuids and null", async 
   await expect.poll(() => exporter.viewers).toBe(1);
   exporter.send(Buffer.from(`${STATE}\n${NODECHANGE}\n${EVENT}\n`));
   await expect(raftglass.health).toContainText("2 of 2 voters up");
+
   await page
     .getByRole("listitem")
     .filter({ hasText: /node-2.*write-request/ })
     .click();
+
   await expect(page.getByRole("dialog").locator("pre")).toHaveText(
     JSON.stringify(JSON.parse(EVENT), null, 2),
   );
   await page.keyboard.press("Escape");
+
   const lines = [
     stateOf(node(0, "follower"), { ...node(7, "candidate"), addr: null }),
     '{"type":"event","data":',
     change("update", node("7", "leader")),
     event(7, 0, null),
   ];
+
   exporter.send(lines.join("\r\n"));
   await expect(raftglass.health).toContainText("node-7 leads");
   await expect.poll(() => drawnNames(page)).toEqual(["node-0", "node-7"]);
@@ -254,8 +267,11 @@ test("any details: one row and one label for a kind, with its latest values", as
   exporter.greeting = [THREE];
   await raftglass.open(exporter.address);
   await expect(raftglass.health).toContainText("node-a leads");
-  for (let index = 0; index <= 8; index++)
+
+  for (let index = 0; index <= 8; index++) {
     exporter.send(event("a", "b", `append-entries index=${index}`));
+  }
+
   await expect(rows).toHaveText(["append-entries index=8"]);
   await expect.poll(labels).toEqual(["append-entries index=8"]);
   exporter.send(event("a", "b", { type: "append-entries", index: 9 }));

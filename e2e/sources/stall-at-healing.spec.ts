@@ -48,6 +48,7 @@ test("a page that stalls at a win and at a healing tells both at their true time
       if (time + shift > Date.now()) await sleep(time + shift - Date.now());
       play(message, message.ts! + shift);
     }
+
     // Keep-alives, so that a slow test doesn't read the cards of a silent source.
     for (const { exporter, keepAlive } of hosts) exporter.beat(250, () => [keepAlive()]);
 
@@ -78,17 +79,20 @@ function stallAndWatch(
 ) {
   const shown: { at: number; text: string }[] = [];
   const note = (): void => void shown.push({ at: Date.now() - wonAt, text: header.textContent });
+
   new MutationObserver(note).observe(header, {
     subtree: true,
     childList: true,
     characterData: true,
   });
+
   for (const { from, until } of stalls) {
     const stall = (): void => {
       while (Date.now() < wonAt + until);
     };
     setTimeout(stall, wonAt + from - Date.now());
   }
+
   return shown;
 }
 
@@ -96,6 +100,7 @@ function stallAndWatch(
 async function openHost(host: number) {
   const exporter = await Exporter.open();
   const stream = new ExporterStream("", instant(0));
+
   const play = (recorded: Message, ts: number | undefined): void => {
     const { ts: _ts, seq: _seq, ...rest } = recorded;
     const origin = rest.type === "state" && { origin: { ...rest.origin, exporters: [] } };
@@ -104,6 +109,7 @@ async function openHost(host: number) {
     exporter.greeting = [encode(stream.state())];
     exporter.send(encode(message));
   };
+
   const keepAlive = (): string =>
     encode({ type: "nodechange", action: "update", node: { uuid: stream.own! }, ts: Date.now() });
   return { exporter, lines: readHost("partition-a", host), play, keepAlive };

@@ -11,6 +11,7 @@ test("a stalled page is behind, and reports a silence only once it has listened"
 }) => {
   const data = { nodes: FIVE, origin: { kind: "pfsd", exporters: [] } };
   const exporter = await Exporter.open({ greeting: [JSON.stringify({ type: "state", data })] });
+
   const command = await Command.start(
     "show",
     exporter.address,
@@ -23,15 +24,18 @@ test("a stalled page is behind, and reports a silence only once it has listened"
     await page.goto(command.page);
     const pill = page.locator(".pill");
     await expect(pill).toContainText("Live");
+
     // The page learns the exporter's pace.
     let rounds = 0;
     exporter.beat(100, () => {
       rounds += 1;
       return heartbeats();
     });
+
     await expect.poll(() => rounds).toBeGreaterThan(20);
     await expect(pill).toContainText("Live");
     exporter.quiet();
+
     const shown = await pill.evaluate(
       (element) =>
         new Promise<string>((resolve) => {
@@ -44,6 +48,7 @@ test("a stalled page is behind, and reports a silence only once it has listened"
           while (performance.now() < end);
         }),
     );
+
     expect(shown).toMatch(/Behind.*No data/);
   } finally {
     await command.stop();
@@ -61,9 +66,11 @@ test("a page whose scripts were paused gives bounds for what it missed", async (
   try {
     await page.goto(command.page);
     await expect(page.getByRole("banner")).toContainText("leads");
+
     // The page measures its delay from its first tick.
     const tickedBy = (await page.evaluate(() => performance.now())) + 2 * DELAY_TICK_MS;
     await expect.poll(() => page.evaluate(() => performance.now())).toBeGreaterThan(tickedBy);
+
     // No script runs while a dialog is open.
     const opened = page.waitForEvent("dialog");
     // oxlint-disable-next-line eslint/no-alert -- it is meant to block the page
@@ -85,6 +92,7 @@ test("a page whose scripts were paused gives bounds for what it missed", async (
     await expect(page.getByRole("tabpanel")).toContainText(
       "became leader (at this time or earlier)",
     );
+
     // Opening the card goes back to just before it, which is in the gap.
     await page.getByRole("tab", { name: "Incidents" }).click();
     await card.locator(".card-button").click();

@@ -10,6 +10,7 @@ export async function axeFinds(
   // It stands in for the page until that is rendered.
   await expect(page.locator(".needs-server")).toHaveCount(0);
   if (!(await page.evaluate(() => "axe" in globalThis))) await page.evaluate(axe.source);
+
   return page.evaluate(async (ids) => {
     const { violations } = await (globalThis as unknown as { axe: typeof axe }).axe.run(document, {
       resultTypes: ["violations"],
@@ -39,5 +40,6 @@ export async function expectAccessible(page: Page, text: 100 | 200, view: string
       })
       .toBeLessThanOrEqual(page.viewportSize()?.width ?? 0);
   }
+
   expect(await axeFinds(page), view).toEqual([]);
 }

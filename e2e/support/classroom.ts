@@ -29,8 +29,9 @@ export const more = (page: Page): Locator =>
 
 /** Opens a group under More, unless it is open. */
 export async function openGroup(page: Page, name: keyof typeof moreText.groups): Promise<void> {
-  if ((await moreButton(page).getAttribute("aria-expanded")) !== "true")
+  if ((await moreButton(page).getAttribute("aria-expanded")) !== "true") {
     await moreButton(page).click();
+  }
   const summary = more(page).locator("summary", {
     hasText: new RegExp(`^${moreText.groups[name]}`),
   });

@@ -37,8 +37,12 @@ export class Command {
   /** `input`: what is on stdin, which does not end. */
   static async reading(input: string | undefined, ...words: readonly string[]): Promise<Command> {
     const child = spawn(process.execPath, [CLI, ...words], { stdio: ["pipe", "pipe", "pipe"] });
-    if (input === undefined) child.stdin.end();
-    else child.stdin.write(input);
+    if (input === undefined) {
+      child.stdin.end();
+    } else {
+      child.stdin.write(input);
+    }
+
     const exited = once(child, "exit");
     // A test that fails does not get to stop it.
     const abandoned = (): void => void child.kill("SIGKILL");
@@ -52,6 +56,7 @@ export class Command {
     const first = await Promise.race([once(child.stdout, "data"), exited]);
     const [out] = first as [unknown];
     if (typeof out !== "string") throw new Error(`raftglass ${words.join(" ")} ended: ${talk}`);
+
     return new Command(child, exited, out);
   }
 

@@ -60,10 +60,12 @@ export class DemoStage {
   async write(told: string, button = "Write", item?: string) {
     const before = (await this.#writes()).map(({ value }) => Number(value));
     await this.press(button, item);
+
     const find = async () =>
       (await this.#writes()).findLast(
         ({ value, text }) => Number(value) > Math.max(...before) && text.includes(told),
       );
+
     await expect.poll(find, ELECTION).toBeDefined();
     const { member = "", value = "" } = (await find()) ?? {};
     const row = this.rows.filter({ hasText: new RegExp(`write x = ${value}(?!\\d)`) });
@@ -92,6 +94,7 @@ export async function playLateCommitAndRetry(stage: DemoStage): Promise<void> {
     await late.row.getByRole("button", { name: "Retry" }).click();
     await stage.page.getByRole("menuitem", { name: how }).click();
   };
+
   await retry("With its serial number");
   await expect(stage.rows.last()).toContainText(/#\d+.*saved\s*skipped: entry \d+/);
   await expect(
@@ -119,12 +122,14 @@ export async function playStaleReadAndLoss(stage: DemoStage): Promise<void> {
   await stage.press("Read", "Local read");
   await expect(rows.last()).toContainText(`x = ${old.value}stale: x was ${newer.value}`);
   await expect(sentence).toContainText(`${lost.member} answered with an old value.`);
+
   await expect
     .poll(() => stage.values())
     .toMatchObject({
       [lost.member]: old.value,
       [newer.member]: newer.value,
     });
+
   await stage.press("Read", "Ask the majority");
   await expect(rows.last()).toContainText(`${lost.member}: read x? no answer`);
 

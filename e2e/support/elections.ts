@@ -56,8 +56,9 @@ export class Elections {
   #reply(voter: number, candidate: number, granted: boolean): string {
     const source = uuidOf(voter);
     const target = uuidOf(candidate);
-    if (!this.#hasExtensions)
+    if (!this.#hasExtensions) {
       return event(source, target, granted ? "vote-granted" : "vote-refused");
+    }
     const data = { source, target, details: "request-vote-reply", payload: { term: 2, granted } };
     return JSON.stringify({ type: "event", data });
   }

@@ -31,14 +31,17 @@ export class Exporter {
     this.greeting = greeting;
     this.#server = createServer((_request, response) => response.writeHead(426).end());
     this.#sockets = new WebSocketServer({ server: this.#server });
+
     this.#server.on("connection", (socket) => {
       this.#connections.add(socket);
       socket.once("close", () => this.#connections.delete(socket));
     });
+
     this.#server.on("upgrade", (request: IncomingMessage) => {
       this.attempts += 1;
       this.path = request.url ?? "";
     });
+
     this.#sockets.on("connection", (viewer) => {
       viewer.on("error", () => {});
       this.mostAtOnce = Math.max(this.mostAtOnce, this.viewers);

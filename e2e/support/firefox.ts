@@ -36,10 +36,14 @@ export class Firefox {
   private constructor(socket: WebSocket, stop: () => Promise<void>) {
     this.#socket = socket;
     this.#stop = stop;
+
     socket.on("message", (data: Buffer) => {
       const answer = JSON.parse(data.toString()) as Answer;
-      if (answer.id !== undefined) this.#pending.get(answer.id)?.(answer);
-      else if (answer.params?.level === "error") this.errors.push(answer.params.text ?? "");
+      if (answer.id !== undefined) {
+        this.#pending.get(answer.id)?.(answer);
+      } else if (answer.params?.level === "error") {
+        this.errors.push(answer.params.text ?? "");
+      }
     });
   }
 
@@ -52,16 +56,19 @@ export class Firefox {
       "--profile",
       profile,
     ];
+
     const child = spawn(program, [...options, "--remote-debugging-port", "0"], {
       stdio: ["ignore", "ignore", "pipe"],
       env: { ...process.env, HOME: profile },
     });
+
     const exited = once(child, "exit");
     const stop = async (): Promise<void> => {
       child.kill();
       await exited;
       rmSync(profile, { recursive: true, force: true, maxRetries: 5 });
     };
+
     let talk = "";
     const address = await new Promise<string>((resolve, reject) => {
       child.once("exit", () => reject(new Error(`Firefox ended: ${talk}`)));
@@ -71,17 +78,20 @@ export class Firefox {
         if (found !== undefined) resolve(found);
       });
     });
+
     const socket = new WebSocket(`${address}/session`);
     await once(socket, "open");
     const firefox = new Firefox(socket, stop);
     await firefox.#call("session.new", { capabilities: {} });
     await firefox.#call("session.subscribe", { events: ["log.entryAdded"] });
+
     // Remote control lets files on the disk read each other, which no user's Firefox does.
     await firefox.#enter({ "moz:scope": "chrome" });
     await firefox.evaluate('Services.prefs.clearUserPref("security.fileuri.strict_origin_policy")');
     await firefox.#enter({});
     const viewport = { width: 1_280, height: 800 };
     await firefox.#call("browsingContext.setViewport", { context: firefox.#context, viewport });
+
     return firefox;
   }
 
@@ -117,11 +127,13 @@ export class Firefox {
         ${JSON.stringify(name)})`;
     await expect.poll(() => this.evaluate(`${find} !== undefined`), `button ${name}`).toBe(true);
     const origin = { type: "element", element: await this.#nodeOf(find) };
+
     const actions = [
       { type: "pointerMove", x: 0, y: 0, origin },
       { type: "pointerDown", button: 0 },
       { type: "pointerUp", button: 0 },
     ];
+
     await this.#perform({ type: "pointer", id: "mouse", actions });
   }
 

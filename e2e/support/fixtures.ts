@@ -57,27 +57,33 @@ export async function wrongsOf(
 ): Promise<readonly string[]> {
   const wrongs: string[] = [];
   context.on("weberror", (error) => wrongs.push(`thrown: ${error.error().stack ?? ""}`));
+
   context.on("console", (message) => {
     const text = message.text();
     if (
       message.type() !== "error" ||
       [NOT_CONNECTED, IS_BACK, expected].some((each) => each.test(text))
-    )
+    ) {
       return;
+    }
     wrongs.push(`console: ${text}`);
   });
+
   context.on("dialog", (dialog) => {
     wrongs.push(`dialog: ${dialog.message()}`);
     void dialog.dismiss();
   });
+
   await context.exposeFunction("policyViolated", (what: string) => {
     wrongs.push(`policy: ${what}`);
   });
+
   await context.addInitScript(() => {
     document.addEventListener("securitypolicyviolation", ({ effectiveDirective, blockedURI }) => {
       window.policyViolated(`${effectiveDirective} ${blockedURI}`);
     });
   });
+
   return wrongs;
 }
 
@@ -123,12 +129,14 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
         if (location.origin !== "null") localStorage.setItem("raftglass.timeline", "unfolded");
       });
     }
+
     if (sinceStart) {
       await context.addInitScript(() => {
         // A page without an address has no storage.
         if (location.origin !== "null") localStorage.setItem("raftglass.clock", '"elapsed"');
       });
     }
+
     await ownClock(context);
     const wrongs = await wrongsOf(context, expected);
     await provide(context);

@@ -31,6 +31,7 @@ export function intersectionsIn(page: Page): Promise<readonly string[]> {
       .map((control) => {
         let { left, top, right, bottom } = control.getBoundingClientRect();
         if (!control.matches("input")) right = Math.max(right, left + control.scrollWidth);
+
         // What is scrolled out of a panel is not there.
         for (let outer: Element | null = control; outer !== null; outer = outer.parentElement) {
           if (getComputedStyle(outer).overflow === "visible") continue;
@@ -40,8 +41,10 @@ export function intersectionsIn(page: Page): Promise<readonly string[]> {
           top = Math.max(top, clip.top);
           bottom = Math.min(bottom, clip.bottom);
         }
+
         return { name: control.ariaLabel ?? control.textContent, left, top, right, bottom };
       });
+
     return boxes.flatMap((a, index) =>
       boxes
         .slice(0, index)
@@ -65,6 +68,7 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
               element.textContent ??
               ""
             ).slice(0, 30)}”`;
+
       const root = document.documentElement;
       if (root.scrollWidth > root.clientWidth) wrongs.push("the page scrolls sideways");
 
@@ -73,6 +77,7 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
         const top = document.elementFromPoint(x, y);
         if (!owner.contains(top)) wrongs.push(`${what} is under ${nameOf(top)}`);
       };
+
       window.scrollTo(0, 0);
       const graph = document.querySelector(`[role=application][aria-label="${graphName}"]`);
       if (graph !== null && graph.checkVisibility()) {
@@ -81,6 +86,7 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
           const place = window.raftglass.placeOf(uuid);
           if (place !== undefined) check(uuid, graph, box.left + place.x, box.top + place.y);
         }
+
         for (const { name, left, top, right, bottom } of window.raftglass.names) {
           if (left < 0 || top < 0 || right > box.width || bottom > box.height) {
             wrongs.push(`${name} is cut off`);
@@ -122,6 +128,7 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
           visibilityProperty: true,
         });
         if (!isShown || control.matches(".skip, .hidden")) continue;
+
         control.scrollIntoView({ block: "nearest", inline: "nearest" });
         const { left, right, top, bottom } = control.getBoundingClientRect();
         const name = nameOf(control);
@@ -133,6 +140,7 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
           wrongs.push(`${name} has no room for its text`);
         }
       }
+
       return [...new Set(wrongs)];
     },
     {
@@ -159,6 +167,7 @@ export function testOnTop(
     const isPlain = name === "recording" || name === "simulation";
     const nodes = nodesOf(count, names && NAMES[names]);
     await STATES[name]({ page, raftglass: isPlain ? plain : raftglass, exporter, nodes });
+
     for (const [width, height] of SIZES) {
       await page.setViewportSize({ width, height });
       // The picture finds its new place first.

@@ -46,6 +46,7 @@ function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, 
     ahead -= (gone - run) * (1 - CREEP);
     return readAt + ahead;
   };
+
   const pass = (ms: number): void => {
     ahead += ms;
     passed += ms;
@@ -56,10 +57,12 @@ function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, 
       run();
     }
   };
+
   const stop = (): void => {
     now();
     isStopped = true;
   };
+
   const shiftDate = (ms: number): void => {
     dateShift += ms;
     // This makes the page read its clock, before the test lets more time pass.
@@ -75,11 +78,13 @@ function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, 
         // A relay has a sub-protocol, and tells the time by its own clock.
         if (this.protocol === "") exporters.add(this);
       };
+
       this.addEventListener("open", heard);
       this.addEventListener("close", () => {
         now();
         exporters.delete(this);
       });
+
       this.addEventListener("message", (message: MessageEvent<unknown>) => {
         const { data } = message;
         if (typeof data !== "string" || !data.startsWith(later)) return heard();
@@ -91,6 +96,7 @@ function replaceClock([haltsAfter, later, delayTick]: readonly [number, string, 
 
   own.now = now;
   Date.now = () => Math.round(realDate() + now() - readAt) + dateShift;
+
   Object.assign(globalThis, {
     testClock: { stop, pass, shiftDate } satisfies ClockControls,
     WebSocket: HeardSocket,

@@ -98,12 +98,14 @@ async function past(opened: OpenPage): Promise<void> {
   const { exporter, nodes, page } = opened;
   const [, leader] = nodes;
   if (leader === undefined) return;
+
   exporter.send(nodechange("update", { uuid: leader.uuid, state: "leader", raft: { term: 27 } }));
   exporter.beat(BEAT_MS, () => heartbeatsFrom(leader, nodes.slice(1)));
   await expect(page.getByRole("banner")).toContainText("node-2 leads");
   await playButton(page).press("PageUp");
   await playButton(page).press("PageUp");
   await expect(page.getByRole("button", { name: timeText.goLive }).first()).toBeVisible();
+
   // Two of five: a chip tells of it.
   if (nodes.length !== 5) return;
   const down = nodes.slice(2, 4);
@@ -138,12 +140,14 @@ async function sharing(opened: OpenPage): Promise<void> {
   await calm(opened);
   const { page } = opened;
   const button = page.getByRole("button", { name: headerText.share });
-  if (await button.isVisible()) await button.click();
-  else {
+  if (await button.isVisible()) {
+    await button.click();
+  } else {
     // On a phone.
     await page.getByRole("button", { name: headerText.more.name, exact: true }).click();
     await page.getByRole("menuitem", { name: headerText.share }).click();
   }
+
   await expect(page.getByRole("complementary", { name: shareText.title })).toBeVisible();
 }
 

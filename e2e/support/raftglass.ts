@@ -82,10 +82,12 @@ export class Raftglass {
     this.graph = page.getByRole("application", { name: pictureText.name });
     this.canvas = this.graph.locator(":scope > canvas");
     this.table = page.getByRole("table").first();
+
     this.rows = page
       .getByRole("tabpanel", { name: "Nodes" })
       .getByRole("row")
       .filter({ has: page.getByRole("rowheader") });
+
     this.names = this.rows.getByRole("rowheader").getByRole("button");
     this.feed = page.getByRole("list", { name: "Messages" }).getByRole("listitem");
     this.sentences = this.feed.getByRole("paragraph");
@@ -182,9 +184,13 @@ export class Raftglass {
           const look = (): void => {
             const places = all.map((uuid) => window.raftglass.placeOf(uuid));
             const found = places.filter((place) => place !== undefined);
-            if (found.length === all.length) resolve(found);
-            else requestAnimationFrame(look);
+            if (found.length === all.length) {
+              resolve(found);
+            } else {
+              requestAnimationFrame(look);
+            }
           };
+
           look();
         }),
       uuids,
@@ -201,6 +207,7 @@ export class Raftglass {
   async drag(uuid: string, byX: number, byY: number): Promise<void> {
     const { mouse } = this.page;
     const point = await this.pointOf(uuid);
+
     // A hand's mouse goes by whole pixels; Chromium rounds where it was pressed, but not its moves.
     const from = { x: Math.round(point.x), y: Math.round(point.y) };
     await mouse.move(from.x, from.y);

@@ -33,10 +33,12 @@ export async function storeSaved(page: Page, address: string, json: string): Pro
   await page.route(blank, (route) => route.fulfill({ contentType: "text/html", body: "" }));
   await page.goto(blank);
   await page.unroute(blank);
+
   await page.evaluate(async (text) => {
     const { bookmark, sessions, chunks } = JSON.parse(text) as Sample;
     sessionStorage.setItem("raftglass.bookmark", JSON.stringify(bookmark));
     const open = indexedDB.open("raftglass", 1);
+
     open.addEventListener("upgradeneeded", () => {
       const ofSessions = open.result.createObjectStore("sessions", { keyPath: "id" });
       const ofChunks = open.result.createObjectStore("chunks", { keyPath: ["id", "number"] });
@@ -46,6 +48,7 @@ export async function storeSaved(page: Page, address: string, json: string): Pro
         ofChunks.put({ ...chunk, packed });
       }
     });
+
     await new Promise((resolve) => {
       open.addEventListener("success", resolve);
     });

@@ -81,6 +81,7 @@ export function seenImage(page: Page, png: Buffer): Promise<SeenImage> {
       const picture = rowsWithInk.slice(0, Math.floor(height * 0.66));
       const caption = rowsWithInk.slice(Math.ceil(height * 0.78));
       const inked = caption.reduce((sum, count) => sum + count, 0);
+
       return {
         width,
         height,
@@ -117,15 +118,18 @@ export async function watchedFilm(blank: Page, webm: Buffer): Promise<Film> {
           video.addEventListener(name, () => resolve(), { once: true });
           video.addEventListener("error", () => reject(new Error(video.error?.message)));
         });
+
       const data = Uint8Array.from(atob(base64), (sign) => sign.charCodeAt(0));
       video.src = URL.createObjectURL(new Blob([data], { type: "video/webm" }));
       await once("loadeddata");
       const { duration } = video;
+
       const to = async (seconds: number): Promise<void> => {
         const there = once("seeked");
         video.currentTime = seconds;
         await there;
       };
+
       await to(1e6);
       const length = video.currentTime;
       const canvas = new OffscreenCanvas(video.videoWidth, video.videoHeight);
@@ -136,10 +140,16 @@ export async function watchedFilm(blank: Page, webm: Buffer): Promise<Film> {
         await to((length * (look + 0.5)) / looks);
         context?.drawImage(video, 0, 0);
         const next = context?.getImageData(0, 0, canvas.width, canvas.height).data;
-        if (last !== undefined && next?.some((part, at) => Math.abs(part - (last?.[at] ?? 0)) > 64))
+        if (
+          last !== undefined &&
+          next?.some((part, at) => Math.abs(part - (last?.[at] ?? 0)) > 64)
+        ) {
           moves += 1;
+        }
+
         last = next;
       }
+
       return { width: video.videoWidth, height: video.videoHeight, duration, length, moves };
     },
     [webm.toString("base64"), LOOKS] as const,

@@ -13,6 +13,7 @@ const COUNT_EVERY_MS = 300;
 export function sequenceOf(page: Page) {
   const part = page.getByRole("region", { name: sequenceText.label, exact: true });
   const caption = part.getByRole("paragraph").filter({ hasText: /messages? in / });
+
   return {
     part,
     canvas: page.getByRole("application", { name: sequenceText.canvas }),
@@ -48,5 +49,6 @@ export async function sequenceWith(
   await raftglass.tab(pageText.panels.titles.nodes);
   const sequence = sequenceOf(page);
   await sequence.choose(sequenceText.viewModes.diagram);
+
   return sequence;
 }

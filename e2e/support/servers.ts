@@ -18,8 +18,10 @@ async function listening(server: Server): Promise<Listening> {
     sockets.add(socket);
     socket.on("error", () => {}).once("close", () => sockets.delete(socket));
   });
+
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
+
   return {
     port: (server.address() as AddressInfo).port,
     async close() {
@@ -39,6 +41,7 @@ export function httpServer(answer: RequestListener): Promise<Listening> {
 export async function slowServer(text: string) {
   const half = text.slice(0, text.length / 2);
   const answers: ServerResponse[] = [];
+
   const server = await httpServer((_request, response) => {
     response.writeHead(200, {
       "Access-Control-Allow-Origin": "*",
@@ -47,6 +50,7 @@ export async function slowServer(text: string) {
     response.flushHeaders();
     answers.push(response);
   });
+
   return {
     url: `http://127.0.0.1:${server.port}/slow.ndjson`,
     answers,
@@ -91,6 +95,7 @@ export function staticServer(
       response.writeHead(502, { "Content-Type": "text/html" }).end("<h1>502 Bad Gateway</h1>");
       return;
     }
+
     const path = (request.url ?? "").split("?", 1)[0] ?? "";
     const name = path === SUB_FOLDER ? "index.html" : normalize(path.slice(SUB_FOLDER.length));
     const type = TYPES[extname(name)] ?? "application/octet-stream";
@@ -99,6 +104,7 @@ export function staticServer(
       response.writeHead(200, { "Content-Type": type }).end(own);
       return;
     }
+
     readFile(join(PAGE, name)).then(
       (bytes) => response.writeHead(200, { "Content-Type": type }).end(bytes),
       () => response.writeHead(404).end(),

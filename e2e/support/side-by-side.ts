@@ -43,6 +43,7 @@ function changed(ms: number, leader: string): Wires {
       [0, nodechange("update", { uuid: leader, state: "leader" })],
     ];
   });
+
   return [[0, state(...FIVE)], ...beats.flat()];
 }
 
@@ -70,6 +71,7 @@ export function marked({ name, buffer }: Written, marks: readonly (readonly [num
   const [header = "", ...lines] = buffer.toString().trimEnd().split("\n");
   let at = 0;
   const left = [...marks];
+
   const all = lines.flatMap((line) => {
     const [interval, kind, text] = JSON.parse(line) as [number, string, string];
     const before: string[] = [];
@@ -79,10 +81,12 @@ export function marked({ name, buffer }: Written, marks: readonly (readonly [num
       before.push(JSON.stringify([there - at, "m", word]));
       at = there;
     }
+
     const rest = JSON.stringify([end - at, kind, text]);
     at = end;
     return [...before, rest];
   });
+
   return { ...A, name, buffer: Buffer.from(`${[header, ...all].join("\n")}\n`) };
 }
 
@@ -129,6 +133,7 @@ export function picturesDiffer(page: Page): Promise<boolean> {
       [
         ...document.querySelectorAll<HTMLCanvasElement>("dialog[open] [role=application] canvas"),
       ].map((canvas) => canvas.toDataURL());
+
     let last = shots();
     for (let still = 0; still < 10;) {
       await new Promise(requestAnimationFrame);
@@ -136,6 +141,7 @@ export function picturesDiffer(page: Page): Promise<boolean> {
       still = next.join() === last.join() ? still + 1 : 0;
       last = next;
     }
+
     if (last.length !== 2) throw new Error("there are not two pictures");
     return last[0] !== last[1];
   });
@@ -177,18 +183,21 @@ export function halves(
           ({ textContent }) => textContent,
         );
         const [minutes = NaN, seconds = NaN] = clock.split(":").map(Number);
+
         return {
           at: Math.round(minutes * 60_000 + seconds * 1_000),
           leads: texts[0]?.trim() ?? "",
           nodes: [...(pane?.querySelectorAll("li") ?? [])].map(({ textContent }) => textContent),
         };
       };
+
       const seen: (readonly [Half, Half])[] = [];
       for (let frame = 0; frame < count; frame += 1) {
         window.testClock.pass(step);
         await new Promise(requestAnimationFrame);
         seen.push([half("A"), half("B")]);
       }
+
       return seen;
     },
     [frames, stepMs] as const,
@@ -214,11 +223,13 @@ export function folded(recording: Written, at: number): Pick<Half, "leads" | "no
   const active = [...states.values()].filter((state) => !state.includes("inactive")).length;
   const more = active < states.size ? " more" : "";
   const tolerates = `tolerates ${active - 3 || "no"}${more} failure${active === 4 ? "" : "s"}`;
+
   // The heartbeats soon show that this is node-1's view, which counts voters only while it leads.
   const facts = [
     ...(at >= VIEW_KNOWN_MS ? ["seen from node-1"] : []),
     ...(names.includes("node-1") ? [`${active} of ${states.size} voters up`, tolerates] : []),
   ];
+
   return {
     leads: `${names.join(", ")} leads, ${facts.join(" · ")}`,
     nodes: [...states].map(([uuid, state]) => {
@@ -246,5 +257,6 @@ function statesAt({ buffer }: Written, at: number): ReadonlyMap<string, string> 
       if (node?.state !== undefined) states.set(node.uuid, node.state);
     }
   }
+
   return states;
 }

@@ -73,13 +73,18 @@ for (const shot of SHOTS) {
       viewport: SIZES[shot.size ?? "laptop"],
       colorScheme: shot.isDark === true ? "dark" : "light",
     });
+
     test("picture", async ({ page, raftglass, plain, exporter }) => {
       const nodes = nodesOf(shot.nodes ?? 5, shot.names && NAMES[shot.names]);
       // The plain server knows no exporter: there the page begins with its first one.
       const isPlain = ["start", "recording", "simulation"].includes(shot.state);
       const opened = { page, raftglass: isPlain ? plain : raftglass, exporter, nodes };
-      if (shot.state === "start") await plain.open();
-      else await STATES[shot.state](opened);
+      if (shot.state === "start") {
+        await plain.open();
+      } else {
+        await STATES[shot.state](opened);
+      }
+
       // Until the names have found their places.
       let last = "";
       const isSettled = async (): Promise<boolean> => {
@@ -87,6 +92,7 @@ for (const shot of SHOTS) {
         last = await page.evaluate(() => JSON.stringify(window.raftglass.names));
         return last === before;
       };
+
       await expect.poll(isSettled, { intervals: [800] }).toBe(true);
       await page.screenshot({ path: `${FOLDER}/${fileOf(shot)}` });
     });

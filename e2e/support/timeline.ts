@@ -63,11 +63,13 @@ export async function watched(
   await expect(timeline.locator("canvas")).toBeVisible();
   await page.clock.pauseAt((await page.evaluate(() => Date.now())) + SILENCE_MS - AWAKE_MS);
   await page.clock.runFor(AWAKE_MS);
+
   const sendAll = async (...texts: readonly string[]): Promise<void> => {
     const before = await raftglass.records();
     exporter.send(...texts);
     await expect.poll(() => raftglass.records()).toBe(before + texts.length);
   };
+
   await sendAll(nodechange("update", { uuid: FIRST, commonName: "node-1", state: "inactive" }));
   await page.clock.runFor(2_000);
   await sendAll(nodechange("update", { uuid: SECOND, commonName: "node-2", state: "leader" }));
@@ -76,10 +78,12 @@ export async function watched(
   await page.clock.runFor(1_000);
   const valueOf = async (name: "min" | "now" | "max"): Promise<number> =>
     Number(await timeline.getAttribute(`aria-value${name}`));
+
   const now = async (): Promise<number> => {
     await page.clock.runFor(SOON);
     return valueOf("now");
   };
+
   // The instant of the first failure is where the key goes.
   await timeline.press("PageUp");
   const failure = / · no leader for 0 ms · node-1 is down$/;
@@ -90,6 +94,7 @@ export async function watched(
   let from = 0;
   let present = 0;
   let span = 0;
+
   const showAll = async (): Promise<void> => {
     await timeline.press("*");
     // Two frames: later ones tell of a later present, but what is shown stays.
@@ -98,6 +103,7 @@ export async function watched(
     present = await valueOf("max");
     span = (present - from) / (1 - 2 * MARGIN);
   };
+
   await showAll();
   return {
     timeline,

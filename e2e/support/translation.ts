@@ -29,11 +29,13 @@ function imitate(translator: Translator): void {
   // Typed as any tag, since the DOM's types call this one deprecated.
   const FONT: string = "font";
   const translations = new WeakMap<Text, string>();
+
   const isWanted = (text: Text): boolean =>
     text.parentElement?.translate === true &&
     text.parentElement.closest("font, script, style, textarea, svg, head") === null &&
     text.data.trim() !== "" &&
     translations.get(text) !== text.data;
+
   const createFont = (words: string): Element => {
     const outer = document.createElement(FONT);
     const inner = document.createElement(FONT);
@@ -41,28 +43,34 @@ function imitate(translator: Translator): void {
     outer.append(inner);
     return outer;
   };
+
   const rewrite = (text: Text): Text => {
     text.data = text.data.toUpperCase();
     translations.set(text, text.data);
     return text;
   };
+
   const createTranslation = (words: string): Node =>
     translator === "Safari" ? rewrite(new Text(words)) : createFont(words);
+
   const replace = (text: Text): void => {
     if (translator === "script") {
       text.parentNode?.insertBefore(createFont(text.data), text);
       text.parentNode?.removeChild(text);
       return;
     }
+
     // Neighbouring text nodes are one phrase, so no element stands for just one of them.
     while (text.nextSibling instanceof Text) {
       text.appendData(text.nextSibling.data);
       text.nextSibling.remove();
     }
+
     if (translator === "Firefox") {
       rewrite(text);
       return;
     }
+
     const parent = text.parentElement;
     if (parent?.matches("p > :is(b, strong)") === true && parent.childNodes.length === 1) {
       // To change the order of words, the translator makes copies of inline elements.
@@ -71,8 +79,10 @@ function imitate(translator: Translator): void {
       parent.replaceWith(copy);
       return;
     }
+
     text.replaceWith(createTranslation(text.data));
   };
+
   const translateAll = (): void => {
     const walker = document.createTreeWalker(document, NodeFilter.SHOW_TEXT);
     const texts: Text[] = [];
@@ -80,10 +90,15 @@ function imitate(translator: Translator): void {
     for (const text of texts) if (isWanted(text)) replace(text);
     observer.takeRecords();
   };
+
   const observer = new MutationObserver(() => {
-    if (translator === "script") translateAll();
-    else requestAnimationFrame(translateAll);
+    if (translator === "script") {
+      translateAll();
+    } else {
+      requestAnimationFrame(translateAll);
+    }
   });
+
   observer.observe(document, { subtree: true, childList: true, characterData: true });
 }
 
@@ -91,6 +106,7 @@ function imitate(translator: Translator): void {
 function compareWithReact(): void {
   const CONTEXT = 40;
   const VERBATIM = ":is(.name, .server-name, bdi.mono, code, kbd, samp, pre):has(font)";
+
   const textOf = (fiber: Fiber): string => {
     const { type, memoizedProps: props } = fiber;
     if (typeof props === "string") return props;
@@ -101,20 +117,24 @@ function compareWithReact(): void {
     for (let child = fiber.child; child !== null; child = child.sibling) text += textOf(child);
     return text;
   };
+
   const compare = (): void => {
     requestAnimationFrame(compare);
     const app = document.querySelector("#app");
     const root = Object.entries(app ?? {}).find(([key]) => key.startsWith("__reactContainer"));
     if (app === null || root === undefined) return;
+
     for (const { outerHTML } of app.querySelectorAll(VERBATIM)) window.wrongTexts.add(outerHTML);
     const truth = textOf((root[1] as Fiber).stateNode.current).toUpperCase();
     const shown = app.textContent.toUpperCase();
     if (truth === "" || shown === truth) return;
+
     let same = 0;
     while (shown[same] === truth[same]) same += 1;
     const excerpt = (text: string) => text.slice(Math.max(0, same - CONTEXT), same + CONTEXT);
     window.wrongTexts.add(`"${excerpt(shown)}" instead of "${excerpt(truth)}"`);
   };
+
   window.wrongTexts = new Set();
   compare();
 }

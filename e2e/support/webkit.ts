@@ -82,6 +82,7 @@ export class WebKit {
     this.#screen = screen;
     const [display] = (await once(screen.stdout, "data")) as [Buffer];
     const port = await freePort();
+
     const env = {
       PATH: process.env["PATH"],
       HOME: this.#home,
@@ -93,6 +94,7 @@ export class WebKit {
       WEBKIT_DISABLE_COMPOSITING_MODE: "1",
       WEBKIT_SKIA_ENABLE_CPU_RENDERING: "1",
     };
+
     this.#driver = spawn(DRIVER, [`--port=${port}`], { stdio: "ignore", detached: true, env });
     this.#url = `http://127.0.0.1:${port}`;
     await expect.poll(() => this.call("status").catch(() => undefined), PATIENCE).toBeDefined();

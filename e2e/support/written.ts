@@ -11,6 +11,7 @@ export async function listenToBrush(page: Page): Promise<void> {
     const write: unknown = Reflect.get(prototype, "fillText");
     const texts: string[] = [];
     window.written = texts;
+
     Reflect.set(
       prototype,
       "fillText",

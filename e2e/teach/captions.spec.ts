@@ -29,11 +29,13 @@ test("a caption and its question are written by keyboard, kept in the link, and 
   await keyboard.press("m");
   await expect(page.getByLabel(captionText.caption(5_000_000))).toBeFocused();
   await keyboard.type(words);
+
   for (const text of ["Who?", "S1"]) {
     await keyboard.press("Tab");
     await keyboard.press("Tab");
     await keyboard.type(text);
   }
+
   await page.getByLabel(captionText.answer(2), { exact: true }).pressSequentially("S2\n");
   await expect(page.getByRole("alert")).toHaveText(captionText.noRightAnswer);
   await page.getByLabel(captionText.isRight(2)).press("Space");
@@ -97,14 +99,17 @@ for (const [on, back] of [
   test(`${on} and ${back} lead through a lecture's runs and their captions`, async ({ plain }) => {
     const { page } = plain;
     const runs = [`${SETUP}*,20000000e`, RUN].map((run) => `&run=${encodeURIComponent(run)}`);
+
     await plain.visit(
       `?lecture=election/heartbeats,run/1,run/2,election/crash${runs.join("")}` +
         "#lesson=election/heartbeats/end",
     );
+
     const click = async (key: string, text: string): Promise<void> => {
       await page.keyboard.press(key);
       await expect(said(page, text).first()).toBeVisible();
     };
+
     const item = (number: number): string => lessonText.stepOf(number, 4);
     await expect(page.locator("[aria-busy=false]")).toBeVisible();
     for (const text of [item(2), "First", "Second"]) await click(on, text);
@@ -118,11 +123,13 @@ test("a clicker leads through a lecture's runs in the operator's view", async ({
   const { page } = plain;
   const runs = [`${SETUP}*,20000000e`, RUN].map((run) => `&run=${encodeURIComponent(run)}`);
   await plain.visit(`?view=both&lecture=run/1,run/2,election/crash${runs.join("")}`);
+
   const click = async (key: string, item: number, time?: string): Promise<void> => {
     await page.keyboard.press(key);
     await expect(said(page, lessonText.stepOf(item, 3)).first()).toBeVisible();
     if (time !== undefined) await expect(playhead(page)).toHaveText(time);
   };
+
   await expect(said(page, lessonText.stepOf(1, 3))).toBeVisible();
   await plain.graph.focus();
   await click("ArrowRight", 1);
@@ -144,6 +151,7 @@ test("PageUp returns to the caption that was just left, before the simulator has
       }
     };
   });
+
   const run = encodeURIComponent(`${SETUP}*,5400000,!!5000000,'First'*,!5050000,'Second'**e`);
   await plain.visit(`?view=both&lecture=election/crash,run/1&run=${run}#lesson=run/1`);
   const item = said(page, lessonText.stepOf(2, 2)).first();
@@ -189,6 +197,7 @@ test("PageUp returns to a lecture that was finished", async ({ plain }) => {
 test("a step and a run fit a frame, where Playground brings the actions", async ({ plain }) => {
   const { page } = plain;
   await page.setViewportSize({ width: 640, height: 360 });
+
   const tryIt = async (): Promise<void> => {
     await expect(page.getByRole("radio").last()).toBeInViewport({ ratio: 1 });
     expect(await axeFinds(page)).toEqual([]);
@@ -196,10 +205,12 @@ test("a step and a run fit a frame, where Playground brings the actions", async 
     await expect(crash(page)).toBeInViewport({ ratio: 1 });
     await expect(page.getByRole("radio")).toHaveCount(0);
   };
+
   await plain.visit("?embed#lesson=old-terms/c/question");
   for (const name of [/^S1, leader, term 4: /, /^S5, /]) {
     await expect(page.getByRole("img", { name })).toBeInViewport({ ratio: 1 });
   }
+
   const visited = await page.evaluate(() => history.length);
   await tryIt();
   expect(await page.evaluate(() => history.length)).toBe(visited);

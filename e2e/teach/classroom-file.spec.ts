@@ -43,11 +43,13 @@ test("a lecture is saved, plays from the disk, and is saved again for a course s
   await button(disk, text.embed.button).press("Enter");
   await expect(dialog(disk)).toContainText(text.link.isLocal("file:"));
   await expect(dialog(disk).getByRole("alert")).toHaveText(text.embed.isLocal("file:"));
+
   for (const { viewport, colorScheme } of LOOKS) {
     await disk.setViewportSize(viewport);
     await disk.emulateMedia({ colorScheme });
     expect(await axeFinds(disk)).toEqual([]);
   }
+
   const again = await readFile(await (await saveFile(disk)).path(), "utf8");
   await disk.keyboard.press("Escape");
   await expect(button(disk, headerText.share)).toBeFocused();
@@ -121,10 +123,12 @@ test("the file starts on a site that allows scripts from data: but not from blob
 }) => {
   const file = await readFile(`${PAGE}/../raftglass-classroom.html`);
   const policy = "script-src 'unsafe-inline' data:";
+
   const site = await httpServer((_request, response) => {
     response.writeHead(200, { "Content-Type": "text/html", "Content-Security-Policy": policy });
     response.end(file);
   });
+
   // The usual page would fail the test for the blob that is refused.
   const page = await browser.newPage();
   await page.goto(`http://127.0.0.1:${site.port}/`);

@@ -42,6 +42,7 @@ test("five servers run without a leader once the network is cut into three group
   await cutOff(page, "S1", "S2");
   await cutOff(page, "S5");
   await moreButton(page).click();
+
   // S1 is the leader, so the first arrow key chooses S2.
   await page.keyboard.press("ArrowDown");
   await page.getByRole("button", { name: /^Time out S2/ }).click();
@@ -113,10 +114,12 @@ test("a projector shows a long task with its buttons, and ten entries of a log",
   await page.setViewportSize({ width: 1_280, height: 720 });
   await page.goto(`${server.page}?projector#exercise=tolerate-two`);
   await expect(page.getByRole("button", { name: "Begin again" })).toBeInViewport({ ratio: 1 });
+
   // The task is shown before the simulation's worker has answered, and until then no key acts.
   await expect(page.getByRole("button", { name: "Write to S1" })).toBeVisible();
   for (let writes = 0; writes < 9; writes += 1) await page.keyboard.press("w");
   await page.keyboard.press("Space");
+
   for (const index of [10, 1]) {
     await expect(page.locator(`[data-index="${index}"]`)).toBeInViewport({ ratio: 0.9 });
   }

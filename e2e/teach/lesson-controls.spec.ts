@@ -30,10 +30,12 @@ test("Space pauses a step, which then plays on to its question", async ({ plain,
   await resume.click();
   await expect(page.getByRole("button", { name: lessonText.pause })).toBeVisible();
   await expect(page.getByRole("radio")).toHaveCount(0);
+
   await expect(async () => {
     await clock.pass(500);
     expect(await page.getByRole("radio").count()).toBe(3);
   }).toPass({ intervals: [50] });
+
   await expect(page.getByRole("button", { name: lessonText.replay })).toBeVisible();
 });
 
@@ -47,6 +49,7 @@ test.describe("at 390x664", () => {
     await plain.open();
     const questions = allQuestions();
     expect(questions).toHaveLength(42);
+
     for (const { place, question } of questions) {
       await page.evaluate((hash) => location.assign(hash), `#lesson=${place}/question`);
       await page.locator(".lesson-onward[aria-busy=false]").waitFor();
@@ -55,8 +58,10 @@ test.describe("at 390x664", () => {
       const bottom = box === null ? Infinity : box.y + box.height;
       expect.soft(bottom, place).toBeLessThanOrEqual(Math.min(664, buttons?.y ?? 0));
     }
+
     await page.evaluate(() => location.assign("#lesson=reads/modified/question"));
     await expect(page.getByRole("heading", { name: /reading without asking/ })).toBeVisible();
+
     // The text comes before the question, and waits to be read.
     await page.getByRole("button", { name: lessonText.back }).click();
     await expect(page.getByText("A client is about to ask")).toBeInViewport({ ratio: 1 });

@@ -22,11 +22,13 @@ function misfits(page: Page): Promise<readonly string[]> {
       (box) => box.scrollHeight > box.clientHeight || box.scrollWidth > box.clientWidth,
     );
     const parts = ":enabled .step-answer, legend, .lesson-onward, .ring-server, .log-row";
+
     const cut = [...document.querySelectorAll(parts)].filter((part) => {
       const { top, right, bottom } = part.getBoundingClientRect();
       const room = part.closest(".lesson-read, .lesson-stage, .lesson")?.getBoundingClientRect();
       return !room || top < room.top || right > room.right + 1 || bottom > room.bottom + 1;
     });
+
     return [...scrolling, ...cut].map((part) => part.className || part.tagName);
   });
 }
@@ -51,10 +53,12 @@ for (const [width, height, query] of [
           document.querySelector(ready) !== null,
         place,
       );
+
       // The ring follows its box one frame later.
       await page.evaluate(() => new Promise(requestAnimationFrame));
       found.push(...(await misfits(page)).map((part) => `${place.hash}: ${part}`));
     }
+
     expect(found).toEqual([]);
   });
 }
@@ -84,6 +88,7 @@ test("the cards above the lessons have single line spacing", async ({ page, plai
   const texts = page.locator(".lesson-starts .choice small");
   await expect(texts).toHaveCount(3);
   // Each takes at most two lines of 16 px.
-  for (const text of await texts.all())
+  for (const text of await texts.all()) {
     expect((await text.boundingBox())?.height).toBeLessThanOrEqual(32);
+  }
 });

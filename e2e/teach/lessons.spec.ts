@@ -40,6 +40,7 @@ test("a clicker leads from the start page's lesson through all of its steps", as
     }
     await page.keyboard.press("PageDown");
   }
+
   await expect(page.getByRole("heading", { name: "Lesson 2 Split vote" })).toBeVisible();
   await page.keyboard.press("PageUp");
   await expect(page).toHaveURL(/#lesson=election\/return\/end$/);
@@ -111,6 +112,7 @@ test("a lecture leads from a lesson to a run and on, by the keys of a clicker", 
   await page.getByRole("button", { name: make }).click();
   const maker = page.getByRole("region", { name: make });
   await maker.getByRole("checkbox", { name: "A candidate asks for votes" }).press("Space");
+
   // The run that is open is offered; any other comes by its link.
   await maker.getByRole("group", { name: runs.title }).getByRole("checkbox").press("Space");
   await maker.getByLabel(runs.link).fill("https://example.org");
@@ -155,10 +157,12 @@ test("newcomers begin with what Raft is for", async ({ plain }) => {
   await expect(page.getByRole("heading", { name: lessonText.introduction.title })).toBeVisible();
   await expect(page.getByRole("img", { name: /café/i })).toHaveCount(2);
   await page.keyboard.press("p");
+
   for (const { title } of lessonText.introduction.parts) {
     await expect(page.getByRole("heading", { level: 3 })).toContainText(title);
     await page.keyboard.press("PageDown");
   }
+
   await page.keyboard.press("Escape");
   await page.keyboard.press("PageDown");
   await expect(page.getByRole("heading", { name: "Lesson 1 Election" })).toBeVisible();
@@ -181,9 +185,11 @@ test("P shows a lesson for a projector, with one button, and Esc leaves that", a
   await page.keyboard.press("p");
   await expect(page).toHaveURL(/\?projector/);
   await expect(lesson(page).getByRole("button")).toHaveCount(1);
+
   for (const text of [pictureText.index, pictureText.entries.open]) {
     await expect(lesson(page).getByText(text, { exact: true }).first()).toBeVisible();
   }
+
   await page.reload();
   await expect(lesson(page).getByRole("button")).toHaveCount(1);
   await page.keyboard.press("Escape");
@@ -233,6 +239,7 @@ test("on a projector the clicker stops at each paragraph, and L shows the logs",
     await expect(lessonButton(lesson(page))).toContainText(lessonText.onward.next);
     await page.keyboard.press("PageDown");
   }
+
   await expect(lesson(page).getByRole("group")).toBeVisible();
   const visited = await page.evaluate(() => history.length);
   await page.keyboard.press("PageUp");
@@ -242,6 +249,7 @@ test("on a projector the clicker stops at each paragraph, and L shows the logs",
   await page.keyboard.press("l");
   await expect(lesson(page).getByRole("img", { name: /^S1, leader/ })).toBeVisible();
   await expect(lesson(page).getByText(lessonText.clientAt("S1"))).toBeInViewport();
+
   // Without the projector it plays on by itself; the list of steps leaves the clicker's keys alone.
   await page.keyboard.press("Escape");
   await expect(lesson(page).getByRole("group")).toBeVisible();
@@ -263,10 +271,12 @@ for (const [width, height, theme] of [
       await expect(lessonButton(lesson(page))).toBeInViewport({ ratio: 1 });
       await expect(lesson(page).getByRole("group")).toBeInViewport({ ratio: 1 });
       await expect(lesson(page).getByRole("img", { name: /^top/ })).toBeInViewport({ ratio: 1 });
+
       const size = await page.evaluate(() => {
         const { scrollWidth, scrollHeight } = document.documentElement;
         return [scrollWidth, scrollHeight];
       });
+
       expect(size).toEqual([width, height]);
       expect(await axeFinds(page)).toEqual([]);
       await lessonButton(lesson(page)).click();

@@ -51,6 +51,7 @@ test("a lesson and the list of lessons lead to a sheet, and that back", async ({
   await lesson.getByRole("button", { name: lessonListText.title }).last().click();
   await page.getByRole("button", { name: lessonSheetText.openAll }).click();
   await expect(page.getByRole("heading", { name: "Election", exact: true })).toBeVisible();
+
   // The step after the first question opens with its answer.
   await expect(page.locator(".sheet-part").nth(1)).toContainText("S2 became a candidate");
   await expect(page.locator(".sheet-part").nth(1)).not.toContainText("ran out first");
@@ -59,11 +60,13 @@ test("a lesson and the list of lessons lead to a sheet, and that back", async ({
 test("no picture or caption shows the answer to a question on its page", async ({ plain }) => {
   const { page } = plain;
   await plain.visit("#lesson=reads/sheet");
+
   // The leader's heartbeats are the answer, and so is the lesson's summary.
   await expect(page.locator(".sheet-part").first().locator(".ring-server")).toHaveCount(5);
   await expect(page.locator(".sheet .message")).toHaveCount(0);
   await expect(page.locator(".sheet")).not.toContainText("has to ask before it answers");
   await chooseLesson(page, "split-vote");
+
   // The second picture has five candidates, and the first question asks how many there will be.
   const { headings } = headingsOf(await page.pdf({ format: "A4", outline: true, tagged: true }));
   const pageOf = (words: string) => headings.find(({ title }) => title.includes(words))?.page;
@@ -103,6 +106,7 @@ for (const [format, width, height] of PAPERS) {
           })
           .map((element) => `${element.getAttribute("class")} ${element.textContent}`);
       }, height);
+
       expect(cutOff, id ?? "").toEqual([]);
       await page.emulateMedia({ media: null });
     }

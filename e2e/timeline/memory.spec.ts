@@ -45,6 +45,7 @@ test("once the oldest messages are dropped the timeline says where memory begins
   // Playwright spends more time on a frame than the page does, so there are few.
   const pulses = Array.from({ length: PER_FRAME }, () => event(SECOND, FIRST, "heartbeat"));
   const frame = `[${pulses.join()}]`;
+
   const sendMore = async (batches: number): Promise<void> => {
     const from = await raftglass.records();
     for (let n = 1; n <= batches; n += 1) {
@@ -52,9 +53,11 @@ test("once the oldest messages are dropped the timeline says where memory begins
       await expect.poll(() => raftglass.records()).toBe(from + n * BATCH);
     }
   };
+
   await sendMore(CAP / BATCH + 1);
   // The timeline is drawn only while the clock runs. Old news keeps it running, and drops no message.
   exporter.beat(500, () => takeover().slice(1, 2));
+
   // To the beginning, and no further: by keys, by parts, by steps.
   const now = playhead(page);
   const play = playButton(page);
@@ -62,14 +65,17 @@ test("once the oldest messages are dropped the timeline says where memory begins
   await expect(now).toHaveText(/^00:\d\d\.\d{3}$/);
   const begin = await now.innerText();
   expect(begin > "00:00.100", begin).toBe(true);
+
   // Only what is drawn from now on counts: the playhead's label must not hide it.
   await written(page);
   await page.getByRole("slider", { name: timelineText.label }).focus();
   await expect.poll(memory).toBe(`history begins ${begin.slice(0, 5)}`);
+
   for (const key of ["0", "ArrowLeft", "Shift+ArrowLeft", ",", "PageUp", "End", "0"]) {
     await play.press(key);
     if (key !== "End") await expect(now, key).toHaveText(begin);
   }
+
   // By a click on what is hatched, too.
   const timeline = page.getByRole("slider", { name: timelineText.label });
   const box = await timeline.boundingBox();
@@ -78,10 +84,12 @@ test("once the oldest messages are dropped the timeline says where memory begins
   await timeline.press("*");
   await timeline.click({ position: { x: 100, y: (box?.height ?? 0) / 2 } });
   await expect(now).toHaveText(begin);
+
   const [least, at] = await timeline.evaluate((slider) => [
     Number(slider.getAttribute("aria-valuemin")),
     Number(slider.getAttribute("aria-valuenow")),
   ]);
+
   expect(Math.abs((at ?? 0) - (least ?? 0))).toBeLessThanOrEqual(1);
   // What was dropped is known to have happened: who led then is believed, and not forgotten.
   await expect(raftglass.health).toContainText("node-2 leads");

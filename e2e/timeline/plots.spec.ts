@@ -26,8 +26,10 @@ test("a time range that is dragged over can be repeated, or shown alone", async 
     await page.clock.runFor(700);
     seen.push(await now());
   }
+
   expect(Math.min(...seen)).toBeGreaterThan(failed - 3_100);
   expect(Math.max(...seen)).toBeLessThan(failed + 1_100);
+
   // It went round: later ones are before earlier ones.
   expect(seen.some((at, n) => n > 0 && at < (seen[n - 1] ?? 0))).toBe(true);
 });
@@ -47,10 +49,12 @@ test("both ends of a marked time range can be dragged, and moved by keys", async
   await page.mouse.up();
   await page.clock.runFor(SOON);
   const grip = (name: string) => page.getByRole("slider", { name });
+
   const valueOf = async (name: string): Promise<number> => {
     await page.clock.runFor(SOON);
     return Number(await grip(name).getAttribute("aria-valuenow"));
   };
+
   const { begin, end } = timelineText.ends;
   const expectEndAt = (instant: number): Promise<void> =>
     expect.poll(async () => Math.abs((await valueOf(end)) - instant)).toBeLessThan(60);
@@ -81,6 +85,7 @@ test("plots stand under the same time: a click on them shows that instant", asyn
   await page.clock.runFor(SOON);
   const plots = page.getByRole("region", { name: "Plots" });
   const rates = plots.getByRole("img", { name: /^Messages a second: at most [\d.]+, last / });
+
   // They are loaded when they are first wished, and no clock of ours makes that quicker.
   await whileClockRuns(page, (soon) => expect(rates.locator("canvas")).toBeVisible(soon));
   await expect(plots).toContainText("heartbeat");
@@ -90,11 +95,13 @@ test("plots stand under the same time: a click on them shows that instant", asyn
   await showAll();
   const early = await at(failed - 2_000);
   const box = await rates.boundingBox();
+
   // Below one another the same place is the same instant. A plot that is drawn anew takes no click.
   await expect(async () => {
     await page.mouse.click(early.x, (box?.y ?? 0) + 20);
     expect(Math.abs((await now()) - (failed - 2_000))).toBeLessThan(60);
   }).toPass();
+
   await expect(raftglass.health).toContainText("node-1 leads");
   await page.mouse.click(early.x, early.y);
   await expect.poll(async () => Math.abs((await now()) - (failed - 2_000))).toBeLessThan(60);

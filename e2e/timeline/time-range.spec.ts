@@ -28,6 +28,7 @@ test("a link carries title and time range, and plays it again and again elsewher
   await context.grantPermissions(["clipboard-read", "clipboard-write"]);
   await raftglass.open(exporter.address);
   await expect(page.getByRole("button", { name: captureText.record, exact: true })).toBeVisible();
+
   // A while of it, so that it can be seen again.
   exporter.send(...calm(), ...takeover(), later(2_000), ...takeover().slice(-1));
   await expect(raftglass.health).toContainText("node-2 leads");
@@ -44,15 +45,18 @@ test("a link carries title and time range, and plays it again and again elsewher
   await expect(another.hosts).toHaveValue("node-2 took <over> 🎉");
   await another.tab(pageText.panels.titles.nodes);
   await expect(another.names).toHaveCount(5);
+
   // It begins anew after its end.
   const clock = new PageClock(another.page);
   await clock.stop();
+
   for (const leads of ["node-2 leads", "node-1 leads"]) {
     await expect(async () => {
       await clock.pass(1_000);
       await expect(another.health).toContainText(leads, { timeout: 200 });
     }).toPass({ intervals: [0] });
   }
+
   expect(exporter.attempts).toBe(attempts);
 });
 
@@ -84,6 +88,7 @@ test("a time range that is too long for a link says so at once, and offers the f
 }) => {
   await raftglass.open(exporter.address);
   await expect(page.getByRole("button", { name: captureText.record, exact: true })).toBeVisible();
+
   // Random data does not compress.
   const noise = Array.from({ length: 200 }, () => randomBytes(100).toString("hex"));
   exporter.send(...noise.map((kind) => event(UUIDS[0] ?? "", UUIDS[1] ?? "", kind)));
@@ -136,6 +141,7 @@ test("an image shows the present, though the last seconds stay", async ({
     const svg = (await saved(page, "image", shareText.image.graphSvg)).bytes.toString();
     return svg.slice(svg.indexOf('class="caption"'));
   };
+
   await raftglass.open(exporter.address);
   await expect(raftglass.badge).toHaveText("live");
   await clock.pass(12_000);

@@ -46,6 +46,7 @@ test("pause, go back by changes, and be live again; a speed never leaks into liv
   await page.getByRole("button", button(timeText.previousChange)).click();
   await expect(raftglass.health).toContainText("node-1 leads");
   expect(await raftglass.places(UUIDS)).toEqual(places);
+
   // The replay must not reach the present by itself.
   await clock.stop();
   await chooseSpeed(page, 0.5);
@@ -71,6 +72,7 @@ test("a step by message shows what was known then, in every panel", async ({
     exporter.send(event(FIRST, SECOND, kind));
     await expect.poll(() => raftglass.records()).toBe(before + 1);
   }
+
   await raftglass.tab(pageText.panels.titles.events);
   await page.getByRole("button", button("Pause")).click();
   await page.getByRole("button", button(timeText.previousMessage)).click();
@@ -93,6 +95,7 @@ test("the keys of a player, with the focus on the strip or on the graph alone", 
   await raftglass.show(exporter.address);
   exporter.send(nodechange("update", node(1, "inactive")));
   await expect(raftglass.health).toContainText(incidentsText.figures.leaderless);
+
   // The keys come with the strip.
   await expect(playhead(page)).toBeVisible();
   await page.locator("body").press(" ");
@@ -114,6 +117,7 @@ test("the keys of a player, with the focus on the strip or on the graph alone", 
 
   const pause = page.getByRole("button", { name: /^(Pause|Play)$/ });
   await pause.press("0");
+
   // The history begins with the first state: there are nodes, and no step leads further back.
   await expect(raftglass.badge).toContainText("paused");
   const first = await playhead(page).innerText();
@@ -140,12 +144,15 @@ test("each key of the strip goes where help says", async ({ page, plain, clock }
   await expect(plain.names).toHaveCount(5);
   const now = playhead(page);
   const play = page.getByRole("button", { name: /^(Pause|Play)$/ });
+
   const goesTo = async (key: string, text: string): Promise<void> => {
     await play.press(key);
     await expect(now).toHaveText(text);
   };
+
   await page.getByRole("button", button("Pause")).click();
   await clock.stop();
+
   // Its end is known once all of it is read.
   await expect(() => goesTo("5", "00:37.170")).toPass();
   await goesTo("9", "01:06.906");
@@ -199,8 +206,10 @@ test("each key of the strip goes where help says", async ({ page, plain, clock }
       await play.press("<");
       await expect(speed).toHaveText("0.001×", { timeout: 50 });
     }).toPass({ intervals: [50] });
+
     await play.press("<");
     await expect(speed).toHaveText("0.001×");
+
     // A speed that is chosen plays at once.
     await expect(play).toHaveAccessibleName("Pause");
     await clock.pass(5_000);

@@ -38,6 +38,7 @@ test("a click shows that instant, and one behind the present is live again", asy
     expect(raftglass.health).toContainText("node-1 leads", soon),
   );
   await expect(timeline).toHaveAttribute("aria-valuetext", / · node-1 leads · 5 nodes up$/);
+
   // A column is a few dozen milliseconds.
   expect(Math.abs((await now()) - (failed - 2_000))).toBeLessThan(60);
   await expect(page.getByRole("button", { name: timeText.goLive })).toBeVisible();
@@ -48,6 +49,7 @@ test("a click shows that instant, and one behind the present is live again", asy
   await whileClockRuns(page, (soon) =>
     expect(timeline).toHaveAttribute("aria-valuetext", noLeader, soon),
   );
+
   // Where nothing has happened yet.
   await timeline.press("*");
   await page.clock.runFor(SOON);
@@ -69,8 +71,10 @@ test("it can be used by keys alone: instants, incidents, markers, a time range",
     for (const key of keys) await timeline.press(key);
     await page.clock.runFor(SOON);
   };
+
   await press("m");
   const name = page.getByRole("textbox", { name: timelineText.markerName });
+
   // Each of these letters is an order elsewhere on the strip.
   await expect(name).toBeFocused();
   await page.keyboard.type("a crash, r. [ml] 1");
@@ -79,6 +83,7 @@ test("it can be used by keys alone: instants, incidents, markers, a time range",
   await expect(timeline).toBeFocused();
   await expect.poll(now).toBe(failed);
   await press("Home");
+
   // The first state, which comes a moment after the connection.
   const start = /^00:0\d\.\d+ · node-1 leads · 5 nodes up/;
   await whileClockRuns(page, (soon) =>
@@ -95,6 +100,7 @@ test("it can be used by keys alone: instants, incidents, markers, a time range",
   // The slider tells whole milliseconds.
   await expect.poll(async () => Math.abs((await now()) - failed - span / 10)).toBeLessThan(3);
   await press("Enter", "ArrowLeft");
+
   // The window is about as long as the time range now, and a step is a hundredth of it.
   await expect.poll(now).toBeLessThan(failed + span / 10 - 3);
   expect(await now()).toBeGreaterThan(failed + span / 10 - 50);

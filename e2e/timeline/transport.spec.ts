@@ -133,11 +133,13 @@ test("an error message has one line above the timeline, and all of it at a click
   await page.setViewportSize({ width: 390, height: 844 });
   await raftglass.open(exporter.address);
   await expect(playButton(page)).toBeVisible();
+
   await page.evaluate(() => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text/plain", "no recording");
     document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
   });
+
   const alert = strip(page).getByRole("alert");
   await expect(alert).toContainText("What was pasted can't be opened.");
   await strip(page).getByRole("button", { name: pageText.more, exact: true }).click();
@@ -178,10 +180,12 @@ test("arrow keys enter and leave a submenu, and the page stays live", async ({
 }) => {
   await raftglass.open(exporter.address);
   const item = page.getByRole("menuitem", { name: /^History/ });
+
   const first = page
     .getByRole("menu", { name: /^History/ })
     .getByRole("menuitemcheckbox")
     .first();
+
   const more = page.getByRole("button", { name: timeText.more });
   await more.press("Enter");
   await expect(page.locator("[role^=menuitem]").first()).toBeFocused();

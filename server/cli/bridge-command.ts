@@ -27,6 +27,7 @@ export function addBridge(program: Command, { io, installed, ended }: CommandCon
     addExportPortOption(command);
     addListenOptions(command);
     command.addHelpText("after", `${kind.help}\n${BRIDGE_EXIT_CODES}`);
+
     command.action(async (urls: readonly string[], flags: BridgeFlags & PageFlags) => {
       const { servePage } = await import("../commands/serve-page.ts");
       const { openBridgeExporter } = await import("../diagnosis/bridge/bridge-exporter.ts");
@@ -53,10 +54,13 @@ export function addOptionsOfAllKinds(command: Command): void {
   for (const kind of BRIDGE_KINDS) {
     const own = new Command();
     kind.addOptions(own);
-    for (const option of own.options)
-      if (!command.options.some(({ long }) => long === option.long))
+    for (const option of own.options) {
+      if (!command.options.some(({ long }) => long === option.long)) {
         command.addOption(option.makeOptionMandatory(false));
+      }
+    }
   }
+
   addPollOption(command);
   command.addOption(new Option("--bridge <kind>", "the system at the URLs").choices(BRIDGE_NAMES));
 }
@@ -92,12 +96,15 @@ export function addRecordBridge(program: Command, { io, ended }: CommandContext)
       .command("record-bridge", { hidden: true })
       .name(nameOf(kind.name))
       .description(`record a cluster to a file: ${kind.description}`);
+
     addClusterOptions(command, kind);
     addRecordingOptions(command);
     command.addHelpText("after", `${examplesOf(kind)}\n${RECORD_EXIT_CODES}`);
+
     command.action(async (urls: readonly string[], flags: BridgeFlags & RecordFlags) => {
       const { recordSource } = await import("../commands/record.ts");
       const { connectToBridge } = await import("../diagnosis/bridge/bridge-exporter.ts");
+
       const code = await recordSource(flags, io, async () => {
         io.err("Looking for the cluster.");
         const opened = await openBridge(kind, urls, flags);
@@ -106,6 +113,7 @@ export function addRecordBridge(program: Command, { io, ended }: CommandContext)
         for (const complaint of complaints) io.err(complaint);
         return ok({ name, connect: (handlers) => connectToBridge(opened.value, handlers) });
       });
+
       ended(code);
     });
   }
@@ -131,11 +139,13 @@ export function toBridgeCommand(
 ): readonly string[] {
   const [first, ...rest] = words;
   if (first !== "record") return words;
+
   const joined = rest.find((word) => word.startsWith(JOINED));
   const place = rest.indexOf(OPTION);
   const written = joined?.slice(JOINED.length) ?? (place < 0 ? undefined : rest[place + 1]);
   const kind = written ?? fromEnvironment;
   if (kind === undefined || !BRIDGE_NAMES.includes(kind)) return words;
+
   const isOfOption = (word: string, index: number): boolean =>
     word === joined || (place >= 0 && (index === place || index === place + 1));
   return [nameOf(kind), ...rest.filter((word, index) => !isOfOption(word, index))];

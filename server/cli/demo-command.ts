@@ -27,33 +27,41 @@ export function addDemo(program: Command, { io, installed, ended }: CommandConte
     .command("demo")
     .description("serve the page, and a simulated cluster or a real etcd in which leaders fail")
     .argument("[EXPORTER...]", "show these instead: host, host:port, ws://…", read.exporters);
+
   addClusterOptions(command);
   command.option("--speed <factor>", "how many times as fast as real time", read.speed, 1);
+
   command.addOption(
     new Option(
       "--etcd [path]",
       `run 1 to ${MAX_ETCD_NODES} real etcd processes (3.4 or later) instead of a simulation`,
     ).conflicts(["seed", "speed"]),
   );
+
   addPageAndExporterOptions(command, OF_OWN_CLUSTER);
   addExportPortOption(command);
   addListenOptions(command);
   allowFreePorts(command);
+
   const simulate = async (flags: DemoFlags): Promise<void> => {
     const { demo } = await import("../commands/demo.ts");
     ended(await demo(flags, installed, io));
   };
+
   const runEtcd = async (given: string, flags: DemoFlags): Promise<void> => {
-    if (flags.nodes > MAX_ETCD_NODES)
+    if (flags.nodes > MAX_ETCD_NODES) {
       command.error(`error: with --etcd, --nodes is a number from 1 to ${MAX_ETCD_NODES}`);
+    }
     const { demoEtcd } = await import("../commands/demo-etcd.ts");
     ended(
       await demoEtcd(SWITCHED_ON.test(given) ? "etcd" : given, flags, installed.pageFolder, io),
     );
   };
+
   command.addHelpText("after", DEMO_EXAMPLES).action((exporter: string | [], flags: Flags) => {
-    if (typeof exporter !== "string")
+    if (typeof exporter !== "string") {
       return flags.etcd === undefined ? simulate(flags) : runEtcd(String(flags.etcd), flags);
+    }
     const typed = [...OF_OWN_CLUSTER, "exporter"].find(
       (name) => command.getOptionValueSource(name) === "cli",
     );

@@ -13,6 +13,7 @@ function flagsOf(
   for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, value);
   const program = new EnvironmentCommand("raftglass").exitOverride();
   program.configureOutput({ writeErr: () => {} });
+
   program
     .command("any")
     .option("--export-port <number>", "", port, 1)
@@ -22,6 +23,7 @@ function flagsOf(
     .action((flags: unknown) => {
       parsed = flags;
     });
+
   program.parse(["any", ...words], { from: "user" });
   return parsed;
 }

@@ -27,6 +27,7 @@ export class EnvironmentCommand extends Command {
       const isOfKubernetes = option.long.endsWith("port") && SERVICE_ADDRESS.test(value ?? "");
       if (!isUnset && !isOfKubernetes) option.env(name);
     }
+
     return super.addOption(option);
   }
 }

@@ -71,6 +71,7 @@ describe("the document on JSON is true of", () => {
       "0",
       "--loop",
     ]);
+
     const url = addressIn(await playing.firstOutput, "ws");
     const { out } = await runCommand(["record", url, "-o", join(folder, "b.ndjson"), "--json"]);
     expect(shapeOf(JSON.parse(out))).toEqual(shapeOf(documented("record")));

@@ -148,6 +148,7 @@ describe("raftglass serve", () => {
     const exporter = addressIn(line, "ws");
     const html = await (await fetch(addressIn(line, "http"))).text();
     expect(html).toContain(`<meta name="raftglass-exporter" content="${exporter}" />`);
+
     // The capture begins where there is a leader: the greeting holds what was before.
     const viewer = await watch(exporter);
     await viewer.received(2);
@@ -250,6 +251,7 @@ describe("raftglass serve", () => {
       "--port",
       "0",
     ]);
+
     expect(code).toBe(1);
     expect(err).toBe("This machine has no address 192.0.2.1. Choose one of its own with --host.");
   });

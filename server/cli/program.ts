@@ -59,6 +59,7 @@ export async function runCommandLine(
     // Commander throws for help and version too, with code 0.
     return error.exitCode === 0 ? EXIT.done : EXIT.usage;
   }
+
   return code;
 }
 
@@ -70,10 +71,12 @@ export function createProgram(
 ): Command {
   const program = emptyProgram(io, installed);
   const context = { io, installed, ended };
+
   program.hook("preAction", (_program, command) => {
     if (io.isTerminal === true && !REPORTS_ITS_START.test(command.name())) io.err("Starting…");
     if (process.platform === "win32") command.processedArgs = command.processedArgs.map(expanded);
   });
+
   addServe(program, context);
   addShow(program, context);
   addPlay(program, context);
@@ -88,6 +91,7 @@ export function createProgram(
   addPfsd(program, context);
   addSim(program, context);
   addBridge(program, context);
+
   return program;
 }
 
@@ -136,16 +140,20 @@ function withDefaultCommand(
   commands: readonly string[],
 ): readonly string[] {
   const [first] = words;
-  if (first !== undefined && ["-h", "--help", "-V", "--version", "help"].includes(first))
+  if (first !== undefined && ["-h", "--help", "-V", "--version", "help"].includes(first)) {
     return words;
+  }
+
   const named = first !== undefined && !first.startsWith("-");
   if (first === "pfsd") return fromGoFlags(words);
   if (first === "record") return toBridgeCommand(words, process.env["RAFTGLASS_BRIDGE"]);
+
   const has = (option: RegExp): boolean => words.some((word) => option.test(word));
   const isShown =
     first !== undefined &&
     (isTarget(first) || has(FOLLOW) || (first.startsWith("-") && has(OPTION_OF_SHOW)));
   if (isShown && !commands.includes(first)) return ["show", ...words];
+
   return named ? words : ["serve", ...words];
 }
 
@@ -162,11 +170,13 @@ function addShow(program: Command, { io, installed, ended }: CommandContext): vo
     .argument("[WHAT...]", "logs, recordings, folders, archives; -; host, host:port, ws://…")
     .option("--listen <port>", "read what Raft programs write to this port, too", read.port)
     .option("-f, --follow", "show logs live: files, folders, and HOST:PATH through ssh");
+
   addKubectlOptions(command);
   addPageOptions(command);
   addExportPortOption(command);
   addListenOptions(command);
   allowFreePorts(command);
+
   command
     .addHelpText("after", SHOW_EXAMPLES)
     .action(async (targets: readonly string[], flags: FollowFlags) => {
@@ -183,6 +193,7 @@ function addServe(program: Command, { io, installed, ended }: CommandContext): v
   addExportPortOption(command);
   addListenOptions(command);
   allowFreePorts(command);
+
   command.addHelpText("after", SERVE_EXAMPLES).action(async (flags: PageFlags) => {
     const { serve } = await import("../commands/serve.ts");
     ended(await serve(flags, installed.pageFolder, io));
@@ -194,11 +205,13 @@ function addPlay(program: Command, { io, ended }: CommandContext): void {
     .command("play")
     .description("serve a recording as an exporter, to every viewer at the same time")
     .argument("<FILE>", "the recording; - reads it from stdin");
+
   addExportPortOption(command);
   command
     .option("--speed <factor>", "how many times as fast as it was recorded", read.speed, 1)
     .option("--loop", "begin again at the end, until it is stopped")
     .option("--start <seconds>", "where in the recording the first pass begins", read.seconds, 0);
+
   addListenOptions(command);
   command.addHelpText("after", PLAY_EXAMPLES).action(async (file: string, flags: PlayFlags) => {
     const { play } = await import("../commands/play.ts");
@@ -215,14 +228,17 @@ function addRelay(program: Command, { io, installed, ended }: CommandContext): v
       "one or more exporters of a cluster: host, host:port, ws://…",
       read.exporters,
     );
+
   addPageOptions(command);
   addExportPortOption(command);
   addListenOptions(command);
+
   command.addOption(
     new Option("--log-format <format>", "format of the log on stderr")
       .choices(["text", "json"])
       .default("text"),
   );
+
   command.addHelpText("after", RELAY_EXAMPLES).action(async (url: string, flags: RelayFlags) => {
     const { relay } = await import("../commands/relay.ts");
     ended(await relay(url, flags, installed.pageFolder, io));

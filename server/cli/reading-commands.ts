@@ -34,6 +34,7 @@ export function addRecord(program: Command, { io, ended }: CommandContext): void
       `a cluster without an exporter: ${BRIDGE_NAMES.join(", ")} (see --bridge KIND --help)`,
       refuseUnknownBridge,
     );
+
   addRecordingOptions(command);
   command.addHelpText("after", RECORD_EXAMPLES).action(async (url: string, flags: RecordFlags) => {
     const { record } = await import("../commands/record.ts");
@@ -66,6 +67,7 @@ export function addHistory(program: Command, { io, ended }: CommandContext): voi
     .description("say what is wrong, what to check next, and who led when")
     .argument("[WHAT...]", "logs, folders, archives, a recording, - for stdin, or exporters")
     .option("--for <seconds>", "how long to listen to an exporter", read.span, LISTEN_S);
+
   addAnswerOptions(command);
   command
     .addHelpText("after", HISTORY_EXAMPLES)
@@ -81,8 +83,10 @@ export function addStatus(program: Command, { io, ended }: CommandContext): void
     .description("say in a few lines what is wrong now, and what to check next")
     .argument("[WHAT...]", "whatever history takes, or URLs of etcd, NATS or RabbitMQ")
     .option("--for <seconds>", "how long to watch a running cluster (default: 1 to 7)", read.span);
+
   addAnswerOptions(command);
   addOptionsOfAllKinds(command);
+
   command
     .addHelpText("after", STATUS_EXAMPLES)
     .action(async (targets: readonly string[], flags: StatusFlags) => {

@@ -81,6 +81,7 @@ describe("raftglass pfsd", () => {
       expect(type).toBe("state");
       expect(data.nodes).toHaveLength(5);
     }
+
     expect(one.texts[0]).toBe(two.texts[0]);
     running.stop();
     expect(await running.code).toBe(0);
@@ -134,6 +135,7 @@ describe("raftglass sim", () => {
   it("tells the same as JSON", async () => {
     const { code, out } = await runCommand(["sim", "--faults", "votes-twice", "--json"]);
     expect(code).toBe(4);
+
     expect(JSON.parse(out)).toMatchObject({
       seed: 1,
       nodes: 5,

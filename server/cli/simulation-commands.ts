@@ -15,6 +15,7 @@ export function addPfsd(program: Command, { io, ended }: CommandContext): void {
     .command("pfsd")
     .description("behave like pfsd, the daemon that defined the Export API")
     .option("--enable-export", "export what happens; without it nothing listens");
+
   addExportPortOption(command);
   command
     .option("--go-dialect", "send messages as the daemon's Go code does")
@@ -28,8 +29,10 @@ export function addPfsd(program: Command, { io, ended }: CommandContext): void {
     .option("--freeze-on-stall", "stand still while a viewer does not read")
     .option("--require-origin", "refuse clients that send no Origin")
     .option("--no-pong", "answer no ping");
+
   addClusterOptions(command);
   addListenOptions(command);
+
   command.addHelpText("after", PFSD_EXAMPLES).action(async (flags: PfsdFlags) => {
     const { pfsd } = await import("../commands/pfsd.ts");
     ended(await pfsd(flags, io));
@@ -41,8 +44,10 @@ export function addSim(program: Command, { io, ended }: CommandContext): void {
     .command("sim")
     .description("run a simulated cluster without a page, and check Raft's properties")
     .option("--steps <number>", "how many events a run has", read.steps, STEPS);
+
   addClusterOptions(command);
   const none: readonly string[] = [];
+
   command
     .addOption(
       new Option("--faults <ids>", "rules to switch off, with commas between them")

@@ -11,10 +11,12 @@ function listen(): {
   const from = new EventEmitter();
   const calls: unknown[] = [];
   let now = 0;
+
   const end = listenForSignals(from, () => now, {
     first: (signal) => calls.push(signal),
     second: (code) => calls.push(code),
   });
+
   const at = (ms: number): void => {
     now = ms;
   };

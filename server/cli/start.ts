@@ -37,18 +37,21 @@ export async function start(installed: Installation, threadScript: URL): Promise
   const stopping = new AbortController();
   const unread = new AbortController();
   const progress = progressLine(process.stderr, () => performance.now());
+
   const to =
     (stream: NodeJS.WriteStream) =>
     (line: string): void => {
       progress("");
       stream.write(`${line}\n`);
     };
+
   const lines = escapedLinesTo({ out: to(process.stdout), err: to(process.stderr) });
   const write = (text: string): Promise<void> => {
     progress("");
     // Errors are handled by the "error" listener on stdout, below.
     return new Promise((resolve) => void process.stdout.write(text, () => resolve()));
   };
+
   const io = {
     ...lines,
     outAll: escapedBatchesTo(write),
@@ -63,6 +66,7 @@ export async function start(installed: Installation, threadScript: URL): Promise
     isMerged: process.stdout.isTTY || isOutputMerged(),
     stdoutClosed: unread.signal,
   };
+
   let exitCode: number = EXIT.done;
   // A server keeps running even if nobody reads its output.
   process.stdout.on("error", (error) => {
@@ -74,6 +78,7 @@ export async function start(installed: Installation, threadScript: URL): Promise
     }
     unread.abort(error);
   });
+
   process.stderr.on("error", () => {});
 
   const removeListeners = listenForSignals(process, () => performance.now(), {
@@ -139,8 +144,11 @@ export function listenForSignals(
     if (asked === undefined) {
       asked = now();
       ending.first(signal);
-    } else if (now() - asked > SAME_PRESS_MS) ending.second(128 + NUMBERS[signal]);
+    } else if (now() - asked > SAME_PRESS_MS) {
+      ending.second(128 + NUMBERS[signal]);
+    }
   };
+
   const signals = Object.keys(NUMBERS) as Signal[];
   for (const signal of signals) from.on(signal, onSignal);
   return () => {

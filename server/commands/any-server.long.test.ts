@@ -82,10 +82,12 @@ it("a redirect is named, and not followed", async () => {
   const server = createServer((_request, response) => response.writeHead(301, { location }).end());
   onTestFinished(() => void server.close());
   await once(server.listen(0, "127.0.0.1"), "listening");
+
   const { out } = await runCommand([
     "doctor",
     `127.0.0.1:${(server.address() as AddressInfo).port}`,
   ]);
+
   expect(out).toContain(`ws://${address}/export\n`);
   expect(requests).toEqual([]);
 });

@@ -25,6 +25,7 @@ it("finds nothing wrong with a sound cluster, and connects to each exporter once
   const heartbeat = event("a", "b", "heartbeat", { term: 2 });
   const a = await daemon("a", heartbeat);
   const b = await daemon("b", heartbeat);
+
   const { code, out, err } = await runCommand([
     "check",
     `${a.url},${b.url}`,
@@ -32,6 +33,7 @@ it("finds nothing wrong with a sound cluster, and connects to each exporter once
     "2",
     "--json",
   ]);
+
   expect(JSON.parse(out)).toMatchObject({ source: `${a.url}, ${b.url}`, nodes: 3, findings: [] });
   expect(err).toContain(`This is the view from ${a.url} and ${b.url}.`);
   expect([code, a.origins.length, b.origins.length]).toEqual([0, 1, 1]);
@@ -42,6 +44,7 @@ it("finds two votes of which each exporter has seen one, with a state between th
     event(uuid, "c", "request-vote", { term: 3 }),
     event("c", uuid, "request-vote-reply", { term: 3, granted: true }, 3),
   ];
+
   const a = await daemon("a", ...voteFor("a"));
   const b = await daemon("b");
   const checked = check(a, b);
@@ -75,6 +78,7 @@ it("notes an exporter that is gone, and fails if all are", async () => {
   expect(some.code).toBe(0);
   await a.kill();
   const none = await check(b, a);
+
   expect([none.code, none.err]).toEqual([
     1,
     expect.stringContaining(`Nothing listens at ${a.url}.`),

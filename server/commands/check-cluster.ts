@@ -28,6 +28,7 @@ export async function checkCluster(
   const end = (): void => over.abort();
   let failure: string | undefined = "Stopped before it connected.";
   let cancelTimer = (): void => {};
+
   const client = new ClusterClient(urls, mergedHandlers(check, end), {
     tap: (url) => senderHandlers(baseUrlOf(url), check, fields),
     look: {
@@ -42,10 +43,12 @@ export async function checkCluster(
       },
     },
   });
+
   await Promise.race([untilStopped(io.stop), untilStopped(over.signal)]);
   cancelTimer();
   client.close();
   if (failure !== undefined) return fail({ sentence: failure });
+
   const notes = client.merged.length > 0 ? [client.viewNote, ...client.notes] : client.notes;
   for (const note of notes) io.err(note);
   return ok({ ...fields.addedTo(check.finish(now())), notes });

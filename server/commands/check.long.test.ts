@@ -40,6 +40,7 @@ describe("raftglass check", () => {
     const file = join(folder, "a.ndjson");
     const { code, out } = await runCommand(["check", file]);
     expect(code).toBe(4);
+
     expect(out.split("\n")).toEqual([
       "a.ndjson: 2 frames, 1.5 s, 3 nodes, 1 leader",
       "wrong      0.000 s  Line 3 is no frame: rubbish",
@@ -50,8 +51,10 @@ describe("raftglass check", () => {
       "Not checked: applied commands and restarts. The Export API has no fields for them.",
       "2 things are wrong.",
     ]);
+
     const json = await runCommand(["check", file, "--json"]);
     expect(json.code).toBe(4);
+
     expect(JSON.parse(json.out)).toMatchObject({
       source: "a.ndjson",
       frames: 2,
@@ -90,6 +93,7 @@ describe("raftglass check", () => {
     );
     const folder = await folderOf({ "graph.log": "GIF89a\0\0" });
     const { code, err } = await runCommand(["check", join(folder, "graph.log")]);
+
     expect([code, err]).toEqual([
       1,
       "graph.log can't be opened. This is a picture (GIF). Open the log or the recording itself.",
@@ -167,6 +171,7 @@ describe("raftglass check", () => {
     const folder = await folderOf({ "run.ndjson": textOf(VOTES) });
     const { code, out } = await runCommand(["check", join(folder, "run.ndjson")]);
     expect(code).toBe(4);
+
     expect(out.split("\n").slice(1)).toEqual([
       "wrong      0.004 s  S2 voted for S1 and for S3 in term 2. (Raft paper, §5.2)",
       "           0.003 s    S2 → S1: request-vote-reply, term 2, granted true",
@@ -187,14 +192,17 @@ describe("raftglass check", () => {
       { node: "S1", role: "candidate", term: 9 },
       { node: "S1", role: "leader", term: 9, lastLogIndex: 5, lastLogTerm: 9, commitIndex: 5 },
     ];
+
     const next = [
       { members: ["S1", "S2", "S3"] },
       { node: "S2", role: "candidate", term: 1 },
       { node: "S2", role: "leader", term: 1, lastLogIndex: 0, lastLogTerm: 0, commitIndex: 0 },
       { node: "S1", role: "follower", term: 1, ts: 1_700_000_005_000 },
     ];
+
     const folder = await folderOf({ "run.ndjson": textOf([...cluster, ...next]) });
     const { out } = await runCommand(["check", join(folder, "run.ndjson")]);
+
     expect(out.split("\n").filter((line) => !line.startsWith("Not checked"))).toEqual([
       "run.ndjson: 7 frames, 5.0 s, 3 nodes, 2 leaders",
       "Checked: one leader in a term, followers' logs.",
@@ -207,11 +215,13 @@ describe("raftglass check", () => {
     const folder = await folderOf(texts);
     const files = Object.keys(texts).map((name) => join(folder, name));
     const { out } = await runCommand(["check", ...files]);
+
     expect(out.split("\n").map((row) => row.slice(folder.length + 1))).toEqual([
       "a  no leader was elected",
       "b  not checked: This file is empty.",
       "c  not checked: Raftglass recognises no line in it about an election or a problem of Raft.",
     ]);
+
     expect((await runCommand(["check", files[0]!])).out).toMatch(
       /No rule of Raft could be checked\.$/,
     );
@@ -232,17 +242,21 @@ describe("raftglass check", () => {
         { from: "S1", to: "S2", kind: "heartbeat", term: 2 },
       ]),
     });
+
     const a = join(folder, "a.ndjson");
     const b = join(folder, "b.ndjson");
     const { code, out, err } = await runCommand(["check", a, join(folder, "c.ndjson"), b]);
+
     expect(out.split("\n")).toEqual([
       expect.stringContaining(`${a}  1 wrong: two-votes; not checked: one leader in a term, `),
       expect.stringMatching(/c.ndjson {2}not checked: .*no such file/),
       expect.stringContaining(`${b}  no checked rule was broken; not checked: votes for`),
     ]);
+
     expect([code, err]).toEqual([1, expect.stringContaining("c.ndjson")]);
     const json = await runCommand(["check", a, b, "--json"]);
     expect(json.code).toBe(4);
+
     expect(json.out.split("\n").map((line) => JSON.parse(line) as unknown)).toMatchObject([
       { source: a, wrong: 1, findings: [{ kind: "two-votes", section: "§5.2" }] },
       { source: b, wrong: 0 },

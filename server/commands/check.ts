@@ -73,8 +73,11 @@ function printReport(
   io: Io,
 ): ExitCode {
   if (!checked.ok) return exitWith(io, checked.error.sentence);
-  if (flags.json === true) io.out(checkJson(source, checked.value));
-  else for (const line of checkReportLines(source, checked.value)) io.out(line);
+  if (flags.json === true) {
+    io.out(checkJson(source, checked.value));
+  } else {
+    for (const line of checkReportLines(source, checked.value)) io.out(line);
+  }
   return checked.value.wrong > 0 ? EXIT.wrong : EXIT.done;
 }
 
@@ -82,16 +85,23 @@ async function checkFile(path: string, io: Io): Promise<Result<CheckReport, Open
   if (path === STDIN) io.err("Reading the recording from stdin until it ends.");
   const opened = await openBytes(path, io);
   if (!opened.ok) return opened;
+
   for (const note of opened.value.notes) io.err(note);
   const check = new RecordingCheck();
   const fields = new FieldFindings();
+
   const read = await readEntries(path, opened.value.recording, io.stop, (entry) => {
     check.add(entry);
-    if (entry.type === "gap") fields.begin(entry.at);
-    else if (entry.type === "frame") fields.add({ at: entry.at, wire: entry.text });
+    if (entry.type === "gap") {
+      fields.begin(entry.at);
+    } else if (entry.type === "frame") {
+      fields.add({ at: entry.at, wire: entry.text });
+    }
   });
+
   opened.value.recording.close();
   if (!read.ok) return fail({ sentence: read.error });
+
   const { notes } = opened.value;
   return ok({ ...fields.addedTo(check.finish()), ...(notes.length > 0 && { notes }) });
 }
@@ -106,10 +116,14 @@ export class RecordingCheck {
     if (entry.type === "frame") {
       this.#check.addFrame({ at: entry.at, wire: entry.text });
     } else if (entry.type === "gap") {
-      if (entry.text === "lost") this.#check.onConnectionLost(entry.at);
-      else this.#check.onConnectionOpen(entry.at);
-    } else if (entry.type === "complaint" || entry.type === "end")
+      if (entry.text === "lost") {
+        this.#check.onConnectionLost(entry.at);
+      } else {
+        this.#check.onConnectionOpen(entry.at);
+      }
+    } else if (entry.type === "complaint" || entry.type === "end") {
       this.#check.addUnreadableLine(entry.sentence);
+    }
   }
 
   finish(): CheckReport {
@@ -127,6 +141,7 @@ function checkLive(
     const fields = new FieldFindings();
     let opened = false;
     const now = (): Frame["at"] => instant(systemClock.now());
+
     const end = (): void => {
       cancelTimer();
       hangUp();
@@ -136,6 +151,7 @@ function checkLive(
           : fail({ sentence: "Stopped before it connected." }),
       );
     };
+
     const hangUp = connectToExporter(url, {
       onOpen: () => {
         opened = true;
@@ -159,6 +175,7 @@ function checkLive(
         end();
       },
     });
+
     const cancelTimer = systemClock.after(seconds * 1_000, end);
     void untilStopped(io.stop).then(end);
   });
@@ -185,16 +202,24 @@ async function checkFiles(
     const name = displayText(hideSecrets(target), 200).padEnd(width);
     if (!checked.ok) {
       const { sentence: error, reason } = checked.error;
-      if (flags.json === true) io.out(JSON.stringify({ source: hideSecrets(target), error }));
-      else io.out(`${name}  not checked: ${reason === undefined ? error : firstSentence(reason)}`);
+      if (flags.json === true) {
+        io.out(JSON.stringify({ source: hideSecrets(target), error }));
+      } else {
+        io.out(`${name}  not checked: ${reason === undefined ? error : firstSentence(reason)}`);
+      }
       errors.push(error);
       code = EXIT.failed;
       continue;
     }
+
     if (checked.value.wrong > 0 && code === EXIT.done) code = EXIT.wrong;
-    if (flags.json === true) io.out(checkJson(target, checked.value));
-    else io.out(`${name}  ${checkSummary(checked.value)}`);
+    if (flags.json === true) {
+      io.out(checkJson(target, checked.value));
+    } else {
+      io.out(`${name}  ${checkSummary(checked.value)}`);
+    }
   }
+
   for (const error of errors) io.err(error);
   return code;
 }
@@ -214,8 +239,10 @@ function checkReportLines(source: string, checked: CheckReport): readonly string
     countOf(nodes, "node"),
     countOf(leaders, "leader"),
   ];
+
   const unlisted = wrong + noted - findings.length;
   const hasSections = findings.some(({ section }) => section !== undefined);
+
   return [
     `${source}: ${parts.join(", ")}`,
     ...findings.flatMap((finding, n) => {
@@ -242,8 +269,9 @@ function noViolationText({ findings, isOwnRaft, rules }: CheckReport): string {
   const hasNotes = findings.some(
     ({ kind, section }) => section !== undefined || ["no-leader", "field", "gap"].includes(kind),
   );
-  if (!isOwnRaft)
+  if (!isOwnRaft) {
     return hasNotes ? "Nothing is proved wrong, but see the notes." : "Nothing is wrong.";
+  }
   if (!rules.some(({ isChecked }) => isChecked)) return "No rule of Raft could be checked.";
   return `No checked rule was broken${hasNotes ? ", but see the notes" : ""}.`;
 }
@@ -252,10 +280,12 @@ function coverageLines(report: CheckReport): readonly string[] {
   const { rules, notUnderstood, isOwnRaft, isExporter } = report;
   const namesOf = (isKept: (rule: (typeof rules)[number]) => boolean): readonly string[] =>
     rules.filter(isKept).map(({ name }) => name);
+
   const checked = [
     ...(isOwnRaft ? [] : ["messages", "gaps", "roles"]),
     ...namesOf(({ isChecked }) => isChecked),
   ];
+
   const missing = [...new Set(rules.flatMap((rule) => rule.missing ?? []))];
   // Name the missing fields only if the user can add them, which isn't so for a bridge or a log.
   const others =
@@ -268,10 +298,12 @@ function coverageLines(report: CheckReport): readonly string[] {
           const which = isNone ? "rules of Raft" : "other rules of Raft";
           return `Not checked: the ${which}. The stream lacks the fields that they need.`;
         });
+
   const remedy = isExporter
     ? "In `details`, use names such as `append-entries` and `request-vote-reply`."
     : "Use the paper's field names.";
   const kinds = listOf(notUnderstood.map((kind) => JSON.stringify(kind.slice(0, 48))));
+
   return [
     ...(checked.length > 0 ? [`Checked: ${checked.join(", ")}.`] : []),
     ...others,
@@ -284,17 +316,21 @@ function coverageLines(report: CheckReport): readonly string[] {
 function failureLines(test: CheckedTest, names: CheckReport["names"]): readonly string[] {
   const { name, failure, cause, lastMessages: proof = [] } = test;
   if (failure === undefined && cause === undefined) return [];
+
   const seconds = (ms: number): string => `${(ms / 1_000).toFixed(3)} s`;
   const why = failure?.text ? `: ${failure.text}` : ".";
+
   const end =
     failure === undefined
       ? "is not known to have passed."
       : `failed at ${seconds(failure.at)}${why}`;
+
   const isExplained = cause !== undefined && cause.kind !== "stalled";
   const isListed = proof.every((each) => cause?.proof?.includes(each));
   const last = proofLines({ proof }, names).map(
     ({ atMs, message }) => `    ${seconds(atMs)}  ${message}`,
   );
+
   return [
     `${name || "The test"} ${end}`,
     ...(cause === undefined ? [] : [`  Look first at ${seconds(cause.at)}: ${cause.sentence}`]),
@@ -313,12 +349,14 @@ function checkSummary(checked: CheckReport): string {
     );
     return [...new Set(named.map(({ kind }) => kind))].join(", ");
   };
+
   const unchecked = rules
     .filter(({ isChecked }) => isOwnRaft && !isChecked)
     .map(({ name }) => name);
   let calm = isOwnRaft ? "no checked rule was broken" : "nothing wrong";
   if (unchecked.length === rules.length) calm = "no rule could be checked";
   if (findings.some(({ kind }) => kind === "no-leader")) calm = "no leader was elected";
+
   const lists = {
     failed: tests
       .flatMap(({ name, passed }) => (passed === false ? name || "a test" : []))
@@ -327,6 +365,7 @@ function checkSummary(checked: CheckReport): string {
     "not checked": unchecked.length === rules.length ? "" : unchecked.join(", "),
     "not understood": notUnderstood.map((kind) => kind.slice(0, 48)).join(", "),
   };
+
   return [
     wrong === 0 ? calm : `${wrong} wrong: ${kindsOf("wrong", false)}`,
     ...Object.entries(lists).flatMap(([what, list]) => (list === "" ? [] : `${what}: ${list}`)),
@@ -343,6 +382,7 @@ function checkJson(source: string, report: CheckReport): string {
     names: _names,
     ...checked
   } = report;
+
   return JSON.stringify({
     source,
     ...checked,

@@ -28,6 +28,7 @@ export async function demoEtcd(
       listenOn,
     }),
   );
+
   // Ctrl-C while the members are starting doesn't count as a failure.
   return io.stop.aborted ? EXIT.done : code;
 }

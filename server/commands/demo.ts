@@ -32,6 +32,7 @@ export function demo(
     const audience = new Audience();
     const schedule = demoSchedule(world.now, chaos, director, audience);
     const options = { world, schedule, speed, version, guard, listenOn, waitsForViewer: true };
+
     const opened = await openSimulationExporter({
       ...options,
       ...demoReporting(world),
@@ -40,6 +41,7 @@ export function demo(
       remarkOn: (node) => director.remarkOn(node),
     });
     if (!opened.ok) return opened;
+
     return ok({
       ...opened.value,
       demo: director.controlsFor(simulatedStage(opened.value.simulation)),

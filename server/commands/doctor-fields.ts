@@ -16,6 +16,7 @@ export function checkFields({ frames }: ExporterProbe): readonly DoctorStep[] {
   const details = new UnreadDetails();
   const doubts = texts.flatMap((text) => [...states.add(text), ...details.add(text)]);
   const absent = fields.isExporter ? [...doubts, ...absentFields(messages)] : [];
+
   return [...mistakes, ...absent].map((remark) => ({
     step: "fields",
     verdict: "noted",

@@ -28,8 +28,10 @@ export function probeTargetOf(url: string, baseUrl: string): ProbeTarget {
 }
 
 export async function checkName({ host, baseUrl }: ProbeTarget): Promise<DoctorStep> {
-  if (isIP(host) !== 0)
+  if (isIP(host) !== 0) {
     return { step: "name", verdict: "good", found: `${host} is an IP address.` };
+  }
+
   try {
     const all = await lookup(host, { all: true });
     const addresses = all.slice(0, ADDRESSES_SHOWN).map(({ address }) => address);
@@ -45,8 +47,9 @@ export async function checkPort({ host, port, baseUrl }: ProbeTarget): Promise<D
   const socket = connect({ host, port });
   const error = await untilEvent(socket, "connect");
   socket.destroy();
-  if (error !== undefined)
+  if (error !== undefined) {
     return { step: "port", verdict: "bad", ...connectionProblemOf(error, baseUrl) };
+  }
   const took = Math.round(performance.now() - began);
   return { step: "port", verdict: "good", found: `Port ${port} is open (${took} ms).` };
 }
@@ -61,19 +64,23 @@ export async function checkCertificate(target: ProbeTarget): Promise<DoctorStep>
   const certificate = error === undefined ? socket.getPeerCertificate() : undefined;
   const why = socket.authorizationError as Error | string | null | undefined;
   socket.destroy();
+
   if (error !== undefined || certificate === undefined) {
     const problem = connectionProblemOf(error ?? new Error("no certificate"), baseUrl);
     return { step: "certificate", verdict: "bad", ...problem };
   }
+
   if (why != null) {
     const reason = displayText(typeof why === "string" ? why : why.message, 80);
     const found = `The certificate of ${baseUrl} is not trusted: ${reason}.`;
     const advice = certificateAdvice(reason);
     return { step: "certificate", verdict: "bad", found, advice };
   }
+
   const days = Math.floor((Date.parse(certificate.valid_to) - Date.now()) / DAY_MS);
   const found = `The certificate is trusted and valid for ${countOf(days, "more day")}.`;
   if (days >= SOON_DAYS) return { step: "certificate", verdict: "good", found };
+
   return { step: "certificate", verdict: "noted", found, advice: "Renew it soon." };
 }
 

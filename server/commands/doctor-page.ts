@@ -22,9 +22,12 @@ export async function checkPage(
     const advice = `Let the exporter ignore the URL's query, and allow the Origin ${origin}.`;
     return { step, verdict: "noted", found, advice };
   }
+
   const { found, advice } = test.problem;
-  if (test.access === "none")
+  if (test.access === "none") {
     return { step, verdict: "noted", found: `A further connection failed: ${found}`, advice };
+  }
+
   const relay = `Run raftglass ${shellAddress(url)}, which relays the stream to its own page.`;
   return { step, verdict: "noted", found, advice: `${relay} ${advice}` };
 }

@@ -16,16 +16,20 @@ export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Pro
   await probe.waitUntil(() => probe.frameCount > 0, waitMs);
   const [first] = probe.frames;
   if (first === undefined) return nothingCame(probe, waitMs);
+
   const after = formatDuration(duration(performance.now() - began));
   if (typeof first === "number") {
     return bad(`Received a binary frame of ${first} bytes.`, "Messages must be JSON in UTF-8.");
   }
+
   const [decoded] = decode(first);
   if (decoded === undefined) return bad("Received an empty batch.", "Send a state first.");
+
   if (!decoded.ok) {
     const { sentence } = decoded.error;
     return bad(sentence, "docs/reference/export-api.md describes the messages.");
   }
+
   const { value } = decoded;
   if (isEmptyState(value)) {
     return {
@@ -35,11 +39,13 @@ export async function checkFirstFrame(probe: ExporterProbe, waitMs: number): Pro
       advice: "Nodes will appear as later messages mention them.",
     };
   }
+
   if (value.type === "state") {
     const nodes = countOf(value.nodes.length, "node");
     const found = `A state with ${nodes}, after ${after}.`;
     return { step: "first frame", verdict: "good", found };
   }
+
   const what = value.type === "event" ? "an event" : "a nodechange";
   return {
     step: "first frame",
@@ -60,6 +66,7 @@ function nothingCame({ closedWith, hasInvalidText }: ExporterProbe, waitMs: numb
     const { found } = closeProblem(code, words, "It");
     return bad(`${found} It had sent nothing.`, closeAdvice(code) ?? "Check the exporter's log.");
   }
+
   return {
     step: "first frame",
     verdict: "noted",
@@ -110,6 +117,7 @@ export function checkDialect({ frames, hasInvalidText }: ExporterProbe): DoctorS
     const advice = "raftglass check lists them, with the reasons.";
     return { step: "dialect", verdict: "bad", found, advice };
   }
+
   if (messages.every(isEmptyState)) {
     const advice = "The cluster may be idle: try a longer --wait.";
     return {
@@ -119,6 +127,7 @@ export function checkDialect({ frames, hasInvalidText }: ExporterProbe): DoctorS
       advice,
     };
   }
+
   return { step: "dialect", verdict: "good", found: `${words}, in ${count}.` };
 }
 
@@ -145,6 +154,7 @@ export async function checkPing(probe: ExporterProbe): Promise<DoctorStep> {
   if (took !== undefined) {
     return { step: "ping", verdict: "good", found: `It answered after ${Math.round(took)} ms.` };
   }
+
   return {
     step: "ping",
     verdict: "noted",
@@ -164,21 +174,26 @@ export async function checkSecondClient(
     const advice = "It serves only one viewer: put raftglass relay in front of it.";
     return { step, verdict: "noted", found: opened.problem.found, advice };
   }
+
   const second = opened.probe;
   const before = first.frameCount;
+
   // The second viewer's first frame is a state, which doesn't count.
   await Promise.all([
     first.waitUntil(() => first.frameCount > before, waitMs),
     second.waitUntil(() => second.frameCount > 1, waitMs),
   ]);
+
   second.close();
   if (first.frameCount > before) {
     return { step, verdict: "good", found: "Both viewers receive the stream." };
   }
+
   if (second.frameCount > 1) {
     const found = "The second viewer took over the stream: it serves one at a time.";
     return { step, verdict: "noted", found, advice: "Put raftglass relay in front of it." };
   }
+
   const found = "Inconclusive: neither viewer received anything.";
   return { step, verdict: "noted", found, advice: "Try with a longer --wait." };
 }
@@ -193,6 +208,7 @@ export async function checkWithoutOrigin(url: string, stop: AbortSignal): Promis
       found: "It also accepts clients without an Origin header.",
     };
   }
+
   return {
     step: "no origin",
     verdict: "noted",

@@ -25,15 +25,18 @@ async function exporter({
     autoPong: pongs,
     verifyClient: ({ origin }: { origin?: string }) => !refusesNoOrigin || origin !== undefined,
   });
+
   onTestFinished(() => {
     for (const viewer of server.clients) viewer.terminate();
     server.close();
   });
+
   const others: WebSocket[] = [];
   server.on("connection", (viewer) => {
     serve(viewer, others);
     others.push(viewer);
   });
+
   await new Promise((resolve) => server.once("listening", resolve));
   const address = server.address();
   return `ws://127.0.0.1:${typeof address === "object" && address !== null ? address.port : 0}`;
@@ -62,11 +65,13 @@ async function examine(url: string, ...words: readonly string[]): Promise<Examin
     readonly good: boolean;
     readonly steps: readonly { step: string; verdict: string; found: string; advice?: string }[];
   };
+
   expect(report.good).toBe(code === 0);
   // What is not good has a next step.
   for (const { verdict, advice } of report.steps) {
     expect(advice === undefined).toBe(verdict === "good");
   }
+
   const steps = report.steps.map(({ step, verdict, found }) => [step, `${verdict}: ${found}`]);
   return { code, steps: Object.fromEntries(steps) as Record<string, string> };
 }
@@ -78,6 +83,7 @@ describe("raftglass doctor", () => {
     const url = addressIn(await exporting.firstOutput, "ws");
     const { code, steps } = await examine(url, "--second-client", "--wait", "30");
     expect(code).toBe(0);
+
     expect(steps).toEqual({
       name: "good: 127.0.0.1 is an IP address.",
       port: expect.stringMatching(/^good: Port \d+ is open \(\d+ ms\)\.$/) as string,
@@ -103,8 +109,10 @@ describe("raftglass doctor", () => {
         repeat(viewer, NESTED);
       },
     });
+
     const { code, steps } = await examine(url, "--second-client", "--wait", "2");
     expect(code).toBe(0);
+
     expect(steps).toMatchObject({
       "first frame": "noted: The first message is an event, not a state.",
       dialect: expect.stringContaining(
@@ -125,8 +133,10 @@ describe("raftglass doctor", () => {
         viewer.send(FLAT);
       },
     });
+
     const { steps } = await examine(url);
     expect(Object.keys(steps)).not.toContain("second client");
+
     // In turn: one that looks, one with the page's Origin, and one without any.
     expect(viewers).toBe(3);
   });
@@ -183,6 +193,7 @@ describe("raftglass doctor", () => {
         }, 300);
       },
     });
+
     expect((await runCommand(["doctor", url])).out).toContain(found);
   });
 
@@ -214,8 +225,10 @@ describe("raftglass doctor", () => {
       socket.on("error", () => {});
       socket.end("SSH-2.0\r\n");
     });
+
     onTestFinished(() => void web.close());
     onTestFinished(() => void mute.close());
+
     const ports = await Promise.all(
       [web, mute].map(
         (server) =>
@@ -227,13 +240,16 @@ describe("raftglass doctor", () => {
           }),
       ),
     );
+
     const gone = await startRefusingServer(500);
     await gone.close();
     const closed = await examine(gone.url);
+
     expect([closed.code, closed.steps["port"]]).toEqual([
       4,
       `bad: Nothing listens at ${gone.url}.`,
     ]);
+
     expect(Object.keys(closed.steps)).toEqual(["name", "port"]);
     const wrong = await examine(`ws://127.0.0.1:${ports[0]}`);
     expect(wrong.steps["handshake"]).toContain("bad: ws://127.0.0.1");

@@ -37,14 +37,20 @@ export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<E
     steps.push(next.value);
     if (flags.json !== true) for (const line of formatStep(next.value)) io.out(line);
   }
+
   // Ending the generator closes its open connection. A step that is running ends by itself.
   void all.return(undefined);
   const isStopped = io.stop.aborted;
   const isBad = steps.some(({ verdict }) => verdict === "bad");
   const good = !isStopped && !isBad;
-  if (flags.json === true) io.out(JSON.stringify({ url: place, good, steps }));
-  else if (isStopped) io.out("Stopped before all checks were done.");
-  else io.out(isBad ? "Something is wrong: see above." : conclusion(steps));
+  if (flags.json === true) {
+    io.out(JSON.stringify({ url: place, good, steps }));
+  } else if (isStopped) {
+    io.out("Stopped before all checks were done.");
+  } else {
+    io.out(isBad ? "Something is wrong: see above." : conclusion(steps));
+  }
+
   if (isStopped) return EXIT.failed;
   return isBad ? EXIT.wrong : EXIT.done;
 }
@@ -54,8 +60,9 @@ export async function doctor(url: string, flags: DoctorFlags, io: Io): Promise<E
  * and the page is admitted.
  */
 function conclusion(steps: readonly DoctorStep[]): string {
-  if (!steps.some(({ step, verdict }) => step === "dialect" && verdict === "good"))
+  if (!steps.some(({ step, verdict }) => step === "dialect" && verdict === "good")) {
     return "No step failed, but it has sent nothing that Raftglass could show.";
+  }
   return steps.some(({ step }) => step === "page")
     ? "Its messages are fine, but a page doesn't get them directly: see the step “page”."
     : "Raftglass can show it.";
@@ -73,6 +80,7 @@ async function* examine(
     yield step.step === "port" && step.verdict === "bad" ? withLogAdvice(step, target.host) : step;
     if (step.verdict === "bad") return undefined;
   }
+
   const origin = flags.origin ?? pageOriginOf(url);
   const opened = await openProbe(url, origin, stop);
   if ("problem" in opened) {
@@ -85,6 +93,7 @@ async function* examine(
     if (without.verdict === "good") yield without;
     return undefined;
   }
+
   const { probe } = opened;
   let isOpen: boolean;
   let isSound: boolean;
@@ -96,6 +105,7 @@ async function* examine(
     isSound = first.verdict !== "bad";
     const isExplained = probe.frameCount > 0 || probe.hasInvalidText || probe.closedWith?.words;
     yield isExplained ? first : withLogAdvice(first, target.host);
+
     if (probe.frameCount > 0) {
       await collectFrames(probe, flags.wait * 1_000);
       const dialect = checkDialect(probe);
@@ -103,14 +113,17 @@ async function* examine(
       yield dialect.verdict === "noted" ? withLogAdvice(dialect, target.host) : dialect;
       yield* checkFields(probe);
     }
+
     isOpen = probe.closedWith === undefined;
     if (isOpen) yield await checkPing(probe);
+
     if (isOpen && flags.secondClient === true) {
       yield await checkSecondClient(probe, await openProbe(url, origin, stop), flags.wait * 1_000);
     }
   } finally {
     probe.close();
   }
+
   const page = isSound ? await checkPage(url, stop, flags.origin) : undefined;
   if (page !== undefined) yield page;
   if (isOpen) yield await checkWithoutOrigin(url, stop);

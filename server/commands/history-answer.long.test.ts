@@ -48,12 +48,14 @@ describe("of a full disk", () => {
     const { elections } = JSON.parse(await printed(logs, "--json", "-o", file)) as {
       elections: readonly object[];
     };
+
     expect(elections.at(-1)).toMatchObject({
       reason: "m1, then the leader, crashed at 02:06:48 because its disk is full.",
       confidence: "proven",
       cause: "stopped",
       culprit: "m1",
     });
+
     const recording = await readFile(file, "utf8");
     expect(recording).toContain('"The cluster started"');
     expect(recording).toContain('"m1 crashed: disk full"');
@@ -101,10 +103,12 @@ it("churn is one paragraph, and --json keeps its elections", async () => {
     etcdLine(20 * index, `${winner} became candidate at term ${index + 2}`),
     etcdLine(20 * index + 2, `${winner} became leader at term ${index + 2}`),
   ]);
+
   const history = /History: (.*) Leaders:/.exec(unwrapped((await piped(log.join(""))).out))?.[1];
   expect(history).toMatch(
     /won in term 2\. No earlier [^.]*\. 10:00:20.000 4 elections with a winner, until 10:01:20\. \w+ won 2 times and/,
   );
+
   expect(JSON.parse((await piped(log.join(""), "--json")).out)).toHaveProperty(
     "elections.length",
     5,
@@ -158,6 +162,7 @@ describe("when nothing is recognised", () => {
   it("the warnings near the trouble are shown, the new ones first", async () => {
     const old = [10, 150, 160, 170].map((at) => warning(at, `lease ${at} not found`));
     const fresh = [190, 191].map((at) => warning(at, `accept4 failed; retrying in ${at}ms`));
+
     expect((await piped(change(...old, ...fresh))).out).toContain(
       [
         "lost the lead at 10:03:20. Raftglass doesn't recognise the cause.",
@@ -206,11 +211,13 @@ describe("when nothing is recognised", () => {
 describe("a recording without problems has those that its roles show", () => {
   type Report = readonly [uuid: string, state: string, term?: number];
   const node = ([uuid, state, term]: Report) => ({ uuid, state, ...(term && { raft: { term } }) });
+
   const START: readonly Report[] = [
     ["a", "leader", 1],
     ["b", "follower", 1],
     ["c", "follower", 1],
   ];
+
   const lead = (old: string, next: string, term: number): readonly Report[] => [
     [old, "follower", term],
     [next, "leader", term],
@@ -253,16 +260,19 @@ describe("a recording without problems has those that its roles show", () => {
         data: { action: "update", node: node(each) },
       })),
     ];
+
     const { status, problems } = JSON.parse(
       (await piped(JSON.stringify(messages), "--json")).out,
     ) as {
       status: { state: string };
       problems: { kind: string; members: string[]; untilMs?: number }[];
     };
+
     const found = problems.map(
       ({ kind, members, untilMs }) =>
         `${kind}:${members.join()}${untilMs === undefined ? "" : " ended"}`,
     );
+
     expect([status.state, found.join(" ")]).toEqual([state, expected]);
   });
 });

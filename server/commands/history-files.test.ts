@@ -23,6 +23,7 @@ describe("a folder", () => {
       readonly members: readonly { readonly files: readonly string[] }[];
       readonly skipped?: readonly string[];
     };
+
   const linksTo = async (logs: string): Promise<string> => {
     const folder = await folderOf({});
     for (const name of readdirSync(logs)) symlinkSync(join(logs, name), join(folder, name));
@@ -49,12 +50,14 @@ describe("a folder", () => {
       symlinkSync("nowhere", join(folder, "gone.log"));
       symlinkSync("..", join(folder, "up"));
       execFileSync("mkfifo", [join(folder, "pipe")]);
+
       expect((await jsonOf(folder)).skipped).toEqual([
         `${folder}/gone.log was skipped. It is a link to no file.`,
         `${folder}/loop was skipped. It is a link to no file.`,
         `${folder}/pipe was skipped. It is a pipe, a socket or a device.`,
         `${folder}/up was skipped. It is a link to a folder around this one.`,
       ]);
+
       expect(unwrapped((await runCommand(["history", folder])).out)).toContain(
         "gone.log was skipped.",
       );
@@ -62,6 +65,7 @@ describe("a folder", () => {
         '"notes":["gone.log was',
       );
       const { out } = await runCommand(["history", folder, "--markdown"]);
+
       expect([out.includes("It is a link to no file."), out.includes(folder)]).toEqual([
         true,
         false,
@@ -100,6 +104,7 @@ describe("the recording that history writes", () => {
         "Jan  5 10:00:00 a etcd[7]: a1000000000000a1 did something new at term 1\n" +
         "Jan  5 10:00:01 a etcd[7]: a1000000000000a1 became leader at term 2\n",
     });
+
     const file = join(folder, "a.jsonl");
     await runCommand(["history", join(folder, "a.log"), "--output", file]);
     const { out } = await runCommand(["history", file]);
@@ -116,12 +121,14 @@ describe("the recording that history writes", () => {
     "stories",
     "truths",
   ]);
+
   const foldersIn = (folder: string): readonly string[] =>
     readdirSync(folder, { withFileTypes: true })
       .filter((entry) => entry.isDirectory())
       .flatMap(({ name }) =>
         COLLECTIONS.has(name) ? foldersIn(join(folder, name)) : [join(folder, name)],
       );
+
   /** These clusters did break Raft's rules: they were restored, emptied or forced. */
   const BROKEN = new Set([
     "outages/consul-1.7.3-cuts",
@@ -133,6 +140,7 @@ describe("the recording that history writes", () => {
     "repaired/etcd-other-cluster",
     "repaired/etcd-split-brain-alone",
   ]);
+
   const names = foldersIn(LOGS).map((folder) => relative(LOGS, folder).replaceAll("\\", "/"));
 
   it.each(names)("passes check, and names no folder: %s", { tags: "long" }, async (name) => {

@@ -27,11 +27,13 @@ function recordingWith(
   const evidence = [{ file: text, line: 1, text, note: text }];
   const problem = { id: "p", kind: "crash", effect: "no-vote", members: ["b"], from: 0 };
   const election = { id: "e", type: "election", at: 0, node: "a", reason: text, evidence };
+
   const nodes = [
     { uuid: "a", commonName: text, state: "leader" },
     { uuid: "b", commonName: `${text}2`, state: "inactive", addr: `${text}:80` },
     { uuid: "c", state: "follower" },
   ];
+
   return JSON.stringify({
     type: "state",
     data: { nodes, origin: { kind: text } },
@@ -66,6 +68,7 @@ function markupIn(markdown: string): string {
     if (ticks?.startsWith(fence) === true && rest?.trim() === "") fence = undefined;
     return false;
   });
+
   expect(fence).toBeUndefined();
   return outside
     .flatMap((line) => (line.startsWith("|") ? line.split("|") : line))

@@ -78,17 +78,21 @@ describe("a recording", () => {
       const input = Readable.from([HEADER + linesOf(messages)]);
       return JSON.parse((await runCommand(["status", "-", "--json"], { input })).out);
     };
+
     const calls = ["b", "c"].map((to) => event("a", to, "heartbeat"));
     const replies = ["b", "c"].map((from) => event(from, "a", "heartbeat-reply"));
     const rounds = (round: readonly object[]) => [LED, ...Array.from({ length: 20 }, () => round)];
+
     expect(await statusOf(rounds(calls))).toMatchObject({
       verdict: "healthy",
       unchecked: ["majority", "replies", "logs", "commits"],
     });
+
     expect(await statusOf(rounds([...calls, ...replies]))).toMatchObject({
       verdict: "healthy",
       unchecked: ["logs", "commits"],
     });
+
     expect(await statusOf(CRASH)).not.toHaveProperty("unchecked");
   });
 
@@ -153,6 +157,7 @@ describe("a recording", () => {
   it("gets no time of day that it does not have", async () => {
     const { out, err } = await piped(JSON.stringify(CRASH, undefined, 2));
     expect(err).toContain("100 ms apart");
+
     expect(out.split("\n")).toEqual([
       DEGRADED,
       "The last message came at 0.4 s; the recording has no time of day.",
@@ -204,6 +209,7 @@ describe("a recording", () => {
   const next = node("b", "leader", 2);
   const third = node("c", "follower", 2);
   const BETWEEN_POLLS = "proven: a went down while it was leader. b was elected.";
+
   it.each([
     ["a leader that comes back", [change("a", "inactive", 1), change("a", "leader", 1)], []],
     ["a crash between two polls", [state(down, next, third)], [BETWEEN_POLLS]],
@@ -248,6 +254,7 @@ describe("a recording", () => {
         "",
       ),
     ) as History;
+
     const { elections } = await jsonOf(gunzipSync(readFileSync(file)));
     expect(elections.map(({ winner }) => winner)).toEqual(["etcd-a", "etcd-b"]);
     expect(elections[1]).toHaveProperty("evidence.0.file", "etcd-a.log");

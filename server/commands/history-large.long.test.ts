@@ -20,9 +20,11 @@ async function historyOf(members: number, peers: number) {
         error: "i/o timeout",
       });
     });
+
     const elected = etcdLine(1, `raft.node: ${idOf(own)} elected leader ${idOf(0)} at term 2`);
     return [`m${own}.log`, elected + complaints.join("\n")] as const;
   });
+
   return runCommand(["history", await folderOf(Object.fromEntries(logs)), "--json"]);
 }
 

@@ -25,11 +25,13 @@ it("lost messages make one problem with its sides, which ends with the losses", 
     );
     lines.push(...events.map((event) => `[${second * 1_000},${event}]`));
   }
+
   const { problems } = await historyOf(lines.join("\n"));
   const sides = [
     ["A", "B"],
     ["C", "D", "E"],
   ];
+
   expect(problems).toMatchObject([{ sides, fromMs: 6_000, untilMs: 21_000 }]);
 });
 
@@ -49,11 +51,13 @@ it("the cut that an earlier bridge saw outlasts the leader", async () => {
     readRun("../../support/bridge/recordings/split-then-leader-dies").text,
   );
   expect(status).toMatchObject({ state: "no-leader" });
+
   expect(problems[0]).toMatchObject({
     sides: [
       ["m1", "m2"],
       ["m3", "m4", "m5"],
     ],
   });
+
   expect(problems.filter(({ until }) => until !== undefined)).toEqual([]);
 });

@@ -61,10 +61,12 @@ describe("one story in every format", () => {
     `${a} 2 10:00:01.206 10:00:08.400`,
     `${b} 3 10:00:08.407`,
   ];
+
   const seconds = (a: string, b: string): readonly string[] => [
     `${a} 2 10:00:01.000 10:00:08.000`,
     `${b} 3 10:00:08.000`,
   ];
+
   it.each<[string, readonly string[]]>([
     ["etcd-3.3-capnslog", exact("etcd-a", "etcd-b")],
     ["etcd-3.3-journald-short", seconds("node-a", "node-b")],
@@ -97,6 +99,7 @@ it("says why the second leader was elected, who voted, and which lines say so", 
   const { elections } = await historyOf(join(SAMPLES, "etcd-3.5-json"));
   const [first, second] = elections;
   expect(first).toMatchObject({ winner: "etcd-a", confidence: "proven" });
+
   expect(second).toMatchObject({
     term: 3,
     candidates: ["etcd-b"],
@@ -108,6 +111,7 @@ it("says why the second leader was elected, who voted, and which lines say so", 
     confidence: "probable",
     evidence: [{ line: 11 }, { line: 12 }],
   });
+
   expect(second?.reason).toMatch(/^etcd-a probably stopped \(.+\)\.$/);
 });
 
@@ -125,6 +129,7 @@ describe("files as people save them", () => {
     onTestFinished(() => rm(folder, { recursive: true, maxRetries: 5 }));
     return folder;
   };
+
   const names = ["etcd-a.log", "etcd-b.log", "etcd-c.log"];
   const sample = (name: string): string =>
     readFileSync(join(SAMPLES, "etcd-3.5-json", name), "utf8");
@@ -167,6 +172,7 @@ describe("files as people save them", () => {
       });
       await writeFile(join(folder, name), moved);
     }
+
     const history = await historyOf(folder);
     const [, b] = history.members;
     expect(Math.abs((b?.clockOffsetMs ?? 0) - 37_500)).toBeLessThanOrEqual(b?.clockErrorMs ?? 0);
@@ -207,21 +213,25 @@ it("answers for all regions of TiKV, and for one with --group or in the older JS
   const line = (second: number, words: string, region: number): string =>
     `[2026/01/05 10:00:0${second}.000 +08:00] [INFO] [raft.rs:1177] ["became ${words}"] ` +
     `[term=8] [raft_id=5] [region_id=${region}]\n`;
+
   const text = [
     line(1, "leader at term 7", 2),
     line(2, "leader at term 8", 4),
     line(3, "follower at term 9", 4),
     line(4, "leader at term 10", 4),
   ];
+
   const run = async (...flags: string[]): Promise<string> =>
     (await runCommand(["history", "-", ...flags], { input: Readable.from([text.join("")]) })).out;
   expect(await run()).toContain("Both regions have a leader, but these lines are from only one");
+
   expect(JSON.parse(await run("--json"))).toMatchObject({
     status: { sentence: "Both regions have a leader, but these lines are from only one server." },
     group: "region 4",
     otherGroups: ["region 2"],
     leaders: [{ term: 8 }, { term: 10 }],
   });
+
   const out = await run("--group", "region 4");
   expect(out).toContain("UTC on 2026-01-05. This is about the group region 4.");
   expect(out).toContain("term 8: 02:00:02.000 to 02:00:03.000");
@@ -232,11 +242,13 @@ it("calls a slow disk the probable cause, not the proven one", async () => {
   const line = (second: string, msg: string, more = {}): string =>
     `${JSON.stringify({ level: "info", ts: `2026-01-05T10:00:${second}Z`, msg, ...more })}\n`;
   const vote = "[logterm: 2, index: 9, vote: 0] cast MsgVote for b2000000000000b2 [logterm: 2]";
+
   const text = [
     line("01.000", "a1000000000000a1 became leader at term 2"),
     line("20.000", "slow fdatasync", { took: "2.6s" }),
     line("21.000", `a1000000000000a1 ${vote} at term 3`),
   ].join("");
+
   const { out } = await runCommand(["history", "-"], { input: Readable.from([text]) });
   expect(out.replaceAll(/\s+/g, " ")).toMatch(
     /was blocked on its disk for 2\.6 s, which is probably the cause/,

@@ -85,20 +85,29 @@ export async function withHistory(
   use: HistoryUse,
 ): Promise<ExitCode> {
   const { output, force = false, group, kubectl: selector, namespace, context } = flags;
-  if (targets.length === 0 && selector === undefined)
+  if (targets.length === 0 && selector === undefined) {
     return exitWith(io, "Name logs, a recording, an exporter, or --kubectl SELECTOR.", EXIT.usage);
-  if (flags.json === true && flags.markdown === true)
+  }
+
+  if (flags.json === true && flags.markdown === true) {
     return exitWith(io, "Choose --json or --markdown, not both.", EXIT.usage);
-  if (output !== undefined && !force && existsSync(output))
+  }
+
+  if (output !== undefined && !force && existsSync(output)) {
     return exitWith(io, `${output} is there already. Add --force to replace it.`);
+  }
+
   const addresses = use.ask ? undefined : addressesAmong(targets);
   const urls = addresses && exporterUrls(addresses);
-  if (urls?.ok === false)
+  if (urls?.ok === false) {
     return use.notFound
       ? use.refuse({ sentence: use.notFound })
       : exitWith(io, urls.error, EXIT.usage);
+  }
+
   const noting = use.onNote ? { ...io, err: use.onNote, isMerged: false } : io;
   const announce = use.onNote && ((text: string) => io.progress?.(text));
+
   const ask: HistoryUse["ask"] = urls
     ? async () => {
         const heard = await listenToExporters(urls.value, flags.for, noting, announce);
@@ -106,16 +115,20 @@ export async function withHistory(
       }
     : use.ask;
   if (ask !== undefined && group !== undefined) return exitWith(io, ONLY_LOGS);
+
   // The output may replace the input, which must then be copied first.
   const readsInPlace = output === undefined;
   const opened = await (selector === undefined
     ? (ask?.() ?? openFiles(targets, { ...io, readsInPlace }))
     : openPods({ selector, namespace, context }, noting));
   if (!opened.ok) return use.refuse(opened.error);
+
   // The answer repeats these notes, so omit them on stderr if it goes to the same place as stdout.
   const twice = "logs" in opened.value ? (opened.value.logs.skipped ?? []) : opened.value.notes;
-  for (const note of opened.value.notes)
+  for (const note of opened.value.notes) {
     if (noting.isMerged !== true || !twice.includes(note)) noting.err(note);
+  }
+
   io.progress?.("Working out the history");
   const finish = async (found: Result<HistoryForms, string>): Promise<ExitCode> => {
     if (!found.ok) return use.refuse({ sentence: found.error });
@@ -129,6 +142,7 @@ export async function withHistory(
     io.saveMemory?.();
     return finish(ofLogs(opened.value.logs, group, opened.value.isPartial));
   }
+
   try {
     if (group !== undefined) return exitWith(io, ONLY_LOGS);
     // Ctrl-C ends the listening, and the history is still printed.
@@ -159,10 +173,12 @@ function refuse({ sentence, logs }: FilesFailure, flags: HistoryFlags, io: Io): 
   io.err(sentence);
   const found = logs && warningsOf(logs);
   if (found === undefined) return EXIT.failed;
+
   const lines =
     flags.markdown === true
       ? warningsMarkdown(found)
       : [...warningLines(found), ...checkLines(found)];
+
   // With --json, stdout has JSON or nothing.
   for (const line of lines) io[flags.json === true ? "err" : "out"](line);
   return EXIT.failed;
@@ -176,9 +192,11 @@ function ofLogs(
   const found = group === undefined ? wholeHistoryOf(logs) : historyOf(logs, group);
   const groups = found.groups.map(({ name }) => name);
   if (group !== undefined && !groups.includes(group)) return fail(noSuchGroup(group, groups));
+
   const report = reportOfLogs(found, logs);
   // The history of a single group, for the JSON fields that can't describe several.
   const single = (): LogHistory => (found.allGroups ? historyOf(logs) : found);
+
   return ok({
     report,
     input: { isPartial, unreadLines: logs.unreadCount },
@@ -219,8 +237,11 @@ async function ofRecording(
   const read = await readEntries(name, stored, stop, (entry) => stream.add(entry));
   if (!read.ok) return read;
   if (stream.messages === 0) return fail("No message can be read. raftglass check says why.");
-  if (stream.isFull)
+
+  if (stream.isFull) {
     io.err("There is too much for one history: some elections or reasons are left out.");
+  }
+
   const report = reportOfRecording(stream);
   return ok({
     report: { ...report, notes: [...report.notes, ...notes] },
@@ -254,6 +275,7 @@ async function save(
   } catch (error) {
     return `${output} can't be written: ${reasonOf(error)}`;
   }
+
   io.err(`Wrote ${output}. Open it in the page, or play it: raftglass play ${output}`);
   return undefined;
 }
@@ -266,18 +288,26 @@ async function print(
   const answer = answerOf(found.report);
   if (json) {
     const parts = jsonParts({ ...answerJson(answer), ...found.json() });
-    if (io.outInParts === undefined) io.out([...parts].join(""));
-    else await io.outInParts(parts);
-  } else if (markdown) await outAll(answerMarkdown(answer, WRITER), io);
-  else {
+    if (io.outInParts === undefined) {
+      io.out([...parts].join(""));
+    } else {
+      await io.outInParts(parts);
+    }
+  } else if (markdown) {
+    await outAll(answerMarkdown(answer, WRITER), io);
+  } else {
     const { headline, lines } = answerLines(answer);
     for (const line of headline) io.out(line, { isBold: io.isTerminal === true });
     await outAll(lines, io);
   }
+
   return EXIT.done;
 }
 
 async function outAll(lines: Iterable<string>, io: Io): Promise<void> {
-  if (io.outAll === undefined) for (const line of lines) io.out(line);
-  else await io.outAll(lines);
+  if (io.outAll === undefined) {
+    for (const line of lines) io.out(line);
+  } else {
+    await io.outAll(lines);
+  }
 }

@@ -29,6 +29,7 @@ test("a stale read with true clocks counts under the earlier lease, and is point
 test("each link gets a line, after what stands before it", async () => {
   const [exercise] = EXERCISES;
   if (exercise === undefined) throw new Error("there are exercises");
+
   const solved = `${PAGE}${exercise.id}/${encodeRun(solve(exercise)).replace(/\*$/, "e")}`;
   const { code, out, err } = await judged(
     [
@@ -40,6 +41,7 @@ test("each link gets a line, after what stands before it", async () => {
       `${PAGE}nothing/x`,
     ].join("\n"),
   );
+
   expect(out.split("\n")).toEqual([
     expect.stringMatching(/^Ann Lee: another-leader: done at \d\.\d s$/),
     "Bob: another-leader: not done. S1 leads, not S3.",
@@ -48,6 +50,7 @@ test("each link gets a line, after what stands before it", async () => {
     expect.stringMatching(/^no-leader: does not count\. This is not the text of a run/),
     "nothing: does not count. There is no such exercise.",
   ]);
+
   expect(err).toBe("1 of 6 done.");
   expect(code).toBe(4);
 });
@@ -96,16 +99,19 @@ const linkTo = (run: Run): string => `${PAGE}lost-write/${encodeRun(run)}`;
 test("identical runs are pointed out, whatever follows Done; untouched ones are not", async () => {
   const untouched = `${PAGE}lost-write/${encodeRun(startOf(LOST_WRITE))}`;
   const later = { at: SOLVED.until, action: { type: "autopilot", on: true } } as const;
+
   const longer = linkTo({
     ...SOLVED,
     actions: [...SOLVED.actions, later],
     until: SOLVED.until + 1,
   });
+
   const other = linkTo({ ...SOLVED, actions: SOLVED.actions.slice(0, -1) });
   const { err } = await judged(
     `Week 3\nAnn: ${linkTo(SOLVED)}\nBob: ${longer}\nCem: ${other}\nCem: ${other}\n` +
       `Dia: ${untouched}\nEli: ${untouched}`,
   );
+
   expect(err.split("\n")).toEqual([
     "Skipped line 1: found neither a student nor a link.",
     "Identical runs of lost-write: Ann and Bob.",
@@ -124,6 +130,7 @@ test("a disguised copy is pointed out, as is an action that needs an old link", 
     `Ann: ${link(3, "'write',1,'x','A'")}\nBob: ${link(3, "'write',1,'x','B'")}`,
   );
   expect(copies.err).toBe("Similar runs of two-leaders: Ann and Bob.\n2 of 2 done.");
+
   expect((await judged(`Cem: ${link(2, "'loss',10")}`)).err).toBe(
     "The two-leaders run of Cem counts only because its link has version 2. " +
       "This exercise does not allow random message loss.\n1 of 1 done.",
@@ -138,10 +145,12 @@ function played(id: string, ...own: readonly (readonly [number, Action])[]): str
       "the exercise",
     ),
   );
+
   const actions = [
     ...start.actions,
     ...own.map(([at, action]) => ({ at: start.until + at, action })),
   ];
+
   return `${PAGE}${id}/${encodeRun({ ...start, actions, until: 60_000_000 })}`;
 }
 
@@ -167,11 +176,13 @@ test("--json prints an object for each student", async () => {
   const input = Readable.from([lines]);
   const { code, out } = await runCommand(["sim", "--judge", "-", "--json"], { input });
   const done = { exercise: "lost-write", verdict: "done", doneAtMs: 2_907.056 };
+
   expect(out.split("\n").map((line) => JSON.parse(line) as unknown)).toMatchObject([
     { line: 1, name: "Ann", ...done, reason: null, sameRunAs: [2] },
     { line: 2, name: "Bob", ...done, sameRunAs: [1] },
     { line: 3, name: "Fay", exercise: "no-leader", verdict: "no-run", doneAtMs: null },
   ]);
+
   expect(code).toBe(4);
 });
 

@@ -37,6 +37,7 @@ interface MarkedHandIn {
 export async function judgeExercises(path: string, isJson: boolean, io: Io): Promise<ExitCode> {
   const read = await readBytes(path, io);
   if (!read.ok) return exitWith(io, read.error);
+
   const { handIns, skipped } = readHandIns(read.value);
   const marked: MarkedHandIn[] = [];
   for (const handIn of handIns) {
@@ -45,22 +46,26 @@ export async function judgeExercises(path: string, isJson: boolean, io: Io): Pro
     if (!isJson) io.out(lineOf(handIn, one.verdict));
     marked.push(one);
   }
+
   const copies = identicalRuns(marked);
   // JSON is printed only now, because each object lists identical runs, including later ones.
   for (const { handIn, verdict } of isJson ? marked : []) {
     const same = copies.find(({ members }) => members.includes(handIn))?.members ?? [];
     io.out(jsonOf(handIn, verdict, same));
   }
+
   const verdicts = marked.map(({ verdict }) => verdict.type);
   if (verdicts.every((type) => type === "no-run")) {
     return exitWith(io, "No line has a link to the run of an exercise.");
   }
+
   if (skipped.length > 0) {
     const numbers = skipped.slice(0, LISTED_LINES).map(String);
     if (skipped.length > LISTED_LINES) numbers.push(`${skipped.length - LISTED_LINES} more`);
     const lines = `${skipped.length === 1 ? "line" : "lines"} ${listOf(numbers)}`;
     io.err(`Skipped ${lines}: found neither a student nor a link.`);
   }
+
   for (const { exercise, members, actions } of copies) {
     // Actions taken while paused at the start all have time 0, so equal times prove no copying.
     const isInstant = actions.every(({ at }) => at === 0);
@@ -70,11 +75,13 @@ export async function judgeExercises(path: string, isJson: boolean, io: Io): Pro
       : "";
     io.err(`Identical runs of ${exercise}: ${names}.${chance}`);
   }
+
   const remarks = [...marked.flatMap(describeOldAction), ...marked.flatMap(describeLatencyOnly)];
   for (const note of [...describeSimilarRuns(marked), ...remarks]) io.err(note);
   const done = verdicts.filter((type) => type === "done").length;
   for (const note of marked.flatMap(describeOldLease)) io.err(note);
   io.err(`${done} of ${handIns.length} done.`);
+
   return done === handIns.length ? EXIT.done : EXIT.wrong;
 }
 
@@ -113,12 +120,14 @@ function fingerprintsOf(actions: Run["actions"], doneAt: number): readonly strin
   const moments = timed.map(({ at, action }) =>
     [action.type, ...[at, doneAt].map((time) => Math.round(inMilliseconds(time)))].join(),
   );
+
   // Compute the rhythm with and without the actions at time 0, which a copier may not have shifted.
   const rhythms = [actions, timed]
     .filter((some) => new Set(some.map(({ at }) => at)).size >= RHYTHM_MOMENTS)
     .map((some) =>
       some.map(({ at, action }) => `${at - (some[0]?.at ?? 0)} ${action.type}`).join(),
     );
+
   return [...moments, ...rhythms];
 }
 
@@ -137,11 +146,13 @@ function describeSimilarRuns(marked: readonly MarkedHandIn[]): ReadonlySet<strin
       key: `${exercise} ${print}`,
     }));
   });
+
   const notes = [...groupBy(timed, ({ key }) => key).values()].flatMap((same) => {
     const students = new Map(same.map(({ handIn }) => [handIn.name || handIn.line, handIn]));
     if (students.size < 2 || same.every(({ run }) => run === same[0].run)) return [];
     return `Similar runs of ${same[0].exercise}: ${listStudents([...students.values()])}.`;
   });
+
   return new Set(notes);
 }
 
@@ -199,11 +210,15 @@ async function judgeHandIn(handIn: HandIn, stop: AbortSignal): Promise<MarkedHan
   });
   if (typeof link === "string") return mark({ type: "no-run", missing: link });
   if (link.runText === "") return mark({ type: "no-run", missing: NO_RUN });
+
   const exercise = EXERCISES.find((known) => known.id === link.exercise);
-  if (exercise === undefined)
+  if (exercise === undefined) {
     return mark({ type: "refused", reason: "There is no such exercise." });
+  }
+
   const run = decodeRun(link.runText);
   if (!run.ok) return mark({ type: "refused", reason: run.error });
+
   const judge = new Judge(exercise);
   for (;;) {
     const judgement = judge.follow(run.value, EVENTS_AT_ONCE);
@@ -235,6 +250,7 @@ const JSON_VERDICTS = {
 function jsonOf(handIn: HandIn, verdict: HandInResult, same: readonly HandIn[]): string {
   const { line, name, link } = handIn;
   const reason = "reason" in verdict ? verdict.reason : null;
+
   return JSON.stringify({
     line,
     name,

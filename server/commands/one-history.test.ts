@@ -11,11 +11,13 @@ it.each(["consul", "consul-json", "etcd-3.5-json", "nomad", "vault"])(
   async (name) => {
     const logs = fileURLToPath(new URL(`../../tests/fixtures/logs/${name}`, import.meta.url));
     const file = join(await folderOf({}), "run.ndjson");
+
     const leadersIn = async (...args: string[]) => {
       const { out } = await runCommand(["history", ...args]);
       const lines = out.split("\n").filter((line) => !line.includes("one-member cluster"));
       return lines.flatMap((line) => /^ {2}\S+, term \d+: [\d:.]+/.exec(line) ?? []);
     };
+
     const ofLogs = await leadersIn(logs, "-o", file);
     expect(ofLogs.length).toBeGreaterThan(1);
     expect(await leadersIn(file)).toEqual(ofLogs);

@@ -37,6 +37,7 @@ export async function openFiles(
   const { input, stop = new AbortController().signal, nameOf = (path) => path } = options;
   const files = await findLogFiles(paths);
   if (!files.ok) return fail({ sentence: files.error });
+
   const room = roomForFacts();
   const title = paths.map((path) => (path === STDIN ? "stdin" : nameOf(path))).join(", ");
   const sources: InputSource[] = [];
@@ -49,6 +50,7 @@ export async function openFiles(
       const known = refusal ? { file, refusal } : sources.find((source) => source.file === file);
       sources.push(known ?? (await sourceOf(file, input, stop)));
     }
+
     const { onRead, onUnpacked } = trackProgress(sources, options);
     const opened = await openInputs(
       sources.map((source) => {
@@ -60,6 +62,7 @@ export async function openFiles(
       TEXT_FORMATS,
     );
     if (opened.type === "refused") throw new InputError(opened.name, opened.sentence);
+
     if (opened.type === "logs") {
       ahead = readAhead(sources, { ...options, nameOf, room }, onRead);
       const read = await readLogs(opened, new Date().getFullYear(), {
@@ -73,15 +76,19 @@ export async function openFiles(
           spare[0] = buffer;
         },
       });
+
       stop.throwIfAborted();
       const { logs } = read;
       if (logs.facts.length > 0) return ok(read);
+
       return fail({ ...failureOf(title, noRaftError(title, logs)), logs });
     }
+
     const isAlone = options.readsInPlace === true && sources.length === 1;
     recording = await storedLines(opened, isAlone ? sources[0] : undefined);
     stop.throwIfAborted();
     const notes = opened.isCutOff ? [...opened.notes, CUT_OFF] : opened.notes;
+
     return ok({ recording, notes, isPartial: opened.isCutOff || opened.lacksLines });
   } catch (error) {
     recording?.close();
@@ -114,6 +121,7 @@ export async function openBytes(
   });
   if (!opened.ok) return opened;
   if ("recording" in opened.value) return ok(opened.value);
+
   const { logs, notes } = opened.value;
   let recording: StoredBytes | undefined;
   try {
@@ -121,8 +129,9 @@ export async function openBytes(
     const whole = wholeHistoryOf(logs);
     const report = reportOfLogs(whole, logs);
     const told = { status: statusToKeep(report), problems: report.problems };
-    for (const part of recordingParts(whole.allGroups ? historyOf(logs) : whole, logs, told))
+    for (const part of recordingParts(whole.allGroups ? historyOf(logs) : whole, logs, told)) {
       recording.write(Buffer.from(part));
+    }
     return ok({ recording, notes });
   } catch (error) {
     recording?.close();

@@ -82,11 +82,13 @@ it("says which test failed, and what to look at first", async () => {
     { node: "B", applied: 1, command: "\u001B[2Jy", ts: 400 },
     { failed: "apply \u001B[31merror", ts: 500 },
   ];
+
   const out = await checked(lines);
   expect(out).toMatch(
     /\nTestTwo failed at 0\.500 s: apply .*error\n {2}Look first at 0\.400 s: A /,
   );
   expect(out).not.toContain("\u001B");
+
   expect(JSON.parse(await checked(lines, "--json"))).toMatchObject({
     findings: [{ kind: "different-commands", test: "TestTwo", atMs: 400 }],
     tests: [

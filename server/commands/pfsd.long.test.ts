@@ -45,6 +45,7 @@ describe("raftglass pfsd", () => {
     const first = await watch(url);
     await first.received(2);
     const second = await watch(url);
+
     // By then all that was sent to the first has arrived.
     await second.received(2);
     const before = first.texts.length;

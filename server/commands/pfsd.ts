@@ -71,8 +71,10 @@ export async function pfsd(flags: PfsdFlags, io: Io): Promise<ExitCode> {
     stop();
     return EXIT.done;
   }
+
   const guarded = guardFromFlags(flags);
   if (!guarded.ok) return exitWith(io, guarded.error, EXIT.usage);
+
   const guard = guarded.value;
   const opened = await openSimulationExporter({
     ...quirksOf(flags),
@@ -85,6 +87,7 @@ export async function pfsd(flags: PfsdFlags, io: Io): Promise<ExitCode> {
     listenOn: { host, port: flags.exportPort, portOption: "-export-port" },
   });
   if (!opened.ok) return exitWith(io, opened.error);
+
   const { address } = opened.value;
   reportAccess(host, guard, address, io);
   const title = `${countOf(nodes, "node")}, simulated with seed ${seed}`;
@@ -92,7 +95,12 @@ export async function pfsd(flags: PfsdFlags, io: Io): Promise<ExitCode> {
   const sentence = `pfsd exports ${title}, at ${exporter}`;
   announce(io, flags, { exporter, title }, sentence);
   await untilStopped(io.stop);
-  if (flags.closeNormally === true) await opened.value.close(NORMAL_CLOSURE, "");
-  else await opened.value.close(GOING_AWAY, "the exporter was stopped");
+
+  if (flags.closeNormally === true) {
+    await opened.value.close(NORMAL_CLOSURE, "");
+  } else {
+    await opened.value.close(GOING_AWAY, "the exporter was stopped");
+  }
+
   return EXIT.done;
 }

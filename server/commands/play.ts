@@ -22,9 +22,11 @@ export async function play(file: string, flags: PlayFlags, io: Io): Promise<Exit
   const { host, speed, loop = false, start } = flags;
   const guarded = guardFromFlags(flags);
   if (!guarded.ok) return exitWith(io, guarded.error, EXIT.usage);
+
   const guard = guarded.value;
   const listenOn = { host, port: flags.exportPort, portOption: "--export-port" };
   if (file === STDIN) io.err("Reading the recording from stdin until it ends.");
+
   const opened = await openRecordingExporter({
     file,
     openBytes,
@@ -37,6 +39,7 @@ export async function play(file: string, flags: PlayFlags, io: Io): Promise<Exit
     ...(io.input && { input: io.input }),
   });
   if (!opened.ok) return exitWith(io, opened.error);
+
   const exporter = opened.value;
   for (const complaint of exporter.complaints) io.err(complaint);
   reportAccess(host, guard, exporter.address, io);
@@ -45,7 +48,11 @@ export async function play(file: string, flags: PlayFlags, io: Io): Promise<Exit
   const sentence = `Raftglass plays ${title} at ${listening.exporter}`;
   announce(io, flags, listening, sentence);
   const over = await Promise.race([exporter.ended.then(() => true), untilStopped(io.stop)]);
-  if (over === true) await exporter.close(NORMAL_CLOSURE, "end of recording");
-  else await exporter.close(GOING_AWAY, "the exporter was stopped");
+  if (over === true) {
+    await exporter.close(NORMAL_CLOSURE, "end of recording");
+  } else {
+    await exporter.close(GOING_AWAY, "the exporter was stopped");
+  }
+
   return EXIT.done;
 }

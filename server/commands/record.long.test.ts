@@ -22,16 +22,20 @@ async function exporter(
 ): Promise<{ readonly url: string; readonly close: () => void }> {
   const server = new WebSocketServer({ host: "127.0.0.1", port });
   let place = 0;
+
   server.on("connection", (viewer) => {
     serve(viewer, place);
     place += 1;
   });
+
   await new Promise((resolve) => server.once("listening", resolve));
   const address = server.address();
+
   const close = (): void => {
     for (const viewer of server.clients) viewer.terminate();
     server.close();
   };
+
   onTestFinished(close);
   const at = typeof address === "object" && address !== null ? address.port : 0;
   return { url: `ws://127.0.0.1:${at}`, close };
@@ -49,23 +53,28 @@ describe("raftglass record", () => {
       say(viewer, ...HOSTILE, Buffer.from([0, 1, 2]), "last");
       viewer.close(1000, "done");
     });
+
     const folder = await folderOf({});
     const file = join(folder, "run.ndjson");
     const before = Date.now();
     const { code, out, err } = await runCommand(["record", url, "-o", file, "--json"]);
+
     expect([code, err.split("\n")[0]]).toEqual([
       0,
       `Recording ${url} to run.ndjson. Ctrl-C ends it.`,
     ]);
+
     expect(err).toMatch(/^7 frames in \d\.\d s: run\.ndjson$/m);
     const text = readFileSync(file, "utf8");
     const recording = parseRecording(text);
     if (!recording.ok) throw new Error(recording.error);
+
     expect(recording.value.frames.map(({ wire }) => wire)).toEqual([...HOSTILE, "last"]);
     expect(recording.value.complaints).toEqual([]);
     expect(recording.value.header.source).toBe(url);
     expect(recording.value.header.start).toBeGreaterThanOrEqual(before);
     expect(text).toMatch(/^\[[0-9.]+,"b","AAEC"\]$/m);
+
     expect(JSON.parse(out)).toEqual({
       file,
       how: "over",
@@ -95,6 +104,7 @@ describe("raftglass record", () => {
     await expect.poll(() => readFileSync(file, "utf8")).toContain("one");
     first.close();
     await expect.poll(() => running.err.join("\n")).toContain("closed the connection");
+
     await exporter(
       (viewer) => {
         say(viewer, "two");
@@ -102,9 +112,11 @@ describe("raftglass record", () => {
       },
       Number(new URL(first.url).port),
     );
+
     expect(await running.code).toBe(0);
     const recording = parseRecording(readFileSync(file, "utf8"));
     if (!recording.ok) throw new Error(recording.error);
+
     const { frames, gaps } = recording.value;
     expect(frames.map(({ wire }) => wire)).toEqual(["one", "two"]);
     expect(gaps.map(({ text }) => text)).toEqual(["lost", "open"]);
@@ -157,6 +169,7 @@ describe("raftglass record", () => {
       say(viewer, "{}");
       viewer.close(1000, "done");
     });
+
     const folder = await folderOf({ "run.ndjson": "precious" });
     const file = join(folder, "run.ndjson");
     const refused = await runCommand(["record", url, "-o", file]);
@@ -238,6 +251,7 @@ describe("recording, playing and recording again gives the same to the byte", ()
   ])("%s", async (_what, text, options) => {
     const clock = takeOverSystemClock();
     const folder = await folderOf({ "a.ndjson": text });
+
     const playing = startCommand([
       "play",
       join(folder, "a.ndjson"),
@@ -245,16 +259,20 @@ describe("recording, playing and recording again gives the same to the byte", ()
       "0",
       ...options,
     ]);
+
     const again = join(folder, "b.ndjson");
     const url = addressIn(await playing.firstOutput, "ws");
     const recorder = startCommand(["record", url, "-o", again]);
+
     // It must still play when the recorder has connected.
     await expect.poll(() => existsSync(again) && readFileSync(again, "utf8")).toBeTruthy();
     clock.run();
+
     expect([await recorder.code, recorder.err.join()]).toEqual([
       0,
       expect.stringContaining("b.ndjson"),
     ]);
+
     expect(readFileSync(again, "utf8")).toBe(text);
   });
 
@@ -266,10 +284,12 @@ describe("recording, playing and recording again gives the same to the byte", ()
         viewer.close(1000, "done");
       }, 100);
     });
+
     const folder = await folderOf({});
     const one = join(folder, "1.ndjson");
     const two = join(folder, "2.ndjson");
     expect((await runCommand(["record", url, "-o", one])).code).toBe(0);
+
     // Without a loop it may be over before the recorder has connected.
     const playing = startCommand(["play", one, "--loop", "--export-port", "0"]);
     await runCommand(["record", addressIn(await playing.firstOutput, "ws"), "-o", two]);

@@ -39,10 +39,12 @@ export interface RecordSource {
 export async function record(list: string, flags: RecordFlags, io: Io): Promise<ExitCode> {
   const urls = splitAddresses(list);
   let client: ClusterClient | undefined;
+
   const connect: ConnectSource = (handlers) => {
     client = new ClusterClient(client?.usable ?? urls, handlers);
     return client.close;
   };
+
   const name = urls.map(baseUrlOf).join(", ");
   const code = await recordSource(flags, io, () => Promise.resolve(ok({ name, connect })));
   for (const note of client?.notes ?? []) io.err(note);
@@ -59,16 +61,20 @@ export async function recordSource(
 ): Promise<ExitCode> {
   const wrong = usageProblem(flags, io);
   if (wrong !== undefined) return exitWith(io, wrong, EXIT.usage);
+
   const opened = openSink(flags, io);
   if (!opened.ok) return exitWith(io, opened.error);
+
   const sink = opened.value;
   const source = await open();
   if (!source.ok) {
     sink.close();
     return exitWith(io, source.error);
   }
+
   const { name, connect } = source.value;
   io.err(`Recording ${name} to ${fileName(flags)}. Ctrl-C ends it.`);
+
   const recorder = new StreamRecorder({
     connect,
     sink,
@@ -76,20 +82,26 @@ export async function recordSource(
     clock: systemClock,
     say: (sentence) => io.err(sentence),
   });
+
   const stop = (): void => recorder.stop();
   void untilStopped(io.stop).then(stop);
   const { stdoutClosed } = io;
   if (stdoutClosed !== undefined) {
     void untilStopped(stdoutClosed).then(() => {
       const why = writeProblem(stdoutClosed.reason);
-      if (why === undefined) stop();
-      else recorder.fail(why);
+      if (why === undefined) {
+        stop();
+      } else {
+        recorder.fail(why);
+      }
     });
   }
+
   const cancelTimer =
     flags.for === undefined ? () => {} : systemClock.after(flags.for * 1_000, stop);
   const recorded = await recorder.done;
   cancelTimer();
+
   return reportRecording(closeSink(sink, recorded), sink, flags, io);
 }
 
@@ -132,6 +144,7 @@ function reportRecording(
 ): ExitCode {
   const { how, sentence, frames, gaps, lastAt } = recorded;
   if (sentence !== undefined) io.err(sentence);
+
   if (frames === 0) {
     if (how !== "failed") io.err("Nothing came that can be played. Try raftglass doctor.");
   } else if (sink.files.length > 0 || writeProblem(io.stdoutClosed?.reason) === undefined) {
@@ -141,10 +154,12 @@ function reportRecording(
     const names = sink.files.length > 1 ? sink.files.map(recordingName) : [fileName(flags)];
     io.err(`${count} in ${(lastAt / 1_000).toFixed(1)} s${missed}: ${names.join(", ")}`);
   }
+
   if (flags.json === true) {
     const { bytes, files } = sink;
     const report = { file: flags.output, how, frames, gaps, lastAtMs: lastAt, bytes };
     io.out(JSON.stringify(files.length > 1 ? { ...report, files } : report));
   }
+
   return how === "failed" || frames === 0 ? EXIT.failed : EXIT.done;
 }

@@ -30,10 +30,12 @@ describe("raftglass relay", () => {
   it("tells a machine what happens, an object a line", async () => {
     const exporter = await fakeExporter({ greeting: [STATE] });
     const page = await folderOf({ "index.html": "<head></head>" });
+
     const running = startCommand(
       ["relay", exporter.url, ...ANY_PORTS, "--log-format", "json"],
       page,
     );
+
     const viewer = await watch(addressIn(await running.firstOutput, "ws"));
     await viewer.received(1);
     exporter.close(1001, "good\u202ebye");
@@ -43,6 +45,7 @@ describe("raftglass relay", () => {
     const lines = running.err.map((line) => JSON.parse(line) as Record<string, unknown>);
     for (const { time } of lines) expect(time).toMatch(/^\d{4}-\d\d-\d\dT[\d:.]+Z$/);
     const events = lines.map(({ level, event }) => `${String(level)}: ${String(event)}`);
+
     // The viewer may have come before the exporter was connected.
     expect(new Set(events.slice(0, 2))).toEqual(
       new Set(["debug: viewer joined", "info: exporter connected"]),

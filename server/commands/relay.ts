@@ -22,6 +22,7 @@ export function relay(url: string, flags: RelayFlags, folder: string, io: Io): P
     );
     return Promise.resolve(EXIT.usage);
   }
+
   const log = createRelayLog(logFormat, (line) => io.err(line));
   return servePage(flags, folder, io, async (guard, listenOn) => {
     const opened = await openRelay({ url, guard, listenOn, log });

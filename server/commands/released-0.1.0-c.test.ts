@@ -46,6 +46,7 @@ test.each(["./logs-disk-full", "./export.csv", "./logs.tar.zst.xz", "./with-prob
   async (file) => {
     const link = released("link-with-problems.txt").replace(/^.*#recording=/, "");
     const input = inflateRawSync(Buffer.from(link, "base64url")).toString("utf8");
+
     expect(await printed(`history ${file}`, 0, input)).toMatchObject([
       {
         status: { state: "degraded", leaders: ["m1"] },
@@ -92,6 +93,7 @@ test("printed tests pass and fail as they did", async () => {
       findings: having({ kind: "different-commands", level: "wrong", test: "TestBad" }),
     },
   ]);
+
   expect(lostFields("json-check-tests.json", reports)).toEqual([]);
 });
 

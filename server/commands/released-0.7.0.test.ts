@@ -15,6 +15,7 @@ test.each(["recorded.ndjson", "base64-frames.ndjson"])("%s has its election", as
     code: 0,
     json: { frames: 7, messages: 15, refusals: 0, nodes: 3, leaders: 2, wrong: 0 },
   });
+
   const history = await answer("history", file);
   expect(history.json).toMatchObject({
     leaders: [
@@ -25,6 +26,7 @@ test.each(["recorded.ndjson", "base64-frames.ndjson"])("%s has its election", as
       { term: 2, winner: "node-2", votes: [{ from: "node-3", for: "node-2", granted: true }] },
     ],
   });
+
   expect(JSON.stringify(history)).not.toContain("MADEUP");
 });
 

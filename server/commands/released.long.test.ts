@@ -44,6 +44,7 @@ const SENTENCES = new Set(["sentence", "title", "found", "advice", "reason", "me
 function withoutSentences(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutSentences);
   if (typeof value !== "object" || value === null) return value;
+
   return Object.fromEntries(
     Object.entries(value).map(([name, of]) => [
       name,
@@ -88,6 +89,7 @@ describe("a recording of 0.1.0", () => {
       "--speed=1000",
       "--loop",
     ]);
+
     const again = join(await folderOf({}), "again.ndjson");
     const url = addressIn(await playing.firstOutput, "ws");
     expect(await runCommand(["record", url, "-o", again])).toMatchObject({ code: 0 });
@@ -151,6 +153,7 @@ describe("the command line of 0.1.0", () => {
         .split(/^=== raftglass +/m)
         .slice(1),
   );
+
   const helps = sections.map((text) => [text.slice(0, text.indexOf("\n")), text] as const);
 
   test.each(helps)("%s still lists each option", async (words, text) => {
@@ -164,12 +167,15 @@ describe("the command line of 0.1.0", () => {
   it("prints the same for check --json", async () => {
     const file = join(FOLDER, "two-leaders.ndjson");
     const { out } = await runCommand(["check", file, "--json"]);
+
     const expected = {
       ...releasedJson("json-check.json"),
       source: "two-leaders.ndjson",
     };
+
     const { rules, notUnderstood, tests, ...report } = JSON.parse(out) as Record<string, unknown>;
     expect(withoutSentences(report)).toEqual(withoutSentences(expected));
+
     // These fields were added later.
     expect([rules, notUnderstood, tests]).toEqual([expect.any(Array), [], []]);
   });
@@ -202,6 +208,7 @@ describe("the command line of 0.1.0", () => {
       "--for=1",
       "--json",
     ]);
+
     expect(Object.keys(JSON.parse(out) as object)).toEqual(
       Object.keys(releasedJson("json-record.json")),
     );
@@ -215,6 +222,7 @@ describe("a relay of 0.1.0", () => {
       .trim()
       .split("\n")
       .map((line) => line.replace(/^(# HELP \S+|[^#\s]\S*) .*/, "$1"));
+
   const bodyOf = (answer: string): string => answer.split(/\r?\n\r?\n/)[1]?.trim() ?? "";
 
   it("serves the same over HTTP, and logs the same fields", async () => {
@@ -240,11 +248,13 @@ describe("a relay of 0.1.0", () => {
       chunks.push(Buffer.from(chunk).toString("utf8"));
       if (chunks.join("").includes("event: frame")) break;
     }
+
     const fieldsOf = (text: string): readonly string[] =>
       text
         .split("\n")
         .slice(0, 8)
         .map((line) => line.replace(/^(: \w+|event: \w+|\w+:).*/, "$1"));
+
     expect(fieldsOf(chunks.join(""))).toEqual(fieldsOf(released("sse.txt")));
 
     const logged = (lines: readonly string[]): readonly string[] =>
@@ -259,6 +269,7 @@ describe("a relay of 0.1.0", () => {
 function reportOf(file: string): IncidentExport {
   const recording = parseRecording(released(file));
   if (!recording.ok) throw new Error(recording.error);
+
   const eventLog = createEventLog();
   const draft = openDraft(EMPTY_CLUSTER);
   const [first] = recording.value.frames;
@@ -273,15 +284,18 @@ function reportOf(file: string): IncidentExport {
       if (message.type === "event") eventLog.appendEvent(at, message);
     }
   }
+
   const end = { type: "connection", at: eventLog.lastAt, state: "ended", sentence: "" } as const;
   eventLog.appendNote(end.at, end);
   const cluster = closeDraft(draft);
   const known = { cluster, until: eventLog.next };
   const until = instant(eventLog.lastAt + 0.001);
+
   const { from, incidents, leaderships, losses } = new EventLogHistory(eventLog).catchUp(
     until,
     known,
   );
+
   return {
     source: file,
     from,
@@ -329,6 +343,7 @@ describe("what 0.1.0-b wrote", () => {
   /** That version also listed a vote that came after the election was decided. */
   const decidingVotes = (name: string, value: unknown): unknown =>
     name === "votes" && Array.isArray(value) ? value.slice(0, 2) : value;
+
   const documentsIn = (text: string): unknown[] =>
     text
       .trim()

@@ -45,22 +45,28 @@ export async function servePage(
     io.err("The page and the exporter can't share a port. Choose another --port or --export-port.");
     return EXIT.usage;
   }
+
   const guarded = guardFromFlags(flags);
   if (!guarded.ok) return exitWith(io, guarded.error, EXIT.usage);
+
   const guard = guarded.value;
   const opened =
     exporter === undefined ? await openOwn(guard, exporterListenOptions(flags)) : undefined;
   if (opened?.ok === false) return exitWith(io, opened.error);
+
   const own = opened?.value;
   const address = own?.address ?? exporter ?? "";
+
   const passed =
     exporter !== undefined && flags.publicExporter === undefined
       ? new PassThrough(splitAddresses(exporter), guard, (sentence) => io.err(sentence))
       : undefined;
+
   const close = async (): Promise<void> => {
     passed?.close();
     await own?.close(GOING_AWAY, "the exporter was stopped");
   };
+
   // On loopback without a token, every browser uses the same address. Otherwise the exporter's
   // address needs the host name by which the browser reached the page, so that its cookie is sent.
   const hasOneAddress = isLoopbackHost(host) && guard.token === undefined;
@@ -69,6 +75,7 @@ export async function servePage(
     const { query = "" } = own;
     return `${hasOneAddress ? address : `ws://${hostInUrl(name)}:${own.port}`}${query}`;
   };
+
   // If our port was taken, the page offers it as a possible exporter. We don't probe it, because
   // some exporters drop their viewer when another connects.
   const isTaken = own !== undefined && hasMoved(flags.exportPort, own.port);
@@ -89,22 +96,26 @@ export async function servePage(
     await close();
     return EXIT.failed;
   }
+
   if (isTaken) io.err(offerText(flags));
   for (const complaint of own?.complaints ?? []) io.err(complaint);
   const url = `http://${reachableHost(host)}:${page.value.port}/`;
   reportAccess(host, guard, url, io);
   const title = own?.title === undefined ? "" : ` (${own.title})`;
+
   const listening = {
     page: guard.linkTo(url),
     exporter: own === undefined ? hideSecrets(address) : guard.linkTo(address),
     ...(own?.title !== undefined && { title: own.title }),
     ...(own?.usage && { more: own.usage.fields }),
   };
+
   const sentence = `Raftglass shows ${hideSecrets(address)}${title} at ${listening.page}`;
   announce(io, flags, listening, sentence);
   if (flags.json !== true) for (const line of own?.usage?.lines ?? []) io.out(line);
   await untilStopped(io.stop);
   await Promise.all([page.value.close(), close()]);
+
   return EXIT.done;
 }
 
@@ -116,8 +127,9 @@ export async function openPage(
 ): ReturnType<typeof openPageServer> {
   const listenOn = { host, port, portOption: "--port", mayMove: movablePorts.includes("port") };
   const page = await openPageServer({ ...options, listenOn, ...(embedFrom && { embedFrom }) });
-  if (page.ok && hasMoved(port, page.value.port))
+  if (page.ok && hasMoved(port, page.value.port)) {
     io.err(`Port ${port} is taken, so the page uses port ${page.value.port}.`);
+  }
   return page;
 }
 

@@ -25,15 +25,18 @@ describe("raftglass WHAT…", () => {
       [join(folder, "a.log"), join(folder, "b ä.log"), ...PORTS],
       folder,
     );
+
     const page = new URL(addressIn(await running.firstOutput, "http"));
     const paths = page.searchParams.getAll("recording");
     expect(paths).toHaveLength(2);
     const texts = paths.map(async (path) => (await fetch(new URL(path, page))).text());
     expect(await Promise.all(texts)).toEqual(["one", "two"]);
     expect(paths[1]).toBe("/opened/2/b%20%C3%A4.log");
+
     // The address without its query opens them, too.
     const bare = await (await fetch(page.origin)).text();
     expect(bare).toContain('name="raftglass-query" content="?recording=%2Fopened%2F1%2Fa.log&');
+
     // Nothing else of the folder is served.
     expect((await fetch(new URL("/opened/3/index.html", page))).status).toBe(404);
   });
@@ -65,6 +68,7 @@ describe("raftglass WHAT…", () => {
 
       input.write(etcdLine(8, "a1 became follower at term 3"));
       await viewer.received(2);
+
       // Old lines that come only now set the present back: the page asks for the past again.
       expect(readPast(viewer.texts[1] ?? "")?.revises).toBe("all");
       input.write(etcdLine(9, "a1 became candidate at term 4"));
@@ -72,12 +76,14 @@ describe("raftglass WHAT…", () => {
       const { start, frames = [] } = readPast(viewer.texts[2] ?? "") ?? {};
       expect(start).toBe(Date.parse("2026-01-05T10:00:09Z"));
       expect(frames[0]?.wire).toMatch(/"type":"nodechange".*candidate/);
+
       // The page can show all lines so far.
       const path = /name="raftglass-log" content="([^"]+)"/.exec(await (await fetch(page)).text());
       const log = await (await fetch(new URL(path?.[1] ?? "", page))).text();
       const after =
         etcdLine(8, "a1 became follower at term 3") + etcdLine(9, "a1 became candidate at term 4");
       expect(log).toBe(BEFORE.join("") + after);
+
       // Any other viewer gets an ordinary stream.
       const plain = await watch(exporter.replace(/\/\?.*/, ""));
       await plain.received(1);

@@ -40,16 +40,21 @@ export async function show(
   folder: string,
   io: Io,
 ): Promise<ExitCode> {
-  if (flags.follow === true || flags.kubectl !== undefined)
+  if (flags.follow === true || flags.kubectl !== undefined) {
     return follow(targets, flags, folder, io);
+  }
+
   const [first, ...more] = targets;
   if (first === undefined) return showLines(flags, folder, io);
+
   if (targets.includes(STDIN)) {
     if (more.length > 0) return exitWith(io, "Name files, or - for stdin, not both.", EXIT.usage);
     return showInput(flags, folder, io);
   }
+
   const missing = targets.find((target) => !existsSync(target));
   if (missing === undefined) return serveFiles(targets, flags, folder, io);
+
   const urls = exporterUrls(targets);
   if (addressesAmong(targets) === undefined) {
     const reason = urls.ok || portIn(missing) === undefined ? "" : ` ${urls.error}`;
@@ -58,6 +63,7 @@ export async function show(
       `${displayText(hideSecrets(missing), 200)}: there is no such file.${reason}`,
     );
   }
+
   if (!urls.ok) return exitWith(io, urls.error);
   return serve({ ...flags, exporter: joinAddresses(urls.value) }, folder, io);
 }
@@ -78,8 +84,11 @@ async function showInput(flags: ShowFlags, folder: string, io: Io): Promise<Exit
   try {
     input = await storeInput(io.input ?? process.stdin, io.stop, isArchive);
     if (io.stop.aborted) return EXIT.done;
-    if (input.isWhole && flags.listen === undefined)
+
+    if (input.isWhole && flags.listen === undefined) {
       return await serveFiles([input.file], flags, folder, io);
+    }
+
     let arrival: number | undefined;
     const lines = new AnyLines(() => arrival ?? Date.now());
     const blocks = storedBlocks(input, (at) => {
@@ -87,6 +96,7 @@ async function showInput(flags: ShowFlags, folder: string, io: Io): Promise<Exit
     });
     for await (const part of textOf(blocks)) lines.add(part);
     arrival = undefined;
+
     return await showLines(flags, folder, io, lines, { file: input.file, rest: input.rest });
   } catch (error) {
     return exitWith(io, `What comes on stdin can't be stored: ${reasonOf(error)}`);
@@ -114,6 +124,7 @@ async function showLines(
     close = opened.value.close;
     io.err(`Programs can write lines to port ${opened.value.port}.`);
   }
+
   const readOn = async (rest: AsyncIterable<Buffer>): Promise<void> => {
     for await (const part of textOf(rest)) {
       if (io.stop.aborted) return;
@@ -121,6 +132,7 @@ async function showLines(
     }
     io.err(lines.summary());
   };
+
   const code = await servePage(flags, folder, io, async (guard, listenOn) => {
     const ended = input && { ended: readOn(input.rest) };
     const opened = await openLiveExporter({ lines, guard, listenOn, ...ended });
@@ -129,6 +141,7 @@ async function showLines(
     const log = input && { log: LOG_PATH, files: new Map([[LOG_PATH, input.file]]) };
     return ok({ ...opened.value, ...log, title, query: `/?${PAST_PARAMETER}` });
   });
+
   close();
   return code;
 }
@@ -157,21 +170,27 @@ async function serveFiles(
   const { host } = flags;
   const found = await findLogFiles(paths);
   if (!found.ok) return exitWith(io, found.error);
+
   const all = found.value.map(({ path }) => path);
   if (all.length === 0) return exitWith(io, "There are no files in that folder.");
-  if (all.length > FILES_LIMIT)
+
+  if (all.length > FILES_LIMIT) {
     return exitWith(
       io,
       `These are ${all.length} files. Name at most ${FILES_LIMIT}, or pack them.`,
     );
+  }
+
   const guarded = guardFromFlags(flags);
   if (!guarded.ok) return exitWith(io, guarded.error, EXIT.usage);
+
   const guard = guarded.value;
   // Serve a file that is not a log as empty, so the page ignores it. An unreadable file gets no
   // path, so its fetch fails and the page reports a missing log.
   const served = found.value.map(({ path, refusal }) =>
     refusal === undefined ? path : refusal.fault === "no-log" ? devNull : "",
   );
+
   // The number keeps files of the same name apart.
   const files = new Map(
     namesOf(all).map((name, index) => [
@@ -179,8 +198,10 @@ async function serveFiles(
       served[index] ?? "",
     ]),
   );
+
   const recordings = new URLSearchParams([...files.keys()].map((path) => ["recording", path]));
   const query = `?${recordings}`;
+
   const page = await openPage(flags, io, {
     guard,
     folder,
@@ -189,6 +210,7 @@ async function serveFiles(
     exporterFor: (name) => flags.publicExporter ?? `ws://${hostInUrl(name)}:${flags.exportPort}`,
   });
   if (!page.ok) return exitWith(io, page.error);
+
   const url = new URL(`http://${reachableHost(host)}:${page.value.port}/${query}`);
   // Slashes are allowed in a query, and are easier to read.
   const address = guard.linkTo(url.href).replaceAll("%2F", "/");
@@ -197,6 +219,7 @@ async function serveFiles(
   announce(io, flags, { page: address, title }, `Raftglass shows ${title} at ${address}`);
   await untilStopped(io.stop);
   await page.value.close();
+
   return EXIT.done;
 }
 
@@ -208,8 +231,9 @@ function namesOf(files: readonly string[]): readonly string[] {
   const paths = files.map((file) => resolve(file).split(sep));
   const [first = []] = paths;
   let common = 0;
-  while (paths.every((path) => common < path.length - 1 && path[common] === first[common]))
+  while (paths.every((path) => common < path.length - 1 && path[common] === first[common])) {
     common += 1;
+  }
   return paths.map((path) => path.slice(common).join("/"));
 }
 
@@ -232,15 +256,19 @@ async function follow(
     const pods = followPods({ selector, namespace, context }, say);
     return showFollowed(pods, title, flags, folder, io);
   }
+
   const [first, ...more] = words;
-  if (first === undefined)
+  if (first === undefined) {
     return exitWith(io, "Name what to follow: files, folders or HOST:PATH.", EXIT.usage);
+  }
+
   const targets: FollowTarget[] = [];
   for (const word of words) {
     const target = followTargetOf(word);
     if (!target.ok) return exitWith(io, target.error, EXIT.usage);
     targets.push(target.value);
   }
+
   const title = displayText(first, 100) + (more.length > 0 ? ` and ${more.length} more` : "");
   return showFollowed(followFiles(targets, say), title, flags, folder, io);
 }
@@ -256,6 +284,7 @@ async function showFollowed(
   const copies = new LogCopies();
   const done = new AbortController();
   io.stop.addEventListener("abort", () => done.abort(), { signal: done.signal });
+
   try {
     const followed = await follower(sinkOf(logs, copies, io), done.signal);
     if (io.stop.aborted) return EXIT.done;

@@ -41,6 +41,7 @@ export async function sim(flags: SimFlags, io: Io): Promise<ExitCode> {
     for (const line of faultLines()) io.out(line);
     return EXIT.done;
   }
+
   if (flags.judge !== undefined) return judgeExercises(flags.judge, flags.json === true, io);
   const faults = FAULTS.flatMap(({ id }) => (flags.faults.includes(id) ? [id] : []));
   const unknown = flags.faults.find((word) => !faults.some((id) => id === word));
@@ -48,18 +49,23 @@ export async function sim(flags: SimFlags, io: Io): Promise<ExitCode> {
     const sentence = `There is no fault "${unknown}". See: raftglass sim --list-faults, or --help.`;
     return exitWith(io, sentence, EXIT.usage);
   }
+
   if (faults.length > 0) io.err(`Modified Raft: ${faults.join(", ")}.`);
   const setup = faultySetup(flags, faults, RULES[flags.rules]);
   const simulated = await runSimulation(setup, flags.steps, io.stop);
-  if (simulated === undefined)
+  if (simulated === undefined) {
     return exitWith(io, "It was stopped before its end, and nothing had fallen until then.");
+  }
+
   const { steps, violation } = simulated;
   io.out(flags.json === true ? jsonLine(flags, simulated) : simulated.hash);
   io.err(`Seed ${flags.seed}: ${sizeOf(simulated)}. ${violationText(violation)}`);
+
   if (violation === undefined) {
     if (flags.faults.length > 0) io.err("It may fall with another --seed, or with more --steps.");
     return EXIT.done;
   }
+
   io.err(`Replay it with: ${commandOf(flags, steps)}`);
   return EXIT.violation;
 }
@@ -131,6 +137,7 @@ export async function runSimulation(
   const monitor = new PropertyMonitor(world);
   const trace = createTrace();
   const violated: { at?: { readonly steps: number; readonly now: number } } = {};
+
   const limits = {
     onFact(...[fact, seen]: Parameters<PropertyMonitor["onFact"]>): void {
       if (violated.at !== undefined && fact.at > violated.at.now) return;
@@ -149,10 +156,12 @@ export async function runSimulation(
     if (advanced.steps < maxSteps) break;
     await setImmediate();
   }
+
   // Finish the events of the current instant. A replay ends at a time, and must give the same hash.
   ({ world } = advance(world, world.now, limits));
   const run = { setup, actions: [], until: violated.at?.now ?? world.now };
   const steps = violated.at?.steps ?? world.steps;
   const violation = monitor.violationAtEnd(run, world);
+
   return { steps, hash: trace.hash(), violation, run, world };
 }

@@ -19,18 +19,24 @@ async function statusIf(
   const nodes = [{ uuid: "a", state: "current|leader" }, ...followers];
   const lines: unknown[] = [{ format: "raftglass-recording", version: 1 }];
   let now = 0;
+
   const send = (at: number, message: object): void => {
     lines.push([at - now, "f", JSON.stringify(message)]);
     now = at;
   };
+
   send(0, { type: "state", data: { nodes: isListed ? nodes : [] } });
-  for (const node of isListed ? [] : nodes)
+  for (const node of isListed ? [] : nodes) {
     send(0, { type: "nodechange", data: { action: "add", node } });
+  }
+
   for (let second = 1; second <= 20; second++) {
     for (const uuid of FOLLOWERS) send(1_000 * second, event("a", uuid, "heartbeat"));
-    for (const uuid of FOLLOWERS.filter((each) => replies(each, second)))
+    for (const uuid of FOLLOWERS.filter((each) => replies(each, second))) {
       send(1_000 * second + 600, event(uuid, "a", "heartbeat-reply"));
+    }
   }
+
   const text = lines.map((line) => `${JSON.stringify(line)}\n`).join("");
   const file = join(await folderOf({ "run.ndjson": text }), "run.ndjson");
   const { code, out } = await runCommand(["status", "--json", file]);

@@ -140,8 +140,10 @@ describe("logs", () => {
     for (const text of [
       "switched to configuration voters=(10276657743932975437)",
       "became leader at term 2",
-    ])
+    ]) {
       log.add(line(Date.now() - age, `8e9e05c52164694d ${text}`));
+    }
+
     log.add(line(Date.now() - age, "serving client traffic").replace("raft.go", "server.go"));
     logs.news();
     expect(await run("status", await exporterOf(logs.state()))).toEqual(expected);

@@ -57,6 +57,7 @@ describe("the status of logs", () => {
       };
       return [`${n}.log`, `${JSON.stringify(start)}\n${fatal("input/output error")}\n`] as const;
     });
+
     const others = { "chart.html": "<!DOCTYPE html><html></html>", "plan.edn": "", "6.log": "" };
     const folder = await folderOf({ ...Object.fromEntries(logs), ...others });
     const { out } = await runCommand(["status", folder]);

@@ -45,6 +45,7 @@ export async function status(
     print(flags.markdown === true ? forSharing(whole, files) : whole, json, flags, io);
     return CODES[answer.verdict];
   };
+
   return withHistory(targets, { ...flags, for: flags.for ?? LISTEN_S }, io, {
     ...(await clusterAmong(targets, flags, io)),
     onNote: (note) => void notes.push(note),
@@ -65,16 +66,19 @@ export async function status(
       const caveat = isHealthy ? shortListenNote(found) : doubt && `${capital(doubt)}.`;
       const limits = [caveat ?? "", ...short.limits];
       const { logs } = found.report;
+
       // Notes about files get lines of their own, so that other caveats can't crowd them out.
       const skipped = logs ? notes.filter((note) => answer.notes.includes(note)) : [];
       const files = [...answer.files, ...(logs?.unusedFiles ?? [])];
       const shorten = flags.markdown === true ? withoutFolders(files) : shortPath;
       const leftOut = [...(logs ? leftOutNotes(logs, shorten) : []), ...skipped];
       notes = notes.filter((note) => !skipped.includes(note));
+
       const names = [
         ...answer.members.map(({ name }) => name),
         ...answer.problems.flatMap(({ members }) => members),
       ];
+
       const addresses = addressesOfIds(logs?.members ?? [], answer.problems);
       const unchecked = short.verdict === "healthy" ? uncheckedIn(found) : undefined;
       const json = { ...answerJson(answer), unchecked };
@@ -98,10 +102,12 @@ async function clusterAmong(
     isNamed || HTTP.test(each) || (portIn(each) ?? EXPORT_PORT) !== EXPORT_PORT;
   const hasOtherScheme = addresses.some((each) => each.includes("://") && !HTTP.test(each));
   if (hasOtherScheme || !addresses.some(mayBeCluster)) return {};
+
   io.progress?.("Asking the cluster");
   const { askCluster, kindAt } = await import("../diagnosis/sources/ask-cluster.ts");
   const found = await kindAt(addresses, flags);
   if (found.ok) return { ask: () => askCluster(found.value, addresses, flags, io) };
+
   const isExporter = (each: string): boolean => portIn(each) === EXPORT_PORT || each.includes("?");
   return addresses.every(isExporter) ? {} : { notFound: found.error };
 }
@@ -111,6 +117,7 @@ function forSharing(answer: ShortAnswer, logs: readonly string[]): ShortAnswer {
   const { headline, cause = "", evidence, next, limits, leftOut = [] } = answer;
   const files = [...new Set([...logs, ...(evidence?.file ? [evidence.file] : [])])];
   const short = withoutFolders(files);
+
   return {
     ...answer,
     headline: short(headline),
@@ -130,10 +137,16 @@ function print(answer: ShortAnswer, json: object, flags: StatusFlags, io: Io): v
     io.out(JSON.stringify({ verdict, ...json, evidence: line, next, notes }));
     return;
   }
-  for (const [index, lines] of fittedLines(partsOf(answer), io.columns).entries())
-    for (const line of lines)
-      if (flags.markdown === true) io.out(`    ${line}`);
-      else io.out(line, { isBold: index === 0 && io.isTerminal === true });
+
+  for (const [index, lines] of fittedLines(partsOf(answer), io.columns).entries()) {
+    for (const line of lines) {
+      if (flags.markdown === true) {
+        io.out(`    ${line}`);
+      } else {
+        io.out(line, { isBold: index === 0 && io.isTerminal === true });
+      }
+    }
+  }
 }
 
 // Shortens an answer to what is wrong, the log line that shows it, one next step, and what is
@@ -174,15 +187,18 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   const lasting = problems.filter(({ until }) => until === undefined);
   const verdict = verdictOf(answer, lasting);
   const unlogged = members.flatMap(({ name, files }) => (files?.length === 0 ? name : []));
+
   const limits = [
     // If the state is unknown, the status sentence already asks for the missing logs.
     status.state === "unknown" ? "" : unloggedText(unlogged),
     ...(isLive ? answer.notes : [...answer.progress, answer.plainEnding]),
   ];
+
   const open = unexplained?.lasts === true ? (unexplained.sentence ?? "") : "";
   // A member that can't reach most of its peers may itself be cut off. So begin with the missing
   // majority, rather than blame one of the peers.
   const isOwnView = status.state === "unknown" && answer.files.length === 0;
+
   const first =
     lasting.find(
       ({ kind, effect, evidence }) =>
@@ -195,11 +211,13 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
     const others = open === "" ? `${earlierText(problems)} ${removalText(answer)}`.trim() : "";
     return { verdict, headline: status.sentence, cause: open, ...lead, others, limits };
   }
+
   const rest = lasting.filter((each) => each !== first);
   const addLog = addLogText(first.members.filter((name) => unlogged.includes(name)));
   const next = { ...first.next, check: first.next.check.replace(addLog, "") };
   const evidence = first.evidence[0] ?? rest.find((each) => !isCause(each))?.evidence[0];
   const common = { verdict, evidence, next };
+
   // Also mention a problem that ended just as an ongoing one began, as at a shutdown: it may
   // return.
   const cut = problems.filter(({ until }) => lasting.some(({ from }) => from === until));
@@ -215,6 +233,7 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
     const headline = [first.sentence, ...(isKnown ? unknown.splice(0) : [])].join(" ");
     return { ...common, headline, others, limits: [...unknown, ...limits] };
   }
+
   return {
     ...common,
     headline: status.sentence,
@@ -247,6 +266,7 @@ function verdictOf(
 ): StatusVerdict {
   if (unexplained?.isStarting) return "unknown";
   if (status.state !== "unknown") return status.state === "healthy" ? "healthy" : "wrong";
+
   const isBlind = lasting.some(
     ({ kind, members: lost, evidence }) =>
       kind === "unreachable" &&
@@ -254,6 +274,7 @@ function verdictOf(
       files.length === 0 &&
       evidence.every(({ file }) => file === undefined),
   );
+
   return lasting.length > 0 && !isBlind ? "wrong" : "unknown";
 }
 
@@ -304,6 +325,7 @@ export function partsOf(answer: ShortAnswer): readonly Part[] {
   const short = nameShortener(names, answer.addresses);
   const leftOut = answer.leftOut?.join(" ") ?? "";
   const quote = evidence === undefined ? "" : quoteOf(evidence);
+
   return [
     { form: "sentences", text: short(headline), lines: [2, 6] },
     { form: "sentences", text: short(cause), lines: [2, 3] },

@@ -24,9 +24,12 @@ it("`demo` takes free ports, and offers what it found without connecting to it",
   const say = (line: string): void => void said.push(line);
   const io = { out: say, err: say, data: say, stop: stopping.signal };
   const program = createProgram(io, { version: "1", pageFolder }, () => {});
-  for (const command of program.commands)
-    for (const [name, port] of Object.entries(ports))
+  for (const command of program.commands) {
+    for (const [name, port] of Object.entries(ports)) {
       command.setOptionValueWithSource(name, port, "default");
+    }
+  }
+
   const running = program.parseAsync(["demo"], { from: "user" });
   await expect.poll(() => said.length, { timeout: 20_000 }).toBe(3);
   const [moved, offer, shown = ""] = said;

@@ -27,17 +27,21 @@ export function clusterPlan(
   cluster: DemoCluster,
   lastCrashed: DemoMember | undefined,
 ): DemoPlan {
-  if (action === "restart")
+  if (action === "restart") {
     return lastCrashed ? MEMBER_PLANS.restart(lastCrashed, cluster) : refused("No member is down.");
+  }
+
   if (action === "heal") return heal(cluster);
   const leader = memberOf(cluster, cluster.leader);
   if (leader === undefined) return NO_LEADER;
   if (action === "write") return write(leader, cluster);
   if (action === "crash") return MEMBER_PLANS.crash(leader, cluster);
   if (action === "split") return cutOffLeader(cluster);
+
   const fault =
     action === "split-and-write" ? cutOffLeader(cluster) : crashFollowers(leader, cluster);
   if (!isPossible(fault)) return fault;
+
   const { sentence, steps } = MEMBER_PLANS.write(leader, cluster);
   return planned(`${fault.sentence} ${sentence}`, ...fault.steps, ...steps);
 }
@@ -69,11 +73,13 @@ function cutOffLeader(cluster: DemoCluster): DemoPlan {
   if (cluster.network.groups.length > 0) return refused("The cluster is already split.");
   const voters = votersFromLeader(cluster);
   if (voters.length < 2) return NO_LINKS;
+
   const present = voters.filter(
     (id) =>
       id === cluster.leader ||
       (memberOf(cluster, id)?.isRunning && linkedTo(cluster, id).length > 0),
   );
+
   const spare = minorityOf(voters) - (voters.length - present.length);
   const side = present.slice(0, spare >= 2 ? 2 : 1);
   const sentence = `${namesOf(cluster, side)} ${side.length > 1 ? "are" : "is"} cut off from the others.`;
@@ -87,13 +93,16 @@ function cutOffLeader(cluster: DemoCluster): DemoPlan {
 function crashFollowers(leader: DemoMember, cluster: DemoCluster): DemoPlan {
   const voters = votersFromLeader(cluster);
   if (voters.length < 2) return refused("A cluster of one has no followers.");
+
   const linked = linkedTo(cluster, leader.id);
   const followers = voters.filter((id) => {
     const member = memberOf(cluster, id);
     return linked.includes(id) && !member?.isDown && !member?.isFrozen;
   });
+
   const victims = followers.slice(majorityOf({ voters: voters.length }) - 2);
   if (victims.length === 0) return refused(`${leader.name} has already lost its majority.`);
+
   const sentence = `${namesOf(cluster, victims)} ${victims.length > 1 ? "have" : "has"} crashed.`;
   return planned(sentence, ...victims.map((node) => ({ type: "crash", node }) as const));
 }

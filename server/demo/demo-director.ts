@@ -75,6 +75,7 @@ export class DemoDirector {
   #choices(cluster: DemoCluster): DemoChoices {
     const { members, network } = cluster;
     const can = (command: DemoCommand): boolean => isPossible(this.#plan(command, cluster));
+
     return {
       possible: DEMO_ACTIONS.filter((action) => can({ action })),
       stories: STORY_ACTIONS.filter((action) => can({ action })),
@@ -93,8 +94,9 @@ export class DemoDirector {
 
   #plan(command: DemoCommand, cluster: DemoCluster): DemoPlan {
     if ("request" in command) return retryPlan(command.action, command.request, cluster);
-    if (!("member" in command))
+    if (!("member" in command)) {
       return clusterPlan(command.action, cluster, this.#lastCrashed(cluster));
+    }
     const member = cluster.members.find(({ uuid }) => uuid === command.member);
     if (member === undefined) return NO_SUCH_MEMBER;
     if (!("peer" in command)) return MEMBER_PLANS[command.action](member, cluster);

@@ -40,14 +40,18 @@ export function networkAfter(network: DemoNetwork, step: NetworkStep): DemoNetwo
   if (step.type === "heal") return WHOLE_NETWORK;
   if (step.type === "partition") return { ...network, groups: step.groups };
   if (step.type === "isolate") return { ...network, isolated: [...isolated, step.node] };
-  if (step.type === "reconnect")
+
+  if (step.type === "reconnect") {
     return {
       ...network,
       isolated: isolated.filter((node) => node !== step.node),
       cuts: cuts.filter(({ from, to }) => from !== step.node && to !== step.node),
     };
+  }
+
   const { from, to } = step;
   const others = cuts.filter((cut) => ![from, to].every((end) => [cut.from, cut.to].includes(end)));
   if (step.type === "heal-link") return { ...network, cuts: others };
+
   return { ...network, cuts: [...others, { from, to }, { from: to, to: from }] };
 }

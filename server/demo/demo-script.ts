@@ -161,10 +161,12 @@ export function* demoScript({
   function* writesUntil(end: number): Iterable<ScriptLine> {
     for (; atMs < end; atMs += WRITE_EVERY_MS) yield { atMs, steps: writeToLeaders };
   }
+
   if (!chaos) yield* writesUntil(Infinity);
   yield* writesUntil(FIRST_FAILURE_AFTER_MS);
   const waitedMs = audience === undefined ? 0 : yield* waitFor(audience);
   atMs += waitedMs;
+
   for (const failure of failures(FIRST_FAILURE_AFTER_MS + waitedMs, writesIntoSplit)) {
     yield* writesUntil(failure.atMs);
     yield failure;
@@ -185,8 +187,9 @@ function* failures(fromMs: number, writesIntoSplit: boolean): Iterable<ScriptLin
   for (;;) {
     for (const failure of FAILURES) {
       yield { atMs, steps: (cluster) => stepsOf(failure, cluster) };
-      if (writesIntoSplit && failure.cutsOffLeader === true)
+      if (writesIntoSplit && failure.cutsOffLeader === true) {
         yield { atMs: atMs + WRITE_INTO_SPLIT_AFTER_MS, steps: writeToLeaders };
+      }
       yield { atMs: atMs + failure.lastsMs, steps: () => REPAIR };
       atMs += failure.lastsMs + CALM_MS;
     }

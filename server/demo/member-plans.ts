@@ -57,8 +57,9 @@ export const MEMBER_PLANS: Readonly<Record<MemberAction, MemberPlanner>> = {
     if (leader === undefined) return NO_LEADER;
     if (leader.id === id) return refused(`${name} already leads.`);
     if (!isRunning) return refused(`${name} is not running.`);
-    if (!areLinked(cluster.network, leader.id, id))
+    if (!areLinked(cluster.network, leader.id, id)) {
       return refused(`${leader.name}, the leader, can’t reach ${name}.`);
+    }
     const sentence = `${leader.name} is asked to hand the lead to ${name}.`;
     return planned(sentence, { type: "transfer-leadership", node: id });
   },
@@ -68,21 +69,28 @@ export const MEMBER_PLANS: Readonly<Record<MemberAction, MemberPlanner>> = {
 function reconnect({ id, name }: DemoMember, cluster: DemoCluster): DemoPlan {
   const { groups, isolated, cuts } = cluster.network;
   const steps: NetworkStep[] = [];
-  if (isolated.includes(id) || cuts.some(({ from }) => from === id))
+  if (isolated.includes(id) || cuts.some(({ from }) => from === id)) {
     steps.push({ type: "reconnect", node: id });
+  }
+
   if (groups.flat().includes(id)) {
     const left = groups.map((group) => group.filter((node) => node !== id));
     steps.push({ type: "partition", groups: left.filter(({ length }) => length > 0) });
   }
+
   const linked = linkedTo({ ...cluster, network: steps.reduce(networkAfter, cluster.network) }, id);
   const reachesAll = linked.length === cluster.members.length - 1;
-  if (steps.length === 0)
+  if (steps.length === 0) {
     return refused(
       reachesAll ? `${name} is not cut off.` : "Reconnect the other side, or press Heal.",
     );
+  }
+
   if (reachesAll) return planned(`${name} is reconnected.`, ...steps);
-  if (linked.length === 0)
+  if (linked.length === 0) {
     return planned(`${name} is reconnected, but the others are still cut off.`, ...steps);
+  }
+
   return planned(`${name} is reconnected to ${namesOf(cluster, linked)}.`, ...steps);
 }
 
@@ -96,11 +104,15 @@ export function linkPlan(
   const { network } = cluster;
   const link = `The link between ${namesOf(cluster, [from, to])}`;
   const mend = { type: "heal-link", from, to, both: true } as const;
-  if (!areLinked(networkAfter(network, mend), from, to))
+  if (!areLinked(networkAfter(network, mend), from, to)) {
     return refused(`${link} is part of a larger cut: press Heal.`);
+  }
+
   const isCut = hasOwnCut(network, from, to);
-  if (action === "mend-link")
+  if (action === "mend-link") {
     return isCut ? planned(`${link} is mended.`, mend) : refused(`${link} is not cut.`);
+  }
+
   if (isCut) return refused(`${link} is already cut.`);
   return planned(`${link} is cut.`, { type: "cut-link", from, to });
 }

@@ -40,6 +40,7 @@ export function attemptsWith(
       onOpen: (lines) => handlers.onOpen(lines),
       onClose: (end) => handlers.onClose(end),
     };
+
     return new Attempt(asksPast ? "query" : "plain", owner, memory).close;
   };
 }

@@ -18,6 +18,7 @@ function viewerThat(reads: boolean): HubViewer & { texts: string[]; closed: numb
   const texts: string[] = [];
   const closed: number[] = [];
   let waiting = 0;
+
   return {
     texts,
     closed,
@@ -127,6 +128,7 @@ describe("the greeting", () => {
       said += 1;
       return `greeting ${said}`;
     });
+
     const one = viewerThat(true);
     const two = viewerThat(true);
     hub.join(one);
@@ -152,6 +154,7 @@ describe("the greeting", () => {
       hub.join(late);
       return fold(late.texts).origin;
     };
+
     hub.skip(frame(encode({ type: "state", nodes: [] })));
     expect(origins()).toEqual({ kind: "recording", name: "a.ndjson" });
     hub.skip(frame(encode({ type: "state", nodes: [], origin: { kind: "etcd" } })));

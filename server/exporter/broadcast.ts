@@ -44,6 +44,7 @@ export function createHub(origin?: Origin, greet?: () => string): Hub {
   const viewers = new Set<HubViewer>();
   const problems = new Problems();
   let playedAt: Instant | undefined;
+
   /**
    * The size of the longest frame so far. It is added to the limit, so one long frame drops no
    * viewer.
@@ -59,16 +60,21 @@ export function createHub(origin?: Origin, greet?: () => string): Hub {
       problems.add(decoded.value, at);
     }
   };
+
   const state = (): string | undefined =>
     playedAt === undefined
       ? undefined
       : snapshotFrame(cluster, origin, carriedProblems(problems, playedAt));
+
   const send = (viewer: HubViewer, text: string): void => {
     if (viewer.bufferedAmount > BUFFER_LIMIT + longest) {
       viewers.delete(viewer);
       viewer.close(TRY_AGAIN_LATER, "too slow to follow the stream");
-    } else viewer.send(text);
+    } else {
+      viewer.send(text);
+    }
   };
+
   return {
     skip,
     broadcast(frame) {

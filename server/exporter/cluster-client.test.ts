@@ -64,10 +64,12 @@ it("dates last week's election in history", { tags: "long" }, async () => {
     "--for=1",
     "--json",
   ]);
+
   const ages = Array.from(
     out.matchAll(/\d{4}-[\d-]+T[\d:.]+Z/g),
     ([time]) => Date.now() - Date.parse(time),
   );
+
   expect(Math.abs(Math.max(...ages) - WEEK)).toBeLessThan(60_000);
   expect(out).toMatch(/"winner": ?"n1"/);
 });
@@ -91,8 +93,9 @@ it.each([
   ],
 ])("watches an exporter that %s", { tags: "long" }, async (_, past) => {
   const url = await exporterOf(PRESENT, past);
-  for (const address of [url, await relayOf(url)])
+  for (const address of [url, await relayOf(url)]) {
     expect((await runCommand(["status", address, "--for=1"])).out).toMatch(/^Healthy/);
+  }
 });
 
 it("asks whether the exporter runs when a tunnel hangs up", { tags: "long" }, async () => {
@@ -131,6 +134,7 @@ it("names only the streams that were merged", { tags: "long" }, async () => {
     const { out } = await runCommand(["status", ...urls, "--for=1", "--json"]);
     return urls.map((url) => /the view from [^"]*/.exec(out)?.[0].includes(url));
   };
+
   expect(await Promise.all([viewOf("myraft"), viewOf("etcd")])).toEqual([
     [true, true],
     [true, false],

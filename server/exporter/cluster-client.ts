@@ -81,6 +81,7 @@ export class ClusterClient {
     this.#look = look;
     this.#tap = tap;
     this.#cancelDeadline = look && clock.after(look.patienceMs, () => this.#giveUp());
+
     this.#merger = new Merger(urls[0] ?? "", {
       now,
       delay: this.#stalls.delay,
@@ -94,6 +95,7 @@ export class ClusterClient {
       },
       onLost: () => this.#endIfLost(),
     });
+
     // With `look`, connect to all exporters: a cut between two followers is visible only to those
     // two.
     this.#merger.setExporters(urls, look === undefined ? [] : urls.slice(0, ASKED_LIMIT));
@@ -119,8 +121,10 @@ export class ClusterClient {
     const notes = [...this.#foreign].map(
       (url) => `${baseUrlOf(url)} lists no member of this cluster.`,
     );
-    for (const url of this.#outsiders)
+    for (const url of this.#outsiders) {
       notes.push(`The node at ${baseUrlOf(url)} is no member of this cluster.`);
+    }
+
     // Mention an exporter that refused us, because the stream shows only members that are down.
     const refusal = [...this.#ends.values()].find(({ problem }) => problem.mayBeExporter)?.problem;
     if (refusal !== undefined && this.#hasBegun) notes.push(refusal.found, refusal.advice);
@@ -128,6 +132,7 @@ export class ClusterClient {
       .filter((url) => URL.canParse(url) && PLAIN_ADDRESS.test(url))
       .map((url) => url.replace(/^(\w+:\/\/[^/]+)\/$/, "$1"));
     if (offers.length === 0) return notes;
+
     const named = [...new Set(offers)].slice(0, OFFERS_NAMED);
     return [...notes, `To see the unreachable members too, add ${named.join(" ")}.`];
   }
@@ -137,8 +142,11 @@ export class ClusterClient {
     this.#isClosed = true;
     this.#offers = this.#merger.offers();
     this.#outsiders = outsidersAmong(this.#merger.sources());
-    for (const [url, state] of this.#merger.others())
+
+    for (const [url, state] of this.#merger.others()) {
       if (state === "other-cluster") this.#foreign.add(url);
+    }
+
     this.#cancelDeadline?.();
     this.#stalls.stop();
     this.#merger.close();
@@ -150,6 +158,7 @@ export class ClusterClient {
     const isVerbatim = this.#look === undefined && this.#urls.length === 1;
     const isWatched = (): boolean => url === this.#merger.watched;
     const tap = this.#tap?.(url);
+
     const options: ReconnectOptions = {
       url,
       asksPast: events.asksPast && !isVerbatim,
@@ -166,6 +175,7 @@ export class ClusterClient {
       clock,
       random: Math.random,
     };
+
     let hasLines = false;
     const client = new ReconnectingClient(options, {
       onOpen: (lines) => {
@@ -178,8 +188,11 @@ export class ClusterClient {
       },
       onText: (wire) => {
         if (tap !== undefined && readPast(wire) === undefined) tap.onText(wire);
-        if (hasLines) this.#handlers.onText(wire);
-        else events.onFrame({ at: now(), wire });
+        if (hasLines) {
+          this.#handlers.onText(wire);
+        } else {
+          events.onFrame({ at: now(), wire });
+        }
       },
       onBinary: (bytes) => {
         tap?.onBinary(bytes);
@@ -196,6 +209,7 @@ export class ClusterClient {
         this.#endIfLost();
       },
     });
+
     return () => client.close();
   }
 

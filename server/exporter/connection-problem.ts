@@ -34,6 +34,7 @@ export function connectionProblemOf(
       ...(found === UNKNOWN && { isUnknownHost: true }),
     };
   }
+
   return {
     found: `${where} can't be reached: ${displayText(error.message, 200)}.`,
     advice: "Run raftglass doctor to check it step by step.",
@@ -83,8 +84,10 @@ function reasonIn(response: IncomingMessage): Promise<string> {
       clearTimeout(timer);
       resolve(displayText(maskSecrets(text).replaceAll(/\s+/g, " ").trim(), REASON.shown));
     };
+
     const timer = setTimeout(end, REASON.ms);
     response.setEncoding("utf8").on("end", end).on("error", end);
+
     response.on("data", (part: string) => {
       text += part;
       if (text.length > REASON.read) end();

@@ -103,20 +103,24 @@ export function connectToExporter(
     skipUTF8Validation: true,
     perMessageDeflate: false,
   });
+
   let frames: FrameLimit | undefined;
   let lines = false;
   let failure: Error | undefined;
   let done = false;
+
   const end = (end: ConnectionEnd): void => {
     if (done) return;
     done = true;
     handlers.onClose(end);
   };
+
   socket.on("upgrade", ({ headers, socket: wire }) => {
     lines = options.rawLines === true && headers[LINES_HEADER] === LINES_VERSION;
     wire.setKeepAlive(true, KEEP_ALIVE_MS);
     frames = limitMessages(wire, options.frameBytesLimit ?? FRAME_BYTES_LIMIT);
   });
+
   socket.on("unexpected-response", (_request, response) => {
     const status = response.statusCode;
     const why = `Unexpected server response: ${status} (code 1006)`;
@@ -124,25 +128,34 @@ export function connectToExporter(
       end({ code: 1006, isGoodbye: false, status, problem, why }),
     );
   });
+
   socket.on("error", (error) => {
     failure ??= error;
   });
   socket.on("open", () => {
     if (!done) handlers.onOpen(lines);
   });
+
   socket.on("message", (data, isBinary) => {
     assert(Buffer.isBuffer(data), "a message arrives in one buffer");
     const cutLength = frames?.nextCutLength();
     if (done) return;
-    if (cutLength !== undefined) handlers.onTooLong(cutLength);
-    else if (!isBinary && isUtf8(data)) handlers.onText(data.toString("utf8"));
-    else {
+
+    if (cutLength !== undefined) {
+      handlers.onTooLong(cutLength);
+    } else if (!isBinary && isUtf8(data)) {
+      handlers.onText(data.toString("utf8"));
+    } else {
       // A text frame with invalid bytes stays a fault, because a browser hangs up on it.
       const text = isBinary ? binaryFrameText(data) : undefined;
-      if (text === undefined) handlers.onBinary(data);
-      else handlers.onText(text);
+      if (text === undefined) {
+        handlers.onBinary(data);
+      } else {
+        handlers.onText(text);
+      }
     }
   });
+
   socket.on("close", (code, reason) => {
     const words = reason.toString("utf8");
     const isGoodbye = code === NORMAL_CLOSURE && words !== "";
@@ -154,6 +167,7 @@ export function connectToExporter(
     const hasHungUp = failure === undefined || ("code" in failure && failure.code === "ECONNRESET");
     end({ code, isGoodbye, closeText: words, hasHungUp, problem, why });
   });
+
   return () => {
     done = true;
     socket.close(NORMAL_CLOSURE);

@@ -31,12 +31,14 @@ export function openProbe(
     maxPayload: FRAME_BYTES_LIMIT,
     perMessageDeflate: false,
   });
+
   const probe = new ExporterProbe(socket, stop);
   return new Promise((resolve) => {
     const fail = (problem: ConnectionProblem): void => resolve({ problem });
     socket.on("unexpected-response", (_request, response) => {
       void handshakeRefusal(response, url).then(fail);
     });
+
     // Errors after the opening are followed by "close", which is handled.
     socket.on("error", (error) => fail(connectionProblemOf(error, baseUrlOf(url))));
     socket.on("open", () => {
@@ -69,6 +71,7 @@ export class ExporterProbe {
     socket.on("error", (error) => {
       this.hasInvalidText ||= "code" in error && error.code === "WS_ERR_INVALID_UTF8";
     });
+
     socket.on("close", (code, reason) => {
       stop.removeEventListener("abort", cut);
       this.closedWith = { code, words: reason.toString("utf8") };
@@ -89,6 +92,7 @@ export class ExporterProbe {
         this.#checkCondition = () => {};
         resolve();
       };
+
       const timer = setTimeout(done, milliseconds);
       this.#checkCondition = () => {
         if (isSo() || this.closedWith !== undefined) done();

@@ -71,14 +71,17 @@ describe("an open exporter", () => {
     onTestFinished(() => void vi.useRealTimers());
     const { port, url } = await open(20);
     const living = await watch(url);
+
     // Shakes hands, then never answers a ping.
     const dead = connect(port, "127.0.0.1");
     dead.write(
       `GET / HTTP/1.1\r\nHost: localhost\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n` +
         `Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n`,
     );
+
     const dropped = new Promise((resolve) => dead.on("error", resolve).on("close", resolve));
     await once(dead, "data");
+
     for (let round = 0; round < 2; round += 1) {
       vi.advanceTimersByTime(20);
       await once(living.socket, "ping");
@@ -86,6 +89,7 @@ describe("an open exporter", () => {
       living.socket.ping();
       await once(living.socket, "pong");
     }
+
     await dropped;
     expect(living.socket.readyState).toBe(living.socket.OPEN);
   });

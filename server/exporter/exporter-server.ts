@@ -50,21 +50,27 @@ export async function openExporter(
   const joinedBy = ({ headers }: IncomingMessage): ViewerHub =>
     headers[LINES_HEADER] === LINES_VERSION ? (rawLines ?? hub) : hub;
   const gate = createViewerGate(options);
+
   const respond: RequestListener = (request, response) => {
     const access = checkAccess(request, guard);
     if (access.ok && onRequest?.(request, response) === true) return;
-    for (const [name, value] of Object.entries(CROSS_ORIGIN_READABLE))
+    for (const [name, value] of Object.entries(CROSS_ORIGIN_READABLE)) {
       response.setHeader(name, value);
+    }
     sendPlainResponse(response, access.ok ? UPGRADE_REQUIRED : access.error);
   };
+
   const server = createLimitedServer(limits, respond, (request, socket, head) => {
     const refusal = gate.refusalOf(request, gate.sockets.clients.size);
-    if (refusal === undefined)
+    if (refusal === undefined) {
       gate.admit(request, socket, head, (viewer) =>
         viewer.on("close", joinedBy(request).join(viewer, request)),
       );
-    else refuseHandshake(socket, refusal);
+    } else {
+      refuseHandshake(socket, refusal);
+    }
   });
+
   gate.sockets.on("headers", (headers, request) => {
     if (joinedBy(request) !== hub) headers.push(`${LINES_HEADER}: ${LINES_VERSION}`);
   });
@@ -74,6 +80,7 @@ export async function openExporter(
     gate.close(GOING_AWAY, "");
     return fail(opened.error);
   }
+
   return ok({
     address: `ws://${reachableHost(listenOn.host)}:${opened.value}`,
     port: opened.value,

@@ -31,6 +31,7 @@ describe("the limit for messages", () => {
     const message = fc.array(fc.nat(400), { minLength: 1, maxLength: 4 });
     const stream = fc.array(message, { maxLength: 6 });
     const chunkLength = fc.integer({ min: 1, max: 500 });
+
     await fc.assert(
       fc.asyncProperty(stream, chunkLength, async (messages, step) => {
         const socket = new Duplex({ read() {}, write: (_chunk, _encoding, done) => done() });
@@ -38,19 +39,24 @@ describe("the limit for messages", () => {
         const receiver = new Receiver({ isServer: false, maxPayload: LIMIT });
         const lengths: number[] = [];
         let pings = 0;
+
         receiver.on("message", (data: Buffer) => {
           const cutLength = limit.nextCutLength();
           lengths.push(cutLength ?? data.length);
           if (cutLength !== undefined) expect(data.length).toBeLessThanOrEqual(LIMIT);
         });
+
         receiver.on("ping", () => {
           pings += 1;
         });
         const bytes = Buffer.concat(messages.map(framesOf));
         for (let at = 0; at < bytes.length; at += step) socket.push(bytes.subarray(at, at + step));
         socket.push(null);
-        for await (const chunk of socket.pipe(new PassThrough()))
+
+        for await (const chunk of socket.pipe(new PassThrough())) {
           await new Promise((resolve) => receiver.write(chunk, resolve));
+        }
+
         await expect.poll(() => lengths.length).toBe(messages.length);
         const sum = (pieces: readonly number[]): number => pieces.reduce((a, b) => a + b, 0);
         expect([lengths, pings]).toEqual([messages.map(sum), messages.length]);
@@ -71,12 +77,14 @@ describe("the limit for messages", () => {
     const socket = new WebSocket(`ws://127.0.0.1:${port}`, { skipUTF8Validation: true });
     onTestFinished(() => socket.terminate());
     const received: unknown[] = [];
+
     socket.on("upgrade", ({ socket: stream }) => {
       const limit = limitMessages(stream, 1_000);
       socket.on("message", (data: Buffer) => {
         received.push(limit.nextCutLength() ?? data.toString("utf8"));
       });
     });
+
     await expect.poll(() => received).toEqual(["before", long.length, "after"]);
   });
 });

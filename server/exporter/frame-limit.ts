@@ -24,13 +24,16 @@ export function limitMessages(stream: Duplex, limit: number): FrameLimit {
   const cut = new Map<number, number>();
   let received = 0;
   let emitted = 0;
+
   const filter = createFrameFilter(limit, (length) => {
     if (length > limit) cut.set(received, length);
     received += 1;
   });
+
   const push = stream.push.bind(stream);
   const unshift = stream.unshift.bind(stream);
   stream.push = (chunk: Buffer | null) => push(chunk === null ? chunk : filter(chunk));
+
   // `ws` uses `unshift` for bytes that arrived with the handshake, so filter those too.
   stream.unshift = (chunk: Buffer) => unshift(filter(chunk));
   return {
@@ -55,12 +58,15 @@ function readHeader(bytes: Buffer, at: number): FrameHeader | undefined {
   const first = bytes[at];
   const second = bytes[at + 1];
   if (first === undefined || second === undefined) return undefined;
+
   const short = second & LENGTH;
   const lengthBytes = short === 126 ? 2 : short === 127 ? 8 : 0;
+
   // A masked frame has four more header bytes. Servers must not send one, and `ws` will reject it.
   const headerLength = 2 + lengthBytes + ((second & MASK) === 0 ? 0 : 4);
   if (at + headerLength > bytes.length) return undefined;
   if (lengthBytes === 0) return { first, headerLength, payloadLength: short };
+
   const payloadLength =
     lengthBytes === 2 ? bytes.readUInt16BE(at + 2) : Number(bytes.readBigUInt64BE(at + 2));
   return { first, headerLength, payloadLength };
@@ -85,6 +91,7 @@ function createFrameFilter(
     const bytes = rest.length === 0 ? chunk : Buffer.concat([rest, chunk]);
     rest = NO_BYTES;
     const passed: Buffer[] = [];
+
     /** The start of the bytes that are passed on unchanged. */
     let from = 0;
     let at = 0;
@@ -96,15 +103,18 @@ function createFrameFilter(
         if (!isPassed) from = at;
         continue;
       }
+
       const header = readHeader(bytes, at);
       if (header === undefined) {
         passed.push(bytes.subarray(from, at));
         rest = Buffer.from(bytes.subarray(at));
         return join(passed);
       }
+
       const { first, headerLength, payloadLength } = header;
       left = payloadLength;
       isPassed = true;
+
       if ((first & CONTROL_FRAMES) === 0) {
         messageLength += payloadLength;
         isPassed = messageLength <= limit;
@@ -114,9 +124,11 @@ function createFrameFilter(
           messageLength = 0;
         }
       }
+
       at += headerLength;
       if (!isPassed) from = at;
     }
+
     passed.push(bytes.subarray(from));
     return join(passed);
   };

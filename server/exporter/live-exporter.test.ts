@@ -14,6 +14,7 @@ function nextUpdateWith(linesPerStep: number): number | undefined {
     lines.lineCount += linesPerStep;
     clock.advance(10);
   }
+
   stop();
   expect(clock.waiting).toBe(0);
   return updates[1];

@@ -30,6 +30,7 @@ export async function openLiveExporter({
   const hub = new LineHub(lines);
   const viewers = new Set<WebSocket>();
   let isOver = false;
+
   const join = (viewer: WebSocket, { url = "" }: IncomingMessage): (() => void) => {
     const { searchParams } = new URL(url, "ws://here");
     const asked = searchParams.get(PAST_PARAMETER);
@@ -41,6 +42,7 @@ export async function openLiveExporter({
       leave();
     };
   };
+
   const stopping = new AbortController();
   const opened = await openExporter({
     ...options,
@@ -48,14 +50,17 @@ export async function openLiveExporter({
     onClose: () => stopping.abort(),
   });
   if (!opened.ok) return opened;
+
   const stop = paceUpdates(lines, systemClock, () => hub.sendNews());
   stopping.signal.addEventListener("abort", stop);
+
   void ended?.then(() => {
     if (stopping.signal.aborted) return;
     hub.sendNews();
     isOver = true;
     for (const viewer of viewers) viewer.close(NORMAL_CLOSURE, ENDED);
   });
+
   return opened;
 }
 
@@ -93,8 +98,9 @@ class LineHub {
     // The plain Export API can't correct earlier frames, so send the current state after a
     // correction.
     const wires = news.frames.map(({ wire }) => wire);
-    for (const wire of news.revises ? [wires.at(-1) ?? this.#lines.state()] : wires)
+    for (const wire of news.revises ? [wires.at(-1) ?? this.#lines.state()] : wires) {
       this.#plain.broadcast({ at: START, wire });
+    }
   }
 }
 
@@ -129,6 +135,7 @@ export function paceUpdates(
   let cancel: () => void;
   let seen = 0;
   let restUntil = -Infinity;
+
   const look = (): void => {
     const began = clock.now();
     if (began >= restUntil || lines.lineCount - seen <= BACKLOG_LINES) {
@@ -139,6 +146,7 @@ export function paceUpdates(
     const pause = Math.min(PAUSE_MS.most, restUntil - clock.now());
     cancel = clock.after(Math.max(PAUSE_MS.least, pause), look);
   };
+
   look();
   return () => cancel();
 }

@@ -31,8 +31,10 @@ export async function testPageAccess(url: string, options: TestOptions): Promise
     if (end === undefined) return { access: "direct", firstText };
     if (!mayBeRefusal(end)) return { access: "none", problem: end.problem };
   }
+
   const { end } = await visit(url, { ...options, origin: pageOriginOf(url) });
   if (end !== undefined) return { access: "none", problem: end.problem };
+
   const where = baseUrlOf(url);
   const problem = isBlocked
     ? {
@@ -44,6 +46,7 @@ export async function testPageAccess(url: string, options: TestOptions): Promise
         advice:
           "For other pages, allow their Origin in the exporter (gorilla/websocket: CheckOrigin; pfsd: -export-allow-origin).",
       };
+
   return { access: "through", problem };
 }
 
@@ -58,18 +61,22 @@ function visit(url: string, { origin, asksPast, stop }: TestOptions): Promise<Vi
   const plain: ConnectExporter = (address, handlers) =>
     connectToExporter(address, handlers, { origin });
   const connect = attemptsWith(plain, systemClock, asksPast);
+
   return new Promise((resolve) => {
     if (stop.aborted) return;
     let timer: NodeJS.Timeout | undefined;
+
     const leave = (): void => {
       stop.removeEventListener("abort", leave);
       clearTimeout(timer);
       disconnect();
     };
+
     const finish = (result: Visit): void => {
       leave();
       resolve(result);
     };
+
     const disconnect = connect(url, {
       onText: (firstText) => finish({ firstText }),
       onBinary: () => finish({}),
@@ -79,6 +86,7 @@ function visit(url: string, { origin, asksPast, stop }: TestOptions): Promise<Vi
       },
       onClose: (end) => finish({ end }),
     });
+
     stop.addEventListener("abort", leave);
   });
 }

@@ -20,6 +20,7 @@ const BUFFER_LIMIT = 1_048_576;
 export function createRawLineFeed(lines: () => Iterable<string>) {
   const pumps = new Set<() => void>();
   let playedFrames = 0;
+
   return {
     /** Sets how many frames have been played, and sends viewers the lines up to there. */
     setPlayedFrames(frames: number) {
@@ -31,6 +32,7 @@ export function createRawLineFeed(lines: () => Iterable<string>) {
     join(viewer: RawLineViewer) {
       const numbered = numberLines(lines());
       let next = numbered.next();
+
       const pump = (): void => {
         while (pumps.has(pump) && viewer.bufferedAmount < BUFFER_LIMIT) {
           if (next.done === true) {
@@ -44,6 +46,7 @@ export function createRawLineFeed(lines: () => Iterable<string>) {
           viewer.send(line, pump);
         }
       };
+
       pumps.add(pump);
       pump();
       return () => void pumps.delete(pump);

@@ -11,11 +11,13 @@ it("drops a refused query at once, waits after any other end, and stops when clo
   const asked: string[] = [];
   const waits: number[] = [];
   let attempt: ExporterHandlers | undefined;
+
   const connect = (address: string, handlers: ExporterHandlers) => {
     asked.push(address);
     attempt = handlers;
     return () => {};
   };
+
   const client = new ReconnectingClient(
     { url, asksPast: true, minRetryMs: 2_000, connect, clock, random: () => 0 },
     {
@@ -26,6 +28,7 @@ it("drops a refused query at once, waits after any other end, and stops when clo
       onClose: (_end, waitMs) => waits.push(waitMs),
     },
   );
+
   attempt?.onClose(brokenEnd("not found", 404));
   expect(waits).toEqual([]);
   attempt?.onClose(brokenEnd("not found", 404));

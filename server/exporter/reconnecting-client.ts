@@ -52,6 +52,7 @@ export class ReconnectingClient {
     const { url, clock } = this.#options;
     const handlers = this.#handlers;
     this.#openedAt = undefined;
+
     this.#stop = this.#dial(url, {
       onOpen: (lines) => {
         this.#openedAt = clock.now();

@@ -44,12 +44,17 @@ export function createViewerGate(options: GateOptions): ViewerGate {
   const { guard, limits = SERVER_LIMITS } = options;
   const sockets = new WebSocketServer(socketOptions(limits, options));
   const alive = new WeakSet<WebSocket>();
+
   const pinging = setInterval(() => {
     for (const viewer of sockets.clients) {
-      if (alive.delete(viewer)) viewer.ping();
-      else viewer.terminate();
+      if (alive.delete(viewer)) {
+        viewer.ping();
+      } else {
+        viewer.terminate();
+      }
     }
   }, options.pingEveryMs ?? PING_EVERY_MS);
+
   pinging.unref();
   return {
     sockets,
@@ -105,6 +110,7 @@ function socketOptions(
     // Milliseconds that a viewer has to answer the closing handshake.
     closeTimeout: 1_000,
   };
+
   return wanted;
 }
 

@@ -20,20 +20,25 @@ export function absentFields(messages: readonly Message[]): readonly FieldRemark
     if (message.type === "event") return [];
     return message.type === "state" ? message.nodes : [message.node];
   });
+
   const events = messages.filter((message) => message.type === "event");
   const remarks: FieldRemark[] = [];
+
   const note = (owner: string, name: string, values: readonly unknown[], gain: string): void => {
-    if (values.length > 0 && values.every((value) => value === undefined))
+    if (values.length > 0 && values.every((value) => value === undefined)) {
       remarks.push({ found: `No ${owner} has \`${name}\`.`, advice: `Add it to ${gain}.` });
+    }
   };
   for (const [name, gain] of NODE_GAINS) {
     const values = nodes.map((node) => node[name]);
     note("node", name, values, gain);
   }
+
   for (const [name, gain] of RAFT_GAINS) {
     const values = nodes.map(({ raft }) => raft?.[name]);
     note("node", `raft.${name}`, values, gain);
   }
+
   const payloads = events.map(({ payload }) => payload);
   note("event", "payload", payloads, "check the rules of Raft");
   return remarks;

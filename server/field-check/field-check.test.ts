@@ -67,11 +67,13 @@ it("accepts null, the Go dialect, and whatever our own sources send", () => {
 it("accepts the fields of other types of message while they are empty", () => {
   const empty = { nodes: null, action: "", node: null, source: "", target: "", details: "" };
   const node = { uuid: "a" };
+
   const messages = [
     { type: "state", data: { ...empty, nodes: [node] } },
     { type: "nodechange", data: { ...empty, action: "add", node } },
     event({ nodes: [], action: "" }),
   ];
+
   expect(remarksOn(...messages)).toEqual([]);
   expect(remarksOn(event({ action: "add" }))).toHaveLength(1);
   expect(remarksOn(state({ staet: "" }))).toHaveLength(1);
@@ -97,6 +99,7 @@ it("finds only a true mistake in recordings of real exporters", { tags: "long" }
       const texts = readRun(name).entries.flatMap(({ text }) => text ?? []);
       return remarksOn(...texts);
     });
+
   // An early exporter for pfsd sent the number of entries there, which is not read.
   expect([...new Set(remarks)]).toEqual([
     "`data.payload.entries` has an invalid value. It must be an array.",
@@ -118,6 +121,7 @@ it.each([
   for (const wire of frames) check.add({ at: START, wire });
   const { findings } = check.addedTo({ findings: [], noted: 0 } as unknown as CheckReport);
   const steps = checkFields({ frames } as unknown as ExporterProbe);
-  for (const said of [findings.map(({ sentence }) => sentence), steps.map(({ found }) => found)])
+  for (const said of [findings.map(({ sentence }) => sentence), steps.map(({ found }) => found)]) {
     expect(said.filter((each) => each.startsWith("`node.state` is missing"))).toHaveLength(count);
+  }
 });

@@ -52,8 +52,9 @@ export class FieldCheck {
     if (wire.length > FRAME_LIMIT) return [];
     if (!this.isExporter && !wire.includes('"origin"')) return [];
     this.#fresh = [];
-    for (const message of frameParts(wire).flatMap(({ json }) => json))
+    for (const message of frameParts(wire).flatMap(({ json }) => json)) {
       if (isObject(message)) this.#checkMessage(message);
+    }
     return this.#fresh;
   }
 
@@ -63,12 +64,15 @@ export class FieldCheck {
       const origin = readOrigin(data["origin"] ?? message["origin"]);
       if (origin !== undefined) this.isExporter = originTraits(origin).showsRealCalls;
     }
+
     const shape = MESSAGES.get(type);
     // Unknown types need no remark here, because the decoder reports them.
     if (shape === undefined || !this.isExporter) return;
+
     this.#checkObject({ json: specifiedForm(message), shape, path: "" });
-    if (typeof ts === "number" && !isPlausibleTime(ts))
+    if (typeof ts === "number" && !isPlausibleTime(ts)) {
       this.#say("`ts` is no time in milliseconds.", "Send Unix time in milliseconds.");
+    }
   }
 
   #checkObject(place: Place): void {
@@ -78,16 +82,20 @@ export class FieldCheck {
     for (const [name, value] of Object.entries(json)) {
       if (this.#said.size > REMARKS_LIMIT) return;
       const field = fieldOf(shape, name);
-      if (field === undefined) misspelt.add(this.#checkUnknown(name, place));
-      else if (value !== null) {
+      if (field === undefined) {
+        misspelt.add(this.#checkUnknown(name, place));
+      } else if (value !== null) {
         required.push(...(shape.dependentRequired?.[name] ?? []));
         this.#checkValue(value, resolved(field), path + name, place);
       }
     }
+
     for (const name of required) {
-      if (json[name] === undefined && !misspelt.has(path + name))
+      if (json[name] === undefined && !misspelt.has(path + name)) {
         this.#say(`\`${path}${name}\` is missing.`, "Add it.");
+      }
     }
+
     if (shape === SHAPES.RaftNode) this.#checkStateWords(json["state"]);
   }
 
@@ -134,8 +142,11 @@ export class FieldCheck {
   #say(found: string, advice: string): void {
     if (this.#said.has(found) || this.#said.size > REMARKS_LIMIT) return;
     this.#said.add(found);
-    if (this.#said.size <= REMARKS_LIMIT) this.#fresh.push({ found, advice });
-    else this.#fresh.push({ found: "More fields have mistakes.", advice: "Correct these first." });
+    if (this.#said.size <= REMARKS_LIMIT) {
+      this.#fresh.push({ found, advice });
+    } else {
+      this.#fresh.push({ found: "More fields have mistakes.", advice: "Correct these first." });
+    }
   }
 }
 

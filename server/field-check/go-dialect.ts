@@ -25,13 +25,16 @@ function isZero(value: unknown): boolean {
 export function specifiedForm(message: JsonObject): JsonObject {
   const { type, data } = message;
   if (!isObject(data)) return message;
+
   const isSibling = (key: string): boolean => key === "event" || (OWNERS.get(key) ?? type) !== type;
   const used = Object.entries(data).filter(([key, value]) => !isSibling(key) || !isZero(value));
   if (used.length === Object.keys(data).length && !("event" in data)) return message;
+
   const { event, ...others } = Object.fromEntries(used);
   // Go omits an empty list of nodes, so add it back.
   if (type === "state") return { ...message, data: { nodes: [], ...others } };
   if (type === "nodechange") return { ...message, data: others };
   if (isObject(event)) return { ...message, data: { ...others, ...event } };
+
   return event === undefined ? { ...message, data: others } : message;
 }

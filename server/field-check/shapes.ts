@@ -41,6 +41,7 @@ export function expectationFor(value: unknown, shape: ObjectShape): string | und
     const expectations = anyOf.map((each) => expectationFor(value, each));
     return expectations.includes(undefined) ? undefined : expectations[0];
   }
+
   if (type === "object") return isObject(value) ? undefined : "an object";
   if (type === "array") return Array.isArray(value) ? undefined : "an array";
   if (type === "boolean") return typeof value === "boolean" ? undefined : "true or false";
@@ -48,6 +49,7 @@ export function expectationFor(value: unknown, shape: ObjectShape): string | und
   if (type === "number") return Number.isFinite(value) ? undefined : "a number";
   if (typeof value !== "string") return "text";
   if (shape.enum?.includes(value) === false) return `one of ${shape.enum.join(", ")}`;
+
   const isMalformed = shape.pattern !== undefined && !new RegExp(shape.pattern).test(value);
   return isMalformed ? "written as in docs/reference/export-extensions.md" : undefined;
 }

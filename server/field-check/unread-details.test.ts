@@ -7,10 +7,12 @@ function remarksOn(...all: readonly unknown[]): readonly string[] {
     { uuid: "7f3a", commonName: "oak" },
     { uuid: "91c2", commonName: "elm" },
   ];
+
   const events = all.map((details) => ({
     type: "event",
     data: { source: "7f3a", target: "91c2", details },
   }));
+
   return [{ type: "state", data: { nodes } }, ...events]
     .flatMap((message) => check.add(JSON.stringify(message)))
     .map(({ found }) => found);

@@ -53,6 +53,7 @@ export class UnreadDetails {
     const cause = part === TOO_LONG ? "the length of" : `\`${displayText(part, 48)}\` in`;
     const found = `Because of ${cause} its \`details\`, \`${name}\` proves nothing by itself.`;
     if (this.#said.has(found) || this.#said.size >= REMARKS_LIMIT) return undefined;
+
     this.#said.add(found);
     return { found, advice: ADVICE };
   }

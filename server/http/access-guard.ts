@@ -49,6 +49,7 @@ export function createAccessGuard(allowed: GuardOptions): AccessGuard {
     const name = machineName().toLowerCase();
     names.add(name).add(`${name}.local`);
   }
+
   // A server on all interfaces accepts any IP address as Host, since DNS rebinding needs a name.
   const anyAddress = isWildcard(host);
   return {
@@ -115,6 +116,7 @@ export function checkAccess(
   if ((headersDistinct["host"] ?? []).length > 1) {
     return fail({ status: 400, sentence: "A request must have only one Host header." });
   }
+
   const host = guard.hostOf(headers.host);
   if (host === undefined) {
     const sentence =
@@ -122,11 +124,13 @@ export function checkAccess(
       "--allow-host.";
     return fail({ status: 403, sentence });
   }
+
   if (!guard.allowsOrigin(headers.origin, host)) {
     const sentence =
       "Pages of that origin may not watch, unless raftglass is started with --allow-origin.";
     return fail({ status: 403, sentence });
   }
+
   if (guard.isAuthorized(url, headers)) return ok({ host });
   const challenge = { "WWW-Authenticate": 'Bearer realm="raftglass"' };
   return fail({ status: 401, sentence: TOKEN_SENTENCE, headers: challenge });

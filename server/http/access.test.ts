@@ -94,6 +94,7 @@ describe("the token", () => {
     for (const path of ["/", "/index.html", "/a.js", "/nothing"]) {
       expect(await ask(page, { path, host: "localhost" })).toBe(401);
     }
+
     const asking = { path: `/?exporter=b:1&token=${TOKEN}`, host: "localhost" };
     const answer = await sendRaw(page, head(asking));
     expect(statusIn(answer)).toBe(303);

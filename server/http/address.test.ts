@@ -96,6 +96,7 @@ describe("hosts", () => {
       false,
       false,
     ]);
+
     expect(["0.0.0.0", "::", "10.0.0.1", "::2"].map(reachableHost)).toEqual([
       "127.0.0.1",
       "[::1]",

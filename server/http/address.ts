@@ -78,14 +78,19 @@ export function exporterUrl(text: string): Result<string, string> {
   const written = text.trim();
   // Accept http(s):// too, because an exporter serves its page and its stream at the same address.
   if (/^(?:ws|http)s?:\/\//i.test(written)) return webSocketUrl(written.replace(/^http/i, "ws"));
-  if (written.includes("://"))
+
+  if (written.includes("://")) {
     return fail("A URL must begin with ws://, wss://, http:// or https://.");
+  }
+
   if (BARE_LOGIN.test(written)) return fail(NO_LOGIN);
   const host = written.replace(QUERY, "");
+
   // A browser reads a bare number as an address: 12345 is 0.0.48.57.
   if (/^[0-9]+$/.test(host)) return fail("That is only a number; write a host, or host:port.");
   const parts = HOST_AND_PORT.exec(isIPv6(host) ? `[${host}]` : host);
   if (parts === null) return fail("Write host, host:port, or a ws:// or wss:// URL.");
+
   return webSocketUrl(`ws://${parts[1]}:${parts[2] ?? EXPORT_PORT}${written.slice(host.length)}`);
 }
 

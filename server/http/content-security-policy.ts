@@ -27,10 +27,12 @@ export function contentSecurityPolicy({ inPage, embedFrom = [] }: PolicyOptions)
     "require-trusted-types-for 'script'",
     "trusted-types raftglass-worker raftglass-reading raftglass-interval raftglass-offline",
   ];
+
   // A `<meta>` can't restrict who embeds the page.
   if (!inPage) {
     rules.push(`frame-ancestors ${embedFrom.length === 0 ? "'none'" : embedFrom.join(" ")}`);
   }
+
   return rules.join("; ");
 }
 

@@ -46,13 +46,18 @@ export function readDemoCommand(name: string, query: URLSearchParams): Result<De
   const isNamed = (action: string): boolean => action === name;
   const bare = BARE_ACTIONS.find(isNamed);
   if (bare && query.size === 0) return ok({ action: bare });
+
   const aimed = MEMBER_ACTIONS.find(isNamed);
   if (aimed && given === "member") return ok({ action: aimed, member });
+
   const link = LINK_ACTIONS.find(isNamed);
   if (link && given === "member peer") return ok({ action: link, member, peer });
+
   const retry = RETRY_ACTIONS.find(isNamed);
-  if (retry && given === "request" && /^\d{1,15}$/.test(request))
+  if (retry && given === "request" && /^\d{1,15}$/.test(request)) {
     return ok({ action: retry, request: Number(request) });
+  }
+
   const forms = FORMS.filter(([actions]) => actions.includes(name)).map(([, form]) => name + form);
   return fail(`Post this action as ${forms.join(" or ")}.`);
 }

@@ -13,6 +13,7 @@ async function serve(...words: string[]) {
     "index.html": "<html><head></head></html>",
     [SAMPLE]: readFileSync(`public/${SAMPLE}`, "utf8"),
   });
+
   const { origin } = new URL(
     addressIn(await startCommand([...words, "--port=0"], folder).firstOutput, "http"),
   );
@@ -20,6 +21,7 @@ async function serve(...words: string[]) {
     (await fetch(`${origin}/demo/${action}`, { method: "POST", headers })).status;
   const hasButtons = async (headers = {}) =>
     (await (await fetch(origin, { headers })).text()).includes("raftglass-demo");
+
   return { origin, post, hasButtons };
 }
 
@@ -29,16 +31,21 @@ it("takes actions from its own page only", async () => {
     "--export-port=0",
     "--allow-origin=https://class.example",
   );
+
   const proxied = { origin, "x-forwarded-for": "192.0.2.1" };
   expect([await hasButtons(), await hasButtons(proxied)]).toEqual([true, false]);
+
   for (const headers of [
     {},
     { origin: "http://127.0.0.1:1" },
     { origin: "https://class.example" },
     proxied,
-  ])
-    for (const action of ["crash", "freeze?member=node-1"])
+  ]) {
+    for (const action of ["crash", "freeze?member=node-1"]) {
       expect(await post(action, headers)).toBe(403);
+    }
+  }
+
   expect((await fetch(`${origin}/demo/crash`)).status).toBe(404);
   expect([await post("wipe"), await post("crash"), await post("crash")]).toEqual([404, 200, 409]);
 });
@@ -54,37 +61,50 @@ it("aims at members and links, and says what it has done or why it refuses", asy
     "crash?member=a&member=b",
     "read",
     "retry?request=x",
-  ])
+  ]) {
     expect(await post(action), action).toBe(400);
+  }
+
   for (const action of [
     "crash?member=",
     "thaw?member=node-1",
     "cut-link?member=node-1&peer=node-1",
     "mend-link?member=node-1&peer=node-2",
     "retry?request=7",
-  ])
+  ]) {
     expect(await post(action), action).toBe(409);
+  }
+
   const withBody = { method: "POST", headers: { origin }, body: "member=node-3" };
   expect((await fetch(`${origin}/demo/crash`, withBody)).status).toBe(400);
+
   const heal = async (body: string | FormData | ReadableStream): Promise<number> => {
     const options = { ...withBody, body, duplex: "half" } as const;
     return (await fetch(`${origin}/demo/heal`, options)).status;
   };
+
   const chunked = (text: string): ReadableStream => new Blob([text]).stream();
-  for (const body of ["{}", "{ }\n", "null", new FormData(), chunked(""), chunked("{}")])
+  for (const body of ["{}", "{ }\n", "null", new FormData(), chunked(""), chunked("{}")]) {
     expect(await heal(body)).toBe(409);
+  }
+
   const form = new FormData();
   form.set("member", "node-3");
-  for (const body of [form, chunked('{"member":"a"}'), `${" ".repeat(2_000)}member=a`])
+
+  for (const body of [form, chunked('{"member":"a"}'), `${" ".repeat(2_000)}member=a`]) {
     expect(await heal(body)).toBe(400);
+  }
+
   expect(await press("crash?member=nobody")).toMatchObject({
     sentence: "The demo runs no such member.",
   });
   expect(await choices()).toEqual(before);
+
   expect(await press("cut-link?member=node-3&peer=node-1")).toMatchObject({
     sentence: expect.stringMatching(/^The link between .+ and .+ is cut\.$/) as string,
     cutLinks: [["node-1", "node-3"]],
   });
+
   expect([await post("cut-off?member=node-2"), await post("heal")]).toEqual([200, 200]);
   expect(await choices()).toEqual(before);
   expect(await post("split")).toBe(200);

@@ -76,6 +76,7 @@ export function createDemoHandler(demo: DemoControls): DemoHandler {
     const { method, url = "", headers } = request;
     const refuse = (status: number, sentence: string): void =>
       sendPlainResponse(response, { status, sentence });
+
     const sendChoices = (status: number, sentence?: string): void => {
       response.writeHead(status, {
         "Content-Type": "application/json",
@@ -83,17 +84,25 @@ export function createDemoHandler(demo: DemoControls): DemoHandler {
       });
       response.end(JSON.stringify({ ...demo.choices(), sentence }));
     };
-    if (!isFromThisMachine(request, host))
+    if (!isFromThisMachine(request, host)) {
       return refuse(403, "The demo takes actions only from the machine that it runs on.");
+    }
+
     if (method === "GET" && url === DEMO_PATH) return sendChoices(200);
     const [path = ""] = url.split("?", 1);
     const action = ACTION_NAMES.find((name) => path === DEMO_PATH + name);
-    if (method !== "POST" || action === undefined)
+    if (method !== "POST" || action === undefined) {
       return refuse(404, `The demo takes a POST to one of: ${ACTION_NAMES.join(", ")}.`);
-    if (headers.origin !== `http://${headers.host}`)
+    }
+
+    if (headers.origin !== `http://${headers.host}`) {
       return refuse(403, "The demo takes actions only from its own page.");
-    if (!isWithinRate())
+    }
+
+    if (!isWithinRate()) {
       return refuse(429, `The demo takes at most ${RATE.perSecond} actions a second.`);
+    }
+
     const perform = (): void => {
       const command = readDemoCommand(action, new URLSearchParams(url.slice(path.length)));
       if (!command.ok) return refuse(400, command.error);
@@ -101,10 +110,14 @@ export function createDemoHandler(demo: DemoControls): DemoHandler {
       return sendChoices(isDone ? 200 : 409, sentence);
     };
     if (url !== path) return perform();
+
     // If a body that names a member were ignored, `crash` would hit the leader instead.
     return checkBody(request, (isEmpty) => {
-      if (isEmpty) perform();
-      else refuse(400, "The demo takes no body. Put parameters into the URL: ?member=UUID.");
+      if (isEmpty) {
+        perform();
+      } else {
+        refuse(400, "The demo takes no body. Put parameters into the URL: ?member=UUID.");
+      }
     });
   };
 }

@@ -52,6 +52,7 @@ function open(port: number, from = "127.0.0.1"): Raw {
   const gone = new Promise<number>((resolve) => {
     socket.once("close", () => resolve(waited));
   });
+
   return { socket, gone };
 }
 
@@ -121,6 +122,7 @@ describe("connections that say nothing", () => {
       void raw.gone.then(() => gone.push(index));
       await new Promise((resolve) => raw.socket.once("connect", resolve));
     }
+
     const viewer = await watch(`ws://127.0.0.1:${port}`);
     await expect.poll(() => gone.length).toBeGreaterThanOrEqual(22);
     expect(gone.toSorted((a, b) => a - b).slice(0, 22)).toEqual([...Array(22).keys()]);
@@ -172,11 +174,13 @@ describe("handshakes", () => {
     const port = await exporter({ handshakeBurst: 5, handshakesPerSecond: 0.001 });
     const url = `ws://127.0.0.1:${port}`;
     for (let index = 0; index < 3; index += 1) await watch(url);
+
     for (let index = 0; index < 2; index += 1) {
       expect(await tryToWatch(url, { origin: "http://evil.example" })).toMatchObject({
         status: 403,
       });
     }
+
     const answer = await sendRaw(port, handshake({ host: "localhost" }));
     expect(statusIn(answer)).toBe(429);
     expect(answer).toContain("Retry-After: 1\r\n");
@@ -214,6 +218,7 @@ async function goodbyeTo(port: number, parts: readonly Buffer[]): Promise<number
   const { socket } = open(port);
   socket.write(handshake({ host: "localhost" }));
   let received = Buffer.alloc(0);
+
   return new Promise((resolve, reject) => {
     socket.on("data", (data: Buffer) => {
       const first = received.length === 0;
@@ -278,10 +283,12 @@ describe("what a viewer sends", () => {
     await new Promise((resolve) => socket.once("data", resolve));
     const whole = frame(TEXT, "x".repeat(100));
     let sent = 0;
+
     const dripping = setInterval(() => {
       socket.write(whole.subarray(sent, sent + 1));
       sent += 1;
     }, 5);
+
     expect(await gone).toBeLessThan(5_000);
     clearInterval(dripping);
     expect(sent).toBeLessThan(whole.length);

@@ -77,18 +77,22 @@ export function createLimitedServer(
     },
     answer,
   );
+
   server.maxConnections = limits.connections;
   server.maxHeadersCount = limits.headers;
+
   // Without a listener for "timeout" Node destroys a stalled socket.
   server.setTimeout(limits.stalledMs);
   const onCompleteRequest = limitHalfOpen(server, limits.halfOpen);
   server.prependListener("request", ({ socket }) => onCompleteRequest(socket));
+
   if (upgrade !== undefined) {
     server.on("upgrade", (request: IncomingMessage, socket: Duplex, head: Buffer) => {
       onCompleteRequest(request.socket);
       upgrade(request, socket, head);
     });
   }
+
   return server;
 }
 
@@ -107,6 +111,7 @@ function limitHalfOpen(server: Server, most: number): (socket: Socket) => void {
     waiting.delete(oldest);
     oldest.destroy();
   });
+
   return (socket) => void waiting.delete(socket);
 }
 
@@ -127,6 +132,7 @@ export function createRateLimiter(
 ): () => boolean {
   let left = burst;
   let at = now();
+
   return () => {
     const since = at;
     at = now();

@@ -23,10 +23,13 @@ export function listen(server: Server, place: ListenOptions): Promise<Result<num
       server.off("listening", opened);
       // Windows answers EACCES for the ports that Hyper-V or WSL have reserved.
       const isUnavailable = error.code === "EADDRINUSE" || error.code === "EACCES";
-      if (isUnavailable && place.mayMove === true)
+      if (isUnavailable && place.mayMove === true) {
         resolve(listen(server, { ...place, port: 0, mayMove: false }));
-      else resolve(fail(listenErrorText(error, place)));
+      } else {
+        resolve(fail(listenErrorText(error, place)));
+      }
     };
+
     const opened = (): void => {
       server.off("error", failed);
       // Ignore later errors. They affect only single connections, as when no file handle is free.
@@ -35,6 +38,7 @@ export function listen(server: Server, place: ListenOptions): Promise<Result<num
       assert(address !== null && typeof address === "object", "a listening server has an address");
       resolve(ok((address satisfies AddressInfo).port));
     };
+
     server.once("error", failed).once("listening", opened);
     server.listen({ host: place.host, port: place.port });
   });
@@ -52,6 +56,7 @@ function listenErrorText(
       `Stop that program or choose another port with ${portOption}.${hint}`
     );
   }
+
   if (error.code === "EACCES") {
     const advice =
       port > 1023
@@ -59,8 +64,10 @@ function listenErrorText(
         : "Choose a port above 1023";
     return `This user may not open ${where}. ${advice} with ${portOption}.`;
   }
+
   if (error.code === "EADDRNOTAVAIL" || error.code === "ENOTFOUND" || error.code === "EAI_AGAIN") {
     return `This machine has no address ${host}. Choose one of its own with --host.`;
   }
+
   return `${where} can't be opened: ${error.message}. Choose another port with ${portOption}.`;
 }

@@ -38,6 +38,7 @@ function ask(
   return new Promise((resolve, reject) => {
     const asking = request({ host: "127.0.0.1", port, path, method, headers, agent: false });
     asking.on("error", reject);
+
     asking.on("response", (response) => {
       let body = "";
       response.on("data", (part: Buffer) => {
@@ -47,6 +48,7 @@ function ask(
         resolve({ status: response.statusCode ?? 0, headers: response.headers, body }),
       );
     });
+
     asking.end();
   });
 }
@@ -62,6 +64,7 @@ async function open(embedFrom?: readonly string[]): Promise<{ port: number; fold
       ...(embedFrom && { embedFrom }),
     }),
   );
+
   return { port: server.port, folder };
 }
 

@@ -99,9 +99,11 @@ export async function openPageServer(
     "Content-Security-Policy": contentSecurityPolicy({ inPage: false, embedFrom }),
     ...HEADERS,
   };
+
   // `dev` looks for the file at each request, so that a rebuilt page is served at once.
   const serveFile = sirv(folder, { dev: true, etag: true, extensions: [] });
   const sendGzipped = gzippedAssets(join(folder, HASHED));
+
   const sendBuilt = async (path: string, request: IncomingMessage, response: ServerResponse) => {
     const isSent =
       path.startsWith(HASHED) && (await sendGzipped(path.slice(HASHED.length), request, response));
@@ -109,24 +111,27 @@ export async function openPageServer(
     protectFileServer(request, response);
     serveFile(request, response, () => sendPlainResponse(response, NOT_FOUND));
   };
+
   const { audience, passed } = options;
   const through = passed?.paths ?? [];
   const answerDemo = options.demo && createDemoHandler(options.demo);
+
   const respond: RequestListener = (request, response) => {
     for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
     const access = checkAccess(request, guard);
     const path = (request.url ?? "").split(/[?#]/, 1)[0] ?? "";
-    if (!access.ok) sendPlainResponse(response, access.error);
-    else if (audience && request.method === "POST" && path === `/${SHOWN_PATH}`) {
+    if (!access.ok) {
+      sendPlainResponse(response, access.error);
+    } else if (audience && request.method === "POST" && path === `/${SHOWN_PATH}`) {
       audience.onPageShown();
       response.writeHead(204).end();
-    } else if (answerDemo && path.startsWith(DEMO_PATH))
+    } else if (answerDemo && path.startsWith(DEMO_PATH)) {
       answerDemo(request, response, access.value.host);
-    else if (passed && request.method === "POST" && through.includes(path.slice(1)))
+    } else if (passed && request.method === "POST" && through.includes(path.slice(1))) {
       void passed.answer(request, response);
-    else if (request.method !== "GET" && request.method !== "HEAD")
+    } else if (request.method !== "GET" && request.method !== "HEAD") {
       sendPlainResponse(response, METHOD_NOT_ALLOWED);
-    else if (path === "/" || path === "/index.html") {
+    } else if (path === "/" || path === "/index.html") {
       if (guard.token !== undefined && addressHasToken(request.url)) {
         moveTokenToCookie(request, response, guard.token);
       } else {
@@ -144,15 +149,20 @@ export async function openPageServer(
       void sendFile(response, options.files.get(path) ?? "");
     } else if (PLAIN_PATH.test(path)) {
       response.setHeader("Cache-Control", cacheControl(path));
-      if (READING_WORKER.path.test(path))
+      if (READING_WORKER.path.test(path)) {
         response.setHeader("Content-Security-Policy", READING_WORKER.policy);
+      }
       if (path.endsWith(".ndjson")) response.setHeader("Content-Type", "application/x-ndjson");
       void sendBuilt(path, request, response);
-    } else sendPlainResponse(response, NOT_FOUND);
+    } else {
+      sendPlainResponse(response, NOT_FOUND);
+    }
   };
+
   const server = createLimitedServer(limits, respond, passed?.upgrade);
   const opened = await listen(server, options.listenOn);
   if (!opened.ok) return fail(opened.error);
+
   return ok({
     port: opened.value,
     close: () =>
@@ -215,13 +225,17 @@ function protectFileServer(request: IncomingMessage, response: ServerResponse): 
 async function sendFile(response: ServerResponse, file: string): Promise<void> {
   response.setHeader("Content-Type", "application/octet-stream");
   response.setHeader("Cache-Control", "no-store");
+
   try {
     response.setHeader("Content-Length", (await stat(file)).size);
     await pipeline(createReadStream(file), response);
   } catch {
     // The reader left, or the file is gone.
-    if (response.headersSent) response.destroy();
-    else sendPlainResponse(response, NOT_FOUND);
+    if (response.headersSent) {
+      response.destroy();
+    } else {
+      sendPlainResponse(response, NOT_FOUND);
+    }
   }
 }
 
@@ -273,8 +287,10 @@ const SITES: ReadonlySet<string> = new Set(["none", "same-origin", "same-site", 
 export function indexPage(html: string, facts: IndexPageFacts): string {
   const { exporter, fetchSite, log, query, offeredPort, mayAct, embedFrom = [] } = facts;
   const metas = [meta("raftglass-exporter", exporter)];
-  if (fetchSite !== undefined && SITES.has(fetchSite))
+  if (fetchSite !== undefined && SITES.has(fetchSite)) {
     metas.push(meta("raftglass-opened", fetchSite));
+  }
+
   if (facts.through?.length) metas.push(meta("raftglass-through", facts.through.join(" ")));
   if (log !== undefined) metas.push(meta("raftglass-log", log));
   if (query !== undefined) metas.push(meta("raftglass-query", query));
@@ -283,6 +299,7 @@ export function indexPage(html: string, facts: IndexPageFacts): string {
   if (facts.isAwaited === true) metas.push(meta("raftglass-shown", SHOWN_PATH));
   if (embedFrom.length > 0) metas.push(meta("raftglass-embed-from", embedFrom.join(" ")));
   const end = html.indexOf("</head>");
+
   // A page without a head is not ours and stays unchanged.
   return end === -1 ? html : `${html.slice(0, end)}${metas.join("")}${html.slice(end)}`;
 }
@@ -322,19 +339,24 @@ function gzippedAssets(folder: string): SendGzipped {
     if (!(await readdir(folder)).includes(name)) return undefined;
     return promisify(gzip)(await readFile(join(folder, name)));
   };
+
   return async (name, request, response) => {
     const type = TYPES.get(extname(name));
     if (type === undefined) return false;
+
     response.setHeader("Vary", "Accept-Encoding");
     if (request.headers["accept-encoding"]?.includes("gzip") !== true) return false;
+
     const bytes = kept.get(name) ?? (await compress(name).catch(() => undefined));
     if (bytes === undefined) return false;
+
     kept.set(name, bytes);
     response.writeHead(200, {
       "Content-Type": type,
       "Content-Encoding": "gzip",
       "Content-Length": bytes.length,
     });
+
     response.end(bytes);
     return true;
   };

@@ -41,6 +41,7 @@ export function refuseHandshake(
     "Content-Length": `${Buffer.byteLength(sentence) + 1}`,
     Connection: "close",
   };
+
   const lines = Object.entries(said).map(([name, value]) => `${name}: ${value}\r\n`);
   const cut = setTimeout(() => socket.destroy(), UNREAD_MS);
   socket.on("error", () => socket.destroy());

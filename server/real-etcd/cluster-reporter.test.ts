@@ -11,6 +11,7 @@ const STATUS = { id: "", term: 2, votedFor: "", commitIndex: 5, lastApplied: 5 }
 function watch() {
   const entries = new KnownEntries(5);
   const listener = { onCondition: ignore, onStatus: ignore, onDelivered: ignore };
+
   const members = [1, 2, 3, 4, 5].map((number) => {
     const name = `etcd-${number}`;
     const place = { name, dataFolder: "", clientUrl: "", peerUrl: "", advertisedUrl: name };
@@ -20,6 +21,7 @@ function watch() {
     member.state.term = 2;
     return member;
   });
+
   const reporter = new EtcdReporter({
     members,
     entries,
@@ -29,10 +31,12 @@ function watch() {
     onMessage: ignore,
     onWarning: ignore,
   });
+
   const list = (listed: readonly { readonly uuid: string }[]): void => {
     const progress = new Map(listed.map(({ uuid }) => [uuid, {}]));
     reporter.onStatus(members[4]!, { ...STATUS, role: "leader", progress });
   };
+
   return { members, entries, reporter, list };
 }
 
@@ -41,6 +45,7 @@ it("cuts nobody else off when a member crashes during a split", () => {
   const rest = members.slice(2);
   reporter.setCuts(members.slice(0, 2).flatMap((one) => rest.map((to) => [one, to] as const)));
   members[4]!.onEnd();
+
   expect(
     reporter
       .state()
@@ -103,10 +108,12 @@ it("lists its cuts, each with the date on which it was made", () => {
   const now = vi.spyOn(Date, "now").mockReturnValue(1_000);
   reporter.setCuts([[a, b]]);
   now.mockReturnValue(2_000);
+
   reporter.setCuts([
     [a, b],
     [a, c],
   ]);
+
   now.mockRestore();
   expect(reporter.state().origin?.cuts).toEqual([
     { from: a.uuid, to: b.uuid, since: 1_000 },

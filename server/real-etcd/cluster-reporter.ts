@@ -69,8 +69,9 @@ export class EtcdReporter {
   constructor(options: EtcdReporterOptions) {
     this.#options = options;
     this.#roster = options.members.map(({ uuid }) => uuid);
-    for (const one of options.members)
+    for (const one of options.members) {
       for (const other of options.members) if (one.number < other.number) this.#connect(one, other);
+    }
   }
 
   /** The members that we started, except those that were removed from the cluster. */
@@ -112,8 +113,11 @@ export class EtcdReporter {
 
   setFailure(member: Member, sentence: string | undefined): void {
     if (sentence === this.#failures.get(member)) return;
-    if (sentence === undefined) this.#failures.delete(member);
-    else this.#failures.set(member, sentence);
+    if (sentence === undefined) {
+      this.#failures.delete(member);
+    } else {
+      this.#failures.set(member, sentence);
+    }
     this.emit(this.state());
   }
 
@@ -135,6 +139,7 @@ export class EtcdReporter {
     const { version } = this.#options;
     const [failure] = this.members.flatMap((member) => this.#failures.get(member) ?? []);
     const warning = this.#isUndecodable ? UNDECODABLE : failure;
+
     const nodes = [
       ...this.members.map((member) => ({
         ...this.#withNames(this.#describe(member), member),
@@ -142,6 +147,7 @@ export class EtcdReporter {
       })),
       ...this.#describeStrangers(),
     ];
+
     const doubt = this.#doubt();
     const origin = {
       kind: REAL_ETCD,
@@ -152,6 +158,7 @@ export class EtcdReporter {
       ...(doubt !== undefined && { doubt }),
       ...(this.#survey.alarms?.includes("quota") && { overQuota: true as const }),
     };
+
     return { type: "state", nodes, origin, ts: Date.now() };
   }
 
@@ -238,10 +245,14 @@ export class EtcdReporter {
       ? replies.onReply(message)
       : calls.onCall(message, loss !== undefined);
     if (fields === undefined || !this.#isListed(from) || !this.#isListed(to)) return;
+
     if (fields.details === "install-snapshot-reply") from.state.onSnapshot(message.index);
     const event: EventMessage = { type: "event", source: from.uuid, target: to.uuid, ...fields };
-    if (loss === undefined) to.onPassed(event);
-    else this.emit({ ...event, outcome: loss });
+    if (loss === undefined) {
+      to.onPassed(event);
+    } else {
+      this.emit({ ...event, outcome: loss });
+    }
   }
 
   #onUndecodable(): void {
@@ -268,8 +279,10 @@ export class EtcdReporter {
     const remark = condition === "down" ? this.#options.remarkOn(member) : undefined;
     if (remark !== undefined) return { ...node, state: `${WITHOUT_ROLE.down}|${remark}` };
     if (condition !== "up") return { ...node, state: WITHOUT_ROLE[condition] };
+
     const flag = this.#isCutOff(member) ? "|isolated" : "";
     if (state.role === undefined) return { ...node, state: WITHOUT_ROLE.up + flag };
+
     const stored = member.stored.textFor(member.client);
     const raft = { ...state.facts(this.seesAllMessages), ...(stored !== undefined && { stored }) };
     return { ...node, state: roleText(state.role) + flag, raft };
@@ -298,11 +311,13 @@ export class EtcdReporter {
     const { members } = this;
     const isMajority = ({ length }: readonly Member[]): boolean =>
       length + this.#strangers().length >= majorityOf({ voters: this.#roster.length });
+
     const reachedBy = ({ uuid }: Member): readonly Member[] =>
       members.filter(
         (other) =>
           !this.#cuts.has(linkKey(uuid, other.uuid)) && !this.#cuts.has(linkKey(other.uuid, uuid)),
       );
+
     const leaders = member.state.role === "leader" ? [member] : reachedBy(member);
     return !leaders.some((leader) => isMajority(reachedBy(leader)));
   }

@@ -60,8 +60,9 @@ const AUTH = { first: bytesTag(1_000), last: bytesTag(1_299) };
 
 export function nameOfEntry({ type, data }: Pick<WireEntry, "type" | "data">): EntryName {
   try {
-    if (type === CHANGE_OF_ONE_MEMBER)
+    if (type === CHANGE_OF_ONE_MEMBER) {
       return named("members", MEMBER_CHANGES[numberIn(data, MEMBER_CHANGE.type)]);
+    }
     if (type !== 0) return { kind: "members" };
     return data.length === 0 ? { kind: "no-op" } : nameOfRequest(data);
   } catch {
@@ -91,17 +92,23 @@ function nameOfRequest(data: Buffer): EntryName {
     if (tag === REQUEST.put) return nameOfPut(readBytes(reader));
     if (tag === REQUEST.delete) return nameOfDelete(readBytes(reader));
     if (tag === REQUEST.txn) return nameOfTxn(readBytes(reader));
-    if (tag === REQUEST.setVersion)
+
+    if (tag === REQUEST.setVersion) {
       return named("set-up", `v${textIn(readBytes(reader), SET_VERSION.version)}`);
+    }
+
     if (tag === REQUEST.setAttributes) {
       const attributes = bytesIn(readBytes(reader), SET_ATTRIBUTES.attributes);
       return named("set-up", `${textIn(attributes, ATTRIBUTES.name)} up`);
     }
+
     skipField(reader, tag);
     if (tag >= AUTH.first && tag <= AUTH.last) return { kind: "auth" };
+
     const plain = PLAIN_REQUESTS.get(tag);
     if (plain !== undefined) return plain;
   }
+
   return OTHER;
 }
 
@@ -120,8 +127,9 @@ function nameOfDelete(request: Buffer): EntryName {
 
 /** Names a transaction. The log doesn't say which branch was taken, so the name claims neither. */
 function nameOfTxn(txn: Buffer): EntryName {
-  if (attemptOf(txn) !== undefined)
+  if (attemptOf(txn) !== undefined) {
     return nameOfPut(bytesIn(bytesIn(txn, TXN.success), OPERATION.put));
+  }
   const success = changesIn(txn, TXN.success);
   if (bytesIn(txn, TXN.compare).length === 0) return named("txn", success && `txn: ${success}`);
   const failure = changesIn(txn, TXN.failure);

@@ -62,13 +62,17 @@ export async function openEtcdCluster(
 ): Promise<Result<EtcdCluster, string>> {
   const program = await findEtcd(options.etcd);
   if (!program.ok) return program;
+
   const ports = await freePorts(2 * options.size);
   if (!ports.ok) return ports;
+
   const workspace = await openWorkspace(options.size);
   if (!workspace.ok) return workspace;
+
   const cluster = new EtcdCluster(options, program.value, workspace.value);
   const problem = await cluster.start(ports.value);
   if (problem === undefined) return ok(cluster);
+
   await cluster.close();
   return fail(problem);
 }
@@ -171,6 +175,7 @@ export class EtcdCluster {
       const problem = await this.#addMember(number, clientPort, peerPort);
       if (problem !== undefined) return problem;
     }
+
     this.#reporting = new EtcdReporter({
       members: this.#members,
       entries,
@@ -180,12 +185,15 @@ export class EtcdCluster {
       onMessage: (message) => this.#phase !== "closed" && onMessage?.(message),
       onWarning: (sentence) => onWarning?.(sentence),
     });
+
     this.#reporter.emit(this.state());
     for (const member of this.#members) this.restart(member);
+
     this.#ticking = setInterval(() => {
       for (const member of this.#members) member.tick();
       this.#reporter.tick();
     }, TICK_MS);
+
     void this.#keepSurveying();
     return this.#untilServing();
   }
@@ -219,9 +227,11 @@ export class EtcdCluster {
         linkFrom: (id) => this.#reporting?.link(id, own()?.uuid ?? ""),
       });
       if (!proxy.ok) return proxy.error;
+
       this.#proxies.push(proxy.value);
       advertisedPort = proxy.value.port;
     }
+
     const name = `etcd-${number}`;
     const place = {
       name,
@@ -230,6 +240,7 @@ export class EtcdCluster {
       peerUrl: `http://${LOOPBACK}:${peerPort}`,
       advertisedUrl: `http://${LOOPBACK}:${advertisedPort}`,
     };
+
     const { electionMs } = this.#options.pace ?? TEACHING_PACE;
     this.#members.push(
       new Member(
@@ -239,6 +250,7 @@ export class EtcdCluster {
         this.#listener,
       ),
     );
+
     return undefined;
   }
 
@@ -262,6 +274,7 @@ export class EtcdCluster {
         return undefined;
       }
     }
+
     const name = this.#members.find(({ isServing }) => !isServing)?.place.name ?? "etcd";
     return `${name} was not ready after ${START_TIMEOUT_MS / 1_000} s: try fewer --nodes, or another etcd with --etcd PATH.`;
   }
@@ -273,13 +286,16 @@ export class EtcdCluster {
     if (saysItWasRemoved(log)) this.#reporter.remove(member);
     member.onEnd();
     if (member.isKilled || this.#phase === "closed") return;
+
     const sentence = this.#whyEnded(member, hadStarted, log);
     if (this.#phase === "starting") {
       this.#startProblem ??= sentence;
       return;
     }
+
     this.#options.onInterference?.(member);
     if (sentence === undefined || !this.members.includes(member)) return;
+
     this.#reporter.setFailure(member, sentence);
     if (!this.#warnings.has(sentence)) this.#options.onWarning?.(sentence);
     this.#warnings.add(sentence);

@@ -30,15 +30,18 @@ export async function openEtcdDemo(options: EtcdDemoOptions): Promise<Result<Etc
   const { guard, listenOn, script, onWarning = () => {} } = options;
   const director = new DemoDirector();
   const past = new KeptPast();
+
   // Keep messages for later viewers only once the cluster has formed, because its startup would
   // look like an outage.
   let hasFormed = false;
   const hub = createHub(undefined, () => encode(cluster.state()));
+
   const onMessage = (message: Message): void => {
     if (hasFormed) past.add(message, performance.now());
     hub.broadcast({ at: START, wire: encode(message) });
     options.onMessage?.(message);
   };
+
   const started = await openEtcdCluster({
     ...options,
     onMessage,
@@ -46,6 +49,7 @@ export async function openEtcdDemo(options: EtcdDemoOptions): Promise<Result<Etc
     remarkOn: ({ number }) => director.remarkOn(number),
   });
   if (!started.ok) return started;
+
   const cluster: EtcdCluster = started.value;
   hasFormed = true;
   past.add(cluster.state(), performance.now());
@@ -53,17 +57,20 @@ export async function openEtcdDemo(options: EtcdDemoOptions): Promise<Result<Etc
   const chaos = script === "failures";
   const audience = new Audience();
   const lines = demoScript({ chaos, audience, writesIntoSplit: true });
+
   const join = (viewer: HubViewer, request: IncomingMessage): (() => void) => {
     if (script !== "none") stage.play(director.untilFirstAction(lines));
     const kept = askedPast(past, request, performance.now());
     if (kept !== undefined) viewer.send(kept);
     return hub.join(viewer);
   };
+
   const opened = await openExporter({ guard, listenOn, hub: { join } });
   if (!opened.ok) {
     await cluster.close();
     return opened;
   }
+
   return ok({
     ...opened.value,
     cluster,
@@ -85,6 +92,7 @@ function usageOf(cluster: EtcdCluster): NonNullable<LocalExporter["usage"]> {
     pid: process?.pid ?? null,
     dataFolder,
   }));
+
   const endpoints = members.map(({ endpoint }) => endpoint);
   return {
     fields: { endpoints, members },

@@ -32,11 +32,15 @@ export function findEtcd(path: string): Promise<Result<EtcdProgram, string>> {
     timeout: VERSION_TIMEOUT_MS,
     killSignal: "SIGKILL",
   } as const;
+
   return new Promise<Result<EtcdProgram, string>>((resolve) => {
     execFile(path, ["--version"], options, (error, output) => {
       const version = /^etcd Version: (\d+\.\d+[\w.-]{0,20})/m.exec(output)?.[1];
-      if (version !== undefined && isAtLeast(version, 3, 4)) resolve(ok({ path, version }));
-      else resolve(fail(`${whyUnfit(path, version, error?.code)}: ${howToGet(version)}.`));
+      if (version !== undefined && isAtLeast(version, 3, 4)) {
+        resolve(ok({ path, version }));
+      } else {
+        resolve(fail(`${whyUnfit(path, version, error?.code)}: ${howToGet(version)}.`));
+      }
     }).stdin?.end();
   }).catch(() => fail(`${path} can't be run: ${howToGet()}.`));
 }
@@ -53,8 +57,9 @@ function howToGet(oldVersion?: string): string {
 
 function whyUnfit(path: string, version: string | undefined, code: unknown): string {
   if (version !== undefined) return `${path} is version ${version}, which is too old`;
-  if (code === "ENOENT")
+  if (code === "ENOENT") {
     return path === basename(path) ? `${path} is not on the PATH` : `There is no ${path}`;
+  }
   if (code === "EACCES") return `${path} is not a program that this user may run`;
   return `${path} doesn't answer --version as etcd does`;
 }

@@ -23,6 +23,7 @@ export class EtcdStage implements DemoStage {
   constructor(cluster: EtcdCluster, tell: (sentence: string) => void) {
     this.#cluster = cluster;
     this.#tell = tell;
+
     this.#client = new StageClient(cluster, ({ number, isServing }, kind) => {
       // etcd serves no client, not even a local read, until the entry that announces it commits.
       if (!isServing) return obstacleAt(this.cluster(), number, false) ?? "starting";
@@ -70,6 +71,7 @@ export class EtcdStage implements DemoStage {
     if (this.#hasPlayed) return;
     this.#hasPlayed = true;
     const lines = script[Symbol.iterator]();
+
     const playAfter = (beforeMs: number): void => {
       const next = lines.next();
       if (next.done === true) return;
@@ -79,6 +81,7 @@ export class EtcdStage implements DemoStage {
         playAfter(atMs);
       }, atMs - beforeMs);
     };
+
     playAfter(0);
   }
 
@@ -91,20 +94,28 @@ export class EtcdStage implements DemoStage {
   #perform(step: DemoStep, isByUser: boolean): void {
     const cluster = this.#cluster;
     const { members } = cluster;
-    if (step.type === "resume-all") for (const member of members) void this.#restart(member);
-    else if (!("node" in step) || step.type === "isolate" || step.type === "reconnect")
+    if (step.type === "resume-all") {
+      for (const member of members) void this.#restart(member);
+    } else if (!("node" in step) || step.type === "isolate" || step.type === "reconnect") {
       this.#rewire(step);
-    else {
+    } else {
       const member = members.find(({ number }) => number === step.node);
       if (member === undefined) return;
+
       if (step.type === "write") this.#nextValue += 1;
-      if (step.type === "crash") void cluster.crash(member);
-      else if (step.type === "restart") void this.#restart(member);
-      else if (step.type === "pause") member.setFrozen(true);
-      else if (step.type === "resume") member.setFrozen(false);
-      else if (step.type === "transfer-leadership")
+      if (step.type === "crash") {
+        void cluster.crash(member);
+      } else if (step.type === "restart") {
+        void this.#restart(member);
+      } else if (step.type === "pause") {
+        member.setFrozen(true);
+      } else if (step.type === "resume") {
+        member.setFrozen(false);
+      } else if (step.type === "transfer-leadership") {
         void cluster.leader?.client?.moveLeader(member.uuid);
-      else this.#client.ask(member, step, isByUser);
+      } else {
+        this.#client.ask(member, step, isByUser);
+      }
     }
   }
 

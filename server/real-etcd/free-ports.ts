@@ -22,6 +22,7 @@ export async function freePorts(count: number): Promise<Result<readonly number[]
     await new Promise((resolve) => server.close(resolve));
     ports.add(port);
   }
+
   if (ports.size === count) return ok([...ports]);
   const range = `${PORTS.first} to ${PORTS.end - 1}`;
   return fail(`etcd needs ${count} free ports from ${range} on ${LOOPBACK}: free or allow some.`);

@@ -66,6 +66,7 @@ export class LinkEvents {
     const { type, term, index, entries } = message;
     const details = CALLS.get(type);
     if (details === undefined || !this.#isWithinRate(type)) return undefined;
+
     this.#count += 1;
     const id = `${this.#name}-${this.#count}`;
     if (!isLost) {
@@ -75,6 +76,7 @@ export class LinkEvents {
       waiting.push({ id, type, term, previous: index, last: index + entries.length });
       if (waiting.length > EVENT_RATE.burst) waiting.shift();
     }
+
     return { details, id, payload: callPayload(message) };
   }
 
@@ -89,6 +91,7 @@ export class LinkEvents {
     const call = waiting[place];
     const settled = waiting.splice(0, call ? place + 1 : countCovered(waiting, message));
     if (settled.length === 0 && !this.#isWithinRate(message.type)) return undefined;
+
     return {
       details: `${CALLS.get(call?.type ?? callType)}-reply`,
       ...(call && { id: `${call.id}-reply` }),
@@ -107,10 +110,11 @@ export class LinkEvents {
  */
 function indexOfCall(waiting: readonly WaitingCall[], reply: WireMessage): number {
   const { type, term, index, isRejected } = reply;
-  if (type === MESSAGE.appendReply)
+  if (type === MESSAGE.appendReply) {
     return waiting.findIndex(
       (call) => call.term === term && (isRejected ? call.previous : call.last) === index,
     );
+  }
   // A refusal carries the voter's own term, which may differ from that of the call.
   return waiting.findLastIndex((call) => isRejected || call.term === term);
 }
@@ -126,16 +130,21 @@ function countCovered(waiting: readonly WaitingCall[], reply: WireMessage): numb
 
 function callPayload(message: WireMessage): Record<string, unknown> {
   const { type, term, index, logTerm, entries, commit } = message;
-  if (type === MESSAGE.vote || type === MESSAGE.preVote)
+  if (type === MESSAGE.vote || type === MESSAGE.preVote) {
     return { term, lastLogIndex: index, lastLogTerm: logTerm };
-  if (type === MESSAGE.snapshot)
+  }
+
+  if (type === MESSAGE.snapshot) {
     return { term, lastIncludedIndex: index, lastIncludedTerm: logTerm };
+  }
+
   // Only appends report `leaderCommit`: etcd caps a heartbeat's commit index for each follower.
   if (type !== MESSAGE.append) return term > 0 ? { term } : {};
   const named = entries
     .slice(-ENTRIES_LIMIT)
     .map((entry) => ({ index: entry.index, term: entry.term, ...nameOfEntry(entry) }));
   const isWhole = named.length === entries.length;
+
   return {
     term,
     prevLogIndex: index,
@@ -148,8 +157,9 @@ function callPayload(message: WireMessage): Record<string, unknown> {
 function replyPayload(message: WireMessage): Record<string, unknown> {
   const { type, term, index } = message;
   const success = isAccepted(message);
-  if (type === MESSAGE.voteReply || type === MESSAGE.preVoteReply)
+  if (type === MESSAGE.voteReply || type === MESSAGE.preVoteReply) {
     return { term, granted: success };
+  }
   if (type === MESSAGE.readIndexReply) return { term, readIndex: index };
   return { term, success, ...(type === MESSAGE.appendReply && success && { matchIndex: index }) };
 }

@@ -51,15 +51,18 @@ export class MemberState {
   onSent(message: WireMessage, target: string): void {
     const { type, index, logTerm, commit } = message;
     const role = roleShownBy(message);
+
     // A pre-vote asks about a term that has not begun.
     const term = type === MESSAGE.preVote ? message.term - 1 : message.term;
     const last = type === MESSAGE.append ? this.#entries.addAppend(message) : undefined;
     if (role === "leader") this.#entries.addCommit(term, commit);
     if (role === undefined || term < this.term) return;
+
     if (term > this.term || this.#mayBecome(role)) {
       this.#become(role, term);
       this.changes += 1;
     }
+
     if (role !== this.role) return;
     if (type === MESSAGE.vote || type === MESSAGE.preVote) {
       this.end = { index, term: logTerm };
@@ -68,8 +71,9 @@ export class MemberState {
     } else if (type === MESSAGE.voteReply) {
       this.#votedFor = target;
       this.changes += 1;
-    } else if (type === MESSAGE.appendReply) this.#extendLog(this.#entries.entryAt(term, index));
-    else if (last !== undefined) {
+    } else if (type === MESSAGE.appendReply) {
+      this.#extendLog(this.#entries.entryAt(term, index));
+    } else if (last !== undefined) {
       this.#extendLog(last);
       this.#commitUpTo(commit);
     }
@@ -80,6 +84,7 @@ export class MemberState {
     this.#become(role, term);
     this.#status = status;
     this.#votedFor = status.votedFor;
+
     if (role === "leader") {
       // A leader's own match index is the end of its log. A cluster of one sends no messages, so
       // this is the only way to learn it there.
@@ -90,6 +95,7 @@ export class MemberState {
       }
       this.#entries.addCommit(term, commitIndex);
     }
+
     this.#commitUpTo(commitIndex);
   }
 
@@ -107,6 +113,7 @@ export class MemberState {
     const status = this.#status;
     const vote = { term, ...(this.#votedFor !== undefined && { votedFor: this.#votedFor }) };
     if (!knowsLog) return { ...vote, ...(status && { commitIndex: status.commitIndex }) };
+
     const commitIndex = Math.min(this.#commitIndex, end.index);
     return {
       ...vote,
@@ -130,10 +137,13 @@ export class MemberState {
 
   #become(role: NodeRole, term: number): void {
     const hasWon = role === "leader" && (this.role !== "leader" || term > this.term);
-    if (term > this.term)
+    if (term > this.term) {
       this.#votedFor = role === "leader" || role === "candidate" ? this.#uuid : undefined;
+    }
+
     this.role = role;
     this.term = term;
+
     // Forget a new leader's commit index, which we may have known too low. Correcting it later
     // would look as if the leader had committed an entry of an older term.
     if (hasWon) this.#commitIndex = 0;

@@ -132,22 +132,27 @@ export class Member {
   /** Holds the event of a forwarded message until the member's next sign of life confirms it. */
   onPassed(event: EventMessage): void {
     if (this.condition !== "up") return;
-    if (this.#unconfirmed.length === 0)
+    if (this.#unconfirmed.length === 0) {
       this.#confirming = setTimeout(() => void this.#poll(), ANSWER_MS);
+    }
     this.#unconfirmed.push(event);
   }
 
   async #poll(): Promise<void> {
     const { client, state } = this;
     if (client === undefined || client === this.#askedClient) return;
+
     const { changes } = state;
     this.#askedClient = client;
     const status = await client.status();
     if (client !== this.client) return;
+
     this.#askedClient = undefined;
     if (status?.id !== this.uuid) return;
+
     this.onHeard();
     if (state.changes !== changes) return;
+
     this.isServing = true;
     this.#applied = status.lastApplied;
     void this.stored.follow(client, status.lastApplied);

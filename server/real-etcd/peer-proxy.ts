@@ -75,16 +75,23 @@ export async function openPeerProxy(member: ProxiedMember): Promise<Result<PeerP
     const outgoing = request.method === "GET" ? member.linkTo(receiver) : undefined;
     const incoming = member.linkFrom(String(request.headers["x-server-from"]));
     const posted = postedFormat(request);
+
     // etcd rejects requests with a wrong cluster id, so forward them without reporting a message.
-    if (request.headers["x-etcd-cluster-id"] !== member.clusterId()) forward(exchange);
-    else if (outgoing)
+    if (request.headers["x-etcd-cluster-id"] !== member.clusterId()) {
+      forward(exchange);
+    } else if (outgoing) {
       passStream(exchange, outgoing, format === "msgapp" ? format : "message", reviews);
-    else if (incoming && posted !== undefined) passPost(exchange, incoming, posted);
-    else forward(exchange);
+    } else if (incoming && posted !== undefined) {
+      passPost(exchange, incoming, posted);
+    } else {
+      forward(exchange);
+    }
   });
+
   server.maxConnections = SERVER_LIMITS.connections;
   const opened = await listen(server, { host: LOOPBACK, port: 0, portOption: "--port" });
   if (!opened.ok) return opened;
+
   return ok({
     port: opened.value,
     review() {
@@ -127,11 +134,13 @@ function forwardTo(port: number, { request, response }: Exchange): ClientRequest
   const upstream = requestHttp({ host: LOOPBACK, port, method, path, headers, agent: false });
   response.on("close", () => upstream.destroy());
   upstream.on("error", () => response.destroy());
+
   upstream.on("response", (answer) => {
     answer.on("error", () => response.destroy());
     response.writeHead(answer.statusCode ?? 502, endToEnd(answer.headers)).flushHeaders();
     answer.pipe(response);
   });
+
   // Flush now, so that invalid headers throw here, where the caller catches the error.
   upstream.flushHeaders();
   request.pipe(upstream);
@@ -158,6 +167,7 @@ function passStream(
 ): void {
   const { member, request, response } = exchange;
   const decoder = new WireDecoder(format);
+
   const onBytes = (bytes: Buffer, isPassedOn: boolean): void => {
     // If bytes can't be forwarded although the link isn't cut, the receiver has died or has not
     // reconnected yet. That counts as "refused".
@@ -166,17 +176,23 @@ function passStream(
     for (const message of decoder.push(bytes)) link.onMessage(message, loss);
     if (decoder.isBroken) link.onUndecodable();
   };
+
   let isForwarded = false;
   const review = (): void => {
     const isOpen = link.obstacle() === undefined;
-    if (isForwarded && !isOpen) response.destroy();
-    else if (!isForwarded && isOpen) {
+    if (isForwarded && !isOpen) {
+      response.destroy();
+    } else if (!isForwarded && isOpen) {
       isForwarded = true;
       const port = member.peerPort();
-      if (port === undefined) response.destroy();
-      else openTunnel(request, { host: LOOPBACK, port }, onBytes);
+      if (port === undefined) {
+        response.destroy();
+      } else {
+        openTunnel(request, { host: LOOPBACK, port }, onBytes);
+      }
     }
   };
+
   link.onReceiverHeard();
   reviews.add(review);
   response.on("close", () => reviews.delete(review));
@@ -191,21 +207,33 @@ function passPost(exchange: Exchange, link: PeerLink, format: WireFormat): void 
   const obstacle = link.obstacle();
   const upstream = obstacle === undefined ? forward(exchange) : undefined;
   let message: WireMessage | undefined;
+
   const report = (loss: MessageLoss | undefined): void => {
     if (message !== undefined) link.onMessage(message, loss);
     message = undefined;
   };
+
   request.on("data", (chunk: Buffer) => {
     message ??= decoder.push(chunk)[0];
-    if (message !== undefined && upstream === undefined) response.destroy();
+    if (message !== undefined && upstream === undefined) {
+      response.destroy();
+    }
     // A snapshot may still be on its way when the link is cut.
-    else if (upstream !== undefined && link.obstacle() !== undefined) response.destroy();
+    else if (upstream !== undefined && link.obstacle() !== undefined) {
+      response.destroy();
+    }
   });
-  if (upstream === undefined) request.on("end", () => response.destroy());
-  else upstream.on("finish", () => report(upstream.destroyed ? "refused" : undefined));
+
+  if (upstream === undefined) {
+    request.on("end", () => response.destroy());
+  } else {
+    upstream.on("finish", () => report(upstream.destroyed ? "refused" : undefined));
+  }
+
   upstream?.on("response", ({ statusCode = 0 }) => {
     // Undecodable bytes count as a missed message only if etcd accepted them.
     if (decoder.isBroken && statusCode < 300) link.onUndecodable();
   });
+
   response.on("close", () => report(obstacle ?? link.obstacle() ?? "refused"));
 }

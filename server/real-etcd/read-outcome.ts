@@ -28,6 +28,7 @@ export async function findNewestValue(cluster: EtcdCluster): Promise<NewestValue
     leader?.state.term === committed.term && answers[members.indexOf(leader)];
   const isComplete =
     hasLeaderAnswered || readings.some(({ applied }) => applied >= committed.index);
+
   return {
     reading: readings.toSorted((a, b) => b.revision - a.revision)[0],
     isCertain: isComplete && cluster.seesAllMessages,
@@ -39,7 +40,8 @@ export function readOutcome(
   { revision, pairs }: StoredRange,
   { reading, isCertain }: NewestValue,
 ): Pick<ClientRequest, "outcome" | "latest"> {
-  if (reading !== undefined && reading.revision > revision && reading.value !== pairs[0]?.value)
+  if (reading !== undefined && reading.revision > revision && reading.value !== pairs[0]?.value) {
     return { outcome: "stale", ...(reading.value !== undefined && { latest: reading.value }) };
+  }
   return isCertain || kind === "read" ? { outcome: "current" } : {};
 }

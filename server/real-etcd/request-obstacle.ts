@@ -14,6 +14,7 @@ export function obstacleAt(
   if (member === undefined || member.isDown) return "down";
   if (member.isFrozen) return "frozen";
   if (!asksOthers) return undefined;
+
   const runningPeersOf = (id: number): readonly number[] =>
     linkedTo(cluster, id).filter((peer) => memberOf(cluster, peer)?.isRunning);
   const hasMajority = (id: number): boolean =>
@@ -21,5 +22,6 @@ export function obstacleAt(
   const reached = member.isLeading ? [node] : runningPeersOf(node);
   if (reached.some((id) => memberOf(cluster, id)?.isLeading && hasMajority(id))) return undefined;
   if (!hasMajority(node)) return "no-majority";
+
   return reached.some((id) => memberOf(cluster, id)?.isLeading) ? undefined : "no-leader";
 }

@@ -26,6 +26,7 @@ export function transactionOf(attempt: WriteAttempt): GuardedWrite {
   const { id, serial, key, value } = attempt;
   const prefix = receiptsPrefix(attempt);
   const guard = `${prefix}serial-${serial}`;
+
   return {
     guard,
     ifAbsent: [

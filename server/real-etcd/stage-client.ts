@@ -46,6 +46,7 @@ export class StageClient {
   ask(member: Member, step: ClientStep, isByUser: boolean): void {
     const id = this.#nextId;
     this.#nextId += 1;
+
     if (step.type === "write") {
       const { key, value } = step;
       void this.#write(member, { id, first: id, serial: id, key, value }, isByUser);
@@ -56,7 +57,9 @@ export class StageClient {
       before.request = { ...before.request, serial: attempt.serial };
       const serial = step.keepsSerial ? attempt.serial : id;
       void this.#write(member, { ...attempt, id, serial }, isByUser, before.write);
-    } else void this.#read(member, id, step.type, step.key);
+    } else {
+      void this.#read(member, id, step.type, step.key);
+    }
   }
 
   stop(): void {
@@ -71,6 +74,7 @@ export class StageClient {
   ): Promise<void> {
     const { id, first, serial, key, value } = attempt;
     const write = new WriteOutcome(attempt, this.#cluster, earlier);
+
     const request: ClientRequest = {
       id,
       kind: "write",
@@ -79,6 +83,7 @@ export class StageClient {
       ...(first !== id && { retryOf: first, serial }),
       ...(!isByUser && { background: true }),
     };
+
     const call = this.#list({ member, request, write });
     if (isByUser) this.results.note(attempt, member.place.name);
     const result = await this.#send(call, (client) => sendWrite(client, attempt));
@@ -107,8 +112,9 @@ export class StageClient {
     const { member, request } = call;
     const atFirst = this.#obstacleAt(member, request.kind);
     const result = member.client && !member.isDown ? await send(member.client) : fail(DOWN);
-    if (result.ok) call.request = { ...request, answer: "ok" };
-    else {
+    if (result.ok) {
+      call.request = { ...request, answer: "ok" };
+    } else {
       const { kind, reason } = result.error;
       const hadNoEffect = kind === "refused" || (kind === "error" && request.kind !== "write");
       const obstacle = atFirst ?? this.#obstacleAt(member, request.kind);
@@ -118,6 +124,7 @@ export class StageClient {
         ...(reason ? { error: reason } : obstacle && { obstacle }),
       };
     }
+
     return result;
   }
 
@@ -138,8 +145,10 @@ export class StageClient {
       !this.#calls.some(
         ({ write, request }) => write && !write.entry && request.answer !== "refused",
       )
-    )
+    ) {
       return;
+    }
+
     for (const entry of entries) {
       const id = attemptIn(entry);
       if (id === undefined) continue;
@@ -149,8 +158,9 @@ export class StageClient {
   }
 
   #tick(): void {
-    for (const { write, request } of this.#calls)
+    for (const { write, request } of this.#calls) {
       if (request.answer === "none") void write?.search();
+    }
     this.#publish();
   }
 
@@ -159,8 +169,9 @@ export class StageClient {
       const requests = this.#calls
         .filter((call) => call.member === member)
         .map(({ request, write }) => ({ ...request, ...write?.facts(request.answer) }));
-      if (JSON.stringify(requests) !== JSON.stringify(member.requests))
+      if (JSON.stringify(requests) !== JSON.stringify(member.requests)) {
         this.#cluster.setRequests(member, requests);
+      }
     }
   }
 }

@@ -40,6 +40,7 @@ export function openTunnel(
     if (isPassedOn && !receiver.write(bytes)) sender.pause();
     if (phase === "stream") onBytes(bytes, isPassedOn);
   };
+
   const readHead = (bytes: Buffer): void => {
     held = Buffer.concat([held, bytes]);
     const end = held.indexOf(END_OF_HEAD);
@@ -47,16 +48,21 @@ export function openTunnel(
       if (held.length > SERVER_LIMITS.headerBytes) sender.destroy();
       return;
     }
+
     const head = held.toString("latin1", 0, end);
     phase = /^HTTP\/1\.\d 200 /.test(head) ? "stream" : "refusal";
     receiver.write(head + (phase === "stream" ? ENDLESS : "") + END_OF_HEAD, "latin1");
     const rest = held.subarray(end + END_OF_HEAD.length);
     if (rest.length > 0) pass(rest);
   };
+
   const callback = (length: number): boolean => {
     const bytes = Buffer.from(READ_BUFFER.subarray(0, length));
-    if (phase === "head") readHead(bytes);
-    else pass(bytes);
+    if (phase === "head") {
+      readHead(bytes);
+    } else {
+      pass(bytes);
+    }
     return true;
   };
 

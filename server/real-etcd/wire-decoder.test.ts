@@ -27,10 +27,12 @@ function decoded(format: WireFormat, bytes: Buffer, cuts: readonly number[] = []
 it.each(VERSIONS)("names the entries of etcd %s, without the password", (version) => {
   const results = streamsOf(version).map(({ path, bytes }) => decoded(path, bytes));
   expect(results.filter(({ isBroken }) => isBroken)).toEqual([]);
+
   const names = results
     .flatMap(({ messages }) => messages.filter(({ type }) => type === MESSAGE.append))
     .flatMap(({ entries }) => entries.map(nameOfEntry))
     .map(({ kind, label }) => label ?? kind);
+
   const put = `größe = ${"v".repeat(52)}…`;
   const own = ["no-op", "etcd-1 up", "add learner"];
   const users = ["x = 1", put, "delete x", "txn: y = 2", "lease granted", "lease revoked", "auth"];
@@ -41,6 +43,7 @@ it.each(VERSIONS)("names the entries of etcd %s, without the password", (version
 it("decodes the same wherever the chunks end, also if a byte is damaged", () => {
   const streams = fc.constantFrom(...VERSIONS.flatMap(streamsOf));
   const damages = fc.option(fc.tuple(fc.nat(), fc.nat(255)), { freq: 2 });
+
   fc.assert(
     fc.property(
       streams,

@@ -126,6 +126,7 @@ export class WireDecoder {
         this.#held += chunk.length - at;
         return;
       }
+
       reader.pos = at;
       reader.len = end;
       const part = this.#held === 0 ? reader : this.#joinParts(chunk.subarray(at, end));
@@ -143,10 +144,13 @@ export class WireDecoder {
 }
 
 function* parse(format: WireFormat, emit: (message: WireMessage) => void): Parser {
-  if (format === "msgapp") yield* parseAppends(emit);
-  else if (format === "snapshot") emit(readMessage(yield readLength(yield 8)));
-  else if (format !== "message") emit(readMessage(yield withinLimit(format)));
-  else {
+  if (format === "msgapp") {
+    yield* parseAppends(emit);
+  } else if (format === "snapshot") {
+    emit(readMessage(yield readLength(yield 8)));
+  } else if (format !== "message") {
+    emit(readMessage(yield withinLimit(format)));
+  } else {
     for (;;) {
       const message = readMessage(yield readLength(yield 8));
       // A heartbeat without a term is not a Raft message: it only keeps the connection alive.
@@ -169,10 +173,16 @@ function* parseAppends(emit: (message: WireMessage) => void): Parser {
   for (;;) {
     const form = (yield 1).uint32();
     if (form === KEEP_ALIVE) continue;
+
     let message: WireMessage;
-    if (form === WHOLE_APPEND) message = readMessage(yield readLength(yield 8));
-    else if (form === NEXT_ENTRIES && term > 0) message = yield* nextEntries(term, index);
-    else throw new RangeError("an append has an unknown form");
+    if (form === WHOLE_APPEND) {
+      message = readMessage(yield readLength(yield 8));
+    } else if (form === NEXT_ENTRIES && term > 0) {
+      message = yield* nextEntries(term, index);
+    } else {
+      throw new RangeError("an append has an unknown form");
+    }
+
     term = message.term;
     index = message.index + message.entries.length;
     emit(message);
@@ -187,6 +197,7 @@ function* nextEntries(term: number, index: number): Parser<WireMessage> {
     size = withinLimit(size + 8 + length);
     entries.push(readEntry(yield length));
   }
+
   const commit = readBigEndian(yield 8);
   const type = MESSAGE.append;
   return checked({ type, term, index, logTerm: term, entries, commit, isRejected: false });
@@ -217,19 +228,29 @@ function readMessage(reader: Reader): WireMessage {
     commit: 0,
     isRejected: false,
   };
+
   const start = reader.pos;
   while (reader.pos < reader.len) {
     const tag = reader.tag();
-    if (tag === MESSAGE_FIELD.type) message.type = readNumber(reader);
-    else if (tag === MESSAGE_FIELD.term) message.term = readNumber(reader);
-    else if (tag === MESSAGE_FIELD.logTerm) message.logTerm = readNumber(reader);
-    else if (tag === MESSAGE_FIELD.index) message.index = readNumber(reader);
-    else if (tag === MESSAGE_FIELD.entries)
+    if (tag === MESSAGE_FIELD.type) {
+      message.type = readNumber(reader);
+    } else if (tag === MESSAGE_FIELD.term) {
+      message.term = readNumber(reader);
+    } else if (tag === MESSAGE_FIELD.logTerm) {
+      message.logTerm = readNumber(reader);
+    } else if (tag === MESSAGE_FIELD.index) {
+      message.index = readNumber(reader);
+    } else if (tag === MESSAGE_FIELD.entries) {
       message.entries.push(readEntry(readerOf(readBytes(reader))));
-    else if (tag === MESSAGE_FIELD.commit) message.commit = readNumber(reader);
-    else if (tag === MESSAGE_FIELD.reject) message.isRejected = reader.bool();
-    else skipField(reader, tag);
+    } else if (tag === MESSAGE_FIELD.commit) {
+      message.commit = readNumber(reader);
+    } else if (tag === MESSAGE_FIELD.reject) {
+      message.isRejected = reader.bool();
+    } else {
+      skipField(reader, tag);
+    }
   }
+
   if (message.type === MESSAGE.snapshot) {
     // The snapshot is read in a second pass, because every other message may have an empty one.
     const snapshot = bytesIn(reader.raw(start, reader.len) as Buffer, MESSAGE_FIELD.snapshot);
@@ -237,6 +258,7 @@ function readMessage(reader: Reader): WireMessage {
     message.index = numberIn(metadata, METADATA_FIELD.index);
     message.logTerm = numberIn(metadata, METADATA_FIELD.term);
   }
+
   return checked(message);
 }
 
@@ -244,12 +266,19 @@ function readEntry(reader: Reader): WireEntry {
   const entry: WireEntry = { type: 0, term: 0, index: 0, data: NO_BYTES };
   while (reader.pos < reader.len) {
     const tag = reader.tag();
-    if (tag === ENTRY_FIELD.type) entry.type = readNumber(reader);
-    else if (tag === ENTRY_FIELD.term) entry.term = readNumber(reader);
-    else if (tag === ENTRY_FIELD.index) entry.index = readNumber(reader);
-    else if (tag === ENTRY_FIELD.data) entry.data = readBytes(reader);
-    else skipField(reader, tag);
+    if (tag === ENTRY_FIELD.type) {
+      entry.type = readNumber(reader);
+    } else if (tag === ENTRY_FIELD.term) {
+      entry.term = readNumber(reader);
+    } else if (tag === ENTRY_FIELD.index) {
+      entry.index = readNumber(reader);
+    } else if (tag === ENTRY_FIELD.data) {
+      entry.data = readBytes(reader);
+    } else {
+      skipField(reader, tag);
+    }
   }
+
   return entry;
 }
 

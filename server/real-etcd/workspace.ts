@@ -79,9 +79,11 @@ export async function openWorkspace(members: number): Promise<Result<Workspace, 
   const hasSetpriv = await canSetDeathSignal();
   const made = await makeFolder(members);
   if (!made.ok) return made;
+
   const folder = made.value;
   const isWindows = process.platform === "win32";
   const script = isWindows ? ["-e", WINDOWS_WATCHDOG] : ["-c", WATCHDOG];
+
   const watchdog = spawn(isWindows ? process.execPath : "/bin/sh", script, {
     // In its own process group, the watchdog survives a signal that is sent to our group.
     detached: true,
@@ -89,13 +91,16 @@ export async function openWorkspace(members: number): Promise<Result<Workspace, 
     stdio: ["pipe", "ignore", "ignore"],
     env: { ...etcdEnvironment(), NODE_OPTIONS: "", FOLDER: folder },
   });
+
   const watchdogEnded = endOf(watchdog);
   watchdog.stdin.on("error", () => {});
   const running = new Set<MemberProcess>();
+
   const tellWatchdog = (): void => {
     const pids = [...running].flatMap(({ pid }) => pid ?? []);
     watchdog.stdin.write(`${pids.join(" ")}\n`);
   };
+
   return ok({
     folder,
     run(program, flags) {
@@ -104,10 +109,12 @@ export async function openWorkspace(members: number): Promise<Result<Workspace, 
         : runMember(program, flags);
       running.add(member);
       tellWatchdog();
+
       void member.ended.then(() => {
         running.delete(member);
         tellWatchdog();
       });
+
       return member;
     },
     async close() {
@@ -152,12 +159,14 @@ function runMember(program: string, flags: readonly string[]): MemberProcess {
     stdio: ["ignore", "ignore", "pipe"],
     env: etcdEnvironment(),
   });
+
   const { pid } = child;
   let log = "";
   let hasExited = false;
   const append = (text: string): void => {
     log = (log + text).slice(-LOG_LENGTH);
   };
+
   const send = (signal: NodeJS.Signals): void => {
     if (pid === undefined || hasExited) return;
     try {
@@ -166,25 +175,31 @@ function runMember(program: string, flags: readonly string[]): MemberProcess {
       // The process has just exited.
     }
   };
+
   const kill = (): void => send("SIGKILL");
   // True between our SIGSTOP and the system's confirmation, so that the member counts as frozen at
   // once.
   let isStopping = false;
+
   const setFrozen = (shallStop: boolean): void => {
     isStopping = shallStop;
     send(shallStop ? "SIGSTOP" : "SIGCONT");
   };
+
   const isFrozen = (): boolean => {
     if (!isStopped(pid)) return isStopping;
     isStopping = false;
     return true;
   };
+
   child.stderr.setEncoding("utf8").on("data", append);
   child.on("error", ({ message }) => append(message));
+
   child.on("exit", () => {
     kill();
     hasExited = true;
   });
+
   return { pid, kill, ended: endOf(child).then(() => log), setFrozen, isFrozen };
 }
 

@@ -47,6 +47,7 @@ export class WriteOutcome {
         condition === "up" && isServing && (stored.last?.revision ?? 0) > this.#searchedRevision,
     );
     if (upToDate?.client === undefined) return;
+
     this.#isSearching = true;
     const range = await upToDate.client.peek({ key: receiptsPrefix(this.attempt), isPrefix: true });
     this.#isSearching = false;
@@ -66,8 +67,10 @@ export class WriteOutcome {
     const { entry, attempt } = this;
     if (!seesAllMessages || answer === "refused") return undefined;
     if (entry === undefined) return answer === "none" && this.#isInNoLog() ? "unlogged" : undefined;
+
     const fate = entries.fateOf(entry);
     const isHeld = members.some(({ state }) => entries.isInLog(entry, state.end));
+
     // Report the loss only when viewers can see it: once the entry's last copy is overwritten.
     if (fate === "lost" && isHeld) return "uncommitted";
     // A committed retry may have been skipped or applied twice, so wait for its receipt.

@@ -19,12 +19,14 @@ export class WriteResults {
     const sentence = result
       ? resultSentence(write, member, result)
       : `${write} was sent to ${member}. No answer yet.`;
+
     const noted = {
       id,
       sentence,
       isPending: result === undefined,
       isCommitted: result?.ok === true,
     };
+
     this.writes = [...this.writes.filter((each) => each.id !== id), noted].slice(-WRITES_KEPT);
   }
 }

@@ -9,12 +9,14 @@ it("counts each byte once, shows what is unpacked, and stops there", async () =>
   const { onRead, onUnpacked } = trackProgress(files, { progress, stop: stopping.signal });
   for (const read of [1e6, 1e6, 4e6]) onRead("a.log", read);
   await onUnpacked(9e6);
+
   expect(shown.map((text) => text.replace("Reading 2 files: ", ""))).toEqual([
     "1 of 8 MB",
     "1 of 8 MB",
     "4 of 8 MB",
     "4 of 8 MB, 9 MB unpacked",
   ]);
+
   const next = onUnpacked(1);
   stopping.abort();
   await expect(next).rejects.toThrow("aborted");

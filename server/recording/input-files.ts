@@ -65,11 +65,13 @@ export async function sourceOf(
 ): Promise<InputSource> {
   const status = file === STDIN ? undefined : statSync(file);
   if (status?.isFile()) return { file, size: status.size };
+
   const copy = createTemporary();
   try {
     const pipe = file === STDIN ? (input ?? process.stdin) : createReadStream(file);
-    for await (const block of addAbortSignal(stop, pipe))
+    for await (const block of addAbortSignal(stop, pipe)) {
       copy.write(Buffer.from(block as Buffer | string));
+    }
     return { file, size: copy.size, copy };
   } catch (error) {
     copy.close();
@@ -126,8 +128,9 @@ export async function storedLines(
 }
 
 export function failureOf(title: string, error: unknown): OpenFailure {
-  if (!(error instanceof InputError))
+  if (!(error instanceof InputError)) {
     return { sentence: `${displayText(title, 200)} can't be read: ${reasonOf(error)}` };
+  }
   const name = error.file === STDIN ? "stdin" : displayText(error.file, 200);
   return { sentence: `${name} ${error.refusal}`, reason: error.message };
 }
@@ -141,10 +144,12 @@ export function trackProgress(files: readonly InputSource[], { progress, stop }:
     files.length > 1 ? countOf(files.length, "file") : recordingName(files[0]?.file ?? "");
   let bytes = 0;
   let unpacked = 0;
+
   const show = (): void => {
     const more = unpacked === 0 ? "" : `, ${megabytes(unpacked)} MB unpacked`;
     progress?.(`Reading ${what}: ${megabytes(bytes)} of ${all} MB${more}`);
   };
+
   return {
     /** Records that a file was read up to byte `read`. Bytes that are read twice count once. */
     onRead: (name: string, read: number) => {

@@ -36,6 +36,7 @@ export async function findLogFiles(
       return fail(`${name} can't be read: ${reasonOf(error)}`);
     }
   }
+
   return ok(files);
 }
 
@@ -51,28 +52,37 @@ async function filesIn(root: string): Promise<readonly FoundFile[] | undefined> 
   const links: string[] = [];
   const skip = (path: string, message: string, fault: InputError["fault"]): void =>
     void found.push({ path, refusal: { message, fault } });
+
   const visit = async (path: string, isLink: boolean): Promise<void> => {
     // Synchronous calls are faster here than the thread pool, and a folder may have thousands of
     // files.
     const real = realpathSync.native(path);
     if (seen.has(real)) return;
+
     seen.add(real);
     const status = statSync(real);
-    if (status.isDirectory() && isLink && top.startsWith(join(real, sep)))
+    if (status.isDirectory() && isLink && top.startsWith(join(real, sep))) {
       skip(path, "It is a link to a folder around this one.", "no-log");
-    else if (status.isDirectory()) {
-      for (const entry of await readdir(path, { withFileTypes: true }))
+    } else if (status.isDirectory()) {
+      for (const entry of await readdir(path, { withFileTypes: true })) {
         (entry.isSymbolicLink() ? links : plain).push(join(path, entry.name));
-    } else if (!status.isFile()) skip(path, "It is a pipe, a socket or a device.", "no-log");
+      }
+    } else if (!status.isFile()) {
+      skip(path, "It is a pipe, a socket or a device.", "no-log");
+    }
     // Skip files of size 0. Those in /proc report that size, and reading some of them never ends.
-    else if (status.size === 0) skip(path, "This file is empty.", "no-log");
-    else found.push({ path });
+    else if (status.size === 0) {
+      skip(path, "This file is empty.", "no-log");
+    } else {
+      found.push({ path });
+    }
   };
   for (;;) {
     const isLink = plain.length === 0;
     const path = (isLink ? links : plain).pop();
     if (path === undefined) return found.toSorted((a, b) => (a.path < b.path ? -1 : 1));
     if (found.length > FILES_LIMIT || seen.size + links.length > ENTRIES_LIMIT) return undefined;
+
     try {
       await visit(path, isLink);
     } catch (error) {

@@ -63,14 +63,18 @@ export async function storeInput(
     for (;;) {
       const hasWaited = began !== undefined && performance.now() - began > LIVE_AFTER_MS;
       const patience = began === undefined || isFile ? Infinity : hasWaited ? 0 : QUIET_MS;
+
       const got: IteratorResult<Buffer> | "quiet" = await Promise.race([
         next,
         stopped,
         quietAfter(patience),
       ]);
+
       const isWhole = got !== "quiet" && got.done === true;
-      if (got === "quiet" || isWhole)
+      if (got === "quiet" || isWhole) {
         return { file, isWhole, rest: stored(restOf(next, blocks), file, bytes), arrivals, remove };
+      }
+
       const block: Buffer = Buffer.from(got.value);
       isFile ||= began === undefined && mustEnd(block);
       began ??= performance.now();
@@ -137,6 +141,7 @@ async function* restOf(
   first: Promise<IteratorResult<Buffer>>,
   blocks: AsyncIterator<Buffer>,
 ): AsyncGenerator<Buffer> {
-  for (let next = await first; next.done !== true; next = await blocks.next())
+  for (let next = await first; next.done !== true; next = await blocks.next()) {
     yield Buffer.from(next.value);
+  }
 }

@@ -31,11 +31,13 @@ describe("a playback", () => {
     const [played] = playOn(clock, framesAt(0, 5, 5, 70), false);
     expect(played.frames).toEqual([[0, "at 0"]]);
     clock.advance(1_000);
+
     expect(played.frames.slice(1)).toEqual([
       [5, "at 5"],
       [5, "at 5"],
       [70, "at 70"],
     ]);
+
     expect(played.ended).toBe(1);
     expect(clock.waiting).toBe(0);
   });
@@ -82,11 +84,13 @@ describe("a playback", () => {
   it("is silent once it is stopped, even in the middle of a burst", () => {
     const clock = createManualClock();
     const sent: string[] = [];
+
     const schedule = createFrameSchedule(framesAt(1, 1, 1), {
       speed: 1,
       loop: true,
       start: duration(0),
     });
+
     const stop = startPlayback(schedule, clock, {
       onFrame: ({ wire }) => {
         sent.push(wire);
@@ -94,6 +98,7 @@ describe("a playback", () => {
       },
       onEnd: () => sent.push("end"),
     });
+
     clock.advance(10_000);
     expect(sent).toEqual(["at 1"]);
     expect(clock.waiting).toBe(0);
@@ -128,6 +133,7 @@ describe("a schedule", () => {
   it("begins at the start, a frame at that instant included, and loops the whole", () => {
     const schedule = createFrameSchedule(THREE, { speed: 2, loop: true, start: duration(200) });
     expect(schedule.skippedCount).toBe(1);
+
     expect(first(schedule, 6)).toEqual([
       [0, "frame 1"],
       [2_400, "frame 2"],
@@ -157,6 +163,7 @@ describe("a schedule", () => {
           at += gap;
           return at;
         });
+
         const frames = scheduledFrames(...times);
         const start = duration(Math.floor(part * at));
         const schedule = createFrameSchedule(frames, { speed: 1, loop: true, start });

@@ -34,6 +34,7 @@ export function startPlayback(
     const now = clock.now();
     const due = schedule.dueAt(next);
     if (due !== undefined && now - began - due > LATE_MS) began = now - due;
+
     for (let sent = 0; sent < BURST_LIMIT && !stopped; sent += 1) {
       const dueAt = schedule.dueAt(next);
       const frame = schedule.frame(next);
@@ -42,13 +43,17 @@ export function startPlayback(
         handlers.onEnd();
         return;
       }
+
       if (dueAt > now - began) break;
       next += 1;
       handlers.onFrame(frame);
     }
-    if (!stopped)
+
+    if (!stopped) {
       cancelTimer = clock.after(delayUntil(schedule.dueAt(next), clock.now() - began), step);
+    }
   };
+
   step();
   return () => {
     stopped = true;
@@ -105,6 +110,7 @@ export function createFrameSchedule(frames: FrameList, playing: PlaybackOptions)
           pass: 1 + Math.floor((n - firstPass) / frames.length),
           index: (n - firstPass) % frames.length,
         };
+
   const isOver = (n: number): boolean => !loop && n >= firstPass;
 
   return {

@@ -22,11 +22,13 @@ async function begun(): Promise<Begun> {
   const running = startCommand(["record", exporter.url, "-o", file]);
   const text = (): string => readFileSync(file, "utf8");
   await expect.poll(text).toContain("one");
+
   const recorded = (): Recording => {
     const recording = parseRecording(text());
     if (!recording.ok) throw new Error(recording.error);
     return recording.value;
   };
+
   return { exporter, running, recorded, folder };
 }
 

@@ -50,6 +50,7 @@ async function play(
       ...options,
     }),
   );
+
   return { exporter, clock };
 }
 
@@ -100,6 +101,7 @@ describe("an exporter that plays a recording", () => {
       const { exporter, clock } = await play({ loop: true });
       clock.advance(elapsed);
       const late = await watch(exporter.address);
+
       // Longer than any silence in the capture.
       clock.advance(10_000);
       await late.received(2);

@@ -43,6 +43,7 @@ export async function openRecordingExporter(
   const { file, speed, loop, startS, clock = systemClock } = options;
   const read = await openRecording(options.openBytes, file, options.input, options.stop);
   if (!read.ok) return read;
+
   const recording = read.value;
   const { frames } = recording;
   const name = recordingName(file);
@@ -51,6 +52,7 @@ export async function openRecordingExporter(
     recording.close();
     return fail(`${name} is over after ${lastS} s. Choose an earlier --start.`);
   }
+
   const schedule = createFrameSchedule(frames, { speed, loop, start: duration(startS * 1_000) });
   const hub = createHub({ kind: "recording", name });
   const rawLines = createRawLineFeed(() => recording.lines());
@@ -59,6 +61,7 @@ export async function openRecordingExporter(
     const frame = frames.at(played);
     if (frame !== undefined) hub.skip(frame);
   }
+
   rawLines.setPlayedFrames(played);
 
   let stop = (): void => {};
@@ -66,11 +69,13 @@ export async function openRecordingExporter(
     stop();
     recording.close();
   };
+
   const opened = await openExporter({ ...options, hub, rawLines, onClose });
   if (!opened.ok) {
     onClose();
     return opened;
   }
+
   const ended = new Promise<void>((resolve) => {
     const onFrame = (due: Frame): void => {
       played += 1;
@@ -80,6 +85,7 @@ export async function openRecordingExporter(
     const onEnd = (): void => whenIdle(rawLines, clock, resolve);
     stop = startPlayback(schedule, clock, { onFrame, onEnd });
   });
+
   return ok({
     ...opened.value,
     title: `${name} (${recordingSizeText(frames)})`,
@@ -95,8 +101,11 @@ const DRAIN_TIMEOUT_MS = 30_000;
 function whenIdle(lines: RawLineFeed, clock: ProcessClock, call: () => void): void {
   const until = clock.now() + DRAIN_TIMEOUT_MS;
   const check = (): void => {
-    if (lines.isIdle() || clock.now() > until) call();
-    else clock.after(CHECK_EVERY_MS, check);
+    if (lines.isIdle() || clock.now() > until) {
+      call();
+    } else {
+      clock.after(CHECK_EVERY_MS, check);
+    }
   };
   check();
 }

@@ -51,14 +51,16 @@ export async function readEntries(
 ): Promise<Result<undefined, string>> {
   let count = 0;
   for (const entry of entriesOf(bytes)) {
-    if (entry.type === "unreadable")
+    if (entry.type === "unreadable") {
       return fail(`${recordingName(path)} can't be played. ${entry.sentence}`);
+    }
     onEntry(entry);
     count += 1;
     if (count % ENTRIES_A_TASK !== 0) continue;
     await nextTask();
     if (stop?.aborted === true) return fail(`Stopped while reading ${recordingName(path)}.`);
   }
+
   return ok(undefined);
 }
 
@@ -84,22 +86,28 @@ export async function openRecording(
 ): Promise<Result<OpenRecording, string>> {
   const opened = await openBytes(path, { input, stop });
   if (!opened.ok) return fail(opened.error.sentence);
+
   const bytes = opened.value.recording;
   const complaints = [...opened.value.notes];
   let length = 0;
   const ends: { first?: Frame; last?: Frame } = {};
+
   const read = await readEntries(path, bytes, stop, (entry) => {
     if (entry.type === "frame") {
       length += 1;
       ends.last = { at: entry.at, wire: entry.text };
       ends.first ??= ends.last;
-    } else if (entry.type === "complaint" || entry.type === "end") complaints.push(entry.sentence);
+    } else if (entry.type === "complaint" || entry.type === "end") {
+      complaints.push(entry.sentence);
+    }
   });
+
   const { first, last } = ends;
   if (!read.ok || first === undefined || last === undefined) {
     bytes.close();
     return read.ok ? fail(`${recordingName(path)} has no frames.`) : read;
   }
+
   return ok({
     frames: new StoredFrames(bytes, length, first, last),
     complaints,
@@ -134,10 +142,12 @@ class StoredFrames implements FrameList {
     const wanted = index < 0 ? this.length + index : index;
     if (wanted === this.length - 1) return this.#last;
     if (wanted < 0 || wanted >= this.length) return undefined;
+
     if (wanted < this.#index) {
       this.#entries = entriesOf(this.#bytes);
       this.#index = -1;
     }
+
     while (this.#index < wanted) {
       const next = this.#entries.next();
       // The file has become shorter since it was opened.
@@ -147,6 +157,7 @@ class StoredFrames implements FrameList {
       this.#index += 1;
       this.#frame = this.#fromStart({ at: entry.at, wire: entry.text });
     }
+
     return this.#frame;
   }
 
@@ -169,7 +180,8 @@ export function* redactedParts(bytes: StoredBytes): Generator<string> {
 /** Decodes the bytes into parts that consist of whole lines. Only the last may lack its newline. */
 function* partsOf(bytes: StoredBytes): Generator<string> {
   const cutter = new PartCutter();
-  for (const block of bytes.blocks(PART_BYTES))
+  for (const block of bytes.blocks(PART_BYTES)) {
     for (const { lines } of cutter.add(block)) yield lines;
+  }
   for (const { lines } of cutter.end()) yield lines;
 }

@@ -12,6 +12,7 @@ it("a packed recording can be read while it is written, and when it is whole", a
   const file = join(await folderOf({}), "run.ndjson.gz");
   const sink = openFileSink(file, false);
   if (!sink.ok) throw new Error(sink.error);
+
   for (const line of LINES) sink.value.write(line);
   // A kill leaves the file as it is now.
   const readNow = async () => (await readInputs(fileOf("run", readFileSync(file)))).text;

@@ -97,6 +97,7 @@ class FileSink implements RecordingSink {
     // truncated.
     if (this.#isUntouched && !isNew && fstatSync(descriptor).isFile()) ftruncateSync(descriptor);
     this.#isUntouched = false;
+
     for (let place = 0; place < data.length;) {
       const written = writeSync(descriptor, data, place);
       place += written;
@@ -128,6 +129,7 @@ class FileSink implements RecordingSink {
     const { descriptor, isNew, path } = this.#file;
     clearTimeout(this.#timer);
     this.#timer = undefined;
+
     try {
       if (this.#failure !== undefined) throw this.#failure;
       this.#compressed?.end();

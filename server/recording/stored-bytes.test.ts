@@ -14,8 +14,10 @@ it("reads ahead into memory that was given back, never into a block that is in u
     spare.push(block.buffer);
     used.push(block.buffer);
   }
+
   stored.close();
   expect(Buffer.concat(copies).equals(bytes)).toBe(true);
+
   // Two small blocks take turns, and then two large ones.
   expect([used.length, new Set(used).size]).toEqual([8, 4]);
 });

@@ -55,6 +55,7 @@ export class StoredBytes {
       yield await setImmediate(all.subarray(0, length));
       return;
     }
+
     let next = this.#blockAt(0, spare.pop());
     try {
       let at = 0;
@@ -81,8 +82,9 @@ export class StoredBytes {
 
   /** Throws the system's error, such as a full disk. */
   write(data: Uint8Array): void {
-    for (let at = 0; at < data.length && this.#file !== undefined;)
+    for (let at = 0; at < data.length && this.#file !== undefined;) {
       at += writeSync(this.#file, data, at);
+    }
   }
 
   close(): void {
@@ -103,9 +105,14 @@ export function createTemporary(): StoredBytes {
   const folder = mkdtempSync(join(tmpdir(), "raftglass-"));
   const remove = (): void => rmSync(folder, { recursive: true, force: true });
   const stored = new StoredBytes(openSync(join(folder, "recording"), "wx+", 0o600));
+
   // An open file stays readable after it is deleted. Windows can't delete it yet, so wait until
   // exit.
-  if (process.platform === "win32") process.once("exit", remove);
-  else remove();
+  if (process.platform === "win32") {
+    process.once("exit", remove);
+  } else {
+    remove();
+  }
+
   return stored;
 }

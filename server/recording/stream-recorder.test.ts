@@ -27,6 +27,7 @@ it("hangs up on a bridge whose first word can't be written", async () => {
       isWatched = false;
     },
   };
+
   const recorder = new StreamRecorder({
     connect: (handlers) => connectToBridge(bridge, handlers),
     sink: {
@@ -42,12 +43,14 @@ it("hangs up on a bridge whose first word can't be written", async () => {
     clock: createManualClock(),
     say: () => {},
   });
+
   expect(await recorder.done).toMatchObject({
     how: "failed",
     sentence: "The recording can't be written any further: no space left on device.",
     // What could not be written is not in the recording.
     frames: 0,
   });
+
   expect(isWatched).toBe(false);
 });
 
@@ -57,6 +60,7 @@ it.each([
 ])("after a close with code 1000, the wait %s", (_, lastsMs, expected) => {
   const clock = createManualClock();
   const connectedAt: number[] = [];
+
   const recorder = new StreamRecorder({
     connect: () => {
       connectedAt.push(clock.now());
@@ -67,6 +71,7 @@ it.each([
     clock,
     say: () => {},
   });
+
   const waits = expected.map(() => {
     recorder.onOpen(false);
     recorder.onText(STATE);
@@ -76,6 +81,7 @@ it.each([
     clock.advance(10_000);
     return (connectedAt.at(-1) ?? 0) - closedAt;
   });
+
   expect(waits).toEqual(expected);
 });
 
@@ -91,14 +97,17 @@ async function filesOf(limits: Partial<Record<keyof typeof RECORDING_LIMITS, num
   const path = join(folder, "run.ndjson");
   const opened = openFileSink(path, false);
   if (!opened.ok) throw new Error(opened.error);
+
   const sink = opened.value;
   const started: (string | undefined)[] = [];
+
   const files = new RecordingFiles({
     sink,
     header: (age) => ({ source: "ws://x", start: 1_000_000 - age }),
     limits: { ...RECORDING_LIMITS, ...limits },
     onNextFile: (name) => started.push(name && basename(name)),
   });
+
   files.writeHeader();
   const read = (): readonly Recording[] =>
     sink.files.map((file) => {
@@ -106,6 +115,7 @@ async function filesOf(limits: Partial<Record<keyof typeof RECORDING_LIMITS, num
       if (!recording.ok) throw new Error(recording.error);
       return recording.value;
     });
+
   return { folder, files, sink, started, read };
 }
 
@@ -118,6 +128,7 @@ describe("before its first frame a recording", () => {
       files.writeEntry(instant(n * 100 + 10), LINE.gap, "lost");
       files.writeEntry(instant(n * 100 + 20), LINE.gap, "open");
     }
+
     expect([sink.bytes, sink.files.length]).toEqual([0, 1]);
     files.writeEntry(instant(900), LINE.frame, STATE);
     sink.close();
@@ -142,15 +153,18 @@ describe("a long recording", () => {
     sink.close();
     expect(started).toEqual(["run-2.ndjson", "run-3.ndjson"]);
     const recordings = read();
+
     // Readers warn at the limit itself.
     for (const { frames, complaints } of recordings) {
       expect(frames.length).toBeLessThan(5);
       expect(complaints).toEqual([]);
     }
+
     const own = recordings.flatMap(({ frames }, index) => frames.slice(index === 0 ? 0 : 1));
     expect(own.map(({ wire }) => wire).slice(1)).toEqual(
       Array.from({ length: 9 }, (_, n) => `{"n":${n + 1}}`),
     );
+
     for (const { header, frames } of recordings.slice(1)) {
       expect(header).toEqual({ source: "ws://x", start: 999_900 });
       expect(nodesIn(frames[0]?.wire)).toMatchObject([{ uuid: "a", state: "leader" }]);
@@ -172,19 +186,23 @@ describe("a long recording", () => {
   it("keeps each file below the limit of bytes, and between a loss and the reconnect", async () => {
     const { files, sink, read } = await filesOf({ bytes: 1_000, marks: 4 });
     files.writeEntry(instant(0), LINE.frame, STATE);
+
     for (let n = 0; n < 5; n += 1) {
       files.writeEntry(instant(1_000 * n + 100), LINE.gap, "lost");
       files.writeEntry(instant(1_000 * n + 200), LINE.gap, "open");
     }
+
     for (let n = 0; n < 40; n += 1) files.writeEntry(instant(9_000 + n), LINE.frame, `{"n":${n}}`);
     sink.close();
     for (const file of sink.files) expect(readFileSync(file).length).toBeLessThanOrEqual(1_000);
     const recordings = read();
     expect(recordings.length).toBeGreaterThan(2);
+
     for (const { gaps } of recordings) {
       expect(gaps.length % 2).toBe(0);
       expect(gaps.length).toBeLessThanOrEqual(4);
     }
+
     // After a loss nobody knows whether it still leads.
     expect(nodesIn(recordings.at(-1)?.frames[0]?.wire)).toMatchObject([{ state: "unknown" }]);
   });

@@ -110,8 +110,9 @@ export class StreamRecorder implements RecorderHandlers {
       this.#copiesLines = lines;
       // The original lines include their own header.
       if (!lines) this.#write(() => this.#files.writeHeader(this.#now()));
-    } else if (lines !== this.#copiesLines) this.#end("failed", OTHER_RECORDING);
-    else if (this.#lostAt !== undefined) {
+    } else if (lines !== this.#copiesLines) {
+      this.#end("failed", OTHER_RECORDING);
+    } else if (this.#lostAt !== undefined) {
       const now = this.#now();
       const seconds = ((now - this.#lostAt) / 1_000).toFixed(1);
       this.#gaps += 1;
@@ -134,11 +135,13 @@ export class StreamRecorder implements RecorderHandlers {
       this.#countFrame();
       return;
     }
+
     const read = text.includes("\n") ? undefined : readRecordingLine(text);
     if (read === undefined) {
       this.#end("failed", NOT_RECORDING_LINES);
       return;
     }
+
     const isFrame = read.type === LINE.frame || read.type === "old";
     this.#write(() => this.#files.writeCopy(text, isFrame || read.type === LINE.keyframe));
     if (isFrame) this.#countFrame();
@@ -158,24 +161,34 @@ export class StreamRecorder implements RecorderHandlers {
   onTooLong(bytes: number): void {
     this.lacksFrames = true;
     const sentence = `A frame of ${bytes} bytes is too long to be recorded.`;
-    if (this.#copiesLines) this.#end("failed", `${sentence} The recording ends there.`);
-    else this.#options.say(`${sentence} It is left out.`);
+    if (this.#copiesLines) {
+      this.#end("failed", `${sentence} The recording ends there.`);
+    } else {
+      this.#options.say(`${sentence} It is left out.`);
+    }
   }
 
   onClose({ code, isGoodbye, problem }: ConnectionEnd): void {
     // After a quick normal closure the exporter may have nothing more to send: keep backing off.
     const hasLasted = this.#options.clock.now() - this.#openedAt >= PATIENCE_MS;
-    if (this.#hasSpoken && (hasLasted || code !== NORMAL_CLOSURE))
+    if (this.#hasSpoken && (hasLasted || code !== NORMAL_CLOSURE)) {
       this.#retryDelayMs = MIN_RETRY_MS;
+    }
+
     this.#hasSpoken = false;
-    if (this.#startedAt === undefined) this.#end("failed", `${problem.found} ${problem.advice}`);
-    else if (isGoodbye) this.#end("over");
-    else if (this.#options.endsAtClose === true) {
+    if (this.#startedAt === undefined) {
+      this.#end("failed", `${problem.found} ${problem.advice}`);
+    } else if (isGoodbye) {
+      this.#end("over");
+    } else if (this.#options.endsAtClose === true) {
       this.isBrokenOff = true;
       if (code !== NORMAL_CLOSURE) this.#writeEntry(LINE.gap, "lost");
       this.#end("over");
-    } else if (this.#copiesLines) this.#end("failed", `${problem.found} The recording ends there.`);
-    else this.#retryLater(problem.found);
+    } else if (this.#copiesLines) {
+      this.#end("failed", `${problem.found} The recording ends there.`);
+    } else {
+      this.#retryLater(problem.found);
+    }
   }
 
   #retryLater(found: string): void {
@@ -227,6 +240,7 @@ export class StreamRecorder implements RecorderHandlers {
     this.#isOver = true;
     this.#cancelRetry();
     this.#disconnect();
+
     this.#resolve({
       how,
       ...(sentence !== undefined && { sentence }),
@@ -292,14 +306,17 @@ export class RecordingFiles {
   writeEntry(at: Instant, kind: LineKind, text: string): void {
     const held = this.#held;
     if (held !== undefined && kind === LINE.binary && lengthOf(held) > HELD_LIMIT) return;
+
     const line = this.#formatLine(at, kind, text);
     const messages = kind === LINE.frame ? decode(text) : [];
     const frames = Math.max(1, messages.length);
+
     // The file must not end before its first frame, nor between "lost" and "open".
     const mayEnd = held === undefined && (kind !== LINE.gap || text === "lost");
     if (mayEnd && this.#isFull(line, frames)) this.#startNextFile(at);
     this.#lastLineAt = at;
     this.#write(line, kind === LINE.frame);
+
     if (kind === LINE.frame) {
       this.#frames += frames;
       for (const decoded of messages) {
@@ -338,10 +355,12 @@ export class RecordingFiles {
     const cluster = closeDraft(this.#cluster);
     this.#cluster = openDraft(cluster);
     const keyframe = keyframeOf(cluster, carriedProblems(this.#problems, this.#lastLineAt));
+
     // Readers count the keyframe as a frame.
     this.#frames = keyframe === undefined ? 0 : 1;
-    if (keyframe !== undefined)
+    if (keyframe !== undefined) {
       this.#write(createLineWriter()(START, LINE.keyframe, keyframe), true);
+    }
   }
 
   #write(line: string, isFrame: boolean): void {
@@ -350,6 +369,7 @@ export class RecordingFiles {
       held.push(line);
       return;
     }
+
     this.#held = undefined;
     for (const each of [...(held ?? []), line]) {
       this.#bytes += Buffer.byteLength(each);

@@ -12,10 +12,12 @@ it("a viewer who missed frames learns which problems last, ended or were taken b
   feed.addFrame(Buffer.from(stateWith(1_000, UP, quota, behind, wrong)), 50);
   const withdrawn = { type: "state", data: {}, ts: NOON + 2_000, problems: [{ id: wrong.id }] };
   feed.addFrame(Buffer.from(JSON.stringify(withdrawn)), 1_050);
+
   expect(carriedBy(feed.state(4_050))).toEqual({
     ts: NOON + 5_000,
     problems: [{ id: wrong.id }, quota, behind],
   });
+
   expect(carriedBy(feed.state(3_600_050)).problems).toEqual([{ id: wrong.id }, quota]);
   feed.startNewEpoch();
   expect(carriedBy(feed.state(3_600_050))).toEqual({});

@@ -91,15 +91,20 @@ export class RelayFeed {
     const wire = redactFrame(received);
     let events = 0;
     for (const decoded of wire === known?.wire ? known.messages : decode(wire)) {
-      if (!decoded.ok) this.refusedCount += 1;
-      else {
-        if (decoded.value.type === "event") events += 1;
-        else this.#state = undefined;
+      if (!decoded.ok) {
+        this.refusedCount += 1;
+      } else {
+        if (decoded.value.type === "event") {
+          events += 1;
+        } else {
+          this.#state = undefined;
+        }
         apply(this.#cluster, decoded.value, START);
         this.#addProblems(decoded.value, at);
         this.past.add(decoded.value, known?.at ?? at);
       }
     }
+
     this.#hasEvents ||= events > 0;
     this.ring.put(wire === received ? bytes : Buffer.from(wire), wire.length, events, at);
   }
@@ -188,14 +193,17 @@ function createFrameRing(limits: RingLimits) {
   let sums: RingTotals = { bytes: 0, events: 0 };
   const frame = (seq: number): RingFrame =>
     requireValue(slots[seq % limits.frames], "the frame is stored");
+
   const before = (seq: number): RingTotals => {
     const { totals: until, bytes, events } = frame(seq);
     return { bytes: until.bytes - bytes.length, events: until.events - events };
   };
+
   const dropOldest = (): void => {
     slots[tail % limits.frames] = undefined;
     tail += 1;
   };
+
   const isTooLong = (): boolean => tail < head && sums.bytes - before(tail).bytes > limits.bytes;
   const add = (frame: Omit<RingFrame, "totals">): void => {
     const { bytes, events } = frame;
@@ -206,6 +214,7 @@ function createFrameRing(limits: RingLimits) {
     // The newest frame stays, however long it is.
     while (isTooLong()) dropOldest();
   };
+
   return {
     /** The number of the newest frame; 0 before the first. */
     get head() {

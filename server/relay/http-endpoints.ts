@@ -24,27 +24,36 @@ export function createEndpoints(state: RelayState, viewersLimit: number) {
     const path = (request.url ?? "").split("?", 1)[0] ?? "";
     const isKnown = ["/healthz", "/readyz", "/metrics", "/events"].includes(path);
     if (!isKnown) return false;
+
     allowOrigin(request, response);
     if (request.method !== "GET" && request.method !== "HEAD") {
       response.setHeader("Allow", "GET, HEAD");
       say(response, 405, "Only GET and HEAD are supported.");
-    } else if (path === "/healthz") say(response, 200, "The relay is running.");
-    else if (path === "/readyz") sayReady(state, response);
-    else if (path === "/metrics") {
+    } else if (path === "/healthz") {
+      say(response, 200, "The relay is running.");
+    } else if (path === "/readyz") {
+      sayReady(state, response);
+    } else if (path === "/metrics") {
       say(response, 200, metricsText(state), "text/plain; version=0.0.4; charset=utf-8");
     } else if (state.hub.viewersOf(SSE_FORMAT) >= viewersLimit) {
       say(response, 503, `The relay has reached its limit of ${viewersLimit} event streams.`);
-    } else stream(state, request, response);
+    } else {
+      stream(state, request, response);
+    }
+
     return true;
   };
 }
 
 function sayReady({ upstream, feed }: RelayState, response: ServerResponse): void {
   const problem = upstream.problem();
-  if (problem !== undefined) say(response, 503, problem);
-  else if (!feed.isDescribed)
+  if (problem !== undefined) {
+    say(response, 503, problem);
+  } else if (!feed.isDescribed) {
     say(response, 503, "The exporter has sent nothing about its cluster yet.");
-  else say(response, 200, "The exporter is connected, and its cluster is known.");
+  } else {
+    say(response, 200, "The exporter is connected, and its cluster is known.");
+  }
 }
 
 function say(
@@ -65,13 +74,16 @@ function stream({ hub }: RelayState, request: IncomingMessage, response: ServerR
     // Stops nginx from holding events back until its buffer is full.
     "X-Accel-Buffering": "no",
   });
+
   if (request.method === "HEAD") {
     response.end();
     return;
   }
+
   response.on("error", () => {});
   // Turn off the server's idle timeout, because a stream may be quiet for long.
   request.socket.setTimeout(0).setKeepAlive(true, KEEP_ALIVE_MS);
+
   // Sends the headers at once, so that a proxy starts to pass the stream on.
   response.flushHeaders();
   const leave = hub.join(
@@ -90,6 +102,7 @@ function stream({ hub }: RelayState, request: IncomingMessage, response: ServerR
     SSE_FORMAT,
     requestedPosition(request),
   );
+
   response.on("close", leave);
 }
 
@@ -130,6 +143,7 @@ function viewerMetrics({ hub }: RelayState): readonly string[] {
   );
   const waiting =
     "Age of the oldest frame a viewer is waiting for: median, 99th percentile, maximum.";
+
   return [
     metric("gauge", "viewers", "Viewers connected.", viewers),
     counter("viewers_joined_total", "Viewers that have connected since the start.", joined),
@@ -146,6 +160,7 @@ function upstreamMetrics({ hub, upstream, feed }: RelayState): readonly string[]
   const reconnects = Math.max(0, upstream.connections - 1);
   const age = (upstream.lastFrameAge() ?? NaN) / 1_000;
   const refused = feed.refusedCount + upstream.binaryFrames + upstream.longFrames;
+
   return [
     gauge("upstream_connected", "1 while the exporter is connected.", upstream.isOpen ? 1 : 0),
     counter(

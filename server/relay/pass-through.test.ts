@@ -18,6 +18,7 @@ async function show(...words: readonly string[]) {
   const { host, origin, search } = new URL(addressIn(await command.firstOutput, "http"));
   const urlOf = (number: number, address: string): string =>
     `ws://${host}/through/${number}/${encodeURIComponent(address)}`;
+
   const ask = async (url: string, from = origin): Promise<string | number> => {
     const response = await fetch(url.replace("ws", "http"), {
       method: "POST",
@@ -26,6 +27,7 @@ async function show(...words: readonly string[]) {
     const text = await response.text();
     return response.ok ? text.trim() : response.status;
   };
+
   return { command, origin, search, urlOf, ask };
 }
 
@@ -56,8 +58,10 @@ it.each([
   const url = urlOf(1, address);
   await ask(url);
   const viewer = await watch(url);
-  for (const each of viewers)
+  for (const each of viewers) {
     each.send(Buffer.from('{"type":"event","data":{"payload":{"password":"hunter2"}}}'));
+  }
+
   await viewer.received(2);
   expect(viewer.texts[1]).toContain('"password":"***"');
   stop(reason);
@@ -98,11 +102,13 @@ it("reaches only the command line's hosts, and only for admitted viewers", async
   expect(await tryToWatch(url)).toMatchObject({ status: 401 });
   expect(await tryToWatch(url + search, { origin })).toMatchObject({ status: 403 });
   expect(await tryToWatch(url + search, { host: "other.example" })).toMatchObject({ status: 403 });
+
   for (const number of [1, 2]) {
     const unnamed = urlOf(number, other.address) + search;
     expect(await ask(unnamed)).toBe(405);
     expect(await tryToWatch(unnamed)).toMatchObject({ status: 404 });
   }
+
   await watch(`${url}${search}&past=x&exporter=${other.address}`);
   expect(named.requests.map((request) => request.url)).toEqual(["/", "/", "/?past=elections"]);
   expect(other.requests).toEqual([]);

@@ -60,8 +60,9 @@ export class PassThrough implements PassedStreams {
     const refusal = this.#gate.refusalOf(request, this.#sockets.size);
     const target = this.#targetOf(request);
     const { origin } = request.headers;
-    if (refusal !== undefined || target === undefined || origin === undefined)
+    if (refusal !== undefined || target === undefined || origin === undefined) {
       return sendPlainResponse(response, refusal ?? NOT_PASSED_ON);
+    }
     target.test ??= this.#test(target, origin);
     sendPlainResponse(response, { status: 200, sentence: await target.test });
   }
@@ -69,8 +70,11 @@ export class PassThrough implements PassedStreams {
   readonly upgrade = (request: IncomingMessage, socket: Duplex, head: Buffer): void => {
     const refusal = this.#gate.refusalOf(request, this.#sockets.size);
     const target = this.#targetOf(request);
-    if (refusal === undefined && target?.isPassedOn) this.#pass(target.url, request, socket, head);
-    else refuseHandshake(socket, refusal ?? NOT_PASSED_ON);
+    if (refusal === undefined && target?.isPassedOn) {
+      this.#pass(target.url, request, socket, head);
+    } else {
+      refuseHandshake(socket, refusal ?? NOT_PASSED_ON);
+    }
   };
 
   close(): void {
@@ -100,12 +104,17 @@ export class PassThrough implements PassedStreams {
     const connect = attemptsWith(connectToExporter, systemClock, asksPast);
     let viewer: WebSocket | undefined;
     let longest = 0;
+
     const send = (data: string | Buffer): void => {
       if (viewer === undefined) return;
       longest = Math.max(longest, Buffer.byteLength(data));
-      if (viewer.bufferedAmount <= BUFFER_LIMIT + longest) viewer.send(data);
-      else viewer.close(TRY_AGAIN_LATER, "too slow to follow the stream");
+      if (viewer.bufferedAmount <= BUFFER_LIMIT + longest) {
+        viewer.send(data);
+      } else {
+        viewer.close(TRY_AGAIN_LATER, "too slow to follow the stream");
+      }
     };
+
     const disconnect = connect(url, {
       onOpen: () =>
         this.#gate.admit(request, socket, head, (admitted) => {
@@ -119,12 +128,17 @@ export class PassThrough implements PassedStreams {
       onTooLong: (bytes) =>
         viewer?.close(TOO_BIG, `raftglass can't relay a frame of ${bytes} bytes`),
       onClose(end) {
-        if (viewer === undefined) refuseHandshake(socket, NOT_REACHED);
-        else closeAlike(viewer, socket, end);
+        if (viewer === undefined) {
+          refuseHandshake(socket, NOT_REACHED);
+        } else {
+          closeAlike(viewer, socket, end);
+        }
       },
     });
+
     this.#sockets.add(socket);
     socket.on("error", () => socket.destroy());
+
     socket.once("close", () => {
       this.#sockets.delete(socket);
       disconnect();
@@ -143,8 +157,13 @@ function closeAlike(
 ): void {
   const reason = maskSecrets(closeText);
   const { read } = new TextEncoder().encodeInto(reason, new Uint8Array(REASON_BYTES));
+
   // 1006 and 1005 are never sent: they stand for no close frame, and for one without a code.
-  if (code === 1006) socket.end();
-  else if (code === 1005) viewer.close();
-  else viewer.close(code, reason.slice(0, read));
+  if (code === 1006) {
+    socket.end();
+  } else if (code === 1005) {
+    viewer.close();
+  } else {
+    viewer.close(code, reason.slice(0, read));
+  }
 }

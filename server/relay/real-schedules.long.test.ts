@@ -46,10 +46,12 @@ class Client {
     const socket = new WebSocket(`${address}${query}`, format === "plain" ? [] : [format]);
     this.#socket = socket;
     entries.push({ type: "connected", ...(since && { since }) });
+
     socket.on("message", (data: Buffer) => {
       // What comes after it was cut was in flight.
       if (this.#socket === socket) entries.push(...entriesOf(format, data.toString("utf8")));
     });
+
     await new Promise((resolve) => socket.on("open", resolve).on("error", resolve));
   }
 
@@ -107,8 +109,11 @@ class World {
       },
       onClose: (end) => {
         this.#runs += 1;
-        if (isOpen) this.history.startNewEpoch(`${this.#name}.${this.#runs}`);
-        else this.#runs -= 1;
+        if (isOpen) {
+          this.history.startNewEpoch(`${this.#name}.${this.#runs}`);
+        } else {
+          this.#runs -= 1;
+        }
         handlers.onClose(end);
       },
     });
@@ -122,11 +127,13 @@ class World {
         state: "follower",
         addr: `é${this.#sent}`,
       };
+
       const change = { type: "nodechange", data: { action: "update", node } };
       const details = "x".repeat(length);
       const event = { type: "event", data: { source: "a", target: "b", details }, n: this.#sent };
       return JSON.stringify(this.#sent % 5 === 0 ? change : event);
     });
+
     await this.exporter.send(...texts);
   }
 
@@ -153,26 +160,39 @@ test.each(SEEDS)("every promise is kept over real sockets, schedule %i", async (
     chance = next;
     return value % below;
   };
+
   const world = new World(await fakeExporter({ greeting: [STATE] }));
   onTestFinished(() => {
     for (const client of world.clients) client.cut();
   });
   await world.startRelay();
   await world.exporter.connected();
+
   for (let step = 0; step < 80; step += 1) {
     const kind = draw(24);
     const client = world.clients[draw(4)];
-    if (kind < 8) await world.say(1 + draw(40), draw(200));
-    else if (kind < 11) await world.say(30, 50_000);
-    else if (kind < 17) await client?.connect(world.relay?.address ?? "");
-    else if (kind < 19) client?.pause(true);
-    else if (kind < 21) client?.pause(false);
-    else if (kind < 23) client?.cut();
-    else if (draw(2) === 0) await world.restartExporter();
-    else await world.restartRelay();
+    if (kind < 8) {
+      await world.say(1 + draw(40), draw(200));
+    } else if (kind < 11) {
+      await world.say(30, 50_000);
+    } else if (kind < 17) {
+      await client?.connect(world.relay?.address ?? "");
+    } else if (kind < 19) {
+      client?.pause(true);
+    } else if (kind < 21) {
+      client?.pause(false);
+    } else if (kind < 23) {
+      client?.cut();
+    } else if (draw(2) === 0) {
+      await world.restartExporter();
+    } else {
+      await world.restartRelay();
+    }
   }
+
   await world.exporter.connected();
   for (const client of world.clients) client.pause(false);
+
   // Who was closed by the relay comes back as soon as it has noticed.
   await expect
     .poll(async () => {
@@ -183,13 +203,16 @@ test.each(SEEDS)("every promise is kept over real sockets, schedule %i", async (
       return places.every(Boolean) && world.clients.every(({ isOpen }) => isOpen);
     })
     .toBe(true);
+
   const last = JSON.stringify({ type: "event", data: { details: "the last" } });
   await world.exporter.send(last);
+
   for (const { log } of world.clients) {
     await expect
       .poll(() => log.entries.some((entry) => "text" in entry && entry.text === last))
       .toBe(true);
   }
+
   const logs = world.clients.map(({ log }) => log);
   expect(breachesOf(logs, world.history, RING)).toEqual([]);
 });

@@ -171,11 +171,13 @@ describe("a relay", () => {
       await exporter.send(long);
       await quick.received(sent + 1);
     }
+
     stalled.socket.resume();
     await expect.poll(() => stalled.texts.at(-1)).toContain('"dropped":');
     const { relay: field } = JSON.parse(stalled.texts.at(-1) ?? "") as {
       relay: { dropped: number };
     };
+
     // The frames that it received and those reported as dropped are all that there were.
     expect(stalled.texts.filter((text) => text === long).length + field.dropped).toBe(400);
   });
@@ -249,8 +251,10 @@ describe("over plain HTTP a relay", () => {
     ]) {
       expect(text).toContain(`\n${line}`);
     }
+
     const names = [...text.matchAll(/^# TYPE (\S+) (counter|gauge)$/gm)].map(([, name]) => name);
     expect(new Set(names).size).toBe(names.length);
+
     for (const line of text.trimEnd().split("\n")) {
       expect(line).toMatch(
         /^(# (HELP|TYPE) \S+ .+|raftglass_relay_[a-z_]+(\{[a-z]+="[^"]+"\})? [0-9.e+-]+)$/,

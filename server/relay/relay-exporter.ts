@@ -43,6 +43,7 @@ export async function openRelay(options: RelayOptions): Promise<Result<RunningEx
   const { connect = connectUpstream, name = randomBytes(NAME_BYTES).toString("hex") } = options;
   const feed = new RelayFeed({ name, exporter: () => upstream.link() });
   const hub = new RelayHub({ feed, clock: systemClock, log });
+
   const upstream: Upstreams = new Upstreams(splitAddresses(url), {
     connect,
     clock: systemClock,
@@ -54,6 +55,7 @@ export async function openRelay(options: RelayOptions): Promise<Result<RunningEx
     onConnected: () => hub.onExporterConnected(),
     onLost: () => hub.onExporterLost(),
   });
+
   const join = (socket: WebSocket, request: IncomingMessage): (() => void) => {
     const viewer = viewerOf(socket, request);
     const past = askedPast(feed.past, request, systemClock.now());
@@ -62,10 +64,12 @@ export async function openRelay(options: RelayOptions): Promise<Result<RunningEx
       ? hub.join(viewer, PACKET_FORMAT, requestedPosition(request))
       : hub.join(viewer, PLAIN_FORMAT);
   };
+
   const onClose = (code: number, reason: string): void => {
     upstream.close();
     hub.close(code, reason);
   };
+
   const opened = await openExporter({
     listenOn,
     guard,
@@ -76,6 +80,7 @@ export async function openRelay(options: RelayOptions): Promise<Result<RunningEx
     onClose,
   });
   if (!opened.ok) onClose(GOING_AWAY, "");
+
   return opened;
 }
 
@@ -87,6 +92,7 @@ function viewerOf(socket: WebSocket, { socket: stream }: IncomingMessage): Relay
     isCorked = false;
     stream.uncork();
   };
+
   return {
     get bufferedAmount() {
       return socket.bufferedAmount;

@@ -75,6 +75,7 @@ describe("a viewer that takes nothing", () => {
     expect(hub.counts.dropped).toBe(relay.dropped);
     hub.addFrame(event("after"));
     expect(slow.texts.at(-1)).toContain("after");
+
     expect(log).toEqual([
       "Warning: viewer too slow (protocol plain)",
       `viewer restated (protocol plain, dropped ${relay.dropped})`,
@@ -119,10 +120,12 @@ describe("a viewer that takes nothing", () => {
     hub.join(slow, PLAIN_FORMAT);
     const long = event("x".repeat(100_000));
     for (let sent = 0; sent < 20; sent += 1) hub.addFrame(long);
+
     for (let taken = 0; taken < 10; taken += 1) {
       clock.advance(STUCK_LIMIT_MS - 1_000);
       slow.bufferedAmount -= 1;
     }
+
     expect(slow.closed).toEqual([]);
     clock.advance(STUCK_LIMIT_MS + 1_000);
     expect(slow.closed).toEqual([TRY_AGAIN_LATER]);
@@ -139,10 +142,12 @@ describe("a slow viewer while nothing is known of the cluster", () => {
     hub.join(slow, PLAIN_FORMAT);
     for (let sent = 0; sent < 20; sent += 1) hub.addFrame(LONG);
     expect([hub.counts.slow, slow.texts.length]).toEqual([1, 1]);
+
     for (let taken = 0; taken < 15; taken += 1) {
       clock.advance(STUCK_LIMIT_MS / 2);
       slow.drain(false);
     }
+
     slow.drain();
     expect(slow.texts).toEqual(Array<string>(20).fill(LONG.toString()));
     expect([slow.closed, hub.counts.dropped]).toEqual([[], 0]);
@@ -168,6 +173,7 @@ describe("batches", () => {
       if (!read.ok) throw new Error(read.error);
       return read.value;
     });
+
   const framesIn = (viewer: Played): number[] =>
     packets(viewer).flatMap((packet) => (packet.type === "frames" ? [packet.texts.length] : []));
 
@@ -179,10 +185,12 @@ describe("batches", () => {
     hub.addFrame(event("1"));
     clock.advance(0);
     expect(framesIn(viewer)).toEqual([1]);
+
     for (let sent = 0; sent < 3; sent += 1) {
       clock.advance(BATCH_MS / 4);
       hub.addFrame(event("more"));
     }
+
     expect(framesIn(viewer)).toEqual([1]);
     clock.advance(BATCH_MS / 4);
     expect(framesIn(viewer)).toEqual([1, 3]);
@@ -224,11 +232,13 @@ describe("a frame that is too long", () => {
     expect(relay.dropped).toBe(1);
     expect(plain.texts.at(-1)).toContain("after");
     const reader = createPacketReader();
+
     const kinds = packets.texts.map((text) => {
       const read = reader.read(text);
       if (!read.ok) throw new Error(read.error);
       return read.value.type === "state" ? `${read.value.why} ${read.value.dropped}` : "frames";
     });
+
     expect(kinds.slice(0, 3)).toEqual(["joined 0", "frames", "slow 1"]);
     expect(hub.counts).toMatchObject({ dropped: 2, slow: 0 });
   });
@@ -240,10 +250,12 @@ describe("a frame that is too long", () => {
     hub.addFrame(event("after"));
     const viewer = new Played();
     hub.join(viewer, PACKET_FORMAT, { epoch: "r.1", seq: 1 });
+
     const whys = viewer.texts.map((text) => {
       const read = readPacket(text);
       return read.ok && read.value.type === "state" ? read.value : undefined;
     });
+
     expect(whys).toEqual([undefined, expect.objectContaining({ why: "slow", dropped: 2, seq: 4 })]);
   });
 
@@ -276,6 +288,7 @@ describe("a viewer", () => {
     hub.onExporterConnected();
     const exporter = { connected: true, quietMs: 40 };
     const read = viewer.texts.map((text) => readPacket(text));
+
     expect(read).toMatchObject([
       { value: { type: "state", exporter } },
       { value: { type: "bookmark", exporter } },

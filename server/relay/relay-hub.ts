@@ -80,10 +80,15 @@ export class RelayHub {
     this.#batches.clear();
     for (const subscriber of this.#immediate) this.#pump(subscriber, now);
     if (this.#batched.size === 0) return;
+
     this.#unsent += bytes.length;
-    if (this.#unsent >= BATCH_LIMIT) this.#flush();
+    if (this.#unsent >= BATCH_LIMIT) {
+      this.#flush();
+    }
     // The first frame after a pause is sent at once. Frames that follow closely are batched.
-    else this.#cancelFlush ??= this.#clock.after(this.#untilFlush(now), () => this.#flush());
+    else {
+      this.#cancelFlush ??= this.#clock.after(this.#untilFlush(now), () => this.#flush());
+    }
   }
 
   /** The exporter's next frame was too long to pass on. */
@@ -117,11 +122,13 @@ export class RelayHub {
     viewer.onDrain(() => {
       if (set.has(subscriber)) this.#pump(subscriber, this.#clock.now());
     });
+
     // Without a known state the viewer still gets its position.
     if (!this.#feed.isKnown && subscriber.isUpToDate) this.#bookmark(subscriber);
     this.#pump(subscriber, this.#clock.now());
     const from = since === undefined ? undefined : positionText(since);
     this.#log.debug("viewer joined", { protocol: format.name, since: from });
+
     return () => {
       if (set.delete(subscriber)) this.#log.debug("viewer left", { protocol: format.name });
     };
@@ -182,6 +189,7 @@ export class RelayHub {
     const isSlow = subscriber.slowSince !== undefined;
     this.counts.dropped += dropped;
     if (wasSlow === isSlow) return;
+
     const protocol = subscriber.format.name;
     if (isSlow) {
       this.counts.slow += 1;
@@ -206,6 +214,7 @@ export class RelayHub {
         subscriber.viewer.close(TRY_AGAIN_LATER, "too slow to follow the stream; come back");
       }
     }
+
     this.#ticks += 1;
     if (this.#ticks % (BOOKMARK_MS / TICK_MS) === 0) this.#sendBookmarks();
   }
@@ -278,8 +287,12 @@ class Subscriber {
     const resumes = since !== undefined && feed.hasFramesSince(since);
     this.#seq = resumes ? since.seq : feed.ring.head;
     this.#sums = feed.ring.totalsAt(this.#seq);
-    if (since === undefined) this.#stateReason = "joined";
-    else this.#stateReason = resumes ? "resumed" : "lost";
+
+    if (since === undefined) {
+      this.#stateReason = "joined";
+    } else {
+      this.#stateReason = resumes ? "resumed" : "lost";
+    }
   }
 
   get slowSince(): number | undefined {
@@ -321,18 +334,22 @@ class Subscriber {
       // There is no state to send, so continue with the frames that are still stored.
       this.#slowSince = undefined;
     }
+
     this.#send(take);
     if (this.#isAtLeftOutFrame()) {
       this.#slowSince = undefined;
       return this.#restate(now);
     }
+
     if (this.#seq < this.#feed.ring.head) {
       if (this.#isTooFarBehind()) {
         this.#slowSince = slowSince ?? now;
         if (this.viewer.bufferedAmount === 0 && this.#feed.isKnown) return this.#restate(now);
       }
-    } else if (this.#stateReason !== undefined && this.#feed.isKnown)
+    } else if (this.#stateReason !== undefined && this.#feed.isKnown) {
       this.#sendState(this.#stateReason, 0, now);
+    }
+
     return 0;
   }
 

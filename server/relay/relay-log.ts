@@ -26,8 +26,9 @@ export function createRelayLog(
   const logAt = (level: "debug" | "info" | "warn") => (event: string, facts: LogFields) => {
     if (format === "json") {
       write(JSON.stringify({ time: wall().toISOString(), level, event, ...safe(facts) }));
-    } else if (level !== "debug")
+    } else if (level !== "debug") {
       write(`${level === "warn" ? "Warning: " : ""}${sentence(event, facts)}`);
+    }
   };
   return { debug: logAt("debug"), info: logAt("info"), warn: logAt("warn") };
 }

@@ -13,9 +13,11 @@ test(`what the relay promises holds through ${SCHEDULES} random schedules`, asyn
     expect(outcome.breaches, `seed ${seed}`).toEqual([]);
     for (const name of Object.keys(sums) as (keyof typeof sums)[]) sums[name] += outcome[name];
   }
+
   // Otherwise nothing was tried.
   for (const [name, sum] of Object.entries(sums)) {
     expect(sum, `${name} in ${SCHEDULES} schedules`).toBeGreaterThan(SCHEDULES / 4);
   }
+
   await annotate(JSON.stringify(sums));
 }, 600_000);

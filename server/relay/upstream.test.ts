@@ -15,6 +15,7 @@ function upstreamOf() {
   const log: string[] = [];
   const attempts: ExporterHandlers[] = [];
   let dropped = 0;
+
   const upstream = new Upstream({
     url: "ws://pfsd-1:10100",
     loggedUrl: "ws://pfsd-1:10100",
@@ -32,6 +33,7 @@ function upstreamOf() {
     onConnected: () => {},
     onLost: () => calls.push("lost"),
   });
+
   const last = (): ExporterHandlers => attempts.at(-1) as ExporterHandlers;
   return { clock, calls, log, attempts, upstream, last, dropped: () => dropped };
 }
@@ -57,6 +59,7 @@ describe("the connection to the exporter", () => {
       while (attempts.length === count) clock.advance(1);
       expect(clock.now() - before).toBe(Math.ceil(backoffDelay(failure, CHANCE)));
     }
+
     expect(calls).toEqual([]);
     expect(log[0]).toBe(
       "Warning: exporter not reached (url ws://pfsd-1:10100, why connect ECONNREFUSED, " +
@@ -107,10 +110,12 @@ describe("the connection to the exporter", () => {
     send("write");
     clock.advance(40_000);
     expect(upstream.problem()).toBeUndefined();
+
     for (let sent = 0; sent < 12; sent += 1) {
       send("heartbeat");
       clock.advance(1_000);
     }
+
     expect(upstream.problem()).toBeUndefined();
     expect(upstream.link()).toEqual({ connected: true, quietMs: 1_000, usualPauseMs: 1_000 });
     clock.advance(14_000);
@@ -155,6 +160,7 @@ it("does not take the relay's own stall for an exporter's silence", () => {
   const links: ExporterHandlers[] = [];
   const log: string[] = [];
   let stalledMs = 0;
+
   const upstreams = new Upstreams(urls, {
     connect(_url, handlers) {
       links.push(handlers);
@@ -169,21 +175,25 @@ it("does not take the relay's own stall for an exporter's silence", () => {
     onConnected() {},
     onLost() {},
   });
+
   const data = {
     nodes: [{ uuid: "a", state: "leader" }],
     origin: { kind: "pfsd", exporters: urls },
   };
+
   const state = JSON.stringify({ type: "state", data });
   for (const link of links) {
     link.onOpen(false);
     link.onText(state);
   }
+
   const hearOnlySecond = (milliseconds: number): void => {
     for (let passed = 0; passed < milliseconds; passed += 100) {
       links[1]?.onText(state);
       clock.advance(100);
     }
   };
+
   stalledMs = 3_000;
   hearOnlySecond(1_000);
   expect(log.join()).not.toContain("exporter switched");

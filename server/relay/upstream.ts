@@ -78,8 +78,9 @@ export class Upstream {
   problem(): string | undefined {
     if (!this.isOpen) return "The exporter is not connected; the relay keeps trying.";
     const quietMs = this.lastFrameAge();
-    if (quietMs === undefined || this.#frames === 0)
+    if (quietMs === undefined || this.#frames === 0) {
       return "The exporter is connected, but has sent nothing yet.";
+    }
     const age = duration(quietMs);
     return this.#pace.isRegular && freshnessOf(age, this.#pace.usualPause) === "silent"
       ? `The exporter is connected, but has sent nothing for ${formatDuration(age)}.`
@@ -95,6 +96,7 @@ export class Upstream {
   #connect(): ReconnectingClient {
     const { loggedUrl, clock, log, onFrame, onLeftOut, onConnected } = this.#deps;
     let isLogged = false;
+
     return new ReconnectingClient(this.#deps, {
       onOpen: () => {
         isLogged = false;
@@ -164,8 +166,12 @@ export class Upstream {
     const advice = step !== "" && step !== this.#lastAdvice && { advice: step };
     this.#lastAdvice = step;
     log.warn(event, { url: loggedUrl, why, "next-try-ms": Math.round(waitMs), ...advice });
-    if (wasOpen) onLost();
-    else this.#deps.onNotReached?.();
+
+    if (wasOpen) {
+      onLost();
+    } else {
+      this.#deps.onNotReached?.();
+    }
   }
 }
 
@@ -209,6 +215,7 @@ export class Upstreams implements RelaySource {
     this.#deps = deps;
     const { delay, stop } = measureDelay(deps.clock);
     this.#stopMeasuring = stop;
+
     this.#merger = new Merger(urls[0] ?? "", {
       delay,
       now: () => instant(deps.clock.now()),
@@ -219,6 +226,7 @@ export class Upstreams implements RelaySource {
       onLost: () => this.#setOpen(this.#watched?.isOpen === true),
       onSwitch: (handover) => this.#switch(handover),
     });
+
     this.#merger.setExporters(urls);
   }
 
@@ -252,10 +260,12 @@ export class Upstreams implements RelaySource {
   #connect(url: string, events: LinkHandlers): () => void {
     const deps = this.#deps;
     const isWatched = (): boolean => url === this.#merger.watched;
+
     const onLost = (): void => {
       events.onLost();
       if (isWatched() && !this.#merger.isBridging) this.#setOpen(false);
     };
+
     const upstream = new Upstream({
       ...deps,
       url,
@@ -277,6 +287,7 @@ export class Upstreams implements RelaySource {
       onLost,
       onNotReached: onLost,
     });
+
     this.#upstreams.set(url, upstream);
     return () => {
       this.#earlierBinaryFrames += upstream.binaryFrames;
@@ -288,8 +299,11 @@ export class Upstreams implements RelaySource {
   #switch({ from, to, gapSince }: Handover): void {
     this.#deps.log.warn("exporter switched", { from: hideSecrets(from), to: hideSecrets(to) });
     if (gapSince !== undefined) this.#setOpen(false);
-    if (this.isOpen) this.connections += 1;
-    else this.#setOpen(true);
+    if (this.isOpen) {
+      this.connections += 1;
+    } else {
+      this.#setOpen(true);
+    }
   }
 
   #setOpen(isOpen: boolean): void {

@@ -81,9 +81,11 @@ export function escapedBatchesTo(
 ): NonNullable<Io["outAll"]> {
   return async (lines) => {
     const batch: string[] = [];
-    for (const line of lines)
-      if (batch.push(terminalText(line)) === BATCH_LINES)
+    for (const line of lines) {
+      if (batch.push(terminalText(line)) === BATCH_LINES) {
         await write(`${batch.splice(0).join("\n")}\n`);
+      }
+    }
     if (batch.length > 0) await write(`${batch.join("\n")}\n`);
   };
 }
@@ -122,8 +124,11 @@ export function writeProblem(error: unknown): string | undefined {
 /** Resolves when the user asks to stop. */
 export function untilStopped(stop: AbortSignal): Promise<void> {
   return new Promise((resolve) => {
-    if (stop.aborted) resolve();
-    else stop.addEventListener("abort", () => resolve(), { once: true });
+    if (stop.aborted) {
+      resolve();
+    } else {
+      stop.addEventListener("abort", () => resolve(), { once: true });
+    }
   });
 }
 

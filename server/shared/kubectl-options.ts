@@ -15,11 +15,14 @@ export function addKubectlOptions(command: Command): void {
     .option("--context <name>", "with --kubectl: the context in your kubeconfig", nonEmpty)
     .hook("preAction", () => {
       const hasPods = command.opts<KubectlFlags>().kubectl !== undefined;
-      if (hasPods && command.args.length > 0)
+      if (hasPods && command.args.length > 0) {
         command.error("error: name files or --kubectl, not both");
-      for (const option of ["namespace", "context"])
-        if (!hasPods && command.getOptionValueSource(option) === "cli")
+      }
+      for (const option of ["namespace", "context"]) {
+        if (!hasPods && command.getOptionValueSource(option) === "cli") {
           command.error(`error: --${option} needs --kubectl`);
+        }
+      }
     });
 }
 

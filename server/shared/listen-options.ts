@@ -120,9 +120,11 @@ export function reportAccess(host: string, guard: AccessGuard, address: string, 
     io.err(`Warning: everyone who can reach ${host} can watch, because of --no-token.`);
     return;
   }
+
   const secret = guard.linkTo(address) === address ? TOKEN_VARIABLE : "the printed link";
   io.err(`Only those who know the token can watch: it is in ${secret}.`);
   if (!isWildcard(host)) return;
+
   const all = Object.values(networkInterfaces()).flatMap((found) => found ?? []);
   const others = all.filter(({ internal, family }) => !internal && family === "IPv4");
   for (const { address: name } of others.slice(0, ADDRESSES)) {

@@ -12,8 +12,9 @@ export function port(text: string): number {
 export function host(text: string): string {
   const name = text.trim().replace(/^\[(.*)\]$/, "$1");
   // An empty host would mean all addresses.
-  if (name !== "" && URL.canParse(`http://${hostInUrl(name)}/`) && !/[\s/?#@]/.test(name))
+  if (name !== "" && URL.canParse(`http://${hostInUrl(name)}/`) && !/[\s/?#@]/.test(name)) {
     return name;
+  }
   throw new InvalidArgumentError("Write a host name or an address, without a port.");
 }
 

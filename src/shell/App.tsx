@@ -71,6 +71,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
   usePageKey("openHelp", () => setHelpOpen(true));
   usePageKey("toggleStageOnly", isOpen ? () => actions.setStageOnly(!stageOnly) : undefined);
   usePageKey("leaveStageOnly", stageOnly ? () => actions.setStageOnly(false) : undefined);
+
   return (
     <>
       <div
@@ -125,8 +126,11 @@ function useHelpScreen(screen: ScreenName): HelpScreen {
 function useTheme(): void {
   const theme = useAppStore((state) => state.theme);
   useEffect(() => {
-    if (theme === "system") delete document.documentElement.dataset["theme"];
-    else document.documentElement.dataset["theme"] = theme;
+    if (theme === "system") {
+      delete document.documentElement.dataset["theme"];
+    } else {
+      document.documentElement.dataset["theme"] = theme;
+    }
   }, [theme]);
 }
 

@@ -22,6 +22,7 @@ export function Views() {
   const view = useSequenceSettings(({ viewMode }) => viewMode);
   const log = useLogVisibility(view);
   const latest = useLatestPane(!log.isAvailable && !log.isSmall && view === "graph");
+
   const toggle = (): void => {
     setLogFolded(log.isShown);
     if (log.hasRoom) return;
@@ -29,10 +30,12 @@ export function Views() {
     if (store.getState().panelOpen) actions.setPanelOpen(false);
     if (!log.isWide) setViewMode("graph");
   };
+
   const showAlone = (): void => {
     log.choose(true);
     setViewMode("graph");
   };
+
   return (
     <>
       <ViewSwitch

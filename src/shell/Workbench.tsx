@@ -52,6 +52,7 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   const stageOnly = useAppStore((state) => state.stageOnly);
   const logs = useAppStore(selectOpenedLogs);
   const urlToConfirm = useAppStore((state) => state.urlToConfirm);
+
   // Only a problem that the source reports gets a card above the picture. Those that we find are
   // shown in the graph, and a card would push the graph off a phone's screen.
   const hasProblem = useAppStore((state) =>
@@ -67,11 +68,13 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   usePageKey("toggleProjector", toggleProjector);
   useReturnFocus(isSharing, passFocusOn);
   useFocusAfterReplay();
+
   // On a phone the start page may have been scrolled down.
   useLayoutEffect(() => {
     window.scrollTo(0, 0);
   }, []);
   const shape = `${stageOnly ? " stage-only" : ""}${isSlow ? " is-slow" : ""}`;
+
   return (
     <div
       className={`workbench${shape}${isStale ? " is-stale" : ""}${isProjected ? " on-projector" : ""}`}
@@ -127,6 +130,7 @@ function Top(props: { stage: Stage | undefined; onSource: () => void; onHelp: ()
   const isSimulation = useAppStore((state) => state.simulation !== undefined);
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   const stageOnly = useAppStore((state) => state.stageOnly);
+
   return (
     <>
       <Header line={line} tools={isSimulation && <OperatorTools />} {...props} />
@@ -145,11 +149,13 @@ function Tabs({ stage }: { stage: Stage | undefined }) {
     const isMissing = state.tab === "logs" && state.session?.logs === undefined;
     return isMissing ? "incidents" : state.tab;
   });
+
   const logs = useAppStore(selectOpenedLogs);
   const renderEvidence = useCallback<RenderEvidence>(
     (explanation) => <LogEvidence logs={logs} explanation={explanation} />,
     [logs],
   );
+
   const isExercise = useAppStore((state) => state.exercise !== undefined);
   return (
     <Panel tab={tab}>

@@ -9,12 +9,14 @@ const FAR = "ws://raft.example:10100/";
 it("an exporter is connected to with its token, which is neither stored nor shown", () => {
   const environment = new FakeEnvironment();
   const items = new Map<string, string>();
+
   const preferences = createPreferences({
     localStorage: {
       getItem: (key) => items.get(key) ?? null,
       setItem: (key, value) => void items.set(key, value),
     },
   });
+
   const agreed: string[] = [];
   const app = createApp({
     environment,
@@ -32,6 +34,7 @@ it("an exporter is connected to with its token, which is neither stored nor show
     showInAddress: () => {},
     rememberApproved: (url) => void agreed.push(url),
   });
+
   app.actions.connect(`${FAR}?token=secret`);
   environment.pass(0);
   expect(environment.socket.url).toBe(`${FAR}?token=secret`);

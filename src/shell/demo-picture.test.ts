@@ -23,9 +23,11 @@ test("each ring shows the time that its member really has left", { tags: "long" 
   const { app, environment, world } = watchDemo(5, 1);
   const { session } = app.store.getState();
   if (session?.timers === undefined) throw new Error("the session has no timers");
+
   const viewport = createViewport(() => true);
   const staged = stageSession(session, { layout: createLayout(), viewport });
   let shortestInSplit = Infinity;
+
   // A crash, a restart, a split and its end.
   for (let ms = 0; ms < 65_000; ms += 260) {
     environment.pass(260);
@@ -37,17 +39,20 @@ test("each ring shows the time that its member really has left", { tags: "long" 
       ({ status, raft }) => status === "running" && raft.role !== "leader",
     );
     expect(rings.map(({ uuid }) => uuid)).toEqual(waiting.map(({ name }) => name));
+
     for (const [i, host] of waiting.entries()) {
       const { share = 0, timeoutMs = 0 } = rings[i] ?? {};
       expect(timeoutMs).toBe((host.raft.electionTimeout * host.tickLength) / 1_000);
       // Messages leave in slices of 20 ms.
       expect(Math.abs(share * timeoutMs - (timeoutOf(host) - now) / 1_000)).toBeLessThan(41);
     }
+
     for (const { from, to, curve } of scene.arrows) {
       if (scene.divide === undefined || scene.divide.lineBetween(from, to) !== undefined) continue;
       shortestInSplit = Math.min(shortestInSplit, Math.hypot(curve.spanX, curve.spanY));
     }
   }
+
   expect(shortestInSplit).toBeGreaterThan(90);
   expect(shortestInSplit).toBeLessThan(Infinity);
 });
@@ -60,6 +65,7 @@ test("a scene whose key is unchanged has the same pixels", { tags: "long" }, () 
   vi.stubGlobal("document", { createElement: () => new FakeCanvas() });
   const { session } = app.store.getState();
   if (session === undefined) throw new Error("there is no session");
+
   const viewport = createViewport(() => true);
   const staged = stageSession(session, { layout: createLayout(), viewport });
   const canvas = new FakeCanvas();
@@ -67,6 +73,7 @@ test("a scene whose key is unchanged has the same pixels", { tags: "long" }, () 
   painter.resize(SURROUNDINGS.size.width, SURROUNDINGS.size.height, 0.5);
   let before: { key: string | undefined; pixels: Buffer } | undefined;
   const sparedPaints: boolean[] = [];
+
   // A write, a crash, an election and a restart.
   for (let ms = 0; ms < 22_000; ms += 40) {
     environment.pass(40);
@@ -79,6 +86,7 @@ test("a scene whose key is unchanged has the same pixels", { tags: "long" }, () 
     if (key !== undefined && key === before?.key) sparedPaints.push(pixels.equals(before.pixels));
     before = { key, pixels };
   }
+
   expect(sparedPaints.length).toBeGreaterThan(5);
   expect(sparedPaints).not.toContain(false);
 });
@@ -89,10 +97,12 @@ test("a reported cut is drawn at once and without a break, before any sentence n
   act({ type: "partition", groups: [[1, 2]] });
   pass(100);
   expect(splitInView(store.getState())).toBeUndefined();
+
   for (let ms = 0; ms < 15_000; ms += 500) {
     expect(sides()).toEqual(["node-1,node-2", "node-3,node-4,node-5"]);
     pass(500);
   }
+
   act({ type: "heal" });
   pass(1_500);
   expect(sides()).toBeUndefined();

@@ -19,6 +19,7 @@ it.each([
   const sideOf = (id = 0) => ids.filter((other) => !isCut(world().network, id, other));
   const wrong: string[] = [];
   const seen = { splits: 0, elections: 0 };
+
   // Between the instants at which the demo acts.
   environment.pass(400);
   for (let second = 0; second < 600; second += 0.5) {
@@ -31,12 +32,14 @@ it.each([
     const { lead, rest } = summarize(state(), now, line, connection);
     const hold = (isTrue: boolean) => isTrue || wrong.push(`${second} s: ${lead} ${rest}`);
     hold(line.pill === "Live" && !line.isUnconfirmed && !lead.includes("reported as leader"));
+
     for (const { members } of splitInView(state())?.sides ?? []) {
       const side = members.flatMap((uuid) =>
         numbersIn(state().cluster.nodes.get(uuid)?.commonName),
       );
       hold(side.toSorted((a, b) => a - b).join() === sideOf(side[0]).join());
     }
+
     const [, split] = `${lead} ${rest}`.split("has split: ");
     if (split !== undefined) {
       seen.splits += 1;
@@ -49,6 +52,7 @@ it.each([
           .join() === minority.join(),
       );
     }
+
     // Beside an election, or once both leaders have taken writes, it names only one of them.
     const [, stronger] =
       /(?:took writes, but only|has split\. Only) (\S+) (?:has a majority|can commit)/.exec(rest) ??
@@ -58,11 +62,13 @@ it.each([
       const { length } = sideOf(numbersIn(stronger)[0]);
       hold(length > nodes / 2 && length < nodes);
     }
+
     if (lead.includes("was elected")) {
       seen.elections += 1;
       hold([leaderBefore, leaderOf(world())?.id].includes(numbersIn(lead)[0] ?? 0));
     }
   }
+
   expect(wrong).toEqual([]);
   expect(Math.min(seen.splits, seen.elections)).toBeGreaterThan(200);
 });

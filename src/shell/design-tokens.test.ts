@@ -24,9 +24,11 @@ test("the style sheet and the picture have the same colours, in both themes", ()
   for (const name of Object.keys(rest) as (keyof typeof rest)[]) {
     expect([name, ...token(name)]).toEqual([name, PALETTES.light[name], PALETTES.dark[name]]);
   }
+
   for (const name of ["leader", "follower"] as const) {
     expect([name, ...token(name)]).toEqual([name, status[name], PALETTES.dark.status[name]]);
   }
+
   expect(token("leader-text")).toEqual([text.leader, PALETTES.dark.text.leader]);
   expect(css).toContain(`--gold: ${GOLD};`);
   const { light, dark } = PROBLEM_COLORS;
@@ -50,8 +52,9 @@ test("the style sheet and the timeline have the same colours, in both themes", (
 test("a term has the same colour in the graph and in the playground", () => {
   const parts = readFileSync(new URL("../app/ui/log-grid/log-grid.css", import.meta.url), "utf8");
   expect(parts).toContain(`--term-tint: ${100 * TERM_TINT}%;`);
-  for (const fill of Object.values(ENTRY_FILL))
+  for (const fill of Object.values(ENTRY_FILL)) {
     expect(parts).toContain(`var(--term) ${100 * fill}%, var(--background)`);
+  }
   const colors = [...parts.matchAll(/--term: (#\w+);/g)].map(([, color]) => color);
   expect(Array.from({ length: 16 }, (_, n) => termColor(n + 1))).toEqual([...colors, ...colors]);
 });
@@ -79,12 +82,15 @@ test.each(["light", "dark"] as const)(
   (theme) => {
     const palette = PALETTES[theme];
     const ground = rgb(palette.background);
-    for (const color of Object.values(palette.status))
+    for (const color of Object.values(palette.status)) {
       expect(contrast(color, ground)).toBeGreaterThan(3);
+    }
+
     expect(contrast(inkOn("leader", palette), rgb(GOLD))).toBeGreaterThan(4.5);
     expect(contrast(inkOn("candidate", palette), rgb(palette.status.candidate))).toBeGreaterThan(
       4.5,
     );
+
     for (const term of TERMS) {
       const tint = term.map((c, i) => c * TERM_TINT + ground[i]! * (1 - TERM_TINT));
       expect(contrast(PALETTES.light.ink, term)).toBeGreaterThan(4.5);
@@ -133,7 +139,8 @@ test("no term has nearly the colour of a role", () => {
     status.follower,
   ]);
   for (const role of roles.map(rgb)) {
-    for (const term of TERMS)
+    for (const term of TERMS) {
       expect(Math.hypot(...term.map((c, i) => c - role[i]!))).toBeGreaterThan(0.25);
+    }
   }
 });

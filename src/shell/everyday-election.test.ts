@@ -76,12 +76,14 @@ function play(scene: Scene) {
     }
     lookedAt = environment.time;
   };
+
   const wait = (ms: number, lookMs = LOOK_MS): void => {
     for (let left = ms; left > 0; left -= LOOK_MS) {
       environment.pass(Math.min(left, LOOK_MS));
       if (environment.time - lookedAt >= lookMs) look();
     }
   };
+
   const lead = (leader: string, ms: number, lookMs?: number): void => {
     for (let left = ms; left > 0; left -= heartbeatMs) {
       callFollowers(leader, "heartbeat");

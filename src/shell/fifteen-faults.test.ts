@@ -53,6 +53,7 @@ test(
       const cuts = cutsInSlowMotion({ replay: { ...replay, steps: replay.folded }, step: 0 }, live);
       return [[role, raft?.term, cuts?.split]];
     });
+
     expect(pictures).toEqual([
       ["candidate", 4, undefined],
       ["candidate", 19, undefined],

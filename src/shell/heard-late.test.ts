@@ -17,36 +17,45 @@ function watch({ hasTimestamps = false, hasEvents = true, stateOfA = "leader" } 
   environment.measuresDelay = true;
   app.actions.connect("localhost");
   environment.socket.accept();
+
   const send = (message: Message, lateMs = 0): void => {
     const stamp = hasTimestamps && { ts: environment.unixTime() - lateMs };
     environment.socket.send(encode({ ...message, ...stamp }));
   };
+
   const update = (uuid: string, role: string, lateMs = 0): void => {
     send({ type: "nodechange", action: "update", node: { uuid, state: role } }, lateMs);
     environment.pass(15);
   };
+
   const beat = (answering: readonly string[]): void => {
-    for (const target of FOLLOWERS)
+    for (const target of FOLLOWERS) {
       send({ type: "event", source: "a", target, details: "heartbeat" });
-    for (const source of answering)
+    }
+    for (const source of answering) {
       send({ type: "event", source, target: "a", details: "heartbeat-reply" });
+    }
   };
+
   const stall = (ms: number): void => {
     environment.time += ms;
     environment.pass(0);
   };
+
   const failOver = (lossOfA = "inactive"): void => {
     update("a", lossOfA, 7_000);
     update("b", "candidate", 4_100);
     update("b", "leader", 4_000);
     environment.pass(2_000);
   };
+
   const seen = () => {
     const session = requireValue(state().session, "a session");
     const { eventLog } = session;
     const cards = incidentCards(session, String);
     const notes = Array.from({ length: eventLog.next }, (_, seq) => eventLog.noteAt(seq));
     const election = describeElection(state(), session.liveTime());
+
     return {
       headline: healthOf(situationInView(state(), session.liveTime())).headline,
       when: election?.rest,
@@ -58,12 +67,15 @@ function watch({ hasTimestamps = false, hasEvents = true, stateOfA = "leader" } 
       gaps: sessionHistory(session).silences.gaps.length,
     };
   };
+
   const followers = FOLLOWERS.map((uuid) => ({ uuid, state: "follower" }));
   send({ type: "state", nodes: [{ uuid: "a", state: stateOfA }, ...followers] });
+
   for (let round = 0; round < 120; round += 1) {
     environment.pass(100);
     if (hasEvents) beat(FOLLOWERS);
   }
+
   return { environment, beat, stall, update, failOver, seen };
 }
 
@@ -161,12 +173,15 @@ it("blames nobody for missing answers until it has caught up", () => {
       environment.pass(60);
     }
   }
+
   environment.pass(300);
   expect(seen().titles).toEqual([]);
+
   for (let round = 0; round < 150; round += 1) {
     environment.pass(100);
     beat([]);
   }
+
   expect(seen().titles.join()).toContain("majority");
 });
 
@@ -177,6 +192,7 @@ it.each([1_000, 3_000, 8_000])(
     const members = ["a", "b", "c", "d", "e"];
     environment.measuresDelay = true;
     app.actions.connect(members.join());
+
     for (const [index, own] of members.entries()) {
       const nodes = members.map((uuid) => ({
         uuid,
@@ -185,8 +201,10 @@ it.each([1_000, 3_000, 8_000])(
       environment.alive[index]?.accept();
       environment.alive[index]?.send(encode({ type: "state", nodes, ts: environment.unixTime() }));
     }
+
     const sockets = environment.alive;
     const sentUntil = members.map(() => environment.unixTime());
+
     const read = (index: number): void => {
       const peers = index === 0 ? members.slice(1) : members.slice(index, index + 1);
       for (let ts = (sentUntil[index] ?? 0) + 250; ts <= environment.unixTime(); ts += 250) {
@@ -201,19 +219,23 @@ it.each([1_000, 3_000, 8_000])(
         }
       }
     };
+
     const keepUp = (): void => {
       for (let round = 0; round < 48; round += 1) {
         environment.pass(250);
         for (const index of members.keys()) read(index);
       }
     };
+
     keepUp();
     expect(state().cluster.origin?.witnesses).toBeDefined();
+
     for (let turn = 0; turn < 10; turn += 1) {
       environment.time += stallMs;
       environment.pass(0);
       read(turn % members.length);
     }
+
     keepUp();
     const session = requireValue(state().session, "a session");
     const cards = incidentCards(session, String);

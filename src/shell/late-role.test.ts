@@ -23,8 +23,10 @@ it("has won in the history, with its votes", () => {
 
 it("has won on the page's card and in slow motion", () => {
   const page = fakePage(undefined, 65_536);
-  for (const entry of ENTRIES)
+  for (const entry of ENTRIES) {
     if (entry.type === "frame") page.inbox.onFrame({ at: entry.at, wire: entry.text });
+  }
+
   page.advance(page.live.liveTime());
   expect(shownIn(page).cards).toMatchObject([
     {

@@ -67,10 +67,12 @@ describe("a screen that fails to open", () => {
     const error = new TypeError("no workers");
     const logged: unknown[] = [];
     vi.stubGlobal("reportError", (each: unknown) => logged.push(each));
+
     vi.spyOn(SessionController.prototype, "open").mockImplementation(() => {
       state().clearSession();
       throw error;
     });
+
     await app.actions.openRecording("sample", CAPTURE);
     expect(state().errorMessage).toContain("Raftglass failed with “TypeError: no workers”");
     expect(logged).toEqual([error]);

@@ -58,6 +58,7 @@ function open(first: string, afterMs = 0) {
   const socket = (host: string) => environment.alive.find(({ url }) => url.startsWith(urlOf(host)));
   const send = (host: string, message: Message, ts = environment.unixTime()): void =>
     socket(host)?.send(encode({ ...message, ts }));
+
   const greet = (
     host: string,
     past: typeof ELECTION,
@@ -74,6 +75,7 @@ function open(first: string, afterMs = 0) {
     socket(host)?.send(writePast({ start, now: instant(environment.unixTime() - start), frames }));
     send(host, stateOf(host, roles));
   };
+
   /** Each gap and election, with its times in whole seconds. */
   const told = (): readonly string[] => {
     environment.pass(300);
@@ -84,6 +86,7 @@ function open(first: string, afterMs = 0) {
       .incidents.filter(({ type }) => type !== "quorum-at-risk" && type !== "problem")
       .map(({ type, begin, end }) => `${type} ${seconds(begin)}-${seconds(end)}`);
   };
+
   return { app, environment, state, start, socket, send, greet, told };
 }
 
@@ -149,6 +152,7 @@ it("asks by HTTP before most attempts to reach an exporter that stays down", asy
     socket("c")?.close();
     environment.pass(100);
   }
+
   const before = attempts();
   expect(before).toBeLessThan(9);
   environment.answersHttp = true;
@@ -197,10 +201,12 @@ describe("after Start afresh", () => {
   ])("a reload from %s tells only the later election", async (_, first, link) => {
     await cleared();
     const { environment, greet, told } = await reloaded(first);
+
     const later: typeof ELECTION = [
       [50_000, change("b", "follower", 3)],
       [52_000, change("b", "leader", 4)],
     ];
+
     greet(first, [...ELECTION, ...later], ELECTED, link);
     // The page first looks for an exporter that saw the votes.
     environment.pass(2_000);
@@ -210,6 +216,7 @@ describe("after Start afresh", () => {
   it("a cut that lasts stays in view, also after a reload", async () => {
     const roles = ["unreachable", "leader", "follower"];
     const past = ELECTION.with(1, [8_000, change("a", "unreachable")]);
+
     const expectCut = ({ environment, state, send, told }: ReturnType<typeof open>): void => {
       for (let second = 0; second < 3; second += 1) {
         environment.pass(1_000);
@@ -221,6 +228,7 @@ describe("after Start afresh", () => {
       expect(line.state).toBe("degraded");
       expect(state().cluster.nodes.get("a")?.flags).toContain("unreachable");
     };
+
     expectCut(await cleared(roles, past));
     const page = await reloaded("c");
     page.greet("c", past, roles);

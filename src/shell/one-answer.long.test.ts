@@ -32,6 +32,7 @@ it.each(RUNS)("page and status agree at the last message of %s", (name) => {
   const { status, problems } = answerTo(name, until);
   const state = store.getState();
   const now = live.liveTime();
+
   expect([describeHealth(state, now).state, kindsOf(listedProblems(state, now))]).toEqual([
     status.state,
     kindsOf(problems.filter((problem) => problem.until === undefined)),
@@ -102,6 +103,7 @@ it("ends a split with the report that ends it, though nothing follows", () => {
     advance(at, encode({ type: "state", nodes }));
     return kindsOf(lastingProblems(store.getState()));
   };
+
   send(0, "follower");
   send(1_000, "follower|isolated");
   expect(send(9_000, "follower|isolated")).toEqual(["unreachable"]);

@@ -30,6 +30,7 @@ function opened(lines: LogLines) {
     advance(at, wire);
     for (const message of decode(wire)) if (message.ok) commandLine.add(message.value, at);
   }
+
   const cards = incidentCards(live, String);
   const said = cards.map((card) => `${card.title}: ${cardSentence(live, card, String)}`);
   return { history, live, cards, said, commandLine: commandLine.read() };
@@ -49,28 +50,35 @@ describe.each(trueOutages())("$name", ({ lines }) => {
         .toSorted((a, b) => a.begin - b.begin)
         .map(({ uuid, term, begin }) => [uuid, term, Math.round(begin)]);
       expect(shown).toEqual(expect.arrayContaining(told));
+
       // A leader that has lost its majority, and got it back, has a second leadership.
       const leaders = history.leaders.map(({ leader, term }) => [leader.name, term]);
       for (const [uuid, term] of shown) expect(leaders).toContainEqual([uuid, term]);
+
       // On the page, a leadership ends where it does in the logs, or where the majority is lost.
       const ends = [
         ...history.leaders.map(({ until = Infinity }) => until - start),
         ...page.incidents.flatMap(({ type, begin }) => (type === "quorum-lost" ? begin : [])),
       ];
-      for (const { end = Infinity } of page.leaderships)
+      for (const { end = Infinity } of page.leaderships) {
         expect(
           ends.some((at) => at === end || Math.abs(at - end) < 0.01),
           `${end}`,
         ).toBe(true);
+      }
+
       const explained = new Set(cards.flatMap(episodeExplanations).map(({ id }) => id));
       expect(explained).toEqual(new Set(explanationsOf(history).map(({ id }) => id)));
       expect(commandLine.leaderships.list).toEqual(page.leaderships);
+
       const outages = (incidents: typeof page.incidents) =>
         incidents.flatMap(({ type, begin, end }) =>
           /^(leaderless|two|quorum)/.test(type) ? [[type, begin, end]] : [],
         );
+
       expect(outages(commandLine.incidents)).toEqual(outages(page.incidents));
     });
+
     fc.assert(property, {
       examples: [[lines.length]],
       numRuns: shortOrLong(3, 100),
@@ -87,11 +95,13 @@ it.each(["etcd-3.5-json", "consul", "nats"])(
     );
     const reasons = cards.map((card) => cardSentence(live, card, String));
     expect(reasons.join()).toMatch(/ stopped| lost contact with | was shut down/);
-    for (const reason of reasons)
+
+    for (const reason of reasons) {
       expect(
         rows.filter((row) => row.endsWith(`,"${reason}"`)),
         reason,
       ).not.toEqual([]);
+    }
   },
 );
 
@@ -121,6 +131,7 @@ describe("the card of logs", () => {
         [30, `raft.node: ${A} elected leader ${B} at term 3`],
       ),
     });
+
     expect(said[0]).toMatch(/^a probably lacked a majority for 30/);
     expect(said[1]).toContain(": No winner was logged. Reason for the election: a lost contact");
   });
@@ -135,8 +146,10 @@ describe("the card of logs", () => {
         [80.5, `raft.node: ${A} elected leader ${B} at term 3`],
       ),
     });
+
     const sentence = `${B} was seen to lead in term 3; it won then or earlier.`;
     expect(said.at(-1)).toContain(`: ${sentence} The logs don't show its election.`);
+
     expect(
       sessionHistory(live).incidents.filter(
         ({ type, endedUnseen }) => type === "leaderless" && !endedUnseen,
@@ -157,6 +170,7 @@ describe("the card of logs", () => {
         [60.7, `${B} became leader at term 3`],
       ),
     });
+
     expect(said.at(-1)).toBe(
       "No leader for 200 ms or longer: a handed the lead to b. b was elected in term 3.",
     );
@@ -177,6 +191,7 @@ describe("the card of logs", () => {
         [101, `${A} became leader at term 3`],
       ),
     });
+
     expect(said.at(-1)).toMatch(
       /: a was elected in term 3. Raftglass doesn't recognise the cause.$/,
     );

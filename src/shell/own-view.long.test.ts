@@ -11,10 +11,12 @@ async function open(name: string) {
   const { app, environment, state } = startApp();
   const file = new URL(`../../tests/fixtures/own-views/${name}.ndjson.gz`, import.meta.url);
   await app.actions.openRecording(name, gunzipSync(readFileSync(file)).toString());
+
   const readOn = () => {
     environment.pass(1_000);
     return state().session?.journal.observer.status?.type;
   };
+
   await expect.poll(readOn).toBe("ended");
   const headerAt = (seconds: number): string => {
     const at = instant(seconds * 1_000);
@@ -23,6 +25,7 @@ async function open(name: string) {
     const { headline, facts } = statusLineOf(state(), at, connectionOf(state(), at));
     return `${headline} | ${facts.join(" · ")}`;
   };
+
   return { headerAt, session: state().session! };
 }
 

@@ -125,8 +125,11 @@ export function publishProbe({ store, stage }: RunningApp): void {
     idle: () =>
       new Promise((resolve) => {
         const check = (): void => {
-          if (stage()?.isIdle ?? true) resolve();
-          else window.setTimeout(check, 20);
+          if (stage()?.isIdle ?? true) {
+            resolve();
+          } else {
+            window.setTimeout(check, 20);
+          }
         };
         check();
       }),

@@ -10,6 +10,7 @@ test.each([
 ])("a snapshot after $entryCount of 4 missing entries, accepted: $success", (example) => {
   const { entryCount, success, installed } = example;
   const { inbox, advance } = fakePage();
+
   const report = (at: number, raft: object): void => {
     const nodes = [
       { uuid: "a", state: "leader" },
@@ -17,6 +18,7 @@ test.each([
     ];
     advance(at, wireOf({ at, messages: [{ type: "state", nodes }] }));
   };
+
   const send = (at: number, [source, target]: string, details: string, payload: object): void =>
     advance(at, JSON.stringify({ type: "event", data: { source, target, details, payload } }));
   report(0, { term: 3, lastLogIndex: 36, snapshotIndex: 20 });

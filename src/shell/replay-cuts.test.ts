@@ -14,6 +14,7 @@ function stepsOf(name: string, index: number, term: number): readonly string[] {
     new URL(`../../tests/fixtures/lost-writes/${name}.ndjson.gz`, import.meta.url),
   );
   const replay = requireValue(writeReplayOf(live, { index, term }), "a replay");
+
   return replay.steps.map(({ cluster, headline, explanation, requests, messages }, step) => {
     const nameOf = (uuid: string): string => cluster.nodes.get(uuid)?.commonName ?? uuid;
     const sides = cutsInSlowMotion({ replay, step }, live)?.split?.sides ?? [];
@@ -60,13 +61,16 @@ test("a cut that lasts now is not drawn in an election from before it", () => {
       wireOf({ at, messages: [{ type: "state", nodes, origin: { kind: "test", ...origin } }] }),
     );
   };
+
   report(0, ["follower", "follower", "follower"]);
   report(2_000, ["candidate", "follower", "follower"]);
   report(2_100, ["leader", "follower", "follower"]);
+
   const reach = [
     { from: "a", hears: ["a", "b"], misses: ["c"] },
     { from: "c", hears: ["c"], misses: ["a", "b"] },
   ];
+
   report(60_000, ["leader", "follower", "candidate"], { reach });
   expect(live.journal.observer.cluster.origin?.reach).toEqual(reach);
   const replay = requireValue(replaysIn(live)[0]?.replay, "a replay");
@@ -87,6 +91,7 @@ function watchSides(sidesAt: (second: number) => string): Session {
     const origin = { kind: "test", witnesses: { own: all, heard: all }, reach };
     advance(at, wireOf({ at, messages: [{ type: "state", nodes, origin }] }));
   }
+
   return live;
 }
 

@@ -13,15 +13,18 @@ test("nobody holds a write's value, or is told of it, before the step that commi
   const replay =
     session && writeReplayOf(session, { index: write?.index ?? 0, term: write?.term ?? 0 });
   if (!replay || !write || !old) throw new Error("the script has made no two writes");
+
   const seen = replay.steps.map((_, step) => {
     const reports = reportsInView({
       session,
       cluster,
       slowMotion: { replay, step, isPlaying: false },
     });
+
     const values = new Set(
       [...reports.nodes.values()].flatMap((node) => storedValueOf(node) ?? []),
     );
+
     return {
       values: [...values].toSorted(),
       answer: requestsOf(reports).find(({ request }) => request.id === write.id)?.request.answer,
@@ -30,10 +33,14 @@ test("nobody holds a write's value, or is told of it, before the step that commi
       ),
     };
   });
+
   const committed = replay.steps.findIndex((step) => step.write?.phase === "committed");
   expect(committed).toBeGreaterThan(0);
-  for (const each of seen.slice(0, committed))
+
+  for (const each of seen.slice(0, committed)) {
     expect(each).toEqual({ values: [`x = ${old.value}`], isCommitted: false });
+  }
+
   for (const each of seen.slice(committed)) expect(each.isCommitted).toBe(true);
   expect(seen.at(-1)?.answer).toBe("ok");
   expect(seen.at(-1)?.values).not.toContain(`x = ${old.value}`);

@@ -37,6 +37,7 @@ function watch(kind: string = REAL_ETCD) {
     page.inbox.onFrame({ at: instant(at), wire: encode(message) });
     page.advance(at);
   };
+
   const report = (
     at: number,
     cuts: readonly ReportedCut[],
@@ -47,6 +48,7 @@ function watch(kind: string = REAL_ETCD) {
       .map((uuid) => ({ uuid, state: states[uuid] ?? (uuid === "a" ? "leader" : "follower") }));
     send(at, { type: "state", nodes, origin: { kind, cuts }, ts: EPOCH + at });
   };
+
   const split = () => splitInView(page.store.getState());
   const findings = () => page.inbox.findings.detectors.reportedCuts.findings;
   page.inbox.onStatus({ type: "open", at: instant(0) });
@@ -128,6 +130,7 @@ test("the simulated demo's split is shown exactly while it lasts", { tags: "long
     expect(split !== undefined).toBe(world().network.groups.length > 0);
     if (split) dates.add(split.since);
   }
+
   expect(dates.size).toBe(1);
 });
 

@@ -55,6 +55,7 @@ export class ScreenNavigator {
     const reloaded = window.history.state as Screen | null;
     this.#expected = reloaded?.source;
     this.#home = reloaded?.home;
+
     const onChange = trackScreenHistory<Screen>(
       {
         current: () => this.#current(),
@@ -64,6 +65,7 @@ export class ScreenNavigator {
       // An iframe adds no history entries, because it shares the history of the page around it.
       !readAddress().isEmbedded && window.top === window,
     );
+
     app.store.subscribe(({ lesson }, before) => {
       if (lesson !== before.lesson) setHash({ lesson });
       onChange();
@@ -87,6 +89,7 @@ export class ScreenNavigator {
     const state = this.#app.store.getState();
     const { session, lesson, reopen } = state;
     const source = session && { type: session.name.type, id: this.#idOf(session) };
+
     const place = {
       source,
       step: lesson && `${lesson.id}/${lesson.step}`,
@@ -94,10 +97,13 @@ export class ScreenNavigator {
     };
     if (source !== undefined && reopen !== undefined) this.#remember(source.id, reopen);
     const { href, hash } = window.location;
+
     // While the simulation in a link is loading, nothing is open yet.
     const isLoading = source === undefined && hash !== "";
-    if (lesson === undefined && source?.type !== "simulation" && !isLoading)
+    if (lesson === undefined && source?.type !== "simulation" && !isLoading) {
       this.#home = { place, href };
+    }
+
     return { ...place, home: this.#home };
   }
 
@@ -117,8 +123,9 @@ export class ScreenNavigator {
     if (this.#openers.get(id) === reopen) return;
     this.#openers.delete(id);
     this.#openers.set(id, reopen);
-    for (const old of [...this.#openers.keys()].slice(0, -REMEMBERED_SOURCES))
+    for (const old of [...this.#openers.keys()].slice(0, -REMEMBERED_SOURCES)) {
       this.#openers.delete(old);
+    }
   }
 
   /** Restores a screen. The page's address has already been set to that screen's. */
@@ -126,17 +133,21 @@ export class ScreenNavigator {
     const { store, actions } = this.#app;
     const { exercise, isListingLessons } = layers;
     const { href } = window.location;
+
     const openId = (): string | undefined => {
       const { session } = store.getState();
       return session && this.#idOf(session);
     };
+
     this.#home = home;
     store.getState().setListingLessons(isListingLessons);
     if (step !== undefined) return this.#openLink();
+
     actions.setLesson(undefined);
     showAddress(href);
     if (source?.id !== openId()) await this.#open(source, exercise);
     if (source?.id !== openId()) return;
+
     store.getState().restoreScreen(layers);
   }
 
@@ -144,6 +155,7 @@ export class ScreenNavigator {
     const { actions } = this.#app;
     const { href } = window.location;
     this.#expected = source;
+
     if (source?.type === "simulation") {
       // Stop the open run first, or it would write itself into the address of the next screen.
       this.#app.leave();
@@ -152,11 +164,13 @@ export class ScreenNavigator {
         this.#openLink() ?? (exercise ? actions.openExercise(exercise) : actions.openPlayground())
       );
     }
+
     if (source === undefined) return actions.closeSource();
     this.#app.leave();
     this.#app.store.getState().clearSession();
     showAddress(href);
     const reopen = this.#openers.get(source.id);
+
     // After a reload the way to reopen the source is lost, so load the page from its address.
     return reopen === undefined ? window.setTimeout(() => window.location.reload()) : reopen();
   }

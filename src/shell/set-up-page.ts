@@ -16,27 +16,33 @@ import { cacheForOffline, openLaunchedFiles } from "../app/offline/offline.ts";
 export function setUpPage(app: RunningApp): void {
   const { store, actions } = app;
   const { isEmbedded, compare, line } = readAddress();
+
   const updateTitle = (): void => {
     const title = pageTitle(store.getState());
     // Setting the title costs the browser time, even if the text is the same.
     if (document.title !== title) document.title = title;
   };
+
   updateTitle();
   store.subscribe(updateTitle);
   if (!isEmbedded) followSideBySide(app);
+
   // The comparison of exporters that the address asks for is in the Protocol tab.
   if (compare !== undefined) actions.setTab("protocol");
   followOperatorView(app);
   followReplayLinks(app);
   if (line !== undefined) actions.setTab("logs");
+
   // A page that was saved as a file holds its recording in a script element.
   const saved = document.querySelector<HTMLScriptElement>('script[type="application/x-ndjson"]');
   if (saved !== null) {
     void actions.openRecording(saved.dataset["title"] ?? "a recording", saved.text);
   }
+
   if (isEmbedded) {
     void embed({ store, actions, allowedOrigins: readMetaTag("raftglass-embed-from") });
   }
+
   // Don't wait for the offline cache, which takes much longer than the rest.
   void setUpOffline(app);
 }
@@ -50,13 +56,17 @@ function followOperatorView({ store, actions }: RunningApp): void {
     const { session, lesson } = store.getState();
     const address = readAddress();
     const isStep = lesson !== undefined && lesson.id !== LECTURE_RUN && !address.isEmbedded;
-    if (session?.name.type === "simulation" && !isStep && asksForOperatorView(address))
+    if (session?.name.type === "simulation" && !isStep && asksForOperatorView(address)) {
       actions.setOperatorView(true);
+    }
+
     // An embedded page, a link to an instant and a comparison all show a test in the graph.
     const needsGraph = address.isEmbedded || address.hasTime || address.compare !== undefined;
-    if (session?.name.isPrinted && (needsGraph || asksForOperatorView(address)))
+    if (session?.name.isPrinted && (needsGraph || asksForOperatorView(address))) {
       actions.setOperatorView(true);
+    }
   };
+
   follow();
   store.subscribe(({ session }, before) => {
     if (session?.name !== before.session?.name) follow();

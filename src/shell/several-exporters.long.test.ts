@@ -40,6 +40,7 @@ function watch(hosts: readonly string[], options: AppOptions = {}) {
   const { environment, state } = all;
   const socket = (host: string) => environment.alive.find(({ url }) => url.startsWith(urlOf(host)));
   const session = () => requireValue(state().session, "a session");
+
   const send = (host: string, ...wires: readonly string[]): void => {
     socket(host)?.accept();
     for (const wire of wires) {
@@ -47,16 +48,19 @@ function watch(hosts: readonly string[], options: AppOptions = {}) {
       socket(host)?.send(wire);
     }
   };
+
   const seen = () => {
     environment.pass(300);
     const { eventLog } = session();
     const seqs = Array.from({ length: eventLog.next }, (_, seq) => seq);
+
     const changes = seqs.flatMap((seq) => {
       const note = eventLog.noteAt(seq);
       return note?.type === "change" && note.change.before?.role !== note.change.after?.role
         ? note.change
         : [];
     });
+
     const leaders = changes.filter(({ after }) => after?.role === "leader");
     return {
       watched: new URL(requireValue(watchedUrl(state()), "a live source")).hostname,
@@ -69,6 +73,7 @@ function watch(hosts: readonly string[], options: AppOptions = {}) {
       gaps: sessionHistory(session()).incidents.filter(({ type }) => type === "gap").length,
     };
   };
+
   return { ...all, socket, session, send, seen, pass: (ms: number) => environment.pass(ms) };
 }
 
@@ -81,6 +86,7 @@ function watchThree(exporters?: readonly string[]) {
 describe("several exporters", () => {
   const counts = [0, 1, 2, 3, 4];
   const cuts = counts.flatMap((shown) => counts.map((kept) => [shown, kept] as const));
+
   it.each(cuts)(
     "show an election once: %i frames were shown, the standby had %i",
     (shown, kept) => {
@@ -146,11 +152,16 @@ describe("several exporters", () => {
   it("stay with one that is cut off but answers, and through a stall of the page", () => {
     const { send, seen, pass, environment } = watchThree([]);
     send("c", ...election());
+
     for (let second = 0; second < 10; second++) {
-      if (second === 5) environment.time += 8_000;
-      else pass(1_000);
+      if (second === 5) {
+        environment.time += 8_000;
+      } else {
+        pass(1_000);
+      }
       for (const host of ["c", "a"]) send(host, ALIVE);
     }
+
     expect(seen()).toMatchObject({ watched: "a", leaders: ["a", "b"] });
   });
 
@@ -209,8 +220,10 @@ describe("exporters with a past", () => {
       own,
       HOSTS.filter((host) => host !== own),
     );
+
   const elected = (own: string, old: string): string =>
     calm(own).replace("leader", old).replace("follower", "leader");
+
   /** The frames are 10 ms apart, and begin `age` ago. */
   const past = (own: string, age: number, wires: readonly string[] = []): string => {
     const all = [calm(own).replace('"kind"', '"abridged":true,"kind"'), ...wires];
@@ -256,10 +269,12 @@ describe("exporters with a past", () => {
     send("b", past("b", 100, election("v").slice(1)), elected("b", "unreachable"));
     expect(seen()).toMatchObject({ eyes: ["a"], leaders: ["a", "b"], events: 1 });
     expect([state().cluster.origin?.reach?.length, environment.alive.length]).toEqual([2, 2]);
+
     for (let second = 0; second < 6; second++) {
       for (const host of ["a", "b"]) send(host, calm(host));
       pass(1_000);
     }
+
     expect([state().cluster.origin?.reach, environment.alive.length]).toEqual([undefined, 1]);
   });
 
@@ -338,8 +353,10 @@ function realLines(host: string) {
     `../../tests/fixtures/exporter-runs/pfsd-seven-leaders-${host}.ndjson.gz`,
     import.meta.url,
   );
+
   const [header = "", ...lines] = gunzipSync(readFileSync(file)).toString().trim().split("\n");
   let at = (JSON.parse(header) as { start: number }).start;
+
   return lines.map((line) => {
     const [interval, kind, text] = JSON.parse(line) as [number, string, string];
     at += interval;
@@ -363,6 +380,7 @@ it.each(["123", "132", "213", "231", "312", "321"])("follows real daemons in ord
     socket(host)?.accept();
     socket(host)?.send(isNew ? snapshotFrame(cluster) : text);
   }
+
   const { leaders, gaps, eyes, electedAt } = seen();
   // When the daemons' own status sockets first said so.
   const truth = [
@@ -379,6 +397,7 @@ it.each(["123", "132", "213", "231", "312", "321"])("follows real daemons in ord
     const shownAt = (lines[0]?.at ?? NaN) + (electedAt[index + 1] ?? NaN);
     expect(Math.abs(shownAt - Date.parse(`2026-12-29T${time}Z`))).toBeLessThan(200);
   }
+
   expect(leaders).toEqual([1, 2, 1, 2, 2, 3, 2, 1].map((number) => `host-${number}`));
   expect([gaps, eyes.length]).toEqual([0, 1]);
 });

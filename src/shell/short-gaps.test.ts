@@ -84,11 +84,13 @@ it.each([
     const down = stateOf("leader", "follower", "inactive");
     advance(0, LED);
     advance(10_000, down);
+
     for (const at of [20_000, 60_000]) {
       inbox.onStatus({ type: "connecting", at: instant(at), attempt: 1, isReload: true });
       inbox.onStatus({ type: "open", at: instant(at + awayMs) });
       advance(at + awayMs, down);
     }
+
     advance(90_000, down);
     const cards = incidentCards(live, String);
     expect(cards).toHaveLength(count);
@@ -136,18 +138,25 @@ it("a follower that does not answer stays one problem", () => {
     state,
     raft: { term: 1 },
   }));
+
   const greeting = encode({ type: "state", nodes, origin: { kind: "pfsd", exporters: [] } });
   advance(0, greeting);
+
   for (let at = 500; at <= 60_000; at += 500) {
     if (at === 30_000) {
       advance(at - 400, "lost");
       inbox.onStatus({ type: "open", at: instant(at) });
       advance(at, greeting);
     }
-    for (const target of ["n1", "n2"])
+
+    for (const target of ["n1", "n2"]) {
       advance(at, encode({ type: "event", source: "n0", target, details: "heartbeat" }));
-    for (const source of at < 15_000 ? ["n1", "n2"] : ["n1"])
+    }
+
+    for (const source of at < 15_000 ? ["n1", "n2"] : ["n1"]) {
       advance(at + 5, encode({ type: "event", source, target: "n0", details: "heartbeat-reply" }));
+    }
   }
+
   expect(spans(live, "problem")).toEqual([expect.stringMatching(/^1[45]\d{3}-$/)]);
 });

@@ -26,6 +26,7 @@ export function followSideBySide({ store }: RunningApp): void {
       store.getState().closeSideBySide();
       return;
     }
+
     if (sideBySide !== undefined && before.sideBySide === undefined) {
       const [second, third] = readAddress().beside;
       const apps = [createPaneApp(undefined), createPaneApp(second)] as const;
@@ -37,23 +38,27 @@ export function followSideBySide({ store }: RunningApp): void {
       store.getState().showPanes(apps);
       for (const app of apps) app.store.getState().inheritTheme(theme);
     }
+
     // While a recording is being read, its markers keep arriving.
     if (markers !== before.markers) sideBySide?.panes?.[0].store.getState().setMarkers(markers);
     for (const pane of sideBySide?.panes ?? []) {
       if (theme !== before.theme) pane.store.getState().inheritTheme(theme);
     }
+
     if (sideBySide === undefined && before.sideBySide !== undefined) {
       close?.();
       close = undefined;
       updateAddress({ beside: undefined });
     }
   });
+
   followAddress({ store });
 }
 
 function followAddress({ store }: Pick<RunningApp, "store">): void {
   if (!readAddress().beside[0]) return;
   let isDone = false;
+
   const check = (): void => {
     const { session } = store.getState();
     if (isDone || session === undefined) return;
@@ -61,8 +66,11 @@ function followAddress({ store }: Pick<RunningApp, "store">): void {
     stop();
     if (session.name.type === "recording" && asksForRecording(readAddress())) {
       store.getState().openSideBySide();
-    } else updateAddress({ beside: undefined });
+    } else {
+      updateAddress({ beside: undefined });
+    }
   };
+
   // Check in a microtask: a recording is in the store before the code that opens it has finished.
   const stop = store.subscribe(() => queueMicrotask(check));
   check();
@@ -103,6 +111,7 @@ function createPaneApp(recording: string | undefined): RunningApp {
     rememberApproved: (url) => writeStored("agreed.beside", url),
     recording: recording ? addressOfRecording(window.location.href, recording) : undefined,
   });
+
   app.store.getState().setStageOnly(true);
   return app;
 }

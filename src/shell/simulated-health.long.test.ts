@@ -36,11 +36,13 @@ describe.each(["paper", "etcd"] as const)("five voters, by the rules of %s", (ru
     const cluster = openDraft(EMPTY_CLUSTER);
     const now = () => instant(inMilliseconds(world.now));
     apply(cluster, reporter.state(world), now());
+
     for (const action of [{ type: "time-out-now", node: 1 } as const, ...actions]) {
       ({ world } = worldAfter(world, action, onFact));
       ({ world } = advance(world, world.now + seconds(2), { onFact }));
       for (const message of reporter.takeMessages(world)) apply(cluster, message, now());
     }
+
     expect(healthOf(situationOf(closeDraft(cluster), { at: now() })).tolerance).toBe(tolerance);
   });
 });

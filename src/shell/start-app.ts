@@ -40,8 +40,9 @@ function readServedExporter(): string | undefined {
  */
 function completeAddress(savedPlace: string | undefined): void {
   const servedQuery = readMetaTag("raftglass-query");
-  if (servedQuery !== undefined && window.location.search + window.location.hash === "")
+  if (servedQuery !== undefined && window.location.search + window.location.hash === "") {
     showAddress(servedQuery);
+  }
   if (savedPlace !== undefined) showAddress(withSavedPlace(window.location.href, savedPlace));
 }
 
@@ -50,11 +51,13 @@ export function startApp(): RunningApp {
   const servedExporter = readServedExporter();
   const savedPlace = readMetaTag("raftglass-classroom");
   completeAddress(savedPlace);
+
   // A classroom file lies on somebody else's site, where `?url=` or `?host=` has its own meaning.
   if (savedPlace === undefined) showAddress(withoutAliases(window.location.href));
 
   const address = readAddress();
   const namesSample = address.election === SAMPLE_ELECTION || address.sample === SAMPLE_PARTITION;
+
   const app = createApp({
     environment: browserEnvironment(() => !announcesAlarms()),
     preferences: createPreferences(),
@@ -98,6 +101,7 @@ export function startApp(): RunningApp {
       return true;
     },
   });
+
   const screens = new ScreenNavigator(app);
 
   const hasPlace =

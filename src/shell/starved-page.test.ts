@@ -29,22 +29,27 @@ function watch(hasTimestamps = true) {
     environment.alive[index]?.accept();
     environment.alive[index]?.send(STATE);
   }
+
   const sockets = environment.alive;
   const attempts = environment.sockets.length;
+
   const send = (exporters: readonly number[], lateMs = 0): void => {
     const ts = hasTimestamps && { ts: environment.unixTime() - lateMs };
     const wire = encode({ type: "event", source: "n0", target: "n1", details: "heartbeat", ...ts });
     for (const each of exporters) sockets[each]?.send(wire);
   };
+
   const run = (ms: number, exporters: readonly number[]): void => {
     for (let gone = 0; gone < ms; gone += 500) {
       send(exporters);
       environment.pass(500);
     }
   };
+
   const seen = () => {
     const session = requireValue(state().session, "a session");
     const now = session.liveTime();
+
     return {
       ...statusLineOf(state(), now, connectionOf(state(), now)),
       silences: Array.from({ length: session.eventLog.next }, (_, seq) =>
@@ -57,6 +62,7 @@ function watch(hasTimestamps = true) {
       gaps: sessionHistory(session).incidents.filter(({ type }) => type === "gap").length,
     };
   };
+
   run(5_000, [0, 1]);
   return { environment, stall, send, run, seen };
 }
@@ -69,10 +75,12 @@ it.each([true, false])("is behind after a stall, and blames nobody (timestamps: 
   run(1_000, []);
   expect(seen()).toMatchObject({ ...UNDISTURBED, pill: "Behind", isUnconfirmed: true });
   expect(seen().sentence).toMatch(/^This page is 2\d s behind/);
+
   for (const exporter of [1, 0]) {
     for (let late = 21_000; late > 0; late -= 500) send([exporter], late);
     run(500, [1]);
   }
+
   run(2_000, [0, 1]);
   expect(seen()).toMatchObject({ ...UNDISTURBED, pill: "Live" });
   expect(seen().silences).toEqual(has ? [] : ["This page was behind for 21 s"]);

@@ -60,6 +60,7 @@ function noteTranslation(changes: readonly MutationRecord[]): void {
   const records = changes.filter(({ target }) => target.nodeName !== "TEXTAREA");
   isTranslated ||= records.some(changesText);
   if (!isTranslated) return;
+
   const before = new Map<Node, Node[]>();
   for (const record of records) {
     const { target, oldValue } = record;
@@ -67,10 +68,12 @@ function noteTranslation(changes: readonly MutationRecord[]): void {
     const parent = translatedParentOf(record);
     if (parent !== null && !ownChildren.has(parent)) before.set(parent, [...parent.childNodes]);
   }
+
   for (const record of records.toReversed()) {
     const children = before.get(record.target);
     if (children !== undefined) undo(record, children);
   }
+
   for (const [parent, children] of before) {
     ownChildren.set(parent, children);
     for (const child of children) homes.set(child, parent);
@@ -91,6 +94,7 @@ function undo(record: MutationRecord, children: Node[]): void {
 function restore(parent: Node): void {
   const children = ownChildren.get(parent);
   if (children === undefined) return;
+
   ownChildren.delete(parent);
   const own = new Set(children);
   for (const child of Array.from(parent.childNodes)) if (!own.has(child)) child.remove();
@@ -98,17 +102,22 @@ function restore(parent: Node): void {
   for (const child of children) {
     if (isText(child)) child.data = ownTexts.get(child) ?? child.data;
     ownTexts.delete(child);
-    if (child === next) next = next.nextSibling;
-    else if (next === null) (parent as Element).append(child);
-    else next.before(child);
+    if (child === next) {
+      next = next.nextSibling;
+    } else if (next === null) {
+      (parent as Element).append(child);
+    } else {
+      next.before(child);
+    }
   }
 }
 
 /** The node and its ancestors, as the page has arranged them. */
 function lineageOf(node: Node): readonly Node[] {
   const lineage: Node[] = [];
-  for (let at: Node | null = node; at !== null; at = homes.get(at) ?? at.parentNode)
+  for (let at: Node | null = node; at !== null; at = homes.get(at) ?? at.parentNode) {
     lineage.push(at);
+  }
   return lineage;
 }
 
@@ -145,14 +154,19 @@ function guardChanges(): void {
       return isByTranslator(this, child) ? change() : changeOriginal(this, change);
     });
   }
+
   for (const name of ["nodeValue", "textContent"] as const) {
     const property = Object.getOwnPropertyDescriptor(prototype, name);
     Object.defineProperty(prototype, name, {
       set(this: Node, text: string) {
         const change = (): void => property?.set?.call(this, text);
         const { parentNode } = this;
-        if (isFont(this)) change();
-        else changeOriginal(this, change);
+        if (isFont(this)) {
+          change();
+        } else {
+          changeOriginal(this, change);
+        }
+
         // React writes an element's only text to whichever text node it finds there. If that was
         // the translator's, it has just been taken out.
         const wasTakenOut = parentNode !== null && this.parentNode === null;

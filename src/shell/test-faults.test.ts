@@ -14,27 +14,34 @@ it("raises no alarm while a live test has crashed a majority, but does afterward
   const { app, environment, state } = startLiveApp();
   const monitor = new AlarmMonitor(app.store);
   const reader = new PrintedLineReader();
+
   const print = (...lines: readonly object[]): void => {
-    for (const line of lines)
+    for (const line of lines) {
       for (const frame of reader.read(JSON.stringify(line)) ?? []) environment.socket.send(frame);
+    }
   };
+
   const afterElections = (firstTerm: number) => {
     for (let term = firstTerm; term < firstTerm + 20; term += 1) {
       print({ from: "c", to: "a", kind: "request-vote", term });
       environment.pass(1_000);
       monitor.check();
     }
+
     print({ step: "wait" });
     environment.pass(300);
     const now = state().session?.liveTime();
     const line = now && statusLineOf(state(), now, connectionOf(state(), now));
+
     return { ...line, alarms: monitor.get().active.map(({ type }) => type) };
   };
+
   environment.socket.send(ORIGIN_FRAME);
   print(
     { test: "T", members: ["a", "b", "c"] },
     { from: "a", to: "b", kind: "heartbeat", term: 1 },
   );
+
   await vi.dynamicImportSettled();
 
   print({ stop: "a" }, { stop: "b" });
@@ -50,6 +57,7 @@ it("raises no alarm while a live test has crashed a majority, but does afterward
     print({ start: "a" });
     environment.pass(100);
   }
+
   expect(afterElections(42).alarms).toEqual(["leaderless"]);
   const { session } = state();
   const sentences =

@@ -81,6 +81,7 @@ for (const { name, program, build, command } of LANGUAGES) {
       expect(findings).toMatch(TOLD_BY_THE_TEST);
       const dropped = await start(await startDeafListener(), 250_000);
       expect(Number(dropped.stderr)).toBeGreaterThan(0);
+
       // It goes on, and ends well, when the reader of its stdout has left.
       const piped = ["-c", 'set -o pipefail; "$@" - 5000 | head -1', "bash", ...command];
       const env = { ...process.env, PYTHONUNBUFFERED: "" };
@@ -108,10 +109,12 @@ describe.runIf(existsSync(`${GO_LIBRARIES}/src/github.com/hashicorp/raft`))(
     it("reports who leads, and breaks no rule", async () => {
       const copies = join(folder, "src", "raftglass");
       mkdirSync(copies, { recursive: true });
+
       for (const file of ["go/raftglass.go", "go-hashicorp-raft/observer.go"]) {
         const source = fileURLToPath(new URL(`../../clients/${file}`, import.meta.url));
         copyFileSync(source, join(copies, basename(file)));
       }
+
       const cwd = fileURLToPath(new URL("support/observed-raft/", import.meta.url));
       const recording = join(folder, "observed.ndjson");
       const env = { ...process.env, GO111MODULE: "off", GOPATH: `${folder}:${GO_LIBRARIES}` };

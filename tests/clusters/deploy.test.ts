@@ -32,6 +32,7 @@ it("the image holds the build, runs without root, and exposes the documented por
     lines
       .filter((line) => line.startsWith(`${instruction} `))
       .map((line) => line.slice(instruction.length + 1));
+
   const { engines } = JSON.parse(textOf("package.json")) as { readonly engines: { node: string } };
   // The oldest version that still gets security fixes for long; older ones go on working.
   for (const image of words("FROM")) expect(image).toMatch(/^node:24-slim/);
@@ -39,6 +40,7 @@ it("the image holds the build, runs without root, and exposes the documented por
   expect(words("EXPOSE")).toEqual([`${EXPORT_PORT} ${PAGE_PORT}`]);
   expect(words("USER")).toEqual(["node"]);
   expect(words("ENTRYPOINT")).toEqual(['["node", "/raftglass/dist/server/cli.js"]']);
+
   // What is copied from the repository is in it.
   const copied = words("COPY").flatMap((line) =>
     line
@@ -50,6 +52,7 @@ it("the image holds the build, runs without root, and exposes the documented por
     const own = path.replace(/^\/raftglass\//, "");
     if (own !== "dist") expect([own, existsSync(join(ROOT, own))]).toEqual([own, true]);
   }
+
   expect(textOf("deploy/Dockerfile.dockerignore").split("\n")).toContain("node_modules");
 });
 

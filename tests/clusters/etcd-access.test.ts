@@ -22,12 +22,14 @@ describe("etcd is watched", () => {
     const proof = ["--cacert", ca, "--cert", client.cert, "--key", client.key];
     const [port = 0] = await freePorts(1);
     const metrics = `http://127.0.0.1:${port}`;
+
     const etcd = await EtcdCluster.start({
       size: 1,
       scheme: "https",
       words: [...trusting, ...wanting, "--listen-metrics-urls", metrics],
       ctlWords: proof,
     });
+
     const { clientUrl, id } = requireValue(etcd.nodes[0], "one member");
     const short = countStatusRequests();
     const picture = await watchThroughBridge(["etcd", clientUrl, ...proof, ...OFTEN]);
@@ -54,6 +56,7 @@ describe("etcd is watched", () => {
     const file = join(await freeFolder(), "secret");
     await writeFile(file, "root:secret\n", { mode: 0o600 });
     const short = countStatusRequests();
+
     const picture = await watchThroughBridge([
       "etcd",
       clientUrl,
@@ -61,6 +64,7 @@ describe("etcd is watched", () => {
       file,
       ...OFTEN,
     ]);
+
     await expect.poll(() => picture.node(id)).toMatchObject({ role: "leader", isInactive: false });
     await short.overGrpc(clientUrl);
     await expectAnswer([clientUrl, "--password-file", file], 0, /^Healthy/);
@@ -71,16 +75,19 @@ describe("etcd is watched", () => {
     const { ca, server, client } = await certificates();
     const proof = ["--cacert", ca, "--cert", client.cert, "--key", client.key];
     const tls = ["--cert-file", server.cert, "--key-file", server.key, "--trusted-ca-file", ca];
+
     const etcd = await EtcdCluster.start({
       scheme: "https",
       words: [...tls, "--client-cert-auth", "--enable-grpc-gateway=false"],
       ctlWords: proof,
     });
+
     // `client` is the common name in the certificate.
     for (const user of ["root", "client"]) {
       await etcd.ctl("user", "add", `${user}:secret`, "--interactive=false");
       await etcd.ctl("user", "grant-role", user, "root");
     }
+
     await etcd.ctl("auth", "enable");
     const { clientUrl } = requireValue(etcd.nodes[0], "three members");
     const picture = await watchThroughBridge(["etcd", clientUrl, ...proof, ...OFTEN]);
@@ -89,6 +96,7 @@ describe("etcd is watched", () => {
       const role = id === leader.id ? "leader" : "follower";
       await picture.until(role, ({ nodes }) => nodes.get(id)?.role === role);
     }
+
     // The members are listed again and again by the leader.
     const added = await etcd.plan("late");
     await etcd.change("add", "late", "--learner", `--peer-urls=${added.peerUrl}`);
@@ -106,14 +114,17 @@ describe("etcd is watched", () => {
     await etcd.put(await etcd.leader(), 5_300);
     const leader = await etcd.leader();
     const picture = await watchThroughBridge(["etcd", leader.clientUrl]);
+
     // The counters are to be read once before: what rose is seen from the second time on.
     await picture.until(
       "a first reading",
       ({ nodes }) => nodes.get(leader.id)?.raft?.lateHeartbeats !== undefined,
     );
+
     const late = await etcd.plan("late");
     await etcd.change("add", "late", `--peer-urls=${late.peerUrl}`);
     await etcd.learnIds().catch(() => undefined);
+
     // The bridge shows no messages to a member that it has not seen listed yet.
     await picture.until("the newcomer is listed", ({ nodes }) => nodes.size === 3);
     etcd.launch(late, "existing", etcd.nodes);

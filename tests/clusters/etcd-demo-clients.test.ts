@@ -19,6 +19,7 @@ const HOST = "127.0.0.1";
 async function openDemo({ expect, onTestFinished }: TestContext) {
   const nodes = new Map<string, NodeReport>();
   const requests = new Map<number, ClientRequest>();
+
   const opened = await openEtcdDemo({
     etcd: "etcd",
     size: 3,
@@ -34,20 +35,25 @@ async function openDemo({ expect, onTestFinished }: TestContext) {
     },
   });
   if (!opened.ok) throw new Error(opened.error);
+
   onTestFinished(() => opened.value.close(GOING_AWAY, "the test is over"));
   const { cluster, demo } = opened.value;
+
   /** Presses as soon as that is possible, and returns the id of the newest request. */
   const press = async (command: DemoCommand): Promise<number> => {
     await expect.poll(() => demo!.perform(command)).toMatchObject({ isDone: true });
     return requests.size;
   };
+
   const until = (id: number, facts: Partial<ClientRequest>) =>
     expect.poll(() => requests.get(id)).toMatchObject(facts);
   const shown = ({ uuid }: Member) => nodes.get(uuid);
+
   const untilAllHold = (stored: string | undefined) =>
     expect
       .poll(() => cluster.members.map((member) => shown(member)?.raft?.stored))
       .toEqual(cluster.members.map(() => stored));
+
   await until(await press({ action: "write" }), { answer: "ok", outcome: "committed" });
   await untilAllHold("x = 1");
   return { cluster, demo: demo!, requests, press, until, shown, untilAllHold };
@@ -70,11 +76,13 @@ it.concurrent("tells a stale read, and a write that is lost", async (context) =>
   const read = await press({ action: "read", member });
   const unlogged = await press({ action: "write", member });
   await until(await press({ action: "write" }), { value: "4", answer: "ok" });
+
   await until(await press({ action: "local-read", member }), {
     value: "1",
     outcome: "stale",
     latest: "4",
   });
+
   expect([shown(old)?.raft?.stored, await realX(old)]).toEqual(["x = 1", ["1", 1]]);
   await until(read, { answer: "none", obstacle: "no-majority" });
   await until(unlogged, { answer: "none", outcome: "unlogged" });
@@ -100,15 +108,18 @@ it.concurrent("tells a write that commits after all, and its retries", async (co
   await until(request, { answer: "none", obstacle: "no-majority", outcome: "uncommitted" });
   const down = cluster.members.find(({ isDown }) => isDown)!;
   expect(shown(down)?.raft).toBeUndefined();
+
   await until(await press({ action: "read", member: down.uuid }), {
     answer: "refused",
     obstacle: "down",
   });
+
   await press({ action: "restart" });
   await until(request, { answer: "none", outcome: "committed" });
   const leader = cluster.leader!;
   await expect.poll(() => realX(leader)).toEqual(["2", 2]);
   const { index, term } = requests.get(request)!;
+
   expect(shown(leader)?.raft?.lastEntries).toContainEqual({
     index,
     term,
@@ -123,11 +134,13 @@ it.concurrent("tells a write that commits after all, and its retries", async (co
     answer: "ok",
     outcome: "skipped",
   });
+
   expect(await realX(leader)).toEqual(["3", 3]);
   await until(await press({ action: "retry-as-new", request }), {
     answer: "ok",
     outcome: "repeated",
   });
+
   expect(await realX(leader)).toEqual(["2", 4]);
   await until(request, { serial: request });
   await etcdctl(leader, ["del", "", "--prefix"]);
@@ -155,19 +168,23 @@ it.concurrent("follows what others write, a handover and a freeze", async (conte
     answer: "ok",
     term: leader.state.term,
   });
+
   await until(await press({ action: "read", member: follower.uuid }), {
     value: "2",
     outcome: "current",
   });
+
   await press({ action: "lead", member: follower.uuid });
   await expect.poll(() => shown(follower)?.state).toBe("leader");
   const member = leader.uuid;
   await press({ action: "freeze", member });
   expect(shown(leader)?.state).toBe("inactive|frozen");
+
   await until(await press({ action: "local-read", member }), {
     answer: "none",
     obstacle: "frozen",
   });
+
   await press({ action: "thaw", member });
   await untilAllHold("x = 2");
   await press({ action: "crash", member });

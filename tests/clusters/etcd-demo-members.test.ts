@@ -21,6 +21,7 @@ async function openCluster(onMessage: (message: Message) => void = () => {}) {
     onMessage,
   });
   if (!opened.ok) throw new Error(opened.error);
+
   onTestFinished(() => opened.value.close());
   return opened.value;
 }
@@ -42,11 +43,13 @@ it("tells etcd's quota alarm, and a removed leader, as what they are", async () 
   const cluster = await openCluster((message) => messages.push(message));
   const leader = cluster.leader!;
   const id = BigInt(`0x${leader.uuid}`).toString();
+
   const post = (path: string, request: object) =>
     fetch(`${leader.place.clientUrl}/v3/${path}`, {
       method: "POST",
       body: JSON.stringify(request),
     });
+
   const verdict = () => verdictAt([{ type: "frame", at: START, text: encode(cluster.state()) }]);
 
   await post("maintenance/alarm", { action: "ACTIVATE", memberID: id, alarm: "NOSPACE" });
@@ -64,6 +67,7 @@ it("tells etcd's quota alarm, and a removed leader, as what they are", async () 
     await post("cluster/member/remove", { ID: id }).catch(() => undefined);
     return !cluster.members.includes(leader);
   };
+
   await expect.poll(isRemoved, { interval: 500 }).toBe(true);
   await expect.poll(() => leader.condition).toBe("down");
   expect(JSON.stringify(messages)).not.toMatch(/inactive|warning|dropped/);

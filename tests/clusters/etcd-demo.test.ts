@@ -45,11 +45,13 @@ it("follows a lost write, a freeze, and a kill, and ignores stray requests", asy
     onMessage: (message) => messages.push(message),
   });
   if (!opened.ok) throw new Error(opened.error);
+
   const cluster = opened.value;
   onTestFinished(() => cluster.close());
   const old = cluster.leader!;
   const shown = () => cluster.state().nodes.find(({ uuid }) => uuid === old.uuid);
   const labels = () => shown()?.raft?.lastEntries?.map(({ label }) => label);
+
   // Advice calls this address the peer port.
   expect(`http://${shown()?.addr}`).toBe(old.place.advertisedUrl);
   expect(await put(old, "x", "kept")).toBe(true);
@@ -69,10 +71,12 @@ it("follows a lost write, a freeze, and a kill, and ignores stray requests", asy
   process.kill(old.process!.pid!, "SIGSTOP");
   await expect.poll(() => shown()?.state).toBe("inactive|frozen");
   messages.length = 0;
+
   const outcomes = () =>
     messages.flatMap((each) =>
       each.type === "event" && each.target === old.uuid ? [each.outcome] : [],
     );
+
   await expect.poll(outcomes).toContain("refused");
   expect(outcomes()).not.toContain(undefined);
   process.kill(old.process!.pid!, "SIGKILL");
@@ -87,21 +91,26 @@ it("follows a lost write, a freeze, and a kill, and ignores stray requests", asy
       headers: { "X-Server-From": other.uuid, ...headers },
       body,
     });
+
   const refusal = await post("no protobuf");
   expect(refusal.status).toBe(412);
+
   const ofCluster = {
     "X-Server-Version": cluster.program.version,
     "X-Etcd-Cluster-ID": refusal.headers.get("X-Etcd-Cluster-ID"),
   };
+
   expect((await post("no protobuf", ofCluster)).status).toBe(400);
   const heartbeatOfTerm127 = String.fromCodePoint(1 * 8, 8, 4 * 8, 127);
   expect((await post(heartbeatOfTerm127)).status).toBe(412);
   expect(JSON.stringify(messages)).not.toContain('"term":127');
+
   for (const header of ["Trailer: X", "Expect: 100-continue", "Upgrade: h2c"]) {
     const socket = connect(Number(new URL(old.place.advertisedUrl).port), "127.0.0.1");
     socket.write(`GET /version HTTP/1.1\r\nHost: etcd\r\nConnection: close\r\n${header}\r\n\r\n`);
     expect((await socket.toArray()).join("")).toContain("etcdserver");
   }
+
   expect(cluster.state().origin?.warning).toBeUndefined();
 });
 
@@ -135,6 +144,7 @@ it("leaves no member running if the watchdog is killed too", async () => {
   onTestFinished(() => void (runs(pid) && process.kill(pid, "SIGKILL")));
   const watchdogs = childrenOf(child.pid!).filter((each) => each !== pid);
   expect(watchdogs).toHaveLength(1);
+
   // A member that runs might end by itself, when it next writes to its closed log.
   process.kill(pid, "SIGSTOP");
   process.kill(watchdogs[0]!, "SIGKILL");
@@ -161,6 +171,7 @@ it("says once that the disk is full, however many members that ends", async () =
   const script = `#!/bin/sh\ntrap 'echo no space left on device >&2; exit' TERM\netcd "$@" & wait`;
   writeFileSync(etcd, script, { mode: 0o755 });
   const warnings: string[] = [];
+
   const opened = await openEtcdCluster({
     etcd,
     size: 2,
@@ -169,6 +180,7 @@ it("says once that the disk is full, however many members that ends", async () =
     onWarning: (sentence) => warnings.push(sentence),
   });
   if (!opened.ok) throw new Error(opened.error);
+
   const { members } = opened.value;
   onTestFinished(() => opened.value.close());
   for (const member of members) process.kill(member.process!.pid!, "SIGTERM");

@@ -23,6 +23,7 @@ async function watched(): Promise<Watched> {
   const followers = [requireValue(first, "three members"), requireValue(second, "three")] as const;
   const picture = await watchThroughBridge(["etcd", followers[0].clientUrl]);
   await picture.until("its leader", reads(leader, /^leader$/));
+
   // A fault must not begin before the bridge has reached every member and read the counters.
   const whole = `${leader.name} leads, 3 of 3 voters up · tolerates 1 failure`;
   for (const node of followers) await picture.until("a follower", reads(node, /^follower$/));
@@ -53,11 +54,13 @@ describe("a member whose port for clients is closed to us", () => {
     const says = /^leader\|unreachable\|connection refused, but n\d and n\d say it leads$/;
     await picture.until("their word", reads(leader, says));
     const saidAt = Date.now();
+
     // Their contacts are read again and again in the meantime.
     await picture.until("8 s more", () => (picture.states.at(-1)?.at ?? 0) > saidAt + 8_000);
     for (const { cluster } of picture.states.slice(known)) {
       expect(leadersOf(cluster).map(({ uuid }) => uuid)).toEqual([leader.id]);
     }
+
     expect(wasInactive(picture, leader)).toBe(false);
     // Only the leader could say that both followers' replies arrive.
     await expect.poll(() => healthIn(picture)).toBe(`${leader.name} leads, 3 of 3 voters up`);
@@ -86,12 +89,14 @@ it("a member that hears nothing of the others stands for ever, and is isolated",
   const before = picture.node(leader.id)?.raft?.term ?? 0;
   etcd.deafen(deaf);
   await picture.until("isolated", reads(deaf, /^candidate(\|pre-vote)?\|isolated$/));
+
   // From 3.5 on it asks first whether it would be elected, and its term stays.
   const isAsking = (): boolean => picture.node(deaf.id)?.role === "pre-candidate";
   const term = (): number => picture.node(deaf.id)?.raft?.term ?? 0;
   await picture.until("more terms", () => isAsking() || term() > before + 2);
   await picture.until("the leader as before", reads(leader, /^leader$/));
   expect(picture.node(leader.id)?.raft?.term).toBe(before);
+
   // It runs, but counts as little as one that is down.
   const voters = "2 of 3 voters connected · tolerates no more failures";
   await expect.poll(() => healthIn(picture)).toBe(`${leader.name} leads, ${voters}`);
@@ -106,6 +111,7 @@ it("a follower that nobody hears is isolated, and counts as lost", async () => {
   const voters = "2 of 3 voters connected · tolerates no more failures";
   await expect.poll(() => healthIn(picture)).toBe(`${leader.name} leads, ${voters}`);
   etcd.divide([unheard]);
+
   await expectAnswer(
     [leader.clientUrl],
     4,

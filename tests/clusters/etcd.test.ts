@@ -24,16 +24,19 @@ async function watched(words: readonly string[] = []): Promise<Led> {
   const etcd = await EtcdCluster.start({ words });
   const leader = await etcd.leader();
   const followers = etcd.nodes.filter((node) => node !== leader);
+
   const picture = await watchThroughBridge([
     "etcd",
     requireValue(etcd.nodes[1], "three members").clientUrl,
   ]);
+
   await picture.until(
     "its leader and followers",
     (cluster) =>
       led(leader)(cluster) &&
       followers.every(({ id }) => cluster.nodes.get(id)?.role === "follower"),
   );
+
   return { etcd, picture, answers: recordAnswers(etcd), leader, followers, since: Date.now() };
 }
 
@@ -75,10 +78,12 @@ describe("the picture of an etcd cluster", () => {
     const { etcd, picture, leader } = await watched();
     const { nodes, origin } = picture.now();
     expect([...nodes.keys()].toSorted()).toEqual(etcd.nodes.map(({ id }) => id).toSorted());
+
     for (const { id, name, clientUrl } of etcd.nodes) {
       expect(nodes.get(id)).toMatchObject({ commonName: name, addr: clientUrl, isInactive: false });
       expect(nodes.get(id)?.role).toBe(id === leader.id ? "leader" : "follower");
     }
+
     expect(origin?.kind).toBe("etcd");
     expect(origin?.version).toMatch(/^3\.\d+\.\d+/);
     await expectAnswer([leader.clientUrl], 0, /^Healthy: n\d .* 3 of 3 voters up/);
@@ -90,6 +95,7 @@ describe("the picture of an etcd cluster", () => {
     const killedAt = await etcd.kill(leader);
     const silence = await picture.until("no answer", reads(leader, NO_ANSWER), killedAt);
     expectSeenWithin(silence, WITHIN_MS);
+
     // A question that was on its way is cut off; the next one finds nobody.
     const isDown = reads(leader, /^inactive\|connection refused$/);
     const known = await picture.until("the word of the others", isDown, killedAt);
@@ -107,6 +113,7 @@ describe("the picture of an etcd cluster", () => {
     const silence = await picture.until("no answer", reads(leader, NO_ANSWER), frozenAt);
     expectSeenWithin(silence, SILENCE_MS + WITHIN_MS);
     await picture.until("another leader", another(leader), frozenAt);
+
     // Its connections stay open. In 3.4 the others give it up after 5 s, from 3.5 on they don't.
     const isGivenUp = reads(leader, /^(inactive|unreachable)\|no answer in time$/);
     await picture.until("their word", isGivenUp, frozenAt);
@@ -124,18 +131,21 @@ describe("the picture of an etcd cluster", () => {
     await Promise.all(followers.map((node) => etcd.kill(node)));
     await picture.until("nobody leads", ({ nodes }) => nodes.get(leader.id)?.role !== "leader");
     const term = picture.node(leader.id)?.raft?.term ?? 0;
+
     await picture.until("three elections in vain", ({ nodes }) => {
       const alone = nodes.get(leader.id);
       // From 3.5 on it asks first whether it would be elected, and its term stays.
       if (alone?.role === "pre-candidate") return true;
       return alone?.role === "candidate" && (alone.raft?.term ?? 0) >= term + 3;
     });
+
     await expectAnswer([leader.clientUrl], 4, /No leader.* connection refused/);
     await expectAnswer(
       followers.map(({ clientUrl }) => clientUrl),
       3,
       /^Can't tell/,
     );
+
     const [first, second] = followers;
     await Promise.all(
       [first, second].map((node) => etcd.restart(requireValue(node, "two followers"))),
@@ -158,6 +168,7 @@ describe("the picture of an etcd cluster", () => {
       await sleep(WITHIN_MS);
       [from, to] = [to, from];
     }
+
     printDelays("move-leader", (await expectTruth(watching)).delays);
   });
 
@@ -200,6 +211,7 @@ describe("the picture of an etcd cluster", () => {
     await picture.until("a first count", (cluster) => late(cluster) >= 0);
     const before = late(picture.now());
     const isCounted = (): boolean => late(picture.now()) > before;
+
     // etcd misses some: between two heartbeats, nothing is late. Each pause is too short for an
     // election, for another leader would have counted none.
     for (let pauses = 0; pauses < 10 && !isCounted(); pauses += 1) {
@@ -208,17 +220,20 @@ describe("the picture of an etcd cluster", () => {
       etcd.thaw(leader);
       await sleep(1_500);
     }
+
     await picture.until("late heartbeats", isCounted);
   });
 
   it("tells what the leader replicates, and the bytes that its counters count", async () => {
     const { etcd, picture, leader, followers } = await watched();
     await etcd.ctl("put", "greeting", "hello");
+
     const hasEvent = (details: string, source: string, target: string): boolean =>
       picture.events.some(
         ({ event }) =>
           event.details === details && event.source === source && event.target === target,
       );
+
     await picture.until("entries and heartbeats, in both directions", () =>
       followers.every(
         ({ id }) =>
@@ -228,6 +243,7 @@ describe("the picture of an etcd cluster", () => {
           hasEvent("heartbeat-reply", id, leader.id),
       ),
     );
+
     for (const { event } of picture.events) expect(event.payload).toMatchObject({ derived: true });
 
     const body = JSON.stringify({ action: "ACTIVATE", memberID: "1", alarm: "NOSPACE" });

@@ -103,6 +103,7 @@ describe.concurrent("status, judged by a real write", () => {
     const { texts } = await watch(`ws://${watched.exporter}/`);
     const lastStateOf = ({ id }: RaftMember) =>
       new RegExp(`^.*"uuid":"${id}"[^}]*"state":"(\\w+)`, "s").exec(texts.join())?.[1];
+
     const shownAs = (state: RegExp) =>
       test.expect
         .poll(() => victims.map(lastStateOf))

@@ -30,6 +30,7 @@ interface Message {
 async function view(member: RaftMember) {
   const { texts } = await watch(`ws://${member.exporter}/`);
   const messages = () => texts.map((text) => JSON.parse(text) as Message);
+
   return {
     texts,
     messages,
@@ -39,10 +40,14 @@ async function view(member: RaftMember) {
       const states = new Map<string, string>();
       for (const { data } of messages()) {
         for (const { uuid, state, raft } of data.nodes ?? (data.node ? [data.node] : [])) {
-          if (data.action === "delete") states.delete(uuid);
-          else states.set(uuid, `${state.replace("current|", "")} ${raft?.term ?? ""}`.trim());
+          if (data.action === "delete") {
+            states.delete(uuid);
+          } else {
+            states.set(uuid, `${state.replace("current|", "")} ${raft?.term ?? ""}`.trim());
+          }
         }
       }
+
       return Object.fromEntries(states);
     },
   };
@@ -62,6 +67,7 @@ async function agrees(
     }
     return found;
   };
+
   await expect.poll(differences).toEqual([]);
 }
 
@@ -144,12 +150,14 @@ it("keeps an unwatched election on every survivor, for viewers that ask", async 
     const { texts } = await watch(`ws://${member.exporter}/?past`);
     await expect.poll(() => texts[1]).toMatch(/^\{"type":"state"/);
     const past = readPast(texts[0]!)!.frames.map(({ wire }) => wire);
+
     const story = [
       `^\\{"type":"state".*"abridged":true`,
       `"uuid":"${first.id}"[^}]*"inactive"`,
       `"target":"${next.id}"[^}]*"granted":true,"term":${term}`,
       `"uuid":"${next.id}"[^}]*leader","raft":\\{"term":${term}`,
     ];
+
     expect(past.join()).toMatch(new RegExp(story.join(".*")));
     expect(past.join()).not.toContain("heartbeat");
     const ids = past.join().match(/"id":"[^"]+"/g)!;

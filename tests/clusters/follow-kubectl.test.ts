@@ -62,6 +62,7 @@ describe("following pods", () => {
     main.write("the same", at);
     const sink = await follow();
     await isStreamed(main);
+
     // A line that is cut off comes whole with the next request.
     for (const stream of main.streams) stream.write("2026-01-31T12:00:05.000000000Z the s");
     main.endStreams();
@@ -71,6 +72,7 @@ describe("following pods", () => {
     main.endStreams();
     main.write("panic");
     main.restart();
+
     // The status does not know of the restart yet.
     main.restarts = 0;
     main.write("starting");
@@ -84,6 +86,7 @@ describe("following pods", () => {
     cutOff.main.write("first");
     const sink = await follow();
     await isStreamed(cutOff.main);
+
     // Its stream stays open, and silent.
     cutOff.main.streams.clear();
     cutOff.isNodeDown = true;
@@ -114,6 +117,7 @@ describe("history --kubectl", () => {
         main.write(line, Date.parse((JSON.parse(line) as { ts: string }).ts));
       }
     }
+
     api.addPod("etcd-d").isNodeDown = true;
     const ofPods = await runCommand(["history", ...WORDS, "--json"]);
     expect(ofPods.err).toBe(

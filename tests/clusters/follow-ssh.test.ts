@@ -32,12 +32,15 @@ describe.each([
     const name = "steady:~/.pfs/logs/pfsd.log";
     expect(sink.logs[name] === log.text).toBe(true);
     expect(sink.places).toEqual({ [name]: "steady" });
+
     expect(sink.notes).toEqual([
       "Skipped in steady:~/.pfs, not recognised as logs: raft.db.",
       "steady:later.log does not exist yet. Waiting for it.",
     ]);
+
     const later = new LogWriter(join(home, "0.log"));
     fs.symlinkSync("0.log", join(home, "later.log"));
+
     for (const rotation of ["rotate", "copyAndTruncate"] as const) {
       for (const writer of [log, later]) {
         writer.write();
@@ -46,6 +49,7 @@ describe.each([
       }
       await sink.holds({ [name]: log.text, "steady:later.log": later.text });
     }
+
     expect(sink.events).toEqual([]);
     expect(processes().length).toBeGreaterThanOrEqual(2);
     sink.stop();
@@ -73,10 +77,12 @@ describe("a host that is out of reach", () => {
     const sink = await follow("flaky:x.log");
     setNetwork("down");
     await expect.poll(() => sink.events).toEqual([expect.stringMatching(/^lost flaky: \w/)]);
+
     for (const change of ["rotate", "compress", "copyAndTruncate", "rotate"] as const) {
       log.write(100);
       log[change]();
     }
+
     log.write();
     setNetwork("up");
     await expect.poll(() => sink.events.slice(1)).toEqual(["regained flaky"]);
@@ -102,15 +108,18 @@ describe("a host that is out of reach", () => {
     fs.writeFileSync(path, "a line\n");
     const sink = await follow("absent:x.log", "locked:x.log", "steady:x.log", path);
     expect(sink.logs).toEqual({ [path]: "a line\n", "steady:x.log": "a line\n" });
+
     expect(sink.events.toSorted()).toEqual([
       expect.stringMatching(
         /^lost absent: connect to host 127.0.0.1 port \d+: Connection refused$/,
       ),
       expect.stringMatching(/^lost locked: .*Permission denied \(publickey,password/),
     ]);
+
     expect(sink.notes).toEqual([
       `Raftglass can't answer ssh's prompts. Make "ssh locked" work without one.`,
     ]);
+
     // The user opens a shared connection, as the manual advises.
     const words = ["-M", "-N", "-o", "PubkeyAuthentication=yes", "locked"];
     startServer({ program: "ssh", words, logFile: join(home, "ssh.txt") });

@@ -60,6 +60,7 @@ describe.runIf(works("go", "version"))("a lab that the Go file records", () => {
     const calls = ["AE", "AEReply", "RV", "RVReply"].flatMap((kind) => Array<string>(4).fill(kind));
     expect(valuesOf(lines, "kind").map(String).toSorted()).toEqual(calls);
     expect(valuesOf(lines, "role")).toHaveLength(2 * 3);
+
     // Only the reader can leave out the one of the stopped process, by its instance.
     expect(valuesOf(lines, "applied")).toHaveLength(3 * 3 + 3 * 500 + 1);
     expect(Math.max(...lines.map((line) => JSON.stringify(line).length))).toBeLessThan(10_000);

@@ -37,11 +37,13 @@ describe("five servers, of which three are killed", () => {
     const leader = await nats.leader();
     const urls = nats.nodes.map(({ url }) => url);
     const picture = await watchThroughBridge(["nats", ...urls]);
+
     await picture.until(
       "all run",
       (cluster) => membersBy(cluster, "yes") === namesOf(nats.nodes),
       0,
     );
+
     await expect.poll(() => assess(picture.now()).spare).toBe(2);
     await expectAnswer(urls, 0, /^Healthy: .* 5 of 5 voters up/);
 
@@ -50,11 +52,13 @@ describe("five servers, of which three are killed", () => {
     const alive = nats.nodes.filter((node) => !killed.includes(node));
     const killedAt = Date.now();
     await Promise.all(killed.map((node) => nats.kill(node)));
+
     const known = await picture.until(
       "three are down",
       (cluster) => membersBy(cluster, "no") === namesOf(killed),
       killedAt,
     );
+
     console.log(`nats, three of five killed: known after ${known} ms`);
     await expect.poll(() => membersBy(picture.now(), "yes")).toBe(namesOf(alive));
     expect(assess(picture.now()).majority).toBe("no");
@@ -76,16 +80,19 @@ describe("a server that is cut off from the others and runs", () => {
     const picture = await watchThroughBridge(["nats", ...urls]);
     const leader = await nats.leader();
     await picture.until("its leader", (cluster) => leadersIn(cluster) === leader.name, 0);
+
     const follower = requireValue(
       nats.nodes.find((node) => node !== leader),
       "three servers",
     );
+
     const isCutOff =
       ({ name }: NatsNode) =>
       ({ nodes }: Cluster): boolean => {
         const node = nodes.get(peerOf(name));
         return node !== undefined && isIsolated(node);
       };
+
     const cutAt = Date.now();
     proxy.cutOff(follower.name);
     const known = await picture.until("the follower is isolated", isCutOff(follower), cutAt);
@@ -95,6 +102,7 @@ describe("a server that is cut off from the others and runs", () => {
     expect(membersBy(picture.now(), "no")).toBe(follower.name);
     await expectAnswer(urls, 4, new RegExp(`${follower.name} is cut off from n. and n.`));
     proxy.reconnect();
+
     await picture.until(
       "all take part",
       (cluster) => membersBy(cluster, "yes") === namesOf(nats.nodes),
@@ -106,13 +114,16 @@ describe("a server that is cut off from the others and runs", () => {
     const lostAt = Date.now();
     proxy.cutOff(name);
     const lost = await picture.until("the leader is isolated", isCutOff(last), lostAt);
+
     const next = await picture.until(
       "another leads alone",
       (cluster) => leadersIn(cluster) !== "" && !leadersIn(cluster).includes(name),
       lostAt,
     );
+
     console.log(`nats, a leader that is cut off: isolated after ${lost} ms, next after ${next} ms`);
     proxy.reconnect();
+
     await picture.until(
       "all take part",
       (cluster) => membersBy(cluster, "yes") === namesOf(nats.nodes),
@@ -133,6 +144,7 @@ describe("a leader that is cut off in one direction", () => {
   it("is replaced and counts as lost if nobody hears it", async () => {
     const { proxy, picture, name } = await watched();
     proxy.mute(name);
+
     await picture.until(
       "another leads, and may lose nobody",
       (cluster) =>
@@ -140,6 +152,7 @@ describe("a leader that is cut off in one direction", () => {
         membersBy(cluster, "no") === name &&
         assess(cluster).spare === 0,
     );
+
     expect(picture.now().nodes.get(peerOf(name))?.isInactive).toBe(false);
   });
 
@@ -160,20 +173,24 @@ describe("a server whose monitoring can't be reached", () => {
   it("runs by the word of the leader, and is down once it is killed", async () => {
     const nats = await NatsCluster.start();
     const leader = await nats.leader();
+
     const hidden = requireValue(
       nats.nodes.find((node) => node !== leader),
       "three servers",
     );
+
     const [closed = 0] = await freePorts(1);
     const urls = nats.nodes.map((node) =>
       node === hidden ? `http://127.0.0.1:${closed}` : node.url,
     );
     const picture = await watchThroughBridge(["nats", ...urls]);
+
     await picture.until(
       "all run",
       (cluster) => membersBy(cluster, "yes") === namesOf(nats.nodes),
       0,
     );
+
     await expect.poll(() => assess(picture.now()).spare).toBe(1);
     await nats.kill(hidden);
     await picture.until("it is down", (cluster) => membersBy(cluster, "no") === hidden.name);

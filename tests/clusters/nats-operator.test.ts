@@ -19,6 +19,7 @@ it("finds a stream in operator mode by its account's name or id, or by itself", 
     await expect.poll(() => roles().toSorted()).toEqual(["follower", "follower", "leader"]);
     expect(picture.stderr).toEqual([]);
   }
+
   const other = watchThroughBridge(["nats", ...urls, "--stream", "ORDERS", "--account", "other"]);
   await expect(other).rejects.toThrow("it holds no replica of the stream ORDERS");
 });

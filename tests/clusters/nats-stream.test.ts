@@ -32,6 +32,7 @@ describe("the picture of a stream's group", () => {
         return now === was ? undefined : now;
       });
     };
+
     await nats.ask(leader, "$JS.API.STREAM.LEADER.STEPDOWN.ORDERS");
     const second = await after("it steps down", leader);
     await nats.kill(second);
@@ -53,6 +54,7 @@ describe("the picture of a stream's group", () => {
       );
       return at < since ? [] : [Math.max(0, (seen?.at ?? Infinity) - at)];
     });
+
     expect(delays.length).toBeGreaterThanOrEqual(3);
     for (const delay of delays) expectSeenWithin(delay, WITHIN_MS);
     printDelays(`nats, leaders of a stream of ${ACCOUNT}`, delays);

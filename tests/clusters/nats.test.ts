@@ -43,6 +43,7 @@ describe("the picture of JetStream's meta group", () => {
   it("shows all members, with the ids and names that NATS gives them", async () => {
     const { nats, picture, leader } = await watched();
     const { nodes, origin } = picture.now();
+
     // The leader's own word on the others, beside what we make of names.
     const answer = await fetch(`${leader.url}/jsz?raft=1`);
     const { meta_cluster: meta } = (await answer.json()) as {
@@ -51,8 +52,10 @@ describe("the picture of JetStream's meta group", () => {
         readonly replicas: readonly { readonly name: string; readonly peer: string }[];
       };
     };
+
     const members = [{ name: leader.name, peer: meta.peer }, ...meta.replicas];
     expect([...nodes.keys()].toSorted()).toEqual(members.map(({ peer }) => peer).toSorted());
+
     for (const { name, peer } of members) {
       const node = requireValue(
         nats.nodes.find((each) => each.name === name),
@@ -62,6 +65,7 @@ describe("the picture of JetStream's meta group", () => {
       expect(nodes.get(peer)).toMatchObject({ commonName: name, addr, isInactive: false });
       expect(nodes.get(peer)?.role).toBe(node === leader ? "leader" : "follower");
     }
+
     expect(origin).toMatchObject({ kind: "nats", name: "C1" });
     expect(origin?.version).toMatch(/^2\.\d+\.\d+/);
   });
@@ -72,9 +76,11 @@ describe("the picture of JetStream's meta group", () => {
     const killedAt = await nats.kill(leader);
     const gone = await picture.until("unreachable", isLost(leader), killedAt);
     expectSeenWithin(gone, WITHIN_MS);
+
     // The others have no connection to it any more, which is asked every second.
     const down = await picture.until("inactive", isInactive(leader), killedAt);
     expectSeenWithin(down, 1_000 + 2 * WITHIN_MS);
+
     // A question that was on its way is cut off; the next one finds nobody.
     await picture.until("the reason", refuses(leader), killedAt);
     await untilLeaderShown(picture, () => nats.leader());
@@ -106,12 +112,14 @@ describe("the picture of JetStream's meta group", () => {
     const { nats, picture, leader, followers } = watching;
     await Promise.all(followers.map((node) => nats.kill(node)));
     const lostAt = Date.now();
+
     const says =
       (remark: string) =>
       ({ nodes }: Cluster): boolean => {
         const node = nodes.get(peerOf(leader.name));
         return node?.role === "unknown" && node.otherWords.join() === remark;
       };
+
     // Newer servers say more: that it stands for election.
     const gaveItUp = (cluster: Cluster): boolean =>
       cluster.nodes.get(peerOf(leader.name))?.role === "candidate" ||
@@ -119,6 +127,7 @@ describe("the picture of JetStream's meta group", () => {
     const doubted = "it claims to lead, but has not heard from a majority for 5 s";
     expectSeenWithin(await picture.until(doubted, says(doubted), lostAt), 5_000 + 2 * WITHIN_MS);
     expect(assess(picture.now())).toMatchObject({ claimants: [], majority: "no" });
+
     // NATS lets it lead on until it has missed the others for long.
     const gaveUp = await picture.until("gave up", gaveItUp, lostAt);
     console.log(`nats, a leader without a quorum led on for ${gaveUp} ms`);
@@ -144,17 +153,20 @@ describe("the picture of JetStream's meta group", () => {
       // Long enough that a timed run judges how soon each leadership was shown.
       await sleep(1_000);
     }
+
     printDelays("nats, leaders that step down", await expectTruthOfNats(watching));
   });
 
   it("tells what the leader hears of the others, and what its routes carry", async () => {
     const { picture, leader, followers } = await watched();
     const from = peerOf(leader.name);
+
     const hasEvent = (details: string, source: string, target: string): boolean =>
       picture.events.some(
         ({ event }) =>
           event.details === details && event.source === source && event.target === target,
       );
+
     await picture.until("heartbeats and bytes, in both directions", () =>
       followers.every(({ name }) => {
         const to = peerOf(name);
@@ -166,6 +178,7 @@ describe("the picture of JetStream's meta group", () => {
         );
       }),
     );
+
     for (const { event } of picture.events) expect(event.payload).toMatchObject({ derived: true });
   });
 });
@@ -176,17 +189,21 @@ describe("a bridge with the URL of one server", () => {
     const leader = await nats.leader();
     const picture = await watchThroughBridge(["nats", leader.url]);
     await picture.until("all members", ({ nodes }) => nodes.size === 3, 0);
+
     for (const { name } of nats.nodes.filter((node) => node !== leader)) {
       const node = picture.node(peerOf(name));
       expect(node).toMatchObject({ commonName: name, role: "unknown", isInactive: false });
       expect(node?.otherWords).toEqual(["not asked: no working URL was given for it"]);
     }
+
     const lost = requireValue(
       nats.nodes.find((node) => node !== leader),
       "two followers",
     );
+
     const killedAt = await nats.kill(lost);
     const missed = await picture.until("inactive", isInactive(lost), killedAt);
+
     // The leader had heard of it no more than a second before.
     if (IS_TIMED) expect(missed).toBeGreaterThan(3_500);
     expectSeenWithin(missed, 5_000 + WITHIN_MS);
@@ -198,12 +215,15 @@ describe("a bridge with the URL of one server", () => {
   it("shows the leader that a follower names, says who says so, and takes it back", async () => {
     const nats = await NatsCluster.start();
     const leader = await nats.leader();
+
     const follower = requireValue(
       nats.nodes.find((node) => node !== leader),
       "three servers",
     );
+
     const picture = await watchThroughBridge(["nats", follower.url]);
     await picture.until("the named leader", leads(leader), 0);
+
     // From 2.11 on the follower also says when it heard it last, so that it is not "unreachable".
     const words = picture.node(peerOf(leader.name))?.otherWords;
     expect(assess(picture.now()).spare).toBeUndefined();

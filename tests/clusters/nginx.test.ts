@@ -27,6 +27,7 @@ async function startClass(): Promise<Class> {
     "index.html": "<html><head></head></html>",
     "numbered.ndjson": numbered(),
   });
+
   const playing = startCommand(["play", join(folder, "numbered.ndjson"), "--export-port", "0"]);
   const upstream = addressIn(await playing.firstOutput, "ws");
   const nginx = await startNginx({ page, exporter });
@@ -34,6 +35,7 @@ async function startClass(): Promise<Class> {
   const ports = ["--port", `${page}`, "--export-port", `${exporter}`];
   await startCommand(["relay", upstream, ...ports, "--public-exporter", stream], folder)
     .firstOutput;
+
   return { nginx, stream };
 }
 
@@ -68,12 +70,14 @@ it("serves the page over https, and the same stream over wss to a whole class", 
   const aClass = await startClass();
   const { status, body } = await fetched(aClass.nginx, "/");
   expect(status).toBe(200);
+
   // A page from https may open wss and nothing else.
   expect(body).toContain(`content="${aClass.stream}"`);
 
   const viewers = Array.from({ length: VIEWERS }, () => view(aClass));
   const enough = (): boolean => viewers.every(({ texts }) => texts.length > 40);
   await expect.poll(enough).toBe(true);
+
   for (const { texts } of viewers) {
     expect(texts[0]).toContain('"type":"state"');
     // From where it came, each hears all: none is missing, none comes twice.
@@ -103,6 +107,7 @@ it("is examined by the doctor, certificate and all", async () => {
   expect(untrusted.code).toBe(4);
   expect(untrusted.out).toMatch(/^bad {4}certificate .* is not trusted: .*SELF_SIGNED/m);
   expect(untrusted.out).toContain("NODE_EXTRA_CA_CERTS=");
+
   // And one with the option that help names.
   if (!existsSync(CLI)) throw new Error("The command line is not built: npm run build.");
   const env = { ...process.env, NODE_EXTRA_CA_CERTS: nginx.certificateFile };

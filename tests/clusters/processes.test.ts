@@ -31,6 +31,7 @@ function run(...words: readonly string[]): Program {
   };
   child.stdout.on("data", collect);
   child.stderr.on("data", collect);
+
   // At "exit", its last output may not have been read yet.
   const code = once(child, "close").then(([exitCode]) => exitCode as number | null);
   return { child, said: () => said, code };
@@ -54,6 +55,7 @@ it("record loses no line but the last when it is killed", async () => {
   expect(after.slice(0, before.length)).toEqual(before);
   const read = parseRecording(after.join("\n"));
   if (!read.ok) throw new Error(read.error);
+
   // All is whole but, perhaps, what it was writing.
   expect(read.value.complaints.length).toBeLessThanOrEqual(after.at(-1) === "" ? 0 : 1);
   expect(read.value.frames.length).toBeGreaterThanOrEqual(before.length - 1);
@@ -68,16 +70,20 @@ it("ends cleanly with the first Ctrl-C, and at once with the second", async () =
 
   const stuck = run("demo", "--port", "0", "--export-port", "0");
   const { hostname, port } = new URL(await addressOf(stuck));
+
   // A viewer that answers no goodbye keeps it for a second.
   const viewer = connect(Number(port), hostname);
   onTestFinished(() => void viewer.destroy());
+
   viewer.write(
     `GET / HTTP/1.1\r\nHost: ${hostname}:${port}\r\nConnection: Upgrade\r\nUpgrade: websocket\r\n` +
       "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n",
   );
+
   await once(viewer, "data");
   stuck.child.kill("SIGINT");
   await once(stuck.child.stderr, "data");
+
   // Any sooner would count as the same press. It is frozen meanwhile, or on a busy machine it
   // could finish by itself before the second one.
   stuck.child.kill("SIGSTOP");

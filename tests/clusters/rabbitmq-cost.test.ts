@@ -14,11 +14,13 @@ it("being watched costs a RabbitMQ node less than 1 % of a processor and 60 kB/s
   const rabbit = await RabbitCluster.start();
   await rabbit.declare(rabbit.queue, "quorum");
   const asked = requireValue(rabbit.nodes[0], "three nodes");
+
   const payers = rabbit.nodes.map((node) => ({
     name: node === asked ? `${node.name}, which is asked for all` : node.name,
     pid: node.server?.pid ?? 0,
     port: Number(new URL(node === asked ? node.url : node.figuresUrl).port),
   }));
+
   const words = ["--queue", rabbit.queue, "--password-file", await passwordFile()];
   const watch = (): Promise<unknown> => watchThroughBridge(["rabbitmq", asked.url, ...words]);
   await expectGentleWatching({ payers, meter, watch, leastBytes: LEAST_BYTES_PER_SECOND });

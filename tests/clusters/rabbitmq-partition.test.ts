@@ -27,6 +27,7 @@ describe("a node that is cut off from the others and runs", () => {
     const words = ["--queue", rabbit.queue, "--password-file", await passwordFile()];
     const leader = rabbit.leader();
     const others = rabbit.nodes.filter((node) => node !== leader);
+
     // One bridge asks the node that will be cut off, one asks another, one asks them all.
     const ways = [[leader], others.slice(0, 1), rabbit.nodes];
     const pictures = await Promise.all(
@@ -39,6 +40,7 @@ describe("a node that is cut off from the others and runs", () => {
     await expectAnswer(asked, 0, /^Healthy: .* 3 of 3 voters up/);
     const cutAt = Date.now();
     await rabbit.cutOff(leader);
+
     for (const picture of pictures) {
       await picture.until(
         "the old leader is isolated, and the others run",
@@ -47,16 +49,19 @@ describe("a node that is cut off from the others and runs", () => {
       expect(assess(picture.now()).leadership).not.toBe("none");
       expect(assess(picture.now()).majority).toBe("yes");
     }
+
     await expectAnswer(asked, 4, new RegExp(`${leader.name} (is|has been) cut off from`));
 
     await rabbit.reconnect(leader);
     const picture = requireValue(pictures[0], "the bridge that asks the old leader");
+
     // From 4.2 on Raft keeps the records, too, so that they agree again.
     if (Number.parseFloat(picture.now().origin?.version ?? "") >= 4.2) {
       await untilNewLeader(rabbit, picture, cutAt);
       await picture.until("everybody is back", allActive);
       return;
     }
+
     await picture.until("no node is shown as leader", ({ nodes }) =>
       [...nodes.values()].every(
         ({ role, otherWords }) => role === "unknown" && otherWords.includes(DIVIDED),
@@ -69,11 +74,13 @@ it("a leader that hears nobody ends up isolated, and another leads", async () =>
   const rabbit = await RabbitCluster.start({ config: ["net_ticktime = 8"] });
   await rabbit.declare(rabbit.queue, "quorum");
   const words = ["--queue", rabbit.queue, "--password-file", await passwordFile()];
+
   const picture = await watchThroughBridge([
     "rabbitmq",
     ...rabbit.nodes.map(({ url }) => url),
     ...words,
   ]);
+
   const leader = rabbit.leader();
   await untilAllReport(picture, leader);
   const cutAt = Date.now();
@@ -81,6 +88,7 @@ it("a leader that hears nobody ends up isolated, and another leads", async () =>
   await picture.until("the old leader is isolated", isCutOff(leader));
   await untilNewLeader(rabbit, picture, cutAt);
   await expect.poll(() => assess(picture.now()).spare).toBe(0);
+
   // The other two reached each other all the time.
   expect(picture.states.map(({ cluster }) => assess(cluster).majority)).not.toContain("no");
 });

@@ -87,6 +87,7 @@ async function killAndReturn(watched: Watched, leader: RabbitNode): Promise<read
   );
   await rabbit.restart(leader);
   await picture.until("everybody is back", allActive);
+
   return [gone, led];
 }
 
@@ -118,6 +119,7 @@ async function freezeAndThaw({ rabbit, picture }: Watched): Promise<readonly num
   expectSeenWithin(back, WITHIN_MS + SILENCE_MS);
   const led = await picture.until("who leads", (cluster) => ledBy(rabbit.leader())(cluster));
   expectSeenWithin(led, RECORD_MS);
+
   return [silence, back, led];
 }
 
@@ -126,6 +128,7 @@ async function loseQuorum({ rabbit, picture }: Watched): Promise<readonly number
   const [other, left] = rabbit.nodes.filter((node) => node !== leader) as [RabbitNode, RabbitNode];
   const killedAt = Date.now();
   await Promise.all([leader, other].map((node) => rabbit.kill(node)));
+
   // Both may be the ones that are asked: then nobody says that they are down.
   const alone = (cluster: Cluster): boolean =>
     cluster.nodes.get(left.name)?.role === "unknown" &&
@@ -136,6 +139,7 @@ async function loseQuorum({ rabbit, picture }: Watched): Promise<readonly number
   await Promise.all([leader, other].map((node) => rabbit.restart(node)));
   const led = await untilNewLeader(rabbit, picture, returnsAt);
   await picture.until("everybody is back", allActive);
+
   return [seen, led];
 }
 
@@ -152,6 +156,7 @@ function expectNoLie({ rabbit, picture }: Watched): void {
       if (raft?.term !== undefined) shown.add(`${uuid} in ${raft.term}`);
     }
   }
+
   expect([...shown].filter((word) => !terms.has(word))).toEqual([]);
   expect(shown.size).toBeGreaterThanOrEqual(3);
   expect(picture.refused).toEqual([]);
@@ -165,6 +170,7 @@ async function closeLeaderPorts(rabbit: RabbitCluster, words: readonly string[])
     ...rabbit.nodes.map(({ url }) => url),
     ...words,
   ]);
+
   const alone = await watchThroughBridge(["rabbitmq", leader.url, ...words]);
   for (const picture of [all, alone]) {
     await picture.until(
@@ -172,6 +178,7 @@ async function closeLeaderPorts(rabbit: RabbitCluster, words: readonly string[])
       ({ nodes }) => nodes.get(leader.name)?.raft?.term !== undefined,
     );
   }
+
   const closedAt = Date.now();
   await rabbit.closeHttpPorts(leader);
   await alone.until("nothing is known of it", isLost(leader));
@@ -182,6 +189,7 @@ async function closeLeaderPorts(rabbit: RabbitCluster, words: readonly string[])
     "it still leads, and one more may fail",
     (cluster) => ledBy(leader)(cluster) && allActive(cluster) && assess(cluster).spare === 1,
   );
+
   // Nobody else was named who could say more.
   expect(assess(alone.now())).toMatchObject({ leadership: "unknown", spare: undefined });
   const later = [...all.states, ...alone.states].filter(({ at }) => at > closedAt);
@@ -206,8 +214,10 @@ describe("the picture of a quorum queue", () => {
       "its leader and all members",
       (cluster) => ledBy(rabbit.leader())(cluster) && allActive(cluster),
     );
+
     const { nodes, origin } = picture.now();
     expect([...nodes.keys()]).toEqual(rabbit.nodes.map(({ name }) => name));
+
     for (const { name, clientUrl } of rabbit.nodes) {
       expect(nodes.get(name)).toMatchObject({
         commonName: name,
@@ -216,6 +226,7 @@ describe("the picture of a quorum queue", () => {
       });
       expect(nodes.get(name)?.otherWords).toEqual(["role reported by the cluster"]);
     }
+
     expect(origin).toMatchObject({ kind: "rabbitmq", name: "orders" });
     expect(origin?.version).toMatch(/^\d+\.\d+\.\d+/);
 
@@ -228,10 +239,12 @@ describe("the picture of a quorum queue", () => {
 
     printDelays("kill -9 of the leader", await killAndReturn(watched, rabbit.leader()));
     expectSeenWithin(await expectStatus(watched, first), FIGURES_MS);
+
     const to = requireValue(
       rabbit.nodes.find((node) => node !== rabbit.leader()),
       "three nodes",
     );
+
     printDelays("a leadership moved", await moveLeadership(watched, to));
     printDelays("SIGSTOP of the leader", await freezeAndThaw(watched));
     printDelays("loss of the quorum", await loseQuorum(watched));
@@ -244,6 +257,7 @@ describe("the picture of a quorum queue", () => {
   it("works over TLS, and refuses wrong users, missing queues and classic ones", async () => {
     const { ca, server } = await certificates();
     const [port = 0] = await freePorts(1);
+
     const config = [
       `management.ssl.port = ${port}`,
       "management.ssl.ip = 127.0.0.1",
@@ -251,6 +265,7 @@ describe("the picture of a quorum queue", () => {
       `management.ssl.certfile = ${server.cert}`,
       `management.ssl.keyfile = ${server.key}`,
     ];
+
     const rabbit = await RabbitCluster.start({ size: 1, config });
     await rabbit.declare(rabbit.queue, "quorum");
     await rabbit.declare("old", "classic");
@@ -269,6 +284,7 @@ describe("the picture of a quorum queue", () => {
       expect(outcome).toContain("the bridge ended with 1");
       return outcome;
     };
+
     const queue = ["--queue", rabbit.queue];
     expect(await refused(secure, ...queue, ...proof)).toContain("its certificate is not trusted");
     const plain = await refused(secure.replace("https", "http"), ...queue);

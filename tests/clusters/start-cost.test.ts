@@ -18,6 +18,7 @@ beforeAll(() => {
 async function firstWord(words: readonly string[]): Promise<number> {
   const began = performance.now();
   const line = [process.execPath, ...words].map((word) => `'${word}'`).join(" ");
+
   // A terminal of its own, as a person has.
   const child = spawn("script", ["-qec", line, "/dev/null"]);
   const ended = once(child, "exit");
@@ -25,6 +26,7 @@ async function firstWord(words: readonly string[]): Promise<number> {
   const took = performance.now() - began;
   child.kill("SIGTERM");
   await ended;
+
   return took;
 }
 
@@ -38,6 +40,7 @@ const BARE_MS = 40;
 it("has something on the screen within 100 ms, where a bare Node takes 40 ms", async () => {
   const [port = 0] = await freePorts(1);
   const nobody = `ws://127.0.0.1:${port}`;
+
   const commands = {
     help: [CLI, "--help"],
     demo: [CLI, "demo", "--port", "0", "--export-port", "0"],
@@ -52,6 +55,7 @@ it("has something on the screen within 100 ms, where a bare Node takes 40 ms", a
       ours.push(await firstWord(words));
       bare.push(await firstWord(BARE));
     }
+
     const took = median(ours);
     const least = median(bare);
     console.log(

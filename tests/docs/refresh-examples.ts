@@ -25,6 +25,7 @@ async function refreshBlock(block: string, terminal: Terminal): Promise<string> 
     const printed = await terminal.run(command);
     fresh += `$ ${command}\n${matchesOutput(shown, printed) ? shown : printed.text}`;
   }
+
   return fresh;
 }
 
@@ -42,5 +43,6 @@ export async function refreshExamples(page: string): Promise<string> {
     const block = page.slice(start, end).replaceAll(new RegExp(`^${indent}`, "gm"), "");
     fresh += (await refreshBlock(block, terminal)).replaceAll(/^(?=.)/gm, indent);
   }
+
   return fresh + page.slice(end);
 }

@@ -53,17 +53,21 @@ export class Terminal {
       if (!statSync(this.#folder).isDirectory()) throw new Error(`${folder} is not a folder.`);
       return { text: "", isLive: false };
     }
+
     if (command.includes(`:${ETCD_PORT}`)) await this.#startEtcd();
     const addressed = command.replaceAll(LOCAL_ADDRESS, (address, port: string | undefined) => {
       const server = this.#ports.findLast(({ documented }) => documented === (port ?? EXPORT_PORT));
-      if (server === undefined)
+      if (server === undefined) {
         throw new Error(`No earlier example starts a server at ${address}.`);
+      }
       return `127.0.0.1:${server.real}`;
     });
+
     const text = (await this.#execute(addressed)).replaceAll(
       /(?<=:|port )\d{4,5}\b/gi,
       (port) => this.#ports.find(({ real }) => real === port)?.documented ?? port,
     );
+
     return { text, isLive: addressed !== command };
   }
 
@@ -83,12 +87,14 @@ export class Terminal {
         RAFTGLASS_EXPORT_PORT: "0",
       },
     });
+
     const closed = once(shell, "close");
     onTestFinished(async () => {
       if (shell.pid !== undefined && shell.exitCode === null) process.kill(-shell.pid, "SIGTERM");
       shell.stdout.resume();
       await closed;
     });
+
     let text = "";
     for await (const line of createInterface(shell.stdout)) {
       text += `${line}\n`;
@@ -97,8 +103,10 @@ export class Terminal {
       this.#notePort(line, "http", /--port[ =](\d+)/.exec(command)?.[1] ?? PAGE_PORT);
       return text;
     }
+
     await closed;
     if (!ANSWERS.has(shell.exitCode)) throw new Error(`Can't run ${command}:\n${text}`);
+
     return text;
   }
 

@@ -23,10 +23,12 @@ async function fileOf(wire: string): Promise<string> {
 it.each(["doctor", "check"])("%s names a live exporter's misspelt field", async (command) => {
   const server = new WebSocketServer({ host: "127.0.0.1", port: 0 });
   onTestFinished(() => server.close());
+
   server.on("connection", (viewer) => {
     viewer.send(stateWith({ term: 2, commit_index: 1 }));
     viewer.close(1000);
   });
+
   await once(server, "listening");
   const { port } = server.address() as AddressInfo;
   const { code, out } = await runCommand([command, `ws://127.0.0.1:${port}`]);

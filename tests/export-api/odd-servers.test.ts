@@ -39,6 +39,7 @@ function watchInPage(server: OddServer) {
     override openSocket(address: string, handlers: SocketHandlers, memory?: RelayMemory) {
       const close = super.openSocket(memory?.asksPast ? withPast(address) : address, handlers);
       const { socket } = this;
+
       play(socket.url, {
         accept: () => socket.accept(),
         refuse: () => socket.close(),
@@ -46,14 +47,17 @@ function watchInPage(server: OddServer) {
         close: (code, reason) => socket.close(code, reason),
         after: (ms, call) => this.timer(ms, () => socket.state === "closed" || call()),
       });
+
       return close;
     }
   }
+
   const browser = Object.assign(new Browser(), { answersHttp: !server.answersNoHttp });
   const sink = createFakeSink();
   liveSource(LOOPBACK, browser, { asksPast: true }).open(sink);
   browser.pass(WATCHED_MS);
   const openings = sink.statuses.filter(({ type }) => type === "open").length;
+
   return { outcome: outcomeOf(sink.frames), openings, browser };
 }
 
@@ -61,11 +65,13 @@ function watchInCommand(server: OddServer) {
   const play = playServer(server);
   const clock = createManualClock();
   const alive = new Set<object>();
+
   const connect: ConnectExporter = (url, handlers) => {
     alive.add(handlers);
     const end = (how: Parameters<typeof handlers.onClose>[0]): void => {
       if (alive.delete(handlers)) handlers.onClose(how);
     };
+
     play(url, {
       accept: () => handlers.onOpen(false),
       refuse: (how) => end({ ...brokenEnd(how, how === "403" ? 403 : undefined), hasHungUp: true }),
@@ -73,10 +79,13 @@ function watchInCommand(server: OddServer) {
       close: (code, reason) => end({ ...brokenEnd(reason), code, hasHungUp: true }),
       after: (ms, call) => clock.after(ms, () => alive.has(handlers) && call()),
     });
+
     return () => alive.delete(handlers);
   };
+
   const frames: Received[] = [];
   let openings = 0;
+
   const client = new ReconnectingClient(
     { url: LOOPBACK, asksPast: true, connect, clock, random: () => 0.5 },
     {
@@ -89,6 +98,7 @@ function watchInCommand(server: OddServer) {
       onClose() {},
     },
   );
+
   clock.advance(WATCHED_MS);
   const sockets = alive.size;
   client.close();

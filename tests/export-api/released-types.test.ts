@@ -24,12 +24,14 @@ test.each(Object.entries(PROGRAMS))("a program for %s", { tags: "long" }, (_, pr
   copyFileSync("clients/export-api/messages.d.ts", join(cwd, "messages.d.ts"));
   const imports = 'import type { EventData, Message } from "./messages.js";';
   writeFileSync(join(cwd, "program.ts"), imports + program);
+
   const command = [
     resolve("node_modules/typescript/bin/tsc"),
     "--strict",
     "--noEmit",
     "program.ts",
   ];
+
   const { status, stdout } = spawnSync(process.execPath, command, { cwd, encoding: "utf8" });
   expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
 });

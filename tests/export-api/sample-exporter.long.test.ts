@@ -27,12 +27,14 @@ it("shows a sound cluster in valid messages, until Enter stops a member", async 
 
   const doctor = await runCommand(["doctor", url, "--second-client", "--wait", "30"]);
   expect(doctor.code).toBe(0);
+
   expect(doctor.out.match(/(?<=^noted +fields +)\S.*/gm)).toEqual([
     "No node has `raft.term`.",
     "No node has `raft.commitIndex`.",
     "No node has `raft.lastLogIndex`.",
     "No event has `payload`.",
   ]);
+
   const sound = await runCommand(["status", url]);
   expect([sound.code, sound.out]).toEqual([0, expect.stringContaining("node-1")]);
 
@@ -53,9 +55,11 @@ it("reports a write and a value with the code that the guide adds", async () => 
   onTestFinished(() => viewer.terminate());
   const wire = String((await once(viewer, "message"))[0]);
   expect(schemaErrors([JSON.parse(wire)])).toEqual([]);
+
   const own = {
     raft: { stored: "x = 7", logTerms: "1:1 3:2", lastEntries: [{ label: "x = 7" }] },
     requests: [{ value: "7", answer: "ok", outcome: "committed" }],
   };
+
   expect(decode(wire)).toMatchObject([{ value: { nodes: [own, {}, {}] } }]);
 });

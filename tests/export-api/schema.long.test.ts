@@ -40,8 +40,9 @@ function* mutationsOf(value: unknown): Generator {
   yield* [undefined, null, "", "word", "x".repeat(1_025), -2, 0.5, true, [], {}];
   if (Array.isArray(value)) for (const item of mutationsOf(value[0])) yield [item];
   if (!isObject(value)) return;
-  for (const [name, field] of Object.entries(value))
+  for (const [name, field] of Object.entries(value)) {
     for (const other of mutationsOf(field)) yield { ...value, [name]: other };
+  }
 }
 
 it("has exactly the fields of the types", () => {
@@ -65,11 +66,13 @@ it("rejects whatever the decoder refuses or the commands remark on", () => {
   const wires = FULL.flatMap((message) =>
     Array.from(mutationsOf(message), (each) => JSON.stringify([each])),
   );
+
   const faulty = wires.filter(
     (wire) =>
       decode(wire).some((each) => !each.ok || each.hasLowNumber) ||
       new FieldCheck().add(wire).length > 0,
   );
+
   expect(faulty.length).toBeGreaterThan(1_000);
   expect(faulty.filter((wire) => schemaErrors(JSON.parse(wire)).length === 0)).toEqual([]);
 });
@@ -86,12 +89,15 @@ it("has types that compile those examples in another project, but no misspelt fi
   const sourceOf = (frame: unknown): string =>
     `import type { Frame } from "raftglass";\nexport const frame: Frame = ${JSON.stringify(frame)};`;
   const misspelt = { type: "state", data: { nodes: [{ uuid: "a", raft: { currentTerm: 1 } }] } };
+
   const cwd = await folderOf({
     "good.mts": sourceOf([...EXAMPLES, ...FULL]),
     "bad.mts": sourceOf(misspelt),
   });
-  for (const path of ["package.json", "clients/export-api"])
+  for (const path of ["package.json", "clients/export-api"]) {
     cpSync(path, join(cwd, "node_modules/raftglass", path), { recursive: true });
+  }
+
   const words = "--noEmit --strict --module nodenext --lib es2023 good.mts bad.mts".split(" ");
   const compiler = resolve("node_modules/typescript/bin/tsc");
   const { stdout } = spawnSync(process.execPath, [compiler, ...words], { cwd, encoding: "utf8" });

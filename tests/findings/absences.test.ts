@@ -14,6 +14,7 @@ function cardsAfter(...changes: readonly Change[]): readonly string[] {
     state: uuid === "a" ? "leader" : "follower",
     raft: { term: 1 },
   }));
+
   page.advance(0, encode({ type: "state", nodes }));
   for (let tenth = 1; tenth <= 400; tenth += 1) {
     const [, uuid = "b", state, term = 1] =
@@ -21,6 +22,7 @@ function cardsAfter(...changes: readonly Change[]): readonly string[] {
     const node = state === undefined ? { uuid } : { uuid, state, raft: { term } };
     page.advance(100 * tenth, encode({ type: "nodechange", action: "update", node }));
   }
+
   return shownIn(page).cards.map(({ text }) => text);
 }
 

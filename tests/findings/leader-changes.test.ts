@@ -17,50 +17,62 @@ function watch() {
   let names: readonly string[] = [];
   const send = (message: Message) =>
     recording.add({ type: "frame", at: instant(ts), text: encode({ ...message, ts }) });
+
   const nodes = () =>
     [...states].map(([uuid, { state, term: own, index }]) => ({
       uuid,
       state,
       raft: { term: own, lastLogIndex: index, lastLogTerm: index, commitIndex: index },
     }));
+
   const list = (reach?: readonly Reach[]) =>
     send({ type: "state", nodes: nodes(), origin: { kind: "pfsd", ...(reach && { reach }) } });
+
   const report = (uuid: string, state: string, own = term, index = Math.min(own, term)) => {
     states.set(uuid, { state, term: own, index });
-    for (const node of nodes())
+    for (const node of nodes()) {
       if (node.uuid === uuid) send({ type: "nodechange", action: "update", node });
+    }
   };
+
   const wait = (seconds: number) => {
     for (let second = 0; second < seconds; second++) {
       ts += 1_000;
       for (const node of nodes()) send({ type: "nodechange", action: "update", node });
     }
   };
+
   const create = (...members: string[]) => {
     names = members;
     term = 1;
     states.clear();
-    for (const uuid of names)
+    for (const uuid of names) {
       states.set(uuid, { state: uuid === names[0] ? "leader" : "follower", term, index: 1 });
+    }
     list();
   };
+
   /** `around` tells what happens before and after the win. All is well again afterwards. */
   const change = (around: Story = plain, holdSeconds = 20) => {
     const [first = "", second = "", third = ""] = names;
     const [old, next] = states.get(first)?.state === "leader" ? [first, second] : [second, first];
+
     const win = () => {
       term += 2;
       report(next, "leader");
       if (states.get(third)?.state !== "inactive") report(third, "follower");
     };
+
     around({ old, next, third, term, win, report, wait, list, send });
     report(old, "follower");
     wait(holdSeconds);
   };
+
   const answer = () => {
     const { status, problems } = answerOf(reportOfRecording(recording));
     return { state: status.state, churn: problems.filter(({ kind }) => kind === "churn") };
   };
+
   create("a", "b", "c");
   return { change, wait, create, report, answer };
 }
@@ -173,12 +185,14 @@ it("takes a churn back when its third change is explained", () => {
   const { change, answer } = watch();
   change();
   change();
+
   change(({ old, term, win, wait, report }) => {
     win();
     expect(answer().churn).toHaveLength(1);
     wait(3);
     report(old, "inactive", term);
   });
+
   expect(answer()).toEqual({ state: "healthy", churn: [] });
 });
 

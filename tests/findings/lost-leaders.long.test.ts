@@ -13,6 +13,7 @@ const ALL = ["a", "b", "c", "d", "e"];
 function daemons() {
   const stateIn = (own: string, uuid: string, state: string): string =>
     own === uuid ? `current|${state}` : state;
+
   const lines = ALL.map((own): Line[] => {
     const nodes = ALL.map((uuid) => ({
       uuid,
@@ -20,34 +21,41 @@ function daemons() {
     }));
     return [{ at: 0, messages: [{ type: "state", nodes }] }];
   });
+
   const add = (at: number, own: string, message: Message): void => {
     lines[ALL.indexOf(own)]!.push({ at, messages: [message] });
   };
+
   const report = (at: number, own: string, uuid: string, state: string): void =>
     add(at, own, {
       type: "nodechange",
       action: "update",
       node: { uuid, state: stateIn(own, uuid, state) },
     });
+
   const call = (at: number, source: string, details: string, reached: readonly string[]): void => {
     for (const target of ALL.filter((uuid) => uuid !== source)) {
       const request: Message = { type: "event", source, target, details };
       add(at, source, request);
       if (!reached.includes(target)) continue;
+
       const reply: Message = {
         type: "event",
         source: target,
         target: source,
         details: `${details}-result`,
       };
+
       add(at + 1, target, request);
       add(at + 2, target, reply);
       add(at + 3, source, reply);
     }
   };
+
   const beat = (from: number, until: number, leader: string, reached: readonly string[]): void => {
     for (let at = from + 10; at < until; at += 300) call(at, leader, "append-entries", reached);
   };
+
   const elect = (at: number, old: string, winner: string, voters: readonly string[]): void => {
     report(at, winner, winner, "candidate");
     call(at, winner, "request-vote", voters);
@@ -56,6 +64,7 @@ function daemons() {
       report(at + 8, own, winner, "leader");
     }
   };
+
   const streams = (): Line[][] => lines.map((each) => each.toSorted((x, y) => x.at - y.at));
   return { report, call, beat, elect, streams };
 }
@@ -75,6 +84,7 @@ function cutOff(cutAt: number, downAt: number, wonAt: number): Line[][] {
   report(28_000, "a", "b", "follower");
   report(28_000, "a", "a", "candidate");
   for (let at = 28_000; at <= 44_000; at += 4_000) call(at, "a", "request-vote", []);
+
   return streams();
 }
 
@@ -124,6 +134,7 @@ it("a follower that can't see why leaders change doesn't rule out crashes and cu
       ALL.filter((uuid) => uuid !== old),
     );
   }
+
   const { problems } = verdictAt(entriesOf(streams()[4]!, undefined))!;
   expect(problems.find(({ kind }) => kind === "churn")?.sentence).toContain(
     "only if a crash, a cut or a handover was seen",

@@ -14,6 +14,7 @@ function watch() {
   const recording = new RecordingHistory();
   const send = (at: number, message: Message) =>
     recording.add({ type: "frame", at: instant(at), text: encode(message) });
+
   return {
     state: (at: number, states: string, origin: Partial<Origin> = {}) => {
       const nodes = states
@@ -22,11 +23,12 @@ function watch() {
       send(at, { type: "state", nodes, origin: { kind: "pfsd", exporters: [], ...origin } });
     },
     beat: (from: number, until: number, leader: string, followers: string) => {
-      for (let at = from; at <= until; at += 500)
+      for (let at = from; at <= until; at += 500) {
         for (const uuid of followers) {
           send(at, { type: "event", source: leader, target: uuid, details: "heartbeat" });
           send(at, { type: "event", source: uuid, target: leader, details: "heartbeat-reply" });
         }
+      }
     },
     answer: () => answerOf(reportOfRecording(recording)),
   };
@@ -100,10 +102,14 @@ it("a partition that a wider one replaces may have lasted longer, and one that h
   const two = [view("a", "ab", "c"), view("c", "c", "ab")];
   const three = [view("a", "a", "bc"), view("b", "b", "ac"), view("c", "c", "ab")];
   state(0, CALM, { abridged: true });
-  for (let at = 5_000; at < 30_000; at += 1_000)
+
+  for (let at = 5_000; at < 30_000; at += 1_000) {
     state(at, CALM, { abridged: true, reach: at < 20_000 ? two : three });
+  }
+
   state(30_000, CALM, { abridged: true });
   const partitions = answer().problems.filter(({ sides }) => sides);
+
   expect(partitions.map(({ sentence }) => sentence)).toEqual([
     "c was cut off from a and b from 5.0 s or earlier to 20.0 s or later.",
     expect.stringMatching(/split into 3 sides .* to 30\.0 s or earlier\.$/),

@@ -10,6 +10,7 @@ function watch(own: string) {
     addr: `${name}:7000`,
     ...(name === "a" && { state: own }),
   }));
+
   page.send("state", { nodes });
 
   const beat = (answering: string): void => {
@@ -19,6 +20,7 @@ function watch(own: string) {
       page.pass(1_000);
     }
   };
+
   return { ...page, beat };
 }
 

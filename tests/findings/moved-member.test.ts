@@ -14,14 +14,17 @@ function watch(origin: Origin | undefined) {
   const send = (message: Message): void => advance(now, encode(message));
   const event = (source: string, target: string, details: string): void =>
     send({ type: "event", source, target, details, payload: { term: 1 } });
+
   const nodeOf = (uuid: string, state: string, port = 7000) => ({
     uuid,
     state,
     addr: `${uuid}.lan:${port}`,
     ...(state !== "inactive" && { raft: { term: 1 } }),
   });
+
   const report = (state: string, port: number): void =>
     send({ type: "nodechange", action: "update", node: nodeOf("c", state, port) });
+
   const run = (seconds: number, answering: readonly string[]): void => {
     for (let second = 0; second < seconds; second++) {
       now += 1_000;
@@ -29,12 +32,14 @@ function watch(origin: Origin | undefined) {
       for (const uuid of answering) event(uuid, "a", "heartbeat-reply");
     }
   };
+
   const restart = (port: number): void => {
     report("inactive", 7000);
     run(3, ["b"]);
     report("inactive", port);
     report("follower", port);
   };
+
   const problem = () => allProblems({ session: live }).find(({ until }) => until === undefined);
 
   const nodes = [nodeOf("a", "leader"), nodeOf("b", "follower"), nodeOf("c", "follower")];

@@ -82,8 +82,10 @@ it("tells a real cut link once, if its follower is named first", { tags: "long" 
   const opensAt = 30_000;
   const { past, frames } = mergeRun("one-link", { hosts: [1, 3, 5, 2, 4], opensAt, asksAll: true });
   const recording = new RecordingHistory();
-  for (const { at, wire } of [...(past?.frames ?? []), ...frames])
+  for (const { at, wire } of [...(past?.frames ?? []), ...frames]) {
     if (at < opensAt + 3_000) recording.add({ type: "frame", at, text: wire });
+  }
+
   const { problems } = answerOf(reportOfRecording(recording));
   expect(problems.map(({ from, until }) => [from < 10_000, until])).toEqual([[true, undefined]]);
   expect(problems[0]?.sentence).toContain("host-1 hasn't answered the leader, host-5");
@@ -98,20 +100,24 @@ it.each([
   const raft = { term: 1 };
   const nodes = all.map((uuid) => ({ uuid, state: uuid === "a" ? "leader" : "follower", raft }));
   let at = 0;
+
   const hold = (apart: string[], forSeconds: number): void => {
     const rest = all.filter((uuid) => !apart.includes(uuid));
     const reach: Reach[] = [
       { from: "a", hears: rest, misses: apart },
       { from: "e", hears: apart, misses: rest },
     ];
+
     const origin = { exporters: [], abridged: true as const, ...(apart.length > 0 && { reach }) };
-    for (const end = at + 1_000 * forSeconds; at < end; at += 500)
+    for (const end = at + 1_000 * forSeconds; at < end; at += 500) {
       recording.add({
         type: "frame",
         at: instant(at),
         text: encode({ type: "state", nodes, origin }),
       });
+    }
   };
+
   hold(["e"], 20);
   hold(["d", "e"], seconds);
   hold([], 2);

@@ -70,6 +70,7 @@ it("takes back health and tolerance for a split that no problem tells yet", () =
     { members: ["a", "b"], voters: 2, standing: "majority" },
     { members: ["c"], voters: 1, standing: "minority" },
   ] as const;
+
   const split = {
     sides,
     voters: 3,
@@ -77,6 +78,7 @@ it("takes back health and tolerance for a split that no problem tells yet", () =
     since: instant(0),
     beganUnseen: false,
   } as const;
+
   expect(situationOf(cluster)).toMatchObject({ state: "healthy", spare: 1 });
   expect(situationOf(cluster, { split })).toMatchObject({ state: "degraded", spare: undefined });
 });

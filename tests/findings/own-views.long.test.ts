@@ -56,14 +56,17 @@ function watch(seconds: number, round: (second: number) => readonly string[], cu
     uuid,
     state: `${uuid === current ? "current|" : ""}${uuid === "a" ? "leader" : "follower"}`,
   }));
+
   const eventOf = (text: string): Message => {
     const [source = "", target = "", details = ""] = text.split(/[> ]/);
     return { type: "event", source, target, details };
   };
+
   const lines = Array.from({ length: seconds }, (_, second) => ({
     at: 1_000 * second + 1,
     messages: round(second).map(eventOf),
   }));
+
   return verdictsOf(
     entriesOf([{ at: 0, messages: [{ type: "state", nodes }] }, ...lines], undefined),
   );
@@ -78,8 +81,9 @@ describe("mocks", () => {
     ["replies", [...BEATS, "b>a ack", "c>a ack"], "a"],
     ["a central exporter", BEATS, "b"],
   ])("are taken at their word: %s", (_, events, current) => {
-    for (const { sentence } of watch(30, () => events, current))
+    for (const { sentence } of watch(30, () => events, current)) {
       expect(sentence).toMatch(/^Healthy: .* 3 of 3 voters up/);
+    }
   });
 
   it("count all voters that have just answered a rare call", () => {
@@ -114,25 +118,32 @@ it.each([
     action: "update",
     node: { uuid, state },
   });
+
   const streams = uuids.map((own) => {
     const stateOf = (uuid: string) =>
       `${uuid === own ? "current|" : ""}${uuid === "a" ? "leader" : "follower"}`;
+
     const lines: Line[] = [
       {
         at: 0,
         messages: [{ type: "state", nodes: uuids.map((uuid) => ({ uuid, state: stateOf(uuid) })) }],
       },
     ];
-    if (own === "d" || last.action === "delete")
+    if (own === "d" || last.action === "delete") {
       lines.push({ at: 2_000, messages: [{ type: "nodechange", ...last }] });
-    if (own === "b")
+    }
+
+    if (own === "b") {
       lines.push({
         at: 8_000,
         messages: [change("b", "current|candidate"), change("a", "follower")],
       });
+    }
+
     if (own !== "d") lines.push({ at: 15_000, messages: [change("c", stateOf("c"))] });
     return lines;
   });
+
   const { leaders } = verdictAt(entriesOf(merged(streams), undefined))!.report;
   expect(leaders).toMatchObject([{ name: "a", until: undefined }]);
 });
@@ -145,6 +156,7 @@ it("a follower's `inactive` is told as its word, and is no lost majority", () =>
     d: "inactive",
     e: "inactive",
   };
+
   const nodes = Object.entries(states).map(([uuid, state]) => ({ uuid, state }));
   const beat: Message = { type: "event", source: "a", target: "b", details: "MsgHeartbeat" };
   const beats = Array.from({ length: 14 }, (_, n) => ({ at: 500 * n + 1, messages: [beat] }));

@@ -40,6 +40,7 @@ function watch(setup: Setup = {}) {
     recording.add({ type: "frame", at: instant(at), text: encode({ ...message, ts: tsOf(at) }) });
   const report = (uuid: string, state: string, raft?: RaftFacts) =>
     send({ type: "nodechange", action: "update", node: { uuid, state, ...(raft && { raft }) } });
+
   /** A call of `a`, and its reply if one is given. */
   const call = (target: string, details: string, said: JsonObject = {}, reply?: JsonObject) => {
     ids += 1;
@@ -49,11 +50,13 @@ function watch(setup: Setup = {}) {
     const back = { id: `${id}-reply`, source: target, target: "a", details: `${details}-reply` };
     send({ type: "event", ...back, payload: { term: 1, ...reply } });
   };
+
   const nodes = Object.entries({ a: "leader", ...others }).map(([uuid, state]) => ({
     uuid,
     state,
     ...(first && state !== "running" && { raft: first }),
   }));
+
   send({ type: "state", nodes, ...(origin && { origin }) });
   const run = (
     seconds: number,
@@ -70,11 +73,13 @@ function watch(setup: Setup = {}) {
     const told = problems.map(({ sentence }) => sentence).join(" ");
     return { ...status, notes, problems, lasting, told };
   };
+
   /** `a` and `b` have committed up to that index. */
   const commit = (index: number) => {
     report("a", "leader", log(index));
     report("b", "follower", log(index));
   };
+
   return { send, report, call, run, commit };
 }
 
@@ -127,10 +132,12 @@ describe("a member that lacks entries", () => {
       const written = (second: number) =>
         Math.round(10_000 + 100 * second + 318 * Math.sin(second / 6.4));
       const { run, report, commit } = watch({ raft: log(written(-late)) });
+
       const { problems, lasting } = run(120, (second) => {
         commit(written(second));
         report("c", "follower", log(written(second - late)));
       });
+
       expect(problems).toHaveLength(1);
       expect(lasting).toEqual(["behind"]);
     },
@@ -213,16 +220,19 @@ describe("a member that has committed more than the leader holds", () => {
   it("is a problem after a partial restore, until it starts over too", () => {
     const { run, report } = watch({ raft: log(100) });
     run(3);
+
     const restored = () => {
       report("a", "leader", log(51, 2));
       report("b", "follower", log(51, 2));
       report("c", "follower", { ...log(100), term: 2 });
     };
+
     expect(run(20, restored).sentence).toContain("c has committed entries that the leader lacks");
     expect(run(1, restored)).toMatchObject({
       problems: { length: 1 },
       notes: [expect.stringContaining("At 4.0 s the leader's reports lacked entry 100")],
     });
+
     report("c", "follower", log(51, 2));
     expect(run(1).state).toBe("healthy");
   });
@@ -233,10 +243,12 @@ describe("a member that has committed more than the leader holds", () => {
     expect(run(9)).toMatchObject({ state: "unknown", problems: [] });
     commit(9);
     expect(run(1)).toMatchObject({ state: "healthy", problems: [] });
+
     const { problems } = run(20, (second) => {
       report("c", "follower", log(12 + second));
       commit(9 + second);
     });
+
     expect(problems).toEqual([]);
   });
 });
@@ -256,6 +268,7 @@ describe("a member that has come back", () => {
         "Health not confirmed: a leads, but c lacks 499 entries, and the leader has yet to " +
         "resume sending them.",
     });
+
     call("c", "append-entries", { prevLogIndex: 1, entryCount: 499 }, { success: true });
     report("c", "follower", log(500));
     expect(run(1)).toMatchObject({ state: "healthy", problems: [{ kind: "unreachable" }] });
@@ -524,16 +537,19 @@ describe("a later term", () => {
 it("takes no success of pfsd for proof while refusals keep withdrawing it", () => {
   const { run, call, report, commit } = watch({ origin: { kind: "pfsd", exporters: [] } });
   commit(2);
+
   const fail = (): void => {
     report("c", "follower", log(1));
     call("c", "heartbeat", { prevLogIndex: 2 }, { success: false, nextIndex: 2 });
     call("c", "append-entries", { prevLogIndex: 1, entryCount: 1 }, { success: true });
   };
+
   expect(run(30, fail, ["b"]).lasting).toEqual(["behind"]);
   const store = (): void => {
     report("c", "follower", log(2));
     call("c", "heartbeat", { prevLogIndex: 2 }, { success: true });
   };
+
   expect(run(10, store, ["b"]).lasting).toEqual([]);
 });
 
@@ -561,6 +577,7 @@ describe("the demo's real etcd", () => {
       run(2);
       return JSON.stringify(run(20, stall, ["b", "c"]).problems);
     };
+
     expect(problemsOf("myraft")).toContain("cut off");
     expect(problemsOf(origin.kind)).toContain("the disk of d");
     expect(problemsOf(origin.kind)).not.toMatch(/cut off|firewall|can't reach/);

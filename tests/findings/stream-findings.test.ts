@@ -31,11 +31,13 @@ function watch(origin?: Origin, slowdown = 1) {
     send({ type: "event", source, target, details, payload: { term: 1 } });
   const report = (uuid: string, state: string, raft?: RaftFacts) =>
     send({ type: "nodechange", action: "update", node: { uuid, state, ...(raft && { raft }) } });
+
   const nodes = ["a", "b", "c"].map((uuid) => ({
     uuid,
     state: uuid === "a" ? "leader" : "follower",
     raft: log(1),
   }));
+
   send({ type: "state", nodes, ...(origin && { origin }) });
   const run = (seconds: number, answering = ["b", "c"], each?: (second: number) => void) => {
     for (let second = 0; second < seconds; second++) {
@@ -46,9 +48,11 @@ function watch(origin?: Origin, slowdown = 1) {
         event(uuid, "a", "heartbeat-reply");
       }
     }
+
     const { status, problems, notes } = answerOf(reportOfRecording(recording));
     return { ...status, notes, kinds: problems.map(({ kind }) => kind) };
   };
+
   return { event, report, run };
 }
 
@@ -130,5 +134,6 @@ it.each([
     run(20, []);
     report(old, "follower", { term });
   }
+
   expect(run(0).kinds.includes("churn")).toBe(isChurn);
 });

@@ -48,6 +48,7 @@ const KEEP_ALIVE: Message = { type: "nodechange", action: "update", node: { uuid
 function told(...steps: Step[]) {
   const page = fakePage();
   let at = 0;
+
   const frames = steps
     .flatMap((step) =>
       typeof step === "number" ? Array.from({ length: 2 * step }, () => KEEP_ALIVE) : [step],
@@ -59,6 +60,7 @@ function told(...steps: Step[]) {
   for (const frame of frames) page.advance(frame.at, frame.text);
   const { cluster } = page.store.getState();
   const { report, answer } = verdictAt(frames)!;
+
   return {
     ...shownIn(page),
     labels: [...cluster.nodes.values()].map((node) => nodeStatusText(node, cluster, false)),
@@ -137,6 +139,7 @@ describe("a split between c and the others", () => {
     { from: "a", hears: ["a", "b"], misses: ["c"] },
     { from: "c", hears: ["c"], misses: ["a", "b"] },
   ];
+
   const roles = ["current|leader", "follower", "candidate"];
   const witnesses = { own: all, heard: all };
   const whole = state({ witnesses }, ...roles);
@@ -167,8 +170,9 @@ describe("a split between c and the others", () => {
 it("claims no lack of a majority for the time in which the exporter was away", () => {
   const text = encode(state(PFSD, "current|leader", "unreachable", "unreachable"));
   const history = new RecordingHistory();
-  for (const second of [...beats(0, 20), ...beats(80, 90)])
+  for (const second of [...beats(0, 20), ...beats(80, 90)]) {
     history.add({ type: "frame", at: instant(1_000 * second), text });
+  }
   expect(history.findings.detectors.minorityViews.findings).toMatchObject([
     { until: 20_000 },
     { from: 80_000 },

@@ -9,13 +9,16 @@ const inTerm = (term: number, more = {}) => ({ raft: { term, ...more } });
 function cluster(states: readonly string[], hasTerms = true) {
   const ofNode = (term: number) => (hasTerms ? inTerm(term) : {});
   const all = plainExporter(states, ofNode(1));
+
   const stand = (node: string, term: number, voters: string, granting = ""): void => {
     const facts = hasTerms ? { payload: { term } } : {};
     all.change("update", node, "candidate", ofNode(term));
     all.ask(node, voters, facts);
-    for (const voter of voters)
+    for (const voter of voters) {
       all.event(voter, node, granting.includes(voter) ? "vote-granted" : "vote-refused", facts);
+    }
   };
+
   return {
     ...all,
     stand,
@@ -61,10 +64,12 @@ describe.each([true, false])("with terms: %s", (hasTerms) => {
   ])("counts for a candidate that doesn't reach a newcomer, if %s", (_, calls, text) => {
     const { change, event, stand, pass, tallies } = cluster(["leader", "", "", ""], hasTerms);
     change("add", "e");
+
     for (let beat = 0; beat < 3; beat += 1) {
       for (const [source = "", target = ""] of calls) event(source, target, "heartbeat");
       pass(1_000);
     }
+
     pass(10_000);
     stand("b", 2, "cd", "c");
     pass(500);
@@ -129,10 +134,12 @@ it("says that too few voters were in reach, although more rounds failed for anot
   const { become, stand, pass, folded } = cluster(["leader", "", "", "", ""]);
   for (const node of "de") become(node, "unreachable", 1);
   become("a", "inactive", 1);
+
   for (let term = 2; term < 9; term += 1) {
     stand("b", term, term < 5 ? "c" : "cd");
     pass(1_000);
   }
+
   stand("b", 9, "cd", "cd");
   become("b", "leader", 9);
   pass(1_500);

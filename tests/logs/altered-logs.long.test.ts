@@ -186,6 +186,7 @@ it("TiKV's old lines are its own, with their regions", () => {
       tikv("[region 8] 9 received MsgRequestVoteResponse from 10 at term 7"),
     ],
   });
+
   expect([systems, unreadCount]).toEqual([["TiKV"], 0]);
   expect(facts.at(-1)).toMatchObject({
     group: "region 8",

@@ -75,11 +75,13 @@ function damaged(bytes: Uint8Array, below: (count: number) => number): Uint8Arra
   const at = [below(bytes.length), below(40), bytes.length - 1 - below(70)][below(3)]!;
   const length = 1 + below(2) * below(20);
   const other = Uint8Array.from({ length }, () => [0, 255, below(256), below(256)][below(4)]!);
+
   const [added, removed] = [
     [length, length],
     [length, 0],
     [0, length],
   ][below(3)]!;
+
   return Buffer.concat([
     bytes.subarray(0, at),
     other.subarray(0, added),
@@ -97,18 +99,23 @@ it.each(PACKED)(
         const below = (count: number): number => Math.floor(chance() * count);
         let bytes = packed;
         for (let left = below(3); left >= 0; left -= 1) bytes = damaged(bytes, below);
+
         const {
           type,
           texts = {},
           notes,
         } = await readInputs(fileOf("packed", bytes, 50 + below(5_000)));
         if (type === "refused" || notes.length > 0) return;
+
         const text = Object.values(texts).join("");
         // Without a checksum, only the lines that the damage has touched may differ.
         const isChecked = !/Docker|tar/.test(how) && isArchive(bytes);
         const lost = TEXT.split("\n").filter((line) => !text.includes(line));
-        if (isChecked) expect(text).toBe(TEXT);
-        else expect(lost.length).toBeLessThanOrEqual(9);
+        if (isChecked) {
+          expect(text).toBe(TEXT);
+        } else {
+          expect(lost.length).toBeLessThanOrEqual(9);
+        }
       }),
       { numRuns: RUNS },
     );
@@ -122,6 +129,7 @@ it("a support archive is read with the xz in it, and other files are counted", a
     "s/sos/c.log": TEXT,
     [`s/sos/var/${"long".repeat(30)}/a.log.xz`]: TEXT,
   });
+
   expect(notes).toEqual([
     expect.stringMatching(/^s\/sos\/old.log.bz2 was skipped. This is compressed with bzip2/),
     "2 archived files were skipped as binary, empty or links, such as s/sos/data.",
@@ -146,10 +154,12 @@ describe("beyond the bytes that may grow freely", () => {
   const lengthOf = async (packed: Uint8Array): Promise<number> => {
     let length = 0;
     const limits = { ...UNPACK_LIMITS, freeBytes: 100_000 };
-    for await (const { content } of unpack(fileOf("a", packed), () => {}, limits))
+    for await (const { content } of unpack(fileOf("a", packed), () => {}, limits)) {
       for await (const piece of content.pieces()) length += piece.length;
+    }
     return length;
   };
+
   const repeating = Buffer.alloc(4_000_000, "no leader\n");
 
   it("a line that repeats is read", async () => {

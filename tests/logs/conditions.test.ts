@@ -65,6 +65,7 @@ it.each<[RegExp, ...string[]]>([
   ],
 ])("says %s, also behind blank lines", (sentence, ...said) => {
   const lines = said.map((line, index) => at(index / 2, line));
-  for (const blanks of ["", "\n".repeat(200)])
+  for (const blanks of ["", "\n".repeat(200)]) {
     expect(problemsIn({ "x.log": [blanks, ...lines] })[0]?.sentence).toMatch(sentence);
+  }
 });

@@ -128,10 +128,12 @@ test("a leader that is missed before the first election is named", () => {
 test("a member that is listed a moment later is a member", () => {
   const zap = (msg: string, fields = {}) =>
     JSON.stringify({ level: "warn", ts: "2026-03-10T09:00:00.000Z", msg, ...fields });
+
   const unknown = zap("failed to find remote peer in cluster", {
     "local-member-id": A,
     "remote-peer-id-from": B,
   });
+
   const listed = zap(`${A} switched to configuration voters=(${BigInt(`0x${B}`)})`);
   const lasting = (...lines: string[]) => answerTo(...lines).problems.filter((each) => !each.until);
   expect(lasting(listed, unknown)).toHaveLength(1);

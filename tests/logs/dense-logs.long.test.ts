@@ -32,6 +32,7 @@ test("a handover cites none of those that follow it", () => {
       ];
     }),
   );
+
   const { cause, evidence = [] } = historyOf(read(...logs)).elections[1] ?? {};
   expect(cause).toBe("transfer");
   expect(evidence.map(({ line }) => line)).toEqual([3, 5]);
@@ -68,6 +69,7 @@ test.each([20, 2_000])("%i elections without votes show a clock that is ahead", 
       ];
     }).flat(),
   );
+
   const { clocks } = historyOf(read(...logs));
   expect([...clocks.values()].map(({ offsetMs }) => offsetMs)).toEqual([0, 7_000]);
 });

@@ -61,6 +61,7 @@ test("a boot that fails long after it began is no restart, and each failure coun
     wins(165),
     wins(300),
   ];
+
   expect(restartsIn(lines)).toEqual([80, 160]);
   expect(answerTo(...lines).problems).toMatchObject([{ kind: "crash", count: 2 }]);
 });

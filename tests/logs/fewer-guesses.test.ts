@@ -80,6 +80,7 @@ test.each([3, 23])(
         stands(48, host),
       ],
     };
+
     expect(lastingIn(logs)).toEqual(["s3 was removed"]);
   },
 );

@@ -33,6 +33,7 @@ function damaged(text: string, chance: () => number): string {
     const inserted = [piece, piece, copied, ""][below(4)];
     result = result.slice(0, at) + inserted + result.slice(at + below(2) * below(200));
   }
+
   return result;
 }
 
@@ -44,6 +45,7 @@ it("damaged logs in any form are read to their end", { timeout: 60_000 + 300 * R
       const alter = [afterFmt, afterSort, inJoinedRecords, inRsyslogDebug][
         Math.floor(chance() * 15)
       ];
+
       const files = alter
         ? Object.entries(alter(logs)).map(([name, lines]) => [name, lines.join("\n")] as const)
         : Object.entries(
@@ -56,6 +58,7 @@ it("damaged logs in any form are read to their end", { timeout: 60_000 + 300 * R
         for (let at = 0; at < bytes.length; at += size) file.add(bytes.subarray(at, at + size));
         file.end();
       }
+
       reader.takeUndated();
       const { facts, lines } = reader.result;
       const isSound = ({ time, line }: (typeof facts)[number]) =>

@@ -36,8 +36,9 @@ test.each([
   (text: string) => ({ data: [{ text }] }),
 ])("one line without a time under each key: %#", (shape) => {
   const json = { db1: shape(bare(2)), db2: shape(bare(3)) };
-  for (const indent of [0, 2])
+  for (const indent of [0, 2]) {
     expect(winsIn(JSON.stringify(json, undefined, indent))).toEqual(["db1 2", "db2 3"]);
+  }
 });
 
 test.each(
@@ -212,11 +213,13 @@ test("a notebook has Weaviate's lines of two builds, up to its shutdown", () => 
     "entering leader state",
     "shutting down raft sub-system ...",
   ];
+
   const text = [...said, ...said].map((msg, at) => {
     const time = `2026-01-05T10:0${at}:00Z`;
     const build_image_tag = at < 3 ? "HEAD" : "main";
     return `${JSON.stringify({ build_image_tag, level: "info", msg, servers, time })}\n`;
   });
+
   const { members, leaders } = historyOfLines({ x: [JSON.stringify({ outputs: [{ text }] })] });
   expect(members).toHaveLength(1);
   expect(leaders.map(({ from, until = 0 }) => until - from)).toEqual([60_000, 60_000]);

@@ -85,11 +85,13 @@ describe("a fatal line", () => {
     second,
     "ERROR Exiting Kafka due to fatal exception during startup. (kafka.Kafka$)",
   ];
+
   const stops = (second: number): readonly Line[] => [
     raft(second, "Beginning graceful shutdown"),
     becomes(second + 3, "CandidateState(localId=1, epoch=6)"),
     raft(second + 5, "Graceful shutdown timed out after 5000ms"),
   ];
+
   const causesIn = (lines: readonly Line[]): readonly string[] =>
     problemsIn(lines).flatMap(({ kind, sentence }) => (kind === "no-majority" ? [] : sentence));
 

@@ -43,11 +43,13 @@ test.each([
     zap(`${A} received MsgVoteResp from ${B} at term 2`),
     zap(`${A} became leader at term 2`),
   ].map((line) => line.replace("§", "00"));
+
   const error = "tls: first record does not look like a TLS handshake";
   const line = zap("rejected connection on peer endpoint", {
     "remote-addr": `${host}:51884`,
     error,
   });
+
   expect(answerTo(...start, ...repeated(line)).problems.map(({ kind }) => kind)).toEqual(kinds);
 });
 
@@ -65,6 +67,7 @@ test.each([
     confidence: "proven",
     evidence: [],
   } as const;
+
   const found = names.split(" ").map((name) => ({ ...full, members: [name] }));
   expect(withQuotaEffects(found, size)[0]?.effect).toBe(expected);
 });

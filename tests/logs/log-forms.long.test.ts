@@ -114,8 +114,9 @@ describe("the story is the same", () => {
     (host: string) => `${host}/var/log/raft.log`,
   ])("in files of the same name (%#)", (name) => {
     const unnamed = changeLines(ETCD, (line) => (line.includes("an etcd server") ? [] : line));
-    for (const logs of [ETCD, unnamed, CONSUL, sampleLogs("consul-json")])
+    for (const logs of [ETCD, unnamed, CONSUL, sampleLogs("consul-json")]) {
       expect(storyOf(renamed(logs, name))).toEqual(storyOf(logs));
+    }
   });
 
   it("in a journal that began in the year before", () => {
@@ -162,6 +163,7 @@ describe("the story is the same", () => {
           ? []
           : line.replaceAll(/(?<=[a-c]\d)0{12}/g, "111111111111").replaceAll('"etcd-', '"events-'),
     );
+
     const all = { ...ETCD, ...events, ...CONSUL };
     expect(historyOfLines(all).groups).toHaveLength(3);
     expect(storyOf(all, "etcd of etcd-a")).toEqual(storyOf(ETCD));
@@ -187,6 +189,7 @@ it.each([
   const enters = (second: number, node: number, role: string, term = 0) =>
     say(second, `Node at 10.0.0.${node}:8300 [${role}] entering ${role} state`) +
     (hasTerms && term > 0 ? ` in term ${term}` : "");
+
   const { leaders, elections } = historyOfLines({
     "a.log": [
       enters(1, 1, "Candidate", 2),
@@ -196,6 +199,7 @@ it.each([
     ],
     "b.log": [enters(8, 2, "Candidate", 3), enters(8, 2, "Leader")],
   });
+
   expect(leaders.map(({ term }) => term)).toEqual(hasTerms ? [2, 3] : [undefined, undefined]);
   expect(elections[1]).toMatchObject({
     cause: "lost-majority",
@@ -281,6 +285,7 @@ it("the leader's log alone tells of a member that came back with a higher term",
       etcdLine("04.000", `${A} became candidate at term 11`),
     ],
   });
+
   expect(elections).toMatchObject([{ term: 11, cause: "returned", culprit: C }]);
 });
 

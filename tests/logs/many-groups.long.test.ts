@@ -60,6 +60,7 @@ describe("sixty streams of which one server led twenty", () => {
     expect(problems[0]?.sentence).toMatch(/All 20 streams it led had a new leader within 9 s\.$/);
     const text = textOf(logs);
     expect(text).toMatch(/^Healthy: all 60 streams have a leader\./);
+
     expect(text).toContain(
       [
         "Streams led:                before  after  last sign of life",
@@ -68,6 +69,7 @@ describe("sixty streams of which one server led twenty", () => {
         "  cedar  metadata follower      20      0  02:18:14",
       ].join("\n"),
     );
+
     expect(text).toContain("20 of 60 streams elected a new leader, until 02:18:03: ash took 13");
   });
 
@@ -92,15 +94,18 @@ describe("streams with two replicas, when a server is killed", () => {
       ...Object.fromEntries([0, 1, 2, 3, 4, 5].map((each) => [`AUDIT${each}`, "none"])),
       ONE0: "n1",
     });
+
     const { status, problems } = answerFor(until(ONE_DOWN));
     expect(status.state).toBe("no-leader");
     expect(status.sentence).toMatch(
       /^6 of 24 streams and consumers have had no leader since 11:03/,
     );
+
     expect(problems).toMatchObject([
       { kind: "unreachable", members: ["n3"] },
       { kind: "no-majority", count: 6, evidence: [{ file: "n1.log.gz", line: 73 }, {}] },
     ]);
+
     expect(problems[0]?.sentence).toContain("it led, 3 had a new leader within 8 s.");
     expect(problems[1]?.sentence).toContain('no majority without n3: "$G > AUDIT3", ');
     const { next = { check: "" } } = problems[1] ?? {};
@@ -212,12 +217,15 @@ describe("RabbitMQ", () => {
   it("does not trust the leaders on the last of three nodes", () => {
     const line = (time: string, text: string): string =>
       `2026-12-23 ${time}.000000+00:00 [info] <0.61.0> ${text}`;
+
     const more: LogLines = {
       "r1@localhost.log": [line("01:52:30", "SIGTERM received - shutting down")],
       "r2@localhost.log": [line("01:53:31", "closing AMQP connection")],
     };
+
     const { status, problems } = answerFor(followedBy(until("01:52:15", logs), more));
     expect(problems.map(({ title }) => title)).toContain("Probably no majority");
+
     expect(status).toMatchObject({
       state: "no-leader",
       sentence:
@@ -239,6 +247,7 @@ describe("TiKV, which logs no lost connections", () => {
         `[2026/01/05 10:00:${second}.000 +00:00] [INFO] [raft.rs:1] ["became ${words}"] ` +
         `[raft_id=${10 * region + store}] [region_id=${region}]`,
     );
+
   const logs = {
     "a.log": lines(1, 10, "leader at term 1"),
     "b.log": [
@@ -270,11 +279,13 @@ it("a deposed leader that wakes up speaks only of its own reign, unless it goes 
     line(time, `[INF] JetStream cluster new stream leader for '$G > ${name}'`);
   const stalled = (time: string) =>
     line(time, "[WRN] JetStream cluster stream '$G > A' has NO quorum, stalled");
+
   const logs = {
     "n1.log": [won("00:00", "A"), stalled("02:00")],
     "n2.log": [won("01:00", "A")],
     "n3.log": [won("00:00", "B")],
   };
+
   expect(leadersOf(logs)).toEqual({ A: "n2", B: "n3" });
   expect(leadersOf(followedBy(logs, { "n1.log": [stalled("02:20")] }))["A"]).not.toBe("n2");
 });

@@ -36,8 +36,9 @@ it.each([
   // Repeated lines take a shortcut.
   const withName = (name: string) => parsed(Array(4).fill(line.replaceAll("§", name)));
   expect(withName("orders")).toContain("orders");
-  for (const name of ["password", "token", "secret", "auth", "api_key", "cookie"])
+  for (const name of ["password", "token", "secret", "auth", "api_key", "cookie"]) {
     expect(withName(name)).toBe(withName("orders").replaceAll("orders", name));
+  }
 });
 
 it("names the leader of a queue called reset_password", () => {
@@ -64,6 +65,7 @@ it(
     const samples = [...SYSTEMS.flatMap(({ signs = [] }) => signs), ...ANY_SYSTEM].map(
       ({ sample: [, line] }) => line,
     );
+
     const property = fc.property(
       fc.constantFrom(...samples),
       fc.constantFrom(...PRINTED_SECRETS),
@@ -79,6 +81,7 @@ it(
         expect(parsed(lines) + quotes.join()).not.toContain("zQ");
       },
     );
+
     fc.assert(property, { numRuns: shortOrLong(150, 5_000) });
   },
 );

@@ -40,10 +40,12 @@ it("keeps a problem in the status that only a shutdown has ended", () => {
       'failed to send snapshot to: peer="{Voter elm elm:7000}" error="failed to open snapshot"',
     ),
   );
+
   const logs = readLines({
     "ash.log": [...wins(10, "ash", 2), ...failures, signal],
     "elm.log": [enters(10, "elm", "follower"), signal],
   });
+
   const answer = answerOf(reportOfLogs(wholeHistoryOf(logs), logs));
   expect(shortAnswerOf(answer, false).others).toMatch(/Earlier: .*snapshot/);
 });

@@ -83,6 +83,7 @@ test.each([4, 20])("a gap after %i failed elections ends no outage", (length) =>
       etcd(900, "became leader at term 600"),
     ],
   });
+
   expect(text).toContain("m1 probably had no contact with a majority.");
   expect(text).toMatch(/tried to get elected .*, until 09:01:\d\d or later/);
   expect(text).not.toMatch(/majority from \S+ to 09:01:\d\d(?! or later)/);
@@ -145,6 +146,7 @@ test.each([1, 2])("the term of a member that was added again deposes, and kv-%i 
       raft(50, enters("Candidate", hostOf(3), "term=4")),
     ],
   };
+
   logs[`kv-${id}.log`]!.push(...wins(62, hostOf(id), 5));
   expect(textOf(logs)).toContain("kv-1 stepped down because kv-3 had a newer term");
 });
@@ -161,6 +163,7 @@ test.each([
       msg,
       ...more,
     });
+
   const text = textOf({
     "m1.log": [
       etcd(0, "73bd3e16f303c19e became leader at term 2"),
@@ -171,6 +174,7 @@ test.each([
       }),
     ],
   });
+
   expect(text.includes("in the member list of")).toBe(isTold);
 });
 
@@ -204,6 +208,7 @@ test("another program's lines don't keep a leader alive whose port is closed", (
     "remote-peer-id": ONE,
     error: "dial tcp 192.0.2.1:2380: connect: connection refused",
   });
+
   const first = [zap(2, `${ONE} became leader at term 2`), elected(ONE), zap(45, "cart saved")];
   const endOf = (...more: string[]) =>
     historyOfLines({ "m1.log": first, "m2.log": [elected(TWO), ...more] }).leaders[0]!.end;
@@ -227,6 +232,7 @@ test("lost heartbeats explain an election only if the candidate's log shows how 
     zap(60, `${ONE} [term: 2] received a MsgVote message with higher term from ${TWO} [term: 3]`),
     zap(60, `${ONE} became follower at term 3`),
   ];
+
   const reasonOf = (...candidacy: string[]) =>
     historyOfLines({
       "m1.log": leader,
@@ -237,6 +243,7 @@ test("lost heartbeats explain an election only if the candidate's log shows how 
         zap(60, `${TWO} became leader at term 3`),
       ],
     }).elections.at(-1)!.reason;
+
   expect(reasonOf(zap(60, `${TWO} became candidate at term 3`))).toContain("Heartbeats");
   expect(reasonOf()).not.toContain("Heartbeats");
 });

@@ -109,6 +109,7 @@ it("the lines that following has forgotten make no log one of several members", 
     file.add(`${lines.join("\n")}\n`);
     live.update(reader.result, 0);
   }
+
   expect(live.recent?.mixedFiles).toEqual([]);
   expect(JSON.stringify(live.messages)).toContain('"state":"leader"');
 });
@@ -144,6 +145,7 @@ describe.each(outages)("$name", ({ lines }) => {
         ];
       });
     });
+
     expect(forms.filter(isRefused)).toEqual([]);
   });
 });

@@ -10,6 +10,7 @@ function storyWith(prefix: string) {
     ([file, lines]) =>
       [file, lines.map((line) => line.replace(/\[[A-Z]+\] +nomad\.raft: /, prefix))] as const,
   );
+
   const { members, leaders, elections } = historyOf(readLines(Object.fromEntries(logs)));
   return {
     members: members.map(({ name }) => name),

@@ -80,11 +80,13 @@ test.each([
       `[ERROR] nomad.raft: failed to make requestVote RPC: target="{Voter s${host} 192.0.2.${host}:4647}" ` +
         `error="dial tcp 192.0.2.${host}:4647: ${error}"`,
     );
+
   const tries = [2, 4, 6, 8].flatMap((second) => [
     at(second, `${becomes("Candidate")} term=${second}`),
     fails(second, 2),
     fails(second, 3),
   ]);
+
   expect(answerTo(at(0, voters(1, 2, 3)), ...tries).status.sentence).toMatch(sentence);
 });
 
@@ -166,5 +168,6 @@ test("only a log that begins after the last election is asked for earlier lines"
     s2: [at(0, voters(1, 2, 3))],
     s3: [at(900, becomes("Follower").replace(".1:", ".3:"))],
   });
+
   expect(status.sentence).toMatch(/ Add earlier lines of s3\.$/);
 });

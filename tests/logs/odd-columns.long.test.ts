@@ -21,6 +21,7 @@ describe.each([
         `"${line.replaceAll('"', '""')}"`,
       ]),
     );
+
     const table = [[...Object.keys(columns), "text"], ...rows].map((row) => row.join(separator));
     return [
       ...new Set(readLines({ table }).facts.map(({ source }) => /[\w-]+$/.exec(source)?.[0])),

@@ -123,6 +123,7 @@ describe("a leader that meets a newer term", () => {
       enters(600, 1, "follower"),
       ...wins(609, 1, 9),
     ];
+
     const answer = answerTo({ s1 });
     expect(told(answer).at(-1)).toContain("s1 stepped down because s3 had a newer term (at ");
     expect(answer.unexplained).toBeUndefined();
@@ -136,6 +137,7 @@ describe("a leader that meets a newer term", () => {
       became(62, A, "candidate", 8),
       became(62.1, A, "leader", 8),
     ];
+
     expect(told(answerTo({ a })).at(-1)).toContain(
       `a stepped down because ${B} had a newer term (at `,
     );
@@ -167,6 +169,7 @@ describe("a leader's work", () => {
         "leader is overloaded likely from slow disk",
       to: B,
     });
+
     expect(answerTo({ a: [late] }).status.sentence).toContain("a was probably the leader");
   });
 
@@ -199,6 +202,7 @@ describe("a removed member is no voter", () => {
         second,
         `${own} switched to configuration voters=(${ids.map((id) => BigInt(`0x${id}`)).join(" ")})`,
       );
+
     const removal = {
       level: "info",
       ts: time(60),
@@ -206,12 +210,14 @@ describe("a removed member is no voter", () => {
       "local-member-id": A,
       "removed-remote-peer-id": C,
     };
+
     const a = [
       lists(0, A, A, B, C),
       became(2, A, "leader", 2),
       lists(60, A, A, B),
       JSON.stringify(removal),
     ];
+
     const b = [lists(0, B, A, B, C), etcd(70, "starting an etcd server"), lists(70, B, A, B, C)];
     expect(answerTo({ a, b }).about).toContain("2 voters");
   });
@@ -253,6 +259,7 @@ test("a leader that one follower has lost is not lost by the others", () => {
     "remote-peer-id": A,
     error: "unexpected EOF",
   });
+
   const answer = answerTo({
     a: [became(0, A, "leader", 3)],
     b: [
@@ -263,6 +270,7 @@ test("a leader that one follower has lost is not lost by the others", () => {
       etcd(90, "compact tree index"),
     ],
   });
+
   expect(answer.problems[0]?.sentence).toContain("its log ends, and b has lost it");
 });
 

@@ -244,8 +244,9 @@ describe("a paste", () => {
     const { status, members, logs } = await answerTo(...paste("speaks-writer-under-one-name"));
     const recording = new RecordingHistory();
     const told = { status: statusToKeep(reportOfLogs(historyOf(logs), logs)) };
-    for (const entry of readRecording(recordingText(historyOf(logs), logs, told)))
+    for (const entry of readRecording(recordingText(historyOf(logs), logs, told))) {
       recording.add(entry);
+    }
     expect(members.map(({ name }) => name)).toEqual(["this member"]);
     expect(status.sentence).toMatch(/^This member has had no leader since 09:00:02/);
     expect(answerOf(reportOfRecording(recording)).status.sentence).toBe(status.sentence);

@@ -38,8 +38,9 @@ describe("the problems in the logs of an outage", () => {
 
   it("quote each line as its file has it", () => {
     const logs = outage("peer-certificate-a");
-    for (const { file = "", line = 0, text } of problemsOf(logs)[0]!.evidence)
+    for (const { file = "", line = 0, text } of problemsOf(logs)[0]!.evidence) {
       expect(logs[file]?.[line - 1]).toBe(text);
+    }
   });
 
   it("don't say that a member which reaches another had no contact with a majority", () => {

@@ -76,6 +76,7 @@ describe("a leader whose majority has shut down", () => {
       `2026-02-10 ${time}.100000+00:00 [info] <0.208.0> ${text}`;
     const leader = (group: string, name: string): string =>
       line("09:00:06", `${group}: detected a new leader {${name},rabbit@mq1} in term 2`);
+
     return [
       line("09:00:05", " Starting RabbitMQ 4.2.1 on Erlang 27.3.4 [jit]"),
       line("09:00:05", ` node           : rabbit@${name}`),
@@ -84,6 +85,7 @@ describe("a leader whose majority has shut down", () => {
       line(stopsAt, "SIGTERM received - shutting down"),
     ];
   };
+
   const CLOSING = "N | pkg/osutil: received terminated signal, shutting down...";
 
   test("leads no queue of RabbitMQ", () => {
@@ -114,20 +116,24 @@ describe("a leader whose majority has shut down", () => {
       const line = (time: string, text: string): string =>
         `[2026/02/10 ${time}.100 +00:00] [INFO] [raft.rs:1] ${text}`;
       const role = store === 1 ? "leader" : "follower";
+
       const roles = [10, 20].map((region) =>
         line(
           "09:00:06",
           `["became ${role} at term 6"] [term=6] [raft_id=${region + store}] [region_id=${region}]`,
         ),
       );
+
       const stop = line(stopsAt, '["receive signal SIGTERM, stopping server..."]');
       return [...roles, store === 1 ? line(stopsAt, '["compaction finished"]') : stop];
     };
+
     const logs = {
       "kv1.log": tikv(1, "09:41:00"),
       "kv2.log": tikv(2, "09:40:00"),
       "kv3.log": tikv(3, "09:40:30"),
     };
+
     expect(answerIn(logs).status.sentence).toMatch(/^Both regions have probably lost their maj/);
   });
 
@@ -164,6 +170,7 @@ describe("a member whose requests for votes arrive", () => {
       ...TIMES.map((second) => refuses(second + 0.01, 1, 2)),
     ],
   });
+
   const change = (second: number, command: string, ...hosts: number[]): string =>
     raft(second, `updating configuration: command=${command} server-id=c1 ${voters(...hosts)}`);
   const REMOVAL = change(30, "RemoveServer", 2, 3);
@@ -223,6 +230,7 @@ describe("a member whose requests for votes arrive", () => {
       "c2.log": [listed(0), stands(2, 2, 4), enters(2.1, 2, "leader"), raft(90, "compacting logs")],
       "c3.log": [listed(0), enters(0, 3, "follower"), ...heardAt.map((at) => refuses(at, 1, 2))],
     });
+
     expect(events.filter(({ type }) => type === "lost-contact")).toHaveLength(cuts);
   });
 });
@@ -230,6 +238,7 @@ describe("a member whose requests for votes arrive", () => {
 test("a member that exits just before its removal is logged is not out of reach", () => {
   const without = `switched to configuration voters=(${["a", "b"].map((name) => BigInt(`0x${id(name)}`)).join(" ")})`;
   const all = without.replace(")", ` ${BigInt(`0x${id("c")}`)})`);
+
   const { diagnosis } = historyOfStory("a", [
     ...ETCD_LED,
     say(0, "a", `I | raft: ${id("a")} ${all}`),
@@ -238,6 +247,7 @@ test("a member that exits just before its removal is logged is not out of reach"
     say(60.3, "a", `I | etcdserver/membership: removed member ${id("c")} from cluster c1`),
     say(100, "a"),
   ]);
+
   expect(diagnosis.problems).toEqual([]);
 });
 
@@ -251,6 +261,7 @@ describe("peers that are lost together are one problem, also without a leader", 
           "Node may not be available. (org.apache.kafka.clients.NetworkClient)",
       ),
     );
+
     const { problems } = answerTo(...lines);
     expect(problems).toHaveLength(1);
     expect(problems[0]?.sentence).toMatch(/^node 6 and node 7 have been unreachable from node 5/);
@@ -271,6 +282,7 @@ describe("a member of another cluster", () => {
       writer,
       `E | rafthttp: request sent was ignored (cluster ID mismatch: peer[${id(peer)}]=1, local=2)`,
     );
+
   const story = [
     start(0, "abc"),
     mismatch("ab", "c"),
@@ -300,6 +312,7 @@ describe("a member of another cluster", () => {
       "local-member-id": id("a"),
       "local-member-cluster-id": "fb9a",
     });
+
     expect(answerTo(line).problems[0]?.sentence).toContain("The cluster IDs are c3d3 and fb9a.");
   });
 });

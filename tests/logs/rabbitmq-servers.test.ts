@@ -435,8 +435,9 @@ describe.each([
     ["net_tick_timeout", 140],
   ])("is not read into a loss by %s at %d s", (reason, second) => {
     const loss = says(second, "ab", `node rabbit@c down: ${reason}`);
-    for (const nodes of ["a", "ab", "abc"])
+    for (const nodes of ["a", "ab", "abc"]) {
       expect(sentencesOf(nodes, down(100, "ab"), loss)).toEqual(sentencesOf(nodes, loss));
+    }
   });
 
   test("is not read into the boot of a peer", () => {
@@ -449,6 +450,7 @@ describe.each([
 describe("one node's log", () => {
   const waits: Line = [7, "a", "Waiting for Mnesia tables for 30000 ms, 9 retries left"];
   const migrates: Line = [6, "a", "Feature flags: `khepri_db`: starting migration of 20 tables"];
+
   const hasMetadata = (...lines: readonly Line[]): boolean =>
     answerIn(logsOf("a", [...start("a"), ...declare(60, "a"), ...lines])).sentence.includes(
       "metadata",
@@ -473,11 +475,13 @@ describe("a follower that asks for entries", () => {
     [second, "c", `${STORE}: follower did not have entry at 95 in 1. Requesting {id,rabbit@a}`],
     follow(second + 0.1, "c", STORE, "a"),
   ];
+
   const restarts = (second: number): readonly Line[] => [
     [second - 15, "c", "SIGTERM received"],
     ...asks(second),
     ...boots(second + 1, "c"),
   ];
+
   const kindsIn = (lines: readonly Line[]) =>
     answerIn(logsOf("abc", [...withKhepri("abc"), ...lines])).problems.map(({ kind }) => kind);
 

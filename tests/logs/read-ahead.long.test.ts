@@ -29,17 +29,21 @@ async function read(
     name,
     bytes: {
       async *[Symbol.asyncIterator]() {
-        for (let at = 0; at < files[name]!.length; at += 70_000)
+        for (let at = 0; at < files[name]!.length; at += 70_000) {
           yield files[name]!.slice(at, at + 70_000);
+        }
       },
     },
   });
+
   const threads = { open: 0, logs: 0 };
   let now = 0;
   const sized = Object.entries(files).map(([name, { length }]) => ({ name, size: 1e4 * length }));
+
   const start = (onEvent: (event: ThreadEvent) => void) => {
     let isOpen = true;
     threads.open += 1;
+
     return {
       send: ({ name }: { name: string }) =>
         void readAlone(named(name), 2026, {}).then((event) => {
@@ -53,28 +57,33 @@ async function read(
       },
     };
   };
+
   const tick = (): number => {
     now += stepMs;
     return now;
   };
+
   const ahead = new ReadAhead(sized, { most, start, now: tick }, () => {});
   const opened = await openInputs(
     sized.map(({ name }) => named(name)),
     TEXT_FORMATS,
   );
   if (opened.type !== "logs") throw new Error("These are no logs.");
+
   // Small files have too few parts to show a pace, so the threads are started here.
   const take = (name: string) => {
     const taken = ahead.take(name);
     for (let count = 0; count <= most; count += 1) ahead.add(1_000);
     return taken;
   };
+
   const { logs, notes } = await readLogs(opened, 2026, { ahead: { take, add: () => {} } });
   ahead.close();
   const history = wholeHistoryOf(logs);
   const answer = answerJson(answerOf(reportOfLogs(history, logs)));
   const { unread, assumed, lines } = logs;
   const told = { answer, notes, unread, assumed, lines, ...plainHistory(history) };
+
   return { threads, told };
 }
 
@@ -101,12 +110,14 @@ describe("logs that other threads have read", () => {
   it("give the same notes of files that are cut off, binary or without times", async () => {
     const whole = filesOf("consul");
     const packed = gzipSync(Object.values(whole)[0]!);
+
     const files = {
       ...whole,
       "undated.log": Buffer.from("raft: entering candidate state: term=9\n"),
       "cut.log.gz": packed.subarray(0, packed.length - 100),
       "core.bin": new Uint8Array(100),
     };
+
     const { told } = await read(files, {});
     expect(told.notes).toHaveLength(2);
     expect((await read(files, { most: 3 })).told).toEqual(told);

@@ -91,8 +91,9 @@ it.each([
       leadersOf(logs),
     ];
   };
-  for (const logs of [sampleLogs(folder), inSeconds(sampleLogs(folder))])
+  for (const logs of [sampleLogs(folder), inSeconds(sampleLogs(folder))]) {
     expect(storyOf(afterTac(logs))).toEqual(storyOf(logs));
+  }
 });
 
 it("newest first, lines keep their numbers, and the journal's header gives the year", () => {
@@ -104,6 +105,7 @@ it("newest first, lines keep their numbers, and the journal's header gives the y
       ),
     ],
   });
+
   expect(facts.map(({ line }) => line)).toEqual([4, 3, 2]);
   expect(new Date(facts[0]!.time.at).getUTCFullYear()).toBe(2024);
   expect(assumed.join()).not.toContain("year");

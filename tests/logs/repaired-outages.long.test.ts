@@ -60,10 +60,12 @@ describe("the logs of an outage that was repaired", () => {
     const indexOf = (text: string) => lines.findLastIndex((line) => line.includes(text));
     const failure = indexOf("address already in use");
     const start = lines.findLastIndex((line, at) => at < failure && line.includes("Starting nats"));
+
     const own = [
       ...lines.slice(0, indexOf("Initiating Shutdown")),
       ...lines.slice(start, failure + 1),
     ];
+
     expect(problemsIn({ "nats-2.log": own })).toEqual(["", ""]);
   });
 });

@@ -44,11 +44,13 @@ describe("five etcd members", () => {
 it("a pfsd whose log is rotated at each start stays one member, whatever its port", () => {
   const { lines } = trueOutages().find(({ name }) => name === "pfsd-master")!;
   const starts = new Map<string, number>();
+
   const rotated = lines.map((line) => {
     const count = (starts.get(line.file) ?? 0) + Number(line.text.includes("Peer address"));
     starts.set(line.file, count);
     return { ...line, file: `${line.file}.${9 - count}` };
   });
+
   expect(Math.max(...starts.values())).toBeGreaterThan(1);
   const leaderships = ({ leaders }: LogHistory) =>
     leaders.map(({ leader, term }) => [leader.name, term]);

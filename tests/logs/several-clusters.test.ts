@@ -12,11 +12,13 @@ function clusters(count: number, broken?: number) {
     return ids.map((id, place) => {
       const lines = [line(10, `raft.node: ${id} elected leader ${ids[0]} at term 2`)];
       if (place === 0) lines.unshift(line(10, `${id} became leader at term 2`));
-      if (place === 2 && index === broken)
+      if (place === 2 && index === broken) {
         lines.push(...[20, 23, 26].map((at) => line(at, `${id} became pre-candidate at term 2`)));
+      }
       return [`${id[0]}${index}.log`, [...lines, line(27, "compact tree index")]] as const;
     });
   };
+
   return Object.fromEntries(Array.from({ length: count }, (_, at) => logsOf(at)).flat());
 }
 

@@ -19,6 +19,7 @@ describe("another program's warnings", () => {
     lines.map((line) => `${service.padEnd(12)} | ${line}`);
   const journal = (program: string, lines: readonly string[]): string[] =>
     lines.map((line) => `Mar 10 09:00:03 srv-a ${program}[812]: ${line}`);
+
   const titled = (name: string, lines: readonly string[]): string[] => [
     `==> ${name} <==`,
     ...lines,
@@ -50,14 +51,17 @@ describe("another program's warnings", () => {
 describe("a section that is in alphabetical order by chance", () => {
   const notesOf = (lines: readonly string[]): string =>
     readLines({ "dump.log": lines }).assumed.join(" ");
+
   const ETCD = [
     etcd(0, `${ID} became follower at term 3`),
     etcd(0, `${ID} became leader at term 2`),
   ];
+
   const CONSUL = [
     consul(0, "[INFO] raft: Node at 10.0.0.1:8300 [Follower] entering Follower state"),
     LEADS,
   ];
+
   const KERNEL = ["==> kernel <==", "Linux srv-a 6.1.0"];
 
   test.each([

@@ -64,8 +64,10 @@ test("Weaviate's failed joins are read", () => {
       msg: "failed to join cluster",
       time: at(second, "").trim(),
     });
+
   const { kinds, problems } = answerTo(line(0), line(1));
   expect(kinds).toEqual(["not-joined this member"]);
+
   // It has Consul's port.
   expect(problems[0]?.next.command).toBeUndefined();
 });
@@ -77,6 +79,7 @@ test("one peer of two that is out of reach does not explain failing elections", 
     at(1, `I | raft: ${A} [logterm: 2, index: 9, vote: 0] ignored MsgPreVote from ${C} at term 2`),
     at(2, `I | raft: ${A} became pre-candidate at term 2`),
   ];
+
   const why = (...all: string[]) => answerTo(...all).problems.at(-1)?.sentence;
   expect(why(...lines)).toContain(`${A} has had no leader`);
   const both = lines[0]!.replace(B, C).replace("b:", "c:");
@@ -170,6 +173,7 @@ test.each([at(0, ""), ""])("an unused file is named where a member has no log: %
     file.add(`${name === "a.log" ? at(0, "") : time}${line}\n`);
     file.end();
   }
+
   expect(reportOfLogs(historyOf(reader.result), reader.result).notes).toContain(
     "No line of b.log was used. A member without a log may have written it.",
   );

@@ -8,6 +8,7 @@ function logsIn(zone: string): ReadLogs {
     JSON.stringify({ level: "info", ts: `2026-01-05T10:${time}.000${zone}`, logger: "raft", msg });
   const a = "aaaaaaaaaaaaaaaa";
   const b = "bbbbbbbbbbbbbbbb";
+
   return readLines({
     "a.log": [line("00:00", `${a} became leader at term 2`)],
     "b.log": [

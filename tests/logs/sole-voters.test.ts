@@ -55,12 +55,15 @@ test("a cluster that is set up anew long after the old one's logs has a leader",
 test("Kafka's controller.log shows who leads", () => {
   const says = (ms: number, id: number, message: string): string =>
     kafka(ms, `[QuorumController id=${id}] ${message}`);
+
   const first = [
     says(0, 1, "Becoming the active controller at epoch 3, next write offset 8."),
     says(60_000, 1, "Renouncing the leadership due to a metadata log event."),
   ];
+
   const second = [says(61_000, 2, "Becoming the active controller at epoch 4.")];
   expect(leadershipsIn({ "controller.log": first })).toEqual([[3, false]]);
+
   expect(leadershipsIn({ "a.log": first, "b.log": second })).toEqual([
     [3, false],
     [4, true],
@@ -74,6 +77,7 @@ test("a sole voter that was down has not lacked the others", () => {
       `CandidateState(epoch=${term}) from Unattached(epoch=${term - 1})`,
       `Leader(epoch=${term}) from CandidateState(epoch=${term})`,
     ].map((state, at) => kafka(ms + at, `[RaftManager id=1] Completed transition to ${state}`));
+
   const crash = kafka(30_000, "Exiting Kafka due to fatal exception").replace("INFO", "ERROR");
   const restart = kafka(30_900, "[RaftManager id=1] Starting request manager with voters: (id: 1");
   const lines = [...wins(0, 1), crash, restart, ...wins(60_000, 2)];

@@ -19,23 +19,27 @@ const textOf = (logs: LogLines): string => terminalTextOf(readLines(logs)).repla
 describe("a Kafka controller whose event fails", () => {
   const line = (minute: number, text: string): string =>
     `[2026-03-10 09:0${minute}:00,000] ${text}`;
+
   const leads = (minute: number, id: number, epoch: number): string =>
     line(
       minute,
       `INFO [QuorumController id=${id}] Becoming the active controller at epoch ${epoch}.`,
     );
+
   const OLD =
     "WARN [Controller 1] createTopics: failed with unknown server exception " +
     "IllegalStateException at epoch 7 in 90 us.  ";
   const NEW = "IllegalStateException (treated as UnknownServerException) at epoch 7";
   const FAULT = "ERROR Encountered quorum controller fault: createTopics: event";
   const RENOUNCING = "Renouncing leadership and reverting to the last committed offset 40.";
+
   const WORDINGS = [
     `${OLD}Reverting to last committed offset 40.`,
     `${OLD}${RENOUNCING}`,
     `${FAULT} failed with ${NEW} in 90 microseconds. ${RENOUNCING}`,
     `${FAULT} unable to start processing because of ${NEW}. ${RENOUNCING}`,
   ];
+
   const WHY = "(createTopics failed with IllegalStateException).";
 
   it.each(WORDINGS)("has given up the lead: %s", (text) => {

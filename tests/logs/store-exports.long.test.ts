@@ -33,6 +33,7 @@ function entriesOf(folder: string): readonly Entry[] {
       })
       .toReversed();
   });
+
   return all.filter(({ message }) => message.trim() !== "").toSorted((a, b) => a.at - b.at);
 }
 
@@ -104,8 +105,10 @@ it("one page of an export says that there are more", () => {
     pretty({ events: first.map(event), NextToken: "eyJuZXh0" }),
     pretty({ data: first.map(event), meta: { page: { after: "eyJuZXh0" } } }),
     pretty({ results: first.map(event), statistics: { recordsMatched: 625 } }),
-  ])
+  ]) {
     expect(storyOf({ page }).at(-1)).toContain("all pages of the export");
+  }
+
   const all = pretty({ results: first.map(event), statistics: { recordsMatched: 200 } });
   expect(storyOf({ all }).join()).not.toContain("all pages");
 });
@@ -118,6 +121,7 @@ it("an alarm without its fields counts as unread", () => {
         ?.slice(1)
         .map((message) => ({ ...each, message })) ?? [],
   );
+
   const logs = readLines({ export: STORES["Datadog"]?.(bare) ?? [] });
   expect(logs.unread.map(({ text }) => text).join()).toContain("alarm raised");
   expect(terminalTextOf(logs)).not.toMatch(/^Healthy/);

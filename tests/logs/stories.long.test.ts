@@ -51,8 +51,11 @@ describe.each([
       if (message.type !== "nodechange") continue;
       if (at > latest) expect(leading.size, `at ${latest}`).toBeLessThan(2);
       latest = at;
-      if (message.node.state?.startsWith("leader")) leading.add(message.node.uuid);
-      else leading.delete(message.node.uuid);
+      if (message.node.state?.startsWith("leader")) {
+        leading.add(message.node.uuid);
+      } else {
+        leading.delete(message.node.uuid);
+      }
     }
   });
 
@@ -99,15 +102,18 @@ it("any parts of the logs name only true leaders, and move no clock that was rig
   );
   const wholes = stories.map((logs) => historyOfLines(logs));
   const part = fc.tuple(fc.nat(100), fc.nat(100));
+
   const property = fc.property(fc.nat(5), fc.tuple(part, part, part), (story, parts) => {
     const files = Object.entries(stories[story]!).map(([file, lines], index) => {
       const ends = parts[index]!.map((share) => (lines.length * share) / 100);
       return [file, lines.slice(Math.min(...ends), Math.max(...ends))] as const;
     });
+
     const { members, leaders, clocks } = historyOfLines(Object.fromEntries(files));
     expect(new Set(members.map(({ name }) => name)).size).toBe(members.length);
     expect(members.filter((member) => member.files.length > 1)).toEqual([]);
     expect([...clocks.values()].filter(({ offsetMs }) => offsetMs !== 0)).toEqual([]);
+
     for (const { leader, term, from, until = Infinity } of leaders) {
       expect(until).toBeGreaterThanOrEqual(from);
       if (term === undefined || leader.files.length === 0) continue;
@@ -116,6 +122,7 @@ it("any parts of the logs name only true leaders, and move no clock that was rig
       );
     }
   });
+
   fc.assert(property, { numRuns: shortOrLong(30, 150) });
 });
 
@@ -124,15 +131,18 @@ it("a follower that stands still does not count as up, and its outage has two ca
   const states = [...messagesOf(history, { kind: "logs" })].flatMap(({ at, message }) =>
     message.type === "nodechange" && message.node.uuid === "m3" ? [{ at, ...message.node }] : [],
   );
+
   const stateAt = (time: string) =>
     states
       .findLast(({ at }) => at <= Date.parse(`2026-12-25T${time}Z`))
       ?.state?.match(/^follower(?:\|unreachable)?/)?.[0];
+
   expect(["01:21:45", "01:21:58", "01:22:10"].map(stateAt)).toEqual([
     "follower",
     "follower|unreachable",
     "follower",
   ]);
+
   expect(explanationsOf(history).flatMap(({ term }) => term ?? [])).toEqual([2, 3, 4, 12, 13]);
 });
 
@@ -142,8 +152,9 @@ it.each([
 ])("%s: two clocks are corrected, though no vote is logged at both ends", (name, offsets) => {
   const { members, clocks } = historyOfLines(sampleLogs(`stories/${name}`));
   expect(members).toHaveLength(3);
-  for (const [index, member] of members.entries())
+  for (const [index, member] of members.entries()) {
     expect(Math.abs(clocks.get(member)!.offsetMs - offsets[index]!)).toBeLessThan(250);
+  }
 });
 
 describe("collected otherwise", () => {
@@ -156,6 +167,7 @@ describe("collected otherwise", () => {
       leaders.map(({ leader, from }) => [order.indexOf(leader), from]),
     ];
   };
+
   const half = (lines: readonly string[]) => lines.length >> 1;
   const PATHS: readonly ((place: number) => string)[] = [
     (n) => `logs/${n}.log`,
@@ -168,6 +180,7 @@ describe("collected otherwise", () => {
     (name) => {
       const logs = sampleLogs(`stories/${name}`);
       const all = Object.values(logs);
+
       const forms = [
         ...PATHS.map((path) => all.map((lines, n) => [path(n), lines] as const)),
         ...["-previous.log", "-2026-12-24.log", ".log.1"].map((ending) =>
@@ -181,8 +194,9 @@ describe("collected otherwise", () => {
         ),
         all.map((lines, n) => [`twice-${n}.log`, [...lines, ...lines.slice(half(lines))]] as const),
       ];
-      for (const files of forms)
+      for (const files of forms) {
         expect(leadersIn(Object.fromEntries(files)), files[0]?.[0]).toEqual(leadersIn(logs));
+      }
     },
   );
 
@@ -191,8 +205,9 @@ describe("collected otherwise", () => {
     const prefixed = Object.values(logs).flatMap((lines, n) =>
       lines.map((line) => `10.0.0.${n}: ${line}`),
     );
-    for (const lines of [Object.values(logs).flat(), prefixed])
+    for (const lines of [Object.values(logs).flat(), prefixed]) {
       expect(leadersIn({ "all.log": lines })).toEqual(leadersIn(logs));
+    }
   });
 });
 
@@ -209,8 +224,9 @@ it.each(["consul", "consul-json", "nomad", "vault", "nats-debug"])(
       for (const { term, culprit, confidence } of part.elections) {
         const truth = whole.elections.find((election) => election.term === term);
         expect(truth).toBeDefined();
-        if (confidence === "proven" && culprit !== undefined)
+        if (confidence === "proven" && culprit !== undefined) {
           expect(filesOf(part, culprit) ?? missing).toBe(filesOf(whole, truth?.culprit));
+        }
       }
     }
   },

@@ -28,12 +28,14 @@ function read(...lines: readonly Line[]) {
     const ts = new Date(Date.UTC(2026, 0, 5, 10) + second * 1_000).toISOString();
     return JSON.stringify({ level: "info", ts, logger: "raft", msg });
   });
+
   const logs = readLines({ "a.log": texts });
   const history = historyOf(logs);
   const answer = answerOf(reportOfLogs(history, logs));
   const rows = answer.history.paragraphs.map(
     ({ at, sentences }) => `${new Date(at).toISOString().slice(11, 19)} ${sentences.join(" ")}`,
   );
+
   return { election: history.elections.at(-1), rows, leader: [...answer.leaders].at(-1) };
 }
 
@@ -83,10 +85,12 @@ test.each([
 ])("on 1 January 2027, %s to %s is %s to %s", (first, last, begin, end) => {
   const reader = new LogReader(2027, () => Date.UTC(2027, 0, 1, 20));
   const file = reader.open("a.log", true);
+
   file.add(
     `${first} 01:00:00 a etcd[7]: compacted revision 9\n` +
       `${last} 01:00:00 a etcd[7]: ${A} became leader at term 6\n`,
   );
+
   file.end();
   const logs = reader.result;
   const { status } = answerOf(reportOfLogs(historyOf(logs), logs));

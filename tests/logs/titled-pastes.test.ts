@@ -52,6 +52,7 @@ test.each(["nats", "consul", "etcd-3.5-json"])(
   (folder) => {
     const logs = Object.values(sampleLogs(folder));
     const titles = ["Here is n1:", "And this is the log of n2:", "n3 shows this:"];
+
     const paste = logs.flatMap((lines, index) => [
       titles[index]!,
       "",
@@ -60,6 +61,7 @@ test.each(["nats", "consul", "etcd-3.5-json"])(
       "```",
       "",
     ]);
+
     const files = Object.fromEntries(logs.map((lines, index) => [`n${index + 1}.log`, lines]));
     const [pasted, apart] = [{ "paste.log": ["Hi, can you help?", "", ...paste] }, files].map(
       (each) =>
@@ -67,6 +69,7 @@ test.each(["nats", "consul", "etcd-3.5-json"])(
           .replaceAll(/\w+\.log(?::\d+)?|line \d+/gi, "")
           .split("History:")[0],
     );
+
     expect(pasted).toBe(apart);
   },
 );

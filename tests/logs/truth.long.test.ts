@@ -25,6 +25,7 @@ function isDefinite(history: LogHistory, at: number): boolean {
 describe.each(trueOutages())("$name", (outage) => {
   const { lines, truth } = outage;
   const files = Object.values(truth.members).map(({ file }) => file);
+
   // Most lines are written in the middle of the trouble, and so most cuts are there.
   const cuts = fc.noBias(fc.nat(lines.length - 1)).map((place) => lines[place]!.at);
   const subsets = fc.subarray(files, { minLength: 1 });
@@ -37,22 +38,27 @@ describe.each(trueOutages())("$name", (outage) => {
       const all = historyUntil(cut);
       expect(falseStatements(some, outage)).toEqual([]);
       expect(falseStatements(all, outage)).toEqual([]);
+
       // What some logs truly say of the instant at which they end, all of them say, too.
       const at = historyEnd(some);
       // While the leader changes, "not known" from more logs is better than a stale "a leads".
       const isStale =
         isBetweenLeaders(outage, at) && assess(clusterAt(some, at)).leadership === "one";
       const isJudged = at >= Date.parse(truth.knownFrom ?? "2000") && !isStale;
-      if (isJudged && isDefinite(some, at) && falseStatements(some, outage, at, 0).length === 0)
+      if (isJudged && isDefinite(some, at) && falseStatements(some, outage, at, 0).length === 0) {
         expect(isDefinite(all, at) || isDefinite(all, at + SAME_MS)).toBe(true);
+      }
     });
+
     fc.assert(property, RUNS);
   });
 
   it("all its logs tell every leader, and nothing false of any earlier instant", () => {
     const history = historyUntil(Infinity);
-    for (let at = history.facts[0]!.at; at < historyEnd(history); at += 3_000)
+    for (let at = history.facts[0]!.at; at < historyEnd(history); at += 3_000) {
       expect(falseStatements(history, outage, at), new Date(at).toISOString()).toEqual([]);
+    }
+
     const told = history.leaders
       .filter(({ isResumed }) => !isResumed)
       .map(({ leader }) => leader.files[0]);

@@ -226,6 +226,7 @@ test.each([
 describe("a leader that was handed the lead, and then lost its majority", () => {
   const a = "a1000000000000a1";
   const b = "b2000000000000b2";
+
   const lines = [
     `b | ${at(0, `I | raft: ${b} became leader at term 4`)}`,
     `b | ${at(45, "N | pkg/osutil: received terminated signal, shutting down...")}`,

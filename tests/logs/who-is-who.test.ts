@@ -29,6 +29,7 @@ describe("a writer that never gives its id", () => {
       [B]: "unreachable",
       db1: "last seen running",
     });
+
     expect(status.sentence).toBe(
       `${B} is unreachable from db1. Leader not known. Add the log of ${B}.`,
     );
@@ -69,12 +70,14 @@ test("a server at a new address is one member, in both gossip pools and in Raft"
       `agent.server.memberlist.${pool}: memberlist: Conflicting address for ${name}. ` +
         `Mine: 10.0.0.2:${port} Theirs: 10.0.0.7:${port} Old state: 2`,
     );
+
   const { kinds, problems } = answerTo(
     hclog(0, 'agent.server: Removing LAN server: server="b (Addr: tcp/10.0.0.2:8300) (DC: eu)"'),
     hclog(1, `raft: failed to heartbeat to: peer="{Voter ${B} 10.0.0.2:8300}" error="i/o timeout"`),
     conflict("lan", "b", 8301),
     conflict("wan", "b.eu", 8302),
   );
+
   expect(kinds).toEqual(["wrong-address b"]);
   expect(problems[0]?.sentence).toContain("two addresses, 10.0.0.2 and 10.0.0.7");
 });

@@ -28,11 +28,13 @@ describe("pfsd", () => {
     const history = historyIn("pfsd-three-real");
     expect(leadershipsIn(history)).toEqual(LEADERSHIPS);
     const elections = history.elections.slice(1, 4);
+
     expect(elections.map(({ at, candidates }) => [clock(at), candidates.length])).toEqual([
       ["02:06:21", 2],
       ["02:06:49", 2],
       ["02:07:19", 2],
     ]);
+
     const restarts = history.events.filter(({ type }) => type === "restarted");
     expect(restarts.map(({ member, until }) => `${member.name} ${clock(until)}`)).toEqual([
       "ash 02:06:33",
@@ -122,6 +124,7 @@ it("one member that has lost its leader can't say that the others have none", ()
 it("a closed connection that is replaced at once ends no leadership", () => {
   const leader = "b5138de9d7c79f5d";
   const follower = "3bd27afc2bad6e94";
+
   const { leaders } = historyOfLines({
     "e2.log": [
       `raft2026/12/26 05:17:53 INFO: raft.node: ${follower} elected leader ${leader} at term 22`,
@@ -134,6 +137,7 @@ it("a closed connection that is replaced at once ends no leadership", () => {
       `2026-12-26 05:18:06.500661 I | rafthttp: peer ${follower} became active`,
     ],
   });
+
   expect(leaders.map(({ term, until }) => [term, until])).toEqual([[22, undefined]]);
 });
 

@@ -29,8 +29,9 @@ test(
   () => {
     const reader = new LogReader(2026);
     const file = reader.open("x.log", true);
-    for (const box of ["oak", "oak", "elm"])
+    for (const box of ["oak", "oak", "elm"]) {
       file.add(`${JSON.stringify({ box, log: WIN })}\n`.repeat(box === "oak" ? 1_000 : 3));
+    }
     file.end();
     const sources = new Set(reader.result.facts.map(({ source }) => source));
     expect([...sources]).toEqual(["x.log\noak", "x.log\nelm"]);
@@ -277,6 +278,7 @@ test("a second PD that finds its port taken is not the leader's crash", () => {
     ([minute, level, text]) =>
       `[2026/01/05 10:0${minute}:00.000 +00:00] [${level}] [a.go:1] ${text}`,
   );
+
   expect(textOf({ x })).not.toMatch(/crashed|shut down/);
   expect(textOf({ x })).toContain("as far as is known. The logs end with a start that failed");
 });

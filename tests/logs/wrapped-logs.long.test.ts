@@ -21,6 +21,7 @@ async function answerTo(files: Readonly<Record<string, string>>) {
   const { status, problems } = answerOf(reportOfLogs(history, logs));
   const second = (at: number | undefined) => at && Math.round(at / 100) / 10;
   const isLone = history.members.filter(({ files }) => files.length > 0).length === 1;
+
   const story = {
     state: status.state,
     // Of labels that never change, nothing tells which one is the name of a lone writer.
@@ -41,6 +42,7 @@ async function answerTo(files: Readonly<Record<string, string>>) {
       until === undefined,
     ]),
   };
+
   return { story, isMissing: logs.missing !== undefined };
 }
 
@@ -81,17 +83,20 @@ it.each([
       Object.entries(logs).map(([file, lines]) => [file.replace(/\..*/, ".log"), lines.join("\n")]),
     ),
   );
+
   expect(clean.isMissing).toBe(false);
   const check = async (seed: number, forms?: readonly string[]): Promise<void> => {
     const { files, steps, isDamaged } = wrapped(logs, randomFrom(seed), isBare, forms);
     const { story, isMissing } = await answerTo(files);
     if (!isDamaged || !isMissing) expect({ steps, story, isMissing }).toEqual({ steps, ...clean });
   };
+
   const seeds = fc.noShrink(fc.noBias(fc.nat()));
   await fc.assert(
     fc.asyncProperty(seeds, (seed) => check(seed)),
     { numRuns: shortOrLong(25, 1_000) },
   );
+
   await fc.assert(fc.asyncProperty(seeds, fc.constant(["Loki's answer"]), check), { numRuns: 3 });
   await fc.assert(fc.asyncProperty(seeds, fc.constant(Object.keys(BY_HOST)), check), {
     numRuns: shortOrLong(6, 200),

@@ -49,6 +49,7 @@ it.each([
     "clean",
     ...Array<string>(8).fill("any nesting"),
   ];
+
   const check = (seed: number): void => {
     const chance = randomFrom(seed);
     const lines = draw(chance);
@@ -59,6 +60,7 @@ it.each([
     if (notes.includes("If that names their writers") && "export.txt" in files) return;
     expect(saidIn(logs), Object.values(files).join("\n")).toEqual(saidIn(readLines(lines)));
   };
+
   fc.assert(fc.property(fc.noShrink(fc.noBias(fc.nat())), check), {
     numRuns: shortOrLong(100, 2_000),
   });

@@ -9,6 +9,7 @@ function read(...files: readonly (readonly string[])[]) {
     file.add(`${lines.join("\n")}\n`);
     file.end();
   }
+
   const logs = reader.result;
   const history = historyOf(reader.result);
   const answer = answerOf(reportOfLogs(history, logs));

@@ -79,9 +79,11 @@ export async function ask(build: Build, files: Files, needsText = false): Promis
   const before = process.cwd();
   const folder = mkdtempSync(join(tmpdir(), "raftglass-score-"));
   const targets = [...new Set(Object.keys(files).map((path) => path.split("/")[0]!))];
+
   const print = async (form: { json?: true; markdown?: true }): Promise<string> => {
     const out: string[] = [];
     const err: string[] = [];
+
     await build(
       targets,
       { for: 0, ...form },
@@ -92,6 +94,7 @@ export async function ask(build: Build, files: Files, needsText = false): Promis
         stop: new AbortController().signal,
       },
     );
+
     return form.json ? out.join("") : [...out, ...err].join(" ").replaceAll(/\s+/g, " ");
   };
   try {
@@ -129,10 +132,11 @@ export const isExact = (sentence: string): boolean =>
 
 /** Each field that differs, as `path: before -> after`. */
 export function differences(before: unknown, after: unknown, path = ""): readonly string[] {
-  if (before instanceof Object && after instanceof Object)
+  if (before instanceof Object && after instanceof Object) {
     return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key) =>
       differences(Reflect.get(before, key), Reflect.get(after, key), `${path}.${key}`),
     );
+  }
   const [was, is] = [before, after].map((value) => JSON.stringify(value ?? null).slice(0, 240));
   return before === after ? [] : [`${path.slice(1)}: ${was} -> ${is}`];
 }

@@ -68,18 +68,22 @@ function inputsOf(name: string, one: Case): readonly Input[] {
     judge: (answer: Answer) => judgeCase(one, answer),
     needsText: (one.says ?? one.never) !== undefined,
   };
-  if (lines !== undefined)
+  if (lines !== undefined) {
     return [{ ...judged, name, files: () => ({ "log.txt": textOf(lines) }) }];
+  }
+
   const folder = sample === undefined ? join(CORPUS, name) : join(SAMPLES, sample);
   const paths = readdirSync(folder, { recursive: true, encoding: "utf8" })
     .filter((path) => !path.endsWith(".DS_Store") && statSync(join(folder, path)).isFile())
     .toSorted();
+
   const read = (path: string, index: number): readonly [string, Files[string]] => {
     const bytes = readFileSync(join(folder, path));
     if (!/\.(?:log|txt)(?:\.gz)?$/.test(path)) return [path, bytes];
     const text = (path.endsWith(".gz") ? gunzipSync(bytes) : bytes).toString();
     return [plain(path), lineCounts ? textOf(text.split("\n", lineCounts[index])) : text];
   };
+
   return (one.each ? paths.map((path) => [path]) : [paths]).map((some) => ({
     ...judged,
     name: one.each ? `${name}/${some[0]}` : name,
@@ -100,6 +104,7 @@ function* cutsOf({ name, truth, lines: whole }: TrueOutage): Generator<TimelineI
     const match = OWN_NAME.exec(text);
     if (match !== null) aliases.set(match[1] ?? match[2]!, writers.get(file)!);
   }
+
   const known = [truth.knownFrom, truth.awayKnownFrom].map((time) => timeOf(time, 0));
   const first = Math.max(whole.find(({ at }) => at > 0)!.at, ...known);
   const seen = new Set<string>();
@@ -113,6 +118,7 @@ function* cutsOf({ name, truth, lines: whole }: TrueOutage): Generator<TimelineI
       // Quiet or short logs give the same lines more than once.
       const key = JSON.stringify([lines.length, lines[0], lines.at(-1)]);
       if (seen.has(key) || (lines.at(-1)?.at ?? 0) < first) continue;
+
       seen.add(key);
       yield {
         name: `timelines/${name}/${cut}/${form}`,

@@ -16,6 +16,7 @@ export async function discordsIn(files: Files): Promise<readonly string[]> {
         return EXIT.done;
       },
     });
+
   await ask(build, files);
   // Each group has its own leader, voters and elections.
   return answers.filter(({ groups }) => groups === undefined).flatMap(discordsOf);
@@ -31,9 +32,12 @@ const namesOf = (names: readonly string[]): string => [...new Set(names)].toSort
 function* ofLeaders({ status, members, leaders }: Answer): Generator<string> {
   const named = namesOf(status.leaders);
   const rows = members.filter(({ state }) => /^leader\b/.test(state)).map(({ name }) => name);
+
   // In a split, the table gives each leader's side in place of its role.
-  if (status.state !== "split" && namesOf(rows) !== named)
+  if (status.state !== "split" && namesOf(rows) !== named) {
     yield `the table's leaders are [${namesOf(rows)}]`;
+  }
+
   const lasting = [...leaders]
     .filter((line) => line.includes("to the end of the logs") && !line.includes("its own one-"))
     .map((line) => line.split(/, term |: /)[0]!);
@@ -52,6 +56,7 @@ function* ofVoters({ status, about, members, problems }: Answer): Generator<stri
   if (counts.size > 1) yield `there are ${[...counts].join(" and ")} voters`;
   const [voters] = counts;
   if (voters === undefined) return;
+
   if (voters > members.length) yield `${voters} voters have ${members.length} rows`;
   const certain = members.filter(({ state }) =>
     /^(?:leader|follower|asking)(?!.*may be)/.test(state),
@@ -62,9 +67,12 @@ function* ofVoters({ status, about, members, problems }: Answer): Generator<stri
     ({ state }) => !/^(?:down|shut down|crashed|learner)/.test(state),
   );
   if (working > possible.length) yield `only ${possible.length} rows can be working voters`;
-  for (const { name, files } of members)
-    if (files?.length && status.sentence.includes(`Add the log of ${name}.`))
+
+  for (const { name, files } of members) {
+    if (files?.length && status.sentence.includes(`Add the log of ${name}.`)) {
       yield `${name} has a log`;
+    }
+  }
 }
 
 const TRIED = /^(.+) tried to get elected (once|[\d,]+ times)(?:, in terms (\d+) to (\d+))?/;
@@ -73,6 +81,7 @@ function* ofElections({ history, leaders }: Answer): Generator<string> {
   const lines = [...leaders].filter((line) => !line.startsWith("nobody: "));
   const [count] = numbersIn(history.summary, /([\d,]+) leaders?/g);
   if (count !== lines.length) yield `"${history.summary}" has ${lines.length} lines`;
+
   for (const sentence of history.paragraphs.flatMap(({ sentences }) => sentences)) {
     const [, winner, term] = /^(.+) won in term (\d+)/.exec(sentence) ?? [];
     const isListed = (line: string): boolean =>

@@ -34,15 +34,20 @@ export function* judgeCase(truth: CaseTruth, { said, text }: Answer): Generator<
     const verdict = verdictOf(state === "unknown" ? undefined : state, truth.state);
     yield ["state", verdict, `${state}, for ${truth.state}: ${sentence}`];
   }
+
   yield* ofLeaders(truth, said);
   yield* ofCause(truth, said);
   yield* ofProblems(truth, said);
+
   if (truth.members !== undefined) {
     const count = said.members.length === 0 ? undefined : String(said.members.length);
     yield ["counts", verdictOf(count, String(truth.members)), `${count} members`];
   }
-  if (truth.says !== undefined)
+
+  if (truth.says !== undefined) {
     yield ["details", new RegExp(truth.says, "i").test(text) ? "right" : "unsaid", truth.says];
+  }
+
   for (const question of QUESTIONS) {
     const pattern = truth.never?.[question];
     const claim = pattern === undefined ? null : new RegExp(pattern, "i").exec(text);
@@ -68,6 +73,7 @@ function* ofLeaders(truth: CaseTruth, { leaders }: Said): Generator<Mark> {
   if (truth.leads !== undefined) yield ofList(leading.toSorted(), truth.leads);
   if (truth.leaders !== undefined) yield ofList(leaderships, truth.leaders.split(","));
   if (last !== undefined) yield ofList(leaderships.slice(-last.length), last);
+
   for (const { term, until, untilLatest = until } of leaders) {
     const end = untilLatest?.slice(11, 19) ?? "the end";
     const latest = truth.endsBy?.[String(term)];
@@ -97,6 +103,7 @@ function* ofCause(truth: CaseTruth, { problems, elections }: Said): Generator<Ma
     yield ["cause", verdictOf(first?.kind, kinds), statement];
     if (names !== "") yield ["culprit", verdictOf(blamed ?? first?.members[0], names), statement];
   }
+
   if (truth.election !== undefined) {
     const [causes, names] = partsOf(truth.election);
     const { cause, culprit, reason = "no election" } = elections.at(-1) ?? {};
@@ -117,12 +124,14 @@ function* ofProblems(truth: CaseTruth, { problems }: Said): Generator<Mark> {
       const isTold = told.some((each) => fits(each, one) && each.evidence.length > 0);
       yield ["details", isTold ? "right" : "unsaid", `${list}: ${one}`];
     }
+
     if (real === undefined || list === "problems") continue;
     const allowed = [...real, ...(truth.may ?? [])];
     for (const { kind, members, sentence } of told) {
       const isTrue = (name: string) => allowed.some((one) => fits({ kind, members: [name] }, one));
-      if (!(members.length > 0 ? members : [""]).every(isTrue))
+      if (!(members.length > 0 ? members : [""]).every(isTrue)) {
         yield ["details", "false", `${list} ${kind}: ${sentence}`];
+      }
     }
   }
 }

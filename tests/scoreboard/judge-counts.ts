@@ -19,13 +19,16 @@ export function disagreements({ said, markdown }: Answer): readonly string[] {
   for (const problem of said.problems) {
     const [failed] = numbersIn(problem.sentence, FAILED);
     if (failed === undefined || total === undefined) continue;
+
     // Its first election may be a moment older than the complaint that dates it.
     const began = Date.parse(problem.from ?? "") - 1_000;
     const earlier = said.elections.filter(({ at }) => Date.parse(at) < began);
     const hasAll =
       lasts(problem) && earlier.every(({ winner, candidates }) => winner && candidates.length < 2);
-    if (failed > total || (hasAll && failed < total))
+    if (failed > total || (hasAll && failed < total)) {
       found.push(`"${failed} elections failed" and "${total} failed elections"`);
+    }
   }
+
   return found;
 }

@@ -54,15 +54,18 @@ export function* judgeTimeline(cut: Cut, said: Said): Generator<Mark> {
     ofWins,
     ofCounts,
     ofDetails,
-  ])
+  ]) {
     yield* judge(scene, said);
+  }
 }
 
 /** What only the laws ask: whether two members became one, or an outage ends while it lasts. */
 export function* judgeEndsAndMembers(cut: Cut, said: Said): Generator<Mark> {
   const { problems, lag, count, mayLead, mayBe, missedAt } = sceneOf(cut, said);
-  for (const { name, files } of said.members)
+  for (const { name, files } of said.members) {
     if (files.length > 1) yield ["counts", "false", `${name} wrote ${files.join(" and ")}`];
+  }
+
   for (const { kind, members, until, sentence } of problems) {
     if (until === undefined || /or later|at least/.test(sentence)) continue;
     const isBack = (name: string, then: number): boolean =>
@@ -87,6 +90,7 @@ function sceneOf({ truth, aliases, lines }: Cut, said: Said) {
   const end = lines.at(-1)!.at;
   const names = Object.keys(truth.members);
   const lag = truth.system.startsWith("pfsd") ? LAG_MS.pfsdUp : LAG_MS.up;
+
   const absences = Object.entries(truth.members).flatMap(([name, { away }]) =>
     away.map((span) => ({
       name,
@@ -97,6 +101,7 @@ function sceneOf({ truth, aliases, lines }: Cut, said: Said) {
       until: timeOf(span.unsealed ?? span.untilLatest ?? span.until, Infinity),
     })),
   );
+
   /** A name that the truth doesn't know may be anybody's whose log is not under another name. */
   const mayBe = (name: string): readonly string[] => {
     const files = said.members.find((member) => member.name === name)?.files ?? [];
@@ -107,9 +112,11 @@ function sceneOf({ truth, aliases, lines }: Cut, said: Said) {
     );
     return known === undefined ? (unread.length > 0 ? unread : names) : [known];
   };
+
   const during = (from: number, until: number) =>
     absences.filter((each) => each.earliest <= until + EARLY_MS && each.until >= from - lag);
   const knownFrom = Math.max(timeOf(truth.knownFrom, 0), timeOf(truth.awayKnownFrom, 0));
+
   return {
     ...questionsOf(truth),
     truth,
@@ -142,6 +149,7 @@ function claimToLead({ mayBe }: Scene, reign?: Said["leaders"][number]): Claim |
 function claimOfAbsence({ mayBe }: Scene, problem: SaidProblem): Claim | undefined {
   const { members, from, until, sentence } = problem;
   if (members.length !== 1) return undefined;
+
   const peer = /unreachable from (\S+) (?:since|from)/.exec(sentence)?.[1];
   return {
     members: members.flatMap(mayBe),
@@ -156,9 +164,11 @@ function* ofState(scene: Scene, { status, leaders, allGroups }: Said): Generator
   const { end, lag, count, mayLead, mustLead, missedAt, during, truth } = scene;
   const isLed = (then: number): boolean => count(mayLead, then) > 0;
   const isShaken = truth.also !== undefined || during(end - SHAKEN_MS, end).length > 0;
+
   // The truth is of one group, and any fault may cost another its leader.
   const fails = (then: number): boolean =>
     !mustLead(then) || (allGroups !== undefined && missedAt(then).length > 0);
+
   const tests: Record<string, () => boolean> = {
     split: () => ever(end - lag, end, (then) => count(mayLead, then) > 1),
     "no-leader": () => ever(end - LAG_MS.leaderless, end, fails),
@@ -167,8 +177,10 @@ function* ofState(scene: Scene, { status, leaders, allGroups }: Said): Generator
     healthy: () =>
       ever(end - lag, end, (then) => count(mayLead, then) === 1 && missedAt(then).length === 0),
   };
+
   const isTrue = tests[status.state]?.();
   const verdict = isTrue === undefined ? "unsaid" : isTrue ? "right" : "false";
+
   // After a fault, "degraded" can only be wrong about the leader.
   const reign = status.state === "degraded" && isShaken ? leaders.findLast(lasts) : undefined;
   yield ["state", verdict, `${status.state}: ${status.sentence}`, claimToLead(scene, reign)];
@@ -188,18 +200,24 @@ function* ofLeaders(scene: Scene, { status, leaders, allGroups }: Said): Generat
       claimToLead(scene, reign),
     ];
   }
-  if (leading.length === 0)
+
+  if (leading.length === 0) {
     yield ["leader", status.state === "no-leader" && !mustLead(end) ? "right" : "unsaid", "nobody"];
+  }
+
   for (const reign of leaders) {
     const { name, term, from, until, alone } = reign;
     if (alone || Date.parse(from) < timeOf(truth.knownFrom, 0)) continue;
+
     const hasWon = truth.leaders.some(
       (real) => mayBe(name).includes(real.name) && (real.term ?? term) === (term ?? real.term),
     );
     const statement = `${name} led term ${term} from ${from} to ${until ?? "the end"}`;
-    if (!hasWon || !led(name, Date.parse(from))) yield ["leader", "false", statement];
-    else if (!led(name, timeOf(until, end)))
+    if (!hasWon || !led(name, Date.parse(from))) {
+      yield ["leader", "false", statement];
+    } else if (!led(name, timeOf(until, end))) {
       yield ["leader", "false", statement, claimToLead(scene, reign)];
+    }
   }
 }
 
@@ -218,18 +236,23 @@ function waysOf({ kind, sentence }: SaidProblem): readonly string[] {
 function* ofCause(scene: Scene): Generator<Mark> {
   const causes = scene.problems.filter((each) => !isEffect(each));
   const first = causes.find(lasts);
+
   // It is true that the answers of a member that is away are late, but it is not the cause.
   const isFound = first !== undefined && first.kind !== "slow-network";
-  if (scene.missedAt(scene.end).length > 0)
+  if (scene.missedAt(scene.end).length > 0) {
     yield ["cause", isFound ? "right" : "unsaid", "the first cause"];
-  for (const each of causes)
-    if (!scene.isAlso(each.kind) && groundsOf(scene, each).length === 0)
+  }
+
+  for (const each of causes) {
+    if (!scene.isAlso(each.kind) && groundsOf(scene, each).length === 0) {
       yield [
         each === first ? "cause" : "details",
         "false",
         `${each.kind}: ${each.sentence}`,
         claimOfAbsence(scene, each),
       ];
+    }
+  }
 }
 
 function* ofCulprits(scene: Scene, said: Said): Generator<Mark> {
@@ -239,6 +262,7 @@ function* ofCulprits(scene: Scene, said: Said): Generator<Mark> {
     const isNamed = missedAt(end).some(({ name }) => blamed.has(name));
     yield ["culprit", isNamed ? "right" : "unsaid", "who is away"];
   }
+
   for (const problem of problems) {
     const { kind, members, sentence } = problem;
     const grounds = groundsOf(scene, problem);
@@ -246,25 +270,30 @@ function* ofCulprits(scene: Scene, said: Said): Generator<Mark> {
     const wasAway = (name: string) => grounds.some((each) => mayBe(name).includes(each.name));
     // That a link fails is true whichever of its ends is at fault.
     const isLink = said.members.some(({ name }) => sentence.includes(name) && wasAway(name));
-    if (!isLink && !members.every(wasAway))
+    if (!isLink && !members.every(wasAway)) {
       yield ["culprit", "false", `${kind}: ${sentence}`, claimOfAbsence(scene, problem)];
+    }
   }
 }
 
 function* ofBeginnings(scene: Scene, { status, allGroups }: Said): Generator<Mark> {
   const { problems, mayBe, mayLead, mustLead, count, knownFrom } = scene;
   const marks: Mark[] = [];
+
   const add = (sentence: string, isEarly: boolean, isLate: boolean, claim?: Claim): void => {
     const isFalse = isEarly ? !/or later|between \d/.test(sentence) : isLate && isExact(sentence);
-    if (isFalse)
+    if (isFalse) {
       marks.push([
         "beginning",
         "false",
         `too ${isEarly ? "early" : "late"}: ${sentence}`,
         isEarly ? claim : undefined,
       ]);
-    else if (isExact(sentence)) marks.push(["beginning", "right", sentence]);
+    } else if (isExact(sentence)) {
+      marks.push(["beginning", "right", sentence]);
+    }
   };
+
   const wasLed = (at: number): boolean =>
     !ever(at - APART_MS, at + APART_MS, (then) => !mustLead(then));
   const since = timeOf(status.since, -1);
@@ -273,14 +302,19 @@ function* ofBeginnings(scene: Scene, { status, allGroups }: Said): Generator<Mar
     const isTimely = ever(since - APART_MS, since, (then) => count(mayLead, then) > 0);
     add(status.sentence, wasLed(since), !isFirst && !isTimely);
   }
+
   for (const problem of problems) {
     const { kind, members, sentence } = problem;
     const from = timeOf(problem.from, -1);
     if (from < knownFrom) continue;
-    if (/^There was (?:probably )?no majority/.test(sentence) && !allGroups && wasLed(from))
+
+    if (/^There was (?:probably )?no majority/.test(sentence) && !allGroups && wasLed(from)) {
       add(sentence, true, false);
+    }
+
     const isOwn = ({ name }: { name: string }) => members.flatMap(mayBe).includes(name);
     if (kind !== "unreachable" || !groundsOf(scene, problem).some(isOwn)) continue;
+
     const begun = scene.during(from, from + APART_MS).filter(isOwn);
     // A member that was never started is missed from whenever the others start.
     const isLate = begun.every(
@@ -288,9 +322,11 @@ function* ofBeginnings(scene: Scene, { status, allGroups }: Said): Generator<Mar
     );
     add(sentence, begun.length === 0, isLate, claimOfAbsence(scene, problem));
   }
+
   yield* marks;
-  if (marks.length === 0 && scene.missedAt(scene.end).length > 0)
+  if (marks.length === 0 && scene.missedAt(scene.end).length > 0) {
     yield ["beginning", "unsaid", "when it began"];
+  }
 }
 
 /** An election that is dated long after its win must say so, and can have no cause. */
@@ -313,10 +349,12 @@ function* ofCounts(scene: Scene, { allGroups }: Said): Generator<Mark> {
   const voters = numbersIn(told, VOTERS);
   const failed = numbersIn(told, FAILED);
   if (voters.length + failed.length === 0 && !mustLead(end)) yield ["counts", "unsaid", "voters"];
+
   for (const count of allGroups ? [] : voters) {
     const isTrue = (truth.voters ?? [names.length]).includes(count);
     yield ["counts", isTrue ? "right" : "false", `${count} voters`];
   }
+
   for (const count of failed) {
     const most = lines.filter(({ text }) => CANDIDACY.test(text)).length;
     yield ["counts", count <= most ? "right" : "false", `${count} of ${most} elections failed`];
@@ -325,18 +363,23 @@ function* ofCounts(scene: Scene, { allGroups }: Said): Generator<Mark> {
 
 function* ofDetails(scene: Scene, { members, elections }: Said): Generator<Mark> {
   // The members of a timeline have one clock.
-  for (const { name, clockOffsetMs = 0 } of members)
-    if (Math.abs(clockOffsetMs) > EARLY_MS)
+  for (const { name, clockOffsetMs = 0 } of members) {
+    if (Math.abs(clockOffsetMs) > EARLY_MS) {
       yield ["details", "false", `clock: that of ${name} is off by ${clockOffsetMs} ms`];
+    }
+  }
+
   for (const { at: time, cause = "", culprit, reason } of elections) {
     const at = Date.parse(time);
     const ways = TRUE_IF[cause];
     if (ways === undefined || culprit === undefined || at < scene.knownFrom) continue;
+
     const isTrue =
       scene.isAlso(cause) ||
       scene
         .during(at, at)
         .some(({ name, how }) => ways.includes(how) && scene.mayBe(culprit).includes(name));
+
     yield [
       "details",
       isTrue ? "right" : "false",

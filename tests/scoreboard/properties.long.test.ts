@@ -67,12 +67,14 @@ test.each([
     every: fc.integer({ min: 1, max: 3 }),
     blanks: fc.constantFrom(1, 7, 120),
   });
+
   const faults = await faultsOf(sample, gaps, async (files, { every, blanks }) => {
     const spaced = withLines(files, (lines) =>
       lines.map((line, index) => (index % every === 0 ? line + "\n".repeat(blanks) : line)),
     );
     return differences(await meaningOf(files), await meaningOf(spaced));
   });
+
   expect(faults).toEqual([]);
 });
 
@@ -81,6 +83,7 @@ test("unrelated files change nothing", async () => {
     UNRELATED.map(([path]) => path),
     { minLength: 1 },
   );
+
   const faults = await faultsOf(
     [named(/^inference|^outages|\/tails$/), 15],
     others,
@@ -89,6 +92,7 @@ test("unrelated files change nothing", async () => {
       return differences(await meaningOf(files), await meaningOf({ ...files, ...added }));
     },
   );
+
   expect(faults).toEqual([]);
 });
 
@@ -98,11 +102,14 @@ test("fewer lines may say less, but never the opposite", async () => {
     const whole = await saidOf(files);
     const tails = Object.entries(withLines(files, (lines) => lines.slice(-length)));
     const found: string[] = [];
-    for (const some of [tails, ...tails.map((one) => [one])])
-      for (const fault of contradictions(await saidOf(Object.fromEntries(some)), whole))
+    for (const some of [tails, ...tails.map((one) => [one])]) {
+      for (const fault of contradictions(await saidOf(Object.fromEntries(some)), whole)) {
         found.push(`${some.map(([path]) => path).join()}: ${fault}`);
+      }
+    }
     return found;
   });
+
   expect(faults).toEqual([]);
 });
 
@@ -124,6 +131,7 @@ test.each([
     const { status, problems } = await saidOf(files);
     const isBad = problems.some(lasts) || !["healthy", "unknown"].includes(status.state);
     if (!isBad || status.at === undefined) return [];
+
     // Slowness ends by not being logged again, so any later time may be the end of it.
     const fades = problems.some((each) => lasts(each) && each.kind.startsWith("slow-"));
     const line = ordinaryLine(status.at, fades ? 0 : laterMs);
@@ -133,8 +141,10 @@ test.each([
       const after = await saidOf({ ...files, ...longer });
       if (after.status.state === "healthy") found.push(`${path}: was "${status.sentence}"`);
     }
+
     return found;
   });
+
   expect(faults).toEqual([]);
 });
 
@@ -154,10 +164,12 @@ test("headline, members, leaders and counts agree, whichever lines are given", a
     from: fc.oneof(fc.constant(0), percent),
     to: fc.oneof(fc.constant(100), percent),
   });
+
   const parts = fc.array(part, { minLength: 3, maxLength: 3 });
   const faults = await faultsOf([inputs, 150], parts, (files, cuts) => {
     const all = Object.entries(files).map((file, index) => ({ file, ...cuts[index % 3]! }));
     const given = all.some(({ isGiven }) => isGiven) ? all.filter(({ isGiven }) => isGiven) : all;
+
     const cut = given.flatMap(({ file, from, to }) =>
       Object.entries(
         withLines(Object.fromEntries([file]), (lines) =>
@@ -168,7 +180,9 @@ test("headline, members, leaders and counts agree, whichever lines are given", a
         ),
       ),
     );
+
     return discordsIn(Object.fromEntries(cut));
   });
+
   expect(faults).toEqual([]);
 });

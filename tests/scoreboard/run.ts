@@ -33,6 +33,7 @@ export async function main(
     options: OPTIONS,
     allowPositionals: true,
   });
+
   const corpus = [...cases(), ...timelineCuts()];
   const inputs = corpus
     .filter(
@@ -43,6 +44,7 @@ export async function main(
     );
   if (inputs.length === 0) throw new Error("No input has such a name.");
   if (flags.update && inputs.length < corpus.length) throw new Error("--update needs all inputs.");
+
   const beside = flags.beside ?? (flags.differences ? RELEASE_COMMIT : undefined);
   const build = await load(".");
   const otherBuild = beside === undefined ? undefined : await load(beside);
@@ -59,6 +61,7 @@ export async function main(
     worse += lost.length;
     if (flags.check && lost.length > 0) console.log(`${name} is worse in: ${lost.join(", ")}`);
     if (input.isHeldBack && !flags["held-back"]) continue;
+
     if (flags.save !== undefined) writeFiles(`${flags.save}/${name}`, input.files());
     const lines = marks.flatMap(([question, verdict, statement]) => {
       const isNew = lost.includes(question);
@@ -66,14 +69,17 @@ export async function main(
       if (verdict === "right" || !(isNew || isAsked)) return [];
       return `${isNew ? "newly " : ""}${verdict} ${question}: ${statement}`;
     });
-    for (const line of flags.differences ? differences(before?.said, said) : new Set(lines))
+    for (const line of flags.differences ? differences(before?.said, said) : new Set(lines)) {
       console.log(`${name}  ${line}`);
+    }
   }
+
   console.log(`\nIn brackets: ${beside ?? (flags.check ? "the committed scores" : RELEASE)}.`);
   printTables(inputs, own, other);
   if (flags.update) writeScores("current", own);
   if (flags.update && beside === RELEASE_COMMIT) writeScores(RELEASE, other);
   if (!flags.check || worse === 0) return 0;
+
   console.log(`\nWorse answers: ${worse}. Mend them, or run --update and say why in the commit.`);
   return 1;
 }
@@ -95,7 +101,8 @@ function printTables(inputs: readonly Input[], own: Scores, other: Scores): void
   };
   for (const [title, part] of Object.entries(parts)) {
     const names = part.map(({ name }) => name);
-    if (part === inputs || (part.length > 0 && part.length < inputs.length))
+    if (part === inputs || (part.length > 0 && part.length < inputs.length)) {
       console.log(`\n${tableOf(title, names, own, other)}`);
+    }
   }
 }

@@ -25,6 +25,7 @@ export function tableOf(
 ): string {
   const row = (label: string, cells: readonly string[]): string =>
     label.padEnd(34) + cells.map((cell) => cell.padStart(14)).join("");
+
   const cells = (from: number, to?: number): readonly string[] =>
     ["r", "f", "u"].map((letter) => {
       const [is, was] = [own, other].map(
@@ -36,6 +37,7 @@ export function tableOf(
       );
       return `${is} (${was})`;
     });
+
   return [
     row(`${title}: ${names.length} inputs`, ["right", "false", "unsaid"]),
     ...QUESTIONS.map((question, at) => row(`  ${question}`, cells(at, at + 1))),

@@ -10,6 +10,7 @@ it.each(["pfsd-split-merged", "hashicorp-one-link"])(
     const { text, entries } = readRun(name);
     const verdicts = verdictsOf(text).filter((_, index) => index % 5 === 0);
     expect(new Set(verdicts.map(({ code }) => code)).size).toBeGreaterThan(1);
+
     for (const { at, code, state, leaders } of verdicts) {
       const lines = 1 + entries.filter((entry) => entry.at <= at).length;
       const input = Readable.from([Buffer.from(text.split("\n").slice(0, lines).join("\n"))]);

@@ -55,6 +55,7 @@ export function verdictsOf(
     if (history.messages > 0) verdicts.push(verdictOf(history, at));
     if (next.done === true) break;
   }
+
   return verdicts;
 }
 
@@ -73,6 +74,7 @@ function verdictOf(history: RecordingHistory, at: number): Verdict {
   const code = CODES[shortAnswerOf(answer, false).verdict];
   const problems = answer.problems.filter(({ until }) => until === undefined);
   const { remarks } = history.findings.detectors.replication;
+
   return { at, code, state, leaders, sentence, problems, remarks, answer, report };
 }
 

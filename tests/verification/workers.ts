@@ -25,6 +25,7 @@ export class Workers<Task, Result> {
     const waiting = tasks.entries();
     const finished = new Map<number, Result>();
     let taken = 0;
+
     const keepBusy = async (worker: Worker): Promise<void> => {
       for (const [index, task] of waiting) {
         worker.postMessage(task, []);
@@ -38,6 +39,7 @@ export class Workers<Task, Result> {
         }
       }
     };
+
     const workers = tasks
       .slice(0, count)
       .map(() => new Worker(new URL(bundle), { resourceLimits: WORKER_MEMORY }));

@@ -62,6 +62,7 @@ test("a student without a run is listed with the cause", () => {
     "Fay: https://raft.example/#run=!2",
     "That is all for today.",
   ];
+
   expect(read(lines.join("\n"))).toEqual([
     `Abe: ${NONE}`,
     "Ann: ",
@@ -71,6 +72,7 @@ test("a student without a run is listed with the cause", () => {
     expect.stringMatching(/^Eli: .* replaced by a link scanner/),
     expect.stringMatching(/^Fay: .* playground/),
   ]);
+
   expect(readHandIns(Buffer.from(lines.join("\n"))).skipped).toEqual([1, 9]);
 });
 
@@ -116,6 +118,7 @@ test("in mail the sender is the student", () => {
     `Cem: ${URL}`,
     `Dia: ${URL}`,
   ];
+
   expect(read(mails.join("\n"))).toEqual(["Zoë Roy", `bob@example.org: ${NONE}`, "Cem", "Dia"]);
 });
 

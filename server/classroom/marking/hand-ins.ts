@@ -68,6 +68,7 @@ const NAME =
 function fromMail(text: string): HandIns {
   const isEscaped = /^Content-Transfer-Encoding: quoted-printable/im.test(text);
   const mails: LinkedLine[][] = [[]];
+
   // Joins lines that quoted-printable has wrapped, and adds blank lines to keep the line numbers.
   const joined = (all: string): string =>
     unquoted(all.replace(/=\r?\n/g, "")) + "\n".repeat(all.split("\n").length - 1);
@@ -75,6 +76,7 @@ function fromMail(text: string): HandIns {
     if (/^(?:> ?)*From: .*@/.test(line.text)) mails.push([]);
     mails.at(-1)?.push(line);
   }
+
   const [before = [], ...others] = mails;
   return { handIns: [...fromList(before).handIns, ...others.flatMap(handInsOfMail)], skipped: [] };
 }
@@ -86,11 +88,13 @@ function handInsOfMail(lines: readonly LinkedLine[]): readonly HandIn[] {
   const from = lines[0];
   const body = lines.slice(lines.findIndex(({ text }) => text === ""));
   if (new Set(names).size > 1) return fromList(body).handIns;
+
   const whole = {
     number: (linked[0] ?? from)?.number ?? 1,
     text: lines.map(({ text }) => text).join("\n"),
     links: linked.flatMap(({ links }) => links),
   };
+
   // Prefer links with a run, because a reply also quotes the teacher's link to the task.
   const runs = whole.links.filter(({ runText }) => runText !== "");
   return handInsOf(runs.length > 0 ? { ...whole, links: runs } : whole, senderIn(from?.text ?? ""));
@@ -136,6 +140,7 @@ function headerIn({ text, links }: LinkedLine): [string, number[]] | undefined {
       return [sign, names.length > 0 ? names : matching(/mail/i)];
     }
   }
+
   return undefined;
 }
 
@@ -170,6 +175,7 @@ function fromList(all: readonly LinkedLine[]): HandIns {
   const firstLinked = lines.findIndex(({ links }) => links.length > 0);
   const sample = lines[firstLinked];
   if (sample === undefined) return { handIns: [], skipped: [] };
+
   const headerAt = lines.slice(0, firstLinked).findIndex((line) => headerIn(line));
   const header = lines[headerAt];
   const [usual, columns] = (header && headerIn(header)) ?? [separatorIn(sample), []];
@@ -188,14 +194,19 @@ function fromList(all: readonly LinkedLine[]): HandIns {
     if (row !== undefined && row.cells.length > 1) {
       const own = row.cells.findIndex((cell) => cell.includes(LINK));
       const name = nameIn(row.cells, columns, own >= 0 ? own : Math.max(0, linkColumn));
+
       // A row above the first link, with words in the link column, is a header in another language.
       const isStudent = isLinked || isInList || /^$|:\/\//.test(row.cells[linkColumn] ?? "-");
       // Skip a repeated header, and a row that has only a heading but no name or link.
       const isEntry =
         (name !== "" || row.links.length > 0 || !readsLikeHeading(row.text, [])) &&
         line.text !== header?.text;
-      if (isStudent && isEntry) handIns.push(...handInsOf({ ...line, ...row }, name));
-      else skipped.push(line.number);
+      if (isStudent && isEntry) {
+        handIns.push(...handInsOf({ ...line, ...row }, name));
+      } else {
+        skipped.push(line.number);
+      }
+
       at += row.count - 1;
     } else if (isLinked) {
       handIns.push(...handInsOf(line, withoutColon(labelOf(line)), labelOf(line)));
@@ -204,8 +215,11 @@ function fromList(all: readonly LinkedLine[]): HandIns {
       at++;
     } else if (after === undefined ? isInList && NAME.test(before) : isStudentsLine(line, before)) {
       handIns.push(...handInsOf(line, before));
-    } else skipped.push(line.number);
+    } else {
+      skipped.push(line.number);
+    }
   }
+
   return withoutHeadings({ handIns, skipped }, all, usual !== undefined);
 }
 
@@ -220,6 +234,7 @@ function withoutHeadings(
   const isHeading = ({ line, name, link }: HandIn): boolean =>
     link === NO_LINK && !listed.has(line) && (setOff.has(line) || readsLikeHeading(name, names));
   const headings = handIns.filter(isHeading).map(({ line }) => line);
+
   return {
     handIns: handIns.filter((handIn) => !isHeading(handIn)),
     skipped: [...skipped, ...headings].toSorted((a, b) => a - b),
@@ -290,17 +305,21 @@ function setOffLines(lines: readonly LinkedLine[]): ReadonlySet<number> {
   const above = lines.slice(0, Math.max(0, first - Number(hasNameAbove)));
   const isUntitled = above.every((_, at) => isBlank(at));
   const titles = new Set(above.flatMap(({ text }) => stemOf(text) ?? []));
+
   const headings = lines.filter(({ text }, at) => {
     const next = lines[at + 1]?.text ?? "";
     if (/:\s*\S/.test(text)) return false;
     if (titles.has(stemOf(text) ?? "")) return true;
     if (UNDERLINE.test(next) && !UNDERLINE.test(lines[at - 1]?.text ?? "")) return true;
     if (isLinked(at + 1) && indentOf(next) > indentOf(text)) return true;
+
     // What remains is a heading only after a blank line, and without the colon of a student's line.
     if (text.includes(":") || !isBlank(at - 1)) return false;
     // If the list doesn't begin with a heading, a full name after a blank line is still a student.
     if (isUntitled && FULL_NAME.test(text.trim())) return false;
+
     return isLinked(at + 1) || (isDense && isBlank(at + 1) && isLinked(at + 2));
   });
+
   return new Set(headings.map(({ number }) => number));
 }

@@ -43,6 +43,7 @@ function unwrapped(lines: readonly string[], first: number): [string, number] {
   const line = lines[first] ?? "";
   let link = line.trimEnd().split(/\s/).at(-1) ?? "";
   if (!/:\/\/|#exercise=/.test(link) || hasWholeRun(link)) return [line, 1];
+
   let whole = line.trimEnd();
   for (let count = 1; count < WRAPPED_LINES; count++) {
     const next = (lines[first + count] ?? "").replace(QUOTED, "").trimEnd();
@@ -53,6 +54,7 @@ function unwrapped(lines: readonly string[], first: number): [string, number] {
     if (hasWholeRun(link)) return [whole, count + 1];
     if (word !== next) break;
   }
+
   return [line, 1];
 }
 
@@ -115,16 +117,19 @@ function takeLinks(line: string): Omit<LinkedLine, "number"> {
   for (let found = EXERCISE.exec(rest); found !== null; found = EXERCISE.exec(rest)) {
     const [all, exercise = "", tail = "/"] = found;
     const plain = unescaped(tail.slice(1), ESCAPED_SIGNS).replace(APOSTROPHES, "'");
+
     // Punctuation right after the exercise's name means that there is no run. A run without a
     // recognisable end extends to the next parameter.
     const isRunless = /^(?:[&,;.)]|$)/.test(plain);
     const runText = isRunless ? "" : (RUN.exec(plain)?.[0] ?? plain.replace(/[&;].*/, ""));
     links.push({ exercise, runText });
     text += withoutAddress(rest.slice(0, found.index)) + LINK;
+
     // Drop any URL parameters after the run, which don't affect it.
     const after = plain.slice(runText.length).replace(/^[&/][^,;]*/, "");
     rest = after + rest.slice(found.index + all.length);
   }
+
   return { text: text + rest, links };
 }
 

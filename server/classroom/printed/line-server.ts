@@ -25,6 +25,7 @@ export async function openLineServer(
   const server = createServer((socket) => {
     sockets.add(socket);
     const source = lines.open();
+
     /**
      * The text received until the first line is complete; undefined once it is known not to be
      * HTTP.
@@ -39,24 +40,30 @@ export async function openLineServer(
           return;
         }
       }
+
       source.add(beginning ?? part);
       beginning = undefined;
     };
+
     socket.setEncoding("utf8").on("data", (part) => add(String(part)));
     // Every error is followed by "close".
     socket.on("error", () => {});
+
     socket.on("close", () => {
       sockets.delete(socket);
       source.end();
     });
   });
+
   server.maxConnections = CONNECTIONS_LIMIT;
   server.once("drop", () => {
     const most = CONNECTIONS_LIMIT.toLocaleString("en");
     lines.onSkip(`A connection was refused: at most ${most} may be open at once.`);
   });
+
   const opened = await listen(server, listenOn);
   if (!opened.ok) return opened;
+
   return ok({
     port: opened.value,
     close: () => {

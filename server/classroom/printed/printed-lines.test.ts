@@ -45,6 +45,7 @@ describe("what Raft programs print", () => {
     one.add(LEADER.slice(20));
     expect(statesOf(lines)).toEqual({ S2: "follower", S1: "leader" });
     one.end();
+
     // Whether it still runs is unknown, and so is who leads.
     expect(statesOf(lines)).toEqual({ S2: "follower", S1: "unreachable" });
   });
@@ -71,8 +72,9 @@ describe("what Raft programs print", () => {
     lines.add(MEMBERS + votesAt(...times));
     const past = lines.past();
     expect(past.frames[0]).toEqual({ at: 0, wire: ORIGIN_FRAME });
-    for (const { frames, now } of [{ ...past, frames: past.frames.slice(1) }, lines.news()!])
+    for (const { frames, now } of [{ ...past, frames: past.frames.slice(1) }, lines.news()!]) {
       expect([frames.map(({ at }) => at), now]).toEqual([[0, 0, 500, 4_000], present]);
+    }
   });
 
   it("is merged in the order of its times, after the members", () => {
@@ -106,6 +108,7 @@ it("lines without an end are skipped by name, and cost no other connection its l
   for (let count = 0; count < 40; count += 1) lines.open().add(endless);
   sound.add(`${LEADER.slice(9)}${endless}xx\n${VOTE}`);
   expect(lines.messageCount).toBe(2);
+
   expect(said).toEqual([
     expect.stringContaining("limit of 32 MB"),
     "Skipped 1 line longer than the limit of 1 MB.",

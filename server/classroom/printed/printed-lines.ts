@@ -94,6 +94,7 @@ export class PrintedLines implements LiveLines {
     const splitter = new LineSplitter();
     this.#splitters.add(splitter);
     const clock = new ProgramClock();
+
     const source: PrintedSource = {
       add: (part) => {
         const { held, skipped } = splitter;
@@ -111,6 +112,7 @@ export class PrintedLines implements LiveLines {
         for (const line of splitter.end()) this.#take(line, clock);
         for (const frame of this.#reader.flush()) this.#frame(frame, clock);
         this.#writers.delete(clock);
+
         for (const [uuid, reporter] of this.#reporters) {
           if (reporter !== clock) continue;
           const node = { uuid, state: "unreachable" };
@@ -118,6 +120,7 @@ export class PrintedLines implements LiveLines {
         }
       },
     };
+
     return source;
   }
 
@@ -130,6 +133,7 @@ export class PrintedLines implements LiveLines {
     const now = this.#unixTime();
     const isAlive = this.#lineCount > this.#told.lines && now - this.#told.at >= SIGN_OF_LIFE_MS;
     if (frames.length === 0 && !isAlive) return undefined;
+
     // Count all lines as reported. A later sign of life for them could overtake lines that a
     // program still has in its buffer.
     this.#told = { lines: this.#lineCount, at: now };
@@ -200,21 +204,29 @@ export class PrintedLines implements LiveLines {
       this.#past = [];
       this.#pastLength = 0;
     }
+
     const messages = decode(wire).flatMap((read) => (read.ok ? read.value : []));
     for (const each of messages) {
       apply(this.#cluster, each, instant(0));
-      if (each.type === "nodechange" && each.node.state !== undefined)
+      if (each.type === "nodechange" && each.node.state !== undefined) {
         this.#reporters.set(each.node.uuid, clock);
+      }
     }
+
     const [message] = messages;
     const arrival = this.#unixTime();
     const time = clock.timeOf(message?.ts, arrival, arrival + this.#ahead);
-    if (message?.type === "state" && this.#newestAt !== undefined)
+    if (message?.type === "state" && this.#newestAt !== undefined) {
       this.#replacedAt = Math.max(this.#newestAt, time);
+    }
+
     const frame = { at: Math.max(time, this.#replacedAt), wire };
     if (message?.type === "state" && this.#newestAt === undefined) this.#firstState = frame;
-    if (this.#firstState !== undefined)
+
+    if (this.#firstState !== undefined) {
       this.#firstState.at = Math.min(this.#firstState.at, frame.at);
+    }
+
     this.#newestAt = Math.max(this.#newestAt ?? 0, frame.at);
     this.#ahead = Math.max(this.#ahead, frame.at - arrival);
     this.#past.push(frame);

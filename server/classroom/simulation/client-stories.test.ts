@@ -22,15 +22,18 @@ function startLecture(nodes: number, seed: number) {
     for (const action of actions) world = worldAfter(world, action).world;
     world = advance(world, world.now + seconds(30)).world;
   };
+
   const controls = new DemoDirector().controlsFor(simulatedStage({ world: () => world, perform }));
   const [first] = demoSchedule(world.now);
   perform(first!.actions(world));
+
   /** What a viewer gets who comes now. */
   const greeting = (options: object = demoReporting(world)) => {
     const messages = createSimulationMessages(world, { speed: 1, ...options });
     const [state] = decode(messages.initialState(world, 0));
     return state?.ok === true && state.value.type === "state" ? state.value.nodes : [];
   };
+
   return {
     greeting,
     press: (command: DemoCommand) =>

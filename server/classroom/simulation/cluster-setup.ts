@@ -66,6 +66,7 @@ export function faultySetup(
   const pace = PACES.paper;
   const autopilot = { every: pace.election * 2, longestOutage: pace.election * 4 };
   const trouble = { loss: 20, duplication: 20, reordering: 100, autopilot };
+
   return setupOf({
     ...nodesOf(nodes),
     ...setupRequiredBy(FAULTS.filter(({ id }) => broken.includes(id))),

@@ -17,6 +17,7 @@ function startDemo(nodes: number, chaos = true) {
   const audience = new Audience(clock);
   const world = worldWithLeader(demoSetup({ nodes, seed: 1, chaos }));
   const schedule = demoSchedule(world.now, chaos, director, audience);
+
   const simulation = runInRealTime({
     world,
     schedule,
@@ -25,9 +26,11 @@ function startDemo(nodes: number, chaos = true) {
     onFact: ignore,
     onAdvance: ignore,
   });
+
   const leader = () => leaderOf(simulation.world());
   const entries = () => simulation.world().hosts.flatMap(({ raft }) => raft.log.entries);
   const { choices, perform } = director.controlsFor(simulatedStage(simulation));
+
   return {
     choices,
     perform: (action: DemoAction) => perform({ action }).isDone,
@@ -54,6 +57,7 @@ it.each([100, 2_900, 4_500, 40_000])("gives a first look to a page that takes %i
   audience.onPageShown();
   clock.advance(2_990);
   expect([choices().lastCrashed, leader()?.raft.role]).toEqual([undefined, "leader"]);
+
   // A second page adds no wait.
   audience.onPageRequested();
   audience.onPageShown();
@@ -102,10 +106,12 @@ it("restarts the last crashed member first, and then leaves the cluster alone", 
   clock.advance(30_000);
   const log = leader()?.raft.log;
   clock.advance(60_000);
+
   expect(choices()).toMatchObject({
     possible: ["write", "crash", "restart", "split"],
     lastCrashed: first,
   });
+
   expect(leader()?.raft.log).toEqual(log);
 });
 

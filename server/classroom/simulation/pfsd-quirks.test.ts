@@ -33,10 +33,12 @@ describe("an exporter with the quirks of pfsd", () => {
     const hub = hubOf({ silentAfterElection: true });
     const viewer = new FakeViewer();
     hub.join(viewer);
+
     const sayAt = (world: typeof WORLD, wire: string): void => {
       hub.onAdvance(world);
       hub.broadcast({ at: START, wire });
     };
+
     sayAt(WORLD, "led");
     const leader = leaderOf(WORLD)?.id ?? 0;
     const { world } = worldAfter(WORLD, { type: "crash", node: leader });
@@ -57,6 +59,7 @@ describe("an exporter with the quirks of pfsd", () => {
     const onAdvance = (next: typeof WORLD): void => {
       world = next;
     };
+
     const { stop } = runInRealTime({
       world,
       speed: 1,
@@ -66,6 +69,7 @@ describe("an exporter with the quirks of pfsd", () => {
       onAdvance,
       onFact: () => {},
     });
+
     clock.advance(1_000);
     const before = inMilliseconds(world.now);
     expect(before).toBeGreaterThan(inMilliseconds(WORLD.now));
@@ -75,6 +79,7 @@ describe("an exporter with the quirks of pfsd", () => {
     leave();
     clock.advance(1_000);
     stop();
+
     // It goes on where it stood, and leaves nothing out.
     expect(inMilliseconds(world.now) - before).toBeGreaterThan(900);
     expect(inMilliseconds(world.now) - before).toBeLessThanOrEqual(1_020);

@@ -39,6 +39,7 @@ export function createQuirkyHub(hub: Hub, quirks: PfsdQuirks, emptyState: string
       viewers.add(viewer);
       newest = viewer;
       let isFirst = true;
+
       const leave = hub.join({
         get bufferedAmount() {
           return viewer.bufferedAmount;
@@ -53,6 +54,7 @@ export function createQuirkyHub(hub: Hub, quirks: PfsdQuirks, emptyState: string
         },
         close: (code, reason) => viewer.close(code, reason),
       });
+
       return () => {
         viewers.delete(viewer);
         leave();

@@ -20,6 +20,7 @@ function live(speed: number, schedule: readonly ScheduledActions[] = []): Lived 
   const clock = createManualClock();
   let world = createWorld(setupOf({ pace: "pfsd", seed: 2 }));
   let most = 0;
+
   const { stop } = runInRealTime({
     world,
     speed,
@@ -31,6 +32,7 @@ function live(speed: number, schedule: readonly ScheduledActions[] = []): Lived 
       world = now;
     },
   });
+
   return { clock, stop, world: () => world, most: () => most };
 }
 
@@ -72,12 +74,15 @@ describe("a world that lives in real time", () => {
         return [{ type: "crash", node: at }];
       },
     });
+
     const lived = live(1, [scene(1), scene(2)]);
     lived.clock.advance(1_500);
+
     expect(lived.world().hosts.map(({ status }) => status)).toEqual([
       "stopped",
       ...Array.from({ length: 4 }, () => "running"),
     ]);
+
     lived.clock.advance(1_000);
     expect(done).toEqual([seconds(1), seconds(2)]);
     expect(lived.world().hosts[1]?.status).toBe("stopped");

@@ -52,6 +52,7 @@ export function runInRealTime(options: RealTimeOptions): RunningSimulation {
   const schedule = options.schedule[Symbol.iterator]();
   let next = schedule.next();
   let last = clock.now();
+
   /**
    * The simulated time to reach. It keeps fractions: a slow world may advance under 1 µs a slice.
    */
@@ -61,6 +62,7 @@ export function runInRealTime(options: RealTimeOptions): RunningSimulation {
   const perform = (actions: readonly Action[]): void => {
     for (const action of actions) ({ world } = worldAfter(world, action, onFact));
   };
+
   const moveTo = (until: number): void => {
     let left = STEPS_PER_SLICE;
     const move = (to: number): boolean => {
@@ -74,8 +76,10 @@ export function runInRealTime(options: RealTimeOptions): RunningSimulation {
       perform(next.value.actions(world));
       next = schedule.next();
     }
+
     move(until);
   };
+
   const slice = (): void => {
     const now = clock.now();
     if (isPaused()) {
@@ -83,14 +87,17 @@ export function runInRealTime(options: RealTimeOptions): RunningSimulation {
       cancelTimer = clock.after(SLICE_MS, slice);
       return;
     }
+
     target += Math.min(now - last, LATE_MS) * speed * 1_000;
     last = now;
     moveTo(Math.floor(target));
+
     // If the slice ran out of steps, let the world fall behind instead of catching up later.
     if (world.now < Math.floor(target)) target = world.now;
     cancelTimer = clock.after(SLICE_MS, slice);
     onAdvance(world);
   };
+
   cancelTimer = clock.after(0, slice);
   return { world: () => world, perform, stop: () => cancelTimer() };
 }

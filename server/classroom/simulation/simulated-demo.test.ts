@@ -14,6 +14,7 @@ test("timers are sent in real time, whatever the demo's speed", () => {
       timer ? [timer.timeoutMs / by, timer.leftMs / by] : [],
     );
   };
+
   expect(timersAt(4, 1)).toHaveLength(4);
   expect(timersAt(4, 1)).toEqual(timersAt(1, 4));
 });

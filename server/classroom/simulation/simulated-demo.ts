@@ -36,11 +36,12 @@ export function* demoSchedule(
   director = new DemoDirector(),
   audience?: Audience,
 ): Iterable<ScheduledActions> {
-  for (const { atMs, steps } of director.untilFirstAction(demoScript({ chaos, audience })))
+  for (const { atMs, steps } of director.untilFirstAction(demoScript({ chaos, audience }))) {
     yield {
       at: from + milliseconds(atMs),
       actions: (world) => steps(demoClusterOf(world)).map(inBackground),
     };
+  }
 }
 
 function inBackground(action: Action): Action {

@@ -52,6 +52,7 @@ async function simulate(options: Partial<SimulationExporterOptions>): Promise<Si
       ...options,
     }),
   );
+
   return { exporter, clock };
 }
 
@@ -117,6 +118,7 @@ describe("an exporter of a simulated cluster", () => {
     const { exporter, clock } = simulated;
     const one = await watch(exporter.address);
     const two = await watch(exporter.address);
+
     // The first leader is down, and the next one leads.
     clock.advance(18_000);
     const late = await watch(exporter.address);
@@ -136,6 +138,7 @@ describe("an exporter of a simulated cluster", () => {
       // Which role it had, nobody says of one that is down.
       expect(greeted[index]).toMatchObject(node.isInactive ? { isInactive: true } : node);
     }
+
     expect(greeted.filter(({ isInactive }) => isInactive)).toHaveLength(1);
     expect(greeted.filter(({ role }) => role === "leader")).toHaveLength(1);
   });
@@ -151,6 +154,7 @@ describe("an exporter of a simulated cluster", () => {
           schedule: demoSchedule(world.now),
           waitsForViewer: true,
         });
+
         simulated.clock.advance(60_000);
         const viewer = await watch(simulated.exporter.address);
         simulated.clock.advance(15_000);
@@ -180,16 +184,20 @@ describe("an exporter of a simulated cluster", () => {
       onTestFinished(() => wallClock.mockRestore());
       wallClock.mockImplementation(() => start + simulated.clock.now());
       simulated.clock.advance(10_000 / speed);
+
       return messagesOf(await allOf(viewer, simulated))
         .filter((message) => message.type === "event")
         .filter(({ details }) => details === "heartbeat")
         .map(({ ts = NaN, latencyMs = NaN }) => ({ ts: ts - start, latencyMs }));
     };
+
     const normal = await heartbeatsAt(1);
     const fast = await heartbeatsAt(10);
+
     // Four followers get a heartbeat each second.
     expect(fast.length).toBeGreaterThan(35);
     expect(fast).toHaveLength(normal.length);
+
     for (const [index, { ts, latencyMs }] of fast.entries()) {
       expect(latencyMs).toBeGreaterThanOrEqual(50);
       expect(latencyMs).toBeLessThanOrEqual(70);
@@ -221,12 +229,14 @@ describe("the stand-in for the daemon", () => {
   it("has a heartbeat a second and the first election after 3 to 6 s", async () => {
     const simulated = await daemon("spec", false);
     const viewer = await watch(simulated.exporter.address);
+
     // All is quiet until the first timeout, and another may be drawn when votes are split.
     simulated.clock.advance(23_000);
     const texts = await allOf(viewer, simulated);
     const heartbeats = messagesOf(texts).filter(
       (message) => message.type === "event" && message.details === "heartbeat",
     );
+
     // Four followers, for about 18 s.
     expect(heartbeats.length).toBeGreaterThan(4 * 14);
     expect(heartbeats.length).toBeLessThan(4 * 21);
@@ -243,6 +253,7 @@ describe("the stand-in for the daemon", () => {
     expect(texts[0]).toContain(event);
     const events = texts.filter((text) => text.startsWith('{"type":"event"'));
     expect(events.length).toBeGreaterThan(0);
+
     for (const text of events) {
       expect(text).toContain(node);
       expect(text).toMatch(/"event":\{"source":"[^"]+","target":"[^"]+","details":"[^"]+"\}/);

@@ -45,28 +45,34 @@ export async function openSimulationExporter(
   const { speed, schedule = [], clock = systemClock, quirks = {}, dialect } = options;
   let { world } = options;
   const past = options.keepsPast === true ? new KeptPast() : undefined;
+
   const messages = createSimulationMessages(world, {
     ...options,
     onMessage: (message) => past?.add(message, clock.now()),
   });
+
   let isWaiting = options.waitsForViewer === true;
   const greet = (): string => {
     isWaiting = false;
     return messages.initialState(world, Date.now());
   };
+
   const hub = createQuirkyHub(
     createHub(undefined, greet),
     quirks,
     encode({ type: "state", nodes: [] }, dialect),
   );
+
   const join = (viewer: HubViewer, request: IncomingMessage): (() => void) => {
     const kept = past && askedPast(past, request, clock.now());
     if (kept !== undefined) viewer.send(kept);
     return hub.join(viewer);
   };
+
   let stop = (): void => {};
   const opened = await openExporter({ ...options, hub: { join }, onClose: () => stop() });
   if (!opened.ok) return opened;
+
   const simulation = runInRealTime({
     world,
     speed,
@@ -80,6 +86,7 @@ export async function openSimulationExporter(
       for (const wire of messages.takeNew(world, Date.now())) hub.broadcast({ at: START, wire });
     },
   });
+
   ({ stop } = simulation);
   return ok({ ...opened.value, simulation });
 }
@@ -121,27 +128,33 @@ export function createSimulationMessages(world: World, options: SimulationMessag
   // Like pfsd, the exporter reports no client requests or stored values by default.
   const forReporter = { reportsRequests: false, ...reporting, startedAt: 0 };
   const reporter = new ClusterReporter(forReporter);
+
   // The reporter treats this state as sent. That is fine, because each new viewer gets its own.
   const uuid = reporter.state(world).nodes[0]?.uuid;
   const cutDates = new Map<number, number>();
   let sentAt: number | undefined;
+
   const written = (message: Message, { now, hosts }: World, wallMs: number): string => {
     const withRemark = (node: NodeReport): NodeReport => {
       const host = node.state === "inactive" && hosts.find(({ name }) => name === node.commonName);
       const remark = host && remarkOn?.(host.id);
       return remark ? { ...node, state: `inactive|${remark}` } : node;
     };
+
     const remarked = remarkOn === undefined ? message : withNodes(message, withRemark);
     const specified = options.plain === true ? inSpecification(remarked) : remarked;
     const said = options.unknownStates === true ? withNodes(specified, unknownNode) : specified;
     const time = { now: inMilliseconds(now), wallMs, speed };
     const timed = inRealTime(withRealCutDates(withStart(said, startedAt), time, cutDates), time);
     onMessage?.(timed);
+
     return encode(timed, dialect);
   };
+
   const onFact: FactListener = (fact, now) => {
     if (fact.type !== "called" || options.omitsClients !== true) reporter.onFact(fact, now);
   };
+
   return {
     onFact,
     /** The first message for a new viewer. */
@@ -153,10 +166,12 @@ export function createSimulationMessages(world: World, options: SimulationMessag
       const wires = reporter.takeMessages(world).map((message) => written(message, world, wallMs));
       sentAt ??= wallMs;
       const isQuiet = wires.length === 0 && Math.abs(wallMs - sentAt) >= KEEP_ALIVE_MS;
-      if (isQuiet && options.keepsAlive === true && uuid !== undefined)
+      if (isQuiet && options.keepsAlive === true && uuid !== undefined) {
         wires.push(
           encode({ type: "nodechange", action: "update", node: { uuid }, ts: wallMs }, dialect),
         );
+      }
+
       if (wires.length > 0) sentAt = wallMs;
       return wires;
     },
@@ -203,9 +218,11 @@ function inRealTime(message: Message, time: RealTimeInstant): Message {
   if (stamped.type === "state") {
     return { ...stamped, nodes: stamped.nodes.map((node) => nodeInRealTime(node, speed)) };
   }
+
   if (stamped.type === "nodechange") {
     return { ...stamped, node: nodeInRealTime(stamped.node, speed) };
   }
+
   const { latencyMs } = stamped;
   return latencyMs === undefined ? stamped : { ...stamped, latencyMs: latencyMs / speed };
 }

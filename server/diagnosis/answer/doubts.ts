@@ -29,9 +29,11 @@ export function doubtOf(
   if (unreadLines > 0) return `${countOf(unreadLines, "line")} about Raft ${UNREAD}`;
   if (listenedMs === undefined) return undefined;
   if (!report.isOfLogs) return isLost ? "the exporter stopped sending" : undefined;
+
   const end = Date.parse(report.clock.iso(report.end) ?? "");
   const clock = new LogClock();
   clock.see(end, now, { isNew: false, hasZone: report.clock.zone !== undefined });
+
   return clock.present(now) - end >= QUIET_LOGS_MS
     ? `the followed logs have been quiet for over ${QUIET_LOGS_MS / 1_000} s, ` +
         "so this is only the last known state"

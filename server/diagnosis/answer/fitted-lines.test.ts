@@ -9,6 +9,7 @@ const TEXT = fc.array(WORD, { maxLength: 60, size: "max" }).map((words) => words
 it("any answer fits twelve lines, and its command is whole or absent", () => {
   const texts = fc.record({ headline: TEXT, cause: TEXT, others: TEXT, text: TEXT, check: TEXT });
   const widths = fc.constantFrom(undefined, 60, 80, 200);
+
   fc.assert(
     fc.property(texts, fc.nat(400), widths, ({ text, check, ...rest }, length, columns) => {
       const next = { check, command: `curl ${"u".repeat(length)}/` };
@@ -19,6 +20,7 @@ it("any answer fits twelve lines, and its command is whole or absent", () => {
         next,
         limits: [text],
       });
+
       const lines = fittedLines(parts, columns).flat();
       const cells = lines.map((line) => line.replaceAll(/[集群]/g, "..").length);
       const rows = cells.reduce((sum, each) => sum + Math.ceil(each / (columns ?? 80)), 0);

@@ -24,12 +24,14 @@ export function fittedLines(parts: readonly Part[], columns?: number): readonly 
     rowsOf(linesOf(cutTo(part, part.lines[0], narrow), narrow), narrow),
   );
   let spare = MOST_LINES - sumOf(least);
+
   const cut = clean.map((part, index) => {
     spare += least[index] ?? 0;
     const fitting = cutTo(part, Math.min(part.lines[1], spare), narrow);
     spare -= rowsOf(linesOf(fitting, narrow), narrow);
     return fitting;
   });
+
   // Piped output has no known width, so it must also fit when a narrow terminal wraps it.
   const wide = compactLines(cut, Math.max(narrow, Math.min(WIDE, columns ?? WIDE)));
   const fits = rowsOf(wide.flat(), columns ?? NARROW) <= MOST_LINES;
@@ -48,6 +50,7 @@ function compactLines(parts: readonly Part[], columns: number): readonly string[
     if (joins) before[0] = joined;
     all.push(joins ? [] : lines);
   }
+
   return all;
 }
 
@@ -59,15 +62,18 @@ function cutTo(part: Part, rows: number, columns: number): Part {
   const fits = (text: string): boolean =>
     rowsOf(linesOf({ ...part, text }, columns), columns) <= rows;
   if (fits(part.text)) return part;
-  if (part.form !== "command")
+  if (part.form !== "command") {
     for (const text of shorterTexts(part, rows * columns)) if (fits(text)) return { ...part, text };
+  }
   return { ...part, text: "" };
 }
 
 /** Yields ever shorter versions of a text, the best one first. */
 function* shorterTexts({ text, form }: Part, most: number): Generator<string> {
-  for (const end of form === "sentences" ? [/\. /g, /(?<=.{60}): /g] : [])
+  for (const end of form === "sentences" ? [/\. /g, /(?<=.{60}): /g] : []) {
     for (const { index } of [...text.matchAll(end)].toReversed()) yield `${text.slice(0, index)}.`;
+  }
+
   const letters = Array.from(text);
   for (let length = Math.min(most, letters.length); length > 20; length -= 4) {
     // Keep the end of a quoted line too, because that is where the error is.
@@ -81,13 +87,18 @@ function* shorterTexts({ text, form }: Part, most: number): Generator<string> {
 function linesOf({ text, form }: Part, columns: number): string[] {
   if (text === "") return [];
   if (form === "command") return [`  ${text}`];
+
   const [lead, indent] = form === "quote" ? ["  ", "    "] : ["", ""];
   const lines: string[] = [];
   for (const [, gap = "", word = ""] of text.matchAll(/(\s*)(\S+)/g)) {
     const longer = `${lines.at(-1)}${gap.length > 1 ? "  " : " "}${word}`;
-    if (lines.length > 0 && widthOf(longer) <= columns) lines[lines.length - 1] = longer;
-    else lines.push(`${lines.length === 0 ? lead : indent}${word}`);
+    if (lines.length > 0 && widthOf(longer) <= columns) {
+      lines[lines.length - 1] = longer;
+    } else {
+      lines.push(`${lines.length === 0 ? lead : indent}${word}`);
+    }
   }
+
   return lines;
 }
 

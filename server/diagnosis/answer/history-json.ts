@@ -25,12 +25,14 @@ export function logsJson(
     const machine = machines.get(source);
     if (machine !== undefined) hosts.set(owner.name, machine.name);
   }
+
   return {
     members: members.map((member) => {
       const { offsetMs, errorMs } = clocks.get(member) ?? {};
       const jumps = clockJumps
         .filter((jump) => jump.member === member)
         .map(({ at, byMs }) => ({ at: time(at), backMs: Math.round(byMs) }));
+
       return {
         name: member.name,
         host: hosts.get(member.name),
@@ -80,6 +82,7 @@ export function logsJson(
 export function recordingJson(report: Report, recording: RecordingHistory): object {
   const { nameOf, history, isOfLogs, unread } = recording;
   const time = timeFields(report.clock);
+
   return {
     members: [...history.builder.tracks.nodes.values()].map(({ name }) => ({ name })),
     leaders: leadershipsIn(recording).map(
@@ -142,10 +145,15 @@ export class MappedList<Item> {
 export function* jsonParts(object: object): Generator<string> {
   const fields = Object.entries(object).filter(([, value]) => value !== undefined);
   yield "{";
+
   for (const [index, [key, value]] of fields.entries()) {
     yield `${index === 0 ? "" : ","}${JSON.stringify(key)}:`;
-    if (value instanceof MappedList) yield* value.parts();
-    else yield JSON.stringify(value);
+    if (value instanceof MappedList) {
+      yield* value.parts();
+    } else {
+      yield JSON.stringify(value);
+    }
   }
+
   yield "}";
 }

@@ -57,9 +57,11 @@ async function outputsOf(input: string): Promise<readonly string[]> {
   for (const flags of [["--json"], ["--markdown"], ["--output", file]]) {
     const { out, err, code } = await runCommand(["history", input, ...flags]);
     outputs.push(`${out}\n${err}`);
-    if (code === 0 && flags.includes(file))
+    if (code === 0 && flags.includes(file)) {
       outputs.push(gunzipSync(await readFile(file)).toString());
+    }
   }
+
   return outputs;
 }
 
@@ -80,6 +82,7 @@ it.each([...Object.keys({ ...FORMS, ...BY_HOST }), "clean"])(
     const seed = SEED + hashOf(form);
     const random = seededRandom(seed);
     const chance = randomFrom(seed + 1);
+
     // A log may be too damaged to be quoted at all, and then it doesn't count.
     let masked = 0;
     for (let tries = 1; masked < shortOrLong(1, 30); tries += 1) {
@@ -87,16 +90,19 @@ it.each([...Object.keys({ ...FORMS, ...BY_HOST }), "clean"])(
       const padding = (): string => "very ".repeat(random.oneOf([0, 0, random.below(50)]));
       const printed = random.oneOf(PRINTED_SECRETS).replaceAll("§", SECRET);
       const error = `${padding()}${printed} ${padding()}bad`;
+
       const { files: whole, steps } = wrapped(
         { "a.log": random.oneOf(LOGS)(error) },
         chance,
         false,
         [form],
       );
+
       const text = Object.values(whole).join("");
       const end = text.length - random.oneOf([0, 0, 0, random.below(150)]);
       const files = { "a.log": text.slice(0, end) };
       if (isTorn(files["a.log"])) continue;
+
       const all = [...(await outputsOf(await folderOf(files))), followed(files)].join("\n");
       expect(all, `seed ${SEED}: ${steps.join(", ")}`).not.toMatch(LEAK);
       if (all.includes("***")) masked += 1;
@@ -118,8 +124,9 @@ it("masks the fields of the messages that check quotes", async () => {
     JSON.stringify({ from, to: "b", type: "AppendEntries", term: 1, password: "short" }),
   );
   const file = join(await folderOf({ "run.txt": lines.join("\n") }), "run.txt");
-  for (const flags of [[], ["--json"]])
+  for (const flags of [[], ["--json"]]) {
     expect((await runCommand(["check", file, ...flags])).out).toContain("password ***");
+  }
 });
 
 const applies = (...tokens: readonly string[]) =>
@@ -149,6 +156,7 @@ it.each([
 describe("an older recording, whose evidence is a whole journal record", () => {
   const file = join(import.meta.dirname, "../../../tests/fixtures/recordings/raw-evidence.ndjson");
   const RAW = /MADEUPKEY|_CMDLINE/;
+
   const expectRedacted = (text: string): void => {
     expect(text).not.toMatch(RAW);
     expect(text).toMatch(/no\s+space\s+left/);

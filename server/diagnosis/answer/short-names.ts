@@ -40,13 +40,16 @@ export function nameShortener(
     ?.split("")
     .findIndex((letter, at) => long.some((name) => name[at] !== letter));
   const from = Math.max(0, (firstDifference ?? 0) - KEPT / 2);
+
   const forms: readonly ((name: string) => string)[] = [
     (name) => `${name.slice(0, KEPT).replace(/(?<=[a-z].*)\..*/i, "")}…`,
     (name) => `${name.slice(0, KEPT / 2)}…${name.slice(-KEPT / 2)}`,
     (name) => `…${name.slice(from, from + KEPT)}…`,
   ];
+
   const form = forms.find((each) => new Set(long.map(each)).size === long.length);
   if (form === undefined || long.length === 0) return (text) => text;
+
   return (text) =>
     text.replaceAll(WORD, (word) =>
       long.includes(word) ? (addresses?.get(word) ?? form(word)) : word,

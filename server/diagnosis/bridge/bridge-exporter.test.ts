@@ -9,6 +9,7 @@ it("a bridge is recorded like an exporter: first a state, then changes", () => {
   let report = (_facts: ClusterFacts): void => {};
   let open = true;
   const member = { id: "a1", name: "one", addr: "http://a", learner: false } as const;
+
   const bridge: Bridge = {
     origin: { kind: "etcd" },
     title: "etcd, 1 member",
@@ -21,6 +22,7 @@ it("a bridge is recorded like an exporter: first a state, then changes", () => {
       open = false;
     },
   };
+
   const calls: string[] = [];
   const close = connectToBridge(bridge, {
     onOpen: (lines) => calls.push(`opened ${lines}`),
@@ -31,6 +33,7 @@ it("a bridge is recorded like an exporter: first a state, then changes", () => {
     onTooLong: () => calls.push("too long"),
     onClose: () => calls.push("closed"),
   });
+
   expect(calls).toEqual(["opened false", "state"]);
   report({ at: instant(100), members: [{ ...member, role: "leader", term: 2, votedFor: "a1" }] });
   expect(calls.slice(2)).toContain("nodechange");

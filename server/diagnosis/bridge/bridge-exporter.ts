@@ -27,11 +27,14 @@ export async function openBridgeExporter(
     bridge.close();
     return opened;
   }
+
   bridge.watch((now) => {
     facts = now;
-    for (const message of reporter.messagesFor(now))
+    for (const message of reporter.messagesFor(now)) {
       hub.broadcast({ at: START, wire: encode(message) });
+    }
   });
+
   return ok({ ...opened.value, title, complaints });
 }
 

@@ -35,6 +35,7 @@ describe("a voice", () => {
     for (let time = 100; time <= 1_000; time += 100) {
       changes += reporter.messagesFor(at(time, { ...LEADER, commitIndex: time })).length;
     }
+
     expect(changes).toBeGreaterThanOrEqual(3);
     expect(changes).toBeLessThanOrEqual(4);
     const silent = { ...LEADER, commitIndex: 1_000, silent: "connection refused" };
@@ -54,6 +55,7 @@ describe("a voice", () => {
         cluster = reduce(cluster, message, instant(time));
       }
     }
+
     expect(cluster.nodes).toEqual(described);
     expect(pace.usualPause).toBe(1_000);
     expect(freshnessOf(duration(1_000), pace.usualPause)).toBe("live");
@@ -72,6 +74,7 @@ describe("a voice", () => {
 it("a remark is read with the role, and clears a role that was sent before", () => {
   const reporter = createFactsReporter(at(0, LEADER));
   let cluster = reduce(EMPTY_CLUSTER, stateMessageOf(at(0, LEADER), { kind: "nats" }), instant(0));
+
   const look = (facts: Partial<MemberFacts>, time: number): unknown => {
     for (const message of reporter.messagesFor(at(time, member("a", facts)))) {
       cluster = reduce(cluster, message, instant(time));
@@ -79,15 +82,18 @@ it("a remark is read with the role, and clears a role that was sent before", () 
     const { role, isInactive, otherWords } = cluster.nodes.get("a") ?? {};
     return { role, inactive: isInactive, others: otherWords };
   };
+
   const remark = "it knows | no leader";
   const read = { inactive: false, others: ["it knows / no leader"] };
   expect(look({ role: "leader", remark }, 100)).toEqual({ role: "leader", ...read });
   expect(look({ remark }, 200)).toEqual({ role: "unknown", ...read });
+
   expect(look({ role: "follower" }, 300)).toEqual({
     role: "follower",
     inactive: false,
     others: [],
   });
+
   // While it is silent, why it is says more.
   const silent = { role: "leader", remark, silent: "no answer in time" } as const;
   expect(look({ ...silent, condition: "down" }, 400)).toEqual({
@@ -115,6 +121,7 @@ it("a role and a term that are not known any more do not stay in the picture", (
   )) {
     cluster = reduce(cluster, message, instant(9));
   }
+
   const { role, otherWords, raft } = cluster.nodes.get("a") ?? {};
   expect([role, otherWords, raft]).toEqual(["unknown", [remark], { commitIndex: 7 }]);
 });
@@ -132,12 +139,14 @@ it("a viewer reads what the facts say: role, learner, silence and its reason, Ra
     ),
     { kind: "etcd", name: "f00" },
   );
+
   const { nodes, origin } = reduce(EMPTY_CLUSTER, state, instant(0));
   const read = [...nodes.values()].map(({ role, isInactive, flags, otherWords }) => ({
     role,
     inactive: isInactive,
     others: [...flags, ...otherWords],
   }));
+
   expect(read).toEqual([
     { role: "leader", inactive: false, others: [] },
     { role: "pre-candidate", inactive: false, others: [] },
@@ -146,6 +155,7 @@ it("a viewer reads what the facts say: role, learner, silence and its reason, Ra
     { role: "unknown", inactive: false, others: [] },
     { role: "follower", inactive: false, others: ["role reported by the cluster"] },
   ]);
+
   expect(nodes.get("a")?.raft).toEqual({ term: 3, votedFor: "a", commitIndex: 7 });
   expect(nodes.get("a")?.addr).toBe("http://a:1");
   expect(origin?.kind).toBe("etcd");
@@ -175,6 +185,7 @@ it("derives an election once, though a silent winner's term falls back for a whi
       { ...common, id: "b", term: 2, votedFor: "b", silent: "connection refused" },
     ],
   });
+
   const won = { term: 3, votedFor: "a" };
   const reporter = createFactsReporter(factsWith({}));
   const events = [{ ...won, silent: "late" }, { silent: "late" }, won]

@@ -68,18 +68,21 @@ export function createFactsReporter(
     sent.set(member.id, { node, at });
     return [change(lastSent === undefined ? "add" : "update", member, at)];
   };
+
   return {
     problems: tracker.current,
     messagesFor(now, isLast) {
       const earlier = membersById(before.members);
       const later = membersById(now.members);
       const joined = now.members.filter(({ id }) => !earlier.has(id));
+
       // The earlier leader comes first, so that a leadership that moved never looks like two.
       const stayed = now.members
         .filter(({ id }) => earlier.has(id))
         .toSorted((a, b) => ledIn(earlier, b) - ledIn(earlier, a));
       const left = before.members.filter(({ id }) => !later.has(id));
       const problems = tracker.changesIn(now, isLast);
+
       // Add new members first and delete old ones last, so that events name only existing nodes.
       const messages: Message[] = [
         ...joined.flatMap((member) => changeOf(member, now.at)),
@@ -89,6 +92,7 @@ export function createFactsReporter(
         ...left.map((member) => change("delete", member, now.at)),
       ];
       for (const { id } of left) sent.delete(id);
+
       // Viewers trust the member list only while a member from the last `state` remains in it.
       const isReplaced = left.length > 0 && !stated.some(({ id }) => later.has(id));
       const hasNewCaveat = now.warning !== before.warning || now.doubt !== before.doubt;
@@ -96,10 +100,12 @@ export function createFactsReporter(
         stated = now.members;
         messages.push(stateMessageOf(now, origin, tracker.current()));
       }
+
       before = { ...now, members: now.members.map((member) => withLatestVote(member, earlier)) };
       if (messages.length === 0 && Math.abs(now.at - sentAt) >= SIGN_OF_LIFE_MS) {
         messages.push(...signOfLife(now));
       }
+
       if (messages.length > 0) sentAt = now.at;
       return messages;
     },
@@ -169,9 +175,15 @@ function stateText(member: MemberFacts): string {
   if (words.length === 0 && reason !== undefined) words.push("running");
   if (member.isUnasked === true) words.push("unasked");
   if (learner) words.push("learner");
-  if (reason !== undefined) words.push(plain(reason));
+
+  if (reason !== undefined) {
+    words.push(plain(reason));
+  }
   // Viewers keep the previous role for `unknown`, whereas free text without a role clears it.
-  else if (member.role === undefined) words.unshift("unknown");
+  else if (member.role === undefined) {
+    words.unshift("unknown");
+  }
+
   return words.join("|");
 }
 

@@ -95,12 +95,14 @@ function replyOf(voter: MemberFacts, change: FactsChange): readonly EventMessage
 function unnamedRequest(member: MemberFacts, change: FactsChange): readonly EventMessage[] {
   const { id, term, votedFor } = member;
   if (votedFor !== "" || change.before.get(id)?.term === term) return [];
+
   const isExplained = [...change.now.values()].some(
     (other) =>
       other.term === term &&
       (other.role === "leader" || (other.votedFor !== undefined && other.votedFor !== "")),
   );
   if (isExplained) return [];
+
   const from = "a term that rose without a vote";
   return [request({ source: "", target: id, from }, member, change)];
 }

@@ -34,6 +34,7 @@ describe("an election", () => {
       member("b", { role: "leader", term: 8, votedFor: "b" }),
       member("c", { role: "follower", term: 8, votedFor: "b" }),
     );
+
     const events = deriveEvents(LED, now);
     expect(sent(events)).toEqual([
       "b>a request-vote",
@@ -41,6 +42,7 @@ describe("an election", () => {
       "a>b request-vote-reply",
       "c>b request-vote-reply",
     ]);
+
     for (const { payload } of events) {
       expect(payload).toMatchObject({ derived: true, term: 8, termBefore: 5 });
       expect(payload?.["from"]).toMatch(/vote/);
@@ -53,11 +55,13 @@ describe("an election", () => {
       member("b", { role: "follower", term: 5, votedFor: "a" }),
       member("c", { role: "follower", term: 6, votedFor: "b" }),
     );
+
     const then = cluster(
       ...voterFirst.members.slice(0, 1),
       member("b", { role: "leader", term: 6, votedFor: "b" }),
       member("c", { role: "follower", term: 6, votedFor: "b" }),
     );
+
     expect(sentBetween(LED, voterFirst)).toEqual(["b>c request-vote", "c>b request-vote-reply"]);
     expect(sentBetween(voterFirst, then)).toEqual(["b>a request-vote"]);
     expect(deriveEvents(then, then)).toEqual([]);
@@ -67,6 +71,7 @@ describe("an election", () => {
       member("b", { role: "candidate", term: 6, votedFor: "b" }),
       member("c", { role: "follower", term: 5, votedFor: "a" }),
     );
+
     expect(sentBetween(LED, candidateFirst)).toEqual(["b>a request-vote", "b>c request-vote"]);
     expect(sentBetween(candidateFirst, then)).toEqual(["c>b request-vote-reply"]);
   });
@@ -171,6 +176,7 @@ describe("traffic", () => {
     receivedBytes: new Map([["b", 2 * bytes]]),
     ...more,
   });
+
   const led = (traffic: TrafficCounters, more: Partial<MemberFacts> = {}): ClusterFacts =>
     cluster(member("a", { role: "leader", term: 2, traffic, ...more }), member("b"));
 
@@ -205,6 +211,7 @@ describe("traffic", () => {
       led(counted(0, 100, { includesOtherTraffic })),
       led(counted(6_000, 150, { includesOtherTraffic })),
     );
+
     expect(sent(events)).toEqual(["a>b route-traffic", "b>a route-traffic"]);
     expect(events[0]?.payload).toMatchObject({
       bytes: 50,
@@ -261,6 +268,7 @@ describe("a leader's contact with a member", () => {
 it("whatever the facts are, every event is marked, says from what, and names members", () => {
   const id = fc.constantFrom("a", "b", "c");
   const counts = fc.array(fc.tuple(id, fc.nat(50))).map((pairs) => new Map(pairs));
+
   const facts = fc.record(
     {
       role: fc.constantFrom("leader", "candidate", "pre-candidate", "follower"),
@@ -281,9 +289,11 @@ it("whatever the facts are, every event is marked, says from what, and names mem
     },
     { requiredKeys: [] },
   );
+
   const looks = fc
     .uniqueArray(fc.tuple(id, facts), { selector: ([key]) => key })
     .map((all) => cluster(...all.map(([key, rest]) => member(key, rest as Partial<MemberFacts>))));
+
   fc.assert(
     fc.property(looks, looks, (before, now) => {
       const ids = new Set(["", ...now.members.map((each) => each.id)]);

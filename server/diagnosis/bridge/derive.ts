@@ -21,6 +21,7 @@ export function deriveEvents(before: ClusterFacts, now: ClusterFacts): readonly 
     ...deriveTraffic(before, now),
   ];
   if (events.length === 0) return events;
+
   // Counters still name members that have left.
   const known = new Set(["", ...now.members.map(({ id }) => id)]);
   return events.filter(
@@ -52,6 +53,7 @@ function receivedFrom(
 ): readonly EventMessage[] {
   if (term === undefined) return [];
   const earlier = membersById(before.members);
+
   return now.members.flatMap((member) => {
     const { id: target, lastLogIndex: lastIndex } = member;
     const was = earlier.get(target);
@@ -60,6 +62,7 @@ function receivedFrom(
     );
     const entries = increaseOf(was?.lastLogIndex, lastIndex);
     if (!isFollowing || entries === 0) return [];
+
     const fields = { term, entries, lastIndex };
     const from = "the member's log grew, which takes entries or a snapshot from the leader";
     return [derivedEvent({ source, target, details: "append-entries", from, ts: now.at, fields })];
@@ -87,12 +90,14 @@ function deriveContact(leader: MemberFacts, was: MemberFacts, ts: number): reado
   return [...(leader.contact ?? [])].flatMap(([id, { at, writes }]) => {
     const last = was.contact?.get(id);
     if (increaseOf(last?.at, at) === 0) return [];
+
     // `sentBy` reports these entries, with their number.
     if (increaseOf(was.progress?.get(id)?.match, leader.progress?.get(id)?.match) > 0) return [];
     const details = increaseOf(last?.writes, writes) > 0 ? "append-entries" : "heartbeat";
     const from = "when the leader last heard from the member";
     const { term } = leader;
     const common = { from, ts, fields: term === undefined ? {} : { term } };
+
     return [
       derivedEvent({ ...common, source: leader.id, target: id, details }),
       derivedEvent({ ...common, source: id, target: leader.id, details: `${details}-reply` }),
@@ -108,6 +113,7 @@ function deriveTraffic(before: ClusterFacts, now: ClusterFacts): readonly EventM
     const read = leader.traffic;
     if (leader.role !== "leader" || leader.silent !== undefined) return [];
     if (read === undefined || last === undefined || read.at <= last.at) return [];
+
     const counted = { leader, last, read };
     return [
       ...snapshots(counted),
@@ -135,6 +141,7 @@ function bytesOf(
   const isSent = counter === "sentBytes";
   const isRoute = read.includesOtherTraffic === true;
   const from = `the leader's counter of bytes${isRoute ? " for the whole route" : ""}`;
+
   return [...(read[counter] ?? [])].flatMap(([id, count]) => {
     const bytes = increaseOf(last[counter]?.get(id), count);
     if (bytes === 0) return [];

@@ -66,5 +66,6 @@ it("tries twice, and never doubts an address that has answered", async () => {
     advice: {},
     checkAddress: "Check the address.",
   });
+
   expect([found, failures]).toEqual([fail(expect.stringContaining("The address is right")), []]);
 });

@@ -59,16 +59,19 @@ export async function findCluster<Target extends { readonly url: string }, Found
     answer.ok ? [] : [{ url, ...answer.error }],
   );
   const [first, ...others] = found;
-  if (first === undefined)
+  if (first === undefined) {
     return search.triesTwice === true && failures.some(({ kind }) => kind === "timeout")
       ? findCluster({ ...search, triesTwice: false, hasAnswered: isAddressRight(search, failures) })
       : fail(notFoundText(search, failures));
+  }
+
   for (const [index, a] of found.entries()) {
     for (const b of found.slice(index + 1)) {
       const conflict = search.conflictOf(a, b);
       if (conflict !== undefined) return fail(`${a.url} and ${b.url} ${conflict}`);
     }
   }
+
   return ok({ found: [first, ...others], complaints: failures.map(complaintOf) });
 }
 
@@ -105,9 +108,11 @@ function adviceOn(search: SearchWords, failures: readonly FailedUrl[]): string {
   );
   if (advice !== undefined) return advice[1];
   if (isAddressRight(search, failures)) return withKind("timeout") ? SLOW : READ_LOGS;
+
   const wrong = withKind("scheme");
   const lost = withKind("lost");
   if (wrong !== undefined) return `Use ${withOtherScheme(wrong)}.`;
+
   // If the scheme is wrong, etcd just closes the connection.
   const check = lost
     ? `The scheme may be wrong: try ${withOtherScheme(lost)}.`

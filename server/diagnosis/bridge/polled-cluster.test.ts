@@ -12,6 +12,7 @@ it("asks at the same pace however fast the answers are, and waits for no slow on
   const askedAt: number[] = [];
   const updatedAt: number[] = [];
   let answer = (): void => {};
+
   const stop = startPolling({
     everyMs: 100,
     clock,
@@ -33,15 +34,19 @@ it("asks at the same pace however fast the answers are, and waits for no slow on
     clock.advance(90);
     await settled();
   }
+
   expect(askedAt).toEqual([0, 100, 200, 300]);
   expect(updatedAt).toEqual([10, 110, 210]);
+
   // Now one does not answer any more.
   for (const _ of [1, 2, 3]) {
     await settled();
     clock.advance(50);
   }
+
   expect(updatedAt.slice(3)).toEqual([350, 450]);
   clock.advance(10);
+
   // Its late answer is reported at once.
   answer();
   await settled();

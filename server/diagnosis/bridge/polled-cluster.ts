@@ -27,6 +27,7 @@ export function createPollingBridge(
   const facts = cluster.facts();
   const { length } = facts.members;
   let stop = (): void => {};
+
   return {
     ...describe(length, countOf(length, "member")),
     facts,
@@ -59,10 +60,12 @@ export function startPolling({ everyMs, clock, poll, onUpdate }: PollOptions): (
   let isOver = false;
   let undoNext = (): void => {};
   let undoPatience = (): void => {};
+
   const round = (): void => {
     const began = clock.now();
     const answers = poll();
     let isReported = false;
+
     const report = (): void => {
       undoPatience();
       if (isReported || isOver) return;
@@ -72,6 +75,7 @@ export function startPolling({ everyMs, clock, poll, onUpdate }: PollOptions): (
       // Rounds that were missed while the machine slept are skipped.
       undoNext = clock.after(Math.max(0, began + everyMs - clock.now()), round);
     };
+
     undoPatience = clock.after(PATIENCE_MS, report);
     // Reports a late response at once instead of with the next round.
     for (const answer of answers) {
@@ -79,8 +83,10 @@ export function startPolling({ everyMs, clock, poll, onUpdate }: PollOptions): (
         if (isReported && !isOver) onUpdate();
       });
     }
+
     void Promise.all(answers).then(report);
   };
+
   round();
   return () => {
     isOver = true;

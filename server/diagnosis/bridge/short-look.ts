@@ -36,18 +36,22 @@ export function lookAt(bridge: Bridge, { clock, stop, forMs, onText }: LookOptio
   const lasting = () => reporter.problems().filter(({ until }) => until === undefined);
   let doubt = doubtIn(facts);
   send(stateMessageOf(facts, origin, reporter.problems()));
+
   return new Promise((resolve) => {
     const end = (): void => {
       cancel();
       stop.removeEventListener("abort", end);
       bridge.close();
       reporter.messagesFor(facts, true).forEach(send);
-      if (doubt !== undefined && lasting().length === 0 && facts.members.some(isLeader))
+      if (doubt !== undefined && lasting().length === 0 && facts.members.some(isLeader)) {
         send(stateMessageOf(facts, { ...origin, doubt }, reporter.problems()));
+      }
       resolve();
     };
+
     const cancel = clock.after(stop.aborted ? 0 : (forMs ?? MOST_MS), end);
     stop.addEventListener("abort", end);
+
     bridge.watch((now) => {
       facts = now;
       doubt = doubtIn(facts);
@@ -78,21 +82,25 @@ export function createDoubtWatch(): (facts: ClusterFacts) => string | undefined 
     if (!firstCounts.has(pair)) firstCounts.set(pair, count);
     return count !== firstCounts.get(pair);
   };
+
   const keepsUp = (member: MemberFacts, leader: MemberFacts): boolean => {
     committed ??= leader.commitIndex;
     const wanted = committed ?? 0;
     if ((knownPosition(member, leader, wanted)?.has ?? wanted) >= wanted) caughtUp.add(member.id);
     return caughtUp.has(member.id);
   };
+
   return ({ members, symptoms = [], unchecked, doubt }) => {
     const leader = members.find(isLeader);
     if (leader === undefined) return "no member is known to lead";
+
     const others = members.filter((member) => member !== leader);
     const unheard = others.filter((member) => !replies(member, leader));
     const behind = others.filter((member) => !keepsUp(member, leader));
     const why = unheard[0]?.silent === undefined ? "" : ` (${unheard[0].silent})`;
     if (unheard.length > 0) return `no reply to the leader was seen from ${namesOf(unheard)}${why}`;
     if (behind.length > 0) return `${namesOf(behind)} did not catch up with the leader`;
+
     const [sign] = symptoms.filter(({ holdMs }) => holdMs).flatMap(({ evidence }) => evidence);
     return doubt ?? (sign === undefined ? unchecked : `a member reports ${sign.text}`);
   };

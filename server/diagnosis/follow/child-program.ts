@@ -34,21 +34,25 @@ export function startProgram(
   const child = spawn(name, words, { detached: HAS_SESSIONS, windowsHide: true });
   let stderr = "";
   let failure: ProgramError | undefined;
+
   const kill = (): void => {
     stop.removeEventListener("abort", kill);
     try {
-      if (child.exitCode === null && child.signalCode === null && child.pid !== undefined)
+      if (child.exitCode === null && child.signalCode === null && child.pid !== undefined) {
         process.kill(HAS_SESSIONS ? -child.pid : child.pid, "SIGKILL");
+      }
     } catch {
       // The program has just ended by itself.
     }
     for (const stream of [child.stdin, child.stdout, child.stderr]) stream.destroy();
   };
+
   stop.addEventListener("abort", kill);
   child.stdin.on("error", () => {});
   child.stderr.on("data", (bytes: Buffer) => {
     stderr = (stderr + String(bytes)).slice(-STDERR_KEPT);
   });
+
   const ended = new Promise<void>((resolve) => {
     child.once("error", (error: NodeJS.ErrnoException) => {
       const isNotInstalled = error.code === "ENOENT";
@@ -59,14 +63,17 @@ export function startProgram(
     child.once("exit", () => setTimeout(resolve, STDERR_WAIT_MS).unref());
     child.once("close", () => resolve());
   });
+
   // Node throws away the output of a program that has ended, unless somebody listens for it.
   child.stdout.on("readable", () => {});
   const pieces: AsyncIterator<Buffer> = child.stdout[Symbol.asyncIterator]();
+
   const next = async (patienceMs?: number): Promise<Buffer | undefined> => {
     const giveUp = (): void => {
       failure = new ProgramError(`no answer in ${(patienceMs ?? 0) / 1_000} s`);
       kill();
     };
+
     const timer = patienceMs === undefined ? undefined : setTimeout(giveUp, patienceMs);
     try {
       const piece = await pieces.next().catch(() => undefined);
@@ -82,6 +89,7 @@ export function startProgram(
       clearTimeout(timer);
     }
   };
+
   return { input: child.stdin, next, kill };
 }
 

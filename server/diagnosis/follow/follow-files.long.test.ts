@@ -116,6 +116,7 @@ describe.each(["file", "folder"])("a log whose %s is followed", (named) => {
     fs.renameSync(log.path, moved);
     log.reopen();
     log.write();
+
     // A log that is found after the others shows that they have been looked at.
     fs.writeFileSync(marker, LINE);
     await sink.holds({ [log.path]: log.text, ...inFolder({ [marker]: LINE }) });
@@ -194,9 +195,11 @@ describe("following", () => {
       "contents/1": "Dear diary\n",
       "contents/2": "{}\n",
     });
+
     fs.writeFileSync(join(folder, "000003.log"), DATABASE);
     const sink = await follow(folder);
     expect(sink.logs).toEqual({ [join(folder, "meta/logs/pfsd.log")]: LINE });
+
     expect(sink.notes).toEqual([
       `Skipped in ${folder}, not recognised as logs: ` +
         `000003.log, ${join("contents", "1")}, ${join("contents", "2")} and 1 more.`,
@@ -207,14 +210,17 @@ describe("following", () => {
     needsSymlinks(test);
     const folder = await folderOf({ "x.log": LINE });
     const at = (name: string): string => join(folder, name);
+
     fs.writeFileSync(
       at("x.log.1.gz"),
       Buffer.concat([gzipSync("a").subarray(0, 10), Buffer.alloc(9, 255)]),
     );
+
     fs.writeFileSync(at("raft.db"), DATABASE);
     fs.symlinkSync(at("loop"), at("loop"));
     const sink = await follow(at("loop"), at("raft.db"), at("x.log"));
     expect(sink.logs).toEqual({ [at("x.log")]: LINE });
+
     expect(sink.notes).toEqual([
       `Can't read ${at("loop")}: too many symbolic links encountered.`,
       `Can't read ${at("raft.db")}: not a text file.`,
@@ -255,8 +261,10 @@ describe("following", () => {
 
   it("refuses a folder with too many files, by name", async () => {
     const folder = await folderOf({});
-    for (let count = 0; count <= ENTRIES_LIMIT; count += 1)
+    for (let count = 0; count <= ENTRIES_LIMIT; count += 1) {
       fs.writeFileSync(join(folder, `${count}`), "");
+    }
+
     expect(await new RecordingSink().follow((say) => followFiles([{ path: folder }], say))).toEqual(
       {
         ok: false,
@@ -267,8 +275,9 @@ describe("following", () => {
 
   it("says which log is the first beyond the limit", async () => {
     const folder = await folderOf({});
-    for (let count = 1_000; count < 1_002 + LOGS_LIMIT; count += 1)
+    for (let count = 1_000; count < 1_002 + LOGS_LIMIT; count += 1) {
       fs.writeFileSync(join(folder, `${count}.log`), LINE);
+    }
     const sink = await follow(folder);
     expect(Object.keys(sink.logs)).toHaveLength(LOGS_LIMIT);
     expect(sink.notes).toEqual([

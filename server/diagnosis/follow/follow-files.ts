@@ -36,9 +36,11 @@ export function followFiles(
           .then(() => started(ok(undefined)));
       });
     });
+
     const results = await Promise.all(machines);
     const errors = new Set(results.flatMap((result) => (result.ok ? [] : [result.error])));
     if (results.every((result) => !result.ok)) return fail([...errors].join(" "));
+
     for (const error of errors) say(error);
     return ok(undefined);
   };
@@ -58,6 +60,7 @@ async function followHere(options: MachineOptions, started: OnStart): Promise<vo
 async function followHost(host: string, options: MachineOptions, started: OnStart): Promise<void> {
   const { sink, stop, say } = options;
   let shell: SshShell;
+
   // The watch outlives each connection, so a new connection resumes where the last one ended.
   const watch = new FileWatch({ ...options, host, files: remoteFiles((text) => shell.run(text)) });
   let failures = 0;
@@ -74,16 +77,20 @@ async function followHost(host: string, options: MachineOptions, started: OnStar
       return result.ok ? await watch.keepUp() : undefined;
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
-      if (error.isNotInstalled)
+      if (error.isNotInstalled) {
         return started(
           fail("Following HOST:PATH needs ssh, which is not in PATH. Install OpenSSH."),
         );
+      }
+
       failures += 1;
       if (failures === 1) sink.lose(host, error.message);
+
       if (!hasAdvised && NEEDS_ANSWER.test(error.message)) {
         say(`Raftglass can't answer ssh's prompts. Make "ssh ${host}" work without one.`);
         hasAdvised = true;
       }
+
       started(ok(undefined));
     } finally {
       shell.close();
@@ -109,10 +116,14 @@ export function followTargetOf(word: string): Result<FollowTarget, string> {
   const name = displayText(word, 200);
   if (word === "") return fail("The path is empty.");
   if (word === "-") return fail("Stdin is always followed. Leave out --follow.");
+
   const [, host, path = ""] = REMOTE.exec(word) ?? [];
   if (host === undefined || DRIVE.test(word) || existsSync(word)) return ok({ path: word });
   if (path === "") return fail(`${name} has no path. Write HOST:PATH.`);
-  if (/^(?:\d+$|\/\/)/.test(path))
+
+  if (/^(?:\d+$|\/\/)/.test(path)) {
     return fail(`${name} is an address. Write HOST:PATH, or leave out --follow for an exporter.`);
+  }
+
   return ok({ host, path });
 }

@@ -22,6 +22,7 @@ export class LineDecoder {
       this.#decoder = new TextDecoder(encodingOf(start));
       return this.add(start);
     }
+
     // Drop NULs: truncating a log leaves a run of them if its writer is not in append mode.
     const text = this.#rest + this.#decoder.decode(bytes, { stream: true }).replace(/\0+/g, "");
     const end = text.lastIndexOf("\n") + 1;

@@ -55,6 +55,7 @@ export class ClusterStates {
       });
       if (first < end) break;
     }
+
     // Messages of one instant stay together.
     while (first > 1 && messages[first - 1]?.at === messages[first]?.at) first -= 1;
     return end === 0 ? 0 : Math.max(1, first);

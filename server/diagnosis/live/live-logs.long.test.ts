@@ -67,16 +67,22 @@ class Viewer {
     const kept = past.revises === "all" ? -Infinity : past.revises ? past.start : Infinity;
     this.messages = this.messages.filter(({ at }) => at <= kept);
     this.present = past.start + past.now;
+
     for (const [index, frame] of past.frames.entries()) {
       const [read] = decode(frame.wire);
       if (read?.ok !== true) throw new Error(frame.wire);
+
       const at = past.start + frame.at;
       const message = read.value;
       expect(at).toBeGreaterThanOrEqual((this.messages.at(-1)?.at ?? 0) - 0.001);
       if (past.revises !== "since" || index > 0) this.messages.push({ at, message });
+
       for (const each of message.type === "event" ? [] : (message.explanations ?? [])) {
-        if ("type" in each) this.explanations.set(each.id, each);
-        else this.explanations.delete(each["id"]);
+        if ("type" in each) {
+          this.explanations.set(each.id, each);
+        } else {
+          this.explanations.delete(each["id"]);
+        }
       }
     }
   }
@@ -105,8 +111,9 @@ function drawnOf({ result }: LogReader) {
 /** In parts of any size. */
 function partsOf(lines: readonly TimedLine[], sizes: readonly number[]): TimedLine[][] {
   const parts: TimedLine[][] = [];
-  for (let at = 0; at < lines.length; at += parts.at(-1)!.length)
+  for (let at = 0; at < lines.length; at += parts.at(-1)!.length) {
     parts.push(lines.slice(at, at + sizes[parts.length % sizes.length]!));
+  }
   return parts;
 }
 
@@ -123,6 +130,7 @@ describe.each(outages)("following $name", ({ lines }) => {
     const [reader, add] = readerOf();
     lines.forEach(add);
     const whole = drawnOf(reader);
+
     const property = fc.property(sizesFor(lines), (sizes) => {
       const viewer = new Viewer([], lines[0]!.at);
       for (const part of partsOf(lines, sizes)) {
@@ -134,6 +142,7 @@ describe.each(outages)("following $name", ({ lines }) => {
       expect(changesIn(viewer.messages)).toEqual(changesIn(told));
       expect(new Set(viewer.explanations.values())).toEqual(new Set(explanationsOf(whole)));
     });
+
     fc.assert(property, RUNS);
   });
 });
@@ -154,8 +163,10 @@ it.each([
     live.update(reader.result, 0);
     forgot ||= live.isShortened;
   }
+
   expect(forgot).toBe(true);
   const whole = drawnOf(reader);
+
   // When a sign of life grew old is known better while the last lines before a restart are at hand.
   const leadershipIn = (messages: typeof live.messages) => {
     let cluster = EMPTY_CLUSTER;
@@ -167,13 +178,16 @@ it.each([
     });
     return said.filter(({ text }, index) => text !== said[index - 1]?.text);
   };
+
   expect(leadershipIn(live.messages)).toEqual(
     leadershipIn([...messagesOf(whole, { kind: "Raft logs" })]),
   );
+
   const won = (all: typeof live.explanations) =>
     all.flatMap(({ type, at, node, reason }) =>
       type === "election" && node ? [[at, node, reason]] : [],
     );
+
   expect(won(live.explanations)).toEqual(won(explanationsOf(whole)));
 });
 
@@ -212,15 +226,18 @@ describe("the clock of followed logs", () => {
       const { now } = viewer;
       viewer.add(lines.filter(({ at }) => at > now && at <= now + 1_000));
       viewer.update(now + 1_000);
+
       const cluster = viewer.messages.reduce(
         (before, { at, message }) => reduce(before, message, instant(at)),
         EMPTY_CLUSTER,
       );
+
       const names = assess(cluster)
         .claimants.map(({ uuid }) => uuid)
         .join();
       if (names !== led.at(-1)) led.push(names);
     }
+
     expect(led).toEqual(["ash", "", "birch", "", "cedar", ""]);
   });
 
@@ -251,8 +268,9 @@ it("a host that can't be reached is named, and its member is not called down", (
 
 it("hosts that are lost for the same reason share one short warning", () => {
   const logs = new LiveLogs(() => 0);
-  for (const host of ["b", "a"])
+  for (const host of ["b", "a"]) {
     logs.setProblem(host, `connect to host ${host} port 22: Connection timed out`);
+  }
   logs.setProblem("c", "the host closed the connection");
   logs.news();
   expect(logs.state()).toContain(

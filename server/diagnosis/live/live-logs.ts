@@ -69,17 +69,20 @@ export class LiveLogs implements LiveLines {
     const now = this.#unixTime();
     const history = this.#history;
     const newLines = this.lineCount - this.#read.lines;
+
     const isDue =
       this.#isBacklog ||
       this.#reader.factCount > this.#read.facts ||
       (newLines > 0 && now - this.#read.at >= SIGN_OF_LIFE_MS) ||
       history.nextDue(this.#read.present) <= this.#clock.present(now);
     if (!isDue) return undefined;
+
     const before = {
       start: this.#start,
       end: history.end,
       warning: this.#origin.warning,
     };
+
     const logs = this.#reader.result;
     const lost = [...this.#places].filter(([, { problem }]) => problem !== undefined);
     const present = this.#clock.present(now);
@@ -96,9 +99,11 @@ export class LiveLogs implements LiveLines {
       this.#read.present = this.#clock.present(now);
       this.#states.forgetFrom(history.update(logs, this.#read.present, unfetched).unchanged);
     }
+
     this.#origin = this.#originOf(logs, lostPlacesNotes(lost));
     const isEmpty = before.start === undefined && this.#start === undefined;
     if (isEmpty && this.#origin.warning === before.warning) return undefined;
+
     // If the clock went back or the history's start moved, viewers must reload the whole history.
     return isEarlier || this.#start !== before.start
       ? { ...this.#pastOf([]), revises: "all" }
@@ -117,15 +122,18 @@ export class LiveLogs implements LiveLines {
   past(): Past {
     const { messages, explanations, problems } = this.#history;
     if (messages.length === 0) return { ...this.#pastOf([]), revises: "all" };
+
     const first = Math.max(0, messages.length - PAST_LIMIT);
     const at = messages[first]?.at ?? 0;
     const before = first === 0 ? [] : [{ at, message: { ...this.#states.after(first), ts: at } }];
     const recent = explanations.filter((each) => each.at >= at);
+
     const all = [
       ...before,
       ...messages.slice(first),
       this.#closingState({ explanations: [], problems }),
     ];
+
     return { ...this.#pastOf([...explained(all, recent)]), revises: "all" };
   }
 
@@ -141,10 +149,12 @@ export class LiveLogs implements LiveLines {
     const warning = displayText(warnings.join(" · "), 250);
     const origin = { kind: kindOf(logs), ...(warning !== "" && { warning }) };
     if (recent === undefined || end === undefined) return origin;
+
     const history = warning === "" ? recent : { ...recent, caveat: warning.replace(/\.$/, "") };
     const report = reportOfLogs(history, logs, this.#history, this.#read.present);
     const name = drawn === recent ? undefined : drawn?.group;
     const status = statusToKeep(report);
+
     return { ...report.cluster.origin, ...origin, ...(name && { name }), status };
   }
 
@@ -169,9 +179,11 @@ export class LiveLogs implements LiveLines {
       const added = [...messages.slice(unchanged), this.#closingState(change)];
       return { ...this.#pastOf(added), continues: true };
     }
+
     const first = this.#states.replayFrom(unchanged, Math.min(wrongFrom, firstAt));
     const at = messages[first - 1]?.at;
     if (at === undefined) return { ...this.#pastOf([]), revises: "all" };
+
     this.#sentUntil = at;
     const state = { at, message: { ...this.#states.after(first), ts: at } };
     const again = [state, ...messages.slice(first), this.#closingState(change)];

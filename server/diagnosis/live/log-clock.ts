@@ -32,6 +32,7 @@ export class LogClock {
       this.#aheadMs = 0;
       this.#offsetState = "guessed";
     }
+
     this.#hasZone = hasZone;
     if (this.#offsetState === "unknown" && !hasZone) {
       // Assume UTC or this machine's zone, whichever makes the lines newest without being in the
@@ -40,6 +41,7 @@ export class LogClock {
       const possible = [0, localMs].filter((ms) => ms >= aheadMs - NEAR_MS);
       this.#aheadMs = possible.length > 0 ? Math.min(...possible) : aheadMs;
     }
+
     if (this.#offsetState === "unknown") this.#offsetState = "guessed";
     const isBehind = isNew && this.#offsetState === "guessed" && aheadMs < this.#aheadMs - DELAY_MS;
     if (isNew) this.#offsetState = "measured";

@@ -19,6 +19,7 @@ export class LogCopies {
     return (lines) => {
       this.#bytes += lines.length;
       if (this.#bytes > STORED_BYTES) return;
+
       try {
         const path = COPIES_PATH + encodeURIComponent(name);
         this.#folder ??= mkdtempSync(join(tmpdir(), "raftglass-"));

@@ -35,8 +35,9 @@ const outages = trueOutages();
 function writerTo(logs: { open(name: string): { add(part: string): void } }) {
   const files = new Map<string, { add(part: string): void }>();
   return (lines: readonly TimedLine[]): void => {
-    for (const [file, own] of groupBy(lines, (line) => line.file))
+    for (const [file, own] of groupBy(lines, (line) => line.file)) {
       entryOf(files, file, () => logs.open(file)).add(own.map(({ text }) => `${text}\n`).join(""));
+    }
   };
 }
 
@@ -50,6 +51,7 @@ function said(report: Report) {
   const { status, problems, clock } = answerOf(report);
   const { state, leaders, sentence, since } = status;
   const lasting = problems.filter(({ until }) => until === undefined).map((each) => each.sentence);
+
   return {
     state,
     leaders,
@@ -68,6 +70,7 @@ it("every surface gives the same answer, wherever the logs are cut", () => {
     length: fc.constantFrom(25, Infinity),
     isOneLog: fc.boolean(),
   });
+
   const property = fc.property(fc.noBias(cuts), ({ name, percent, length, isOneLog }) => {
     const all = outages.find((outage) => outage.name === name)!.lines;
     const past = all.slice(0, (all.length * percent) / 100);
@@ -98,14 +101,16 @@ it("every surface gives the same answer, wherever the logs are cut", () => {
       expect(situationOf(other.cluster, { lasting }).state).toBe(state);
     }
   });
+
   fc.assert(property, { endOnFailure: true, numRuns: shortOrLong(15, 500) });
 });
 
 it("a recording without a status says who has no leader", () => {
   const reader = new LogReader(2026);
   const log = reader.open("m1.log");
-  for (const term of [2, 3, 4, 5])
+  for (const term of [2, 3, 4, 5]) {
     log.add(`2026-01-05T10:00:${term}0.000Z ${idOf(1)} became candidate at term ${term}\n`);
+  }
   const text = recordingText(wholeHistoryOf(reader.result), reader.result, {});
   const { sentence, since } = said(played(text));
   expect(sentence).toContain("has had no leader since 10:00:20");
@@ -122,6 +127,7 @@ const SYSTEMS = {
       [by, `${at} I | raft: ${text} at term ${round + 2}`] as const;
     const stood = line(member, `${idOf(member)} became candidate`);
     if (!isWon) return [stood];
+
     return [
       stood,
       ...[1, 2, 3].flatMap((by) => [
@@ -134,6 +140,7 @@ const SYSTEMS = {
     const line = (text: string) => [member, `[7] ${at.replaceAll("-", "/")} ${text}`] as const;
     // The first streams are never mentioned again.
     const streams = [1, 2, 3].map((each) => `'$G > S${round < 3 ? round : ""}${each}'`);
+
     return [
       ...(round === 0 ? [line("[INF] Self is new JetStream cluster metadata leader")] : []),
       ...streams.map((name) =>
@@ -155,6 +162,7 @@ it.each(Object.entries(SYSTEMS))(
       pauseMs: fc.constantFrom(20_000, 100_000, 900_000),
       isWon: fc.constantFrom(true, true, false),
     });
+
     const runs = fc.noBias(fc.array(rounds, { minLength: 40, maxLength: 40 }));
     const property = fc.property(runs, (run) => {
       const reader = new LogReader(2026);
@@ -173,8 +181,10 @@ it.each(Object.entries(SYSTEMS))(
         const whole = reportOfLogs(wholeHistoryOf(logs), logs);
         expect(said(reportOfLogs(live.recent!, logs, live))).toEqual(said(whole));
       }
+
       expect(live.isShortened).toBe(true);
     });
+
     fc.assert(property, { endOnFailure: true, numRuns: shortOrLong(2, 100) });
   },
 );

@@ -53,8 +53,10 @@ export async function kindAt(
     BRIDGE_KINDS.find(({ marks }) => ports.has(marks.port)) ??
     BRIDGE_KINDS.find(({ marks }) => marks.option !== undefined && marks.option in flags);
   if (known !== undefined) return ok({ kind: known, hasAnswered: false });
+
   const urls = parseEndpoints(written, flags, ANY_SERVER);
   if (!urls.ok) return urls;
+
   const tls = await readTls(flags);
   return tls.ok ? askForKind(urls.value, tls.value, patienceOf(flags)) : tls;
 }
@@ -67,6 +69,7 @@ async function askForKind(
 ): Promise<Result<FoundKind, string>> {
   const servers = urls.map((url) => ({ url, client: createHttpClient(url, tls) }));
   const failures = new Map<string, RequestFailure>();
+
   const found = new Promise<BridgeKind | undefined>((resolve) => {
     const asked = servers.map(async ({ url, client }) => {
       const base = new URL(url).pathname.replace(/\/$/, "");
@@ -76,26 +79,32 @@ async function askForKind(
           failures.set(url, answer.error);
           return;
         }
+
         const { status, text } = answer.value;
         if (kind.marks.text.test(text)) {
           resolve(kind);
           return;
         }
+
         const other = { text: "another kind of server answers" };
         failures.set(url, [200, 404].includes(status) ? other : statusFailure(status, text));
       }
     });
+
     void Promise.all(asked).then(() => resolve(undefined));
   });
+
   const wait = () => inTime(found, { clock, patienceMs });
   // If no server has responded at all, this machine may be the slow one, so wait once more.
   const kind = (await wait()) ?? (failures.size === 0 ? await wait() : undefined);
   for (const { client } of servers) client.close();
   if (kind !== undefined) return ok({ kind, hasAnswered: true });
+
   const usual = listOf([
     ...BRIDGE_KINDS.map(({ name, marks }) => `${marks.port} (${name})`),
     `${EXPORT_PORT} (an exporter)`,
   ]);
+
   const checkAddress = `Check the address: the usual ports are ${usual}.`;
   const failed = urls.map((url) => ({ url, ...(failures.get(url) ?? NO_ANSWER) }));
   return fail(
@@ -117,12 +126,14 @@ export async function askCluster(
     { patienceMs: patienceOf(flags), hasAnswered },
   );
   if (!opened.ok) return fail({ sentence: opened.error });
+
   const { title, complaints } = opened.value;
   const { recorder, recording } = await temporaryRecorder(
     () => title,
     () => () => {},
     io,
   );
+
   recorder.onOpen(false);
   const forMs = flags.for === undefined ? undefined : flags.for * 1_000;
   const onText = (text: string): void => recorder.onText(text);
@@ -130,6 +141,7 @@ export async function askCluster(
   recorder.stop();
   const { sentence } = await recorder.done;
   if (sentence === undefined) return ok({ recording, notes: complaints });
+
   recording.close();
   return fail({ sentence });
 }

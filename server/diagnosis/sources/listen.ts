@@ -32,6 +32,7 @@ export async function listenToExporters(
   let client: InstanceType<typeof ClusterClient> | undefined;
   let began = 0;
   let cancelTimer = (): void => {};
+
   const connect: ConnectSource = (handlers) => {
     client = new ClusterClient(urls, handlers, {
       look: {
@@ -48,16 +49,19 @@ export async function listenToExporters(
         },
       },
     });
+
     return client.close;
   };
+
   const { recorder, recording } = await temporaryRecorder(() => source, connect, io);
   void untilStopped(io.stop).then(() => recorder.stop());
   const { sentence, frames } = await recorder.done;
   cancelTimer();
   const { merged = [], notes = [], viewNote = "" } = client ?? {};
+
   // The problems are in the order of the URLs. An exporter that failed at first may have come back.
   const lasting = problems.filter((_, index) => !merged.includes(urls[index] ?? ""));
-  if (sentence === undefined && frames > 0)
+  if (sentence === undefined && frames > 0) {
     return ok({
       recording,
       notes: urls.length > 1 ? [...new Set([viewNote, ...findingsOf(lasting), ...notes])] : notes,
@@ -66,6 +70,8 @@ export async function listenToExporters(
       isBrokenOff: recorder.isBrokenOff,
       listenedMs: systemClock.now() - began,
     });
+  }
+
   recording.close();
   return fail({ sentence: sentence ?? failureText(problems, source), problems });
 }
@@ -89,6 +95,7 @@ export function failureText(problems: readonly ConnectionProblem[], source: stri
 export async function temporaryRecorder(source: () => string, connect: ConnectSource, io: Io) {
   const { StreamRecorder } = await import("../../recording/stream-recorder.ts");
   const recording = createTemporary();
+
   const recorder = new StreamRecorder({
     connect,
     endsAtClose: true,
@@ -97,5 +104,6 @@ export async function temporaryRecorder(source: () => string, connect: ConnectSo
     clock: systemClock,
     say: (sentence) => io.err(sentence),
   });
+
   return { recorder, recording };
 }

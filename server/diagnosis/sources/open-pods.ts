@@ -19,6 +19,7 @@ export async function openPods(
   setMaxListeners(0, io.stop);
   const found = await findContainers(query, io.stop);
   if (!found.ok) return fail({ sentence: found.error });
+
   // Fetch all logs at once, so that several dead nodes cost only one timeout.
   const copies = found.value.map((container) => ({ container, copy: createTemporary() }));
   try {
@@ -26,16 +27,19 @@ export async function openPods(
       copies.map(({ container, copy }) => fetchLog(query, container, copy, io)),
     );
     if (io.stop.aborted) return fail({ sentence: "Stopped while reading the logs." });
+
     const texts = copies.map(({ container: { pod, name }, copy }) => {
       const isAlone = found.value.every((other) => other.pod !== pod || other.name === name);
       return { name: isAlone ? pod : `${pod}/${name}`, parts: decoded(copy.blocks()) };
     });
+
     const read = await readLogs({ texts, notes: [] }, new Date().getFullYear(), {
       now: Date.now,
       room: roomForFacts(),
     });
     if (read.logs.facts.length > 0) return ok({ ...read, isPartial: fetched.includes(false) });
     if (!fetched.includes(true)) return fail({ sentence: "No pod's log could be read." });
+
     const sentence = noRaftText(read.logs, "Raftglass recognises no Raft lines in the pods' logs.");
     return fail({ sentence, logs: read.logs });
   } catch (error) {

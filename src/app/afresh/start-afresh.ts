@@ -22,12 +22,15 @@ export function startAfresh(store: AppStore): void {
   store.getState().session?.playhead?.goLive();
   const { session } = store.getState();
   if (session?.exporters === undefined) return;
+
   remember(session);
   const now = session.liveTime();
   session.fullEventLog.forgetBefore(now);
+
   // The journal can drop only whole segments, so start a new segment at this instant.
   session.journal.cut(now);
   session.journal.enforceLimit();
+
   // Drop the cached history, figures, timeline and alarms; they are rebuilt from what is left.
   session.attachments.clear();
   actions.openIncident(undefined);

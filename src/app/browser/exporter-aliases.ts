@@ -18,8 +18,10 @@ export function withoutAliases(href: string): string {
   const list = NAMES.map((name) => query.get(name)?.trim()).find(Boolean);
   const aliases = [...NAMES.slice(1), "port"].filter((name) => query.has(name));
   if (list === undefined || aliases.length === 0) return href;
+
   const port = query.get("port")?.trim();
   const exporters = splitAddresses(list).map((each) => (port ? withPort(each, port) : each));
+
   // Delete the unused ones too: they may hold a token.
   for (const name of aliases) query.delete(name);
   query.set("exporter", joinAddresses(exporters));

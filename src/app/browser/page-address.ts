@@ -51,6 +51,7 @@ export function readAddress(href = window.location.href) {
     hash.startsWith(`#${name}=`) ? hash.slice(name.length + 2) : undefined;
   const lesson = inHash("lesson")?.split("/");
   const [exercise, exerciseRun] = inHash("exercise")?.split("/") ?? [];
+
   return {
     exporter: parameter("exporter"),
     /** The URLs of the files to open together. */
@@ -142,10 +143,15 @@ type Changes = { readonly [name in Parameter]?: string | undefined };
 export function withParameters(href: string, changes: Changes): string {
   const address = new URL(href);
   for (const [name, value] of Object.entries(changes)) {
-    if (value !== undefined) address.searchParams.set(name, value);
+    if (value !== undefined) {
+      address.searchParams.set(name, value);
+    }
     // Delete only a parameter that exists, because `delete` re-encodes the rest of the query.
-    else if (address.searchParams.has(name)) address.searchParams.delete(name);
+    else if (address.searchParams.has(name)) {
+      address.searchParams.delete(name);
+    }
   }
+
   return address.href;
 }
 
@@ -183,6 +189,7 @@ export function withSource(
 ): string {
   const isServed =
     withoutToken(joinAddresses(exportersIn(served))) === withoutToken(exporter ?? "");
+
   const address = new URL(
     withParameters(href, {
       exporter: exporter === undefined || isServed ? undefined : withoutToken(exporter),
@@ -191,6 +198,7 @@ export function withSource(
     }),
   );
   if (/^#(run|recording|exercise)=/.test(address.hash)) address.hash = "";
+
   return address.href;
 }
 

@@ -42,6 +42,7 @@ describe("preferences", () => {
       y: fc.double({ min: -99_999, max: 99_999, noNaN: true }),
       pinned: fc.boolean(),
     });
+
     const entry = fc.tuple(fc.string({ unit: "binary", maxLength: 40 }), place);
     fc.assert(
       fc.property(fc.array(entry, { minLength: 1, maxLength: 20 }), (entries) => {
@@ -50,11 +51,13 @@ describe("preferences", () => {
         preferences.savePositions(LIVE, places);
         const once = preferences.loadPositions(LIVE);
         expect([...once.keys()]).toEqual([...places.keys()]);
+
         for (const [uuid, { x, y, pinned }] of once) {
           expect(Math.abs(x - (places.get(uuid)?.x ?? NaN))).toBeLessThanOrEqual(0.051);
           expect(Math.abs(y - (places.get(uuid)?.y ?? NaN))).toBeLessThanOrEqual(0.051);
           expect(pinned).toBe(places.get(uuid)?.pinned);
         }
+
         preferences.savePositions(LIVE, once);
         expect(preferences.loadPositions(LIVE)).toEqual(once);
       }),
@@ -68,6 +71,7 @@ describe("preferences", () => {
       // The one that is looked at again and again is never the oldest.
       preferences.savePositions(LIVE, POSITIONS);
     }
+
     const left = Array.from({ length: 30 }, (_, n) =>
       preferences.loadPositions({ type: "live", url: `ws://host-${n}/` }),
     ).filter(({ size }) => size > 0);
@@ -77,10 +81,12 @@ describe("preferences", () => {
     const many = Array.from({ length: 6_000 }, (_, n): [string, NodePosition] => [
       ...([`n${n}`, { x: n, y: 0, pinned: false }] as const),
     ]);
+
     preferences.savePositions(
       LIVE,
       new Map([["x".repeat(1_000_000), { x: 1, y: 1, pinned: true }], ...many]),
     );
+
     const loaded = preferences.loadPositions(LIVE);
     expect([loaded.size, loaded.has("n5999"), loaded.has("n0")]).toEqual([5_000, true, false]);
 
@@ -100,10 +106,12 @@ describe("storage that is broken", () => {
     expect(recent.length).toBeLessThanOrEqual(RECENT_LIMIT);
     expect(new Set(recent).size).toBe(recent.length);
     for (const item of recent) expect(parseExporter(item)).toEqual({ ok: true, value: item });
+
     for (const [uuid, { x, y, pinned }] of preferences.loadPositions(LIVE)) {
       expect([typeof uuid, typeof pinned]).toEqual(["string", "boolean"]);
       expect(Number.isFinite(x) && Number.isFinite(y)).toBe(true);
     }
+
     // And it can be written over.
     preferences.savePositions(LIVE, POSITIONS);
     expect(preferences.loadPositions(LIVE)).toEqual(POSITIONS);

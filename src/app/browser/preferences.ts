@@ -25,6 +25,7 @@ export function createPreferences(storages?: Storages): Preferences {
   const read = (key: PreferenceKey): unknown => readStoredJson(key, storages);
   const write = (key: PreferenceKey, value: unknown): void =>
     writeStored(key, JSON.stringify(value), storages);
+
   return {
     loadTheme() {
       const theme = read("theme");

@@ -39,12 +39,14 @@ export function trackScreenHistory<Screen>(
   let entry = read();
   let hasActed = false;
   let isDue = false;
+
   const settle = (): void => {
     isDue = false;
     const before = entry;
     entry = read();
     if (screens.isSame(before.screen, entry.screen)) return;
     if (!hasActed || !mayAddEntries) return history.replaceState(entry.screen, "");
+
     hasActed = false;
     // The new screen has already overwritten the old entry's URL and title. Restore them, and then
     // add the new entry.
@@ -53,13 +55,14 @@ export function trackScreenHistory<Screen>(
     history.pushState(entry.screen, "", entry.href);
     document.title = entry.title;
   };
+
   // Opening something changes the URL and the store several times, in any order. Wait for a
   // microtask, so that all these changes count as one.
   const settleSoon = (): void => {
     if (!isDue) queueMicrotask(settle);
     isDue = true;
   };
-  for (const type of GESTURES)
+  for (const type of GESTURES) {
     window.addEventListener(
       type,
       () => {
@@ -67,11 +70,14 @@ export function trackScreenHistory<Screen>(
       },
       true,
     );
+  }
+
   window.addEventListener("popstate", ({ state }) => {
     hasActed = false;
     screens.show((state as Screen | null) ?? undefined);
     settleSoon();
   });
+
   history.replaceState(entry.screen, "");
   onAddressChange = settleSoon;
   return settleSoon;

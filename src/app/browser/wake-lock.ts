@@ -7,10 +7,12 @@ const GESTURES = ["click", "keydown"];
 export function keepScreenAwake(): () => void {
   let held: Promise<WakeLockSentinel | undefined> | undefined;
   let wasRefused = false;
+
   const release = (): void => {
     void held?.then((lock) => lock?.release());
     held = undefined;
   };
+
   const take = (): void => {
     release();
     if (document.hidden || !("wakeLock" in navigator)) return;
@@ -19,13 +21,16 @@ export function keepScreenAwake(): () => void {
       wasRefused = true;
     });
   };
+
   const askAgain = (): void => {
     if (wasRefused) take();
   };
   take();
+
   // The browser takes the lock away whenever the page is hidden.
   document.addEventListener("visibilitychange", take);
   for (const gesture of GESTURES) window.addEventListener(gesture, askAgain, true);
+
   return () => {
     for (const gesture of GESTURES) window.removeEventListener(gesture, askAgain, true);
     document.removeEventListener("visibilitychange", take);

@@ -26,6 +26,7 @@ export function HeldRecording(props: { className: string; name: string; file: Bl
   const { className, name, file } = props;
   const capture = useCapture();
   const [isOpen, setOpen] = useState(true);
+
   return (
     <>
       <Button className={className} title={text.hint} onClick={() => setOpen(true)}>

@@ -24,6 +24,7 @@ export function LastSession({ onOpened }: { onOpened: () => void }) {
   const { sessions, savesSessions } = useStore(capture.state);
   const [last, ...older] = sessions;
   useEffect(() => void capture.listSessions(), [capture]);
+
   return (
     <div className="keep-last muted small">
       {last !== undefined && <SessionOffers last={last} older={older} onOpened={onOpened} />}
@@ -48,12 +49,14 @@ function SessionOffers(props: {
   const capture = useCapture();
   const { actions } = usePage();
   const offers = useRef<HTMLDivElement>(null);
+
   // Pass the focus on, because these buttons disappear before the opened session is shown.
   usePassFocusOn(offers);
   const open = async (session: SavedSession): Promise<void> => {
     await capture.openSession(session, (title, data) => actions.openRecording(title, data));
     props.onOpened();
   };
+
   return (
     <div ref={offers} className="session-offers">
       <p>

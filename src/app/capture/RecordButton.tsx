@@ -22,10 +22,12 @@ export function RecordButton(props: { className?: string; mayStart?: boolean }) 
   const isLive = useAppStore(({ session }) => session?.name.type === "live");
   const { recorder, lastRecording } = useStore(capture.state);
   useResultNotice();
+
   if (lastRecording?.heldBack !== undefined) {
     const { name, heldBack } = lastRecording;
     return <HeldRecording className={className} name={name} file={heldBack} />;
   }
+
   if (recorder !== undefined) {
     return (
       <Button
@@ -38,6 +40,7 @@ export function RecordButton(props: { className?: string; mayStart?: boolean }) 
       </Button>
     );
   }
+
   if (!isLive || !mayStart) return null;
   return (
     <Button
@@ -63,6 +66,7 @@ function StopText({ recorder }: { recorder: LiveRecorder }) {
 function useResultNotice(): void {
   const { store } = usePage();
   const capture = useCapture();
+
   useEffect(
     () =>
       capture.state.subscribe(({ lastRecording }, before) => {

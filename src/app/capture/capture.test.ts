@@ -30,6 +30,7 @@ function watched(
   const store = createAppStore();
   const belief = new Observer<SourceStatus>();
   let tap: Tap | undefined;
+
   const session: Session = {
     ...fakeSession(() => instant(environment.now()), name),
     journal: new ObserverJournal(belief),
@@ -38,12 +39,14 @@ function watched(
       tap = listener;
     },
   };
+
   const say = (wire: string): void => {
     const at = instant(environment.now());
     belief.onFrame(at, wire.length);
     for (const decoded of decode(wire)) belief.apply(decoded, at);
     tap?.onFrame({ at, wire });
   };
+
   const stand = (type: "open" | "offline" | "ended"): void => {
     const at = instant(environment.now());
     const status: SourceStatus =
@@ -51,20 +54,24 @@ function watched(
     belief.setStatus(status);
     tap?.onStatus(status);
   };
+
   store.getState().showSession(session);
   const clock = {
     now: () => environment.now(),
     timer: (milliseconds: number, fire: () => void) => environment.timer(milliseconds, fire),
     wall: () => 1_764_060_000_000 + environment.now(),
   };
+
   const capture = new Capture(store, clock, shelf);
   const output = new FakeOutput();
   const record = (): Promise<void> => capture.record(() => Promise.resolve(output));
+
   const read = () => {
     const recording = parseRecording(output.text);
     if (!recording.ok) throw new Error(recording.error);
     return recording.value;
   };
+
   return { environment, store, capture, output, record, read, say, stand };
 }
 
@@ -85,15 +92,18 @@ describe("a recording of a live stream", () => {
     await capture.stop();
     const { header, frames, gaps } = read();
     expect(header).toEqual({ source: "ws://host:10100/", start: 1_764_060_008_000 });
+
     expect(frames.map(({ at, wire }) => [at, wire])).toEqual([
       [0, FIVE],
       [250, '{"type":"event"'],
       [1_250, FIVE],
     ]);
+
     expect(gaps).toEqual([
       { at: 250, text: "lost" },
       { at: 1_250, text: "open" },
     ]);
+
     expect(capture.state.getState().lastRecording).toMatchObject({ frames: 2, failure: undefined });
   });
 
@@ -122,8 +132,13 @@ describe("a recording of a live stream", () => {
     const { store, output, capture, record, say, stand } = watched();
     say(FIVE);
     await record();
-    if (how === "the stream ends") stand("ended");
-    else store.getState().clearSession();
+
+    if (how === "the stream ends") {
+      stand("ended");
+    } else {
+      store.getState().clearSession();
+    }
+
     await expect.poll(() => output.isClosed).toBe(true);
     expect(capture.state.getState()).toMatchObject({
       recorder: undefined,
@@ -152,20 +167,24 @@ describe("a session that can't be saved for the next visit", () => {
     vi.stubGlobal("navigator", {});
     const shelf = new MemoryStorage();
     let asked = 0;
+
     shelf.add = () => {
       asked += 1;
       return Promise.reject(new Error("QuotaExceededError"));
     };
+
     const { environment, store, say } = watched(undefined, shelf);
     const round = (): void => {
       say(FIVE);
       environment.pass(2_000);
     };
+
     // Compression is the browser's own, and takes its time.
     await vi.waitFor(() => {
       round();
       expect(store.getState().errorMessage).toMatch(/storage is full or blocked, .*Record/);
     }, 60_000);
+
     store.getState().dismissError();
     for (let n = 0; n < 12; n += 1) round();
     expect([asked, store.getState().errorMessage]).toEqual([3, undefined]);

@@ -79,15 +79,18 @@ export class ChunkBuilder {
     const { open } = this;
     this.#hasFrames ||= line.kind === LINE.frame;
     if (open.isDropped) return;
+
     const kept = this.#wasOverrun ? line : this.#textOf(line);
     const { length } = typeof kept === "string" ? kept : kept.text;
     open.lines.push(kept);
     open.letters += length;
     this.#untilKeyframe -= length;
     if (open.letters <= limit) return;
+
     open.isDropped = true;
     open.lines = [];
     this.#wasOverrun = true;
+
     // After the hole, playback needs a keyframe.
     this.#untilKeyframe = 0;
   }
@@ -119,9 +122,11 @@ export class ChunkBuilder {
     if (text !== undefined) {
       keyframe = this.#textOf({ at: this.#deps.now(), kind: LINE.keyframe, text });
       this.#hasFrames = true;
-      if (keyframe.length > SMALL_KEYFRAME)
+      if (keyframe.length > SMALL_KEYFRAME) {
         this.#untilKeyframe = Math.max(KEYFRAME_EVERY, keyframe.length * KEYFRAME_SHARE);
+      }
     }
+
     return { number, letters: keyframe.length, hasKeyframe, wall, keyframe, lines: [] };
   }
 

@@ -32,6 +32,7 @@ export async function keepClosedSessions(
 ): Promise<readonly SavedSession[]> {
   const closed = (await storage.sessions()).filter(({ id }) => !open.has(id));
   if (closed.length < 2) return closed;
+
   const kept: SavedSession[] = [];
   let total = 0;
   for (const session of closed.toSorted((a, b) => b.until - a.until)) {
@@ -39,9 +40,13 @@ export async function keepClosedSessions(
     total += bytes ?? sumOf((await storage.chunks(id)).map(sizeOfChunk));
     const isWithin = now - until <= KEPT.ms && total <= KEPT.bytes;
     const isSpared = spared.includes(id) || open.has(endedMark(id));
-    if (isWithin || kept.length === 0 || isSpared) kept.push(session);
-    else await storage.remove(id);
+    if (isWithin || kept.length === 0 || isSpared) {
+      kept.push(session);
+    } else {
+      await storage.remove(id);
+    }
   }
+
   return kept;
 }
 
@@ -57,16 +62,20 @@ export async function readSession(
   const texts = await unpackChunks(chunks, { start: from, until }, slices);
   if (end) texts.push({ number: end.next, text: end.unsaved, end: instant(until - from) });
   if (texts.every(({ text }) => text === "")) return undefined;
+
   const title = captureText.lastSession.recording(hostAndPort(source));
   const header = (start: number): string => headerLine({ source, start: Math.round(start), title });
+
   // A long session has dropped its oldest chunks on purpose, and then begins with the next.
   const first = (chunks[0]?.wall ?? from) <= from ? (chunks[0]?.number ?? 0) : -1;
-  if (isWhole(texts, first, end?.next ?? chunks.at(-1)?.number ?? 0))
+  if (isWhole(texts, first, end?.next ?? chunks.at(-1)?.number ?? 0)) {
     return { title, text: header(from) + texts.map(({ text }) => text).join(""), isDamaged: false };
+  }
 
   const lines = withGapsBetween(await readStretches(texts, first, slices));
   const begin = lines[0]?.at ?? 0;
   const write = createLineWriter("input", begin);
+
   // Readers skip all keyframes but the first, so those after a hole become frames.
   const rows = lines.map((line) =>
     write(line.at, holdsFrame(line) ? LINE.frame : line.kind, line.text),

@@ -49,6 +49,7 @@ describe("a time range of a live stream", () => {
     const { header, frames } = read(timeRange?.text);
     expect(header.title).toBe("10.0 s of 127.0.0.1:10100");
     expect(header.source).toBe("ws://127.0.0.1:10100/");
+
     // B leads, though the source said so before it begins.
     const [first, ...rest] = frames;
     expect(first?.wire).toContain('{"uuid":"b","commonName":"","addr":"","state":"leader"}');
@@ -63,6 +64,7 @@ describe("a time range of a live stream", () => {
       environment.socket.send(EVENT);
       environment.pass(100);
     }
+
     const { session } = page.state();
     const now = session?.playheadTime() ?? 0;
     const from = instant(now - 1_000);
@@ -84,6 +86,7 @@ describe("a time range of a live stream", () => {
     const to = page.state().session?.liveTime() ?? instant(0);
     const timeRange = await capture.excerpt({ from: instant(0), to });
     expect((timeRange?.to ?? 0) - (timeRange?.from ?? 0)).toBe(500);
+
     // The frame at the very beginning is in what is believed there.
     expect(read(timeRange?.text).frames).toHaveLength(1);
   });
@@ -97,6 +100,7 @@ describe("a time range of a recording", () => {
     const capture = listening(page);
     const timeRange = await capture.excerpt({ from: instant(7_000), to: instant(9_000) });
     if (timeRange === undefined) throw new Error("nothing is open");
+
     const { header, frames } = read(timeRange.text);
     expect(header.title).toBe("2.0 s of crashes.ndjson");
     const all = captureFrames();
@@ -106,6 +110,7 @@ describe("a time range of a recording", () => {
 
     const linked = await createExcerptLink(timeRange, "http://h/tools/?exporter=10.0.0.1#run=x");
     if (!linked.fits) throw new Error(`${linked.bytes} bytes`);
+
     expect(linked.href).toMatch(/^http:\/\/h\/tools\/#recording=[\w-]+$/);
     const back = await inflateLink(new URL(linked.href).hash.slice("#recording=".length));
     expect(back).toEqual({ ok: true, value: timeRange.text });

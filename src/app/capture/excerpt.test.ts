@@ -22,9 +22,11 @@ it("an excerpt and a capture keep problems that were reported outside of them", 
   const timeRange = { from: instant(2_000), to: instant(3_000) };
   const excerpt = await excerptOf(store.getState(), new RecentFrames(false), timeRange);
   const read = parseRecording(excerpt?.text ?? "");
+
   expect(read.ok && carriedBy(read.value.frames[0]?.wire)).toEqual({
     ts: NOON + 2_000,
     problems: [quota, { ...behind, until: undefined }],
   });
+
   expect(carriedBy(liveKeyframe(live))).toEqual({ ts: NOON + 5_000, problems: [quota] });
 });

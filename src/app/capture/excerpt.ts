@@ -51,6 +51,7 @@ export async function excerptOf(
 ): Promise<Excerpt | undefined> {
   const { session } = state;
   if (session === undefined) return undefined;
+
   const { name } = session;
   const liveTime = session.liveTime();
   const to = instant(Math.min(options.to, liveTime));
@@ -63,12 +64,14 @@ export async function excerptOf(
   const past = pastObserver.at(from);
   const stored = run ?? session.recording;
   const all = recentLines ?? (await stored?.between(from, to))?.map(recordedLineOf) ?? [];
+
   // Take the markers from the store, which has both the viewer's and those of a recording.
   const markers = state.markers.map(({ at, name: text }): RecordedLine => ({
     at,
     kind: LINE.marker,
     text,
   }));
+
   const within = [...all.filter(({ kind }) => kind !== LINE.marker), ...markers]
     .filter(({ at }) => at > from && at <= to)
     .toSorted((a, b) => a.at - b.at);
@@ -76,12 +79,14 @@ export async function excerptOf(
   const sourceTitle = name.type === "live" ? hostAndPort(source) : source;
   const title = options.title || `${((to - from) / 1_000).toFixed(1)} s of ${sourceTitle}`;
   const start = session.unixTimeAt?.(from);
+
   const header: RecordingHeader = {
     source,
     ...(start !== undefined && { start: Math.round(start) }),
     title,
     ...(options.loops === true && { loop: true }),
   };
+
   // The opening keyframe carries every problem that overlaps the time range, because the frame that
   // reported it may lie outside the range.
   const keyframe = keyframeOf(past.cluster, carriedProblems(session.problems, from, { to }));

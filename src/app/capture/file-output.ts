@@ -25,6 +25,7 @@ function memoryOutput(name: string, save: typeof download = download): Recording
   // Collect the bytes as blobs, which browsers keep outside the limited JavaScript heap.
   const parts: Blob[] = [];
   const whole = (): Blob => new Blob(parts, { type: "application/x-ndjson" });
+
   return {
     name,
     where: "memory",
@@ -67,6 +68,7 @@ export function download(name: string, file: Blob): void {
 async function fileOutput(handle: FileSystemFileHandle): Promise<RecordingOutput> {
   let size = 0;
   let file = await handle.createWritable();
+
   return {
     name: handle.name,
     where: "disk",
@@ -93,6 +95,7 @@ type SavePicker = (options: object) => Promise<FileSystemFileHandle>;
 export async function chooseOutput(name: string): Promise<RecordingOutput | undefined> {
   const pick: unknown = Reflect.get(window, "showSaveFilePicker");
   if (typeof pick !== "function") return memoryOutput(name);
+
   try {
     const types = [{ description: "Recording", accept: { "application/x-ndjson": [".ndjson"] } }];
     return await fileOutput(await (pick as SavePicker)({ suggestedName: name, types }));

@@ -23,11 +23,13 @@ export function watchLeaving(page: LeavingPage): void {
   if (!("addEventListener" in globalThis)) return;
   let hasLeft = false;
   let navigation: number | undefined;
+
   const review = (): void => {
     const hidden = document.hidden ? "hidden" : undefined;
     const departure = navigation === undefined ? hidden : "navigating";
     page.savedSessions.expectDeparture(hasLeft ? undefined : departure);
   };
+
   const stay = (): void => {
     clearTimeout(navigation);
     navigation = undefined;
@@ -35,10 +37,12 @@ export function watchLeaving(page: LeavingPage): void {
     writeResumePoint(undefined);
     review();
   };
+
   review();
   // The browser may discard a hidden tab.
   document.addEventListener("visibilitychange", review);
   document.addEventListener("freeze", review);
+
   // On the way to another site, Chromium may drop what is stored at `pagehide`.
   window.addEventListener("beforeunload", () => {
     if (hasLeft) return;
@@ -46,16 +50,21 @@ export function watchLeaving(page: LeavingPage): void {
     navigation = window.setTimeout(stay, NAVIGATION_MS);
     review();
   });
+
   window.addEventListener("pagehide", () => {
     if (!hasLeft) page.savedSessions.leaveResumePoint();
     clearTimeout(navigation);
     hasLeft = true;
     review();
   });
+
   window.addEventListener("pageshow", ({ persisted }) => {
     if (!persisted) return;
     // The back/forward cache has closed the sockets, and the page would date that at its return.
-    if (page.survivesReload) location.reload();
-    else stay();
+    if (page.survivesReload) {
+      location.reload();
+    } else {
+      stay();
+    }
   });
 }

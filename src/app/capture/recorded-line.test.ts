@@ -11,6 +11,7 @@ it("records a gap from the end of a stream, but only once the stream goes on", (
     () => undefined,
     undefined,
   );
+
   tap.onStatus({ type: "ended", at: instant(100) });
   expect(lines).toEqual([]);
   tap.onStatus({ type: "connecting", at: instant(900), attempt: 1 });
@@ -27,18 +28,21 @@ it("keeps what came last, whole and in order, within its bound", () => {
         recent.push(frame);
         return frame;
       });
+
       const recentFrames = recent.all();
       expect(recentFrames).toEqual(all.slice(all.length - recentFrames.length));
       expect(recentFrames.reduce((sum, { text }) => sum + text.length + 40, 0)).toBeLessThanOrEqual(
         5_000,
       );
       expect(recent.isTruncated).toBe(recentFrames.length < all.length);
+
       // What comes before the oldest one would not fit, too.
       const before = all[all.length - recentFrames.length - 1];
       const size = [before, ...recentFrames].reduce(
         (sum, one) => sum + (one?.text.length ?? 0) + 40,
         0,
       );
+
       expect(before === undefined || size > 5_000).toBe(true);
     }),
   );

@@ -34,7 +34,9 @@ export function createTap(
     onRefusal(at: Instant, { sentence }: DecodeError, _bytes: number, data?: ArrayBuffer) {
       if (data === undefined || data.byteLength > BINARY_LIMIT) {
         onLine({ at, kind: LINE.marker, text: sentence });
-      } else onLine({ at, kind: LINE.binary, text: base64(data) });
+      } else {
+        onLine({ at, kind: LINE.binary, text: base64(data) });
+      }
     },
     onStatus(next) {
       const before = last;
@@ -94,6 +96,7 @@ export class RecentFrames {
   push(line: RecordedLine): void {
     this.#lines.push(line);
     this.#size += line.text.length + OVERHEAD;
+
     while (this.#size > this.#limit) {
       const oldest = this.#lines[this.#first];
       if (oldest === undefined) break;
@@ -103,6 +106,7 @@ export class RecentFrames {
       this.#first += 1;
       this.isTruncated = true;
     }
+
     if (this.#first < SHRINK_AFTER || this.#first * 2 < this.#lines.length) return;
     this.#lines = this.#lines.slice(this.#first);
     this.#first = 0;
@@ -110,8 +114,9 @@ export class RecentFrames {
 
   /** Drops the lines after that instant. */
   cut(at: Instant): void {
-    while (this.#lines.length > this.#first && (this.#lines.at(-1)?.at ?? at) > at)
+    while (this.#lines.length > this.#first && (this.#lines.at(-1)?.at ?? at) > at) {
       this.#size -= (this.#lines.pop()?.text.length ?? 0) + OVERHEAD;
+    }
   }
 
   all(): readonly RecordedLine[] {

@@ -13,6 +13,7 @@ async function settled(): Promise<void> {
 function recording(output = new FakeOutput()) {
   const environment = new FakeEnvironment();
   const ends: FinishedRecording[] = [];
+
   const recorder = new LiveRecorder({
     output,
     header: { source: "ws://host:10100/", start: 5 },
@@ -21,12 +22,15 @@ function recording(output = new FakeOutput()) {
     clock: environment,
     onEnd: (recorded) => void ends.push(recorded),
   });
+
   const say = (at: number, text = `frame ${at}`): void =>
     recorder.add({ at: instant(at), kind: "f", text });
+
   const pass = async (milliseconds: number): Promise<void> => {
     environment.pass(milliseconds);
     await settled();
   };
+
   return { environment, output, recorder, ends, say, pass };
 }
 
@@ -40,6 +44,7 @@ test("the file holds every line, counted from where the recording began", async 
   say(1_600);
   await recorder.stop();
   const read = parseRecording(output.text);
+
   expect(read).toEqual({
     ok: true,
     value: {
@@ -58,6 +63,7 @@ test("the file holds every line, counted from where the recording began", async 
       complaints: [],
     },
   });
+
   const bytes = new TextEncoder().encode(output.text).length;
   expect(ends).toEqual([{ name: "fake.ndjson", bytes, frames: 3, failure: undefined }]);
   expect(output.isClosed).toBe(true);
@@ -81,12 +87,14 @@ test("a full disk ends it, in words, and what is there stays", async () => {
   output.isFull = true;
   say(2_000);
   await pass(1_000);
+
   expect(ends).toMatchObject([
     {
       failure:
         "The recording was stopped because the file couldn't be written: No space left on device.",
     },
   ]);
+
   expect(parseRecording(output.text).ok).toBe(true);
 });
 
@@ -132,6 +140,7 @@ test.each([
   recorder.add({ at: instant(3_000), kind: "g", text: "lost" });
   environment.pass(9_000);
   recorder.add({ at: instant(10_000), kind: "g", text: "open" });
+
   // The new session's instant 0, on the recording's clock.
   let zero = 9_000;
   const now = () => instant(environment.now() - recorder.startedAt - zero);
@@ -145,10 +154,12 @@ test.each([
   await recorder.stop();
   let at = 0;
   const lines = output.text.trim().split("\n").slice(2);
+
   const written = lines.map((line) => {
     const [interval, , text] = JSON.parse(line) as [number, string, string];
     at += interval;
     return `${at} ${text}`;
   });
+
   expect(written).toEqual(["2000 lost", ...expected]);
 });

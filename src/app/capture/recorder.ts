@@ -90,14 +90,24 @@ export class LiveRecorder {
   add({ at, kind, text }: RecordedLine): void {
     if (this.#isOver) return;
     // A new session's clock jumps ahead if its exporter begins with a past.
-    if (this.#next !== undefined)
+    if (this.#next !== undefined) {
       this.#origin = this.#next.now() - (this.#deps.clock.now() - this.startedAt);
+    }
+
     const time = at - this.#origin;
-    if (kind === LINE.gap && text === "open") this.#openedAt = time;
-    else if (kind === LINE.frame) this.#addFrame(time, text);
-    else this.#addLine(time, kind, text);
-    if (this.#waitingLength > BACKLOG_LIMIT) void this.stop(TOO_SLOW);
-    else if (this.#waitingLength > WRITE_SIZE) void this.#write();
+    if (kind === LINE.gap && text === "open") {
+      this.#openedAt = time;
+    } else if (kind === LINE.frame) {
+      this.#addFrame(time, text);
+    } else {
+      this.#addLine(time, kind, text);
+    }
+
+    if (this.#waitingLength > BACKLOG_LIMIT) {
+      void this.stop(TOO_SLOW);
+    } else if (this.#waitingLength > WRITE_SIZE) {
+      void this.#write();
+    }
   }
 
   /** Goes on with another session, whose clock begins anew. The gap lasts until that connects. */
@@ -116,11 +126,13 @@ export class LiveRecorder {
     const { output, onEnd } = this.#deps;
     await this.#writing;
     await this.#write();
+
     try {
       await output.close();
     } catch (error) {
       this.#fail(error);
     }
+
     const { name } = output;
     const heldBack = output.heldBack?.();
     onEnd({ name, bytes: this.bytes, frames: this.#frames, failure: this.#failure, heldBack });
@@ -132,6 +144,7 @@ export class LiveRecorder {
       this.#hasSkipped = true;
       return;
     }
+
     const summary = this.#hasSkipped ? this.#next?.keyframe() : undefined;
     this.#next = undefined;
     this.#frames += 1;
@@ -185,8 +198,10 @@ export class LiveRecorder {
         this.#waitingLength = 0;
         await output.write(bytes);
       }
+
       if (this.bytes > output.limit) void this.stop(fullOf(output));
       if (this.#isOver || clock.now() - this.#committedAt < this.#commitEvery) return;
+
       const before = clock.now();
       await output.commit();
       this.#committedAt = clock.now();

@@ -31,6 +31,7 @@ export async function unpackChunks(
     texts.push(...(await Promise.all(batch.map(({ packed }) => decompress(packed)))));
     if (slices.isUsedUp) await slices.next();
   }
+
   return chunks.flatMap(({ number, endsAt }, index) => {
     const text = texts[index];
     // Older releases stored no end, but began the next chunk just after it.
@@ -70,15 +71,18 @@ export async function readStretches(
       }
       lines.push({ at: instant(elapsed), kind: line.type, text: line.text });
     }
+
     if (texts[index + 1]?.number === number + 1) continue;
     for (const line of lines) {
       lastAt = Math.max(lastAt, line.at + end - elapsed);
       line.at = instant(lastAt);
     }
+
     stretches.push(lines);
     lines = [];
     needsState = true;
   }
+
   return stretches;
 }
 

@@ -13,6 +13,7 @@ function writing(storage: MemoryStorage, limits = { bytes: 1e6, letters: 1e7, wa
   let now = 0;
   let received = 0;
   let gaveUp = 0;
+
   const writer = new SessionWriter({
     storage,
     id: "one",
@@ -28,11 +29,13 @@ function writing(storage: MemoryStorage, limits = { bytes: 1e6, letters: 1e7, wa
       gaveUp += 1;
     },
   });
+
   const say = (length: number, afterMs = 10): void => {
     now += afterMs;
     writer.add({ at: instant(now), kind: "f", text: `${received} ${"x".repeat(length)}` });
     received += 1;
   };
+
   return { writer, say, received: () => received, gaveUp: () => gaveUp };
 }
 
@@ -50,12 +53,14 @@ async function framesOf(shelf: MemoryStorage): Promise<readonly string[]> {
 function expectWhole(frames: readonly string[]): number {
   let next = NaN;
   for (const text of frames) {
-    if (text.startsWith("{")) next = (JSON.parse(text) as { received: number }).received;
-    else {
+    if (text.startsWith("{")) {
+      next = (JSON.parse(text) as { received: number }).received;
+    } else {
       expect(Number.parseInt(text, 10)).toBe(next);
       next += 1;
     }
   }
+
   return next;
 }
 
@@ -69,14 +74,18 @@ it(
       // More than can wait.
       { weight: 1, arbitrary: fc.record({ say: fc.constant(400_000) }) },
     );
+
     await fc.assert(
       fc.asyncProperty(fc.array(step, { maxLength: 80 }), async (steps) => {
         const shelf = new MemoryStorage();
         const limits = { bytes: 4_000, letters: 200_000, waiting: 300_000 };
         const { writer, say } = writing(shelf, limits);
         for (const one of steps) {
-          if (one === "write") await writer.write();
-          else say(one.say);
+          if (one === "write") {
+            await writer.write();
+          } else {
+            say(one.say);
+          }
           const frames = await framesOf(shelf);
           if (frames.length > 0) expectWhole(frames);
         }
@@ -93,6 +102,7 @@ it("keeps the end of a long session, within its bounds", { tags: "long" }, async
     say(1_000);
     if (n % 7 === 0) await writer.write();
   }
+
   await writer.write();
   const frames = await framesOf(shelf);
   expect(expectWhole(frames)).toBe(received());
@@ -109,8 +119,9 @@ it.each([
 ])("keeps or deletes closed sessions: %s", async (_, hoursAgo, megabytes, kept) => {
   const shelf = new MemoryStorage();
   const chunk = { number: 0, packed: new Uint8Array(megabytes * 1e6) };
-  for (const hours of [...hoursAgo, 99])
+  for (const hours of [...hoursAgo, 99]) {
     await shelf.add({ id: `${hours}`, source: SOURCE, from: 0, until: -hours * 3.6e6 }, chunk, []);
+  }
   const listed = await keepClosedSessions(shelf, new Set(["99"]), 0, ["48"]);
   expect(listed.map(({ id }) => id)).toEqual(kept);
   expect((await shelf.sessions()).map(({ id }) => id)).toEqual([...kept, "99"]);
@@ -127,6 +138,7 @@ it("loses nothing to a storage that fails for a while, and warns after three fai
     await writer.write();
     expect(gaveUp()).toBe(warnings);
   }
+
   expect(add).toHaveBeenCalledTimes(3);
   add.mockRestore();
   say(10, 30_000);
@@ -143,11 +155,13 @@ it.each([0, 1, 2])("opens all but the damaged chunk %i, at the right times", asy
     say(0, 1_000);
     await writer.write();
   }
+
   (await shelf.chunks("one"))[damaged]?.packed.fill(7);
   const recording = await readSession(shelf, writer.session);
   expect(recording?.isDamaged).toBe(true);
   const read = parseRecording(recording?.text ?? "");
   if (!read.ok) throw new Error(read.error);
+
   const { header, frames, gaps } = read.value;
   const times = frames.flatMap(({ at, wire }) =>
     wire.startsWith("{") ? [] : at + (header.start ?? 0),

@@ -40,25 +40,40 @@ export function ActionButtons({ path }: { path: string }) {
   const can = (action: DemoAction): boolean => demo?.possible.includes(action) === true;
   const canAim = (action: MemberAction): boolean => possibleOn(demo, member).includes(action);
   const obstacleTo = (action: DemoAction): string => (demo ? text[action].needs : text.unreachable);
+
   const press = (action: DemoAction): void => {
     // An impossible action is sent too, and the demo says what stands in its way.
-    if (demo) demo.send({ action });
-    else store.getState().showNotice(text.unreachable);
+    if (demo) {
+      demo.send({ action });
+    } else {
+      store.getState().showNotice(text.unreachable);
+    }
   };
+
   const aim = (action: MemberAction): void => {
     const target = member ?? defaultReader(store.getState());
-    if (demo && target !== undefined) demo.send({ action, member: target });
-    else store.getState().showNotice(text.unreachable);
+    if (demo && target !== undefined) {
+      demo.send({ action, member: target });
+    } else {
+      store.getState().showNotice(text.unreachable);
+    }
   };
+
   useDemoKeys((key) => {
     const isForCluster = key === "heal" || (key === "restart" && !canAim("restart"));
-    if (key === "split" && linkToggle) demo.send(linkToggle);
-    else if (member === undefined || isForCluster) press(key);
-    else aim(key === "split" && canAim("reconnect") ? "reconnect" : AIMED[key]);
+    if (key === "split" && linkToggle) {
+      demo.send(linkToggle);
+    } else if (member === undefined || isForCluster) {
+      press(key);
+    } else {
+      aim(key === "split" && canAim("reconnect") ? "reconnect" : AIMED[key]);
+    }
   });
+
   const clusterButton = (action: DemoAction, object?: string): ReactNode => {
     const { verb, hint } = text[action];
     const shortcut = shortcutOf(DEMO_KEYS, action);
+
     // Uses `aria-disabled`, because a `disabled` button would lose the focus as soon as its own
     // action made it unavailable.
     return (
@@ -79,9 +94,11 @@ export function ActionButtons({ path }: { path: string }) {
       </ActionButton>
     );
   };
+
   const memberButton = (sign: DemoAction): ReactNode => {
     const action = AIMED[sign];
     const shortcut = shortcutOf(DEMO_KEYS, sign === "heal" ? "split" : sign);
+
     return (
       <ActionButton
         action={sign}
@@ -94,6 +111,7 @@ export function ActionButtons({ path }: { path: string }) {
       </ActionButton>
     );
   };
+
   const more = (
     <MenuButton
       key="more"
@@ -121,6 +139,7 @@ export function ActionButtons({ path }: { path: string }) {
       </div>
     );
   }
+
   if (member === undefined) {
     return (
       <div className="demo-actions" role="group" aria-label={text.group}>
@@ -133,6 +152,7 @@ export function ActionButtons({ path }: { path: string }) {
       </div>
     );
   }
+
   return (
     <div className="demo-actions is-aimed" role="group" aria-label={text.group}>
       <Selection />

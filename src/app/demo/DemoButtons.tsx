@@ -60,6 +60,7 @@ export function LocalExporterOffer() {
   const address = `${window.location.hostname}:${port}`;
   const isShown = useAppStore(sourceTitle) === address;
   if (port === undefined || isShown) return null;
+
   const watch = (): void => void actions.connect(`ws://${address}/`);
   return (
     <OverflowButton

@@ -22,10 +22,12 @@ export function moreActions(
   if (demo === undefined) return [{ items: [{ id: "unreachable", label: text.unreachable }] }];
   const members = (demo.members ?? []).flatMap(({ uuid }) => cluster.nodes.get(uuid) ?? []);
   const others = members.filter(({ uuid }) => uuid !== selected);
+
   const shared = [
     actionGroup(["split-and-write", "crash-and-write"], (action) => demo.send({ action })),
     ...retries(demo, cluster),
   ];
+
   const playground = {
     title: text.more.elsewhere,
     items: [
@@ -42,6 +44,7 @@ export function moreActions(
       label: nameOf(node),
       onChoose: () => actions.select(node.uuid),
     }));
+
     // “Heal” takes the place of “Split” as soon as one link is cut.
     const isHidden = demo.possible.includes("split") && demo.possible.includes("heal");
     const split = {
@@ -49,6 +52,7 @@ export function moreActions(
       label: text.split.verb,
       onChoose: () => demo.send({ action: "split" }),
     };
+
     return [
       ...(isHidden ? [{ items: [split] }] : []),
       ...shared,
@@ -56,18 +60,22 @@ export function moreActions(
       playground,
     ];
   }
+
   const links = others.map((node) => {
     const command = linkCommand(demo, [selected, node.uuid]);
     const label = text.more[command.action === "cut-link" ? "cut" : "mend"](nameOf(node));
     return { id: node.uuid, label, onChoose: () => demo.send(command) };
   });
+
   const freeze = possibleOn(demo, selected).includes("thaw") ? "thaw" : "freeze";
   const own = actionGroup([freeze, "lead"], (action) => demo.send({ action, member: selected }));
+
   const details = {
     id: "details",
     label: text.more.details,
     onChoose: () => actions.showInspector(),
   };
+
   return [{ items: [...own.items, details] }, { items: links }, ...shared, playground];
 }
 

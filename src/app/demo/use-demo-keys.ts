@@ -16,6 +16,7 @@ export function useDemoKeys(press: (action: DemoAction) => void): void {
     actions.select(undefined);
     document.getElementById("graph")?.focus({ preventScroll: true });
   });
+
   useKeys(DEMO_KEYS, isInScope, (action) => {
     if (action === undefined) return false;
     press(action);

@@ -38,6 +38,7 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
   const [choices, setChoices] = useState<DemoChoices>();
   const [lastPress, setLastPress] = useState<DemoRemote["lastPress"]>();
   const queue = useRef(Promise.resolve());
+
   // Without a command, this only refreshes the choices.
   const send = useCallback(
     (command?: DemoCommand): void => {
@@ -48,6 +49,7 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
           ? fetch(path + routeOf(command), { method: "POST" })
           : fetch(path));
         if (!response.ok && response.status !== CONFLICT) return complain(await response.text());
+
         const { sentence, ...next } = (await response.json()) as DemoChoices;
         setChoices(next);
         const answeredAt = store.getState().session?.liveTime() ?? at;
@@ -55,11 +57,13 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
         if (sentence !== undefined) setLastPress({ at, answeredAt, sentence, hasCutLink });
       };
       if (command) actions.goLive();
+
       // Requests are sent one at a time, so that a write never overtakes the split before it.
       queue.current = queue.current.then(request).catch(() => complain(demoText.unreachable));
     },
     [path, store, actions],
   );
+
   const states = useSampled(liveStates);
   useEffect(() => {
     if (states !== undefined) send();
@@ -69,5 +73,6 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
     store.getState().setDemo(isOnline && choices ? { ...choices, send, lastPress } : undefined);
   }, [store, isOnline, choices, send, lastPress]);
   useLayoutEffect(() => () => store.getState().setDemo(undefined), [store]);
+
   return useAppStore((state) => state.demo);
 }

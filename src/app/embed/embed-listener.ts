@@ -22,32 +22,41 @@ export function listen(
 ): void {
   const { parent } = page;
   const origins = parseOrigins(allowedOrigins);
+
   const embeddingPage = (origin: string) => ({
     origin,
     ownOrigin: page.location.origin,
     allowedOrigins: origins,
   });
+
   /** Where responses go; undefined until the embedding page has sent a request. */
   let origin: string | undefined;
   const send = (message: object): void => {
     if (origin !== undefined) parent.postMessage({ raftglass: PROTOCOL, ...message }, origin);
   };
+
   const reporter = new EmbedReporter(store, (update) => {
     const isLive = store.getState().session?.name.type === "live";
     if (isLive && (origin === undefined || !mayGetLiveData(embeddingPage(origin)))) return;
     send(update);
   });
+
   const respond = async (id: RequestId, about: string, result: Promise<string | undefined>) => {
     const sentence = await result.catch(
       (error: unknown) => `The request was not carried out: ${reportFailure(error)}.`,
     );
-    if (sentence !== undefined) send({ type: "error", id, about, sentence });
-    else send({ type: about === "ping" ? "pong" : "done", id, about });
+    if (sentence !== undefined) {
+      send({ type: "error", id, about, sentence });
+    } else {
+      send({ type: about === "ping" ? "pong" : "done", id, about });
+    }
   };
+
   page.addEventListener("message", ({ source, origin: from, data }: MessageEvent<unknown>) => {
     if (source !== parent || !mayGetResponses(embeddingPage(from))) return;
     const received = readRequest(data);
     if (received === undefined) return;
+
     const { id, about, request } = received;
     const isFirst = origin === undefined;
     origin = from;
@@ -55,9 +64,11 @@ export function listen(
       ? performRequest(request.value, { store, actions, isSameOrigin })
       : Promise.resolve<string>(request.error);
     void respond(id, about, result);
+
     // Start the regular reports with the first request, which tells us the origin to send them to.
     if (isFirst) page.setInterval(() => reporter.reportChanges(), LOOK_MS);
   });
+
   // Announce that the frame is ready. This message holds no data, so any origin may read it.
   parent.postMessage({ raftglass: PROTOCOL, type: "ready" }, "*");
 }

@@ -14,6 +14,7 @@ test("the level is unknown while the exporter is silent or lost, and that is sen
   const reporter = new EmbedReporter(page.store, (update) => {
     if (update.type === "state") sent.push(`${update.level}: ${update.sentence}`);
   });
+
   const steps = [
     [0, `[${STATE},${ALIVE}]`],
     [20_000],
@@ -25,6 +26,7 @@ test("the level is unknown while the exporter is silent or lost, and that is sen
     page.advance(at, wire);
     reporter.reportChanges();
   }
+
   const good = "good: a leads, 1 of 1 voter up · tolerates no failures";
   expect(sent).toEqual([
     good,
@@ -40,15 +42,18 @@ test("a node has a remark where its role is not the whole truth", () => {
   const reporter = new EmbedReporter(page.store, (update) => {
     if (update.type === "state") sent.push(update.nodes.map(({ remark }) => remark));
   });
+
   const nodes = ["leader", "follower|isolated", "inactive"].map((state) => ({
     uuid: state,
     state,
   }));
+
   page.advance(0, JSON.stringify({ type: "state", data: { nodes } }));
   page.advance(0, encode(keepAlive("leader")));
   reporter.reportChanges();
   page.advance(20_000);
   reporter.reportChanges();
+
   expect(sent).toEqual([
     ["no majority", "cut off", undefined],
     ["last known", "last known", "last known"],

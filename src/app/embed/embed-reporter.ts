@@ -83,6 +83,7 @@ export class EmbedReporter {
       this.#time = undefined;
       return;
     }
+
     const at = session.playheadTime();
     this.#sendChanges(session.eventLog);
     this.#sendState(state, at);
@@ -109,6 +110,7 @@ export class EmbedReporter {
         sentence: note.sentence,
       });
     }
+
     for (const change of updates.toReversed()) this.#send(change);
   }
 
@@ -116,13 +118,16 @@ export class EmbedReporter {
     const { session, cluster } = state;
     const last = this.#last;
     if (session === undefined) return;
+
     const health = describeHealth(state, at);
     const problems = problemsOf(health.isLastKnown ? [] : listedProblems(state, at));
     const key = JSON.stringify([health.level, health.isLastKnown, problems]);
     const isSame = last?.cluster === cluster && last.session?.name === session.name;
     if (isSame && key === this.#health) return;
+
     this.#health = key;
     const leadership = leadershipSentence(health);
+
     this.#send({
       type: "state",
       at,
@@ -146,6 +151,7 @@ export class EmbedReporter {
       last?.at === at && last.end === end && last.playing === playing && last.speed === speed;
     if (!isSame) this.#send(this.#time);
     const isOver = session.name.type === "recording" && !playing && at >= end;
+
     // A fast recording may begin and end between two reports: it ended if it was not over before.
     if (isOver && last !== undefined && last.at < end) this.#send({ type: "ended", at });
   }

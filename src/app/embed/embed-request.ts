@@ -100,8 +100,10 @@ export function readRequest(data: unknown): ReceivedRequest | undefined {
   if (typeof data !== "object" || data === null || !Object.hasOwn(data, "raftglass")) {
     return undefined;
   }
+
   const message = data as JsonObject;
   const { id, type } = message;
+
   return {
     id: v.is(ID, id) ? id : undefined,
     about: typeof type === "string" ? displayText(type, 40) : "",
@@ -113,11 +115,13 @@ function parseRequest(message: JsonObject): Result<EmbedRequest, string> {
   if (message["raftglass"] !== PROTOCOL) {
     return fail(`This page speaks version ${PROTOCOL} of its messages: write raftglass: 1.`);
   }
+
   if (message["type"] !== "load") return validate(CONTROL, message);
   const [type, another] = LOAD_TARGETS.filter((name) => message[name] !== undefined);
   if (type === undefined || another !== undefined) {
     return fail(`load names one of: ${LOAD_TARGETS.join(", ")}.`);
   }
+
   const load = validate(LOAD, { type, value: message[type], title: message["title"] });
   return load.ok ? ok({ type: "load", load: load.value }) : load;
 }

@@ -13,6 +13,7 @@ export async function embed(
   const root = page.document.documentElement;
   root.classList.add("embedded");
   if (hasTime) root.classList.add("embedded-time");
+
   // Apply the URL's theme to this frame only, without changing the viewer's stored theme.
   if (theme === "dark" || theme === "light") store.getState().inheritTheme(theme);
   store.getState().setStageOnly(true);
@@ -23,6 +24,7 @@ export async function embed(
 
   const isOwn = isFramedBySameOrigin(page);
   if (isOwn && store.getState().urlToConfirm !== undefined) actions.confirmUrl(true);
+
   try {
     const { listen } = await import("./embed-listener.ts");
     listen({ store, actions, allowedOrigins }, page, isOwn);

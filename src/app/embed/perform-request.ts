@@ -17,21 +17,29 @@ export async function performRequest(
 ): Promise<string | undefined> {
   if (request.type === "ping") return undefined;
   if (request.type === "load") return open(request.load, deps);
+
   const { store, actions } = deps;
   const { session } = store.getState();
   if (session === undefined) return "Nothing is open yet: send a load first.";
+
   if (request.type === "seek") {
     actions.seek(instant(request.at));
     return undefined;
   }
+
   // Choose what to control: the playhead if there is one, else a running simulation's own controls.
   // Those can't play backwards, so a playhead is opened for that.
   const isBackwards = request.type === "speed" && request.speed < 0;
   const playhead =
     session.playhead ?? (isBackwards ? undefined : session.controls) ?? actions.openPlayhead();
   if (playhead === undefined) return "The previous source is closed.";
-  if (request.type === "speed") playhead.setSpeed(request.speed);
-  else playhead[request.type]();
+
+  if (request.type === "speed") {
+    playhead.setSpeed(request.speed);
+  } else {
+    playhead[request.type]();
+  }
+
   return undefined;
 }
 
@@ -48,10 +56,14 @@ async function open(
     store.getState().askToConfirm(parsed.value);
     return undefined;
   }
-  if (load.type === "recording") await actions.openRecording(load.title, load.value);
-  else if (load.type === "sample") await actions.openSample();
-  else if (load.type === "run") await actions.openRun(load.value);
-  else if (load.type === "lesson") {
+
+  if (load.type === "recording") {
+    await actions.openRecording(load.title, load.value);
+  } else if (load.type === "sample") {
+    await actions.openSample();
+  } else if (load.type === "run") {
+    await actions.openRun(load.value);
+  } else if (load.type === "lesson") {
     const [id = "", step = ""] = load.value.split("/");
     return openLesson({ id, step, isSteered: true }, store, actions);
   } else {
@@ -61,6 +73,7 @@ async function open(
       ...(seed !== undefined && { seed }),
     });
   }
+
   return store.getState().errorMessage;
 }
 
@@ -79,14 +92,20 @@ function openLesson(
       clearTimeout(timer);
       resolve(sentence);
     };
+
     const stop = store.subscribe(({ lesson, openedStep, errorMessage }) => {
-      if (openedStep === place) end(undefined);
-      else if (lesson !== place) end(errorMessage ?? "Something else was opened meanwhile.");
+      if (openedStep === place) {
+        end(undefined);
+      } else if (lesson !== place) {
+        end(errorMessage ?? "Something else was opened meanwhile.");
+      }
     });
+
     const timer = setTimeout(
       () => end("The lesson can't be loaded: the page's server does not answer. Try again."),
       LESSON_MS,
     );
+
     actions.setLesson(place);
   });
 }

@@ -43,11 +43,13 @@ describe("who the page around is", () => {
     expect(framed({ location, parent, top: {} })).toBe(false);
     const other = { location: { origin: A } };
     expect(framed({ location, parent: other, top: other })).toBe(false);
+
     const closed = {
       get location(): never {
         throw new Error("SecurityError");
       },
     };
+
     expect(framed({ location, parent: closed, top: closed })).toBe(false);
   });
 });

@@ -15,10 +15,13 @@ function open(
   data: string | readonly OpenedFile[],
 ): void {
   const [, second] = store.getState().sideBySide?.panes ?? [];
-  if (second === undefined) void actions.openRecording(title, data);
-  else if (second.store.getState().session === undefined) {
+  if (second === undefined) {
+    void actions.openRecording(title, data);
+  } else if (second.store.getState().session === undefined) {
     void second.actions.openRecording(title, data);
-  } else second.actions.showError(openFileText.noThird);
+  } else {
+    second.actions.showError(openFileText.noThird);
+  }
 }
 
 export function DropTarget() {
@@ -27,22 +30,29 @@ export function DropTarget() {
   // `dragleave` on its parent, so 0 means that the drag has left the page.
   const depth = useRef(0);
   const page = usePage();
+
   useEffect(() => {
     const move = (by: number) => (event: DragEvent) => {
       if (event.dataTransfer?.types.includes("Files") !== true) return;
       depth.current = Math.max(0, depth.current + by);
       setOver(depth.current > 0);
     };
+
     // Stop the browser from opening a dropped file itself, but let text be dragged into a field.
     const allowDrop = (event: DragEvent): void => {
       const hasFiles = event.dataTransfer?.types.includes("Files") === true;
       if (hasFiles || !isField(event.target)) event.preventDefault();
     };
+
     const openFiles = (files: readonly OpenedFile[]): void => {
       const [first] = files;
-      if (first !== undefined) open(page, openFileText.titleOf(first.name, files.length), files);
-      else page.actions.showError(openFileText.emptyFolder);
+      if (first !== undefined) {
+        open(page, openFileText.titleOf(first.name, files.length), files);
+      } else {
+        page.actions.showError(openFileText.emptyFolder);
+      }
     };
+
     const drop = (event: DragEvent): void => {
       allowDrop(event);
       depth.current = 0;
@@ -53,13 +63,18 @@ export function DropTarget() {
         page.actions.showError(openFileText.unreadableFolder),
       );
     };
+
     const paste = ({ target, clipboardData }: ClipboardEvent): void => {
       if (isField(target)) return;
       const text = clipboardData?.getData("text/plain") ?? "";
       const files = openedFiles(clipboardData?.files ?? []);
-      if (files.length > 0) openFiles(files);
-      else if (text.trim() !== "") open(page, openFileText.pastedTitle, text);
+      if (files.length > 0) {
+        openFiles(files);
+      } else if (text.trim() !== "") {
+        open(page, openFileText.pastedTitle, text);
+      }
     };
+
     const listening = new AbortController();
     const { signal } = listening;
     document.addEventListener("dragenter", move(1), { signal });
@@ -67,8 +82,10 @@ export function DropTarget() {
     document.addEventListener("dragover", allowDrop, { signal });
     document.addEventListener("drop", drop, { signal });
     document.addEventListener("paste", paste, { signal });
+
     return () => listening.abort();
   }, [page]);
+
   if (!isOver) return null;
   return (
     <div className="drop" aria-hidden="true">
@@ -109,6 +126,7 @@ async function filesIn(entry: FileSystemEntry): Promise<readonly OpenedFile[]> {
     const data = await new Promise<File>((resolve, reject) => entry.file(resolve, reject));
     return [{ name: entry.fullPath.replace(/^\//, ""), data }];
   }
+
   const reader = (entry as FileSystemDirectoryEntry).createReader();
   const found: OpenedFile[] = [];
   for (;;) {

@@ -33,6 +33,7 @@ export function LoadingBar({ loading }: { loading: LoadingState }) {
   const { loadedBytes, totalBytes } = loading;
   // Ignore a total that is already exceeded: it was the size of the compressed file.
   const total = totalBytes !== undefined && loadedBytes <= totalBytes ? totalBytes : undefined;
+
   return (
     <div className="read-so-far row muted small">
       <progress aria-label={openFileText.progress} value={total && loadedBytes} max={total} />

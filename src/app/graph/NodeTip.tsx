@@ -10,6 +10,7 @@ export function NodeTip({ stage }: { stage: StageControls }) {
     (listener) => stage.subscribe(listener),
     () => stage.tipPlace,
   );
+
   const uuid = place && stage.hovered;
   const text = useAppStore(({ cluster, isLastKnown, slowMotion }) => {
     const drawn = slowMotion?.replay.steps[slowMotion.step]?.cluster ?? cluster;
@@ -19,10 +20,12 @@ export function NodeTip({ stage }: { stage: StageControls }) {
     return [fullName(node), status, displayText(node.addr)].filter(Boolean).join(" · ");
   });
   if (place === undefined || text === undefined) return null;
+
   const { x, y, isAbove, room } = place;
   // Centre the tooltip on its node, as far as the edges of the stage allow.
   const across = `clamp(0px, ${x}px - 50%, ${room}px - 100%)`;
   const style = { top: y, transform: `translate(${across}, ${isAbove ? "-100%" : "0"})` };
+
   return (
     <p className="node-tip" translate="no" style={style}>
       {text}

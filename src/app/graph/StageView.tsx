@@ -25,6 +25,7 @@ export function StageView<Mounted extends MountedStage>(props: {
   const stageOnly = useAppStore((state) => state.stageOnly);
   const keyHint = useKeyHint();
   useReportShown();
+
   return (
     <div className="stage">
       <Canvas
@@ -65,9 +66,11 @@ function EmptyNote({ connectionAdvice }: { connectionAdvice: ReactNode }) {
   const { state, sentence, advice } = useConnection();
   const isRetrying = useConnectionFailure() !== undefined;
   if (!isEmpty) return null;
+
   if (!isRetrying && (state === "connecting" || state === "playing")) {
     return <Note title={sentence} text={advice} />;
   }
+
   if (state !== "live" && state !== "quiet") return connectionAdvice;
   return <Note {...(isDescribed ? pictureText.noNodes : pictureText.notDescribed)} />;
 }

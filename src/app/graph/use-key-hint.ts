@@ -8,6 +8,7 @@ import { useHint } from "../ui/use-hint.ts";
 export function useKeyHint() {
   const [isNeeded, follow] = useHint("keys");
   const [hasArrived, setArrived] = useState(false);
+
   return {
     "data-hint": isNeeded && hasArrived,
     onKeyUp({ key }: KeyboardEvent): void {

@@ -33,16 +33,19 @@ export function Header(props: {
   const showsDemo = useAppStore(isDemo);
   const [dialog, setDialog] = useState<"alarms" | undefined>(undefined);
   const close = (): void => setDialog(undefined);
+
   const learn: OverflowAction = {
     id: "learn",
     label: headerText.learn,
     onChoose: () => actions.setListingLessons(true),
   };
+
   const share: OverflowAction = {
     id: "share",
     label: headerText.share,
     onChoose: () => actions.setSharing(!isSharing),
   };
+
   return (
     <header className={`header line${stageOnly ? " header-bare" : ""}`}>
       <h1 className={stageOnly ? "hidden" : "brand line"}>
@@ -92,6 +95,7 @@ function SourceName() {
   const title = useAppStore(sourceTitle);
   const kind = useAppStore(originKind);
   const isAddress = useAppStore((state) => state.session?.name.type === "live");
+
   return (
     <>
       <bdi
@@ -113,6 +117,7 @@ function OwnRaftButton() {
     actions.setSharing(false);
     actions.setOperatorView(false);
   };
+
   return (
     <OverflowButton
       className="button to-playground"

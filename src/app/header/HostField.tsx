@@ -19,6 +19,7 @@ export function HostField({ line, onSource }: { line: StatusLine; onSource: () =
   const tooltip = useAppStore(originTitle);
   const hosts = useSampled(listHosts, Object.is, undefined, ({ status }) => status);
   const isLive = hosts !== undefined;
+
   return (
     <div className="host-field line">
       <Pill line={line} />
@@ -42,13 +43,16 @@ function HostInput({ shown, isLive }: { shown: string; isLive: boolean }) {
   const [draft, setDraft] = useState<{ readonly typed: string; readonly error?: string }>();
   const errorId = useId();
   const { typed = shown, error } = draft ?? {};
+
   const connect = (): void => {
     // Opening the same hosts again would discard their history.
-    if (typed === shown)
+    if (typed === shown) {
       return isLive && store.getState().isLastKnown ? actions.retry() : undefined;
+    }
     const refusal = actions.connect(restoreTokens(store.getState(), typed));
     setDraft(refusal === undefined ? undefined : { typed, error: refusal });
   };
+
   return (
     <>
       <AddressField

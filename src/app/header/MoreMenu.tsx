@@ -31,6 +31,7 @@ export function MoreMenu(props: MoreMenuProps) {
     ...zoomGroups(props.stage),
     ...pageGroups(store.getState(), actions, props),
   ];
+
   return (
     <span>
       <MenuButton name={text.name} title={text.name} className="icon-button" groups={groups}>

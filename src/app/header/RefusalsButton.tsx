@@ -9,6 +9,7 @@ export function RefusalsButton() {
   const actions = useActions();
   const count = useAppStore(countInvalid);
   if (count === 0) return null;
+
   const label = formatCount(count, "invalid message");
   const show = (): void => {
     flushSync(() => {
@@ -18,6 +19,7 @@ export function RefusalsButton() {
     document.querySelector<HTMLElement>('[data-tab="protocol"]')?.focus();
     document.querySelector(".refusal")?.scrollIntoView({ block: "nearest" });
   };
+
   return (
     <Button
       className="button quiet header-refusals"

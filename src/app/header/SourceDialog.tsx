@@ -14,10 +14,12 @@ export function SourceDialog({ onClose }: { onClose: () => void }) {
   const canSimulate = useAppStore(
     ({ session, cluster }) => session?.name.type !== "simulation" && cluster.nodes.size > 0,
   );
+
   const closeAnd = (action: () => void) => (): void => {
     onClose();
     action();
   };
+
   return (
     <Dialog className="source-dialog" title={change.title} onClose={onClose}>
       <SourceForm onOpened={onClose} />

@@ -22,6 +22,7 @@ export function Status({ line, isAlone }: { line: StatusLine; isAlone: boolean }
   const isNow = isSlow && !replayed && !line.isUnconfirmed;
   const size = headline.length > LONG_HEADLINE ? " status-long" : "";
   const whole = [headline, since, remark].filter(Boolean).join(", ");
+
   return (
     <div className={`status line${isAlarm ? " status-alarm" : ""}`}>
       {isAlone && <Pill line={line} />}
@@ -81,6 +82,7 @@ export function Pill({ line: { pill, tone } }: { line: StatusLine }) {
   const isRecording = useAppStore((state) => state.session?.name.type === "recording");
   const badge = useSampled((state, now) => badgeOf(connectionOf(state, now), isRecording));
   const title = useAppStore(sourceTitle);
+
   return (
     <div className={`pill pill-${tone}`} role="group" aria-label={headerText.source.name}>
       <span className="hidden">
@@ -108,6 +110,7 @@ function StatusSentence({ line }: { line: StatusLine }) {
     (part) => part !== "",
   );
   const whole = parts.join(" · ");
+
   return (
     <p className="status-sentence" title={advice === "" ? whole : `${whole}\n${advice}`}>
       {age !== "" && `${age} · `}

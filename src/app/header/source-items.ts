@@ -38,18 +38,22 @@ export function sourceGroups(
   const demo =
     readMetaTag("raftglass-demo") === undefined ? undefined : readMetaTag("raftglass-exporter");
   const demoHost = demo && hostAndPort(demo);
+
   const demoItems =
     demo === undefined || demoHost === open
       ? []
       : [{ id: "demo", label: text.backToDemo, onChoose: () => void actions.connect(demo) }];
+
   const others = recent
     .filter((url) => ![open, demoHost].includes(hostsIn(url)[0]))
     .slice(0, RECENT);
+
   const recentItems = others.map((url) => ({
     id: url,
     label: displayText(hostsIn(url).join(", "), TITLE_LENGTH),
     onChoose: () => void actions.connect(url),
   }));
+
   return [
     {
       title: originTitle(state),

@@ -33,6 +33,7 @@ export function actionOf<Table extends KeyTable>(
   const { shiftKey = false, ctrlKey = false, metaKey = false } = press;
   const isModified = hasModifier(press);
   if (isModified && (ctrlKey || metaKey)) return undefined;
+
   const names = keyNamesOf(press).flatMap((name) => [
     ...(shiftKey ? [`Shift+${name}`] : []),
     isModified ? `Alt+${name}` : name,
@@ -41,6 +42,7 @@ export function actionOf<Table extends KeyTable>(
     const row = table.find(([, , actions]) => Object.hasOwn(actions, each));
     if (row !== undefined) return row[2][each] as KeyAction<Table>;
   }
+
   return undefined;
 }
 
@@ -75,6 +77,7 @@ export function bindKeys<Table extends KeyTable>(
     actions[action](dx, dy);
     event.preventDefault();
   };
+
   host.addEventListener("keydown", listener);
   return () => host.removeEventListener("keydown", listener);
 }

@@ -36,6 +36,7 @@ test("the demo's keys are the playground's, and do nothing else on the live page
     SEEK_KEYS,
     TIMELINE_KEYS,
   ];
+
   const taken = new Set(live.flatMap(keysOf));
   expect(keysOf(DEMO_KEYS).filter((key) => taken.has(key))).toEqual([]);
   expect(keysOf(PLAYGROUND_KEYS)).toEqual(expect.arrayContaining(keysOf(DEMO_KEYS)));

@@ -11,6 +11,7 @@ test.each([
 ])("with %s, caching begins after %i s", async (_, expected, leadsAt) => {
   let second = 0;
   const state = () => stateOf(["a"], leadsAt(second) ? "leader" : "candidate");
+
   await waitForCalm(
     () => ({ cluster: reduce(EMPTY_CLUSTER, state(), START), loading: undefined }),
     () => {
@@ -18,6 +19,7 @@ test.each([
       return Promise.resolve();
     },
   );
+
   expect(second).toBe(expected);
 });
 
@@ -27,6 +29,7 @@ test("the address decides, and its choice lasts", () => {
     getItem: (key: string) => items.get(key) ?? null,
     setItem: (key: string, value: string) => void items.set(key, value),
   };
+
   const asked = [undefined, "off", undefined, "on", undefined, "x"];
   expect(asked.map((text) => isOfflineWanted(text, { localStorage }))).toEqual([
     true,

@@ -25,13 +25,16 @@ export async function cacheForOffline(
   if (import.meta.env.DEV || page.top !== page || !("serviceWorker" in page.navigator)) return;
   // A page in one file has no manifest, and no service worker beside it.
   if (page.document.querySelector("link[rel=manifest]") === null) return;
+
   const { serviceWorker } = page.navigator;
   if (!isOfflineWanted(readAddress(page.location.href).offline, page)) {
     await removeOfflineCopy(serviceWorker, page);
     return;
   }
+
   await waitForCalm(activity, () => new Promise((resolve) => page.setTimeout(resolve, 1_000)));
   const url = new URL(SCRIPT, page.document.baseURI).href;
+
   // Private windows and some policies refuse service workers. The page then works only online.
   await serviceWorker
     .register(trustScript(POLICY, url), { updateViaCache: "none" })

@@ -46,13 +46,19 @@ worker.addEventListener("activate", (event) => event.waitUntil(deleteOldCaches()
 worker.addEventListener("fetch", (event) => {
   const { request } = event;
   const url = new URL(request.url);
+
   // Only files of this page are served from the cache. WebSockets never come here.
   if (request.method !== "GET" || url.origin !== folder.origin) return;
   if (!url.pathname.startsWith(folder.pathname)) return;
+
   const path = url.pathname.slice(folder.pathname.length) || INDEX;
   if (!Object.hasOwn(FILES, path)) return;
-  if (path.startsWith(HASHED)) event.respondWith(cacheFirst(request, path));
-  else event.respondWith(networkFirst(request, path));
+
+  if (path.startsWith(HASHED)) {
+    event.respondWith(cacheFirst(request, path));
+  } else {
+    event.respondWith(networkFirst(request, path));
+  }
 });
 
 /** Caches all files of one build or none: a file of another build has another hash. */
@@ -69,11 +75,13 @@ async function cacheFile(cache: Cache, path: string, hash: string): Promise<void
   const url = new URL(path, folder);
   const response = await fetch(url, { cache: "no-cache" });
   if (!response.ok) throw new Error(`${path}: HTTP ${response.status}`);
+
   const body =
     path === INDEX
       ? new TextEncoder().encode((await response.text()).replace(WRITTEN_IN, ""))
       : new Uint8Array(await response.arrayBuffer());
   if ((await hashOf(body)) !== hash) throw new Error(`${path} is of another build.`);
+
   const headers = new Headers(response.headers);
   // The body is already decompressed, so these two headers no longer apply.
   headers.delete("Content-Encoding");

@@ -21,6 +21,7 @@ export function Panel(props: { tab: PanelTab; children: ReactNode }) {
   const actions = useActions();
   const prefix = useId();
   const list = useRef<HTMLDivElement>(null);
+
   const onKeyDown = (event: KeyboardEvent): void => {
     const next = tabAfter(tabs, tab, event.key);
     if (next === undefined) return;
@@ -28,13 +29,16 @@ export function Panel(props: { tab: PanelTab; children: ReactNode }) {
     actions.setTab(next);
     list.current?.querySelector<HTMLElement>(`[data-tab="${next}"]`)?.focus();
   };
+
   const fold = (): void => {
     flushSync(() => actions.setPanelOpen(false));
     document.querySelector<HTMLElement>(".to-incidents")?.focus();
     // Of the two buttons, the one that is hidden ignores the focus.
-    if (tab === "events")
+    if (tab === "events") {
       for (const button of document.querySelectorAll<HTMLElement>(".to-messages")) button.focus();
+    }
   };
+
   return (
     <aside className="panel" aria-label={text.name}>
       <h2 className="hidden">{text.name}</h2>

@@ -68,8 +68,11 @@ export abstract class ClockPlayhead implements Playhead {
 
   step(by: 1 | -1, to: StepUnit): boolean {
     const at = this.nextStep(by, to);
-    if (at === undefined) this.pause();
-    else this.seek(at);
+    if (at === undefined) {
+      this.pause();
+    } else {
+      this.seek(at);
+    }
     return at !== undefined;
   }
 

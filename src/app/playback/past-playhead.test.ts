@@ -13,10 +13,12 @@ function goToEndWhileReading() {
   const playhead = requireValue(openPlayhead(store, { now: () => 0 }), "a playhead");
   playhead.seek(instant(1_000));
   playhead.goLive();
+
   const shownAt = (): number | undefined => {
     playhead.publish(0);
     return store.getState().session?.playheadTime();
   };
+
   return { inbox, playhead, readUntil, shownAt };
 }
 

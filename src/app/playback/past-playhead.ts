@@ -60,6 +60,7 @@ class PastPlayhead extends ClockPlayhead {
     this.#live = live;
     this.#past = new PlayheadState(live);
     this.#simulation = new PausedSimulation(live);
+
     store.getState().showSession({
       ...live,
       eventLog: this.#past.eventLog,
@@ -68,19 +69,26 @@ class PastPlayhead extends ClockPlayhead {
       retry: () => this.#replay(),
       playhead: this,
     });
+
     this.show();
   }
 
   override play(): void {
-    if (this.#hasLive && this.isAtEnd) this.#playOn();
-    else super.play();
+    if (this.#hasLive && this.isAtEnd) {
+      this.#playOn();
+    } else {
+      super.play();
+    }
   }
 
   override seek(at: Instant): void {
     // To seek beyond the newest instant of a simulation, the simulator must run up to there.
     const { controls } = this.#live;
-    if (controls !== undefined && at > this.#live.liveTime()) controls.seek(at);
-    else super.seek(at);
+    if (controls !== undefined && at > this.#live.liveTime()) {
+      controls.seek(at);
+    } else {
+      super.seek(at);
+    }
   }
 
   override step(by: 1 | -1, to: StepUnit): boolean {
@@ -93,8 +101,9 @@ class PastPlayhead extends ClockPlayhead {
   }
 
   override goLive(): void {
-    if (this.#hasLive) this.#return(true);
-    else {
+    if (this.#hasLive) {
+      this.#return(true);
+    } else {
       this.#followedEnd = this.#live.liveTime();
       this.seek(this.#followedEnd);
     }
@@ -113,6 +122,7 @@ class PastPlayhead extends ClockPlayhead {
   publish(wall: number): number {
     this.advance();
     if (!this.#isOpen) return 0;
+
     const everyMs = this.#isRead ? TABLE_UPDATE_MS : READING_UPDATE_MS;
     this.#update(wall, wall - this.#tablesUpdatedAt >= everyMs);
     const announced = this.#announcer.due(wall);
@@ -120,6 +130,7 @@ class PastPlayhead extends ClockPlayhead {
     const isCountOld = this.#past.newMessages !== this.#store.getState().time?.newMessages;
     const list = this.#isDirty || isCountOld ? everyMs - (wall - this.#tablesUpdatedAt) : Infinity;
     const age = this.clock.isPlaying ? AGE_MS : Infinity;
+
     return Math.max(0, Math.min(list, age, announced.nextMs));
   }
 
@@ -177,8 +188,11 @@ class PastPlayhead extends ClockPlayhead {
     const before = this.clock.at;
     const end = this.clock.advance(this.wall(), this.range);
     if (!this.#isRead) this.#waitForReading(before);
-    if (end === "to" && this.#hasLive) this.goLive();
-    else if (end !== undefined) this.clock.pause();
+    if (end === "to" && this.#hasLive) {
+      this.goLive();
+    } else if (end !== undefined) {
+      this.clock.pause();
+    }
   }
 
   protected nextStep(by: 1 | -1, to: StepUnit): Instant | undefined {
@@ -202,6 +216,7 @@ class PastPlayhead extends ClockPlayhead {
     const state = this.#store.getState();
     const { observed } = past;
     const hasChanged = hasDifference(observed, state);
+
     // The tables are out of date if the time, the state or the event log changed. The last can
     // happen even at a fixed instant, while a recording is being read.
     if (at !== this.#at || hasChanged || past.eventLog.next !== state.version) this.#isDirty = true;
@@ -209,6 +224,7 @@ class PastPlayhead extends ClockPlayhead {
     this.#at = at;
     const time = this.#timeNow(state, isDue);
     const outdated = outdatedAt({ ...state, ...observed, time }, at);
+
     const update = {
       ...(hasChanged && observed),
       ...(isDue && this.#isDirty && past.tables),
@@ -219,6 +235,7 @@ class PastPlayhead extends ClockPlayhead {
       this.#tablesUpdatedAt = wall;
       this.#isDirty = false;
     }
+
     if (Object.keys(update).length > 0) this.#store.getState().publishPast(update);
     this.#simulation.showPast(at, time.playing);
   }
@@ -230,6 +247,7 @@ class PastPlayhead extends ClockPlayhead {
     const isPlain = !this.#hasLive && ((isPlaying && speed === 1) || at >= to);
     const next = isPlain ? then : pastConnection(then, isPlaying, speed);
     const last = state.time?.connection;
+
     return {
       playing: isPlaying,
       speed,
@@ -250,9 +268,11 @@ class PastPlayhead extends ClockPlayhead {
       if (note?.type !== "change" || note.sentence === "") continue;
       const { before, after } = note.change;
       const wasLeading = before !== undefined && isLeading(before);
-      if (wasLeading !== (after !== undefined && isLeading(after)))
+      if (wasLeading !== (after !== undefined && isLeading(after))) {
         this.#announcer.say(note.sentence);
+      }
     }
+
     this.#announcedUntil = next;
   }
 }
@@ -308,6 +328,7 @@ class PausedSimulation {
     this.#isForking = true;
     const observer = past.copy();
     const { controls, journal } = this.#live;
+
     controls?.fork(playsOn, () => {
       // Restore the observer's earlier state. The simulation has sent the nodes' states again, but
       // not how long each has been in its state.

@@ -84,8 +84,10 @@ export class PlayheadState {
 export function appStateAt(state: AppState, at: Instant): AppState {
   const { session } = state;
   if (session === undefined) return state;
+
   const past = new PlayheadState(session);
   past.moveTo(at);
+
   const then: AppState = {
     ...state,
     ...past.observed,
@@ -94,6 +96,7 @@ export function appStateAt(state: AppState, at: Instant): AppState {
     time: undefined,
     session: { ...session, eventLog: past.eventLog, playheadTime: () => at },
   };
+
   const { greyed } = then;
   const time = state.time && { ...state.time, connection: past.connection(state) };
   return { ...then, isLastKnown: greyed || lastConfirmation({ ...then, time }, at) !== undefined };

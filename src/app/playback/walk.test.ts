@@ -115,22 +115,27 @@ function walked(
   for (const [move, part] of moves) {
     const playhead = openPlayhead(source.store, { now: () => clock.time });
     if (playhead === undefined) throw new Error("nothing is open");
+
     const to = Math.round(part * end);
     MOVES[move]?.(playhead, clock, to);
+
     // What is listed is listed a few times a second: that time has passed.
     clock.time += 1e-9;
     playhead.publish(clock.time);
     playhead.pause();
     const { session } = source.store.getState();
+
     // It may have caught up with the present, which is another session.
     if (session?.playhead === undefined) continue;
     const at = session.playheadTime();
+
     // As the stage does: one for a session, and another one for another.
     if (look?.of !== session) look = { of: session, at: createPictureSummary(session.eventLog) };
     const seen = {
       figures: summarizeFigures(source.store, session.eventLog, at),
       picture: look.at(source.store, at),
     };
+
     expect(of(seen)).toEqual(of(fresh(script, at, capacity)));
   }
 }
@@ -164,23 +169,28 @@ describe("what is seen after any walk through time", () => {
   it("and across all that is kept whole now and then, of a long stream", { tags: "long" }, () => {
     const names = ["a", "b", "c", "d"];
     const random = seededRandom(7);
+
     const came: ReceivedText[] = Array.from({ length: 12_000 }, (_, n) => {
       const at = n * 3;
       const source = random.oneOf(names);
       const target = random.oneOf(names);
       const state = random.oneOf(["leader", "follower", "candidate"]);
       if (n % 1_500 === 1_499) return { at, wire: n % 2_000 > 1_000 ? "lost" : "open" };
+
       const wire =
         n % 9 === 0
           ? encode({ type: "nodechange", action: "update", node: { uuid: source, state } })
           : encode({ type: "event", source, target, details: "heartbeat" });
+
       return { at, wire };
     });
+
     const source = createSessionFixture(32_768);
     for (const one of came) source.receive(one);
     source.publish();
     expect(source.live.journal.segments.length).toBeGreaterThan(2);
     const parts = [0.99, 0.3, 0.31, 0.02, 0.5, 0.4999, 0.34135, 0.7];
+
     walked(
       source,
       came,
@@ -202,6 +212,7 @@ describe("what is seen after any walk through time", () => {
         { at, wire },
       ]);
     });
+
     fc.assert(
       fc.property(long, walk, (came, moves) => {
         const source = createSessionFixture(1_024);
@@ -219,10 +230,12 @@ describe("what is seen after any walk through time", () => {
       const wire = encode({ type: "event", source: "a", target: "b", details: "heartbeat" });
       source.receive({ at: n, wire });
     }
+
     source.publish();
     const playhead = openPlayhead(source.store, { now: () => 0 });
     playhead?.seek(instant(3));
     const { session, time } = source.store.getState();
+
     // Whole segments are forgotten, a quarter of the memory each.
     expect(time?.from).toBeGreaterThanOrEqual(20_000 - 1_024);
     expect(time?.from).toBeLessThanOrEqual(20_000 - 768);

@@ -42,6 +42,7 @@ export function Bars({ picture }: { picture: BarsPicture }) {
 function Bar({ row, zero, isStale }: { row: BarRow; zero: number; isStale: boolean }) {
   const { end, tail, commit, lack } = row;
   const tone = row.isWarning ? " warning" : "";
+
   return (
     <span className={isStale ? "log-bar faded" : "log-bar"} title={`${text.index} ${row.index}`}>
       <i className="log-extent" style={between(0, tail)} />

@@ -26,6 +26,7 @@ export function Cells({ picture }: { picture: CellsPicture }) {
   const { rows, columns, followed } = picture;
   const propsOf = useCellControls(picture);
   const digits = Math.max(...columns.map((column) => headingOf(column).length));
+
   // Cells are keyed by column, not by log index, so that the focus stays put when the log grows.
   const positions = [...columns.keys()];
   return (
@@ -80,6 +81,7 @@ export function Cells({ picture }: { picture: CellsPicture }) {
 function useCellControls({ rows, followed }: CellsPicture) {
   const { store } = usePage();
   const [stop, setStop] = useState(0);
+
   // Slow motion takes the focus. Afterwards it returns to the cell that started the replay.
   const opener = useRef<Element | null>(null);
   useEffect(() => {
@@ -87,17 +89,20 @@ function useCellControls({ rows, followed }: CellsPicture) {
     if (opener.current instanceof HTMLElement) opener.current.focus({ preventScroll: true });
     opener.current = null;
   }, [followed]);
+
   const watch = (entry: EntryId | undefined): void => {
     if (entry === undefined) return;
     opener.current = document.activeElement;
     watchWrite(store, entry);
   };
+
   return (cell: Cell, line: number, column: number) => {
     const position = line * COLUMNS + column;
     // A click on an empty cell replays another member's entry in the same column, because a finger
     // easily misses a row.
     const entry =
       cell.entry ?? cell.overwritten ?? rows.map(({ cells }) => cells[column]?.entry).find(Boolean);
+
     return {
       role: "gridcell",
       "aria-label": cellText(cell, column === 0 ? rows[line]?.behind : undefined),

@@ -20,6 +20,7 @@ export function Requests() {
   const { store } = usePage();
   const requests = useAppStore(useShallow((state) => requestsOf(reportsInView(state))));
   const send = useAppStore(({ demo, slowMotion }) => (slowMotion ? undefined : demo?.send));
+
   return (
     <div className="log-requests">
       <RequestTable

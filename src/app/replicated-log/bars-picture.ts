@@ -53,6 +53,7 @@ export function barsPicture(
   // If the largest gap is a little too narrow for its label, shorten the axis to widen it.
   const widest = Math.max(0, ...bars.map(({ behind }) => behind)) / view.span;
   const span = widest > 0.4 && widest <= 0.6 ? (3 * view.span) / 5 : view.span;
+
   // Extend the axis beyond "0 behind" only if a log is far ahead. Making room for the few entries
   // in flight would make the bars of a healthy cluster jitter.
   const ahead = Math.max(0, ...bars.map(({ end }) => end - head));
@@ -61,12 +62,14 @@ export function barsPicture(
     Math.round(100 * clamp(STUB + ((1 - STUB) * (index - head + span)) / (span + room), STUB, 1)) /
     100;
   const zero = place(head);
+
   const rowOf = (bar: LogBar, isStale: boolean): BarRow => {
     const isWarning = problems.some(
       ({ kind, members }) => kind === "behind" && members.includes(bar.uuid),
     );
     const isWorded = bar.behind > 0 && (isWarning || zero - place(bar.end) >= MIN_LABELLED_GAP);
     const own = bar.commitIndex;
+
     return {
       index: formatNumber(bar.end),
       standing: isWorded ? "" : standingOf(bar, view, isStale),
@@ -79,9 +82,11 @@ export function barsPicture(
       isWarning,
     };
   };
+
   const ticks = zero - STUB < MIN_LABELLED_GAP ? [0] : [span, span / 2, 0].filter(Number.isInteger);
   const rate = context.isLastKnown ? 0 : Math.round(view.entriesPerSecond);
   const hasTails = commitIndex !== undefined && view.measure !== "commitIndex";
+
   return {
     type: "bars",
     numbers: text.numbers[view.measure],

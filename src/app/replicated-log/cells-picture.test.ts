@@ -8,11 +8,13 @@ import { cellsPicture } from "./cells-picture.ts";
 function captionOf(terms: readonly number[]): string | undefined {
   const { inbox, send, history } = watchLog();
   const newest = Math.max(...terms);
+
   const nodes = terms.map((term, index) => ({
     uuid: `n${index}`,
     state: index === terms.indexOf(newest) ? "leader" : "follower",
     raft: { term: newest, commitIndex: 15, lastLogIndex: term ? 16 : 15, lastLogTerm: term || 1 },
   }));
+
   send(1, { type: "state", nodes });
   const context = { cluster: inbox.journal.observer.cluster, split: undefined, isLastKnown: false };
   return cellsPicture(history.logsAt(instant(1)), context).caption?.lead;
@@ -39,6 +41,7 @@ it.each([
     state: ["leader", "follower"][index] ?? "unreachable",
     raft: { term: 4, commitIndex: 15, lastLogIndex, lastLogTerm: 2 },
   }));
+
   send(1, { type: "state", nodes });
   const context = { cluster: inbox.journal.observer.cluster, split: undefined, isLastKnown: false };
   const { caption } = cellsPicture(history.logsAt(instant(1)), context);

@@ -12,6 +12,7 @@ function headings(logs: readonly string[], followed?: number): string {
       last: at + 1,
       term: Number(term),
     }));
+
     return [
       terms,
       {
@@ -21,6 +22,7 @@ function headings(logs: readonly string[], followed?: number): string {
       },
     ];
   });
+
   return logColumnsOf({ members: new Map(members), committed: [] }, followed)
     .map(headingOf)
     .join(" ");

@@ -20,20 +20,24 @@ const OVERWRITTEN_KEPT = { entries: 20, terms: 3 };
 export function logColumnsOf(logs: ReplicatedLogs, followed?: number): readonly LogColumn[] {
   const members = [...logs.members.values()];
   const newest = Math.max(1, ...members.map(({ lastIndex }) => lastIndex));
+
   const firstKnown = Math.min(
     followed ?? newest,
     ...members.flatMap(({ runs }) => runs[0]?.first ?? []),
   );
+
   const start = Math.max(
     1,
     firstKnown,
     (followed === undefined ? newest + 1 : followed + 3) - COLUMNS,
   );
   if (followed !== undefined) return columnsFrom(start);
+
   const overwritten = latestOverwritten(logs, newest);
   const conflicts = [firstConflict(logs), Math.min(...overwritten.map(({ first }) => first))];
   const from = Math.min(...conflicts);
   if (from < start) return columnsAcross(logs, conflicts, newest);
+
   // An overwritten log may have been longer than any is now.
   const formerEnd = Math.max(...overwritten.map(({ last }) => last));
   return columnsFrom(Math.max(start, Math.min(formerEnd + 1 - COLUMNS, from, newest + 1 - NEWEST)));
@@ -90,6 +94,7 @@ function columnsAcross(
     ? [...newest, ...conflicts, ...writes, ...lastWrites(logs, COLUMNS)]
     : ends;
   const columns = joinColumns([...inRange([...wanted, ...latest])].slice(0, COLUMNS), from);
+
   return isCrowded ? columns.map(({ last }) => ({ first: last, last })) : columns;
 }
 

@@ -84,10 +84,12 @@ it("names entries for a late viewer, and for a recording that begins later still
 
 it("keeps a limited number of names, and the newest while an old entry is sent again", () => {
   const watched = watch();
-  for (let index = 1; index <= 400; index += 1)
+  for (let index = 1; index <= 400; index += 1) {
     watched.send(1, append(index, { label: `${index}` }));
-  for (let index = 1; index <= 300; index += 1)
+  }
+  for (let index = 1; index <= 300; index += 1) {
     watched.send(2, append(index, { label: `${index}` }));
+  }
   expect(watched.history.logsAt(instant(2)).names?.size).toBeLessThan(256);
   expect(shown(watched).names?.at(-1)).toBe("400");
 });

@@ -14,8 +14,10 @@ function rowsAfter(roles: readonly string[], ...facts: readonly RaftFacts[]) {
     const nodes = facts.map((raft, n) => ({ uuid: `n${n}`, state: n ? "follower" : role, raft }));
     advance(1_000 * second, encode({ type: "state", nodes }));
   }
+
   const picture = logInView(store.getState());
   if (picture?.type === "bars") return picture.rows.map(({ standing }) => standing);
+
   return picture?.rows.map(
     ({ cells, behind }) => behind ?? cells.map(({ state }) => state[0]).join(""),
   );

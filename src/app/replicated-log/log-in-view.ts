@@ -18,6 +18,7 @@ export type LogInView = CellsPicture | BarsPicture;
 export function logInView(state: AppState): LogInView | undefined {
   const { session, slowMotion } = state;
   if (session === undefined) return undefined;
+
   const step = slowMotion?.replay.steps[slowMotion.step];
   const context = {
     cluster: step?.cluster ?? state.cluster,
@@ -27,11 +28,13 @@ export function logInView(state: AppState): LogInView | undefined {
     isLastKnown: step === undefined && (state.isLastKnown || state.greyed),
   };
   if (step?.write) return cellsPicture(step.write.logs, context, step.write);
+
   const history = replicatedLogOf(session);
   const at = step ? instantOfStep(step, history) : session.playheadTime();
   const view = history.viewAt(at);
   if (view.type === "none") return undefined;
   if (view.type === "cells") return cellsPicture(view, context);
+
   return barsPicture(view, context, step ? [] : lastingProblems(state), at);
 }
 

@@ -57,12 +57,14 @@ export function orderedMembers(
   const { cluster, split, isLastKnown } = context;
   const sides = split?.sides ?? [];
   const cut = nameCutter(() => uuids.map((uuid) => shortLabel(cluster, uuid)));
+
   const members = uuids
     .flatMap((uuid) => cluster.nodes.get(uuid) ?? [])
     .map((node) => {
       const { uuid } = node;
       const side = sides.findIndex((each) => each.members.includes(uuid));
       const isUnheard = node.isStale || node.absence !== undefined || isUnreachable(node);
+
       return {
         uuid,
         name: cut(shortLabel(cluster, uuid), NAME_LETTERS),
@@ -76,6 +78,7 @@ export function orderedMembers(
       (a, b) =>
         a.side - b.side || compareNames(nodeLabel(cluster, a.uuid), nodeLabel(cluster, b.uuid)),
     );
+
   return members.map((member, at) => ({
     ...member,
     isAfterCut: at > 0 && member.side < sides.length && member.side !== members[at - 1]?.side,

@@ -16,6 +16,7 @@ export function useLogVisibility(view: "graph" | "diagram" | "both") {
   const actions = useActions();
   const isFolded = useStore(logSettings, (state) => state.isFolded);
   const isSmall = useMediaQuery(SMALL_WINDOW);
+
   // A media query doesn't know of the projector's larger text.
   const isProjected = useIsProjected();
   const isWide = useMediaQuery(WIDE) && !isSmall && !isProjected;
@@ -31,6 +32,7 @@ export function useLogVisibility(view: "graph" | "diagram" | "both") {
     if (source !== undefined) actions.holdPanelBack(needsPanelsRoom);
   }, [actions, needsPanelsRoom, source]);
   const hasRoom = isWide ? view !== "both" || !hasPanel : view === "graph" && !hasPanel;
+
   // A small window offers the log instead of the graph even if the viewer has folded it away,
   // because folding applies only to a log beside the graph.
   const isOnOffer = useAppStore((state) => wantsLog(state, false));
@@ -47,8 +49,9 @@ function useLogChoice(): readonly [boolean, (isChosen: boolean) => void] {
   const replayType = useAppStore((state) => state.slowMotion?.replay.type);
   const [isChosen, setChosen] = useState(false);
   const [inReplay, setInReplay] = useState({ replayType, isChosen: replayType === "write" });
-  if (inReplay.replayType !== replayType)
+  if (inReplay.replayType !== replayType) {
     setInReplay({ replayType, isChosen: replayType === "write" });
+  }
   if (replayType === undefined) return [isChosen, setChosen];
   return [inReplay.isChosen, (next) => setInReplay({ replayType, isChosen: next })];
 }

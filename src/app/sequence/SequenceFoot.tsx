@@ -47,6 +47,7 @@ function Caption({ sequence, problem }: SequenceFootProps) {
       </>
     );
   }
+
   return (
     <>
       {!isReplay && caption}
@@ -63,6 +64,7 @@ function SelectedMessage({ sequence }: { sequence: MountedSequence }) {
   const selected = useStore(sequence.viewState, (state) => state.selected);
   const showLine = useLogLine();
   if (selected === undefined) return null;
+
   const { at, source, target, kind, from, repeats, text } = selected;
   return (
     <section className="sequence-selected line" aria-label={sequenceText.selected}>

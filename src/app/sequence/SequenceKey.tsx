@@ -31,11 +31,13 @@ const HEAD = "M17 3.5 24 7 17 10.5Z";
 function useArrowItems(): readonly ReactNode[] {
   const isFolded = useSequenceSettings((settings) => settings.isFolded);
   const { request, reply, dropped, refused, latencyUnknown } = sequenceKeyText;
+
   const arrows = [
     { text: request, path: HEAD },
     isFolded ? { text: reply, mark: <path d="M17 3 24 7 17 11" /> } : { text: reply, path: HEAD },
     { text: dropped, mark: <path d="M16 3l8 8M16 11l8-8" /> },
   ];
+
   const onAxis = [
     { text: refused, path: HEAD, mark: <path d="M13 2V12" /> },
     {
@@ -44,6 +46,7 @@ function useArrowItems(): readonly ReactNode[] {
       mark: <circle cx="6" cy="7" r="2.6" className="key-hollow" />,
     },
   ];
+
   return [...arrows, ...(isFolded ? [] : onAxis)].map(({ text, path, mark }) => (
     <li key={text}>
       <Sample>
@@ -91,11 +94,13 @@ function Kinds() {
   const hidden = useAppStore((state) => state.hiddenKinds);
   useEventLogVersion();
   if (eventLog === undefined || eventLog.kinds.size === 0) return null;
+
   const { kinds } = eventLog;
   const listed = Array.from({ length: Math.min(kinds.size, KIND_LIMIT) }, (_, id) =>
     kinds.textOf(id),
   );
   const more = kinds.size - listed.length;
+
   return (
     <ul aria-label={sequenceKeyText.kinds}>
       {listed.map((kind) => (

@@ -36,6 +36,7 @@ export function SequenceTools({ sequence, problemId, legend }: SequenceToolsProp
   // The menu also opens the legend, because a narrow toolbar hides the legend's button.
   const item = { id: "legend", label: sequenceKeyText.open, isChecked: isOpen, onChoose: toggle };
   const isFolded = useSequenceSettings((settings) => settings.isFolded);
+
   return (
     <div className="sequence-tools">
       <ShortKey />
@@ -68,6 +69,7 @@ function useMenu(sequence: MountedSequence): readonly MenuGroup[] {
   const { store } = usePage();
   const isFollowing = useStore(sequence.viewState, (state) => state.isFollowing);
   const isAcross = useStore(sequence.viewState, ({ orientation }) => orientation === "across");
+
   const save = async (format: SequenceFormat): Promise<void> => {
     try {
       const saved = await sequenceSaver.getState().save?.(format);
@@ -80,8 +82,10 @@ function useMenu(sequence: MountedSequence): readonly MenuGroup[] {
       store.getState().showError(errorMessage);
     }
   };
+
   const keysOf = (action: Parameters<typeof shortcutOf<typeof SEQUENCE_KEYS>>[1]): string =>
     shortcutOf(SEQUENCE_KEYS, action);
+
   return [
     {
       items: [

@@ -29,16 +29,19 @@ export function SequenceView() {
   const { store, actions } = usePage();
   const [sequence, setSequence] = useState<MountedSequence | undefined>(undefined);
   const stageOnly = useAppStore((state) => state.stageOnly);
+
   const mount = useCallback(
     (host: HTMLElement) => new MountedSequence(host, store, actions),
     [store, actions],
   );
+
   useEffect(() => {
     if (sequence === undefined) return undefined;
     const save: SequenceSaver = (format) =>
       sequenceFile(sequence, store.getState().session, format);
     return offerSequenceSaver(save);
   }, [sequence, store]);
+
   return (
     <section className="sequence" aria-label={sequenceText.label}>
       <div className="sequence-place">
@@ -50,8 +53,9 @@ export function SequenceView() {
           mount={mount}
           onMounted={setSequence}
           onFocus={({ target }) => {
-            if (target.matches(":focus-visible"))
+            if (target.matches(":focus-visible")) {
               store.getState().setHint("sequence", sequenceText.keys);
+            }
           }}
           onBlur={() => store.getState().setHint("sequence", undefined)}
         >
@@ -74,6 +78,7 @@ function Surroundings({ sequence, isBare }: { sequence: MountedSequence; isBare:
   const problemId = useId();
   const text = useProblem(sequence);
   const problem = text === undefined ? undefined : { id: problemId, text };
+
   return (
     <>
       {!isBare && <SequenceTools sequence={sequence} problemId={problem?.id} legend={legend} />}
@@ -89,11 +94,16 @@ function useProblem(sequence: MountedSequence): string | undefined {
   const text = useSequenceSettings((settings) => settings.searchText);
   const hasTerms = useStore(sequence.viewState, (state) => state.hasTerms);
   const parsed = text.trim() === "" ? undefined : parseSearch(text);
+
   useEffect(() => {
     const search = parseSearch(text);
-    if (text.trim() === "") sequence.setSearch(EMPTY_SEARCH);
-    else if (search.ok) sequence.setSearch(search.value);
+    if (text.trim() === "") {
+      sequence.setSearch(EMPTY_SEARCH);
+    } else if (search.ok) {
+      sequence.setSearch(search.value);
+    }
   }, [sequence, text]);
+
   if (parsed?.ok === false) return parsed.error;
   return ASKS_FOR_TERM.test(text) && !hasTerms ? sequenceText.noTerms : undefined;
 }
@@ -119,6 +129,7 @@ async function sequenceFile(
 ): Promise<SequenceFile | undefined> {
   const picture = sequence.picture();
   if (session === undefined || picture === undefined) return undefined;
+
   const { composer, input, rows, style } = picture;
   if (format === "svg") {
     const title = sequenceText.fileTitle(sessionTitle(session));
@@ -127,11 +138,17 @@ async function sequenceFile(
       : sequenceSvg(composer.compose(input), style, title);
     return { name: "raftglass-diagram.svg", file: new Blob([svg], { type: "image/svg+xml" }) };
   }
+
   const canvas = document.createElement("canvas");
   // Use a new painter: it has no cached images to stretch, so its first frame is sharp.
   const painter = new SequencePainter(canvas, composer);
   painter.resize(input.size.width, input.size.height, PIXEL_RATIO);
-  if (rows) painter.paintRows(rows.scene, style);
-  else painter.paint(input, style);
+
+  if (rows) {
+    painter.paintRows(rows.scene, style);
+  } else {
+    painter.paint(input, style);
+  }
+
   return { name: "raftglass-diagram.png", file: await canvasAsPng(canvas) };
 }

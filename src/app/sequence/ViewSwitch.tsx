@@ -30,14 +30,17 @@ interface ViewSwitchProps {
 export function ViewSwitch(props: ViewSwitchProps) {
   const viewMode = useSequenceSettings((state) => state.viewMode);
   const group = useRef<HTMLDivElement>(null);
+
   const switchTo = (mode: typeof viewMode): void => {
     props.onSwitch();
     setViewMode(mode);
   };
+
   usePageKey("nextViewMode", () => {
     const index = VIEW_MODES.indexOf(sequenceSettings.getState().viewMode);
     switchTo(VIEW_MODES[(index + 1) % VIEW_MODES.length] ?? "graph");
   });
+
   useEffect(() => {
     // Put the view mode on the parent element, so that CSS can lay out the graph and the sequence.
     const main = group.current?.parentElement;
@@ -45,6 +48,7 @@ export function ViewSwitch(props: ViewSwitchProps) {
     main.dataset["view"] = viewMode;
     return () => void delete main.dataset["view"];
   }, [viewMode]);
+
   return (
     <>
       {viewMode !== "graph" && <SequenceView />}

@@ -32,6 +32,7 @@ function play(replay: ElectionReplay, width: number) {
   const times = { liveTime: live.liveTime(), playheadTime: live.liveTime() };
   const input = { ...source, ...selection, ...times, window, orientation, scrolled, size };
   const focus = { isFollowing: true, isLive: true, isPlaying: false };
+
   return replay.steps.map((_, step) => {
     const shown = rows.update(input, { ...focus, slowMotion: { replay, step } });
     return composeRows(input, { ...shown, exporter: undefined, measure });
@@ -47,6 +48,7 @@ it.each([390, 1_280])("outlines each step of real elections, %i pixels wide", (w
     expect(outlined.map(({ time }) => time)).toEqual(
       replay.steps.map(({ offset }) => formatExactOffset(offset)),
     );
+
     for (const { words, y } of outlined) {
       const sorted = words.toSorted((a, b) => a.x - b.x);
       const edges = [0, ...sorted.flatMap(({ x, width: w }) => [x - w / 2, x + w / 2]), width];
@@ -61,6 +63,7 @@ it.each([390, 1_280])("outlines each step of real elections, %i pixels wide", (w
 it("names roles, votes and the tally", () => {
   const rows = play(requireValue(replays[0], "an election"), 1_280).flatMap((scene) => scene.rows);
   const words = rows.flatMap((row) => row.words.map(({ text }) => text));
-  for (const word of ["candidate, term 2", "refused", "granted", "3 of 5 votes", "leads term 3"])
+  for (const word of ["candidate, term 2", "refused", "granted", "3 of 5 votes", "leads term 3"]) {
     expect(words).toContain(word);
+  }
 });

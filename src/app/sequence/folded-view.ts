@@ -54,11 +54,13 @@ function shownIn(
     .flatMap((each) => (each.replies ? [each, each.replies] : each))
     .reduce((sum, { messages }) => sum + (messages?.count ?? 0), 0);
   const span = Math.max(0, ...rows.map(({ last }) => last - (rows[0]?.at ?? 0)));
+
   const selected = row?.messages && {
     text: rowText(row, input),
     repeats: row.messages.count,
     first: row.at,
     last: row.last,
   };
+
   return { events, leftOut: 0, span, selected };
 }

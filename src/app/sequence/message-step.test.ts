@@ -16,14 +16,17 @@ it("finds the next message that the search shows, and none after the last", () =
   send("c", "b", "write");
   const search = parseSearch("-kind:heartbeat-reply");
   if (!search.ok) throw new Error(search.error);
+
   const matcher = createEventMatcher({
     eventLog,
     search: search.value,
     hiddenKinds: new Set(),
     nameOf: (uuid) => uuid,
   });
+
   const from = (seq: number, step: 1 | -1, node?: string) =>
     nextEvent(eventLog, matcher, seq, step, node);
+
   expect([from(-1, 1), from(0, 1), from(4, 1), from(5, -1), from(4, -1), from(0, -1)]).toEqual([
     0,
     4,
@@ -32,6 +35,7 @@ it("finds the next message that the search shows, and none after the last", () =
     0,
     undefined,
   ]);
+
   expect([from(-1, 1, "c"), from(4, -1, "c"), from(-1, 1, "nobody")]).toEqual([
     4,
     undefined,

@@ -23,5 +23,6 @@ export function nextEvent(
     if (node !== undefined && isOther) continue;
     if (matcher.matches(index)) return seq;
   }
+
   return undefined;
 }

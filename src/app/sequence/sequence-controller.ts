@@ -76,6 +76,7 @@ export class MountedSequence implements SequenceControls {
     host.prepend(this.#canvas);
     const request = (): void => this.#ticker.request();
     this.#page = watchPage(host, request);
+
     this.#closers = [
       ...listenToInput(this, { host, store, actions, scale: () => this.#page.scale }),
       store.subscribe((now, before) => {
@@ -89,6 +90,7 @@ export class MountedSequence implements SequenceControls {
         request();
       }),
     ];
+
     this.#applySettings();
   }
 
@@ -115,8 +117,11 @@ export class MountedSequence implements SequenceControls {
   }
 
   zoomBy(factor: number, share = 0.5): void {
-    if (this.#folded) this.#folded.window.zoomBy(factor);
-    else this.#moveWindow((bounds) => this.window.zoom(factor, share, bounds));
+    if (this.#folded) {
+      this.#folded.window.zoomBy(factor);
+    } else {
+      this.#moveWindow((bounds) => this.window.zoom(factor, share, bounds));
+    }
     this.#ticker.request();
   }
 
@@ -149,10 +154,13 @@ export class MountedSequence implements SequenceControls {
     this.#selectedEvent = seq;
     const event = seq === undefined ? undefined : this.#sequence?.lines.eventLog.eventAt(seq);
     const next = event && windowShowing(this.window.window, event.at);
+
     // Move the window to the event, which also stops following the live time. The folded view stops
     // even if the event is visible, because new rows would push it out of view.
-    if (next !== undefined && (next !== this.window.window || this.window.isFolded))
+    if (next !== undefined && (next !== this.window.window || this.window.isFolded)) {
       this.#moveWindow((bounds) => this.window.move(next, bounds));
+    }
+
     this.#ticker.request();
   }
 
@@ -200,9 +208,13 @@ export class MountedSequence implements SequenceControls {
     if (folded && isFolded !== window.isFolded && !window.isFollowing) {
       const from = folded.rows[0]?.at ?? 0;
       const to = folded.rows.at(-1)?.last ?? 0;
-      if (isFolded) folded.window.showFrom(window.window.from);
-      else window.window = windowOver(from, to, spanOf(window.window));
+      if (isFolded) {
+        folded.window.showFrom(window.window.from);
+      } else {
+        window.window = windowOver(from, to, spanOf(window.window));
+      }
     }
+
     if (orientation !== window.orientation) window.scrolled = 0;
     window.isFolded = isFolded;
     window.orientation = orientation;
@@ -218,15 +230,18 @@ export class MountedSequence implements SequenceControls {
     if (this.#sequence?.lines.eventLog !== eventLog) {
       const composer = createSequenceComposer(eventLog);
       const painter = new SequencePainter(this.#canvas, composer);
+
       this.#sequence = {
         lines: new SequenceLines(session),
         composer,
         painter,
         folded: new FoldedView(),
       };
+
       this.#selectedEvent = undefined;
       this.window.isFollowing = true;
     }
+
     // Clear the selection if the event log has dropped the event. Also clear it if a simulation
     // went back in time and cut the log, because the event's number is then used again.
     const isGone = this.#selectedEvent !== undefined && this.#selectedEvent < eventLog.first;
@@ -243,6 +258,7 @@ export class MountedSequence implements SequenceControls {
     this.window.clampScroll(order.length);
     const { window, orientation, scrolled } = this.window;
     const playheadTime = timeInView(state, session);
+
     return {
       eventLog,
       history,
@@ -267,6 +283,7 @@ export class MountedSequence implements SequenceControls {
     const { session } = state;
     const { size, pixelRatio, reducedMotion } = this.#page;
     if (session === undefined || size.width === 0 || size.height === 0) return;
+
     const { painter } = this.#sequenceOf(session);
     const isLive = showsPresent(state);
     const isRunning = isLive ? session.isPaused?.() !== true : state.time?.playing === true;
@@ -278,18 +295,24 @@ export class MountedSequence implements SequenceControls {
     painter.resize(size.width, size.height, pixelRatio);
     const rows = this.#folded?.compose(input, state, isFollowing);
     this.#rowsDue = rows && isRunning ? now + ROWS_EVERY_MS : 0;
+
     if (rows !== undefined) {
       painter.paintRows(rows.scene, style);
       this.#updateViewState(input, rows.shown, isFollowing);
       if (isRunning) this.#ticker.requestIn(ROWS_EVERY_MS);
       return;
     }
+
     const painted = painter.paint(input, style);
     const isWaiting = this.#updateViewState(input, shownOnAxis(painted), isFollowing, now);
     const isMoving = (isFollowing || !isLive) && isRunning;
-    if (painted.isRough) this.#ticker.requestIn(0);
-    else if (isMoving) this.#ticker.requestIn(this.window.stepMs(pixelRatio, reducedMotion));
-    else if (isWaiting) this.#ticker.requestIn(COUNT_EVERY_MS);
+    if (painted.isRough) {
+      this.#ticker.requestIn(0);
+    } else if (isMoving) {
+      this.#ticker.requestIn(this.window.stepMs(pixelRatio, reducedMotion));
+    } else if (isWaiting) {
+      this.#ticker.requestIn(COUNT_EVERY_MS);
+    }
   }
 
   #moveWindow(move: (bounds: TimeBounds) => void): void {

@@ -61,11 +61,14 @@ function pointerIntents(
     click(at) {
       const hit = sequence.under(at);
       const steps = store.getState().slowMotion?.replay.steps ?? [];
-      if (hit?.type === "step")
+      if (hit?.type === "step") {
         actions.showStep(
           steps.findIndex((step) => step === hit.step || step.parts?.includes(hit.step)),
         );
-      else if (hit?.type !== "arrow") actions.select(hit?.uuid);
+      } else if (hit?.type !== "arrow") {
+        actions.select(hit?.uuid);
+      }
+
       sequence.select(hit?.type === "arrow" ? hit.seq : undefined);
     },
     hover(at) {
@@ -87,17 +90,24 @@ function keyActions(
     const next = at < 0 ? start : clamp(at + by, 0, order.length - 1);
     if (order[next] !== undefined) actions.select(order[next]);
   };
+
   return {
     selectNext(time, lines) {
-      if (time === 0) selectNextNode(lines);
-      else sequence.selectNext(time > 0 ? 1 : -1);
+      if (time === 0) {
+        selectNextNode(lines);
+      } else {
+        sequence.selectNext(time > 0 ? 1 : -1);
+      }
     },
     pan(time, lines) {
       const { along, across } = sequence.window.plotSize;
       const byTime = -time * KEY_PAN * along;
       const byLanes = -lines * KEY_PAN * across;
-      if (sequence.window.isAcross) sequence.pan(byTime, byLanes);
-      else sequence.pan(byLanes, byTime);
+      if (sequence.window.isAcross) {
+        sequence.pan(byTime, byLanes);
+      } else {
+        sequence.pan(byLanes, byTime);
+      }
     },
     zoomIn: () => sequence.zoomBy(KEY_ZOOM),
     zoomOut: () => sequence.zoomBy(1 / KEY_ZOOM),

@@ -10,6 +10,7 @@ function thirty() {
   const eventLog = createEventLog();
   const history = new EventLogHistory(eventLog);
   let cluster = EMPTY_CLUSTER;
+
   const become = (at: number, uuid: string, state: string): void => {
     const before = cluster.nodes.get(uuid);
     const message = { type: "nodechange", action: "update", node: { uuid, state } } as const;
@@ -21,6 +22,7 @@ function thirty() {
   for (let n = 1; n <= 30; n++) {
     become(0, `n-${String(n).padStart(2, "0")}`, n === 3 ? "leader" : "follower");
   }
+
   become(5_000, "n-20", "inactive");
   become(6_000, "n-20", "follower");
   history.read({ cluster, until: eventLog.next });

@@ -114,6 +114,7 @@ export function laneOrder(
     const changes = last - Math.max(0, track.indexAt(to - COUNTED_MS));
     return [{ uuid, changes, lastStatus: last < 0 ? ABSENT : track.codeOf(last) }];
   });
+
   const chosen = chooseLanes(lanes, fit);
   const first = lanes.filter((lane) => chosen.has(lane));
   const rest = lanes.filter((lane) => !chosen.has(lane));

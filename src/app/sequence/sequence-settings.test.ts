@@ -85,11 +85,13 @@ describe("the settings of the sequence", () => {
     setViewMode("both");
     setSearchText("-kind:heartbeat");
     const { searchParams, hash } = new URL(window.location.href);
+
     expect(Object.fromEntries(searchParams)).toEqual({
       exporter: "10.0.0.1:10100",
       view: "both",
       find: "-kind:heartbeat",
     });
+
     expect(hash).toBe("#lesson=election/votes");
     setViewMode("graph");
     setSearchText("  ");

@@ -83,6 +83,7 @@ export function viewStateUpdater(store: ReturnType<typeof createSequenceViewStor
     const { events, leftOut } = painted;
     const next = selectedOf(input, painted);
     const isSameArrow = next?.text === before.selected?.text && next?.seq === before.selected?.seq;
+
     const state = {
       isFollowing,
       orientation: input.orientation,
@@ -92,12 +93,14 @@ export function viewStateUpdater(store: ReturnType<typeof createSequenceViewStor
       lanesInView: lanesInView(input),
       selected: isSameArrow ? before.selected : next,
     };
+
     const keys = Object.keys(state) as (keyof typeof state)[];
     const hasChanged = keys.some((key) => state[key] !== before[key]);
     const hasNewCounts = events !== before.events || leftOut !== before.leftOut;
     const isDue = hasNewCounts && (now ?? Infinity) - countedAt >= COUNT_EVERY_MS;
     if (isDue) countedAt = now ?? -Infinity;
     if (hasChanged || isDue) store.setState({ ...state, ...(isDue && { events, leftOut }) });
+
     return hasNewCounts && !isDue;
   };
 }

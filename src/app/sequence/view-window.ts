@@ -115,6 +115,7 @@ export class ViewWindow {
       if (this.isFollowing || !isRunning) this.window = windowShowing(this.window, now);
       if (this.isFollowing && isRunning) this.window = panToShow(this.window, now, PLAYING_MARGIN);
     }
+
     this.#playheadTime = now;
   }
 
@@ -126,8 +127,11 @@ export class ViewWindow {
 
   zoom(factor: number, share: number, bounds: TimeBounds): void {
     const next = zoomWindow(this.window, factor, share);
-    if (this.isFollowing) this.window = next;
-    else this.move(next, bounds);
+    if (this.isFollowing) {
+      this.window = next;
+    } else {
+      this.move(next, bounds);
+    }
   }
 
   /**

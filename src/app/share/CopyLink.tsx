@@ -31,9 +31,11 @@ export function CopyLink(props: {
   const { store } = usePage();
   const page = useLinkPage();
   const [refused, setRefused] = useState<string | undefined>(undefined);
+
   /** Hands the link to a waiting copy. Set if the button was pressed before the link was ready. */
   const deliver = useRef<(href: string | undefined) => void>(undefined);
   const href = link.type === "ready" ? link.href : undefined;
+
   const copy = async (): Promise<void> => {
     deliver.current?.(undefined);
     const coming =
@@ -45,11 +47,13 @@ export function CopyLink(props: {
     if (isCopied) store.getState().showNotice(text.copied);
     setRefused(isCopied ? undefined : await coming);
   };
+
   useEffect(() => {
     if (link.type !== "pending") deliver.current?.(href);
   }, [link.type, href]);
   useEffect(() => () => deliver.current?.(undefined), []);
   if (link.type === "impossible") return <p className="small">{text.impossible}</p>;
+
   if (link.type === "too-long") {
     const { bytes, limit = 0 } = link;
     return (
@@ -64,6 +68,7 @@ export function CopyLink(props: {
       </div>
     );
   }
+
   return (
     <div className="share-part">
       <Button className="button primary" onClick={() => void copy()}>
@@ -106,6 +111,7 @@ function linkPageOf(state: AppState): LinkPage {
   const { href } = window.location;
   const isOfDaemon = readMetaTag("raftglass-daemon") !== undefined;
   const observer = state.session?.journal.observer;
+
   return linkPage({
     href,
     served: isOfDaemon ? daemonExporters(readMetaTag("raftglass-exporter"), href) : undefined,
@@ -145,6 +151,7 @@ export function useLink(
   const { session, timeRange, title, goesOn, hasLines } = shared;
   const { store } = usePage();
   const runText = useAppStore(({ simulation }) => simulation?.runText);
+
   // Render again when slow motion changes its step, because the link opens at that step.
   useAppStore(({ slowMotion }) => slowMotion);
   const isRun = session.controls !== undefined;
@@ -152,6 +159,7 @@ export function useLink(
   const page = useLinkPage().href;
   const key = JSON.stringify([goesOn ? "" : timeRange, title, hasLines, new URL(page).host]);
   const { fullEventLog } = session;
+
   const build = useEffectEvent(async (): Promise<SharedLink> => {
     const { from, to } = timeRange;
     if (fullEventLog.seqAt(to) - fullEventLog.seqAt(from) > MESSAGES_LIMIT) {
@@ -162,6 +170,7 @@ export function useLink(
     const link = await createExcerptLink(applyLogLineChoice(excerpt, hasLines), page);
     return sharedLink(link, excerpt.from);
   });
+
   useEffect(() => {
     if (isRun) return undefined;
     let isWanted = true;
@@ -173,19 +182,23 @@ export function useLink(
         if (goesOn) timer = window.setTimeout(run, EVERY_MS);
       });
     }
+
     return () => {
       isWanted = false;
       window.clearTimeout(timer);
     };
   }, [isRun, goesOn, key]);
+
   if (window.location.protocol === "file:") return { type: "impossible" };
   if (session.controls !== undefined) {
     if (runText === undefined) return { type: "too-long" };
     const own = withRun(window.location.href, runText);
     return { type: "ready", href: withEachRun(own, session.controls.runTextForStudents) };
   }
+
   const link = built?.key === key ? built.link : PENDING;
   if (link.type !== "ready") return link;
+
   return {
     ...link,
     href: withParameters(link.href, replayParameters(store.getState(), link.from)),

@@ -58,11 +58,13 @@ function ImageButton({ shared, jobs }: FileButtonsProps) {
   const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
   // Offer the sequence diagram only while the page shows it, and then list it first.
   const images = hasSequence ? IMAGES : IMAGES.filter(({ kind }) => kind === "graph");
+
   const items = images.map(({ id, kind, format }) => ({
     id,
     label: image[id],
     onChoose: () => jobs.run(() => saveImage(shared, kind, format)),
   }));
+
   return (
     <MenuButton
       name={`${image.title} ${image.text}`}
@@ -81,6 +83,7 @@ function VideoButton({ shared, jobs, onVideo }: FileButtonsProps) {
   const length = steps === undefined ? since(from, to) : duration(steps * FILMED_STEP_MS);
   const format = videoFormat();
   const texts = { title: video.running, stopLabel: video.stop };
+
   return (
     <button
       type="button"
@@ -108,11 +111,13 @@ function DataButton({ shared, jobs }: FileButtonsProps) {
     label: data[format],
     onChoose: () => jobs.run(() => Promise.resolve(saveReport(shared, format))),
   });
+
   const recording = {
     id: "recording",
     label: data.recording,
     onChoose: () => jobs.run((control) => saveRecording(shared, control), { title: data.running }),
   };
+
   const items = [report("csv"), report("json"), recording];
   return (
     <MenuButton
@@ -130,6 +135,7 @@ function ReportButton({ shared, jobs }: FileButtonsProps) {
   const { report } = shareText;
   const copy = (): void =>
     jobs.run((control) => copyReport(shared, control), { title: report.running });
+
   return (
     <button
       type="button"

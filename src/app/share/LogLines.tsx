@@ -20,12 +20,15 @@ interface LogLinesProps {
 export function LogLines({ session: { logs }, areIncluded, onChange }: LogLinesProps) {
   const problems = useAppStore((state) => state.session?.problems?.list);
   const explanations = useAppStore((state) => state.session?.explanations?.list);
+
   const lines = useMemo(
     () => quotedLines(logs, problems, explanations),
     [logs, problems, explanations],
   );
+
   const [shown, setShown] = useState(AT_ONCE);
   if (lines.length === 0) return null;
+
   return (
     <div className="share-lines">
       <label>

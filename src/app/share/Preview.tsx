@@ -23,6 +23,7 @@ export function Preview({ shared }: { shared: ShareInput }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const { store, imageState, composer, title, theme } = shared;
   const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
+
   useEffect(() => {
     let drawnAt: unknown;
     const draw = (): void => {
@@ -36,12 +37,15 @@ export function Preview({ shared }: { shared: ShareInput }) {
         drawnAt = undefined;
       });
     };
+
     const first = window.setTimeout(draw, FIRST_MS);
     const next = window.setInterval(draw, EVERY_MS);
+
     const redraw = (): void => {
       drawnAt = undefined;
       draw();
     };
+
     const stopListening = canvas.current && onCanvasReset(canvas.current, redraw);
     return () => {
       stopListening?.();
@@ -49,6 +53,7 @@ export function Preview({ shared }: { shared: ShareInput }) {
       window.clearInterval(next);
     };
   }, [store, imageState, composer, title, theme, hasSequence]);
+
   return (
     <div className="share-preview" role="img" aria-label={shareText.preview}>
       <canvas ref={canvas} />
@@ -81,11 +86,13 @@ function imageStateGetter(
     const state = store.getState();
     const { session } = state;
     if (session === undefined || state.slowMotion !== undefined) return state;
+
     const inView = session.playheadTime();
     const card = name === "incident" ? openedCard(state, session) : undefined;
     const inTimeRange = goesOn || (from <= inView && inView <= to) ? inView : to;
     const at = card === undefined ? inTimeRange : instantInIncident(card, inView, to);
     if (at === inView) return state;
+
     if (past?.at !== at) past = { at, state: appStateAt(state, at) };
     return past.state;
   };

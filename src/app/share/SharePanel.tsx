@@ -30,13 +30,16 @@ const TITLE_LENGTH = 200;
 export function SharePanel({ stage }: { stage: Stage | undefined }) {
   const { actions } = usePage();
   const session = useAppStore((state) => state.session);
+
   // Show notices here during slow motion, which hides the time bar that usually shows them.
   const notice = useAppStore((state) => state.slowMotion && state.notice);
   const panel = useRef<HTMLElement>(null);
+
   useEffect(() => {
     const element = panel.current;
     // Focus the panel, so that Esc closes it and Tab moves into it.
     element?.focus();
+
     const onKeyDown = (event: KeyboardEvent): void => {
       const isInMenu = event.target instanceof Element && event.target.closest("[role=menu]");
       if (event.key !== "Escape" || isInMenu) return;
@@ -44,9 +47,11 @@ export function SharePanel({ stage }: { stage: Stage | undefined }) {
       event.stopPropagation();
       actions.setSharing(false);
     };
+
     element?.addEventListener("keydown", onKeyDown);
     return () => element?.removeEventListener("keydown", onKeyDown);
   }, [actions]);
+
   return (
     <aside ref={panel} className="panel share" aria-label={shareText.title} tabIndex={-1}>
       <div className="share-head">
@@ -77,9 +82,11 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const title = typed ?? proposed;
   const [hasLines, setHasLines] = useState(true);
   const link = useLink({ session, timeRange: range, title, goesOn: timeRange.goesOn, hasLines });
+
   // Keep the composer, because it remembers what it has read of the event log.
   const pageLayout = useCallback(() => stage?.layout, [stage]);
   const composer = useMemo(() => createImageComposer(pageLayout), [pageLayout]);
+
   const shared = {
     store,
     actions,
@@ -94,11 +101,13 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
     goesOn: timeRange.goesOn,
     hasLines,
   };
+
   const image: ShareInput = { ...shared, title: typed ?? proposedForImage };
   const saveReplayFile = (): void =>
     jobs.run((control) => saveReplay(shared satisfies ShareInput, control), {
       title: shareText.replay.running,
     });
+
   const isRun = session.controls !== undefined;
   return (
     <div className="share-body">
@@ -174,6 +183,7 @@ function TimeRangeSwitch(props: { shared: SharedTimeRange; begins: number | unde
   const { from, to } = timeRange;
   const hasEventLog = useAppStore((state) => state.slowMotion === undefined);
   const isTruncated = begins > from + LATER_MS;
+
   return (
     <div className="share-part">
       <div className="share-switch" role="group" aria-label={text.name}>

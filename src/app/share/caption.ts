@@ -23,6 +23,7 @@ export function captionOf(appState: AppState, title: string, scene?: Scene): Ima
     const state = `${step.headline} ${step.explanation}`.trim();
     return { title, details, state, legend: legendOf(appState, scene) };
   }
+
   const state = stateText(appState);
   const isInTitle = title.toLowerCase().includes(stateGist(appState).toLowerCase());
   const details = joined([timeText(appState, 0), sourceText(appState)]);
@@ -50,6 +51,7 @@ function legendOf(state: AppState, scene: Scene | undefined): ImageCaption["lege
     nodes.status.subarray(0, nodes.count).filter((_, node) => !named.has(node)),
   );
   const roles = NODE_STATUSES.filter((_, status) => unnamed.has(status));
+
   return [
     ...imageEntries(state, state.session.playheadTime(), scene),
     ...roles.map((role) => ({ type: "role", role, text: statusText(role) }) as const),

@@ -10,6 +10,7 @@ export async function copyLater(coming: Promise<string | undefined>): Promise<bo
     if (text === undefined) throw new Error("There is nothing to copy.");
     return new Blob([text], { type: "text/plain" });
   });
+
   // Avoid an unhandled rejection: a browser that refuses the copy never awaits `content`.
   content.catch(() => undefined);
   try {

@@ -65,6 +65,7 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
   const { from, to } = filmedTimeRange(timeRange);
   const playhead = actions.openPlayhead();
   if (playhead === undefined) throw new Error("There is nothing to record.");
+
   // Turn off looping, or playback would jump back before the last frame is drawn.
   playhead.setLoop(undefined);
   playhead.setSpeed(1);
@@ -72,6 +73,7 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
   await nextFrame();
   const canvas = document.createElement("canvas");
   const draw = createFrameDrawer(canvas, deps);
+
   const play = async (): Promise<void> => {
     const began = performance.now();
     // Don't play an empty range: at the newest instant, `play()` would resume the source itself.
@@ -89,14 +91,17 @@ async function record(timeRange: TimeRange, deps: FilmDeps, over: AbortSignal): 
         // otherwise move on.
         actions.openPlayhead()?.seek(to);
       }
+
       draw();
       onProgress(Math.min(1, (at - from) / Math.max(1, to - from)));
       const filmed = performance.now() - began;
       if (isElsewhere || filmed > LONGEST_MS + OVERTIME_MS) break;
+
       const isOver = isAtEnd || session?.isPaused?.() === true;
       if (isOver) break;
     }
   };
+
   return recordVideo({ canvas, draw, play }, over);
 }
 
@@ -107,14 +112,17 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
   const painter = new ScenePainter(graph);
   const context = canvas.getContext("2d");
   if (context === null) throw new Error("Not enough memory for a video.");
+
   let graphHeight = 0;
   let drawnAt = -Infinity;
+
   return () => {
     const now = performance.now();
     const state = { ...store.getState(), slowMotion: undefined };
     const composed = composer.compose(state, theme, now - drawnAt);
     drawnAt = now;
     if (composed === undefined) return;
+
     const { scene, backdropChanged } = composed;
     const { width, height } = scene.size;
     painter.resize(width, height, Math.max(1, VIDEO_WIDTH / width));
@@ -127,6 +135,7 @@ function createFrameDrawer(canvas: HTMLCanvasElement, deps: FilmDeps): () => voi
       const whole = graphHeight + captionHeight(layout, canvas.width);
       canvas.height = evenPixels(whole);
     }
+
     context.drawImage(graph, 0, 0, canvas.width, graphHeight);
     paintCaption(canvasPen(context), layout, { width: canvas.width, height: graphHeight }, theme);
   };

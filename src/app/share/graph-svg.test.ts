@@ -16,11 +16,13 @@ const HOSTILE = `<script>alert("1")</script>&\u0000\u202e`;
 function picture(first = "leader", problems: readonly Problem[] = []) {
   const eventLog = createEventLog();
   const layout = createLayout();
+
   const nodes = [
     { uuid: "a", state: first },
     { uuid: "b", commonName: HOSTILE, state: "candidate" },
     { uuid: "c", state: "inactive" },
   ];
+
   const cluster = reduce(EMPTY_CLUSTER, { type: "state", nodes }, instant(0));
   layout.sync(cluster);
   const send = (source: string, target: string, details: string): void => {
@@ -28,6 +30,7 @@ function picture(first = "leader", problems: readonly Problem[] = []) {
   };
   send("a", "b", "append-entries");
   send("c", "a", `${HOSTILE}-reply`);
+
   const { scene } = createSceneComposer(eventLog)({
     cluster,
     layout,
@@ -42,6 +45,7 @@ function picture(first = "leader", problems: readonly Problem[] = []) {
     reducedMotion: false,
     problems: picturedProblems(problems),
   });
+
   return { scene, svg: sceneSvg(scene, `A ${HOSTILE}`, "described") };
 }
 
@@ -67,6 +71,7 @@ describe("the picture as SVG", () => {
   test("an arrow's shaft and head wind the same way, so that their overlap is filled", () => {
     const edges = picture().svg.match(/<path[^>]*class="edge"[^>]*>/g) ?? [];
     const shapes = edges.flatMap((edge) => edge.match(/M[^Z"]*Z/g) ?? []);
+
     const windings = shapes.map((shape) => {
       const numbers = (shape.match(/-?[\d.]+/g) ?? []).map(Number);
       const at = (i: number): number => numbers.at(i) ?? 0;
@@ -74,6 +79,7 @@ describe("the picture as SVG", () => {
       for (let i = 0; i < numbers.length; i += 2) area += at(i - 2) * at(i + 1) - at(i) * at(i - 1);
       return Math.sign(area);
     });
+
     expect(shapes.length).toBeGreaterThan(edges.length);
     expect(new Set(windings).size).toBe(1);
   });
@@ -88,9 +94,13 @@ describe("the picture as SVG", () => {
     for (const sign of ["<script", "\u0000", "\u202e"]) expect(svg).not.toContain(sign);
     const open: string[] = [];
     for (const [, close, name = "", self] of svg.matchAll(/<(\/?)([a-zA-Z]+)[^>]*?(\/?)>/g)) {
-      if (close === "/") expect(open.pop()).toBe(name);
-      else if (self !== "/") open.push(name);
+      if (close === "/") {
+        expect(open.pop()).toBe(name);
+      } else if (self !== "/") {
+        open.push(name);
+      }
     }
+
     expect(open).toEqual([]);
     expect(svg).not.toContain("NaN");
   });

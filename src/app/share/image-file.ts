@@ -43,6 +43,7 @@ function withLog(
   canvas.height = graph.height;
   const context = canvas.getContext("2d");
   if (context === null) return graph;
+
   context.drawImage(graph, 0, 0);
   context.scale(scale, scale);
   paintLog(canvasPen(context), logInView(state), size, theme);
@@ -83,5 +84,6 @@ export function graphSvg(scene: Scene, state: AppState, title: string): string {
   const svg = wantsLog(state)
     ? extendedSvg(graph, wider, (pen) => paintLog(pen, logInView(state), size, theme))
     : graph;
+
   return withCaption(svg, captionOf(state, title, scene), scene.theme);
 }

@@ -44,29 +44,37 @@ export function createImageComposer(
   let camera = INITIAL_CAMERA;
   let cameraVersion: number | undefined;
   let composer: { session: Session; compose: ReturnType<typeof createSceneComposer> } | undefined;
+
   return {
     compose(state, theme, elapsedMs = Infinity) {
       const { session } = state;
       if (session === undefined) return undefined;
+
       if (composer?.session !== session) {
         composer = { session, compose: createSceneComposer(session.eventLog) };
       }
+
       const page = pageLayout() ?? fallback;
       const alone = state.slowMotion === undefined ? SIZE : STEP_SIZE;
       const size = !isFilm && wantsLog(state) ? BESIDE_LOG : alone;
       if (copied?.layout.bounds.width !== size.width) copied = undefined;
+
       // Copy the page's layout again when it has changed, but not during a video. While the copy
       // doesn't move, only the messages have to be redrawn.
       if (copied?.page !== page || (copied.version !== page.version && elapsedMs === Infinity)) {
         copied = { page, version: page.version, layout: page.copyTo(size) };
         cameraVersion = undefined;
       }
+
       const { layout } = copied;
       const moment = layOutMoment(layout, state);
       if (layout.count === 0) return undefined;
+
       layout.tick(elapsedMs);
-      if (layout.version !== cameraVersion)
+      if (layout.version !== cameraVersion) {
         camera = fitCamera(layout.x, layout.y, size, layout.radius);
+      }
+
       cameraVersion = layout.version;
       return composer.compose({
         ...moment,

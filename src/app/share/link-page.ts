@@ -33,6 +33,7 @@ export function linkPage({ href, served, watched, listed, isConnected }: LinkFac
   const isMember =
     watched !== undefined &&
     (members.includes(watched) || (isSameCluster && listed.includes(watched)));
+
   // Keep the current URL unless the watched exporter is a member: only members serve the page.
   if (!isMember) return { href, needsToken, isDown: false };
   const page = watched === members[0] ? href : watched.replace(/^ws/, "http");

@@ -78,19 +78,23 @@ async function createPage(content: PageContent, load: LoadPageFile): Promise<Blo
   );
   const scripts = await scriptsOf(wanted, load);
   const entry = [...scripts.keys()].find(isFirstLoaded);
+
   // The features' sheet comes last, as it does in the served page.
   const sheets = files
     .filter((path) => path.endsWith(".css"))
     .toSorted((a, b) => Number(isFirstLoaded(b)) - Number(isFirstLoaded(a)));
   if (entry === undefined || sheets.length === 0) throw new Error("The page's list is broken.");
+
   const nonce = btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(18))));
   const policy =
     `default-src 'none'; script-src 'nonce-${nonce}' blob: data:; style-src 'nonce-${nonce}'; ` +
     (mayConnect ? "connect-src ws: wss: http: https:; " : "") +
     "worker-src data:; img-src data:; base-uri 'none'; form-action 'none'";
+
   const licenses = escapeScriptText(await load(LICENSES));
   const styleOf = async (path: string): Promise<string> =>
     `<style nonce="${nonce}" data-file="${path}">${await load(path)}</style>`;
+
   const html = [
     '<!doctype html><html lang="en"><head><meta charset="utf-8" />',
     `<meta http-equiv="Content-Security-Policy" content="${policy}" />`,
@@ -105,6 +109,7 @@ async function createPage(content: PageContent, load: LoadPageFile): Promise<Blo
     `<script nonce="${nonce}" data-entry="${entry.replace("assets/", MODULE_PREFIX)}">${STARTER_SCRIPT}`,
     "</script></body></html>\n",
   ];
+
   return new Blob([html.join("\n")], { type: "text/html" });
 }
 
@@ -163,6 +168,7 @@ async function scriptsOf(
       waiting.push(`assets/${name}`);
     }
   }
+
   return found;
 }
 

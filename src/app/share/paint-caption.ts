@@ -71,6 +71,7 @@ export function captionLayout({
   const symbols: CaptionSymbol[] = [];
   let x = MARGIN;
   let y = 4;
+
   const write = (whole: string, style: CaptionText["style"], mostLines: number): number => {
     const lines = wrapped(displayText(whole, TEXT_LENGTH), style, mostLines);
     for (const text of lines) {
@@ -79,12 +80,14 @@ export function captionLayout({
     }
     return mostLines - lines.length;
   };
+
   write(title, "title", 3);
   const spareLines = write(state, "state", isFilm ? 2 : 5);
   if (isFilm) y += spareLines * STYLES.state.line;
   write(details, "note", isFilm ? 1 : 2);
   const { size, line } = STYLES.note;
   if (isFilm || legend.length > 0) y += line;
+
   for (const entry of legend) {
     const indent = indentOf(entry);
     const width = indent + textWidth(entry.text, size);
@@ -93,10 +96,12 @@ export function captionLayout({
       x = MARGIN;
       y += line;
     }
+
     symbols.push({ ...entry, x, y: y - size / 3 });
     texts.push({ x: x + indent, y, text: entry.text, style: "note" });
     x += width + GAP.entry;
   }
+
   return { height: y + 16, texts, symbols };
 }
 
@@ -114,6 +119,7 @@ export function captionHeight({ height }: CaptionLayout, imageWidth: number): nu
 export function paintCaption(pen: Pen, layout: CaptionLayout, image: Size, theme: ThemeName): void {
   const palette = PALETTES[theme];
   const area = { x: 0, y: 0, width: CAPTION_WIDTH };
+
   pen.group({ name: "caption", y: image.height, scale: image.width / CAPTION_WIDTH }, () => {
     // Make the background a little taller, because a canvas's height is rounded up to whole pixels.
     pen.rect({ ...area, height: layout.height + 4 }, palette.background);
@@ -129,10 +135,13 @@ export function paintCaption(pen: Pen, layout: CaptionLayout, image: Size, theme
 function paintSymbol(pen: Pen, { x, y, ...entry }: CaptionSymbol, theme: ThemeName): void {
   const { alarm, muted, status } = PALETTES[theme];
   const at = { x: x + SYMBOL / 2, y, scale: 0.8 };
-  if (entry.type === "role") paintStatusIcon(pen, entry.role, at, theme);
-  else if (entry.type === "vote") paintVoteMark(pen, entry.vote, at, theme);
-  else if (entry.type === "current") pen.group(at, () => paintEye(pen, 32, status.follower, 0));
-  else if (entry.type === "ring") {
+  if (entry.type === "role") {
+    paintStatusIcon(pen, entry.role, at, theme);
+  } else if (entry.type === "vote") {
+    paintVoteMark(pen, entry.vote, at, theme);
+  } else if (entry.type === "current") {
+    pen.group(at, () => paintEye(pen, 32, status.follower, 0));
+  } else if (entry.type === "ring") {
     pen.group({ ...at, scale: 0.7 }, () => paintRing(pen, RING_SIGN, entry.isOfEntry, theme));
   } else if (entry.type === "kind") {
     paintKindSymbol(pen, entry.kind, { ...at, size: 5, width: 1.5 }, theme);
@@ -152,8 +161,10 @@ function wrapped(text: string, style: CaptionText["style"], mostLines: number): 
     if (width > TEXT_WIDTH) break;
     end += letter.length;
   }
+
   if (end === text.length) return text === "" ? [] : [text];
   if (mostLines === 1) return [`${text.slice(0, end)}…`];
+
   const space = text.lastIndexOf(" ", end);
   if (space > end / 2) end = space;
   return [text.slice(0, end), ...wrapped(text.slice(end).trimStart(), style, mostLines - 1)];

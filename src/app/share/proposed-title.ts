@@ -40,9 +40,12 @@ export function incidentTitle(
   const [lost] =
     card?.incidents.flatMap((each) => (each.type === "leaderless" && each.lost) || []) ?? [];
   if (card === undefined || lost === undefined) return card?.title;
+
   const { uuid, how, transferredTo } = lost;
-  if (transferredTo !== undefined)
+  if (transferredTo !== undefined) {
     return `${nameOf(uuid)} handed the lead to ${nameOf(transferredTo)}`;
+  }
+
   // Lowercasing is safe, because an outage's title never begins with a node's name.
   const title = card.title.charAt(0).toLowerCase() + card.title.slice(1);
   return `${nameOf(uuid)} ${LOSS_TEXTS[how]}: ${title}`;

@@ -72,12 +72,14 @@ export async function saveVideo(shared: ShareInput, control: JobControl): Promis
   const { store, actions, title, theme, timeRange } = shared;
   const { onProgress, signal } = control;
   const { slowMotion } = store.getState();
+
   // Give the video its own composer. It must see every change, and the preview runs meanwhile.
   const composer = createImageComposer(shared.pageLayout, { isFilm: slowMotion === undefined });
   const deps = { store, actions, title, theme, composer, onProgress };
   const film = await (slowMotion === undefined
     ? filmTimeRange(timeRange, deps, signal)
     : filmSteps(slowMotion, deps, signal));
+
   return saveFile(`raftglass.${film.type.replace("video/", "")}`, film, film.type);
 }
 
@@ -138,11 +140,15 @@ async function recordingOf(
   const timeRange = timeRangeOf(shared);
   const run = session.controls && (await storedRun(session.controls, control));
   if (control.signal.aborted) return undefined;
+
   const stored = run ?? session.recording;
-  if (name === "all" && stored !== undefined)
+  if (name === "all" && stored !== undefined) {
     return applyLogLineChoice({ title, text: redactRecording(await stored.text()) }, hasLines);
+  }
+
   const excerpt = await captureOf(store).excerpt({ ...timeRange, title, loops }, run);
   if (excerpt === undefined) throw new Error(shareText.nothing);
+
   return applyLogLineChoice(excerpt, hasLines);
 }
 

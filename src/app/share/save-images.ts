@@ -47,8 +47,10 @@ export async function drawImage(
     drawCaptioned(canvas, image, captionOf(state, title), theme);
     return;
   }
+
   const scene = composer.compose(state, theme)?.scene;
   if (scene === undefined) throw new Error(shareText.nothing);
+
   drawGraphImage(canvas, scene, state, title, ratio);
 }
 

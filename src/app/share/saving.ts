@@ -35,10 +35,15 @@ export function recordedRun(
 ): Promise<RunRecording | undefined> {
   return new Promise((resolve, reject) => {
     const close = controls.record((event) => {
-      if (event.type === "done") resolve(event.outcome);
-      else if (event.type === "failed") reject(new Error(event.sentence));
-      else onProgress(event.progress);
+      if (event.type === "done") {
+        resolve(event.outcome);
+      } else if (event.type === "failed") {
+        reject(new Error(event.sentence));
+      } else {
+        onProgress(event.progress);
+      }
     });
+
     signal.addEventListener("abort", () => {
       close();
       resolve(undefined);

@@ -10,10 +10,12 @@ import type { TimeRange } from "./time-range.ts";
 export function incidentExportOf(session: Session, timeRange: TimeRange): IncidentExport {
   const { fullEventLog, journal } = session;
   const { cluster } = journal.observer;
+
   // End just after the last message, because the history includes an instant only once it is over.
   const until = instant(Math.max(session.liveTime(), fullEventLog.lastAt + 0.001));
   const { incidents, episodes, leaderships, from, losses } = sessionHistory(session);
   const covered = coveredBy(incidents, timeRange, until);
+
   return {
     source: sessionTitle(session),
     from: instant(Math.max(from, covered.from)),

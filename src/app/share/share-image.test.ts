@@ -28,6 +28,7 @@ it("an image is filled by the cluster, and names all nodes", () => {
   const state = liveView();
   const scene = createImageComposer(() => undefined).compose(state, "light")?.scene;
   if (scene === undefined) throw new Error("nothing is composed");
+
   const { nodes } = scene;
   const ys = nodes.y.subarray(0, nodes.count);
   const { height } = scene.size;
@@ -43,11 +44,13 @@ it("shows nodes where the viewer has put them on the page", () => {
   const layout = createLayout();
   layout.sync(state.cluster);
   const composer = createImageComposer(() => layout);
+
   const placeOf = (uuid: string) => {
     const nodes = composer.compose(state, "light")?.scene.nodes;
     const index = nodes?.name.indexOf(`node-${uuid}`) ?? -1;
     return { x: nodes?.x[index] ?? Number.NaN, y: nodes?.y[index] ?? Number.NaN };
   };
+
   layout.resize({ width: 390, height: 400 });
   const before = placeOf("c");
   layout.pin("a", layout.positionOf("c") ?? before);
@@ -58,6 +61,7 @@ it("shows nodes where the viewer has put them on the page", () => {
 it("its caption says when and where it was, what it shows, and the kinds in view", () => {
   const state = liveView();
   const scene = createImageComposer(() => undefined).compose(state, "light")?.scene;
+
   expect(captionOf(state, "A title", scene)).toEqual({
     title: "A title",
     state: "node-a leads",
@@ -67,8 +71,10 @@ it("its caption says when and where it was, what it shows, and the kinds in view
       { type: "sign", sign: "traffic", text: "more traffic" },
     ],
   });
+
   const unlabelled = captionOf(state, "", scene && { ...scene, labels: [] });
   expect(unlabelled.legend.slice(2)).toMatchObject([{ role: "leader" }, { role: "unknown" }]);
+
   // Not twice.
   expect(captionOf(state, "At last node-a leads", scene).state).toBeUndefined();
 });
@@ -98,6 +104,7 @@ function splitPage() {
       [2, 3, 4],
     ],
   });
+
   page.pass(14_000);
   return page;
 }
@@ -113,10 +120,12 @@ it("shows a split with its captions, and messages that are lost at the line", ()
   const scene = sceneOf(appState);
   const captions = scene.divide?.captions.map(({ text }) => text);
   expect(captions).toEqual(["2 of 5 minority", "3 of 5 majority", "cut for 14 s"]);
+
   const crossing = scene.arrows.flatMap(({ from, to, state, curve }) => {
     const line = scene.divide?.lineBetween(from, to);
     return line === undefined ? [] : `${state} ${Math.round(pointOn(curve, LOST_AT).x - line)}`;
   });
+
   expect(new Set(crossing)).toEqual(new Set(["lost -20", "lost 20"]));
   expect(captionOf(appState, "", scene).legend[0]?.text).toBe("lost");
   expect(graphSvg(scene, appState, "")).toMatch(/class="cut".*>minority<.*>cut for 14 s</s);
@@ -131,6 +140,7 @@ it("shows the step in slow motion, in colour, with the sides of that time", () =
   const election = sessionElections(page.live).at(-1);
   const replay = election && replayOf(page.live, election);
   if (replay === undefined) throw new Error("there was no election");
+
   const places = replay.steps.map(({ headline }, step) => {
     const state = { ...present, slowMotion: { replay, step, isPlaying: false }, greyed: true };
     const scene = sceneOf(state);
@@ -141,7 +151,9 @@ it("shows the step in slow motion, in colour, with the sides of that time", () =
     expect(listed.includes("granted")).toBe(isGranted);
     expect(listed.includes("votes; notch: majority")).toBe(scene.rings.size > 0);
     expect(listed).not.toContain("refused");
+
     return scene.nodes.x.join();
   });
+
   expect(new Set(places).size).toBe(1);
 });

@@ -18,23 +18,28 @@ export function filmSteps(
   const atStart = store.getState();
   const image = document.createElement("canvas");
   const canvas = document.createElement("canvas");
+
   const drawStep = (step: number, ratio: number): HTMLCanvasElement => {
     const state = { ...atStart, slowMotion: { ...slowMotion, step } };
     const scene = composer.compose(state, theme)?.scene;
     if (scene !== undefined) drawGraphImage(image, scene, state, title, ratio);
     return image;
   };
+
   const ratio = VIDEO_WIDTH / drawStep(0, 1).width;
   canvas.width = VIDEO_WIDTH;
+
   // Make the video as tall as the step with the longest caption.
   canvas.height = evenPixels(Math.max(...steps.map((_, step) => drawStep(step, ratio).height)));
   const context = canvas.getContext("2d");
   if (context === null) throw new Error("Not enough memory for a video.");
+
   context.fillStyle = PALETTES[theme].background;
   const draw = (): void => {
     context.fillRect(0, 0, canvas.width, canvas.height);
     context.drawImage(image, 0, 0);
   };
+
   const play = async (): Promise<void> => {
     for (let step = 0; step < steps.length && !over.aborted; step++) {
       drawStep(step, ratio);
@@ -49,6 +54,7 @@ export function filmSteps(
       }
     }
   };
+
   drawStep(0, ratio);
   return recordVideo({ canvas, draw, play }, over);
 }

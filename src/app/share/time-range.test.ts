@@ -84,6 +84,7 @@ describe("the image of an incident", () => {
       elections: [],
       incidents: [lasting],
     };
+
     expect(instantInIncident(open, instant(18_000), MINUTE.last)).toBe(60_000);
   });
 });

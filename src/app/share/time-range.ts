@@ -34,6 +34,7 @@ export function timeRangesOf({ first, last, at, loop, incident }: TimeRangeInput
     from: instant(clamp(from, first, Math.max(first, last))),
     to: instant(clamp(to, first, Math.max(first, last))),
   });
+
   // Near the beginning, too little precedes the instant in view, so take what follows it.
   const until = Math.max(at, first + RECENT_MS);
   return {

@@ -45,6 +45,7 @@ export function useJobs(onDone?: (sentence: string) => void): Jobs {
   const stop = running?.stop;
   useEffect(() => stop, [stop]);
   const isBusy = running !== undefined;
+
   return {
     running,
     isBusy,
@@ -53,6 +54,7 @@ export function useJobs(onDone?: (sentence: string) => void): Jobs {
       if (isBusy) return;
       setFailure(undefined);
       const controller = new AbortController();
+
       const job: RunningJob = {
         title: texts?.title ?? "",
         stopLabel: texts?.stopLabel ?? shareText.stop,
@@ -61,6 +63,7 @@ export function useJobs(onDone?: (sentence: string) => void): Jobs {
       };
       if (texts !== undefined) setRunning(job);
       const onProgress = (part: number): void => setRunning({ ...job, part });
+
       void work({ signal: controller.signal, onProgress })
         .then(
           (sentence) => {

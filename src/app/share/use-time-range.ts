@@ -42,10 +42,12 @@ export function useTimeRange(session: Session): SharedTimeRange {
   const [choice, setChoice] = useState(() => firstChoice(store.getState(), session));
   const incidentAt = useAppStore((state) => state.incidentAt);
   const cardId = useAppStore((state) => state.cardId);
+
   const read = useCallback(
     (state: AppState) => chosenTimeRange({ ...state, incidentAt, cardId }, session, choice),
     [session, choice, incidentAt, cardId],
   );
+
   // Sample once a second, because a range may grow even while no message arrives.
   const chosen = useSampled(read, isSameChoice, undefined, nothing);
   const readOfImage = useCallback(
@@ -53,12 +55,15 @@ export function useTimeRange(session: Session): SharedTimeRange {
       chosenTimeRange({ ...state, incidentAt, cardId }, session, { ...choice, madeAt: undefined }),
     [session, choice, incidentAt, cardId],
   );
+
   const ofImage = useSampled(readOfImage, isSameChoice, undefined, nothing);
   const { name, timeRange, goesOn } = chosen;
+
   const mark = useCallback(
     (marked: TimeRange) => setChoice((old) => ({ ...old, name: "marked", marked })),
     [],
   );
+
   useLayoutEffect(() => {
     store.getState().markTimeRange(timeRange);
     const unsubscribe = store.subscribe(({ timeRange: onStrip }) => {
@@ -70,6 +75,7 @@ export function useTimeRange(session: Session): SharedTimeRange {
       if (name !== "marked") store.getState().markTimeRange(before);
     };
   }, [store, timeRange, name, before, mark]);
+
   return {
     ...chosen,
     ofImage,
@@ -105,6 +111,7 @@ function chosenTimeRange(state: AppState, session: Session, choice: Choice): Cho
   const { [choice.name]: timeRange } = timeRanges;
   const name = timeRange === undefined ? "recent" : choice.name;
   const isLive = isLiveView(state, session);
+
   return {
     names: TIME_RANGE_NAMES.filter((one) => timeRanges[one] !== undefined),
     name,
@@ -139,6 +146,7 @@ function currentTimeRanges(
     begin: instant(Math.min(...times)),
     end: instant(Math.max(...times)),
   };
+
   const heldAt = isLiveView(state, session) ? madeAt : undefined;
   return timeRangesOf({
     first: state.time?.from ?? session.fullEventLog.from,

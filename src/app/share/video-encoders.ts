@@ -51,10 +51,12 @@ function startRecorder(canvas: HTMLCanvasElement, mimeType: string): Encoding {
   const recorder = new MediaRecorder(stream, { mimeType, videoBitsPerSecond: BITS_PER_SECOND });
   const parts: Blob[] = [];
   recorder.addEventListener("dataavailable", ({ data }) => parts.push(data));
+
   const hasFailed = new Promise<boolean>((resolve) => {
     recorder.addEventListener("stop", () => resolve(false));
     recorder.addEventListener("error", () => resolve(true));
   });
+
   recorder.start(CHUNK_MS);
   return {
     // Until its first frame, the recorder writes nothing, or only one byte of the file's header.
@@ -70,6 +72,7 @@ function startRecorder(canvas: HTMLCanvasElement, mimeType: string): Encoding {
 function startEncoder(canvas: HTMLCanvasElement): Encoding {
   const size = { width: canvas.width, height: canvas.height };
   const pictures: EncodedPicture[] = [];
+
   const encoder = new VideoEncoder({
     output(chunk) {
       const bytes = new Uint8Array(chunk.byteLength);
@@ -82,20 +85,24 @@ function startEncoder(canvas: HTMLCanvasElement): Encoding {
     },
     error: () => window.clearInterval(timer),
   });
+
   const rates = { bitrate: BITS_PER_SECOND, framerate: FRAMES_PER_SECOND };
   encoder.configure({ codec: "vp8", latencyMode: "realtime", ...size, ...rates });
   const began = performance.now();
   let keyAt = -Infinity;
+
   const encode = (ms: number): void => {
     if (ms - keyAt >= KEY_MS) keyAt = ms;
     const frame = new VideoFrame(canvas, { timestamp: Math.round(ms * 1_000) });
     encoder.encode(frame, { keyFrame: ms === keyAt });
     frame.close();
   };
+
   encode(0);
   const timer = window.setInterval(() => {
     if (encoder.encodeQueueSize < LONGEST_QUEUE) encode(performance.now() - began);
   }, 1_000 / FRAMES_PER_SECOND);
+
   return {
     hasPicture: () => pictures.length > 0,
     async finish() {

@@ -21,9 +21,11 @@ export async function recordVideo(
 ): Promise<Blob> {
   const format = videoFormat();
   if (format === undefined) throw new Error("This browser can't record videos.");
+
   draw();
   const encoding = format.start(canvas);
   const began = performance.now();
+
   // Wait for the encoder's first frame: whatever played before it would be missing from the video.
   const isWaiting = (): boolean =>
     !encoding.hasPicture() && !over.aborted && performance.now() - began < FIRST_PICTURE_MS;
@@ -37,6 +39,7 @@ export async function recordVideo(
   } finally {
     whole = await encoding.finish();
   }
+
   if (!encoding.hasPicture()) throw new Error("The browser recorded nothing.");
   return format.name === "WebM" ? withDuration(whole) : whole;
 }

@@ -60,17 +60,20 @@ export async function withDuration(film: Blob): Promise<Blob> {
   const bytes = new Uint8Array(await film.arrayBuffer());
   const { info, lastTime } = readFilm(bytes);
   if (info === undefined || lastTime === undefined) return film;
+
   const rest = [...elementsIn(bytes, info.content, info.end)]
     .filter(({ id }) => id !== EBML_ID.duration)
     .map(({ begin, end }) => bytes.slice(begin, end));
   const duration = new DataView(new ArrayBuffer(11));
   duration.setUint16(0, EBML_ID.duration);
+
   // 0x88 is the EBML size 8: the value that follows is a float of 8 bytes.
   duration.setUint8(2, 0x88);
   duration.setFloat64(3, lastTime + LAST_PICTURE_MS);
   const length = rest.reduce((sum, { byteLength }) => sum + byteLength, duration.byteLength);
   const head = new DataView(new ArrayBuffer(8));
   head.setUint32(0, EBML_ID.info);
+
   // Write the length as an EBML size of 4 bytes, which the leading bits 0001 announce.
   head.setUint32(4, 0x10000000 + length);
   const parts = [film.slice(0, info.begin), head, duration, ...rest, film.slice(info.end)];
@@ -86,15 +89,18 @@ function readFilm(bytes: Uint8Array): { info?: EbmlElement; lastTime?: number } 
     const { id, content, end } = element;
     // Give up if the file stores offsets or a total length: a longer header would make them wrong.
     if (id === EBML_ID.seekHead || (id === EBML_ID.segment && end !== Infinity)) return {};
+
     if (id === EBML_ID.info) info = element;
     if (id === EBML_ID.clusterTime) clusterTime = numberIn(bytes, content, end);
     if (id !== EBML_ID.simpleBlock && id !== EBML_ID.block) continue;
+
     // A block begins with its track's number. Then comes its time relative to the WebM cluster, as
     // a signed 16-bit number.
     const at = content + lengthOfNumber(bytes[content] ?? 0);
     const since = (((bytes[at] ?? 0) << 24) >> 16) + (bytes[at + 1] ?? 0);
     lastTime = Math.max(lastTime, clusterTime + since);
   }
+
   return info === undefined || lastTime < 0 ? {} : { info, lastTime };
 }
 
@@ -105,6 +111,7 @@ function* elementsIn(bytes: Uint8Array, from: number, to: number): Generator<Ebm
     const sizeLength = lengthOfNumber(bytes[sizeAt] ?? 0);
     const content = sizeAt + sizeLength;
     if (idLength > 4 || sizeLength > 8 || content > to) return;
+
     // A number's leading bits give its length. They are part of an ID's value, but not of a size's.
     const id = numberIn(bytes, begin, sizeAt);
     const first = (bytes[sizeAt] ?? 0) - (0x100 >> sizeLength);

@@ -30,12 +30,14 @@ export function webmFile(pictures: readonly EncodedPicture[], { width, height }:
     const head = Uint8Array.of(FIRST_TRACK, ...bigEndian(ms - cluster.ms, 2), isKey ? KEY_FLAG : 0);
     cluster.blocks.push(element(EBML_ID.simpleBlock, [head, bytes]));
   }
+
   const track = element(
     EBML_ID.trackEntry,
     ...[EBML_ID.trackNumber, EBML_ID.trackUid, EBML_ID.trackType].map((id) => field(id, 1)),
     field(EBML_ID.codec, "V_VP8"),
     element(EBML_ID.video, field(EBML_ID.width, width), field(EBML_ID.height, height)),
   );
+
   const makers = [EBML_ID.muxingApp, EBML_ID.writingApp].map((id) => field(id, "Raftglass"));
   const parts = [
     element(
@@ -51,6 +53,7 @@ export function webmFile(pictures: readonly EncodedPicture[], { width, height }:
       element(EBML_ID.cluster, field(EBML_ID.clusterTime, ms), ...blocks),
     ),
   ];
+
   return new Blob(parts.flat(), { type: "video/webm" });
 }
 

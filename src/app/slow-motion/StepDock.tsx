@@ -17,18 +17,21 @@ const UPDATE_MS = 500;
 export function StepDock() {
   const { store, actions } = usePage();
   const slowMotion = useAppStore((state) => state.slowMotion);
+
   // A sample was opened for its slow motion, so closing it returns to the watched cluster.
   const backToLive = useAppStore(({ session }) =>
     isSample(session, ELECTION_SAMPLE) || isSample(session, PARTITION_SAMPLE)
       ? actions.wayBackToLive()
       : undefined,
   );
+
   const leave = backToLive ?? (() => leaveSlowMotion(store));
   const isLive =
     useAppStore(({ session }) => session?.name.type === "live") || backToLive !== undefined;
   const isSharing = useAppStore((state) => state.isSharing);
   const move = (by: number) => actions.showStep((store.getState().slowMotion?.step ?? 0) + by);
   const last = (slowMotion?.replay.steps.length ?? 0) - 1;
+
   useStepKeys(SLOW_MOTION_KEYS, {
     next: () => move(1),
     previous: () => move(-1),
@@ -37,9 +40,11 @@ export function StepDock() {
     toggle: actions.toggleSlowMotion,
     leave: isSharing ? undefined : leave,
   });
+
   // Playback waits while the share panel is open, because its link names the step in view.
   usePlaying(slowMotion?.isPlaying === true && !isSharing);
   if (slowMotion === undefined) return null;
+
   const { step, isPlaying } = slowMotion;
   return (
     <section className="step-dock" aria-label={text.name}>
@@ -85,12 +90,14 @@ export function StepDock() {
 function FoldButton(slowMotion: SlowMotion) {
   const { store } = usePage();
   const folding = foldingOf(slowMotion);
+
   const toggle = (): void => {
     if (folding === undefined) return;
     const { replay, step } = toggleFolding(slowMotion);
     store.getState().replaceReplay(replay, step);
     store.getState().showStep(step);
   };
+
   return (
     <Button className="button step-fold" aria-disabled={folding === undefined} onClick={toggle}>
       {folding === "unfolded" ? text.fold : text.unfold}
@@ -105,6 +112,7 @@ function usePlaying(isPlaying: boolean): void {
     const timer = window.setInterval(() => store.getState().playNextStep(), STEP_MS);
     return () => window.clearInterval(timer);
   }, [store, isPlaying]);
+
   useEffect(() => {
     let seen: number | undefined;
     const timer = window.setInterval(() => {
@@ -132,6 +140,7 @@ function Progress({ replay, step }: SlowMotion) {
   const single = steps[step]?.parts ? -1 : (unfoldedStepIndex({ replay, step }) ?? -1);
   const section =
     replay.type === "election" && replay.sections.findLast(({ first }) => first <= single);
+
   const details = [
     text.place(step + 1, steps.length),
     section && section.outcome && `${section.title}: ${section.outcome}`,
@@ -139,6 +148,7 @@ function Progress({ replay, step }: SlowMotion) {
       ? text.timesAsReceived
       : waited !== undefined && text.waited(waited),
   ];
+
   return (
     <div className="step-progress">
       <h2 className="ellipsis">

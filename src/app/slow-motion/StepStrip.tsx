@@ -10,6 +10,7 @@ import { slowMotionText as text } from "./slow-motion.text.ts";
 export function StepStrip({ replay, step: current }: SlowMotion) {
   const actions = useActions();
   const strip = useRef<HTMLElement>(null);
+
   useLayoutEffect(() => {
     const row = strip.current;
     const button = row?.children[current];
@@ -19,6 +20,7 @@ export function StepStrip({ replay, step: current }: SlowMotion) {
     observer.observe(row);
     return () => observer.disconnect();
   }, [current]);
+
   return (
     <nav ref={strip} className="step-strip" aria-label={text.steps}>
       {replay.steps.map((step, index) => (

@@ -21,10 +21,12 @@ export function latestElection({ session }: AppState): Election | undefined {
   );
   const { leaderships } = sessionHistory(session);
   const won = leaderships.findLast(({ uuid, begin }) => uuid === span?.winner && begin === span.to);
+
   const isOutdated = leaderships.some(({ uuid, term, begin, hasReturned }) => {
     if (won === undefined || begin <= won.begin || begin > now) return false;
     return term && won.term ? term > won.term : uuid !== won.uuid && hasReturned !== true;
   });
+
   return isOutdated ? undefined : span;
 }
 
@@ -46,6 +48,7 @@ const WATCH: WatchLabel = { full: text.watch, short: text.name };
 export function WatchButton({ label }: { label?: WatchLabel | undefined }) {
   const { store } = usePage();
   const isShown = useSampled(hasElection, Object.is, undefined, clusterOf);
+
   return (
     isShown && (
       <SlowMotionButton
@@ -79,6 +82,7 @@ export function SampleButtons({ onOpen }: { onOpen?: () => void }) {
     onOpen?.();
     void openSample(page, sample);
   };
+
   return [ELECTION_SAMPLE, PARTITION_SAMPLE].map((sample) => (
     <ChoiceButton
       key={sample.text.title}

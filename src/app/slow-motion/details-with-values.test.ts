@@ -22,6 +22,7 @@ function election(request: string, reply: string): readonly ReplayStep[] {
   for (const source of "cd") send(11_360, "event", { source, target: "b", details: reply });
   change(11_360, "b", "leader");
   page.advance(20_000);
+
   return linkedReplays(page.live, "")[0]?.steps ?? [];
 }
 

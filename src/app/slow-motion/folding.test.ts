@@ -37,13 +37,15 @@ test(
 
 test("card and slow motion begin with the reply that deposed the leader", () => {
   const { sentences, cards } = told("pfsd-deposed");
-  for (const text of [sentences[0], cards])
+  for (const text of [sentences[0], cards]) {
     expect(text).toMatch(/host-5.* deposed. host-1 answered it with the higher term 16/);
+  }
 });
 
 test("every single step has its number in a link, folded or not", () => {
   const { replay, sentences } = told("pfsd-split-merged");
   expect(sentences[0]).toContain("host-1 is cut off from the majority.");
+
   for (const [index, single] of replay.steps.entries()) {
     const place = foldAround(replay, index);
     const shown = place.replay.steps[place.step];
@@ -52,6 +54,7 @@ test("every single step has its number in a link, folded or not", () => {
       true,
     ]);
   }
+
   const unfolded = toggleFolding(foldAround(replay, 0));
   expect(unfolded.replay.steps[unfolded.step]).toBe(replay.steps[0]);
   expect(toggleFolding(unfolded).replay.steps).toBe(replay.folded);

@@ -28,10 +28,12 @@ export function foldAround(replay: Replay, index: number | undefined, isUnfolded
   const { folded } = replay;
   const singles = singlesOf(folded);
   const single = singles[Math.min(index ?? -1, singles.length - 1)];
+
   const place = Math.max(
     0,
     folded.findIndex((step) => single && singlesOf([step]).includes(single)),
   );
+
   const { parts = [] } = folded[place] ?? {};
   const within = single ? parts.indexOf(single) : -1;
   return within > 0 || (within === 0 && isUnfolded)

@@ -11,10 +11,12 @@ test("a copy from the next leader comes after its election, and commits nothing"
     index: 26,
     term: 61,
   });
+
   const told = replay?.steps.map(
     ({ offset, headline, explanation }) =>
       `${Math.round(offset / 1_000)} s: ${headline} ${explanation}`,
   );
+
   expect(told).toMatchInlineSnapshot(`
     [
       "0 s: host-3 appends a write as entry 26. It is not committed yet.",

@@ -45,18 +45,22 @@ function recentLateCommit(session: Session, now: Instant): LogNews | undefined {
   const history = replicatedLogOf(session);
   const late = history.lastLateCommit(now);
   if (late === undefined || now - late.at >= NEWS_MS) return undefined;
+
   const { stored, majority, committed } =
     history.write({ index: late.last, term: late.term }) ?? {};
   const since = stored?.[0]?.at;
   if (since === undefined || majority === undefined) return undefined;
+
   // If a majority had the write early, its leader may have committed it just before it died.
   const waitedMs = Math.min(majority.at, late.at) - since;
   if (waitedMs < LATE_COMMIT_MS) return undefined;
+
   // In a slow cluster every write waits. Only one that outlived its leader, or an outage, was at risk.
   const wasHindered = sessionHistory(session).incidents.some(
     (each) => stopsCommits(each) && each.begin < since + waitedMs && (each.end ?? now) > since,
   );
   if (!wasHindered && committed?.withEntry === undefined) return undefined;
+
   return { ...newsOf(late), ...describeLateCommit(late, namesOf(history, late), waitedMs) };
 }
 
@@ -102,9 +106,11 @@ export function strandedWrite(session: Session, now: Instant, { stranded, workin
   if (stranded === undefined || !session.journal.logTape.hasIndexes) return undefined;
   const history = replicatedLogOf(session);
   const { members, committed } = history.logsAt(now);
+
   const firstWriteOf = ({ uuid, raft }: ClusterNode, from: number): EntryId | undefined => {
     const run = members.get(uuid)?.runs.at(-1);
     if (run === undefined || run.term !== raft?.term) return undefined;
+
     // A term may begin with a no-op, so two entries are tried.
     return [0, 1]
       .map((n) => ({ index: Math.max(from, run.first) + n, term: run.term }))
@@ -114,6 +120,7 @@ export function strandedWrite(session: Session, now: Instant, { stranded, workin
         return kind ? kind === "write" : request !== undefined || entry.index > run.first;
       });
   };
+
   const ownCommitted = committed.findLast(({ term }) => term === stranded.raft?.term)?.last ?? 0;
   const entry = firstWriteOf(stranded, Math.max(ownCommitted, stranded.raft?.commitIndex ?? 0) + 1);
   return entry && { entry, hasRival: (working && firstWriteOf(working, 1)) !== undefined };

@@ -44,8 +44,9 @@ export function replayParameters({ session, slowMotion }: AppState, start = 0) {
   const { replay } = slowMotion;
   const clock = linkClock(session, start);
   const step = nameSteps(singlesOf(replay.steps), clock)[unfoldedStepIndex(slowMotion) ?? -1];
-  if (replay.type === "write")
+  if (replay.type === "write") {
     return { ...NO_REPLAY, write: `${replay.entry.index}-${replay.entry.term}`, step };
+  }
   const { from, to = from } = replay.span;
   return { ...NO_REPLAY, election: `${clock(to)}`, step };
 }
@@ -53,24 +54,31 @@ export function replayParameters({ session, slowMotion }: AppState, start = 0) {
 export function followReplayLinks(page: LinkedPage): void {
   const { store } = page;
   let stopWaiting: (() => void) | undefined;
+
   const openLinked = (): void => {
     stopWaiting?.();
     const address = readAddress();
     const { election, write, step } = address;
     const { slowMotion, session } = store.getState();
     if (slowMotion !== undefined) return;
+
     const sample =
       election === SAMPLE_ELECTION
         ? ELECTION_SAMPLE
         : address.sample === SAMPLE_PARTITION && PARTITION_SAMPLE;
+
     const link = {
       time: election === undefined || sample === ELECTION_SAMPLE ? undefined : Number(election),
       write,
       step,
     };
-    if (sample && !isSample(session, sample)) void openSample(page, sample, link);
-    else if (sample || (election ?? write) !== undefined) stopWaiting = watchLinked(page, link);
+    if (sample && !isSample(session, sample)) {
+      void openSample(page, sample, link);
+    } else if (sample || (election ?? write) !== undefined) {
+      stopWaiting = watchLinked(page, link);
+    }
   };
+
   store.subscribe((state, before) => {
     if (state.slowMotion === before.slowMotion) return;
     const replayed = state.slowMotion && state.session;
@@ -80,6 +88,7 @@ export function followReplayLinks(page: LinkedPage): void {
       ...(isSample(replayed, ELECTION_SAMPLE) && { election: SAMPLE_ELECTION }),
     });
   });
+
   window.addEventListener("popstate", openLinked);
   openLinked();
 }
@@ -125,11 +134,20 @@ function watchWhenRead(
     const span = findLinked(session, time);
     // In a simulation the election may still be to come, so keep waiting.
     if (span?.to === undefined && session.name.type === "simulation") return false;
-    if (span === undefined) updateAddress(NO_REPLAY);
-    else if (session.name.type === "recording") session.playhead?.seek(span.to ?? span.from);
+
+    if (span === undefined) {
+      updateAddress(NO_REPLAY);
+    } else if (session.name.type === "recording") {
+      session.playhead?.seek(span.to ?? span.from);
+    }
+
     const isCleared = time !== undefined && time <= freshStartOf(session.exporters?.named() ?? []);
-    if (span === undefined && isCleared) store.getState().showError(slowMotionText.cleared);
-    else watchElection(store, span, step, time);
+    if (span === undefined && isCleared) {
+      store.getState().showError(slowMotionText.cleared);
+    } else {
+      watchElection(store, span, step, time);
+    }
+
     return true;
   });
 }
@@ -139,15 +157,20 @@ function watchLinkedWrite(store: AppStore, entry: EntryId, step: StepLink | unde
   withWrites(store, (loaded) => {
     writes = loaded;
   });
+
   return whenRead(store, (session) => {
     if (writes === undefined) return false;
     const { steps = [] } = writes.writeReplayOf(session, entry) ?? {};
     const isToCome = !hasReached(steps, step ?? 0, linkClock(session));
     if (isToCome && session.name.type === "simulation") return false;
+
     const last = steps.at(-1);
-    if (last === undefined) updateAddress(NO_REPLAY);
-    else if (session.name.type === "recording")
+    if (last === undefined) {
+      updateAddress(NO_REPLAY);
+    } else if (session.name.type === "recording") {
       session.playhead?.seek(instant(Math.min(last.at + LATE_REPORT_MS, session.liveTime())));
+    }
+
     watchWrite(store, entry, step);
     return true;
   });
@@ -166,6 +189,7 @@ function whenRead(store: AppStore, open: (session: Session) => boolean): () => v
     if (type === "recording" ? status?.type !== "ended" : !cluster.isDescribed) return;
     if (open(session)) stop();
   };
+
   // Poll, because the store doesn't change while a recording is read ahead of its playhead.
   const timer = window.setInterval(look, 50);
   const stop = (): void => window.clearInterval(timer);

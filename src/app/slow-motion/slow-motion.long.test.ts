@@ -33,8 +33,9 @@ function afterCrash(others: string, term: number | undefined, messages: readonly
   const followers = others.split(" ").map((uuid) => node(uuid, "follower", term));
   const nodes = [node("a", "leader", term), ...followers];
   page.advance(0, JSON.stringify({ type: "state", data: { nodes } }));
-  for (const [n, message] of [change("a", "inactive"), ...messages].entries())
+  for (const [n, message] of [change("a", "inactive"), ...messages].entries()) {
     page.advance(5_000 + 10 * n, JSON.stringify(message));
+  }
   return { page, ...told(page.live) };
 }
 
@@ -42,6 +43,7 @@ function told(session: Session, election = 0) {
   const span = requireValue(sessionElections(session)[election], "an election");
   const replay = requireValue(replayOf(session, span), "its replay");
   const { steps, sections } = replay;
+
   return {
     ...replay,
     labels: steps.map(({ label }) => label),
@@ -80,6 +82,7 @@ describe("real daemons", () => {
       "+7.650 s host-3 votes for host-2. With its own vote, host-2 has 2 of 3: a majority.",
       "+7.701 s host-2 leads term 3. host-3 voted for it.",
     ]);
+
     expect(terms).toEqual(["Term 1: host-1 led", "Term 2: nobody won", "Term 3: won in 201 ms"]);
   });
 
@@ -104,6 +107,7 @@ describe("causal order", () => {
   const wins = change("b", "leader", 2);
   const request = ask("b", "c", 2);
   const vote = reply("c", "b", 2, true);
+
   test.each([
     ["the reply first", [stands, vote, request, wins]],
     ["the candidacy after the reply", [vote, request, stands, wins]],
@@ -135,12 +139,14 @@ describe("causal order", () => {
       change("b", "candidate", 3),
       reply("e", "b", 2, true),
     ]);
+
     expect(
       tallies
         .slice(1)
         .map((text) => text[0])
         .join(""),
     ).toBe("122211");
+
     expect(sentences.at(-1)).toBe("e votes for b. By now, that attempt of b is over.");
   });
 
@@ -181,6 +187,7 @@ describe("two candidacies without terms", () => {
     event("d", "b", "never"),
     event("e", "b", "never"),
   ];
+
   const second = [change("d", "candidate"), event("d", "c", "pick-me"), change("d", "leader")];
   const fold = (messages: readonly object[]) =>
     afterCrash("b c d e", undefined, [...messages, ...second])
@@ -250,12 +257,14 @@ describe("without terms or payloads", () => {
       event("d", "b", "vote-denied"),
       event("e", "b", "aye"),
     ];
+
     const { folded, tallies } = afterCrash("b c d e", undefined, [
       stands,
       request,
       ...answers,
       wins,
     ]);
+
     expect(folded[2]?.headline).toBe("c and e send “aye” to b.");
     expect([folded[2]?.explanation, tallies.join("")]).toEqual([
       "d refuses b. No reason is given.",

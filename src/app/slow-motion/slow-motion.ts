@@ -85,21 +85,27 @@ export function watchWrite(store: AppStore, entry: EntryId, step?: StepLink): vo
 export function updateReplay(store: AppStore): void {
   const { session, slowMotion } = store.getState();
   if (session === undefined || slowMotion === undefined || slowMotion.replay.isComplete) return;
+
   if (slowMotion.replay.type === "write") {
     const { entry, steps } = slowMotion.replay;
     const replay = writes?.writeReplayOf(session, entry);
+
     // Keep the old replay if the new one starts later: its first messages have left the event log.
     if (
       replay &&
       replay.steps[0]?.write?.since === steps[0]?.write?.since &&
       !isSame(replay, slowMotion.replay)
-    )
+    ) {
       store.getState().replaceReplay(replay);
+    }
+
     return;
   }
+
   const { span, steps } = slowMotion.replay;
   const newer = sessionElections(session).find(({ after }) => after === span.after);
   const replay = newer && replayOf(session, newer);
+
   // Take the new replay only if it has more steps. One that has reached its limit leaves steps out,
   // so taking it would change the step in view.
   if (
@@ -112,8 +118,9 @@ export function updateReplay(store: AppStore): void {
       foldingOf(slowMotion) === "unfolded",
     );
     store.getState().replaceReplay(place.replay, place.step);
-  } else if (replay?.isComplete !== false)
+  } else if (replay?.isComplete !== false) {
     store.getState().replaceReplay({ ...slowMotion.replay, isComplete: true });
+  }
 }
 
 function isSame({ steps }: Replay, other: Replay): boolean {

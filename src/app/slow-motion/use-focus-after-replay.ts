@@ -13,6 +13,7 @@ export function useFocusAfterReplay(): void {
   const { store } = usePage();
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   const opener = useRef<Element | null>(null);
+
   // Note the focused element as soon as the store changes. By the time that an effect runs, the
   // replay's controls have taken the focus.
   useEffect(
@@ -22,6 +23,7 @@ export function useFocusAfterReplay(): void {
       }),
     [store],
   );
+
   useLayoutEffect(() => {
     if (!isSlow) return undefined;
     // When slow motion ends, wait for a microtask, so that React has put the button back.

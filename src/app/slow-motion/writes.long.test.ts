@@ -81,6 +81,7 @@ test("a write behind a cut is open, then doomed, then overwritten", () => {
   const endAt = (time: string) => told(watch("partition-a", time), 47, 3).at(-1);
   expect(endAt("14:16")).toBe("aaass Still on two of five. No commit has been seen.");
   expect(endAt("14:30")).toContain("Still on two of five. It can never be committed");
+
   expect(told(watch("partition-a"), 47, 3).slice(2)).toEqual([
     "aaass It reaches host-1: two of five. No other copy is seen, and that is not a majority.",
     "aaass host-2 wins term 5 without it. Only committed entries are sure to survive an election.",
@@ -120,6 +121,7 @@ test("follows the demo's writes, and never has a stranded leader commit their ri
   replays.forEach(expectConsistent);
   const lost = replays.filter(({ outcome }) => outcome === "lost");
   expect(lost.length).toBeGreaterThan(0);
+
   for (const { steps } of lost) {
     expect(steps.at(-1)?.headline).toBe("The write is lost:");
     expect(steps.map(({ label }) => label).join()).not.toMatch(/(node-\d) appends.*\1 commits/);
@@ -136,11 +138,13 @@ test("the demo's replays tell a write from the no-op that replaces it", () => {
   expect(stories).toContainEqual(
     expect.stringMatching(/^node-\d appends a no-op as entry \d\. A new leader adds one\./),
   );
+
   expect(stories).toContainEqual(
     expect.stringMatching(
       /appends “x\s=\s\d” as.* commits a no-op as entry \d+\. That is not this write\..*’s no-op overwrites it/,
     ),
   );
+
   expect(stories.join()).not.toMatch(/\d members/);
 });
 
@@ -166,11 +170,13 @@ test.each(["dropped", "refused"] as const)("a call that is later %s ends in a cr
   const page = fakePage();
   const send = (at: number, message: Parameters<typeof encode>[0]): void =>
     page.inbox.onFrame({ at: instant(at), wire: encode(message) });
+
   const member = (uuid: string, lastLogIndex: number) => ({
     uuid,
     state: uuid === "a" ? "current|leader" : "follower",
     raft: { term: 1, commitIndex: 9, lastLogIndex, lastLogTerm: 1 },
   });
+
   const payload = { term: 1, prevLogIndex: 9, prevLogTerm: 1, leaderCommit: 9, entryCount: 1 };
   const call = { type: "event", source: "a", details: "append-entries", payload } as const;
   send(0, { type: "state", nodes: ["a", "b", "c"].map((uuid) => member(uuid, 9)) });
@@ -190,13 +196,16 @@ test.each([0, 800])("what shows %i ms after a cut has healed is only a bound", (
     state,
     raft: { term, commitIndex, lastLogIndex: last, lastLogTerm: term },
   });
+
   const send = (at: number, ...nodes: readonly NodeReport[]): void => {
-    for (const node of nodes)
+    for (const node of nodes) {
       page.inbox.onFrame({
         at: instant(at),
         wire: encode({ type: "nodechange", action: "update", node }),
       });
+    }
   };
+
   const nodes = ["a", "b", "c"].map((uuid) =>
     member(uuid, uuid === "a" ? "current|leader" : "follower", 1, 9),
   );

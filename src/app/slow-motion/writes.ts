@@ -13,6 +13,7 @@ export function writeReplayOf(session: Session, entry: EntryId): WriteReplay | u
   const history = replicatedLogOf(session);
   const nameOf = memberNames(session, cluster);
   const elections = wonElections(session);
+
   return replayWrite(entry, {
     history,
     eventLog: session.fullEventLog,
@@ -28,8 +29,10 @@ function wonElections(session: Session): readonly WonElection[] {
   const byTerm = new Map<number, WonElection>();
   for (const { uuid, term, begin } of sessionHistory(session).leaderships.toSorted(
     (a, b) => a.begin - b.begin,
-  ))
-    if (term !== undefined && !byTerm.has(term))
+  )) {
+    if (term !== undefined && !byTerm.has(term)) {
       byTerm.set(term, { winner: uuid, term, at: begin });
+    }
+  }
   return [...byTerm.values()];
 }

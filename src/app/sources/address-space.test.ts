@@ -31,6 +31,7 @@ describe("the browser may ask the user", () => {
   const own: PageLocation = { protocol: "http:", hostname: "127.0.0.1" };
   const office: PageLocation = { protocol: "http:", hostname: "192.168.1.2" };
   const file: PageLocation = { protocol: "file:", hostname: "" };
+
   test.each([
     ["an https page to this machine", secure, "127.0.0.1", true],
     ["an https page to the local network", secure, "192.168.1.7", true],

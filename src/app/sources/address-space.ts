@@ -34,6 +34,7 @@ export function connectionLimitsOf(
   const { protocol, hostname } = new URL(url);
   const target = addressSpaceOf(hostname);
   const isFilePage = page.protocol === "file:";
+
   return {
     target,
     isMixedContent: page.protocol === "https:" && protocol === "ws:",
@@ -64,6 +65,7 @@ export function addressSpaceOf(hostname: string): AddressSpace {
 function spaceOfIpv4(bytes: readonly number[]): AddressSpace {
   const [first = 0, second = 0] = bytes;
   if (first === 127) return "loopback";
+
   const local =
     first === 10 ||
     (first === 192 && second === 168) ||
@@ -71,6 +73,7 @@ function spaceOfIpv4(bytes: readonly number[]): AddressSpace {
     (first === 169 && second === 254) ||
     // Carrier-grade NAT, which the specification counts as local too.
     (first === 100 && second >= 64 && second <= 127);
+
   return local ? "local" : "public";
 }
 

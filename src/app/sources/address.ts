@@ -56,15 +56,19 @@ function parseUrl(typed: string, scheme: string): Result<string, string> {
     const secure = scheme === "http" ? "ws" : "wss";
     return fail(`An exporter speaks WebSocket: write ${secure}${displayText(rest)} instead.`);
   }
+
   if (scheme !== "ws" && scheme !== "wss") {
     return fail(`${displayText(scheme, 24)}:// is not a WebSocket; use ws:// or wss://.`);
   }
+
   if (!isUrl(typed)) {
     return fail(`“${displayText(typed)}” is not a complete address; write it ${EXAMPLE}.`);
   }
+
   const url = new URL(typed);
   if (url.username !== "" || url.password !== "") return fail(CREDENTIALS);
   if (url.port === "0") return fail(badPort("0"));
+
   // WebSocket URLs can't have a fragment, and older browsers throw if there is one.
   url.hash = "";
   return ok(url.href);
@@ -83,14 +87,17 @@ function parseHostAndPort(typed: string): Result<string, string> {
   if (/[/\\?#]/.test(typed)) {
     return fail(`An address with a path must be a whole URL: write ws:// before it.`);
   }
+
   if (/^[0-9]+$/.test(typed)) {
     return fail(
       `“${displayText(typed, 24)}” is only a number; write a host, as in 127.0.0.1:10100.`,
     );
   }
+
   const { host, port } = split(typed);
   const number = /^[0-9]{1,6}$/.test(port) ? Number(port) : 0;
   if (number < 1 || number > 65_535) return fail(badPort(port));
+
   const url = `ws://${host}:${number}/`;
   if (host === "" || !isUrl(url)) {
     // Quote the host as it was typed, without the IPv6 brackets that `split` may have added.
@@ -99,6 +106,7 @@ function parseHostAndPort(typed: string): Result<string, string> {
       `“${displayText(given)}” is not a host; write a name or an IP address, ${EXAMPLE}.`,
     );
   }
+
   return ok(new URL(url).href);
 }
 

@@ -12,6 +12,7 @@ function page({ isMerging = true } = {}) {
   const now = () => instant(environment.time);
   const backlog = new Backlog({ environment, now, isMerging: () => isMerging });
   const ran: string[] = [];
+
   const socket = (name: string) => {
     const sink = {
       onFrame: ({ at }: { at: number }) => void ran.push(`${name} ${at}`),
@@ -19,6 +20,7 @@ function page({ isMerging = true } = {}) {
       onRefusal() {},
       onCut() {},
     };
+
     const front = backlog.before(sink, ({ wire }) => Number(wire) || undefined);
     return {
       send: (...dueAts: readonly (number | "undated")[]) => {
@@ -28,6 +30,7 @@ function page({ isMerging = true } = {}) {
       close: () => backlog.drop(sink),
     };
   };
+
   const stall = (ms: number): void => {
     environment.time += ms;
   };
@@ -94,10 +97,12 @@ describe("after a stall, the backlog", () => {
   it("discards the tasks of a closed socket and of a cancelled timer", () => {
     const { environment, backlog, ran, a, b, stall } = page();
     const cancel = backlog.timer(700, () => ran.push("timer"));
+
     backlog.timer(200, () => {
       cancel();
       b.close();
     });
+
     stall(3_000);
     b.send(2_100, 4_900);
     a.send(4_900);

@@ -55,10 +55,12 @@ test("time in which only the time of day went on counts as sleep, and is never t
   const environment = browserEnvironment();
   const start = environment.now();
   const earlier = environment.sleeps.length;
+
   const passed = [1_000, 35_000, -3_600_000].map((jump) => {
     vi.setSystemTime(Date.now() + jump);
     return environment.now() - start;
   });
+
   expect(passed).toEqual([0, 35_000, 35_000]);
   expect(environment.sleeps.slice(earlier)).toEqual([{ from: start, to: start + 35_000 }]);
 });
@@ -76,6 +78,7 @@ test("the time for which a hidden page was suspended is a delay", () => {
     page.dispatchEvent(new Event(type));
     time += 10_000;
   }
+
   expect(environment.delay.lostWithin(20_000)).toBe(9_950);
   stop();
 });
@@ -83,18 +86,21 @@ test("the time for which a hidden page was suspended is a delay", () => {
 test.each([[["error"]], [["error", "close"]]])("a socket that fails with %j ends once", (types) => {
   const socket = new EventTarget();
   vi.stubGlobal("location", { protocol: "https:", hostname: "raftglass.example" });
+
   vi.stubGlobal(
     "WebSocket",
     class {
       addEventListener = socket.addEventListener.bind(socket);
     },
   );
+
   const codes: number[] = [];
   browserEnvironment().openSocket(
     "ws://127.0.0.1:10100/",
     { onOpen() {}, onText() {}, onRefusal() {}, onClose: ({ code }) => codes.push(code) },
     {},
   );
+
   for (const type of types) socket.dispatchEvent(new Event(type));
   expect(codes).toEqual([1006]);
 });

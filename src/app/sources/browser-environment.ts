@@ -63,6 +63,7 @@ function now(): number {
     sleeps.push({ from, to: from + jump });
     sleptMs += jump;
   }
+
   return awake + sleptMs;
 }
 
@@ -73,14 +74,17 @@ function measureDelay(): Close {
     if (document.visibilityState === "visible") delay.tick();
   }, DELAY_TICK_MS);
   const stopListening = on("hidden", () => delay.pause());
+
   // A hidden page's timers say nothing, but the browser may tell when it suspends the page.
   const onFreeze = (): void => delay.tick();
   const onResume = (): void => {
     delay.tick();
     delay.pause();
   };
+
   document.addEventListener("freeze", onFreeze);
   document.addEventListener("resume", onResume);
+
   return () => {
     document.removeEventListener("freeze", onFreeze);
     document.removeEventListener("resume", onResume);
@@ -118,12 +122,14 @@ function openSocket(address: string, handlers: SocketHandlers, memory: RelayMemo
   const url =
     memory.asksPast === true && memory.position === undefined ? withPast(address) : address;
   let end: Close = () => {};
+
   const openRelayed = (): void => {
     const deps = { open: openWebSocket, now, delay, timer: delay.timeout.bind(delay, timer) };
     end = new RelayedSocket(deps, url, handlers, memory).close;
   };
-  if (memory.isRelay === true) openRelayed();
-  else {
+  if (memory.isRelay === true) {
+    openRelayed();
+  } else {
     end = openWebSocket(url, {
       ...handlers,
       onText(wire) {
@@ -137,6 +143,7 @@ function openSocket(address: string, handlers: SocketHandlers, memory: RelayMemo
       },
     });
   }
+
   return () => end();
 }
 
@@ -146,21 +153,29 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
   socket.binaryType = "arraybuffer";
   const listening = new AbortController();
   const { signal } = listening;
+
   // Called tens of thousands of times a second: do nothing else here.
   const message = ({ data }: MessageEvent<unknown>): void => {
-    if (typeof data === "string") handlers.onText(data);
-    else if (data instanceof ArrayBuffer) {
+    if (typeof data === "string") {
+      handlers.onText(data);
+    } else if (data instanceof ArrayBuffer) {
       const text = binaryFrameText(new Uint8Array(data));
-      if (text === undefined) handlers.onRefusal(binaryFrameError(data), data.byteLength, data);
-      else handlers.onText(text);
+      if (text === undefined) {
+        handlers.onRefusal(binaryFrameError(data), data.byteLength, data);
+      } else {
+        handlers.onText(text);
+      }
     }
   };
+
   socket.addEventListener("message", message, { signal });
   let isOpen = false;
+
   const open = (): void => {
     isOpen = true;
     handlers.onOpen();
   };
+
   socket.addEventListener("open", open, { signal });
   // When WebKit blocks an address, no `close` follows the `error`.
   const error = (): void => {
@@ -168,6 +183,7 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
     listening.abort();
     handlers.onClose(BROKEN);
   };
+
   socket.addEventListener("error", error, { signal });
   socket.addEventListener(
     "close",
@@ -175,6 +191,7 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
       handlers.onClose({ code, isClean: wasClean, closeText: reason }),
     { signal },
   );
+
   return () => {
     listening.abort();
     // This also aborts an attempt that is still connecting.
@@ -188,13 +205,16 @@ function passThrough(url: string): PassThrough | undefined {
   const index = served.findIndex((address) => validExporters([address]).includes(url));
   const path = readMetaTag("raftglass-through")?.split(" ")[index];
   if (path === undefined) return undefined;
+
   const { href } = new URL(path, location.href);
   const socketUrl = href.replace(/^http/, "ws");
+
   const ask = async (signal: AbortSignal): Promise<PageAccess> => {
     const response = await fetch(href, { method: "POST", signal });
     const access = (await response.text()).trim();
     return access === "direct" || access === "through" ? access : "none";
   };
+
   return {
     ask: (answer) => request(ask, "none", answer),
     open: (handlers, asksPast) =>
@@ -215,6 +235,7 @@ function probe(url: string, answer: (answered: boolean) => void): Close {
     });
     return true;
   };
+
   return request(ask, false, answer);
 }
 
@@ -227,17 +248,20 @@ function request<T>(
   const control = new AbortController();
   const end = timer(PROBE_MS, () => control.abort());
   let isWaiting = true;
+
   const stop = (): void => {
     isWaiting = false;
     end();
     // This also discards a body that was not read.
     control.abort();
   };
+
   const finish = (result: T): void => {
     if (!isWaiting) return;
     stop();
     answer(result);
   };
+
   ask(control.signal).then(finish, () => finish(failed));
   return stop;
 }
@@ -260,6 +284,7 @@ async function permissionFor(target: AddressSpace): Promise<LocalNetworkPermissi
       // This browser doesn't know the name, so try the next.
     }
   }
+
   return "unknown";
 }
 

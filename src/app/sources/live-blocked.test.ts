@@ -52,6 +52,7 @@ test("a denied local network is reported, and tried again only on request", () =
     page: SECURE,
     permission: "denied",
   });
+
   environment.socket.close();
   environment.pass(10);
   expect(sink.lastStatus).toMatchObject({ type: "blocked", reason: "local-network" });
@@ -71,6 +72,7 @@ test("from http:// nobody has denied anything: an exporter that restarts is foun
     page: HTTP,
     permission: "insecure",
   });
+
   environment.socket.close();
   environment.pass(10);
   expect(sink.lastStatus).toMatchObject({ type: "offline", reason: "http-page", attempt: 1 });
@@ -82,6 +84,7 @@ test("from http:// nobody has denied anything: an exporter that restarts is foun
   environment.pass(retryDelay(sink));
   environment.socket.close();
   environment.pass(10);
+
   // It was reached before, so that the browser does not keep the page from it.
   expect(sink.lastStatus).toMatchObject({ type: "offline", reason: "refused" });
   environment.pass(retryDelay(sink));

@@ -58,6 +58,7 @@ describe("a connection that ends", () => {
       environment.pass(retryDelay(sink));
       environment.socket.accept();
     }
+
     expect(waits).toEqual(expected);
   });
 
@@ -79,6 +80,7 @@ describe("a connection that ends", () => {
       environment.pass(retryDelay(sink));
       environment.socket.accept();
     }
+
     expect(waits).toEqual(backoffDelays(8));
   });
 });

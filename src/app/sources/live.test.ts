@@ -20,10 +20,12 @@ describe("connecting", () => {
     environment.pass(12);
     environment.socket.send("{}");
     environment.socket.sendBytes(0x00, 0xff);
+
     expect(sink.statuses).toEqual([
       { type: "connecting", at: 0, attempt: 1 },
       { type: "open", at: 30 },
     ]);
+
     expect(sink.frames).toEqual([{ at: 42, wire: "{}" }]);
     expect(sink.refusals).toMatchObject([{ reason: "not-text", excerpt: "00 ff" }]);
   });
@@ -229,6 +231,7 @@ test("closed by a sink on a failure, it does not try again", () => {
       if (status.type === "offline") open.close();
     },
   });
+
   environment.pass(0);
   environment.socket.close();
   environment.pass(5);
@@ -240,6 +243,7 @@ test("closed by a sink on a failure, it does not try again", () => {
 test("asked to retry by a sink on a failure, it opens one socket and no more", () => {
   const environment = new FakeEnvironment();
   const sink = createFakeSink();
+
   const open = liveSource(LOOPBACK, environment).open({
     ...sink,
     onStatus(status) {
@@ -247,6 +251,7 @@ test("asked to retry by a sink on a failure, it opens one socket and no more", (
       if (status.type === "offline" && environment.sockets.length === 1) open.retry();
     },
   });
+
   environment.pass(0);
   environment.socket.close();
   environment.pass(2_000);

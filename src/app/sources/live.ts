@@ -64,6 +64,7 @@ class LiveConnection {
     this.#environment = environment;
     this.#sink = sink;
     this.#start = start;
+
     this.#route = {
       url,
       asksPast,
@@ -73,6 +74,7 @@ class LiveConnection {
       acceptsQuery: false,
       wasTurnedAway: false,
     };
+
     this.#phase = firstPhase(this.#context());
   }
 
@@ -170,6 +172,7 @@ class LiveConnection {
       this.#reportRelayed(pace);
       return;
     }
+
     this.#reportRelayed(link);
     if (!connected) this.#report(exporterLost(at));
   }
@@ -216,8 +219,11 @@ class LiveConnection {
   #probe(answer: (hasAnswered: boolean) => void): Close {
     const { url, passThrough } = this.#route;
     let stop = this.#environment.probe(url, (hasAnswered) => {
-      if (hasAnswered || !this.#hasOpened || passThrough === undefined) answer(hasAnswered);
-      else stop = passThrough.ask((access) => answer(access !== "none"));
+      if (hasAnswered || !this.#hasOpened || passThrough === undefined) {
+        answer(hasAnswered);
+      } else {
+        stop = passThrough.ask((access) => answer(access !== "none"));
+      }
     });
     return () => stop();
   }
@@ -242,6 +248,7 @@ class LiveConnection {
         onNewHandshake: () => this.#handle({ type: "new-handshake" }),
         onClose: (details) => this.#handle({ type: "closed", details }),
       };
+
       this.#closeSocket = attemptRoute(this.#route, this.#environment, handlers, phase);
     } catch {
       this.#handle({ type: "thrown" });
@@ -280,10 +287,15 @@ function diagnose(
   const probe = (permission: LocalNetworkPermission): Close =>
     probeServer((hasAnswered) => found({ hasAnswered, permission }));
   if (!mayNeedPermission) return probe("unknown");
+
   let stop = environment.localNetworkPermission(target, (permission) => {
     // The browser would block the probe, too.
-    if (permission === "denied") found({ hasAnswered: false, permission });
-    else stop = probe(permission);
+    if (permission === "denied") {
+      found({ hasAnswered: false, permission });
+    } else {
+      stop = probe(permission);
+    }
   });
+
   return () => stop();
 }

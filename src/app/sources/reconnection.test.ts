@@ -80,16 +80,19 @@ test("never two sockets, nor an attempt while hidden, nor rest without a stated 
         expect(environment.alive.length).toBeLessThanOrEqual(1);
         const busy = environment.alive.length + environment.timers.size > 0;
         expect(busy || explains(sink.lastStatus, environment.isHidden())).toBe(true);
+
         // The state is true: "open" means that a socket is open, and the other way round.
         // After one that was closed without a frame, a socket must first bring one or last.
         const isOpen = environment.alive[0]?.state === "open";
         const isProven = environment.alive[0] === spoken || !wasTurnedAway;
         if (!isOpen || isProven) expect(sink.lastStatus?.type === "open").toBe(isOpen);
+
         // A countdown is shown only while it runs.
         if (sink.lastStatus?.type === "offline") {
           expect(sink.lastStatus.retryAt === undefined).toBe(environment.timers.size === 0);
         }
       }
+
       expect(environment.mostSocketsAtOnce).toBeLessThanOrEqual(1);
       expect(environment.attemptsWhileHidden).toBe(0);
       const back = sink.instants.some((at, i) => at < (sink.instants[i - 1] ?? 0));
@@ -108,12 +111,14 @@ test("an exporter that comes back is found within 20 s, whatever went before", (
       const sink = createFakeSink();
       const open = liveSource(url, environment).open(sink);
       for (const act of acts) ACTS[act]?.(environment, open);
+
       // From here on all is well.
       environment.throws = false;
       environment.permission = "granted";
       environment.connectNetwork(true);
       environment.show(true);
       if (sink.lastStatus?.type === "blocked" || sink.lastStatus?.type === "ended") open.retry();
+
       // One that sends nothing may first have to keep its socket open for 5 s.
       const seconds = isSilent ? 25 : 20;
       for (let i = 0; i < seconds && sink.lastStatus?.type !== "open"; i++) {
@@ -121,6 +126,7 @@ test("an exporter that comes back is found within 20 s, whatever went before", (
         environment.alive[0]?.accept();
         if (!isSilent) environment.alive[0]?.send("{}");
       }
+
       expect(sink.lastStatus?.type).toBe("open");
       open.close();
     }),

@@ -117,28 +117,34 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
     const { now, limits, lastFrameAt } = context;
     if (event.type === "opened") return { type: "open", since: now, attempt };
     if (event.type === "new-handshake") return { ...phase, timeoutAt: later(now, CONNECT_MS) };
+
     if (event.type === "closed") {
       const { details } = event;
       return details.wasAccepted
         ? afterClose({ since: now, attempt }, details, context)
         : afterFailure(phase, context);
     }
+
     if (event.type === "thrown") {
       if (limits.isBlockedPort) return blocked("port", attempt, context);
       return blocked(limits.isMixedContent ? "mixed-content" : "policy", attempt, context);
     }
+
     if (event.type === "permission" && event.permission === "denied") {
       return blocked("local-network", attempt, context);
     }
+
     if (event.type === "permission" && event.permission === "prompt") {
       const timeoutAt = later(phase.since, PERMISSION_MS);
       return { ...phase, isCheckingPermission: false, asking: true, timeoutAt };
     }
+
     const isFirstTimeout = event.type === "timeout" && !isCheckingPermission && !asking;
     // An exporter that this page has already reached needs no permission, so it must be hanging.
     if (isFirstTimeout && limits.mayNeedPermission && lastFrameAt === undefined) {
       return { ...phase, isCheckingPermission: true, timeoutAt: later(now, DIAGNOSIS_MS) };
     }
+
     const isOver = event.type === "timeout" || event.type === "permission";
     return isOver ? offline("timeout", attempt, context) : phase;
   },
@@ -147,11 +153,14 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
     const { networkLostAt, ...trusted } = phase;
     const { now, hidden, online, lastFrameAt, limits } = context;
     if (event.type === "closed") return afterClose(phase, event.details, context);
+
     if (event.type === "offline" && limits.target !== "loopback" && networkLostAt === undefined) {
       return { ...phase, networkLostAt: now };
     }
+
     const isBack = event.type === "online" || event.type === "visible";
     if (!isBack || networkLostAt === undefined || hidden || !online) return phase;
+
     // Reconnect unless a frame has come since the network was lost. The page never sends, so a
     // connection that died with the network would seem open for hours.
     return lastFrameAt !== undefined && lastFrameAt > networkLostAt
@@ -165,25 +174,31 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
     if (event.type === "timeout") return offline("refused", attempt, context);
     if (event.type === "online") return connecting(1, context);
     if (event.type !== "diagnosed") return phase;
+
     if (event.hasAnswered) {
       if (isFilePage) return offline("file-page", attempt, context);
       if (phase.isSecondTry) return offline("no-websocket", attempt, context);
       return { ...connecting(attempt, context), isSecondTry: true };
     }
+
     if (event.permission === "denied") return blocked("local-network", attempt, context);
     if (event.permission === "insecure" && context.lastFrameAt === undefined) {
       return offline("http-page", attempt, context);
     }
+
     // Browsers that know the permission let an https page reach the local network without TLS once
     // it is granted; others never do. Most allow loopback, which is worth retrying.
     if (isMixedContent && target === "local" && event.permission === "unknown") {
       return blocked("mixed-content", attempt, context);
     }
+
     if (context.lastFrameAt === undefined) {
       if (event.permission === "prompt") return offline("no-permission", attempt, context);
-      if (isMixedContent && event.permission === "unknown")
+      if (isMixedContent && event.permission === "unknown") {
         return offline("https-page", attempt, context);
+      }
     }
+
     return offline("refused", attempt, context);
   },
 
@@ -193,11 +208,14 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
     if (context.hidden) return phase;
     if (event.type === "online") return connecting(1, context);
     if (event.type !== "timeout" && event.type !== "visible") return phase;
+
     const attempt = phase.attempt + 1;
     const isDown = phase.reason === "refused" && context.lastFrameAt !== undefined;
     const isMany = attempt >= PROBE_FIRST.from && attempt % PROBE_FIRST.exceptEvery !== 0;
-    if (isDown && isMany && event.type === "timeout" && !context.limits.isMixedContent)
+    if (isDown && isMany && event.type === "timeout" && !context.limits.isMixedContent) {
       return afterFailure({ since: context.now, attempt }, context);
+    }
+
     // An attempt that was put off while the page was hidden does not count.
     return connecting(phase.reason === "hidden" ? phase.attempt : attempt, context);
   },
@@ -210,8 +228,10 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
 function connecting(attempt: number, context: ConnectionContext): ConnectionPhase {
   const { now, hidden } = context;
   if (hidden) return offline("hidden", attempt, context);
+
   const timeoutAt = later(now, CONNECT_MS);
   const isCheckingPermission = false;
+
   return {
     type: "connecting",
     since: now,
@@ -253,12 +273,15 @@ function afterRetry(phase: ConnectionPhase, context: ConnectionContext): Connect
 function afterFailure(phase: PhaseBase, context: ConnectionContext): ConnectionPhase {
   const { attempt } = phase;
   const { now, online, limits } = context;
-  if (limits.isBlockedPort && context.lastFrameAt === undefined)
+  if (limits.isBlockedPort && context.lastFrameAt === undefined) {
     return blocked("port", attempt, context);
+  }
+
   if (!online && limits.target !== "loopback") return offline("no-network", attempt, context);
   if (limits.isMixedContent && (limits.target === "public" || limits.target === "unknown")) {
     return blocked("mixed-content", attempt, context);
   }
+
   const timeoutAt = later(now, DIAGNOSIS_MS);
   const isSecondTry = phase.isSecondTry && { isSecondTry: true as const };
   return { type: "diagnosing", since: now, attempt, timeoutAt, ...isSecondTry };
@@ -280,8 +303,10 @@ function afterClose(
   if (code === CLOSED_NORMALLY && closeText !== "") {
     return { type: "ended", since: context.now, attempt, closeText };
   }
+
   const failures = since(openedAt, context.now) >= PATIENCE_MS ? 1 : attempt;
   if (!isClean) return offline("lost", failures, context);
+
   const details: CloseDetails = code === NO_CODE ? {} : { code };
   return offline(
     "closed",
@@ -321,6 +346,7 @@ export function sourceStatusOf(phase: ConnectionPhase): SourceStatus | undefined
     case "diagnosing":
       break;
   }
+
   return undefined;
 }
 

@@ -24,11 +24,13 @@ function relayed(memory: RelayMemory = { isRelay: true }) {
   const environment = new FakeEnvironment();
   const calls: unknown[] = [];
   let socket: FakeSocket | undefined;
+
   const open = (url: string, handlers: SocketHandlers, protocols: string[]): (() => void) => {
     expect(protocols).toEqual([RELAY_PROTOCOL]);
     socket = new FakeSocket(url, handlers);
     return () => socket?.drop();
   };
+
   const { close } = new RelayedSocket(
     {
       open,
@@ -46,6 +48,7 @@ function relayed(memory: RelayMemory = { isRelay: true }) {
     memory,
   );
   if (socket === undefined) throw new Error("no socket was opened");
+
   return { environment, calls, socket, close, memory };
 }
 
@@ -113,10 +116,12 @@ describe("a connection to a relay", () => {
     const { environment, calls, socket } = relayed();
     socket.accept();
     socket.send(state(1, "joined"));
+
     for (let minute = 0; minute < 12; minute++) {
       environment.pass(5_000);
       socket.send(writeBookmark({ epoch: "e", seq: 1 }));
     }
+
     expect(calls).toEqual(["opened", STATE]);
     environment.pass(SILENCE_LIMIT_MS);
     expect(calls.at(-1)).toBe(1_006);
@@ -167,10 +172,12 @@ describe("a connection to a relay", () => {
     all.socket.send(writeBookmark({ epoch: "e", seq: 4 }));
     const { calls } = all;
     const push = calls.push.bind(calls);
+
     calls.push = (...items) => {
       all.close();
       return push(...items);
     };
+
     all.socket.send(frames(5, "{}", "[]"));
     expect([...calls]).toEqual(["opened", "{}"]);
     expect(all.memory.position?.seq).toBe(4);

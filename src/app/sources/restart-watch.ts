@@ -31,6 +31,7 @@ export function watchForRestart(
   let changedAt = environment.now();
   let nextSocketAt = changedAt;
   let hasLeft = false;
+
   /** A probe went unanswered, so the next answer means that the exporter is back. */
   let isMissed = false;
   let wasProbeSlow = false;
@@ -38,26 +39,36 @@ export function watchForRestart(
 
   const pauseMs = ({ share, minMs, maxMs }: Pause): number =>
     Math.min(maxMs, Math.max(minMs, share * (environment.now() - changedAt)));
+
   const probe = (): void => {
     const begin = environment.now();
     stop = environment.probe(route.url, (hasAnswered) => {
       wasProbeSlow = environment.now() - begin > PROBE_MS / 2;
       // A probe says nothing if the page slept through it.
-      if (environment.now() - begin > 2 * PROBE_MS) probeLater();
-      else onProbed(hasAnswered);
+      if (environment.now() - begin > 2 * PROBE_MS) {
+        probeLater();
+      } else {
+        onProbed(hasAnswered);
+      }
     });
   };
+
   const probeLater = (): void => {
     stop = environment.timer(pauseMs(PROBE_PAUSE), probe);
   };
+
   const onProbed = (hasAnswered: boolean): void => {
     if (hasAnswered) return isMissed ? onBack() : probeLater();
     // It is this device that has gone away.
     if (!environment.isOnline() && !isLoopbackUrl(route.url)) return probeLater();
     isMissed = true;
-    if (environment.isHidden() || environment.now() < nextSocketAt) probeLater();
-    else stop = trySocket(route, environment, onTried);
+    if (environment.isHidden() || environment.now() < nextSocketAt) {
+      probeLater();
+    } else {
+      stop = trySocket(route, environment, onTried);
+    }
   };
+
   const onTried = (hasOpened: boolean): void => {
     if (hasOpened && hasLeft) return onBack();
     if (!hasOpened && !hasLeft) changedAt = environment.now();
@@ -67,6 +78,7 @@ export function watchForRestart(
     nextSocketAt = environment.now() + pauseMs(SOCKET_PAUSE);
     probeLater();
   };
+
   probe();
   return () => stop();
 }
@@ -79,14 +91,17 @@ function trySocket(
 ): Close {
   if (isThrough && passThrough) return passThrough.ask((access) => answer(access !== "none"));
   let closeSocket: Close = nothing;
+
   const stop = (): void => {
     cancelTimer();
     closeSocket();
   };
+
   const finish = (hasOpened: boolean): void => {
     stop();
     answer(hasOpened);
   };
+
   const cancelTimer = environment.timer(CONNECT_MS, () => finish(false));
   const handlers: SocketHandlers = {
     onOpen: () => finish(true),
@@ -99,5 +114,6 @@ function trySocket(
   } catch {
     // The browser now blocks the address, so the timer answers.
   }
+
   return stop;
 }

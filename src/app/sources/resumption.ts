@@ -91,11 +91,13 @@ export class Resumption {
     const saved = await reading;
     if (this.#isClosed) return;
     if (saved === undefined) return connect();
+
     const { environment, connectionTime } = this.#deps;
     // The machine's clock may have been set back.
     const age = Math.max(saved.durationMs, environment.unixTime() - saved.start);
     this.#pastMs = age - connectionTime();
     this.isReplaying = true;
+
     this.#stopReplay = saved.replay(this.#sink, (end) => {
       this.isReplaying = false;
       this.#beginReloadGap(end);
@@ -107,12 +109,14 @@ export class Resumption {
     const { at } = frame;
     const { wire, messages } = this.#names.asSaved({ wire: frame.wire, messages: received });
     if (!this.#admits(messages)) return;
+
     const last = messages.at(-1);
     if (last?.ok === true) this.#lastTs = last.value.ts;
     this.#hasFrames = true;
     const { relayed, lastStamp, hasFailed, askedAt = START } = this.#reload ?? {};
     this.#reload = undefined;
     if (relayed !== undefined) this.onStatus(relayed);
+
     // A loading page reads its first frame late, and the inbox dates the next ones by that one.
     const readAt = this.#inOrder(at);
     const sentAt = hasFailed ? readAt : sendingTime(this.#lastTs, lastStamp, askedAt, readAt);
@@ -139,6 +143,7 @@ export class Resumption {
       // One dead host is no failure to connect, while the others are still being tried.
       if (status.type === "offline" && !this.isOpen && this.#deps.hasStandby()) return;
     }
+
     this.isOpen = status.type === "open";
     if (!this.isOpen && this.#hasFrames) this.#before ??= this.#sink.knownCluster?.();
     const moved = { ...movedStatus(status, (at) => this.#moved(at)), at: this.#inOrder(status.at) };
@@ -154,15 +159,19 @@ export class Resumption {
     const past = this.#names.pastAsSaved(received);
     const { lastStamp, askedAt = START, leftAt = Infinity } = this.#reload ?? {};
     const end = endOfPast(past, lastStamp, askedAt, this.#inOrder(at));
+
     // A slow reload would cut the incidents in two, so even a past without news is of use then.
     const evenIfQuiet = this.#lastAt - leftAt > SHORT_GAP_MS;
     this.#filler.fill(past, end, { lastTs: this.#lastTs, evenIfQuiet });
     const { frames, now } = past;
     const [first] = frames;
     if (this.#hasFrames || first === undefined) return;
+
     this.#pastMs = Math.max(0, this.#lastAt - (at - now + first.at));
-    for (const frame of frames)
+    for (const frame of frames) {
       this.#sink.onFrame({ at: this.#inOrder(instant(at - now + frame.at)), wire: frame.wire });
+    }
+
     this.onSwitch(at);
   }
 
@@ -171,6 +180,7 @@ export class Resumption {
     this.#lastTs = lastStamp?.ts;
     this.#before = this.#sink.knownCluster?.();
     this.#names = new SavedNames(this.#before);
+
     // An exporter that sends all the time is known only up to its last frame. Later ones may have
     // been waiting to be read when the page went.
     const { includesPeerReports, isDemo } = originTraits(this.#before?.origin);

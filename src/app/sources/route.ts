@@ -61,6 +61,7 @@ export function attemptRoute(
   const after = (milliseconds: number, fire: () => void): Close =>
     environment.delay.timeout(environment.timer.bind(environment), milliseconds, fire);
   const isThere = (wasAccepted: boolean): boolean => wasAccepted || isSecondTry === true;
+
   // The way that worked before fails only because the exporter is down.
   const isDown = (wasAccepted: boolean): boolean => route.acceptsQuery && !isThere(wasAccepted);
   const isBlindTry = attempt % BLIND_TRIES.every === BLIND_TRIES.first;
@@ -71,10 +72,12 @@ export function attemptRoute(
       const limit = isOpen ? after(PATIENCE_MS, () => socket.onClose(BROKEN)) : undefined;
       const own = socketHandlers(route, handlers, socket, limit);
       relay.asksPast = way === "query";
+
       const close =
         route.isThrough && passThrough
           ? passThrough.open(own, asksPast)
           : environment.openSocket(url, own, relay);
+
       return () => {
         limit?.();
         close();
@@ -105,6 +108,7 @@ export function attemptRoute(
     },
     onClose: (end, refusal) => handlers.onClose(refusal ? { ...refusal, wasAccepted: true } : end),
   };
+
   // The command drops a refused query by itself.
   const hasQuery = asksPast && !route.isThrough && (route.acceptsQuery || !isSecondTry);
   return new Attempt(hasQuery ? "query" : "plain", owner, route).close;

@@ -13,6 +13,7 @@ function open() {
   let reopened = 0;
   let inner: Sink | undefined;
   const sink = createFakeSink();
+
   const source = sourceWithPast(
     {
       open(to) {
@@ -25,10 +26,12 @@ function open() {
       reopened += 1;
     },
   ).open(sink);
+
   const send = (at: number, wire: string): void => {
     now = at;
     inner?.onFrame({ at: instant(at), wire });
   };
+
   const status = (at: number): void => inner?.onStatus({ type: "open", at: instant(at) });
   return { sink, source, send, status, reopenings: () => reopened };
 }
@@ -42,11 +45,13 @@ test("the history begins with the past, and the present follows it", () => {
   send(5, PAST);
   send(105, "new");
   expect(sink.statuses).toEqual([{ type: "open", at: 0 }]);
+
   expect(sink.frames).toEqual([
     { at: 0, wire: "0" },
     { at: 20_000, wire: "20000" },
     { at: 60_105, wire: "new" },
   ]);
+
   expect(source.now()).toBe(60_105);
   expect(source.startedAt?.()).toBe(START);
 });

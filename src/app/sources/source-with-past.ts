@@ -21,15 +21,18 @@ export function sourceWithPast(
     open(sink) {
       const openedAt = unixTime();
       let past: Past | undefined;
+
       /** How much earlier than the connection the history begins. */
       let before = 0;
       const moved = (at: Instant): Instant => instant(at + before);
+
       /** The latest instant passed to the sink. Later calls must not go back in time. */
       let last = 0;
       const inOrder = (at: number): Instant => {
         last = Math.max(last, at);
         return instant(last);
       };
+
       const opened = live.open({
         onFrame({ at, wire }) {
           const found = readPast(wire);
@@ -37,22 +40,29 @@ export function sourceWithPast(
             sink.onFrame({ at: inOrder(moved(at)), wire });
             return;
           }
+
           if (found.revises === "all" && past !== undefined) return reopen();
           // Skip the past after a reconnect: the page already has it.
           if (past !== undefined && found.continues !== true) return;
+
           // The very first lines may have been buffered since before the page opened.
-          if (past?.frames.length === 0)
+          if (past?.frames.length === 0) {
             past = { ...found, start: Math.min(past.start, found.start - last) };
+          }
+
           past ??= found;
           const start = found.start - past.start;
           before = Math.max(before, start + found.now - at);
+
           if (found.revises === "since") {
             if (start < 0) return reopen();
             last = start;
             sink.onCut(instant(start));
           }
-          for (const frame of found.frames)
+
+          for (const frame of found.frames) {
             sink.onFrame({ at: inOrder(start + frame.at), wire: frame.wire });
+          }
         },
         onRefusal: (at, ...refused) => sink.onRefusal(inOrder(moved(at)), ...refused),
         onStatus(status) {
@@ -63,6 +73,7 @@ export function sourceWithPast(
         },
         onCut: (at) => sink.onCut(moved(at)),
       });
+
       return {
         ...opened,
         close: () => opened.close(),
@@ -77,8 +88,9 @@ export function sourceWithPast(
 /** Returns the status with all its instants converted by `moved`. */
 export function movedStatus(status: SourceStatus, moved: (at: Instant) => Instant): SourceStatus {
   const at = moved(status.at);
-  if (status.type === "offline" && status.retryAt !== undefined)
+  if (status.type === "offline" && status.retryAt !== undefined) {
     return { ...status, at, retryAt: moved(status.retryAt) };
+  }
   if (status.type === "open" && status.relayed?.lastMessageAt !== undefined) {
     const lastMessageAt = moved(status.relayed.lastMessageAt);
     return { ...status, at, relayed: { ...status.relayed, lastMessageAt } };

@@ -42,6 +42,7 @@ function Exchange({ to }: { to: Point }) {
   const end = distance(LEADER, to) - NODE_RADIUS - 6;
   const middle = (start + end) / 2;
   const bend = (end - start) / 12;
+
   return (
     <g
       className="cluster-preview-arrows"
@@ -67,6 +68,7 @@ function ExampleNode(props: { at: Point; number: number; status: "leader" | "fol
   const x = side * (NODE_RADIUS + (status === "leader" ? 21 : 14));
   const y = isTop ? -51 : -2;
   const anchor = side === 0 ? "middle" : side > 0 ? "start" : "end";
+
   return (
     <g className={`cluster-preview-${status}`} transform={`translate(${at.x} ${at.y})`}>
       <circle className="disc" r={NODE_RADIUS} />

@@ -14,11 +14,13 @@ export function ConnectForm({ onConnected }: { onConnected: () => void }) {
   const [problem, setProblem] = useState<string | undefined>(undefined);
   const field = useId();
   const hint = useId();
+
   const connect = (to: string): void => {
     const refusal = actions.connect(to);
     setProblem(refusal);
     if (refusal === undefined) onConnected();
   };
+
   return (
     <div className="connect">
       <form
@@ -64,6 +66,7 @@ function RecentHosts({ onConnect }: { onConnect: (url: string) => void }) {
   const title = useId();
   const list = useRef<HTMLUListElement>(null);
   if (recent.length === 0) return null;
+
   return (
     <div className="recent">
       <p id={title} className="muted small">

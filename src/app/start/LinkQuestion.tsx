@@ -24,11 +24,13 @@ export function LinkQuestion({ url }: { url: string }) {
   const actions = useActions();
   const title = useId();
   const isRecording = url.startsWith("http");
+
   // Shorten each address separately, so that a long one can't hide the next.
   const addresses = isRecording ? [url] : splitAddresses(withoutToken(url));
   const shown = addresses.map((address) => displayText(address, URL_LENGTH)).join(", ");
   const { action, warning, accept } = isRecording ? link.recording : link.exporter;
   const decline = useRef<HTMLButtonElement>(null);
+
   // Focus “Not now”, so that pressing Enter by mistake connects to nothing.
   useEffect(() => decline.current?.focus(), []);
   return (

@@ -18,6 +18,7 @@ export function SourceForm({ onOpened }: { onOpened: () => void }) {
   // While something opens, the buttons ignore clicks but are not `disabled`. A disabled button
   // would lose the focus, which it has to pass on to the opened source.
   const [isOpening, setOpening] = useState(false);
+
   const open = async (action: () => Promise<void>): Promise<void> => {
     if (isOpening) return;
     setOpening(true);
@@ -25,15 +26,18 @@ export function SourceForm({ onOpened }: { onOpened: () => void }) {
     setOpening(false);
     onOpened();
   };
+
   const openFirstLesson = (): void => {
     if (isOpening) return;
     actions.setLesson({ id: "election", step: "" });
     onOpened();
   };
+
   const listLessons = (): void => {
     actions.setListingLessons(true);
     onOpened();
   };
+
   const busy = { className: "button", "aria-busy": isOpening, "aria-disabled": isOpening };
   return (
     <div className="sources">
@@ -94,12 +98,14 @@ function SourceBox(props: {
 export function RecordingPicker({ onOpened }: { onOpened: () => void }) {
   const input = useRef<HTMLInputElement>(null);
   const actions = useActions();
+
   const open = async (files: readonly OpenedFile[]): Promise<void> => {
     const [first] = files;
     if (first === undefined) return;
     await actions.openRecording(openFileText.titleOf(first.name, files.length), files);
     onOpened();
   };
+
   return (
     <>
       <Button className="button" onClick={() => input.current?.click()}>

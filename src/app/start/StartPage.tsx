@@ -24,6 +24,7 @@ export function StartPage({ onHelp }: { onHelp: () => void }) {
   const urlToConfirm = useAppStore((state) => state.urlToConfirm);
   const start = useRef<HTMLDivElement>(null);
   usePassFocusOn(start);
+
   return (
     <div ref={start} className="start">
       <header className="start-head line">
@@ -70,6 +71,7 @@ function ThemeButton() {
   const theme = useAppStore((state) => state.theme);
   const actions = useActions();
   const next = NEXT[theme];
+
   return (
     <IconButton
       icon={theme}

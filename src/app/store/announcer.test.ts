@@ -22,9 +22,11 @@ describe("the announcer", () => {
             said.push(now);
             newest = null;
           }
+
           // Nothing that waits is forgotten.
           expect(nextMs === Infinity).toBe(newest === null);
         }
+
         for (const [i, at] of said.entries()) {
           if (i > 0) expect(at - (said[i - 1] ?? 0)).toBeGreaterThanOrEqual(2_000);
         }

@@ -14,6 +14,7 @@ export function createAnnouncer(): Announcer {
   let waiting: string | undefined;
   let added: readonly string[] = [];
   let saidAt = -Infinity;
+
   return {
     say(sentence) {
       waiting = sentence;

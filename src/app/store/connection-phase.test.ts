@@ -8,6 +8,7 @@ it("greys the picture from a loss until a new connection sends something readabl
     environment.pass(ms);
     return isPictureStale(state(), state().session!.liveTime());
   };
+
   expect(isGreyAfter(0)).toBe(false);
   environment.socket.close();
   expect(isGreyAfter(1_000)).toBe(true);

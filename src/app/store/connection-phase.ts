@@ -52,13 +52,16 @@ export function isStaleAt(facts: ConnectionFacts, now: Instant): boolean {
   const { session, status, cluster, usualPause, lastMessageAt = now } = facts;
   // A simulation is never stale, even while its clock is paused.
   if (session === undefined || session.name.type === "simulation") return false;
+
   if (session.name.type === "recording") {
     // A recording is greyed out only where the recorded connection was lost or silent.
     if (status?.type === "ended" || status?.type === "offline") return status.type === "offline";
     return cluster !== undefined && isPauseAGap(since(lastMessageAt, now), usualPause, cluster);
   }
+
   if (status?.type !== "open") return true;
   const { type, freshness } = openPhaseOf(facts, status.at, now);
+
   // Until the first message, the picture is that of an earlier connection.
   if (type === "waiting" || type === "never-understood") return true;
   // A quiet connection is not greyed: a pfsd cluster that has lost its leader sends nothing for
@@ -70,8 +73,9 @@ export function isStaleAt(facts: ConnectionFacts, now: Instant): boolean {
 export function openPhaseOf(facts: ConnectionFacts, statusAt: Instant, now: Instant): OpenPhase {
   const { lastMessageAt, usualPause, session, counts } = facts;
   const openedAt = facts.openedAt ?? statusAt;
-  if (lastMessageAt !== undefined && !isOnlyGreeted(facts, openedAt))
+  if (lastMessageAt !== undefined && !isOnlyGreeted(facts, openedAt)) {
     return receivingPhase(facts, lastMessageAt, now);
+  }
   const from = lastMessageAt ?? openedAt;
   const freshness = freshnessOf(session?.waited?.(from, now) ?? since(from, now), usualPause);
   const isRefused = lastMessageAt === undefined && (counts.refusals[0]?.at ?? -Infinity) >= from;
@@ -86,6 +90,7 @@ function receivingPhase(
 ): OpenPhase {
   const age = since(from, now);
   const stillSends = freshnessOf(since(lastFrameAt ?? from, now), usualPause) === "live";
+
   // An exporter that sends what we can't read is not idle.
   const freshness =
     stillSends && mayBeIdle(usualPause, cluster)
@@ -94,10 +99,12 @@ function receivingPhase(
   if (freshness === "live") return { type: "receiving", freshness, from };
   if (cluster !== undefined && isFromLogs(cluster)) return { type: "logs", freshness, from };
   if (stillSends) return { type: "unread", freshness, from };
+
   const waited = session?.waited?.(from, now) ?? age;
   // The page is behind if its own stalls explain most of the silence, and the rest is a usual
   // pause.
   const isBehind = waited < age / 2 && freshnessOf(waited, usualPause) === "live";
+
   return { type: isBehind ? "behind" : "receiving", freshness, from };
 }
 

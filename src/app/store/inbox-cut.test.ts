@@ -9,6 +9,7 @@ function opened() {
   const eventLog = createEventLog();
   const store = createAppStore();
   const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
+
   return {
     eventLog,
     store,

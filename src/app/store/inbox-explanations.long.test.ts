@@ -10,11 +10,13 @@ it("a later explanation replaces the one with its id, and the oldest are dropped
     store: createAppStore(),
     onArrival: () => undefined,
   });
+
   const say = (at: number, ...explanations: readonly object[]): void =>
     inbox.onFrame({
       at: instant(at),
       wire: JSON.stringify({ type: "state", data: {}, ts: 1_000 + at, explanations }),
     });
+
   const about = { type: "election", at: 1_003 };
   say(
     5,
@@ -23,12 +25,16 @@ it("a later explanation replaces the one with its id, and the oldest are dropped
     { ...about, id: "c" },
     about,
   );
+
   say(9, { ...about, id: "a", reason: "second", until: 1_004 }, { id: "c" });
   expect(inbox.explanations.list).toMatchObject([
     { id: "b", at: 3 },
     { id: "a", reason: "second", at: 3, until: 4 },
   ]);
-  for (let id = 0; id < 60; id += 1)
+
+  for (let id = 0; id < 60; id += 1) {
     say(10, { ...about, id: `${id}`, reason: "x".repeat(500_000) });
+  }
+
   expect(inbox.explanations.size).toBeLessThan(50);
 });

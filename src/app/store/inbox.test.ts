@@ -14,6 +14,7 @@ function opened(capacity?: number) {
   const eventLog = createEventLog(capacity);
   const store = createAppStore();
   let arrivals = 0;
+
   const inbox = new Inbox({
     eventLog,
     store,
@@ -22,14 +23,17 @@ function opened(capacity?: number) {
     },
     isLive: true,
   });
+
   let updates = 0;
   store.subscribe(() => {
     updates += 1;
   });
+
   const status = (type: "open" | "connecting" | "ended", at: number): void => {
     const attempt = { type: "connecting", at: instant(at), attempt: 1 } as const;
     inbox.onStatus(type === "connecting" ? attempt : { type, at: instant(at) });
   };
+
   return {
     eventLog,
     inbox,
@@ -91,6 +95,7 @@ describe("publishing", () => {
     publish(1);
     const { version, tableCluster } = appState();
     updates();
+
     for (let at = 16; at < 190; at += 16) {
       say(at, update("a", at % 32 === 0 ? "follower" : "candidate"));
       publish(at);
@@ -100,6 +105,7 @@ describe("publishing", () => {
       expect([updates(), appState().version]).toEqual([1, version]);
       expect(appState().tableCluster).toBe(tableCluster);
     }
+
     publish(201);
     expect(appState().version).toBeGreaterThan(version);
     expect(appState().tableCluster).toBe(appState().cluster);
@@ -113,6 +119,7 @@ describe("publishing", () => {
     say(10, BEAT);
     publish(20);
     updates();
+
     // The version is still owed, and not due: asking again is not news.
     for (let now = 30; now < 1_000; now += 16) expect(publish(now)).toBeLessThanOrEqual(1_000);
     expect(updates()).toBe(0);
@@ -131,6 +138,7 @@ describe("publishing", () => {
       rounds += 1;
       if (rounds > 1_000) throw new Error("it never rests");
     }
+
     expect([appState().counts.rate, appState().version]).toEqual([0, 102]);
     // Once a second, for as long as it takes.
     expect(rounds).toBeLessThanOrEqual(Math.ceil((now - 1_000) / 1_000) + 1);
@@ -245,6 +253,7 @@ describe("what arrives", () => {
       if (n % 1_000 === 0) say(n / 20, update("a", n % 2_000 === 0 ? "leader" : "candidate"));
       if (n % 333 === 0) publish(n / 20);
     }
+
     publish(6_000);
     expect(eventLog.next - eventLog.first).toBeGreaterThan(3_000);
     expect(inbox.journal.byteSize).toBeLessThan(eventLog.spareBytes);
@@ -268,24 +277,29 @@ describe("a connection", () => {
     status("open", 2_000);
     publish(2_000);
     const nodes = [...appState().cluster.nodes.values()];
+
     expect(nodes.map(({ uuid, isStale }) => [uuid, isStale])).toEqual([
       ["a", true],
       ["b", true],
       ["c", true],
     ]);
+
     expect(appState()).toMatchObject({
       lastMessageAt: undefined,
       openedAt: 2_000,
       lastFrameAt: 20,
     });
+
     say(2_100, state("c", "a", "d"));
     publish(2_300);
     const after = [...appState().cluster.nodes.values()];
+
     expect(after.map(({ uuid, isStale, order }) => [uuid, isStale, order])).toEqual([
       ["a", false, 0],
       ["c", false, 2],
       ["d", false, 3],
     ]);
+
     expect(appState().counts.connections).toBe(2);
   });
 
@@ -309,15 +323,18 @@ it("has the same cluster as a plain fold, for any bursts and connections", { tag
     { weight: 3, arbitrary: fc.constant("published" as const) },
     { weight: 1, arbitrary: fc.constant("nonsense" as const) },
   );
+
   fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const { say, wire, status, lost, state: appState, publish } = opened();
       status("open", 0);
       let plain = EMPTY_CLUSTER;
       for (const [at, what] of steps.entries()) {
-        if (what === "published") publish(at);
-        else if (what === "nonsense") wire(at, '[{"type":"state","data":{"nodes":3}},1]');
-        else if (what === "reconnected") {
+        if (what === "published") {
+          publish(at);
+        } else if (what === "nonsense") {
+          wire(at, '[{"type":"state","data":{"nodes":3}},1]');
+        } else if (what === "reconnected") {
           lost(at);
           status("open", at);
           plain = markStale(plain);
@@ -326,6 +343,7 @@ it("has the same cluster as a plain fold, for any bursts and connections", { tag
           plain = reduce(plain, what, instant(at));
         }
       }
+
       publish(1_000);
       expect(appState().cluster).toEqual(plain);
     }),

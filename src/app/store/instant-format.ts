@@ -35,21 +35,25 @@ function createFormat({ session, timeFormat }: FormatChoice): FormatInstant {
     const start = session?.name.type === "live" && isAsWritten() && session.problems?.clockStart;
     return start ? Math.round(start + at) : session?.unixTimeAt?.(at);
   };
+
   // Times without a zone are shown as they were written. A source says so in its first message.
   const isAsWritten = (): boolean => session?.journal.observer.cluster.origin?.zoneAssumed === true;
   const isUtc = (): boolean => timeFormat === "utc" || isAsWritten();
+
   const write = (at: Instant, decimals: 0 | 1 | 3 = 0): string => {
     const unixTime = unixTimeOf(at);
     return unixTime === undefined
       ? formatElapsed(at, decimals)
       : formatTimeOfDay(unixTime, isUtc(), decimals);
   };
+
   const dayShiftAt = (at: Instant): number | undefined => {
     const unixTime = unixTimeOf(at);
     if (unixTime === undefined) return undefined;
     const zoneMs = isUtc() ? 0 : new Date(unixTime).getTimezoneOffset() * 60_000;
     return unixTime - at - zoneMs;
   };
+
   return Object.defineProperties(write, {
     // This is a getter, because a recording's time is known only once its header has been read.
     zone: {

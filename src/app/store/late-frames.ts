@@ -30,6 +30,7 @@ export class LateFrames {
     const { at } = arrived;
     const clock = this.#clock;
     const { observer, findings } = this.#intake;
+
     // Local views are merged in the order in which their sockets are read, which no `ts` can undo.
     const hasMergedViews = observer.known.origin?.witnesses !== undefined;
     const gapSince = this.#gapBefore(at);
@@ -40,10 +41,12 @@ export class LateFrames {
       this.#intake.noteStall(gapSince, frame.at);
       this.#wokeAt = frame.at;
     }
+
     if (at - this.#reviewedAt < REVIEW_MS) return frame;
     this.#reviewedAt = at;
     this.#prolongCatchingUp(frame.at);
     findings.setBehind(goesByArrival && this.#isBehind(at - frame.at), frame.at);
+
     return frame;
   }
 
@@ -64,7 +67,10 @@ export class LateFrames {
   #prolongCatchingUp(at: Instant): void {
     if (this.#wokeAt === undefined) return;
     const waited = this.#clock.waited(this.#wokeAt, at);
-    if (waited < CATCH_UP_MS) this.#intake.observer.resumedAt = instant(at - waited);
-    else this.#wokeAt = undefined;
+    if (waited < CATCH_UP_MS) {
+      this.#intake.observer.resumedAt = instant(at - waited);
+    } else {
+      this.#wokeAt = undefined;
+    }
   }
 }

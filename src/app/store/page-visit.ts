@@ -56,16 +56,20 @@ function decideUnframedVisit(visit: PageVisit): VisitDecision {
   if (requestedExporter === undefined || requestedExporter.trim() === "") {
     return served.length > 0 ? { type: "connect", url: joinAddresses(served) } : { type: "wait" };
   }
+
   const parsed = parseExporters(requestedExporter);
   if (!parsed.ok) return { type: "wait", errorMessage: parsed.error };
+
   const approved = new Set([...served, ...exportersIn(visit.approvedUrl)]);
   const earlier = new Set(recent.flatMap(splitAddresses));
+
   // Even an address that seems typed may be a link from a chat, which a browser can't tell from
   // typing. So it connects unasked only to the viewer's own machine and to earlier exporters.
   const isTyped = !isFromElsewhere(visit) && !isFromNowhere(visit);
   const isAllowed = (url: string): boolean =>
     approved.has(url) || (isTyped && (isLoopbackUrl(url) || earlier.has(url)));
   const url = parsed.value;
+
   return { type: splitAddresses(url).every(isAllowed) ? "connect" : "ask", url };
 }
 

@@ -65,6 +65,7 @@ export class Publisher {
     const isDue = wall - this.#publishedAt >= everyMs;
     const announcement = this.announcer.due(wall);
     if (announcement.text !== undefined) this.#store.getState().announce(announcement.text);
+
     if (hasChanged || (this.#isDirty && isDue)) {
       this.#store.getState().publishObservation(this.#snapshot(now, isDue));
       if (isDue) {
@@ -78,6 +79,7 @@ export class Publisher {
       const { messageCounts, cluster } = this.#intake.observer;
       this.#store.getState().publishCounts(messageCounts.snapshot(now, cluster.nodes.values()));
     }
+
     const left = everyMs - (wall - this.#publishedAt);
     const isWaiting = this.#isDirty || (!isPaused && this.#isCounting());
     return Math.min(isWaiting ? left : Infinity, announcement.nextMs);
@@ -98,6 +100,7 @@ export class Publisher {
   #snapshot(now: Instant, isDue: boolean): Observation & Partial<Tables> {
     const { cluster, messageCounts, status, lastFrameAt, openedAt, lastMessageAt, pace } =
       this.#intake.observer;
+
     return {
       ...(isDue && {
         counts: messageCounts.snapshot(now, cluster.nodes.values()),

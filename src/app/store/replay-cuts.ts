@@ -54,11 +54,13 @@ function isCrossed(groups: readonly (readonly string[])[], step: ReplayStep): bo
   // Many sources report a request whether or not it arrives.
   const reportsLosses = step.cluster.origin?.cuts !== undefined;
   const hasEffect = step.write !== undefined && step.write.phase !== "sent";
+
   // The reply that deposes a leader is told without an arrow.
   const deposals = step.changes.flatMap(({ node: target }) => {
     const by = step.cluster.nodes.get(target)?.deposedBy;
     return by?.at === step.at ? { source: by.uuid, target, isLost: false, isReply: true } : [];
   });
+
   return [...step.messages, ...deposals].some(({ source, target, isLost, isReply }) => {
     const ends = [groupOf(source), groupOf(target)];
     const hasArrived = !isLost && (isReply || reportsLosses || hasEffect);
@@ -87,11 +89,13 @@ const cutsOfStep = memoizeWeak(
       ? inferred
       : (toldSplitAt(session, step.cluster, at) ?? seenSplitAt(session, step.cluster, at));
     const sides = split?.sides.map(({ members }) => members) ?? [];
+
     const links = (session.findings?.detectors.reportedCuts.findings ?? [])
       .filter(lastsAt(at))
       .flatMap((finding) => finding.links ?? [])
       .filter(({ from, to }) => !isCrossed([[from], [to]], step))
       .map(({ from, to }): NodePair => [from, to]);
+
     return { split: isCrossed(sides, step) ? undefined : split, links };
   },
 );

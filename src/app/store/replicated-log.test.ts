@@ -124,10 +124,12 @@ it("ties overlapping requests to their entries only by ids", () => {
   send(0, state(log(1), log(1), log(1)), request("n1"), request("n2", { entryId: "x" }));
   send(1, ...call("a", { entryCount: 1 }));
   send(2, ...call("b", { entryCount: 2, lastEntries: [{ index: 3, kind: "key", id: "x" }] }));
+
   expect(history.write({ index: 2, term: 1 })).toMatchObject({
     request: undefined,
     appended: { at: 1 },
   });
+
   expect(history.write({ index: 3, term: 1 })).toMatchObject({
     request: { member: "n2" },
     kind: "key",
@@ -161,11 +163,13 @@ it("shows bars from five busy seconds on, until thirty were calm", () => {
   const typeAt = (at: number): string => history.viewAt(instant(at)).type;
   expect([4_900, 6_000, 49_000, 51_000].map(typeAt)).toEqual(["cells", "bars", "bars", "cells"]);
   const view = history.viewAt(instant(15_000));
+
   const bars = [
     { behind: 0 },
     { behind: 600, isCatchingUp: true },
     { behind: 150, isCatchingUp: false, stalledSince: 900 },
   ];
+
   expect(view).toMatchObject({ entriesPerSecond: 10, span: 1_000, bars });
   expect(history.viewAt(instant(15_900))).toBe(view);
 });
@@ -188,12 +192,14 @@ it("keeps runs sorted and few, whatever numbers an exporter sends", { tags: "lon
   for (const kind of ["pfsd", "other"]) {
     const { send, history } = watchLog();
     send(0, { type: "state", nodes: [], origin: { kind } });
+
     for (let n = 0; n < 200; n += 1) {
       const facts = (): RaftFacts => ({
         ...log(any(), any(), any()),
         term: any(),
         logTerms: `${any()}:${any()} ${any()}:${any()}`,
       });
+
       const fields = {
         term: any(),
         prevLogIndex: any(),
@@ -201,11 +207,13 @@ it("keeps runs sorted and few, whatever numbers an exporter sends", { tags: "lon
         leaderCommit: any(),
         entryCount: any(),
       };
+
       send(
         n * 500,
         state(facts(), facts()),
         ...call("a", { ...fields, lastEntries: [null, { term: any() }] }),
       );
+
       const { members, committed } = history.logsAt(instant(n * 500));
       for (const runs of [committed, ...Array.from(members.values(), (each) => each.runs)]) {
         expect(
@@ -219,8 +227,9 @@ it("keeps runs sorted and few, whatever numbers an exporter sends", { tags: "lon
 
 it("stops calling a member catching up when it has gained nothing for ten seconds", () => {
   const { send, history } = watchLog();
-  for (let n = 0; n <= 20; n += 1)
+  for (let n = 0; n <= 20; n += 1) {
     send(n * 1_000, state({ commitIndex: 900 + n }, { commitIndex: 200 * Math.min(n, 4) }));
+  }
   expect(history.viewAt(instant(5_000))).toHaveProperty("bars.1.isCatchingUp", true);
   expect(history.viewAt(instant(20_000))).toHaveProperty("bars.1.isCatchingUp", false);
 });

@@ -26,14 +26,17 @@ export function reportsInView({
 }: Pick<AppState, "session" | "slowMotion" | "cluster">): Cluster {
   const step = slowMotion?.replay.steps[slowMotion.step];
   if (session === undefined || slowMotion === undefined || step === undefined) return cluster;
+
   const { replay } = slowMotion;
   const isCommitted = replay.type === "write" && replay.outcome === "committed";
   const known = byStep.get(step);
   if (known !== undefined) return known;
+
   const reported = reportsAt(session, step, isCommitted ? replay.steps[0]?.at : undefined);
   const outcome = outcomeAfter(replay.steps.slice(0, slowMotion.step + 1));
   const reports = step.write ? withOutcome(reported, step.write.entry, outcome) : reported;
   byStep.set(step, reports);
+
   return reports;
 }
 
@@ -53,9 +56,12 @@ function withOutcome(cluster: Cluster, entry: EntryId, outcome: ClientRequest["o
       ? { ...seen, request: { ...request, outcome } }
       : seen;
   };
+
   const nodes = new Map<string, ClusterNode>();
-  for (const [uuid, node] of cluster.nodes)
+  for (const [uuid, node] of cluster.nodes) {
     nodes.set(uuid, { ...node, requests: node.requests?.map(settled) });
+  }
+
   return { ...cluster, nodes };
 }
 
@@ -71,9 +77,11 @@ function reportsAt(
 ): Cluster {
   const members = [...journal.observer.cluster.nodes.values()];
   if (!members.some(({ raft, requests }) => raft?.stored ?? requests)) return EMPTY_CLUSTER;
+
   const past = pastOf(journal);
   if ((writtenAt ?? at) < past.from) return EMPTY_CLUSTER;
   if (write === undefined || writtenAt === undefined) return past.at(write?.until ?? at).cluster;
+
   // The steps put the reports into Raft's order, so they decide who has applied the write.
   const before = past.at(instant(writtenAt - 1)).cluster;
   const then = past.at(write.until).cluster;
@@ -93,6 +101,7 @@ function reportsAt(
       nodes.set(uuid, isSameState ? later : node);
     }
   }
+
   return { ...then, nodes };
 }
 

@@ -21,6 +21,7 @@ export function requestNotes({ at, before, after }: ClusterChange): readonly Req
   if (after?.requests === undefined || after.requests === before?.requests) return NONE;
   // What changed before the stream began, or in a gap, has no time.
   const changed = after.requests.filter(({ changedAt }) => changedAt === at);
+
   return changed
     .flatMap(({ request }) => {
       const known = before?.requests?.find((each) => each.request.id === request.id);
@@ -36,18 +37,23 @@ function stepsBetween(known: ClientRequest | undefined, request: ClientRequest):
   const { answer, outcome: _, ...call } = request;
   const asked = askedText(request);
   const steps: Step[] = [];
+
   // A script's writes would push all else out of view, so only their failures are noted.
-  if (known === undefined && !request.background)
+  if (known === undefined && !request.background) {
     steps.push({ request: call, text: `client: ${asked}`, tone: "plain" });
+  }
+
   if (answer && answer !== known?.answer && !(request.background && answer === "ok")) {
     const { text, tone } = toldText(request);
     steps.push({ request: { ...call, answer }, text: `client: ${asked} → ${text}`, tone });
   }
+
   const fate = untoldFate(request);
   if (fate !== undefined && fate !== (known && untoldFate(known))) {
     const { text, tone } = happenedText(request);
     steps.push({ request, text: `${asked} was ${text}`, tone });
   }
+
   return steps;
 }
 

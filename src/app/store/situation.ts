@@ -28,10 +28,12 @@ import { splitInView } from "./split-in-view.ts";
 export function situationInView(state: AppState, now: Instant): Situation {
   const { session, usualPause } = state;
   const lasting = lastingProblems(state, now);
+
   const status = session?.logs?.overview?.statusAt(
     { cluster: state.cluster, problems: lasting, formatInstant: instantFormat(state) },
     now,
   );
+
   const { origin } = state.cluster;
   const cluster =
     status && origin ? { ...state.cluster, origin: { ...origin, status } } : state.cluster;
@@ -42,6 +44,7 @@ export function situationInView(state: AppState, now: Instant): Situation {
     const known = isPictureStale(state, now) ? lastKnownCluster(cluster) : cluster;
     return situationOf(known, { at, grace, lasting, readClock });
   }
+
   const doubt = lastingDoubt(session, problemsTime(state, now));
   const split = splitInView({ ...state, slowMotion: undefined });
   return situationOf(cluster, { at: now, grace, lasting, doubt, split, readClock });

@@ -68,6 +68,7 @@ test.each([6_000, 3_600_000])(
       const message = { type: "state", nodes: [], ts: NOW + sent } as const;
       lateMs = now - clock.date({ at: instant(now), wire: "" }, [ok(message)]).at;
     }
+
     expect(lateMs).toBe(0);
   },
 );

@@ -100,12 +100,14 @@ export class SourceClock {
     if (arrival - this.#lastArrival > NOW_MS) this.#resumedOffset = offset;
     this.#lastArrival = arrival;
     this.#isReal ||= isRecent;
+
     // A first frame that has waited for a saved past to be replayed is on time, though not recent.
     const isAsBefore = Math.abs(offset - this.#formerOffset) < NOW_MS;
     if (this.#steady === undefined && (isRecent || isAsBefore)) this.#offset = offset;
-    if (Math.abs(offset - (this.#steady?.offset ?? Infinity)) > STEADY.withinMs)
+
+    if (Math.abs(offset - (this.#steady?.offset ?? Infinity)) > STEADY.withinMs) {
       this.#steady = { offset, since: arrival };
-    else if (arrival - (this.#steady?.since ?? arrival) >= STEADY.forMs) {
+    } else if (arrival - (this.#steady?.since ?? arrival) >= STEADY.forMs) {
       // The offset has been steady for a while, so adopt it, unless the frames are just steadily
       // late. That happens when the page is short of processor time.
       const isLate = offset - (this.#offset ?? offset) >= LATE_MS;
@@ -116,9 +118,11 @@ export class SourceClock {
         this.#isReal && !isRecent && Math.abs(offset - this.#resumedOffset) > NOW_MS;
       if (!isLate || (!isBacklog && this.lostWithin(STEADY.forMs) === 0)) this.#offset = offset;
     }
+
     if (this.#offset === undefined) return arrival;
     this.#offset = Math.min(this.#offset, offset);
     const at = ts + this.#offset;
+
     // Stop trusting the source's clock if it was set back, or a recording has begun again.
     if (at < this.#last - NOW_MS) this.#offset = undefined;
     return this.#offset === undefined || arrival - at < LATE_MS

@@ -11,6 +11,7 @@ function splitPage() {
     const node = { uuid, state, addr: `10.0.0.${uuid}:${port}` };
     advance(live.liveTime(), encode({ type: "nodechange", action: "update", node }));
   };
+
   const advice = (): string => {
     const split = allProblems({ session: live }).find(({ sides, until }) => sides && !until);
     return `${split?.next.check.split(".")[0]}: ${split?.next.command}`;
@@ -21,6 +22,7 @@ function splitPage() {
   report("4", "follower");
   report("5", "leader");
   repeat(10, "heartbeat", "12 21 13! 14! 15! 51! 52! 53 54 35 45");
+
   return { report, advice };
 }
 

@@ -40,6 +40,7 @@ export function splitInView(state: AppState): Split | undefined {
   const { session, cluster, slowMotion } = state;
   if (session === undefined || !canSplit(cluster)) return undefined;
   if (slowMotion !== undefined) return cutsInSlowMotion(slowMotion, session)?.split;
+
   const { eventLog } = session;
   // If the source has gone quiet, judge at its last event: silence says nothing about a split.
   const at = state.greyed || state.isLastKnown ? eventLog.lastAt : session.playheadTime();
@@ -55,10 +56,12 @@ export function splitInView(state: AppState): Split | undefined {
     const isRecent = session.isPaused?.() !== true && at > last.at && at < last.at + READ_MS;
     if (isRecent || (at === last.at && eventLog.next === last.next)) return last.split;
   }
+
   const found = splitAmong(problems ?? [], cluster) ?? splitAt(eventLog, cluster, at);
   const split = keptIfSame(last?.split, found);
   const drawn = split ?? keptIfSame(last?.drawn, freshCutAt(eventLog, cluster, at));
   cache.last = { split, drawn, cluster, problems, at, next: eventLog.next };
+
   return split;
 }
 

@@ -22,6 +22,7 @@ export function FittedSentence(props: { sentence: SummarySentence; line: Explain
   const paragraph = useRef<HTMLParagraphElement>(null);
   const { room, height } = useLayoutOf(paragraph);
   const whole = wordsOf(sentence);
+
   // Only other words or another room bring details back, so that a clock can't make them flicker.
   const occasion = `${room} ${whole.replaceAll(TICKING, "")}`;
   const [tried, setTried] = useState({ occasion, step: 0 });
@@ -38,8 +39,9 @@ export function FittedSentence(props: { sentence: SummarySentence; line: Explain
   useLayoutEffect(() => {
     if (measured.current === layout) return;
     measured.current = layout;
-    if (!isShortest && paragraph.current && overflows(paragraph.current))
+    if (!isShortest && paragraph.current && overflows(paragraph.current)) {
       setTried({ occasion, step: step + 1 });
+    }
   }, [occasion, step, isShortest, layout]);
 
   const forCard = step === 0 ? undefined : whole;
@@ -63,19 +65,23 @@ export function FittedSentence(props: { sentence: SummarySentence; line: Explain
 function useLayoutOf(paragraph: RefObject<HTMLElement | null>) {
   const [room, setRoom] = useState("");
   const [height, setHeight] = useState(0);
+
   useEffect(() => {
     const text = paragraph.current;
     const cell = text?.parentElement;
     const row = cell?.parentElement;
     if (!text || !cell || !row) return undefined;
+
     const observer = new ResizeObserver(() => {
       const buttons = row.querySelectorAll(".button").length;
       setRoom([row.clientWidth, cell.clientWidth, innerHeight, buttons].join());
       setHeight(text.scrollHeight);
     });
     for (const element of [text, cell, row]) observer.observe(element);
+
     return () => observer.disconnect();
   }, [paragraph]);
+
   return { room, height };
 }
 

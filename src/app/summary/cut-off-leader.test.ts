@@ -20,6 +20,7 @@ function afterCut() {
   const connection = connectionOf(state, now);
   const line = statusLineOf(state, now, connection);
   const cards = incidentCards(requireValue(state.session, "a session"), String);
+
   return { line, cards, sentence: summarize(state, now, line, connection) };
 }
 

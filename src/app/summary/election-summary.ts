@@ -35,24 +35,31 @@ export function describeElection(state: AppState, now: Instant): ElectionSentenc
   const { session, cluster } = state;
   const election = lastElection(state, now);
   if (session === undefined || election === undefined) return undefined;
+
   const { winner, at, wasElected, stillClaimed, lost } = election;
   const nameOf = memberNames(session, cluster);
   const when = describeWhen(state, election, now);
   const lead = (wasElected ? text.elected : text.seenLeading)(nameOf(winner));
   const told = { lead, at, election };
   if (election.isHeardLate) return { ...told, rest: `${when} ${text.orEarlier}.` };
-  if (stillClaimed !== undefined)
+
+  if (stillClaimed !== undefined) {
     return { ...told, rest: `${when}, ${text.stillClaimed(nameOf(stillClaimed))}.` };
+  }
+
   if (lost === undefined) return { ...told, rest: `${when}.` };
   const who = lost.uuid === winner ? "it" : nameOf(lost.uuid);
   const how = lost.transferredTo === winner ? text.handedOver : LOSS_TEXTS[lost.how];
   const old = cluster.nodes.get(lost.uuid);
   const isBack = old !== undefined && !old.isInactive && old.role !== "unknown";
   const wentDown = lost.how === "went inactive" && lost.transferredTo !== winner;
-  if (wentDown && lost.uuid === winner)
+  if (wentDown && lost.uuid === winner) {
     return { ...told, rest: `${when}, after it ${text.cameBack}.` };
+  }
+
   const returned = wentDown && isBack ? lost.uuid : undefined;
   const rest = `${when}, after ${who} ${how}.${returned ? ` ${text.isBack(who)}` : ""}`;
+
   // Set `lost` only if the old leader's state is unchanged since the election. Otherwise the
   // summary must describe that node separately.
   const isUnchanged = (old?.absence?.since ?? old?.changedAt ?? 0) <= at;
@@ -102,8 +109,9 @@ export function describeCandidate(
   { session, cluster }: AppState,
   { candidates: [candidate, rival], claimants, at }: Situation,
 ): SummarySentence | undefined {
-  if (!session || candidate?.role !== "candidate" || rival || claimants.length > 0)
+  if (!session || candidate?.role !== "candidate" || rival || claimants.length > 0) {
     return undefined;
+  }
   const nameOf = memberNames(session, cluster);
   const rest = quoteCandidate(session.fullEventLog, candidate.uuid, at, nameOf);
   return rest === "" ? undefined : { lead: text.candidate(nameOf(candidate.uuid)), rest };

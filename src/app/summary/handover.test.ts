@@ -11,18 +11,23 @@ function handover(stateOfA: string, gapMs: number) {
   const { advance, store, live } = fakePage();
   const update = (at: number, uuid: string, state: string): void =>
     advance(at, encode({ type: "nodechange", action: "update", node: { uuid, state } }));
+
   const nodes = [
     { uuid: "a", state: stateOfA },
     { uuid: "b", state: "follower" },
     { uuid: "c", state: "leader" },
   ];
+
   advance(0, encode({ type: "state", nodes }));
-  for (let at = 100; at < 3_000; at += 100)
+  for (let at = 100; at < 3_000; at += 100) {
     advance(at, encode({ type: "event", source: "c", target: "a", details: "heartbeat" }));
+  }
+
   update(3_000, "b", "leader");
   update(3_000 + gapMs, "c", "follower");
   advance(6_000);
   const { winner, stillClaimed } = lastElection(store.getState(), instant(6_000)) ?? {};
+
   return {
     winner,
     stillClaimed,

@@ -33,20 +33,26 @@ export function holdSentence(
 ): ShownSentence {
   const verdict = JSON.stringify([line.state, line.occasion, line.isUnconfirmed]);
   const fresh = { sentence: next, since: now, members: membersOf(state), verdict };
+
   // A viewer who pauses or seeks wants the sentence of that instant.
   const isRunning = state.time?.playing ?? true;
   if (!isRunning || shown?.members !== fresh.members || now < shown.since) return fresh;
+
   const { sentence, since } = shown;
   const subject = subjectOf(sentence);
   if (subject === subjectOf(next)) return { ...fresh, since };
+
   // The reason for an earlier round says more than none.
   const isReasonKept = next.lacksReason && !sentence.lacksReason && sentence.lead === next.lead;
-  if (subject === undefined || now - since >= (isReasonKept ? FRESH_MS : readingMs(sentence)))
+  if (subject === undefined || now - since >= (isReasonKept ? FRESH_MS : readingMs(sentence))) {
     return fresh;
+  }
+
   if (sentence.votes) return next.votes && isVoteAsTold(sentence.votes, state) ? shown : fresh;
   if (shown.verdict !== verdict || next.isAboutEntry) return fresh;
   if (sentence.isAboutEntry) return shown;
   if (sentence.election === "first") return next.election === "first" ? fresh : shown;
+
   return next.votes ? shown : fresh;
 }
 

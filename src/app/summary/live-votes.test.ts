@@ -11,12 +11,14 @@ function read({ store, live }: ReturnType<typeof fakePage>) {
   const state = store.getState();
   const now = live.liveTime();
   const connection = connectionOf(state, now);
+
   const { lead, rest, election } = summarize(
     state,
     now,
     statusLineOf(state, now, connection),
     connection,
   );
+
   const { tallies } = votesInView(state);
   return { tallies, texts: tallies.map(({ text }) => text), sentence: `${lead} ${rest}`, election };
 }
@@ -25,18 +27,22 @@ function read({ store, live }: ReturnType<typeof fakePage>) {
 function watch(kind: string) {
   const page = fakePage();
   let now = 0;
+
   const send = (type: string, data: object, afterMs = 1): void => {
     now += afterMs;
     page.inbox.onFrame({ at: instant(now), wire: JSON.stringify({ type, data }) });
     page.advance(now);
   };
+
   const report = (uuid: string, state: string, term: number, log = {}): void =>
     send("nodechange", { action: "update", node: { uuid, state, raft: { term, ...log } } });
+
   const nodes = ["a", "b", "c", "d", "e"].map((uuid) => ({
     uuid,
     state: uuid === "a" ? "leader" : "follower",
     raft: { term: 1 },
   }));
+
   send("state", { nodes, origin: { kind } });
   return {
     page,
@@ -45,8 +51,9 @@ function watch(kind: string) {
     pass: (ms: number) => send("nodechange", { action: "update", node: { uuid: "b" } }, ms),
     stand: (term: number) => {
       report("b", "candidate", term);
-      for (const target of "acde")
+      for (const target of "acde") {
         send("event", { source: "b", target, details: "request-vote", payload: { term } });
+      }
     },
     answer: (source: string, payload: object, more = {}) =>
       send("event", { source, target: "b", details: "request-vote-reply", payload, ...more }),
@@ -128,8 +135,13 @@ it.each(["joins", "leaves"])("doesn't recount a win without requests when a memb
   for (const voter of "ac") answer(voter, YES);
   report("b", "leader", 2);
   expect(read(page).texts).toEqual(["3 of 5 votes"]);
-  if (what === "joins") report("f", "follower", 2);
-  else remove("c");
+
+  if (what === "joins") {
+    report("f", "follower", 2);
+  } else {
+    remove("c");
+  }
+
   expect(read(page).texts).toEqual(["3 votes seen"]);
 });
 
@@ -161,11 +173,13 @@ it.each([
 it("blames failed rounds on the lack of a majority, and gives the restart a step", () => {
   const { page, stand, answer, report, pass } = watch("pfsd");
   report("a", "inactive", 1);
+
   for (const term of [2, 3, 4]) {
     stand(term);
     answer("c", { term: 1, granted: false });
     pass(2_000);
   }
+
   report("a", "follower", 1);
   stand(5);
   for (const voter of "ac") answer(voter, { term: 5, granted: true });

@@ -28,12 +28,14 @@ export function describeLogs(
 ): LogSentence | undefined {
   const found = session && logNews(session, now);
   if (!found) return undefined;
+
   const { at: newsAt, ...news } = found;
   const isOvertaken =
     hasElectionBegun(session, newsAt, now) ||
     hasMemberNews(session, newsAt, now) ||
     missing.some(({ node }) => absentSince(node) >= newsAt);
   if (isOvertaken && now - newsAt >= SHORTEST_READING_MS) return undefined;
+
   const { entry } = news;
   const hasMovedOn = requestsOf(cluster).some(({ request, askedAt = -Infinity }) => {
     const { background, term, index = -1, outcome } = request;
@@ -41,6 +43,7 @@ export function describeLogs(
     return !background && (askedAt > newsAt || isTold);
   });
   if (hasMovedOn && originTraits(cluster.origin).isDemo) return undefined;
+
   return { news, newsAt, isOvertaken };
 }
 

@@ -21,6 +21,7 @@ it("tells of a lost write at once, without the older election", { tags: "long" }
   const told: { readonly text: string; readonly index: number | undefined }[] = [];
   let shown: ShownSentence | undefined;
   environment.pass(54_000);
+
   for (let ms = 0; ms < 9_000; ms += 100) {
     environment.pass(100);
     const now = requireValue(state().session, "the demo is open").liveTime();
@@ -31,6 +32,7 @@ it("tells of a lost write at once, without the older election", { tags: "long" }
     const { lead, rest, entry } = shown.sentence;
     if (next.lead.includes("lost")) told.push({ text: `${lead} ${rest}`, index: entry?.index });
   }
+
   const loss =
     "Writes were lost: x = 5, x = 7 and x = 9 (entries 7 to 9 of term 2) were never committed, so Raft never reported them as saved.";
   expect(told.slice(0, 30)).toEqual(Array.from({ length: 30 }, () => ({ text: loss, index: 7 })));
@@ -73,12 +75,14 @@ it(
     const { environment, state } = watchDemo(5, 1);
     environment.pass(54_000);
     while (!sentenceIn(state()).lead.includes("lost")) environment.pass(100);
+
     const report = (node: object, more?: object): string => {
       const data = { action: "update", node };
       environment.socket.send(JSON.stringify({ type: "nodechange", data, ...more }));
       environment.pass(300);
       return wordsOf(sentenceIn(state()));
     };
+
     const leader = leadersOf(state().cluster)[0]?.uuid;
     const problem = {
       id: "p",
@@ -88,6 +92,7 @@ it(
       title: "A disk is slow",
       sentence: "Look.",
     };
+
     expect(report({ uuid: leader }, { ts: environment.unixTime(), problems: [problem] })).toMatch(
       /^Writes were lost: x = 5, .* as saved\. A disk is slow/,
     );
@@ -118,6 +123,7 @@ it.for([
 it("leaves a user's write to its request's sentence, in a demo", { tags: "long" }, () => {
   const { store, live } = watchRun("../lectures/etcd-late-commit");
   const watched = store.getState();
+
   const request = {
     id: 1,
     kind: "write",
@@ -126,12 +132,15 @@ it("leaves a user's write to its request's sentence, in a demo", { tags: "long" 
     term: 10,
     outcome: "committed",
   } as const;
+
   const nodes = new Map(watched.cluster.nodes);
   const asked = requireValue([...nodes.values()][0], "a member");
+
   nodes.set(asked.uuid, {
     ...asked,
     requests: [{ request, askedAt: undefined, answeredAt: undefined, changedAt: undefined }],
   });
+
   const state = { ...watched, cluster: { ...watched.cluster, nodes } };
   const now = live.liveTime();
   const connection = connectionOf(state, now);

@@ -31,8 +31,10 @@ export function describeMinority(
   const names = minority.inactive.map(({ uuid }) => shortLabel(cluster, uuid));
   const missing = absenceClause(names, "inactive");
   if (minority.mayBeCutOff) return { lead: `${headline}.`, rest: text.mayBeCutOff(missing) };
+
   const { counts } = cluster;
   const [leader] = claimants;
+
   return {
     lead: leader ? text.leadsBut(shortLabel(cluster, leader.uuid), missing) : `${missing}:`,
     rest: text.noMajority(counts.up, counts.voters),

@@ -36,11 +36,15 @@ export function withMembership(
   const hasLeft = lost?.how === "left" && lost.transferredTo === undefined;
   const told = describeMembership(state, now, hasLeft ? lost.uuid : undefined);
   if (told === undefined) return news;
+
   const { changes, majority, at, isOvertaken } = told;
   // The sentence about a vote names the majority itself.
   if (news?.votes) return { ...news, lead: sentences(changes, news.lead) };
-  if (news === undefined || (changes && at > newsAt && !news.isAboutEntry))
+
+  if (news === undefined || (changes && at > newsAt && !news.isAboutEntry)) {
     return { lead: changes, rest: majority, ...(news?.election && { election: "later" }) };
+  }
+
   return isOvertaken
     ? { ...news, lead: `${changes} ${news.lead}`.trim(), rest: sentences(news.rest, majority) }
     : { ...news, rest: sentences(news.rest, changes, majority) };
@@ -58,13 +62,16 @@ function describeMembership(
   if (session === undefined || isFromLogs(cluster)) return undefined;
   const at = memberChanges(session, now - FRESH_MS, now).at(-1)?.begin;
   if (at === undefined) return undefined;
+
   const { wins, losses, members } = turningPoints(session);
   const isOvertaken = [...wins, ...losses, ...members].some((turn) => turn > at && turn <= now);
   const recent = memberChanges(session, at - SHORTEST_READING_MS, now);
+
   // Only a member's last change says whether it is there.
   const lastOf = new Map(recent.map((change) => [change.uuid ?? change.node, change]));
   const unread = recent.filter((change) => lastOf.get(change.uuid ?? change.node) === change);
   const untold = unread.filter(({ event, uuid = "" }) => event === "added" || uuid !== toldLeaver);
+
   // The new majority stays for as long as the leader's departure is told.
   const isRead = isOvertaken && now - at >= SHORTEST_READING_MS;
   if (isRead && untold.length === unread.length) return undefined;
@@ -72,13 +79,16 @@ function describeMembership(
   const nameOf = memberNames(session, cluster);
   // Each kind of change stands where it last happened, so that the sentence ends with the newest.
   const kinds = [...groupBy(untold.toReversed(), ({ event }) => event)].toReversed();
+
   const parts = kinds.map(([event, group]) => {
     const names = group.toReversed().map(({ node, uuid }) => (uuid ? nameOf(uuid) : node));
     const who = names.length > NAMED_LIMIT ? countOf(names.length, "member") : listOf(names);
     return event === "added" ? text.joined(who) : text.left(who);
   });
+
   const { counts } = cluster;
   const isCounted = counts.listed > 0 && counts.voters > 0;
+
   return {
     changes: isRead ? "" : parts.join(" "),
     majority: isCounted ? text.newMajority(majorityOf(counts), counts.voters) : "",

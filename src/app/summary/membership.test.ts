@@ -13,6 +13,7 @@ describe.each([
     const all = plainExporter(states);
     const { store, eventLog } = all.page;
     const cluster = () => store.getState().cluster;
+
     return {
       ...all,
       cluster,
@@ -114,11 +115,13 @@ describe.each([
   it("draws a deleted node while it keeps sending, and counts it only once it is added", () => {
     const { change, event, pass, isDrawn, rows, cluster } = watch();
     change("delete", "e");
+
     for (let sent = 0; sent < 5; sent += 1) {
       event("e", "a", "heartbeat-reply");
       pass(3_000);
       expect(isDrawn("e")).toBe(sent > 0);
     }
+
     expect(cluster().counts.voters).toBe(4);
     pass(7_100);
     expect(isDrawn("e")).toBe(false);

@@ -13,13 +13,16 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
   const { start, frames } = mergeRun(run, { hosts, ...options });
   const page = fakePage(undefined, 65_536);
   let shown: ShownSentence | undefined;
+
   const moments = frames.flatMap((frame, index) => {
     page.inbox.onFrame(frame);
     if ((frames[index + 1]?.at ?? Infinity) - frame.at < 50) return [];
+
     page.advance(frame.at);
     const state = page.store.getState();
     const connection = connectionOf(state, frame.at);
     const line = statusLineOf(state, frame.at, connection);
+
     shown = holdSentence(
       shown,
       summarize(state, frame.at, line, connection),
@@ -27,6 +30,7 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
       frame.at,
       line,
     );
+
     const { lead, rest } = shown.sentence;
     return {
       time: new Date(start + frame.at).toISOString().slice(14, 21),
@@ -34,6 +38,7 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
       links: lastingProblems(state).flatMap(({ links }) => links).length,
     };
   });
+
   const between = (from: string, to: string) => [
     ...new Set(
       moments.flatMap(({ time, text, links }) =>
@@ -41,6 +46,7 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
       ),
     ),
   ];
+
   return { between, cards: shownIn(page).cards.map(({ text }) => text) };
 }
 
@@ -53,15 +59,18 @@ it.each([1, 3, 5])("shows both sides within 3 s of the cut at 14:11, from host-%
     `no-writes | host-5 leads, but writes fail | ${SPLIT} host-5 can't commit. | 0 links`,
     `no-writes | host-5 leads, but writes fail | The cluster has split. ${REFUSED} | 0 links`,
   ]);
+
   const twoLeaders = between("14:19.5", "14:37").map((text) =>
     text.replace(/just now|under a minute ago/, "…"),
   );
+
   expect([...new Set(twoLeaders)]).toEqual(
     [
       `host-2 was elected …. The cluster has split. Only host-2 can commit.`,
       "The cluster has split. Both leaders took writes, but only host-2 has a majority.",
     ].map((news) => `degraded | Two leaders: host-2, host-5 | ${news} | 0 links`),
   );
+
   // It ends with the reply that deposes host-5, which reports its new role 0.7 s later.
   expect(cards.at(-1)).toMatch(/^Two leaders for 19\.[01] s: .* host-5, the leader, was cut off\./);
 });

@@ -16,6 +16,7 @@ test.each([
     page.inbox.onFrame({ at: instant(at), wire });
     page.advance(at + 1_000);
   };
+
   connect(0, 2);
   page.advance(2_000, "lost");
   connect(9_000, laterTerm);

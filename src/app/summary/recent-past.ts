@@ -62,10 +62,12 @@ function lastWin(
     if (at === undefined || at < overlap.begin - LATE_ROLE_MS) return undefined;
     return { winner, at, wasElected: true, wasSeen: true };
   }
+
   // A leader that has only come into sight since then has no election in the account.
   const sighting = lastSighting(incidents, now);
   if (sighting !== undefined && sighting.at > (at ?? -Infinity)) return sighting;
   if (election === undefined || at === undefined) return undefined;
+
   const { beganUnseen, hasReturned } = election.leadership ?? {};
   return winIn(election.incident, winner, at, !beganUnseen && !hasReturned);
 }
@@ -75,13 +77,18 @@ function lastSighting(incidents: readonly Incident[], now: Instant): LastElectio
   for (let index = incidents.length - 1; index >= 0; index -= 1) {
     const incident = incidents[index];
     if (incident?.end === undefined || incident.end > now) continue;
-    if (incident.type === "leaderless" && incident.winner !== undefined)
+
+    if (incident.type === "leaderless" && incident.winner !== undefined) {
       return winIn(incident, incident.winner, incident.end, false);
+    }
+
     if (incident.type !== "two-leaders" || incident.hasReturned) continue;
     const { remaining, leaders, begin } = incident;
-    if (remaining !== undefined && remaining !== leaders[0])
+    if (remaining !== undefined && remaining !== leaders[0]) {
       return winIn(incident, remaining, begin, false);
+    }
   }
+
   return undefined;
 }
 
@@ -98,18 +105,24 @@ function winIn(
   const wasElected = logged !== undefined || kindOf(incident).wasElected?.(incident) === true;
   const win = { winner, at, wasElected, wasSeen: wasElected || wasInSight };
   if (logged?.firstSeen) return { ...win, isHeardLate: true };
+
   if (incident.type === "two-leaders") {
     const { leaders, transferredTo } = incident;
     const uuid = leaders.find((each) => each !== winner) ?? "";
-    if (transferredTo === winner)
+    if (transferredTo === winner) {
       return { ...win, lost: { uuid, how: "stepped down", transferredTo } };
+    }
     return { ...win, stillClaimed: isOneChange(incident) ? undefined : uuid };
   }
+
   const lost = incident.type === "election" ? undefined : incident.lost;
   if (lost === undefined || lost.how === "went out of sight") return win;
+
   // The daemon that reports to us may itself have been away.
-  if (incident.type === "leaderless" && incident.isOwnView && lost.uuid === winner && !wasElected)
+  if (incident.type === "leaderless" && incident.isOwnView && lost.uuid === winner && !wasElected) {
     return win;
+  }
+
   return { ...win, lost };
 }
 
@@ -166,6 +179,7 @@ export function turningPoints(session: Session | undefined): TurningPoints {
   const { incidents = [], leaderships = [] } = session ? sessionHistory(session) : {};
   // After a gap, such as a reload, a leader is seen anew in the term that it had already won.
   const byWin = groupBy(leaderships, ({ uuid, term, begin }) => `${uuid} ${term ?? `at ${begin}`}`);
+
   return {
     wins: [...byWin.values()].map(([first]) => first.begin),
     losses: leaderships.flatMap(({ end }) => end ?? []),
@@ -212,9 +226,11 @@ export function returnedMembers(
   );
   const lastAt = returns.reduce((latest, { end }) => Math.max(latest, end), -Infinity);
   if (lastAt <= after) return [];
+
   const uuids = returns
     .filter(({ end }) => lastAt - end < SHORTEST_READING_MS)
     .map(({ uuid }) => uuid);
+
   return [...new Set(uuids)].filter((uuid) => {
     const node = cluster.nodes.get(uuid);
     return node !== undefined && isTakingPart(node) === "yes";

@@ -22,21 +22,25 @@ function leadAt(
   const requests = [
     { id: 1, kind: "write", key: "x", value: "7", answer: "none", ...more },
   ] as const;
+
   const nodes = [
     { uuid: "a", state: "leader" },
     { uuid: "b", state: "follower" },
   ];
+
   let cluster = reduce(EMPTY_CLUSTER, { type: "state", nodes, origin: { kind } }, instant(0));
   cluster = reduce(
     cluster,
     { type: "nodechange", action: "update", node: { uuid: "a", requests } },
     instant(1_000),
   );
+
   cluster = reduce(
     cluster,
     { type: "nodechange", action: "update", node: { uuid: "b", state: b } },
     instant(2_000),
   );
+
   const demo = {
     possible: [],
     send() {},
@@ -46,6 +50,7 @@ function leadAt(
       sentence: "pressed",
     },
   };
+
   return withRequestNews(
     { lead: "usual", rest: "" },
     { cluster, demo },
@@ -90,6 +95,7 @@ test.each([
 test("a link that was cut is named until it is mended, or another leader comes", () => {
   const at = instant(1_000);
   const lastPress = { at, answeredAt: at, sentence: "The link is cut.", hasCutLink: true };
+
   const restOf = (cutLinks: [string, string][], wins: number[]): string =>
     withRequestNews(
       { lead: "usual", rest: "" },
@@ -98,6 +104,7 @@ test("a link that was cut is named until it is mended, or another leader comes",
       { isCalm: true, isUnconfirmed: false },
       () => ({ wins, losses: [], members: [] }),
     ).rest;
+
   expect(restOf([["a", "b"]], [])).toBe("The link is cut.");
   expect(restOf([["a", "b"]], [9_000])).toBe("");
   expect(restOf([], [])).toBe("");

@@ -31,6 +31,7 @@ export function withRequestNews(
   // Trouble that nobody has staged matters more than any request.
   const isTroubled = !isCalm || usual.claims !== undefined || usual.isAboutEntry === true;
   if (isUnconfirmed || (isTroubled && !originTraits(cluster.origin).isDemo)) return usual;
+
   const newest = newestNews(cluster);
   const newsAt = newest?.changedAt ?? -Infinity;
   const press = demo?.lastPress;
@@ -40,24 +41,30 @@ export function withRequestNews(
     const effects = [...wins, ...losses, ...failuresOf(cluster)].filter(
       (at) => at > press.at && at <= now,
     );
+
     // If the effect came before the demo's answer, it is on the screen already.
     if (effects.some((at) => at <= press.answeredAt)) return usual;
     const isTold = usual.isAboutEntry || effects.length > 0;
     const isNews = now - press.answeredAt < PRESS_MS[isTold ? "short" : "long"];
     if (isNews) return { ...instead, lead: press.sentence, rest: "" };
+
     // The stream shows only that a member is silent, and not the cut link that is the cause.
     const isStillCut = press.hasCutLink === true && (demo?.cutLinks?.length ?? 0) > 0;
     if (!isStillCut || isTold || usual.votes !== undefined) return usual;
+
     return { ...usual, rest: `${usual.rest} ${press.sentence}`.trim() };
   }
+
   if (newest === undefined) return usual;
   // A recording, or a viewer who didn't press, knows of a press only by what it did to a member.
   const { wins, members } = turns();
   const isOvertaken = [...wins, ...members].some((at) => at > newsAt && at <= now);
   if (isOvertaken && now - newsAt >= SHORTEST_MS) return usual;
+
   const [lead, rest] = requestSentence(newest.request, newest.name);
   const { index, term } = newest.request;
   if (index === undefined || term === undefined) return { ...instead, lead, rest };
+
   // An election settles an unanswered write, and is as new as that.
   const isSettled = newest.request.answer === "none" && newsAt !== newest.answeredAt;
   const isAsNew = newsAt - (usual.claims?.election?.at ?? -Infinity) < SHORTEST_MS;

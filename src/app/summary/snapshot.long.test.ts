@@ -13,11 +13,13 @@ function shown(run: string, until?: string) {
   const connection = connectionOf(state, now);
   const { lead, rest } = summarize(state, now, statusLineOf(state, now, connection), connection);
   const { members, committed } = replicatedLogOf(live).logsAt(now);
+
   const cell = (name: string, index: number): string | undefined => {
     const node = [...state.cluster.nodes.values()].find(({ commonName }) => commonName === name);
     const log = members.get(node?.uuid ?? "");
     return log && cellAt(log, index, committed).state;
   };
+
   return { sentence: `${lead} ${rest}`, cell };
 }
 

@@ -60,17 +60,20 @@ function watch(hosts: string) {
   const all = startApp();
   const { app, environment } = all;
   app.actions.connect(hosts);
+
   const socket = (host: number) =>
     requireValue(
       environment.alive.findLast(({ url }) => url.includes(`host${host}`)),
       "a socket",
     );
+
   const send = (host: number, wire: string): void => {
     environment.pass(0);
     socket(host).accept();
     socket(host).send(wire);
     environment.pass(500);
   };
+
   return { ...all, socket, send };
 }
 
@@ -147,6 +150,7 @@ it("tells the cluster's news when another exporter takes over", () => {
     const nodes = states.map((role, i) => ({ uuid: `n${i}`, state: role, raft: { term: 2 } }));
     send(host, encode({ type: "state", nodes }));
   };
+
   report(0, "current|leader", "follower", "follower");
   report(1, "leader", "current|follower", "follower");
   socket(0).close();
@@ -172,8 +176,9 @@ it.each([
 ])("no leader in a %s for %i s is a lasting problem: %s", (kind, seconds, isLasting) => {
   const { state, send } = watch("host0");
   send(0, stateOf(["leader", "follower", "follower"], kind));
-  for (let i = 0; i < 2 * seconds; i++)
+  for (let i = 0; i < 2 * seconds; i++) {
     send(0, stateOf(["follower", "follower", "follower"], kind));
+  }
   expect(hasLastingProblem(state(), nowIn(state()))).toBe(isLasting);
 });
 
@@ -181,10 +186,12 @@ it("remembers only the viewer's own folding of the panel, which wins", () => {
   const storage = fakeStorage();
   const first = startLiveApp({ storage });
   first.app.actions.suggestPanel();
+
   expect([first.state().panelOpen, startLiveApp({ storage }).state().panelOpen]).toEqual([
     true,
     false,
   ]);
+
   first.app.actions.setPanelOpen(false);
   const second = startLiveApp({ storage });
   second.app.actions.suggestPanel();
@@ -215,6 +222,7 @@ it("quotes a lone candidate's own word, and only what came back after it", () =>
   expect(read(state())).toBe("n0 went down. n1 is a candidate. It sent “pick-me” to n2.");
   say("n2", "n1", "gladly");
   expect(read(state())).toContain("It sent “pick-me” to n2, and got “gladly” from n2.");
+
   for (const third of ["candidate", "inactive"]) {
     send(0, stateOf(["inactive", "candidate", third]));
     expect(read(state())).not.toContain("pick-me");
@@ -245,6 +253,7 @@ it("tells a fresh election before an older absence and an alarm, and an old one 
 it("keeps the button of an old election while its cause lasts, however that is worded", () => {
   const { state, send } = watch("host0");
   const problem = { id: "p", kind: "unreachable", effect: "no-vote", from: 1, members: ["n0"] };
+
   const report = (states: string): void => {
     const nodes = states.split(" ").map((role, i) => ({ uuid: `n${i}`, state: role }));
     const isLost = states.includes("unreachable");
@@ -252,6 +261,7 @@ it("keeps the button of an old election while its cause lasts, however that is w
     const data = { nodes, origin: { kind: "etcd" } };
     send(0, JSON.stringify({ type: "state", data, ts: 1_000, problems }));
   };
+
   report("leader follower follower");
   report("unknown|unreachable candidate follower");
   for (let i = 0; i < 60; i++) report("unknown|unreachable leader follower");
@@ -272,6 +282,7 @@ it("counts no seconds since an election", () => {
     environment.pass(1_000);
     ages.add(/^b was elected (.*), after a went down/.exec(seen().sentence)?.[1]);
   }
+
   expect([...ages]).toEqual(["just now", "under a minute ago", "1 min ago", "2 min ago"]);
 });
 
@@ -317,10 +328,12 @@ it("tells a fresh election before a reported problem that lasts", () => {
     title: "A disk is slow",
     sentence: "Look.",
   };
+
   const report = (states: string): void => {
     const nodes = states.split(" ").map((role, i) => ({ uuid: `n${i}`, state: role }));
     send(0, JSON.stringify({ type: "state", data: { nodes }, ts: 1_000, problems: [problem] }));
   };
+
   report("leader follower follower");
   report("follower candidate follower");
   report("follower leader follower");
@@ -370,6 +383,7 @@ it("holds an election of 19 words for 4.75 s against other news, but not against
     const line = statusLineOf(state(), now, connectionOf(state(), now));
     return holdSentence(shown, next, state(), now, line);
   };
+
   const news = { lead: "A write was lost.", rest: "" };
   const first = hold(undefined, sentenceOf(state()));
   for (let i = 0; i < 9; i++) report("inactive leader follower follower inactive");
@@ -388,21 +402,25 @@ it("holds no election against another verdict on the same members", () => {
   const shown = holdSentence(undefined, sentenceOf(state()), state(), now, line);
   const next = { lead: "n1 leads, but writes fail.", rest: "" };
   expect(holdSentence(shown, next, state(), now, line)).toBe(shown);
+
   for (const change of [
     { state: "no-writes" },
     { occasion: "other" },
     { isUnconfirmed: true },
-  ] as const)
+  ] as const) {
     expect(holdSentence(shown, next, state(), now, { ...line, ...change }).sentence).toBe(next);
+  }
 });
 
 it("gives an election its 3 s anew when its sentence says something else, but not for its age", () => {
   const { state, report } = watchSecondCrash();
   const lost = { lead: "A write was lost.", rest: "" };
+
   const elected = (rest: string, stillClaimed?: string): SummarySentence => {
     const election = { winner: "n1", at: START, wasElected: true, wasSeen: true, stillClaimed };
     return { lead: "n1 was elected", rest, election: "first", claims: { election } };
   };
+
   let shown: ShownSentence | undefined;
   const showAfter = (seconds: number, next: SummarySentence): string => {
     for (let i = 0; i < 2 * seconds; i++) report("inactive leader follower follower inactive");
@@ -411,6 +429,7 @@ it("gives an election its 3 s anew when its sentence says something else, but no
     shown = holdSentence(shown, next, state(), now, line);
     return `${shown.sentence.lead} ${shown.sentence.rest}`.trim();
   };
+
   showAfter(0, elected("just now. The cluster has split."));
   showAfter(4, elected("4 s ago, while n0 still claimed to lead.", "n0"));
   expect(showAfter(1, lost)).toContain("4 s ago, while n0");
@@ -445,6 +464,7 @@ it("tells and offers a fresh election beside a doubt", () => {
     const origin = { kind: "myraft", doubt: "n2 has not answered yet" };
     send(0, JSON.stringify({ type: "state", data: { nodes, origin } }));
   };
+
   report("leader follower follower");
   report("follower candidate follower");
   report("follower leader follower");
@@ -475,6 +495,7 @@ it("holds no words about one write or election against another", () => {
 it("tells and offers a fresh election beside a member that lags", () => {
   const { state, send } = watch("host0");
   let index = 1_000;
+
   const report = (states: string, term: number): void => {
     index += 100;
     const nodes = states.split(" ").map((role, i) => {

@@ -7,6 +7,7 @@ function afterCrash() {
   const all = plainExporter(["leader", "", "", "", ""]);
   all.change("update", "a", "inactive");
   all.pass(500);
+
   return {
     ...all,
     stand: (name: string, more?: object): void => {
@@ -47,10 +48,12 @@ it("leaves time to read who stands, and then gives one reason for all split roun
     answer("bd", "c", "refused");
     pass(500);
   }
+
   expect(aboutVotes()).toEqual([
     ASKING,
     "No winner yet. The votes were split, so nobody got a majority.",
   ]);
+
   const { from = 0, until = 0 } = told.at(-2) ?? {};
   expect(until - from).toBe(3_000);
 });
@@ -85,6 +88,7 @@ it("stops missing an answer once it has come", () => {
     answer("c", "b", "granted");
     pass(3_500);
   }
+
   expect(sentence()).toBe("No winner yet. No answer came in time from d and e.");
   answer("d", "b", "refused");
   expect(sentence()).toBe("No winner yet. No answer came in time from e.");
@@ -99,6 +103,7 @@ it("doesn't say that the members vote again once the last candidate has given up
     answer("c", "b", "granted");
     pass(3_000);
   }
+
   expect(sentence()).toContain("The members vote again");
   change("update", "b", "follower");
   pass(100);
@@ -171,6 +176,7 @@ it("doesn't tell an old election again after newer news", { tags: "long" }, () =
   const first = told.length;
   change("update", "a", "follower");
   pass(16_000);
+
   expect(told.slice(first).map(({ text }) => text)).toEqual([
     "a is back. b leads.",
     "Connected. b leads.",

@@ -42,20 +42,24 @@ export function describeVote(
   if (kind === "no-majority") return describeHopeless(state, situation, line);
   if (split?.sides.every(({ standing }) => standing === "minority")) return undefined;
   if (kind !== "leaderless" && outlook !== "election" && !split?.stranded) return undefined;
+
   const candidates = contenders(state, situation);
   const obstacle = describeObstacle(situation, line);
   const reason =
     (candidates.length > 0 && explainTooFew(situation)) || explainFailure(state, situation);
   if (reason) return withReason(obstacle || text.noWinner, reason);
+
   // Where the source has words of its own for votes, the picture can't count them.
   if (candidates.length === 0 || describeCandidate(state, situation)) return undefined;
   const told = standing(state, candidates);
   const hasFailed = state.session !== undefined && failedRounds(state.session, at) > 0;
-  if (hasFailed)
+  if (hasFailed) {
     return {
       ...aboutVotes(obstacle || text.noWinner, text.votingGoesOn(told.needed), told),
       lacksReason: true,
     };
+  }
+
   return aboutVotes(obstacle || line.cause || text.noLeader, describeAsking(state, told), told);
 }
 
@@ -81,14 +85,17 @@ export function describeChallenge(
 ): SummarySentence | undefined {
   const { cluster, leaders, split, at } = situation;
   if (!originTraits(cluster.origin).isDirect || leaders.length === 0 || split) return undefined;
+
   // The leader's own report of a handover may be on its way.
   const candidates = contenders(state, situation).filter(
     ({ changedAt = Infinity }) => at - changedAt >= LATE_REPORT_MS,
   );
   if (candidates.length === 0) return undefined;
+
   const told = standing(state, candidates);
   const reason = explainFailure(state, situation);
   if (reason === undefined) return aboutVotes(describeAsking(state, told), "", told);
+
   return withReason(
     describeAsking(state, { candidates: told.candidates }),
     reason,
@@ -191,6 +198,7 @@ function explainFailure(state: AppState, situation: Situation): Reason | undefin
   const scope = { since, wonTerm: lastWonTerm(state.session, at), apart: membersApart(situation) };
   const failure = failureInView(state, scope);
   if (failure === undefined) return undefined;
+
   return {
     words: describeFailedRound(failure, (uuid) => shortLabel(cluster, uuid)),
     isAboutAnswers: failure.hindrance === "silent" || failure.hindrance === "refused",

@@ -19,11 +19,13 @@ test("a sentence loses its details from the end, and then becomes its gist", () 
     "follower",
     "inactive",
   ]);
+
   change("update", "a", "inactive");
   change("update", "b", "candidate");
   pass(1_000);
   change("update", "b", "leader");
   pass(500);
+
   expect([...new Set(told.at(-1)?.wordings)]).toEqual([
     "b was elected just now, after a went down. e is down too. The cluster tolerates no more failures.",
     "b was elected just now, after a went down. e is down too.",

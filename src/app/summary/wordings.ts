@@ -25,6 +25,7 @@ export function wordingsOf(
   const isLeadWhole = /(?:^|[.?!…])$/.test(lead);
   const ends = [...(isLeadWhole ? [0] : []), ...sentenceEnds(details, names)];
   const pointer = problem ? text.seeProblem : text.seeMore;
+
   return [
     { lead, rest },
     ...ends

@@ -47,6 +47,7 @@ function MountedTimeline(
   const marked = timeRange && timeRangeText(timeRange, format);
   const hint = hasFinger() ? timelineText.fingerHint : timelineText.hint;
   const text = marked && isSharing ? timelineText.toShare(marked) : (marked ?? description);
+
   return (
     <>
       <ReadingLine

@@ -20,10 +20,12 @@ export function TimeBar() {
   const [timeline, setTimeline] = useState<TimelineStage | undefined>(undefined);
   const controls = useTimeControls();
   const { setTimelineFolded } = useActions();
+
   // Only a live source starts folded, unless the viewer chose otherwise.
   const isFolded = useAppStore(
     (state) => state.isTimelineFolded ?? state.session?.name.type === "live",
   );
+
   const focus = useCallback((target: HTMLElement) => {
     if (["graph", "sequence", "groups"].includes(target.id)) return "picture";
     // The demo's buttons are in the dock, but count as the picture: an arrow key on them must not
@@ -31,8 +33,10 @@ export function TimeBar() {
     if (target.closest(".demo-actions") !== null) return "picture";
     return bar.current?.contains(target) === true ? "controls" : undefined;
   }, []);
+
   useTimeKeys(focus, controls);
   useReceiveFocus();
+
   return (
     <section ref={bar} className={isFolded ? "time is-folded" : "time"} aria-label={timeText.label}>
       <SourceTransport controls={controls} timeline={timeline} isFolded={isFolded} />

@@ -12,6 +12,7 @@ export function TimeRangeTools({ stage }: { stage: TimelineStage }) {
   const { markers, chosen, isNaming } = stage.state;
   const marker = markers.find(({ at }) => at === chosen);
   if (marker === undefined) return <TimeRangeButtons stage={stage} />;
+
   return (
     <MarkerName
       key={marker.at}
@@ -26,6 +27,7 @@ export function TimeRangeTools({ stage }: { stage: TimelineStage }) {
 export function TimeRangeButtons({ stage }: { stage: TimelineStage }) {
   const { timeRange } = stage.state;
   if (timeRange === undefined || timeRange.end <= timeRange.begin) return null;
+
   return (
     <div className="line" role="group" aria-label={timelineText.selection}>
       <Button
@@ -69,21 +71,27 @@ export function MarkerName(props: {
   const { name, isNew = false, onRename, onSettle } = props;
   const field = useRef<HTMLInputElement>(null);
   const before = useRef<Element | null>(null);
+
   useEffect(() => {
     if (!isNew) return;
     before.current = document.activeElement;
     field.current?.select();
   }, [isNew]);
+
   const returnFocus = (): void => {
     const { current } = before;
     if (current instanceof HTMLElement && current.isConnected && current !== document.body) {
       current.focus();
-    } else passFocusOn();
+    } else {
+      passFocusOn();
+    }
   };
+
   const settle = (): void => {
     returnFocus();
     onSettle?.();
   };
+
   return (
     <form
       className="line"
@@ -152,14 +160,17 @@ function Grip({ end, stage, timeRange, format }: GripProps & { end: TimeRangeEnd
   const x = end === "begin" ? timeRange.x0 : timeRange.x1;
   const isHeld = (event: PointerEvent): boolean =>
     event.currentTarget.hasPointerCapture(event.pointerId);
+
   const press = (event: PointerEvent): void => {
     event.currentTarget.setPointerCapture(event.pointerId);
     offset.current = x - event.clientX;
   };
+
   const drag = (event: PointerEvent): void => {
     if (!isHeld(event)) return;
     stage.run({ type: "edge", end, at: stage.instantAt(event.clientX + offset.current) });
   };
+
   const move = (event: KeyboardEvent): void => {
     const by = ARROWS[event.key];
     if (by === undefined || event.ctrlKey || event.altKey || event.metaKey) return;
@@ -167,6 +178,7 @@ function Grip({ end, stage, timeRange, format }: GripProps & { end: TimeRangeEnd
     event.preventDefault();
     event.stopPropagation();
   };
+
   return (
     <div
       className="time-range-grip"

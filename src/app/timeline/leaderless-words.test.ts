@@ -25,6 +25,7 @@ function wordsAfter(firstState: string, frames: readonly string[]) {
   monitor.check();
   const { headline } = statusLineOf(store.getState(), now, connectionOf(store.getState(), now));
   const hover = instantText(state.timeline, state.incidents, now, { liveTime: now });
+
   return {
     header: headline.toLowerCase().replace(/ for .*/, ""),
     hover: / · (.*?) for /.exec(hover)?.[1],

@@ -37,6 +37,7 @@ export function useTimelineStage({ session, source, onStage }: MountedTimelinePr
   const host = useRef<HTMLDivElement>(null);
   const plots = useRef<DrawPlots>(null);
   const [stage, setStage] = useState<TimelineStage | undefined>(undefined);
+
   /** Describes the instant in view; undefined while live. */
   const [description, setDescription] = useState<string | undefined>(undefined);
   const [grips, setGrips] = useState<TimeRangeInView | undefined>(undefined);
@@ -46,6 +47,7 @@ export function useTimelineStage({ session, source, onStage }: MountedTimelinePr
   useLayoutEffect(() => {
     latest.current = props;
   });
+
   useEffect(() => {
     if (host.current === null) return undefined;
     const mounted = mountTimeline(host.current, latest.current, {
@@ -61,8 +63,10 @@ export function useTimelineStage({ session, source, onStage }: MountedTimelinePr
         setGrips((last) => (isSame(drawn.timeRange, last) ? last : drawn.timeRange));
       },
     });
+
     setStage(mounted);
     onStage?.(mounted);
+
     return () => {
       setStage(undefined);
       onStage?.(undefined);
@@ -70,6 +74,7 @@ export function useTimelineStage({ session, source, onStage }: MountedTimelinePr
       mounted.close();
     };
   }, [store, actions, onStage]);
+
   useEffect(() => stage?.update(props), [stage, props]);
   useFollow(stage);
   return { host, plots, stage, description, grips };
@@ -89,10 +94,12 @@ function useTimelineProps(session: Session, source: TimelineSource) {
   const timeRange = useAppStore((state) => state.timeRange);
   const { logs } = session;
   const gaps = logs?.gaps;
+
   const incident = useMemo(
     () => incidentRange(session, { incidentAt, cardId }),
     [session, incidentAt, cardId],
   );
+
   return useMemo(
     () => ({
       source,
@@ -112,13 +119,16 @@ function useTimelineProps(session: Session, source: TimelineSource) {
 function useFollow(stage: TimelineStage | undefined): void {
   const version = useEventLogVersion();
   const isPast = useAppStore((state) => state.time !== undefined);
+
   const playheadTime = useSampled<Instant | undefined>(
     ({ session }, now) => (session?.playhead === undefined ? undefined : now),
     Object.is,
     isPast ? PAST_MS : LIVE_MS,
   );
+
   useEffect(() => stage?.setPlayhead(playheadTime), [stage, playheadTime]);
   useEffect(() => stage?.setVersion(version), [stage, version]);
+
   // Redraw at once when an outage begins or ends, so that the band never lags behind the header.
   const { store } = usePage();
   useEffect(

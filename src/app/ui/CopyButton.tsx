@@ -13,9 +13,11 @@ export function CopyButton(props: { label: string; text: () => string; small?: b
     const timer = window.setTimeout(() => setOutcome(undefined), OUTCOME_MS);
     return () => window.clearTimeout(timer);
   }, [outcome]);
+
   const copy = async (): Promise<void> => {
     setOutcome((await copyText(props.text())) ? "copied" : "refused");
   };
+
   return (
     <span className="copy">
       <Button

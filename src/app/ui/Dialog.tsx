@@ -13,6 +13,7 @@ export function Dialog(props: {
 }) {
   const element = useRef<HTMLDialogElement>(null);
   const title = useId();
+
   // Opens the dialog on mount. A layout effect closes it before React removes the element;
   // otherwise the browser would not return the focus to where it was.
   useLayoutEffect(() => {
@@ -24,6 +25,7 @@ export function Dialog(props: {
     dialog.querySelector<HTMLElement>("input[type=text], [data-focus-first]")?.focus();
     return () => dialog.close();
   }, []);
+
   const { onClose } = props;
   return (
     <dialog

@@ -11,6 +11,7 @@ export function ErrorMessage(props: { className?: string; returnFocus: () => voi
   const actions = useActions();
   const errorMessage = useAppStore((state) => state.errorMessage);
   if (errorMessage === undefined) return null;
+
   return (
     <div className={`error-message ${props.className ?? ""}`} role="alert">
       <p>{errorMessage}</p>

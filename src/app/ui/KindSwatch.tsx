@@ -15,8 +15,10 @@ export function KindSwatch({ kind }: { kind: string }) {
 export function LookSwatch({ look }: { look: string }) {
   const vote = voteOfKind(look);
   if (vote !== undefined) return <VoteMark vote={vote} />;
+
   const { shape, hollow, color } = kindStyle(look);
   const colors = { "--kind-light": color.light, "--kind-dark": color.dark } as CSSProperties;
+
   return (
     <svg
       className={hollow ? "swatch hollow" : "swatch"}

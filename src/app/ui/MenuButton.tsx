@@ -17,6 +17,7 @@ export function MenuButton(props: {
   const { name, groups, className = "button", title, children } = props;
   const [opener, setOpener] = useState<RefObject<HTMLElement> | undefined>(undefined);
   const close = (): void => setOpener(undefined);
+
   return (
     <>
       <button

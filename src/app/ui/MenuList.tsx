@@ -64,6 +64,7 @@ export function MenuList({
     flushSync(onClose);
     returnFocus();
   };
+
   const onKeyDown = (event: KeyboardEvent): void => {
     // Keep the menu's keys from reaching the page, which has shortcuts on the same keys.
     event.stopPropagation();
@@ -71,6 +72,7 @@ export function MenuList({
     event.preventDefault();
     close();
   };
+
   return (
     <ControlledMenu
       {...LOOK}
@@ -110,6 +112,7 @@ function Groups({ groups, close }: { groups: readonly MenuGroup[]; close: () => 
 function Item({ item, close }: { item: MenuGroup["items"][number]; close: () => void }) {
   const { label, hint, keys, isChecked, submenu } = item;
   const look = { className: "menu-item line", title: hint };
+
   const content = (
     <>
       <span>{label}</span>
@@ -131,11 +134,13 @@ function Item({ item, close }: { item: MenuGroup["items"][number]; close: () => 
       </SubMenu>
     );
   }
+
   const choose = (): void => {
     // Close first, so that a dialog that the item opens gives the focus back to the menu's button.
     close();
     item.onChoose?.();
   };
+
   return (
     <MenuRow
       {...look}

@@ -34,6 +34,7 @@ export function OverflowButton(props: { action: OverflowAction } & ComponentProp
   const { store } = usePage();
   const button = useRef<HTMLButtonElement>(null);
   useImperativeHandle(ref, () => button.current as HTMLButtonElement, []);
+
   useEffect(() => {
     const mounted = store.attachments.getOrCreate(createMountedActions);
     if (button.current !== null) mounted.set(action.id, { action, button: button.current });
@@ -41,6 +42,7 @@ export function OverflowButton(props: { action: OverflowAction } & ComponentProp
       mounted.delete(action.id);
     };
   }, [store, action]);
+
   return (
     <Button ref={button} onClick={() => action.onChoose()} {...more}>
       {children}

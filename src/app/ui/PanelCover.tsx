@@ -14,6 +14,7 @@ export function PanelCover(props: {
   const { store } = usePage();
   const section = useRef<HTMLElement>(null);
   const close = useEffectEvent(props.onClose);
+
   useEffect(() => {
     section.current?.querySelector("button")?.focus();
     const onKey = (event: KeyboardEvent): void => {
@@ -21,6 +22,7 @@ export function PanelCover(props: {
       event.stopImmediatePropagation();
       close();
     };
+
     // Listen in the capture phase, so that Esc only closes this cover. Other listeners would also
     // clear the selection or leave slow motion.
     window.addEventListener("keydown", onKey, { capture: true });
@@ -32,11 +34,13 @@ export function PanelCover(props: {
         now.cardId !== before.cardId;
       if (wantsPanel || now.slowMotion?.replay !== before.slowMotion?.replay) close();
     });
+
     return () => {
       window.removeEventListener("keydown", onKey, { capture: true });
       unsubscribe();
     };
   }, [store]);
+
   return createPortal(
     <section ref={section} id={props.id} className="panel panel-cover" aria-label={props.title}>
       <div className="panel-head line">

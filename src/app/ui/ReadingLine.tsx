@@ -28,6 +28,7 @@ export function ReadingLine(props: {
   const text = pointed ?? props.text;
   const look = text === undefined && advice !== undefined ? " is-advice" : "";
   const isFree = notice === undefined && errorMessage === undefined;
+
   return (
     <div className="reading-line small">
       <p className="notice ellipsis" role="status">
@@ -50,6 +51,7 @@ function OfferText({ text, label, accept }: NonNullable<AppState["offer"]>) {
   const actions = useActions();
   const all = useRef<HTMLDivElement>(null);
   usePassFocusOn(all);
+
   return (
     <div ref={all} className="error-line line">
       <p className="ellipsis" role="alert">
@@ -73,6 +75,7 @@ function ErrorText({ text }: { text: string }) {
   const [isCut, setCut] = useState(false);
   const [isOpen, setOpen] = useState(false);
   usePassFocusOn(all);
+
   useLayoutEffect(() => {
     const element = line.current;
     if (element === null) return undefined;
@@ -81,6 +84,7 @@ function ErrorText({ text }: { text: string }) {
     observer.observe(element);
     return () => observer.disconnect();
   }, []);
+
   return (
     <div ref={all} className="error-line line">
       <p ref={line} className="ellipsis" role="alert">

@@ -14,9 +14,11 @@ function copyBySelection(text: string): boolean {
   area.value = text;
   area.className = "hidden";
   const focused = document.activeElement;
+
   // Put the textarea inside an open dialog, if any: nothing outside it can be selected.
   (document.querySelector("dialog[open]") ?? document.body).append(area);
   area.select();
+
   // oxlint-disable-next-line typescript/no-deprecated -- the only way without https
   const copied = document.execCommand("copy");
   area.remove();

@@ -12,18 +12,21 @@ export function lazyPart<Props extends object>(
 ): (props: Props) => ReactNode {
   let Loaded: ComponentType<Props> | undefined;
   let loading: Promise<void> | undefined;
+
   const begin = (): Promise<void> => {
     loading ??= load().then((component) => {
       Loaded = component;
     });
     return loading;
   };
+
   return (props) => {
     const [cause, setCause] = useState<string | undefined>(undefined);
     const [, setLoaded] = useState(() => {
       if (Loaded === undefined) begin().catch(() => {});
       return Loaded !== undefined;
     });
+
     useEffect(() => {
       let isShown = true;
       begin().then(
@@ -34,8 +37,10 @@ export function lazyPart<Props extends object>(
         isShown = false;
       };
     }, []);
+
     if (cause !== undefined) return <Missing cause={cause} />;
     if (Loaded === undefined) return null;
+
     return (
       <ErrorBoundary>
         <Loaded {...props} />

@@ -34,8 +34,9 @@ const AROUND_MS = 2_000;
  */
 export function listedProblems(state: AppState, at: Instant): readonly Problem[] {
   const { session } = state;
-  if (session?.findings?.isLeftToSource !== false || session.name.type === "simulation")
+  if (session?.findings?.isLeftToSource !== false || session.name.type === "simulation") {
     return lastingProblems(state, at);
+  }
   const history = sessionHistory(session);
   const all = problemsOfHistory(history.incidents, history, session, session.findings);
   const last = Math.min(at, state.lastMessageAt ?? at);
@@ -51,6 +52,7 @@ const problemsOfHistory = memoizeWeak(
       each.cutOff ? { ...each, end: instant((each.end ?? 0) + 1) } : each,
     );
     const { cluster } = session.journal.observer;
+
     return streamProblems(
       found,
       { incidents, absences, leaderships },

@@ -42,6 +42,7 @@ export function useConnectionFailure(): Connection | undefined {
   const isClosed = connection.countdownMs !== undefined;
   const isSame = failure?.source === source && failure?.connection.sentence === connection.sentence;
   if (isClosed && !isSame) setFailure({ source, connection });
+
   // The retrying is over once the socket is open, even if no message has arrived yet.
   const isOver = isOpen || (connection.state !== "connecting" && !isClosed);
   if (isOver && failure !== undefined) setFailure(undefined);

@@ -31,12 +31,15 @@ function opened(begun: SimulationStart) {
   const openPort = fakePort((ms, fire) => environment.timer(ms, fire));
   const simulated = openSimulation(begun, { environment, store, openPort });
   if (!simulated.ok) throw new Error(simulated.error);
+
   const { name, source, controls } = simulated.value;
   keeper.open(name, source, { controls });
+
   const settle = (): void => {
     environment.pass(SOON_MS);
     keeper.publish();
   };
+
   const pass = (ms: number): void => {
     // As the stage does, a frame at a time.
     for (let left = ms; left > 0; left -= 50) {
@@ -44,6 +47,7 @@ function opened(begun: SimulationStart) {
       keeper.publish();
     }
   };
+
   settle();
   const session = () => {
     const { session: open } = store.getState();
@@ -51,11 +55,13 @@ function opened(begun: SimulationStart) {
     if (open === undefined || controls === undefined) throw new Error("nothing is open");
     return { ...open, controls };
   };
+
   const playhead = () => {
     const found = openPlayhead(store, environment);
     if (found === undefined) throw new Error("nothing is open");
     return found;
   };
+
   return { store, session, playhead, settle, pass };
 }
 
@@ -74,8 +80,10 @@ function withoutLogs({ nodes, ...cluster }: Cluster) {
       snapshotIndex: _snapshotIndex,
       ...rest
     } = raft ?? {};
+
     return { ...node, raft: rest };
   });
+
   return { ...cluster, nodes: each };
 }
 
@@ -85,6 +93,7 @@ function seen({ store, session }: Page) {
   const { eventLog } = open;
   const at = open.playheadTime();
   const simulation = simulationOf(store.getState());
+
   const {
     observed,
     version: _,
@@ -92,6 +101,7 @@ function seen({ store, session }: Page) {
     lastAt: ___,
     ...counted
   } = summarizeFigures(store, eventLog, at);
+
   const { cluster, listed, status } = observed;
   return {
     counted,
@@ -214,6 +224,7 @@ describe("what is seen of a simulation after any walk through its time", () => {
         const page = opened({ run: encodeRun({ setup, actions: [], until: 0 }) });
         page.session().controls.play();
         page.pass(1_500);
+
         for (const [move, part] of moves) {
           MOVES[move]?.(page, part);
           page.session().controls.pause();
@@ -250,6 +261,7 @@ describe("a run that is opened far from its beginning", () => {
     })),
     until: 300_000_000,
   };
+
   /** What the picture says of each node, and what is true of it. */
   const both = ({ store }: Page) => {
     const { cluster } = store.getState();
@@ -268,21 +280,26 @@ describe("a run that is opened far from its beginning", () => {
     expect(completeFrom).toBeGreaterThan(200_000);
     page.playhead().seek(instant(10_000));
     page.pass(500);
+
     expect([page.session().playheadTime(), page.store.getState().time?.from]).toEqual([
       completeFrom,
       completeFrom,
     ]);
+
     expect(both(page).pictured).toEqual(both(page).truth);
     expect(both(page).pictured).toContain("leader");
+
     // Timeline and incidents say nothing of the time before.
     const { fullEventLog } = page.session();
     const known = { cluster: page.store.getState().cluster, until: fullEventLog.next };
     const timeline = new Timeline(new EventLogHistory(fullEventLog));
     timeline.catchUp(known);
+
     expect([timeline.from, timeline.lanes[0]?.track.beginOf(0)]).toEqual([
       completeFrom,
       completeFrom,
     ]);
+
     expect(initialMembers(fullEventLog, known).from).toBe(completeFrom);
 
     page.playhead().fork(false);

@@ -10,9 +10,13 @@ export function splitAddresses(text: string): readonly string[] {
   const addresses: string[] = [];
   for (const part of text.split(",")) {
     const last = addresses.at(-1);
-    if (last === undefined || beginsAddress(part, last)) addresses.push(part);
-    else addresses[addresses.length - 1] = `${last},${part}`;
+    if (last === undefined || beginsAddress(part, last)) {
+      addresses.push(part);
+    } else {
+      addresses[addresses.length - 1] = `${last},${part}`;
+    }
   }
+
   return addresses.map((address) => address.trim()).filter((address) => address !== "");
 }
 
@@ -40,8 +44,10 @@ export function parseAddresses(
 ): Result<string, string> {
   if (!text.includes(",")) return parse(text);
   const addresses = text.length > TEXT_LIMIT ? undefined : splitAddresses(text);
-  if (addresses === undefined || addresses.length > ADDRESSES_LIMIT)
+  if (addresses === undefined || addresses.length > ADDRESSES_LIMIT) {
     return fail("The list of exporters is too long; name fewer.");
+  }
+
   if (addresses.length < 2) return parse(addresses[0] ?? "");
   const urls = new Set<string>();
   for (const [index, address] of addresses.entries()) {
@@ -49,5 +55,6 @@ export function parseAddresses(
     if (!url.ok) return fail(`Address ${index + 1}: ${url.error}`);
     urls.add(url.value);
   }
+
   return ok(joinAddresses([...urls]));
 }

@@ -15,11 +15,16 @@ export function firstIndexWhere(
     from += step;
     step *= 2;
   }
+
   let to = Math.min(high, from + step - 1);
   while (from < to) {
     const middle = Math.floor((from + to) / 2);
-    if (test(middle)) to = middle;
-    else from = middle + 1;
+    if (test(middle)) {
+      to = middle;
+    } else {
+      from = middle + 1;
+    }
   }
+
   return from;
 }

@@ -27,7 +27,8 @@ export function during<Item extends Span>(all: readonly Item[], from: number, to
   const touches = (span: Span): boolean => span.from <= to && from <= (span.until ?? Infinity);
   if (all.length <= BRANCHES) return all.filter(touches);
   const found: Item[] = [];
-  for (const { first } of during(buildOutline(all), from, to))
+  for (const { first } of during(buildOutline(all), from, to)) {
     found.push(...all.slice(first, first + BRANCHES).filter(touches));
+  }
   return found;
 }

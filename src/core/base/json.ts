@@ -87,18 +87,22 @@ function renameFields(object: JsonObject, rename: (name: string) => string): Jso
   const taken = new Set(names);
   // Counting on from the last number keeps this linear, however many names become equal.
   const lastNumbers = new Map<string, number>();
+
   const fields = names.map((name, at) => {
     const wanted = renamed[at] ?? name;
     if (wanted === name) return [name, object[name]] as const;
+
     let free = wanted;
     while (taken.has(free)) {
       const number = (lastNumbers.get(wanted) ?? 1) + 1;
       lastNumbers.set(wanted, number);
       free = `${wanted} (${number})`;
     }
+
     taken.add(free);
     return [free, object[name]] as const;
   });
+
   return Object.fromEntries(fields);
 }
 

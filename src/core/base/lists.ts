@@ -16,9 +16,13 @@ export function groupBy<Item, Key>(
   for (const item of items) {
     const key = keyOf(item);
     const group = groups.get(key);
-    if (group === undefined) groups.set(key, [item]);
-    else group.push(item);
+    if (group === undefined) {
+      groups.set(key, [item]);
+    } else {
+      group.push(item);
+    }
   }
+
   return groups;
 }
 
@@ -33,6 +37,7 @@ function groupCounted<Item, Key>(
   const nextNumber = (): number => sizes.push(0) - 1;
   let lastKey: Key | undefined;
   let number = 0;
+
   items.forEach((item, index) => {
     const key = keyOf(item);
     // Skip the lookup if the key is that of the previous item, as it usually is.
@@ -41,8 +46,10 @@ function groupCounted<Item, Key>(
     groupAt[index] = number;
     (sizes[number] as number) += 1;
   });
+
   const lists = sizes.map((size) => items.slice(0, size));
   sizes.fill(0);
+
   items.forEach((item, index) => {
     // `groupAt` stores one byte for each item, so groups from number 255 on are looked up again.
     const own = (groupAt[index] === 255 ? numbers.get(keyOf(item)) : groupAt[index]) as number;
@@ -50,6 +57,7 @@ function groupCounted<Item, Key>(
     (lists[own] as Item[])[filled] = item;
     sizes[own] = filled + 1;
   });
+
   const groups = new Map<Key, [Item, ...Item[]]>();
   numbers.forEach((own, key) => groups.set(key, lists[own] as [Item, ...Item[]]));
   return groups;
@@ -89,12 +97,14 @@ export function mapSome<Item, Result>(
 ): Result[] {
   const results: unknown[] = items.slice();
   let length = 0;
+
   items.forEach((item, index) => {
     const result = map(item, index);
     if (result === undefined) return;
     results[length] = result;
     length += 1;
   });
+
   results.length = length;
   return results as Result[];
 }

@@ -6,11 +6,13 @@ test("computes once for each object, even if the result is undefined", () => {
   const first = memoizeWeak(compute);
   const empty: number[] = [];
   const filled = [7];
+
   expect([empty, filled, empty, filled].map((list) => first(list))).toEqual([
     undefined,
     7,
     undefined,
     7,
   ]);
+
   expect(compute).toHaveBeenCalledTimes(2);
 });

@@ -65,9 +65,13 @@ export class OwnDelay {
       const elapsed = this.#now() - start;
       const lost = this.lostWithin(elapsed);
       const left = milliseconds + lost - elapsed;
-      if (lost > 0 && left > 0) cancel = timer(left, check);
-      else fire();
+      if (lost > 0 && left > 0) {
+        cancel = timer(left, check);
+      } else {
+        fire();
+      }
     };
+
     let cancel = timer(milliseconds, check);
     return () => cancel();
   }

@@ -11,11 +11,13 @@ interface RingArray {
 /** Copies the items `first` to `next - 1` into a ring buffer of another length. */
 export function copyRing(from: RingArray, into: RingArray, first: number, next: number): void {
   // If neither ring wraps around, all items keep their places and can be copied at once.
-  if (next <= from.length && into.length > next) into.set(from);
-  else
+  if (next <= from.length && into.length > next) {
+    into.set(from);
+  } else {
     for (let n = Math.max(first, next - into.length); n < next; n += 1) {
       into[n & (into.length - 1)] = from[n & (from.length - 1)] ?? 0;
     }
+  }
 }
 
 /** The smallest power of two that has room for `capacity`; at least 1,024. */

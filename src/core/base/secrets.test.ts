@@ -80,6 +80,7 @@ it("masks only the passwords among escaped URLs, however each is escaped", () =>
     (url) => url.replaceAll("/", "\\/").replaceAll(":", "\\u003a"),
     (url) => url.replaceAll(":", "&#58;").replaceAll("@", "&#x40;"),
   );
+
   const url = fc.constantFrom(
     "https://app.example/login",
     "http://10.0.0.1:2380/zürich/🙂",
@@ -87,6 +88,7 @@ it("masks only the passwords among escaped URLs, however each is escaped", () =>
     "nats://SLOT@10.0.0.2:4222",
     "root:SLOT@db:3306",
   );
+
   fc.assert(
     fc.property(fc.array(fc.tuple(escape, url)), (urls) => {
       const text = urls.map(([escaped, each]) => escaped(each)).join(" ");

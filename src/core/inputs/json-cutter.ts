@@ -41,27 +41,35 @@ export class JsonCutter {
     this.#text = this.#text.slice(this.#start ?? this.#at) + part;
     this.#at -= this.#start ?? this.#at;
     if (this.#start !== undefined) this.#start = 0;
+
     if (this.#text.length > VALUE_LIMIT) {
       // Drop the overlong value, but go on counting its brackets to find its end.
       this.hasSkipped = true;
       this.#start = undefined;
       if (this.#depth === 0) this.#at = this.#text.length - part.length;
     }
+
     while (this.rest === undefined && this.#at < this.#text.length) {
       if (this.#isInString) {
         if (!this.#skipString()) return;
         continue;
       }
+
       const sign = this.#text.charCodeAt(this.#at);
-      if (sign === QUOTE) this.#isInString = true;
-      else if (OPENING.has(sign)) {
+      if (sign === QUOTE) {
+        this.#isInString = true;
+      } else if (OPENING.has(sign)) {
         if (this.#depth === 0 && this.#matches(UNDECIDED)) return;
-        if (this.#depth === 0 && !this.#isInList && this.#matches(LIST)) this.#isInList = true;
-        else {
+        if (this.#depth === 0 && !this.#isInList && this.#matches(LIST)) {
+          this.#isInList = true;
+        } else {
           if (this.#depth === 0) this.#start = this.#at;
           this.#depth += 1;
         }
-      } else if (CLOSING.has(sign)) yield* this.#close();
+      } else if (CLOSING.has(sign)) {
+        yield* this.#close();
+      }
+
       this.#at += 1;
     }
   }
@@ -87,6 +95,7 @@ export class JsonCutter {
         this.#at += 1;
         return true;
       }
+
       if (sign === BACKSLASH) {
         // The escaped character may come in the next part.
         if (this.#at + 1 >= this.#text.length) return false;
@@ -97,6 +106,7 @@ export class JsonCutter {
         return true;
       }
     }
+
     return false;
   }
 

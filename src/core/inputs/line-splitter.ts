@@ -31,12 +31,14 @@ export class LineSplitter {
   add(part: string): readonly string[] {
     const pieces = part.split("\n");
     const last = pieces.pop() ?? "";
+
     const lines = pieces.map((piece) => {
       this.#append(piece);
       const line = this.#rest ?? "";
       this.#rest = "";
       return line;
     });
+
     // Copy the unfinished line, because a slice would keep the whole part in memory.
     this.#append(pieces.length > 0 ? copyString(last) : last);
     return lines;

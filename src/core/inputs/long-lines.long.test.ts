@@ -27,6 +27,7 @@ it.each([
     const { frames, complaints } = recording.value;
     return { frames: frames.length, said: [...notes, ...complaints].join(" ") };
   };
+
   expect(await read(long)).toEqual({
     frames: (await read("")).frames,
     said: expect.stringMatching(/ \d+ MB/) as unknown,

@@ -29,6 +29,7 @@ export class InputNotes {
       count === 1
         ? `${first} was skipped: it is binary, empty or a link.`
         : `${count} archived files were skipped as binary, empty or links, such as ${first}.`;
+
     return [
       ...firstOf([...this.#lost.values()], () => "could not be read, or not to the end"),
       ...this.#sentences,
@@ -48,9 +49,13 @@ export class InputNotes {
 
   /** Notes that a file was skipped because of this error. */
   skip({ file, message, fault }: InputError): void {
-    if (fault === "no-log" && OTHER_NAME.test(file) && !file.includes(".log")) this.#others += 1;
-    else if (fault === "no-log") this.skipOther(file, message);
-    else if (!this.#lost.has(file)) this.#lost.set(file, skippedText(file, message));
+    if (fault === "no-log" && OTHER_NAME.test(file) && !file.includes(".log")) {
+      this.#others += 1;
+    } else if (fault === "no-log") {
+      this.skipOther(file, message);
+    } else if (!this.#lost.has(file)) {
+      this.#lost.set(file, skippedText(file, message));
+    }
   }
 
   /** Notes that a file was skipped which held no log lines, so that nothing is lost. */

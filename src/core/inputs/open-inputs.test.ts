@@ -148,6 +148,7 @@ describe("logs open", () => {
         { header: { name: "logs/picture", size: 0 }, body: Buffer.from("\x89PNG\0\0\0", "latin1") },
       ].map(({ header, body }) => ({ header: { ...header, size: body.length }, body })),
     );
+
     const zip = zipOf({ "a.log": LOG, "inner.tar.gz": gzipSync(inner), "notes.txt": "read me" });
     expect(await readInputs(fileOf("all.zip", zip), fileOf("c.log", LOG))).toEqual({
       type: "logs",
@@ -244,6 +245,7 @@ describe("in pieces of any length", () => {
       (text) => zipOf({ a: text }),
       (text) => Buffer.from(`\u{feff}${text}`, "utf16le"),
     );
+
     await fc.assert(
       fc.asyncProperty(texts, forms, fc.integer({ min: 1, max: 99 }), async (all, form, length) => {
         const text = headerLine({}) + all.map(line).join("");

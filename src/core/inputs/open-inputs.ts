@@ -56,6 +56,7 @@ export async function openInputs(
       notes.skip(error);
     }
   }
+
   const recordings = surveys.flatMap((found) => found.recordings);
   const [first] = recordings;
   if (surveys.length === 0) {
@@ -64,15 +65,23 @@ export async function openInputs(
     const more = files.length > 1 ? ` ${others} can't be opened either.` : "";
     return { type: "refused", name, sentence: sentence + more };
   }
+
   if (first === undefined) return logTexts(surveys, formats, notes);
   if (withLogs !== undefined) return mixture(first.name, withLogs.file.name);
+
   const parts = partsInOrder(recordings);
-  if (parts === undefined)
+  if (parts === undefined) {
     return { type: "refused", name: first.name, sentence: SEVERAL_RECORDINGS };
-  for (const { file, type, others } of surveys) {
-    if (type === "others") notes.skipOther(file.name);
-    else for (const sentence of others.sentences) notes.add(sentence);
   }
+
+  for (const { file, type, others } of surveys) {
+    if (type === "others") {
+      notes.skipOther(file.name);
+    } else {
+      for (const sentence of others.sentences) notes.add(sentence);
+    }
+  }
+
   try {
     return await openRecordings(parts, notes);
   } catch (error) {
@@ -103,16 +112,21 @@ async function survey(file: NamedBytes, formats: TextFormats, hasLogs: boolean):
       } else if (
         recordings.length === 0 &&
         (hasLogs || count >= TEXTS_LOOKED_AT || (bundleWeightOf(name) === 1 && kind.isLog()))
-      )
+      ) {
         return { file, type: "logs", recordings, others };
-      else others.skipOther(name);
+      } else {
+        others.skipOther(name);
+      }
     }
   } catch (error) {
     if (!(error instanceof InputError) || error.fault === "limit" || count === 0) throw error;
     others.skipRest(error);
   }
-  if (count > 0)
+
+  if (count > 0) {
     return { file, type: recordings.length > 0 ? "recordings" : "others", recordings, others };
+  }
+
   const sentence = [NOTHING_IN_IT, ...others.sentences].join(" ");
   throw new InputError(file.name, sentence, others.lacksLines ? "unreadable" : "no-log");
 }
@@ -123,11 +137,13 @@ function partsInOrder(found: readonly FoundRecording[]): readonly FoundRecording
   const startOf = (part: FoundRecording): number => headerOf(part).start ?? Number.NaN;
   const parts = found.toSorted((a, b) => startOf(a) - startOf(b) || 0);
   const [first, ...next] = parts;
+
   const isNext = (part: FoundRecording): boolean =>
     first !== undefined &&
     part.kind.isContinuation === true &&
     headerOf(part).source === headerOf(first).source &&
     startOf(part) > startOf(first);
+
   return next.every(isNext) ? parts : undefined;
 }
 
@@ -162,9 +178,11 @@ async function* textsOf(
         formats,
         notes.skipInArchive,
       )) {
-        if (kind.type !== "messages")
+        if (kind.type !== "messages") {
           yield { name, file: file.name, parts: content.pieces(), isPlain: start !== undefined };
-        else notes.skipOther(name, "It is a recording.");
+        } else {
+          notes.skipOther(name, "It is a recording.");
+        }
       }
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -199,6 +217,7 @@ async function openRecordings(
     yield begun.value;
     yield* parts;
   }
+
   return recordingOf(all(), notes);
 }
 
@@ -219,8 +238,9 @@ async function* recordingLines(
   notes: InputNotes,
 ): RecordingParts {
   if (kind.type !== "messages") return;
-  if (kind.form === "recording") yield* wholeLines(content.pieces(), start);
-  else {
+  if (kind.form === "recording") {
+    yield* wholeLines(content.pieces(), start);
+  } else {
     const convert =
       kind.form === "printed"
         ? requireValue(printed, "the format recognised the text").convert
@@ -242,6 +262,7 @@ async function* joined(found: readonly FoundRecording[], notes: InputNotes): Rec
       notes.skip(new InputError(recording.name, "It starts before the previous part ends."));
       continue;
     }
+
     const clock = new LineClock();
     let isFirst = true;
     for await (const { lines } of linesOf(recording, notes)) {
@@ -250,8 +271,10 @@ async function* joined(found: readonly FoundRecording[], notes: InputNotes): Rec
       isFirst = false;
       yield { lines: isNext ? continuedLines(lines, missing) : lines };
     }
+
     end = start + clock.ms;
     if (missing <= TOLERANCE_MS) continue;
+
     const seconds = (missing / 1_000).toFixed(1);
     notes.add(`${seconds} s are missing before ${displayText(recording.name, 200)}.`);
   }

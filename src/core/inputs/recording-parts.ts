@@ -112,10 +112,13 @@ export class PartCutter {
       this.#unfinished = [];
       this.#length = 0;
     }
+
     if (end === piece.length) return;
     this.#length += piece.length - end;
-    if (this.#length <= RECORDING_LIMITS.lineBytes) this.#unfinished.push(piece.subarray(end));
-    else {
+
+    if (this.#length <= RECORDING_LIMITS.lineBytes) {
+      this.#unfinished.push(piece.subarray(end));
+    } else {
       this.#unfinished = [new TextEncoder().encode(LONG_LINE)];
       this.#offset = undefined;
     }

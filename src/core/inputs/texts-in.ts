@@ -33,8 +33,9 @@ export async function* textsIn(
     try {
       yield await readBeginning(found, formats);
     } catch (error) {
-      if (!(error instanceof InputError) || error.fault === "limit" || !found.isInArchive)
+      if (!(error instanceof InputError) || error.fault === "limit" || !found.isInArchive) {
         throw error;
+      }
       onSkip(error);
     }
   }
@@ -45,14 +46,17 @@ async function readBeginning(found: UnpackedFile, formats: TextFormats): Promise
   const { bytes, start } = await toUtf8(found.content);
   const content = new ByteReader(bytes);
   const head = (await content.peek(BEGINNING.bytes)).subarray(0, BEGINNING.bytes);
+
   // A file also looks empty if reading it failed. In that case `read` throws the real error.
   if (head.length === 0) await content.read();
   // Decode as a stream, because the head may end in the middle of a character.
   const beginning = new TextDecoder().decode(head, { stream: true });
   const refusal = start === undefined ? undefined : binaryRefusal(head);
   const kind: TextKind = refusal ? { type: "refused", ...refusal } : textKindOf(beginning, formats);
-  if (kind.type === "refused")
+  if (kind.type === "refused") {
     throw new InputError(name, kind.sentence, kind.hidesLog === true ? "unreadable" : "no-log");
+  }
+
   return {
     name,
     kind,
@@ -121,24 +125,33 @@ function textKindOf(beginning: string, { looksLikeLog, printed }: TextFormats): 
   const sentence = textRefusal(beginning);
   if (sentence !== undefined) return { type: "refused", sentence };
   if (HAR.test(beginning)) return { type: "messages", form: "har" };
+
   const lines = beginning.split("\n", BEGINNING.lines);
   const [read, next] = lines.map(readRecordingLine).filter((line) => line !== undefined);
   if (read?.type === "header") {
     const isContinuation = next?.type === LINE.keyframe;
     return { type: "messages", form: "recording", header: read.header, isContinuation };
   }
+
   // Rows exported from a log store may begin with `[` and a number, like a recording's lines.
-  if (ROW.test(beginning) && !/"type\\?":/.test(beginning) && looksLikeLog(beginning))
+  if (ROW.test(beginning) && !/"type\\?":/.test(beginning) && looksLikeLog(beginning)) {
     return { type: "text", isLog: () => true };
-  if (read !== undefined || LONG_LINE.test(beginning))
+  }
+
+  if (read !== undefined || LONG_LINE.test(beginning)) {
     return { type: "messages", form: "recording" };
+  }
+
   const event = EVENT.exec(beginning)?.[1];
   if (event !== undefined && isExportMessage(event)) return { type: "messages", form: "events" };
+
   if (/^\s*[[{]/.test(beginning)) {
     const [first = ""] = new JsonCutter().add(beginning);
-    if (isExportMessage(first) || LONG_MESSAGE.test(beginning) || isRecordingValue(first))
+    if (isExportMessage(first) || LONG_MESSAGE.test(beginning) || isRecordingValue(first)) {
       return { type: "messages", form: "json" };
+    }
   }
+
   if (printed?.recognises(beginning)) return { type: "messages", form: "printed" };
   return { type: "text", isLog: () => looksLikeLog(beginning) };
 }

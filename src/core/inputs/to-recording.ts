@@ -42,6 +42,7 @@ async function* fromJson(texts: Texts, note: Note): AsyncGenerator<string> {
     }
     yield lines;
   }
+
   if (cutter.hasSkipped) note(LONG_VALUE, true);
 }
 
@@ -51,6 +52,7 @@ async function* fromEvents(texts: Texts, note: Note): AsyncGenerator<string> {
   const frame = createFrameWriter(note);
   const splitter = new LineSplitter(RECORDING_LIMITS.lineLetters);
   let data = "";
+
   const take = (line: string): string => {
     const more = DATA.exec(line)?.[1]?.trimEnd();
     if (more !== undefined) data = data === "" ? more : `${data}\n${more}`;
@@ -62,6 +64,7 @@ async function* fromEvents(texts: Texts, note: Note): AsyncGenerator<string> {
   };
   for await (const text of texts) yield splitter.add(text).map(take).join("");
   yield splitter.end().map(take).join("");
+
   // If curl was stopped, the last event may lack its end.
   if (isExportMessage(data)) yield frame(data);
   if (splitter.note !== undefined) note(splitter.note, true);
@@ -85,6 +88,7 @@ async function* fromPage(texts: Texts, note: Note): AsyncGenerator<string> {
   const splitter = new LineSplitter(RECORDING_LIMITS.lineLetters);
   let isInside = false;
   let isOver = false;
+
   const take = (line: string): string => {
     const begin = isInside ? undefined : SCRIPT.exec(line);
     if (begin === null || isOver) return "";
@@ -132,15 +136,19 @@ async function* messagesInHar(
         cutter = new JsonCutter(true);
         connections.begin();
       }
+
       for (const value of cutter.add(rest)) lines += connections.linesOf(value);
       if (cutter.hasSkipped) note(LONG_VALUE, true);
       rest = cutter.rest ?? "";
       if (cutter.rest === undefined) break;
+
       cutter = undefined;
     }
+
     if (cutter === undefined) rest = rest.slice(-MESSAGES_LENGTH);
     yield lines;
   }
+
   if (!connections.hasMessages) throw new InputError(name, NO_MESSAGES);
 }
 
@@ -174,13 +182,17 @@ class HarConnections {
     const json = parseJson(value);
     const { type, time, opcode, data } = isObject(json) ? json : {};
     if (type !== "receive" || typeof data !== "string" || typeof time !== "number") return "";
+
     const isBinary = opcode === BINARY_FRAME;
     if (!isBinary && (opcode ?? TEXT_FRAME) !== TEXT_FRAME) return "";
+
     const wire = isBinary ? base64FrameText(data) : data;
     if (wire === undefined) return "";
+
     const at = Math.round(time * 1e6) / 1_000;
     const before = this.#isWanted === undefined ? this.#beginWith(wire, at) : "";
     if (this.#isWanted !== true) return "";
+
     this.#last = Math.max(this.#last, at);
     return before + this.#line(LINE.frame, wire);
   }
@@ -190,10 +202,12 @@ class HarConnections {
     this.#isWanted = isFromExporter && at >= this.#last;
     if (isFromExporter && !this.#isWanted) this.#note(OTHER_CONNECTION);
     if (!this.#isWanted) return "";
+
     if (this.#start === undefined) {
       this.#start = at;
       return headerLine({ start: at });
     }
+
     const lost = this.#line(LINE.gap, "lost");
     this.#last = at;
     return lost + this.#line(LINE.gap, "open");

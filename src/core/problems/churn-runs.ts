@@ -38,5 +38,6 @@ export function churnRuns<Change>(
     runs.at(-1)?.push(...changes.slice(Math.max(first, last + 1), index + 1));
     last = index;
   }
+
   return runs;
 }

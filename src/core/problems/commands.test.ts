@@ -49,8 +49,9 @@ test.each([
 test.each(["etcd", "nats"] as const)("a member of %s that is out isn't asked", (program) => {
   // In these the member runs, and only its own answer shows the problem.
   const own = new Set(["other-cluster", "split-brain", "quota"]);
-  for (const kind of ALL.filter((each) => !own.has(each)))
+  for (const kind of ALL.filter((each) => !own.has(each))) {
     expect(stepOf(kind, { program })).not.toMatch(/\/\/[ab]:/);
+  }
 });
 
 test.each(["k3s", "rke2", "pd"] as const)("%s gets its own tools and procedure", (embedder) => {
@@ -61,8 +62,9 @@ test.each(["k3s", "rke2", "pd"] as const)("%s gets its own tools and procedure",
 test.each(["etcd", "consul", "nomad", "vault", "nats"] as const)(
   "%s always has a page",
   (program) => {
-    for (const kind of ALL)
+    for (const kind of ALL) {
       expect(stepOf(kind, { program }, { confidence: "probable" })).toContain("https://");
+    }
   },
 );
 

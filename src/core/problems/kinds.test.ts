@@ -36,6 +36,7 @@ describe.each(Object.keys(KINDS) as ProblemKind[])("%s", (kind) => {
         evidence: [],
         ...rest,
       } as const;
+
       const { sentence, next } = problemOf(finding, setupOf(program));
       for (const text of [sentence, next.check]) {
         expect(text).toMatch(/^(?:[A-Z]|n-).*[.?]$/);

@@ -23,9 +23,11 @@ const ROLES: Readonly<Record<NodeStatus, string>> = {
 /** Picks one problem to show for each member: a split brain, or else its first in the list. */
 export function problemsByMember(lasting: readonly Problem[]): ReadonlyMap<string, Problem> {
   const found = new Map<string, Problem>();
-  for (const problem of lasting)
-    for (const uuid of problem.members)
+  for (const problem of lasting) {
+    for (const uuid of problem.members) {
       if (!found.has(uuid) || problem.effect === "split") found.set(uuid, problem);
+    }
+  }
   return found;
 }
 
@@ -42,6 +44,7 @@ export function memberState(
   const status = node.isStale ? "unknown" : statusOf(node);
   const isUp = isTakingPart(node) === "yes";
   const group = isOfMetadata && (status === "leader" || status === "follower") ? "metadata " : "";
+
   const role =
     isLearner(node) && isUp
       ? "learner"
@@ -51,8 +54,10 @@ export function memberState(
           ? "last seen running"
           : group + ROLES[status];
   if (problem === undefined) return isCutOff(node) ? `${role}, cut off` : role;
+
   const keepsRole =
     isUp && problem.effect !== "split" && (problem.effect !== "no-vote" || status === "leader");
   if (keepsRole && problem.kind === "crash") return `${role}, has crashed before`;
+
   return keepsRole ? `${role}, ${problem.label}` : problem.label;
 }

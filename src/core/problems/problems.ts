@@ -14,11 +14,13 @@ export function inAnswerOrder(problems: readonly Problem[]): readonly Problem[] 
   const lasting = problems.filter(({ until }) => until === undefined);
   const ended = problems.filter(({ until }) => until !== undefined);
   ended.sort((a, b) => a.from - b.from || kindRank(a) - kindRank(b));
+
   // If a member's failure was noticed only during a lack of majority, list it first, as the cause.
   for (const [index, cause] of ended.entries()) {
     const before = ended[index - 1];
     if (before?.kind !== "no-majority" || cause.from >= (before.until ?? 0)) continue;
     if (cause.beganUnseen && cause.effect === "no-vote") ended.splice(index - 1, 2, cause, before);
   }
+
   return [...causesFirst(lasting), ...ended];
 }

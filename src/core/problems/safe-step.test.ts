@@ -28,16 +28,19 @@ it("keeps every step that a kind of problem writes", { tags: "long" }, () => {
       time: String,
     })),
   );
+
   const found = { members: ["a"], from: 0, count: 1, confidence: "proven", evidence: [] } as const;
   const details = "refused name usage plain distrusts issuer account id differs downgrade".split(
     " ",
   );
   const variants = [{}, { until: 9 }, { isFatal: true }, ...details.map((detail) => ({ detail }))];
+
   const steps = (Object.keys(KINDS) as ProblemKind[]).flatMap((kind) =>
     setups.flatMap((setup) =>
       variants.map((variant) => problemOf({ ...found, ...variant, kind }, setup).next),
     ),
   );
+
   expect(steps.map((step) => safeStep(step))).toEqual(steps);
 });
 

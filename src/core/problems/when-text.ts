@@ -7,8 +7,9 @@ export function whenText(
   { earliest, latest }: When,
   time: (at: number) => string,
 ): string {
-  if (latest === Infinity)
+  if (latest === Infinity) {
     return earliest === -Infinity ? "" : `${word} ${time(earliest)} or later`;
+  }
   if (earliest === -Infinity) return `${word} ${time(latest)} or earlier`;
   if (time(earliest) === time(latest)) return `${word} ${time(latest)}`;
   const between = `between ${time(earliest)} and ${time(latest)}`;

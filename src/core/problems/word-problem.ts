@@ -34,6 +34,7 @@ export function wordProblem(
   const mayBeClient = kind === "certificate" && confidence === "probable";
   const addLog = missing.length === 0 || mayBeClient ? "" : addLogText(missing);
   const begun = (text: string): string => (startsWithName(text, found) ? text : capital(text));
+
   return {
     id: `${kind} ${members.join(" ")} ${Math.round(from)}`,
     kind,
@@ -77,20 +78,24 @@ function caseOf(finding: ProblemFinding, setup: Setup): Case {
   const { began = changeBy(from, true), ended, count, forMs, detail } = finding;
   const { nameOf, time } = setup;
   const isUndated = setup.isUndated === true || whenText("at", began, time) === "";
+
   const named = (uuid: string): string =>
     finding.isLearner === true || setup.isLearner(uuid)
       ? `the learner ${nameOf(uuid)}`
       : nameOf(uuid);
+
   const past = (end: number): string => {
     const mayLast = ended?.latest === Infinity;
     if (time(end) === time(from) && !mayLast) return whenText("at", began, time);
-    if (ended?.earliest === -Infinity)
+    if (ended?.earliest === -Infinity) {
       return `${whenText("from", began, time)} ${whenText("to", ended, time)}`;
+    }
     const seen = Math.min(ended?.earliest ?? end, end);
     if (time(seen) === time(from)) return `at ${time(from)}, and maybe for longer`;
     const last = changeBetween(seen, seen < end || mayLast ? Infinity : end);
     return `${whenText("from", began, time)} ${whenText("to", last, time)}`;
   };
+
   const who = listOf(members.map(named)) || "a member";
   const isOther = (uuid?: string): boolean => uuid !== undefined && !members.includes(uuid);
   const isReplaced = [setup.lastLeader, ...(setup.leaders ?? [])].some(isOther);
@@ -98,6 +103,7 @@ function caseOf(finding: ProblemFinding, setup: Setup): Case {
   const first = crashedAt > from ? changeBy(crashedAt, true) : began;
   const at = isUndated ? "" : whenText("at", first, time);
   const probably = confidence === "probable" ? "probably " : "";
+
   return {
     ...finding,
     setup,

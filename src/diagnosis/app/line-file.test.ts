@@ -8,6 +8,7 @@ test("each line has the number that editors count, whatever ends it", async () =
     maxLength: 1_000,
     size: "max",
   });
+
   await fc.assert(
     fc.asyncProperty(lines, fc.nat(1_000), fc.nat(1_000), async (parts, from, count) => {
       const text = parts.flat().join("");

@@ -53,9 +53,11 @@ export class LineFile {
     const begin = Math.max(1, from);
     const end = Math.min(to, this.#lines);
     if (begin > end) return [];
+
     const [first, last] = [begin, end].map((line) => Math.floor((line - 1) / BLOCK_LINES));
     const texts = await this.#textsOf(first ?? 0, last ?? 0);
     const before = (first ?? 0) * BLOCK_LINES + 1;
+
     return Array.from({ length: end - begin + 1 }, (_, index) => {
       const line = begin + index;
       return { line, text: texts[line - before] ?? "" };
@@ -91,6 +93,7 @@ export class LineFile {
     const { size } = this.#data;
     let before = 0;
     let begin = 0;
+
     const end = (next: number): void => {
       this.#lines += 1;
       begin = next;
@@ -101,6 +104,7 @@ export class LineFile {
       if (begin < size) this.#lines += 1;
       return;
     }
+
     for (let from = 0; from < size; from += COUNTED_BYTES) {
       const bytes = new Uint8Array(
         await this.#data.slice(from, from + COUNTED_BYTES).arrayBuffer(),
@@ -108,17 +112,23 @@ export class LineFile {
       if (before !== CR && !bytes.includes(CR)) {
         // Without carriage returns, `indexOf` finds the line ends faster than a loop over the
         // bytes.
-        for (let at = bytes.indexOf(LF); at >= 0; at = bytes.indexOf(LF, at + 1))
+        for (let at = bytes.indexOf(LF); at >= 0; at = bytes.indexOf(LF, at + 1)) {
           end(from + at + 1);
+        }
         continue;
       }
+
       for (let at = 0; at < bytes.length; at += 1) {
         const byte = bytes[at] ?? 0;
-        if (byte === LF) end(from + at + 1);
-        else if (before === CR) end(from + at);
+        if (byte === LF) {
+          end(from + at + 1);
+        } else if (before === CR) {
+          end(from + at);
+        }
         before = byte;
       }
     }
+
     if (begin < size) this.#lines += 1;
   }
 }

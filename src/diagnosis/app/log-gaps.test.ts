@@ -17,6 +17,7 @@ test("says of whom there is no log, and which log begins late or ends early", ()
       etcdLine(50, `${B} became follower at term 2`) +
       etcdLine(60, "not about Raft"),
   });
+
   const gaps = logGapsOf(opened);
   expect(gaps).toEqual([
     { member: "b", why: "begins late", parts: [{ begin: 0, end: 40_000 }], others: ["a"] },

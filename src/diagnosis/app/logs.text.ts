@@ -65,10 +65,15 @@ export const logsText = {
         ? "no other log mentions it"
         : `its state is based on what ${listOf(others)} logged`;
     if (why === "no log") return `No log from ${member}: ${source}.`;
-    if (why === "begins late")
+
+    if (why === "begins late") {
       return `The log of ${member} begins at ${end}; before that, ${source}.`;
-    if (why === "ends early")
+    }
+
+    if (why === "ends early") {
       return `The log of ${member} ends at ${begin}; after that, ${source}.`;
+    }
+
     return `Logged in whole seconds: ${member}. Changes may be up to 1 s later than shown.`;
   },
   groups: {

@@ -41,6 +41,7 @@ export async function playLogs(
     const { allGroups } = history;
     const overview =
       allGroups && (await import("./groups/index.ts")).overviewOf(history, allGroups);
+
     const logs = withViewerParts({
       history,
       overview,
@@ -53,10 +54,12 @@ export async function playLogs(
       choice,
       reopen,
     });
+
     await play(title, { ...inputFromText(recording, isStillWanted), logs });
     const at = instantIn(history, shown ?? historyEnd(history));
     openPlayhead(store, environment)?.seek(instant(Math.max(0, at)));
   };
+
   const reopen = async (choice: HistoryChoice): Promise<void> => {
     const name = store.getState().session?.name;
     const isStillWanted = (): boolean => store.getState().session?.name === name;
@@ -65,9 +68,11 @@ export async function playLogs(
     if (read !== undefined) return show(read, choice, isStillWanted);
     store.getState().showError(`${displayText(title, 80)} must be opened again to change that.`);
   };
+
   await show(first, {}, isWanted);
   const isShown = (): boolean => store.getState().session?.logs?.identity === lines;
   if (!isShown()) return reading.close();
+
   const stop = store.subscribe(() => {
     if (isShown()) return;
     // Check again a moment later, since the store briefly has no source while logs are reopened.

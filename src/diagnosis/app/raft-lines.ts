@@ -25,10 +25,12 @@ export const raftLinesOf = memoizeWeak((history: LogHistory): readonly TimedLine
     if (lines.has(key)) continue;
     lines.set(key, { file, line, at: instantIn(history, at), member: owner.name });
   }
+
   for (const { file, line, at, by: member } of history.signs) {
     const key = `${line} ${file}`;
     if (!lines.has(key)) lines.set(key, { file, line, at: instantIn(history, at), member });
   }
+
   return [...lines.values()].toSorted((a, b) => a.at - b.at);
 });
 
@@ -42,9 +44,13 @@ export class LineTimes {
     this.#history = history;
     for (const fact of history.facts) {
       const own = this.#facts.get(fact.file);
-      if (own === undefined) this.#facts.set(fact.file, [fact]);
-      else own.push(fact);
+      if (own === undefined) {
+        this.#facts.set(fact.file, [fact]);
+      } else {
+        own.push(fact);
+      }
     }
+
     for (const own of this.#facts.values()) own.sort((a, b) => a.line - b.line);
   }
 
@@ -72,18 +78,22 @@ export function lineOf(history: LogHistory, shown: ShownFact): TimedLine | undef
   const lines = raftLinesOf(history);
   const named = (name: string): string | undefined =>
     history.members.find(({ names }) => names.includes(name))?.name;
+
   const then = history.facts.filter(
     ({ at, fact }) =>
       fact.type !== "mentions" && Math.abs(instantIn(history, at) - shown.at) <= EXACT_MS,
   );
+
   const place = then.find(({ fact, owner }) => {
     const other = fact.other !== undefined ? named(fact.other) : undefined;
-    if (shown.target === undefined)
+    if (shown.target === undefined) {
       return fact.type === "role" && (shown.node ?? owner.name) === owner.name;
+    }
     const isSent = fact.type === "requested" || fact.type === "voted";
     const [source, target] = isSent ? [owner.name, other] : [other, owner.name];
     return source === shown.node && target === shown.target;
   });
+
   return (
     lines.find(({ file, line }) => file === place?.file && line === place.line) ??
     lines.findLast(({ at }) => at <= shown.at + EXACT_MS)

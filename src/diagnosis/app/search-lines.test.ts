@@ -21,6 +21,7 @@ test("finds lines of all logs, by their times, also those that are not about Raf
     },
     "slow",
   );
+
   expect(isDone).toBe(true);
   expect(lines).toEqual([
     { file: "b.log", line: 2, at: 5_000, member: "b" },

@@ -23,6 +23,7 @@ export async function* searchLines(
   const found: TimedLine[] = [];
   let isCut = false;
   let searched = 0;
+
   const progress = (isDone: boolean): SearchProgress => {
     // The sort is stable, so lines with the same time keep their order.
     return { lines: found.toSorted((a, b) => a.at - b.at), searched, isDone, isCut };
@@ -38,11 +39,15 @@ export async function* searchLines(
         const timed = times.of(file, line);
         if (timed !== undefined) found.push(timed);
       }
+
       searched += part.length;
       if (part.length < PART_LINES) break;
+
       yield progress(false);
     }
+
     isCut ||= count > FOUND_LIMIT;
   }
+
   yield progress(true);
 }

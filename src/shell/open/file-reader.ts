@@ -79,11 +79,14 @@ export class FilesReader {
   }
 
   async answer(request: ReadingRequest): Promise<void> {
-    if (request.type === "open") this.#send(await this.#open(request.files));
-    else if (request.type === "batch") {
+    if (request.type === "open") {
+      this.#send(await this.#open(request.files));
+    } else if (request.type === "batch") {
       const next = await this.#batches?.next();
       if (next?.done === false) this.#send(next.value);
-    } else if (this.#logs !== undefined) this.#send(this.#logs.choose(request.choice));
+    } else if (this.#logs !== undefined) {
+      this.#send(this.#logs.choose(request.choice));
+    }
   }
 
   async #open(files: readonly OpenedFile[]): Promise<ReadingAnswers["open"]> {
@@ -93,6 +96,7 @@ export class FilesReader {
       type: "aside",
       size: file.data.size,
     }));
+
     const ahead =
       this.#threads && new ReadAhead(requests, this.#threads, (...[, , length]) => tell(length));
     const spare: ArrayBufferLike[] = [];
@@ -103,12 +107,14 @@ export class FilesReader {
       );
       if (opened.type === "refused") throw new InputError(opened.name, opened.sentence);
       if (opened.type === "recording") return await this.#begin(opened, files.length === 1);
+
       this.#logs = await readLogFiles(opened, files, {
         onUsed: ({ buffer }) => {
           spare[0] = buffer;
         },
         ahead,
       });
+
       return this.#logs.read;
     } catch (error) {
       const isOurs = error instanceof InputError;
@@ -135,10 +141,12 @@ export class FilesReader {
         if (isOnlyFile) points.push(point);
       },
     };
+
     const entries = new EntryReader(recording, index);
     const result = await entries.begin();
     this.#batches = batchesOf(entries, points);
     const { start, loops, isPrinted, first } = index;
+
     return { type: "recording", result, start, loops, isPrinted, first };
   }
 }
@@ -155,10 +163,12 @@ async function* batchesOf(entries: EntryReader, points: ResumePoint[]): AsyncGen
       batches.add(entry);
       entry = batches.isFull ? undefined : entries.next();
     }
+
     const needsText = !batches.isFull;
     const { isOver, skippedText } = entries;
     yield batches.batch({ resumePoints: points.splice(0), skippedText, isOver });
     if (isOver) return;
+
     if (needsText) await entries.loadMore();
   }
 }
@@ -171,6 +181,7 @@ export const openHere: OpenReadingPort = (onEvent, onFailure) => {
     if (isClosed) throw new Error("closed");
     onEvent(event);
   });
+
   return {
     send: (request) =>
       void reader.answer(request).catch((error: unknown) => onFailure(String(error))),
@@ -187,6 +198,7 @@ export async function* readAgain(files: readonly OpenedFile[]): AsyncGenerator<R
     TEXT_FORMATS,
   );
   if (opened.type !== "recording") throw new Error("The file has changed since it was opened.");
+
   try {
     yield* opened.parts;
   } catch (error) {

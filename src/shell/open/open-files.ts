@@ -17,11 +17,13 @@ export async function openFiles(
   loading.totalBytes = files.reduce((sum, { data }) => sum + data.size, 0);
   const read = await readFiles(files, loading);
   if (read?.type === "recording") return play(title, { ...read, loading, isWanted });
+
   const isStopped = loading.signal.aborted;
   loading.end();
   if (read?.type === "logs" && (isStopped || !isWanted())) read.reading.close();
   if (read === undefined || isStopped || !isWanted()) return;
   if (read.type === "refused") return store.getState().showError(read.sentence);
+
   const { notes } = read;
   await playLogs({ store, environment, play, isWanted }, title, read);
   if (notes.length > 0) store.getState().showError(`${displayText(title, 80)}: ${notes.join(" ")}`);

@@ -47,6 +47,7 @@ describe("a file that a worker reads", () => {
   it("is the same entries, words and places as where it is read here", async () => {
     const file = (text: string, isCompressed: boolean): Blob =>
       new Blob([isCompressed ? gzipSync(text) : text]);
+
     await fc.assert(
       fc.asyncProperty(TEXTS, fc.boolean(), async (lines, isCompressed) => {
         const blob = file(lines.join("\n"), isCompressed);
@@ -56,8 +57,10 @@ describe("a file that a worker reads", () => {
         const { there } = await opened(blob);
         expect(there !== undefined || !begun.ok).toBe(true);
         if (there === undefined) return;
+
         expect(await there.entries.begin()).toEqual(begun);
         if (!begun.ok) return;
+
         expect(await allEntries(there.entries)).toEqual(await allEntries(entries));
         expect(there.entries.skippedText).toBe(entries.skippedText);
         expect([there.stored.first, there.stored.start]).toEqual([here.first, here.start]);
@@ -101,6 +104,7 @@ describe("a file that a worker reads", () => {
       if (there === undefined) throw new Error("this is a recording");
       return { batches, entries: there.entries };
     };
+
     const waits = await counted();
     const takes = await counted();
     await allEntries(takes.entries);
@@ -141,6 +145,7 @@ describe("a file that a worker reads", () => {
     const refused: OpenReadingPort = () => {
       throw new TypeError("refused by the policy");
     };
+
     const broken: OpenReadingPort = (_onEvent, onFailure) => ({
       send: () => queueMicrotask(() => onFailure("no script")),
       close: () => undefined,
@@ -166,6 +171,7 @@ describe("a file that a worker reads", () => {
       say = onFailure;
       return besideUs(onEvent, onFailure);
     };
+
     const { there } = await opened(new Blob([recordingOf(300_000)]), breaking);
     await there?.entries.begin();
     await there?.entries.loadMore();

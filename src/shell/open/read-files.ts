@@ -62,20 +62,24 @@ async function readThrough(
   const found = await reading.ask({ type: "open", files });
   signal.removeEventListener("abort", stop);
   if (found?.type === "logs") return { ...found, reading };
+
   if (found?.type !== "recording") {
     reading.close();
     return found;
   }
+
   const stored = new StoredRecording(
     () => files[0]?.data ?? new Blob(),
     async function* () {
       yield* (await import("./file-reader.ts")).readAgain(files);
     },
   );
+
   stored.start = found.start;
   stored.loops = found.loops;
   stored.isPrinted = found.isPrinted;
   stored.first = found.first;
+
   return { type: "recording", entries: new BatchedEntries(found.result, reading, stored), stored };
 }
 

@@ -116,6 +116,7 @@ describe("a recording that is open", () => {
     async (_how, bytes) => {
       const stored = await storedOf(new Blob([bytes]));
       expect(await stored.text()).toBe(text);
+
       for (const first of [1, 20_000, LENGTH - 3]) {
         const from = instant((first - 1) * 10);
         const between = await stored.between(from, instant((first + 2) * 10));
@@ -132,10 +133,12 @@ describe("a recording that is open", () => {
     let read = 0;
     const blob = new Blob([text]);
     const slice = blob.slice.bind(blob);
+
     blob.slice = (from, to) => {
       read += (to ?? blob.size) - (from ?? 0);
       return slice(from, to);
     };
+
     const stored = await storedOf(blob);
     read = 0;
     await stored.between(instant(395_000), instant(395_100));

@@ -31,10 +31,12 @@ it.for(isLong ? RUNS : STEADY_RUNS)(
     } finally {
       await recorder.save(folder, clocks);
     }
+
     const judged = judge(folder);
     rows.push(...judged);
     expect(judged.filter(({ verdict }) => verdict === "WRONG")).toEqual([]);
     if (isLong) return;
+
     expect(judged.filter(({ verdict }) => verdict === "wrong guess")).toEqual([]);
     expect(judged.flatMap(({ differences }) => differences)).toEqual([]);
   },

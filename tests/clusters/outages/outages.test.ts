@@ -34,6 +34,7 @@ it("logs and bridges give the state and the first cause", LIMIT, async () => {
     const folder = join(FOLDER, run.name);
     if (existsSync(join(folder, "truth.json"))) judged.push(await judgeOutage(run, folder));
   }
+
   console.log(outageTable(judged));
   const rows = judged.flatMap((each) => each.rows);
   const { right, of } = scoreOf(rows);

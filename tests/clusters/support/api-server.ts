@@ -63,6 +63,7 @@ export class StandInPod {
       restartCount: restarts,
       state: { running: {} },
     }));
+
     const conditions = [{ type: "Ready", status: this.isNodeDown ? "False" : "True" }];
     return {
       kind: "Pod",
@@ -89,6 +90,7 @@ export class StandInApiServer {
     await new Promise<void>((resolve) => this.#server.listen(port, "127.0.0.1", resolve));
     const server = `http://127.0.0.1:${port}`;
     const home = await freeFolder();
+
     const configuration = {
       apiVersion: "v1",
       kind: "Config",
@@ -99,8 +101,10 @@ export class StandInApiServer {
         { name: "other", context: { cluster: "test", namespace: "other" } },
       ],
     };
+
     writeFileSync(join(home, "config"), JSON.stringify(configuration));
     vi.stubEnv("KUBECONFIG", join(home, "config")).stubEnv("HOME", home);
+
     onTestFinished(() => {
       this.close();
       vi.unstubAllEnvs();
@@ -123,10 +127,12 @@ export class StandInApiServer {
       void response
         .writeHead(code, { "content-type": "application/json" })
         .end(JSON.stringify(json));
+
     const refuse = (code: number, reason: string, message: string): void =>
       send({ kind: "Status", apiVersion: "v1", status: "Failure", code, reason, message }, code);
     const discovery = DISCOVERY[pathname];
     if (discovery !== undefined) return send(discovery);
+
     const [, namespace, name, log] =
       /^\/api\/v1\/namespaces\/([^/]+)\/pods(?:\/([^/]+))?(\/log)?$/.exec(pathname) ?? [];
     if (namespace !== undefined && name === undefined) {
@@ -136,21 +142,27 @@ export class StandInApiServer {
       const items = pods.map(([name, pod]) => pod.toObject(name));
       return send({ kind: "PodList", apiVersion: "v1", metadata: {}, items });
     }
+
     const pod = namespace === "db" ? this.pods.get(name ?? "") : undefined;
     if (pod === undefined) return refuse(404, "NotFound", `pods "${name}" not found`);
     if (log === undefined) return send(pod.toObject(name ?? ""));
     if (pod.isNodeDown) return refuse(500, "", "dial tcp: connect: no route to host");
+
     const container = pod.containers.get(searchParams.get("container") ?? "");
     const lines =
       searchParams.get("previous") === "true" ? container?.previous : container?.current;
-    if (container === undefined || lines === undefined)
+    if (container === undefined || lines === undefined) {
       return refuse(400, "BadRequest", "previous terminated container not found");
+    }
+
     const since = Date.parse(searchParams.get("sinceTime") ?? "1970-01-01T00:00:00Z");
     response.write(lines.filter((line) => Date.parse(line.split(" ")[0] ?? "") >= since).join(""));
+
     if (searchParams.get("follow") !== "true") {
       response.end();
       return;
     }
+
     container.streams.add(response);
     response.on("close", () => container.streams.delete(response));
   }

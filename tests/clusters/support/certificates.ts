@@ -27,6 +27,7 @@ export async function certificates(): Promise<Certificates> {
   await run("openssl", [...self, "-keyout", ca.key, "-out", ca.cert]);
   const extensions = "subjectAltName=IP:127.0.0.1\nextendedKeyUsage=serverAuth,clientAuth\n";
   await writeFile(at("extensions"), extensions);
+
   const signed = async (name: string): Promise<KeyPair> => {
     const pair = { cert: at(`${name}.pem`), key: at(`${name}.key`) };
     const request = ["req", ...usual, "-subj", `/CN=${name}`, "-keyout", pair.key];
@@ -36,5 +37,6 @@ export async function certificates(): Promise<Certificates> {
     await run("openssl", [...from, ...by, "-out", pair.cert]);
     return pair;
   };
+
   return { ca: ca.cert, server: await signed("server"), client: await signed("client") };
 }

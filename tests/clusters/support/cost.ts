@@ -35,10 +35,13 @@ async function usedBy(
   meter: SocketMeter,
 ): Promise<readonly ResourceUse[]> {
   const windows: (readonly ResourceUse[])[] = [];
-  for (let window = 0; window < WINDOWS; window += 1)
+  for (let window = 0; window < WINDOWS; window += 1) {
     windows.push(await usedInWindow(payers, meter));
+  }
+
   const middle = (figures: readonly number[]): number =>
     requireValue(figures.toSorted((a, b) => a - b)[Math.floor(WINDOWS / 2)], "there are windows");
+
   return payers.map((_, index) => {
     const all = windows.map((window) =>
       requireValue(window[index], "every member is in each window"),
@@ -60,6 +63,7 @@ async function usedInWindow(
   const before = look();
   await sleep(WINDOW_MS);
   const ms = performance.now() - began;
+
   return look().map(({ processor, bytes }, index) => {
     const was = requireValue(before[index], "the members are the same");
     return {

@@ -34,18 +34,22 @@ export function readLog(text: string, since = 0): RaftLog {
   for (const line of text.split("\n")) {
     const parsed = entryOf(line);
     if (parsed === undefined || parsed.at < since) continue;
+
     const { at, words } = parsed;
     const [, id = "", role, term] = BECAME.exec(words) ?? [];
+
     // Before term 1 a newcomer has received nothing, and serves nobody.
     const isRole = role === "leader" || role === "candidate" || role === "follower";
     if (isRole && Number(term) > 0) {
       became.push({ at, id, role, term: Number(term) });
     }
+
     const asked = ballotOf(at, ASKED.exec(words));
     if (asked !== undefined) requests.push(asked);
     const voted = ballotOf(at, VOTED.exec(words));
     if (voted !== undefined) votes.push(voted);
   }
+
   return { became: became.toSorted((a, b) => a.at - b.at), requests, votes };
 }
 

@@ -45,6 +45,7 @@ export async function expectTruth({
       if (delay !== undefined) delays.push(delay);
     }
   }
+
   const couldBeSeen = seenIn(cluster, log, until);
   const requests = ballotsOf(picture, "request-vote");
   expectSame("votes that were asked for", requests, log.requests.map(ballotWord), couldBeSeen);
@@ -53,6 +54,7 @@ export async function expectTruth({
   const leaders = log.became.filter(({ role }) => role === "leader");
   expectSame("who led in which term", leadersOf(picture), leaders.map(leaderWord), couldBeSeen);
   expect(picture.refused).toEqual([]);
+
   return { delays };
 }
 
@@ -131,6 +133,7 @@ export function recordAnswers({ nodes }: EtcdCluster): EtcdAnswers {
     replies.push(word);
   });
   onTestFinished(async () => void (await worker.terminate()));
+
   return {
     at: ({ id, role, term }, since) =>
       replies.find(({ at, said }) => at >= since && said === `${id} ${STATES[role]} ${term}`)?.at,
@@ -150,16 +153,19 @@ function delayOf(
   const at = saidAt !== undefined && saidAt < end ? saidAt : word.at;
   const isSeen = end - at > NOTICED_MS && !node.down.some(({ from, to }) => from < end && to > at);
   if (!isSeen) return undefined;
+
   const seenAt = firstWhere(
     picture.states,
     ({ nodes }) => nodes.get(id)?.role === role && nodes.get(id)?.raft?.term === term,
     word.at,
   );
+
   const delay = Math.max(0, (seenAt ?? Infinity) - at);
   const what =
     `${node.name} became ${role} at term ${term}, which lasted ${end - word.at} ms, ` +
     `and was said ${at - word.at} ms after it was logged`;
   expectSeenWithin(delay, WITHIN_MS, what);
+
   return delay;
 }
 

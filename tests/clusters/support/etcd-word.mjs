@@ -19,6 +19,7 @@ function statusAt(url) {
       response.on("end", () => resolve(JSON.parse(text)["raft.status"]));
       response.on("error", () => resolve(undefined));
     });
+
     asking.on("timeout", () => asking.destroy());
     asking.on("error", () => resolve(undefined));
   });

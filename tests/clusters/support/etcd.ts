@@ -78,12 +78,14 @@ export class EtcdCluster {
     for (let number = 1; number <= size; number += 1) await cluster.plan(`n${number}`);
     for (const node of cluster.nodes) cluster.launch(node, "new", cluster.nodes);
     await cluster.leader();
+
     // A member serves clients, and is listed with its name, only once it has announced itself.
     await eventually("members that serve clients", async () => {
       const status = await cluster.ctl("endpoint", "status").catch(() => undefined);
       if (status === undefined) return undefined;
       return (await cluster.ctl("member", "list")).includes("unstarted") ? undefined : true;
     });
+
     await cluster.learnIds();
     return cluster;
   }
@@ -125,6 +127,7 @@ export class EtcdCluster {
         return !this.deaf.has(hearer) && !this.muted.has(sender);
       },
     });
+
     return {
       gate: { ...toClients, url: `${this.scheme}://127.0.0.1:${toClients.port}` },
       peerUrl: `http://127.0.0.1:${toPeers.port}`,
@@ -159,10 +162,12 @@ export class EtcdCluster {
       "initial-cluster-state": state,
       logger: "zap",
     };
+
     const words = [
       ...Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]),
       ...this.words,
     ];
+
     const { environment } = this;
     node.server = startServer({ program: "etcd", words, logFile: this.logFile(node), environment });
   }

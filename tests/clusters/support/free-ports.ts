@@ -13,9 +13,13 @@ export async function freePorts(count: number): Promise<readonly number[]> {
   const ports: number[] = [];
   while (ports.length < count) {
     const port = reservedPorts.shift();
-    if (port === undefined) await reserveBlock();
-    else if (await isUnused(port)) ports.push(port);
+    if (port === undefined) {
+      await reserveBlock();
+    } else if (await isUnused(port)) {
+      ports.push(port);
+    }
   }
+
   return ports;
 }
 

@@ -30,6 +30,7 @@ export async function openGate({ port: target, passes }: GateOptions): Promise<G
   const sockets = new Set<Socket>();
   let server: Server;
   const [port = 0] = await freePorts(1);
+
   const welcome = (client: Socket): void => {
     const behind = connect(target, "127.0.0.1");
     let greeting = "";
@@ -39,10 +40,12 @@ export async function openGate({ port: target, passes }: GateOptions): Promise<G
     ] as const) {
       sockets.add(from);
       from.on("error", () => {});
+
       from.on("close", () => {
         sockets.delete(from);
         to.destroy();
       });
+
       from.on("data", (data: Buffer) => {
         const isToServer = from === client;
         if (isToServer && greeting.length < GREETING) greeting += data.toString("latin1");
@@ -50,15 +53,18 @@ export async function openGate({ port: target, passes }: GateOptions): Promise<G
       });
     }
   };
+
   const open = async (): Promise<void> => {
     server = createServer(welcome);
     await new Promise<void>((resolve) => server.listen(port, "127.0.0.1", resolve));
   };
+
   const close = async (): Promise<void> => {
     const closed = new Promise<void>((resolve) => server.close(() => resolve()));
     for (const socket of sockets) socket.destroy();
     await closed;
   };
+
   await open();
   onTestFinished(close);
   return { port, close, open };

@@ -13,6 +13,7 @@ export function operatorAccounts(name: string): NatsAccounts {
   const streams = { mem_storage: -1, disk_storage: -1, streams: -1, consumer: -1 };
   const accountToken = (key: Key, called: string, more: object): string =>
     signed(operator, key, called, { type: "account", limits: { ...limits, ...more } });
+
   return {
     id: application.id,
     config: `operator: "${token}"
@@ -60,8 +61,9 @@ function crc16(bytes: readonly number[]): number {
   let sum = 0;
   for (const byte of bytes) {
     sum ^= byte << 8;
-    for (let bit = 0; bit < 8; bit += 1)
+    for (let bit = 0; bit < 8; bit += 1) {
       sum = ((sum & 0x8000) === 0 ? sum << 1 : (sum << 1) ^ 0x1021) & 0xffff;
+    }
   }
   return sum;
 }

@@ -21,10 +21,12 @@ export async function requestOfNats(request: NatsRequest): Promise<unknown> {
   await once(socket, "connect");
   const text = body === undefined ? "" : JSON.stringify(body);
   const hello = { verbose: false, pedantic: false, lang: "raw", ...login };
+
   socket.write(
     `CONNECT ${JSON.stringify(hello)}\r\nSUB INBOX 1\r\n` +
       `PUB ${subject} INBOX ${Buffer.byteLength(text)}\r\n${text}\r\n`,
   );
+
   let received = "";
   const timer = setTimeout(() => socket.destroy(new Error(`no reply to ${subject}`)), withinMs);
   try {

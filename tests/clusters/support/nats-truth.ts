@@ -29,18 +29,22 @@ export async function expectTruthOfNats(watched: WatchedNats): Promise<readonly 
       const end = Math.min(views[index + 1]?.at ?? until, until);
       const isSeen = end - view.at > NOTICED_MS && !isDownIn(node, view.at, end);
       if (view.at < since || !isSeen) continue;
+
       const role = ROLES[view.leader];
       const holds = firstWhere(
         picture.states,
         ({ nodes }) => role.has(nodes.get(peerOf(node.name))?.role ?? "none"),
         view.at,
       );
+
       const delay = (holds ?? Infinity) - view.at;
       expectSeenWithin(delay, WITHIN_MS, `${node.name} logged "${view.leader}"`);
       delays.push(delay);
     }
+
     expectNoFalseLeader(node, views, picture);
   }
+
   expect(picture.refused).toEqual([]);
   return delays;
 }
@@ -62,6 +66,7 @@ function expectNoFalseLeader(node: NatsNode, views: readonly LeaderView[], pictu
   for (const [index, { at, cluster }] of states.entries()) {
     const pictured = cluster.nodes.get(peerOf(node.name));
     if (pictured === undefined || !isLeading(pictured)) continue;
+
     const end = Math.max(at, (states[index + 1]?.at ?? at) - 1);
     for (const moment of [at, end]) {
       const isTrue = views.some(

@@ -135,6 +135,7 @@ export class NatsCluster {
   async addStream(by: NatsNode, name: string): Promise<void> {
     const config = { retention: "limits", storage: "file", num_replicas: 3 };
     const body = { name, subjects: [`${name}.>`], ...config };
+
     await eventually(`a place for ${name}`, async () => {
       try {
         await this.ask(by, `$JS.API.STREAM.CREATE.${name}`, body);
@@ -144,6 +145,7 @@ export class NatsCluster {
         throw error;
       }
     });
+
     await this.streamLeader(name);
     for (const { url } of this.nodes) {
       await eventually(`a replica of ${name} at ${url}`, async () => {
@@ -179,6 +181,7 @@ export class NatsCluster {
     await this.proxy?.forward(name, proxyPort, ownRoutePort);
     const routePort = this.proxy === undefined ? ownRoutePort : proxyPort;
     const ports = { clientPort, routePort, ownRoutePort, monitoringPort };
+
     // In operator mode a server loads an account at its first use. If it does so twice at once,
     // one removes the folder that the other is creating, and the account gets no streams there.
     // An account that has a folder with something in it is loaded at the start instead.
@@ -192,6 +195,7 @@ export class NatsCluster {
     const { name, clientPort, routePort, ownRoutePort, monitoringPort } = node;
     const routes = this.nodes.map((each) => `"nats://127.0.0.1:${each.routePort}"`);
     const file = join(this.folder, `${name}.conf`);
+
     await writeFile(
       file,
       `server_name: ${name}
@@ -205,6 +209,7 @@ cluster {
 ${this.accounts.config}
 `,
     );
+
     node.server = startServer({
       program: "nats-server",
       words: ["-c", file],

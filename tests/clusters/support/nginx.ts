@@ -32,6 +32,7 @@ export async function startNginx({ page, exporter }: Behind): Promise<Nginx> {
   const certificateFile = join(folder, "certificate.pem");
   const keyFile = join(folder, "key.pem");
   await makeCertificate(certificateFile, keyFile);
+
   const site = [
     ["listen 443 ssl;", `listen 127.0.0.1:${port} ssl;`],
     ["server_name class.example.org;", "server_name localhost;"],
@@ -40,16 +41,19 @@ export async function startNginx({ page, exporter }: Behind): Promise<Nginx> {
     ["http://127.0.0.1:10101", `http://127.0.0.1:${page}`],
     ["http://127.0.0.1:10100", `http://127.0.0.1:${exporter}`],
   ].reduce(replaced, readFileSync(CONFIGURATION, "utf8"));
+
   writeFileSync(join(folder, "site.conf"), site);
   writeFileSync(join(folder, "nginx.conf"), around(folder));
   const words = ["-p", folder, "-c", join(folder, "nginx.conf")];
   await run("nginx", ["-t", "-q", ...words]);
   startServer({ program: "nginx", words, logFile: join(folder, "log") });
+
   const nginx = {
     host: `localhost:${port}`,
     certificateFile,
     certificate: readFileSync(certificateFile, "utf8"),
   };
+
   await eventually("an answer of nginx", () => fetched(nginx, "/").catch(() => undefined));
   return nginx;
 }
@@ -64,6 +68,7 @@ function around(folder: string): string {
   const temporary = ["client_body", "proxy", "fastcgi", "uwsgi", "scgi"]
     .map((name) => `${name}_temp_path ${folder}/${name};`)
     .join("\n");
+
   return `
     daemon off;
     master_process off;

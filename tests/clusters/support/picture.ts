@@ -72,12 +72,14 @@ export function printDelays(what: string, delays: readonly number[]): void {
 export async function watchThroughBridge(words: readonly string[]): Promise<Picture> {
   const page = await folderOf({ "index.html": "<head></head>" });
   const running = startCommand(["bridge", ...words, "--port", "0", "--export-port", "0"], page);
+
   const line = await Promise.race([
     running.firstOutput,
     running.code.then((code) => {
       throw new Error(`the bridge ended with ${code}: ${running.err.join(" ")}`);
     }),
   ]);
+
   const states: ClusterAt[] = [];
   const events: { at: number; event: EventMessage }[] = [];
   const refused: string[] = [];
@@ -92,20 +94,26 @@ export async function watchThroughBridge(words: readonly string[]): Promise<Pict
     texts = addTexts(texts, message);
     states.push({ at, cluster, texts });
   };
+
   const socket = new WebSocket(addressIn(line, "ws"));
   onTestFinished(async () => {
     socket.terminate();
     running.stop();
     await running.code;
   });
+
   socket.on("message", (data: Buffer) => {
     const at = Date.now();
     for (const decoded of decode(data.toString("utf8"))) {
-      if (decoded.ok) receive(decoded.value, at);
-      else refused.push(decoded.error.sentence);
+      if (decoded.ok) {
+        receive(decoded.value, at);
+      } else {
+        refused.push(decoded.error.sentence);
+      }
     }
     for (const look of waiting) look();
   });
+
   const picture: Picture = {
     states,
     events,
@@ -118,22 +126,26 @@ export async function watchThroughBridge(words: readonly string[]): Promise<Pict
           clearTimeout(timer);
           waiting.delete(look);
         };
+
         const look = (): void => {
           const found = firstWhere(states, holds, since);
           if (found === undefined) return;
           end();
           resolve(found - since);
         };
+
         const timer = setTimeout(() => {
           end();
           const nodeTexts = [...cluster.nodes.values()].map(wordsOf).join("; ");
           reject(new Error(`not believed in ${patienceMs} ms: ${what}. Shown: ${nodeTexts}`));
         }, patienceMs);
+
         waiting.add(look);
         look();
       }),
     stderr: running.err,
   };
+
   await picture.until("a first state", ({ isDescribed }) => isDescribed, 0);
   return picture;
 }

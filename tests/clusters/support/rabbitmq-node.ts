@@ -37,6 +37,7 @@ export async function commonEnvironment(
   await writeFile(cookie, "RAFTGLASSTESTS", { mode: 0o400 });
   const plugins = join(folder, "enabled_plugins");
   await writeFile(plugins, "[rabbitmq_management,rabbitmq_prometheus].\n");
+
   return {
     HOME: folder,
     ERL_EPMD_PORT: `${epmdPort}`,
@@ -66,6 +67,7 @@ export async function plan(node: NodePlan): Promise<RabbitNode> {
   const base = join(folder, name);
   await mkdir(base);
   const file = join(base, "rabbitmq.conf");
+
   const lines = [
     "management.tcp.ip = 127.0.0.1",
     `management.tcp.port = ${management}`,
@@ -75,6 +77,7 @@ export async function plan(node: NodePlan): Promise<RabbitNode> {
     ...names.map((each, index) => `cluster_formation.classic_config.nodes.${index + 1} = ${each}`),
     ...config,
   ];
+
   await writeFile(file, `${lines.join("\n")}\n`);
   return {
     name,

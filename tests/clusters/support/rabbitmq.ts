@@ -42,18 +42,22 @@ export class RabbitCluster {
       const own = ports.slice(4 * index, 4 * index + 4);
       cluster.nodes.push(await plan({ name, names, folder, own, environment, config }));
     }
+
     // In the foreground, so that it ends with the test.
     const words = ["-port", `${epmdPort}`, "-address", "127.0.0.1"];
     startServer({ program: "epmd", words, logFile: join(folder, "epmd.log") });
+
     // A node that finds no port mapper starts its own, which would outlive the test.
     await eventually("the port mapper", () =>
       run("epmd", ["-port", `${epmdPort}`, "-names"]).catch(() => undefined),
     );
     for (const node of cluster.nodes) launch(node);
     await Promise.all(cluster.nodes.map((node) => cluster.answering(node)));
+
     for (const { name, url } of cluster.nodes) {
       await eventually(`${name} to see that all nodes have started`, () => seesAll(url, size));
     }
+
     return cluster;
   }
 
@@ -62,6 +66,7 @@ export class RabbitCluster {
     const body = JSON.stringify({ durable: true, arguments: { "x-queue-type": type } });
     await this.send("PUT", `/api/queues/%2F/${name}`, body);
     if (name !== this.queue || type !== "quorum") return;
+
     // The logs are written a moment after the answer.
     await eventually("a leader by the logs", () => this.led().at(-1));
     for (const node of this.nodes) {

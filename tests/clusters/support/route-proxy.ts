@@ -40,18 +40,24 @@ export function createRouteProxy(): RouteProxy {
       [near, source, target],
       [far, target, source],
     ] as const) {
-      if (from === cut.from || to === cut.to) end.pause();
-      else end.resume();
+      if (from === cut.from || to === cut.to) {
+        end.pause();
+      } else {
+        end.resume();
+      }
     }
   };
+
   const setCut = (next: Cut): void => {
     cut = next;
     for (const route of routes) update(route);
   };
+
   const accept = (target: string, ownPort: number, near: Socket): void => {
     const far = connect(ownPort, "127.0.0.1");
     const route: ProxiedRoute = { target, source: undefined, ends: [near, far] };
     routes.add(route);
+
     for (const [from, to] of [
       [near, far],
       [far, near],
@@ -61,18 +67,22 @@ export function createRouteProxy(): RouteProxy {
         to.write(data);
         update(route);
       });
+
       from.on("error", () => from.destroy());
       from.on("close", () => {
         routes.delete(route);
         to.destroy();
       });
     }
+
     update(route);
   };
+
   onTestFinished(() => {
     for (const { ends } of routes) for (const end of ends) end.destroy();
     for (const server of servers) server.close();
   });
+
   return {
     forward(target, port, ownPort) {
       const server = createServer((socket) => accept(target, ownPort, socket));

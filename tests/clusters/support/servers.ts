@@ -40,6 +40,7 @@ export function startServer({
   const child = spawn(program, words, { stdio: ["ignore", log, log], env });
   closeSync(log);
   running.add(child);
+
   const ended = new Promise<void>((resolve) => {
     const gone = (): void => {
       running.delete(child);
@@ -48,11 +49,13 @@ export function startServer({
     child.once("exit", gone);
     child.once("error", gone);
   });
+
   onTestFinished(async () => {
     // A process that was stopped ends by this signal too.
     child.kill("SIGKILL");
     await ended;
   });
+
   return {
     pid: child.pid ?? 0,
     ended,

@@ -22,8 +22,10 @@ export function countStatusRequests(): StatusRequestCounter {
     const { path } = (message as { readonly request: ClientRequest }).request;
     if (path === GATEWAY) throughGateway += 1;
   };
+
   subscribe("http.client.request.start", count);
   onTestFinished(() => void unsubscribe("http.client.request.start", count));
+
   return {
     async overGrpc(metricsUrl) {
       await eventually("short questions", async () => {

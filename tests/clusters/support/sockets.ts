@@ -15,6 +15,7 @@ export function meterSockets(): SocketMeter {
   };
   subscribe("net.client.socket", add);
   onTestFinished(() => void unsubscribe("net.client.socket", add));
+
   // A socket forgets its port when it is closed.
   const ports = new Map<Socket, number>();
   return {

@@ -37,13 +37,20 @@ export async function startSshd(options: SshdOptions = {}): Promise<SshHosts> {
   const at = (name: string): string => join(folder, name);
   const [port = 0, flakyPort = 0, closedPort = 0] = await freePorts(3);
   for (const name of ["home", "bin", "busybox"]) mkdirSync(at(name));
-  for (const key of ["host-key", "key"])
+
+  for (const key of ["host-key", "key"]) {
     execFileSync("ssh-keygen", ["-q", "-t", "ed25519", "-N", "", "-f", at(key)]);
-  if (options.isBusybox === true)
-    for (const name of ["sh", "ls", "dd", "grep", "readlink"])
+  }
+
+  if (options.isBusybox === true) {
+    for (const name of ["sh", "ls", "dd", "grep", "readlink"]) {
       symlinkSync(pathOf("busybox"), at(`busybox/${name}`));
+    }
+  }
+
   const path = options.isBusybox === true ? at("busybox") : "/usr/bin:/bin";
   const shell = pathOf(options.loginShell ?? "sh");
+
   writeFileSync(
     at("sshd_config"),
     `ListenAddress 127.0.0.1:${port}
@@ -56,6 +63,7 @@ export async function startSshd(options: SshdOptions = {}): Promise<SshHosts> {
      SetEnv HOME=${at("home")}
      ForceCommand echo Welcome; exec env PATH=${path} ${shell} -c "$SSH_ORIGINAL_COMMAND"`,
   );
+
   writeFileSync(at("known_hosts"), `test ${readFileSync(at("host-key.pub"), "utf8")}`);
   writeFileSync(
     at("ssh_config"),
@@ -65,18 +73,22 @@ export async function startSshd(options: SshdOptions = {}): Promise<SshHosts> {
      IdentityFile ${at("key")}\n IdentitiesOnly yes\n IdentityAgent none
      UserKnownHostsFile ${at("known_hosts")}\n GlobalKnownHostsFile none`,
   );
+
   const wrapper = `#!/bin/sh\nexec ${pathOf("ssh")} -F ${at("ssh_config")} "$@"\n`;
   writeFileSync(at("bin/ssh"), wrapper, { mode: 0o755 });
   vi.stubEnv("PATH", `${at("bin")}:${process.env["PATH"]}`);
   onTestFinished(() => void vi.unstubAllEnvs());
+
   // Run by root, sshd needs the folder that its service would create.
   if (process.getuid?.() === 0) mkdirSync("/run/sshd", { recursive: true });
   const words = ["-D", "-e", "-f", at("sshd_config")];
   startServer({ program: "/usr/sbin/sshd", words, logFile: at("sshd.log") });
+
   await eventually(
     "sshd",
     () => /listening/.exec(readFileSync(at("sshd.log"), "utf8")) ?? undefined,
   );
+
   return {
     home: at("home"),
     setNetwork: await startNetwork(flakyPort, port),
@@ -93,28 +105,37 @@ function pathOf(program: string): string {
 async function startNetwork(from: number, to: number): Promise<SshHosts["setNetwork"]> {
   const sockets = new Set<Socket>();
   let isUp = true;
+
   const forward = (source: Socket, target: Socket): void => {
     sockets.add(source);
     source.on("error", () => {}).on("close", () => target.destroy());
     source.pipe(target);
   };
+
   const server = createServer({ noDelay: true }, (client) => {
     const upstream = connect({ host: "127.0.0.1", port: to, noDelay: true });
     forward(client, upstream);
     forward(upstream, client);
     if (!isUp) client.destroy();
   });
+
   await new Promise<void>((resolve) => server.listen(from, "127.0.0.1", resolve));
   const set: SshHosts["setNetwork"] = (state) => {
     isUp = state === "up";
-    for (const socket of sockets)
-      if (state === "frozen") socket.unpipe();
-      else socket.destroy();
+    for (const socket of sockets) {
+      if (state === "frozen") {
+        socket.unpipe();
+      } else {
+        socket.destroy();
+      }
+    }
   };
+
   onTestFinished(() => {
     set("down");
     server.close();
   });
+
   return set;
 }
 

@@ -47,6 +47,7 @@ export const CHANGES: Readonly<Record<string, Change>> = {
     const files = draw(2) === 0 ? filesIn(lines) : [oneOf(filesIn(lines), draw)];
     const kept = lines.filter(({ file, at }) => at <= from || at >= to || !files.includes(file));
     if (kept.length === lines.length) return undefined;
+
     return {
       lines: kept,
       gapFrom: from,
@@ -62,12 +63,14 @@ export const CHANGES: Readonly<Record<string, Change>> = {
     const write = oneOf(OTHER_PROGRAMS, draw);
     const file = oneOf(filesIn(lines), draw);
     const every = oneOf([1, 5, 25], draw);
+
     const mixed = lines.flatMap((line, index) =>
       line.at > 0 && line.at !== lines[index + 1]?.at && draw(every) === 0
         ? [line, { file, at: line.at, text: write(isoOf(line.at)) }]
         : line,
     );
     if (mixed.length === lines.length) return undefined;
+
     return { lines: mixed, what: `${file} also has lines like ${write(isoOf(lines.at(-1)!.at))}` };
   },
 };

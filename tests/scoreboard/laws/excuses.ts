@@ -30,6 +30,7 @@ const ROUNDING_MS = 1;
 export function isExcused([, , , claim]: Mark, cut: Cut, { lines, gapFrom }: Changed): boolean {
   if (claim === undefined || gapFrom === undefined) return false;
   if (claim.from > gapFrom + ROUNDING_MS || claim.until <= gapFrom) return false;
+
   const contradicts = claim.ways === undefined ? contradictsReign : contradictsAbsence;
   return claim.members.some((member) => {
     const heldUntil = trueEndOf(claim, member, cut.truth, gapFrom);
@@ -55,6 +56,7 @@ function trueEndOf(
           .flatMap((name) => truth.members[name]!.away)
           .filter(({ how }) => ways.includes(how))
           .map((span) => ({ ...span, untilLatest: span.unsealed ?? span.untilLatest }));
+
   return spans
     .filter(({ from }) => timeOf(from, -Infinity) <= claim.from + EARLY_MS)
     .map(({ until, untilLatest }) => timeOf(untilLatest ?? until, Infinity))

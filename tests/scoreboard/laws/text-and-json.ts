@@ -19,6 +19,7 @@ export async function compareForms(build: Build, files: Files): Promise<Comparis
     text[path] = twins.text;
     json[path] = twins.json;
   }
+
   if (Object.keys(files).every((path) => text[path] === json[path])) return undefined;
   const ofText = claimsIn((await ask(build, text)).said);
   const ofJson = claimsIn((await ask(build, json)).said);

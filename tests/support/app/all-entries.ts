@@ -6,8 +6,12 @@ export async function allEntries(entries: EntrySource): Promise<readonly Recordi
   const read: RecordingEntry[] = [];
   while (!entries.isOver) {
     const entry = entries.next();
-    if (entry !== undefined) read.push(entry);
-    else if (!entries.isOver) await entries.loadMore();
+    if (entry !== undefined) {
+      read.push(entry);
+    } else if (!entries.isOver) {
+      await entries.loadMore();
+    }
   }
+
   return read;
 }

@@ -33,6 +33,7 @@ export function startApp(options: AppOptions = {}) {
   const environment = options.environment ?? new FakeEnvironment();
   const addresses: (string | undefined)[] = [];
   const approved: string[] = [];
+
   const app = createApp({
     environment,
     preferences: createPreferences({ localStorage: options.storage ?? fakeStorage() }),
@@ -53,6 +54,7 @@ export function startApp(options: AppOptions = {}) {
     endSavedSession: options.endSavedSession,
     recording: options.recording,
   });
+
   return { app, environment, addresses, approved, state: () => app.store.getState() };
 }
 

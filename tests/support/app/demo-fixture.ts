@@ -14,13 +14,16 @@ export function watchDemo(nodes: number, seed: number, speed = 1) {
   let world = worldWithLeader(demoSetup({ nodes, seed, chaos: true }));
   const messages = createSimulationMessages(world, { speed, ...demoReporting(world) });
   const frames: string[] = [];
+
   const send = (frame: string): void => {
     frames.push(frame);
     environment.socket.send(frame);
   };
+
   environment.pass(0);
   environment.socket.accept();
   send(messages.initialState(world, environment.unixTime()));
+
   runInRealTime({
     world,
     speed,
@@ -32,5 +35,6 @@ export function watchDemo(nodes: number, seed: number, speed = 1) {
       messages.takeNew(now, environment.unixTime()).forEach(send);
     },
   });
+
   return { ...started, frames, world: () => world };
 }

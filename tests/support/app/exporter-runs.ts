@@ -17,10 +17,15 @@ export function watchRun(name: string | URL, until?: string) {
   const page = fakePage(undefined, 65_536);
   const { entries, end } = readRun(name, until);
   for (const { at, type, text } of entries) {
-    if (type === "f") page.inbox.onFrame({ at: instant(at), wire: text });
-    else if (text === "lost") page.advance(at, text);
-    else page.inbox.onStatus({ type: "open", at: instant(at) });
+    if (type === "f") {
+      page.inbox.onFrame({ at: instant(at), wire: text });
+    } else if (text === "lost") {
+      page.advance(at, text);
+    } else {
+      page.inbox.onStatus({ type: "open", at: instant(at) });
+    }
   }
+
   page.advance(end);
   return { ...page, ...shownIn(page) };
 }
@@ -33,11 +38,13 @@ export function shownIn({ store, live }: ReturnType<typeof fakePage>) {
   const state = store.getState();
   const now = live.liveTime();
   const nameOf = (uuid: string): string => state.cluster.nodes.get(uuid)?.commonName || uuid;
+
   const { pill, age, headline, since, cause, sentence } = statusLineOf(
     state,
     now,
     connectionOf(state, now),
   );
+
   return {
     header: [pill, age, headline, since && "since", cause, sentence].filter(Boolean).join(" | "),
     cards: incidentCards(live, nameOf).map((card) => ({

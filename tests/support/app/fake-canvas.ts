@@ -52,6 +52,7 @@ export class FakeCanvas {
       measureText: (text: string) => ({ width: text.length * 6 }),
       createLinearGradient: () => ({ addColorStop: () => undefined }),
     };
+
     return new Proxy(
       {},
       {
@@ -94,6 +95,7 @@ export class FakeCanvas {
         pixels[y * this.#width + x] = ((alpha << 24) | color) >>> 0;
       }
     }
+
     return image;
   };
 }

@@ -162,6 +162,7 @@ export class FakeEnvironment implements BrowserEnvironment {
       this.time = Math.max(this.time, next.at);
       next.fire();
     }
+
     this.time = until;
   }
 

@@ -12,12 +12,14 @@ export function fakeJob(timer: BrowserEnvironment["timer"]): OpenJob {
     // Messages between workers have no type, but a job only sends its own events.
     const events: JobEventOf<J>[] = [];
     runJob(job, (event) => events.push(event as JobEventOf<J>));
+
     const runNext = (): void => {
       const next = events.shift();
       if (next === undefined) return;
       drop = timer(0, runNext);
       onEvent(next);
     };
+
     let drop = timer(0, runNext);
     return () => drop();
   };

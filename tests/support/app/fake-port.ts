@@ -11,6 +11,7 @@ export function fakePort(timer: BrowserEnvironment["timer"]): OpenPort {
     const engine = new Engine();
     const waiting: NumberedRequest[] = [];
     let drop: (() => void) | undefined;
+
     const runNext = (): void => {
       drop = undefined;
       const next = waiting.shift();
@@ -18,6 +19,7 @@ export function fakePort(timer: BrowserEnvironment["timer"]): OpenPort {
       if (waiting.length > 0) drop = timer(0, runNext);
       onResponse(engine.handle(next));
     };
+
     return {
       send(request) {
         waiting.push(request);

@@ -39,6 +39,7 @@ export function fakePage(name: SourceName = LIVE, capacity = 1_024, clock?: Sour
   const eventLog = createEventLog(capacity);
   const inbox = new Inbox({ eventLog, store, clock, onArrival: () => undefined });
   let at = instant(0);
+
   const live: Session = {
     ...fakeSession(() => at, name, eventLog),
     journal: inbox.journal,
@@ -46,15 +47,21 @@ export function fakePage(name: SourceName = LIVE, capacity = 1_024, clock?: Sour
     problems: inbox.problems,
     findings: inbox.findings,
   };
+
   store.getState().showSession(live);
   inbox.onStatus({ type: "open", at });
+
   /** `wire`: the frame that comes then, or "lost" for the connection. */
   const advance = (to: number, wire?: string): void => {
     at = instant(to);
-    if (wire === "lost") inbox.onStatus({ type: "offline", at, reason: "lost", attempt: 1 });
-    else if (wire !== undefined) inbox.onFrame({ at, wire });
+    if (wire === "lost") {
+      inbox.onStatus({ type: "offline", at, reason: "lost", attempt: 1 });
+    } else if (wire !== undefined) {
+      inbox.onFrame({ at, wire });
+    }
     inbox.forceFullUpdate();
     inbox.publish(at);
   };
+
   return { store, eventLog, live, inbox, advance };
 }

@@ -18,6 +18,7 @@ export function createFakeSink(): FakeSink {
   const statuses: SourceStatus[] = [];
   const cuts: number[] = [];
   const instants: number[] = [];
+
   return {
     frames,
     refusals,

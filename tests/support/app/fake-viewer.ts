@@ -14,10 +14,12 @@ export function createPictureSummary(eventLog: EventLog) {
   return (store: AppStore, at: Instant, reducedMotion = false) => {
     const state = store.getState();
     const { cluster } = state;
+
     // As the session controller does.
     const greyed = connectionOf(state, at).isStale;
     const layout = createLayout();
     layout.sync(cluster);
+
     const { scene } = compose({
       cluster,
       layout,
@@ -32,9 +34,11 @@ export function createPictureSummary(eventLog: EventLog) {
       reducedMotion,
       isPaused: true,
     });
+
     const { packets, edges, nodes, sweeps, departures } = scene;
     const rows = (count: number, read: (i: number) => unknown): unknown[] =>
       Array.from({ length: count }, (_, i) => read(i));
+
     return {
       packets: rows(packets.count, (i) => [
         scene.kindName(packets.kind[i] ?? 0),
@@ -64,6 +68,7 @@ export function summarizeFigures(store: AppStore, eventLog: EventLog, at: Instan
   const named = (counts: readonly number[], textOf: (id: number) => string) =>
     counts.flatMap((count, id) => (count > 0 ? [[textOf(id), count]] : [])).toSorted(byText);
   const { edges } = traffic;
+
   const {
     cluster,
     counts,
@@ -75,12 +80,14 @@ export function summarizeFigures(store: AppStore, eventLog: EventLog, at: Instan
     tableCluster,
     version,
   } = store.getState();
+
   const { rate: _, ...counted } = counts;
   // Cached for each event log, as in the page: read on, or again after a cut.
   const { incidents, from, leaderships, series } = eventLogHistory(eventLog).read(
     { cluster, until: version },
     at,
   );
+
   return {
     observed: {
       cluster,

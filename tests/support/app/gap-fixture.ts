@@ -20,18 +20,24 @@ export function playedWithReloads(file: URL | string, reloads: readonly number[]
     const leftAt = instant(waiting[0] ?? Infinity);
     const backAt = instant(leftAt + 1_000);
     lastAt = at;
+
     if (at >= backAt) {
       waiting.shift();
       inbox.onStatus({ type: "connecting", at: leftAt, attempt: 1, isReload: true });
       inbox.onStatus({ type: "open", at: backAt });
       inbox.onFrame({ at: backAt, wire: encode(exporter.state()) });
     }
+
     if (entry.type === "frame") {
       for (const each of decode(text)) if (each.ok) exporter.read(each.value, at);
       if (at < leftAt || at >= backAt) inbox.onFrame({ at, wire: text });
-    } else if (text === "lost") advance(at, "lost");
-    else inbox.onStatus({ type: "open", at });
+    } else if (text === "lost") {
+      advance(at, "lost");
+    } else {
+      inbox.onStatus({ type: "open", at });
+    }
   }
+
   advance(lastAt);
   return live;
 }

@@ -44,8 +44,10 @@ function writesIn(session: Session): readonly LinkedReplay[] {
   const { members, committed } = replicatedLogOf(session).logsAt(session.liveTime());
   const overwritten = [...members.values()].flatMap((log) => log.overwritten ?? []);
   const entries = new Map<string, EntryId>();
-  for (const { first, last, term } of [...committed, ...overwritten])
+  for (const { first, last, term } of [...committed, ...overwritten]) {
     for (const index of [first, last]) entries.set(`write ${index}-${term}`, { index, term });
+  }
+
   return [...entries].flatMap(([title, entry]) => {
     const replay = writeReplayOf(session, entry);
     return replay === undefined ? [] : { title, steps: replay.steps };

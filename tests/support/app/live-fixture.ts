@@ -25,8 +25,9 @@ export function connectLiveSource(url?: string) {
 
 /** How long the source waits until its next attempt, in milliseconds. */
 export function retryDelay({ lastStatus }: FakeSink): number {
-  if (lastStatus?.type !== "offline" || lastStatus.retryAt === undefined)
+  if (lastStatus?.type !== "offline" || lastStatus.retryAt === undefined) {
     throw new Error("not waiting");
+  }
   return lastStatus.retryAt - lastStatus.at;
 }
 

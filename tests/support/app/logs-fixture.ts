@@ -16,6 +16,7 @@ export function openTexts(
     file.add(text);
     file.end();
   }
+
   const logs = reader.result;
   const history = historyOf(logs, choice.group, choice.clocks);
   const blobs = Object.entries(files).map(([name, text]) => ({ name, data: new Blob([text]) }));
@@ -23,6 +24,7 @@ export function openTexts(
   const lines = readerOf(blobs);
   const reopen = (): Promise<void> => Promise.resolve();
   const answer = answerOf(reportOfLogs(history, logs));
+
   return withViewerParts({ history, answer, unread, unreadCount, assumed, lines, choice, reopen });
 }
 

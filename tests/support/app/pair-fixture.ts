@@ -36,6 +36,7 @@ export function recording(
     }));
     return write(instant(at), "f", JSON.stringify({ type: "state", data: { nodes } }));
   });
+
   return headerLine(start === undefined ? {} : { start }) + lines.join("");
 }
 
@@ -43,6 +44,7 @@ export function recording(
 export function createPaneFixture() {
   const store = createAppStore();
   const environment = new FakeEnvironment();
+
   const openings = createOpener({
     store,
     environment,
@@ -51,6 +53,7 @@ export function createPaneFixture() {
         const eventLog = createEventLog();
         const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
         const opened = source.open(inbox);
+
         const session: Session = {
           name,
           eventLog,
@@ -64,6 +67,7 @@ export function createPaneFixture() {
           setTap: () => undefined,
           retry: () => undefined,
         };
+
         store.getState().showSession(session);
       },
     },
@@ -71,6 +75,7 @@ export function createPaneFixture() {
     showInAddress: () => undefined,
     rememberApproved: () => undefined,
   });
+
   const actions = {} as Actions;
   const side: PaneApp = {
     store,
@@ -79,6 +84,7 @@ export function createPaneFixture() {
       throw new Error("nothing is painted here");
     },
   };
+
   return {
     side,
     store,
@@ -176,6 +182,7 @@ export function createSlowRecording(store: AppStore, start?: number) {
   const stored = new StoredRecording(() => new Blob());
   stored.start = start;
   inbox.onStatus({ type: "open", at: present });
+
   const session: Session = {
     name,
     eventLog,
@@ -189,6 +196,7 @@ export function createSlowRecording(store: AppStore, start?: number) {
     setTap: () => undefined,
     retry: () => undefined,
   };
+
   return {
     session,
     receive: (at: number): void => {
@@ -216,10 +224,12 @@ export async function openPair(a: string, b?: string, slices = new FakeScheduler
   pair.open();
   if (b !== undefined) await other.open(b);
   ticker.pass(16);
+
   const pictureOf = (side: typeof one) => {
     const { session: now, greyed, cluster, time } = side.store.getState();
     return { at: now?.playheadTime() ?? NaN, isPaused: now?.isPaused?.(), greyed, cluster, time };
   };
+
   return {
     pair,
     ticker,

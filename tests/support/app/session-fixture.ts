@@ -36,6 +36,7 @@ export function createSessionFixture(
   const inbox = new Inbox({ eventLog, store, onArrival: () => undefined });
   let now = instant(0);
   const publish = (): void => void inbox.publish(now, Infinity);
+
   const live: Session = {
     name,
     eventLog,
@@ -51,16 +52,21 @@ export function createSessionFixture(
     },
     retry: () => undefined,
   };
+
   store.getState().showSession(live);
   inbox.onStatus({ type: "open", at: now });
+
   return {
     store,
     eventLog,
     live,
     receive({ at, wire }) {
       now = instant(at);
-      if (wire === "lost" || wire === "open") inbox.onStatus(statusOf(wire, now));
-      else inbox.onFrame({ at: now, wire });
+      if (wire === "lost" || wire === "open") {
+        inbox.onStatus(statusOf(wire, now));
+      } else {
+        inbox.onFrame({ at: now, wire });
+      }
     },
     pass: (to) => {
       now = instant(to);

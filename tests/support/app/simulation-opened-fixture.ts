@@ -15,6 +15,7 @@ export const SETUP = setupOf({ pace: "classroom", seed: 7 });
 export function opened(isPlaying = true) {
   const environment = new FakeEnvironment();
   const views: SimulationView[] = [];
+
   const { source, controls } = createSimulation(
     { ...newCluster(SETUP), isPlaying },
     {
@@ -24,13 +25,16 @@ export function opened(isPlaying = true) {
       onView: (view) => void views.push(view),
     },
   );
+
   const sink = createFakeSink();
   const opened = source.open(sink);
+
   const view = (): SimulationView => {
     const last = views.at(-1);
     if (last === undefined) throw new Error("nothing was shown");
     return last;
   };
+
   const leader = () =>
     view().state.nodes.find(({ role, status }) => role === "leader" && status === "running");
   return { environment, controls, sink, open: opened, views, view, leader };

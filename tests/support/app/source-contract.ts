@@ -36,12 +36,14 @@ export const CONTRACT: readonly SourcePromise[] = [
     check({ source, sendFrames }) {
       const sink = createFakeSink();
       let early = 0;
+
       const open = source.open({
         ...sink,
         onFrame: () => {
           if (sink.lastStatus?.type !== "open") early += 1;
         },
       });
+
       sendFrames();
       assert(early === 0, `${early} frames came before the status said open`);
       open.close();
@@ -94,6 +96,7 @@ export const CONTRACT: readonly SourcePromise[] = [
           open.close();
         },
       });
+
       sendFrames();
       environment.pass(60_000);
       assert(sink.frames.length === 1, `${sink.frames.length} frames came instead of one`);

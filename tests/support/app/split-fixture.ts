@@ -18,6 +18,7 @@ function watchingPage() {
   const page = fakePage(undefined, 16_384);
   const numberOf = (uuid: string): number =>
     Number(page.store.getState().cluster.nodes.get(uuid)?.commonName.replace("node-", ""));
+
   const sides = () =>
     (splitInView(page.store.getState())?.sides ?? [])
       .map(({ members, voters, standing = "" }) => {
@@ -25,6 +26,7 @@ function watchingPage() {
         return { numbers, text: `${numbers.join(" ")}: ${voters} ${standing}`.trim() };
       })
       .toSorted((a, b) => Math.min(...a.numbers) - Math.min(...b.numbers));
+
   return {
     ...page,
     sides: () => sides().map(({ numbers }) => numbers),
@@ -46,14 +48,18 @@ export function simulatedPage(options: SetupOptions = {}, plain = false) {
   const reporter = new ClusterReporter({ plain });
   let world = createWorld(setupOf({ pace: "pfsd", ...options }));
   let now = 0;
+
   const deliver = (): void => {
-    for (const message of reporter.takeMessages(world))
+    for (const message of reporter.takeMessages(world)) {
       page.inbox.onFrame({ at: instant(now), wire: encode(message) });
+    }
   };
+
   const perform = (action: Action): void => {
     ({ world } = worldAfter(world, action, reporter.onFact));
     deliver();
   };
+
   const pass = (ms: number): string => {
     for (const end = now + ms; now < end; deliver()) {
       now = Math.min(end, now + 100);
@@ -62,6 +68,7 @@ export function simulatedPage(options: SetupOptions = {}, plain = false) {
     page.advance(now);
     return page.text();
   };
+
   page.advance(0, encode(reporter.state(world)));
   perform({ type: "time-out-now", node: 1 });
   pass(5_000);
@@ -75,6 +82,7 @@ export function writtenPage() {
     return { uuid, commonName: `node-${uuid}`, state: uuid === "1" ? "leader" : "follower" };
   });
   page.advance(0, encode({ type: "state", nodes }));
+
   /** Sends once a second on `paths`, such as "12 13!", where the message from 1 to 3 is lost. */
   const repeat = (seconds: number, details: string, paths: string): string => {
     for (let second = 0; second < seconds; second++) {
@@ -87,5 +95,6 @@ export function writtenPage() {
     }
     return page.text();
   };
+
   return { ...page, repeat };
 }

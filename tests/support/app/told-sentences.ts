@@ -26,6 +26,7 @@ function readPage() {
   const teller = new SentenceTeller();
   const told: ToldSentence[] = [];
   let now = instant(0);
+
   const step = (): void => {
     now = instant(now + STEP_MS);
     page.advance(now);
@@ -33,16 +34,20 @@ function readPage() {
     const connection = connectionOf(state, now);
     const explained = lineWithCause(state, now, connection);
     const sentence = teller.tell(state, now, explained, connection);
+
     const text = wordsOf(sentence).replaceAll(
       /just now|under a minute ago|(?:\d+ min )?[\d.]+ (?:m?s|min)\b(?: ago)?/g,
       "…",
     );
+
     const last = told.at(-1);
     if (last) last.until = now;
     if (last?.text === text) return;
+
     const wordings = wordingsOf(sentence, explained, writtenNames(state.cluster)).map(wordsOf);
     told.push({ text, wordings, isAboutVotes: !!sentence.votes, from: now, until: now });
   };
+
   return {
     page,
     told,
@@ -61,10 +66,15 @@ export function readRecording(name: string | URL, until?: string) {
   const { entries, start, end } = readRun(name, until);
   for (const { at, type, text } of entries) {
     readUntil(at);
-    if (type === "f") page.inbox.onFrame({ at: instant(at), wire: text });
-    else if (text === "lost") page.advance(at, text);
-    else page.inbox.onStatus({ type: "open", at: instant(at) });
+    if (type === "f") {
+      page.inbox.onFrame({ at: instant(at), wire: text });
+    } else if (text === "lost") {
+      page.advance(at, text);
+    } else {
+      page.inbox.onStatus({ type: "open", at: instant(at) });
+    }
   }
+
   readUntil(end + STEP_MS);
   return { ...reader, start };
 }
@@ -77,6 +87,7 @@ export function plainExporter(states: readonly string[], fields: object = {}) {
     reader.page.inbox.onFrame({ at: instant(now), wire: JSON.stringify({ type, data }) });
   const event = (source: string, target: string, details: string, more: object = {}): void =>
     send("event", { source: `id-${source}`, target: `id-${target}`, details, ...more });
+
   /** Lets time pass, with a message at each step, so that the source never counts as silent. */
   const pass = (ms: number): void => {
     for (let left = ms; left > 0; left -= STEP_MS) {
@@ -85,9 +96,11 @@ export function plainExporter(states: readonly string[], fields: object = {}) {
       reader.readUntil(now);
     }
   };
+
   const nodes = states.map((state, index) => nodeOf("abcdefghi".charAt(index), state, fields));
   send("state", { nodes });
   pass(STEP_MS);
+
   return {
     ...reader,
     send,

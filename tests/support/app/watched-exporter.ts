@@ -28,12 +28,15 @@ export function watchExporter(habits: ExporterHabits = {}) {
     addr: `${name}:7000`,
     state: stateOf.get(name),
   });
+
   const send = (type: string, data: object): void => {
     const stamp = hasTimestamps && { ts: environment.unixTime() };
     environment.socket.send(JSON.stringify({ type, data, ...stamp }));
   };
+
   const event = (source: string, target: string, details: string): void =>
     send("event", { source: `id-${source}`, target: `id-${target}`, details });
+
   const change = (name: string, words: string): void => {
     stateOf.set(name, words);
     send("nodechange", { action: "update", node: nodeOf(name) });
@@ -79,6 +82,7 @@ export function watchExporter(habits: ExporterHabits = {}) {
   app.actions.connect("raft.example");
   environment.pass(0);
   greet();
+
   return {
     app,
     environment,

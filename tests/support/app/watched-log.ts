@@ -13,9 +13,11 @@ export function watchLog() {
     store: createAppStore(),
     onArrival: () => undefined,
   });
+
   inbox.onStatus({ type: "open", at: START });
   const send = (at: number, ...messages: readonly Message[]): void => {
     for (const message of messages) inbox.onFrame({ at: instant(at), wire: encode(message) });
   };
+
   return { inbox, eventLog, send, history: new JournalLogHistory(inbox.journal) };
 }

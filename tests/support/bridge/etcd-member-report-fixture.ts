@@ -37,6 +37,7 @@ export function member(id: string, answered: Answered): MemberReport {
     lastApplied: 9,
     ...own,
   };
+
   const reading: MetricsReading = {
     at: NOW,
     readAt: 0,
@@ -48,6 +49,7 @@ export function member(id: string, answered: Answered): MemberReport {
     slowness: {},
     lastReplies: replied,
   };
+
   return {
     listed: { id, name: `n-${id}`, clientUrls: [], peerUrls: [`http://${id}:2380`], learner },
     ...definedFields({ silent, troubledSince: since }),

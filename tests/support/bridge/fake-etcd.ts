@@ -39,16 +39,19 @@ export async function fakeMember(id: bigint): Promise<FakeMember> {
     http.asked.push({ path: gatewayPath, token });
     if (reply === "never") return reply;
     if (reply === undefined) return { code: 12, details: `unknown method ${method}` };
+
     const fields = isObject(reply.json) ? reply.json : {};
     return (reply.status ?? 200) === 200
       ? encodeMessage(`${method}Response`, fields)
       : { code: Number(fields["code"] ?? 2), details: validate(TEXT, fields["message"]) ?? "" };
   };
+
   const grpc = await fakeGrpc({ paths: Object.keys(GATEWAY_PATHS), answer, beside: http.url });
   const { close: closeHttp } = http;
   const close = async (): Promise<void> => {
     await Promise.all([grpc.close(), closeHttp()]);
   };
+
   return Object.assign(http, { url: grpc.url, id, grpc, close, closeHttp });
 }
 

@@ -49,6 +49,7 @@ export async function fakeGrpc(options: FakeGrpcOptions): Promise<FakeGrpc> {
   const sockets = new Set<Socket>();
   let connections = 0;
   const grpc = new Server();
+
   const handle = (path: string, call: ServerUnaryCall<Buffer, Buffer>): FakeGrpcReply | "never" => {
     const [token] = call.metadata.get("token");
     const question = { path, message: call.request, token: token?.toString() };
@@ -58,27 +59,38 @@ export async function fakeGrpc(options: FakeGrpcOptions): Promise<FakeGrpc> {
   for (const path of paths) {
     const handler = (call: ServerUnaryCall<Buffer, Buffer>, reply: sendUnaryData<Buffer>): void => {
       const answer = handle(path, call);
-      if (Buffer.isBuffer(answer)) reply(null, answer);
-      else if (answer !== "never") reply(answer);
+      if (Buffer.isBuffer(answer)) {
+        reply(null, answer);
+      } else if (answer !== "never") {
+        reply(answer);
+      }
     };
     grpc.register(path, handler, same, same, "unary");
   }
+
   const injector: ConnectionInjector = grpc.createConnectionInjector(
     ServerCredentials.createInsecure(),
   );
+
   const server = createServer((socket) => {
     sockets.add(socket);
     socket.on("error", () => {});
+
     socket.once("data", (first: Buffer) => {
       socket.pause();
       socket.unshift(first);
+
       if (first.toString("latin1").startsWith("PRI ")) {
         connections += 1;
         injector.injectConnection(socket);
-      } else if (beside !== undefined) pass(socket, Number(new URL(beside).port));
-      else socket.destroy();
+      } else if (beside !== undefined) {
+        pass(socket, Number(new URL(beside).port));
+      } else {
+        socket.destroy();
+      }
     });
   });
+
   await new Promise<void>((resolve) => server.listen(port, "127.0.0.1", resolve));
   const close = async (): Promise<void> => {
     const closed = new Promise<void>((resolve) => server.close(() => resolve()));
@@ -86,10 +98,12 @@ export async function fakeGrpc(options: FakeGrpcOptions): Promise<FakeGrpc> {
     grpc.forceShutdown();
     await closed;
   };
+
   onTestFinished(close);
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const { answer } = options;
   const fake: FakeGrpc = { url, answer, asked, connections: () => connections, close };
+
   return fake;
 }
 

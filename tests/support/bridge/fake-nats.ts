@@ -31,12 +31,14 @@ export function answerAs(server: FakeNats, said: FakeGroup): void {
   const { serverId = `ID-${name}`, clusterName = "C1" } = said;
   const server_id = serverId;
   const varz = { server_id, server_name: name, version: "2.9.10", host: "0.0.0.0", port: 4222 };
+
   const meta_cluster = {
     name: clusterName,
     leader: said.leader,
     cluster_size: said.names.length,
     ...(said.leader === name && { replicas: replicasOf(name, said) }),
   };
+
   answers.set("/varz", () => ({ json: varz }));
   answers.set("/jsz?raft=1", () => ({ json: { server_id, now: now(), meta_cluster } }));
 }
@@ -55,6 +57,7 @@ export function answerForStreams(
   const { answers, name } = server;
   const server_id = `ID-${name}`;
   const meta_cluster = { name: "C1", leader: name, cluster_size: 3 };
+
   const account_details = all.map((said) => ({
     name: said.account,
     stream_detail: [
@@ -65,12 +68,18 @@ export function answerForStreams(
       },
     ],
   }));
+
   const json = { server_id, meta_cluster, account_details };
   const acc = account === undefined ? "" : `acc=${encodeURIComponent(account)}&`;
   answers.set("/varz", () => ({ json: { server_id, server_name: name, version: "2.9.10" } }));
+
   // Before the account's id is known, and after.
-  for (const which of [`${acc}accounts=1&limit=10000`, `acc=${encodeURIComponent(account ?? "A")}`])
+  for (const which of [
+    `${acc}accounts=1&limit=10000`,
+    `acc=${encodeURIComponent(account ?? "A")}`,
+  ]) {
     answers.set(`/jsz?${which}&streams=1&raft=1`, () => ({ json: { ...json, now: now() } }));
+  }
 }
 
 /** An account of operator mode, whose id is its public key. */
@@ -100,10 +109,12 @@ export function answerInOperatorMode(server: FakeNats, said: FakeGroup): void {
     const json = { server_id, meta_cluster, ...(all.includes(acc) && { account_details }) };
     answers.set(`/jsz?${acc}&streams=1&raft=1`, () => ({ json: { ...json, now: now() } }));
   }
+
   answers.set("/varz", () => ({ json: { server_id, server_name: name, version: "2.14.5" } }));
   const peers = said.names
     .filter((other) => other !== name)
     .map((other) => [peerOf(other), { name: other, known: true, last_seen: "100ms" }]);
+
   const raft = {
     id: peerOf(name),
     state: said.leader === name ? "LEADER" : "FOLLOWER",
@@ -115,6 +126,7 @@ export function answerInOperatorMode(server: FakeNats, said: FakeGroup): void {
     pindex: 5,
     peers: Object.fromEntries(peers) as unknown,
   };
+
   answers.set(`/raftz?acc=${id}&group=${group}`, () => ({ json: { [id]: { [group]: raft } } }));
   answers.set(`/raftz?acc=${accountName}&group=${group}`, () => ({ json: {} }));
 }

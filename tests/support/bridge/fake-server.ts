@@ -28,6 +28,7 @@ export async function fakeServer(): Promise<FakeServer> {
   const answers = new Map<string, FakeAnswer>();
   const asked: { path: string; token: string | undefined }[] = [];
   const server = createServer((request, response) => void answer(request, response));
+
   const answer = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const path = request.url ?? "";
     asked.push({ path, token: request.headers.authorization });
@@ -40,15 +41,18 @@ export async function fakeServer(): Promise<FakeServer> {
     for await (const part of request) body += String(part);
     const reply = answers.get(path)?.(request, body) ?? { status: 404, json: "not found" };
     if (reply === "never") return;
+
     response.writeHead(reply.status ?? 200, { "Content-Type": "application/json" });
     response.end(typeof reply.json === "string" ? reply.json : JSON.stringify(reply.json));
   };
+
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const close = (): Promise<void> =>
     new Promise((resolve) => {
       server.close(() => resolve());
       server.closeAllConnections();
     });
+
   onTestFinished(close);
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
   const fake: FakeServer = { url, answers, asked, open: 0, mostOpen: 0, close };

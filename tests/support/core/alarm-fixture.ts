@@ -11,6 +11,7 @@ export function createAlarmFixture() {
   const tracker = new AlarmTracker(instant(0));
   let connection: AlarmInput["connection"] = "live";
   let lastMessageAt = 0;
+
   return {
     cluster,
     tracker,
@@ -24,6 +25,7 @@ export function createAlarmFixture() {
         lastMessageAt: instant(lastMessageAt),
         leaderlessThreshold: duration(LEADERLESS_MS),
       };
+
       return tracker.update({
         now: instant(now),
         incidents: cluster.incidentsUntil(now),

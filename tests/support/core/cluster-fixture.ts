@@ -22,6 +22,7 @@ export function createClusterFixture(capacity?: number) {
   const eventLog = createEventLog(capacity);
   const history = new EventLogHistory(eventLog);
   let cluster = EMPTY_CLUSTER;
+
   const receive = (at: number, message: Message): void => {
     const draft = openDraft(cluster);
     apply(draft, message, instant(at), (change) => {
@@ -30,10 +31,12 @@ export function createClusterFixture(capacity?: number) {
     cluster = closeDraft(draft);
     if (message.type === "event") eventLog.appendEvent(instant(at), message);
   };
+
   const connection = (at: number, state: "open" | "lost" | "ended"): void => {
     eventLog.appendNote(instant(at), { type: "connection", at: instant(at), state, sentence: "" });
     if (state === "open") cluster = markStale(cluster);
   };
+
   const nameOf = (uuid: string): string => cluster.nodes.get(uuid)?.commonName || uuid;
   return {
     eventLog,

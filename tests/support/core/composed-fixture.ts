@@ -36,6 +36,7 @@ export function composed(
   const scene = createTimelineScene();
   const { timeline, marks: incidents } = read(fixture, now);
   const window = fullWindow({ from: timeline.from, to: now });
+
   composeTimeline(scene, {
     timeline,
     incidents,
@@ -45,5 +46,6 @@ export function composed(
     markers: [],
     ...more,
   });
+
   return scene;
 }

@@ -41,20 +41,23 @@ export class DaemonScript {
 
   /** Gives each of the members this state. */
   says(second: number, members: string, state: string): this {
-    for (const uuid of members)
+    for (const uuid of members) {
       this.reports(second, { type: "nodechange", action: "update", node: this.#node(uuid, state) });
+    }
     return this;
   }
 
   gets(source: string, seconds: readonly number[], details = "heartbeat"): this {
-    for (const second of seconds)
+    for (const second of seconds) {
       this.reports(second, { type: "event", source, target: this.#own, details });
+    }
     return this;
   }
 
   sends(target: string, seconds: readonly number[], details = "heartbeat"): this {
-    for (const second of seconds)
+    for (const second of seconds) {
       this.reports(second, { type: "event", source: this.#own, target, details });
+    }
     return this;
   }
 

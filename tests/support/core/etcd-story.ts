@@ -56,5 +56,6 @@ export function historyOfStory(writers: string, story: readonly StoryLine[][]): 
     }
     file.end();
   }
+
   return historyOf(reader.result);
 }

@@ -51,6 +51,7 @@ export function decodeHostileFrames(frames: Iterable<string>): DecodedCounts {
       throw new Error(`Frame ${number} was not endured: ${JSON.stringify(wire)}`, { cause: error });
     }
   }
+
   return endured;
 }
 
@@ -67,10 +68,14 @@ function endureOne(
     endured.understood += 1;
     return;
   }
+
   const { reason, sentence, excerpt } = decoded.error;
   if (reason.length === 0 || sentence.trim() === "") throw new Error("A refusal says nothing.");
-  if (sentence.length > 500 || excerpt.length > EXCERPT_LENGTH)
+
+  if (sentence.length > 500 || excerpt.length > EXCERPT_LENGTH) {
     throw new Error("It says too much.");
+  }
+
   endured.refused += 1;
 }
 
@@ -78,18 +83,22 @@ function endureOne(
 function problemOf(message: Message): string | undefined {
   if (message.ts !== undefined && !Number.isFinite(message.ts)) return "ts is no finite number";
   if (message.seq !== undefined && !Number.isSafeInteger(message.seq)) return "seq is no integer";
+
   if (message.type === "event") {
     const { source, target, details, latencyMs = 0 } = message;
     if ([source, target, details].some((text) => typeof text !== "string")) return "no text";
     return Number.isFinite(latencyMs) && latencyMs >= 0 ? undefined : "latencyMs is no latency";
   }
+
   if (message.type === "nodechange" && !["add", "update", "delete"].includes(message.action)) {
     return "an action that is none";
   }
+
   const nodes = message.type === "state" ? message.nodes : [message.node];
   for (const { uuid, commonName = "", addr = "", state = "" } of nodes) {
     if (typeof uuid !== "string" || uuid === "") return "a node without uuid";
     if ([commonName, addr, state].some((text) => typeof text !== "string")) return "no text";
   }
+
   return undefined;
 }

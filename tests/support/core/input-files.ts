@@ -45,11 +45,13 @@ async function contentOf(opened: OpenedInput): Promise<InputContent> {
     for await (const { lines } of opened.parts) text += lines;
     return { type: opened.type, text, isCutOff: opened.isCutOff };
   }
+
   const texts: Record<string, string> = {};
   for await (const { name, parts } of opened.texts) {
     texts[name] = "";
     const decoder = new TextDecoder();
     for await (const part of parts) texts[name] += decoder.decode(part, { stream: true });
   }
+
   return { type: opened.type, texts };
 }

@@ -65,14 +65,18 @@ export function checked(...steps: readonly Step[]): CheckReport {
   const reader = new PrintedLineReader();
   let at = instant(0);
   check.addFrame({ at, wire: ORIGIN_FRAME });
+
   const take = (step: Step): void => {
-    if (typeof step === "number") at = instant(at + step);
-    else if (Array.isArray(step)) for (const each of step as readonly Step[]) take(each);
-    else {
+    if (typeof step === "number") {
+      at = instant(at + step);
+    } else if (Array.isArray(step)) {
+      for (const each of step as readonly Step[]) take(each);
+    } else {
       at = instant(at + 10);
       for (const wire of reader.read(JSON.stringify(step)) ?? []) check.addFrame({ at, wire });
     }
   };
+
   take(steps);
   return check.finish(at);
 }

@@ -13,8 +13,9 @@ const TOKENS =
 /** The text with one to four wounds: flips, cuts, doublings, swapped and strange pieces. */
 export function mutatedBytes(text: string, other: string, random: SeededRandom): string {
   let mutated = text;
-  for (let wounds = 1 + random.below(4); wounds > 0; wounds--)
+  for (let wounds = 1 + random.below(4); wounds > 0; wounds--) {
     mutated = wounded(mutated, other, random);
+  }
   return mutated;
 }
 
@@ -65,8 +66,9 @@ const KEYS = ["__proto__", "constructor", "toString", "type", "data", "node", "n
 export function mutatedJson(text: string, random: SeededRandom): string {
   const json: unknown = JSON.parse(text);
   let changed = json;
-  for (let changes = 1 + random.below(3); changes > 0; changes--)
+  for (let changes = 1 + random.below(3); changes > 0; changes--) {
     changed = altered(changed, random, 6);
+  }
   return JSON.stringify(random.below(20) === 0 ? [changed, json, [changed]] : changed);
 }
 
@@ -74,14 +76,21 @@ function altered(json: unknown, random: SeededRandom, depth: number): unknown {
   if (depth === 0 || typeof json !== "object" || json === null || random.below(6) === 0) {
     return random.oneOf(STRANGE);
   }
+
   const entries: [string, unknown][] = Object.entries(json);
   const chosen = random.below(entries.length + 1);
   const entry = entries[chosen];
   const change = random.below(8);
-  if (entry === undefined) entries.push([random.oneOf(KEYS), random.oneOf(STRANGE)]);
-  else if (change === 0) entries.splice(chosen, 1);
-  else if (change === 1) entry[0] = random.oneOf(KEYS);
-  else entry[1] = altered(entry[1], random, depth - 1);
+  if (entry === undefined) {
+    entries.push([random.oneOf(KEYS), random.oneOf(STRANGE)]);
+  } else if (change === 0) {
+    entries.splice(chosen, 1);
+  } else if (change === 1) {
+    entry[0] = random.oneOf(KEYS);
+  } else {
+    entry[1] = altered(entry[1], random, depth - 1);
+  }
+
   if (Array.isArray(json)) return entries.map(([, value]) => value);
   // fromEntries defines own properties: `__proto__` becomes a key like any other.
   return Object.fromEntries(entries);

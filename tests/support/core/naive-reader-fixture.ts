@@ -59,15 +59,22 @@ export class NaiveReader {
         const name = former?.name ?? "";
         if (uuid !== "" && !this.find(uuid)) this.nodes.push({ ...ghost(uuid), name });
       }
-    } else this.change(step, at);
+    } else {
+      this.change(step, at);
+    }
+
     this.former.push(...members.filter((node) => !this.nodes.includes(node)));
     for (const node of this.doubted) if (!this.nodes.includes(node)) this.doubted.delete(node);
     const leaders = this.nodes.filter(
       (node) => leads(node) && !node.words.some((word) => /^isolated$/i.test(word)),
     );
     if (leaders.length > this.doubted.size) this.depose(at);
-    if (!this.nobodyLeads()) this.since = undefined;
-    else this.since ??= at;
+
+    if (!this.nobodyLeads()) {
+      this.since = undefined;
+    } else {
+      this.since ??= at;
+    }
   }
 
   private beat(sender: Believed, at: number): void {
@@ -80,8 +87,9 @@ export class NaiveReader {
   }
 
   private depose(at: number): void {
-    for (const node of this.doubted)
+    for (const node of this.doubted) {
       Object.assign(node, { role: "unknown", torn: false, changedAt: at });
+    }
     this.doubted.clear();
   }
 
@@ -105,6 +113,7 @@ export class NaiveReader {
       ({ state }) => state !== undefined && (!/current/i.test(state) || /inactive/i.test(state)),
     );
     if (this.omitsBlanks !== "maybe" || !knowsPeer) return;
+
     this.omitsBlanks = true;
     for (const node of this.nodes) {
       const isBlank = this.stateless.has(node) && !node.fromBefore && node.name && node.addr;
@@ -113,8 +122,12 @@ export class NaiveReader {
   }
 
   private change(message: Exclude<Message, { type: "event" }>, at: number): void {
-    if (message.type === "state") this.noteBlanks(message.nodes, true, at);
-    else if (message.action !== "delete") this.noteBlanks([message.node], false, at);
+    if (message.type === "state") {
+      this.noteBlanks(message.nodes, true, at);
+    } else if (message.action !== "delete") {
+      this.noteBlanks([message.node], false, at);
+    }
+
     if (message.type === "state") {
       if (message.origin) this.origin = message.origin;
       // A cluster that exports has at least one node: this says nothing.
@@ -122,8 +135,9 @@ export class NaiveReader {
       this.nodes = this.nodes.filter(
         (node) => message.partial || message.nodes.some(({ uuid }) => uuid === node.uuid),
       );
-      for (const report of message.nodes)
+      for (const report of message.nodes) {
         this.describe(report, at, message.partial !== true).listed ||= message.partial !== true;
+      }
     } else if (message.action === "delete") {
       this.deleted.add(this.find(message.node.uuid));
       this.nodes = this.nodes.filter((node) => node.uuid !== message.node.uuid);
@@ -132,6 +146,7 @@ export class NaiveReader {
       const hasList = this.nodes.some((node) => node.listed && !node.fromBefore);
       this.describe(message.node, at, isAdded && hasList).listed ||= isAdded && hasList;
     }
+
     this.hasReport = true;
   }
 
@@ -151,11 +166,15 @@ export class NaiveReader {
       !node.fromBefore && (node.inactive || says(node, "isolated"));
     const others = voters.filter((node) => !isDown(node));
     if (members.some((node) => leads(node) && !isDown(node))) return false;
-    if (!members.some((node) => node.listed && !node.fromBefore) || voters.length === 0)
+
+    if (!members.some((node) => node.listed && !node.fromBefore) || voters.length === 0) {
       return false;
+    }
+
     if (others.some((node) => node.fromBefore || ["leader", "unknown"].includes(node.role))) {
       return false;
     }
+
     // One node that sees less than a majority does not know what the others do.
     const sees = others.filter((node) => !says(node, "unreachable")).length;
     return (
@@ -179,14 +198,23 @@ export class NaiveReader {
       this.stateless.add(node);
       if (node.fromBefore) readState(node, "unknown");
     }
+
     if (report.state !== undefined) {
       this.stateless.delete(node);
       readState(node, report.state);
-      if (leads(node) && /(^|\|)\s*unknown\s*($|\|)/i.test(report.state)) this.doubted.add(node);
-      else this.doubted.delete(node);
+      if (leads(node) && /(^|\|)\s*unknown\s*($|\|)/i.test(report.state)) {
+        this.doubted.add(node);
+      } else {
+        this.doubted.delete(node);
+      }
     }
-    if (report.raft !== undefined) node.raft = report.raft;
-    else if (IN_NEW_TERM.test(`${role} ${node.role}`)) node.raft = withoutTerm(node.raft);
+
+    if (report.raft !== undefined) {
+      node.raft = report.raft;
+    } else if (IN_NEW_TERM.test(`${role} ${node.role}`)) {
+      node.raft = withoutTerm(node.raft);
+    }
+
     if (known && !node.ghost && statusWords(node) !== before) node.changedAt = at;
     node.ghost = false;
     return node;
@@ -238,14 +266,16 @@ function readState(node: Believed, text: string): void {
     .split("|")
     .map((word) => word.trim())
     .filter((word) => word !== "");
+
   const has = (word: string): boolean => words.some((other) => other.toLowerCase() === word);
   const claimed = ROLES.filter((role) => has(role));
   const known = new Set([...ROLES, ...FLAGS, "inactive", "current", "unknown"]);
   const strange = [...FLAGS.filter(has), ...words.filter((word) => !known.has(word.toLowerCase()))];
   const forgotten = node.fromBefore;
   node.fromBefore = false;
+
   if (claimed.length === 0 && has("unknown")) {
-    if (forgotten)
+    if (forgotten) {
       Object.assign(node, {
         role: "unknown",
         inactive: false,
@@ -253,14 +283,21 @@ function readState(node: Believed, text: string): void {
         words: [],
         torn: false,
       });
+    }
+
     if (has("inactive")) node.inactive = true;
     if (has("current")) node.current = true;
     if (strange.length > 0) node.words = strange;
     return;
   }
+
   const blank = !has("inactive") && strange.length === 0;
-  if (claimed[0] !== undefined) node.role = claimed[0];
-  else if (!has("inactive")) node.role = blank ? "follower" : "unknown";
+  if (claimed[0] !== undefined) {
+    node.role = claimed[0];
+  } else if (!has("inactive")) {
+    node.role = blank ? "follower" : "unknown";
+  }
+
   node.inactive = has("inactive");
   node.current = has("current");
   node.words = strange;

@@ -68,18 +68,29 @@ class RandomFaultRun {
   next(): void {
     const kind = this.#draw(100);
     const id = 1 + this.#draw(5);
-    if (kind < 55) this.#deliver();
-    else if (kind < 72) for (const each of this.#ids) this.#give(each, { type: "tick", count: 1 });
-    else if (kind < 83) this.#propose(id);
-    else if (kind < 86) this.#read(id);
-    else if (kind < 89) this.#change(id);
-    else if (kind < 90)
+    if (kind < 55) {
+      this.#deliver();
+    } else if (kind < 72) {
+      for (const each of this.#ids) this.#give(each, { type: "tick", count: 1 });
+    } else if (kind < 83) {
+      this.#propose(id);
+    } else if (kind < 86) {
+      this.#read(id);
+    } else if (kind < 89) {
+      this.#change(id);
+    } else if (kind < 90) {
       this.#give(id, { type: "transfer-leadership", transferee: this.#other(id) });
-    else if (kind < 92) this.#give(id, { type: "campaign" });
-    else if (kind < 94) this.#compact(id);
-    else if (kind < 97) this.#boot(id, requireValue(this.#disks.get(id), "a disk"));
-    else if (kind < 98) this.#queue = this.#queue.filter(() => this.#draw(3) === 0);
-    else this.#cut = this.#draw(3) === 0 ? [] : [id, this.#other(id)];
+    } else if (kind < 92) {
+      this.#give(id, { type: "campaign" });
+    } else if (kind < 94) {
+      this.#compact(id);
+    } else if (kind < 97) {
+      this.#boot(id, requireValue(this.#disks.get(id), "a disk"));
+    } else if (kind < 98) {
+      this.#queue = this.#queue.filter(() => this.#draw(3) === 0);
+    } else {
+      this.#cut = this.#draw(3) === 0 ? [] : [id, this.#other(id)];
+    }
   }
 
   #other(id: number): number {
@@ -140,6 +151,7 @@ class RandomFaultRun {
       this.#boot(id, this.#draw(2) === 0 ? disk : applyWrite(disk, output.write));
       return;
     }
+
     if (before.role === "leader" && output.node.role === "leader") {
       const lastEntry = before.log.entries.at(-1);
       if (
@@ -148,25 +160,32 @@ class RandomFaultRun {
       ) {
         this.#report(`LeaderAppendOnly: ${id} at ${lastEntry.index}`);
       }
-      if (lastIndex(output.node.log) < lastIndex(before.log))
+
+      if (lastIndex(output.node.log) < lastIndex(before.log)) {
         this.#report(`LeaderAppendOnly: ${id}`);
+      }
     }
+
     this.#take(id, output);
   }
 
   #take(id: number, output: StepOutput): void {
     const { node, messages, committed, reads } = output;
     this.#nodes.set(id, node);
+
     this.#disks.set(
       id,
       applyWrite(this.#disks.get(id) ?? emptyDisk(node.membership), output.write),
     );
+
     this.#queue.push(...messages);
     if (node.role === "leader") this.#checkLeader(node);
     for (const entry of committed) this.#checkCommitted(entry, node.term);
+
     for (const { context, index } of reads) {
       if (index < (this.#reads.get(context) ?? 0)) this.#report(`Linearizability: ${context}`);
     }
+
     this.#checkLogs(node);
   }
 
@@ -184,8 +203,9 @@ class RandomFaultRun {
 
   #checkCommitted(entry: LogEntry, inTerm: number): void {
     const known = this.#committed[entry.index - 1];
-    if (known === undefined) this.#committed[entry.index - 1] = { entry, inTerm };
-    else if (known.entry.term !== entry.term || known.entry.data !== entry.data) {
+    if (known === undefined) {
+      this.#committed[entry.index - 1] = { entry, inTerm };
+    } else if (known.entry.term !== entry.term || known.entry.data !== entry.data) {
       if (JSON.stringify(known.entry) !== JSON.stringify(entry)) {
         this.#report(`StateMachineSafety: ${entry.index}`);
       }

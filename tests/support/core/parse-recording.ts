@@ -29,11 +29,18 @@ export function parseRecording(text: string): Result<Recording, string> {
   let header: RecordingHeader = {};
   for (const entry of readRecording(text)) {
     if (entry.type === "unreadable") return fail(entry.sentence);
-    if (entry.type === "header") ({ header } = entry);
-    else if (entry.type === "frame") frames.push({ at: entry.at, wire: entry.text });
-    else if (entry.type === "marker") markers.push({ at: entry.at, text: entry.text });
-    else if (entry.type === "gap") gaps.push({ at: entry.at, text: entry.text });
-    else if (entry.type !== "idle") complaints.push(entry.sentence);
+    if (entry.type === "header") {
+      ({ header } = entry);
+    } else if (entry.type === "frame") {
+      frames.push({ at: entry.at, wire: entry.text });
+    } else if (entry.type === "marker") {
+      markers.push({ at: entry.at, text: entry.text });
+    } else if (entry.type === "gap") {
+      gaps.push({ at: entry.at, text: entry.text });
+    } else if (entry.type !== "idle") {
+      complaints.push(entry.sentence);
+    }
   }
+
   return ok({ header, frames, markers, gaps, complaints });
 }

@@ -33,6 +33,7 @@ export function createPictureFixture(uuids: readonly string[], capacity?: number
     layout.sync(cluster);
     if (message.type === "event") eventLog.appendEvent(instant(at), message);
   };
+
   const state = (at: number, present: readonly string[], role = "follower"): void =>
     receive(at, { type: "state", nodes: present.map((uuid) => ({ uuid, state: role })) });
 

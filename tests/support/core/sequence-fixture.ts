@@ -34,6 +34,7 @@ export function createSequenceFixture(capacity?: number) {
   const composer = createSequenceComposer(eventLog);
   let cluster = EMPTY_CLUSTER;
   let now = 0;
+
   const receive = (at: number, message: Message): void => {
     now = at;
     const draft = openDraft(cluster);
@@ -43,10 +44,12 @@ export function createSequenceFixture(capacity?: number) {
     cluster = closeDraft(draft);
     if (message.type === "event") eventLog.appendEvent(instant(at), message);
   };
+
   const nameOf = (uuid: string): string => history.tracks.nodes.get(uuid)?.name ?? uuid;
   const input = (from: number, to: number, more: SequenceOverrides = {}): SequenceInput => {
     history.read({ cluster, until: eventLog.next });
     const { search = EMPTY_SEARCH, hiddenKinds = new Set<string>(), ...rest } = more;
+
     return {
       eventLog,
       history,
@@ -63,6 +66,7 @@ export function createSequenceFixture(capacity?: number) {
       ...rest,
     };
   };
+
   return {
     eventLog,
     history,

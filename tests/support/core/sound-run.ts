@@ -55,6 +55,7 @@ export class SoundRun {
     const rankOf = ({ log }: Node): number => (log.at(-1) ?? 0) * 1_000 + log.length;
     node.term = term;
     this.#report(node, "candidate");
+
     for (const voter of others) {
       const voteGranted = rankOf(node) >= rankOf(voter);
       // A rival gives its vote away before its request to itself is even printed.
@@ -66,6 +67,7 @@ export class SoundRun {
       voter.term = term;
       this.#report(voter, "follower");
     }
+
     if (asksItself) this.lines.push(asks(node.name + node.name, term, endOf(node), true));
     return others.some((voter) => rankOf(node) >= rankOf(voter));
   }
@@ -74,9 +76,11 @@ export class SoundRun {
     const { log, term } = leader;
     const followers = others.map((node) => ({ node, before: log.length }));
     this.#report(leader, "leader");
+
     for (let rounds = 1 + this.#below(4); rounds > 0; rounds -= 1) {
       log.push(...Array.from({ length: this.#below(3) }, () => term));
       this.#report(leader, "leader");
+
       for (const follower of followers.filter(() => this.#below(3) > 0)) {
         while (!this.#append(leader, follower.node, follower.before)) follower.before -= 1;
         follower.before = log.length;
@@ -87,6 +91,7 @@ export class SoundRun {
         if (log.at(-1) === term) this.#commit(leader, log.length, "leader");
       }
     }
+
     this.#report(leader, "follower");
     this.lines.push(1_000);
   }
@@ -98,19 +103,22 @@ export class SoundRun {
     const prev = [COUNTING[counting](before), log[before - 1] ?? 0] as const;
     const call = appends(name + to.name, term, prev, terms, isMatch, COUNTING[commits](commit));
     const [request, reply] = call as [object, object];
+
     const forms = {
       bytes: "AAEC",
       count: terms.length,
       commands: terms.map(String),
       absent: undefined,
     };
+
     this.lines.push(form === "list" ? request : { ...request, entries: forms[form] }, reply);
     return isMatch;
   }
 
   #commit(node: Node, index: number, role: string): void {
-    for (; node.commit < index; node.commit += 1)
+    for (; node.commit < index; node.commit += 1) {
       this.lines.push(applies(node.name, node.commit + 1, node.log[node.commit]));
+    }
     this.#report(node, role);
   }
 

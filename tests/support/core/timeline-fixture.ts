@@ -36,11 +36,13 @@ export function createTimelineFixture(capacity?: number): TimelineFixture {
   let narrator = createNarrator();
   let cluster: Cluster = EMPTY_CLUSTER;
   let past: { readonly at: number; readonly cluster: Cluster }[] = [];
+
   const note = (change: ClusterChange): void => {
     const sentence = narrator.describe(change);
     if (!isNews(change)) return;
     eventLog.appendNote(change.at, { type: "change", change, sentence: sentence?.text ?? "" });
   };
+
   const receive = (happening: TimelineEvent): void => {
     const at = instant(happening.at);
     if ("connection" in happening) {
@@ -56,8 +58,10 @@ export function createTimelineFixture(capacity?: number): TimelineFixture {
       cluster = closeDraft(draft);
       if (happening.message.type === "event") eventLog.appendEvent(at, happening.message);
     }
+
     past.push({ at, cluster });
   };
+
   return {
     eventLog,
     get known() {

@@ -20,6 +20,7 @@ function stepLines(planned: PlannedStep, number: number): readonly string[] {
   const { step, startsAt, endsAt, world } = planned;
   const { title, prediction, continuesFrom } = step;
   const heading = `${number}. ${title}  [${step.id}, ${clock(startsAt)} to ${clock(endsAt)}]`;
+
   return [
     heading,
     "-".repeat(heading.length),

@@ -29,6 +29,7 @@ export function written(capacity?: number) {
   const reader = new EventLogHistory(eventLog);
   let script: Came[] = [];
   let cluster: Cluster = EMPTY_CLUSTER;
+
   return {
     eventLog,
     reader,
@@ -39,6 +40,7 @@ export function written(capacity?: number) {
       const last = script.findLast((came) => typeof came.word === "string");
       // Without a connection nothing comes.
       if (last?.word === "lost" && word !== "open") return;
+
       script.push({ at, word });
       if (typeof word === "string") {
         const note = { type: "connection", at: instant(at), state: word, sentence: "" } as const;
@@ -46,6 +48,7 @@ export function written(capacity?: number) {
         if (word === "open") cluster = markStale(cluster);
         return;
       }
+
       const draft = openDraft(cluster);
       apply(draft, word, instant(at), (change) => {
         eventLog.appendNote(instant(at), { type: "change", change, sentence: "changed" });
@@ -58,9 +61,13 @@ export function written(capacity?: number) {
       eventLog.cut(instant(at));
       script = script.filter((came) => came.at <= at);
       cluster = EMPTY_CLUSTER;
+
       for (const came of script) {
-        if (came.word === "open") cluster = markStale(cluster);
-        else if (came.word !== "lost") cluster = reduce(cluster, came.word, instant(came.at));
+        if (came.word === "open") {
+          cluster = markStale(cluster);
+        } else if (came.word !== "lost") {
+          cluster = reduce(cluster, came.word, instant(came.at));
+        }
       }
     },
     read(now: number): EventLogHistory {
@@ -81,20 +88,24 @@ export function naive(script: readonly Came[], now: number, spanMs: number) {
       stands.push({ at, active: undefined, leaders: [] });
       continue;
     }
+
     if (word === "open") {
       cluster = markStale(cluster);
       continue;
     }
+
     if (word.type === "event") {
       const key = `${requestKindOf(word.details)} ${Math.floor(at / spanMs)}`;
       counts.set(key, (counts.get(key) ?? 0) + 1);
     }
+
     const before = cluster;
     cluster = reduce(cluster, word, instant(at));
     const next = script[place + 1];
     const isLast = next === undefined ? now > at : next.at > at || typeof next.word === "string";
     isChanged ||= [...cluster.nodes].some(([uuid, node]) => before.nodes.get(uuid) !== node);
     if (!isLast || !isChanged) continue;
+
     isChanged = false;
     const nodes = [...cluster.nodes.values()].filter(({ isDescribed }) => isDescribed);
     const voters = nodes.filter(({ flags }) => !flags.includes("learner"));
@@ -103,6 +114,7 @@ export function naive(script: readonly Came[], now: number, spanMs: number) {
     const leaders = nodes.filter(isLeading).map(({ uuid }) => uuid);
     stands.push({ at, active: voters.length === 0 || isUnknown ? undefined : active, leaders });
   }
+
   const fewest = (span: number): number | undefined => {
     const from = span * spanMs;
     const to = Math.min((span + 1) * spanMs, now);
@@ -113,6 +125,7 @@ export function naive(script: readonly Came[], now: number, spanMs: number) {
     const known = held.map(({ active }) => active).filter((active) => active !== undefined);
     return known.length === 0 ? undefined : Math.min(...known);
   };
+
   return { counts, fewest, stands };
 }
 

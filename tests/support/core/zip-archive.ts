@@ -20,8 +20,10 @@ export function zipOf(
     sizes.writeUInt32LE(crc32(content), 4);
     sizes.writeUInt32LE(packed.length, 8);
     sizes.writeUInt32LE(Buffer.byteLength(content), 12);
+
     return [header, Buffer.from(name), packed, sizes];
   });
+
   const list = Buffer.alloc(46);
   list.writeUInt32LE(0x02014b50, 0);
   return Buffer.concat([...parts, list]);

@@ -85,6 +85,7 @@ export class ExportedRaft {
     rmSync(join(source, "current.go"));
     mkdirSync(exporter, { recursive: true });
     await promisify(execFile)("tar", ["-xzf", RELEASES[name], "-C", exporter]);
+
     // Its links can't be cut.
     const dialWith = "package exportapi\nfunc (*Exporter) DialWith(any) {}\n";
     writeFileSync(join(exporter, "dial.go"), dialWith);
@@ -106,23 +107,29 @@ export class ExportedRaft {
     const builder = this.#builder;
     builder.#built ??= builder.go("build", "-o", "member", "member");
     await builder.#built;
+
     const child = spawn(join(this.folder, program), exports ? [id] : [id, "off"], {
       env: { ...process.env, EXPORT_TOKEN: token },
       stdio: ["pipe", "pipe", "inherit"],
     });
+
     const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
     const readLine = async (): Promise<string> => String((await lines.next()).value).trim();
     const [address = "", exporter = NO_EXPORTER] = (await readLine()).split(" ");
+
     const ask = (command: string): Promise<string> => {
       child.stdin.write(`${command}\n`);
       return readLine();
     };
+
     const member = { id, address, exporter, process: child, ask };
     this.members.push(member);
+
     for (const other of this.members) {
       await other.ask(`meet ${id} ${address} ${exporter}`);
       if (other !== member) await ask(`meet ${other.id} ${other.address} ${other.exporter}`);
     }
+
     return member;
   }
 

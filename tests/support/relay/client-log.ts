@@ -53,10 +53,12 @@ function plainEntry(text: string): ClientLogEntry {
 function packetEntries(wire: string): ClientLogEntry[] {
   const read = readPacket(wire);
   if (!read.ok) return [{ type: "unreadable", text: wire }];
+
   const packet = read.value;
   const { epoch, seq } = packet;
   const at = { epoch, seq };
   if (packet.type === "bookmark") return [{ type: "bookmark", at }];
+
   if (packet.type === "frames") {
     return packet.texts.map((text, index) => ({
       type: "frame",
@@ -64,6 +66,7 @@ function packetEntries(wire: string): ClientLogEntry[] {
       at: { epoch, seq: seq + index },
     }));
   }
+
   const { text, why, dropped } = packet;
   return [{ type: "state", text, at, why, dropped }];
 }
@@ -78,15 +81,22 @@ function eventEntries(text: string): ClientLogEntry[] {
       lines
         .filter((line) => line.startsWith(`${name}: `))
         .map((line) => line.slice(name.length + 2));
+
     const [bookmark] = /(?<=^: bookmark )\S+/.exec(block) ?? [];
     const at = parsePosition(bookmark ?? field("id")[0] ?? "");
     [comment = ""] = /(?<=^: )\w+, \d+(?= events dropped)/.exec(block) ?? [];
     const data = field("data").join("\n");
-    if (at === undefined) entries.push({ type: "unreadable", text: block });
-    else if (bookmark !== undefined) entries.push({ type: "bookmark", at });
-    else if (field("event")[0] === "frame") entries.push({ type: "frame", text: data, at });
-    else entries.push({ type: "state", text: data, at, ...whyOf(comment) });
+    if (at === undefined) {
+      entries.push({ type: "unreadable", text: block });
+    } else if (bookmark !== undefined) {
+      entries.push({ type: "bookmark", at });
+    } else if (field("event")[0] === "frame") {
+      entries.push({ type: "frame", text: data, at });
+    } else {
+      entries.push({ type: "state", text: data, at, ...whyOf(comment) });
+    }
   }
+
   return entries;
 }
 

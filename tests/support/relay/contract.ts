@@ -76,12 +76,14 @@ class ContractCheck {
       this.#unnumbered.push(text);
       return;
     }
+
     if (
       position !== undefined &&
       (this.#at === undefined || positionText(position) !== positionText(at))
     ) {
       this.#breach("reliable", `went on at ${positionText(position)} after ${this.#here()}`);
     }
+
     this.#receive(position ?? at, text);
     this.#at = position ?? at;
   }
@@ -92,6 +94,7 @@ class ContractCheck {
     if (this.#received.has(name)) this.#breach("unique", `received ${name} again`);
     this.#received.add(name);
     const sent = this.#history.text(at);
+
     // Server-sent events know one kind of line end.
     const isSame = sent === text || (this.#log.format === "sse" && lined(sent) === text);
     if (!isSame) {
@@ -125,11 +128,13 @@ class ContractCheck {
     const { epoch } = greeting;
     const [first, ...more] = this.#unnumbered;
     if (first === undefined) return;
+
     const { texts = [] } = this.#history.epochs.get(epoch) ?? {};
     const until = why === "slow" ? texts.indexOf(first) + 1 + more.length : greeting.seq;
     for (const [index, frame] of this.#unnumbered.entries()) {
       this.#receive({ epoch, seq: until - more.length + index }, frame);
     }
+
     this.#at = { epoch, seq: until };
     this.#unnumbered = [];
   }
@@ -146,8 +151,9 @@ class ContractCheck {
       if (missed !== dropped) {
         this.#breach("reliable", `received a count of ${dropped} dropped events, not ${missed}`);
       }
-    } else if (why === "lost") this.#checkLost(at);
-    else if (why === "resumed") {
+    } else if (why === "lost") {
+      this.#checkLost(at);
+    } else if (why === "resumed") {
       if (!isHere) this.#breach("resumable", `resumed to ${positionText(at)} at ${this.#here()}`);
     } else if (here !== undefined && !isHere) {
       this.#breach("reliable", `jumped to ${positionText(at)} at ${this.#here()} without a reason`);

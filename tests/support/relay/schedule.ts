@@ -64,26 +64,39 @@ class ScheduleRun {
   step(): void {
     const kind = this.#draw(20);
     const client = requireValue(this.#clients[this.#draw(CLIENTS)], "there are clients");
-    if (kind < 6) this.#talk(1 + this.#draw(12));
-    else if (kind < 8) this.#exporter.deliver(1 + this.#draw(6));
-    else if (kind < 10) this.#clock.advance(1 + this.#draw(40));
-    else if (kind < 12) this.#connectAll();
-    else if (kind < 15) client.read(1 + this.#draw(5));
-    else if (kind === 15) for (const each of this.#clients) each.read();
-    else if (kind === 16) client.cut();
-    else if (kind === 17) this.#clock.advance(this.#draw(7_000));
-    else if (kind === 18) this.#trouble(this.#draw(6));
-    else this.#exporter.accept(this.#draw(1 << 16));
+    if (kind < 6) {
+      this.#talk(1 + this.#draw(12));
+    } else if (kind < 8) {
+      this.#exporter.deliver(1 + this.#draw(6));
+    } else if (kind < 10) {
+      this.#clock.advance(1 + this.#draw(40));
+    } else if (kind < 12) {
+      this.#connectAll();
+    } else if (kind < 15) {
+      client.read(1 + this.#draw(5));
+    } else if (kind === 15) {
+      for (const each of this.#clients) each.read();
+    } else if (kind === 16) {
+      client.cut();
+    } else if (kind === 17) {
+      this.#clock.advance(this.#draw(7_000));
+    } else if (kind === 18) {
+      this.#trouble(this.#draw(6));
+    } else {
+      this.#exporter.accept(this.#draw(1 << 16));
+    }
   }
 
   /** Repairs everything, and checks that all clients reconnect and receive the rest. */
   end(): ScheduleOutcome {
     this.#exporter.isUp = true;
     this.#settle();
+
     // The last messages are a whole state and an event.
     this.#exporter.say(16 * 5);
     this.#exporter.say(7);
     this.#settle();
+
     const breaches = [
       ...breachesOf(
         this.#clients.map(({ log }) => log),
@@ -92,10 +105,12 @@ class ScheduleRun {
       ),
       ...this.#clients.flatMap((client) => this.#unfinished(client)),
     ];
+
     this.#stopRelay();
     const entries = this.#clients.flatMap(({ log }) => log.entries);
     const count = (why: string): number =>
       entries.filter((entry) => entry.type === "state" && entry.why === why).length;
+
     return {
       breaches,
       slow: this.#slow,
@@ -123,14 +138,17 @@ class ScheduleRun {
   }
 
   #trouble(kind: number): void {
-    if (kind < 2) this.#exporter.cut();
-    else if (kind === 2) {
+    if (kind < 2) {
+      this.#exporter.cut();
+    } else if (kind === 2) {
       this.#exporter.isUp = !this.#exporter.isUp;
       if (!this.#exporter.isUp) this.#exporter.cut();
     } else if (kind === 3) {
       this.#stopRelay();
       this.#startRelay();
-    } else for (const client of this.#clients) client.cut();
+    } else {
+      for (const client of this.#clients) client.cut();
+    }
   }
 
   /** Waits until every retry, batch and bookmark is done. */
@@ -155,6 +173,7 @@ class ScheduleRun {
     const feed = new RelayFeed({ name, limits: RING, exporter });
     const hub = new RelayHub({ feed, clock, log: SILENT, limits: VIEWERS });
     this.#hub = hub;
+
     this.#upstream = new Upstream({
       url: "",
       loggedUrl: "",
@@ -195,11 +214,13 @@ class ScheduleRun {
     if (believed !== this.#history.stateAt(head)) {
       breaches.push(`reliable: client ${log.name} ends with ${believed}`);
     }
+
     const bookmark = last.findLast(({ type }) => type === "bookmark");
     const isMarked = bookmark?.type === "bookmark" && bookmark.at.seq === head.seq;
     if (log.format !== "plain" && !isMarked) {
       breaches.push(`bookmarkable: client ${log.name} did not receive ${head.epoch}:${head.seq}`);
     }
+
     return breaches;
   }
 }

@@ -61,6 +61,7 @@ export class SimulatedClient {
         this.#drained();
       }
     }
+
     if (this.#isClosing && this.#inFlight.length === 0) this.cut();
   }
 

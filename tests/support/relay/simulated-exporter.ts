@@ -52,11 +52,13 @@ export class SimulatedExporter {
   accept(chance: number): void {
     const link = this.#link;
     if (link === undefined || link.isOpen) return;
+
     if (!this.isUp) {
       this.#link = undefined;
       link.handlers.onClose(brokenEnd("connection refused"));
       return;
     }
+
     link.isOpen = true;
     link.handlers.onOpen(false);
     if (this.sendsFirstState) link.inFlight.push(this.#state(chance));
@@ -66,13 +68,19 @@ export class SimulatedExporter {
   say(chance: number): void {
     const link = this.#link;
     if (link?.isOpen !== true) return;
+
     const kind = chance % 16;
-    if (kind === 0) link.inFlight.push(this.#state(chance));
-    else if (kind < 5) link.inFlight.push(this.#change(chance));
-    else if (kind === 5)
+    if (kind === 0) {
+      link.inFlight.push(this.#state(chance));
+    } else if (kind < 5) {
+      link.inFlight.push(this.#change(chance));
+    } else if (kind === 5) {
       link.inFlight.push(`[${this.#event(chance)}, ${this.#change(chance >> 8)}]`);
-    else if (kind === 6) link.inFlight.push(`no JSON ${this.#next()}\n\r é🜂`);
-    else link.inFlight.push(this.#event(chance));
+    } else if (kind === 6) {
+      link.inFlight.push(`no JSON ${this.#next()}\n\r é🜂`);
+    } else {
+      link.inFlight.push(this.#event(chance));
+    }
   }
 
   /** Delivers `count` frames to the relay. */

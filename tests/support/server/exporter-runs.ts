@@ -10,6 +10,7 @@ export function readRun(name: string | URL, until?: string) {
     name instanceof URL
       ? name
       : new URL(`../../fixtures/exporter-runs/${name}.ndjson.gz`, import.meta.url);
+
   const bytes = readFileSync(file);
   const plain = file.pathname.endsWith(".gz") ? gunzipSync(bytes) : bytes;
   const [header = "", ...lines] = plain.toString().trim().split("\n");
@@ -17,6 +18,7 @@ export function readRun(name: string | URL, until?: string) {
   const end =
     until === undefined ? undefined : Date.parse(`1970-01-01T${until}Z`) - (start % DAY_MS);
   let at = 0;
+
   const entries = lines
     .map((line) => {
       const [pause, type, text] = JSON.parse(line) as [number, string, string];
@@ -24,6 +26,7 @@ export function readRun(name: string | URL, until?: string) {
       return { at, type, text, line };
     })
     .filter((entry) => entry.at <= (end ?? Infinity));
+
   return {
     entries,
     start,

@@ -56,16 +56,20 @@ class GoLikeExporter implements FakeExporter {
   constructor({ greeting = [], oneClient = false }: FakeExporterOptions) {
     this.greeting = greeting;
     this.#oneClient = oneClient;
+
     this.#server.on("connection", (socket) => {
       this.#connections.add(socket);
       socket.once("close", () => this.#connections.delete(socket));
     });
+
     this.#server.on("upgrade", (request: IncomingMessage, socket: Socket, head: Buffer) => {
       const { origin } = request.headers;
       this.origins.push(origin);
       if (origin !== undefined && URL.canParse(origin)) {
         this.#sockets.handleUpgrade(request, socket, head, (client) => this.#welcome(client));
-      } else socket.end("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n");
+      } else {
+        socket.end("HTTP/1.1 403 Forbidden\r\nContent-Length: 0\r\n\r\n");
+      }
     });
   }
 

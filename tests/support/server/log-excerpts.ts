@@ -6,6 +6,7 @@ import { entriesOf } from "./log-wrappers.ts";
 export function excerptsOf(logs: LogLines): (chance: () => number) => LogLines {
   const { facts, signs } = readLines(logs);
   const places = new Set([...facts, ...signs].map(({ file, line }) => `${file}:${line}`));
+
   const all = Object.entries(logs)
     .flatMap(([file, lines]) =>
       entriesOf(file, lines, false).filter(
@@ -13,6 +14,7 @@ export function excerptsOf(logs: LogLines): (chance: () => number) => LogLines {
       ),
     )
     .toSorted((a, b) => a.at - b.at);
+
   return (chance) => {
     const count = 2 + Math.floor(chance() ** 2 * 11);
     const from = Math.floor(chance() * Math.max(0, all.length - count));

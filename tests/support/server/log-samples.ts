@@ -20,6 +20,7 @@ export function sampleLogs(folder: string): LogLines {
     const bytes = readFileSync(new URL(name, url));
     return (name.endsWith(".gz") ? gunzipSync(bytes) : bytes).toString().trimEnd().split("\n");
   };
+
   return Object.fromEntries(
     visibleNamesIn(url)
       .toSorted()

@@ -56,14 +56,17 @@ function goValue(key: string, text: string): unknown {
 function hclogTwins(line: string): Twins | undefined {
   const [, time, level = "", module, rest = ""] = HCLOG.exec(line) ?? [];
   if (time === undefined) return undefined;
+
   const colon = rest.search(/: [\w-]+=/);
   const tail = colon < 0 ? "" : rest.slice(colon + 1);
   const pairs = [...tail.matchAll(HCLOG_PAIR)];
+
   // The line is cut off, or a value goes on in the next line.
   if (pairs.map(([whole]) => whole).join("") !== tail || rest.endsWith(":")) return undefined;
   const fields = pairs.map(
     ([, key = "", value = ""]) => [key, goValue(key, unquoted(value))] as const,
   );
+
   const json = JSON.stringify({
     "@level": level.toLowerCase(),
     "@message": colon < 0 ? rest : rest.slice(0, colon),
@@ -71,6 +74,7 @@ function hclogTwins(line: string): Twins | undefined {
     "@timestamp": time.replace(/\.\d{3}(?!\d)/, "$&000").replace(/([+-]\d\d)(\d\d)$/, "$1:$2"),
     ...Object.fromEntries(fields.toSorted(([a], [b]) => (a < b ? -1 : 1))),
   });
+
   return {
     // JSON has `{}` in place of the writer's own address, so the text must lose it too.
     text: line.replace(/="Node at [^"]*"/, "={}"),
@@ -126,9 +130,13 @@ function messagesIn(log: string): readonly string[] {
   for (const line of log.split("\n")) {
     const prefix = RABBITMQ.exec(line)?.[0].trim();
     const last = messages.at(-1);
-    if (prefix !== undefined && last?.[0]?.startsWith(prefix)) last.push(line);
-    else messages.push([line]);
+    if (prefix !== undefined && last?.[0]?.startsWith(prefix)) {
+      last.push(line);
+    } else {
+      messages.push([line]);
+    }
   }
+
   return messages.map((lines) => lines.join("\n"));
 }
 

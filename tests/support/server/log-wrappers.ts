@@ -46,6 +46,7 @@ function recordsOf(entries: readonly Entry[], chance: Chance): Record<string, st
   const key = (...known: string[]): string =>
     chance() < 0.5 ? madeUp(chance) : oneOf(chance, known);
   const time = oneOf(chance, TIMES);
+
   const columns = shuffled<[string, (entry: Entry, at: number) => string | number]>(chance, [
     [key("message", "log", "Line", "_raw", "textPayload"), ({ text }) => text],
     [key("@timestamp", "Time", "_time", "date"), ({ at }) => time(at)],
@@ -60,6 +61,7 @@ function recordsOf(entries: readonly Entry[], chance: Chance): Record<string, st
       [key("offset"), (_, at) => 190 * at],
     ]).slice(0, chance() * 5),
   ]);
+
   return entries.map((entry, at) =>
     Object.fromEntries(columns.map(([name, value]) => [name, value(entry, at)])),
   );
@@ -71,6 +73,7 @@ function nestedOf(entries: readonly Entry[], chance: Chance): object[] {
   const inner = madeUp(chance);
   const depths = Object.keys(records[0] ?? {}).map(() => Math.floor(chance() * 3));
   const isParsed = chance() < 0.3;
+
   return records.map((record) => {
     const values = Object.entries(record).map(([key, value]) => [
       key,
@@ -146,6 +149,7 @@ export const FORMS: Readonly<Record<string, Form>> = {
       );
       return chance() < 0.5 ? { stream, values } : { values, stream };
     });
+
     return JSON.stringify(
       { status: "success", data: { result } },
       undefined,
@@ -210,6 +214,7 @@ export const FORMS: Readonly<Record<string, Form>> = {
   "unknown prefix"(entries, chance) {
     const name = madeUp(chance);
     const gap = oneOf(chance, [" ", " | ", "\t", " - "]);
+
     const parts = shuffled<(entry: Entry) => string>(chance, [
       ({ at }) => iso(at),
       oneOf(chance, [
@@ -219,6 +224,7 @@ export const FORMS: Readonly<Record<string, Form>> = {
       ]),
       oneOf(chance, [() => `(${name})`, () => `${name}/12`, () => `<${name}>`]),
     ]);
+
     const line = (entry: Entry): string =>
       [...parts.map((part) => part(entry)), entry.text].join(gap);
     return lined(line)(entries, chance);
@@ -248,6 +254,7 @@ export function wrapped(
 ): WrappedLogs {
   const form = oneOf(chance, forms);
   const maybe = (step: string, share: number): string[] => (chance() < share ? [step] : []);
+
   const steps = [
     form,
     ...maybe("bare", isBare && form in FORMS ? 0.5 : 0),
@@ -256,15 +263,18 @@ export function wrapped(
     ...maybe(oneOf(chance, ["wrapped", "cut", "smart quotes", "<br>"]), SHOWN.test(form) ? 0.6 : 0),
     ...maybe("Windows", 0.2),
   ];
+
   const has = (step: string): boolean => steps.includes(step);
   const own = Object.entries(logs).map(([file, lines]) => entriesOf(file, lines, has("bare")));
   const groups = has("one file") ? [own.flat().toSorted((a, b) => a.at - b.at)] : own;
   const width = 100 + Math.floor(chance() * 100);
+
   const shown = (line: string): string => {
     if (has("wrapped")) return hardWrapped(line, width);
     if (has("cut") && line.length > width) return `${line.slice(0, width - 1)}>`;
     return has("smart quotes") ? line.replaceAll(/"([^"]*)"/g, "“$1”") : line;
   };
+
   const files = groups.map((entries) => {
     const ordered = has("newest first") ? entries.toReversed() : entries;
     const text = (FORMS[form] ?? BY_HOST[form] ?? lined((entry) => entry.text))(ordered, chance);
@@ -275,6 +285,7 @@ export function wrapped(
     const name = has("one file") ? "export.txt" : `${entries[0]?.host}.log`;
     return [name, has("Windows") ? `\u{feff}${lines.replaceAll("\n", "\r\n")}` : `${lines}\n`];
   });
+
   const isDamaged = has("cut") || has("wrapped");
   return { files: Object.fromEntries(files) as WrappedLogs["files"], steps, isDamaged };
 }

@@ -57,11 +57,12 @@ export class LogWriter {
   }
 
   #makeRoom(): string {
-    for (let number = this.#rotations; number > 0; number -= 1)
+    for (let number = this.#rotations; number > 0; number -= 1) {
       for (const ending of ["", ".gz"]) {
         const old = `${this.path}.${number}${ending}`;
         if (fs.existsSync(old)) fs.renameSync(old, `${this.path}.${number + 1}${ending}`);
       }
+    }
     this.#rotations += 1;
     return `${this.path}.1`;
   }

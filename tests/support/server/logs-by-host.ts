@@ -26,6 +26,7 @@ const nested: Form = (entries, chance) => {
       (got) => ({ got, note: "all went well", tries: [1, 2] }),
       (got) => ({ message: "the query is done", got }),
     );
+
   const linesOf = oneOf<(lines: string[]) => unknown>(
     (lines) => lines,
     (lines) => lines.join("\n"),
@@ -33,10 +34,12 @@ const nested: Form = (entries, chance) => {
     (lines) => lines.map((message, at) => ({ at, message })),
     (lines) => lines.map((text, at) => [at, text]),
   );
+
   const inner = layer();
   const middle = layer();
   const outer = layer();
   const key = oneOf("host", "box");
+
   const withHost = oneOf<(host: string, said: unknown) => unknown>(
     (host, said) => [host, said],
     (host, said) => [said, host],
@@ -45,10 +48,12 @@ const nested: Form = (entries, chance) => {
     (host, said) => ({ said, [key]: host }),
     (host, said) => ({ said, about: { [key]: host } }),
   );
+
   const hosts = byHost(entries).map(([host, lines]) => [host, inner(linesOf(lines))] as const);
   const items = hosts.map(([host, said]) => middle(withHost(host, said)));
   const indent = oneOf(0, 2);
   const documents = oneOf(items, [outer(items)], [outer(Object.fromEntries(hosts))]);
+
   return documents.map((each) => JSON.stringify(each, undefined, indent)).join("\n");
 };
 
@@ -70,6 +75,7 @@ export const BY_HOST: Readonly<Record<string, Form>> = {
           { end: "2027-01-01 10:00:00.000", stdout: lines.join("\n"), stdout_lines: lines },
         ] as const,
     );
+
     return {
       plays: [{ tasks: [{ hosts: Object.fromEntries(hosts), task: { name: "Get the log" } }] }],
     };

@@ -13,6 +13,7 @@ export interface ManualClock extends ProcessClock {
 export function createManualClock(): ManualClock {
   let now = 0;
   const calls = new Set<{ readonly at: number; readonly call: () => void }>();
+
   const runUntil = (end: number): void => {
     for (;;) {
       const due = [...calls].filter(({ at }) => at <= end).toSorted((a, b) => a.at - b.at)[0];
@@ -23,6 +24,7 @@ export function createManualClock(): ManualClock {
     }
     now = Math.max(now, end);
   };
+
   return {
     now: () => now,
     after(milliseconds, call) {
@@ -51,6 +53,7 @@ export function takeOverSystemClock(): { run(): void } {
   vi.spyOn(systemClock, "after").mockImplementation((ms, call) => clock.after(ms, call));
   let timer: NodeJS.Timeout | undefined;
   onTestFinished(() => clearInterval(timer));
+
   return {
     run: () => {
       timer ??= setInterval(() => clock.advance(100), 5);

@@ -187,16 +187,21 @@ export function playServer(server: OddServer): (url: string, viewer: Viewer) => 
     });
     viewer.send(stateLedBy("first"));
   };
+
   return (url, viewer) => {
     const hasQuery = url.includes("?");
     const reply = (hasQuery ? server.withQuery : server.withoutQuery) ?? {};
+
     viewer.after(reply.handshakeMs ?? 0, () => {
       if (reply.refusal !== undefined) return viewer.refuse(reply.refusal);
       newest = viewer;
       viewer.accept();
       if (reply.says !== undefined) viewer.send(reply.says);
-      if (reply.closeCode !== undefined) viewer.close(reply.closeCode, "go away");
-      else viewer.after(reply.stateMs ?? 0, () => stream(viewer, hasQuery ? "query" : "plain"));
+      if (reply.closeCode !== undefined) {
+        viewer.close(reply.closeCode, "go away");
+      } else {
+        viewer.after(reply.stateMs ?? 0, () => stream(viewer, hasQuery ? "query" : "plain"));
+      }
     });
   };
 }
@@ -206,10 +211,15 @@ export async function startOddServer(odd: OddServer) {
   const play = playServer(odd);
   const sockets = new Set<Socket>();
   const viewers = new WebSocketServer({ noServer: true });
+
   const server = createServer((request, response) => {
-    if (odd.answersNoHttp) request.destroy();
-    else response.writeHead(426).end();
+    if (odd.answersNoHttp) {
+      request.destroy();
+    } else {
+      response.writeHead(426).end();
+    }
   });
+
   server.on("connection", (socket) => sockets.add(socket.on("error", () => {})));
   server.on("upgrade", (request, socket, head) => {
     // Notice a viewer that gives up during the handshake.
@@ -223,8 +233,11 @@ export async function startOddServer(odd: OddServer) {
         });
       },
       refuse(how) {
-        if (how === "403") socket.end("HTTP/1.1 403 Forbidden\r\n\r\n");
-        else socket.destroy();
+        if (how === "403") {
+          socket.end("HTTP/1.1 403 Forbidden\r\n\r\n");
+        } else {
+          socket.destroy();
+        }
       },
       send() {},
       close() {},
@@ -233,13 +246,17 @@ export async function startOddServer(odd: OddServer) {
         socket.once("close", () => clearTimeout(timer));
       },
     };
+
     play(request.url ?? "", viewer);
   });
+
   await once(server.listen(0, "127.0.0.1"), "listening");
   const { port } = server.address() as AddressInfo;
+
   const stop = (): void => {
     server.close();
     for (const socket of sockets) socket.destroy();
   };
+
   return { address: `127.0.0.1:${port}`, stop };
 }

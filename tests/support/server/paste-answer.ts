@@ -9,6 +9,7 @@ export function answerTo(...lines: readonly string[]) {
   file.end();
   reader.takeUndated();
   const answer = answerOf(reportOfLogs(historyOf(reader.result), reader.result));
+
   return {
     ...answer,
     states: Object.fromEntries(answer.members.map(({ name, state }) => [name, state])),

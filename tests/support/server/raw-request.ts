@@ -9,16 +9,22 @@ export function sendRaw(port: number, text: string, host = "127.0.0.1"): Promise
   return new Promise((resolve, reject) => {
     const socket = connect(port, host);
     let received = "";
+
     socket.setEncoding("latin1").on("data", (part: string) => {
       received += part;
       if (statusIn(received) === 101 && received.includes("\r\n\r\n")) socket.destroy();
     });
+
     socket.on("close", () => resolve(received));
     // A server that cuts us off while we write is an answer too.
     socket.on("error", (error: NodeJS.ErrnoException) => {
-      if (error.code === "ECONNRESET" || error.code === "EPIPE") resolve(received);
-      else reject(error);
+      if (error.code === "ECONNRESET" || error.code === "EPIPE") {
+        resolve(received);
+      } else {
+        reject(error);
+      }
     });
+
     socket.write(text, "latin1");
   });
 }

@@ -27,6 +27,7 @@ export class RecordingSink implements LogSink {
     expect(Object.hasOwn(this.logs, name), `${name} is opened twice`).toBe(false);
     this.logs[name] = "";
     this.places[name] = place;
+
     return {
       add: (lines) => {
         expect(lines.at(-1)).toBe("\n");

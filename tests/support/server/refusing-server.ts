@@ -17,12 +17,15 @@ export async function startRefusingServer(status: number, port = 0): Promise<Ref
   const refused = new Promise<void>((resolve) => {
     resolveRefused = resolve;
   });
+
   const server = createServer((_request, response) => {
     response.writeHead(status).end();
     resolveRefused();
   });
+
   server.listen(port, "127.0.0.1");
   await once(server, "listening");
+
   const close = async (): Promise<void> => {
     if (!server.listening) return;
     const closed = once(server, "close");
@@ -30,6 +33,7 @@ export async function startRefusingServer(status: number, port = 0): Promise<Ref
     server.closeAllConnections();
     await closed;
   };
+
   onTestFinished(close);
   return { url: `ws://127.0.0.1:${(server.address() as AddressInfo).port}`, refused, close };
 }

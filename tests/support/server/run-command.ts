@@ -31,6 +31,7 @@ export function startCommand(
   const firstError = new Promise<string>((resolve) => {
     resolveError = resolve;
   });
+
   const lines = escapedLinesTo({
     out(line) {
       out.push(line);
@@ -41,11 +42,13 @@ export function startCommand(
       resolveError(line);
     },
   });
+
   const io = {
     ...lines,
     stop: stopping.signal,
     ...process,
   };
+
   const code = runCommandLine(words, io, { version: "1.2.3", pageFolder });
   return { out, err, firstOutput, firstError, code, stop: () => stopping.abort() };
 }

@@ -27,17 +27,21 @@ export async function startStrictExporter(options: StrictOptions) {
     commonName: `node-${uuid}`,
     state: uuid === leader ? "leader" : "follower",
   }));
+
   const requests: IncomingMessage[] = [];
   const sockets = new Set<Socket>();
   const viewers = new WebSocketServer({ noServer: true });
   const server = createServer((_request, response) => response.writeHead(426).end());
   server.on("connection", (socket) => sockets.add(socket.on("error", () => {})));
+
   server.on("upgrade", (request, socket, head) => {
     requests.push(request);
     const answer = admits(request) ? "state" : refusal;
-    if (answer === "403") socket.end("HTTP/1.1 403 Forbidden\r\n\r\n");
-    else if (answer === "hang up") socket.destroy();
-    else if (answer !== "no answer") {
+    if (answer === "403") {
+      socket.end("HTTP/1.1 403 Forbidden\r\n\r\n");
+    } else if (answer === "hang up") {
+      socket.destroy();
+    } else if (answer !== "no answer") {
       viewers.handleUpgrade(request, socket, head, (viewer) => {
         viewer.on("error", () => {});
         if (answer === "1008") viewer.close(1008, "token expired");
@@ -45,13 +49,16 @@ export async function startStrictExporter(options: StrictOptions) {
       });
     }
   });
+
   await once(server.listen(options.port ?? 0, "127.0.0.1"), "listening");
   const { port } = server.address() as AddressInfo;
+
   /** With a `reason`, it first closes each connection with code 1000. */
   const stop = (reason?: string): void => {
     server.close();
     if (reason !== undefined) for (const viewer of viewers.clients) viewer.close(1000, reason);
     for (const socket of sockets) socket.destroySoon();
   };
+
   return { port, address: `127.0.0.1:${port}`, requests, viewers: viewers.clients, stop };
 }

@@ -32,15 +32,19 @@ export function tryToWatch(
     ...(origin !== undefined && { origin }),
     ...(host !== undefined && { headers: { host } }),
   });
+
   const texts: string[] = [];
   let notify = (): void => {};
+
   socket.on("message", (data: Buffer) => {
     texts.push(data.toString("utf8"));
     notify();
   });
+
   const closed = new Promise<{ code: number; words: string }>((resolve) => {
     socket.on("close", (code, reason) => resolve({ code, words: reason.toString("utf8") }));
   });
+
   const received = (count: number): Promise<void> =>
     new Promise((resolve) => {
       notify = () => {
@@ -48,6 +52,7 @@ export function tryToWatch(
       };
       notify();
     });
+
   return new Promise((resolve, reject) => {
     socket.on("open", () => resolve({ socket, texts, received, closed }));
     socket.on("error", reject);

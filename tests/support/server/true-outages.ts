@@ -125,57 +125,76 @@ export function falseStatements(
   const cluster = clusterAt(history, at);
   const { leadership, claimants, majority, spare } = assess(cluster);
   const members = Object.keys(truth.members);
+
   /** Undefined for a member whose log is left out, and that no line calls by its name. */
   const trueName = (name: string): string | undefined => {
     const file = history.members.find((member) => member.name === name)?.files[0];
     return members.find((each) => each === name || truth.members[each]?.file === file);
   };
+
   const unread = members.filter(
     (each) => !history.members.some((one) => trueName(one.name) === each),
   );
+
   const mayBe = (name: string): readonly string[] => {
     const known = trueName(name);
     return known === undefined ? (unread.length > 0 ? unread : members) : [known];
   };
+
   const wasTrue = (lagMs: number, holds: (then: number) => boolean): boolean => {
-    for (let then = at + EARLY_MS; then >= at - lagMs * lagShare; then -= 50)
+    for (let then = at + EARLY_MS; then >= at - lagMs * lagShare; then -= 50) {
       if (holds(then)) return true;
+    }
     return false;
   };
+
   const { mayBeAway, mayBeUp, count, mayLead, mustLead } = questionsOf(truth);
   const upLagMs = truth.system.startsWith("pfsd") ? LAG_MS.pfsdUp : LAG_MS.up;
+
   const statements: (readonly [string, boolean])[] = claimants.map(({ uuid }) => [
     `${uuid} leads`,
     wasTrue(LAG_MS.leads, (then) => mayBe(uuid).some((name) => mayLead(name, then))),
   ]);
-  if (leadership === "none")
+  if (leadership === "none") {
     statements.push(["no leader", wasTrue(LAG_MS.leaderless, (then) => !mustLead(then))]);
-  if (leadership === "several")
+  }
+
+  if (leadership === "several") {
     statements.push(["two leaders", wasTrue(0, (then) => count(mayLead, then) > 1)]);
+  }
+
   if (at < timeOf(truth.awayKnownFrom, 0)) return falseOf(statements);
   for (const node of cluster.nodes.values()) {
     const takesPart = isTakingPart(node);
     const names = mayBe(node.uuid);
-    if (takesPart === "yes")
+    if (takesPart === "yes") {
       statements.push([
         `${node.uuid} is up`,
         wasTrue(upLagMs, (then) => names.some((name) => mayBeUp(name, then))),
       ]);
-    if (takesPart === "no")
+    }
+
+    if (takesPart === "no") {
       statements.push([
         `${node.uuid} is down`,
         wasTrue(LAG_MS.down, (then) => names.some((name) => mayBeAway(name, then))),
       ]);
+    }
   }
-  if (majority === "no")
+
+  if (majority === "no") {
     statements.push([
       "no majority",
       wasTrue(LAG_MS.down, (then) => 2 * count(mayBeAway, then) >= members.length),
     ]);
+  }
+
   const tolerates = (then: number): boolean =>
     2 * (count(mayBeUp, then) - (spare ?? 0)) > members.length;
-  if (spare !== undefined && spare > 0)
+  if (spare !== undefined && spare > 0) {
     statements.push([`tolerates ${spare}`, wasTrue(upLagMs, tolerates)]);
+  }
+
   return falseOf(statements);
 }
 
@@ -195,6 +214,7 @@ export function questionsOf({ members, leaders }: Truth) {
     !away(name).some((span) => !RUNS.has(span.how) && mustHold(span, then));
   const count = (holds: typeof mayBeUp, then: number): number =>
     names.filter((name) => holds(name, then)).length;
+
   const mayLead = (name: string, then: number): boolean =>
     leaders.some((leadership) => leadership.name === name && mayHold(leadership, then)) ||
     // A leader that wakes up believes for a moment that it still leads, and says so.
@@ -204,6 +224,7 @@ export function questionsOf({ members, leaders }: Truth) {
         Math.abs(timeOf(until, 0) - then) < DEPOSED_MS &&
         leaders.some((leadership) => leadership.name === name && leadership.until === from),
     );
+
   // A leader without a majority only believes that it leads.
   const mustLead = (then: number): boolean =>
     2 * count(mayBeAway, then) < names.length &&
@@ -213,13 +234,15 @@ export function questionsOf({ members, leaders }: Truth) {
         mustHold(leadership, then + DEPOSED_MS) &&
         !mayBeAway(leadership.name, then),
     );
+
   return { mayBeAway, mayBeUp, count, mayLead, mustLead };
 }
 
 export function clusterAt(history: LogHistory, at: number): Cluster {
   let cluster = EMPTY_CLUSTER;
-  for (const timed of messagesOf(history, { kind: "logs" }))
+  for (const timed of messagesOf(history, { kind: "logs" })) {
     if (timed.at <= at) cluster = reduce(cluster, timed.message, instant(timed.at));
+  }
   return cluster;
 }
 

@@ -86,6 +86,7 @@ describe("the differences between two answers", () => {
       history: { code: 0, output: JSON.stringify({ elections: [election] }) },
       check: { crash: "TypeError" },
     });
+
     expect(answer).toMatchObject({
       exits: { status: 4, history: 0, check: "crash" },
       state: "degraded",

@@ -71,6 +71,7 @@ export function answerOf(results: Readonly<Record<string, Result>>): Answer {
   const { status } = printed(results["status"]);
   const { leaders = [], elections = [], problems = [] } = printed(results["history"]);
   const exits = Object.entries(results).map(([name, { code }]) => [name, code ?? "crash"] as const);
+
   return {
     exits: Object.fromEntries(exits),
     state: status?.state ?? "none",

@@ -28,12 +28,14 @@ for (const words of JSON.parse(readFileSync(commandsFile, "utf8"))) {
   output = "";
   process.argv = [process.execPath, cli, ...words];
   process.exitCode = undefined;
+
   try {
     await import(`${pathToFileURL(cli).href}?${results.length}`);
     results.push({ code: process.exitCode ?? 0, output });
   } catch (error) {
     results.push({ crash: String(error) });
   }
+
   // After reading logs, the program collects garbage very often, which would slow all later commands.
   setFlagsFromString("--heap-growing-percent=0");
 }

@@ -28,10 +28,13 @@ export async function askBuild(
     inputs.filter((_input, index) => index % count === batch),
   );
   const answers: Record<string, Answer> = {};
+
   const work = async (): Promise<void> => {
-    for (let batch = batches.pop(); batch !== undefined; batch = batches.pop())
+    for (let batch = batches.pop(); batch !== undefined; batch = batches.pop()) {
       Object.assign(answers, await askBatch(root, batch, scratch));
+    }
   };
+
   await Promise.all(Array.from({ length: availableParallelism() }, work));
   return answers;
 }
@@ -47,11 +50,13 @@ async function askBatch(root: string, inputs: readonly Input[], scratch: string)
   const words = [ASK_BUILD, join(root, "dist/server/cli.js"), commandsFile, resultsFile];
   await promisify(execFile)(process.execPath, words, { env: { TZ: "UTC" }, maxBuffer: Infinity });
   const results = JSON.parse(readFileSync(resultsFile, "utf8")) as Result[];
+
   const answers = inputs.map(({ digest, commands: names }) => {
     const own = results.splice(0, names.length);
     const byName = Object.fromEntries(names.map((name, index) => [name, own[index]!]));
     return [digest, answerOf(byName)] as const;
   });
+
   return Object.fromEntries(answers);
 }
 
@@ -68,6 +73,7 @@ export async function askCommit(
   const known = existsSync(file) ? (JSON.parse(readFileSync(file, "utf8")) as Answers) : {};
   const missing = inputs.filter(({ digest }) => !Object.hasOwn(known, digest));
   if (missing.length === 0) return known;
+
   const answers = { ...known, ...(await askBuild(buildCommit(hash), missing, scratch)) };
   mkdirSync(CACHE, { recursive: true });
   writeFileSync(file, JSON.stringify(answers));

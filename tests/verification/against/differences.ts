@@ -23,13 +23,16 @@ type Item = Readonly<Record<string, string | number | readonly string[] | undefi
 export function differencesOf(before: Answer, after: Answer, truth?: Truth): readonly Difference[] {
   const plain = plainDifferences(before, after);
   if (truth === undefined) return plain;
+
   const old = mistakesIn(before, truth);
   const now = mistakesIn(after, truth);
+
   const differenceOf = ({ kind, part, about }: Mistake, prefix: string): Difference => ({
     kind: `${prefix}${kind}`,
     part,
     detail: about || `${verdictText(before)} → ${verdictText(after)}`,
   });
+
   const judged = [
     ...without(now, old).map((mistake) =>
       mistake.isSilence && truth.areRepliesUnsure
@@ -38,6 +41,7 @@ export function differencesOf(before: Answer, after: Answer, truth?: Truth): rea
     ),
     ...without(old, now).map((mistake) => differenceOf(mistake, CORRECTED)),
   ];
+
   return [...judged, ...plain.filter(({ part }) => !judged.some((each) => each.part === part))];
 }
 
@@ -59,6 +63,7 @@ function plainDifferences(before: Answer, after: Answer): readonly Difference[] 
     old === now
       ? []
       : [{ kind: `${name} ${String(old)} → ${String(now)}`, part: "verdict", detail: "" }];
+
   const kinds = new Set([...before.problems, ...after.problems].map(({ kind }) => kind));
   return [
     ...Object.entries(after.exits).flatMap(([command, code]) =>
@@ -96,6 +101,7 @@ function ofLists(
     if (index < 0) return { kind: `${name} dropped`, part, detail: JSON.stringify(old) };
     return ofFields(name, part, old, added.splice(index, 1)[0]!);
   });
+
   return [
     ...changes,
     ...added.map((item) => ({ kind: `${name} added`, part, detail: JSON.stringify(item) })),

@@ -74,6 +74,7 @@ function fixturesIn(folder: string): readonly Input[] {
   const files = pathsOf(entries.filter((each) => each.isFile() && !NO_INPUT.test(each.name)));
   const recordings = files.filter((file) => RECORDING.test(file));
   const logs = LOG_FOLDER.test(folder) ? files.filter((file) => !RECORDING.test(file)) : [];
+
   return [
     ...recordings.map((file) => inputOf(file, [file], OF_RECORDINGS)),
     ...(logs.length > 0 ? [inputOf(folder, logs, OF_LOGS)] : []),

@@ -41,6 +41,7 @@ export function mistakesIn(answer: Answer, truth: Truth): readonly Mistake[] {
   const led = [...leaderships.map(({ name }) => name), ...elections.flatMap((e) => e.winner ?? [])];
   const stood = elections.flatMap(({ candidates }) => candidates);
   const voted = elections.flatMap(({ votes }) => votes);
+
   return [
     ...ofVerdict("crash", Object.values(exits).includes("crash")),
     ...ofVerdict("false alarm", isSound && isAlarm),

@@ -50,6 +50,7 @@ function written(story: Story, wording: Wording, seed: number): ReturnType<Plain
   const exporter = new PlainExporter(members, wording, story.hasTerm ? { term: 2 } : undefined);
   const [header, ...lines] = mock.recording.trimEnd().split("\n");
   let at = 0;
+
   const plain = lines.flatMap((line) => {
     const [delay, type, text] = JSON.parse(line) as [number, string, string];
     at += delay;
@@ -58,6 +59,7 @@ function written(story: Story, wording: Wording, seed: number): ReturnType<Plain
       JSON.stringify([index === 0 ? delay : 0, type, JSON.stringify(message)]),
     );
   });
+
   const { names, leaders, candidates, votes } = exporter;
   return {
     recording: `${[header, ...plain].join("\n")}\n`,
@@ -95,12 +97,16 @@ class PlainExporter {
   send({ type, data }: Frame): object {
     if (type === "state") return { type, data: { nodes: data.nodes.map((n) => this.#node(n)) } };
     if (type === "nodechange") return { type, data: { ...data, node: this.#node(data.node) } };
+
     const source = this.#nameOf(data.source);
     const target = this.#nameOf(data.target);
     const name = data.details;
     if (name === "request-vote") this.candidates.add(source);
-    if (/^vote(-granted|-refused)?$/.test(name))
+
+    if (/^vote(-granted|-refused)?$/.test(name)) {
       this.votes.add(voteText(source, target, name !== "vote-refused"));
+    }
+
     const details = this.#details(name, source, target);
     const payload = name.includes("vote") ? this.#term : undefined;
     const ends = { source: this.#uuidOf(data.source), target: this.#uuidOf(data.target) };

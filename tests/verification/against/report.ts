@@ -34,15 +34,21 @@ export function reportOf(
   let passes = true;
   for (const each of found) {
     const entry = accepted.find((acceptance) => accepts(acceptance, each));
-    if (entry === undefined) passes = false;
-    else used.add(entry);
+    if (entry === undefined) {
+      passes = false;
+    } else {
+      used.add(entry);
+    }
+
     const refusal = each.isInexcusable === true ? "CAN'T BE EXCUSED" : "NOT ACCEPTED";
     const title =
       entry === undefined
         ? `${refusal}  ${each.kind}`
         : `accepted  ${each.kind}\n  ${entry.reason}`;
+
     groups.set(title, [...(groups.get(title) ?? []), each]);
   }
+
   // The worst come last, where they are seen.
   const titles = [...groups.keys()].toSorted().toReversed();
   return {
@@ -53,8 +59,9 @@ export function reportOf(
 }
 
 function accepts({ reason, kinds, inputs }: Acceptance, found: Found): boolean {
-  if (found.isInexcusable === true || reason.trim() === "" || !kinds.includes(found.kind))
+  if (found.isInexcusable === true || reason.trim() === "" || !kinds.includes(found.kind)) {
     return false;
+  }
   const [story, wording] = found.input.split(" | ");
   const names = wording === undefined ? [] : [`${story} | *`, `* | ${wording}`];
   if (found.kind.startsWith(CORRECTED)) names.push(ANY_STREAM);
@@ -65,6 +72,7 @@ function groupLines(title: string, all: readonly Found[], examples: number): rea
   const first = all.filter(({ input }, index) => input !== all[index - 1]?.input);
   const [heading, ...reason] = title.split("\n");
   const step = Math.max(1, first.length / examples);
+
   // Spread over the inputs, which are sorted by story.
   const shown = first.slice(0, examples).map((_, index) => first[Math.floor(index * step)]!);
   return [

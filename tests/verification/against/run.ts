@@ -44,6 +44,7 @@ export async function main(args: readonly string[], { scratch }: Launcher): Prom
     console.log(USAGE);
     return values.help ? 0 : 2;
   }
+
   const isShare = values.share || values.store;
   const isWanted = (name: string): boolean =>
     name.includes(values.only) && (!isShare || isInShare(name));
@@ -53,21 +54,26 @@ export async function main(args: readonly string[], { scratch }: Launcher): Prom
   if (values.share && !values.store && positionals.length === 0) {
     const stored = readStored();
     const [outdated] = outdatedIn(stored, inputs);
-    if (outdated !== undefined)
+    if (outdated !== undefined) {
       return refuse(`"${outdated.name}" has changed. Run: npm run verify -- against --store`);
+    }
     const known = inputs.filter(({ digest }) => Object.hasOwn(stored.answers, digest));
     return compare(stored.commit, stored.answers, known, { scratch, examples, isWhole: false });
   }
 
   const name = positionals[0] ?? readStored().commit;
   const commit = findCommit(name);
-  if (commit === undefined)
+  if (commit === undefined) {
     return refuse(
       `This checkout has no commit "${name}". A shallow one needs git fetch --unshallow.`,
     );
+  }
+
   const theirs = await askCommit(commit, inputs, scratch);
-  if (!values.store)
+  if (!values.store) {
     return compare(commit, theirs, inputs, { scratch, examples, isWhole: isWhole && !isShare });
+  }
+
   store(commit, inputs, theirs);
   console.log(`Stored the answers of ${commit} to ${inputs.length} inputs.`);
   return 0;
@@ -95,9 +101,11 @@ async function compare(
   if (isWhole) for (const { reason } of unused) console.log(`No longer needed: ${reason}`);
   const differing = new Set(found.map(({ input }) => input)).size;
   const streams = inputs.filter(({ truth }) => truth !== undefined).length;
+
   console.log(
     `${inputs.length - streams} fixtures and ${streams} streams against ${commit}: ` +
       `${differing} differ. ${passes ? "Passed" : "Failed; see tests/verification/against/README.md"}.`,
   );
+
   return passes ? 0 : 1;
 }

@@ -74,8 +74,9 @@ function loseLeader(m: Mock): void {
 function askForVotes(m: Mock, at: number, candidate: number, grants: (voter: number) => boolean) {
   for (const voter of m.all.filter((member) => member !== candidate)) {
     m.event(at + 10, candidate, voter, "request-vote");
-    if (voter !== 0)
+    if (voter !== 0) {
       m.event(at + 20 + voter, voter, candidate, grants(voter) ? "vote-granted" : "vote-refused");
+    }
   }
 }
 
@@ -133,8 +134,9 @@ const COMPLAINTS: Scripts = {
 const FAILED_CALLS: Scripts = {
   "all calls fail"(m) {
     m.beats(everybody, TURN_MS, LATE_START_MS);
-    for (const to of m.followers)
+    for (const to of m.followers) {
       m.every(m.beatMs, (at) => m.event(at, 0, to, "failed-call"), END_MS, TURN_MS);
+    }
   },
 };
 

@@ -21,5 +21,6 @@ export function parseChanges(text: string): Result<readonly NodeChange[], string
     }
     changes.push({ type, node });
   }
+
   return ok(changes);
 }

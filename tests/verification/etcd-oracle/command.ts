@@ -37,6 +37,7 @@ export async function runCommand({ scripts, seed, play, broken }: OracleOptions)
       console.log(report ?? "No difference.");
       return report === undefined;
     }
+
     const folder = readFileSync(new URL("etcd-raft-folder", FOLDER), "utf8").trim();
     const dataAgrees = compareData(folder, PROGRAM);
     return (await compareScripts(comparer, scripts, seed)) && dataAgrees;
@@ -59,30 +60,38 @@ async function compareScripts(
     // Lets the library's answers arrive while ours plays.
     await new Promise((resolve) => setImmediate(resolve));
     if (waiting.length <= AHEAD && seed < first + scripts) continue;
+
     const report = await waiting.shift();
     if (report === undefined) continue;
+
     console.log(report);
     differences += 1;
     if (differences < MAX_DIFFERENCES) continue;
+
     // There are enough differences; the remaining results no longer matter.
     for (const other of waiting) other.catch(() => {});
     break;
   }
+
   const seconds = (performance.now() - start) / 1000;
   const rate = Math.round(counts.scripts / seconds);
+
   console.log(
     `${counts.scripts} random scripts from seed ${first} compared in ${seconds.toFixed(1)} s, ` +
       `${rate} a second: ${differences} differences.`,
   );
+
   for (const [name, count] of counts.entries()) console.log(`  ${name}: ${count}`);
   const missing = counts.missing();
   if (scripts >= ENOUGH && missing.length > 0) {
     console.log(`Never happened, so that nothing was compared of it: ${missing.join(", ")}.`);
     return false;
   }
+
   if (scripts >= ENOUGH && counts.endsTooOften()) {
     console.log("Too many scripts ended early, so that too little was compared.");
     return false;
   }
+
   return differences === 0;
 }

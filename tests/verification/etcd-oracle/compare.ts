@@ -36,14 +36,17 @@ export function differenceOf(
   const at = (step: number): ScriptDifference => {
     return { step, ours: stepText(ours, step), theirs: stepText(theirs, step) };
   };
+
   const end = Math.min(
     theirs.panic === undefined ? Infinity : theirs.steps.length,
     ours.deviates ? ours.steps.length : Infinity,
   );
+
   const length = Math.min(end, Math.max(ours.steps.length, theirs.steps.length));
   for (let step = 0; step < length; step++) {
     if (ours.steps[step] !== theirs.steps[step]) return at(step);
   }
+
   if (ours.panic !== undefined) return at(ours.steps.length);
   const isKnown = theirs.panic !== undefined && KNOWN_PANICS.includes(theirs.panic);
   return isEndedByPanic(ours, theirs) && !isKnown ? at(theirs.steps.length) : undefined;

@@ -40,9 +40,11 @@ export class Counts {
     this.countRole(before, input, after);
     this.countMembership(before, after);
     if (input.type === "compact") this.compactions++;
+
     if (after.log.snapshot.index > before.log.snapshot.index && input.type === "message") {
       this.snapshotsInstalled++;
     }
+
     if (after.log !== before.log && isTruncated(before, after)) this.truncatedLogs++;
     for (const { type, ...message } of sent) {
       if (type === "install-snapshot") this.snapshotsSent++;
@@ -76,14 +78,19 @@ export class Counts {
     if (role === "leader" && before.role !== "leader") this.elections++;
     if (role === "pre-candidate" && before.role !== "pre-candidate") this.preVotes++;
     if (before.role !== "leader") return;
+
     if (role !== "leader") this.steppedDown++;
     if (before.transferee === 0 || after.transferee !== 0) return;
+
     const wasWon =
       input.type === "message" &&
       input.message.type === "request-vote" &&
       input.message.from === before.transferee;
-    if (wasWon) this.transfersCompleted++;
-    else this.transfersAborted++;
+    if (wasWon) {
+      this.transfersCompleted++;
+    } else {
+      this.transfersAborted++;
+    }
   }
 
   private countMembership(before: RaftNode, after: RaftNode): void {

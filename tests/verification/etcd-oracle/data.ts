@@ -33,6 +33,7 @@ export function compareData(folder: string, program: string): boolean {
     compareInteractions(join(folder, "testdata"), program),
     compareRandomInteractions(program),
   ];
+
   return results.every(Boolean);
 }
 
@@ -55,6 +56,7 @@ function compareStanzas(
       console.log(`expected:\n${stanza.expected}`);
     }
   }
+
   return reportResult(name, files.length, stanzas, "stanzas", differences);
 }
 
@@ -64,6 +66,7 @@ function compareInteractions(folder: string, program: string): boolean {
   const { differences, panics, deviations } = compareFiles(files, program);
   const endedEarly = panics + deviations;
   if (endedEarly > 0) console.log(`${endedEarly} of the package's own scripts ended early.`);
+
   return reportResult(
     "interaction",
     files.length,
@@ -80,11 +83,13 @@ function compareRandomInteractions(program: string): boolean {
     const files = Array.from({ length: RANDOM_INTERACTIONS }, (_, i) => join(folder, `${i + 1}`));
     for (const [i, file] of files.entries()) writeFileSync(file, generateInteraction(i + 1));
     const { commands, differences, panics, deviations } = compareFiles(files, program);
+
     console.log(
       `Random interaction scripts: ${files.length} with ${commands} commands, ` +
         `${differences} differences; etcd ended ${panics} by a known panic, ` +
         `${deviations} came to where the two are meant to differ.`,
     );
+
     const isTooMany = panics + deviations > MOST_ENDED;
     if (isTooMany) console.log("Too many of them ended early, so that too little was compared.");
     return differences === 0 && !isTooMany;
@@ -114,17 +119,23 @@ function compareFiles(files: readonly string[], program: string): Compared {
     commands += Math.min(ours.steps.length, theirs.steps.length);
     const difference = differenceOf(ours, theirs);
     if (difference === undefined) {
-      if (isEndedByPanic(ours, theirs)) panics++;
-      else if (ours.deviates) deviations++;
+      if (isEndedByPanic(ours, theirs)) {
+        panics++;
+      } else if (ours.deviates) {
+        deviations++;
+      }
       continue;
     }
+
     differences += 1;
     if (differences > MAX_REPORTED) continue;
+
     console.log(`DIFFERENCE in ${basename(file)} after its command ${difference.step + 1}:`);
     console.log(readFileSync(file, "utf8"));
     console.log(`ours:\n${difference.ours}`);
     console.log(`etcd's:\n${difference.theirs}`);
   }
+
   return { commands, differences, panics, deviations };
 }
 

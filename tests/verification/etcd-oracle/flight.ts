@@ -20,8 +20,10 @@ export function chooseMessages(
   if (nth === undefined) {
     return { taken: fitting, rest: flight.filter((message) => !fits(message)) };
   }
+
   const one = fitting[nth % fitting.length];
   if (one === undefined) return { taken: [], rest: flight };
+
   // There may be a copy of the message in flight. Only the counted one is removed.
   const places = flight.flatMap((message, place) => (fits(message) ? [place] : []));
   const rest = flight.filter((_, place) => place !== places[nth % fitting.length]);

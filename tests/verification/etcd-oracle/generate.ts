@@ -46,6 +46,7 @@ class Writer {
     const learners = order.slice(voters.length, voters.length + this.upTo(3));
     const electionTicks = 3 + this.upTo(4);
     const checkQuorum = this.happens(0.4);
+
     return {
       nodes,
       voters: voters.toSorted((a, b) => a - b),
@@ -80,6 +81,7 @@ class Writer {
       () => this.letTimePass(),
       () => this.disruptByReturning(),
     ];
+
     this.oneOf(scenes)();
   }
 
@@ -176,9 +178,13 @@ class Writer {
 
   /** Usually delivers all messages, sometimes only a few or none. */
   private settle(): void {
-    if (this.happens(0.75)) this.add({ do: "stabilize", nodes: [] });
-    else if (this.happens(0.5)) this.add({ do: "stabilize", nodes: [this.any(), this.any()] });
-    else for (let i = this.upTo(5); i > 0; i--) this.add(this.delivery());
+    if (this.happens(0.75)) {
+      this.add({ do: "stabilize", nodes: [] });
+    } else if (this.happens(0.5)) {
+      this.add({ do: "stabilize", nodes: [this.any(), this.any()] });
+    } else {
+      for (let i = this.upTo(5); i > 0; i--) this.add(this.delivery());
+    }
   }
 
   private single(): ScriptCommand {
@@ -199,6 +205,7 @@ class Writer {
       () => ({ do: "compact", node: this.any(), behind: this.upTo(3) }),
       () => this.report(),
     ];
+
     return this.oneOf(kinds)();
   }
 

@@ -77,15 +77,19 @@ function addNodes(cluster: Interaction, { args }: Stanza): CommandResult {
   const [first, ...rest] = args;
   const count = numberOf(first?.values.length === 0 ? first.key : undefined);
   if (!count.ok) return fail("Say first how many nodes to add, as in add-nodes 3.");
+
   const settings = settingsOf(rest);
   if (!settings.ok) return settings;
+
   const { ids, index, content, options } = settings.value;
   if (rest.every(({ key }) => !["voters", "learners", "index", "content"].includes(key))) {
     return cluster.addNodes(count.value, undefined, options);
   }
+
   if (index <= 1) return fail("A first state needs an index above 1, as in index=2.");
   const twice = [...ids.voters, ...ids.learners].find((id, i, all) => all.indexOf(id) !== i);
   if (twice !== undefined) return fail(`Node ${twice} is named twice.`);
+
   const membership = membershipOf(ids.voters, ids.learners);
   return cluster.addNodes(count.value, { index, term: 1, membership, data: content }, options);
 }
@@ -105,24 +109,35 @@ function settingsOf(args: readonly Argument[]): Result<Settings, string> {
   const options: { -readonly [Name in keyof RaftOptions]?: RaftOptions[Name] } = {};
   for (const { key, values } of args) {
     const value = values[0] ?? "";
-    if (key === "content") content = value;
-    else if (key === "prevote") options.preVote = value === "true";
-    else if (key === "checkquorum") options.checkQuorum = value === "true";
-    else if (key === "read-only") options.readOnly = value === "lease-based" ? "lease" : "safe";
-    else if (key === "voters" || key === "learners") {
+    if (key === "content") {
+      content = value;
+    } else if (key === "prevote") {
+      options.preVote = value === "true";
+    } else if (key === "checkquorum") {
+      options.checkQuorum = value === "true";
+    } else if (key === "read-only") {
+      options.readOnly = value === "lease-based" ? "lease" : "safe";
+    } else if (key === "voters" || key === "learners") {
       const list = numbersOf(values);
       if (!list.ok) return list;
       ids[key] = list.value;
     } else if (key === "index" || key === "inflight") {
       const number = numberOf(value);
       if (!number.ok) return number;
-      if (key === "index") index = number.value;
-      else options.maxInflight = number.value;
-    } else return fail(`add-nodes does not know "${key}".`);
+      if (key === "index") {
+        index = number.value;
+      } else {
+        options.maxInflight = number.value;
+      }
+    } else {
+      return fail(`add-nodes does not know "${key}".`);
+    }
   }
+
   if (options.readOnly === "lease" && options.checkQuorum !== true) {
     return fail("A lease can only be read from with checkquorum=true, which makes it end.");
   }
+
   return ok({ ids, index, content, options });
 }
 
@@ -137,10 +152,12 @@ function deliver(cluster: Interaction, { args }: Stanza): CommandResult {
   const name = args.find(({ key }) => key === "type")?.values[0];
   const type = name === undefined ? undefined : MESSAGES.get(name);
   if (name !== undefined && type === undefined) return fail(`"${name}" is no type of message.`);
+
   const seen = new Set<string>();
   for (const { key, values } of args.filter(({ key }) => key !== "type")) {
     const drop = values.length > 0;
     if (drop && key !== "drop") return fail(`deliver-msgs does not know "${key}".`);
+
     for (const text of drop ? values : [key]) {
       const id = numberOf(text);
       if (!id.ok) return id;
@@ -150,6 +167,7 @@ function deliver(cluster: Interaction, { args }: Stanza): CommandResult {
       if (!result.ok) return result;
     }
   }
+
   return DONE;
 }
 
@@ -189,13 +207,18 @@ function proposeChange(cluster: Interaction, stanza: Stanza): CommandResult {
       return fail(`propose-conf-change does not know "${key}".`);
     } else if (found === undefined) {
       return fail(`"${value}" is no transition: ${TRANSITIONS.join(", ")}.`);
-    } else transition = found;
+    } else {
+      transition = found;
+    }
   }
+
   const changes = parseChanges(stanza.input);
   if (!changes.ok) return changes;
+
   if (isV1 && (changes.value.length !== 1 || transition !== "auto")) {
     return fail("A v1 change has exactly one operation and no transition.");
   }
+
   const change = { transition, changes: changes.value };
   if (isV1) cluster.markV1Change(change);
   return onNode(cluster, stanza, () => ({ type: "change-members", change }));
@@ -205,8 +228,9 @@ function reportUnreachable(cluster: Interaction, stanza: Stanza): CommandResult 
   const ids = nodesOf(cluster, stanza);
   if (!ids.ok) return ids;
   const [id, node] = ids.value;
-  if (id === undefined || node === undefined)
+  if (id === undefined || node === undefined) {
     return fail("Name two nodes: who tells, and of whom.");
+  }
   return cluster.give(id, { type: "report-unreachable", node });
 }
 

@@ -22,12 +22,14 @@ export function generateInteraction(seed: number): string {
   const more = learners > 0 ? ` learners=(${ids(voters + 1, learners)})` : "";
   const commands = [`add-nodes ${voters + learners} voters=(${ids(1, voters)})${more} index=3`];
   if (blank > 0) commands.push(`add-nodes ${blank}`);
+
   // After three ticks a node may start an election, which depends on etcd's random numbers.
   const ticks = new Map<number, number>();
   const tick = (id: number): string => {
     ticks.set(id, (ticks.get(id) ?? 0) + 1);
     return (ticks.get(id) ?? 0) > 2 ? "stabilize" : `tick-heartbeat ${id}`;
   };
+
   const change = (): string => oneOf(["v", "v", "v", "l", "r"]) + any();
   /** A node starts an election before it has applied everything that it knows to be committed. */
   const campaignWithChange = (): string => {
@@ -37,6 +39,7 @@ export function generateInteraction(seed: number): string {
     commands.push("process-ready 1", "deliver-msgs 1", "process-ready 1", `deliver-msgs ${id}`);
     return `campaign ${id}`;
   };
+
   const kinds: readonly (() => string)[] = [
     () => `campaign ${likely()}`,
     () => `propose ${likely()} w${upTo(100)}`,
@@ -57,6 +60,7 @@ export function generateInteraction(seed: number): string {
     () => campaignWithChange(),
     () => tick(any()),
   ];
+
   commands.push("campaign 1");
   if (random() < 0.7) commands.push("stabilize");
   for (let i = upTo(MAX_COMMANDS); i > 0; i--) commands.push(oneOf(kinds)());

@@ -53,6 +53,7 @@ describe("a script in etcd's interaction format", () => {
       "tick-heartbeat 1",
       "stabilize",
     );
+
     expect(nodes).toMatchObject([
       { firstIndex: 5, state: "ax" },
       { firstIndex: 3, state: "ax" },
@@ -73,6 +74,7 @@ describe("a script in etcd's interaction format", () => {
       "transfer-leadership from=1 to=4",
       "stabilize",
     );
+
     expect(nodes).toMatchObject([
       { role: "follower" },
       {},
@@ -115,6 +117,7 @@ describe("a script in etcd's interaction format", () => {
     const line = fc
       .tuple(fc.constantFrom(...COMMAND_NAMES, "nonsense"), fc.array(word, { maxLength: 3 }), input)
       .map(([name, args, text]) => [name, ...args].join(" ") + text);
+
     fc.assert(
       fc.property(fc.array(line, { maxLength: 25 }), (lines) => {
         const cluster = new Interaction();

@@ -83,10 +83,12 @@ export class Interaction {
         maxEntriesPerMessage: UNLIMITED,
         ...changes,
       });
+
       const blank = emptyDisk(membershipOf([]));
       const disk =
         snapshot === undefined ? blank : { ...blank, commitIndex: snapshot.index, snapshot };
       const { node } = restartNode(options, disk);
+
       this.members.push({
         node,
         log: node.log,
@@ -97,6 +99,7 @@ export class Interaction {
         newest: disk.snapshot,
       });
     }
+
     return ok(undefined);
   }
 
@@ -104,15 +107,18 @@ export class Interaction {
   give(id: NodeId, input: StepInput): Result<undefined, string> {
     const member = this.members[id - 1];
     if (member === undefined) return fail(`There is no node ${id}.`);
+
     if (input.type === "campaign" && this.isBusy(member)) {
       this.refusals.push(`Node ${id}: A change of the members is still to be applied.`);
       return ok(undefined);
     }
+
     const before = member.node;
     if (deviationOf(before, input) !== undefined) this.hasDeviated = true;
     this.finish(member, stepWithoutApplying(before, input));
     const { role, leader } = member.node;
     if (role !== before.role || leader !== before.leader) member.hasReady = true;
+
     return ok(undefined);
   }
 
@@ -143,14 +149,18 @@ export class Interaction {
   compact(id: NodeId, index: LogIndex): Result<undefined, string> {
     const member = this.members[id - 1];
     if (member === undefined) return fail(`There is no node ${id}.`);
+
     if (index > member.applied) {
       return fail(`Node ${id} has applied ${member.applied} entries: it cannot compact more.`);
     }
+
     if (index <= member.node.log.snapshot.index) {
       return fail(`Node ${id} has forgotten entry ${index} already.`);
     }
+
     const { hasReady } = member;
     const result = this.give(id, { type: "compact", index, data: member.state });
+
     // Unlike everything else, this happens at once.
     member.hasReady = hasReady;
     const { snapshot } = member.node.log;
@@ -172,10 +182,12 @@ export class Interaction {
   processReady(id: NodeId): Result<undefined, string> {
     const member = this.members[id - 1];
     if (member === undefined) return fail(`There is no node ${id}.`);
+
     this.flight = [...this.flight, ...member.outbox];
     member.outbox = [];
     member.hasReady = false;
     member.log = member.node.log;
+
     // Entries that came with a snapshot are already applied.
     this.finish(member, applyStep(member.node));
     member.applied = member.node.applied;
@@ -192,12 +204,15 @@ export class Interaction {
     const meant = taken.filter((message) => type === undefined || message.type === type);
     if (meant.length === 0) return ok(false);
     if (!drop && to > this.size) return fail(`There is no node ${to} to deliver to.`);
+
     this.flight =
       type === undefined ? rest : this.flight.filter((message) => !meant.includes(message));
+
     for (const message of drop ? [] : meant) {
       const result = this.give(to, { type: "message", message });
       if (!result.ok) return result;
     }
+
     return ok(true);
   }
 
@@ -205,6 +220,7 @@ export class Interaction {
   stabilize(ids: readonly NodeId[]): Result<undefined, string> {
     const wrong = ids.find((id) => this.members[id - 1] === undefined);
     if (wrong !== undefined) return fail(`There is no node ${wrong}.`);
+
     const nodes = ids.length > 0 ? ids : this.members.map((_, i) => i + 1);
     for (let round = 0; round < MAX_ROUNDS; round++) {
       let isQuiet = true;
@@ -213,13 +229,16 @@ export class Interaction {
         isQuiet = false;
         this.processReady(id);
       }
+
       for (const id of nodes) {
         const delivered = this.deliver(id, undefined, false);
         if (!delivered.ok) return delivered;
         if (delivered.value) isQuiet = false;
       }
+
       if (isQuiet) return ok(undefined);
     }
+
     return fail(`The nodes still talk after ${MAX_ROUNDS} rounds.`);
   }
 
@@ -246,18 +265,22 @@ export class Interaction {
     const { id } = output.node;
     member.node = output.node;
     if (output.refusal !== undefined) this.refusals.push(`Node ${id}: ${output.refusal}`);
+
     if (output.restore !== undefined) {
       member.newest = output.restore;
       member.state = output.restore.data;
     }
+
     for (const { data } of output.committed) {
       if (data.type === "normal") member.state += data.value;
     }
+
     const { applied, commitIndex, membership, log } = member.node;
     if (output.committed.length > 0) {
       const term = termAt(log, applied) ?? 0;
       member.newest = { index: applied, term, membership, data: member.state };
     }
+
     // The environment always sends the newest state, whatever the log was compacted to.
     const outgoing = output.messages.map((message) =>
       message.type === "install-snapshot" ? { ...message, snapshot: member.newest } : message,

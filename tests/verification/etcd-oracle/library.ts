@@ -24,6 +24,7 @@ export class Library {
     });
     this.process.on("error", (error) => this.giveUp(error.message));
     this.process.on("close", () => this.giveUp(this.complaint));
+
     // A broken pipe also ends the process, which reports it.
     this.process.stdin.on("error", () => {});
   }

@@ -66,11 +66,13 @@ export class Member {
       this.restart();
       return [];
     }
+
     this.finish(output);
     if (crash === "before-send") {
       this.restart();
       return [];
     }
+
     return output.messages;
   }
 

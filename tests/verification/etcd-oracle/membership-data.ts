@@ -42,6 +42,7 @@ export class MembershipData {
     this.lastIndex += 1;
     const changes = parseChanges(input);
     if (!changes.ok) return changes.error;
+
     const autoLeave = args.some(({ key, values }) => key === "autoleave" && values[0] === "true");
     const result =
       command === "leave-joint"
@@ -50,11 +51,13 @@ export class MembershipData {
           ? changeSimply(this.membership, changes.value)
           : enterJoint(this.membership, changes.value, autoLeave);
     if (!result.ok) return `${SENTENCES.get(result.error) ?? result.error}\n`;
+
     this.membership = result.value.membership;
     for (const node of result.value.forgotten) this.next.delete(node);
     const { voters, outgoing, learners } = this.membership;
     const members = [...voters, ...outgoing, ...learners];
     this.next = new Map(members.map((node) => [node, this.next.get(node) ?? lastIndex]));
+
     return `${membershipText(this.membership)}\n${this.progressText()}`;
   }
 

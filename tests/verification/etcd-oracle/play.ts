@@ -53,14 +53,17 @@ export function play(script: Script, counts: Counts, options: PlayOptions = {}):
   const { seed, cluster } = script;
   const steps: string[] = [];
   const commands: ScriptCommand[] = [];
+
   const played = (end: Partial<ScriptAnswer>): Played => ({
     answer: { seed, steps, ...end },
     script: { ...script, commands: [...commands, ...script.commands.slice(at)] },
   });
+
   let at = 0;
   try {
     const player = new ScriptPlayer(cluster, counts, options);
     steps.push(player.report());
+
     for (const command of script.commands) {
       if (player.deviates(command)) {
         counts.leftOut++;
@@ -76,6 +79,7 @@ export function play(script: Script, counts: Counts, options: PlayOptions = {}):
     if (error instanceof DeviationReached) return played({ deviates: true });
     return played({ panic: error instanceof Error ? error.message : String(error) });
   }
+
   return played({});
 }
 
@@ -112,10 +116,12 @@ class ScriptPlayer {
         this.lastTexts[i] = text;
         lines.push(text);
       }
+
       for (const read of member.reads) lines.push(`${i + 1} answers ${read}`);
       this.counts.answeredReads += member.reads.length;
       member.reads = [];
     }
+
     if (this.explain) lines.push(...this.sent);
     lines.push(`sent ${this.sent.length} ${hashOf(this.sent)}`);
     this.sent = [];
@@ -243,6 +249,7 @@ function inputOf(command: InputCommand): StepInput {
     case "report-snapshot":
       return { type: "report-snapshot", node: command.to, succeeded: command.succeeded };
   }
+
   throw new Error("every command has its input");
 }
 

@@ -34,12 +34,14 @@ describe("etcd's format of changes of the membership", () => {
   it("prints the membership and each member's progress", () => {
     const data = new MembershipData();
     expect(data.output(stanzaOf("simple\nv1"))).toBe("voters=(1)\n1: StateProbe match=0 next=0\n");
+
     expect(data.output(stanzaOf("enter-joint autoleave=true\nv2 l3"))).toBe(
       "voters=(1 2)&&(1) learners=(3) autoleave\n" +
         "1: StateProbe match=0 next=0\n" +
         "2: StateProbe match=0 next=1\n" +
         "3: StateProbe match=0 next=1 learner\n",
     );
+
     expect(data.output(stanzaOf("simple\nv4"))).toBe(
       "can't apply simple config change in joint config\n",
     );

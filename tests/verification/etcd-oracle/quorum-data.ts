@@ -24,6 +24,7 @@ export function quorumOutput({ command, args }: Stanza): string {
     const places = known.map((value) => (value === "_" ? "0" : value)).join(" ");
     return `error: mismatched input (explicit or _) for voters map[${list}]: [${places}]`;
   }
+
   const values = new Map(everyone.map((id, i) => [id, known[i] ?? "_"]));
   if (command === "vote") {
     const voteOf = (id: NodeId): boolean | undefined =>
@@ -31,11 +32,13 @@ export function quorumOutput({ command, args }: Stanza): string {
     const result = isJoint ? jointVoteResult(voters, outgoing, voteOf) : voteResult(voters, voteOf);
     return `${RESULTS[result]}\n`;
   }
+
   const acknowledged = (id: NodeId): number | undefined =>
     values.get(id) === "_" ? undefined : Number(values.get(id));
   const index = isJoint
     ? jointCommittedIndex(voters, outgoing, acknowledged)
     : committedIndex(voters, acknowledged);
+
   return `${describe(everyone, acknowledged)}${index === Infinity ? "∞" : index}\n`;
 }
 
@@ -50,6 +53,7 @@ function describe(
 ): string {
   if (ids.length === 0) return "<empty majority quorum>";
   const indexOf = (id: NodeId): number => acknowledged(id) ?? 0;
+
   const lines = ids
     .toSorted((a, b) => a - b)
     .map((id) => {
@@ -62,5 +66,6 @@ function describe(
           : `${"x".repeat(below)}>${" ".repeat(ids.length - below)}`;
       return `${bar} ${String(indexOf(id)).padStart(5)}    (id=${id})\n`;
     });
+
   return `${" ".repeat(ids.length)}    idx\n${lines.join("")}`;
 }

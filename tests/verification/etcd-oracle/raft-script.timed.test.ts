@@ -45,11 +45,13 @@ describe("npm run verify -- raft-script", { timeout: 2 * LIMIT_MS }, () => {
       "add-nodes 1",
       "propose 4 lost",
     );
+
     expect(status).toBe(0);
     const [first, ...others] = stdout
       .trim()
       .split("\n")
       .map((line): unknown => JSON.parse(line));
+
     expect(first).toEqual({
       id: 1,
       role: "leader",
@@ -80,11 +82,13 @@ describe("npm run verify -- raft-script", { timeout: 2 * LIMIT_MS }, () => {
       ],
       state: "hello",
     });
+
     expect(others).toMatchObject([
       { id: 2, role: "follower", commitIndex: 5, state: "hello" },
       { id: 3, role: "follower", commitIndex: 5, state: "hello" },
       { id: 4, role: "follower", term: 0, vote: 0, leader: 0, log: [], state: "" },
     ]);
+
     expect(stderr).toBe(`${file}:23: Node 4: The node knows of no leader.\n`);
   });
 

@@ -23,11 +23,13 @@ function run(file: string): boolean {
     complain(`${file} cannot be read: ${error instanceof Error ? error.message : String(error)}`);
     return false;
   }
+
   const stanzas = parseStanzas(text);
   if (!stanzas.ok) {
     complain(`${file}:${stanzas.error.line}: ${stanzas.error.sentence}`);
     return false;
   }
+
   const cluster = new Interaction();
   for (const stanza of stanzas.value) {
     const result = runSafely(cluster, stanza);
@@ -38,6 +40,7 @@ function run(file: string): boolean {
     // Rejections by a node are part of the script, not an error in it.
     for (const refusal of cluster.takeRefusals()) complain(`${file}:${stanza.line}: ${refusal}`);
   }
+
   for (const outcome of cluster.outcomes()) console.log(JSON.stringify(outcome));
   return true;
 }

@@ -25,15 +25,19 @@ function options(args: string[]): OracleOptions | string {
         broken: { type: "string", multiple: true, default: [] },
       },
     });
+
     const scripts = Number(values.scripts);
     const seed = Number(values.seed);
-    if (!/^\d{1,9}$/.test(values.scripts))
+    if (!/^\d{1,9}$/.test(values.scripts)) {
       return `--scripts wants a number, not ${values.scripts}.`;
+    }
+
     if (!/^\d{1,9}$/.test(values.seed)) return `--seed wants a number, not ${values.seed}.`;
     const broken = values.broken.map((id) => FAULTS.find((fault) => fault.id === id)?.id);
     if (!broken.every((id) => id !== undefined)) {
       return `--broken wants one of ${FAULTS.map(({ id }) => id).join(", ")}.`;
     }
+
     return { scripts, seed, play: values.play, broken };
   } catch (error) {
     return error instanceof Error ? error.message : String(error);

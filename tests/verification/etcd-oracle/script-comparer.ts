@@ -25,12 +25,17 @@ export class ScriptComparer {
     counts.commands += played.commands.length;
     const line = await this.library.ask(JSON.stringify(played));
     if (line === JSON.stringify(ours)) return undefined;
+
     const theirs = JSON.parse(line) as ScriptAnswer;
     if (differenceOf(ours, theirs) === undefined) {
-      if (isEndedByPanic(ours, theirs)) counts.endedByPanic++;
-      else counts.endedByDeviation++;
+      if (isEndedByPanic(ours, theirs)) {
+        counts.endedByPanic++;
+      } else {
+        counts.endedByDeviation++;
+      }
       return undefined;
     }
+
     const small = await shrink(played, async (each) => (await this.difference(each)) !== undefined);
     return report(small, await this.difference(small, true));
   }
@@ -47,6 +52,7 @@ function report(script: Script, difference: ScriptDifference | undefined): strin
   const { step = 0, ours = "", theirs = "" } = difference ?? {};
   const ourLines = ours.split("\n");
   const theirLines = theirs.split("\n");
+
   return [
     `DIFFERENCE in the script of seed ${seed}, shrunk to ${commands.length} commands:`,
     `  cluster ${JSON.stringify(cluster)}`,

@@ -26,6 +26,7 @@ export async function shrink(
 ): Promise<Script> {
   let best = script;
   let tries = MAX_TRIES;
+
   const accept = async (candidate: Script): Promise<boolean> => {
     if (tries <= 0 || JSON.stringify(candidate) === JSON.stringify(best)) return false;
     tries--;
@@ -36,15 +37,18 @@ export async function shrink(
   for (let isSmaller = true; isSmaller;) {
     const before = best;
     await dropCommands(() => best, accept);
+
     for (const plainer of PLAINER) {
       await accept({ ...best, cluster: { ...best.cluster, ...plainer } });
     }
+
     const { voters, learners } = best.cluster;
     const nodes = Math.max(...voters, ...learners, best.cluster.nodes - 1);
     await accept({ ...best, cluster: { ...best.cluster, nodes } });
     await simplifyCommands(() => best, accept);
     isSmaller = best !== before;
   }
+
   return best;
 }
 
@@ -81,9 +85,11 @@ function simplerThan(command: ScriptCommand): readonly ScriptCommand[] {
     const { crash: _, ...rest } = command;
     simpler.push(rest);
   }
+
   if (command.do === "tick" && command.count > 1) {
     simpler.push({ ...command, count: 1 }, { ...command, count: command.count - 1 });
   }
+
   if (command.do === "compact" && command.behind > 0) simpler.push({ ...command, behind: 0 });
   if (command.do === "change" && command.changes.includes(" ")) {
     const words = command.changes.split(" ");
@@ -91,5 +97,6 @@ function simplerThan(command: ScriptCommand): readonly ScriptCommand[] {
       simpler.push({ ...command, changes: words.toSpliced(i, 1).join(" ") });
     }
   }
+
   return simpler;
 }

@@ -32,18 +32,22 @@ export function parseStanzas(text: string): Result<readonly Stanza[], LineError>
   if (lines.length > MAX_LINES) {
     return fail({ line: MAX_LINES, sentence: `A script has at most ${MAX_LINES} lines.` });
   }
+
   const stanzas: Stanza[] = [];
   for (let at = 0; at < lines.length;) {
     const start = at;
     let directive = "";
+
     // A backslash at the end continues the line.
     do {
       directive = directive.replace(/\\$/, " ") + (lines[at] ?? "").trim();
       at += 1;
     } while (directive.endsWith("\\") && at < lines.length && !directive.startsWith("#"));
+
     if (directive === "" || directive.startsWith("#")) continue;
     const parsed = parseDirective(directive);
     if (!parsed.ok) return fail({ line: start + 1, sentence: parsed.error });
+
     const input: string[] = [];
     for (; at < lines.length && lines[at] !== "----"; at += 1) input.push(lines[at] ?? "");
     const { expected, next } = readExpected(lines, at + 1);
@@ -51,6 +55,7 @@ export function parseStanzas(text: string): Result<readonly Stanza[], LineError>
     stanzas.push({ line: start + 1, ...parsed.value, input: inputText, expected });
     at = next;
   }
+
   return ok(stanzas);
 }
 
@@ -69,9 +74,11 @@ function readExpected(
     }
     at += 2;
   } else {
-    for (; at < lines.length && (lines[at] ?? "").trim() !== ""; at += 1)
+    for (; at < lines.length && (lines[at] ?? "").trim() !== ""; at += 1) {
       expected.push(lines[at] ?? "");
+    }
   }
+
   return { expected: expected.map((line) => `${line}\n`).join(""), next: at };
 }
 
@@ -84,6 +91,7 @@ function parseDirective(
   while (rest !== "") {
     const [, key = "", equals = ""] = /^([^ =]*)(=?)/.exec(rest) ?? [];
     if (key === "") return fail(`An argument has no name before "=": ${directive}`);
+
     rest = rest.slice(key.length + equals.length);
     if (equals === "") {
       args.push({ key, values: [] });
@@ -93,8 +101,10 @@ function parseDirective(
       args.push({ key, values: valuesOf(rest.slice(0, end)) });
       rest = rest.slice(end);
     }
+
     rest = rest.trim();
   }
+
   return ok({ command, args });
 }
 
@@ -102,12 +112,14 @@ function parseDirective(
 function closingOf(text: string): number {
   let depth = 0;
   for (let i = 0; i < text.length; i++) {
-    if (text[i] === "(") depth++;
-    else if (text[i] === ")") {
+    if (text[i] === "(") {
+      depth++;
+    } else if (text[i] === ")") {
       depth--;
       if (depth === 0) return i + 1;
     }
   }
+
   return -1;
 }
 

@@ -103,6 +103,7 @@ function bodyText(message: RaftMessage): string {
     case "transfer-leadership":
       return message.type;
   }
+
   throw new Error("every type of message has its text");
 }
 

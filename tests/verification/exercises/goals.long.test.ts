@@ -43,10 +43,12 @@ test.each(EXERCISES)("$id is done exactly when its task is fulfilled", (exercise
       if (judgement !== undefined) counts[judgement.type]++;
       if (judgement?.type === "open") expect(judgement.missing, `seed ${seed}`).toMatch(/^\S.*\.$/);
       if (judged === stated) continue;
+
       const link = `#exercise=${exercise.id}/${encodeRun(played.run)}`;
       disagreements.push(`seed ${seed}: judged ${judged}, stated ${stated}: ${link}`);
     }
   }
+
   expect(disagreements).toEqual([]);
   // Agreement proves little unless all verdicts are common.
   expect(Math.min(...Object.values(counts))).toBeGreaterThanOrEqual((2 * RUNS) / 20);

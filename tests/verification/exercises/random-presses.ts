@@ -152,6 +152,7 @@ function press(type: Button, world: World, random: RandomGenerator): Action {
     case "remove-node":
       break;
   }
+
   return { type, node };
 }
 
@@ -165,6 +166,7 @@ export interface PlayedRun {
 export function studentsOf(exercise: Exercise): (seed: number) => PlayedRun {
   const decoded = decodeRun(encodeRun(startOf(exercise)));
   if (!decoded.ok) throw new Error(decoded.error);
+
   const start = decoded.value;
   const startFacts: WorldFact[] = [];
   const startWorld = replay(start, { onFact: (fact) => startFacts.push(fact) }).world;
@@ -177,11 +179,13 @@ export function studentsOf(exercise: Exercise): (seed: number) => PlayedRun {
     const buttons = (Object.keys(WEIGHTS) as Button[])
       .filter(() => random.happens(500))
       .flatMap((button) => Array.from({ length: WEIGHTS[button] }, () => button));
+
     // In turn: only random presses; a part of the solution first; the solution, disturbed.
     const kind = seed % 3;
     const kept = solution.slice(0, [0, random.between(1, solution.length), Infinity][kind]);
     const from = kind === 1 ? (kept.at(-1)?.at ?? 0) : start.until;
     const to = kind === 2 ? solved.until : from + seconds(random.between(3, 40));
+
     const presses = Array.from({ length: random.between(1, kind === 2 ? 6 : 40) }, () => ({
       at: random.between(from, to),
       action: undefined,
@@ -197,6 +201,7 @@ export function studentsOf(exercise: Exercise): (seed: number) => PlayedRun {
       actions.push(timedAction(world, action));
       world = worldAfter(world, action, onFact).world;
     }
+
     const until = to + random.below(seconds(12));
     advance(world, until, { onFact });
     return { run: { setup: start.setup, actions, until }, facts };

@@ -27,6 +27,7 @@ interface Server {
 function* moments({ run, facts }: PlayedRun): Generator<[WorldFact, readonly Server[]]> {
   const servers: Server[] = [];
   for (let id = 1; id <= run.setup.voters; id++) servers.push({ id, status: "running" });
+
   for (const fact of facts) {
     if ("host" in fact) {
       const server = servers[fact.host - 1] ?? { id: fact.host, status: "running" };
@@ -102,6 +103,7 @@ const splitVote: Statement = (played) => {
       const by = servers[fact.host - 1]?.node?.membership;
       ballots.push({ term: fact.disk.term, voter: fact.host, choice: fact.disk.vote, by });
     }
+
     return servers.some(({ disk }) => {
       const candidates = ballots.filter((it) => it.term === disk?.term && it.voter === it.choice);
       const mayWin = candidates.some(({ term, voter, by }) => {
@@ -133,13 +135,18 @@ const lostWrite: Statement = (played) => {
 const lateCommit: Statement = (played) => {
   const gone = new Set<string>();
   const applied = new Set<string>();
+
   return first(played, (fact) => {
     if (fact.type === "called" || fact.type === "given-up") {
       const { client, sequence, key, value } = fact.operation;
       const command = `${client}.${sequence} ${key}=${value}`;
-      if (fact.type === "called") gone.delete(command);
-      else gone.add(command);
+      if (fact.type === "called") {
+        gone.delete(command);
+      } else {
+        gone.add(command);
+      }
     }
+
     if (fact.type !== "applied") return false;
     const fresh = commandsIn(fact.entries).filter((one) => !applied.has(one));
     for (const one of fresh) applied.add(one);
@@ -152,11 +159,13 @@ const disruptiveServer: Statement = (played) =>
   first(played, (fact, servers) => {
     if (fact.type !== "stepped" || fact.before.role !== "leader") return false;
     const { term, membership } = fact.before;
+
     const most = (holds: (server: Server) => boolean): boolean =>
       isQuorum(
         membership,
         (id) => id === fact.host || servers.some((s) => s.id === id && holds(s)),
       );
+
     return (
       fact.output.node.term - term >= 3 &&
       most(({ node, disk }) => ((node ?? disk)?.term ?? 0) <= term) &&
@@ -195,12 +204,14 @@ const lostMajority: Statement = (played) => {
   const onMost: LogEntry[] = [];
   const termAt = new Map<number, number>();
   let leader: RaftNode | undefined;
+
   return first(played, (fact, all) => {
     const before = leader?.membership;
     const node = fact.type === "stepped" ? fact.output.node : undefined;
     if (node?.role === "leader" && node.term >= (leader?.term ?? 0)) leader = node;
     const committed = committedBy(fact, all);
     for (const one of committed) termAt.set(one.index, one.term);
+
     if (fact.type === "wrote" || fact.type === "status" || leader?.membership !== before) {
       const servers = all.filter(({ status }) => status !== "removed");
       const copies = servers.flatMap(logOf);
@@ -209,7 +220,10 @@ const lostMajority: Statement = (played) => {
         const has = (id: number) => servers.some((one) => one.id === id && logOf(one).some(isSame));
         if (leader && isQuorum(leader.membership, has)) onMost.push(entry);
       }
-    } else if (committed.length === 0) return false;
+    } else if (committed.length === 0) {
+      return false;
+    }
+
     return onMost.some(({ index, term }) => (termAt.get(index) ?? term) !== term);
   });
 };
@@ -228,13 +242,16 @@ const staleRead: Statement = (played) => {
       newestOf.set(client, Number(sequence));
       writes.push({ place, key, value });
     }
+
     if (fact.type === "called") calledAt.set(fact.operation.client, place);
     if (fact.type !== "returned" || fact.operation.kind !== "read") continue;
+
     const { client, key, result } = fact.operation;
     const ofKey = writes.filter((one) => one.key === key);
     const newest = ofKey.findLastIndex((one) => one.place < (calledAt.get(client) ?? 0));
     if (newest >= 0 && ofKey.slice(newest).every(({ value }) => value !== result)) return fact.at;
   }
+
   return undefined;
 };
 

@@ -70,11 +70,13 @@ export function rowsOf(all: readonly Score[]): readonly Row[] {
 export function tableOf(scores: readonly Score[]): string {
   const minutes = scores.flatMap(({ run }) => run.seconds).length / 60;
   const runs = scores.length === 1 ? "1 run" : `${scores.length} runs`;
+
   const lines = rowsOf(scores).map(({ kind, count, total, isMet }) => {
     const { what, percent } = AIMS[kind];
     const aim = percent === 0 ? "0" : `at most ${percent} %`;
     return `| ${what} | ${count} of ${total} | ${aim}${isMet ? "" : ", MISSED"} |`;
   });
+
   const head = `| ${runs}, ${minutes.toFixed(0)} minutes | found | aim |`;
   const counts = scores.flatMap(({ run, cells }) =>
     cells === undefined
@@ -82,6 +84,7 @@ export function tableOf(scores: readonly Score[]): string {
       : `\n${run.name}: ${cells.elections} elections; ${cells.compared} cells compared, ` +
         `${cells.named} with a name, ${cells.overwritten} in place of an overwritten entry`,
   );
+
   return [head, "| --- | --- | --- |", ...lines, ...counts].join("\n");
 }
 
@@ -107,6 +110,7 @@ export async function describeMistakes(
       texts.push([...lines, `  raftglass ${mistake.command} ${file}`].join("\n"));
     }
   }
+
   return texts;
 }
 
@@ -114,10 +118,13 @@ function stretchesOf(mistakes: readonly Mistake[]): readonly (readonly Mistake[]
   const stretches: Mistake[][] = [];
   for (const mistake of mistakes) {
     const before = stretches.at(-1)?.at(-1)?.second;
-    if (before !== undefined && mistake.second?.at === before.at + 1)
+    if (before !== undefined && mistake.second?.at === before.at + 1) {
       stretches.at(-1)!.push(mistake);
-    else stretches.push([mistake]);
+    } else {
+      stretches.push([mistake]);
+    }
   }
+
   return stretches;
 }
 

@@ -50,8 +50,10 @@ export function scoreCells(run: Run, slackMs: number = SLACK_MS): CellScore {
   let next = 0;
   for (const second of run.seconds) {
     const at = instant(second.ts - start);
-    for (; next < frames.length && frames[next]!.at <= at; next++)
+    for (; next < frames.length && frames[next]!.at <= at; next++) {
       inbox.onFrame({ at: frames[next]!.at, wire: frames[next]!.text });
+    }
+
     const logs = history.logsAt(at);
     const nodes = [...inbox.journal.observer.known.nodes.values()];
     const depth = second === run.seconds.at(-1) ? Infinity : NEWEST_CELLS;
@@ -63,6 +65,7 @@ export function scoreCells(run: Run, slackMs: number = SLACK_MS): CellScore {
     if (wrong !== undefined) mistakes.push({ kind: "wrongCell", second, said: wrong });
     if (missing !== undefined) mistakes.push({ kind: "missingCell", second, said: missing });
   }
+
   return { ...comparer.counts, mistakes, elections: disks.elections };
 }
 
@@ -101,11 +104,16 @@ class Comparer {
     const newest = this.#disks.newestKept(member, before, t + this.#slackMs);
     if (newest === undefined) return [];
     if (log === undefined) return [`The log of ${member} is not shown.`];
-    if (cellAt(log, newest.index, logs.committed).term === undefined)
+
+    if (cellAt(log, newest.index, logs.committed).term === undefined) {
       return [`Entry ${newest.index} of ${member} is not shown, or has no term.`];
+    }
+
     const commit = this.#disks.commitAt(member, before);
-    if (commit > 0 && cellAt(log, commit, logs.committed).state !== "committed")
+    if (commit > 0 && cellAt(log, commit, logs.committed).state !== "committed") {
       return [`Entry ${commit} of ${member} is not marked as committed.`];
+    }
+
     return [];
   }
 
@@ -117,19 +125,28 @@ class Comparer {
     const present = copies.filter(({ until }) => until >= t - this.#slackMs);
     const copy = present.find(({ term }) => term === (entry?.term ?? term));
     this.counts.compared += 1;
-    if (copy === undefined)
+
+    if (copy === undefined) {
       return `has term ${entry?.term}, and its disk ${present[0]?.term ?? "no such entry"}`;
+    }
+
     if (entry === undefined) return undefined;
     const name = nameIn(logs, entry);
     if (name !== undefined) {
       this.counts.named += 1;
-      if (name.kind !== copy.kind || (copy.label !== undefined && name.label !== copy.label))
+      if (name.kind !== copy.kind || (copy.label !== undefined && name.label !== copy.label)) {
         return `is called ${name.label ?? name.kind}, and is ${copy.label ?? copy.kind}`;
+      }
     }
-    if (state === "committed" && !disks.isSafe(entry, soon))
+
+    if (state === "committed" && !disks.isSafe(entry, soon)) {
       return "is marked as committed, and no majority has stored it for good";
-    if (isDoomed && disks.isSafe(entry, Infinity) && copy.until === Infinity)
+    }
+
+    if (isDoomed && disks.isSafe(entry, Infinity) && copy.until === Infinity) {
       return "is marked as doomed, and was kept";
+    }
+
     if (overwritten === undefined) return undefined;
     this.counts.overwritten += 1;
     const wasThere = copies.some(({ term, until }) => term === overwritten.term && until <= soon);

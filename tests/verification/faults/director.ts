@@ -81,6 +81,7 @@ export class Director {
     for (const [name, member] of members) if (!running.has(name)) member.process = "down";
     for (const fault of this.#active) inflict(fault, ms - fault.from, members);
     this.#noteConditions(members, t);
+
     return { members, voters: this.#voters, learners, writesPerSecond: rate };
   }
 
@@ -99,14 +100,17 @@ export class Director {
   #begin(planned: PlannedFault, lastLeader: string, t: number): void {
     const voters = this.#voters;
     const leader = voters.includes(lastLeader) ? lastLeader : voters[0]!;
+
     const followers = rotated(
       voters.filter((name) => name !== leader),
       planned.choice,
     );
+
     const taken = new Set([...voters, ...this.#active.flatMap(({ on }) => on)]);
     const spare = this.#names.find((name) => !taken.has(name));
     const kind = planned.kind === "add" && spare === undefined ? "remove" : planned.kind;
     const majority = Math.floor(voters.length / 2) + 1;
+
     const targets = {
       leader: [leader],
       follower: followers.slice(0, 1),
@@ -114,6 +118,7 @@ export class Director {
       minority: followers.slice(0, voters.length - majority),
       majority: followers.slice(0, majority),
     };
+
     const on = kind === "add" ? [spare!] : targets[planned.target];
     const others = [leader, ...followers].filter((name) => !on.includes(name));
     if (kind === "remove") this.#voters = others.toSorted();
@@ -126,8 +131,9 @@ export class Director {
 
   #repair(fault: ActiveFault, t: number): void {
     this.#active = this.#active.filter((other) => other !== fault);
-    if (fault.kind === "remove" || fault.kind === "add")
+    if (fault.kind === "remove" || fault.kind === "add") {
       this.#voters = [...this.#voters, ...fault.on].toSorted();
+    }
     this.events.push({ t, repair: fault.number });
   }
 }
@@ -154,18 +160,26 @@ function inflict(fault: ActiveFault, ageMs: number, members: Conditions["members
     members.get(from)!.raftCuts.add(to);
     if (kind !== "raftport") members.get(from)!.exportCuts.add(to);
   }
+
   const isDown =
     kind === "kill" ||
     kind === "restart" ||
     (kind === "restart-loop" && ageMs % LOOP_MS < LOOP_DOWN_MS) ||
     (kind === "remove" && ageMs > STOP_REMOVED_MS);
   for (const member of on.map((name) => members.get(name)!)) {
-    if (isDown) member.process = "down";
-    else if (kind === "freeze" && member.process === "runs") member.process = "frozen";
-    else if (kind === "fail" || kind === "slow" || kind === "hang") member.store = STORES[kind];
-    else if (kind === "export-dropped") member.exportPort = "dropped";
-    else if (kind === "export-closed") member.exportPort = "closed";
-    else if (kind === "handover") member.handsOver = true;
+    if (isDown) {
+      member.process = "down";
+    } else if (kind === "freeze" && member.process === "runs") {
+      member.process = "frozen";
+    } else if (kind === "fail" || kind === "slow" || kind === "hang") {
+      member.store = STORES[kind];
+    } else if (kind === "export-dropped") {
+      member.exportPort = "dropped";
+    } else if (kind === "export-closed") {
+      member.exportPort = "closed";
+    } else if (kind === "handover") {
+      member.handsOver = true;
+    }
   }
 }
 
@@ -180,11 +194,13 @@ function cutsOf({ kind, on, others }: ActiveFault, names: readonly string[]): re
   if (kind === "deaf") return oneWay(allBut(on), on);
   if (kind === "mute") return oneWay(on, allBut(on));
   if (kind === "split") return bothWays(pair, allBut(pair));
+
   if (kind === "three-sides") {
     const first = others.length > 2 ? pair : on;
     const last = others.slice(-1);
     return [...bothWays(first, allBut(first)), ...bothWays(last, allBut(last))];
   }
+
   if (kind !== "bridge") return [];
   const side = others.length > 3 ? pair : on;
   return bothWays(side, allBut([...side, ...others.slice(-1)]));

@@ -46,6 +46,7 @@ export async function runEtcd(schedule: Schedule, etcd: string): Promise<Observa
     onWarning: (sentence) => console.error(sentence),
   });
   if (!opened.ok) throw new Error(opened.error);
+
   const cluster = new ScheduledEtcd(opened.value);
   try {
     return { ...(await recordRun(schedule, cluster)), disks: cluster.disks };
@@ -105,6 +106,7 @@ class ScheduledEtcd implements PlayedCluster {
       contactAt: undefined,
       isFrozen: false,
     }));
+
     this.names = this.#watched.map(({ name }) => name);
     this.exporters = [demo.address];
   }
@@ -112,22 +114,31 @@ class ScheduledEtcd implements PlayedCluster {
   apply(conditions: Conditions): void {
     const { cluster } = this.#demo;
     this.#conditions = conditions;
+
     for (const watched of this.#watched) {
       const { member, name } = watched;
       const wanted = conditions.members.get(name)!.process;
-      if (wanted === "down") void cluster.crash(member);
-      else cluster.restart(member);
+      if (wanted === "down") {
+        void cluster.crash(member);
+      } else {
+        cluster.restart(member);
+      }
+
       const pid = member.process?.pid;
       const isFrozen = wanted === "frozen";
-      if (pid !== undefined && wanted !== "down" && isFrozen !== watched.isFrozen)
+      if (pid !== undefined && wanted !== "down" && isFrozen !== watched.isFrozen) {
         process.kill(pid, isFrozen ? "SIGSTOP" : "SIGCONT");
+      }
+
       watched.isFrozen = isFrozen;
     }
+
     const cuts = this.#watched.flatMap((from) =>
       this.#watched
         .filter((to) => this.#isCut(from, to))
         .map((to) => [from.member, to.member] as const),
     );
+
     cluster.cut(cuts);
   }
 
@@ -142,10 +153,14 @@ class ScheduledEtcd implements PlayedCluster {
   #witness(): void {
     for (const watched of this.#watched) this.#readDisk(watched);
     this.#noteWins();
+
     for (const watched of this.#watched) {
       // The port of a member that is down may be anybody's.
-      if (watched.member.process === undefined || watched.isFrozen) watched.leads = false;
-      else void this.#ask(watched);
+      if (watched.member.process === undefined || watched.isFrozen) {
+        watched.leads = false;
+      } else {
+        void this.#ask(watched);
+      }
       if (watched.leads) this.#write(watched);
     }
   }
@@ -162,6 +177,7 @@ class ScheduledEtcd implements PlayedCluster {
         entryOf(this.#votes, term, () => new Map()).set(watched.name, record.vote);
       }
     }
+
     if (watched.member.process === undefined) watched.startTerm = watched.term;
   }
 
@@ -178,11 +194,13 @@ class ScheduledEtcd implements PlayedCluster {
       this.#winners.set(term, winner);
       this.testimony.push({ member: winner.name, t, won: term });
     }
+
     for (const watched of this.#watched) {
       const { name, member, term, startTerm, answered, isFrozen } = watched;
       const isStarting = member.process !== answered && term > startTerm && !isFrozen;
-      if (isStarting && this.#winners.get(term) === watched)
+      if (isStarting && this.#winners.get(term) === watched) {
         this.testimony.push({ member: name, t, won: term });
+      }
     }
   }
 
@@ -191,16 +209,20 @@ class ScheduledEtcd implements PlayedCluster {
     const status = await askStatus(watched.member.place.clientUrl);
     watched.leads = status?.s === "Leader";
     if (status === undefined) return;
+
     watched.answered = asked;
     const { lead, ...state } = status;
     const { name: member, lastIndex: last } = watched;
     const t = Date.now();
     const leader = this.#watched.find((other) => other.member.uuid === lead);
-    if (leader && !this.#isCut(leader, watched) && !this.#isCut(watched, leader))
+    if (leader && !this.#isCut(leader, watched) && !this.#isCut(watched, leader)) {
       watched.contactAt = t;
+    }
+
     const lc = watched.contactAt === undefined ? -1 : t - watched.contactAt;
     this.testimony.push({ ...state, member, t, last, lc, conf: this.names.join(",") });
     if (!watched.leads || state.term < this.#leaderTerm) return;
+
     this.leader = member;
     this.#leaderTerm = state.term;
   }
@@ -210,9 +232,10 @@ class ScheduledEtcd implements PlayedCluster {
     const puts = Math.ceil(((this.#conditions?.writesPerSecond ?? 0) * WITNESS_MS) / 1_000);
     const values = Array.from({ length: puts }, (_, count) => String(this.#values + count));
     this.#values += puts;
-    for (const value of puts > 0 ? values : [undefined])
+    for (const value of puts > 0 ? values : [undefined]) {
       void probe(member.place.clientUrl, value).then((result) =>
         this.testimony.push({ ...result, member: name }),
       );
+    }
   }
 }

@@ -35,6 +35,7 @@ export class DiskFollower {
       if (type === RECORD.entry) found.push({ ...seen, ...entryIn(data) });
       if (type === RECORD.state) found.push({ ...seen, ...stateIn(data) });
     }
+
     return found;
   }
 }
@@ -66,8 +67,10 @@ function entryIn(data: Buffer): Omit<StoredEntry, "member" | "t"> {
   const content = entry.get(4);
   if (entry.get(1) !== 0n) return { ...place, kind: "members" };
   if (!Buffer.isBuffer(content) || content.length === 0) return { ...place, kind: "no-op" };
+
   const request = fieldsOf(content);
   const put = request.get(4);
+
   // A request in the form of etcd 2 has its method in field 2, and another meaning for field 4.
   if (request.has(2) || !Buffer.isBuffer(put)) return { ...place, kind: "set-up" };
   const fields = fieldsOf(put);

@@ -33,10 +33,12 @@ describe("schedules", () => {
     const schedules = [1, 2, 3, 4].map(draw);
     const faults = schedules.flatMap((schedule) => schedule.faults);
     expect(new Set(faults.map(({ kind }) => kind))).toEqual(new Set(FAULT_KINDS));
+
     const overlapping = faults.filter(({ from }, index) => {
       const before = faults[index - 1];
       return before !== undefined && from > before.from && from < before.until;
     });
+
     expect(overlapping.length).toBeGreaterThan(faults.length / 4);
     expect(new Set(schedules.map(({ voters }) => voters))).toEqual(new Set([3, 4, 5]));
     expect(draw(1)).toEqual(schedules[0]);
@@ -66,6 +68,7 @@ describe("the truth", () => {
       (from) =>
         ({ kind: "handover", from, until: from + 2_000, target: "leader", choice: 0 }) as const,
     );
+
     const observed = runSimulated({ voters: 3, spells, faults, lengthMs: 45_000 }, 1);
     const schedule = observed.schedule.filter(({ fault, repair }) => !(fault ?? repair));
     const seconds = trueSeconds({ ...observed, schedule });

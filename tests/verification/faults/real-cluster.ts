@@ -31,6 +31,7 @@ export async function runReal(schedule: Schedule, program: string): Promise<Obse
   const founders = MEMBERS.slice(0, schedule.voters);
   const cluster = new RealCluster({ program, folder, founders, ports: await freePorts(2) });
   const stop = (): void => cluster.stop();
+
   // A frozen member would not notice that the runner has gone.
   process.on("exit", stop);
   try {
@@ -90,6 +91,7 @@ class RealCluster implements PlayedCluster {
         this.#processes.get(name)?.child.kill("SIGKILL");
         continue;
       }
+
       const process = this.#processes.get(name) ?? this.#start(name);
       const settings = this.#settingsOf(condition, conditions);
       if (settings !== process.settings) process.child.stdin.write(`${settings}\n`);
@@ -121,12 +123,14 @@ class RealCluster implements PlayedCluster {
     const child = spawn(this.#options.program, [name, folder], {
       stdio: ["pipe", "pipe", "inherit"],
     });
+
     // Settings may still be on their way to a member that is killed.
     child.stdin.on("error", () => {});
     child.on("exit", (code, signal) => {
       this.#processes.delete(name);
       if (signal !== "SIGKILL") this.#failure = new Error(`${name} ended with ${signal ?? code}.`);
     });
+
     createInterface(child.stdout).on("line", (line) => this.#hear(JSON.parse(line) as Testimony));
     const process = { child, settings: "", isFrozen: false };
     this.#processes.set(name, process);

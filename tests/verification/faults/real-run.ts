@@ -31,6 +31,7 @@ export async function recordRun(schedule: Schedule, cluster: PlayedCluster): Pro
   const recording = new AbortController();
   const stop = (): void => recording.abort();
   process.on("exit", stop);
+
   try {
     cluster.apply(rehearsal.conditionsAt(0, ""));
     await waitFor("a first write", () => cluster.testimony.some((said) => "ok" in said && said.ok));
@@ -50,6 +51,7 @@ export async function recordRun(schedule: Schedule, cluster: PlayedCluster): Pro
     recording.abort();
     await Promise.all([ended, sleep(AFTERMATH_MS)]);
     if (hasEndedEarly || recorder.exitCode !== 0) throw new Error(`The recorder failed: ${said}`);
+
     const lines = readLines(recordingIn(folder));
     return { lines, schedule: events, testimony: cluster.testimony };
   } finally {
@@ -70,6 +72,7 @@ async function play(schedule: Schedule, cluster: PlayedCluster): Promise<Observa
 }
 
 async function waitFor(what: string, hasCome: () => boolean): Promise<void> {
-  for (const end = Date.now() + PATIENCE_MS; !hasCome(); await sleep(STEP_MS))
+  for (const end = Date.now() + PATIENCE_MS; !hasCome(); await sleep(STEP_MS)) {
     if (Date.now() > end) throw new Error(`Waited a minute in vain for ${what}.`);
+  }
 }

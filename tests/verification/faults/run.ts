@@ -57,6 +57,7 @@ type Options = ReturnType<typeof readOptions>;
 export async function main(words: readonly string[], { ownUrl }: Launcher): Promise<number> {
   if (words[0] === "--views") return judgeViews(words.slice(1));
   if (words[0] === "--lectures") return judgeLectures(words.slice(1), ownUrl);
+
   let options: Options;
   try {
     options = readOptions(words);
@@ -64,23 +65,29 @@ export async function main(words: readonly string[], { ownUrl }: Launcher): Prom
     console.error(`${(error as Error).message}\n\n${USAGE}`);
     return 2;
   }
+
   if (options.help) {
     console.log(USAGE);
     return 0;
   }
+
   process.once("SIGINT", () => process.exit(130));
   process.once("SIGTERM", () => process.exit(143));
   const folders = options.saved.length > 0 ? options.saved : await makeRuns(options);
   const scores: Score[] = [];
-  for (const folder of folders)
+  for (const folder of folders) {
     scores.push(await scoreRun(options.rejudge ? rejudged(folder) : readRun(folder)));
+  }
 
   console.log(tableOf(scores));
   const rows = rowsOf(scores);
   const told = rows.flatMap(({ kind, isMet }) => (isMet && !options.all ? [] : kind));
-  for (const score of options.table ? [] : scores)
-    for (const text of await describeMistakes(score, told, join(options.out, "cuts")))
+  for (const score of options.table ? [] : scores) {
+    for (const text of await describeMistakes(score, told, join(options.out, "cuts"))) {
       console.log(`\n${text}`);
+    }
+  }
+
   return rows.every(({ isMet }) => isMet) ? 0 : 1;
 }
 
@@ -90,6 +97,7 @@ function readOptions(args: readonly string[]) {
     options: OPTIONS,
     allowPositionals: true,
   });
+
   const count = (
     name: "seed" | "runs" | "side-by-side" | "voters",
     least: number,
@@ -99,16 +107,21 @@ function readOptions(args: readonly string[]) {
     if (Number.isInteger(value) && value >= least && value <= most) return value;
     throw new Error(`--${name} takes a whole number from ${least} to ${most}.`);
   };
+
   const minutes = Number(values.minutes);
-  if (!(minutes > 0 && minutes <= 60))
+  if (!(minutes > 0 && minutes <= 60)) {
     throw new Error("--minutes takes a number above 0, up to 60.");
+  }
+
   const isEtcd = values.etcd !== undefined;
   if (isEtcd && values.simulated) throw new Error("Choose either --etcd or --simulated.");
+
   const realKinds = isEtcd ? ETCD_KINDS : FAULT_KINDS;
   const possible: readonly FaultKind[] = values.simulated ? SIMULATED_KINDS : realKinds;
   const kinds = (values.kinds?.split(",") ?? possible) as readonly FaultKind[];
   const unknown = kinds.find((kind) => !possible.includes(kind));
   if (unknown !== undefined) throw new Error(`This cluster has no fault "${unknown}".`);
+
   return {
     ...values,
     saved: positionals,
@@ -127,6 +140,7 @@ async function makeRuns(options: Options): Promise<readonly string[]> {
   const { simulated, etcd } = options;
   if (simulated) return saveRuns(options, "simulated", runSimulated);
   if (etcd !== undefined) return saveRuns(options, "etcd", (schedule) => runEtcd(schedule, etcd));
+
   const builder = new ExportedRaft();
   try {
     const program = await buildMember(builder);
@@ -144,6 +158,7 @@ async function saveRuns(
   const waiting = Array.from({ length: options.runs }, (_, index) => options.seed + index);
   const folderOf = (seed: number) => join(options.out, `${prefix}-${seed}`);
   const folders = waiting.map(folderOf);
+
   const work = async (): Promise<void> => {
     while (waiting.length > 0) {
       const seed = waiting.shift()!;
@@ -153,6 +168,7 @@ async function saveRuns(
         `Seed ${seed}: ${schedule.voters} voters, ${schedule.faults.length} faults, ${name}`,
       );
       const observed = await play(schedule, seed);
+
       saveRun(
         name,
         { ...observed, name, seed, seconds: trueSeconds(observed) },
@@ -160,6 +176,7 @@ async function saveRuns(
       );
     }
   };
+
   await Promise.all(Array.from({ length: options.sideBySide }, work));
   return folders;
 }

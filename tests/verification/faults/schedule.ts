@@ -105,10 +105,12 @@ export function drawSchedule(options: ScheduleOptions): Schedule {
     faults.push(...drawn);
     from = end;
   }
+
   if (hasStorm) {
     spells.push({ from, writesPerSecond: STORM_RATE });
     faults.push(...drawStorm(deckOf(stormKinds, pick), from, lengthMs - REST_MS, pick));
   }
+
   return { voters: options.voters ?? voters, spells, faults, lengthMs };
 }
 
@@ -142,6 +144,7 @@ function drawFault(kind: FaultKind, from: number, pick: Pick): PlannedFault {
   const until = from + (isBrief ? BRIEF_MS : pick(14_000, 22_000));
   const targets = ["leader", "follower", "followers"] as const;
   const target = targets[pick(0, STORE_KINDS.has(kind) ? 2 : 1)]!;
+
   return {
     kind,
     from,

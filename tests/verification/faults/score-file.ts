@@ -43,8 +43,10 @@ export function compareScores<Tally>(
 ): Comparison {
   const seeds = Object.keys(found);
   const unscored = seeds.filter((seed) => committed[seed] === undefined);
-  if (unscored.length > 0)
+  if (unscored.length > 0) {
     return { verdict: "unscored", changes: unscored.map((seed) => `seed ${seed} has no score`) };
+  }
+
   const changes: string[] = [];
   let isWorse = false;
   for (const total of totals) {
@@ -58,6 +60,7 @@ export function compareScores<Tally>(
     const [from, to] = [before, now].map((value) => Number(value.toFixed(2)));
     changes.push(`${total.name}: from ${from} to ${to} (seeds: ${changed.join(", ")})`);
   }
+
   if (changes.length === 0) return { verdict: "same", changes };
   return { verdict: isWorse ? "worse" : "better", changes };
 }

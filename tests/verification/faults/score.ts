@@ -57,16 +57,19 @@ export async function scoreRun(run: Run): Promise<Score> {
     ...(await historyMistakes(run)),
   ];
   if (run.disks === undefined) return { run, mistakes };
+
   const cells = scoreCells(run);
   // A row is built from all that came before, so no shorter part of the recording will do.
   const whole = { command: "play", showsIn: () => Promise.resolve(false) } as const;
   const ofCells = cells.mistakes.map((mistake) => ({ ...mistake, ...whole }));
+
   return { run, mistakes: [...mistakes, ...ofCells], cells };
 }
 
 function statusMistakes({ lines, seconds, name }: Run): readonly Mistake[] {
   const verdicts = verdictsOf(textOf(lines), timesOf(lines, seconds));
   if (verdicts.length === 0) throw new Error(`The recording of ${name} has no message.`);
+
   const firstAt = seconds.findIndex((second) => second.lines > 1);
   return seconds.slice(firstAt).flatMap((second, index) => {
     const verdict = verdicts[index] ?? verdicts.at(-1)!;
@@ -119,6 +122,7 @@ export async function checkMistakes({ lines }: Run): Promise<readonly Mistake[]>
     const { findings } = await ask<{ findings: { kind: string; level: string }[] }>("check", part);
     return findings.flatMap(({ kind, level }) => (level === "wrong" ? kind : []));
   };
+
   return [...new Set(await accusationsIn(lines))].map((said) => ({
     kind: "accusation",
     said,
@@ -139,12 +143,14 @@ async function historyMistakes({ lines, seconds }: Run): Promise<readonly Mistak
       const showsIn = async (part: readonly string[]) => (await problemsIn(part)).some(isAlike);
       mistakes.push({ ...common, kind: "lastingAlarm", second: seconds.at(-1)!, showsIn });
     }
+
     if (isFalseStall(problem, seconds)) {
       const isAlike = ({ sentence }: ToldProblem) => sentence === problem.sentence;
       const showsIn = async (part: readonly string[]) => (await problemsIn(part)).some(isAlike);
       mistakes.push({ ...common, kind: "falseStall", showsIn });
     }
   }
+
   return mistakes;
 }
 
@@ -164,16 +170,19 @@ async function ask<T>(command: string, lines: readonly string[]): Promise<T> {
     writeFileSync(file, textOf(lines));
     const out: string[] = [];
     const err: string[] = [];
+
     const sinks = escapedLinesTo({
       out: (line) => void out.push(line),
       err: (line) => void err.push(line),
     });
+
     const io = { ...sinks, stop: new AbortController().signal };
     const code = await runCommandLine([command, file, "--json"], io, {
       version: "",
       pageFolder: "",
     });
     if (out.length === 0) throw new Error(`${command} ended with ${code}: ${err.join(" ")}`);
+
     return JSON.parse(out.join("\n")) as T;
   } finally {
     rmSync(folder, { recursive: true });

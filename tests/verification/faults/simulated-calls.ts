@@ -46,6 +46,7 @@ export class SimulatedCalls {
       payload: payloadOf(message),
       ts: EPOCH + inMilliseconds(at),
     };
+
     this.#calls.push({ reporter, event });
   }
 }
@@ -67,15 +68,18 @@ export function payloadOf(message: RaftMessage): Readonly<Record<string, unknown
     const entryCount = entries.length;
     return { term, prevLogIndex, prevLogTerm, leaderCommit, entryCount, lastEntries };
   }
+
   if ("success" in message) {
     const { success, lastLogIndex } = message;
     return success ? { term, success } : { term, success, lastLogIndex };
   }
+
   if ("granted" in message) return { term, granted: message.granted };
   if ("snapshot" in message) {
     const { snapshot } = message;
     return { term, lastIncludedIndex: snapshot.index, lastIncludedTerm: snapshot.term };
   }
+
   if (!("transfer" in message)) return { term };
   const { lastLogIndex, lastLogTerm, transfer } = message;
   return { term, lastLogIndex, lastLogTerm, ...(transfer && { leadershipTransfer: true }) };

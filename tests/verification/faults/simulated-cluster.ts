@@ -91,8 +91,10 @@ export class SimulatedCluster {
       Math.floor((ms * rate) / 1_000) > Math.floor(((ms - STEP_MS) * rate) / 1_000);
     if (leader && isWriteDue) this.act({ type: "write", node: leader.id, key: "x", value: "1" });
     if (ms % TESTIFY_MS !== 0) return;
+
     for (const host of this.world.hosts) if (host.status === "running") this.#testify(host, ms);
     if (leader?.status !== "running") return;
+
     if (rate === 0) this.#confirm(leader, ms);
     this.#changeMembers(leader, conditions);
   }
@@ -100,9 +102,11 @@ export class SimulatedCluster {
   /** Writes to each leader that has been replaced, but doesn't know it yet. */
   writeToOldLeaders(): void {
     const newest = leaderOf(this.world)?.id;
-    for (const { id, status, raft } of this.world.hosts)
-      if (status === "running" && raft.role === "leader" && id !== newest)
+    for (const { id, status, raft } of this.world.hosts) {
+      if (status === "running" && raft.role === "leader" && id !== newest) {
         this.act({ type: "write", node: id, key: "x", value: "2" });
+      }
+    }
   }
 
   act(action: Action): void {
@@ -113,11 +117,16 @@ export class SimulatedCluster {
     for (const [machine, node] of this.hosts) {
       const { process, raftCuts } = members.get(machine)!;
       const status = this.hostOn(machine)?.status;
-      if (process === "down" && (status === "running" || status === "paused"))
+      if (process === "down" && (status === "running" || status === "paused")) {
         this.act({ type: "crash", node });
-      else if (process !== "down" && status === "stopped") this.act({ type: "restart", node });
-      else if (process === "frozen" && status === "running") this.act({ type: "pause", node });
-      else if (process === "runs" && status === "paused") this.act({ type: "resume", node });
+      } else if (process !== "down" && status === "stopped") {
+        this.act({ type: "restart", node });
+      } else if (process === "frozen" && status === "running") {
+        this.act({ type: "pause", node });
+      } else if (process === "runs" && status === "paused") {
+        this.act({ type: "resume", node });
+      }
+
       for (const [other, to] of this.hosts) {
         if (to === node || raftCuts.has(other) === isCut(this.world.network, node, to)) continue;
         const path = { from: node, to };
@@ -128,11 +137,14 @@ export class SimulatedCluster {
         );
       }
     }
+
     const isHandingOver = [...members.values()].some(({ handsOver }) => handsOver);
     const leader = leaderOf(this.world);
     const heir = leader?.raft.membership.voters.find((id) => id !== leader.id);
-    if (isHandingOver && !this.#wasHandingOver && heir !== undefined)
+    if (isHandingOver && !this.#wasHandingOver && heir !== undefined) {
       this.act({ type: "transfer-leadership", node: heir });
+    }
+
     this.#wasHandingOver = isHandingOver;
   }
 
@@ -145,14 +157,20 @@ export class SimulatedCluster {
       const votes = membership.voters.includes(node);
       const isMember = votes || membership.learners.includes(node);
       let type: NodeChange["type"] | undefined;
-      if (voters.includes(machine)) type = votes ? undefined : "add-voter";
-      else if (learners.includes(machine)) type = isMember ? undefined : "add-learner";
-      else type = isMember ? "remove" : undefined;
+      if (voters.includes(machine)) {
+        type = votes ? undefined : "add-voter";
+      } else if (learners.includes(machine)) {
+        type = isMember ? undefined : "add-learner";
+      } else {
+        type = isMember ? "remove" : undefined;
+      }
+
       if (type === undefined) continue;
       this.act({
         type: "change-members",
         change: { transition: "auto", changes: [{ type, node }] },
       });
+
       if (hostOf(this.world, node) !== undefined) this.hosts.set(machine, node);
       return;
     }
@@ -165,11 +183,14 @@ export class SimulatedCluster {
       const w = EPOCH + Math.round(inMilliseconds(called));
       this.testimony.push({ member: nameOf(node), t: EPOCH + ms, w, ok: true, real: true });
     }
+
     if (fact.type !== "stepped") return;
     const { host: id, input, before, output } = fact;
     const message = "message" in input ? input.message : undefined;
-    if (message && FROM_LEADER.has(message.type) && message.term === output.node.term)
+    if (message && FROM_LEADER.has(message.type) && message.term === output.node.term) {
       this.#contactAt.set(id, ms);
+    }
+
     if (before.role !== output.node.role) this.#testify({ id, raft: output.node }, ms);
   }
 

@@ -51,27 +51,36 @@ export class SimulatedExporter {
   messagesAt(moment: Moment): readonly Message[] {
     const { ms } = moment;
     this.#openedAt ??= ms;
-    for (const [id, raft] of moment.polled)
+
+    for (const [id, raft] of moment.polled) {
       if (this.#reaches(id, moment)) this.#heard.set(id, { raft, at: ms });
+    }
+
     const own = this.#cluster.hosts.get(this.#machine)!;
     if (!this.#heard.has(own)) return [];
+
     const calls = moment.calls.filter(({ reporter }) => this.#reaches(reporter, moment));
     const events = calls.map(({ event }) => event);
-    for (const { details, source } of events)
+    for (const { details, source } of events) {
       if (details?.endsWith("-reply")) this.#answeredAt.set(source, ms);
+    }
 
     const { voters, learners } = this.#newestLog(own, ms).membership;
     const members = [...voters, ...learners];
+
     const nodes = (members.length > 0 ? members : [own]).map((id) => {
       const node = this.#describe(id, own, moment);
       const state = `${id === own ? "current|" : ""}${node.state}${learners.includes(id) ? "|learner" : ""}`;
       return { ...node, state };
     });
+
     const isFirst = this.#shown === undefined;
     const messages = [...(isFirst ? [] : events), ...this.#changesTo(nodes, EPOCH + ms)];
     const repeated = nodes.find(({ uuid }) => uuid === nameOf(own)) ?? nodes[0]!;
-    if (messages.length === 0 && ms - this.#sentAt >= IDLE_MS)
+    if (messages.length === 0 && ms - this.#sentAt >= IDLE_MS) {
       messages.push({ type: "nodechange", action: "update", node: repeated, ts: EPOCH + ms });
+    }
+
     if (messages.length > 0) this.#sentAt = ms;
     return messages;
   }
@@ -80,27 +89,35 @@ export class SimulatedExporter {
     const before = this.#shown;
     const shown = new Map(nodes.map((node) => [node.uuid, gistOf(node)]));
     this.#shown = shown;
+
     if (before === undefined) {
       const others = [...this.#cluster.hosts.keys()].filter((each) => each !== this.#machine);
       const origin = { kind: "example/raft", exporters: others.map(exporterUrl) };
       return [{ type: "state", nodes, origin, ts }];
     }
+
     const changes: Message[] = [];
     for (const node of nodes) {
       const action = before.has(node.uuid) ? "update" : "add";
-      if (before.get(node.uuid) !== shown.get(node.uuid))
+      if (before.get(node.uuid) !== shown.get(node.uuid)) {
         changes.push({ type: "nodechange", action, node, ts });
+      }
     }
-    for (const uuid of before.keys())
-      if (!shown.has(uuid))
+
+    for (const uuid of before.keys()) {
+      if (!shown.has(uuid)) {
         changes.push({ type: "nodechange", action: "delete", node: { uuid }, ts });
+      }
+    }
+
     return changes;
   }
 
   #reaches(id: NodeId, { conditions: { members } }: Moment): boolean {
     const machine = this.#cluster.machineOf(id);
-    if (machine === undefined || hostOf(this.#cluster.world, id)?.status !== "running")
+    if (machine === undefined || hostOf(this.#cluster.world, id)?.status !== "running") {
       return false;
+    }
     if (machine === this.#machine) return true;
     const isCut = members.get(this.#machine)!.exportCuts.has(machine);
     return !isCut && members.get(machine)!.exportPort === "open";
@@ -134,13 +151,16 @@ export class SimulatedExporter {
         raft: { term, commitIndex, lastApplied, ...ends, snapshotIndex: log.snapshot.index },
       };
     }
+
     if (absence === "inactive") return { ...identity, state: absence };
     const { leader, term } = this.#heard.get(own)!.raft;
     const isNewest = [...this.#heard.values()].every(({ raft }) => raft.term <= term);
     const quietMs = moment.ms - (heard?.at ?? this.#openedAt ?? 0);
     const contactMs = this.#cluster.sinceContact(own);
-    if (leader === id && isNewest && contactMs < Math.min(SILENCE_MS, quietMs))
+    if (leader === id && isNewest && contactMs < Math.min(SILENCE_MS, quietMs)) {
       return { ...identity, state: "leader" };
+    }
+
     const hasAnswered = moment.ms - (this.#answeredAt.get(nameOf(id)) ?? -Infinity) < SILENCE_MS;
     return { ...identity, state: hasAnswered ? "running" : absence };
   }

@@ -43,14 +43,20 @@ export function runSimulated(schedule: Schedule, seed: number): Observations {
     leader = cluster.leader || leader;
     const conditions = director.conditionsAt(Math.max(0, ms - WARM_UP_MS), leader);
     cluster.step(ms, conditions);
+
     for (const { id, status, raft } of cluster.world.hosts) {
       const isDue = (ms + id * STEP_MS) % POLL_MS === 0;
-      if (status !== "running") polled.delete(id);
-      else if (isDue || !polled.has(id)) polled.set(id, raft);
+      if (status !== "running") {
+        polled.delete(id);
+      } else if (isDue || !polled.has(id)) {
+        polled.set(id, raft);
+      }
     }
+
     const moment = { ms, conditions, calls: calls.take(), polled };
     if (ms >= WARM_UP_MS && ms <= endMs) recorder.step(moment);
   }
+
   const events = [...director.events, { t: EPOCH + endMs, end: true }];
   return { lines: recorder.lines, schedule: events, testimony: cluster.testimony };
 }
@@ -69,6 +75,7 @@ class Recorder {
   constructor(cluster: SimulatedCluster) {
     this.#cluster = cluster;
     const clock = this.#clock;
+
     const merger = new Merger(exporterUrl(MEMBERS[0]), {
       now: () => instant(clock.now()),
       timer: (ms, fire) => clock.after(ms, fire),
@@ -77,6 +84,7 @@ class Recorder {
       onSwitch: ({ gapSince }) => this.#lose(gapSince),
       onLost: () => this.#lose(clock.now()),
     });
+
     merger.setExporters(MEMBERS.map(exporterUrl));
   }
 
@@ -97,16 +105,20 @@ class Recorder {
     const status = this.#cluster.hostOn(machine)?.status;
     const port = moment.conditions.members.get(machine)?.exportPort;
     if (moment.ms < link.dialAt) return;
+
     if ((status !== "running" && status !== "paused") || port === "closed") {
       link.exporter = undefined;
       link.dialAt = moment.ms + REDIAL_MS;
       return this.#deliver(link, () => events.onLost());
     }
+
     if (status === "paused" || port === "dropped") return;
     if (link.exporter === undefined) this.#deliver(link, () => events.onOpen());
     link.exporter ??= new SimulatedExporter(machine, this.#cluster);
-    for (const wire of link.exporter.messagesAt(moment).map((message) => encode(message)))
+
+    for (const wire of link.exporter.messagesAt(moment).map((message) => encode(message))) {
       this.#deliver(link, () => events.onFrame({ at: instant(this.#clock.now()), wire }));
+    }
   }
 
   #deliver(link: Link, arrive: () => void): void {

@@ -18,10 +18,12 @@ const LEAD_IN_S = 2;
 export async function smallestCut(run: Run, mistake: Mistake): Promise<readonly string[]> {
   const { seconds } = run;
   const shows = (first: number, last: number) => mistake.showsIn(cutOf(run, first, last));
+
   const last =
     mistake.second === undefined
       ? await leastThat(0, seconds.length - 1, (end) => shows(-1, end))
       : seconds.indexOf(mistake.second);
+
   // A recording without the fault is rightly called healthy, so it would show nothing.
   const began = seconds.slice(0, last).findLastIndex(({ why }) => why.length === 0);
   const shortest = mistake.kind === "calledHealthy" ? last - began + LEAD_IN_S : 1;
@@ -39,9 +41,13 @@ async function leastThat(
   let high = most;
   for (let step = 1; low < high; step *= 2) {
     const tried = Math.min(low + step - 1, (low + high) >> 1);
-    if (await passes(tried)) high = tried;
-    else low = tried + 1;
+    if (await passes(tried)) {
+      high = tried;
+    } else {
+      low = tried + 1;
+    }
   }
+
   return high;
 }
 
@@ -50,8 +56,10 @@ function cutOf({ lines, seconds }: Run, first: number, last: number): readonly s
   const end = seconds[last]?.lines;
   const before = seconds[first];
   if (before === undefined) return lines.slice(0, end);
+
   const header = JSON.stringify({ ...(JSON.parse(lines[0]!) as object), start: before.ts });
   const state = { type: "state", data: stateAfter(lines.slice(1, before.lines)), ts: before.ts };
+
   return [
     header,
     JSON.stringify([0, "f", JSON.stringify(state)]),
@@ -69,9 +77,13 @@ function stateAfter(lines: readonly string[]): RawMessage["data"] {
         nodes.clear();
         origin = data.origin;
         for (const node of data.nodes ?? []) nodes.set(node.uuid, node);
-      } else if (data.node && data.action === "delete") nodes.delete(data.node.uuid);
-      else if (data.node) nodes.set(data.node.uuid, data.node);
+      } else if (data.node && data.action === "delete") {
+        nodes.delete(data.node.uuid);
+      } else if (data.node) {
+        nodes.set(data.node.uuid, data.node);
+      }
     }
   }
+
   return { nodes: [...nodes.values()], origin };
 }

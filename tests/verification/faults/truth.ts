@@ -57,10 +57,12 @@ export function trueSeconds({ lines, schedule, testimony }: Observations): reado
       troubles.filter((each) => !(isDiskHung && each === WRITE_FAILS));
     troubledS = visible(why).length > 0 ? troubledS + 1 : 0;
     calmS = why.length === 0 && witnesses.isPromptAt(ts) ? calmS + 1 : 0;
+
     const changedAt = Math.max(
       schedule.findLast(({ t, fault, repair }) => t <= ts && (fault ?? repair))?.t ?? firstAt,
       witnesses.votersChangedAt(ts),
     );
+
     const successions = witnesses.successionsBetween(changedAt, ts);
     const settledAt = successions.length >= CHURN ? successions.at(-1)! : changedAt;
     const isQuiet = active.every(({ benign }) => benign) && ts - settledAt >= SOUND_AFTER_MS;
@@ -73,9 +75,14 @@ export function trueSeconds({ lines, schedule, testimony }: Observations): reado
       visible(witnesses.troublesAt(begunAt)).some((each) => why.includes(each));
 
     let kind: TrueSecond["kind"] = "unjudged";
-    if (troubledS > FAULTY_AFTER_S && isOld && lasts) kind = "faulty";
-    else if (why.length > 0 && troubledS === 0) kind = "unseen";
-    else if (isQuiet && calmS >= CALM_S) kind = "sound";
+    if (troubledS > FAULTY_AFTER_S && isOld && lasts) {
+      kind = "faulty";
+    } else if (why.length > 0 && troubledS === 0) {
+      kind = "unseen";
+    } else if (isQuiet && calmS >= CALM_S) {
+      kind = "sound";
+    }
+
     seconds.push({
       ...second,
       kind,
@@ -88,6 +95,7 @@ export function trueSeconds({ lines, schedule, testimony }: Observations): reado
       faults: active.map((fault) => `${fault.kind}:${fault.on}`),
     });
   }
+
   return seconds;
 }
 
@@ -118,11 +126,16 @@ function between<T extends { t: number }>(list: readonly T[], from: number, unti
     let high = list.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (list[middle]!.t < t) low = middle + 1;
-      else high = middle;
+      if (list[middle]!.t < t) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
     }
+
     return low;
   };
+
   return list.slice(firstFrom(from), firstFrom(until + 1));
 }
 
@@ -190,14 +203,20 @@ class Witnesses {
   troublesAt(at: number): readonly string[] {
     const leader = this.leaderAt(at);
     if (leader === undefined) return ["no leader"];
+
     const states = this.#statesAt(at);
     const troubles = this.#areWritesFailing(at) ? [WRITE_FAILS] : [];
     for (const name of leader.conf.split(",").filter((each) => each !== leader.member)) {
       const state = states.get(name);
-      if (state === undefined) troubles.push(`${name} out`);
-      else if (state.lc < 0 || state.lc > LATE_MS) troubles.push(`${name} no contact`);
-      else if (this.#isBehind(state, at)) troubles.push(`${name} behind`);
+      if (state === undefined) {
+        troubles.push(`${name} out`);
+      } else if (state.lc < 0 || state.lc > LATE_MS) {
+        troubles.push(`${name} no contact`);
+      } else if (this.#isBehind(state, at)) {
+        troubles.push(`${name} behind`);
+      }
     }
+
     return troubles;
   }
 

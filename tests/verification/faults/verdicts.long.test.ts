@@ -28,8 +28,10 @@ async function expectAims(runs: readonly Run[]): Promise<void> {
   const texts: string[] = [];
   for (const score of scores) texts.push(...(await describeMistakes(score, missed, CUTS)));
   expect(texts.join("\n\n")).toBe("");
-  for (const { kind, total } of rows)
+
+  for (const { kind, total } of rows) {
     if (kind === "calledHealthy" || kind === "falseAlarm") expect(total).toBeGreaterThan(50);
+  }
 }
 
 describe("the verdicts under random faults", () => {

@@ -60,6 +60,7 @@ function mapTs(stream: Stream, change: (ts: number, at: number) => number): Stre
 export const renamed: Change = (stream, random) => {
   const letter = (): string => String.fromCharCode(0x61 + random.below(26));
   const prefixOf = drawnOnce(() => `~${letter()}${letter()}${letter()}~`);
+
   const names = new Set(
     stream
       .flatMap(({ messages }) => messages)
@@ -69,9 +70,11 @@ export const renamed: Change = (stream, random) => {
           : reportsIn(message).flatMap(({ uuid, commonName = "" }) => [uuid, commonName]),
       ),
   );
+
   names.delete("");
   const rename = (_key: string, value: unknown): unknown =>
     typeof value === "string" && names.has(value) ? prefixOf(value) + value : value;
+
   return stream.map((line) => {
     if (line.gap !== undefined) return line;
     return { ...line, messages: messagesIn(JSON.stringify(JSON.parse(wireOf(line), rename))) };
@@ -116,13 +119,14 @@ export const batched: Change = (stream, random) => {
   let heldSince = -Infinity;
   for (const line of stream) {
     const last = lines.at(-1);
-    if (last && (last.gap ?? line.gap) === undefined && line.at - heldSince < waitMs)
+    if (last && (last.gap ?? line.gap) === undefined && line.at - heldSince < waitMs) {
       lines[lines.length - 1] = { at: line.at, messages: [...last.messages, ...line.messages] };
-    else {
+    } else {
       lines.push(line);
       heldSince = line.at;
     }
   }
+
   return lines;
 };
 
@@ -137,19 +141,25 @@ export const withRepeatedState: Change = (stream, random) => {
   let dueAt = everyMs;
   let caller: string | undefined;
   const lastStates = new Map<string, string>();
+
   return withoutSeq(stream).flatMap((line) => {
     greeter.add(line);
     const state = line.at >= dueAt ? greeter.stateAt(line.at) : undefined;
-    for (const message of line.messages)
+    for (const message of line.messages) {
       if (message.type === "event" && isLeaderKind(message.details)) caller = message.source;
-    for (const report of line.messages.flatMap(reportsIn))
+    }
+
+    for (const report of line.messages.flatMap(reportsIn)) {
       if (report.state !== undefined) lastStates.set(report.uuid, report.state);
+    }
+
     const isNews = state?.nodes.some(
       (node) =>
         (node.uuid === caller && roleOf(node) === "follower") ||
         (lastStates.get(node.uuid) === "unknown" && roleOf(node) === "leader"),
     );
     if (state === undefined || isNews) return line;
+
     dueAt = line.at + everyMs;
     return [line, { at: line.at, messages: [state] }];
   });
@@ -169,6 +179,7 @@ export const withLateReports: Change = (stream, random) => {
   const delayOf = drawnOnce(() => 1 + random.below(LATE_MS));
   const lines: Line[] = [];
   let late: Line[] = [];
+
   const release = (now: number, isBarrier: boolean): void => {
     const due = late.filter(({ at }) => isBarrier || at <= now).toSorted((a, b) => a.at - b.at);
     late = late.filter((line) => !due.includes(line));
@@ -177,6 +188,7 @@ export const withLateReports: Change = (stream, random) => {
   for (const { at, messages, gap } of withoutSeq(stream)) {
     release(at, gap !== undefined || messages.some(({ type }) => type === "state"));
     if (gap !== undefined) lines.push({ at, messages, gap });
+
     for (const message of messages) {
       if (message.type !== "nodechange") {
         release(at, message.type === "state");
@@ -188,6 +200,7 @@ export const withLateReports: Change = (stream, random) => {
       late.push({ at: at + delay, messages: [{ ...message, ...stamp }] });
     }
   }
+
   release(Infinity, true);
   return lines;
 };
@@ -232,8 +245,9 @@ export const specificationOnly: Change = (stream) =>
     mapReports(stream, ({ raft: _raft, ...report }) => report),
     (message) => {
       if (message.type === "state") return { type: "state", nodes: message.nodes };
-      if (message.type === "nodechange")
+      if (message.type === "nodechange") {
         return { type: "nodechange", action: message.action, node: message.node };
+      }
       const { source, target, details } = message;
       return { type: "event", source, target, details };
     },

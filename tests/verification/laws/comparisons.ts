@@ -31,6 +31,7 @@ function violationAt(at: number, what: string, original: Answers, changed: Answe
     seconds.findLast((each) => each.at <= at);
   const before = verdictIn(original);
   const after = verdictIn(changed);
+
   return {
     at,
     what,

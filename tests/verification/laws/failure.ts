@@ -28,6 +28,7 @@ export function failureLines({ law, run, seed, violations }: Failure): readonly 
     if (!told.has(said.join())) lines.push(...said.map((text) => `    ${text}`));
     told.add(said.join());
   }
+
   return lines;
 }
 
@@ -40,17 +41,23 @@ export function writeSmallest(failure: Failure, folder: string): readonly string
   const { at: end = Infinity, said = [] } = left.find((each) => each.what === what) ?? {};
   const files = new Map<string, Stream>([["original", original.stream]]);
   if (changed !== undefined) files.set("changed", changed.stream);
-  if (smallest.streams.length > 1)
-    for (const [index, stream] of smallest.streams.entries())
+
+  if (smallest.streams.length > 1) {
+    for (const [index, stream] of smallest.streams.entries()) {
       files.set(`exporter-${index + 1}`, stream);
+    }
+  }
+
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
+
   const paths = [...files].map(([name, stream]) => {
     const path = join(folder, `${name}.ndjson`);
     const lines = stream.filter(({ at }) => at <= end);
     writeFileSync(path, recordingText(lines, run.start));
     return path;
   });
+
   return [
     `  Shrunk from ${linesIn(run)} lines to ${linesIn(smallest)}: ${what}`,
     ...[...said, ...paths].map((text) => `    ${text}`),

@@ -21,10 +21,12 @@ it.each([
     LAWS.find(({ name }) => name === lawName),
     lawName,
   );
+
   const run = requireValue(
     RUNS.find(({ name }) => name === runName),
     runName,
   );
+
   // Names are relative to `tests`, and take part in what is drawn.
   const named = { ...run, name: `fixtures/exporter-runs/${runName}` };
   expect(tryLaw(law, named, 20_260_101).violations).toEqual([]);

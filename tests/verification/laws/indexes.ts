@@ -53,8 +53,9 @@ export class Indexes {
 
   #addReport({ uuid, state = "", raft = {} }: NodeReport, at: number): void {
     const { term, commitIndex, lastLogIndex = 0, lastLogTerm } = raft;
-    if (term !== undefined && parseNodeState(state).role === "leader")
+    if (term !== undefined && parseNodeState(state).role === "leader") {
       this.#leaderOfTerm.set(term, uuid);
+    }
     if (commitIndex === undefined) return;
     this.#addCommit(uuid, commitIndex, at);
     // A log that ends in a term has come from that term's leader.

@@ -92,6 +92,7 @@ it("shrinks a failure to a few lines, on which status shows it", async () => {
       return { original, changed, violations: compare.noNewAlarm(original, changed) };
     },
   };
+
   const run = runOf("one-write/host-3");
   const folder = await folderOf({});
   const { violations } = tryLaw(law, run, 1);

@@ -121,6 +121,7 @@ function tryAnotherKind(run: Run, random: SeededRandom): Trial {
     : messages.find((it) => it.type === "state")?.origin?.kind;
   const base = hasHabit ? { ...run, streams: named(own ?? "") } : run;
   const other = random.oneOf(kinds.filter((kind) => kind !== own));
+
   return changingExporters(() => named(other), sameAnswer)(base, random);
 }
 
@@ -143,12 +144,17 @@ function keepsRoleWhenDeposed(stream: Stream): boolean {
         if (leader && Number(it.payload?.["term"]) > leader.term) leader.deposedAt ??= at;
         continue;
       }
+
       for (const { uuid, state = "", raft } of it.type === "state" ? it.nodes : [it.node]) {
-        if (!state.includes("leader") || raft?.term === undefined) leaders.delete(uuid);
-        else if (leaders.get(uuid)?.term !== raft.term) leaders.set(uuid, { term: raft.term });
+        if (!state.includes("leader") || raft?.term === undefined) {
+          leaders.delete(uuid);
+        } else if (leaders.get(uuid)?.term !== raft.term) {
+          leaders.set(uuid, { term: raft.term });
+        }
       }
     }
   }
+
   return false;
 }
 
@@ -158,6 +164,7 @@ function showsHabit(messages: readonly Message[]): boolean {
     if (it.type === "event") return [];
     return it.type === "state" ? it.nodes : [it.node];
   });
+
   const terms = new Map<number, number>();
   for (const { raft = {} } of reports) {
     const { commitIndex = 0, lastApplied = 0, lastLogIndex, lastLogTerm } = raft;
@@ -166,6 +173,7 @@ function showsHabit(messages: readonly Message[]): boolean {
     if ((terms.get(commitIndex) ?? lastLogTerm) !== lastLogTerm) return true;
     terms.set(commitIndex, lastLogTerm);
   }
+
   return false;
 }
 
@@ -184,9 +192,11 @@ function withOneDelayed(streams: readonly Stream[], random: SeededRandom): reado
 function addingExporter({ streams, start }: Run, random: SeededRandom): Trial {
   const more = shuffled(streams, random).slice(0, 2 + random.below(streams.length - 1));
   const fewer = more.toSpliced(random.below(more.length), 1);
+
   // After its last message, a recording says nothing of what the cluster does.
   const span = { from: spanOf(streams).from, until: spanOf(fewer).until };
   const added = more.find((stream) => !fewer.includes(stream)) ?? [];
+
   return trialOf(
     new Answers(merged(fewer, span), start),
     merged(more, span),
@@ -205,10 +215,12 @@ function showsReturn(exporter: Stream, { at, state, problems, report }: Verdict)
         line.at <= at &&
         line.messages.some((it) => it.type === "event" && it.source === uuid),
     );
+
   const names = new Set(out.map(({ uuid }) => report.nameOf(uuid)));
   const isAllTold = problems.every(
     ({ kind, members }) => kind === "unreachable" && members.every((name) => names.has(name)),
   );
+
   return state === "degraded" && isAllTold && out.length > 0 && out.every(isBack);
 }
 

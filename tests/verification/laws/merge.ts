@@ -39,16 +39,19 @@ export function merged(
       new PlayedExporter(stream, clock, (at) => isFrozen(index, at)),
     ]),
   );
+
   const urls = [...exporters.keys()];
   const lines: Line[] = [];
   let isLost = false;
   const add = (line: Line): void => {
     lines.push({ ...line, at: Math.max(line.at, endOf(lines)) });
   };
+
   const lose = (at: number): void => {
     if (lines.length > 0 && !isLost) add({ at, messages: [], gap: "lost" });
     isLost = lines.length > 0;
   };
+
   const merger = new Merger(urls[0] ?? "", {
     now: () => instant(clock.now),
     timer: (milliseconds, fire) => clock.at(clock.now + milliseconds, fire),
@@ -60,14 +63,16 @@ export function merged(
     },
     joinPasts,
     onPast(past, now) {
-      for (const { at, wire } of showsPast && lines.length === 0 ? past.frames : [])
+      for (const { at, wire } of showsPast && lines.length === 0 ? past.frames : []) {
         add({ at: at + now - past.now, messages: messagesIn(wire) });
+      }
     },
     onSwitch({ gapSince }) {
       if (gapSince !== undefined) lose(gapSince);
     },
     onLost: () => lose(clock.now),
   });
+
   clock.at(from, () => merger.setExporters(urls, urls));
   clock.runUntil(until);
   return lines;
@@ -162,8 +167,10 @@ class PlayedExporter {
     const at = instant(this.#clock.now);
     const state = this.#greeter.stateAt(at);
     if (state === undefined) return this.#refuse(events);
+
     const isOurs = state.origin?.exporters !== undefined;
     const isOverdue = (isOurs || this.#keepsAlive) && at - this.#lastAt > FROZEN_MS;
+
     // A frozen process completes no handshake.
     if (isOverdue || this.#isFrozen(at)) return this.#dial(events, CONNECT_MS);
     this.#viewer = events;

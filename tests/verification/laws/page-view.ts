@@ -62,11 +62,13 @@ export function pageViewOf(state: AppState): PageView {
   const { election, missing = [], split } = claims;
   const sizes = split?.sides.map(({ voters }) => voters) ?? [];
   const apart = sizes.reduce((sum, size) => sum + size, 0) - Math.max(...sizes);
+
   const isStalled =
     kind === "writes-fail" ||
     outlook === "no-commits" ||
     (trouble === "problem" && causes.some(isStall)) ||
     split?.sides.every(({ standing }) => standing === "minority") === true;
+
   return {
     at,
     claims: line.isUnconfirmed ? undefined : [`state ${line.state}`, ...problems],

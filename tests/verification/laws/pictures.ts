@@ -32,14 +32,20 @@ export function lookAt<Seen>(
 ): readonly Seen[] {
   const page = fakePage(undefined, 65_536);
   let next = 0;
+
   return times.map((time) => {
     for (let line = stream[next]; line && line.at <= time; line = stream[next]) {
       const at = instant(line.at);
-      if (line.gap === undefined) page.inbox.onFrame({ at, wire: wireOf(line) });
-      else if (line.gap === "lost") page.advance(at, "lost");
-      else page.inbox.onStatus({ type: "open", at });
+      if (line.gap === undefined) {
+        page.inbox.onFrame({ at, wire: wireOf(line) });
+      } else if (line.gap === "lost") {
+        page.advance(at, "lost");
+      } else {
+        page.inbox.onStatus({ type: "open", at });
+      }
       next += 1;
     }
+
     page.advance(time);
     return look(page, time);
   });
@@ -81,6 +87,7 @@ export function deadStayDead(hosts: readonly Stream[]): Comparison {
       const downs = picturesOf(original.stream).filter(({ nodes }) =>
         nodes.some((node) => node.uuid === uuid && node.isInactive),
       );
+
       return picturesOf(changed.stream)
         .filter(isUp)
         .flatMap(({ at }): readonly Violation[] => {

@@ -74,10 +74,12 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
     console.error(USAGE);
     return 2;
   }
+
   const { laws, runs, seeds, shrink, isShare } = options;
   const tallies = new Map(laws.map((law) => [law, new Tally()]));
   const failures: Failure[] = [];
   const outcomes: Outcome[] = [];
+
   const tasks = runs.map((run, place) => {
     const trials = laws.flatMap((law, index) => {
       // Few runs have several exporters, so the laws about those get them all, unless slow.
@@ -90,8 +92,10 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
         seed,
       }));
     });
+
     return { run, trials };
   });
+
   await WORKERS.run(ownUrl, tasks, (results, { run }) => {
     for (const { lawName, seed, seconds, violations } of results) {
       const law = lawNamed(lawName);
@@ -100,6 +104,7 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
       if (violations.length > 0) failures.push({ law, run, seed, violations });
     }
   });
+
   printTable(tallies, runs);
   for (const [index, failure] of failures.entries()) {
     console.log(["", ...failureLines(failure)].join("\n"));
@@ -108,6 +113,7 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
     const name = `${failure.law.name}-${failure.run.name.replaceAll("/", "-")}`;
     console.log(writeSmallest(failure, join("dist", "laws", name)).join("\n"));
   }
+
   const figures = figuresOf(outcomes);
   printFigures(figures);
   return figures.some(breaksLimit) ? 1 : 0;
@@ -132,6 +138,7 @@ function readOptions(args: readonly string[]) {
     const shrink = Number(values.shrink);
     const isValid = laws.length >= names.length && shrink >= 0;
     if (!isValid || runs.length * seeds.length === 0) return undefined;
+
     return { laws, runs, seeds, shrink, isShare: values.share };
   } catch (error) {
     console.error(error instanceof Error ? error.message : error);
@@ -145,6 +152,7 @@ function printTable(tallies: ReadonlyMap<Law, Tally>, runs: readonly Run[]): voi
   const mergers = runs.filter(({ streams }) => streams.length > 1).length;
   console.log(`Recordings: ${runs.length - mergers}. Runs of several exporters: ${mergers}.\n`);
   row("law", "trials", "seconds", "newly healthy", "other failures");
-  for (const [{ name }, { trials, seconds, reassuring, different }] of tallies)
+  for (const [{ name }, { trials, seconds, reassuring, different }] of tallies) {
     row(name, trials, seconds, reassuring, different);
+  }
 }

@@ -29,12 +29,17 @@ export function runsIn(folder: string): readonly Run[] {
     .filter((file) => EXTENSION.test(file) && !OWN_VIEWS.test(file))
     .toSorted()
     .flatMap((file) => readExporter(folder, file) ?? []);
+
   const groups: Recording[][] = [];
   for (const recording of recordings) {
     const group = groups.find((others) => others.every((other) => arePeers(other, recording)));
-    if (group === undefined) groups.push([recording]);
-    else group.push(recording);
+    if (group === undefined) {
+      groups.push([recording]);
+    } else {
+      group.push(recording);
+    }
   }
+
   return [
     ...recordings.map(({ name, start, stream }) => ({ name, start, streams: [stream] })),
     ...groups.filter(({ length }) => length > 1).map(runOfGroup),
@@ -49,15 +54,19 @@ export function readExporter(folder: string, file: string): Recording | undefine
   let header: RecordingHeader = {};
   for (const entry of readRecording(text)) {
     if (entry.type === "header") header = entry.header;
-    if (entry.type === "gap")
+    if (entry.type === "gap") {
       stream.push({ at: entry.at, messages: [], gap: entry.text === "lost" ? "lost" : "open" });
+    }
     if (entry.type !== "frame") continue;
     const messages = messagesIn(entry.text);
     if (messages.length > 0) stream.push({ at: entry.at, messages });
   }
+
   const states = stream.flatMap(({ messages }) => messages.filter((each) => each.type === "state"));
-  if (states.length === 0 || states.some(({ origin }) => OWN_KINDS.test(origin?.kind ?? "")))
+  if (states.length === 0 || states.some(({ origin }) => OWN_KINDS.test(origin?.kind ?? ""))) {
     return undefined;
+  }
+
   const nodes = states[0]?.nodes ?? [];
   return {
     ...header,

@@ -17,6 +17,7 @@ export function shrunk(
 ): Run {
   let smallest = run;
   let linesLeft = LINES_LIMIT;
+
   const tryStreams = (streams: readonly Stream[]): boolean => {
     const smaller = { ...run, streams };
     const lines = linesIn(smaller);
@@ -27,6 +28,7 @@ export function shrunk(
     smallest = smaller;
     return true;
   };
+
   const tryEach = (change: (stream: Stream) => Stream): boolean =>
     tryStreams(smallest.streams.map(change));
 
@@ -39,8 +41,10 @@ export function shrunk(
     const from = begin() + step;
     tryEach((stream) => startingAt(stream, from));
   }
-  for (let index = run.streams.length - 1; index >= 0 && smallest.streams.length > 2; index -= 1)
+
+  for (let index = run.streams.length - 1; index >= 0 && smallest.streams.length > 2; index -= 1) {
     tryStreams(smallest.streams.toSpliced(index, 1));
+  }
 
   // Then ever shorter stretches of lines are left out. The first `state` stays.
   for (let size = Math.ceil(linesIn(smallest) / 2); size >= 1; size = Math.floor(size / 2)) {
@@ -53,5 +57,6 @@ export function shrunk(
       }
     }
   }
+
   return smallest;
 }

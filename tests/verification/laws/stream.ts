@@ -84,8 +84,9 @@ export function startingAt(stream: Stream, from: number): Stream {
   for (const [index, line] of stream.entries()) {
     greeter.add(line);
     const state = line.at >= from ? greeter.stateAt(line.at) : undefined;
-    if (state !== undefined)
+    if (state !== undefined) {
       return [{ at: line.at, messages: [state] }, ...stream.slice(index + 1)];
+    }
   }
   return [];
 }
@@ -107,8 +108,11 @@ export function* entriesOf(stream: Stream, start: number | undefined): Generator
   yield { type: "header", header: start === undefined ? {} : { start } };
   for (const line of stream) {
     const at = instant(line.at);
-    if (line.gap === undefined) yield { type: "frame", at, text: wireOf(line) };
-    else yield { type: "gap", at, text: line.gap };
+    if (line.gap === undefined) {
+      yield { type: "frame", at, text: wireOf(line) };
+    } else {
+      yield { type: "gap", at, text: line.gap };
+    }
   }
 }
 

@@ -16,16 +16,19 @@ export function marksOfTwin({ habits, voters, silent, silentFrom }: Twin): Marks
   const keepsContract = naming === "documented" && reports === "all";
   const isMajority = (members: readonly string[]): boolean => 2 * members.length > voters;
   const silentAt = (at: number): readonly string[] => (at >= silentFrom ? silent : []);
+
   // By then five replies have come, and three calls have been missed over 5 s since the last.
   const learntAt = 7 * periodMs;
   const dueAt = Math.max(learntAt, silentFrom + Math.max(5_000, 2 * periodMs) + 3 * periodMs);
   const isDue = (at: number): boolean => silent.length > 0 && at > dueAt;
   const isUnchecked = ({ report }: Verdict, part: "majority" | "replies"): boolean =>
     report.uncheckedParts?.includes(part) === true;
+
   const isWronglyChecked = (verdict: Verdict): boolean =>
     verdict.code === 0 &&
     isDue(verdict.at) &&
     !isUnchecked(verdict, isMajority(silent) ? "majority" : "replies");
+
   // The manual's exception: a silent follower goes on sending about one request for each call.
   const mimicsReplies =
     habits.isDeaf && habits.forwarders !== "none" && Math.abs(habits.requestEvery - 1) < 0.2;
@@ -54,8 +57,10 @@ export function marksOfTwin({ habits, voters, silent, silentFrom }: Twin): Marks
         isMajority(named)
           ? !verdict.sentence.includes(count)
           : verdict.sentence.includes("majority")
-      )
+      ) {
         return true;
+      }
+
       return keepsContract && named.some((name) => !silentAt(verdict.at).includes(name));
     },
     "wrongly called checked": (verdict) => !mimicsReplies && isWronglyChecked(verdict),

@@ -94,8 +94,11 @@ export class Mock {
     this.every(this.otherMs, (at) => {
       const one = hub();
       const other = this.random.oneOf(this.all.filter((each) => each !== one));
-      if (this.random.below(2) === 0) this.event(at, one, other, this.random.oneOf(names));
-      else this.event(at, other, one, this.random.oneOf(names));
+      if (this.random.below(2) === 0) {
+        this.event(at, one, other, this.random.oneOf(names));
+      } else {
+        this.event(at, other, one, this.random.oneOf(names));
+      }
     });
   }
 
@@ -103,11 +106,13 @@ export class Mock {
     const nodes = this.all.map((member) => this.#reportOf(member, member ? "follower" : "leader"));
     const frames = this.#frames.toSorted(([a], [b]) => a - b);
     frames.unshift([0, { type: "state", data: { nodes } }]);
+
     const lines = frames.map(([at, frame], index) => [
       at - (frames[index - 1]?.[0] ?? 0),
       "f",
       JSON.stringify(frame),
     ]);
+
     const header = { format: "raftglass-recording", version: 1, start: 1_790_000_000_000 };
     return [header, ...lines].map((line) => `${JSON.stringify(line)}\n`).join("");
   }

@@ -40,9 +40,11 @@ export function main(args: readonly string[]): number {
     console.log(USAGE);
     return values.help ? 0 : 2;
   }
+
   const seeds = Array.from({ length: runs }, (_, index) => first + index);
   const half = seeds.slice(0, Math.ceil(runs / 2));
   const { out } = values;
+
   const passes = [
     score("sound mocks", seeds, (seed) => scripted(seed, SOUND, OF_SOUND), out),
     score("faulty mocks", half, (seed) => scripted(seed, FAULTY, OF_FAULTY), out),
@@ -50,6 +52,7 @@ export function main(args: readonly string[]): number {
       score(`twins where ${fault}`, half, (seed) => twinned(twinOf(seed, fault)), out),
     ),
   ];
+
   return passes.every(Boolean) ? 0 : 1;
 }
 
@@ -84,18 +87,25 @@ function score(
     const outcome = outcomeOf(title, seed, found?.mark);
     if (outcome === "failed" || outcome === "mended") passes = false;
     if (outcome === "known") console.log("A known failure:");
-    if (outcome === "mended")
+
+    if (outcome === "mended") {
       console.log(`Seed ${seed} of the ${title} no longer fails. Take it out of KNOWN_FAILURES.`);
-    for (const mark of Object.keys(marks))
+    }
+
+    for (const mark of Object.keys(marks)) {
       counts.set(mark, (counts.get(mark) ?? 0) + Number(mark === found?.mark));
+    }
+
     // Many twins report too few replies to show their fault, so those are only counted.
     if (found === undefined || found.mark === "left unchecked") continue;
     const { at, sentence } = found.verdict;
     console.log(`${found.mark}: seed ${seed}, ${description}, at ${at / 1_000} s: ${sentence}`);
     if (folder === undefined) continue;
+
     mkdirSync(folder, { recursive: true });
     writeFileSync(join(folder, `${title.replaceAll(" ", "-")}-${seed}.ndjson`), recording);
   }
+
   const cells = [...counts].map(([mark, count]) => `${count} ${mark}`);
   console.log(`${seeds.length} ${title}, from seed ${seeds[0]}: ${cells.join(", ")}`);
   return passes;

@@ -78,11 +78,13 @@ export const SOUND: Scripts = {
     m.beats(answers, TURN_MS - 200);
     m.update(TURN_MS + 100, 0, "follower", 2);
     m.update(TURN_MS + 100, 1, "candidate", 2);
+
     for (const voter of m.all.filter((member) => member !== 1)) {
       m.event(TURN_MS + 110, 1, voter, "request-vote");
       m.update(TURN_MS + 120, voter, "follower", 2);
       m.event(TURN_MS + 130, voter, 1, "vote");
     }
+
     m.update(TURN_MS + 200, 1, "leader", 2);
     m.leader = 1;
     m.beats(answers, END_MS, TURN_MS + 200);
@@ -121,8 +123,9 @@ export const FAULTY: Scripts = {
   },
   "calls are refused": (m) =>
     m.every(m.beatMs, (at) => {
-      for (const to of m.followers)
+      for (const to of m.followers) {
         m.event(at, 0, to, "ping", oneStops(to, at) ? undefined : "refused");
+      }
     }),
   "a deaf one asks for votes"(m) {
     const name = m.random.oneOf(["pre-vote", "MsgPreVote"]);

@@ -50,6 +50,7 @@ type Habits = ReturnType<typeof habitsOf>;
 function habitsOf(seed: number) {
   const random = seededRandom(hashOf(`twin ${seed}`));
   const naming = random.oneOf(["documented", "own"] as const);
+
   return {
     naming,
     names: random.oneOf<readonly [string, string, string, string]>(NAMES[naming]),
@@ -82,12 +83,14 @@ export function twinOf(seed: number, fault: Fault): Twin {
   const turn = Math.max(36 * periodMs, 6_000) + 0.9 * periodMs;
   const end = turn + Math.max(18 * periodMs, 10_000);
   const some = followers.slice(0, 1 + random.below(followers.length - 1));
+
   const silent = {
     "all reply": [],
     "some stop": some,
     "all stop": followers,
     "some never reply": some,
   }[fault];
+
   const silentFrom = fault === "some never reply" ? 0 : turn;
   const isSilent = (member: number, at: number): boolean =>
     member <= silent.length && at >= silentFrom;
@@ -96,25 +99,32 @@ export function twinOf(seed: number, fault: Fault): Twin {
     for (const member of followers) {
       const delayMs = 1 + habits.delay * periodMs * (1 - habits.jitter * fraction());
       mock.event(Math.round(at), 0, member, call);
-      if (fraction() < share && !isSilent(member, at))
+      if (fraction() < share && !isSilent(member, at)) {
         mock.event(Math.round(at + delayMs), member, 0, reply);
+      }
     }
   };
+
   const [ofHeartbeats, ofWrites] = REPORTED[reports];
   mock.every(periodMs, (at) => callAll(at, names[0], names[1], ofHeartbeats), end);
   const clientsEnd = leaving === "all" ? turn : end;
-  if (habits.hasWrites || reports === "writes")
-    for (let at = 1.3 * periodMs; at < clientsEnd; at += periodMs * (0.5 + 3 * fraction()))
+  if (habits.hasWrites || reports === "writes") {
+    for (let at = 1.3 * periodMs; at < clientsEnd; at += periodMs * (0.5 + 3 * fraction())) {
       callAll(at, names[2], names[3], ofWrites);
+    }
+  }
 
   const pause = (): number =>
     habits.requestEvery * periodMs * (habits.areRequestsRegular ? 1 : -Math.log(1 - fraction()));
   for (const member of { none: [], one: [1], all: followers }[habits.forwarders]) {
     const until = leaving === "one" && member === 1 ? turn : clientsEnd;
-    for (let at = 1 + fraction() * pause(); at < until; at += pause())
-      if (habits.isDeaf || !isSilent(member, at))
+    for (let at = 1 + fraction() * pause(); at < until; at += pause()) {
+      if (habits.isDeaf || !isSilent(member, at)) {
         mock.event(Math.round(at), member, 0, habits.request);
+      }
+    }
   }
+
   return {
     recording: mock.recording,
     habits,

@@ -82,6 +82,7 @@ describe("an exporter that announces only the winner", () => {
     script(mock);
     return verdictAt(withoutTerms(mock));
   }
+
   const lead = (mock: Mock, leader: number, answers: (member: number) => boolean): void => {
     mock.leader = leader;
     mock.beats(answers, END_MS, TURN_MS + 200);
@@ -144,6 +145,7 @@ describe("an unreported leader whose heartbeats have a word that is not understo
       mock.every(mock.beatMs, beat, END_MS, TURN_MS);
       return verdictAt(withoutTerms(mock))?.state;
     });
+
     expect(states).toEqual(["unknown", "no-leader"]);
   });
 });
@@ -162,6 +164,7 @@ describe("an unreported leader whose heartbeats get no replies", () => {
     mock.update(TURN_MS, 0, "inactive");
     const send = (at: number): void => mock.event(at, 1, to, later.replace("N", `${at}`), outcome);
     mock.every(mock.beatMs, send, END_MS, TURN_MS);
+
     return verdictAt(withoutTerms(mock))?.state;
   }
 
@@ -191,10 +194,12 @@ it("counts the peers without a state that answer the leader of a large cluster",
     addr: `${uuid}:7000`,
     ...(uuid === "n0" && { state: "current|leader" }),
   }));
+
   const replies = peers.map((source) => ({
     type: "event",
     data: { source, target: "n0", details: "heartbeat-reply" },
   }));
+
   const lines = [{ type: "state", data: { nodes } }, ...replies].map((message, at) =>
     JSON.stringify([at, message]),
   );

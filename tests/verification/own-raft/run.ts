@@ -48,21 +48,28 @@ export async function main(words: readonly string[]): Promise<number> {
       const found =
         first === undefined ? "nothing" : `${(first.atMs / 1e3).toFixed(1)} s  ${kinds.join(", ")}`;
       process.stdout.write(`${name.padEnd(42)} ${found}\n`);
+
       if (name.startsWith("bug-")) {
         counts.bugs += 1;
         if (first !== undefined) counts.found += 1;
       } else if (name.startsWith("sound-")) {
         counts.variants += 1;
-        if (findings.some(({ level }) => level === "wrong" || !mayBeInDoubt(name)))
+        if (findings.some(({ level }) => level === "wrong" || !mayBeInDoubt(name))) {
           counts.reported += 1;
-      } else if (kinds.includes(LAB_BUGS[name] ?? "")) counts.labBugs += 1;
+        }
+      } else if (kinds.includes(LAB_BUGS[name] ?? "")) {
+        counts.labBugs += 1;
+      }
     }
+
     const { bugs, found, labBugs, variants, reported } = counts;
     const allLabBugs = Object.keys(LAB_BUGS).length;
+
     process.stdout.write(
       `${found} of ${bugs} bugs found, ${labBugs} of ${allLabBugs} in a lab's tests by their ` +
         `rule, ${reported} of ${variants} sound runs reported.\n`,
     );
+
     return reported > 0 || found < (WANTED / 25) * bugs || labBugs < allLabBugs ? 1 : 0;
   } finally {
     rmSync(folder, { recursive: true });
@@ -85,11 +92,13 @@ async function rulesBrokenIn(file: string): Promise<readonly BrokenRule[]> {
     data: () => {},
     stop: new AbortController().signal,
   };
+
   await check([file], { for: 0, json: true }, io);
   const { findings, notUnderstood } = JSON.parse(json) as {
     readonly findings: readonly BrokenRule[];
     readonly notUnderstood: readonly string[];
   };
   if (notUnderstood.length > 0) throw new Error(`${file}: ${notUnderstood.join()} not understood`);
+
   return findings.filter(({ level, section }) => level === "wrong" || section !== undefined);
 }

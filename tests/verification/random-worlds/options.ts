@@ -42,6 +42,7 @@ export function readOptions(args: readonly string[]): Result<CheckOptions, strin
         states: { type: "boolean" },
       },
     });
+
     return checked({
       seeds: Number(values.seeds ?? 100),
       from: Number(values.from ?? 1),
@@ -63,8 +64,10 @@ function checked(options: CheckOptions): Result<CheckOptions, string> {
       return fail(`--${name} must be a positive integer.\n${USAGE}`);
     }
   }
+
   const unknown = names.find((name) => !NAMES.includes(name));
   if (unknown !== undefined) return fail(`There is no small world named ${unknown}.\n${USAGE}`);
   if (names.length > 0 && !states) return fail(`A name goes with --states.\n${USAGE}`);
+
   return workers > 64 ? fail(`--workers must be at most 64.\n${USAGE}`) : ok(options);
 }

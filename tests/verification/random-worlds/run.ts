@@ -17,9 +17,11 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
     console.error(options.error);
     return WRONG_USE;
   }
+
   const { seed, states, names } = options.value;
   if (states) return searchSmall(names) ? 0 : FALLEN;
   if (seed === undefined) return (await checkSeeds(options.value, ownUrl)) ? 0 : FALLEN;
+
   const { report, steps } = checkSeed(seed, options.value.steps, true);
   console.log(report ?? `Seed ${seed}: nothing fell in ${steps} steps.`);
   return report === undefined ? 0 : FALLEN;

@@ -21,6 +21,7 @@ export async function checkSeeds(
   let total = 0;
   let violations = 0;
   let reportedAt = started;
+
   const take = (checked: SeedResult): void => {
     done++;
     total += checked.steps;
@@ -32,12 +33,15 @@ export async function checkSeeds(
     reportedAt = performance.now();
     console.error(`${done} of ${seeds} seeds, ${total} steps, ${seconds().toFixed(0)} s`);
   };
+
   const tasks = Array.from({ length: seeds }, (_, index) => ({ seed: from + index, steps }));
   await WORKERS.run(bundle, tasks, take, workers);
   const each = (seconds() * 1e6) / Math.max(1, total);
+
   console.log(
     `${done} seeds, ${total} steps in ${seconds().toFixed(0)} s (${each.toFixed(1)} µs each): ` +
       `${violations === 0 ? "nothing fell" : `something fell with ${violations} seeds`}.`,
   );
+
   return violations === 0;
 }

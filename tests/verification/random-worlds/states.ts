@@ -41,10 +41,12 @@ function isAsExpected(search: SmallSearch, rules: RaftVariant): boolean {
     console.log(JSON.stringify(path));
     return false;
   }
+
   if (!complete) {
     console.log(`${name}: not all of it was seen.`);
     return false;
   }
+
   const missing = ALL_MILESTONES.filter((milestone) => {
     return !milestones.includes(milestone) && !never.includes(milestone);
   });
@@ -52,6 +54,7 @@ function isAsExpected(search: SmallSearch, rules: RaftVariant): boolean {
   const expected = size === undefined ? sizeText(found) : sizeText(size);
   const isSame = sizeText(found) === expected;
   if (!isSame) console.log(`${name}: there should be ${expected}.`);
+
   return isSame && missing.length === 0;
 }
 

@@ -38,6 +38,7 @@ export function judge(
     const state = viewed.page.store.getState();
     const connection = connectionOf(state, now);
     const line = lineWithCause(state, now, connection);
+
     // The demo calls its members node-1 and so on.
     const sentence = wordsOf(teller.tell(state, now, line, connection)).replaceAll("node-", "n");
     const first = moments.findLastIndex(({ at }) => at <= ms - delayMs);
@@ -50,5 +51,6 @@ export function judge(
       }
     }
   }
+
   return { read, mistakes };
 }

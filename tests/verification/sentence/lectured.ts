@@ -20,12 +20,14 @@ export function lectureTrial(seed: number, isSound: boolean): Trial {
     : {};
   const { truth, delayMs, viewers } = play(drawLecture(seed, plan));
   const everAway = new Set<string>();
+
   const moments = truth.moments.map((moment): Moment => {
     const { at, voters, running, claimants, lingering = [] } = moment;
     const away = [...moment.terms.keys()].filter(
       (name) => !running.includes(name) || voters.some((other) => !isLinked(moment, name, other)),
     );
     for (const name of away) everAway.add(name);
+
     return {
       at,
       members: membersAt(at, truth),
@@ -38,6 +40,7 @@ export function lectureTrial(seed: number, isSound: boolean): Trial {
       candidates: running.filter((name) => mayBeAsking(name, moment, truth.events)),
     };
   });
+
   return { stream: viewers[0]!.stream, moments, delayMs };
 }
 

@@ -34,10 +34,12 @@ export function main(args: readonly string[]): number {
     console.log(USAGE);
     return values.help ? 0 : 2;
   }
+
   const groups = [
     ["written streams", runs, writtenTrial],
     ["lectures", lectures, lectureTrial],
   ] as const;
+
   const unread = new Set(runs >= ENOUGH_RUNS ? Object.keys(CLAIMS) : []);
   let failed = 0;
   for (const [title, count, trialOf] of groups) {
@@ -51,15 +53,18 @@ export function main(args: readonly string[]): number {
           unread.delete(kind);
           claims += times;
         }
-        for (const [kind, where] of mistakes)
+        for (const [kind, where] of mistakes) {
           console.log(`false "${kind}": seed ${seed}, ${where}`);
+        }
         flawed += Number(mistakes.size > 0);
       }
+
       const what = `${length} ${isSound ? "sound" : "faulty"} ${title}, from seed ${first}`;
       console.log(`${what}: ${claims} claims read; ${flawed} with a false one`);
       failed += flawed;
     }
   }
+
   for (const kind of unread) console.log(`No sentence had the words of "${kind}".`);
   return failed + unread.size === 0 ? 0 : 1;
 }

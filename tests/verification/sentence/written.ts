@@ -26,6 +26,7 @@ export function writtenTrial(seed: number, isSound: boolean): Trial {
     stream.push({ at, messages: cluster.takeMessages() });
     moments.push(cluster.momentAt(at));
   }
+
   return { stream: stream.filter(({ messages }) => messages.length > 0), moments, delayMs: 0 };
 }
 
@@ -61,6 +62,7 @@ class WrittenCluster {
     const away = this.#with("inactive");
     const members = [...this.#roles.keys()];
     const claimants = this.#with("leader");
+
     return {
       at,
       members,
@@ -81,29 +83,44 @@ class WrittenCluster {
   act(isSound: boolean): void {
     const dice = this.#random.below(20);
     if (isSound || this.#with("leader").length > 0) {
-      if (dice < 10) this.#changeMembers();
-      else if (isSound) return;
-      else if (dice < 14) this.#any(this.#with("leader"), (name) => this.#crash(name));
-      else this.#crashOrRestart();
-    } else if (dice < 9 && this.#open.length > 0) this.#answer();
-    else if (dice < 15) this.#stand();
-    else if (dice < 17) this.#any(this.#with("candidate"), (name) => this.#set(name, "follower"));
-    else if (dice < 18) this.#any(this.#with("learner"), (name) => this.#set(name, "follower"));
-    else this.#crashOrRestart();
+      if (dice < 10) {
+        this.#changeMembers();
+      } else if (isSound) {
+        return;
+      } else if (dice < 14) {
+        this.#any(this.#with("leader"), (name) => this.#crash(name));
+      } else {
+        this.#crashOrRestart();
+      }
+    } else if (dice < 9 && this.#open.length > 0) {
+      this.#answer();
+    } else if (dice < 15) {
+      this.#stand();
+    } else if (dice < 17) {
+      this.#any(this.#with("candidate"), (name) => this.#set(name, "follower"));
+    } else if (dice < 18) {
+      this.#any(this.#with("learner"), (name) => this.#set(name, "follower"));
+    } else {
+      this.#crashOrRestart();
+    }
   }
 
   #changeMembers(): void {
     const name = this.#random.oneOf(NAMES.slice(3));
-    if (!this.#roles.has(name)) this.#set(name, this.#random.oneOf(["follower", "learner"]));
-    else if (this.#roles.get(name) === "follower") {
+    if (!this.#roles.has(name)) {
+      this.#set(name, this.#random.oneOf(["follower", "learner"]));
+    } else if (this.#roles.get(name) === "follower") {
       this.#roles.delete(name);
       this.#messages.push({ type: "nodechange", action: "delete", node: { uuid: name } });
     }
   }
 
   #crashOrRestart(): void {
-    if (this.#random.below(3) === 0) this.#any(this.#with("follower"), (name) => this.#crash(name));
-    else this.#any(this.#with("inactive"), (name) => this.#set(name, "follower"));
+    if (this.#random.below(3) === 0) {
+      this.#any(this.#with("follower"), (name) => this.#crash(name));
+    } else {
+      this.#any(this.#with("inactive"), (name) => this.#set(name, "follower"));
+    }
   }
 
   #crash(name: string): void {
@@ -121,8 +138,10 @@ class WrittenCluster {
         this.#votes.clear();
         this.#open = [];
       }
+
       this.#votes.set(candidate, candidate);
       this.#set(candidate, "candidate");
+
       for (const voter of this.#voters.filter((name) => name !== candidate)) {
         this.#send(candidate, voter, "request-vote");
         this.#open.push({ voter, candidate });
@@ -136,17 +155,21 @@ class WrittenCluster {
     const { voter, candidate } = request;
     this.#open = this.#open.filter((each) => each !== request);
     if (this.#roles.get(voter) === "inactive") return;
+
     const isGranted = !this.#votes.has(voter) && this.#random.below(3) > 0;
     this.#send(voter, candidate, isGranted ? "vote-granted" : "vote-refused");
     this.#unanswered.delete(`${voter} ${candidate}`);
+
     if (!isGranted) {
       this.#refusals.add(`${voter} ${candidate}`);
       return;
     }
+
     this.#refusals.delete(`${voter} ${candidate}`);
     this.#votes.set(voter, candidate);
     const votes = [...this.#votes.values()].filter((each) => each === candidate).length;
     if (this.#roles.get(candidate) !== "candidate" || !this.#isMajority(votes)) return;
+
     this.#set(candidate, "leader");
     for (const loser of this.#with("candidate")) this.#set(loser, "follower");
     this.#open = [];

@@ -22,10 +22,12 @@ it.each(SETUPS)("ends with the same cards after stalls: %s", (setup) => {
   const differing = reportsOf(({ verdict }) => verdict !== "same");
   const inventing = reportsOf(({ inventsWin }) => inventsWin);
   const losing = reportsOf(({ losesWin }) => losesWin);
+
   console.log(
     `${setup}: ${differing.length} of ${TRIALS} trials differ, ` +
       `${inventing.length} invent a win, and ${losing.length} lose one.`,
   );
+
   expect(reportsOf(({ hidesReign }) => hidesReign)).toEqual([]);
   expect(setup === "several hosts" ? inventing : []).toEqual([]);
   expect(differing.length > ALLOWED[setup] * TRIALS ? differing : []).toEqual([]);

@@ -55,6 +55,7 @@ export class StallingBrowser extends FakeEnvironment {
     const { exporter, diesAt = Infinity } = this.#hosts.find((host) => host.url === url)!;
     const socket: Socket = { waiting: [] };
     const acceptAt = this.time + CONNECT_MS;
+
     const viewer = {
       asksPast: true,
       onOpen: () => void socket.waiting.push(() => handlers.onOpen()),
@@ -64,16 +65,21 @@ export class StallingBrowser extends FakeEnvironment {
       },
       onLost: () => void socket.waiting.push(() => handlers.onClose(BROKEN)),
     };
+
     socket.step = () => {
       const now = this.#playedUntil;
       const isFrozen = now - (exporter.stream.lastAt ?? -Infinity) > FROZEN_MS;
       if (now < acceptAt) return;
+
       if (now >= diesAt) {
         socket.step = undefined;
         exporter.viewer = undefined;
         viewer.onLost();
-      } else if (exporter.viewer !== viewer && !isFrozen) exporter.greet(viewer, now, this.#hasTs);
+      } else if (exporter.viewer !== viewer && !isFrozen) {
+        exporter.greet(viewer, now, this.#hasTs);
+      }
     };
+
     this.#sockets.add(socket);
     return () => {
       this.#sockets.delete(socket);
@@ -86,8 +92,9 @@ export class StallingBrowser extends FakeEnvironment {
     while (this.time < until) {
       this.pass(STEP_MS);
       this.#playExporters();
-      for (const { waiting } of this.#sockets)
+      for (const { waiting } of this.#sockets) {
         for (; waiting.length > 0; this.time += FRAME_MS) waiting.shift()!();
+      }
     }
   }
 
@@ -96,12 +103,14 @@ export class StallingBrowser extends FakeEnvironment {
     this.time += ms;
     const frameMs = random() * BURST_MS.frame;
     const unread = [...this.#sockets];
+
     // Chromium begins with one frame of each socket, and the timers.
     if (random() < 0.5) {
       this.#playExporters();
       for (const { waiting } of unread) waiting.shift()?.();
       this.pass(0);
     }
+
     while (unread.length > 0) {
       const { waiting } = unread.splice(Math.floor(random() * unread.length), 1)[0]!;
       if (random() < 0.5) this.pass(0);
@@ -115,9 +124,11 @@ export class StallingBrowser extends FakeEnvironment {
     while (this.#playedUntil + STEP_MS <= this.time) {
       this.#playedUntil += STEP_MS;
       const now = this.#playedUntil;
-      for (const host of this.#hosts)
-        for (; (host.lines[host.next]?.time ?? Infinity) <= this.#start + now; host.next += 1)
+      for (const host of this.#hosts) {
+        for (; (host.lines[host.next]?.time ?? Infinity) <= this.#start + now; host.next += 1) {
           host.exporter.play(host.lines[host.next]!.message, now);
+        }
+      }
       for (const socket of this.#sockets) socket.step?.();
     }
   }

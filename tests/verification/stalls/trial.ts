@@ -65,14 +65,17 @@ function watch(hosts: readonly Host[], setup: Setup, stalls: readonly Stall[], r
   const options = { urls: hosts.map(({ url }) => url), served: [], onWatch() {}, onNamed() {} };
   const openedAt = browser.time;
   const connection = new ClusterConnection(options, browser, inbox);
+
   const read = () => {
     advance(connection.now());
     return sessionHistory(live);
   };
+
   const paint = (): void => {
     read();
     browser.timer(PAINT_MS, paint);
   };
+
   paint();
   for (const { from, ms } of stalls) {
     browser.runUntil(from);
@@ -80,15 +83,19 @@ function watch(hosts: readonly Host[], setup: Setup, stalls: readonly Stall[], r
     // A real page paints at once, too.
     read();
   }
+
   browser.runUntil(browser.end);
   const { nodes } = inbox.knownCluster();
+
   const describe = (incident: Incident): string =>
     wordsOf(incident)
       .flatMap((word) => nodes.get(word ?? "")?.commonName ?? word ?? [])
       .join(" ");
+
   const timeOf = (at: number): number =>
     Math.round(Math.min(browser.end, at - connection.pastMs() + openedAt));
   const { episodes, leaderships, elections } = read();
+
   const facts = episodes.flatMap(({ incidents, cause }) =>
     incidents.map((incident): Fact => ({
       what: describe(incident),
@@ -97,8 +104,10 @@ function watch(hosts: readonly Host[], setup: Setup, stalls: readonly Stall[], r
       end: timeOf(incident.end ?? Infinity),
     })),
   );
+
   const reignOf = ({ uuid, term }: Leadership): string =>
     `${nodes.get(uuid)?.commonName} in term ${term}`;
+
   return {
     // `fakePage` begins as open, so the first connection makes a gap.
     facts: facts.filter(({ end }) => end > MARGIN_MS),
@@ -136,6 +145,7 @@ function drawStalls(
     from += ms + 4_000 * random();
     ms = draw();
   }
+
   return stalls;
 }
 
@@ -152,10 +162,16 @@ function differences(expected: readonly Fact[], shown: readonly Fact[], hasTs: b
       .toSorted((a, b) => distance(a) - distance(b));
     if (twin !== undefined) left.delete(twin);
     if (!hasTs) continue;
-    if (twin === undefined) add("lost", fact);
-    else if (twin.cause !== fact.cause) add("regrouped", fact, `under ${twin.cause}`);
-    else if (distance(twin) > TOLERANCE_MS) add("mistimed", fact, `as ${twin.begin}–${twin.end}`);
+
+    if (twin === undefined) {
+      add("lost", fact);
+    } else if (twin.cause !== fact.cause) {
+      add("regrouped", fact, `under ${twin.cause}`);
+    } else if (distance(twin) > TOLERANCE_MS) {
+      add("mistimed", fact, `as ${twin.begin}–${twin.end}`);
+    }
   }
+
   // Without `ts`, a page may rightly say that it saw nothing for a while.
   for (const fact of left) if (hasTs || fact.what !== "gap") add("invented", fact);
   return found;
@@ -191,18 +207,21 @@ export function trial(setup: Setup, seed: number): Trial {
   const hasWin = (kind: Verdict): boolean =>
     found.some(({ verdict, text }) => verdict === kind && text.includes("won by"));
   const hasGap = stalled.facts.some(({ what }) => what === "gap");
+
   const hidden = [
     ...punctual.reigns.filter((reign) => !stalled.reigns.includes(reign)),
     ...punctual.wins.filter(
       (win) => !hasGap && ![...stalled.wins, ...stalled.rivals].includes(win),
     ),
   ];
+
   const when = stalls.map(({ from, ms }) => `${from}–${from + ms}`).join(", ");
   const lines = [
     `seed ${seed}, ${name}, stalled ${when}`,
     ...found.map(({ text }) => text),
     ...hidden.map((reign) => `hidden: ${reign}`),
   ];
+
   return {
     verdict: VERDICTS.find((kind) => found.some((each) => each.verdict === kind)) ?? "same",
     inventsWin: hasWin("invented"),

@@ -29,6 +29,7 @@ test.each(RULES)(
       expect(unreached.toSorted(), name).toEqual(impossibleIn(search, rules).toSorted());
       for (const milestone of milestones) missing.delete(milestone);
     }
+
     expect([...missing]).toEqual([]);
   },
   PATIENCE_MS,

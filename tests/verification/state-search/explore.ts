@@ -39,11 +39,13 @@ export function explore(
   const messages = new BitSet();
   let visited = 0;
   let moves = 0;
+
   const result = (complete: boolean, violating: PlayedPath = NOTHING_FELL): Exploration => {
     const milestones = ALL_MILESTONES.filter((milestone) => !graph.missing.has(milestone));
     const worlds = graph.vertices.length;
     return { ...violating, worlds, states: visited, moves, milestones, complete };
   };
+
   states.add(graph.first, messages);
   for (let at = states.next(); at !== undefined; at = states.next()) {
     if (visited >= maxStates) return result(false);
@@ -51,10 +53,12 @@ export function explore(
     if (visited % PROGRESS_INTERVAL === 0) onProgress?.(visited);
     const vertex = requireValue(graph.vertices[states.vertexOf(at)], "the world of a state");
     states.readMessages(at, messages);
+
     for (const edge of edgesFrom(graph, vertex, messages)) {
       if (edge.violation !== undefined) {
         return result(false, graph.playPath([...states.edgesTo(at), edge]));
       }
+
       if (edge.to === vertex) continue;
       moves++;
       states.readMessages(at, messages);
@@ -64,6 +68,7 @@ export function explore(
       states.add(edge.to, messages, at, edge);
     }
   }
+
   return result(true);
 }
 

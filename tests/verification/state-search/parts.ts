@@ -95,6 +95,7 @@ function textOf({ id, node, disk }: CheckedNode): string {
   const isSame =
     node?.term === term && node.vote === vote && log.entries.length === disk.entries.length;
   const more = isSame ? 0 : [node?.term, node?.vote, log.entries];
+
   return JSON.stringify([memory, more, term, vote, disk.commitIndex, disk.entries]);
 }
 

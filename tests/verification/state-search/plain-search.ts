@@ -23,12 +23,14 @@ export function countWorlds(bounds: Bounds): number {
   const worlds = new Set<string>();
   const states = new Set<string>();
   const unvisited: State[] = [];
+
   const visit = (state: State): void => {
     const { nodes, history, campaigns, writes, crashes, heartbeats } = state.world;
     const counts = [campaigns, writes, crashes, heartbeats];
     const name = [...nodes.map(({ number }) => number), history.number, ...counts].join(" ");
     const key = `${name} ${state.bits.toString(32)}`;
     if (states.has(key)) return;
+
     states.add(key);
     unvisited.push(state);
     const [one, three, two] = nodes.map((checked) => parts.mirroredNode(checked).number);
@@ -36,6 +38,7 @@ export function countWorlds(bounds: Bounds): number {
     const mirrored = [one, two, three, ofHistory, ...counts].join(" ");
     worlds.add(name < mirrored ? name : mirrored);
   };
+
   visit({ world: firstWorld(bounds, transitions), sent: [], bits: 0n });
   for (const { world, sent, bits } of unvisited) {
     const deliveries = sent.map((number) => {
@@ -45,15 +48,18 @@ export function countWorlds(bounds: Bounds): number {
       const after = applyMove(world, move, transitions);
       const added = after.sent.filter((number) => ((bits >> BigInt(number)) & 1n) === 0n);
       if (added.length === 0 && after.world === world) continue;
+
       const left = [...sent, ...added].filter((number) => {
         const message = parts.message(number);
         if (mayBringTerm(after.world, message, bounds)) return true;
         const { to, term } = message;
         return (after.world.nodes[to - 1]?.disk.term ?? 0) <= term;
       });
+
       const nodes = left.reduce((some, number) => some | (1n << BigInt(number)), 0n);
       visit({ world: after.world, sent: left, bits: nodes });
     }
   }
+
   return worlds.size;
 }

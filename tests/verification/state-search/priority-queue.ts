@@ -22,6 +22,7 @@ export class PriorityQueue {
       this.#waiting[this.#lowest] = undefined;
       this.#taken[this.#lowest] = 0;
     }
+
     return undefined;
   }
 }

@@ -96,8 +96,10 @@ export function movesOf(world: SmallWorld, bounds: Bounds): readonly Move[] {
     ) {
       moves.push({ type: "campaign", node: id });
     }
+
     if (world.crashes < bounds.crashes && !isFirst) moves.push({ type: "crash", node: id });
   }
+
   return moves;
 }
 
@@ -111,10 +113,12 @@ export function applyMove(world: SmallWorld, move: Move, transitions: Transition
   const nodeBefore = nodeOf(checked);
   const nodeAfter = nodeOf(after);
   const result = { before: nodeBefore, output, sent, after: nodeAfter };
+
   // Nothing changes and nothing is sent.
   if (after === checked && move.type === "deliver" && sent.length === 0) {
     return { ...result, world, violation: undefined };
   }
+
   const nodes = after === checked ? world.nodes : world.nodes.with(id - 1, after);
   const event = {
     before: output === undefined ? undefined : nodeBefore,
@@ -123,11 +127,13 @@ export function applyMove(world: SmallWorld, move: Move, transitions: Transition
     output,
     nodes,
   };
+
   const violation = checkStep(event, world.history, INVARIANTS);
   const isMemorable =
     nodeBefore.log !== nodeAfter.log ||
     nodeBefore.commitIndex !== nodeAfter.commitIndex ||
     hasBecomeLeader(event);
+
   const history = isMemorable
     ? transitions.historyAfter(world.history, transition, event)
     : world.history;
@@ -142,6 +148,7 @@ function nextWorld(
 ): SmallWorld {
   if (type === "deliver" && nodes === world.nodes && history === world.history) return world;
   const { campaigns, writes, crashes, heartbeats } = world;
+
   return {
     nodes,
     campaigns: campaigns + (type === "campaign" ? 1 : 0),
@@ -165,5 +172,6 @@ function inputOf(move: Move, world: SmallWorld): StepInput | undefined {
     case "crash":
       break;
   }
+
   return undefined;
 }

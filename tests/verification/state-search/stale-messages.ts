@@ -32,9 +32,11 @@ export function isStale(world: SmallWorld, message: RaftMessage, bounds: Bounds)
   const { disk } = receiver;
   const node = nodeOf(receiver);
   if (message.term < disk.term) return true;
+
   // The message is early, or memory and disk differ, which only happens with broken rules.
   if (message.term > disk.term || node.term !== disk.term || node.vote !== disk.vote) return false;
   const sender = nodeOf(requireValue(nodes[message.from - 1], `node ${message.from}`));
+
   // No node is a candidate or leader twice in the same term.
   const isStill = (role: RaftRole): boolean => sender.term === message.term && sender.role === role;
   switch (message.type) {
@@ -59,6 +61,7 @@ export function isStale(world: SmallWorld, message: RaftMessage, bounds: Bounds)
       // These are never sent in a small world.
       break;
   }
+
   return false;
 }
 
@@ -67,13 +70,16 @@ function isObeyed(node: RaftNode, message: AppendEntries | Heartbeat, mayCrash: 
   if (node.role !== "follower") return false;
   // A node that follows a leader and has not voted will not vote until it restarts.
   if (node.vote === NOBODY && (node.leader !== message.from || mayCrash)) return false;
+
   // By the paper's rules a node that restarts has to learn the commit index again.
   const mayForget = mayCrash && node.options.rules !== "etcd";
   const commitIndex = mayForget ? 0 : node.commitIndex;
   if (!("entries" in message)) return commitIndex >= message.leaderCommit;
+
   const { prevLogIndex, prevLogTerm, entries, leaderCommit } = message;
   const last = prevLogIndex + entries.length;
   if (commitIndex < Math.min(leaderCommit, last)) return false;
+
   return (
     last <= lastIndex(node.log) &&
     termAt(node.log, prevLogIndex) === prevLogTerm &&

@@ -68,10 +68,12 @@ export class StateGraph {
     for (const reached of milestonesOf(this.missing, vertex.world, move, after)) {
       this.missing.delete(reached);
     }
+
     const { sent, violation } = after;
     if (after.world === vertex.world) {
       return { move, to: vertex, isMirrored: false, sent, violation };
     }
+
     const mirrored = this.#mirrored(after.world);
     const isMirrored = isBefore(mirrored, after.world);
     const to = this.#vertexOf(isMirrored ? mirrored : after.world);
@@ -112,12 +114,14 @@ export class StateGraph {
     let world = firstWorld(this.#bounds, this.#transitions);
     let violation: SimulatedViolation | undefined;
     let isMirrored = false;
+
     const path = edges.map((edge) => {
       const move = isMirrored ? this.#mirroredMove(edge.move) : edge.move;
       ({ world, violation } = applyMove(world, move, this.#transitions));
       isMirrored = isMirrored !== edge.isMirrored;
       return move;
     });
+
     return { path, violation };
   }
 
@@ -146,6 +150,7 @@ function isBefore(one: SmallWorld, other: SmallWorld): boolean {
 function keyOf({ nodes, history, campaigns, writes, crashes, heartbeats }: SmallWorld): string {
   let key = "";
   for (const { number } of nodes) key += String.fromCharCode(number >>> 16, number & 0xffff);
+
   return (
     key +
     String.fromCharCode(

@@ -56,6 +56,7 @@ export class States {
         this.#contained.add(other);
       }
     }
+
     sets.length = count;
     sets.push(this.length);
     this.#queue.put(this.length, priority);

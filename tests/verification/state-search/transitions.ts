@@ -88,11 +88,13 @@ export class Transitions {
       const { node } = restartNode(before.options, checked.disk);
       return { after: this.#seen(node, checked), output: undefined, sent: [] };
     }
+
     const output = step(before, input);
     const after = this.#seen(output.node, {
       ...checked,
       disk: applyWrite(checked.disk, output.write),
     });
+
     const sent = output.messages.map((message) => this.parts.numberOf(message));
     return { after, output: { ...output, node: nodeOf(after) }, sent };
   }

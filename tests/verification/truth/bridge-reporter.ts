@@ -22,6 +22,8 @@ export class BridgeReporter {
       this.#page.open();
       this.#page.receive(stateMessageOf(facts, { kind: this.#kind }));
       this.#reporter = createFactsReporter(facts);
-    } else for (const message of this.#reporter.messagesFor(facts)) this.#page.receive(message);
+    } else {
+      for (const message of this.#reporter.messagesFor(facts)) this.#page.receive(message);
+    }
   }
 }

@@ -36,8 +36,11 @@ export class Contacts {
         } else if (canSend(world, other.id, id)) {
           // A node that hears nothing has nothing to reply to.
           const isAsking = other.raft.role !== "follower" && ms % this.#electionMs === 0;
-          if (other.raft.role === "leader") this.#hear(pair, ms, HEARTBEATS);
-          else if (isAsking) this.#hear(pair, ms, 1);
+          if (other.raft.role === "leader") {
+            this.#hear(pair, ms, HEARTBEATS);
+          } else if (isAsking) {
+            this.#hear(pair, ms, 1);
+          }
         }
       }
     }

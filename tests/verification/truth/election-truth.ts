@@ -25,18 +25,22 @@ export class ElectionTruth {
   readonly onFact: FactListener = (fact, { hosts }) => {
     if (fact.type !== "stepped") return;
     const { term, vote, role, log } = fact.output.node;
+
     const truth = this.#note(
       term,
       `node-${fact.host}`,
       vote ? `node-${vote}` : "",
       role === "leader",
     );
+
     const last = lastTerm(log) * 1e6 + lastIndex(log);
     if (role === "candidate") truth.candidateLogs.push(last);
+
     truth.newestLog = Math.max(
       truth.newestLog,
       ...hosts.map(({ raft }) => lastTerm(raft.log) * 1e6 + lastIndex(raft.log)),
     );
+
     truth.down = Math.max(
       truth.down ?? 0,
       hosts.filter(({ status }) => status !== "running").length,
@@ -48,9 +52,11 @@ export class ElectionTruth {
     if (message.type === "event") return;
     for (const { uuid, raft, state = "" } of message.type === "state"
       ? message.nodes
-      : [message.node])
-      if (raft?.term && (raft.votedFor || /follower|leader/.test(state)))
+      : [message.node]) {
+      if (raft?.term && (raft.votedFor || /follower|leader/.test(state))) {
         this.#note(raft.term, uuid, raft.votedFor ?? "", state.includes("leader"));
+      }
+    }
   }
 
   contradictions({ steps, folded }: ElectionReplay): readonly string[] {
@@ -95,14 +101,19 @@ export class ElectionTruth {
 
   #hasTrueReason({ headline, explanation }: ReplayStep): boolean {
     const [, first, last = first] = /^Nobody wins terms? (\d+)(?: to (\d+))?/.exec(headline) ?? [];
-    for (let term = Number(first); term <= Number(last); term++)
+    for (let term = Number(first); term <= Number(last); term++) {
       if (this.#of(term).isWon) return false;
+    }
+
     const [, term] = /terms? (\d+)/i.exec(`${explanation} ${headline}`) ?? [];
     const { votes, isWon, down, candidateLogs, newestLog } = this.#of(Number(term));
     if (/were split|did not get/.test(explanation) && isWon) return false;
     if (down === undefined) return true;
-    if (/were split|each voted for itself/.test(explanation))
+
+    if (/were split|each voted for itself/.test(explanation)) {
       return [...votes].filter(([voter, vote]) => voter === vote).length > 1;
+    }
+
     if (explanation.includes("log was behind")) return Math.min(...candidateLogs) < newestLog;
     return Number(/(\d+) of \d+ voters \w+ down/.exec(explanation)?.[1] ?? 0) <= down;
   }

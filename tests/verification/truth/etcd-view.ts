@@ -55,8 +55,10 @@ export class EtcdView implements ClusterObserver {
     const old = this.#past[0]?.world ?? world;
     this.#contacts.look(world, ms);
     const seenBy = (id: NodeId): World => (this.#ports.slow.has(id) ? old : world);
-    for (const [id, before] of this.#reports)
+    for (const [id, before] of this.#reports) {
       this.#reports.set(id, this.#reportOf(before, hostOf(seenBy(id), id), world, ms));
+    }
+
     this.#listMembers(seenBy);
     this.#readMetrics(world, ms);
     const reports = [...this.#reports.values()];
@@ -70,28 +72,35 @@ export class EtcdView implements ClusterObserver {
     const now = hostOf(world, id);
     const isUp = now?.status === "running" && !this.#ports.closed.has(id);
     if (isUp) this.#answeredAt.set(id, ms);
+
     // A new member serves nobody until it has joined.
     if (host === undefined || hasEnded(host) || !isUp || host.raft.membership.voters.length === 0) {
       const isRefused = now !== undefined && hasEnded(now);
       const isLate = ms - (this.#answeredAt.get(id) ?? -Infinity) > TIMEOUT_MS;
-      if (before.silent === undefined && before.status !== undefined && !isRefused && !isLate)
+      if (before.silent === undefined && before.status !== undefined && !isRefused && !isLate) {
         return before;
+      }
+
       const silent = isRefused
         ? ({ text: "connection refused", kind: "refused" } as const)
         : { text: "no answer" };
+
       return {
         ...before,
         silent,
         troubledSince: before.silent === undefined ? ms : before.troubledSince,
       };
     }
+
     const status = this.#isStale(id, ms) ? shortStatusOf(host, before.status) : statusOf(host);
     const isSame =
       before.silent === undefined &&
       status.leader === before.status?.leader &&
       status.term === before.status.term;
+
     const wasTroubled = before.silent === undefined && before.status?.leader === "";
     const since = wasTroubled ? before.troubledSince : ms;
+
     return {
       ...before,
       status,
@@ -113,9 +122,11 @@ export class EtcdView implements ClusterObserver {
     const best = bestInformed([...this.#reports.values()]);
     const host = best && hostOf(seenBy(idOf(best.listed.id)), idOf(best.listed.id));
     if (host === undefined) return;
+
     const { voters, learners } = host.raft.membership;
     const members = [...voters, ...learners];
     for (const id of this.#reports.keys()) if (!members.includes(id)) this.#reports.delete(id);
+
     for (const id of members) {
       const before = this.#reports.get(id);
       const learner = learners.includes(id);
@@ -133,11 +144,14 @@ export class EtcdView implements ClusterObserver {
         status === undefined ||
         this.#answeredAt.get(id) !== ms ||
         !areMetricsDue(report, reports, ms)
-      )
+      ) {
         continue;
+      }
+
       const metrics = this.#isStale(id, ms)
         ? last && { ...last, isOutdated: true as const }
         : this.#metricsOf(id, status, world, ms);
+
       this.#reports.set(id, {
         ...report,
         metrics,
@@ -155,6 +169,7 @@ export class EtcdView implements ClusterObserver {
       if (this.#contacts.age(id, other, at) < timeoutMs) contacts.add(nameOf(other));
       receivedBytes.set(nameOf(other), this.#contacts.count(id, other));
     }
+
     const before = this.#reports.get(id)?.metrics;
     return {
       at,

@@ -42,6 +42,7 @@ export function randomFaults(
 ): readonly TimedFault[] {
   const between = picker(seed);
   let nodes = voters;
+
   const nextFault = (): Fault => {
     if (hasMemberChanges && between(1, 5) <= 2) {
       const isAdded = nodes < LAST_NODE && between(0, 1) === 1;
@@ -52,6 +53,7 @@ export function randomFaults(
     const isOneWay = hasOneWayCuts && between(1, 5) <= 2;
     return isOneWay ? oneWayCut(between, nodes) : fault(between, nodes, hasSingleCuts);
   };
+
   const faults: TimedFault[] = [];
   let atMs = between(8_000, 20_000);
   while (atMs < untilMs) {
@@ -61,6 +63,7 @@ export function randomFaults(
     if (end !== undefined) faults.push({ atMs: atMs + lasting, actions: [end] });
     atMs += between(1, 2) === 1 ? lasting + between(0, 15_000) : lasting / 2;
   }
+
   return faults.toSorted((a, b) => a.atMs - b.atMs);
 }
 

@@ -25,17 +25,21 @@ export function judgedIncident(
 ): readonly (readonly [Statement, number])[] {
   const isLed = ({ truth }: Moment): boolean => !isLeaderless(truth, viewer);
   const tooLong = longestRun(moments, (at) => at.ms >= beginMs && at.ms < endMs && isLed(at));
+
   // While the cluster had a leader, seen or not, no time is missing.
   const seenAt =
     moments.findLast(({ ms, truth }) => ms <= beginMs && truth.leaders.length > 0)?.ms ?? 0;
+
   const ledAt = Math.max(
     ledSinceMs,
     seenAt,
     elections.findLast(({ ms }) => ms <= beginMs)?.ms ?? 0,
   );
+
   const tooShort = hasSeenLoss ? longestRun(moments, ({ ms }) => ms > ledAt && ms < beginMs) : 0;
   const length = ["no leader for T", Math.max(tooLong, tooShort)] as const;
   if (winner === undefined) return [length];
+
   // An election before the incident counts only as far as the observer may be late.
   const won = elections.findLast((one) => one.winner === idOf(winner) && one.ms <= endMs);
   return [length, ["won the election", Math.max(0, wonAfterMs - (won?.ms ?? -Infinity))]];

@@ -25,6 +25,7 @@ function watchWrites(seed: number) {
   const reporter = new ClusterReporter({ logEvery: 20_000 });
   const page = fakePage(undefined, 65_536);
   let end: number | undefined;
+
   replay(run, {
     onFact(fact, world) {
       const at = instant(inMilliseconds(fact.at));
@@ -32,10 +33,12 @@ function watchWrites(seed: number) {
       end = at;
       truth.onFact(fact, world);
       reporter.onFact(fact, world);
-      for (const message of fact.type === "sent" ? [] : reporter.takeMessages(world))
+      for (const message of fact.type === "sent" ? [] : reporter.takeMessages(world)) {
         page.inbox.onFrame({ at, wire: encode(message) });
+      }
     },
   });
+
   page.advance(end ?? 0);
   return [...truth.entries.values()].flatMap(({ index, term }) => {
     const write = writeReplayOf(page.live, { index, term });

@@ -50,11 +50,14 @@ export class WriteTruth {
       before?.raft.log === log &&
       before.raft.commitIndex === commitIndex &&
       before.raft.role === role
-    )
+    ) {
       return;
+    }
+
     const inSnapshot = [...this.#committed.values()].filter(
       ({ index }) => index <= log.snapshot.index,
     );
+
     const entries = new Set([
       ...inSnapshot,
       ...log.entries.map((id) => this.of(id) ?? this.#add(id)),
@@ -65,10 +68,15 @@ export class WriteTruth {
       entry.committedAt = Math.min(entry.committedAt, at);
       this.#committed.set(entry.index, entry);
     }
-    for (const entry of before?.entries ?? [])
+
+    for (const entry of before?.entries ?? []) {
       if (!entries.has(entry) && !entry.removedAt.has(member)) entry.removedAt.set(member, at);
-    if (role === "leader" && !this.wins.has(term))
+    }
+
+    if (role === "leader" && !this.wins.has(term)) {
       this.wins.set(term, { winner: member, at, entries });
+    }
+
     this.#last.set(member, { raft, entries });
   }
 
@@ -115,12 +123,14 @@ export function judgeWriteSteps(
     const { phase, holders, author, rival = entry, until, won } = write;
     const isEffect = (earlier: WriteView): boolean =>
       won ? earlier.rival?.term === won.term : EFFECTS[phase]?.includes(earlier.phase) === true;
+
     const claims = [
       ["copy", areAllBy(holders, storedAt, worldTime(until))],
       ["author", author === undefined || author === truth.wins.get(rival.term)?.winner],
       ["order", !steps.slice(0, step).some((each) => each.write && isEffect(each.write))],
       ["event", hadHappened(write, truth, worldTime(at))],
     ] as const;
+
     return claims.flatMap(([claim, isTrue]) => (isTrue ? [] : { entry, step, phase, claim }));
   });
 }
@@ -130,23 +140,32 @@ function hadHappened(write: WriteView, truth: WriteTruth, now: number): boolean 
   const { phase, members, rival, won } = write;
   const entry = truth.of(write.entry);
   if (entry === undefined) return false;
+
   if (won) {
     const win = truth.wins.get(won.term);
     if (win === undefined || win.at > now || win.winner !== members[0]) return false;
     return won.hasEntry === undefined || won.hasEntry === win.entries.has(entry);
   }
+
   if (phase === "passed") return true;
   if (phase === "stored") return areAllBy(members, entry.storedAt, now);
   if (phase === "overwritten") return areAllBy(members, entry.removedAt, now);
-  if (phase === "replaced")
+
+  if (phase === "replaced") {
     return (
       entry.committedAt === Infinity && ((rival && truth.of(rival))?.committedAt ?? Infinity) <= now
     );
+  }
+
   // A counted commit is dated by the reply that made the majority, which the leader gets later.
-  if (phase === "committed" && members.length > 0)
+  if (phase === "committed" && members.length > 0) {
     return entry.committedAt < Infinity && areAllBy(members, entry.storedAt, now);
-  if (phase === "committed" || phase === "learnt" || phase === "applied")
+  }
+
+  if (phase === "committed" || phase === "learnt" || phase === "applied") {
     return entry.committedAt <= now;
+  }
+
   return Math.min(...entry.storedAt.values()) <= now;
 }
 

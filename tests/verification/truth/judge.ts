@@ -46,22 +46,33 @@ export function judge(
   if (leadership === "one") {
     const [leader = ""] = leaders;
     add("one leads", truth.leaders.includes(idOf(leader)), leader);
-  } else if (leadership === "several") add("several lead", truth.claimants.length > 1);
-  else if (leadership === "none") add("nobody leads", isLeaderless(truth, viewer));
+  } else if (leadership === "several") {
+    add("several lead", truth.claimants.length > 1);
+  } else if (leadership === "none") {
+    add("nobody leads", isLeaderless(truth, viewer));
+  }
+
   // Graph, table and timeline show each of these as a leader, whatever the header says.
   for (const uuid of leaders) add("claims to lead", truth.claimants.includes(idOf(uuid)), uuid);
-  if (majority === "yes") add("majority", most >= 0);
-  else if (majority === "no") add("no majority", fewest < 0);
+  if (majority === "yes") {
+    add("majority", most >= 0);
+  } else if (majority === "no") {
+    add("no majority", fewest < 0);
+  }
+
   if (claims.spare !== undefined) {
     const { spare } = claims;
     const isTrue = spare < 0 ? fewest < 0 : spare >= fewest && spare <= most;
     add("tolerates N failures", isTrue, spare);
   }
+
   // A node that runs is up, also while others don't notice that it is cut off. What one node
   // reports as up it must reach.
   const isUp = (id: NodeId): boolean =>
     viewer === undefined ? truth.groupOf(id).size > 0 : truth.groupOf(viewer).has(id);
   for (const uuid of claims.up) add("node is up", isUp(idOf(uuid)), uuid);
-  for (const uuid of claims.down)
+
+  for (const uuid of claims.down) {
     add("node is down", !sides.every(({ nodes }) => nodes.has(idOf(uuid))), uuid);
+  }
 }

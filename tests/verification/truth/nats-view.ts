@@ -33,16 +33,19 @@ class WatchedServer {
   answer(world: World, contacts: Contacts, ms: number): void {
     const raft = hostOf(world, this.id)?.raft;
     if (raft === undefined) return;
+
     const leader = raft.leader === NOBODY ? "" : peerIdOf(raft.leader);
     if (leader !== this.#leader) {
       this.#leader = leader;
       this.#leaderSince = ms;
       this.#changes += 1;
     }
+
     const isLeader = raft.role === "leader";
     const { voters } = raft.membership;
     this.answeredAt = ms;
     this.failure = undefined;
+
     this.status = {
       identity: {
         serverId: nameOf(this.id),
@@ -119,13 +122,19 @@ export class NatsView implements ClusterObserver {
     this.#contacts.look(world, ms);
     const alive = world.hosts.filter((host) => !hasEnded(host));
     this.#running = new Map(alive.map(({ id }) => [nameOf(id), nameOf(id)]));
+
     for (const server of this.#servers) {
       const host = hostOf(world, server.id);
       if (host === undefined || this.#closed.has(server.id)) continue;
-      if (host.status === "running") server.answer(world, this.#contacts, ms);
-      else if (hasEnded(host)) server.failure = { text: "connection refused", kind: "refused" };
-      else if (ms - server.answeredAt > TIMEOUT_MS) server.failure = { text: "no answer" };
+      if (host.status === "running") {
+        server.answer(world, this.#contacts, ms);
+      } else if (hasEnded(host)) {
+        server.failure = { text: "connection refused", kind: "refused" };
+      } else if (ms - server.answeredAt > TIMEOUT_MS) {
+        server.failure = { text: "no answer" };
+      }
     }
+
     const { at, members } = this.#cluster.facts();
     // The judge knows nodes by their names.
     const named = members.map((member) => ({ ...member, id: member.name }));

@@ -85,6 +85,7 @@ export class Page {
     const eventLog = createEventLog(4_096);
     this.#inbox = new Inbox({ eventLog, store: this.#store, onArrival: () => undefined });
     const now = (): Instant => this.#now;
+
     const session: Session = {
       // An address would be parsed at every instant, only for a sentence.
       name: { type: "live", url: "" },
@@ -98,6 +99,7 @@ export class Page {
       setTap: () => undefined,
       retry: () => undefined,
     };
+
     this.#store.getState().showSession(session);
     this.#session = session;
     this.#incidents = new EventLogHistory(eventLog);
@@ -130,6 +132,7 @@ export class Page {
   newLeaderlessClaims(): readonly LeaderlessClaim[] {
     const { cluster, pace } = this.#inbox.journal.observer;
     if (this.#isStillCalm(cluster.nodes)) return [];
+
     this.#calm = cluster.leaderlessSince === undefined ? cluster.nodes : undefined;
     const until = this.#session.eventLog.next;
     this.#incidents.catchUp(instant(this.#now + 0.001), { cluster, until });
@@ -137,8 +140,13 @@ export class Page {
     for (const incident of this.#incidents.incidents) {
       if (incident.type !== "leaderless" && incident.type !== "leader-change") continue;
       if (this.#ended.has(incident)) continue;
-      if (incident.end !== undefined) this.#ended.add(incident);
-      else this.#calm = undefined;
+
+      if (incident.end !== undefined) {
+        this.#ended.add(incident);
+      } else {
+        this.#calm = undefined;
+      }
+
       const saidAt = idleSince(this.#store.getState(), this.#now) ?? confirmedTime(this.#session);
       const countsTo = saidAt + silenceLimits(pace.usualPause).quiet;
       const { begin, end = Math.min(this.#now, countsTo), lost } = incident;
@@ -149,6 +157,7 @@ export class Page {
       const endMs = end + this.#openedAtMs;
       const wonAfterMs =
         incident.type === "leaderless" ? beginMs : (lost?.at ?? begin) + this.#openedAtMs;
+
       claims.push({
         beginMs,
         endMs,
@@ -158,6 +167,7 @@ export class Page {
         wonAfterMs,
       });
     }
+
     return claims;
   }
 
@@ -174,6 +184,7 @@ export class Page {
       this.#leader = undefined;
       return undefined;
     }
+
     const { leadership, claimants, majority, spare } = assess(state.cluster);
     const up: string[] = [];
     const down: string[] = [];
@@ -181,10 +192,13 @@ export class Page {
       const answer = isTakingPart(node);
       if (answer !== "unknown") (answer === "yes" ? up : down).push(node.uuid);
     }
+
     const leaders = claimants.map(({ uuid }) => uuid);
     const leader = leadership === "none" || leaders.length > 1 ? undefined : leaders[0];
-    if (leader !== undefined && leader !== this.#leader)
+    if (leader !== undefined && leader !== this.#leader) {
       this.#ledSinceMs = this.#now + this.#openedAtMs;
+    }
+
     this.#leader = leader;
     return { leadership, leaders, majority, spare, up, down };
   }

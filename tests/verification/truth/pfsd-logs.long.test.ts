@@ -22,6 +22,7 @@ function entriesOf({ run, start, history, nodes }: ReturnType<typeof watchRun>) 
     new URL(`../../fixtures/pfsd-runs/${run}/entries.txt`, import.meta.url),
     "utf8",
   );
+
   return text
     .trim()
     .split("\n")
@@ -31,10 +32,12 @@ function entriesOf({ run, start, history, nodes }: ReturnType<typeof watchRun>) 
       const { members, committed } = history.logsAt(instant(at));
       const uuid = [...nodes.values()].find(({ commonName }) => commonName === name)?.uuid;
       const log = requireValue(members.get(uuid ?? ""), "each host has a log");
+
       return entries.map((entry, n) => {
         const [index = "", term = "", id = ""] = entry.split(/:t?/);
         const cell = cellAt(log, Number(index), committed);
         const isEndRight = (n === entries.length - 1) === (Number(index) === log.lastIndex);
+
         return {
           isSplit: row < 5,
           name,
@@ -64,6 +67,7 @@ describe.each([
       // A relabelled entry is still the same write.
       expect(entry.cell.entry?.term).toBe(entries.find(({ id }) => id === entry.id)?.term);
     }
+
     expect(watched.history.lastLostWrite()).toMatchObject(lost);
   });
 
@@ -83,12 +87,14 @@ it("follows a lost write to the entry that overwrote it", () => {
   const { history, names } = watchRun("partition-a");
   const write = requireValue(history.write({ index: 47, term: 3 }), "it was seen");
   const to = { index: 47, term: 5 };
+
   expect(write).toMatchObject({
     committed: undefined,
     majority: undefined,
     applied: [],
     lost: { to },
   });
+
   expect(names(write.request, ...write.stored)).toBe("host-1 host-5 host-1");
   expect(names(write.leaders.get(write.lost?.to.term ?? 0), write.lost)).toBe("host-2 host-2");
   expect(write.refused?.call?.term).toBe(3);

@@ -40,12 +40,14 @@ export class PfsdView {
   look(world: World, ms: number): void {
     const host = hostOf(world, this.viewer);
     if (host === undefined || host.status === "paused") return;
+
     if (host.status !== "running") {
       if (this.#isConnected) this.#page.lose();
       this.#isConnected = false;
       this.#reported.clear();
       return;
     }
+
     for (const { id } of world.hosts) if (canTalk(world, host.id, id)) this.#reached.set(id, ms);
     const members = new Set([host.id, ...host.raft.membership.voters]);
     const states = new Map(
@@ -54,10 +56,12 @@ export class PfsdView {
     if (!this.#isConnected) this.#connect(states);
     if (ms >= (this.#habits.isTakenAtMs ?? Infinity)) this.#isMute = true;
     if (this.#isMute) return;
+
     for (const [id, state] of states) this.#reportChange(id, state);
     for (const id of this.#reported.keys()) if (!members.has(id)) this.#reportRemoval(id);
     this.#endWithLeader(host);
     if (ms - this.#beatAt < HEARTBEAT_MS) return;
+
     this.#beatAt = ms;
     this.#beat(host, world);
   }
@@ -65,8 +69,9 @@ export class PfsdView {
   /** A node knows its own role and its leader, and takes all others for followers. */
   #stateOf(id: NodeId, { id: own, raft }: Host, ms: number): string {
     const vote = raft.membership.voters.includes(id) ? "" : "|learner";
-    if (id === own)
+    if (id === own) {
       return `current|${raft.role === "pre-candidate" ? "candidate" : raft.role}${vote}`;
+    }
     const isLost = ms - (this.#reached.get(id) ?? 0) > CONTACT_MS;
     const role = id === raft.leader ? "leader" : "follower";
     return isLost ? "inactive" : role;
@@ -96,17 +101,20 @@ export class PfsdView {
   }
 
   #endWithLeader({ raft }: Host): void {
-    if (this.#firstLeader === NOBODY) this.#firstLeader = raft.leader;
-    else if (this.#habits.endsWithLeader === true && raft.leader !== this.#firstLeader)
+    if (this.#firstLeader === NOBODY) {
+      this.#firstLeader = raft.leader;
+    } else if (this.#habits.endsWithLeader === true && raft.leader !== this.#firstLeader) {
       this.#isMute = true;
+    }
   }
 
   /** A leader sends heartbeats to those it reaches; a follower reports its leader's. */
   #beat({ id: own, raft }: Host, world: World): void {
     const send = (from: NodeId, to: NodeId): void =>
       this.#page.receive(heartbeat(from, to, "heartbeat"));
-    if (raft.role === "leader")
+    if (raft.role === "leader") {
       for (const id of raft.membership.voters) if (id !== own) send(own, id);
+    }
     if (raft.role === "follower" && canSend(world, raft.leader, own)) send(raft.leader, own);
   }
 }

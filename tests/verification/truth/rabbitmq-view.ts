@@ -31,13 +31,19 @@ export class RabbitmqView implements ClusterObserver {
   look(world: World, ms: number): void {
     this.#contacts.look(world, ms);
     this.#spreadRecords(world);
+
     for (const id of this.#apis) {
-      if (hostOf(world, id)?.status === "running") this.#views.set(id, this.#viewOf(id, world, ms));
-      else this.#views.delete(id);
+      if (hostOf(world, id)?.status === "running") {
+        this.#views.set(id, this.#viewOf(id, world, ms));
+      } else {
+        this.#views.delete(id);
+      }
     }
+
     const [first, ...others] = this.#apis.flatMap((id) => this.#views.get(id) ?? []);
     // Without an answer the page hears nothing new.
     if (first === undefined) return;
+
     const cluster = compareViews([first, ...others], () => false);
     const members = cluster.view.members.map((node) =>
       rabbitMemberFacts({
@@ -53,6 +59,7 @@ export class RabbitmqView implements ClusterObserver {
         now: ms,
       }),
     );
+
     this.#reporter.report({ at: ms, members });
   }
 
@@ -73,17 +80,20 @@ export class RabbitmqView implements ClusterObserver {
     const reached = world.hosts.filter((other) => other.id === id || canTalk(world, id, other.id));
     const voters = reached.toSorted(byNewestLog)[0]?.raft.membership.voters ?? [];
     const all = voters.map(nameOf);
+
     const near = world.hosts.filter(
       (other) =>
         voters.includes(other.id) &&
         !hasEnded(other) &&
         this.#contacts.age(id, other.id, ms) < TICK_MS,
     );
+
     const online = new Set(near.map((other) => nameOf(other.id)));
     const record = this.#records.get(id);
     const leader = record !== undefined && online.has(nameOf(record)) ? nameOf(record) : undefined;
     const lost = all.filter((node) => !online.has(node));
     const isSame = before !== undefined && before.leader === leader;
+
     return {
       members: all,
       online,

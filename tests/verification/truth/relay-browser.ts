@@ -23,6 +23,7 @@ export class RelayBrowser {
   source(): Source {
     const now = (): number => this.#clock.now();
     const timer = (ms: number, fire: () => void): Close => this.#clock.after(ms, fire);
+
     return liveSource(`ws://localhost/?${RELAY_PARAMETER}`, {
       page: { protocol: "http:", hostname: "localhost" },
       now,
@@ -49,10 +50,12 @@ export class RelayBrowser {
       leave();
       handlers.onClose({ code, closeText, isClean: code !== 1006 });
     };
+
     const leave = (): void => {
       this.breakConnection = nothing;
       cancel();
     };
+
     let cancel = this.#clock.after(0, () => {
       handlers.onOpen();
       const send = (bytes: Buffer): void => handlers.onText(bytes.toString());
@@ -60,6 +63,7 @@ export class RelayBrowser {
       cancel = this.#hub.join(viewer, PACKET_FORMAT, since);
       this.breakConnection = () => close(1006, "");
     });
+
     return leave;
   }
 }

@@ -41,6 +41,7 @@ export class RelayView implements ClusterObserver {
     const log = createRelayLog("text", () => undefined);
     const feed = new RelayFeed({ name: "relay", exporter: () => upstream.link() });
     const hub = new RelayHub({ feed, clock, log });
+
     const upstream: Upstream = new Upstream({
       url: EXPORTER,
       loggedUrl: EXPORTER,
@@ -59,6 +60,7 @@ export class RelayView implements ClusterObserver {
       onConnected: () => hub.onExporterConnected(),
       onLost: () => hub.onExporterLost(),
     });
+
     const browser = new RelayBrowser(hub, clock);
     clock.after(faults.pageOpensAtMs, () => page.connect(browser.source(), clock.now()));
     clock.after(faults.pageBreaksAtMs, () => browser.breakConnection());
@@ -68,6 +70,7 @@ export class RelayView implements ClusterObserver {
     this.#clock.advanceTo(ms);
     const connection = this.#connection;
     if (connection === undefined) return;
+
     const { endsAtMs, restartsAtMs } = this.#faults;
     const isDead = ms >= endsAtMs && ms < (restartsAtMs ?? Infinity);
     if (isDead && restartsAtMs !== undefined) {
@@ -79,6 +82,7 @@ export class RelayView implements ClusterObserver {
       for (const message of messages) connection.onText(encode(message));
       this.#isOpen = true;
     }
+
     this.#clock.advanceTo(ms);
   }
 
@@ -86,12 +90,15 @@ export class RelayView implements ClusterObserver {
     const { nodes } = this.#reporter.state(world);
     const before = this.#sent;
     this.#sent = new Map(nodes.map(({ uuid, state, raft }) => [uuid, `${state} ${raft?.term}`]));
+
     if (!this.#isOpen) {
       const isEmpty = this.#faults.restartsEmpty && ms >= this.#faults.endsAtMs;
       return [{ type: "state", nodes: isEmpty ? [] : nodes }];
     }
+
     const changed = nodes.filter(({ uuid }) => this.#sent.get(uuid) !== before.get(uuid));
     const removed = [...before.keys()].filter((uuid) => !this.#sent.has(uuid));
+
     // A change without fields is a sign of life.
     const reports = changed.length > 0 ? changed : nodes.slice(0, 1).map(({ uuid }) => ({ uuid }));
     return [

@@ -78,6 +78,7 @@ class Truth {
   checkLog(uuid: string, real: RaftNode, log: MemberLog, logs: ReplicatedLogs): void {
     const { committed } = logs;
     this.claim(log.lastIndex === lastIndex(real.log), "end", { uuid, log });
+
     for (let index = real.log.snapshot.index + 1; index <= log.lastIndex; index += 1) {
       const cell = cellAt(log, index, committed);
       const term = termAt(real.log, index) ?? 0;
@@ -85,11 +86,15 @@ class Truth {
       this.counts.cells += 1;
       if (cell.term !== undefined) this.counts.known += 1;
       this.claim((cell.term ?? term) === term && cell.state !== "snapshot", "term", about);
-      if (cell.state === "committed")
+
+      if (cell.state === "committed") {
         this.claim(this.committed.get(index) === term, "committed", about);
+      }
+
       this.checkName(entryAt(real.log, index)?.data, nameIn(logs, cell.entry), about);
       if (cell.isDoomed) this.claim(this.isLost({ index, term }), "doomed", about);
       if (cell.overwritten === undefined) continue;
+
       this.counts.overwritten += 1;
       const hadIt =
         this.entries.get(`${index} ${cell.overwritten.term}`)?.holders.has(uuid) === true;
@@ -114,17 +119,21 @@ function watchRun(seed: number, viewer: Viewer): Truth {
   const reporter = new ClusterReporter({ logEvery: 20_000 });
   const { send, history } = watchLog();
   let hasBegun = false;
+
   replay(run, {
     onFact(fact, world) {
       if (fact.type === "stepped" || fact.type === "status") truth.note(world);
       if (world.steps < viewer.firstStep) return;
+
       const at = instant(fact.at / 1_000);
       if (!hasBegun) send(at, reporter.state(world));
       hasBegun = true;
       reporter.onFact(fact, world);
+
       for (const message of fact.type === "sent" ? [] : reporter.takeMessages(world)) {
         if (random() < (message.type === "event" ? viewer.events : viewer.reports)) continue;
         send(at, message);
+
         // Between its reports a member's log may have changed unseen.
         if (message.type !== "nodechange" || message.node.raft === undefined) continue;
         const { uuid } = message.node;
@@ -137,14 +146,17 @@ function watchRun(seed: number, viewer: Viewer): Truth {
       }
     },
   });
+
   for (const entry of truth.entries.values()) {
     const write = history.write(entry);
-    if (write?.committed)
+    if (write?.committed) {
       truth.claim(truth.committed.get(entry.index) === entry.term, "committed write", write);
+    }
     if (write?.lost) truth.claim(truth.isLost(entry), "lost write", write);
     truth.counts.committed += Number(write?.committed !== undefined);
     truth.counts.lost += Number(write?.lost !== undefined);
   }
+
   return truth;
 }
 
@@ -161,6 +173,8 @@ it.each<[string, Viewer, leastKnown: number]>([
     [],
   );
   expect(total("known") / total("cells")).toBeGreaterThan(leastKnown);
-  for (const name of ["named", "overwritten", "committed", "lost"] as const)
+
+  for (const name of ["named", "overwritten", "committed", "lost"] as const) {
     expect(total(name)).toBeGreaterThan(0);
+  }
 });

@@ -26,6 +26,7 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
     args: [...args],
     options: { worlds: text, from: text, workers: text, seed: text, observer: text },
   });
+
   const worlds = Number(values.worlds ?? 300);
   const from = Number(values.from ?? 1);
   const workers = Number(values.workers ?? 2);
@@ -38,6 +39,7 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
     console.error(USAGE);
     return 2;
   }
+
   if (values.seed !== undefined) {
     const falseClaims = watchWorld(seed, observers, console.log).flatMap((score) =>
       [...score.falseClaims.values()].map((claim) => [score.observer, claim]),
@@ -45,6 +47,7 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
     for (const claim of falseClaims) console.log(JSON.stringify(claim));
     return falseClaims.length === 0 ? 0 : FALSE_CLAIM;
   }
+
   const sum = new Summary();
   const tasks = Array.from({ length: worlds }, (_, index) => ({ seed: from + index, observer }));
   await WORKERS.run(ownUrl, tasks, (world) => sum.add(world), workers);
@@ -53,6 +56,7 @@ export async function main(args: readonly string[], { ownUrl }: Launcher): Promi
     ({ name, knowsLeader }) => worlds >= ENOUGH_WORLDS && sum.leaderShare(name) < knowsLeader,
   );
   for (const { name } of mute) console.log(`${name} says too seldom who leads.`);
+
   return sum.isTrue && mute.length === 0 ? 0 : FALSE_CLAIM;
 }
 
@@ -88,6 +92,7 @@ class Summary {
       all.longestMs = Math.max(all.longestMs, longestMs);
       this.#tallies.set(key, all);
     }
+
     for (const { statement, detail, atMs, forMs } of falseClaims.values()) {
       const key = `${observer}\t${statement}`;
       this.#wrong.set(key, (this.#wrong.get(key) ?? 0) + 1);
@@ -104,11 +109,13 @@ class Summary {
       Object.keys(QUESTIONS),
       ({ claimed, unknown }) => `${((100 * unknown) / (claimed + unknown)).toFixed(0)} %`,
     );
+
     this.#table(
       "The longest time that it took to notice a change, in seconds",
       STATEMENTS,
       ({ longestMs }) => (longestMs / 1_000).toFixed(1),
     );
+
     this.#table(
       "Claims that were false for longer than their observer may need, of all judged",
       STATEMENTS,
@@ -123,6 +130,7 @@ class Summary {
   ): void {
     console.log(`\n${title}:\n`);
     row("observer", columns);
+
     for (const name of this.#observers) {
       const cells = columns.map((column) => {
         const key = `${name}\t${column}`;

@@ -53,6 +53,7 @@ export class Scorecard {
   addInstant({ ms, faultAtMs, changedAtMs }: WorldTimes, judge: (onClaim: OnClaim) => void): void {
     const said: Statement[] = [];
     const wrong: string[] = [];
+
     judge((statement, isTrue, detail = "") => {
       said.push(statement);
       let atMs = ms;
@@ -63,14 +64,21 @@ export class Scorecard {
         wrong.push(key);
         atMs = Math.min(since, changedAtMs);
       }
+
       this.add(statement, detail, atMs, ms - atMs);
     });
-    for (const key of this.#falseSince.keys())
+
+    for (const key of this.#falseSince.keys()) {
       if (!wrong.includes(key)) this.#falseSince.delete(key);
+    }
+
     for (const [question, statements] of QUESTION_LIST) {
       const tally = this.#tallyOf(question);
-      if (statements.some((statement) => said.includes(statement))) tally.claimed += 1;
-      else tally.unknown += 1;
+      if (statements.some((statement) => said.includes(statement))) {
+        tally.claimed += 1;
+      } else {
+        tally.unknown += 1;
+      }
     }
   }
 

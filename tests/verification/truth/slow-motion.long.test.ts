@@ -29,16 +29,19 @@ function simulate(seed: number, truth: ElectionTruth): Frames {
   const pace = { ...PACES.paper, heartbeat: milliseconds(400), election: milliseconds(1_000) };
   let world = createWorld(setupOf({ seed, voters, pace, preVote: seed % 2 === 0 }));
   const reporter = new ClusterReporter({ startedAt: 1 });
+
   const onFact: FactListener = (fact, now) => {
     reporter.onFact(fact, now);
     truth.onFact(fact, now);
   };
+
   const first = reporter.state(world);
   const kinds = { hasSingleCuts: true, hasOneWayCuts: true, hasMemberChanges: seed % 4 === 0 };
   for (const { atMs, actions } of randomFaults(seed, voters, 90_000, kinds)) {
     ({ world } = advance(world, milliseconds(atMs), { onFact }));
     for (const action of actions) ({ world } = worldAfter(world, action, onFact));
   }
+
   return [first, ...reporter.takeMessages(world)].map((one) => ({
     at: one.ts ?? 0,
     text: encode(one),
@@ -69,15 +72,20 @@ function readVotes(frames: Frames) {
       if (raft?.votedFor || state.endsWith("candidate")) chosen.add(`${uuid} ${raft?.term}`);
       if (state.includes("leader")) won.add(`Term ${raft?.term}`);
     }
+
     if (message?.type !== "event") continue;
     const { source, target, payload, details, outcome = "delivered" } = message;
     const term = String(payload?.["term"]);
     const isGranted = payload?.["granted"] === true || isVoteGranted(message) === true;
-    if (details === "request-vote" || (isGranted && details !== "pre-vote-reply"))
+    if (details === "request-vote" || (isGranted && details !== "pre-vote-reply")) {
       chosen.add(`${source} ${term}`);
-    if (isGranted && outcome === "delivered")
+    }
+
+    if (isGranted && outcome === "delivered") {
       granted.add(`${source} ${target} ${term} ${details.startsWith("pre")}`);
+    }
   }
+
   return { granted, chosen, won };
 }
 
@@ -93,6 +101,7 @@ function checkReplays(frames: Frames, truth: ElectionTruth): number {
     const { before, after } = note?.type === "change" ? note.change : {};
     statuses.add(`${(after ?? before)?.uuid} ${after ? statusOf(after) : "unknown"}`);
   }
+
   const faults: string[] = [];
   let count = 0;
   for (const { span, replay } of replaysIn(live)) {
@@ -103,31 +112,39 @@ function checkReplays(frames: Frames, truth: ElectionTruth): number {
     const check = (step: ReplayStep | undefined, rule: string, holds: boolean): void => {
       if (!holds) faults.push(`${rule}: ${span.to} ${step?.headline} ${step?.explanation}`);
     };
+
     check(
       undefined,
       "unfolds to its steps",
       parts.length === steps.length && parts.every((part, n) => part === steps[n]),
     );
+
     const winner = steps.at(-1)?.changes[0]?.node;
     check(
       steps.at(-1),
       "ends with the winner",
       steps.length > 0 && (span.winner ?? winner) === winner,
     );
-    for (const { title, outcome } of sections)
+
+    for (const { title, outcome } of sections) {
       check(undefined, `nobody won ${title}`, outcome !== "nobody won" || !said.won.has(title));
+    }
+
     for (const step of steps) {
       count += 1;
       const { messages, changes, requests, tallies, explanation } = step;
       check(step, "rests on a record", messages.length + changes.length > 0 || step.kind === "gap");
+
       check(
         step,
         "was reported",
         changes.every((one) => statuses.has(`${one.node} ${one.status}`)),
       );
+
       // Of a long election, the step with the request may be left out.
       const isAsked = steps.length === 200 || requests.every(({ record }) => shown.has(record));
       check(step, "follows its request", isAsked);
+
       for (const { record, source, target, details } of messages) {
         expect(eventLog.eventAt(record)).toMatchObject({ source, target, details });
         check(step, "is shown once", !shown.has(record));
@@ -135,6 +152,7 @@ function checkReplays(frames: Frames, truth: ElectionTruth): number {
         const [, term] = /has already voted .* in term (\d+)/.exec(explanation) ?? [];
         check(step, "had voted", term === undefined || said.chosen.has(`${source} ${term}`));
       }
+
       for (const { candidate, ballots, granted, text, term } of tallies) {
         const isGranted = ({ voter }: { voter: string }): boolean =>
           voter === candidate ||
@@ -145,6 +163,7 @@ function checkReplays(frames: Frames, truth: ElectionTruth): number {
       }
     }
   }
+
   expect(faults).toEqual([]);
   return count;
 }
@@ -171,9 +190,11 @@ test("the replays of real recordings are true, also when disturbed", () => {
     const frames = readRun(name).entries.filter(({ type }) => type === "f");
     const truth = new ElectionTruth();
     const decoder = new FrameDecoder();
-    for (const { text } of frames)
+    for (const { text } of frames) {
       for (const decoded of decoder.decode(text)) if (decoded.ok) truth.onMessage(decoded.value);
+    }
     steps += checkReplays(frames, truth) + checkReplays(disturb(frames, seed), truth);
   }
+
   expect(steps).toBeGreaterThan(1_000);
 });

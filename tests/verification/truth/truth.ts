@@ -40,12 +40,14 @@ export function truthOf(world: World): Truth {
     const others = running.filter((other) => other.id === id || canTalk(world, id, other.id));
     groups.set(id, new Set(others.map((other) => other.id)));
   }
+
   const groupOf = (id: NodeId): ReadonlySet<NodeId> => groups.get(id) ?? NOBODY;
   const sideOf = (id: NodeId): Side =>
     sideAmong(hostOf(world, id)?.raft.membership.voters ?? [], groupOf(id));
   const claimants = running.filter(({ raft }) => raft.role === "leader").map(({ id }) => id);
   const leaders = claimants.filter((id) => sideOf(id).spare >= 0);
   const [leader] = leaders;
+
   const sides = votersInForce(world).flatMap((voters) => {
     const all = running.map(({ id }) => sideAmong(voters, groupOf(id)));
     const [largest = sideAmong(voters, NOBODY)] = all.toSorted((a, b) => b.spare - a.spare);
@@ -55,12 +57,14 @@ export function truthOf(world: World): Truth {
       sideAmong(voters, new Set(central.map(({ id }) => id))),
     ];
   });
+
   const summary = [
     claimants,
     leaders,
     ...running.map(({ id }) => sideOf(id).spare),
     ...sides.map(({ spare }) => spare),
   ].join("/");
+
   return { groupOf, sides, summary, sideOf, claimants, leaders };
 }
 
@@ -83,8 +87,10 @@ function votersInForce({ hosts }: World): readonly (readonly NodeId[])[] {
     const key = voters.join();
     holders.set(key, { voters, ids: (holders.get(key)?.ids ?? new Set<NodeId>()).add(id) });
   }
+
   const lists = [...holders.values()].filter(({ voters }) => voters.length > 0);
   const isHeld = lists.map(({ voters, ids }) => sideAmong(voters, ids).spare >= 0);
+
   return lists
     .filter(
       (_, index) => index === 0 || isHeld[index] === true || (index === 1 && isHeld[0] === false),

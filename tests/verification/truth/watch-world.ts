@@ -57,6 +57,7 @@ function watchWorldWith(
 ): readonly Score[] {
   const between = picker(seed);
   const voters = between(0, 3) === 0 ? 3 : 5;
+
   const faults = [
     ...randomFaults(seed + 1, voters, LENGTH_MS, {
       hasSingleCuts: !isStubborn,
@@ -64,16 +65,19 @@ function watchWorldWith(
       hasMemberChanges: seed % 3 === 0,
     }),
   ];
+
   const preVote = between(0, 1) === 1;
   // Tests know worlds by their seeds, which other rules would turn into other worlds.
   const rules = "hybrid";
   const setup = setupOf({ seed, rules, voters, pace: PACE, preVote, checkQuorum: !isStubborn });
   let world: World = createWorld(setup);
+
   const watched = kinds.map((kind) => {
     const page = new Page();
     const observer = kind.create(picker(seed + 2), voters, page);
     return { kind, page, observer, card: new Scorecard(kind.noticesWithinMs) };
   });
+
   const past: Past = { moments: [], elections: [] };
   const onFact = electionListener(past, onClaims);
   let faultAtMs = 0;
@@ -87,28 +91,34 @@ function watchWorldWith(
         ({ world } = worldAfter(world, action, onFact));
       }
     }
+
     ({ world } = advance(world, milliseconds(ms), { onFact }));
     const truth = truthOf(world);
     const isSame = truth.summary === past.moments.at(-1)?.truth.summary;
     changedAtMs = isSame ? Math.max(changedAtMs, faultAtMs) : ms;
     past.moments.push({ ms, truth, faultAtMs });
+
     for (const { kind, page, observer, card } of watched) {
       page.setTime(ms);
       observer.look(world, ms);
       const claims = page.claims();
       onClaims?.(`${ms} ${kind.name} ${JSON.stringify(claims)}`);
       const { viewer } = observer;
+
       card.addInstant(
         { ms, faultAtMs, changedAtMs },
         (add) => claims && judge(claims, truth, viewer, add),
       );
+
       for (const incident of page.newLeaderlessClaims()) {
         onClaims?.(`${ms} ${kind.name} ${JSON.stringify(incident)}`);
-        for (const [statement, offMs] of judgedIncident(incident, past, viewer))
+        for (const [statement, offMs] of judgedIncident(incident, past, viewer)) {
           card.add(statement, "", incident.beginMs, offMs);
+        }
       }
     }
   }
+
   return watched.map(({ kind, card: { tallies, falseClaims } }) => ({
     seed,
     observer: kind.name,

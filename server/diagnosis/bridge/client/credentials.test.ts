@@ -67,6 +67,7 @@ describe("files for TLS", () => {
   const publicKeyEncoding = { type: "spki", format: "pem" } as const;
   const pair = (how: typeof privateKeyEncoding | typeof locked): string =>
     generateKeyPairSync("ed25519", { publicKeyEncoding, privateKeyEncoding: how }).privateKey;
+
   const files = {
     certificate: `A line of talk.\n${rootCertificates[0]}\n${rootCertificates[1]}\n`,
     key: pair(privateKeyEncoding),

@@ -55,12 +55,16 @@ async function readUser(
       name === undefined ? [passwordVariable, nameVariable] : [nameVariable, passwordVariable];
     return fail(`${there} is set, but ${missing} is not. Set both, or use --password-file.`);
   }
+
   const text = await readTextFile(passwordFile);
   if (!text.ok) return text;
+
   const line = text.value.split(/\r?\n/, 1)[0] ?? "";
   if (name !== undefined) return ok({ name, password: line });
+
   const colon = line.indexOf(":");
   if (colon > 0) return ok({ name: line.slice(0, colon), password: line.slice(colon + 1) });
+
   return fail(
     `The first line of ${passwordFile} must be user:password, unless ${nameVariable} is set.`,
   );
@@ -81,6 +85,7 @@ export async function readTls({ cacert, cert, key }: TlsFlags): Promise<Result<T
   if ((cert === undefined) !== (key === undefined)) {
     return fail("A client certificate needs both --cert and --key.");
   }
+
   const tls: { ca?: string; cert?: string; key?: string } = {};
   for (const [name, file] of [
     ["ca", cacert],
@@ -93,9 +98,11 @@ export async function readTls({ cacert, cert, key }: TlsFlags): Promise<Result<T
     if (reasonWhy(() => PARSE[name](text.value)) !== undefined) return fail(`${file}: ${NO[name]}`);
     tls[name] = text.value;
   }
+
   if (!isPair(tls)) return fail(`${key}: this key does not match the certificate in ${cert}.`);
   const why = reasonWhy(() => createSecureContext(tls));
   if (why !== undefined) return fail(`The TLS files can't be used: ${why}.`);
+
   return ok(tls);
 }
 

@@ -38,16 +38,20 @@ export function parseEndpoint(
   const shown = hideSecrets(text);
   const url = text.includes("://") ? text : `${isTls ? "https" : "http"}://${text}`;
   if (!URL.canParse(url)) return fail(`"${shown}" is not a URL. Use http://host:${usualPort}.`);
+
   const { protocol, hostname, port, username, password, pathname, search, hash } = new URL(url);
   if (protocol !== "http:" && protocol !== "https:") {
     return fail(`"${shown}" is not supported: ${server}'s URL starts with http:// or https://.`);
   }
+
   if (username !== "" || password !== "") {
-    if (isOpen === true)
+    if (isOpen === true) {
       return fail(`Remove the user name and password: ${server} does not need them.`);
+    }
     // Anybody who lists the processes of this machine would see the password.
     return fail("A password does not belong on the command line. Use --password-file.");
   }
+
   const isPlain = hasPath === true || pathname === "/";
   if (hostname === "" || !isPlain || search !== "" || hash !== "") {
     const without = hasPath === true ? "?" : "a path";
@@ -55,6 +59,7 @@ export function parseEndpoint(
       `"${shown}" is not ${server}'s URL. Use http://host:${usualPort}, without ${without}.`,
     );
   }
+
   // `URL` drops the scheme's default port, so a port that was written is looked up in the text.
   const isUsual = port === "" && /:(80|443)(\/|$)/.test(text);
   const place = `${hostname}${isUsual ? "" : `:${port === "" ? usualPort : port}`}`;

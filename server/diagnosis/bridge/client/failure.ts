@@ -98,13 +98,19 @@ export const MAX_TEXT_LENGTH = 80;
 export function failureOf(error: unknown, hasCertificate = true): RequestFailure {
   if (!(error instanceof Error)) return { text: "unknown error" };
   if (error.name === "TimeoutError" || error.name === "AbortError") return NO_ANSWER;
+
   const code = codeOf(error);
   // Older servers in Go send this alert for a missing certificate, too.
   if (code?.endsWith("ALERT_BAD_CERTIFICATE") && !hasCertificate) return NEEDS_CERTIFICATE;
-  if ("rawPacket" in error && String(error.rawPacket).startsWith(NATS_GREETING))
+
+  if ("rawPacket" in error && String(error.rawPacket).startsWith(NATS_GREETING)) {
     return { text: "it speaks the NATS protocol, not HTTP", kind: "client-port" };
-  if (code?.startsWith("HPE_") === true)
+  }
+
+  if (code?.startsWith("HPE_") === true) {
     return { text: "it does not speak HTTP", kind: "not-http" };
+  }
+
   const known = code === undefined ? undefined : FAILURES[code];
   return known ?? { text: displayText(code ?? error.message, MAX_TEXT_LENGTH) };
 }

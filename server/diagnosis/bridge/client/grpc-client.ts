@@ -46,15 +46,18 @@ const OPTIONS = {
 export function createGrpcClient(url: string, tls: TlsKeys = {}): GrpcClient {
   let opening: Promise<Client> | undefined;
   let isClosed = false;
+
   return {
     async call({ path, message, metadata, timeoutMs }) {
       opening ??= connect(url, tls);
       const client = await opening;
       if (isClosed) return CANCELLED;
+
       const { Metadata } = await import("@grpc/grpc-js");
       const sent = new Metadata();
       for (const [name, value] of Object.entries(metadata)) sent.set(name, value);
       const deadline = Date.now() + timeoutMs;
+
       return new Promise((resolve) => {
         client.makeUnaryRequest(path, same, same, message, sent, { deadline }, (error, reply) => {
           resolve(
@@ -79,11 +82,13 @@ async function connect(url: string, tls: TlsKeys): Promise<Client> {
   if (protocol === "http:") {
     return new Client(`${hostname}:${port || "80"}`, credentials.createInsecure(), OPTIONS);
   }
+
   const host = hostname.replace(/^\[|\]$/g, "");
   const verify = {
     checkServerIdentity: (_: string, certificate: PeerCertificate) =>
       checkServerIdentity(host, certificate),
   };
+
   const secure = credentials.createFromSecureContext(createSecureContext(tls), verify);
   const options = isIP(host) === 0 ? OPTIONS : { ...OPTIONS, ...NO_NAME };
   return new Client(`${hostname}:${port || "443"}`, secure, options);

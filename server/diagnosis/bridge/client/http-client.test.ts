@@ -19,11 +19,13 @@ async function served(listener: RequestListener): Promise<Served> {
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const client = createHttpClient(`http://127.0.0.1:${(server.address() as AddressInfo).port}`);
+
   onTestFinished(() => {
     client.close();
     server.closeAllConnections();
     server.close();
   });
+
   return { client, connections: () => count };
 }
 
@@ -45,12 +47,14 @@ describe("an HTTP client", () => {
       const words = [method, headers["content-type"], headers["accept-encoding"], headers["x-y"]];
       response.end(gzipSync(words.join(" ")));
     });
+
     const answer = await client.request({
       path: "/",
       body: "{}",
       headers: { "x-y": "z" },
       isLong: true,
     });
+
     expect(answer).toMatchObject({ value: { text: "POST application/json gzip z" } });
   });
 
@@ -108,14 +112,17 @@ describe("a question without an answer says why", () => {
       socket.on("error", () => {});
       socket.end("220 mail.example ESMTP\r\n");
     });
+
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const client = createHttpClient(
       `${scheme}://127.0.0.1:${(server.address() as AddressInfo).port}`,
     );
+
     onTestFinished(() => {
       client.close();
       server.close();
     });
+
     expect(await client.request({ path: "/" })).toMatchObject({ ok: false, error: { text: why } });
   });
 

@@ -74,28 +74,34 @@ export function createHttpClient(url: string, tls: TlsKeys = {}): HttpClient {
           ...headers,
         },
       };
+
       const asking = (isTls ? requestHttps : requestHttp)(options);
       let isLate = false;
+
       const timer = setTimeout(() => {
         isLate = true;
         asking.destroy();
       }, REQUEST_TIMEOUT_MS);
+
       pending.add(asking);
       asking.on("close", () => {
         clearTimeout(timer);
         pending.delete(asking);
       });
+
       asking.on("socket", counter.add);
       asking.on("response", (response) => {
         void textOf(response).then((read) =>
           resolve({ response: isLate ? fail(NO_ANSWER) : read, failedOnReusedSocket: false }),
         );
       });
+
       asking.on("error", (error) => {
         const response = fail(isLate ? NO_ANSWER : failureOf(error, tls.cert !== undefined));
         const failedOnReusedSocket = asking.reusedSocket && !isLate && !isClosed;
         resolve({ response, failedOnReusedSocket });
       });
+
       asking.end(body);
     });
 
@@ -143,6 +149,7 @@ function createByteCounter() {
   const open = new Set<Socket>();
   let closed = 0;
   const count = ({ bytesRead, bytesWritten }: Socket): number => bytesRead + bytesWritten;
+
   return {
     /** Counts all bytes of the socket. Adding it again changes nothing. */
     add: (socket: Socket) => {

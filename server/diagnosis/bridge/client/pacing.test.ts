@@ -9,18 +9,21 @@ it("has one question open at most, and is silent while its answer is late", asyn
   const single = createSingleRequest(clock);
   let asked = 0;
   let answer = (_result: Result<void, RequestFailure>): void => {};
+
   const ask = (): Promise<Result<void, RequestFailure>> => {
     asked += 1;
     return new Promise((resolve) => {
       answer = resolve;
     });
   };
+
   const over = single.tryStart(ask);
   for (let again = 0; again < 100; again += 1) {
     clock.advance(100);
     expect(single.tryStart(ask)).toBeUndefined();
     expect(single.failure()).toBe((again + 1) * 100 < SILENT_AFTER_MS ? undefined : NO_ANSWER);
   }
+
   expect(asked).toBe(1);
   answer(ok(undefined));
   await over;
@@ -50,6 +53,7 @@ function longAnswers(longBytes: number, shortBytes: number): number {
     used += isLong ? longBytes : shortBytes;
     if (isLong) long += 1;
   }
+
   expect(used).toBeLessThan(50_000 * 11 + longBytes);
   return long;
 }

@@ -9,6 +9,7 @@ export const SILENT_AFTER_MS = 750;
 export function createSingleRequest(clock: ProcessClock) {
   let since: number | undefined;
   let failure: RequestFailure | undefined;
+
   return {
     /** Sends the request, or returns undefined if the previous one is still pending. */
     tryStart(ask: () => Promise<Result<void, RequestFailure>>) {
@@ -54,6 +55,7 @@ export function createByteBudget(perSecond: number) {
   let left = perSecond;
   let at: number | undefined;
   let usedBefore = 0;
+
   return {
     /**
      * Whether any budget is left at `now`, in milliseconds. `usedBytes` is the total used so far.

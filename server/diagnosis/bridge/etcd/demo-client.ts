@@ -20,6 +20,7 @@ export function createDemoClient(url: string): MemberClient {
   const polling = createHttpClient(url);
   const peeking = createHttpClient(url);
   const calling = new Set<HttpClient>();
+
   /** Each call has its own connection: it may wait for long, and must never be sent twice. */
   const call = async (path: string, request: object): Promise<Result<unknown, CallFailure>> => {
     const http = createHttpClient(url);
@@ -27,18 +28,23 @@ export function createDemoClient(url: string): MemberClient {
     const answer = await http.request({ path, body: JSON.stringify(request) });
     calling.delete(http);
     http.close();
+
     if (!answer.ok) {
       const { text, kind } = answer.error;
       return fail({ text, kind: kind === "timeout" || kind === "refused" ? kind : "unknown" });
     }
+
     const { status, text } = answer.value;
     if (status === 200) return ok(parseJson(text));
+
     const said = validate(GATEWAY_ERROR, parseJson(text))?.message;
     const why = said ? displayText(said, MAX_TEXT_LENGTH) : statusFailure(status, text).text;
     if (why.includes("timed out")) return fail({ text: why, kind: "timeout" });
+
     const kind = REFUSALS.has(status) || why === DROPPED ? "refused" : "error";
     return fail({ text: why, kind, ...(said && { reason: why.replace(PACKAGE_NAMES, "") }) });
   };
+
   return {
     async status() {
       const answer = await polling.request({ path: "/debug/vars" });

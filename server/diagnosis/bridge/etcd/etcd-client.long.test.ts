@@ -44,8 +44,9 @@ describe("etcd's API is called", () => {
   it("over gRPC, in one connection, and never through the gateway", async () => {
     const member = await single();
     const client = clientOf(member);
-    for (let count = 0; count < 5; count += 1)
+    for (let count = 0; count < 5; count += 1) {
       expect(await statusOf(client)).toMatchObject(EXPECTED);
+    }
     expect(callCounts(member)).toEqual({ grpc: 5, gateway: 0 });
     expect(member.grpc.connections()).toBe(1);
   });
@@ -58,8 +59,9 @@ describe("etcd's API is called", () => {
     const member = await single();
     member.grpc.answer = answer;
     const client = clientOf(member);
-    for (let count = 0; count < 3; count += 1)
+    for (let count = 0; count < 3; count += 1) {
       expect(await statusOf(client)).toMatchObject(EXPECTED);
+    }
     expect(member.grpc.asked).toHaveLength(1);
     expect(member.asked.filter(({ path }) => path === STATUS)).toHaveLength(3);
   });

@@ -50,6 +50,7 @@ export function createEtcdClient(
 ): EtcdClient {
   const http = createHttpClient(url, tls);
   const rpc = createGrpcClient(url, tls);
+
   /** The transport that worked last. A failure resets it, since the server may have changed. */
   let transport: "grpc" | "gateway" | undefined;
 
@@ -61,10 +62,12 @@ export function createEtcdClient(
       metadata: token === undefined ? {} : { token },
       timeoutMs: transport === undefined ? FIRST_REPLY_TIMEOUT_MS : REQUEST_TIMEOUT_MS,
     });
+
     return reply.status === 0
       ? ok(decodeMessage(`${method}Response`, reply.message))
       : fail(grpcRefusal(reply));
   };
+
   const callGateway: EtcdClient["call"] = async (method, request, token) => {
     const headers = token === undefined ? {} : { Authorization: token };
     const body = JSON.stringify(request);
@@ -73,6 +76,7 @@ export function createEtcdClient(
     const { status, text } = answer.value;
     return status === 200 ? ok(parseJson(text)) : fail(gatewayRefusal(status, text));
   };
+
   const passes = (answer: Result<unknown, EtcdRefusal>): boolean =>
     answer.ok ? answer.value !== undefined : answer.error.isFromEtcd === true;
 

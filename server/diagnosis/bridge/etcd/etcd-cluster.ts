@@ -28,6 +28,7 @@ export function createEtcdCluster(options: RosterOptions, isShortLook = false): 
     if (bestInformed(all)?.listed.id === report.listed.id) await alarms.read(report, client);
     if (areMetricsDue(report, all, clock.now(), isShortLook)) await member.readMetrics(client);
   };
+
   return {
     poll() {
       outsiders.poll(roster.otherAddresses());
@@ -41,6 +42,7 @@ export function createEtcdCluster(options: RosterOptions, isShortLook = false): 
     facts() {
       const at = wallClock();
       const reports = roster.reports();
+
       // If no member answers, another cluster at their addresses may be a restored one, not a
       // fault.
       const refused = reports.some(isAnswering) ? shutOut.symptoms(roster.clusterId, at) : [];
@@ -50,14 +52,17 @@ export function createEtcdCluster(options: RosterOptions, isShortLook = false): 
       const listed = all.map((report) =>
         Object.assign(memberFactsOf(report, all, clock.now()), peerLinksOf(report, all)),
       );
+
       // A silent member stays in `lost` until it is known to run, even if the others answer slowly.
       const isLost = (member: MemberFacts): boolean =>
         member.silent === undefined
           ? mayBeCutOff(member)
           : member.condition !== "running" &&
             (member.condition !== undefined || lost.has(member.id));
+
       lost = new Set(listed.filter(isLost).map(({ id }) => id));
       const both = withOutsiders(listed, outsiders.settled(), roster);
+
       const symptoms = [
         ...roster.symptoms(),
         ...alarms.symptoms(),
@@ -65,6 +70,7 @@ export function createEtcdCluster(options: RosterOptions, isShortLook = false): 
         ...slowDisks(all, at),
         ...both.symptoms,
       ];
+
       return {
         ...both,
         at,

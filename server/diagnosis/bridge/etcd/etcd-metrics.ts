@@ -38,15 +38,19 @@ export function readEtcdMetrics(text: string): EtcdMetrics {
     if (!Number.isFinite(number)) continue;
     const peer = PEER.exec(labels)?.[1];
     const id = peer === undefined ? undefined : validate(HEX_ID, peer);
-    if (id === undefined) totals.set(labels === "" ? name : `${name}{${labels}}`, number);
-    else if (id !== "")
+    if (id === undefined) {
+      totals.set(labels === "" ? name : `${name}{${labels}}`, number);
+    } else if (id !== "") {
       peers.set(name, (peers.get(name) ?? new Map<string, number>()).set(id, number));
+    }
   }
+
   const byPeer = (name: string): PeerCounters => peers.get(`network_${name}`) ?? new Map();
   const writes = totals.get("disk_wal_fsync_duration_seconds_count");
   const fast = totals.get(FAST_WRITES);
   const unstalled = totals.get('disk_wal_fsync_duration_seconds_bucket{le="1.024"}');
   const active = [...byPeer("active_peers")].filter(([, connections]) => connections > 0);
+
   return {
     sentBytes: byPeer("peer_sent_bytes_total"),
     receivedBytes: byPeer("peer_received_bytes_total"),

@@ -102,6 +102,7 @@ describe("/v3/cluster/member/list", () => {
   it("keeps ids of 64 bits that no JavaScript number can hold", () => {
     const read = readMembers(parseJson(LIST));
     expect(read).toMatchObject({ ok: true, value: { clusterId: "f017819664191323" } });
+
     expect(read.ok && read.value.members).toEqual([
       {
         id: "2943212f5e2cf73",

@@ -146,6 +146,7 @@ const MEMBER_LIST = objectWith({
 export function readMembers(json: unknown): Result<MemberListResponse, RequestFailure> {
   const list = validate(MEMBER_LIST, json);
   if (list === undefined) return fail(NOT_ETCD);
+
   const members = list.members.map((member) => ({
     id: member.ID,
     name: member.name,
@@ -153,5 +154,6 @@ export function readMembers(json: unknown): Result<MemberListResponse, RequestFa
     peerUrls: member.peerURLs,
     learner: member.isLearner,
   }));
+
   return ok({ clusterId: list.header?.cluster_id ?? "", members });
 }

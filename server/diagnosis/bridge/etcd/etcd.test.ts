@@ -56,6 +56,7 @@ interface Watch {
 function watch(bridge: Bridge): Watch {
   let look = (_facts: ClusterFacts): void => {};
   bridge.watch((facts) => look(facts));
+
   return {
     until: (holds) =>
       new Promise((resolve) => {
@@ -88,6 +89,7 @@ describe("an etcd cluster", () => {
     expect(origin).toEqual({ kind: "etcd", name: "1", version: "3.4.23" });
     expect(title).toBe("etcd 3.4.23, 3 members");
     expect(complaints).toEqual([]);
+
     expect(facts.members).toMatchObject([
       { id: "bdae9bbc11dd3901", name: "n1", role: "leader", term: 5 },
       { id: "2943212f5e2cf02", name: "n2", role: "follower", votedFor: "bdae9bbc11dd3901" },
@@ -247,16 +249,19 @@ describe("user and password", () => {
     joinFakes([member]);
     const list = member.answers.get(LIST)!;
     let token = "first.1";
+
     member.answers.set(LOGIN, (_request, body) =>
       body === '{"name":"me","password":"secret"}'
         ? { json: { token } }
         : { status: 400, json: { code: 3, message: "etcdserver: authentication failed" } },
     );
+
     member.answers.set(LIST, (request, body) =>
       request.headers.authorization === token
         ? list(request, body)
         : { status: 400, json: { code: 3, message: "etcdserver: user name is empty" } },
     );
+
     const expire = (): void => {
       token = "second.2";
     };

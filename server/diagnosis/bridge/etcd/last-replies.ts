@@ -35,11 +35,13 @@ const FAINT_SHARE = 1 / 4;
 export function lastRepliesIn(reading: Reading, before: Reading | undefined): LastReplies {
   const { at, status, receivedBytes, contacts } = reading;
   if (status.role !== "leader") return new Map();
+
   const isSameTerm = before?.status.role === "leader" && before.status.term === status.term;
   const grownBy = (id: string): number =>
     (receivedBytes.get(id) ?? 0) - (before?.receivedBytes.get(id) ?? 0);
   const sorted = [...contacts].map(grownBy).toSorted((a, b) => a - b);
   const usual = sorted[Math.floor(sorted.length / 2)] ?? 0;
+
   return new Map(
     // Include members without a connection, since one may be missing for just a moment.
     [...new Set([...contacts, ...receivedBytes.keys()])].map((id): [string, LastReply] => {

@@ -26,6 +26,7 @@ export function createMemberAddress({ known, written, tls }: MemberAddressOption
     open?.client.close();
     open = undefined;
   };
+
   return {
     /** The client for the current address. Undefined if the member has no address. */
     client(listed: ListedMember) {

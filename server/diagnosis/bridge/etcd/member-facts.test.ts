@@ -18,6 +18,7 @@ import { areMetricsDue, createMetricsReader } from "./metrics-reader.ts";
 describe("a follower that answers", () => {
   const heard = { after: 4_000, by: NOW };
   const lost = { after: 0, by: 4_000 };
+
   const stateOfC = (b: LastReply, c: LastReply, leaderSince: number): unknown =>
     statesOf(
       leads("a", 4, { contacts: "bc", replied: new Map(Object.entries({ b, c })) }),
@@ -45,10 +46,12 @@ describe("a member that gives no answer", () => {
       contacts: new Set("ac"),
       receivedBytes: new Map(Object.entries({ a, c })),
     });
+
     const first = {
       ...reading(6_000, 0, 0),
       lastReplies: lastRepliesIn(reading(6_000, 0, 0), undefined),
     };
+
     const stateBy = (bytes: number): unknown => {
       const replied = lastRepliesIn(reading(NOW, bytes, 2_400), first);
       return statesOf(
@@ -57,6 +60,7 @@ describe("a member that gives no answer", () => {
         follows("c", "b", 4),
       )["a"];
     };
+
     expect(stateBy(180)).toBe("unreachable|connection refused");
     expect(stateBy(2_300)).toBe("running|connection refused, but n-b is in contact with it");
   });
@@ -105,6 +109,7 @@ describe("a member that gives no answer", () => {
     expect(stateBy(new Map([["a", { after: 8_500, by: 9_000 }]]))).toBe(
       "running|no answer in time, but n-b is in contact with it",
     );
+
     // Its process is frozen, or it is cut off; etcd 3.5 keeps the connection.
     expect(stateBy(new Map([["a", { after: 4_000, by: 5_000 }]]))).toBe(
       "inactive|no answer in time",
@@ -148,11 +153,13 @@ describe("a member that gives no answer", () => {
   it("may run if a minority lost contact with it, but not if nobody listens there either", () => {
     const alone = stands("c", 9, { contacts: "" });
     const late = { silent: { text: "no answer in time" } };
+
     expect(statesOf(refuses("a", late), refuses("b", late), alone)).toEqual({
       a: "unreachable|no answer in time",
       b: "unreachable|no answer in time",
       c: "candidate|isolated",
     });
+
     expect(statesOf(refuses("a"), refuses("b"), alone)).toEqual({
       a: "inactive|connection refused",
       b: "inactive|connection refused",
@@ -260,10 +267,12 @@ describe("a leader's counters", () => {
       contacts: new Set("a"),
       receivedBytes: new Map([["a", bytes]]),
     });
+
     const first = {
       ...reading(1_000, 50),
       lastReplies: lastRepliesIn(reading(1_000, 50), undefined),
     };
+
     expect(first.lastReplies.get("a")).toEqual({ after: -Infinity, by: 1_000 });
     const second = { ...reading(2_000, 60), lastReplies: lastRepliesIn(reading(2_000, 60), first) };
     expect(second.lastReplies.get("a")).toEqual({ after: 1_000, by: 2_000 });

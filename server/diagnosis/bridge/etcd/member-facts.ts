@@ -30,6 +30,7 @@ export function memberFactsOf(
   const { id, name, clientUrls, peerUrls, learner } = listed;
   const addr = clientUrls[0] ?? peerUrls[0] ?? "";
   const traffic = trafficOf(report);
+
   // A voter that responds reports its own log position.
   const matchIndex = learner || silent !== undefined ? matchIndexOf(id, reports) : undefined;
   const { term, votedFor, commitIndex, lastApplied, progress } = status ?? {};
@@ -37,11 +38,13 @@ export function memberFactsOf(
   const role = isReplaced ? undefined : status?.role;
   const own = definedFields({ role, term, votedFor, commitIndex, lastApplied, progress });
   const counted = definedFields({ matchIndex, slowness: metrics?.slowness, traffic });
+
   const settings = definedFields({
     clientUrl: report.url,
     peerAddress: peerUrls[0],
     peerUrl: peerUrls[0],
   });
+
   const facts = Object.assign({ id, name, addr, learner, settings }, own, counted);
   if (silent !== undefined) {
     // A member gives the others its client URLs when it first takes part.
@@ -54,14 +57,21 @@ export function memberFactsOf(
       factsFromOthers(report, silent.text, reports),
     );
   }
-  if (status?.leader === "")
+
+  if (status?.leader === "") {
     Object.assign(facts, { leaderless: `lead: "0", term: ${status.term}` });
+  }
+
   if (isReplaced) return Object.assign(facts, { remark: REPLACED });
-  if (role === "leader" && report.lacksMetrics === true)
+  if (role === "leader" && report.lacksMetrics === true) {
     return Object.assign(facts, WITHOUT_METRICS);
+  }
+
   const condition = leaderlessCondition(report, reports, now);
-  if ((role === "follower" || condition === undefined) && isUnheard(report, reports))
+  if ((role === "follower" || condition === undefined) && isUnheard(report, reports)) {
     return Object.assign(facts, UNHEARD);
+  }
+
   const remark = condition === "unclear" ? MAY_BE_DIVIDED : "it knows no leader";
   const isRemarked = condition === "unclear" || (role === undefined && status !== undefined);
   return Object.assign(facts, condition && { condition }, isRemarked ? { remark } : {});
@@ -88,14 +98,17 @@ function isUnheard(report: MemberReport, reports: readonly MemberReport[]): bool
   const metrics = leader?.metrics;
   if (metrics?.status.role !== "leader" || metrics.isOutdated === true) return false;
   if (metrics.status.term !== leader?.status?.term) return false;
+
   const isHeard = ({ listed }: MemberReport, from = -Infinity): boolean =>
     listed.id === id ||
     metrics.at - Math.max(from, metrics.lastReplies.get(listed.id)?.by ?? -Infinity) <
       REPLY_LOST_MS;
+
   // Give the member time to reply after it returns or finds a leader, but not after it loses one.
   const own = report.status.leader === "" ? (report.backAt ?? -Infinity) : report.leaderSince;
   const since = Math.max(own ?? Infinity, leader.leaderSince ?? -Infinity);
   if (isHeard(report, since)) return false;
+
   return isMajority(
     reports.filter((other) => isHeard(other)),
     reports,
@@ -150,6 +163,7 @@ function factsFromOthers(
   const { id } = report.listed;
   if (isShutOut(report, reports)) return { condition: "isolated", silent: `${silent}${RUNS}` };
   if (isDown(report, reports)) return { condition: "down" };
+
   const leadership = leadershipOf(reports);
   // The members that report it as leader may be cut off, and unaware of a newer term.
   const newestTerm = Math.max(
@@ -162,16 +176,21 @@ function factsFromOthers(
     // The leader of a term has voted for itself.
     return { isNamedLeader: true, term, votedFor: id, silent: words };
   }
+
   // Ignore leaderless members, which may be cut off along with the silent one. Prefer the leader.
   const led = informantsOf(report, reports).filter(({ status }) => status?.leader !== "");
   const leader = led.find(({ status }) => status?.role === "leader");
+
   // From 3.5 on, followers keep their connections to a frozen process, so only the leader can tell.
-  if (leader && hasContact(leader, report) === "no")
+  if (leader && hasContact(leader, report) === "no") {
     return isMajority(reachedBy(leader, reports), reports) ? { isLostToLeader: true } : {};
+  }
+
   const inContact = (leader === undefined ? led : [leader]).filter(
     (informant) => hasContact(informant, report) === "yes",
   );
   if (inContact.length === 0) return {};
+
   const verb = inContact.length === 1 ? "is" : "are";
   const words = `${silent}, but ${shortList(inContact.map(memberName))} ${verb} in contact with it`;
   return { condition: "running", silent: words };
@@ -212,16 +231,20 @@ function isDown(report: MemberReport, reports: readonly MemberReport[]): boolean
   const informants = informantsOf(report, reports);
   const isLed = informants.some(({ status }) => status?.leader !== "");
   if (isLed && report.silent?.kind === "refused") return true;
+
   const leader = informants.find(({ status }) => status?.role === "leader");
   if (leader !== undefined && isMajority(reachedBy(leader, reports), reports)) return true;
+
   // If it was the leader, wait until its followers' contacts have been read, since they know best.
   const followers = reports.filter(({ status }) => status?.leader === report.listed.id);
   if (followers.some((each) => isAnswering(each) && !informants.includes(each))) return false;
+
   // The others may have removed the stopped members, which makes a majority smaller.
   const left = reports.filter(
     (other) => other.silent?.kind !== "refused" || !isMissed(other, reports),
   );
   const rest = left.filter((other) => !informants.includes(other));
+
   return !isMajority(rest, left);
 }
 
@@ -292,12 +315,16 @@ function leaderlessCondition(
 ): "isolated" | "unclear" | undefined {
   const { status, troubledSince = now } = report;
   if (status?.leader !== "" || now - troubledSince < ISOLATED_AFTER_MS) return undefined;
+
   const informant = leadershipOf(reports)?.informant;
-  if (informant !== undefined && now - (informant.leaderSince ?? -Infinity) >= SETTLE_MS)
+  if (informant !== undefined && now - (informant.leaderSince ?? -Infinity) >= SETTLE_MS) {
     return "isolated";
+  }
+
   if (!hasContactsSince(report, troubledSince)) return "unclear";
   const reached = reachedBy(report, reports);
   if (isMajority(reached, reports)) return "unclear";
+
   const lost = reports.filter((other) => !reached.includes(other));
   const isExcused = (other: MemberReport): boolean =>
     isAnswering(other) ? wasAway(other, report.metrics?.at ?? now) : isDown(other, reports);
@@ -323,13 +350,16 @@ export function peerLinksOf(
   const others = leaderless.filter((other) => other !== report);
   const { metrics, troubledSince = Infinity } = report;
   if (others.length === 0 || metrics === undefined || !isAnswering(report)) return {};
+
   const isFresh = metrics.at >= troubledSince && metrics.isOutdated !== true;
   const talks = (one: MemberReport): boolean => leaderless.some((other) => hears(one, other));
+
   // From 3.5 on, connections stay open when their packets are dropped.
   const isLost = (other: MemberReport): boolean =>
     !hears(report, other) &&
     !hears(other, report) &&
     (!metrics.contacts.has(other.listed.id) || (talks(report) && talks(other)));
+
   return {
     hears: others.filter((other) => hears(report, other)).map(({ listed }) => listed.id),
     lost: isFresh ? others.filter(isLost).map(({ listed }) => listed.id) : [],

@@ -34,6 +34,7 @@ export async function requestFullStatus(request: StatusRequest): Promise<StatusR
     if (!short.ok) client.isGrpcOnly = false;
     return short;
   }
+
   const answer = await client.request({ path: "/debug/vars" });
   if (!answer.ok) {
     if (answer.error.kind !== "not-http" && answer.error.kind !== "lost") return answer;
@@ -41,11 +42,14 @@ export async function requestFullStatus(request: StatusRequest): Promise<StatusR
     if (short.ok) client.isGrpcOnly = true;
     return short.ok ? short : answer;
   }
+
   const { status, text } = answer.value;
   if (status === 404) return statusWithoutVars(request);
   if (status !== 200) return fail(pageRefusal(status, text));
+
   const vars = readVars(text);
   if (!vars.ok) return vars;
+
   return vars.value === undefined ? statusWithoutVars(request) : ok(vars.value);
 }
 
@@ -54,14 +58,17 @@ export async function requestShortStatus(request: StatusRequest): Promise<Status
   const { before } = request;
   // Without a leader, the short status says too little, and logging in for it would hang.
   if (before?.leader === "") return requestFullStatus(request);
+
   const status = await requestMaintenanceStatus(request);
   if (!status.ok || before === undefined || status.value.id !== before.id) {
     return requestFullStatus(request);
   }
+
   const { leader, term, commitIndex, lastApplied } = status.value;
   // The short status has the term of the last applied entry, so a lower term is no change.
   const hasChanged = leader !== before.leader || term > before.term || leader === "";
   if (hasChanged) return requestFullStatus(request);
+
   return ok({ ...before, commitIndex, lastApplied });
 }
 

@@ -41,6 +41,7 @@ it("gives one reason while the member's addresses fail in turn, each in its own 
     address.client(LISTED);
     permissions.add(address.fail(reasons[attempt % 2] ?? CONNECTION_LOST));
   }
+
   expect([...permissions]).toEqual([CONNECTION_REFUSED]);
   address.succeed();
   address.client(LISTED);

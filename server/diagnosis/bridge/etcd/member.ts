@@ -51,6 +51,7 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
   let askedAt: number | undefined;
   let leaderSince: number | undefined;
   let backAt: number | undefined;
+
   /** The client on which this member has shown its id. Any other is first asked without a token. */
   let proven: EtcdClient | undefined;
   let trouble: "silent" | "leaderless" | undefined;
@@ -69,6 +70,7 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
       proven = undefined;
       return fail(address.fail(answer.ok ? OTHER_MEMBER : answer.error));
     }
+
     const { leader, term } = answer.value;
     const isSame = proven !== undefined && leader === status?.leader && term === status.term;
     if (!isSame) leaderSince = clock.now();
@@ -78,10 +80,12 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
     status = answer.value;
     askedAt = began;
     if (onAnswer === undefined) return ok(undefined);
+
     await onAnswer(member, client);
     // After a slow round the member has counted as silent, so refresh its status before it returns.
     return clock.now() - began < SILENT_AFTER_MS ? ok(undefined) : readStatus(client);
   };
+
   const member: EtcdMember = {
     setListed: (now) => {
       listed = now;
@@ -101,15 +105,18 @@ export function createEtcdMember(options: EtcdMemberOptions): EtcdMember {
       const now = silent === undefined ? (isLeaderless ? "leaderless" : undefined) : "silent";
       if (now !== trouble) troubledSince = now === undefined ? undefined : clock.now();
       trouble = now;
+
       const read = {
         metrics: metrics.latest(),
         metricsAskedAt: metrics.askedAt(),
         lacksMetrics: metrics.hasFailed(),
         url: address.url(),
       };
+
       return { listed, status, askedAt, leaderSince, backAt, silent, troubledSince, ...read };
     },
     close: address.close,
   };
+
   return member;
 }

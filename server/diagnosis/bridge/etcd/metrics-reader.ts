@@ -12,16 +12,19 @@ export function createMetricsReader(clock: ProcessClock, wallClock: () => number
   let askedAt: number | undefined;
   let hasFailed = false;
   let latest: MetricsReading | undefined;
+
   return {
     async read(client: Pick<HttpClient, "request">, status: EtcdMemberStatus) {
       const at = clock.now();
       askedAt = at;
       const answer = await client.request({ path: "/metrics", isLong: true });
       hasFailed = !answer.ok || answer.value.status !== 200;
+
       if (!answer.ok || hasFailed) {
         latest &&= { ...latest, isOutdated: true };
         return;
       }
+
       const readAt = Math.round(wallClock());
       const reading = { at, readAt, status, ...readEtcdMetrics(answer.value.text) };
       const heardAfter = new Map<string, number>();
@@ -29,6 +32,7 @@ export function createMetricsReader(clock: ProcessClock, wallClock: () => number
         const hasGrown = bytes > (latest?.receivedBytes.get(id) ?? 0);
         heardAfter.set(id, (hasGrown ? latest?.at : latest?.heardAfter?.get(id)) ?? -Infinity);
       }
+
       latest = { ...reading, heardAfter, lastReplies: lastRepliesIn(reading, latest) };
     },
     /** When the metrics were last requested; undefined if they never were. */
@@ -57,12 +61,15 @@ export function areMetricsDue(
   if (askedAt === undefined) return true;
   // Two readings of one term are needed to see who replies to a leader.
   if (status?.role === "leader" && askedAt < leaderSince) return true;
+
   const age = now - askedAt;
   if (isShortLook) return age >= TROUBLE_EVERY_MS;
   if (age >= (status?.role === "leader" ? LEADER_EVERY_MS : OTHERS_EVERY_MS)) return true;
   if (age >= LEADER_EVERY_MS && isLagging(listed.id, reports, now)) return true;
+
   const troubles = reports.flatMap(({ troubledSince }) => troubledSince ?? []);
   if (troubles.length === 0) return false;
+
   // A member that comes back changes the others' contacts, too.
   const since = Math.max(...troubles, ...reports.flatMap(({ backAt }) => backAt ?? []));
   const every = Math.min(LEADER_EVERY_MS, Math.max(TROUBLE_EVERY_MS, (now - since) / 2));
@@ -74,8 +81,9 @@ const LAGGING_MS = 1_000;
 
 function isLagging(id: string, reports: readonly MemberReport[], now: number): boolean {
   return reports.some(({ status, metrics, silent }) => {
-    if (metrics === undefined || silent !== undefined || now - metrics.at < LAGGING_MS)
+    if (metrics === undefined || silent !== undefined || now - metrics.at < LAGGING_MS) {
       return false;
+    }
     return (status?.progress?.get(id)?.match ?? Infinity) < metrics.status.commitIndex;
   });
 }

@@ -22,10 +22,13 @@ export async function openEtcd(
   const { flags, environment, clock, wallClock, patienceMs } = options;
   const urls = parseEndpoints(options.urls, flags, ETCD_ENDPOINT);
   if (!urls.ok) return urls;
+
   const secrets = await readCredentials(flags, environment, "etcd");
   if (!secrets.ok) return secrets;
+
   const { tls, user } = secrets.value;
   const session = createEtcdSession(clock, user);
+
   // Load these modules first: on a busy machine, that would use up a member's time to answer.
   await Promise.all([import("./etcd-messages.ts"), import("@grpc/grpc-js")]);
   const search = await findCluster({
@@ -39,11 +42,13 @@ export async function openEtcd(
     checkAddress: "Check the address. It must be a client URL, usually on port 2379.",
   });
   if (!search.ok) return search;
+
   const { found, complaints } = search.value;
   const sizeOf = ({ list }: FoundEtcd): number =>
     list.clusterId === ""
       ? 0
       : found.filter((each) => each.list.clusterId === list.clusterId).length;
+
   const [first = found[0]] = found.toSorted(
     (a, b) => sizeOf(b) - sizeOf(a) || b.list.members.length - a.list.members.length,
   );
@@ -54,6 +59,7 @@ export async function openEtcd(
   const roster = { list, known, written, tls, session, clock, wallClock };
   const cluster = createEtcdCluster(roster, patienceMs !== undefined);
   await inTime(Promise.all(cluster.poll()), { clock, patienceMs: patienceMs && SILENT_AFTER_MS });
+
   return ok(
     createPollingBridge(cluster, options, (_count, members) => ({
       origin: { kind: "etcd", name: list.clusterId, ...(version !== "" && { version }) },
@@ -92,20 +98,24 @@ async function askMember(
     const status =
       (await inTime(requestFullStatus({ client, session }), patience)) ?? fail(NO_ANSWER);
     if (!status.ok) return status;
+
     const answer = (await inTime(session.call(client, "MemberList"), patience)) ?? fail(NO_ANSWER);
     const list = answer.ok ? readMembers(answer.value) : answer;
     if (!list.ok) {
       const { error } = list;
       if (error.kind === "learner") return list;
+
       const { id, leader } = status.value;
       const peers = leader === "" ? await peersAt(client, id, url) : undefined;
       if (peers !== undefined) return ok({ id, list: peers, version: await versionAt(client) });
+
       return fail({
         ...error,
         hasAnswered: true,
         text: `when asked for the members, ${error.text}`,
       });
     }
+
     return ok({ id: status.value.id, list: list.value, version: await versionAt(client) });
   } finally {
     client.close();

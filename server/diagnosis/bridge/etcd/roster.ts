@@ -97,40 +97,50 @@ export class EtcdRoster {
     const { listed, status, leaderSince = -Infinity, backAt = -Infinity } = report;
     const enrolled = this.#enrolled.get(listed.id);
     if (status === undefined || enrolled === undefined) return;
+
     const voters = this.#list.members.filter(({ learner }) => !learner).length;
     this.#lineage.answered(enrolled, report, voters);
     if (status.role !== "leader") enrolled.foreign = undefined;
+
     // Without a leader the membership can't change, and a login would hang.
     if (status.leader === "") return;
     const now = this.#options.clock.now();
     const isBest = bestInformed(this.reports())?.listed.id === listed.id;
     const isNew = status.role === "leader" && leaderSince > enrolled.askedForListAt;
     if (!isNew && !(isBest && isListingDue(this.#listing, status, now))) return;
-    if (!isNew && enrolled.isApart === true && now - enrolled.askedForListAt < APART_EVERY_MS)
+
+    if (!isNew && enrolled.isApart === true && now - enrolled.askedForListAt < APART_EVERY_MS) {
       return;
+    }
+
     enrolled.askedForListAt = now;
     this.#listing = { ...this.#listing, at: now, commitIndex: status.commitIndex };
     const answer = await this.#options.session.call(client, "MemberList");
     const read = answer.ok ? readMembers(answer.value) : answer;
+
     // A failed listing doesn't make the member silent, since it has just answered.
     if (!read.ok || this.#isClosed || read.value.members.length === 0) return;
     const its = read.value.clusterId;
     const ours = this.clusterId;
     const isOther = ours !== "" && its !== ours;
     const hasRestarted = isNew && backAt >= leaderSince;
-    if (!isOther && this.#lineage.listed(this.#list, read.value, hasRestarted))
+    if (!isOther && this.#lineage.listed(this.#list, read.value, hasRestarted)) {
       enrolled.wasForced = true;
+    }
+
     // If the list omits voters that have a leader of their own, keep showing both sides.
     enrolled.isApart = this.#runningVoters().some(
       (other) =>
         ![status.leader, ""].includes(other.status?.leader ?? "") &&
         (isOther || read.value.members.every(({ id }) => id !== other.listed.id)),
     );
+
     const isForeign = isOther && (enrolled.isApart || !isBest);
     enrolled.foreign = isForeign
       ? otherCluster(listed.id, memberName(report), its, ours)
       : undefined;
     if (enrolled.isApart || !isBest) return;
+
     if (isOther) this.#lineage.listed(this.#list, read.value, false);
     this.#takeOver(read.value, isOther || enrolled.wasForced === true);
     enrolled.wasForced = false;
@@ -140,6 +150,7 @@ export class EtcdRoster {
   meet({ url, status, list }: Outsider): void {
     const isWritten = this.#options.written.includes(url);
     const owner = this.#enrolled.get(this.ownerOf(url) ?? "")?.member.report();
+
     // Distrust an advertised address, such as localhost, at which its member has never answered.
     const isOurs = isWritten || owner === undefined || owner.status !== undefined;
     const isListed = list?.members.some(({ id }) => id === status.id) === true;
@@ -148,9 +159,11 @@ export class EtcdRoster {
       this.#lineage.listed(this.#list, list, false);
       this.#takeOver(list, true);
     }
+
     // An address that did not answer at first may be the only one that reaches its member.
     const enrolled = this.#enrolled.get(status.id);
     if (enrolled === undefined || isAnswering(enrolled.member.report())) return;
+
     if (isWritten && this.ownerOf(url) === undefined) enrolled.known.push(url);
   }
 
@@ -182,10 +195,12 @@ export class EtcdRoster {
     if (isBreak) this.#leftOut = [...this.#leftOut, ...gone].slice(-LEFT_OUT_LIMIT);
     this.#list = list;
     this.#listing = { ...this.#listing, members: list.members };
+
     for (const { id } of gone) {
       this.#enrolled.get(id)?.member.close();
       this.#enrolled.delete(id);
     }
+
     for (const listed of list.members) {
       const before = this.#enrolled.get(listed.id);
       before?.member.setListed(listed);

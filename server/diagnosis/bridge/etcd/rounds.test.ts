@@ -15,13 +15,16 @@ function incidentsOf(...rounds: readonly (readonly RoundFacts[])[]) {
       return { id, name: id, addr: "", learner: false, ...own };
     }),
   }));
+
   const [first = { at: 0, members: [] }, ...later] = facts;
   const viewer = createClusterFixture();
   const reporter = createFactsReporter(first);
   viewer.receive(0, stateMessageOf(first, { kind: "etcd" }));
+
   for (const now of later) {
     for (const message of reporter.messagesFor(now)) viewer.receive(now.at, message);
   }
+
   return viewer.incidentsUntil(rounds.length * 100).filter(({ type }) => type === "leaderless");
 }
 
@@ -57,6 +60,7 @@ describe("an election that", () => {
       [DOWN, candidate(7), follower(5, "a")],
       [old, { ...candidate(8), condition: "isolated" }, follower(5, "a")],
     );
+
     expect(incidents).toHaveLength(1);
     expect(incidents[0]).toMatchObject({ rounds: 2, end: 300 });
     expect(incidents[0]).not.toHaveProperty("winner");

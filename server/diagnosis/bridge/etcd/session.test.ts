@@ -34,6 +34,7 @@ async function guarded(size: number): Promise<readonly FakeMember[]> {
   const ids = Array.from({ length: size }, (_, index) => BigInt(index + 1));
   const members = await Promise.all(ids.map(fakeMember));
   joinFakes(members);
+
   for (const { answers } of members) {
     answers.set(LOGIN, () => ({ json: { token: "first.1" } }));
     for (const path of [LIST, STATUS]) {
@@ -45,6 +46,7 @@ async function guarded(size: number): Promise<readonly FakeMember[]> {
       });
     }
   }
+
   return members;
 }
 
@@ -57,6 +59,7 @@ async function opened(...members: readonly FakeMember[]): Promise<Bridge> {
     wallClock: () => Date.now(),
   });
   if (!bridge.ok) throw new Error(bridge.error);
+
   onTestFinished(() => bridge.value.close());
   return bridge.value;
 }
@@ -118,6 +121,7 @@ describe("a login", () => {
     one.answers.set(LIST, () => INVALID);
     for (const { answers } of [one, two]) answers.set(LOGIN, () => NO_LEADER);
     clock.advance(5_000);
+
     expect(await session.call(first, "MemberList")).toEqual({
       ok: false,
       error: {
@@ -125,6 +129,7 @@ describe("a login", () => {
         kind: "login",
       },
     });
+
     expect(await session.call(second, "MemberList")).toMatchObject({ ok: true });
     one.answers.set(LIST, list);
     expect(await session.call(first, "MemberList")).toMatchObject({ ok: true });

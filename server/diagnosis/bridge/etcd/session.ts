@@ -23,13 +23,15 @@ export interface EtcdSession {
 export function createEtcdSession(clock: ProcessClock, user?: User): EtcdSession {
   const login = user && createEtcdLogin(clock, user);
   const loginClients = new WeakSet<EtcdClient>();
+
   return {
     async call(client, method) {
       const token = loginClients.has(client) ? login?.token() : undefined;
       let answer = await client.call(method, {}, token);
       if (!answer.ok && answer.error.wantsLogin === true && login !== undefined) {
-        if (!client.maySendPassword)
+        if (!client.maySendPassword) {
           return fail({ text: "it asks for the password over plain http", kind: "login" });
+        }
         loginClients.add(client);
         // Another request may have renewed the token meanwhile.
         const isOurs = login.token() === token || login.token() === undefined;
@@ -37,10 +39,12 @@ export function createEtcdSession(clock: ProcessClock, user?: User): EtcdSession
         if (!renewed.ok) return renewed;
         answer = await client.call(method, {}, login.token());
       }
+
       if (answer.ok) return answer;
       // After a connection failure another server may answer at this address, so withhold the
       // token.
       if (answer.error.isFromEtcd !== true) loginClients.delete(client);
+
       return answer;
     },
   };
@@ -73,16 +77,20 @@ function createEtcdLogin(clock: ProcessClock, user: User) {
     isPending = true;
     const answer = await client.call("Authenticate", user, undefined);
     isPending = false;
+
     if (!answer.ok) {
       const { isInvalid, wantsLogin } = answer.error;
       const isRefused = isInvalid === true || wantsLogin === true;
       return fail(isRefused ? WRONG_PASSWORD : loginFailed(answer.error));
     }
+
     const loggedIn = validate(LOGGED_IN, answer.value);
     if (loggedIn === undefined) return fail(loginFailed(NOT_ETCD));
+
     ({ token } = loggedIn);
     return ok(undefined);
   };
+
   return {
     /** The newest token. A failed login does not remove it. */
     token: () => token,

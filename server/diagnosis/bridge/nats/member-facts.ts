@@ -29,16 +29,20 @@ export function natsMemberFacts(member: NatsMember): MemberFacts {
   );
   const lag = leader?.status.others.find((other) => other.id === id)?.lag;
   const common = { id, name, addr: "", learner: false, ...definedFields({ lag }) };
+
   // If two URLs belong to the same server, prefer the one that answers.
   const own = known.filter(({ status }) => status.id === id);
   const first = own.find(isServerAnswering) ?? own[0];
-  if (first === undefined)
+  if (first === undefined) {
     return Object.assign(common, definedFields({ fault: member.fault }), factsFromOthers(member));
+  }
+
   const addr = addressOf(first.server.url, first.status);
   const { routePort } = first.status.identity;
   const route = routePort !== undefined && {
     peerAddress: `${new URL(first.server.url).hostname}:${routePort}`,
   };
+
   return Object.assign(
     common,
     { addr, settings: { clientUrl: first.server.url, ...route } },
@@ -61,14 +65,17 @@ function ownFacts(
   const { role, ...own } = status.own;
   const { leader, isolated, isDivided } = reachability;
   const reporter = isolated.get(id);
+
   const condition =
     reporter === undefined
       ? isDivided && { condition: "unclear" as const }
       : { condition: "isolated" as const };
   if (role === "leader") {
     if (leader === undefined) return { ...own, ...condition, remark: NO_MAJORITY };
-    if (leader.id !== id)
+    if (leader.id !== id) {
       return { ...own, ...condition, remark: `it claims to lead, but ${leader.name} does` };
+    }
+
     const traffic = trafficOf(server, known);
     return {
       ...own,
@@ -77,6 +84,7 @@ function ownFacts(
       ...definedFields({ traffic, writes: status.writes }),
     };
   }
+
   const remark = isDivided
     ? { remark: DIVIDED }
     : reporter && { remark: whyIsolated(id, reporter) ?? own.remark ?? CUT_OFF };
@@ -107,6 +115,7 @@ function silentFacts(
   const condition = known && { condition: known.condition };
   const isNamedLeader = known?.condition !== "down" && reachability.whoNames(id) !== undefined;
   const others = known?.condition === "running" ? `, but ${known.by.name} hears from it` : "";
+
   return {
     ...status.own,
     ...condition,
@@ -133,12 +142,14 @@ function factsFromOthers({ id, reachability, fault }: NatsMember): Partial<Membe
     const { by, condition } = known;
     return { condition, silent: `${by.name} ${by.gone.get(id) ?? LOST_CONTACT}` };
   }
+
   const namer = reachability.whoNames(id);
   const condition = known && { condition: known.condition };
   if (namer !== undefined) {
     const silent = `not asked; ${namer.name} says that it leads`;
     return { ...condition, silent, ...namedLeader(known?.condition) };
   }
+
   return { ...condition, silent: NOT_ASKED };
 }
 
@@ -158,6 +169,7 @@ function trafficOf(
 ): TrafficCounters | undefined {
   const count = server.routes();
   if (count === undefined) return undefined;
+
   const idOf = memberOfRoute(known);
   const sentBytes = new Map<string, number>();
   const receivedBytes = new Map<string, number>();
@@ -167,5 +179,6 @@ function trafficOf(
     sentBytes.set(id, (sentBytes.get(id) ?? 0) + carried.sentBytes);
     receivedBytes.set(id, (receivedBytes.get(id) ?? 0) + carried.receivedBytes);
   }
+
   return { at: count.at, sentBytes, receivedBytes, includesOtherTraffic: true };
 }

@@ -37,11 +37,13 @@ export function createNatsCluster(
       const { id, identity, leader, leaderName, others } = status;
       const named = [{ id, name: identity.name }, { id: leader, name: leaderName }, ...others];
       for (const { id: of, name } of named) {
-        if (of !== "" && name !== "" && (names.has(of) || names.size < MEMBERS_LIMIT))
+        if (of !== "" && name !== "" && (names.has(of) || names.size < MEMBERS_LIMIT)) {
           names.set(of, name);
+        }
       }
     }
   };
+
   return {
     poll() {
       const isSilent = (server: NatsServer): boolean => server.failure() !== undefined;
@@ -56,6 +58,7 @@ export function createNatsCluster(
         const status = server.status();
         return status === undefined ? [] : [{ server, status, silent: server.failure() }];
       });
+
       const known = answered.map((own) => withoutLoneClaim(own, answered));
       learnNames(known);
       members = membersOf(known, members);
@@ -66,15 +69,18 @@ export function createNatsCluster(
       const asked = new Set(known.map(({ status }) => status.id).filter((id) => members.has(id)));
       const fault = faultOfUnasked(servers, size - asked.size);
       const isDown = fault === "refused" && haveOnlyRoutesTo(members, known);
+
       const facts = [...members].map((id) => ({
         ...natsMemberFacts({ id, name: names.get(id) ?? "", known, reachability, fault }),
         ...lostBy(reports.find((report) => report.id === id)),
       }));
+
       const unnamed = Array.from({ length: size - members.size }, (_, index) => ({
         ...unnamedMember(members.size + index + 1),
         ...(fault && { fault }),
         ...(isDown && { condition: "down" as const }),
       }));
+
       const off = servers.flatMap((server) => switchedOff(server, members));
       down = new Set(facts.flatMap(({ id, condition }) => (condition === "down" ? id : [])));
       const { symptoms: ofStreams = [], ...warning } = streams?.facts() ?? {};
@@ -84,6 +90,7 @@ export function createNatsCluster(
         off.some((each) => each.members.includes(member.id)) ? { ...member, ...OFF } : member,
       );
       const all = [...named.toSorted(byMemberName), ...unnamed];
+
       return { at, program: "nats", members: all, symptoms, otherNames: names, ...warning };
     },
     close() {
@@ -147,8 +154,9 @@ function membersOf(
   const answering = known.filter(isServerAnswering).filter(({ status }) => status.isMember);
   const whole = answering.map(({ status }) => status).filter(({ isWhole }) => isWhole);
   const [best] = whole.toSorted((a, b) => byAuthority(a.own, b.own));
-  if (best !== undefined)
+  if (best !== undefined) {
     return new Set([best.id, ...best.others.map(({ id }) => id)].slice(0, MEMBERS_LIMIT));
+  }
   // No server knows all members: keep the earlier ones, and add those that answer or lead.
   const current = answering.flatMap(({ status: { id, leader } }) => [id, leader]);
   return new Set([...before, ...current.filter((id) => id !== "")].slice(0, MEMBERS_LIMIT));
@@ -171,9 +179,13 @@ function createSteadyContacts(): (report: ServerReport, now: number) => ServerRe
     const contacts = new Map(report.contacts);
     for (const [id, ago] of report.contacts) {
       const pair = `${report.id} ${id}`;
-      if (ago >= RECENT_CONTACT_MS) lapsedAt.set(pair, now);
-      else if (lapsedAt.has(pair)) contacts.set(id, RECENT_CONTACT_MS);
+      if (ago >= RECENT_CONTACT_MS) {
+        lapsedAt.set(pair, now);
+      } else if (lapsedAt.has(pair)) {
+        contacts.set(id, RECENT_CONTACT_MS);
+      }
     }
+
     return { ...report, contacts };
   };
 }

@@ -127,6 +127,7 @@ describe("/jsz of streams", () => {
       },
       { name: "ONE", leader: "n2", replicas: [] },
     ]);
+
     // Nobody ever had contact with it.
     expect(read.ok && read.value.streams[0]?.replicas[1]).not.toHaveProperty("contact");
   });
@@ -200,6 +201,7 @@ describe("/raftz", () => {
   it("tells what a leader knows of the others' logs, and passes over strangers", () => {
     const group = read(recorded.RAFTZ_OF.leader);
     expect(group).toMatchObject({ role: "leader", lastApplied: 83, lastLogIndex: 85 });
+
     expect(group).toMatchObject({
       peers: [
         { contact: { ago: 1_500 } },

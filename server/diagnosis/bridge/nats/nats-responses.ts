@@ -167,6 +167,7 @@ const JSZ = objectWith({
 export function readJsz(text: string): Result<Jsz, RequestFailure> {
   const jsz = validate(JSZ, parseJson(text));
   if (jsz === undefined) return fail(NOT_NATS);
+
   const { server_id: serverId, disabled: isDisabled, meta_cluster: meta } = jsz;
   const at = Date.parse(jsz.now);
   const streams = jsz.account_details.flatMap((account) => streamsOf(account, at));
@@ -174,8 +175,10 @@ export function readJsz(text: string): Result<Jsz, RequestFailure> {
   const counts = { streamCount: jsz.streams, streamsLed: jsz.streams_leader };
   const common = { serverId, isDisabled, streams, ...counts, ...(exhausted && { exhausted }) };
   if (meta === undefined) return ok(common);
+
   const group = groupIn(meta, at);
   if (group === undefined) return fail(NOT_NATS);
+
   return ok({ ...common, meta: { ...group, size: meta.cluster_size } });
 }
 
@@ -207,9 +210,13 @@ function groupIn(
   for (const item of group.replicas) {
     const replica = replicaIn(item, at);
     if (replica === undefined) return undefined;
-    if (item.pending) pending.push(replica.id);
-    else replicas.push(replica);
+    if (item.pending) {
+      pending.push(replica.id);
+    } else {
+      replicas.push(replica);
+    }
   }
+
   const { name: clusterName, leader } = group;
   return { clusterName, leader, replicas, ...(pending.length > 0 && { pending }) };
 }

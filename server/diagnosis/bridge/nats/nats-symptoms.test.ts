@@ -34,8 +34,10 @@ it("two of five servers that answer are up, and the three that refuse are down",
     ];
     server.answers.set("/routez", () => ({ json: { routes } }));
   }
+
   await Promise.all(servers.slice(2).map(({ close }) => close()));
   const { facts } = await opened(servers);
+
   expect(standingOf(clusterOf(facts), [])).toMatchObject({
     state: "no-leader",
     working: 2,

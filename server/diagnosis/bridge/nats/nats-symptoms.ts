@@ -35,6 +35,7 @@ function quote({ server }: Pick<AnsweredServer, "server">, text: string): Eviden
 export function switchedOff(server: NatsServer, members: ReadonlySet<string>): readonly Symptom[] {
   const id = server.disabledId();
   if (id === undefined || !members.has(id)) return [];
+
   const about = { members: [id], evidence: [quote({ server }, "disabled: true")] };
   return [
     {
@@ -61,6 +62,7 @@ function overLimit(
     const { id, account } = own.status;
     const isRefused = 2 * full.length > answering.length || (account !== "" && id === leader);
     const effect = isRefused ? "no-writes" : "risk";
+
     return [
       {
         kind: "quota",
@@ -90,20 +92,25 @@ function otherClusters(
     2 * answering.filter((other) => nameOf(other) === nameOf(own)).length > answering.length;
   const common = answering.filter(isCommon);
   const alike = common.length > 0 ? common : answering;
+
   // Compare with a server that has the majority's name. In a tie, any server shows the mismatch.
   const model = alike.find(({ status }) => status.id === leader) ?? alike[0];
   if (model === undefined || nameOf(model) === "") return [];
+
   return answering.flatMap((own): readonly Symptom[] => {
     const { id, identity } = own.status;
     if ([nameOf(model), ""].includes(nameOf(own)) || identity.hasGateways) return [];
+
     // A leaf node also has its own cluster name, but it knows the same meta leader.
     const metaLeader = own.server.overview()?.meta?.leader ?? "";
     if (metaLeader !== "" && metaLeader === model.server.overview()?.meta?.leader) return [];
+
     const evidence = [own, model].map((each) =>
       quote(each, `meta_cluster.name: ${displayText(nameOf(each))}`),
     );
     const confidence = leader === undefined ? "probable" : "proven";
     const links = [{ from: model.status.id, to: id, fault: "other cluster" } as const];
+
     return [{ kind: "other-cluster", members: [id], confidence, evidence, links, holdMs: HOLD_MS }];
   });
 }
@@ -117,8 +124,9 @@ function noMetaLeader(
   leader: string | undefined,
 ): readonly Symptom[] {
   const isStream = answering.some(({ status }) => status.id === leader && status.account !== "");
-  if (!isStream || answering.some(({ server }) => server.overview()?.meta?.leader !== ""))
+  if (!isStream || answering.some(({ server }) => server.overview()?.meta?.leader !== "")) {
     return [];
+  }
   const evidence = answering.map((own) => quote(own, 'meta_cluster.leader: ""'));
   const about = { effect: "risk", detail: NO_META_LEADER, holdMs: LEADERLESS_MS } as const;
   return [

@@ -20,13 +20,16 @@ describe("JetStream's meta group", () => {
     expect(origin).toEqual({ kind: "nats", name: "C1", version: "2.9.10" });
     expect(title).toBe("NATS 2.9.10, meta group of C1, 3 members");
     expect(complaints).toEqual([]);
+
     expect(facts.members).toMatchObject([
       { id: "fjFyEjc1", name: "n1", role: "leader", addr: "nats://127.0.0.1:4222" },
       { id: "44jzkV9D", name: "n2", role: "follower" },
       { id: "BXScrY9i", name: "n3", role: "follower" },
     ]);
-    for (const { term, votedFor } of facts.members)
+
+    for (const { term, votedFor } of facts.members) {
       expect([term, votedFor]).toEqual([undefined, undefined]);
+    }
   });
 
   it("has a member whose URL did not answer at first, and does later", async () => {
@@ -59,6 +62,7 @@ describe("JetStream's meta group", () => {
     await third.close();
     const runs = "running|connection refused, but n1 hears from it";
     await until((facts) => stateOf(facts, "n3") === runs);
+
     // From its last contact on it is not known, and then the leader has lost it.
     answerAs(first, { leader: "n1", names: NAMES, ago: 3_000 });
     await until((facts) => stateOf(facts, "n3") === "unreachable|connection refused");
@@ -129,12 +133,14 @@ describe("a server that is not asked", () => {
     expect(complaints).toEqual([
       "Found only 2 of 3 members. Add the URLs of the others, or of the leader.",
     ]);
+
     expect(statesOf(facts)).toEqual([
       ["n1", "leader|unreachable|not asked; n2 says that it leads"],
       ["n2", "follower"],
       // It counts for the majority, though nobody names it.
       ["member 3", "unreachable|no reachable server knows its name"],
     ]);
+
     const [first] = await fakes();
     const known = (await opened([first])).facts;
     for (const name of ["n2", "n3"]) expect(stateOf(known, name)).toBe(`running|${NOT_ASKED}`);
@@ -146,6 +152,7 @@ describe("a server that is not asked", () => {
     answerAs(second, { leader: "n4", names });
     answerAs(third, { leader: "n5", names });
     const { facts } = await opened([second, third]);
+
     expect(statesOf(facts)).toEqual([
       ["n2", "follower"],
       ["n3", "follower"],

@@ -28,11 +28,13 @@ describe("the group of a stream", () => {
     const { facts, title, origin } = await opened([first], { stream: "S" });
     expect(title).toBe("NATS 2.9.10, stream S of C1, 3 members");
     expect(origin.name).toBe("C1 > S");
+
     expect(facts.members.map(({ name, role }) => [name, role])).toEqual([
       ["n1", "follower"],
       ["n2", undefined],
       ["n3", undefined],
     ]);
+
     expect(facts.members.map((each) => nodeOf(each).state)).toEqual([
       "follower",
       "leader|unasked|not asked; n1 says that it leads",
@@ -68,6 +70,7 @@ describe("the group of a stream", () => {
     const [server] = await fakes();
     answerForStreams(server, [said]);
     const until = watching(await opened([server], { stream: "S" }));
+
     answerForStreams(
       server,
       [
@@ -76,6 +79,7 @@ describe("the group of a stream", () => {
       ],
       "A",
     );
+
     await until((facts) => member(facts, "n1")?.role === "leader");
   });
 
@@ -100,6 +104,7 @@ describe("a stream in operator mode", () => {
       const flags = { stream: "ORDERS", ...(account !== undefined && { account }) };
       const bridge = await opened(servers, flags);
       expect(bridge.complaints).toEqual([]);
+
       expect(bridge.facts.members).toMatchObject([
         { name: "n1", role: "leader", term: 7 },
         { name: "n2", role: "follower", term: 7 },
@@ -130,6 +135,7 @@ describe("a server with /raftz", () => {
   it("tells term, vote and indexes, and the whole membership though it follows", async () => {
     const server = await newer();
     const bridge = await opened([server]);
+
     expect(member(bridge.facts, "n1")).toMatchObject({
       id: "fjFyEjc1",
       role: "follower",
@@ -138,6 +144,7 @@ describe("a server with /raftz", () => {
       commitIndex: 84,
       lastLogIndex: 84,
     });
+
     expect(bridge.facts.members.map(({ name }) => name)).toEqual(["n1", "n2", "n3", "n4"]);
     const asked = server.asked.length;
     const until = watching(bridge);

@@ -26,10 +26,13 @@ export async function openNats(
   if (account !== undefined && stream === undefined) {
     return fail("--account only works together with --stream.");
   }
+
   const urls = parseEndpoints(options.urls, flags, NATS_ENDPOINT);
   if (!urls.ok) return urls;
+
   const tls = await readTls(flags);
   if (!tls.ok) return tls;
+
   let watched: WatchedGroup = definedFields({ stream, account });
   const servers = urls.value.map((url) =>
     createNatsServer({ url, watched: () => watched, tls: tls.value, clock, wallClock }),
@@ -37,6 +40,7 @@ export async function openNats(
   const streams = stream === undefined ? createStreamWatch(servers, clock) : undefined;
   const cluster = createNatsCluster(servers, wallClock, streams);
   await inTime(Promise.all(cluster.poll()), options);
+
   const search = await findCluster({
     targets: servers.map((server) => ({ url: server.url, server })),
     ask: ({ server }) => Promise.resolve(firstAnswerOf(server)),
@@ -54,12 +58,15 @@ export async function openNats(
     cluster.close();
     return search;
   }
+
   const { found } = search.value;
   const { status: first } = found.find(({ status }) => status.own.role === "leader") ?? found[0];
+
   const complaints = [
     ...search.value.complaints,
     ...found.flatMap(({ server }) => slowdownOf(server)),
   ];
+
   // From now on only this account's stream counts, even if another account adds one of that name.
   if (stream !== undefined) watched = { stream, accountId: first.account };
   const { identity, clusterName } = first;
@@ -67,9 +74,11 @@ export async function openNats(
   const shown = displayText(stream ?? "");
   const of = displayText(clusterName);
   const group = stream === undefined ? `meta group of ${of}` : `stream ${shown} of ${of}`;
+
   const bridge = createPollingBridge(cluster, options, (size, members) => {
     const known = cluster.facts().members.filter((member) => !isUnnamed(member)).length;
     const advice = "Add the URLs of the others, or of the leader.";
+
     return {
       origin: {
         kind: "nats",
@@ -83,6 +92,7 @@ export async function openNats(
           : complaints,
     };
   });
+
   return ok(bridge);
 }
 

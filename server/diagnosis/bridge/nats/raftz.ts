@@ -93,10 +93,12 @@ function stateOf(group: v.InferOutput<typeof RAFTZ_GROUP>, at: number): RaftzGro
     peers.push({ id, name, isOffline: false, ...contact });
     if (match !== undefined) progress.set(id, { match });
   }
+
   const { id, leader, term, voted_for: votedFor } = group;
   const { committed: commitIndex, applied: lastApplied, pindex: lastLogIndex } = group;
   const role = ROLES.get(group.state);
   const indexes = { commitIndex, lastApplied, lastLogIndex };
+
   return { id, leader, term, votedFor, ...indexes, peers, progress, ...(role && { role }) };
 }
 

@@ -68,6 +68,7 @@ describe("a member that answers", () => {
     const old = report("n1", "n1", "n2:4.5 n3:4.5", { term: 7 });
     const next = report("n2", "n2", "n3:0.1", { leaderForMs: 100 });
     expect(assessReachability([old, { ...next, term: 7 }], 3).leader?.id).toBe("n2");
+
     expect(
       assessReachability(
         [

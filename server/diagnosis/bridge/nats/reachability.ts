@@ -62,9 +62,11 @@ export function assessReachability(reports: readonly ServerReport[], size: numbe
     .filter((claimant) => !lacksMajority(claimant, size))
     // If two claim to lead, the earlier one has not noticed yet that it was replaced.
     .toSorted((a, b) => b.term - a.term || a.leaderForMs - b.leaderForMs);
+
   const isolated =
     leader === undefined ? isolatedWithoutLeader(reports) : isolatedFrom(leader, reports);
   const reliable = reports.filter(({ id }) => !isolated.has(id));
+
   return {
     ...(leader && { leader }),
     isolated,
@@ -123,12 +125,15 @@ function isolatedWithoutLeader(
     const side = lost.length > near.length ? near : lost;
     for (const { id } of side) isolated.set(id, claimant);
   }
+
   // We may not be polling the leader. A server is cut off if it has none while another follows one.
   const follower = reports.find((report) => !isClaimant(report) && hasFreshLeader(report));
   if (follower === undefined) return isolated;
+
   for (const { id, leader, leaderForMs } of reports) {
     if (leader === "" && leaderForMs > LEADERLESS_MS) isolated.set(id, follower);
   }
+
   return isolated;
 }
 
@@ -151,8 +156,10 @@ function conditionOf(
     return ago !== undefined && ago < RECENT_CONTACT_MS && ago < silentForMs && !gone.has(id);
   });
   if (hears !== undefined) return { condition: "running", by: hears };
+
   const losers = reports.filter((report) => report.gone.has(id) || hasLostContact(report, id));
   const by = leader !== undefined && losers.includes(leader) ? leader : losers[0];
+
   // A minority's word is not enough, since it may be cut off itself, together with us.
   const isCertain = by === leader || 2 * losers.length > size || isRefused;
   return by !== undefined && isCertain ? { condition: "down", by } : undefined;
@@ -161,8 +168,10 @@ function conditionOf(
 function whoNames(id: string, reports: readonly ServerReport[]): ServerReport | undefined {
   const naming = reports.filter(({ leader }) => leader !== "");
   if (naming.some(({ leader }) => leader !== id)) return undefined;
+
   const informed = naming.find(hasFreshLeader);
   if (informed !== undefined) return informed;
+
   // Without a majority, NATS 2.9 keeps naming a dead leader, except on servers that start
   // elections. So all servers must agree.
   const isCertain = naming.length === reports.length;

@@ -43,14 +43,17 @@ export function createRouteCounter(clock: ProcessClock, wallClock: () => number)
   let askedAt: number | undefined;
   let connected: ReadonlyMap<string, string> = new Map();
   let connectedAt = -Infinity;
+
   return {
     async poll(client, base, isUrgent = false) {
       const now = clock.now();
       const everyMs = isUrgent ? URGENT_EVERY_MS : EVERY_MS;
       if (askedAt !== undefined && now - askedAt < everyMs) return;
+
       askedAt = now;
       const answer = await client.request({ path: `${base}/routez` });
       if (!answer.ok || answer.value.status !== 200) return;
+
       const routes = readRoutez(answer.value.text);
       count = { at: Math.round(wallClock()), carried: addTraffic(count, before, routes) };
       connected = new Map(routes.map((route) => [route.remoteServerId, route.remoteName]));
@@ -72,6 +75,7 @@ function addTraffic(
     const { key, remoteServerId, remoteName } = route;
     const sum = carried.get(remoteServerId) ?? { sentBytes: 0, receivedBytes: 0 };
     if (!carried.has(remoteServerId) && carried.size >= SERVERS_LIMIT) continue;
+
     // A connection that is new since the last read counts with all of its bytes.
     const was = before?.get(key) ?? (before === undefined ? route : NOTHING);
     carried.set(remoteServerId, {
@@ -80,6 +84,7 @@ function addTraffic(
       receivedBytes: sum.receivedBytes + Math.max(0, route.receivedBytes - was.receivedBytes),
     });
   }
+
   return carried;
 }
 

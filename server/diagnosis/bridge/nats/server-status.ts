@@ -88,18 +88,22 @@ export function createStatusReader(
     const varz = await get("/varz");
     const identity = varz.ok ? readVarz(varz.value) : varz;
     if (!identity.ok) return identity;
+
     ({ name } = identity.value);
     const jsz = await getJsz(watched());
     const found = jsz.ok ? groupOf(jsz.value, identity.value, watched()) : jsz;
     if (!found.ok) return found;
+
     const { status, group } = found.value;
     // `/raftz` needs the group's name, which older versions don't report.
     const raft = group === "" ? ok(undefined) : await getRaft(status.account, group);
     if (!raft.ok) return raft;
+
     const hasRaftz = raft.value !== undefined;
     known = { status: hasRaftz ? withRaft(status, raft.value) : status, group, hasRaftz };
     return ok(known.status);
   };
+
   const refresh = async ({ status, group, hasRaftz }: KnownServer): Promise<NatsStatusResult> => {
     if (hasRaftz) {
       await refreshOverview();
@@ -109,24 +113,30 @@ export function createStatusReader(
       known = { status: withRaft(status, raft.value), group, hasRaftz };
       return ok(known.status);
     }
+
     const jsz = await getJsz(watched());
     if (!jsz.ok) return jsz;
     if (jsz.value.serverId !== status.identity.serverId) return identify();
+
     const found = groupOf(jsz.value, status.identity, watched());
     if (!found.ok) return found;
+
     known = { status: found.value.status, group, hasRaftz };
     return ok(known.status);
   };
+
   const isStillThere = async (): Promise<NatsStatusResult> => {
     const jsz = await getJsz({});
     if (!jsz.ok) return jsz;
     return known?.status.identity.serverId === jsz.value.serverId ? ok(known.status) : identify();
   };
+
   const forgetOnFailure = (result: NatsStatusResult): NatsStatusResult => {
     // After a failure, a different server may answer at this address.
     if (!result.ok) known = undefined;
     return result;
   };
+
   return {
     readStatus: async () =>
       forgetOnFailure(await (known === undefined ? identify() : refresh(known))),
@@ -147,6 +157,7 @@ function pagesAt(client: HttpClient, base: string, wallClock: () => number) {
     const { status, text } = answer.value;
     return status === 200 ? ok(text) : fail(statusFailure(status, text));
   };
+
   const getJsz = async (group: WatchedGroup): Promise<Result<Jsz, RequestFailure>> => {
     overviewAt = wallClock();
     const text = await get(jszPath(group));
@@ -154,6 +165,7 @@ function pagesAt(client: HttpClient, base: string, wallClock: () => number) {
     if (jsz.ok) overview = { ...jsz.value, streams: [] };
     return jsz;
   };
+
   /** Undefined if `/raftz` is not served or does not have the group. */
   const getRaft = async (account: string, group: string): Promise<RaftzResult> => {
     const answer = await client.request({ path: `${base}${raftPath(account, group)}` });
@@ -162,6 +174,7 @@ function pagesAt(client: HttpClient, base: string, wallClock: () => number) {
     if (status === 404) return ok(undefined);
     return status === 200 ? readRaftz(text, group, wallClock()) : fail(statusFailure(status, text));
   };
+
   const refreshOverview = async (): Promise<void> => {
     if (Math.abs(wallClock() - overviewAt) >= OVERVIEW_EVERY_MS) await getJsz({});
   };
@@ -207,20 +220,24 @@ function groupOf(
   const { meta, isDisabled } = jsz;
   if (isDisabled) return fail(JETSTREAM_OFF);
   if (meta === undefined) return fail(NOT_CLUSTERED);
+
   const { stream } = watched;
   if (stream === undefined) {
     const isWhole = meta.leader === identity.name && meta.replicas.length + 1 >= meta.size;
     const status = statusFrom(identity, meta, { isWhole });
     return ok({ status: isWhole ? status : { ...status, size: meta.size }, group: META });
   }
+
   const found = streamIn(jsz.streams, stream, watched.accountId ?? watched.account);
   if (!found.ok) return found;
+
   if (found.value === undefined) {
     const nothing = { clusterName: meta.clusterName, leader: "", replicas: [] };
     const status = statusFrom(identity, nothing, { isWhole: false });
     const own = { remark: `it holds no replica of the stream ${displayText(stream)}` };
     return ok({ status: { ...status, isMember: false, own }, group: "" });
   }
+
   const { account, raftGroup, lastMessage } = found.value;
   const status = statusFrom(identity, found.value, { isWhole: true });
   return ok({ status: { ...status, account, writes: lastMessage }, group: raftGroup });
@@ -235,10 +252,12 @@ function streamIn(
   const all = streams.filter((stream) => stream.name === name);
   const isOf = (key: "account" | "accountName"): readonly StreamGroup[] =>
     all.filter((stream) => account === undefined || stream[key] === account);
+
   // An id belongs to one account; in operator mode a name may belong to several.
   const byId = isOf("account");
   const found = byId.length > 0 ? byId : isOf("accountName");
   if (found.length < 2) return ok(found[0]);
+
   const accounts = found.map(accountText).slice(0, 8);
   const text = `several accounts have a stream ${displayText(name)}: ${accounts.join(", ")}`;
   return fail({ text, kind: "several-accounts" });
@@ -269,15 +288,18 @@ function ownStateFrom(leader: string, id: string): NatsServerStatus["own"] {
 function withRaft(status: NatsServerStatus, raft: RaftzGroup): NatsServerStatus {
   const { id, leader, peers: others, role, term, votedFor, progress } = raft;
   const { commitIndex, lastApplied, lastLogIndex } = raft;
+
   const leaderName =
     leader === status.id
       ? status.identity.name
       : (others.find((peer) => peer.id === leader)?.name ?? "");
+
   const facts = { term, votedFor, commitIndex, lastApplied, lastLogIndex, progress };
   const own =
     role === undefined
       ? { ...facts, remark: "it reports an unknown Raft state" }
       : { ...facts, role };
+
   const { writes: _writes, size: _size, ...rest } = status;
   return { ...rest, id, leader, leaderName, others, isWhole: true, own };
 }

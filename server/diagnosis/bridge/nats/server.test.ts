@@ -18,18 +18,22 @@ it("counts on while connections come, go and begin again", async () => {
   onTestFinished(() => client.close());
   const clock = createManualClock();
   const routes = createRouteCounter(clock, () => 5);
+
   const read = async (...all: readonly object[]): Promise<unknown> => {
     server.answers.set("/routez", () => ({ json: { routes: all } }));
     await routes.poll(client, "");
     clock.advance(6_000);
     return routes.read()?.carried.get("N2");
   };
+
   expect(await read(route(1, 100, 50))).toMatchObject({ sentBytes: 0, receivedBytes: 0 });
   expect(await read(route(1, 130, 60))).toMatchObject({ sentBytes: 30, receivedBytes: 10 });
+
   // A second connection, all of whose bytes are new.
   expect(await read(route(1, 130, 60), route(2, 7, 3))).toMatchObject({ sentBytes: 37 });
   // The first is gone; what it carried is not forgotten.
   expect(await read(route(2, 8, 3))).toMatchObject({ sentBytes: 38, receivedBytes: 13 });
+
   // A counter that fell says nothing.
   expect(await read(route(2, 2, 1))).toMatchObject({ sentBytes: 38, receivedBytes: 13 });
 });
@@ -44,6 +48,7 @@ it("is asked no more often than every six seconds", async () => {
     await routes.poll(client, "/base");
     clock.advance(100);
   }
+
   expect(server.asked.map(({ path }) => path)).toEqual(["/base/routez"]);
   expect(routes.read()).toBeUndefined();
 });

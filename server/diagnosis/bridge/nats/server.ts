@@ -87,14 +87,18 @@ export function createNatsServer(options: NatsServerOptions): NatsServer {
   const takeOver = (now: NatsServerStatus): void => {
     if (now === status) return;
     readAt = clock.now();
-    if (status === undefined) leaderSince = readAt;
-    else if (now.leader !== status.leader) {
+
+    if (status === undefined) {
+      leaderSince = readAt;
+    } else if (now.leader !== status.leader) {
       leaderSince = readAt;
       hasSeenChange = true;
     }
+
     status = now;
     contact = updateContacts(contact, status);
   };
+
   const readStatus = async (
     isLong: boolean,
     needsRoutes: boolean,
@@ -104,10 +108,12 @@ export function createNatsServer(options: NatsServerOptions): NatsServer {
     if (!answer.ok) return answer;
     unansweredSince = undefined;
     takeOver(answer.value);
-    if (needsRoutes || answer.value.own.role === "leader")
+    if (needsRoutes || answer.value.own.role === "leader") {
       await routes.poll(client, base, needsRoutes);
+    }
     return ok(undefined);
   };
+
   return {
     url,
     poll(needsRoutes) {
@@ -173,5 +179,6 @@ function updateContacts(
     const contact = isNew ? { at, ...(writes !== undefined && { writes }) } : last;
     if (contact !== undefined) now.set(id, contact);
   }
+
   return now;
 }

@@ -37,6 +37,7 @@ export function leaderlessIn(
   );
   const asked = new Set([...lists.map(({ id }) => id), ...down]);
   const byStream = groupBy(views, ({ stream }) => `${stream.account} ${stream.name}`);
+
   return new Map(
     [...byStream].map(([key, own]) => {
       const works = own.some((view) => hasLeader(view, own, asked));
@@ -56,13 +57,17 @@ function hasLeader(
 ): boolean {
   const { id, stream } = view;
   if (stream.leader === "") return false;
+
   const leader = peerOf(stream.leader);
   const others = stream.replicas.filter((replica) => replica.id !== id);
   const heard = others.filter(({ contact }) => (contact?.ago ?? Infinity) <= CONTACT_LOST_MS);
   if (leader !== id) return !asked.has(leader) && heard.some((replica) => replica.id === leader);
+
   // A server that has just started reports a stream as if it had the only replica and led it.
-  if (others.length === 0)
+  if (others.length === 0) {
     return all.every((each) => each === view || stream.pending?.includes(each.id));
+  }
+
   // A leader without a quorum keeps its role for up to 20 s, so count its contacts.
   return 2 * (heard.length + 1) > others.length + 1;
 }
@@ -79,6 +84,7 @@ function described(
   const { url, stream } = views.find((view) => view.stream.leader === "") ?? claimant ?? views[0];
   const name = `${stream.accountName} > ${stream.name}`;
   const unheard = stream.leader === "" ? "" : " (not in contact with a majority)";
+
   return {
     name,
     isCertain: claimant !== undefined || 2 * unasked.length <= replicas.size,

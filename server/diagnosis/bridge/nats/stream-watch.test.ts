@@ -52,6 +52,7 @@ it("a replica whose peers are down has no leader, whomever it names", () => {
 function watched(bytes: number) {
   const clock = createManualClock();
   const cluster = { leader: "n1", metaLeader: "n1", read: 0 };
+
   const servers = NAMES.map((name) => ({
     url: name,
     failure: () => undefined,
@@ -64,6 +65,7 @@ function watched(bytes: number) {
       return Promise.resolve(bytes === Infinity ? fail(TOO_LARGE) : ok(list));
     },
   }));
+
   const watch = createStreamWatch(servers, clock);
   const after = async (seconds: number) => {
     for (let second = 0; second < seconds; second += 1) {
@@ -72,6 +74,7 @@ function watched(bytes: number) {
     }
     return watch.facts();
   };
+
   return { cluster, after };
 }
 

@@ -48,21 +48,25 @@ export function createStreamWatch(
 
   const confirmed = (): readonly LeaderlessStream[] =>
     [...leaderless.values()].filter(({ since }) => listedAt - since >= HOLD_MS);
+
   const takeOver = (lists: readonly StreamList[], down: ReadonlySet<string>, at: number): void => {
     const streams = leaderlessIn(lists, down);
     // A missing stream counts as deleted only if every server has sent its list.
     const isWhole = lists.length === servers.filter((server) => server.status()).length;
     const next = new Map(isWhole ? [] : [...leaderless].filter(([key]) => !streams.has(key)));
     total = streams.size + next.size;
+
     for (const [key, stream] of streams) {
       if (stream === undefined) continue;
       if (!leaderless.has(key)) alertUntil = at + ALERT_MS;
       next.set(key, { ...stream, since: leaderless.get(key)?.since ?? at });
     }
+
     leaderless = next;
     listedAt = at;
     peak = confirmed().length === 0 ? 0 : Math.max(peak, confirmed().length);
   };
+
   const list = async (asked: readonly ListedServer[], down: ReadonlySet<string>): Promise<void> => {
     const at = clock.now();
     credit = Math.min(BUDGET.bytes, credit + (at - listedAt) * BUDGET.rate);
@@ -70,17 +74,20 @@ export function createStreamWatch(
     const lists = answers.flatMap((answer) => (answer.ok ? answer.value : []));
     const errors = answers.flatMap((answer) => (answer.ok ? [] : answer.error));
     const sizes = lists.map((each) => each.bytes);
+
     bytes = errors.includes(TOO_LARGE)
       ? ANSWER_LIMIT
       : sizes.length > 0
         ? Math.max(...sizes)
         : bytes;
+
     credit -= bytes;
     // A single failure is usually a server that has just stopped.
     failedRounds = errors.length === 0 ? 0 : failedRounds + (errors.includes(TOO_LARGE) ? 2 : 1);
     failure = failedRounds < 2 ? "" : (errors[0]?.text ?? "");
     takeOver(lists, down, at);
   };
+
   return {
     async poll(down) {
       const answering = servers.filter((server) => server.status() && !server.failure());
@@ -91,6 +98,7 @@ export function createStreamWatch(
       const { rate, pauseMs } = clock.now() < alertUntil && credit > 0 ? ALERT : CALM;
       const isDue = clock.now() - listedAt >= Math.max(pauseMs, bytes / rate);
       if (isListing || !isDue || (!hasStreams && leaderless.size === 0)) return;
+
       isListing = true;
       await list(answering, down);
       isListing = false;
@@ -101,10 +109,12 @@ export function createStreamWatch(
       const warning =
         failure === "" ? pauses > 1 && rarely : `A server's streams can't be checked: ${failure}.`;
       const hasStreams = servers.some((server) => server.overview()?.streamCount);
+
       const unchecked =
         leaderless.size > confirmed().length
           ? "a stream had no leader when it was last listed"
           : hasStreams && (listedAt === -Infinity || failedRounds > 0) && NOT_LISTED;
+
       const symptoms = symptomsOf(confirmed(), total, peak);
       return { symptoms, ...(warning && { warning }), ...(unchecked && { unchecked }) };
     },
@@ -124,6 +134,7 @@ function symptomsOf(
   const isCertain = all.some((stream) => stream.isCertain);
   const told = all.filter((stream) => stream.isCertain === isCertain);
   if (told.length === 0) return [];
+
   const names = told.map(({ name }) => name).toSorted();
   return [
     {

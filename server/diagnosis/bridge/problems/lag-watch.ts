@@ -14,6 +14,7 @@ export function createLagWatch(): (facts: ClusterFacts) => readonly Symptom[] {
   const commits = new Commits<number>();
   /** Since when the leader has reported a lag of each member without a break. */
   let laggingSince: ReadonlyMap<string, number> = new Map();
+
   /** How the lag of each lagging member has developed recently. */
   let trends: ReadonlyMap<string, GapTrend> = new Map();
   return ({ at, members, program }) => {
@@ -24,13 +25,16 @@ export function createLagWatch(): (facts: ClusterFacts) => readonly Symptom[] {
     laggingSince = new Map(lagging.map(({ id }) => [id, laggingSince.get(id) ?? at]));
     const [leader, second] = members.filter(isLeader);
     if (leader === undefined || second !== undefined) return [];
+
     const indexes = members.filter(answers).map(({ commitIndex = 0 }) => commitIndex);
     const committed = leader.writes ?? Math.max(0, ...indexes);
     commits.add({ index: committed, time: at });
     const gaining = new Set<Symptom>();
+
     const behind = members.flatMap((member): readonly Symptom[] => {
       const position = member === leader ? undefined : knownPosition(member, leader, committed);
       if (position === undefined || position.has >= committed) return [];
+
       const { has, text } = position;
       const trend = earlierTrends.get(member.id) ?? new GapTrend();
       presentTrends.set(member.id, trend);
@@ -40,12 +44,15 @@ export function createLagWatch(): (facts: ClusterFacts) => readonly Symptom[] {
       const lateMs = at - since - (program === "rabbitmq" ? FIGURES_AGE_MS : 0);
       const patienceMs = committed - has < FEW.entries ? FEW.patienceMs : REPLICATION_TIMEOUT_MS;
       if (lateMs < patienceMs && !isFarBehind(has, committed)) return [];
+
       const about = { members: [member.id], amount: committed - has, holdMs: HOLD_MS };
       const evidence = [{ text, note: `${member.name}, whose leader is ${leader.name}` }];
       const symptom: Symptom = { kind: "behind", ...about, confidence: "proven", evidence };
       if (isGaining) gaining.add(symptom);
+
       return [symptom];
     });
+
     // A member that catches up is no problem, unless commits may have to wait for it.
     const areOthersWell = members.every(answers) && 2 * behind.length < members.length;
     return areOthersWell ? behind.filter((symptom) => !gaining.has(symptom)) : behind;
@@ -62,10 +69,12 @@ export function knownPosition(
   const runs = condition === "running" || (condition === undefined && answers(member));
   if (!runs) return undefined;
   if (lag !== undefined) return { has: committed - lag, text: `current: false, lag: ${lag}` };
+
   const match = answers(leader) ? leader.progress?.get(id)?.match : undefined;
   // Indexes that come without a term are stale.
   const own = answers(member) && term !== undefined ? (lastLogIndex ?? commitIndex) : undefined;
   if (match === undefined && own === undefined) return undefined;
+
   const has = Math.max(match ?? 0, own ?? 0);
   return { has, text: `${has === match ? "match" : "index"}: ${has}, commit: ${committed}` };
 }

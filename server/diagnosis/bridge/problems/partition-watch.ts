@@ -33,6 +33,7 @@ export function createPartitionWatch(): (facts: ClusterFacts) => readonly Sympto
         return [withSilentLast(held.symptom, members)];
       }
     }
+
     if (found === undefined) return [];
     const since = held && hasAll && at - held.since < TOGETHER_MS ? held.since : at;
     held = { symptom: { ...found, key: `partition ${since}` }, since, seenAt: at };
@@ -65,14 +66,17 @@ function partitionOf(members: readonly MemberFacts[]): Symptom | undefined {
   const leader = running.find((each) => isLeader(each) && each.condition !== "isolated");
   const lost = running.flatMap(({ id: from, lost: ids = [] }) => ids.map((to) => ({ from, to })));
   const byLinks = members.some(isLeader) ? undefined : sidesOf(idsOf(running), lost);
+
   // If nobody leads and some members are silent, those may be down rather than on another side.
   const found = byLinks ?? (leader || members.every(answers) ? reportedSides(running) : undefined);
   if (found === undefined) return undefined;
+
   const sides = found.map((side) => idsOf(running).filter((id) => side.includes(id)));
   const apart = sides.slice(0, -1).flat();
   const links: readonly FailingLink[] = leader
     ? apart.map((to) => ({ from: leader.id, to }))
     : lost;
+
   return {
     kind: "unreachable",
     detail: "cut off",

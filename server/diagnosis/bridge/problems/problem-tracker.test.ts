@@ -31,13 +31,16 @@ function watching(first: Members = WELL) {
   const sent: Problem[] = [];
   const all = (): readonly Problem[] => [...new Map(sent.map((each) => [each.id, each])).values()];
   const lasting = (): readonly Problem[] => all().filter(({ until }) => until === undefined);
+
   const pass = (seconds: number, members: Members, symptoms?: readonly Symptom[]): void => {
     for (let round = 0; round < seconds * 10; round += 1) {
       facts = factsAt(facts.at + 100, members, symptoms);
-      for (const message of reporter.messagesFor(facts))
+      for (const message of reporter.messagesFor(facts)) {
         if (message.type !== "event") sent.push(...((message.problems ?? []) as Problem[]));
+      }
     }
   };
+
   pass(10, first);
   const standing = () => standingOf(clusterOf(facts), lasting());
   const state = () => stateMessageOf(facts, { kind: "etcd" }, reporter.problems());
@@ -219,6 +222,7 @@ describe("a follower", () => {
       { role: "follower" },
       { role: "follower", lag: 7 },
     ] as const;
+
     pass(10, lagging);
     pass(1, WELL);
     pass(10, lagging);

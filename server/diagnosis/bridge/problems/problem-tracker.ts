@@ -48,6 +48,7 @@ export function createProblemTracker(startedAt: number, isShortLook = false): Pr
   const tracked = new Map<string, Tracked>();
   const watches = [createLagWatch(), createChurnWatch()];
   const partitionsIn = createPartitionWatch();
+
   /** All members seen so far, including those that have left, whose problems still need names. */
   const known = new Map<string, MemberFacts>();
   const answered = new Set<string>();
@@ -63,27 +64,34 @@ export function createProblemTracker(startedAt: number, isShortLook = false): Pr
       lastAnswers.set(member.id, at);
     }
   };
+
   const send = (each: Tracked, facts: ClusterFacts, isLast: boolean): readonly Problem[] => {
     const { symptom, from, until, sent } = each;
     const { at } = facts;
     if (!isDue(each, at, isLast)) return [];
+
     const beganUnseen = symptom.from === undefined && (isShortLook || from - startedAt < HOLD_MS);
     const began = changeBy(from, !beganUnseen);
+
     const lastSigns = symptom.members.flatMap((member) => {
       const last = lastAnswers.get(member) ?? at;
       return last < at ? { member, at: last } : [];
     });
+
     const finding = { count: 1, lastSigns, ...symptom, from, until, began };
     const worded = problemOf(finding, setupOf(facts, known));
+
     // Problems that differ only in their topic may begin with the same poll.
     const id = sent?.problem.id ?? [worded.id, symptom.topic].filter(Boolean).join(" ");
     const problem = { ...worded, id };
     each.sent = { problem, symptom, at };
     if (JSON.stringify(problem) === JSON.stringify(sent?.problem)) return [];
+
     ended = ended.filter((other) => other.problem.id !== problem.id);
     if (until !== undefined) ended = [...ended.slice(1 - ENDED_LIMIT), { problem, at }];
     return [problem];
   };
+
   return {
     changesIn(facts, isLast = false) {
       const { at } = facts;
@@ -95,19 +103,25 @@ export function createProblemTracker(startedAt: number, isShortLook = false): Pr
         const isSpent = at - (each.until ?? at) > REOPEN_MS;
         if (isSpent && !(present.has(key) && isMoment(each))) tracked.delete(key);
         if (present.has(key) || each.until !== undefined || mayLast(each, facts)) continue;
-        if (each.sent === undefined) tracked.delete(key);
-        else each.until = each.symptom.lastAt ?? at;
+        if (each.sent === undefined) {
+          tracked.delete(key);
+        } else {
+          each.until = each.symptom.lastAt ?? at;
+        }
       }
+
       for (const [key, symptom] of present) {
         const each = tracked.get(key) ?? { symptom, from: symptom.from ?? at, seenAt: at };
         // A new symptom rewrites the whole problem, so accept it only if it is no milder or less
         // certain.
-        if (rankOf(symptom) <= rankOf(each.symptom) && !isRecovering(each, symptom, at))
+        if (rankOf(symptom) <= rankOf(each.symptom) && !isRecovering(each, symptom, at)) {
           Object.assign(each, { symptom, symptomAt: at });
+        }
         each.seenAt = at;
         each.until = isMoment(each) ? each.from : undefined;
         tracked.set(key, each);
       }
+
       if (at - (ended[0]?.at ?? at) > ENDED_KEPT_MS) ended = ended.slice(1);
       return [...tracked.values()].flatMap((each) => send(each, facts, isLast));
     },
@@ -159,11 +173,13 @@ function mayLast({ symptom, seenAt }: Tracked, facts: ClusterFacts): boolean {
   if (symptom.topic === "all") return false;
   if (noMemberAnswers(facts)) return true;
   if (symptom.sides !== undefined) return false;
+
   const isStillCutOff = ({ id, condition, leaderless }: MemberFacts): boolean =>
     symptom.detail === "cut off" &&
     symptom.members.includes(id) &&
     (condition === "isolated" || leaderless !== undefined);
   if (facts.members.some(isStillCutOff) && !facts.members.every(answers)) return true;
+
   const isUnheard = (member: MemberFacts): boolean =>
     symptom.members.includes(member.id) && !answers(member) && member.condition !== "running";
   return facts.at - seenAt < GAP_MS && facts.members.some(isUnheard);
@@ -194,6 +210,7 @@ function setupOf(facts: ClusterFacts, known: ReadonlyMap<string, MemberFacts>): 
   const names = distinctNames(
     members.map(({ id, name, addr }) => ({ uuid: id, commonName: name, addr })),
   );
+
   return {
     program,
     leaders: leaders.map(({ id }) => id),

@@ -17,15 +17,18 @@ export function symptomsOf(
 ): readonly Symptom[] {
   const { members, symptoms: own = [] } = facts;
   if (noMemberAnswers(facts)) return [...own, noAnswer(members)];
+
   const explained = explainedIn(facts);
   const apart = new Set(partitions.flatMap((each) => each.members));
   const isSplit = own.some(({ kind }) => kind === "split-brain");
   const split = isSplit ? [] : splitBrain(facts);
   const sides = split.flatMap((each) => each.members);
+
   const ofMembers = members
     .filter(({ id }) => !explained.has(id) && !sides.includes(id))
     .filter((member) => !apart.has(member.id) || !answers(member))
     .flatMap((member) => troubleOf(member, members, answered.has(member.id)) ?? []);
+
   return [
     ...own,
     ...(isSplit ? [] : partitions),
@@ -85,16 +88,21 @@ function troubleOf(
 ): Symptom | undefined {
   const { id, condition, silent, fault } = member;
   if (member.hasNotJoined !== true && silent === undefined && !isLost(member)) return undefined;
+
   const common = { members: [id], evidence: memberEvidence(member), confidence: "proven" } as const;
-  if (member.hasNotJoined === true && condition !== "running")
+  if (member.hasNotJoined === true && condition !== "running") {
     return { ...common, kind: "not-joined", detail: "listed", holdMs: JOIN_MS };
+  }
+
   const leader = members.find((other) => other !== member && isLeader(other));
   const lost = { ...common, kind: "unreachable", holdMs: HOLD_MS } as const;
   const linkFrom = (from: MemberFacts): FailingLink[] =>
     answers(from) ? [{ from: from.id, to: id }] : [];
   const informants = leader === undefined ? members : [leader];
-  if (condition === "down")
+  if (condition === "down") {
     return { ...lost, detail: fault ?? "down", links: informants.flatMap(linkFrom) };
+  }
+
   if (condition === "isolated") {
     // Without a leader, a member that answers may not be cut off: the silent ones may all be down.
     if (leader === undefined && answers(member) && !members.every(answers)) return undefined;
@@ -103,9 +111,12 @@ function troubleOf(
     const own = answers(member) && { key: `cut off ${id}` };
     return { ...lost, ...own, detail: "cut off", links: leader ? linkFrom(leader) : [] };
   }
+
   if (condition === "running" || isLeader(member)) return undefined;
-  if (member.isLostToLeader && leader)
+  if (member.isLostToLeader && leader) {
     return { ...lost, detail: "no reports", others: [leader.id], links: linkFrom(leader) };
+  }
+
   // A member that has never answered may be fine: we may just lack its address or a route to it.
   if (!hasAnswered && (leader !== undefined || fault === undefined)) return undefined;
   return { ...lost, detail: "unanswered", effect: "risk", confidence: "probable" };
@@ -115,10 +126,12 @@ function troubleOf(
 function splitBrain(facts: ClusterFacts): readonly Symptom[] {
   const leaders = facts.members.filter((member) => answers(member) && isLeader(member));
   if (leaders.length < 2) return [];
+
   const evidence = leaders.map(({ name, term }) => ({
     text: `role: leader${term === undefined ? "" : `, term: ${term}`}`,
     note: name,
   }));
+
   const members = leaders.map(({ id }) => id);
   const isExplained = facts.symptoms?.some(
     ({ kind, members: [id = ""], from = facts.at }) =>
@@ -126,6 +139,7 @@ function splitBrain(facts: ClusterFacts): readonly Symptom[] {
       members.includes(id) &&
       facts.at - from < electionMs(facts),
   );
+
   const holdMs = isExplained === true ? 0 : electionMs(facts);
   return [{ kind: "split-brain", members, confidence: "proven", evidence, holdMs }];
 }
@@ -135,11 +149,14 @@ function noMajority(facts: ClusterFacts): readonly Symptom[] {
   const leaderless = voters.filter((member) => member.leaderless !== undefined);
   const isProven = voters.length > 0 && 2 * voters.filter(isLost).length >= voters.length;
   if (!isProven && (leaderless.length === 0 || facts.members.some(isLeader))) return [];
+
   const left = voters.filter(answers);
   const unled = voters.filter((member) => isLost(member) || leaderless.includes(member));
+
   // Enough voters are running, but we can't tell why they elect nobody.
   const isEnough = !isProven && 2 * left.length > voters.length;
   const detail = `no election succeeds, with ${left.length} of ${voters.length} voters running`;
+
   return [
     {
       kind: "no-majority",

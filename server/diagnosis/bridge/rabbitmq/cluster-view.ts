@@ -31,6 +31,7 @@ export function compareViews(
   const wide = views.filter(reachesMajority);
   const [view = views[0]] = wide;
   const hasMajority = wide.length > 0;
+
   return {
     view,
     hasMajority,

@@ -6,6 +6,7 @@ import type { ReadFigures } from "./node-metrics.ts";
 it("shows a record as old that names one in whose term another has led", () => {
   const clock = createManualClock();
   const leadership = createQueueLeadership("a", clock);
+
   const take = (leader: string | undefined, terms: Readonly<Record<string, number>>): boolean => {
     const words = Object.entries(terms).map(([node, term]): [string, ReadFigures] => {
       const at = clock.now();
@@ -14,13 +15,16 @@ it("shows a record as old that names one in whose term another has led", () => {
     leadership.update(leader, new Map(words));
     return leadership.isOld();
   };
+
   clock.advance(6_000);
   expect(take("a", { a: 1, b: 1 })).toBe(false);
+
   // It was cut off from the others, who elected another.
   expect(take(undefined, { a: 1, b: 1 })).toBe(false);
   expect(take("b", { a: 1, b: 1 })).toBe(false);
   clock.advance(5_000);
   expect(take("b", { a: 1, b: 2 })).toBe(false);
+
   // It is back, and names itself: its term so far is its own.
   expect(take("a", { a: 1, b: 2 })).toBe(false);
   clock.advance(6_000);

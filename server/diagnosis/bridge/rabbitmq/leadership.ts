@@ -7,6 +7,7 @@ export function createQueueLeadership(first: string | undefined, clock: ProcessC
   const lastLeader = createLastKnownLeader();
   let term = firstLeaderTerm(first, clock.now());
   let isOld = false;
+
   return {
     /** Updates the state from the leader that RabbitMQ names and the members' newest metrics. */
     update(leader: string | undefined, figures: ReadonlyMap<string, ReadFigures>) {
@@ -81,6 +82,7 @@ export function createLastKnownLeader() {
   let commits = new Map<string, number>();
   const hasOtherLeader = (leader: string, term: number): boolean =>
     last !== undefined && last.term === term && last.leader !== leader;
+
   return {
     /** Records the leader that RabbitMQ names, with the term that this member reports itself. */
     setLeader(leader: string, term: number) {

@@ -59,9 +59,11 @@ export function createManagementApi(
   const ask = (path: string): ReturnType<HttpClient["request"]> =>
     client.request({ path: `${base}${path}`, headers });
   const { vhost, queue } = name;
+
   // Statistics would be collected from all nodes, and are not needed.
   const place = [vhost, queue].map(encodeURIComponent).join("/");
   const path = `/api/queues/${place}?disable_stats=true`;
+
   return {
     url,
     async overview() {

@@ -70,13 +70,16 @@ export function readQueue(text: string): Result<QueueResponse, RequestFailure> {
   const json = parseJson(text);
   const type = validate(ANY_QUEUE, json)?.type;
   if (type === undefined) return fail(NOT_RABBITMQ);
+
   if (type !== "quorum") {
     return fail({
       text: `it is a ${displayText(type, 20)} queue, and only quorum queues use Raft`,
     });
   }
+
   const queue = validate(QUORUM_QUEUE, json);
   if (queue === undefined) return fail(NOT_RABBITMQ);
+
   const { leader } = queue;
   const members = [...new Set(queue.members)].toSorted();
   const online = new Set(queue.online.filter((name) => members.includes(name)));

@@ -42,6 +42,7 @@ function facts(speech: Speech = {}, more: Partial<MemberSources> = {}): MemberFa
   const { word, silentSince, spokeAt } = speech;
   const silence =
     silentSince === undefined ? undefined : { why: { text: "refused" }, since: silentSince };
+
   return rabbitMemberFacts({
     node: "b",
     cluster: viewed(),
@@ -73,6 +74,7 @@ describe("a member's role", () => {
   it("is not known without a leader, when nobody tells it, or when it is not online", () => {
     const { leader: _leader, ...leaderless } = queueView();
     const alone = viewed({ online: new Set(["b"]) }, { hasMajority: false });
+
     const unknown = [
       facts({}, { cluster: { ...viewed(), view: leaderless } }),
       facts({ spokeAt: NOW }, { queueFailure: "refused" }),
@@ -83,6 +85,7 @@ describe("a member's role", () => {
       facts({}, { cluster: alone }),
     ];
     for (const member of unknown) expect(member).not.toHaveProperty("role");
+
     expect(unknown.map(({ remark }) => remark)).toEqual([
       "no leader reported by the cluster",
       "role not reported",

@@ -49,8 +49,10 @@ function presenceOf({ node, cluster, queueFailure, metrics }: MemberSources): Pr
   const { view, hasMajority, isolated } = cluster;
   const failed = metrics.failure();
   const spokeAt = metrics.answeredAt();
-  if (queueFailure !== undefined)
+  if (queueFailure !== undefined) {
     return spokeAt === undefined ? { silent: failed?.why.text ?? queueFailure } : {};
+  }
+
   if (isolated.has(node)) return { condition: "isolated", remark: CUT_OFF };
   const lostSince = view.lostSince.get(node);
   if (lostSince !== undefined) {
@@ -63,6 +65,7 @@ function presenceOf({ node, cluster, queueFailure, metrics }: MemberSources): Pr
     const isDown = hasMajority || failed?.why.kind === "refused";
     return isDown ? { silent, condition: "down" } : { silent };
   }
+
   // Failing metrics count only until a newer status lists the member as online, since they may just
   // be switched off. A status from right after the failure may still predate it.
   const isNewer = failed !== undefined && view.askedAt <= failed.since + ANSWERED_MS;
@@ -79,14 +82,18 @@ function roleOf(known: MemberSources): Pick<MemberFacts, "role" | "remark" | "le
   if (queueFailure !== undefined || !online.has(node)) return { remark: "role not reported" };
   if (isPartitioned) return { remark: "the cluster was partitioned, and its records may differ" };
   if (isDisputed) return { remark: "nodes of the cluster name different leaders" };
+
   if (!hasMajority) {
     const remark = `no leader known: only ${online.size} of ${members.length} are online`;
     return { remark, leaderless: `online: ${displayText([...online].join(", "), 300)}` };
   }
+
   if (leader === undefined) return { remark: "no leader reported by the cluster" };
   if (isOld) return { remark: "the cluster's record of the leader is stale" };
+
   const role = leader === node ? "leader" : "follower";
   const remark = "role reported by the cluster";
+
   return {
     role,
     remark: known.hasStatisticsOff ? `${remark}; no term: statistics are off` : remark,

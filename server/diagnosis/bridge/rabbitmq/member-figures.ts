@@ -36,11 +36,13 @@ export function readRabbitMetrics(text: string, vhost: string, queue: string): R
   const figure = ([name, oldName]: readonly [string, string]): number | undefined =>
     onlyOne(text, name, labels) ?? onlyOne(text, oldName, labels);
   const term = figure(FIGURES.term);
+
   const indexes = definedFields({
     commitIndex: figure(FIGURES.commitIndex),
     lastApplied: figure(FIGURES.lastApplied),
     lastLogIndex: figure(FIGURES.lastLogIndex),
   });
+
   return {
     ...(node !== undefined && secondNode === undefined && { node }),
     ...(term !== undefined && { own: { term, ...indexes } }),
@@ -73,8 +75,10 @@ function onlyOne(text: string, name: string, labels: readonly string[]): number 
       at = text.indexOf(start, from);
     }
   }
+
   const [value, second] = found;
   if (value === undefined || second !== undefined || !NUMBER.test(value)) return undefined;
+
   const number = Number(value);
   return Number.isSafeInteger(number) ? number : undefined;
 }

@@ -30,10 +30,12 @@ describe("a member's figures", () => {
     clock.advance(1_000);
     await node.close();
     await metrics.poll(node.url);
+
     expect(metrics.failure()).toEqual({
       why: { text: "connection refused", kind: "refused" },
       since: 2_000,
     });
+
     expect(metrics.answeredAt()).toBeUndefined();
   });
 
@@ -44,11 +46,13 @@ describe("a member's figures", () => {
     const metrics = createNodeMetricsClient({ node: "r2@localhost", name: NAME, tls: {}, clock });
     onTestFinished(metrics.close);
     await metrics.poll(node.url);
+
     expect([metrics.figures(), metrics.failure(), metrics.answeredAt()]).toEqual([
       undefined,
       undefined,
       undefined,
     ]);
+
     clock.advance(4_999);
     expect(metrics.poll(node.url)).toBeUndefined();
   });
@@ -60,10 +64,12 @@ describe("a member's figures", () => {
     const clock = createManualClock();
     const metrics = createNodeMetricsClient({ node: "r1@localhost", name: NAME, tls: {}, clock });
     onTestFinished(metrics.close);
+
     for (let now = 0; now < 10_000; now += 100) {
       await metrics.poll(node.url);
       clock.advance(100);
     }
+
     expect(node.asked.length).toBeGreaterThan(3);
     expect(node.asked.length).toBeLessThanOrEqual(6);
   });

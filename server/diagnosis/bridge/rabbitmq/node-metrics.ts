@@ -55,6 +55,7 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
   let open: { readonly url: string; readonly client: HttpClient } | undefined;
   let bytesBefore = 0;
   let notBefore = 0;
+
   /** The member has identified itself at this address. */
   let isProven = false;
   let figures: ReadFigures | undefined;
@@ -69,12 +70,14 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
     open = undefined;
     isProven = false;
   };
+
   const clientFor = (url: string): HttpClient => {
     if (open?.url === url) return open.client;
     close();
     open = { url, client: createHttpClient(url, tls) };
     return open.client;
   };
+
   const readFigures = async (client: HttpClient): Promise<Result<void, RequestFailure>> => {
     askedAt = clock.now();
     notBefore = askedAt + (isProven ? EVERY_MS : UNPROVEN_EVERY_MS);
@@ -91,18 +94,23 @@ export function createNodeMetricsClient(options: NodeMetricsOptions): NodeMetric
         withoutQueue = undefined;
         figures = { ...own, askedAt, answeredAt };
       }
+
       return ok(undefined);
     }
+
     withoutQueue = undefined;
     // If a different node answers at this address, that is no failure of this member.
     if (read.ok) isProven = false;
     silentSince ??= askedAt;
+
     return fail(read.ok ? { text: "another node answers at its address" } : read.error);
   };
+
   const failure = (): ReturnType<NodeMetricsClient["failure"]> => {
     const why = request.failure();
     return why === undefined || !isProven ? undefined : { why, since: silentSince ?? askedAt };
   };
+
   return {
     poll(url) {
       const now = clock.now();

@@ -25,13 +25,16 @@ export async function openRabbit(
   const urls = parseEndpoints(options.urls, flags, RABBITMQ_ENDPOINT);
   if (!urls.ok) return urls;
   if (flags.queue === undefined) return fail("Name a quorum queue of RabbitMQ with --queue.");
+
   const secrets = await readCredentials(flags, environment, "rabbitmq");
   if (!secrets.ok) return secrets;
+
   const { tls, user } = secrets.value;
   const name = { vhost: flags.vhost, queue: flags.queue };
   const apis = urls.value.map((url) =>
     createManagementApi(url, { name, tls, ...(user && { user }) }),
   );
+
   const search = await findCluster({
     targets: apis.map((api) => ({ url: api.url, api })),
     ask: async ({ api }) => (await inTime(askNode(api, name, clock), options)) ?? fail(NO_ANSWER),
@@ -47,14 +50,17 @@ export async function openRabbit(
     for (const api of apis) api.close();
     return search;
   }
+
   const { found, complaints: failures } = search.value;
   const [first, ...rest] = found;
+
   // URLs that failed are tried last, because they may answer later.
   const others = apis.filter((api) => !found.some((each) => each.api === api));
   const { addresses } = (found.find(({ overview }) => overview.addresses.size > 0) ?? first)
     .overview;
   const hasStatisticsOff = addresses.size === 0 && (await first.api.hasStatisticsOff());
   const { version } = first.overview;
+
   const cluster = createRabbitCluster({
     apis: [first.api, ...rest.map(({ api }) => api), ...others],
     first: first.status,
@@ -65,12 +71,14 @@ export async function openRabbit(
     clock,
     wallClock,
   });
+
   // The start does not wait for members whose figures can't be reached.
   await inTime(Promise.all(cluster.poll()), { clock, patienceMs: FIRST_FIGURES_MS });
   const queue = displayText(flags.queue);
   const complaints = hasStatisticsOff
     ? [...failures, `${first.api.url} ${STATISTICS_OFF}`]
     : failures;
+
   return ok(
     createPollingBridge(cluster, options, (_count, members) => ({
       origin: { kind: "rabbitmq", name: queue, version },
@@ -111,6 +119,7 @@ async function askNode(
 ): Promise<Result<FoundQueue, RequestFailure>> {
   const overview = await api.overview();
   if (!overview.ok) return overview;
+
   const askedAt = clock.now();
   const answer = await api.queue();
   if (!answer.ok) {
@@ -121,6 +130,7 @@ async function askNode(
       kind: kind === "login" ? kind : "unusable-queue",
     });
   }
+
   const status = { ...answer.value, askedAt, answeredAt: clock.now() };
   return ok({ overview: overview.value, status });
 }

@@ -21,6 +21,7 @@ describe("what the cluster tells", () => {
     onTestFinished(queueClient.close);
     slow.answers.set(QUEUE, () => "never");
     quick.answers.set(QUEUE, () => ({ json: QUEUE_OF.leaderless }));
+
     // The second one is asked too, to compare what both say.
     const late = queueClient.poll();
     expect(late).toHaveLength(2);
@@ -32,6 +33,7 @@ describe("what the cluster tells", () => {
     expect(queueClient.status()).toMatchObject({ askedAt: 750, members: { length: 3 } });
     expect(queueClient.failure()).toBeUndefined();
     expect([slow.mostOpen, quick.mostOpen]).toEqual([1, 1]);
+
     // The first one breaks off; the second one goes on to tell.
     await slow.close();
     await Promise.all(late);
@@ -67,11 +69,13 @@ describe("what the cluster tells", () => {
     const clock = createManualClock();
     const members = ["r1@localhost"];
     const first = { members, online: new Set(members), askedAt: 0, answeredAt: 0 };
+
     const queueClient = createQueueClient(
       [createManagementApi(server.url, { name: NAME, tls: {} })],
       first,
       clock,
     );
+
     onTestFinished(queueClient.close);
     await Promise.all(queueClient.poll());
     expect(queueClient.failure()?.text).toBe("there is no such queue");
@@ -90,11 +94,13 @@ describe("what the cluster tells", () => {
     const clock = createManualClock();
     const members = ["r1@localhost"];
     const first = { members, online: new Set(members), askedAt: 0, answeredAt: 0 };
+
     const queueClient = createQueueClient(
       [createManagementApi(slow.url, { name: NAME, tls: {} })],
       first,
       clock,
     );
+
     onTestFinished(queueClient.close);
     const asked = queueClient.poll();
     clock.advance(10_000);
@@ -116,10 +122,12 @@ describe("what the cluster tells", () => {
     const clock = createManualClock();
     const queueClient = createQueueClient([apis[0]!, apis[1]!], first, clock);
     onTestFinished(queueClient.close);
+
     for (let round = 0; round < 20; round += 1) {
       await Promise.all(queueClient.poll());
       clock.advance(100);
     }
+
     expect([near.asked.length, far.asked.length]).toEqual([20, 2]);
     expect(queueClient.status().leader).toBe("r1@localhost");
     const [own, other] = queueClient.views();

@@ -58,6 +58,7 @@ export function createQueueClient(
 ) {
   let status = first;
   let [last] = apis;
+
   const sources = apis.map((api, index) => ({
     api,
     request: createSingleRequest(clock),
@@ -75,23 +76,28 @@ export function createQueueClient(
     source.askedAt = askedAt;
     const answer = await source.api.queue();
     const answeredAt = clock.now();
+
     const fails = ({ restMs, ...why }: QueueFailure): Result<void, RequestFailure> => {
       source.hasFailed = true;
       source.notBefore = answeredAt + restMs;
       return fail(why);
     };
     if (!answer.ok) return fails(answer.error);
+
     // Any API but the one that gave the current status may belong to another cluster.
     if (source.api !== last && isOtherQueue(answer.value, status)) return fails(OTHER_CLUSTER);
     source.hasFailed = false;
     source.view = viewAfter(source.view, { ...answer.value, askedAt, answeredAt });
+
     // A response that was delayed must not replace a newer one.
     if (isNeeded && askedAt >= status.askedAt) {
       status = { ...answer.value, askedAt, answeredAt };
       last = source.api;
     }
+
     return ok(undefined);
   };
+
   return {
     /**
      * Polls the first API, and the next one while those before it are late or have failed. The others
@@ -110,6 +116,7 @@ export function createQueueClient(
         }
         if (source.request.failure() === undefined) isNeeded = false;
       }
+
       return asked;
     },
     /** The newest status. */

@@ -40,6 +40,7 @@ async function watch(version: string, seconds: number, at: (second: number) => r
       return { json: metricsOf(node, figures) };
     });
   }
+
   const common = { name: { vhost: "/", queue: "orders" }, tls: {} };
   const cluster = createRabbitCluster({
     ...common,
@@ -50,6 +51,7 @@ async function watch(version: string, seconds: number, at: (second: number) => r
     clock,
     wallClock: () => 1_000 * second,
   });
+
   onTestFinished(cluster.close);
   await Promise.all(cluster.poll());
   let facts: ClusterFacts = cluster.facts();
@@ -60,9 +62,11 @@ async function watch(version: string, seconds: number, at: (second: number) => r
     clock.advance(1_000);
     await Promise.all(cluster.poll());
     facts = cluster.facts();
-    for (const message of reporter.messagesFor(facts, second === seconds))
+    for (const message of reporter.messagesFor(facts, second === seconds)) {
       if (message.type === "state") sentDoubt = message.origin?.doubt;
+    }
   }
+
   return {
     states: facts.members.map((member) => nodeOf(member).state),
     kinds: reporter.problems().flatMap(({ kind, until }) => (until === undefined ? kind : [])),

@@ -33,6 +33,7 @@ export function withoutStoppedMembers(view: QueueView, metrics: MetricsByNode): 
     online.delete(node);
     lostSince.set(node, run.since);
   }
+
   const { leader, ...rest } = view;
   const leads = leader !== undefined && online.has(leader);
   return { ...rest, online, lostSince, ...(leads && { leader }) };
@@ -51,12 +52,16 @@ export function doubtAboutMembers(
 ): string | undefined {
   const unseen = [...online].filter((node) => currentFigures(metrics.get(node)) === undefined);
   if (unseen.length === 0) return undefined;
-  if (unseen.length === members.length)
+
+  if (unseen.length === members.length) {
     return "only the nodes were checked: no Prometheus metrics show that the queue runs on them";
+  }
+
   const names =
     unseen.length > NAMES_SHOWN
       ? `${unseen.length} nodes`
       : listOf(unseen.toSorted().map((node) => displayText(node)));
+
   return `no Prometheus metrics show that the queue runs on ${names}`;
 }
 
@@ -77,6 +82,7 @@ export function createCommitWatch(): (
   let watched: string | undefined;
   let backlog: Backlog | undefined;
   let hasCommitted = false;
+
   return (leader, figures) => {
     const { commitIndex, lastLogIndex, askedAt = 0 } = figures ?? {};
     const isKnown = leader !== undefined && commitIndex !== undefined && lastLogIndex !== undefined;
@@ -84,19 +90,24 @@ export function createCommitWatch(): (
       backlog = undefined;
       hasCommitted = false;
     }
+
     watched = leader;
     if (!isKnown) return [];
+
     const waiting = lastLogIndex - commitIndex;
     if (waiting <= 0 || (backlog !== undefined && backlog.commitIndex !== commitIndex)) {
       backlog = undefined;
       hasCommitted = true;
     }
+
     if (waiting <= 0) return [];
     backlog ??= { commitIndex, since: askedAt };
+
     // Allow for one update interval: a busy queue always has waiting entries, and looks stuck
     // between two updates of its figures.
     const stuckMs = askedAt - backlog.since - FIGURES_EVERY_MS;
     if (hasCommitted && stuckMs <= 0) return [];
+
     const text = `lastLogIndex: ${lastLogIndex}, commitIndex: ${commitIndex}`;
     return [
       {

@@ -48,6 +48,7 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
 
   const runsSince = (node: string, since: number): boolean =>
     (clients.get(node)?.figures()?.answeredAt ?? -Infinity) >= since;
+
   const clusterView = (): ClusterView => {
     const views = queueClient.views();
     if (!listsOnlyNodes(addresses.version())) return compareViews(views, runsSince);
@@ -62,14 +63,18 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
       metrics.close();
       clients.delete(node);
     }
+
     for (const node of members) {
-      if (!clients.has(node))
+      if (!clients.has(node)) {
         clients.set(node, createNodeMetricsClient({ node, name, tls, clock }));
+      }
     }
+
     // If the queue is gone, forget its leader: a new queue of that name begins at term 1.
     if (queueClient.failure()?.kind === "no-queue") leadership.reset();
     leadership.update(leader, figuresOf(clients));
   };
+
   takeOver(options.first);
   return {
     poll() {
@@ -94,14 +99,17 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
         hasStatisticsOff: options.hasStatisticsOff && addresses.isEmpty(),
         now: clock.now(),
       };
+
       const members = cluster.view.members.map((node) => {
         const metrics = clients.get(node) ?? NOT_ASKED_YET;
         return rabbitMemberFacts({ ...sources, node, metrics, address: addresses.of(node) });
       });
+
       const leader = members.find(isLeader)?.id;
       const symptoms = backlogOf(leader, currentFigures(clients.get(leader ?? "")));
       const doubt = listsOnlyNodes(addresses.version()) && doubtAboutMembers(cluster.view, clients);
       const unproven = { ...uncheckedIn(clients), ...(doubt && { doubt }) };
+
       return { at: wallClock(), program: "rabbitmq", members, symptoms, ...unproven };
     },
     close() {
@@ -126,18 +134,21 @@ function createAddressBook(first: Overview, queueClient: QueueClient, clock: Pro
   let { addresses, version } = first;
   let listedAt = clock.now();
   let isListing = false;
+
   const list = async (): Promise<void> => {
     isListing = true;
     listedAt = clock.now();
     const overview = await queueClient.api().overview();
     isListing = false;
     if (!overview.ok) return;
+
     version = overview.value.version;
     // A stopped node is missing in the list and keeps its last address.
     const { members } = queueClient.status();
     const known = [...addresses].filter(([node]) => members.includes(node));
     addresses = new Map([...known, ...overview.value.addresses]);
   };
+
   return {
     of: (node: string) => addresses.get(node),
     /** The RabbitMQ version of the node that listed the addresses. It changes with an upgrade. */
@@ -181,6 +192,7 @@ function createPartitionCheck(queueClient: QueueClient, clock: ProcessClock) {
   let isPartitioned = false;
   let askedAt = -Infinity;
   let isAsking = false;
+
   const request = async (): Promise<void> => {
     isAsking = true;
     askedAt = clock.now();
@@ -188,6 +200,7 @@ function createPartitionCheck(queueClient: QueueClient, clock: ProcessClock) {
     isAsking = false;
     if (answer.ok) isPartitioned = answer.value;
   };
+
   return {
     /** Sends the request if it is time and none is pending. */
     poll: () => (isAsking || clock.now() - askedAt < PARTITIONS_EVERY_MS ? undefined : request()),

@@ -39,13 +39,16 @@ async function fakeRabbit(): Promise<FakeRabbit> {
     ip_address: "127.0.0.1",
     port: Number(new URL(url).port),
   }));
+
   api!.answers.set(OVERVIEW, () => ({ json: { rabbitmq_version: "3.10.8", listeners } }));
   api!.answers.set(QUEUE, () => ({ json: QUEUE_OF.led }));
+
   for (const [index, { answers }] of own.entries()) {
     answers.set(FIGURES, () => ({
       json: METRICS.replace("r1@localhost", `r${index + 1}@localhost`),
     }));
   }
+
   return { api: api!, own };
 }
 
@@ -84,11 +87,13 @@ describe("a quorum queue", () => {
     expect(origin).toEqual({ kind: "rabbitmq", name: "orders", version: "3.10.8" });
     expect(title).toBe("RabbitMQ 3.10.8, queue orders, 3 members");
     expect(complaints).toEqual([]);
+
     expect(facts.members).toMatchObject([
       { id: "r1@localhost", role: "leader", commitIndex: 45, lastLogIndex: 46 },
       { id: "r2@localhost", role: "follower", term: 13 },
       { id: "r3@localhost", role: "follower", lastApplied: 44 },
     ]);
+
     for (const member of facts.members) expect(member).not.toHaveProperty("votedFor");
     // It may have begun to lead just now, in a term that it has not written down yet.
     expect(facts.members[0]).not.toHaveProperty("term");
@@ -153,12 +158,15 @@ describe("a quorum queue", () => {
       members: ["r1@localhost", "r2@localhost", "r3@localhost"],
       online: ["r1@localhost"],
     });
+
     const seen = until(await opened([api.url]));
     api.answers.set(QUEUE, () => ({ json: alone }));
+
     // The others run, as their figures say: so r1 is the one that is cut off.
     const isIsolated = ({ members }: ClusterFacts): boolean =>
       members[0]?.condition === "isolated" && members.every(({ role, silent }) => !role && !silent);
     const { members } = await seen(isIsolated);
+
     expect(members.map((each) => nodeOf(each).state)).toEqual([
       "isolated|it is running, but cut off from the others",
       "running|role not reported",
@@ -185,6 +193,7 @@ describe("a quorum queue", () => {
     expect(complaints).toEqual([
       expect.stringContaining("management_agent.disable_metrics_collector = false"),
     ]);
+
     expect(facts.members[0]).toMatchObject({
       role: "leader",
       remark: "role reported by the cluster; no term: statistics are off",
@@ -201,11 +210,13 @@ describe("a quorum queue", () => {
       await api.close();
       const lost = await seen(({ members }) => members[1]?.silent === "connection refused");
       const { members } = lost.members[0]?.role === undefined ? lost : await seen(() => true);
+
       expect(members.map(({ silent }) => silent)).toEqual([
         undefined,
         "connection refused",
         undefined,
       ]);
+
       expect(members[0]).not.toHaveProperty("role");
     },
   );
@@ -227,6 +238,7 @@ describe("no queue is found", () => {
     (path: string, reply: FakeReply): ((rabbit: FakeRabbit) => unknown) =>
     ({ api }) =>
       api.answers.set(path, () => reply);
+
   const user = { RAFTGLASS_RABBITMQ_USER: "me", RAFTGLASS_RABBITMQ_PASSWORD: "secret" };
 
   it.each<[string, (rabbit: FakeRabbit) => unknown, Readonly<Record<string, string>>, string]>([

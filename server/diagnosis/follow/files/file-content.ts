@@ -21,12 +21,14 @@ export async function contentOf(files: FileAccess, path: string): Promise<FileCo
   const raw: ReadAt = (offset, length) => files.read(path, offset, length);
   const head = await raw(0, HEAD_BYTES);
   if (!head.subarray(0, GZIP_MARK.length).equals(GZIP_MARK)) return { head, read: raw };
+
   const read = decompressing(async (offset, length) => {
     const bytes = await raw(offset, length);
     // Check the head again, because rotation may have given the name to another file.
     if ((await raw(0, head.length)).equals(head)) return bytes;
     throw new FileError("No such file any more");
   });
+
   return { head: await read(0, HEAD_BYTES), read };
 }
 
@@ -44,12 +46,14 @@ function decompressing(raw: ReadAt): ReadAt {
   let pieces: AsyncIterator<Buffer> | undefined;
   let start = 0;
   let held = Buffer.alloc(0);
+
   return async (offset, length) => {
     if (pieces === undefined || offset < start) {
       pieces = gunzipped(raw);
       start = 0;
       held = Buffer.alloc(0);
     }
+
     for (;;) {
       const skipped = Math.min(offset - start, held.length);
       start += skipped;

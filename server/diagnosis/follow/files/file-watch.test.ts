@@ -9,10 +9,12 @@ it("rests until a change is reported, and never again once one was not", async (
   const folders = new Set([folder]);
   const changes = new FolderChanges();
   vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+
   onTestFinished(() => {
     changes.close();
     vi.useRealTimers();
   });
+
   await changes.rest(folders, false);
   const untilWritten = changes.rest(folders, false);
   expect(vi.getTimerCount()).toBe(1);

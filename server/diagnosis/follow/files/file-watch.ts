@@ -40,6 +40,7 @@ export class FileWatch {
     const prefix = host === undefined ? "" : `${host}:`;
     this.#options = options;
     this.#finder = new LogFinder(files, prefix, say);
+
     this.#around = {
       files,
       stop,
@@ -54,8 +55,9 @@ export class FileWatch {
     for (const log of this.#logs.values()) await log.catchUp();
     await this.#search();
     const { refusals } = this.#finder;
-    if (this.#logs.size === 0 && this.#options.targets.every((target) => refusals.has(target)))
+    if (this.#logs.size === 0 && this.#options.targets.every((target) => refusals.has(target))) {
       return fail([...refusals.values()].join(" "));
+    }
     this.#sayRefusals();
     return ok(undefined);
   }
@@ -71,8 +73,10 @@ export class FileWatch {
       hasChanged = false;
       const logs = [...this.#logs.values()].map((log) => ({ log, paths: log.watched }));
       const statuses = [...(await files.stat(logs.flatMap(({ paths }) => paths)))];
-      for (const { log, paths } of logs)
+      for (const { log, paths } of logs) {
         if (await log.poll(statuses.splice(0, paths.length))) hasChanged = true;
+      }
+
       if (performance.now() < this.#nextSearch) continue;
       await this.#search();
       this.#sayRefusals();
@@ -100,6 +104,7 @@ export class FileWatch {
       const isPolled = log.watched.length > 0 && !log.hasFailed;
       if (!isPolled || layout !== this.#layouts.get(path)) await log.catchUp();
     }
+
     this.#layouts = layouts;
     this.#nextSearch = began + Math.max(gap, POLLS_PER_SEARCH * this.#options.files.pollMs);
   }
@@ -116,8 +121,10 @@ export class FileWatch {
       this.#wasFull = true;
       return undefined;
     }
+
     const realPath = await this.#options.files.realPath(path);
     if (others.some((other) => other.realPath === realPath)) return undefined;
+
     const log = new RotatingLog(path, this.#around);
     this.#logs.set(path, log);
     return log;

@@ -23,18 +23,24 @@ export class FolderChanges {
   async rest(folders: ReadonlySet<string>, hasChanged: boolean): Promise<void> {
     if (hasChanged && this.#state === "timed out" && !this.#isReported) this.#state = "unreliable";
     if (this.#state === "unreliable") return this.close();
+
     for (const [folder, watcher] of this.#watchers) {
       if (folders.has(folder)) continue;
       watcher?.close();
       this.#watchers.delete(folder);
     }
-    for (const folder of folders)
+
+    for (const folder of folders) {
       if (this.#watchers.get(folder) === undefined) this.#watchers.set(folder, this.#watch(folder));
-    if (!this.#isReported)
+    }
+
+    if (!this.#isReported) {
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, REST_MS);
         this.#wake = () => resolve(clearTimeout(timer));
       });
+    }
+
     this.#state = this.#isReported ? "woken" : "timed out";
     this.#isReported = false;
   }

@@ -11,11 +11,13 @@ const READING = constants.O_RDONLY | constants.O_NONBLOCK;
 export function localFiles(): FileAccess {
   const pins = new Map<string, FileHandle>();
   let pinCount = 0;
+
   const statusAt = (path: string): Promise<FileStatus | FileError> =>
     (pins.get(path)?.stat({ bigint: true }) ?? stat(path, { bigint: true })).then(
       statusOf,
       fileErrorOf,
     );
+
   const read = async (path: string, offset: number, length: number): Promise<Buffer> => {
     const pinned = pins.get(path);
     const file = pinned ?? (await open(path, READING));
@@ -26,6 +28,7 @@ export function localFiles(): FileAccess {
       if (pinned === undefined) await file.close();
     }
   };
+
   return {
     paths,
     pollMs: POLL_MS,

@@ -41,13 +41,16 @@ export class LogFinder {
       const target = wanted[index] ?? "";
       const name = this.nameOf(target);
       if (status instanceof FileError) {
-        if (!status.isMissing) this.cannotRead(target, status.message);
-        else if (!this.#logs.has(target))
+        if (!status.isMissing) {
+          this.cannotRead(target, status.message);
+        } else if (!this.#logs.has(target)) {
           this.sayOnce(`${name} does not exist yet. Waiting for it.`);
-      } else if (status.kind === "other")
+        }
+      } else if (status.kind === "other") {
         this.refusals.set(target, `${name} is not a regular file. Pipe it into: raftglass -`);
-      else if (status.kind === "folder") await this.#findIn(target, found);
-      else {
+      } else if (status.kind === "folder") {
+        await this.#findIn(target, found);
+      } else {
         const { dir, base } = this.#files.paths.parse(target);
         const [log = base] = logsAmong([base]).keys();
         const path = this.#files.paths.join(dir, log);
@@ -55,6 +58,7 @@ export class LogFinder {
         if (!found.has(path)) found.set(path, [target]);
       }
     }
+
     return found;
   }
 
@@ -79,8 +83,10 @@ export class LogFinder {
       this.refusals.set(folder, sentence);
       return;
     }
+
     const skipped = await this.#examine([...all].filter(([log]) => !this.#logs.has(log)));
     if (skipped.length > 0) this.#skipNotes += 1;
+
     if (skipped.length > 0 && this.#skipNotes <= SKIP_NOTES) {
       const names = skipped.map((path) => displayText(this.#files.paths.relative(folder, path)));
       const more = names.length - SKIPPED_LISTED;
@@ -88,10 +94,15 @@ export class LogFinder {
         names.slice(0, SKIPPED_LISTED).join(", ") + (more > 0 ? ` and ${more} more` : "");
       this.#say(`Skipped in ${name}, not recognised as logs: ${list}.`);
     }
+
     const logs = [...all].filter(([log]) => this.#logs.has(log));
     for (const [log, paths] of logs) found.set(log, paths);
-    if (logs.length > 0) this.#logs.add(folder);
-    else if (!this.#logs.has(folder)) this.sayOnce(`${name} has no logs yet. Waiting for them.`);
+
+    if (logs.length > 0) {
+      this.#logs.add(folder);
+    } else if (!this.#logs.has(folder)) {
+      this.sayOnce(`${name} has no logs yet. Waiting for them.`);
+    }
   }
 
   /** All files, grouped as if they were logs. Undefined if there are too many. */
@@ -105,13 +116,16 @@ export class LogFinder {
         if (!entries.isMissing) this.cannotRead(folder, entries.message);
         continue;
       }
+
       count += entries.length;
       if (count > ENTRIES_LIMIT) return undefined;
+
       const pathOf = (name: string): string => this.#files.paths.join(folder, name);
       folders.push(...entries.filter(({ isFolder }) => isFolder).map(({ name }) => pathOf(name)));
       const names = entries.filter(({ isFolder }) => !isFolder).map(({ name }) => name);
       for (const [log, same] of logsAmong(names)) found.set(pathOf(log), same.map(pathOf));
     }
+
     return found;
   }
 
@@ -125,15 +139,18 @@ export class LogFinder {
       if (status instanceof FileError && !status.isMissing) this.cannotRead(path, status.message);
       if (status instanceof FileError || status?.kind !== "file" || status.size === 0) continue;
       if (this.#logs.has(log) || this.#skipped.get(path) === status.stamp) continue;
+
       const content = await orFileError(contentOf(this.#files, path));
       if (content instanceof FileError) {
         if (!content.isMissing) this.cannotRead(path, content.message);
-      } else if (isLog(log, content.head)) this.#logs.add(log);
-      else {
+      } else if (isLog(log, content.head)) {
+        this.#logs.add(log);
+      } else {
         if (!this.#skipped.has(path)) skipped.push({ log, path });
         this.#skipped.set(path, status.stamp);
       }
     }
+
     return skipped.filter(({ log }) => !this.#logs.has(log)).map(({ path }) => path);
   }
 }

@@ -43,8 +43,9 @@ export class LogSegment {
 
   /** Consumes the segment's next bytes, and passes on the lines that they complete. */
   take(bytes: Buffer): void {
-    if (this.#offset < HEAD_BYTES)
+    if (this.#offset < HEAD_BYTES) {
       this.#head = Buffer.concat([this.#head, bytes.subarray(0, HEAD_BYTES - this.#offset)]);
+    }
     const last = Buffer.concat([this.#overlap, bytes.subarray(-OVERLAP_BYTES)]);
     this.#overlap = last.subarray(-OVERLAP_BYTES);
     this.#offset += bytes.length;

@@ -37,20 +37,25 @@ export function remoteFiles(run: (command: string) => Promise<ShellReply>): File
     if (isSuccess) return output;
     throw fileErrorIn(String(output));
   };
+
   const ls = async (paths: readonly string[]): Promise<string> =>
     String((await run(`ls -dilnL $precisely ${paths.map(wordOf).join(" ")}`)).output);
+
   const stat = async (paths: readonly string[]): Promise<(FileStatus | FileError)[]> => {
     const output = await ls(paths);
     const listed = new Map(output.split("\n").flatMap(statusIn));
     const statuses: (FileStatus | FileError)[] = [];
+
     // Ask again for each path that is not listed: it can't be read, or `ls` has altered its name.
     for (const path of paths) {
       const known = listed.get(operandOf(path));
       const alone = known !== undefined || paths.length === 1 ? output : await ls([path]);
       statuses.push(known ?? statusIn(alone.split("\n")[0] ?? "")[0]?.[1] ?? fileErrorIn(alone));
     }
+
     return statuses;
   };
+
   return {
     paths: posix,
     pollMs: POLL_MS,
@@ -62,8 +67,9 @@ export function remoteFiles(run: (command: string) => Promise<ShellReply>): File
     },
     async stat(paths) {
       const statuses: (FileStatus | FileError)[] = [];
-      for (let at = 0; at < paths.length; at += PATHS_PER_LS)
+      for (let at = 0; at < paths.length; at += PATHS_PER_LS) {
         statuses.push(...(await stat(paths.slice(at, at + PATHS_PER_LS))));
+      }
       return statuses;
     },
     async read(path, offset, length) {

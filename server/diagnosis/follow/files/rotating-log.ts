@@ -83,13 +83,17 @@ export class RotatingLog {
     const changed = statuses.filter((status, index) => stampOf(status) !== stamps[index]);
     const [own] = statuses;
     const now = performance.now();
-    if (changed.length > 0) this.#changedAt = now;
-    else if (!this.#isBehind) {
+    if (changed.length > 0) {
+      this.#changedAt = now;
+    } else if (!this.#isBehind) {
       const isRecent = now - this.#changedAt < SETTLED_MS;
-      if (!isRecent && this.#watched.has(this.#pin ?? "")) await this.close();
-      else if (!isRecent || this.#current === undefined || now - this.#readAt < RECHECK_MS)
+      if (!isRecent && this.#watched.has(this.#pin ?? "")) {
+        await this.close();
+      } else if (!isRecent || this.#current === undefined || now - this.#readAt < RECHECK_MS) {
         return false;
+      }
     }
+
     this.#readAt = now;
     const isAppended = !this.#isBehind && changed.every((status) => status === own);
     if (!isAppended || !(await this.#readAppended(own))) await this.catchUp();
@@ -100,8 +104,9 @@ export class RotatingLog {
   async catchUp(): Promise<void> {
     this.#isBehind = true;
     this.#changedAt = performance.now();
-    for (let attempt = 0; attempt < ATTEMPTS && this.#isBehind; attempt += 1)
+    for (let attempt = 0; attempt < ATTEMPTS && this.#isBehind; attempt += 1) {
       this.#isBehind = !(await this.#readAll());
+    }
   }
 
   async close(): Promise<void> {
@@ -113,8 +118,9 @@ export class RotatingLog {
   async #readAppended(status: FileStatus | FileError | undefined): Promise<boolean> {
     const { files, stop } = this.#around;
     const current = this.#current;
-    if (current === undefined || status instanceof FileError || status?.id !== current.id)
+    if (current === undefined || status instanceof FileError || status?.id !== current.id) {
       return false;
+    }
     const reading = current.segment.readOn((at, bytes) => files.read(this.#path, at, bytes), stop);
     if ((await orFileError(reading)) !== "read") return false;
     this.#watched.set(this.#path, status.stamp);
@@ -129,6 +135,7 @@ export class RotatingLog {
     const finished = new Set<string>();
     this.#current = undefined;
     this.hasFailed = false;
+
     for (const file of listed) {
       const isCurrent = file.role === "current";
       // Keep the old file open until the new one has a line, since the program may still write to
@@ -137,18 +144,24 @@ export class RotatingLog {
         await this.close();
         this.#pin = await files.pin?.(file.path);
       }
+
       const isRead = file.size === 0 || (file.role === "rotated" && this.#finished.has(file.stamp));
       const outcome = isRead || (await orFileError(this.#read(file, listed)));
       if (outcome instanceof FileError && !outcome.isMissing) {
         cannotRead(file.role === "rotated" ? file.path : this.#path, outcome.message);
         this.hasFailed ||= isCurrent;
-      } else if (outcome !== true) return false;
+      } else if (outcome !== true) {
+        return false;
+      }
+
       if (!isCurrent) finished.add(file.stamp);
     }
+
     if (!(await this.#isStill(listed))) return false;
     this.#finished = finished;
     this.segments.splice(0, this.segments.length - listed.length - SPARE_SEGMENTS);
     this.#watch(listed);
+
     return true;
   }
 
@@ -158,8 +171,9 @@ export class RotatingLog {
     const current = last("current");
     this.#watched = new Map(listed.length > 0 ? [[this.#path, current?.stamp]] : []);
     // An old process may go on writing to the rotated file, even after a new one has begun.
-    for (const old of [this.#current === undefined ? last("pinned") : undefined, last("rotated")])
+    for (const old of [this.#current === undefined ? last("pinned") : undefined, last("rotated")]) {
       if (old !== undefined) this.#watched.set(old.path, old.stamp);
+    }
   }
 
   /** Continues the segment that the file holds, or begins one. False if the files moved. */
@@ -168,10 +182,12 @@ export class RotatingLog {
     const { head, read } = await contentOf(files, file.path);
     if (head.length === 0) return true;
     if (isBinary(head)) throw new FileError("Not a text file");
+
     const found = (segment: LogSegment): true => {
       if (file.role === "current") this.#current = { id: file.id, segment };
       return true;
     };
+
     // Another log's file may have been moved here. Match its segments only by file id or for an
     // archive, because two members may also log the same lines.
     const isArchive = listed.every(({ role }) => role !== "current");
@@ -183,9 +199,11 @@ export class RotatingLog {
       const mayBeCopy = file.role !== "current" && (isArchive || this.segments.includes(segment));
       isPartialCopy ||= outcome === "shorter" && mayBeCopy;
     }
+
     if (isPartialCopy) return true;
     // A new segment must wait for all earlier ones, including any that were just rotated.
     if (!(await this.#isStill(listed)) || !(await read(0, head.length)).equals(head)) return false;
+
     this.segments.at(-1)?.end();
     this.#output ??= this.#around.open(this.#path);
     const output = this.#output;
@@ -194,6 +212,7 @@ export class RotatingLog {
     });
     this.segments.push(segment);
     segment.take(head);
+
     return (await segment.readOn(read, stop)) === "read" && found(segment);
   }
 
@@ -210,6 +229,7 @@ export class RotatingLog {
     const { dir, base } = files.paths.parse(this.realPath);
     const entries = await orFileError(files.list(dir || "."));
     const names = entries instanceof FileError ? [] : entries.map(({ name }) => name);
+
     // A folder may hold many logs, so filter by the name's first part, which rotation never
     // changes.
     const [start = ""] = base.split(/[._-]/);
@@ -219,12 +239,14 @@ export class RotatingLog {
     const currentPath = paths.at(-1);
     if (this.#pin !== undefined) paths.splice(-1, 0, this.#pin);
     const statuses = await files.stat(paths);
+
     const found = paths.flatMap((path, index): LogFile[] => {
       const status = statuses[index];
       if (status instanceof FileError || status?.kind !== "file") return [];
       const role = path === this.#pin ? "pinned" : path === currentPath ? "current" : "rotated";
       return [{ ...status, path, role }];
     });
+
     return found.filter(
       (file) =>
         file.role !== "pinned" || found.every((other) => other === file || other.id !== file.id),

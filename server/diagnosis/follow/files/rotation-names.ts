@@ -41,8 +41,9 @@ function parse(name: string, all: ReadonlySet<string>): RotatedName {
   const plain = name.replace(COMPRESSED, "");
   const [, stem, number = "0"] = SUFFIX.exec(plain) ?? [];
   // `node.1` and `node.2` are two members, unless there is a `node`.
-  if (stem !== undefined && (LOG_ENDING.test(stem) || TEXT_ENDING.test(stem) || all.has(stem)))
+  if (stem !== undefined && (LOG_ENDING.test(stem) || TEXT_ENDING.test(stem) || all.has(stem))) {
     return { name, log: stem, age: Number(number) };
+  }
   const log = plain.replace(INFIX, "$1$2");
   return { name, log, age: log === name ? -1 : 0 };
 }

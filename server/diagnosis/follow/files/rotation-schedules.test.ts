@@ -21,6 +21,7 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
     const folder = await folderOf({});
     const log = new LogWriter(join(folder, "x.log"));
     const write = (): void => log.write(Math.ceil(random() ** 4 * 200));
+
     const actions = [
       write,
       write,
@@ -30,8 +31,10 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
       () => log.compress(),
       () => log.renameAndCreate(),
     ];
+
     let steps = 0;
     let mustReopen = false;
+
     const act = (): void => {
       for (; steps < STEPS && random() < 0.2; steps += 1) {
         const action = actions[Math.floor(random() * actions.length)]!;
@@ -40,6 +43,7 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
         action();
       }
     };
+
     const local = localFiles();
     const files: FileAccess = {
       paths: local.paths,
@@ -51,15 +55,18 @@ it.each(Array.from({ length: SEEDS }, (_, seed) => seed))(
       // Files on other hosts can't be kept open.
       ...(seed % 2 === 0 && { pin: (path) => local.pin!(path), unpin: (pin) => local.unpin!(pin) }),
     };
+
     write();
     const sink = new RecordingSink();
     const targets = [seed % 4 < 2 ? folder : log.path];
+
     const following = sink.follow((say) => async (_sink, stop) => {
       const watch = new FileWatch({ files, targets, sink, stop, say });
       await watch.catchUp();
       await watch.keepUp().catch(() => expect(stop.aborted).toBe(true));
       return ok(await watch.close());
     });
+
     await expect.poll(() => steps, { interval: 10 }).toBe(STEPS);
     await sink.holds({ [log.path]: log.text });
     sink.stop();

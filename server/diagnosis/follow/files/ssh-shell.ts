@@ -80,6 +80,7 @@ export class SshShell {
       pieces.push(piece);
       end = (end + piece.subarray(-mark.length - 1).toString("latin1")).slice(-mark.length - 1);
     }
+
     return { output: Buffer.concat(pieces).subarray(0, -end.length), isSuccess: end.endsWith("+") };
   }
 }

@@ -40,12 +40,14 @@ export class ContainerLog {
       this.#restartsRead = 0;
       this.#recent.clear();
     }
+
     let isNew = this.#newLineTest();
     let hasBegun = false;
     const beginning: (readonly string[])[] = [];
     for await (const lines of this.#request(container, mode, stop)) {
       let fresh = lines.filter(isNew);
       if (!hasBegun) beginning.push(lines);
+
       if (!hasBegun && fresh.length > 0) {
         // The container may have restarted without its status showing it, so read the previous run
         // first.
@@ -54,10 +56,13 @@ export class ContainerLog {
         isNew = this.#newLineTest();
         fresh = beginning.flat().filter(isNew);
       }
+
       this.#add(fresh);
     }
-    if (!hasBegun && container.restarts !== this.#restartsRead)
+
+    if (!hasBegun && container.restarts !== this.#restartsRead) {
       await this.#readPrevious(container, stop);
+    }
   }
 
   async #readPrevious(
@@ -67,17 +72,20 @@ export class ContainerLog {
   ): Promise<void> {
     const isNew = this.#newLineTest();
     try {
-      for await (const lines of this.#request(container, "previous", stop))
+      for await (const lines of this.#request(container, "previous", stop)) {
         this.#add(lines.filter(isNew));
+      }
     } catch (error) {
       if (!(error instanceof ProgramError)) throw error;
       if (attempts > 1) return this.#readPrevious(container, stop, attempts - 1);
       // Check that the node is reachable. If it isn't, this throws, and the previous log is tried
       // later.
-      for await (const lines of this.#request(container, "current", stop))
+      for await (const lines of this.#request(container, "current", stop)) {
         if (lines.length > 0) break;
+      }
       this.#say(`Can't read the previous log of ${container.pod}: ${error.message}.`);
     }
+
     this.#restartsRead = container.restarts;
   }
 
@@ -97,8 +105,10 @@ export class ContainerLog {
   #newLineTest(): (line: string) => boolean {
     const since = this.#since;
     const repeats = new Map<string, number>();
-    for (const line of [...this.#recent.values()].flat())
+    for (const line of [...this.#recent.values()].flat()) {
       repeats.set(line, (repeats.get(line) ?? 0) + 1);
+    }
+
     return (line) => {
       const count = repeats.get(line) ?? 0;
       if (count > 0) repeats.set(line, count - 1);

@@ -64,8 +64,11 @@ class PodWatch {
     while (await pause(LIST_MS, this.#stop)) {
       const listed = await listContainers(this.#query, this.#stop);
       if (this.#stop.aborted) return;
-      if (listed.ok) void this.update(listed.value);
-      else if (!isFailing) this.#say(listed.error);
+      if (listed.ok) {
+        void this.update(listed.value);
+      } else if (!isFailing) {
+        this.#say(listed.error);
+      }
       isFailing = !listed.ok;
     }
   }
@@ -73,8 +76,10 @@ class PodWatch {
   /** Resolves when the containers that are new or changed have been read, or reported lost. */
   async update(containers: readonly PodContainer[]): Promise<void> {
     const byName = new Map(containers.map((one) => [`${one.pod}/${one.name}`, one]));
-    for (const [name, watched] of this.#containers)
+    for (const [name, watched] of this.#containers) {
       if (!byName.has(name)) watched.listed = undefined;
+    }
+
     const starts = [...byName].map(([name, listed]) => {
       const watched = this.#containers.get(name) ?? this.#open(name, listed.pod);
       const hasChanged = listed.state !== watched.listed?.state;
@@ -85,6 +90,7 @@ class PodWatch {
       if (watched.isActive) return watched.interrupt.abort();
       return new Promise<void>((started) => void this.#follow(listed.pod, watched, started));
     });
+
     await Promise.all(starts.filter((start) => start !== undefined));
   }
 
@@ -104,6 +110,7 @@ class PodWatch {
         this.#report(pod, watched, "the pod is gone");
         break;
       }
+
       watched.interrupt = new AbortController();
       const { signal } = watched.interrupt;
       let streamedFrom = Infinity;
@@ -117,13 +124,16 @@ class PodWatch {
       } catch (error) {
         if (!(error instanceof ProgramError) && !signal.aborted) throw error;
         // A broken stream is retried before anything is reported.
-        if (error instanceof ProgramError && streamedFrom === Infinity)
+        if (error instanceof ProgramError && streamedFrom === Infinity) {
           this.#report(pod, watched, error.message);
+        }
         started();
       }
+
       if (performance.now() - streamedFrom > STEADY_MS) failures = 0;
       await pauseAfterFailures(failures, signal);
     }
+
     watched.isActive = false;
     started();
   }

@@ -51,11 +51,14 @@ export async function listContainers(
     return containers.length > CONTAINERS_LIMIT ? fail(tooMany(query)) : ok(containers);
   } catch (error) {
     if (stop.aborted) return fail("Stopped before the pods were listed.");
-    if (!(error instanceof ProgramError))
+    if (!(error instanceof ProgramError)) {
       return fail("kubectl did not return the list of pods as JSON.");
+    }
+
     if (error.isNotInstalled) return fail("--kubectl needs kubectl, which is not in PATH.");
     const problem = `kubectl can't list the pods: ${error.message.replace(/ - did you .*/, "")}.`;
     if (!API_SERVER_DOWN.test(error.message)) return fail(problem);
+
     return fail(
       `${problem} If the cluster's own etcd has no quorum, the logs are in /var/log/pods on ` +
         "each host: raftglass --follow HOST:/var/log/pods",
@@ -90,13 +93,15 @@ export async function* logLines(
   if (mode !== "current") words.push(`--${mode}`);
   if (since !== undefined) words.push(`--since-time=${since}`);
   const decoder = new LineDecoder();
+
   // Keep only lines with a timestamp: if a log is gone, the node sends an error message without
   // one.
   const linesIn = (text: string): string[] => text.match(/^\d{4}-\d\d-\d\dT[^\n]*\n/gm) ?? [];
   try {
     const patienceMs = mode === "follow" ? undefined : PROGRAM_TIMEOUT_MS;
-    for await (const piece of kubectl(words, query, stop, patienceMs))
+    for await (const piece of kubectl(words, query, stop, patienceMs)) {
       yield linesIn(decoder.add(piece));
+    }
     // Only a finished run's last line is complete. Otherwise the next request brings it whole.
     if (mode === "previous") yield linesIn(decoder.end());
   } catch (error) {
@@ -117,6 +122,7 @@ async function* kubectl(
   );
   const program = startProgram("kubectl", [...words, ...scope], stop);
   program.input.end();
+
   try {
     let piece = await program.next(patienceMs);
     while (piece !== undefined) {
@@ -136,10 +142,12 @@ function tooMany({ selector }: PodQuery): string {
 function containersOf(item: unknown): readonly PodContainer[] {
   const pod = valueAt(item, "metadata", "name");
   if (typeof pod !== "string" || !NAME.test(pod)) return [];
+
   const node = JSON.stringify(valueAt(item, "spec", "nodeName") ?? "");
   const ready = listAt(item, "status", "conditions").find(
     (one) => valueAt(one, "type") === "Ready",
   );
+
   return listAt(item, "spec", "containers").flatMap((container) => {
     const name = valueAt(container, "name");
     if (typeof name !== "string" || !NAME.test(name)) return [];

@@ -36,11 +36,13 @@ function ComparisonSection({ url, firstUrl, isPast }: SectionProps) {
   const urls = useMemo(() => chosen.filter((other) => withoutToken(other) !== url), [chosen, url]);
   const exporters = useAppStore(({ session }) => session?.exporters);
   const [isOpen, setOpen] = useState(urls.length + requested.length > 0);
+
   useEffect(() => {
     setOwnExporter(firstUrl);
     exporters?.setCompared(exporterChoice.getState().urls);
     return exporterChoice.subscribe((choice) => exporters?.setCompared(choice.urls));
   }, [exporters, firstUrl]);
+
   return (
     <details
       className="compare"
@@ -77,12 +79,14 @@ function AddForm({ ownUrl }: { ownUrl: string }) {
   const field = useId();
   const [text, setText] = useState("");
   const [errorMessage, setErrorMessage] = useState("");
+
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const added = addExporter(text, ownUrl);
     setErrorMessage(added.ok ? "" : added.error);
     if (added.ok) setText("");
   };
+
   return (
     <form className="compare-add" onSubmit={submit}>
       <label htmlFor={field}>{form.label}</label>

@@ -17,6 +17,7 @@ const text = exportersText.table;
 export function ComparisonTable({ url, urls }: { url: string; urls: readonly string[] }) {
   const comparison = useComparison(urls);
   const { columns, nodes: compared, differences, now } = comparison;
+
   return (
     <>
       <p className="compare-verdict" role="status">
@@ -63,6 +64,7 @@ export function ComparisonTable({ url, urls }: { url: string; urls: readonly str
 function ExporterHead({ column, ownUrl }: { column: ExporterColumn; ownUrl: string }) {
   const { exporter, connection, isOtherCluster } = column;
   const host = hostAndPort(exporter?.url ?? ownUrl);
+
   return (
     <th scope="col" className={column.isLive ? undefined : "compare-mute"}>
       <span className="compare-host line">
@@ -147,11 +149,14 @@ function summaryOf({ columns, nodes: compared, differences, now }: ExporterCompa
   const { summary } = exportersText;
   const liveCount = columns.filter(({ isLive }) => isLive).length;
   if (liveCount < 2) return liveCount === 0 ? summary.noneLive : summary.oneLive;
+
   const found = [
     differences.onLeaders(now),
     ...compared.nodes.map(({ uuid }) => differences.onNode(uuid, now)),
   ].filter((difference) => difference !== undefined);
+
   const lasting = found.filter(({ isSettling }) => !isSettling).length;
   if (lasting > 0) return summary.disagree(liveCount, lasting);
+
   return found.length > 0 ? summary.settling(liveCount) : summary.agree(liveCount);
 }

@@ -72,7 +72,8 @@ function withExporter(
   const url = parsed.value;
   if (url === mainUrl) return fail("That is the exporter that is shown: name another one.");
   if (urls.includes(url)) return fail("That exporter is compared with already.");
-  if (urls.length >= OTHER_EXPORTERS_LIMIT)
+  if (urls.length >= OTHER_EXPORTERS_LIMIT) {
     return fail(`No more than ${OTHER_EXPORTERS_LIMIT} others can be compared.`);
+  }
   return ok([...urls, url]);
 }

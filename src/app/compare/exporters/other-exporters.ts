@@ -37,9 +37,11 @@ export class OtherExporters {
     const own = urls.length > 0 ? this.#shared?.watched() : undefined;
     this.watched?.close();
     this.watched = own === undefined ? undefined : new OtherExporter(own, this.#shared);
+
     for (const exporter of this.#list) {
       if (!urls.includes(exporter.url)) exporter.close();
     }
+
     this.#list = urls.map(
       (url) =>
         this.#list.find((exporter) => exporter.url === url) ?? new OtherExporter(url, this.#shared),

@@ -39,12 +39,14 @@ export function useComparison(urls: readonly string[]): ExporterComparison {
   const { store } = usePage();
   const shared = useAppStore(({ session }) => session?.exporters);
   const exporters = useMemo(() => new OtherExporters(shared), [shared]);
+
   const [comparison, setComparison] = useState<ExporterComparison>(() => ({
     columns: [],
     nodes: compareClusters([], NODES_LIMIT),
     differences: new OngoingDifferences(),
     now: START,
   }));
+
   const { differences } = comparison;
   useEffect(() => {
     const compare = (): void => setComparison(compareNow(store.getState(), exporters, differences));
@@ -55,6 +57,7 @@ export function useComparison(urls: readonly string[]): ExporterComparison {
     }, COMPARE_EVERY_MS);
     return () => window.clearInterval(timer);
   }, [store, exporters, differences, urls]);
+
   useEffect(() => () => exporters.close(), [exporters]);
   return comparison;
 }
@@ -67,6 +70,7 @@ function compareNow(
   const { session } = state;
   const { cluster } = watched ?? state;
   const own = connectionOf(state, session?.playheadTime() ?? START);
+
   const columns = [
     columnOf("", undefined, own, false),
     ...list.map((exporter) => {
@@ -74,12 +78,14 @@ function compareNow(
       return columnOf(exporter.url, exporter, exporter.connection(), isOtherCluster);
     }),
   ];
+
   const clusters = columns.map(({ isLive, exporter }): Cluster | undefined =>
     isLive ? (exporter?.cluster ?? cluster) : undefined,
   );
   const nodes = compareClusters(clusters, NODES_LIMIT);
   const now = instant(performance.now());
   differences.update(nodes, now);
+
   return { columns, nodes, differences, now };
 }
 

@@ -17,6 +17,7 @@ export function RecordingChooser({ pane }: { pane: PaneApp }) {
   const { store, actions } = pane;
   const url = useStore(store, (state) => state.urlToConfirm);
   const page = useMemo(() => ({ store, actions, now }), [store, actions, now]);
+
   return (
     <section className="side-pane side-choose" aria-label={sideBySideText.recording("B")}>
       <PageProvider value={page}>
@@ -30,6 +31,7 @@ export function RecordingChooser({ pane }: { pane: PaneApp }) {
 function Choices({ pane }: { pane: PaneApp }) {
   const loading = useStore(pane.store, (state) => state.loading);
   if (loading !== undefined) return <Opening loading={loading} />;
+
   return (
     <>
       <h3 className="side-title">

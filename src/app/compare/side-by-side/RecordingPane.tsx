@@ -26,6 +26,7 @@ export function RecordingPane(props: { letter: "A" | "B"; pane: PaneApp; pair: R
     outOfRangeText(spots[letter === "A" ? 0 : 1]),
   );
   const title = name?.type === "recording" ? displayText(name.title, TITLE_LENGTH) : "";
+
   return (
     <section className="side-pane" aria-label={sideBySideText.recording(letter)}>
       <div className="side-head line">
@@ -73,6 +74,7 @@ function TimeOfDay(props: { letter: "A" | "B"; pair: RecordingPair; pane: PaneAp
   const timeFormat = useAppStore((state) => state.timeFormat);
   const format = instantFormat({ session, timeFormat });
   if (format.dayShiftAt(at) === undefined) return null;
+
   return (
     <span className="side-clock">
       {format(at, 1)} <small className="muted">{format.zone}</small>
@@ -114,8 +116,9 @@ function healthIn(state: AppState): {
   const health = describeHealth(state, state.session.playheadTime());
   const parts = [health.headline, health.quorum].filter((part) => part !== "");
   const line = { level: health.level, text: parts.join(", ") };
-  if (state.status?.type === "offline")
+  if (state.status?.type === "offline") {
     return { ...line, lastKnown: sideBySideText.notConnected + line.text };
+  }
   return health.isLastKnown ? { ...line, lastKnown: leadershipSentence(health) } : line;
 }
 
@@ -129,6 +132,7 @@ function PaneNodes({ letter, pane: { store } }: { letter: "A" | "B"; pane: PaneA
   const selected = useSelectionText(store);
   const nodes = useMemo(() => firstOf(cluster), [cluster]);
   const more = cluster.nodes.size - nodes.length;
+
   return (
     <div className="hidden">
       <ul aria-label={sideBySideText.nodes(letter)}>
@@ -155,6 +159,7 @@ function firstOf({ nodes }: Cluster) {
 export function PaneError({ pane }: { pane: PaneApp }) {
   const errorMessage = useStore(pane.store, (state) => state.errorMessage);
   if (errorMessage === undefined) return null;
+
   return (
     <div className="side-error" role="alert">
       <p>{errorMessage}</p>

@@ -29,11 +29,13 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
   const row = useRef<HTMLDivElement>(null);
   const fitting = useFittingControls(row);
   const controls = useTimeControls();
+
   const focus = useCallback((target: HTMLElement) => {
     if (row.current?.closest("dialog")?.contains(target) !== true) return undefined;
     // Tell a graph from the controls: in a graph, arrow keys select nodes instead of seeking.
     return target.matches(".stage-host") ? "picture" : "controls";
   }, []);
+
   const onOtherKey = useCallback(
     (event: KeyboardEvent) => {
       const action = actionOf(COMPARISON_KEYS, event);
@@ -42,9 +44,11 @@ export function SharedTime({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
     },
     [pair],
   );
+
   useTimeKeys(focus, controls, onOtherKey);
   // Focus the play button, because the chooser of recording B had the focus and is now gone.
   useEffect(() => row.current?.querySelector<HTMLElement>(".play")?.focus(), []);
+
   return (
     <>
       <MarkerRow pair={pair} controls={controls} />
@@ -67,12 +71,15 @@ function MarkerRow({ pair, controls }: { pair: RecordingPair; controls: TimeCont
   const markers = useAppStore((state) => state.markers);
   const at = useStore(pair.state, (state) => state.at);
   if (markers.length === 0) return null;
+
   const here = markers.filter((marker) => marker.at === at);
   const own = here.find(({ recording }) => recording === undefined);
+
   const rename = (name: string | undefined): void => {
     const renamed = name === undefined ? [] : [{ at, name }];
     store.getState().setMarkers(markers.flatMap((each) => (each === own ? renamed : [each])));
   };
+
   // Markers with the same name at the same instant are listed once.
   const distinct = new Map(here.map((marker) => [`${letterOf(marker)} ${marker.name}`, marker]));
   return (
@@ -105,6 +112,7 @@ function SharedTimeline({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
   const format = useAppStore(instantFormat);
   const from = useStore(pair.state, (state) => state.from);
   const to = useStore(pair.state, (state) => state.to);
+
   const source = useMemo(
     () => ({
       ...timelineSourceOf(store, session, format),
@@ -115,6 +123,7 @@ function SharedTimeline({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
     }),
     [store, session, format, pair, from, to],
   );
+
   const { host, stage } = useTimelineStage({ session, source });
   // Esc clears the time range that is selected on the timeline. If there is none, keep the key from
   // the timeline, so that it closes the dialog.
@@ -122,6 +131,7 @@ function SharedTimeline({ pair, a }: { pair: RecordingPair; a: PaneApp }) {
   const keepEscape = (event: Pick<KeyboardEvent, "key" | "stopPropagation">): void => {
     if (event.key === "Escape" && !hasTimeRange) event.stopPropagation();
   };
+
   return (
     <div className="timeline" onKeyDownCapture={keepEscape}>
       {stage !== undefined && <TimeRangeButtons stage={stage} />}

@@ -37,6 +37,7 @@ export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
   const [pair] = useState(
     () => new RecordingPair(panes, requireValue(store.getState().session, "a recording is shown")),
   );
+
   useEffect(() => {
     pair.open();
     return () => {
@@ -45,13 +46,16 @@ export function SideBySide({ panes }: { panes: readonly [PaneApp, PaneApp] }) {
       if (document.activeElement === document.body) passFocusOn();
     };
   }, [pair]);
+
   const [help, setHelp] = useState(false);
   useHelpKey(all, setHelp);
+
   const leave = (): void => {
     const [{ at }] = pair.state.getState().spots;
     actions.closeSideBySide();
     actions.seek(at);
   };
+
   return (
     <>
       <Dialog title={sideBySideText.title} className="side-dialog" onClose={leave}>
@@ -82,12 +86,15 @@ function ComparedRecordings(props: { pair: RecordingPair; panes: readonly [PaneA
   const sharedPage = useMemo(() => pageOf(pair, page), [page, pair]);
   const timeFormat = useAppStore((state) => state.timeFormat);
   const theme = useAppStore((state) => state.theme);
+
   useLayoutEffect(() => {
     pair.store.getState().setTimeFormat(timeFormat);
     pair.store.getState().inheritTheme(theme);
   }, [pair, timeFormat, theme]);
+
   const hasBoth = useStore(pair.state, (state) => state.hasBoth);
   const [a, b] = panes;
+
   return (
     <>
       <div className="side-panes">
@@ -131,6 +138,7 @@ function DifferenceSummary({ pair }: { pair: RecordingPair }) {
   const located = useStore(pair.state, (state) => state.spots);
   const playing = useAppStore((state) => state.time?.playing === true);
   const differs = differences.type === "differ";
+
   return (
     <p
       className={differs ? "side-verdict side-differs" : "side-verdict"}
@@ -169,6 +177,7 @@ function AlignmentControl({ pair }: { pair: RecordingPair }) {
   const field = useId();
   const [draft, setDraft] = useState<string | undefined>(undefined);
   const nudge = (ms: number) => () => pair.shiftBy(Math.round(shiftMs) + ms);
+
   return (
     <div className="side-shift row" role="group" aria-label={sideBySideText.alignment}>
       <p role="status">{alignmentText(alignment)}</p>

@@ -54,12 +54,14 @@ export class DivergenceNavigator {
       this.#show({ type: "unready" });
       return;
     }
+
     const [a, b, shiftMs] = both;
     if (this.#finder === undefined || this.#shift !== shiftMs) {
       this.#finder?.close();
       this.#shift = shiftMs;
       this.#finder = new DivergenceFinder([a, b], shiftMs, this.#scheduler, () => this.#update());
     }
+
     this.#update();
   }
 
@@ -88,10 +90,12 @@ export class DivergenceNavigator {
     const by = this.#direction;
     if (finder === undefined || by === undefined) return;
     if (!finder.isDone) return this.#showProgress(Math.floor(finder.progress * 100));
+
     this.#direction = undefined;
     const of = finder.count;
     const found = finder.nearest(this.#deps.at(), by);
     if (found === undefined) return this.#show({ type: "none", by, of });
+
     const { divergence, nth } = found;
     this.#deps.seek(divergence.at);
     const text = describeDivergence(compareClusters(this.#deps.clusters(), Infinity), divergence);

@@ -47,6 +47,7 @@ describe("the next difference", () => {
       ).toBe(true);
       expect(state().at).toBe(0);
       for (let more = 0; slices.isWaiting && more < 1_000; more += 1) slices.pass();
+
       expect(state()).toMatchObject({
         at: 1,
         playing: false,
@@ -57,8 +58,10 @@ describe("the next difference", () => {
           text: "n2: a follower in A, down in B",
         },
       });
+
       pair.goToDivergence(1);
       expect(slices.isWaiting).toBe(false);
+
       expect(state()).toMatchObject({
         at: 2,
         divergence: { nth: 2, text: "n2: the same in both again" },
@@ -78,6 +81,7 @@ describe("the next difference", () => {
     });
     for (; state().divergence?.type === "looking"; passed += 1) slices.pass();
     expect(passed).toBeGreaterThan(400);
+
     // Each percent, and where that leads.
     expect(said).toBeGreaterThan(50);
     expect(said).toBeLessThan(110);
@@ -86,30 +90,37 @@ describe("the next difference", () => {
   it("goes from one to the next and back, shifted too, and says where there is none", async () => {
     const { pair, slices, state } = await openPair(recording(NOON, A), recording(NOON + 500, B));
     const there: unknown[] = [];
+
     const step = (by: 1 | -1): void => {
       pair.goToDivergence(by);
       while (slices.isWaiting) slices.pass();
       there.push([state().at, state().divergence?.type]);
     };
+
     pair.seek(instant(0));
     step(1);
+
     expect(state().differences).toEqual({
       type: "differ",
       texts: ["n2 is a follower in A, down in B"],
     });
+
     step(1);
     expect(state().differences).toEqual({ type: "same" });
     step(1);
+
     expect(state().divergence).toMatchObject({
       nth: 3,
       of: 3,
       text: "n1: the leader in A, a follower in B; n2: a follower in A, the leader in B",
     });
+
     step(1);
     expect(state().divergence).toEqual({ type: "none", by: 1, of: 3 });
     step(-1);
     step(-1);
     step(-1);
+
     expect(there).toEqual([
       [2_500, "there"],
       [3_500, "there"],
@@ -119,6 +130,7 @@ describe("the next difference", () => {
       [2_500, "there"],
       [2_500, "none"],
     ]);
+
     // Said is what is of the instant that is shown.
     pair.seek(instant(4_000));
     expect(state().divergence).toBeUndefined();
@@ -157,6 +169,7 @@ describe("the next difference", () => {
     slow.receive(4_000);
     ticker.pass(1_000);
     expect([current(), slices.isWaiting]).toEqual([{ type: "unready" }, false]);
+
     // Nobody has to ask again.
     slow.end();
     ticker.pass(1_000);
@@ -193,6 +206,7 @@ describe("the transport of both", () => {
       recording(NOON, A),
       recording(NOON - 1_000, B),
     );
+
     pair.seek(instant(2_000));
     pair.setSpeed(-2);
     pair.play();
@@ -231,6 +245,7 @@ describe("the transport of both", () => {
     controls.mark();
     const listed = () =>
       state().markers.map(({ at, name, recording: of = "own" }) => `${at} ${of} ${name}`);
+
     expect(listed()).toEqual([
       "1000 A cut",
       "1500 B cut",
@@ -238,6 +253,7 @@ describe("the transport of both", () => {
       "3000 own 1",
       "4000 A healed",
     ]);
+
     pair.shiftBy(-500);
     expect(listed()).toEqual([
       "500 B cut",
@@ -246,10 +262,12 @@ describe("the transport of both", () => {
       "3000 own 1",
       "4000 A healed",
     ]);
+
     for (let n = 0; n < 150; n += 1) {
       pair.seek(instant(n));
       controls.mark();
     }
+
     expect(state().markers.filter((marker) => marker.recording === undefined)).toHaveLength(100);
   });
 });

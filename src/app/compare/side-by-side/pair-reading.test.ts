@@ -52,16 +52,19 @@ describe("two recordings under one clock, while one is read", () => {
       [1_000, F, L, F],
       [10_000, F, L, F],
     ];
+
     const { pair, ticker, other, state, a, b } = await openPair(recording(NOON, changing));
     const { session, receive, end } = createSlowRecording(other.store, NOON - 20_000);
     receive(0);
     other.store.getState().showSession(session);
     await Promise.resolve();
     pair.seek(instant(1_500));
+
     const read = (until: number): void => {
       receive(until);
       ticker.pass(1_000);
     };
+
     read(15_000);
     expect(state()).toMatchObject({
       alignment: { by: "unsettled" },
@@ -71,6 +74,7 @@ describe("two recordings under one clock, while one is read", () => {
       from: 0,
       to: 10_000,
     });
+
     expect(b()).toMatchObject({ at: 0, greyed: true, isPaused: true });
     // Changes of A alone are stepped to, and time goes over A.
     pair.seek(instant(500));
@@ -81,11 +85,13 @@ describe("two recordings under one clock, while one is read", () => {
     const { at } = state();
     expect(at).toBeCloseTo(1_500, 0);
     read(20_000 + at);
+
     expect(state()).toMatchObject({
       alignment: { by: "wall", shiftMs: -20_000 },
       at,
       from: -20_000,
     });
+
     expect(a().at).toBeCloseTo(at, 2);
     expect(b().at).toBeCloseTo(20_000 + at, 2);
     end();

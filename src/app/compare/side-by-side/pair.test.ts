@@ -50,10 +50,12 @@ describe("two recordings under one clock", () => {
       [0, L, F],
       [700_000, L, F],
     ];
+
     const { pair, ticker, a, b } = await openPair(
       recording(NOON, long),
       recording(NOON + 1_234.567, long),
     );
+
     pair.seek(instant(2_000));
     pair.play();
     ticker.pass(16);
@@ -68,6 +70,7 @@ describe("two recordings under one clock", () => {
       recording(NOON, STEADY),
       recording(NOON, STEADY),
     );
+
     pair.seek(instant(1_500));
     ticker.pass(60_000);
     expect([a().at, a().isPaused]).toEqual([about(1_500), true]);
@@ -82,6 +85,7 @@ describe("two recordings under one clock", () => {
     ticker.pass(5_000);
     expect(a().at).toBeCloseTo(3_260, 2);
     expect(b().at).toBe(a().at);
+
     // It ends at the end, and begins anew from there.
     pair.play();
     ticker.pass(5_000);
@@ -95,16 +99,19 @@ describe("two recordings under one clock", () => {
       [0, L, F, F],
       [2_000, F, L, F],
     ];
+
     const { pair, ticker, a, b, state } = await openPair(
       recording(NOON, STEADY),
       recording(NOON + 3_000, short),
     );
+
     expect(state().spots[1]).toEqual({ where: "before", at: 0, awayMs: about(3_000) });
     expect(b()).toMatchObject({
       greyed: true,
       isPaused: true,
       time: { connection: { isStale: true } },
     });
+
     expect(a().greyed).toBe(false);
     expect(state().differences).toEqual({ type: "silent", panes: ["B"] });
     pair.play();
@@ -114,11 +121,13 @@ describe("two recordings under one clock", () => {
     expect(b()).toMatchObject({ greyed: false, isPaused: false });
     expect(state().differences).toEqual({ type: "same" });
     pair.seek(instant(7_000));
+
     expect(state().spots[1]).toEqual({
       where: "after",
       at: about(2_000),
       awayMs: about(2_000),
     });
+
     expect(b()).toMatchObject({ greyed: true, isPaused: true });
     // At the very end it is still there.
     pair.seek(instant(5_000));
@@ -132,16 +141,20 @@ describe("two recordings under one clock", () => {
       [1_000, I, F, L],
       [10_000, I, F, L],
     ];
+
     const { pair, state, other, ticker } = await openPair(
       recording(undefined, STEADY),
       recording(undefined, failing),
     );
+
     expect(state().differences).toEqual({ type: "same" });
     pair.seek(instant(1_000));
+
     expect(state().differences).toEqual({
       type: "differ",
       texts: ["n1 leads in A, n3 in B", "n1 is the leader in A, down in B"],
     });
+
     // Another one for B.
     other.leave();
     await Promise.resolve();
@@ -159,21 +172,25 @@ describe("two recordings under one clock", () => {
       [1_000.001, F, F, L],
       [2_000, L, F, F],
     ];
+
     const b: readonly RolesAt[] = [
       [0.7, L, F, F],
       [100.2, F, L, F],
       [1_500.3, F, F, L],
     ];
+
     const { pair, state, one, other } = await openPair(
       recording(NOON + 0.123, a),
       recording(NOON + 77.7, b),
     );
+
     const { shiftMs } = state().alignment;
     // A first state changes nobody's role; and counted is from the first frame.
     const all = [
       ...a.slice(1).map(([at]) => at - 0.1),
       ...b.slice(1).map(([at]) => at - 0.7 + shiftMs),
     ].toSorted((x, y) => x - y);
+
     const leadersIn = ({ store }: typeof one) =>
       [...store.getState().cluster.nodes.values()].find(({ role }) => role === "leader")?.uuid;
     pair.seek(state().from);
@@ -183,11 +200,13 @@ describe("two recordings under one clock", () => {
       there.push(state().at);
       led.push([leadersIn(one), leadersIn(other)]);
     }
+
     const changes = there.filter((at) => all.some((other_) => Math.abs(at - other_) < 0.001));
     expect(changes.map((at) => at.toFixed(3))).toEqual(all.map((at) => at.toFixed(3)));
     expect(led.at(-1)).toEqual(["n1", "n3"]);
     const back: number[] = [];
     for (let left = 20; left > 0 && pair.step(-1, "change"); left -= 1) back.push(state().at);
+
     expect(back).toEqual(
       there
         .toReversed()

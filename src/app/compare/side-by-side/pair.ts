@@ -73,12 +73,14 @@ export class RecordingPair extends ClockPlayhead {
     this.#a = new Pane(panes[0].store, session);
     this.#divergences = new DivergenceNavigator(this.#divergenceDeps(), slices);
     const { from, to } = this.#a;
+
     this.state = createStore<PairView>()(() => ({
       ...INITIAL_PAIR_VIEW,
       at: this.clock.at,
       from,
       to,
     }));
+
     const times = { playheadTime: () => this.clock.at, liveTime: () => this.range.to };
     this.store = createAppStore();
     this.store.getState().showSession({ ...session, ...times, playhead: this });
@@ -87,6 +89,7 @@ export class RecordingPair extends ClockPlayhead {
   open(): void {
     const { store } = this.#panes[1];
     this.#ticker = this.#makeTicker(() => this.#frame());
+
     // Attach B in a microtask. The code that opens B also starts playing it, and the pair must take
     // over after that.
     const listen = store.subscribe(({ session }, before) => {
@@ -230,6 +233,7 @@ export class RecordingPair extends ClockPlayhead {
     if (at !== this.state.getState().at) this.#divergences.cancelStep();
     this.#updateTransport();
     this.#gatherMarkers(shift);
+
     this.state.setState({
       at,
       ...this.range,
@@ -247,6 +251,7 @@ export class RecordingPair extends ClockPlayhead {
     const { at, isPlaying: playing, speed, loop } = this.clock;
     const controlled = { playing, speed, loop, from: this.range.from };
     const ofA = this.#panes[0].store.getState().time;
+
     // While playing, the displayed clock updates itself. While paused, it updates only when the
     // store changes, so a move has to be published.
     const shown = this.state.getState();

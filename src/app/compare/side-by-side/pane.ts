@@ -101,11 +101,13 @@ export class Pane {
       at === undefined
         ? { where: "unsettled", at: this.from, awayMs: 0 }
         : locateInstant(at + GRAIN_MS, this.from, this.to + 2 * GRAIN_MS, this.isRead);
+
     this.#spot = spot;
     this.#isMoving = isPlaying && spot.where === "within";
     this.#past.moveTo(spot.at);
     const then = this.#past.connection(this.#store.getState());
     const isStale = then.isStale || spot.where !== "within";
+
     const update = {
       ...this.#past.observed,
       time: {
@@ -117,6 +119,7 @@ export class Pane {
         connection: { ...then, isStale },
       },
     };
+
     const outdated = outdatedAt({ ...this.#store.getState(), ...update }, instant(spot.at));
     this.#store.getState().publishPast({ ...update, ...outdated });
     return spot;
@@ -153,9 +156,11 @@ export function sharedRange(
     shift === undefined || other === undefined
       ? undefined
       : { from: other.from + shift, to: other.to + shift, isRead: other.isRead };
+
   const both = b === undefined ? [a] : [a, b];
   const unread = both.filter((one) => !one.isRead).map((one) => one.to);
   const end =
     unread.length > 0 ? Math.max(at, Math.min(...unread)) : Math.max(...both.map((one) => one.to));
+
   return { from: instant(Math.min(...both.map((one) => one.from))), to: instant(end) };
 }

@@ -48,10 +48,12 @@ test("says why a pane shows another instant than the playhead's", () => {
 test("describes the search for the next divergence, and its result", () => {
   expect(divergenceText({ type: "looking", percent: 45 })).toBe("Looking…");
   expect(searchProgressText({ type: "looking", percent: 45 })).toBe("45 %");
+
   expect([searchProgressText(undefined), searchProgressText({ type: "unready" })]).toEqual([
     "",
     "",
   ]);
+
   expect(divergenceText({ type: "unready" })).toContain("still loading");
   const text = "n2: the leader in A, a follower in B";
   expect(divergenceText({ type: "there", nth: 1_203, of: 2_000, text })).toBe(

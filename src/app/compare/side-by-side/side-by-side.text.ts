@@ -67,6 +67,7 @@ export function differencesText(
     case "silent":
       break;
   }
+
   const reasons = differences.panes.map(
     (letter) => `${letter} ${SILENCE_REASONS[located[letter === "A" ? 0 : 1].where]}`,
   );
@@ -95,6 +96,7 @@ export function divergenceText(divergence: DivergenceView): string {
     case "none":
       break;
   }
+
   if (divergence.of === 0) return "They never differ while both have data.";
   return `None ${divergence.by > 0 ? "after" : "before"} this, of ${totalText(divergence.of)}.`;
 }

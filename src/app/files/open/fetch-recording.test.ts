@@ -48,6 +48,7 @@ describe("a recording that is fetched", () => {
   const url = new URL("http://host.example/a.ndjson");
   const answering = (answers: boolean) => (_url: string, answer: (answered: boolean) => void) =>
     answer(answers);
+
   const fetched = (answer: () => Promise<Response>, answers = false) => {
     const fetch = vi.fn(answer);
     vi.stubGlobal("fetch", fetch);

@@ -13,23 +13,29 @@ export function parseRecordingUrl(text: string, page: string): Result<URL, strin
   if (text.length > URL_LENGTH) {
     return fail(`The address of the recording is longer than ${URL_LENGTH} characters.`);
   }
+
   const url = isUrl(text, page) ? new URL(text, page) : undefined;
   if (url === undefined) return fail(`“${displayUrl}” is not a valid address.`);
+
   if (url.protocol === "file:") {
     return fail(`A page can't read the file ${displayUrl} by itself. Drop it on the page.`);
   }
+
   if (url.protocol !== "http:" && url.protocol !== "https:") {
     return fail(`“${displayUrl}” can't be fetched: only http:// and https:// can.`);
   }
+
   if (url.username !== "" || url.password !== "") {
     return fail("The address of a recording can't carry a user name or password.");
   }
+
   if (url.protocol === "http:" && new URL(page).protocol === "https:" && !isThisMachine(url)) {
     return fail(
       `This page was loaded over https, so the browser refuses to fetch ${displayUrl}. ` +
         "Download the file and drop it here.",
     );
   }
+
   url.hash = "";
   return ok(url);
 }
@@ -59,6 +65,7 @@ export async function fetchRecording(
   const displayUrl = displayText(url.href, 200);
   const control = new AbortController();
   signal.addEventListener("abort", () => control.abort());
+
   try {
     const answer = await withStallLimit(control, () =>
       fetch(url, {
@@ -74,6 +81,7 @@ export async function fetchRecording(
         `${displayUrl} answers with ${answer.status}, not with a recording. Is it still there?`,
       );
     }
+
     if (answer.body === null) return fail(`${displayUrl} is empty.`);
     return ok(new Download(answer.body, answer.headers, control));
   } catch {
@@ -125,6 +133,7 @@ class Download {
       length += piece.length;
       text += decoder.decode(piece, { stream: true });
     }
+
     return text;
   }
 

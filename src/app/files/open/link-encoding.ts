@@ -36,6 +36,7 @@ export async function inflateText(
   } catch {
     return fail("damaged");
   }
+
   await reader.cancel().catch(() => undefined);
   return fail("too-long");
 }
@@ -44,8 +45,9 @@ export async function inflateText(
 function streamOf(bytes: Uint8Array<ArrayBuffer>): ReadableStream<Uint8Array<ArrayBuffer>> {
   return new ReadableStream({
     start(controller) {
-      for (let from = 0; from < bytes.length; from += PIECE_BYTES)
+      for (let from = 0; from < bytes.length; from += PIECE_BYTES) {
         controller.enqueue(bytes.subarray(from, from + PIECE_BYTES));
+      }
       controller.close();
     },
   });

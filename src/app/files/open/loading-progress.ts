@@ -33,6 +33,7 @@ export function startLoading(
   let published: LoadingState | undefined;
   let isOver = false;
   let hasFirstPart = false;
+
   const show = (): void => {
     const now = store.getState().loading;
     // Show nothing if loading is over, or if a newer recording has taken over the progress bar.
@@ -40,6 +41,7 @@ export function startLoading(
     published = { title, loadedBytes, totalBytes, hasFirstPart, stop };
     store.getState().showLoading(published);
   };
+
   const showSoon = (): void => {
     if (!isDue) return;
     isDue = false;
@@ -48,19 +50,23 @@ export function startLoading(
       show();
     });
   };
+
   const addBytes = (length: number): void => {
     loadedBytes += length;
     showSoon();
   };
+
   const end = (): void => {
     if (isOver) return;
     isOver = true;
     if (store.getState().loading === published) store.getState().endLoading();
   };
+
   const stop = (): void => {
     end();
     control.abort();
   };
+
   const task: LoadingTask = {
     signal: control.signal,
     get totalBytes() {
@@ -77,6 +83,7 @@ export function startLoading(
     },
     end,
   };
+
   store.getState().dismissError();
   show();
   return task;

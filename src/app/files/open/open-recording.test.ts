@@ -38,14 +38,17 @@ describe("a recording", () => {
     const compressed = deflateRawSync(text).toString("base64url");
     const recording = `http://127.0.0.1:10101/?exporter=10.0.0.1#recording=${compressed}`;
     const { environment, state, addresses } = startApp({ recording });
+
     await expect
       .poll(() => state().session?.name)
       .toEqual({
         type: "recording",
         title: "one second",
       });
+
     environment.pass(60_000);
     expect([environment.sockets.length, environment.probes.length]).toEqual([0, 0]);
+
     // The link stays in the address, so that a reload shows the same.
     expect(addresses).toEqual([]);
   });
@@ -57,15 +60,18 @@ describe("a recording", () => {
       const SECONDS = 36_000;
       const write = createLineWriter();
       const lines = [headerLine({ title: "ten quiet hours" })];
+
       const nodeAt = (uuid: string, second: number) => ({
         uuid,
         commonName: uuid,
         state: uuid === (second < 600 ? "a" : "b") ? "leader" : "follower",
         raft: { term: second < 600 ? 3 : 4, commitIndex: second },
       });
+
       const uuids = ["a", "b", "c"];
       const first = { type: "state", nodes: uuids.map((uuid) => nodeAt(uuid, 0)) } as const;
       lines.push(write(instant(0), "f", encode(first)));
+
       for (let second = 1; second < SECONDS; second += 1) {
         for (const uuid of uuids) {
           const node = nodeAt(uuid, second);
@@ -73,10 +79,12 @@ describe("a recording", () => {
           lines.push(write(instant(second * 1_000), "f", message));
         }
       }
+
       const { app, environment, state } = startApp({ visit: { servedExporter: undefined } });
       await app.actions.openRecording("a.ndjson", lines.join(""));
       environment.pass(300);
       expect([state().errorMessage, state().time?.from]).toEqual([undefined, 0]);
+
       for (const [second, leader] of [
         [599, "a"],
         [601, "b"],

@@ -107,12 +107,17 @@ export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpene
         if (!read.ok) return showError(`The recording in the link ${read.error}`);
         return openData(addressDeps(), titleIn(read.value) ?? "a recording in a link", read.value);
       }
+
       const parsed = recordings.map((text) => parseRecordingUrl(text, document.baseURI));
       const wrong = parsed.find((url) => !url.ok);
       if (wrong !== undefined) return showError(`The address asks for a recording. ${wrong.error}`);
+
       const urls = parsed.flatMap((url) => (url.ok ? [url.value] : []));
-      if (mayFetchUnasked(urls, deps.visit.approvedUrl)) await openUrls(addressDeps(), urls);
-      else store.getState().askToConfirm(textOf(urls));
+      if (mayFetchUnasked(urls, deps.visit.approvedUrl)) {
+        await openUrls(addressDeps(), urls);
+      } else {
+        store.getState().askToConfirm(textOf(urls));
+      }
     },
     openApproved(text) {
       deps.rememberApproved(text);
@@ -131,8 +136,9 @@ function textOf(urls: readonly URL[]): string {
 
 async function openData(deps: DataOpenerDeps, title: string, data: OpenedData): Promise<void> {
   // Play a plain recording directly: it needs neither the worker nor unpacking and converting.
-  if (typeof data === "string" && isPlainRecording(data))
+  if (typeof data === "string" && isPlainRecording(data)) {
     return deps.play(title, inputFromText(data, deps.isWanted));
+  }
   const given = typeof data === "string" ? new Blob([data]) : data;
   const files = given instanceof Blob ? [{ name: title, data: given }] : given;
   if (files.length > 0) await deps.openFiles(deps, title, files);
@@ -183,6 +189,7 @@ async function openUrls(deps: DataOpenerDeps, urls: readonly URL[]): Promise<voi
       (href, answer) => void environment.probe(href, answer),
       loading.signal,
     );
+
     // Under /opened/ the command line serves all files of a folder, even those that it can't read.
     // Mark such a file as unreadable, and open the others.
     if (
@@ -194,27 +201,37 @@ async function openUrls(deps: DataOpenerDeps, urls: readonly URL[]): Promise<voi
       files.push({ name: titles[at] ?? "", data: new Blob(), isUnreadable: true });
       continue;
     }
+
     if (!read.ok || !isWanted() || loading.signal.aborted) {
       const isUnwanted = loading.signal.aborted || !isWanted();
       loading.end();
-      if (read.ok) read.value.cancel();
-      else if (!isUnwanted) store.getState().showError(read.error);
+      if (read.ok) {
+        read.value.cancel();
+      } else if (!isUnwanted) {
+        store.getState().showError(read.error);
+      }
       return;
     }
+
     const download = read.value;
     const bytes = download.pieces(loading.addBytes);
     if (urls.length === 1) loading.totalBytes = download.totalBytes;
+
     if (urls.length === 1 && isPlainRecording(await download.beginning())) {
       const stored = new StoredRecording(() => download.blob);
       const entries = new EntryReader(openPlainRecording(bytes), stored, () => download.cancel());
       return play(title, { entries, stored, loading, isWanted });
     }
+
     const isWhole = await readToEnd(bytes);
-    if (!isWhole && !loading.signal.aborted)
+    if (!isWhole && !loading.signal.aborted) {
       store.getState().showError(`${titles[at] ?? ""} was not fully downloaded. Try again.`);
+    }
+
     if (!isWhole || !isWanted()) return loading.end();
     files.push({ name: titles[at] ?? "", data: download.blob });
   }
+
   loading.end();
   await deps.openFiles(deps, title, files);
 }

@@ -73,6 +73,7 @@ export function createRecordingPlayer({
       }
       return false;
     }
+
     const isLogged = input.logs !== undefined && { isLogged: true };
     const name: SourceName = {
       type: "recording",
@@ -80,6 +81,7 @@ export function createRecordingPlayer({
       ...isLogged,
       ...(runs && { isPrinted: true }),
     };
+
     const source = recordingSource(() => entries, environment, {
       startedAt: () => stored.startedAt,
       onFrame: runs?.addFrame,
@@ -96,14 +98,17 @@ export function createRecordingPlayer({
         if (text !== "") showError(`${safeTitle}: ${text}`);
       },
     });
+
     controller.open(name, source, { recording: stored, logs: input.logs });
     loading?.markFirstPart();
+
     // The recording is read faster than it plays, so open a playhead at `start`. Without one, the
     // page would show the newest instant that has been read.
     const playhead = openPlayhead(store, environment);
     if (start !== undefined || stored.loops) {
       playhead?.setLoop({ from: instant(start ?? 0), to: Infinity as Instant });
     }
+
     playhead?.seek(instant(start ?? 0));
     playhead?.play();
     return true;

@@ -48,6 +48,7 @@ test("entries before the first frame are dropped, and gaps after it are not", ()
     [80, "m", "here"],
     [90, "f", "two"],
   ]);
+
   environment.pass(0);
   expect(sink.statuses).toEqual([
     { type: "open", at: 0 },
@@ -61,11 +62,13 @@ test("a long one is read in slices, so that the page can handle input", () => {
   const { environment, sink } = opened(frames(...Array.from({ length: 2_000 }, (_, n) => n)));
   let looks = 0;
   const now = environment.now.bind(environment);
+
   // Each look at the clock costs a little more than a turn.
   environment.now = () => {
     looks += 1;
     return now() + looks * (SLICE_MS + 1);
   };
+
   const framesBySlice: number[] = [];
   while (sink.lastStatus?.type !== "ended") {
     const [first] = environment.timers;
@@ -74,6 +77,7 @@ test("a long one is read in slices, so that the page can handle input", () => {
     first.fire();
     framesBySlice.push(sink.frames.length);
   }
+
   expect(framesBySlice.length).toBeGreaterThan(5);
   expect(sink.frames).toHaveLength(2_000);
 });

@@ -49,31 +49,39 @@ function readInto(
     if (!("at" in entry)) return;
     if (entry.type === "frame") first ??= entry.at;
     if (first === undefined) return;
+
     const at = instant(entry.at - first);
     if (entry.type === "marker") return onMarker?.({ at, name: entry.text });
+
     lastAt = at;
     if (entry.type === "frame") {
       const frame = { at, wire: entry.text };
       onFrame?.(frame);
       sink.onFrame(frame);
-    } else if (entry.text === "open") sink.onStatus({ type: "open", at });
-    else sink.onStatus({ type: "offline", at, reason: "lost", attempt: 0 });
+    } else if (entry.text === "open") {
+      sink.onStatus({ type: "open", at });
+    } else {
+      sink.onStatus({ type: "offline", at, reason: "lost", attempt: 0 });
+    }
   };
 
   const scheduleSlice = (): void => {
     cancelTimer = clock.timer(0, readSlice);
   };
+
   const readSlice = (): void => {
     until = clock.now() + SLICE_MS;
     readEntries();
   };
+
   const readEntries = (): void => {
     for (let count = 1; ; count += 1) {
       // The sink may have closed the recording.
       if (isClosed) return;
       const entry = entries.next();
-      if (entry !== undefined) emit(entry);
-      else if (entries.isOver) {
+      if (entry !== undefined) {
+        emit(entry);
+      } else if (entries.isOver) {
         sink.onStatus({ type: "ended", at: lastAt });
         isOver = true;
         onEnd?.(true);
@@ -83,6 +91,7 @@ function readInto(
         void entries.loadMore().then(() => (clock.now() < until ? readEntries() : scheduleSlice()));
         return;
       }
+
       if (count % CLOCK_CHECK_INTERVAL === 0 && clock.now() >= until) {
         scheduleSlice();
         return;
@@ -92,6 +101,7 @@ function readInto(
 
   sink.onStatus({ type: "open", at: lastAt });
   scheduleSlice();
+
   return {
     now: () => lastAt,
     startedAt,

@@ -41,11 +41,13 @@ export class BatchWriter {
       this.#others.push(entry);
       return;
     }
+
     let place = this.#places.get(entry.text);
     if (place === undefined) {
       place = this.#places.size;
       this.#places.set(entry.text, place);
     }
+
     this.#text.push(place);
   }
 
@@ -58,10 +60,12 @@ export class BatchWriter {
       others: this.#others,
       ...info,
     };
+
     this.#at = [];
     this.#text = [];
     this.#places = new Map();
     this.#others = [];
+
     return batch;
   }
 }

@@ -53,11 +53,16 @@ export class BatchedEntries implements EntrySource {
     const batch = await this.#requested.shift();
     this.#hasMore &&= batch?.isOver === false;
     if (batch === undefined || this.isOver) return;
+
     this.#batch = new BatchReader(batch);
     this.#skippedText = batch.skippedText;
     for (const point of batch.resumePoints) this.#stored.addResumePoint(point);
-    if (batch.isOver) this.#reading.close();
-    else this.#requested.push(this.#reading.ask({ type: "batch" }));
+
+    if (batch.isOver) {
+      this.#reading.close();
+    } else {
+      this.#requested.push(this.#reading.ask({ type: "batch" }));
+    }
   }
 
   stop(): void {

@@ -45,6 +45,7 @@ it("keeps the stream alive while it waits for the disk", async () => {
     Blob.prototype.stream = () =>
       new ReadableStream({ type: "bytes", pull: (own) => resolve(new WeakRef(own)) });
   });
+
   onTestFinished(() => void Object.defineProperty(Blob.prototype, "stream", real));
   void readAll();
   const controller = await asked;

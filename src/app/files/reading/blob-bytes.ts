@@ -31,8 +31,10 @@ export async function* blobBytes(blob: Blob, from = 0): AsyncGenerator<Uint8Arra
       slices.push(slice);
       at = end;
     }
+
     const bytes = await slices.shift();
     if (bytes === undefined) return;
+
     yield new Uint8Array(bytes);
   }
 }
@@ -50,6 +52,7 @@ async function* fileBytes(blob: Blob, spare: ArrayBufferLike[]): AsyncGenerator<
     yield* blobBytes(blob, STREAM.after);
     return;
   }
+
   inUse.add(reader);
   try {
     // Stop at the file's size, because in Chromium a read at the end of the stream never resolves.
@@ -112,5 +115,6 @@ export function namedBytes(
       yield piece;
     }
   };
+
   return { name, bytes: { [Symbol.asyncIterator]: read } };
 }

@@ -57,6 +57,7 @@ export class EntryReader {
     this.#stored = stored;
     this.#onEnd = onEnd;
     this.#hasMore = typeof from !== "string";
+
     if (typeof from === "string") {
       this.#reader.feed(from);
       this.#notice = headerNotice(from);
@@ -76,29 +77,35 @@ export class EntryReader {
     while (!this.isOver) {
       const entry = this.next();
       if (entry === undefined && !this.isOver) await this.loadMore();
+
       if (entry?.type === "idle" && performance.now() > until) {
         await new Promise((resolve) => setTimeout(resolve));
         until = performance.now() + SLICE_MS;
       }
+
       if (entry === undefined || entry.type === "idle") continue;
       if (entry.type === "unreadable") {
         const isLost = this.#recording?.isCutOff === true && !this.#hasText;
         this.close();
         return fail(isLost ? UNREADABLE : `can't be played. ${entry.sentence}`);
       }
+
       early.push(entry);
       if (entry.type === "header" && this.#stored !== undefined) {
         this.#stored.start = entry.header.start;
         this.#stored.loops = entry.header.loop === true;
       }
+
       if (entry.type !== "frame") continue;
       if (this.#stored !== undefined) {
         this.#stored.first = entry.at;
         this.#stored.isPrinted = entry.text === ORIGIN_FRAME;
       }
+
       this.#readAhead = early.toReversed();
       return ok(undefined);
     }
+
     return fail(UNREADABLE);
   }
 
@@ -122,9 +129,12 @@ export class EntryReader {
       this.#hasMore = false;
       return;
     }
+
     const { lines, byteOffset } = next.value;
-    if (byteOffset !== undefined)
+    if (byteOffset !== undefined) {
       this.#stored?.addResumePoint({ byteOffset, ...this.#reader.position });
+    }
+
     this.#hasText ||= lines !== "";
     this.#reader.feed(lines);
   }
@@ -157,8 +167,9 @@ export class EntryReader {
     const count = this.#reader.skippedLines;
     if (count === 0) return this.#problems.join(" ");
     // If the only skipped line is a truncated last line, say that the file is cut off instead.
-    if (this.#reader.isTruncated && count === 1)
+    if (this.#reader.isTruncated && count === 1) {
       return isCutOff ? "" : "It is cut off in its last line; it plays up to there.";
+    }
     const lines = countOf(count, "line was", "lines were");
     const more = this.#problems.length > SKIPPED_LINES_NAMED ? " …" : "";
     return `${lines} skipped. ${this.#problems.slice(0, SKIPPED_LINES_NAMED).join(". ")}${more}`;

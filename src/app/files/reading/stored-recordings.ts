@@ -77,6 +77,7 @@ export class StoredRecording {
         if (at > from) entries.push({ ...entry, at });
       }
     }
+
     return entries;
   }
 

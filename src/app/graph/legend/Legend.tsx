@@ -30,11 +30,14 @@ function Kinds() {
   const eventLog = useAppStore((state) => state.session?.eventLog);
   const hidden = useAppStore((state) => state.hiddenKinds);
   useEventLogVersion();
+
   if (eventLog === undefined || eventLog.kinds.size === 0) {
     return <p className="legend-none muted">{text.noMessage}</p>;
   }
+
   const rows = legendRows(eventLog);
   const more = eventLog.kinds.size - rows.length;
+
   return (
     <>
       <ul className="legend-kinds" aria-label={text.kinds}>
@@ -50,6 +53,7 @@ function Kinds() {
 function Kind({ row: { kind, count }, hidden }: { row: KindCount; hidden: boolean }) {
   const actions = useActions();
   const label = kindLabel(kind);
+
   return (
     <li className={hidden ? "kind-row kind-off" : "kind-row"}>
       <Button

@@ -28,10 +28,12 @@ export function LegendRow({ stage }: { stage: StageControls }) {
   const button = useRef<HTMLButtonElement>(null);
   const id = useId();
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
+
   const close = (): void => {
     setOpen(false);
     button.current?.focus();
   };
+
   return (
     <>
       {isOpen && <Legend id={id} onClose={close} />}
@@ -73,6 +75,7 @@ function Entries({ stage, isSlow }: { stage: StageControls; isSlow: boolean }) {
     entries: isSlow ? NO_ENTRIES : before,
     marks,
   });
+
   return (
     <span ref={row} className="legend-recent">
       <LegendSigns entries={isSlow ? marks.listed : ordered} />
@@ -86,6 +89,7 @@ function useMarksInView(stage: StageControls): Marks {
     (listener) => stage.subscribe(listener),
     () => stage.lastScene && `${stage.lastScene.sightings?.version} ${stage.lastScene.rings.size}`,
   );
+
   return useSampled(
     useCallback(
       (state, now) => {
@@ -138,6 +142,7 @@ export function ResetLayout({ stage }: { stage: StageControls }) {
     () => stage.isRearranged,
   );
   if (!isRearranged) return null;
+
   return (
     <Button className="legend-toggle reset-layout line" onClick={() => stage.resetLayout()}>
       {pictureText.resetLayout}

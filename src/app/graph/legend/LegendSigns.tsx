@@ -30,6 +30,7 @@ function Sign({ entry }: { entry: LegendEntry }) {
   if (entry.type === "ring") return <RingSign isOfEntry={entry.isOfEntry} />;
   if (entry.type === "current") return <DataSourceMark />;
   if (entry.type === "note") return null;
+
   const { width, d } = SIGNS[entry.sign];
   return (
     <svg className={`arrow-sign sign-${entry.sign}`} viewBox={`0 0 ${width} 14`} aria-hidden="true">

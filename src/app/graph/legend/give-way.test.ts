@@ -24,8 +24,10 @@ function rowOf(keys: readonly string[], room: number, first: GivenWay = NONE_GIV
         isVote: VOTES.has(key),
         idleMs: idle[key] ?? 0,
       }));
+
       const next = giveWay(row, given);
       if (next === given) return order.slice(0, room);
+
       given = next;
     }
   };

@@ -21,22 +21,26 @@ function watch(count = 2) {
   const others = Array.from({ length: count - 2 }, (_, n) => `n${n}`);
   const fixture = createPictureFixture(["a", "b", ...others]);
   const compose = createSceneComposer(fixture.eventLog);
+
   const entriesAt = (at: number, more?: Partial<PictureInput>): readonly LegendEntry[] => {
     const picture = fixture.at(at, more);
     const state = { session: { eventLog: fixture.eventLog }, cluster: picture.cluster } as AppState;
     return legendEntries(state, picture.at, compose(picture).scene);
   };
+
   const namesAt = (at: number, more?: Partial<PictureInput>): string => {
     return entriesAt(at, more)
       .map(({ text }) => text)
       .filter((text) => text !== "more traffic")
       .join(", ");
   };
+
   let row: readonly LegendEntry[] = [];
   const rowAt = (at: number): string => {
     row = steadyEntries(row, entriesAt(at));
     return row.map(({ text }) => text).join(", ");
   };
+
   return { ...fixture, namesAt, rowAt };
 }
 
@@ -89,8 +93,9 @@ it("names a hidden kind, but not its losses", () => {
 it("the row keeps every kind in its order, and an election comes before rarer kinds", () => {
   const { send, rowAt } = seen("install-snapshot", "heartbeat");
   expect(rowAt(2)).toMatch(/^heartbeat, install-snapshot, more traffic/);
-  for (const details of ["gossip", "VoteGranted", "RequestVote"])
+  for (const details of ["gossip", "VoteGranted", "RequestVote"]) {
     send(60_000, "a", "b", { details });
+  }
   const row = rowAt(60_002);
   expect(row).toMatch(/^heartbeat, RequestVote, granted, install-snapshot, gossip, more traffic/);
   expect(rowAt(600_000)).toBe(row);
@@ -121,6 +126,7 @@ describe("a demo's row", () => {
     const listed = row
       .slice(steadyEntries([], [], originTraits(DEMO)).length)
       .map(({ text }) => text);
+
     return { listed, written: textsOf(scene), needed: marks.map(({ text }) => text) };
   }
 
@@ -161,29 +167,36 @@ it("names every packet of the demo, in a row that never changes", { tags: "long"
   const wrong: string[] = [];
   const traits = { isDemo: true, isSimulation: true };
   const firstRow = steadyEntries([], [], traits);
+
   // A crash, a restart and a split.
   for (let ms = 0; ms < 45_000; ms += 100) {
     environment.pass(100);
     const { scene, picture } = staged.compose(state(), surroundings, Infinity);
     const { packets, arrows, kindName } = scene;
+
     const drawn = [
       ...Array.from(packets.kind.subarray(0, packets.count), kindName),
       ...arrows.filter((arrow) => arrow.state === "used").map(({ kind }) => kind),
     ].map((kind) => voteOfKind(kind) ?? requestKindOf(kind));
+
     const entries = legendEntries(state(), picture.at, scene);
     // This fixture names no origin, so it is not known to be a demo.
     const demo = { ...state(), cluster: { ...state().cluster, origin: DEMO } };
     const marks = marksInView(demo, picture.at, scene).listed;
     expect(steadyEntries(firstRow, marks, traits)).toEqual(firstRow);
+
     for (const kind of drawn) {
       drawnAt.set(kind, ms);
       if (!entries.some(({ text }) => text === kind)) wrong.push(`${ms} ms: ${kind} is missing`);
     }
+
     for (const { type, text } of entries) {
-      if (type === "kind" && ms - (drawnAt.get(text) ?? ms) > 1_100)
+      if (type === "kind" && ms - (drawnAt.get(text) ?? ms) > 1_100) {
         wrong.push(`${ms} ms: ${text} has gone`);
+      }
     }
   }
+
   expect(wrong).toEqual([]);
   expect([...drawnAt.keys()]).toEqual(expect.arrayContaining(["granted", "append-entries"]));
 });

@@ -30,13 +30,19 @@ export function legendRows({ kinds, traffic }: EventLog): readonly KindCount[] {
   for (let number = 0; number < kinds.size; number += 1) {
     const kind = kinds.textOf(number);
     if (number >= LEGEND_LIMIT && !RESERVED_KINDS.has(kind)) continue;
+
     const row = { kind, count: traffic.byKind[number] ?? 0 };
     const request = requestKindOf(kind);
     const group = groups.get(request) ?? [];
-    if (isReply(kind)) group.push(row);
-    else group.unshift(row);
+    if (isReply(kind)) {
+      group.push(row);
+    } else {
+      group.unshift(row);
+    }
+
     groups.set(request, group);
   }
+
   return [...groups.values()].flat();
 }
 
@@ -74,10 +80,12 @@ export function kindsInView(scene: Scene, now: Instant): KindsInView {
   const { arrows, sightings, greyed, kindName, lookOf } = scene;
   const coloured = arrows.filter(({ state }) => state === "used" && !greyed);
   const flying = sightings?.inView("kind", now).toReversed().map(kindName) ?? [];
+
   const votes = [
     ...arrows.flatMap(({ events = [] }) => events.flatMap(({ vote }) => (vote ? VOTE[vote] : []))),
     ...(sightings?.inView("vote", now) ?? []),
   ];
+
   const looks = new Set<string>(
     votes.map((vote) => (vote === VOTE.granted ? GRANTED_VOTE : REFUSED_VOTE)),
   );
@@ -87,6 +95,7 @@ export function kindsInView(scene: Scene, now: Instant): KindsInView {
     looks.add(look);
     if (requestKindOf(look) !== OTHER_KIND) words.set(look, requestKindOf(text));
   }
+
   const shown = ORDER.filter((look) => looks.has(look) || looks.has(`${look}-reply`));
   return {
     kinds: shown.map((look) => [look, words.get(look) ?? words.get(`${look}-reply`) ?? look]),

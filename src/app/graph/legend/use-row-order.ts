@@ -29,15 +29,18 @@ export function useRowOrder(
 ): readonly LegendEntry[] {
   const [state, setState] = useState({ source, given: NONE_GIVEN });
   const given: GivenWay = state.source === source ? state.given : NONE_GIVEN;
+
   const ordered = useMemo(() => {
     const isBehind = (entry: LegendEntry): number => Number(hasGivenWay(given, keyOf(entry)));
     return entries.toSorted((a, b) => isBehind(a) - isBehind(b));
   }, [entries, given]);
+
   const activeUntil = useRef(new Map<string, number>());
 
   useLayoutEffect(() => {
     const element = row.current;
     if (element === null) return undefined;
+
     const needed = new Set(marks.needed.map(keyOf));
     const residents = marks.drawn.filter((entry) => !isGuest(entry, isDemo));
     const active = new Set([...needed, ...residents.map(keyOf)]);
@@ -47,6 +50,7 @@ export function useRowOrder(
     const measure = (): readonly RowPlace[] => {
       const fitting = countFitting(element);
       const now = performance.now();
+
       return ordered.map((entry, index) => {
         const key = keyOf(entry);
         return {

@@ -45,17 +45,26 @@ class CanvasPen implements Pen {
       context.beginPath();
       shape(this.#tracer);
     }
+
     if (look.fill !== undefined) {
       context.fillStyle = look.fill;
       context.globalAlpha = look.fillAlpha ?? 1;
-      if (path === undefined) context.fill();
-      else context.fill(path);
+      if (path === undefined) {
+        context.fill();
+      } else {
+        context.fill(path);
+      }
     }
+
     if (look.stroke !== undefined) {
       this.#setStroke(look.stroke, look);
-      if (path === undefined) context.stroke();
-      else context.stroke(path);
+      if (path === undefined) {
+        context.stroke();
+      } else {
+        context.stroke(path);
+      }
     }
+
     context.globalAlpha = 1;
   }
 
@@ -63,12 +72,15 @@ class CanvasPen implements Pen {
     const context = this.#context;
     context.fillStyle = fill;
     context.globalAlpha = alpha;
-    if (cornerRadius === 0) context.fillRect(x, y, width, height);
-    else {
+
+    if (cornerRadius === 0) {
+      context.fillRect(x, y, width, height);
+    } else {
       context.beginPath();
       context.roundRect(x, y, width, height, cornerRadius);
       context.fill();
     }
+
     context.globalAlpha = 1;
   }
 
@@ -78,10 +90,12 @@ class CanvasPen implements Pen {
     context.font = cssFont(look);
     context.textAlign = ALIGN[look.anchor ?? "start"];
     context.textBaseline = look.isCentered === true ? "middle" : "alphabetic";
+
     if (halo !== undefined) {
       this.#setStroke(halo.color, { width: halo.width, join: "round" });
       context.strokeText(text, x, y, maxWidth);
     }
+
     context.fillStyle = look.color;
     context.fillText(text, x, y, maxWidth);
   }
@@ -90,11 +104,13 @@ class CanvasPen implements Pen {
     const context = this.#context;
     context.save();
     context.transform(scale, 0, 0, scale, x, y);
+
     if (clip !== undefined) {
       context.beginPath();
       context.rect(clip.x, clip.y, clip.width, clip.height);
       context.clip();
     }
+
     paint();
     context.restore();
   }

@@ -39,9 +39,14 @@ export function drawBackdrop(
   const strokes = strokesOn(raster, ratio);
   if (scene.edges.count > (isRough ? MANY_IN_MOTION : MANY_EDGES)) {
     paintSceneLines(strokes, scene, () => drawManyEdges(raster, scene, ratio));
-  } else paintSceneLines(strokes, scene);
-  for (const timer of scene.paintedTimers ?? [])
+  } else {
+    paintSceneLines(strokes, scene);
+  }
+
+  for (const timer of scene.paintedTimers ?? []) {
     drawTimer(raster, timer, PALETTES[scene.theme], ratio);
+  }
+
   drawCrosses(raster, scene, cache, ratio);
   drawDepartures(raster, scene, cache, ratio);
   drawNodes(raster, scene, cache, ratio);
@@ -53,6 +58,7 @@ function strokesOn(raster: Raster, ratio: number): Strokes {
     alpha: strokeAlpha,
     width: width * ratio,
   });
+
   return {
     line([x1, y1, x2, y2], look) {
       const pen = penOf(look);
@@ -85,25 +91,30 @@ export function paintSceneLines(strokes: Strokes, scene: Scene, edges = paintEdg
   for (const { from, to } of restingLinks(scene)) {
     strokes.line(wireBetween(scene.nodes, from, to), faint);
   }
+
   if (scene.selectedLink !== undefined) {
     const { from, to } = scene.selectedLink;
     const band = { stroke: palette.ink, strokeAlpha: 0.5, width: 8 };
     strokes.line(wireBetween(scene.nodes, from, to), band);
   }
+
   edges(strokes, scene);
   const headScale = headScaleOf(scene.nodes.radius);
   for (const arrow of scene.arrows) {
     const look = { fill: arrowColor(arrow, scene), fillAlpha: ARROW_ALPHA[arrow.state] };
     strokes.polygons(arrowPolygons(arrow, headScale), { name: "edge", ...look });
   }
+
   for (const { arrow } of scene.clients) {
     const look = { name: "client", fill: palette.ink, fillAlpha: ARROW_ALPHA[arrow.state] };
     strokes.polygons(arrowPolygons(arrow, headScale), look);
   }
+
   const cut = { name: "cut", stroke: palette.alarm, width: 1.5, dash: [3, 6] } as const;
   for (const { from, to } of scene.cuts) strokes.line(wireBetween(scene.nodes, from, to), cut);
   scene.divide?.paintLines(strokes);
   scene.failing?.paintLines(strokes);
+
   for (const { x, y, age } of scene.sweeps) {
     const { radius, alpha } = sweepLook(scene.nodes.radius, age);
     strokes.ellipse(
@@ -126,6 +137,7 @@ function paintEdges(strokes: Strokes, scene: Scene): void {
       strokes.ellipse({ x, y, radiusX: radius, radiusY: radius }, look);
       continue;
     }
+
     const ends = wireBetween(nodes, from, to);
     const flow = edges.flow[i] ?? 0;
     if (flow > 0) strokes.line(ends, { stroke: edge, strokeAlpha: 0.22, width: flow });

@@ -18,6 +18,7 @@ export interface LinePen {
 export function alphaRampOf(rgb: number): Uint32Array {
   const known = ramps.get(rgb);
   if (known !== undefined) return known;
+
   if (ramps.size >= RAMPS) ramps.clear();
   const ramp = new Uint32Array(256);
   for (let alpha = 0; alpha < 256; alpha++) {
@@ -25,6 +26,7 @@ export function alphaRampOf(rgb: number): Uint32Array {
     const green = ((rgb & 0x00ff00) * alpha) >>> 8;
     ramp[alpha] = (redBlue & 0xff00ff) | (green & 0x00ff00);
   }
+
   ramps.set(rgb, ramp);
   return ramp;
 }
@@ -43,6 +45,7 @@ export function drawLine(
 ): void {
   const cut = clipped(raster, [x1, y1, x2, y2], pen.width);
   if (cut === undefined) return;
+
   const [ax, ay, bx, by] = cut;
   // How far the line's pixels can lie from its centre line. Its ends are cut along an axis, so a
   // diagonal line extends further than half its width.
@@ -50,6 +53,7 @@ export function drawLine(
   markLine(raster, cut, half);
   const { width, height } = raster;
   const isFlat = Math.abs(bx - ax) >= Math.abs(by - ay);
+
   const path: MajorAxisLine = isFlat
     ? {
         from: ax,
@@ -71,8 +75,11 @@ export function drawLine(
         main: width,
         side: 1,
       };
-  if (pen.width <= THIN) strokeThin(raster.pixels, path, pen);
-  else strokeBroad(raster.pixels, path, pen);
+  if (pen.width <= THIN) {
+    strokeThin(raster.pixels, path, pen);
+  } else {
+    strokeBroad(raster.pixels, path, pen);
+  }
 }
 
 /** Lines up to this width are drawn by `strokeThin`, which colours two pixels at each step. */
@@ -175,6 +182,7 @@ export function drawHairline(
     if (cut === undefined) return;
     [ax, ay, bx, by] = cut;
   }
+
   if (!raster.tiles.all) markLine(raster, [ax, ay, bx, by], 1);
   walk(pixels, width, Math.round(ax), Math.round(ay), Math.round(bx), Math.round(by), color);
 }
@@ -201,6 +209,7 @@ function walk(
   const length = isFlat ? across : down;
   const main = isFlat ? stepX : stepY;
   const side = isFlat ? stepY : stepX;
+
   // The slope as a fixed-point number, in 1/65,536. It is rounded down, so that the line never
   // passes its end.
   const rise = length === 0 ? 0 : (((isFlat ? down : across) / length) * 65_536) | 0;
@@ -245,6 +254,7 @@ function clipped(raster: Raster, [x1, y1, x2, y2]: LineEnds, margin: number): Li
   const dy = y2 - y1;
   let enter = 0;
   let leave = 1;
+
   const edges: readonly (readonly [number, number])[] = [
     [-dx, x1 + margin],
     [dx, raster.width - 1 + margin - x1],
@@ -254,9 +264,13 @@ function clipped(raster: Raster, [x1, y1, x2, y2]: LineEnds, margin: number): Li
   for (const [towards, clearance] of edges) {
     if (towards === 0) {
       if (clearance < 0) return undefined;
-    } else if (towards < 0) enter = Math.max(enter, clearance / towards);
-    else leave = Math.min(leave, clearance / towards);
+    } else if (towards < 0) {
+      enter = Math.max(enter, clearance / towards);
+    } else {
+      leave = Math.min(leave, clearance / towards);
+    }
   }
+
   // The comparison is negated so that a line with NaN coordinates is rejected too.
   if (!(enter <= leave)) return undefined;
   return [x1 + enter * dx, y1 + enter * dy, x1 + leave * dx, y1 + leave * dy];

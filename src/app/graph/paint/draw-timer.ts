@@ -22,6 +22,7 @@ function ringPixels(outer: number, width: number): readonly RingPixel[] {
   const key = `${outer} ${width}`;
   const known = rings.get(key);
   if (known !== undefined) return known;
+
   const pixels: RingPixel[] = [];
   for (let dy = -outer; dy <= outer; dy++) {
     for (let dx = -outer; dx <= outer; dx++) {
@@ -32,6 +33,7 @@ function ringPixels(outer: number, width: number): readonly RingPixel[] {
       pixels.push({ dx, dy, cover, turn });
     }
   }
+
   if (rings.size >= MOST_RINGS) rings.clear();
   rings.set(key, pixels);
   return pixels;
@@ -48,10 +50,12 @@ export function drawTimer(
   const y = Math.round(timer.y * ratio);
   const outer = Math.round((timer.radius + timer.width / 2) * ratio);
   if (x + outer < 0 || y + outer < 0 || x - outer >= width || y - outer >= height) return;
+
   const colors = timerColors(palette);
   const left = pixelOf(colors.left);
   const track = pixelOf(colors.track);
   markTiles(raster.tiles, x - outer, y - outer, x + outer, y + outer);
+
   for (const { dx, dy, cover, turn } of ringPixels(outer, Math.round(timer.width * ratio))) {
     if (x + dx < 0 || x + dx >= width || y + dy < 0 || y + dy >= height) continue;
     const at = (y + dy) * width + x + dx;

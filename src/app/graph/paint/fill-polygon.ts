@@ -42,18 +42,22 @@ export function fillPolygon(
     maxX = Math.max(maxX, x);
     maxY = Math.max(maxY, y);
   }
+
   const left = Math.max(0, Math.floor(minX * ratio + 0.5));
   const top = Math.max(0, Math.floor(minY * ratio + 0.5));
   const width = Math.min(raster.width, Math.ceil(maxX * ratio + 0.5)) - left;
   const height = Math.min(raster.height, Math.ceil(maxY * ratio + 0.5)) - top;
+
   // The test is negated so that a polygon with NaN coordinates is rejected too.
   if (!(width > 0 && height > 0)) return;
   const stride = width + 2;
   if (changes.length < stride * height) changes = new Int16Array(stride * height);
+
   if (firsts.length < height) {
     firsts = new Int32Array(height);
     lasts = new Int32Array(height);
   }
+
   firsts.fill(stride, 0, height);
   lasts.fill(-1, 0, height);
   let before = corners.at(-1);
@@ -64,6 +68,7 @@ export function fillPolygon(
     addSide(x * ratio + 0.5 - left, y1, corner.x * ratio + 0.5 - left, y2, width, height);
     before = corner;
   }
+
   blendRows(raster, left, top, stride, height, alphaRampOf(rgb), alpha);
 }
 
@@ -86,11 +91,13 @@ function blendRows(
     const last = lasts[row] ?? 0;
     from = Math.min(from, first);
     to = Math.max(to, last);
+
     if ((row % BAND === BAND - 1 || row === height - 1) && from < to) {
       markTiles(tiles, left + from, top + row - (row % BAND), left + to, top + row);
       from = stride;
       to = 0;
     }
+
     let cover = 0;
     for (let x = first; x <= last; x++) {
       cover += cells[row * stride + x] ?? 0;
@@ -107,6 +114,7 @@ function blendRows(
 function addSide(x1: number, y1: number, x2: number, y2: number, width: number, height: number) {
   const sign = y2 > y1 ? 1 : -1;
   const slope = (x2 - x1) / (y2 - y1);
+
   // A nearly vertical side needs only one sample in each row of pixels, except at its ends.
   const isSteep = Math.abs(slope) * SAMPLES <= 1;
   const end = clamp(Math.round(Math.max(y1, y2)), 0, height * SAMPLES) | 0;

@@ -35,15 +35,18 @@ export function paintDirectly(
   const palette = PALETTES[theme];
   const size = packetSize(nodes);
   const pen = canvasPen(context);
+
   // Like sprites, shapes stand on the middle of a pixel, so that nothing shifts when motion ends.
   const snap = (value: number): number => Math.round(value * ratio) + 0.5;
   const moveTo = (x = 0, y = 0): void => context.setTransform(ratio, 0, 0, ratio, snap(x), snap(y));
+
   const lookOf = (kind = 0, direction = 0) => ({
     kind: scene.lookOf(scene.kindName(kind)),
     direction,
     theme,
     size,
   });
+
   const paintNode = (i: number): void => {
     const status = NODE_STATUSES[nodes.status[i] ?? 0] ?? "unknown";
     const radius = Math.round(nodes.radii[i] ?? 0);
@@ -58,27 +61,32 @@ export function paintDirectly(
   const { left, track } = timerColors(palette);
   context.setLineDash([]);
   context.lineCap = "butt";
+
   for (const timer of scene.paintedTimers ?? []) {
     moveTo(timer.x, timer.y);
     context.lineWidth = timer.width;
     strokeArc(context, timer.radius, [0, timer.share], left);
     strokeArc(context, timer.radius, [timer.share, 1], track);
   }
+
   for (const { x, y, kind, direction } of scene.crosses) {
     moveTo(x, y);
     drawPacket(context, lookOf(kind, direction), DETAIL.least);
     paintCross(pen, theme, size);
   }
+
   for (let i = 0; i < nodes.count; i++) if (!isForemost(scene, i)) paintNode(i);
   for (let i = 0; i < packets.count; i++) {
     moveTo(packets.x[i], packets.y[i]);
     drawPacket(context, lookOf(packets.kind[i], packets.direction[i]), DETAIL.full);
   }
+
   for (let i = 0; i < nodes.count; i++) if (isForemost(scene, i)) paintNode(i);
   for (const { x, y, paint } of [...(scene.failing?.stamps ?? []), ...scene.plates]) {
     moveTo(x, y);
     paint(pen);
   }
+
   for (const label of scene.labels) {
     moveTo(label.x, label.y);
     paintLabel(pen, nodeLabelOf(scene, label), measuredWidth);

@@ -29,8 +29,10 @@ function spriteOf(dots: readonly Dot[]): Sprite {
       (color, shift) => color | (Math.round((part(rgb, shift) * alpha) / 255) << shift),
       alpha << 24,
     ) >>> 0;
+
   const xs = [0, ...all.map(({ x }) => x)];
   const ys = [0, ...all.map(({ y }) => y)];
+
   return {
     count: all.length,
     opaque: all.filter(({ alpha }) => alpha === 255).length,
@@ -202,6 +204,7 @@ describe("a line", () => {
         const mirrored = rasterOf();
         drawLine(there, ax, ay, bx, by, pen);
         drawLine(back, bx, by, ax, ay, pen);
+
         // Turned by half a turn round the middle of what is drawn on.
         drawLine(mirrored, 110 - ax, 110 - ay, 110 - bx, 110 - by, pen);
         let difference = 0;
@@ -210,10 +213,12 @@ describe("a line", () => {
             const green = ({ pixels }: Raster, px: number, py: number): number =>
               part(pixels[py * WIDTH + px] ?? 0, 8);
             const one = green(there, x, y);
-            for (const other of [green(back, x, y), green(mirrored, 110 - x, 110 - y)])
+            for (const other of [green(back, x, y), green(mirrored, 110 - x, 110 - y)]) {
               difference = Math.max(difference, Math.abs(one - other));
+            }
           }
         }
+
         expect(difference).toBeLessThanOrEqual(2);
       }),
       { numRuns: 40 },

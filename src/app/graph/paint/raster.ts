@@ -85,12 +85,14 @@ export function cutOut(
   const left = Math.max(0, x);
   const right = Math.min(width, x + across);
   if (left >= right) return part;
+
   for (let row = Math.max(0, y); row < Math.min(height, y + down); row++) {
     part.set(
       pixels.subarray(row * width + left, row * width + right),
       (row - y) * across + left - x,
     );
   }
+
   return part;
 }
 
@@ -135,19 +137,23 @@ export function blit(raster: Raster, sprite: Sprite, atX: number, atY: number): 
   const right = x + sprite.right;
   const top = y + sprite.top;
   const bottom = y + sprite.bottom;
+
   // Skip a sprite that lies outside the raster. The test is negated so that NaN is skipped too.
   if (!(right >= 0 && bottom >= 0 && left < width && top < height)) return;
   if (!raster.tiles.all) markTiles(raster.tiles, left, top, right, bottom);
   raster.log.add(sprite, x, y);
+
   if (left < 0 || top < 0 || right >= width || bottom >= height) {
     blitClipped(raster, sprite, x, y);
     return;
   }
+
   const { opaque, clear } = layoutFor(sprite, width);
   const middle = y * width + x;
   for (let i = 0; i < opaque.length; i += 2) {
     pixels[middle + (opaque[i] ?? 0)] = opaque[i + 1] ?? 0;
   }
+
   for (let i = 0; i < clear.length; i += 3) {
     const at = middle + (clear[i] ?? 0);
     const under = pixels[at] ?? 0;
@@ -179,6 +185,7 @@ function layOut(sprite: Sprite, width: number): SpriteLayout {
   const { count, opaque, dx, dy, color, alpha, top, bottom } = sprite;
   const solid = new Int32Array(opaque * 2);
   const clear = new Int32Array((count - opaque) * 3);
+
   // For each row of the sprite, the x of its first pixel and the x just after its last.
   const begins = new Int32Array(bottom - top + 1);
   const ends = new Int32Array(bottom - top + 1);
@@ -196,6 +203,7 @@ function layOut(sprite: Sprite, width: number): SpriteLayout {
       clear[at + 1] = color[i] ?? 0;
       clear[at + 2] = 256 - a - (a >> 7);
     }
+
     const row = y - top;
     const begin = begins[row] ?? 0;
     const end = ends[row] ?? 0;
@@ -203,10 +211,12 @@ function layOut(sprite: Sprite, width: number): SpriteLayout {
     if (isFirst || x < begin) begins[row] = x;
     if (isFirst || x >= end) ends[row] = x + 1;
   }
+
   const rows: number[] = [];
   for (const [row, begin] of begins.entries()) {
     const length = (ends[row] ?? 0) - begin;
     if (length > 0) rows.push((row + top) * width + begin, length);
   }
+
   return { width, opaque: solid, clear, rows: Int32Array.from(rows) };
 }

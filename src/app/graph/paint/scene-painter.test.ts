@@ -161,6 +161,7 @@ describe("the painter", () => {
           const { canvas, painter } = screen();
           let now = first;
           painter.paint(sceneOf(now), true);
+
           for (const next of steps) {
             const isChanged = "changed" in next;
             now = isChanged ? next.changed : { ...now, packets: next.moved };
@@ -179,13 +180,16 @@ describe("the painter", () => {
   it("shows what it should when a crowd comes and goes", () => {
     const { canvas, painter } = screen();
     const spot = { x: 40, y: 40, kind: 0, direction: 0 };
+
     const nodes = [
       { x: 20, y: 30, statusCode: 0, marks: 0 },
       { x: 190, y: 120, statusCode: 1, marks: 0 },
     ];
+
     const calm: Seen = { ...NOTHING, nodes, packets: [spot] };
     const crowd = Array.from({ length: 2_600 }, (_, n) => ({ ...spot, x: n % 230 }));
     const tangle = Array.from({ length: 1_300 }, () => ({ from: 0, to: 1, level: 2, flow: 0 }));
+
     const frames: readonly [Seen, boolean][] = [
       [calm, true],
       [{ ...calm, packets: crowd }, false],
@@ -213,6 +217,7 @@ describe("the painter", () => {
       statusCode: 2,
       marks: 0,
     }));
+
     const named: Seen = { ...NOTHING, nodes, radius: 3 };
     const onNames = nodes.map(({ x, y }) => ({ x, y: y + 3, kind: 0, direction: 0 }));
     const { canvas, painter } = screen();
@@ -255,6 +260,7 @@ describe("the painter", () => {
 it("copies a part again only if its pixels have changed, also at the picture's edge", () => {
   const { painter } = screen();
   const cover = Object.assign(new FakeCanvas(), { style: {} });
+
   const isCopiedWithNodeAt = (x: number, y: number): boolean => {
     const before = cover.put;
     painter.paint(sceneOf({ ...NOTHING, nodes: [{ x, y, statusCode: 0, marks: 0 }] }), true);
@@ -264,6 +270,7 @@ it("copies a part again only if its pixels have changed, also at the picture's e
     );
     return cover.put > before;
   };
+
   expect(isCopiedWithNodeAt(200, 140)).toBe(true);
   expect(isCopiedWithNodeAt(190, 140)).toBe(false);
   expect(isCopiedWithNodeAt(20, 20)).toBe(true);

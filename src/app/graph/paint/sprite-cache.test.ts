@@ -32,9 +32,11 @@ describe("the sprites of names", () => {
       name: `renamed ${n} times`,
       width: 300,
     }));
+
     const made = labels.map((label) => cache.label(label));
     let kept = 0;
     let pixels = 0;
+
     // From the last one back: the first that is made anew was dropped, with all before it.
     for (const [n, label] of [...labels.entries()].toReversed()) {
       const before = made[n];
@@ -42,6 +44,7 @@ describe("the sprites of names", () => {
       kept += 1;
       pixels += before.count;
     }
+
     expect(kept).toBeGreaterThan(0);
     expect(kept).toBeLessThan(labels.length);
     expect(pixels).toBeLessThanOrEqual(1_000_000);

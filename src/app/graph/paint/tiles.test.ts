@@ -28,12 +28,14 @@ it("runs cover each marked tile once, and no other", () => {
       for (const [x, y, w, h] of before) markTiles(a, x, y, x + w, y + h);
       for (const [x, y, w, h] of now) markTiles(b, x, y, x + w, y + h);
       const covered = new Uint8Array(a.columns * a.rows);
+
       eachRun(a, b, 0, (x, y, across, down) => {
         expect([x % TILE, y % TILE, across % TILE, down]).toEqual([0, 0, 0, TILE]);
         for (let column = x / TILE; column < (x + across) / TILE; column++) {
           covered[(y / TILE) * a.columns + column]! += 1;
         }
       });
+
       expect([...covered]).toEqual(Array.from(a.marked, (mark, i) => mark | (b.marked[i] ?? 0)));
       const share = covered.reduce((sum, one) => sum + one, 0) / covered.length;
       expect(markedShare(a, b)).toBeCloseTo(share, 9);
@@ -63,6 +65,7 @@ it("blocks cover each marked tile once, and little else", () => {
       for (const [x, y, w, h] of now) markTiles(b, x, y, x + w, y + h);
       const covered = new Uint8Array(a.columns * a.rows);
       let blocks = 0;
+
       eachBlock(a, b, gap, (x, y, across, down) => {
         blocks += 1;
         for (let row = y / TILE; row < (y + down) / TILE; row++) {
@@ -71,11 +74,16 @@ it("blocks cover each marked tile once, and little else", () => {
           }
         }
       });
+
       const marked = Array.from(a.marked, (mark, i) => mark | (b.marked[i] ?? 0));
       for (const [at, mark] of marked.entries()) {
-        if (mark === 1) expect(covered[at]).toBe(1);
-        else expect(covered[at]).toBeLessThanOrEqual(1);
+        if (mark === 1) {
+          expect(covered[at]).toBe(1);
+        } else {
+          expect(covered[at]).toBeLessThanOrEqual(1);
+        }
       }
+
       let runs = 0;
       eachRun(a, b, gap, () => {
         runs += 1;
@@ -92,6 +100,7 @@ it("runs under each other are one block, until that would cover too much", () =>
   markTiles(tiles, TILE * 11, TILE * 3, TILE * 11, TILE * 3);
   const blocks: number[][] = [];
   eachBlock(tiles, none, 4, (...block) => blocks.push(block.map((value) => value / TILE)));
+
   expect(blocks).toEqual([
     [2, 0, 5, 3],
     [11, 3, 1, 1],

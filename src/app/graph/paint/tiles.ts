@@ -74,6 +74,7 @@ export function eachRun(
       if (begin < 0) begin = column;
       end = column + 1;
     }
+
     if (begin >= 0) run(begin * TILE, row * TILE, (end - begin) * TILE, TILE);
   }
 }
@@ -95,6 +96,7 @@ export function eachBlock(
   const flush = (): void => {
     if (right > left) block(left, top, right - left, bottom - top);
   };
+
   eachRun(a, b, gap, (x, y, width, height) => {
     const nextLeft = Math.min(left, x);
     const nextRight = Math.max(right, x + width);
@@ -107,12 +109,14 @@ export function eachBlock(
       bottom = y + height;
       return;
     }
+
     flush();
     left = x;
     top = y;
     right = x + width;
     bottom = y + height;
   });
+
   flush();
 }
 

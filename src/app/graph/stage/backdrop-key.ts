@@ -12,6 +12,7 @@ import { type Scene, arrowColor } from "../../../core/picture/scene/index.ts";
 export function backdropKey(scene: Scene): string | undefined {
   const { nodes, edges, divide, failing, arrows, crosses } = scene;
   if (nodes.count > CIRCLE_LIMIT || edges.count > 0 || divide || failing) return undefined;
+
   return JSON.stringify({
     ...scene,
     nodes: Object.values(nodes).map((field) =>

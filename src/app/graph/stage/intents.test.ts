@@ -5,10 +5,12 @@ import { listenToKeys } from "./intents.ts";
 function stage() {
   const host = new FakeHost();
   const calls: string[] = [];
+
   const receive =
     (word: string) =>
     (...given: readonly (number | boolean)[]): void =>
       void calls.push([word, ...given].join(" "));
+
   const close = listenToKeys(host.asElement(), {
     selectTowards: receive("walk"),
     nudge: receive("nudge"),
@@ -20,6 +22,7 @@ function stage() {
     deselect: receive("deselect"),
     selectEnd: receive("end"),
   });
+
   return { host, calls, close };
 }
 

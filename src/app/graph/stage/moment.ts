@@ -28,6 +28,7 @@ function momentOf(state: AppState): Moment {
   const step = slowMotion?.replay.steps[slowMotion.step];
   const cutLinks = drawnCutLinks(state);
   const wasCut: Moment["wasCut"] = session && ((...loss) => wasCutAt(session, ...loss));
+
   return step === undefined
     ? { at, cluster, votes: votesInView(state), cutLinks, wasCut, greyed, isLastKnown }
     : {
@@ -45,6 +46,7 @@ function momentOf(state: AppState): Moment {
 export function layOutMoment(layout: Layout, state: AppState) {
   const moment = momentOf(state);
   const split = drawnSplit(state);
+
   // A large cluster is centred on its leader. Use the election's outcome, so that the winner stays
   // in the centre during all steps.
   const outcome = state.slowMotion?.replay.steps.at(-1)?.cluster;
@@ -52,6 +54,7 @@ export function layOutMoment(layout: Layout, state: AppState) {
     outcome && hasSameMembers(outcome, moment.cluster) ? outcome : moment.cluster,
     split?.sides,
   );
+
   return { ...moment, split };
 }
 

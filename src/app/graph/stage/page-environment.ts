@@ -36,6 +36,7 @@ export function watchPage(host: HTMLElement, changed: () => void): PageEnvironme
   dark.addEventListener("change", changed, { signal });
   window.addEventListener("resize", changed, { signal });
   document.addEventListener("visibilitychange", changed, { signal });
+
   const observer = new ResizeObserver(() => {
     scale = scaleOfText();
     const width = host.clientWidth / scale;
@@ -44,6 +45,7 @@ export function watchPage(host: HTMLElement, changed: () => void): PageEnvironme
     size = { width, height };
     changed();
   });
+
   observer.observe(host);
   return {
     get size() {

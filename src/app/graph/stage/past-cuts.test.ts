@@ -39,6 +39,7 @@ function watch() {
         { from: a, to: b },
         { from: b, to: a },
       ]);
+
     const nodes = [...page.store.getState().cluster.nodes.values()].map(
       ({ uuid, commonName, role }) => ({ uuid, commonName, state: role }),
     );

@@ -8,6 +8,7 @@ function stage(scale = 1) {
   const calls: string[] = [];
   const at = (point: { x: number; y: number } | undefined): string =>
     point === undefined ? "nowhere" : `${point.x},${point.y}`;
+
   const intents: PointerIntents = {
     grab(point) {
       calls.push(`grab ${at(point)}`);
@@ -21,6 +22,7 @@ function stage(scale = 1) {
     doubleClick: (point) => void calls.push(`double ${at(point)}`),
     hover: (point) => void calls.push(`hover ${at(point)}`),
   };
+
   const close = listenToPointer(host.asElement(), intents, () => scale);
   return { host, calls, close };
 }
@@ -123,6 +125,7 @@ describe("two fingers", () => {
     host.act("pointerup", 700, 100, SECOND);
     host.act("pointermove", 510, 100, FINGER);
     host.act("pointerup", 510, 100, FINGER);
+
     // The finger that stays pans on from where it is; nothing is clicked.
     expect(calls.slice(2)).toEqual(["pan 10,0"]);
   });

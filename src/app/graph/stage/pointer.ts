@@ -46,44 +46,61 @@ export function listenToPointer(
   const gesture = new Gesture(intents);
   const listening = new AbortController();
   const { signal } = listening;
+
   const on = <K extends keyof HTMLElementEventMap>(
     type: K,
     listener: (event: HTMLElementEventMap[K]) => void,
     passive = true,
   ): void => host.addEventListener(type, listener, { signal, passive });
+
   const pointOf = (event: MouseEvent): Point => {
     const box = host.getBoundingClientRect();
     return { x: (event.clientX - box.left) / scale(), y: (event.clientY - box.top) / scale() };
   };
+
   on("pointerdown", (event) => {
     if (event.button !== 0 || !isGround(event)) return;
     const press = { isFinger: event.pointerType === "touch", hasShift: event.shiftKey };
-    if (gesture.press(event.pointerId, pointOf(event), press))
+    if (gesture.press(event.pointerId, pointOf(event), press)) {
       host.setPointerCapture(event.pointerId);
+    }
   });
+
   on("pointermove", (event) => {
     const at = pointOf(event);
-    if (gesture.isDown(event.pointerId)) gesture.move(event.pointerId, at);
-    else if (event.pointerType !== "touch") intents.hover(isGround(event) ? at : undefined);
+    if (gesture.isDown(event.pointerId)) {
+      gesture.move(event.pointerId, at);
+    } else if (event.pointerType !== "touch") {
+      intents.hover(isGround(event) ? at : undefined);
+    }
   });
+
   on("pointerup", (event) => gesture.release(event.pointerId, pointOf(event)));
   on("pointercancel", (event) => gesture.release(event.pointerId, undefined));
   on("pointerleave", () => intents.hover(undefined));
   on("dblclick", (event) => {
     if (isGround(event)) intents.doubleClick(pointOf(event));
   });
+
   const onWheel = (event: WheelEvent): void => {
     if (!isGround(event)) return;
     if (intents.sharesScrolling === true && !event.ctrlKey) return;
+
     event.preventDefault();
     const { deltaX, deltaY, deltaMode, shiftKey } = event;
     const unit = WHEEL_UNITS[deltaMode] ?? 1;
     const isSideways = shiftKey || Math.abs(deltaX) > Math.abs(deltaY);
+
     // With Shift, some browsers report a sideways turn and others a vertical one.
-    if (isSideways && intents.scroll !== undefined) intents.scroll(-(deltaX || deltaY) * unit);
-    else if (intents.isList?.() === true && !event.ctrlKey) intents.pan(0, -deltaY * unit);
-    else intents.zoom(Math.exp(-deltaY * unit * WHEEL_SPEED), pointOf(event));
+    if (isSideways && intents.scroll !== undefined) {
+      intents.scroll(-(deltaX || deltaY) * unit);
+    } else if (intents.isList?.() === true && !event.ctrlKey) {
+      intents.pan(0, -deltaY * unit);
+    } else {
+      intents.zoom(Math.exp(-deltaY * unit * WHEEL_SPEED), pointOf(event));
+    }
   };
+
   on("wheel", onWheel, false);
   return () => listening.abort();
 }
@@ -117,7 +134,10 @@ class Gesture {
     if (this.#down.size === 0) {
       this.#start = at;
       this.#press = press;
-    } else if (this.#isDragging && this.#grabbed === "item") this.#intents.drop?.();
+    } else if (this.#isDragging && this.#grabbed === "item") {
+      this.#intents.drop?.();
+    }
+
     // Two fingers never click, even if they do not move.
     this.#isDragging = this.#down.size > 0;
     this.#down.set(id, at);
@@ -127,8 +147,11 @@ class Gesture {
   move(id: number, to: Point): void {
     const from = this.#down.get(id);
     if (from === undefined) return;
-    if (this.#down.size === 2) this.#pinch(id, from, to);
-    else this.#drag(from, to);
+    if (this.#down.size === 2) {
+      this.#pinch(id, from, to);
+    } else {
+      this.#drag(from, to);
+    }
     this.#down.set(id, to);
   }
 
@@ -141,8 +164,13 @@ class Gesture {
       this.#grabbed = "ground";
       return;
     }
-    if (this.#isDragging && this.#grabbed === "item") this.#intents.drop?.();
-    else if (!this.#isDragging && at !== undefined) this.#intents.click(at);
+
+    if (this.#isDragging && this.#grabbed === "item") {
+      this.#intents.drop?.();
+    } else if (!this.#isDragging && at !== undefined) {
+      this.#intents.click(at);
+    }
+
     this.#start = undefined;
     this.#isDragging = false;
   }
@@ -152,14 +180,19 @@ class Gesture {
     // The first step of a drag is measured from the press, so that no movement is lost.
     const last = this.#isDragging ? from : this.#start;
     if (!this.#isDragging) {
-      if (distance(to, last) < (this.#press.isFinger ? FINGER_DRAG_DISTANCE : DRAG_DISTANCE))
+      if (distance(to, last) < (this.#press.isFinger ? FINGER_DRAG_DISTANCE : DRAG_DISTANCE)) {
         return;
+      }
       const isScroll = this.#press.isFinger && this.#intents.sharesScrolling === true;
       this.#grabbed = isScroll ? "page" : (this.#intents.grab?.(last, this.#press) ?? "ground");
       this.#isDragging = true;
     }
-    if (this.#grabbed === "item") this.#intents.drag?.(to);
-    else if (this.#grabbed === "ground") this.#intents.pan(to.x - last.x, to.y - last.y);
+
+    if (this.#grabbed === "item") {
+      this.#intents.drag?.(to);
+    } else if (this.#grabbed === "ground") {
+      this.#intents.pan(to.x - last.x, to.y - last.y);
+    }
   }
 
   #pinch(id: number, from: Point, to: Point): void {

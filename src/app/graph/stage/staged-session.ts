@@ -79,6 +79,7 @@ export function stageSession(
       const isSpreading = layout.tick(reducedMotion ? Infinity : elapsedMs);
       const isGliding = viewport.advance(layout, size, elapsedMs);
       lasting = lastingProblems(state, moment.at);
+
       const picture: PictureInput = {
         ...surroundings,
         ...moment,
@@ -93,6 +94,7 @@ export function stageSession(
         standsStill: isPaused || moment.step !== undefined,
         hasTimers: (session.timers?.byMember.size ?? 0) > 0,
       };
+
       const composed = compose(picture);
       scene = composed.scene;
       return { ...composed, picture, isSettling: isSpreading || isGliding };

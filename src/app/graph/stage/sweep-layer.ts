@@ -22,21 +22,25 @@ export class SweepLayer {
       this.#rings.delete(key);
       ring.remove();
     }
+
     this.endsAt = Math.max(0, ...animatedSweeps.map(({ age }) => at + (1 - age) * SWEEP_MS));
     for (const { key, x, y, age } of animatedSweeps) {
       const ring = this.#rings.get(key) ?? document.createElement("span");
       ring.style.translate = `${x * scale}px ${y * scale}px`;
       if (this.#rings.has(key)) continue;
+
       this.#rings.set(key, ring);
       const largest = sweepLook(scene.nodes.radius, 1).radius;
       ring.className = "stage-sweep";
       ring.style.color = PALETTES[scene.theme].status.leader;
       ring.style.setProperty("--reach", `${largest * scale}px`);
       this.#canvas.after(ring);
+
       const keyframes = AGES.map((each) => {
         const { radius, alpha } = sweepLook(scene.nodes.radius, each);
         return { transform: `scale(${radius / largest})`, opacity: alpha };
       });
+
       ring.animate(keyframes, SWEEP_MS).currentTime = age * SWEEP_MS;
     }
   }

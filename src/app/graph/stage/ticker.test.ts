@@ -82,11 +82,13 @@ describe("the ticker", () => {
       if (n < 3) ticker.request();
       return n < 3;
     });
+
     ticker.request();
     for (let n = 0; n < 10; n++) {
       expect(page.frames.size).toBeLessThanOrEqual(1);
       page.frame();
     }
+
     expect(frames()).toBe(3);
   });
 

@@ -37,6 +37,7 @@ describe("the viewport", () => {
     const viewport = createViewport(() => false);
     const layout = layoutOf(5);
     expect(glide(viewport, layout)).toBe(0);
+
     for (const uuid of layout.uuids) {
       const { x, y } = toScreen(
         viewport.camera,
@@ -119,19 +120,22 @@ describe("the viewport", () => {
 
   it.each([1, 2, 3, 5, 9, 60])("keeps one of %i nodes in view wherever it zooms in", (count) => {
     const layout = layoutOf(count);
-    for (const x of [5, 200, 400, 795])
+    for (const x of [5, 200, 400, 795]) {
       for (const y of [5, 300, 450]) {
         const viewport = createViewport(() => false);
         glide(viewport, layout);
+
         for (let notch = 0; notch < 30; notch++) {
           viewport.zoom(SIZE, 1.2, { x, y });
           glide(viewport, layout);
         }
+
         const { camera } = viewport;
         expect(camera.scale).toBe(6);
         const places = layout.uuids.map((uuid) => toScreen(camera, SIZE, layout.positionOf(uuid)!));
         expect(places.some(({ x, y }) => x > 0 && x < 800 && y > 0 && y < 600)).toBe(true);
       }
+    }
   });
 
   it.each([1, 5, 60, 1_000])(
@@ -141,6 +145,7 @@ describe("the viewport", () => {
       const viewport = createViewport(() => false);
       glide(viewport, layout);
       const fitted = viewport.camera.scale;
+
       const scaleAfter = (factor: number): number => {
         for (let notch = 0; notch < 40; notch++) {
           viewport.zoom(SIZE, factor, toScreen(viewport.camera, SIZE, layout.positionOf("n0")!));
@@ -148,6 +153,7 @@ describe("the viewport", () => {
         }
         return viewport.camera.scale;
       };
+
       expect(scaleAfter(1.2)).toBe(6);
       expect(scaleAfter(1 / 1.2)).toBeCloseTo(fitted / 4, 1);
     },

@@ -45,20 +45,25 @@ export function createViewport(reducedMotion: () => boolean) {
     advance(layout: Layout, size: Size, elapsedMs: number): boolean {
       lastLayout = layout;
       if (layout.count === 0) return false;
+
       const resized = size !== lastSize;
       lastSize = size;
+
       if (!isFitting) {
         camera = confineCamera(camera, layout.x, layout.y, size);
         return false;
       }
+
       const target = fitCamera(layout.x, layout.y, size, layout.radius);
       const isAtOnce = isFirst || resized || reducedMotion();
       isFirst = false;
       if (isSameCamera(camera, target)) return false;
+
       if (isAtOnce) {
         camera = target;
         return false;
       }
+
       camera = interpolateCamera(camera, target, 1 - Math.exp(-elapsedMs / GLIDE_MS));
       return true;
     },

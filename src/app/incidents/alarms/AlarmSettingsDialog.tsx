@@ -32,6 +32,7 @@ function AlarmSettingsForm(props: { state: AlarmState; monitor: AlarmMonitor }) 
   const { settings, learnedThreshold } = state;
   const field = useId();
   const hint = useId();
+
   return (
     <section className="alarm-settings" aria-label={text.name}>
       <form
@@ -39,8 +40,9 @@ function AlarmSettingsForm(props: { state: AlarmState; monitor: AlarmMonitor }) 
         onSubmit={(event) => {
           event.preventDefault();
           const seconds = Number(new FormData(event.currentTarget).get("seconds"));
-          if (isAllowedThreshold(seconds * 1_000))
+          if (isAllowedThreshold(seconds * 1_000)) {
             monitor.changeSettings({ patienceMs: seconds * 1_000 });
+          }
         }}
       >
         <label htmlFor={field}>{text.threshold}</label>
@@ -81,6 +83,7 @@ function AlarmSettingsForm(props: { state: AlarmState; monitor: AlarmMonitor }) 
 function NotificationButtons(props: { settings: AlarmSettings; monitor: AlarmMonitor }) {
   const { settings, monitor } = props;
   const [permission, setPermission] = useState(notificationPermission());
+
   const toggleNotify = async (): Promise<void> => {
     if (settings.notify) return monitor.changeSettings({ notify: false });
     const answer = await askPermission();
@@ -88,6 +91,7 @@ function NotificationButtons(props: { settings: AlarmSettings; monitor: AlarmMon
     monitor.changeSettings({ notify: answer === "granted" });
     return undefined;
   };
+
   return (
     <>
       <div className="buttons">

@@ -12,6 +12,7 @@ import type { StatusLine } from "../../ui/status/index.ts";
 export function Announcements({ line }: { line: StatusLine }) {
   const first = useAlarmsNeedingAttention().find((alarm) => !isOver(alarm, line));
   const hasProblems = useAppStore((state) => allProblems(state).length > 0);
+
   return (
     <>
       <StateAnnouncement line={line} isOn={hasProblems} />
@@ -37,8 +38,11 @@ function isOver({ type }: Alarm, { isBad }: StatusLine): boolean {
  */
 function useSpokenText(occasion: string, text: string): string {
   const [said, setSaid] = useState({ occasion, text });
-  if (occasion !== said.occasion) setSaid({ occasion, text });
-  else if (said.text !== "" && said.text !== text) setSaid({ occasion, text: "" });
+  if (occasion !== said.occasion) {
+    setSaid({ occasion, text });
+  } else if (said.text !== "" && said.text !== text) {
+    setSaid({ occasion, text: "" });
+  }
   return said.text;
 }
 

@@ -28,6 +28,7 @@ export function ConnectionCard({ isPassing }: { readonly isPassing: boolean }) {
   const warning = useAppStore((state) =>
     state.greyed ? undefined : state.cluster.origin?.warning,
   );
+
   return (
     <>
       {!isEmpty && !isPassing && <ConnectionAdvice className="connection-card" />}
@@ -41,6 +42,7 @@ export function ConnectionAdvice({ className }: { className: string }) {
   const failure = useConnectionFailure();
   const described = WITHOUT_ADVICE.has(connection.state) ? failure : connection;
   if (described === undefined) return null;
+
   const { sentence, advice, isStale } = described;
   return (
     <section
@@ -59,6 +61,7 @@ function NextAttempt(props: { connection: Connection; isRetrying: boolean }) {
   const { canRetry, retryLabel } = props.connection;
   const actions = useActions();
   if (!canRetry) return null;
+
   return (
     <div className="buttons">
       <Button className="button" onClick={() => actions.retry()}>

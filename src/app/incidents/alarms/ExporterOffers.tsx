@@ -18,6 +18,7 @@ export function ExporterOffers() {
   );
   const offers = useSampled((state) => offerExporters(state).join(" "));
   if (exporters === undefined) return null;
+
   return (
     <>
       {others !== "" && <p className="wrap">{others}</p>}

@@ -19,6 +19,7 @@ function Chip({ trouble: { text, begin } }: { trouble: LiveTrouble }) {
   const actions = useActions();
   const button = useRef<HTMLButtonElement>(null);
   usePassFocusOn(button);
+
   return (
     <Button
       ref={button}

@@ -24,10 +24,12 @@ async function page(given: {
   const { answer = "denied", hidden = false, focused = true, secure = true } = given;
   const notifications: ShownNotification[] = [];
   const focus = vi.fn();
+
   const requestPermission = vi.fn(() => {
     FakeNotification.permission = answer;
     return Promise.resolve(answer);
   });
+
   class FakeNotification {
     static permission = given.permission ?? "default";
     static readonly requestPermission = requestPermission;
@@ -42,6 +44,7 @@ async function page(given: {
       this.#clicks.push(listener);
     }
   }
+
   vi.stubGlobal("Notification", FakeNotification);
   vi.stubGlobal("window", { Notification: FakeNotification, focus, isSecureContext: secure });
   vi.stubGlobal("document", { hidden, hasFocus: () => focused });
@@ -115,6 +118,7 @@ describe("the alarm sound", () => {
   function stubAudio(state: "running" | "suspended"): void {
     tones.length = 0;
     const node = { connect: (to: unknown) => to };
+
     class FakeContext {
       state = "suspended";
       readonly currentTime = 10;
@@ -125,6 +129,7 @@ describe("the alarm sound", () => {
         return Promise.resolve();
       }
     }
+
     class FakeOscillator {
       readonly #tone = { frequency: 0, start: 0, stop: 0 };
 
@@ -145,6 +150,7 @@ describe("the alarm sound", () => {
         this.#tone.stop = at;
       }
     }
+
     class FakeGain {
       readonly gain = { setValueAtTime: vi.fn(), linearRampToValueAtTime: vi.fn() };
 
@@ -152,6 +158,7 @@ describe("the alarm sound", () => {
         return to;
       }
     }
+
     vi.stubGlobal("AudioContext", FakeContext);
     vi.stubGlobal("OscillatorNode", FakeOscillator);
     vi.stubGlobal("GainNode", FakeGain);

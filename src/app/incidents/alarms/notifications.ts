@@ -60,6 +60,7 @@ export function playAlarmSound(): void {
     const begin = context.currentTime + at;
     const tone = new OscillatorNode(context, { frequency: hertz });
     const gain = new GainNode(context, { gain: 0 });
+
     // Fades in and out, or the tone begins and ends with a crackle.
     gain.gain.setValueAtTime(0, begin);
     gain.gain.linearRampToValueAtTime(VOLUME, begin + 0.02);

@@ -13,6 +13,7 @@ function watchFor(seconds: number, nodes: number, seed: number) {
   const monitor = new AlarmMonitor(app.store);
   const session = requireValue(state().session, "the demo is open");
   const troubles = new Set<string | undefined>();
+
   const pass = (count: number): void => {
     for (let second = 0; second < count; second += 1) {
       environment.pass(1_000);
@@ -21,19 +22,24 @@ function watchFor(seconds: number, nodes: number, seed: number) {
       troubles.add(statusLineOf(state(), now, connectionOf(state(), now)).trouble);
     }
   };
+
   pass(seconds);
   const cards = incidentCards(session, String).map(
     (card) => `${card.title}: ${cardSentence(session, card, String)}`,
   );
   const alarms = () => [...monitor.get().ended, ...monitor.get().active].map(({ type }) => type);
+
   return { cards, troubles, frames, alarms, pass, environment };
 }
 
 it("tells ten minutes of `npm start` as they are, without an alarm", { tags: "long" }, () => {
   const { cards, troubles, frames, alarms } = watchFor(600, 5, 1);
   expect(alarms()).toEqual([]);
-  for (const trouble of ["leaderless", "two-leaders", "quorum-lost"])
+
+  for (const trouble of ["leaderless", "two-leaders", "quorum-lost"]) {
     expect(troubles).toContain(trouble);
+  }
+
   expect(cards.join("\n")).not.toMatch(/\b0 ms|keeps going down|cause is unknown|led again/);
   expect(cards.join("\n")).toMatch(/node-\d was elected again, after at least 2 rounds\./);
   const partitions = cards.filter((card) => /cut off from .* for \d\d\.\d s/.test(card));

@@ -30,5 +30,6 @@ export function steadyInterval(milliseconds: number, tick: () => void): () => vo
   } catch {
     startTimer();
   }
+
   return () => stop();
 }

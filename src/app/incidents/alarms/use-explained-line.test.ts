@@ -11,6 +11,7 @@ test("a deleted leader keeps its name", () => {
     commonName: `node-${n}`,
     state,
   }));
+
   page.advance(0, encode({ type: "state", nodes }));
   page.advance(5_000, encode({ type: "nodechange", action: "delete", node: { uuid: "uuid-0" } }));
   page.advance(7_000);

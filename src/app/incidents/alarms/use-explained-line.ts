@@ -28,6 +28,7 @@ export function useExplainedLine(): ExplainedLine {
   const alarm = warning && textOf(warning, alarms).title;
   const advice = attention[0] === undefined ? line.advice : textOf(attention[0], alarms).advice;
   const cause = causeOf(line, session, cluster);
+
   return useMemo(
     () => ({ ...line, cause, advice, alarm, warning: alarm ?? line.warning }),
     [line, cause, advice, alarm],

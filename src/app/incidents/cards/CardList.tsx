@@ -49,6 +49,7 @@ export function CardList({ session }: { session: Session }) {
   const format = useAppStore(instantFormat);
   const playheadTime = useSampled((_view, now) => now, Object.is, EVERY_MS, viewedSession);
   const isLive = useAppStore((state) => state.time === undefined);
+
   // While a source is silent, nobody knows whether the cluster is healthy.
   const isConfirmed = useSampled((state, now) => lastConfirmation(state, now) === undefined);
   // Render whenever the header does, so that both show the same number of seconds.
@@ -67,6 +68,7 @@ export function CardList({ session }: { session: Session }) {
   const { controls, tabStop } = useControls(session, listed, openId);
   const isByTest = Boolean(session.testFaults?.at(-1)?.cause);
   const calm = isLive && isConfirmed && !hasFirst ? calmSince(session) : undefined;
+
   return (
     <>
       {calm !== undefined && (
@@ -127,28 +129,37 @@ function timeOf(card: IncidentCard, format: FormatInstant, session: Session): st
 function useControls(session: Session, listed: readonly Episode[], openId: string | undefined) {
   const { store, actions } = usePage();
   const [focused, focus] = useState<string | undefined>(undefined);
+
   // A card that was not rendered again must still act on its newest episode.
   const shown = useRef({ listed, openId });
   useLayoutEffect(() => {
     shown.current = { listed, openId };
   });
+
   const controls = useMemo((): CardControls => {
     const cardOf = (id: string): Episode | undefined =>
       shown.current.listed.find((card) => card.id === id);
+
     const toggle = (id: string): void => {
       const card = cardOf(id);
-      if (card === undefined || id === shown.current.openId) actions.openIncident(undefined);
-      else if (card.end === undefined && session.name.type !== "recording") {
+      if (card === undefined || id === shown.current.openId) {
+        actions.openIncident(undefined);
+      } else if (card.end === undefined && session.name.type !== "recording") {
         actions.openIncident(card.begin, id);
-      } else jumpToStart(actions, card, session);
+      } else {
+        jumpToStart(actions, card, session);
+      }
     };
+
     const watch = (id: string): void => {
       const elections = cardOf(id)?.elections ?? [];
       const won = elections.findLast(({ winner }) => winner !== undefined);
       watchElection(store, won ?? elections.at(-1));
     };
+
     return { toggle, watch, focus, moveFocus };
   }, [store, actions, session]);
+
   return { controls, tabStop: (listed.find(({ id }) => id === focused) ?? listed[0])?.id };
 }
 

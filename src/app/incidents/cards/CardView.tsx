@@ -53,6 +53,7 @@ export const CardView = memo(function CardView(props: {
   const sentenceId = useId();
   const isOpen = details !== undefined;
   const toggle = (): void => controls.toggle(id);
+
   return (
     <li className={`card${isOpen ? " open" : ""}${isNow ? " now" : ""}`}>
       <header>
@@ -107,6 +108,7 @@ export function CardDetails(props: { card: IncidentCard; session: Session; nameO
   const buttons = useRef<HTMLDivElement>(null);
   usePassFocusOn(buttons);
   const first = steps[0]?.at ?? begin;
+
   return (
     <>
       {problems.length > 0 && <ProblemDetails problems={problems} />}
@@ -169,6 +171,7 @@ function Elections(props: { session: Session; elections: readonly Election[] }) 
   const { store } = usePage();
   const format = useAppStore(instantFormat);
   const span = elections.length === 1 ? elections[0] : undefined;
+
   // Memoize the replay: building it reads the event log backwards, too slow for every render.
   const told = useMemo(
     () => (span?.to === undefined ? undefined : replayOf(session, span)),
@@ -185,8 +188,10 @@ function Elections(props: { session: Session; elections: readonly Election[] }) 
       </div>
     );
   }
+
   const { sections = [], votes = "" } = told ?? {};
   const reasons = sections.map(({ reason }) => reason).filter(Boolean);
+
   return (
     votes !== "" && (
       <p className="small">
@@ -199,6 +204,7 @@ function Elections(props: { session: Session; elections: readonly Election[] }) 
 function Step(props: { step: IncidentStep; begin: IncidentCard["begin"]; isDated: boolean }) {
   const { step, begin, isDated } = props;
   const { at, status, text, node } = step;
+
   return (
     <li>
       {at === undefined ? (

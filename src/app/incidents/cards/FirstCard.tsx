@@ -49,6 +49,7 @@ const LINKS_LIMIT = 40;
 export function FirstCard({ isAbovePicture = false }: { isAbovePicture?: boolean }) {
   const session = useAppStore((state) => state.session);
   if (session === undefined) return null;
+
   const card = <Card session={session} isFolded={isAbovePicture} />;
   return isAbovePicture ? (
     <section className="answer" aria-label={text.name}>
@@ -80,14 +81,17 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
   }, [isChosen]);
   const { logs } = session;
   if (card === undefined) return needsAnswer(logs) && <LogAnswer session={session} logs={logs} />;
+
   const now = session.liveTime();
   const reported = card.incidents.filter(isProblem);
   const lasting = reported.map(({ problem }) => problem);
   const { status, inconclusive } = cluster.origin ?? {};
+
   // Put the problems that the header names first, because the first problems supply the suggested
   // check and the quoted lines.
   const named = causes.flatMap((cause) => lasting.filter((each) => each.id === cause.id));
   const problems = [...new Set([...named, ...causesFirst(lasting)])];
+
   // Title the card with the cause instead of the outage if writes fail, or if the state is unknown.
   // In an unknown state, a time without a known leader is no proof of an outage.
   const isCauseFirst = state === "no-writes" || status?.state === "unknown";
@@ -95,12 +99,15 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
     reported.find(({ problem }) => saysAllUnreachable(problem, cluster)) ??
     reported.find(({ problem }) => isCauseFirst && problem === problems[0]);
   const main = first ?? mainIncident(card, now);
+
   const { title, sentence } =
     first === undefined
       ? { title: card.title, sentence: cardSentence(session, card, nameOf) }
       : incidentRow(first, { now, nameOf });
+
   const isLastKnown = confirmedTime(session, now) < now;
   const since = main?.begin ?? card.begin;
+
   return (
     <article
       ref={element}

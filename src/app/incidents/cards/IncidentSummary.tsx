@@ -26,6 +26,7 @@ export function IncidentSummary(props: {
   const isHourly = !isUnknown && watched >= HOURLY_AFTER_MS;
   const longest = leaderless.total === 0 ? undefined : leaderless.longest;
   const hasTotal = leaderless.total > 0 || ledPart !== undefined;
+
   return (
     <section className="section" aria-label={text.name} aria-busy={!isSettled}>
       <h2>

@@ -24,6 +24,7 @@ export function IncidentsTab({ above, below, renderEvidence }: IncidentsTabProps
       state.status?.type !== "open" && state.session !== undefined && isGapPassing(state.session),
   );
   if (session === undefined) return null;
+
   const { logs } = session;
   return (
     <>

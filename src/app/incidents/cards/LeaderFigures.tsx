@@ -28,12 +28,14 @@ export function LeaderFigures({ session }: { session: Session }) {
   const cluster = useAppStore((state) => state.tableCluster);
   const until = useEventLogVersion();
   const watched = useSampled(lastWatched, Object.is, EVERY_MS);
+
   // Count only up to the last confirmation: nobody knows who led while the source was silent.
   const confirmed = useSampled(lastConfirmation, Object.is, EVERY_MS);
   const now = confirmed !== undefined && confirmed < watched ? confirmed : watched;
   const isSettled = useSettled(session);
   const isPast = session.eventLog !== session.fullEventLog;
   const cache = session.attachments.forPart(session.eventLog).getOrCreate(createCache);
+
   // Reading the history can take long, so keep the cached figures while the playhead is dragged.
   if (cache.figures === undefined || isSettled) {
     const history = isPast
@@ -42,8 +44,10 @@ export function LeaderFigures({ session }: { session: Session }) {
     history.reported = reportedIn(session);
     cache.figures = summaryOf(history, now, watched);
   }
+
   const { figures } = cache;
   const { ledPart } = figures;
+
   return (
     <details className="leader-figures" onToggle={(event) => setOpen(event.currentTarget.open)}>
       <summary>

@@ -48,6 +48,7 @@ export function TrafficShares({ eventLog, cluster }: { eventLog: EventLog; clust
 function ShareList<T>(props: { title: string; shares: Shares<T>; children: (of: T) => ReactNode }) {
   const { largest, rest, total } = props.shares;
   if (total === 0) return <p className="hint">{traffic.none(props.title)}</p>;
+
   return (
     <table className="share-list small">
       <caption>{props.title}</caption>

@@ -29,9 +29,13 @@ function calmAfter(steps: readonly Step[]): number | undefined {
   const { live, advance } = fakePage();
   let at = 0;
   for (const step of steps) {
-    if (typeof step === "number") at += step;
-    else advance(at, encode(step));
+    if (typeof step === "number") {
+      at += step;
+    } else {
+      advance(at, encode(step));
+    }
   }
+
   advance(at);
   return calmSince(live);
 }

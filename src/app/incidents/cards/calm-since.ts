@@ -17,13 +17,17 @@ export function calmSince(session: Session): Instant | undefined {
     sessionProblems(session)?.lastingAt(session.liveTime()) ?? [],
     lastingDoubt(session, session.liveTime()),
   );
+
   const isKnown = state === "healthy" && spare !== undefined;
-  if (!isKnown || cluster.origin?.warning !== undefined || session.name.type === "recording")
+  if (!isKnown || cluster.origin?.warning !== undefined || session.name.type === "recording") {
     return undefined;
+  }
+
   const history = sessionHistory(session);
   // The past that an exporter replays has only votes and roles, so it can't prove that nothing was
   // wrong.
   if (cluster.origin?.abridged) return undefined;
+
   let since = Math.max(history.from, ledSince(history), cluster.abridgedUntil ?? -Infinity);
   for (const episode of history.episodes) {
     for (const { end } of isHandover(episode) ? [] : episode.incidents) {
@@ -31,6 +35,7 @@ export function calmSince(session: Session): Instant | undefined {
       since = Math.max(since, end);
     }
   }
+
   return instant(since);
 }
 
@@ -44,9 +49,11 @@ function ledSince({ leaderships, episodes, from }: EventLogHistory): Instant {
     .flatMap(({ incidents }) => incidents.filter((each) => kindOf(each).severity === "outage"));
   const wasHandedOver = (at: Instant): boolean =>
     handovers.some(({ begin, end = at }) => begin <= at && at <= end);
+
   const first = leaderships.findLast(
     ({ begin }, index) =>
       index === 0 || leaderships[index - 1]?.cutOff === true || !wasHandedOver(begin),
   );
+
   return first?.begin ?? from;
 }

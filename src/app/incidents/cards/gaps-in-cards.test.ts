@@ -33,6 +33,7 @@ function outageSentence(gap: "while c is down" | "while nobody leads"): string |
       }
     }
   };
+
   const loseConnection = (): void => {
     advance(now - 500, "lost");
     now += 2_500;

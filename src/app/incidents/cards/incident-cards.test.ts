@@ -15,6 +15,7 @@ function openSession() {
   const inbox = new Inbox({ eventLog, store: createAppStore(), onArrival: () => undefined });
   let now = instant(0);
   inbox.onStatus({ type: "open", at: now });
+
   const live: Session = {
     name: { type: "live", url: "ws://127.0.0.1:10100/" },
     eventLog,
@@ -27,6 +28,7 @@ function openSession() {
     showLive: () => undefined,
     retry: () => undefined,
   };
+
   return {
     live,
     receive(at: number, wire: string): void {
@@ -55,14 +57,17 @@ describe("the cards of a session", () => {
     for (let at = 100; at < 5_000; at += 500) {
       session.receive(at, nodes("leader", "follower", "follower"));
     }
+
     session.receive(5_000, change("n1", "inactive"));
     session.receive(5_000, encode(keepAlive("n2")));
+
     const shown = (): readonly string[] => {
       const [card] = incidentCards(session.live, nameOf);
       if (card === undefined) return [];
       const steps = cardSteps(session.live, card, nameOf).map(({ text }) => text);
       return [cardSentence(session.live, card, nameOf), ...steps];
     };
+
     session.pass(5_500);
     expect(shown().join("; ")).toMatch(
       /enough to elect one, if they reach each other.*nobody has started an election yet/,
@@ -76,12 +81,14 @@ describe("the cards of a session", () => {
     const session = openSession();
     for (const { at, wire } of captureFrames()) session.receive(at, wire);
     const cards = incidentCards(session.live, nameOf);
+
     expect(cards.map(({ title }) => title)).toEqual([
       "No leader for 6.9 s or longer",
       "No leader for 8.2 s",
       "No leader for 6.4 s",
       "No leader for 9.6 s",
     ]);
+
     const titleAt = (at: number): string | undefined => cardAt(cards, instant(at))?.title;
     expect([18_000, 20_000, 40_000, 50_000].map(titleAt)).toEqual([
       undefined,
@@ -89,6 +96,7 @@ describe("the cards of a session", () => {
       "No leader for 6.4 s",
       undefined,
     ]);
+
     for (const card of cards) expect(cardAt(cards, card.begin)).toBe(card);
     // Nothing is grouped again while nothing has changed.
     const again = incidentCards(session.live, nameOf);
@@ -103,10 +111,12 @@ describe("the cards of a session", () => {
     session.receive(100, nodes("leader", "follower", "follower"));
     session.receive(5_000, change("n1", "inactive"));
     session.receive(5_000, encode(keepAlive("n2")));
+
     const titles = [6_500, 8_500, 12_000, 60_000].map((now) => {
       session.pass(now);
       return incidentCards(session.live, nameOf)[0]?.title ?? "";
     });
+
     const seconds = titles.map((title) => Number(/for (\d+) s/.exec(title)?.[1]));
     expect(seconds[0]).toBe(1);
     expect(seconds).toEqual(seconds.toSorted((a, b) => a - b));
@@ -123,6 +133,7 @@ describe("the cards of a session", () => {
     session.receive(5_000, change("n1", "inactive"));
     session.receive(6_000, change("n2", "leader"));
     session.pass(7_000);
+
     // One more node may not fail.
     expect(calm()).toBeUndefined();
     session.receive(9_000, change("n1", "follower"));

@@ -44,10 +44,12 @@ it("takes no source for silent because the clock goes on between two readings", 
   advance(0, state("leader", "follower", "follower"));
   for (let at = 1_000; at <= 4_000; at += 1_000) advance(at, LEADER_DOWN);
   let now = 4_000;
+
   const liveTime = () => {
     now += 0.1;
     return instant(now);
   };
+
   const running = { ...live, liveTime };
   expect(incidentCards(running, String).map(({ title }) => title)).toEqual(["No leader for 3 s"]);
 });
@@ -68,10 +70,13 @@ it.each([
   const { live, advance } = fakePage();
   // Each holds for 5 s, and the last one to the end.
   const all = [state("leader", "follower", "follower"), ...states];
-  for (let at = 0; at <= 30_000; at += 1_000)
+  for (let at = 0; at <= 30_000; at += 1_000) {
     advance(at, all[Math.floor(at / 5_000)] ?? all.at(-1));
+  }
+
   const cards = incidentCards(live, String);
   expect(cards[0]).toMatchObject({ title: "No leader for 25 s", begin: 5_000, end: undefined });
+
   // A second crash has a card of its own.
   expect(cards.at(-1)).toMatchObject({ title, since });
 });

@@ -11,10 +11,12 @@ const RUN = new URL("../../../../tests/support/app/hashicorp-observer.ndjson", i
 it("is not given at any playhead, since the times without a leader can't be measured", async () => {
   const { app, environment, state } = startApp();
   await app.actions.openRecording("run.ndjson", readFileSync(RUN, "utf8"));
+
   const readOn = () => {
     environment.pass(1_000);
     return state().session?.journal.observer.status?.type;
   };
+
   await expect.poll(readOn).toBe("ended");
   for (const at of [5_000, 9_000, 15_000, 27_000].map(instant)) {
     app.actions.seek(at);

@@ -48,11 +48,16 @@ function shown(steps: readonly Step[], name?: SourceName) {
   const { live, eventLog } = page;
   let at = instant(0);
   for (const step of steps) {
-    if (typeof step === "number") at = instant(at + step);
-    else page.advance(at, step === "lost" ? step : encode(step));
+    if (typeof step === "number") {
+      at = instant(at + step);
+    } else {
+      page.advance(at, step === "lost" ? step : encode(step));
+    }
   }
+
   page.advance(at);
   const appState = page.store.getState();
+
   // Looking back shows the same.
   expect(new PastObserver(live.journal).at(at).cluster).toEqual(appState.cluster);
   const connection = connectionOf(appState, at);
@@ -60,6 +65,7 @@ function shown(steps: readonly Step[], name?: SourceName) {
   const cards = incidentCards(live, String);
   const timeline = new Timeline(new EventLogHistory(eventLog));
   timeline.catchUp({ cluster: appState.cluster, until: eventLog.next }, undefined, at);
+
   return {
     timeline,
     sequence: timeline.history,
@@ -184,6 +190,7 @@ describe("a node that no state names", () => {
 it("a leader that was reported unknown leads until another seems to", () => {
   expect(shown([...CALM, UNKNOWN, ...sends("a")]).header).toMatch(/^a leads/);
   expect(shown([...CALM, UNKNOWN, ...sends("c")]).header).toMatch(/^Leader not known/);
+
   expect(shown([...CALM, UNKNOWN, 10, become("b", "leader")])).toMatchObject({
     header: "b leads; 2 of 3 reachable, 1 not known",
     cards: [
@@ -191,6 +198,7 @@ it("a leader that was reported unknown leads until another seems to", () => {
         "How long there was none is not known.",
     ],
   });
+
   expect(shown([...CALM, UNKNOWN, ...sends("a"), become("b", "leader")]).header).toMatch(
     /^Two leaders/,
   );
@@ -206,6 +214,7 @@ it("a leader that stops answering is missed for a time that is not known", () =>
     lastNote: "b became leader after a stopped answering",
     ledPart: undefined,
   });
+
   expect(shown([...lost, become("a", "leader")]).cards).toEqual([]);
   expect(shown([...lost, become("a", "inactive"), 1_500, become("b", "leader")]).cards).toEqual([
     "No leader for 1.5 s or longer: a, the leader, stopped answering. b was elected.",
@@ -259,6 +268,7 @@ it("down, cut off and not known are told apart", () => {
   expect(shown(lost).cards[0]).toContain(
     "b is down, a is cut off, the state of c is not known: at most 1 of 3 voters are left.",
   );
+
   const { steps } = shown([
     ...lost,
     900,
@@ -268,6 +278,7 @@ it("down, cut off and not known are told apart", () => {
     100,
     become("a", "leader"),
   ]);
+
   expect(steps.at(-1)).toBe("a leads again");
   expect(steps).not.toContain("what came next was not seen");
 });

@@ -27,8 +27,11 @@ it("cards that begin together keep their time, and are told apart by ids that la
   const before = cards();
   expect(before.map(({ begin }) => begin)).toEqual([1_000, 1_000]);
   say(60_000, UP, problem("slow-disk", "a", 1_000, 60_000));
-  for (const { id, begin, title } of before)
+
+  for (const { id, begin, title } of before) {
     expect(chosenCard(cards(), { incidentAt: begin, cardId: id })?.title).toBe(title);
+  }
+
   expect(new Set(cards().map(({ id }) => id)).size).toBe(3);
   expect(chosenCard(before, { incidentAt: instant(1_000), cardId: "gone" })).toBe(before[0]);
 });
@@ -42,17 +45,20 @@ it("one card tells an outage and its causes, and each is an ordinary card afterw
   expect(titles()).toEqual(["first: No majority"]);
   expect(cards()[0]).toMatchObject({ begin: 5_000, since: 5_000 });
   expect(cardAt(cards(), instant(1_000))?.title).toBe("No majority");
+
   const ended = [
     problem("unreachable", "c", 1_000, 9_000),
     problem("disk-full", "a", 5_000, 9_000),
     problem("no-majority", "", 5_000, 9_000),
   ];
+
   say(9_000, "follower leader follower", ...ended);
   expect(titles()).toEqual([
     "c · unreachable for 8.0 s",
     "a · disk full for 4.0 s",
     "No majority for 4.0 s",
   ]);
+
   expect(calmSince(live)).toBe(9_000);
 });
 

@@ -33,15 +33,18 @@ function watch(rounds: readonly Round[]) {
   let now = 0;
   let leader = "a";
   advance(now, ledBy(leader));
+
   for (const { lastsMs, busyMs = 0, gapMs = 400, leaderAfter = leader } of rounds) {
-    for (let at = 1_000; at <= busyMs; at += 1_000)
+    for (let at = 1_000; at <= busyMs; at += 1_000) {
       inbox.onFrame({ at: instant(now + at), wire: WRITE });
+    }
     advance(now + lastsMs, "lost");
     now += lastsMs + gapMs;
     leader = leaderAfter;
     inbox.onStatus({ type: "open", at: instant(now) });
     advance(now, ledBy(leader));
   }
+
   advance(now + 3_000);
   const cards = incidentCards(live, String);
   const sentences = cards.map((card) => cardSentence(live, card, String)).join(" ");
@@ -107,6 +110,7 @@ it("counts a further gap only once it has lasted", () => {
     advance(now + ms, wire);
     return countCards(store.getState());
   };
+
   expect([countAt(7_000), countAt(8_000, "lost")]).toEqual([1, 1]);
   inbox.onStatus({ type: "open", at: instant(now + 8_400) });
   const after = [8_500, 9_000, 10_000, 11_000];

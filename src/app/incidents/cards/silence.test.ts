@@ -37,9 +37,13 @@ function shown(...steps: Step[]) {
   let at = 0;
   for (const step of steps) {
     at += typeof step === "number" ? step : 1;
-    if (typeof step === "number") page.advance(at);
-    else page.advance(at, encode(step));
+    if (typeof step === "number") {
+      page.advance(at);
+    } else {
+      page.advance(at, encode(step));
+    }
   }
+
   return shownIn(page);
 }
 
@@ -78,6 +82,7 @@ describe("of five members", () => {
       900,
       ...lose("a"),
     );
+
     expect(cards.map(({ text }) => text)).toEqual([
       "No leader for 1.2 s: a, the leader, fell silent. c asked for votes and was elected.",
     ]);
@@ -159,6 +164,7 @@ it.each(["down", "unknown"])("an election without terms is told after the leader
       { uuid: "c", state: "" },
     ],
   };
+
   expect(shown(three, become("a", word), 1_000, ...electionOfC()).cards).toMatchObject([
     changeAfter("a was no longer known to lead"),
   ]);

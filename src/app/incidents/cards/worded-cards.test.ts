@@ -13,12 +13,14 @@ import { wordedCards } from "./worded-cards.ts";
 function checked(live: Session, nameOf = memberNames(live, live.journal.observer.cluster)) {
   const cards = wordedCards(live, nameOf, sessionHistory(live).cards);
   const fresh = incidentCards(live, nameOf);
+
   const wordsOf = ({ id, title, titleAt, since }: (typeof fresh)[number]) => [
     id,
     title,
     titleAt,
     since,
   ];
+
   expect(cards.map((card) => [wordsOf(card), card.sentence])).toEqual(
     fresh.map((card) => [wordsOf(card), cardSentence(live, card, nameOf)]),
   );
@@ -75,6 +77,7 @@ it("follows gaps that join one card", () => {
     advance(at + 3_000, BEAT);
     return checked(live).map(({ title }) => title);
   });
+
   expect(titles.at(-1)).toHaveLength(2);
   expect(titles.at(-1)?.[1]).not.toBe(titles.at(-2)?.[1]);
 });

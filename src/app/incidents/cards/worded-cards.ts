@@ -32,26 +32,32 @@ export function wordedCards(
 ): readonly WordedCard[] {
   const kept = keptFor(sessionHistory(session).incidents);
   const isSourceSilent = isSessionSilent(session);
+
   const inputsOf = ({ begin }: Episode, uuids: readonly string[]): readonly unknown[] => [
     isSourceSilent,
     testFaultAt(session, begin),
     ...uuids.map(nameOf),
   ];
+
   // Until a later message has come, the clock or a lost message may still change the words.
   const isOver = ({ end = Infinity }: { end?: number | undefined }): boolean =>
     end < session.fullEventLog.lastAt;
+
   return episodes.flatMap((episode) => {
     const before = kept.get(episode);
     if (before && isSameList(before.inputs, inputsOf(episode, before.uuids))) return before.card;
+
     const uuids: string[] = [];
     const noteName = (uuid: string): string => {
       uuids.push(uuid);
       return nameOf(uuid);
     };
+
     return incidentCards(session, noteName, [episode]).map((titled) => {
       const card = { sentence: cardSentence(session, titled, noteName), ...titled };
-      if (isOver(episode) && episode.incidents.every(isOver))
+      if (isOver(episode) && episode.incidents.every(isOver)) {
         kept.set(episode, { card, uuids, inputs: inputsOf(episode, uuids) });
+      }
       return card;
     });
   });

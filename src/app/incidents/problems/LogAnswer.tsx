@@ -19,6 +19,7 @@ export function LogAnswer({ session, logs }: { session: Session; logs: SessionLo
   const id = useId();
   const { status, unexplained } = logs.answer;
   const look = isOutageState(status.state) ? "now" : "";
+
   return (
     <article className={`card first-card ${look}`} aria-labelledby={id}>
       <h2 className="hidden">{text.name}</h2>
@@ -52,6 +53,7 @@ export function Warnings({ logs, title }: { logs: SessionLogs; title: string }) 
       at: logs.instantOf(at),
     }));
   if (check === "") return null;
+
   return (
     <div className="problem-details">
       <div className="card-part">

@@ -17,6 +17,7 @@ export function MemberList(props: { session: Session; problems: readonly Problem
   const told = cluster.origin?.status?.lastSigns ?? [];
   const signs = told.map((sign) => ({ ...sign, at: sign.at - start }));
   const polledAt = isFromLogs(cluster) ? undefined : lastMessageAt;
+
   const { rows, up, more } = memberRows(
     cluster,
     problems,
@@ -24,11 +25,13 @@ export function MemberList(props: { session: Session; problems: readonly Problem
     showsMetadata(cluster),
   );
   if (rows.length + up === 0) return null;
+
   const withLog = (uuid: string, state: string): string => {
     const member = answer?.members.find(({ name }) => name === uuid);
     const told = member === undefined ? state : displayText(member.state, 240);
     return member?.files?.length === 0 ? text.noLog(told) : told;
   };
+
   const isTimed = !isUndated;
   return (
     <>

@@ -35,12 +35,16 @@ export function ProblemDetails(props: {
   const steps = problems.slice(0, STEPS_LIMIT);
   const more = steps.length - 1;
   const quotes = quotedIn(problems);
+
   // Problems that have ended need no checks, only their quotes. A problem that ended only because
   // its stream was cut off may still be going on.
-  if (problems.every(({ until, cutOff }) => until !== undefined && cutOff !== true))
+  if (problems.every(({ until, cutOff }) => until !== undefined && cutOff !== true)) {
     return <div className="problem-details">{quotes.length > 0 && <Quotes quotes={quotes} />}</div>;
+  }
+
   const quoted = quotes[0] && (quotes[0].file === undefined ? "API fields" : "log lines");
   const toggle = { "aria-expanded": isOpen, onClick: () => setOpen(!isOpen) };
+
   return (
     <div className="problem-details">
       <div className="card-part">

@@ -28,6 +28,7 @@ export function Quotes({ quotes, title }: { quotes: readonly Evidence[]; title?:
   const logs = useAppStore((state) => state.session?.logs);
   const isOfExporter = useAppStore((state) => originTraits(state.cluster.origin).showsRealCalls);
   const fromStream = isOfExporter ? text.fromExporter : text.fromApi;
+
   return (
     <>
       <div className="card-part">
@@ -64,6 +65,7 @@ function Place({ quote, logs }: { quote: Evidence; logs: SessionLogs | undefined
   const actions = useActions();
   const { file, line = 1 } = quote;
   if (file === undefined) return null;
+
   const name = (
     <bdi translate="no">{`${displayText(file.split(/[/\\]/).at(-1) ?? "", 80)}:${line}`}</bdi>
   );
@@ -74,6 +76,7 @@ function Place({ quote, logs }: { quote: Evidence; logs: SessionLogs | undefined
       </Button>
     );
   }
+
   // In a live view, open the log in a new tab. In this tab it would replace the live view.
   const address = addressOfLogLine(file, line);
   return address === undefined ? (

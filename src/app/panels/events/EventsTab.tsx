@@ -39,10 +39,12 @@ function Messages(props: MessagesProps) {
   const { choice, pausedAt, timeRange } = useAppStore((state) => state.feed);
   const { show } = choice;
   const node = choice.node === SELECTED_NODE ? selected : choice.node;
+
   const index = useMemo(() => {
     const filter: FeedFilter = { show, node, timeRange };
     return createFeedIndex(eventLog, filter);
   }, [eventLog, show, node, timeRange]);
+
   // Adds new records to the index. That is idempotent, so it is safe while rendering.
   index.catchUp(pausedAt);
   return (
@@ -73,6 +75,7 @@ function ListState(props: MessagesProps & { listed: number }) {
   const isTimeRange = timeRange !== undefined;
   const toggle = (): void => (isPaused ? actions.resumeFeed() : actions.pauseFeed(eventLog.next));
   const stored = eventLog.next - eventLog.first;
+
   return (
     <div className="feed-state row muted small">
       {/* One element serves as “Pause” and as “Show all”, so that it keeps the focus. */}
@@ -116,6 +119,7 @@ function FeedFilters(props: {
 }) {
   const { eventLog, choice, onChoice } = props;
   const nodes = useNodeOptions(choice.node);
+
   return (
     <div className="feed-filters">
       <Select
@@ -155,6 +159,7 @@ function useNodeOptions(chosen: FeedChoice["node"]): readonly Option[] {
         .toSorted(([, a], [, b]) => compareNames(a, b)),
     [cluster],
   );
+
   // A node that left the cluster stays chosen: its messages are still listed.
   const isGone =
     typeof chosen === "string" && !options.some(([value]) => value === nodeToOption(chosen));

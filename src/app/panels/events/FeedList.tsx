@@ -26,6 +26,7 @@ export function FeedList(props: {
   const part = useRowWindow(scroller, index.records, "--feed-row");
   const room = useRouteRoom(scroller);
   useScrollAnchor(scroller, index, part.rowPx, part.measure);
+
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null || opensAt === undefined || index.records === 0) return;
@@ -34,10 +35,12 @@ export function FeedList(props: {
     const bottom = (element.scrollHeight * (index.rowsSince(opensAt) + 1)) / index.records;
     element.scrollTo({ top: bottom - element.clientHeight });
   }, [index, opensAt]);
+
   const onScroll = (): void => {
     setScrolled((scroller.current?.scrollTop ?? 0) > part.rowPx);
     part.measure();
   };
+
   const rows: ReactNode[] = [];
   // Reuses the element of a row that left the window for one that enters it: during a flood of
   // messages that is cheaper than a new element for each.
@@ -48,6 +51,7 @@ export function FeedList(props: {
     const key = (index.added - row) % elements;
     rows.push(<FeedRow key={key} {...{ seq, row, eventLog, cluster, format, room }} />);
   }
+
   return (
     <div className="feed-frame message-list">
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrows move among its buttons */}
@@ -94,13 +98,20 @@ function useScrollAnchor(
 ): void {
   const before = useRef({ index, added: index.added });
   const { added } = index;
+
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null) return;
+
     const last = before.current;
     before.current = { index, added };
-    if (last.index !== index) element.scrollTo({ top: 0 });
-    else if (element.scrollTop > rowPx) element.scrollBy({ top: (added - last.added) * rowPx });
+
+    if (last.index !== index) {
+      element.scrollTo({ top: 0 });
+    } else if (element.scrollTop > rowPx) {
+      element.scrollBy({ top: (added - last.added) * rowPx });
+    }
+
     measure();
   }, [scroller, index, added, rowPx, measure]);
 }

@@ -30,11 +30,13 @@ export const FeedRow = memo(function FeedRow(props: {
   const { seq, row, count, eventLog, cluster, format, room } = props;
   const { store, actions } = usePage();
   const id = useId();
+
   // Log files have no JSON: there, the row's time opens its line.
   const isFromLogs = useAppStore((state) => state.session?.logs !== undefined);
   const event = eventLog.eventAt(seq);
   const note = event === undefined ? eventLog.noteAt(seq) : undefined;
   if (event === undefined && note === undefined) return null;
+
   const hasJson = !isFromLogs && note?.type !== "connection";
   const open = ({ currentTarget }: MouseEvent): void => {
     const { session } = store.getState();
@@ -42,6 +44,7 @@ export const FeedRow = memo(function FeedRow(props: {
     currentTarget.querySelector("button")?.focus({ preventScroll: true });
     actions.openMessage(session && sentMessage(session, seq));
   };
+
   const look = note === undefined ? "feed-row small" : `feed-note feed-note-${note.type}`;
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions, jsx-a11y/click-events-have-key-events -- its button takes the keys
@@ -77,12 +80,14 @@ function EventLine(props: {
 }) {
   const { event, count = 1, cluster, format, room } = props;
   const { at, source, target, details, label, outcome, latencyMs, isGranted } = event;
+
   const tag =
     outcome === "delivered"
       ? isGranted === false && "refused"
       : outcome === "refused"
         ? "not delivered"
         : outcome;
+
   return (
     <>
       <LogTime className="feed-time muted" at={at} node={source} target={target}>
@@ -125,6 +130,7 @@ function NoteLine({ note, format }: { note: Note; format: FormatInstant }) {
   const at = note.type === "change" ? note.change.at : note.at;
   const after = note.type === "change" ? note.change.after : undefined;
   const sentence = displayText(note.sentence, SENTENCE_LENGTH);
+
   return (
     <>
       <LogTime className="feed-time muted" at={at} node={after?.uuid}>

@@ -23,6 +23,7 @@ export function LatestPane({ eventLog, onFold }: { eventLog: EventLog; onFold: (
   const { events, changes } = catchUp();
   const room = useRouteRoom(pane);
   const shared = { eventLog, cluster, format, room };
+
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- arrows move among its buttons
     <div

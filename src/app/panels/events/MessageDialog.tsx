@@ -16,8 +16,10 @@ export const MessageDialog = memo(function MessageDialog() {
   const opened = useAppStore((state) => state.openedMessage);
   useReturnFocus(opened !== undefined, passFocusOn);
   if (opened === undefined) return null;
+
   const { json, remarks } = opened;
   const shown = indented(json ?? "");
+
   return (
     <Dialog
       title={text.title}

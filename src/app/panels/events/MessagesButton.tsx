@@ -19,6 +19,7 @@ export function MessagesButton({ place }: { place: "summary" | "switch" }) {
     // Scroll to the panel, because on a phone it opens below the time controls.
     document.querySelector(".panel")?.scrollIntoView({ block: "nearest" });
   };
+
   return place === "summary" ? (
     <OverflowButton className="button to-messages" action={{ id: "messages", label, onChoose }} />
   ) : (

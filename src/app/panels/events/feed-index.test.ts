@@ -111,6 +111,7 @@ test(
       { show: "all", node: "x" },
       { show: { kind: "z" }, node: "y" },
     ];
+
     const bursts = fc.array(fc.integer({ min: 0, max: 700 }), { maxLength: 8 });
     fc.assert(
       fc.property(fc.integer(), bursts, fc.constantFrom(...filters), (seed, sizes, filter) => {
@@ -120,11 +121,15 @@ test(
         const index = createFeedIndex(eventLog, filter);
         for (const size of sizes) {
           for (let i = 0; i < size; i += 1) {
-            if (random() < 0.2) change(eventLog, word());
-            else event(eventLog, word(), word(), word());
+            if (random() < 0.2) {
+              change(eventLog, word());
+            } else {
+              event(eventLog, word(), word(), word());
+            }
           }
           index.catchUp();
         }
+
         const whole = createFeedIndex(eventLog, filter);
         whole.catchUp();
         expect(seqs(index)).toEqual(seqs(whole));

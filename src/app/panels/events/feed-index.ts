@@ -48,6 +48,7 @@ export function createFeedIndex(eventLog: EventLog, filter: FeedFilter): FeedInd
       tail -= head;
       head = 0;
     }
+
     slots[tail] = seq;
     tail += 1;
     added += 1;
@@ -83,12 +84,14 @@ export function createFeedIndex(eventLog: EventLog, filter: FeedFilter): FeedInd
         tail = 0;
         read = 0;
       }
+
       const isListed = recordFilter(eventLog, filter);
       forget(eventLog.first);
       const first = timeRange ? eventLog.seqAt(timeRange.from) : eventLog.first;
       for (read = Math.max(read, first); read < end; read += 1) {
         if (isListed(read, eventLog.indexOf(read))) push(read);
       }
+
       if (isCut) added = addedBefore;
     },
   };
@@ -98,8 +101,9 @@ export function createFeedIndex(eventLog: EventLog, filter: FeedFilter): FeedInd
 export function countRowsFrom(eventLog: EventLog, from: number): number {
   const { first, next, columns } = eventLog;
   let rows = Math.max(0, next - from);
-  for (let seq = Math.max(first, from); seq < next; seq += 1)
+  for (let seq = Math.max(first, from); seq < next; seq += 1) {
     if (columns.record[eventLog.indexOf(seq)] === RECORD.confirmation) rows -= 1;
+  }
   return rows;
 }
 
@@ -112,6 +116,7 @@ function recordFilter(eventLog: EventLog, { show, node }: FeedFilter) {
   const { record, kind: kindOf, source, target } = eventLog.columns;
   const kind = typeof show === "object" ? kinds.find(show.kind) : undefined;
   const uuid = node === undefined ? undefined : uuids.find(node);
+
   return (seq: number, index: number): boolean => {
     if (record[index] === NOTE) {
       if (typeof show === "object") return false;
@@ -119,9 +124,11 @@ function recordFilter(eventLog: EventLog, { show, node }: FeedFilter) {
       if (note?.type === "request") return show === "all" && (node ?? note.node) === note.node;
       return node === undefined || isAbout(note, node);
     }
+
     if (record[index] === RECORD.confirmation) return false;
     if (show === "notes") return false;
     if (typeof show === "object" && kindOf[index] !== kind) return false;
+
     return node === undefined || source[index] === uuid || target[index] === uuid;
   };
 }

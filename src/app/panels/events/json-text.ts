@@ -28,6 +28,7 @@ export function itemsOf(json: string): readonly string[] {
     }
     depth += depthChange(token);
   }
+
   return items;
 }
 

@@ -17,6 +17,7 @@ export function createLatestIndex(eventLog: EventLog): () => Latest {
   let changes: number[] = [];
   let read = 0;
   let cuts = eventLog.cuts;
+
   return () => {
     const { first, next, columns } = eventLog;
     if (cuts !== eventLog.cuts) {
@@ -25,19 +26,26 @@ export function createLatestIndex(eventLog: EventLog): () => Latest {
       changes = [];
       read = 0;
     }
+
     for (let seq = Math.max(read, first); seq < next; seq += 1) {
       const index = eventLog.indexOf(seq);
-      if (columns.record[index] === RECORD.event) newestOfKind[columns.kind[index] ?? 0] = seq;
-      else if (columns.record[index] === RECORD.note) changes.push(seq);
+      if (columns.record[index] === RECORD.event) {
+        newestOfKind[columns.kind[index] ?? 0] = seq;
+      } else if (columns.record[index] === RECORD.note) {
+        changes.push(seq);
+      }
     }
+
     read = next;
     changes = changes.slice(-CHANGES_LIMIT).filter((seq) => seq >= first);
+
     const events = newestOfKind
       .map((seq, kind) => [kind, seq] as const)
       .filter(([, seq]) => seq >= first)
       .toSorted(([, a], [, b]) => b - a)
       .slice(0, KINDS_LIMIT)
       .toSorted(([a], [b]) => a - b);
+
     return { events, changes: changes.toReversed() };
   };
 }

@@ -29,6 +29,7 @@ export function useRouteRoom(list: RefObject<HTMLElement | null>): RouteRoom {
         flushSync(() => setRoom((old) => (shallow(old, next) ? old : next)));
       }),
   );
+
   const watched = useRef<Element | null>(null);
 
   // Rows come and go with any render, and the watched one may have gone.

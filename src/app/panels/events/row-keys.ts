@@ -6,11 +6,13 @@ export function onRowKey(event: KeyboardEvent<HTMLElement>): void {
   const buttons = [...event.currentTarget.querySelectorAll<HTMLElement>(".feed-open")];
   const focused = buttons.findIndex((button) => button === event.target);
   const { top } = event.currentTarget.getBoundingClientRect();
+
   const next =
     focused < 0
       ? buttons.find((button) => button.getBoundingClientRect().top >= top)
       : buttons[focused + (event.key === "ArrowDown" ? 1 : -1)];
   if (next === undefined) return;
+
   event.preventDefault();
   next.focus();
 }

@@ -52,12 +52,15 @@ it("says that a change was inferred", () => {
     target: "a",
     payload: { term: 1, success: true },
   });
+
   send(event("heartbeat", { payload: { term: 1 } }));
   send(reply);
+
   expect(read(latest().changes[0])).toEqual({
     json: reply,
     remarks: [text.inferred, text.verbatim],
   });
+
   expect(read().remarks).toEqual([text.verbatim]);
 });
 

@@ -25,15 +25,18 @@ export function sentMessage(
   const messages = kept === undefined ? [] : messagesIn(kept.frame.wire);
   const sent = kept && messages[kept.position];
   if (kept === undefined || sent === undefined) return { remarks: [text.notKept] };
+
   const note = fullEventLog.noteAt(seq);
   const json = redactFrame(sent.json);
   const isMade = name.type === "recording" && (name.isLogged === true || name.isPrinted === true);
+
   const remarks = [
     note?.type === "change" && !isStated(note.change, sent.message) && text.inferred,
     kept.frame.isVerbatim ? text.verbatim : text.from[isMade ? "lines" : name.type],
     messages.length > 1 && text.inBatch(messages.length),
     json !== sent.json && text.masked,
   ];
+
   return { json, remarks: remarks.filter((remark) => remark !== false) };
 }
 

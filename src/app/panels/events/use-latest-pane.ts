@@ -14,11 +14,13 @@ export function useLatestPane(hasRoom: boolean) {
     // Until the first message, it is not known whether the source has a log.
     return session?.frames?.hasMessages ? session.eventLog : undefined;
   });
+
   const toggle = (): void => {
     flushSync(() => setFolded(!isFolded));
     writeStored("latest", isFolded ? "unfolded" : "folded");
     document.querySelector<HTMLElement>(".latest, .to-latest")?.focus();
   };
+
   return { eventLog, isFolded, toggle };
 }
 

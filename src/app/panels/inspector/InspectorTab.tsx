@@ -24,6 +24,7 @@ export function InspectorTab({ stage }: { stage: MountedStage | undefined }) {
       </div>
     );
   }
+
   return (
     <div className="pane inspector">
       <NodeHead node={node} stage={stage} />
@@ -47,6 +48,7 @@ export function InspectorSwitch({ isOpen }: { isOpen: boolean }) {
     return node && nameOf(node);
   });
   if (!isOpen && name === undefined) return null;
+
   return (
     // The same element switches both ways, so that it keeps the focus.
     <Button

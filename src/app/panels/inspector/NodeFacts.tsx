@@ -26,6 +26,7 @@ export function NodeFacts(props: { node: ClusterNode; eventLog: EventLog | undef
   const number = eventLog?.uuids.find(node.uuid);
   const countOf = (counts: readonly number[] | undefined): string =>
     formatNumber((number === undefined ? 0 : counts?.[number]) ?? 0);
+
   return (
     <dl className="facts">
       {NODE_FIELDS.filter((name) => name !== "commonName").map((name) => (
@@ -95,6 +96,7 @@ function LastChange({ node }: { node: ClusterNode }) {
   const text = useSampled((_, now) =>
     changedAt === undefined ? facts.noChange : formatAge(since(changedAt, now)),
   );
+
   return (
     <span title={changedAt === undefined ? undefined : facts.changedAt(format(changedAt, 3))}>
       {text}
@@ -106,6 +108,7 @@ function LastChange({ node }: { node: ClusterNode }) {
 export function RaftSection({ node, cluster }: { node: ClusterNode; cluster: Cluster }) {
   const { raft } = node;
   if (raft === undefined) return null;
+
   return (
     <section className="section">
       <h3>{inspectorText.raft.title}</h3>

@@ -18,6 +18,7 @@ export function NodeHead(props: { node: ClusterNode; stage: MountedStage | undef
   const status = statusOf(node);
   const isOld = useAppStore((state) => state.isLastKnown) || node.isStale;
   const text = useAppStore(({ cluster }) => nodeStatusText(node, cluster, isOld));
+
   return (
     <header className={isOld ? "node-head row stale" : "node-head row"}>
       <StatusGlyph status={status} />
@@ -44,6 +45,7 @@ function PinButton({ stage, uuid }: { stage: MountedStage; uuid: string }) {
     (listener) => stage.subscribe(listener),
     () => stage.isPinned(uuid),
   );
+
   return (
     <Button
       aria-pressed={isPinned}
@@ -65,6 +67,7 @@ function Warnings({ node }: { node: ClusterNode }) {
     [isUnreachable(node), "note-box small", "source", unreachable],
     [node.hasSeveralRoles, "note-box alarm small", "warning", severalRoles],
   ] as const;
+
   return warnings
     .filter(([applies]) => applies)
     .map(([, className, icon, text]) => (

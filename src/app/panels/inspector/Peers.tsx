@@ -13,6 +13,7 @@ export function Peers(props: { eventLog: EventLog; uuid: string; cluster: Cluste
   const actions = useActions();
   const peers = peersOf(props.eventLog, props.uuid);
   if (peers.length === 0) return null;
+
   return (
     <section className="section">
       <h3>
@@ -68,6 +69,7 @@ interface Peer {
 export function peersOf({ uuids, traffic }: EventLog, uuid: string): readonly Peer[] {
   const number = uuids.find(uuid);
   const peers = new Map<number, Peer>();
+
   const add = (peer: number, sent: number, received: number): void => {
     const before = peers.get(peer) ?? { uuid: uuids.textOf(peer), sent: 0, received: 0 };
     peers.set(peer, {
@@ -76,11 +78,13 @@ export function peersOf({ uuids, traffic }: EventLog, uuid: string): readonly Pe
       received: before.received + received,
     });
   };
+
   const { source, target, count } = traffic.edges;
   for (const [edge, from] of source.entries()) {
     const to = target[edge] ?? 0;
     if (from === number) add(to, count[edge] ?? 0, 0);
     if (to === number) add(from, 0, count[edge] ?? 0);
   }
+
   return [...peers.values()].toSorted((a, b) => b.sent + b.received - (a.sent + a.received));
 }

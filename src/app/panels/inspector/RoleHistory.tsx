@@ -20,6 +20,7 @@ export function RoleHistory({ eventLog, uuid }: { eventLog: EventLog; uuid: stri
     () => createFeedIndex(eventLog, { show: "notes", node: uuid }),
     [eventLog, uuid],
   );
+
   index.catchUp();
   const notes: { readonly seq: number; readonly note: Note }[] = [];
   for (let row = 0; row < Math.min(index.records, LISTED); row += 1) {
@@ -27,6 +28,7 @@ export function RoleHistory({ eventLog, uuid }: { eventLog: EventLog; uuid: stri
     const note = seq === undefined ? undefined : eventLog.noteAt(seq);
     if (seq !== undefined && note !== undefined) notes.push({ seq, note });
   }
+
   return (
     <section className="section">
       <h3>
@@ -49,6 +51,7 @@ export function RoleHistory({ eventLog, uuid }: { eventLog: EventLog; uuid: stri
 function HistoryLine({ note }: { note: Note }) {
   const format = useAppStore(instantFormat);
   if (note.type !== "change") return null;
+
   const { after, at } = note.change;
   return (
     <li>

@@ -28,6 +28,7 @@ function NodeTableRow({ row, rowIndex, columns, ...state }: NodeRowProps) {
   const actions = useActions();
   const format = useAppStore(instantFormat);
   const looks = `${isSelected ? " selected" : ""}${node.isStale ? " stale" : ""}`;
+
   return (
     <tr
       role="row"
@@ -40,6 +41,7 @@ function NodeTableRow({ row, rowIndex, columns, ...state }: NodeRowProps) {
       {columns.map((name) => {
         const { content, tooltip } = NODE_COLUMNS[name];
         const cell = { className: cellClass(name), title: tooltip?.(row, format) };
+
         return name === "name" ? (
           <th key={name} role="rowheader" scope="row" {...cell}>
             {content(row, state)}

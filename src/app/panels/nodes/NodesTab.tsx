@@ -30,11 +30,13 @@ export function NodesTab() {
   const now = useSampled(wholeSecond);
   const rows = useNodeRows(now);
   const hasSearch = rows.length >= SEARCHED;
+
   const lines = useMemo(
     () => sortedLines(rowsMatching(rows, hasSearch ? search : ""), order),
     [rows, hasSearch, search, order],
   );
   if (rows.length === 0) return <p className="blank muted">{nodesText.none}</p>;
+
   return (
     <>
       <div className="node-tools">
@@ -56,6 +58,7 @@ function useNodeRows(now: Instant): readonly NodeRow[] {
   const eventLog = useAppStore((state) => state.session?.eventLog);
   const version = useEventLogVersion();
   const nodes = useMemo(() => nodesByName(cluster), [cluster]);
+
   // The event log is mutated in place, so pair it with its version to make `useMemo` see changes.
   const seen = useMemo(() => ({ eventLog, version }), [eventLog, version]);
   return useMemo(() => {
@@ -87,6 +90,7 @@ function ColumnMenu(props: {
     onChoose: () =>
       onColumns(COLUMN_NAMES.filter((other) => columns.includes(other) !== (other === name))),
   }));
+
   return (
     <MenuButton name={nodesText.columns} className="icon-button" groups={[{ items }]}>
       <Icon name="more" />
@@ -114,6 +118,7 @@ function NodeTable(props: {
   const uuids = inView.flatMap((line) => ("node" in line ? [line.node.uuid] : []));
   const tabStop = uuids.find((uuid) => uuid === selected) ?? uuids[0];
   const grid = { "--node-columns": gridOf(columns) } as CSSProperties;
+
   return (
     <div ref={scroller} className="pane nodes" onScroll={part.measure}>
       <table role="table" aria-rowcount={lines.length + 1} className="node-table" style={grid}>
@@ -191,6 +196,7 @@ function ColumnHead(props: {
   const { title, hint } = NODE_COLUMNS[column];
   const isSorted = order?.column === column;
   const direction = order?.descending === true ? "descending" : "ascending";
+
   return (
     <th
       role="columnheader"

@@ -60,10 +60,12 @@ function groupedLines(rows: readonly NodeRow[]): readonly TableLine[] {
   const groups = new Map<NodeGroup, NodeRow[]>(ORDER.map((group) => [group, []]));
   for (const row of rows) groups.get(groupOf(row))?.push(row);
   const voters = groups.get("voters") ?? [];
+
   groups.set(
     "voters",
     voters.toSorted((a, b) => Number(isLeading(b.node)) - Number(isLeading(a.node))),
   );
+
   const used = ORDER.filter((group) => groups.get(group)?.length !== 0);
   return used.flatMap((group) => {
     const members = groups.get(group) ?? [];

@@ -75,6 +75,7 @@ test("messages are counted by node, and rows with the same count sort by name", 
   const event = { type: "event", source: "b", target: "a", details: "x" } as const;
   eventLog.appendEvent(instant(0), event);
   expect(names({ column: "sent", descending: true }, eventLog)[0]).toBe("node-2");
+
   expect(names({ column: "received", descending: true }, eventLog)).toEqual([
     "node-10",
     // Descending order keeps names ascending among equals.

@@ -47,6 +47,7 @@ export function nodeRows(
   const { names } = shortNamesOf(cluster);
   const figureOf = (figures: ArrayLike<number> | undefined, number: number | undefined): number =>
     (number === undefined ? 0 : figures?.[number]) ?? 0;
+
   return nodes.map((node) => {
     const number = eventLog?.uuids.find(node.uuid);
     return {
@@ -104,5 +105,6 @@ export function nodeRates(eventLog: EventLog, now: Instant): NodeRates {
     if (source < sent.length) sent[source] = (sent[source] ?? 0) + perSecond;
     if (target < received.length) received[target] = (received[target] ?? 0) + perSecond;
   }
+
   return { received, sent };
 }

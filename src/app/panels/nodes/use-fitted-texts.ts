@@ -17,26 +17,31 @@ export function useFittedTexts(
 ): (row: NodeRow) => Pick<NodeRowState, "fittedName" | "fittedAddress"> {
   const cluster = useAppStore((state) => state.tableCluster);
   const [available, setAvailable] = useState({ name: 0, address: 0, em: 0, family: "" });
+
   useLayoutEffect(() => {
     const heads = table.current?.querySelectorAll("thead th");
     const name = heads?.[0];
     const address = heads?.[columns.indexOf("address")];
     if (name === undefined) return undefined;
+
     const observer = new ResizeObserver(() => {
       const { fontSize, fontFamily: family } = getComputedStyle(name);
       const em = Number.parseFloat(fontSize);
       const next = { name: name.clientWidth, address: address?.clientWidth ?? 0, em, family };
       setAvailable((old) => (shallow(old, next) ? old : next));
     });
+
     observer.observe(name);
     if (address !== undefined) observer.observe(address);
     return () => observer.disconnect();
   }, [table, columns]);
+
   const cutAddress = useMemo(
     () =>
       nameCutter(() => [...cluster.nodes.values()].map((node) => withoutScheme(addressOf(node)))),
     [cluster],
   );
+
   const font = `${available.em}px ${available.family}`;
   return ({ node, name }) => {
     const icons = available.em * (ICON_EM.status + (node.isExporter ? ICON_EM.source : 0));

@@ -19,6 +19,7 @@ import "./protocol.css";
 export function ProtocolTab({ comparison }: { comparison: ReactNode }) {
   const counts = useAppStore((state) => state.counts);
   const { store, now } = usePage();
+
   return (
     <div className="pane protocol">
       <section className="section">
@@ -58,8 +59,10 @@ function EventLogMeter() {
   const eventLog = useAppStore((state) => state.session?.eventLog);
   useEventLogVersion();
   if (eventLog === undefined) return null;
+
   const text = protocolText.eventLog;
   const stored = eventLog.next - eventLog.first;
+
   return (
     <section className="section">
       <h2>{text.title}</h2>
@@ -121,6 +124,7 @@ function Refusals({ counts }: { counts: ProtocolCounts }) {
 function RefusedFrame({ refusal }: { refusal: NumberedRefusal }) {
   const { at, reason, sentence, excerpt } = refusal;
   const format = useAppStore(instantFormat);
+
   return (
     <details className="refusal">
       <summary>

@@ -11,6 +11,7 @@ function sourceOf({ session, takeoverUrl }: AppState): object | undefined {
 export function protocolReport(state: AppState, copiedAt: number): string {
   const { counts, session, cluster } = state;
   const { frames, bytes, messages, connections, rate, contradictions, refused } = counts;
+
   const report = {
     raftglass: "protocol",
     copiedAt: new Date(copiedAt).toISOString(),
@@ -38,5 +39,6 @@ export function protocolReport(state: AppState, copiedAt: number): string {
       excerpt,
     })),
   };
+
   return JSON.stringify(report, undefined, 2);
 }

@@ -100,6 +100,7 @@ export class ArrowStrips {
     this.#isAcross = axes.orientation === "across";
     const devicePx = axes.msPerPx / ratio;
     const long = (divisionMs(axes.msPerPx) * DIVISIONS) / devicePx;
+
     // Positions are rounded to whole device pixels since the source began, so no strip is blurred.
     const begin = Math.round(input.window.from / devicePx);
     const length = Math.round((input.window.to - input.window.from) / devicePx);
@@ -119,9 +120,14 @@ export class ArrowStrips {
         this.#drawScaled(context, strip, into);
         continue;
       }
+
       strip.usedAt = this.#frame;
-      if (this.#isAcross) context.drawImage(strip.canvas, at, 0);
-      else context.drawImage(strip.canvas, 0, at);
+      if (this.#isAcross) {
+        context.drawImage(strip.canvas, at, 0);
+      } else {
+        context.drawImage(strip.canvas, 0, at);
+      }
+
       const place = at / ratio;
       this.#visible.push({ strip, at: place, long: (to - from) / ratio });
       labels.add(strip.arrows, this.#isAcross ? place : 0, this.#isAcross ? 0 : place);
@@ -129,8 +135,10 @@ export class ArrowStrips {
       counts.events += eventsIn(strip, input.window) + leftOut;
       counts.leftOut += leftOut;
     }
+
     this.#forgetUnused();
     if (!counts.isWhole) return;
+
     this.#stale.clear();
     this.events = counts.events;
     this.leftOut = counts.leftOut;
@@ -162,14 +170,17 @@ export class ArrowStrips {
     const { eventLog } = frame.input;
     const devicePx = axes.msPerPx / frame.ratio;
     const known = this.#strips.get(n);
+
     // A cached strip is still valid if no event has arrived since, or if it ends before the last
     // event that was known then, because new events are always later.
     const isCurrent = known?.next === eventLog.next || (known && known.to <= known.last);
     if (known !== undefined && isCurrent === true) return known;
+
     if (known === undefined && !(mayDraw && frame.now - this.#zoomedAt > REST_MS)) {
       const pieces = this.#stale.covering(from * devicePx, to * devicePx);
       if (pieces !== undefined) return pieces;
     }
+
     const strip = drawn(from, to, frame, axes, known);
     this.#strips.set(n, strip);
     return strip;
@@ -184,30 +195,43 @@ export class ArrowStrips {
     const { width, height } = context.canvas;
     context.save();
     context.beginPath();
-    if (this.#isAcross) context.rect(at, 0, long, height);
-    else context.rect(0, at, width, long);
+
+    if (this.#isAcross) {
+      context.rect(at, 0, long, height);
+    } else {
+      context.rect(0, at, width, long);
+    }
+
     context.clip();
     for (const { canvas, from, to, firstLane } of pieces) {
       const place = at + (from - fromMs) / devicePx;
       const size = (to - from) / devicePx;
       const across = shift(firstLane);
-      if (this.#isAcross) context.drawImage(canvas, place, across, size, canvas.height);
-      else context.drawImage(canvas, across, place, canvas.width, size);
+      if (this.#isAcross) {
+        context.drawImage(canvas, place, across, size, canvas.height);
+      } else {
+        context.drawImage(canvas, across, place, canvas.width, size);
+      }
     }
+
     context.restore();
   }
 
   #forget(key: readonly unknown[], { msPerPx, firstLane }: SequenceAxes, now: number): void {
     const isOther = !key.every((part, i) => part === this.#key[i]);
-    if (isOther) this.#stale.clear();
-    else if (msPerPx !== this.#scale || firstLane !== this.#firstLane) {
+    if (isOther) {
+      this.#stale.clear();
+    } else if (msPerPx !== this.#scale || firstLane !== this.#firstLane) {
       const drawn = [...this.#strips.values()];
       const arrows = drawn.reduce((sum, strip) => sum + strip.arrows.count, 0);
       if (arrows > HEAVY || this.isRough) {
         this.#stale.add(drawn);
         this.#zoomedAt = now;
       }
-    } else return;
+    } else {
+      return;
+    }
+
     this.#key = key;
     this.#scale = msPerPx;
     this.#firstLane = firstLane;
@@ -267,6 +291,7 @@ function drawn(
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     paintArrows(context, arrows, style, ratio);
   }
+
   return {
     canvas,
     arrows,
@@ -325,10 +350,12 @@ export class StaleStrips {
       let until = from;
       // Allow a gap of 1 % of the range between two images, for rounding.
       const slack = (to - from) * 0.01;
-      for (const piece of inside)
+      for (const piece of inside) {
         if (piece.from <= until + slack) until = Math.max(until, piece.to);
+      }
       if (until >= to - slack) return inside;
     }
+
     return undefined;
   }
 }

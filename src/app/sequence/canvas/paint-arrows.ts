@@ -39,8 +39,11 @@ export function paintArrows(
 ): void {
   const pen = canvasPen(context);
   for (const group of groupsOf(arrows, style)) {
-    if (arrows.count <= DETAILED) paintDetailed(pen, arrows, group, style);
-    else paintHairlines(context, arrows, group, ratio);
+    if (arrows.count <= DETAILED) {
+      paintDetailed(pen, arrows, group, style);
+    } else {
+      paintHairlines(context, arrows, group, ratio);
+    }
   }
   paintOutcomes(pen, arrows, 0, arrows.count, style);
 }
@@ -78,9 +81,13 @@ function groupsOf(arrows: Arrows, style: ArrowStyle): Iterable<ArrowGroup> {
   for (let n = 0; n < arrows.count; n++) {
     const key = (arrows.kind[n] ?? 0) * 2 + Number(has(arrows, n, ARROW_FLAG.bundle));
     const group = groups.get(key);
-    if (group === undefined) groups.set(key, groupOf(arrows, n, style));
-    else group.members.push(n);
+    if (group === undefined) {
+      groups.set(key, groupOf(arrows, n, style));
+    } else {
+      group.members.push(n);
+    }
   }
+
   return groups.values();
 }
 
@@ -93,6 +100,7 @@ function paintDetailed(pen: Pen, arrows: Arrows, group: ArrowGroup, style: Arrow
   const shafts = (path: Tracer): void => {
     for (const n of members) traceShaft(path, arrows, n, style.orientation);
   };
+
   const heads = (path: Tracer): void => {
     for (const n of members) {
       if (has(arrows, n, ARROW_FLAG.self | ARROW_FLAG.lost)) continue;
@@ -102,6 +110,7 @@ function paintDetailed(pen: Pen, arrows: Arrows, group: ArrowGroup, style: Arrow
       path.close();
     }
   };
+
   const rings = (path: Tracer): void => {
     for (const n of members) {
       if (!has(arrows, n, ARROW_FLAG.noLatency) || has(arrows, n, ARROW_FLAG.self)) continue;
@@ -109,6 +118,7 @@ function paintDetailed(pen: Pen, arrows: Arrows, group: ArrowGroup, style: Arrow
       path.circle(x, y, radius);
     }
   };
+
   const dash = group.isReply ? REPLY_DASH : undefined;
   pen.path(shafts, { stroke: color, width: group.isBold ? BUNDLE_WIDTH : WIDTH, dash });
   pen.path(heads, { fill: color, stroke: color, width: WIDTH });
@@ -145,10 +155,12 @@ function paintHairlines(
   context.strokeStyle = color;
   context.lineWidth = 1 / ratio;
   context.beginPath();
+
   for (const n of members) {
     context.moveTo(arrows.x1[n] ?? 0, arrows.y1[n] ?? 0);
     context.lineTo(arrows.x2[n] ?? 0, arrows.y2[n] ?? 0);
   }
+
   context.stroke();
   const size = isBold ? 5 : 3;
   for (const n of members) {

@@ -54,6 +54,7 @@ export function paintSequence(
 ): void {
   const palette = PALETTES[theme];
   paintTicks(pen, scene, palette);
+
   pen.group({ clip: clipOf(scene) }, () => {
     const labels = arrows.paintAll();
     // Lanes go on top, or many arrows would hide them.
@@ -65,6 +66,7 @@ export function paintSequence(
     fadeFuture(pen, scene, palette);
     paintRemarks(pen, scene, palette);
   });
+
   if (greyed) pen.rect({ x: 0, y: 0, ...scene.size }, palette.background, 0.5);
   paintMargins(pen, scene, theme);
   paintPlayhead(pen, scene, theme);
@@ -82,8 +84,11 @@ function clipOf({ plot, size, livePosition, orientation }: SequenceScene): Seque
 
 /** Adds a line across all lanes to the path, at the position `at` on the time axis. */
 function traceInstant(path: Tracer, { orientation, plot }: SequenceScene, at: number): void {
-  if (orientation === "across") traceLine(path, at, plot.y, at, plot.y + plot.height);
-  else traceLine(path, plot.x, at, plot.x + plot.width, at);
+  if (orientation === "across") {
+    traceLine(path, at, plot.y, at, plot.y + plot.height);
+  } else {
+    traceLine(path, plot.x, at, plot.x + plot.width, at);
+  }
 }
 
 function paintTicks(pen: Pen, scene: SequenceScene, palette: Palette): void {
@@ -110,6 +115,7 @@ export function paintLane(
       : { x: at - half, y: 0, width: half * 2, height: plot.y + plot.height };
     pen.rect(band, palette.selection, 0.08);
   }
+
   for (const { begin, end, status } of lane.segments) {
     const { width, dash } = lineStyleOf(status);
     const stroke = status === "blind" ? palette.muted : palette.status[status];
@@ -123,10 +129,12 @@ export function paintLane(
 function fadeFuture(pen: Pen, scene: SequenceScene, palette: Palette): void {
   const { playhead, plot, orientation } = scene;
   if (playhead === undefined) return;
+
   const isAcross = orientation === "across";
   const end = isAcross ? plot.x + plot.width : plot.y + plot.height;
   const begin = Math.max(playhead.position, isAcross ? plot.x : plot.y);
   if (begin >= end) return;
+
   const length = end - begin + 2 * PAD;
   const future = isAcross
     ? { x: begin, y: plot.y - PAD, width: length, height: plot.height + 2 * PAD }
@@ -140,13 +148,16 @@ function paintRemarks(pen: Pen, { remarks }: SequenceScene, palette: Palette): v
     for (const { x1, y1, x2, y2 } of remarks.silences) traceLine(path, x1, y1, x2, y2);
   };
   pen.path(trace, { stroke: palette.muted });
+
   for (const word of remarks.words) {
     const { text, x, y, isLeft, status } = word;
     const isRemark = status === undefined || status === "blind";
     const font = { size: 12, weight: isRemark ? 400 : 600 };
+
     // Clear the area behind the word, so that arrows don't cross it.
     const [left, right] = wordEdges(word);
     pen.rect({ x: left - 4, y: y - 8, width: right - left + 10, height: 16 }, palette.background);
+
     pen.text(text, x, y, {
       ...font,
       color: isRemark ? palette.muted : wordColors(palette)[status],
@@ -164,6 +175,7 @@ function paintMargins(pen: Pen, scene: SequenceScene, theme: ThemeName): void {
   pen.rect({ x: 0, y: 0, width: size.width, height: plot.y - 4 }, background);
   pen.rect({ x: 0, y: 0, width: plot.x - PAD, height: size.height }, background);
   const anchor = isAcross ? "middle" : "end";
+
   const look = {
     size: 12,
     color: muted,
@@ -172,9 +184,13 @@ function paintMargins(pen: Pen, scene: SequenceScene, theme: ThemeName): void {
     maxWidth: plot.x - PAD,
   } as const;
   for (const { position, label } of scene.ticks) {
-    if (isAcross && position > plot.x - 20) pen.text(label, position, plot.y - 14, look);
-    else if (!isAcross && position > plot.y - 4) pen.text(label, plot.x - PAD, position, look);
+    if (isAcross && position > plot.x - 20) {
+      pen.text(label, position, plot.y - 14, look);
+    } else if (!isAcross && position > plot.y - 4) {
+      pen.text(label, plot.x - PAD, position, look);
+    }
   }
+
   for (const lane of scene.lanes) {
     pen.group({ title: laneText(lane) }, () => paintName(pen, scene, lane, theme));
   }
@@ -184,15 +200,21 @@ function paintName(pen: Pen, scene: SequenceScene, lane: SequenceLane, theme: Th
   const { plot, spacing } = scene;
   const { position, status } = lane;
   const isAcross = scene.orientation === "across";
+
   const font = {
     size: isAcross ? Math.min(12, spacing - 2) : 12,
     weight: lane.selected ? 700 : 600,
   };
+
   const maxWidth = isAcross ? plot.x - 34 : spacing - 8;
   const name = fitName(lane.shortName, font, scene.cutName, maxWidth);
   const look = { ...font, color: PALETTES[theme].ink, isCentered: true, maxWidth };
-  if (isAcross) pen.text(name, plot.x - 28, position, { ...look, anchor: "end" });
-  else pen.text(name, position, plot.y - 36, { ...look, anchor: "middle" });
+  if (isAcross) {
+    pen.text(name, plot.x - 28, position, { ...look, anchor: "end" });
+  } else {
+    pen.text(name, position, plot.y - 36, { ...look, anchor: "middle" });
+  }
+
   if (status === "absent") return;
   const place = isAcross ? { x: plot.x - 15, y: position } : { x: position, y: plot.y - 18 };
   paintStatusIcon(pen, status, { ...place, scale: Math.min(ICON_SCALE, spacing / 20) }, theme);
@@ -216,11 +238,13 @@ export function fitName(name: string, font: TextFont, cut: CutName, available: n
 function paintPlayhead(pen: Pen, scene: SequenceScene, theme: ThemeName): void {
   const { playhead, plot, orientation } = scene;
   if (playhead === undefined) return;
+
   const { position, label } = playhead;
   const { ink, background } = PALETTES[theme];
   const isAcross = orientation === "across";
   const [low, available] = isAcross ? [plot.x, plot.width] : [plot.y, plot.height];
   if (position < low || position > low + available) return;
+
   pen.path((path) => traceInstant(path, scene, position), { stroke: ink, width: 2 });
   const x = isAcross ? position : FLAG_AT.down;
   const y = isAcross ? plot.y - FLAG_AT.across : position;
@@ -228,6 +252,7 @@ function paintPlayhead(pen: Pen, scene: SequenceScene, theme: ThemeName): void {
   pen.rect({ x: x - width / 2, y: y - height / 2, width, height }, ink, 1, corner);
   const font = { size: 12, weight: 600 };
   pen.text(label, x, y, { ...font, color: background, anchor: "middle", isCentered: true });
+
   for (const message of scene.inFlight) {
     paintKindSymbol(
       pen,

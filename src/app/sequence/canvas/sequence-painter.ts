@@ -133,20 +133,24 @@ export class SequencePainter {
   ): void {
     const composer = this.#composer;
     const ratio = this.#ratio;
+
     const style = {
       theme: look.theme,
       kindName: scene.kindName,
       lookOf: scene.lookOf,
       orientation: scene.orientation,
     };
+
     const pen = canvasPen(context);
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     pen.rect({ x: 0, y: 0, ...scene.size }, PALETTES[look.theme].background);
+
     paintSequence(pen, scene, look, {
       paintAll: () => {
         const labels = new ArrowLabels(scene);
         // Strips are placed in device pixels.
         context.resetTransform();
+
         this.#strips.paint({
           context,
           composer,
@@ -156,6 +160,7 @@ export class SequencePainter {
           labels,
           now: performance.now(),
         });
+
         context.scale(ratio, ratio);
         return labels.list;
       },
@@ -173,15 +178,18 @@ export class SequencePainter {
     const event = input.selectedEvent;
     const seen = event === undefined ? undefined : input.eventLog.eventAt(event);
     if (seen === undefined) return undefined;
+
     const axes = axesOf(input);
     const division = divisionMs(axes.msPerPx);
     const from = Math.floor(seen.at / division) * division;
     const range = { from: instant(from), to: instant(from + division) };
     const arrows = this.#selection;
     this.#composer.composeArrows(arrows, input, axes, range);
+
     for (let n = 0; n < arrows.count; n++) {
       if (((arrows.flags[n] ?? 0) & ARROW_FLAG.selected) !== 0) return n;
     }
+
     return undefined;
   }
 }

@@ -48,6 +48,7 @@ function parsed(xml: string): Element {
   // What XML 1.0 forbids, however it is escaped.
   const signs = Array.from(xml, (sign) => sign.codePointAt(0) ?? 0);
   if (!signs.every(mayStandInXml)) throw new Error("Character");
+
   const root: Element = { name: "", attributes: new Map(), children: [], text: "" };
   const open = [root];
   const part = /<(\/?)([a-zA-Z]+)((?:\s+[a-zA-Z:-]+="[^"<]*")*)\s*(\/?)>|([^<>]+)/y;
@@ -55,11 +56,14 @@ function parsed(xml: string): Element {
     const at = part.lastIndex;
     const match = part.exec(xml);
     const inner = open.at(-1);
-    if (match === null || inner === undefined)
+    if (match === null || inner === undefined) {
       throw new Error(`Not XML: ${xml.slice(at, at + 80)}`);
+    }
+
     const [, closing, name = "", attributes = "", empty, text] = match;
-    if (text !== undefined) inner.text += plain(text);
-    else if (closing === "/") {
+    if (text !== undefined) {
+      inner.text += plain(text);
+    } else if (closing === "/") {
       if (open.pop()?.name !== name) throw new Error(`</${name}> closes another element`);
     } else {
       const all = [...attributes.matchAll(/([a-zA-Z:-]+)="([^"]*)"/g)];
@@ -70,9 +74,11 @@ function parsed(xml: string): Element {
       if (empty !== "/") open.push(element);
     }
   }
+
   if (open.length !== 1) throw new Error("Something is not closed");
   const [svg, ...others] = root.children;
   if (svg === undefined || others.length > 0) throw new Error("Not one root");
+
   return svg;
 }
 
@@ -99,10 +105,12 @@ function hostile() {
       state: ["leader", "candidate", "inactive", "follower", "unknown"][n]!,
     })),
   });
+
   for (const [n, details] of HOSTILE.entries()) {
     fixture.send(100 + n * 100, `u${n}`, `u${(n + 1) % 5}`, { details });
     for (let m = 0; m < 5; m++) fixture.send(601 + m, `u${n}`, "u0", { details });
   }
+
   fixture.become(700, "u3", "candidate");
   return fixture;
 }
@@ -114,14 +122,17 @@ describe("the SVG", () => {
     const svg = parsed(sequenceSvg(scene, LIGHT, HOSTILE.join(" ")));
     expect(svg.name).toBe("svg");
     const names = new Set("svg title desc clipPath rect g path text".split(" "));
+
     const elements = (element: Element): Element[] => [
       element,
       ...element.children.flatMap(elements),
     ];
+
     const foreign = elements(svg).filter(
       ({ name, attributes }) =>
         !names.has(name) || [...attributes.keys()].some((key) => key.startsWith("on")),
     );
+
     expect(foreign).toEqual([]);
     // A long name is cut beside its lane, and whole in its title.
     const titles = all(svg, "title").map(({ text }) => text);
@@ -143,6 +154,7 @@ describe("the SVG", () => {
       sequenceSvg(fixture.scene(0, 1_000), { ...LIGHT, theme: "dark" }, "Two nodes"),
     );
     const titles = all(svg, "title").map(({ text }) => text);
+
     expect(titles).toEqual([
       "Two nodes",
       "heartbeat from a to b, at 00:00.100, latency 30 ms (reported)",
@@ -152,6 +164,7 @@ describe("the SVG", () => {
       "a, leader",
       "b, inactive",
     ]);
+
     const texts = all(svg, "text").map(({ text }) => text);
     expect(texts).toContain("38 heartbeats");
     expect(texts.slice(-2)).toEqual(["a", "b"]);
@@ -159,6 +172,7 @@ describe("the SVG", () => {
     const paths = all(plot, "path").map(({ attributes }) => attributes);
     const dashed = paths.filter((path) => path.has("stroke-dasharray"));
     expect(dashed.map((path) => path.get("d"))).toEqual(["M816 251L1116 251"]);
+
     // Each arrow without a latency has a ring, except for the loop.
     expect(paths.filter((path) => path.get("d")?.includes("A"))).toHaveLength(2);
   });

@@ -21,6 +21,7 @@ export function sequenceSvg(scene: SequenceScene, style: SequenceStyle, title: s
   const { theme } = style;
   const arrowStyle = { theme, kindName, lookOf, orientation };
   const { background } = PALETTES[theme];
+
   return svgFile({ size, background, title, description: descriptionOf(scene) }, (pen) =>
     paintSequence(pen, scene, style, {
       paintAll() {

@@ -62,8 +62,11 @@ export const createNoticesSlice: Slice<NoticesState & NoticesActions> = (set, ge
     setHint(picture, text) {
       const { hint } = get();
       if (text === hint?.text) return;
-      if (text !== undefined) set({ hint: { picture, text } });
-      else if (hint?.picture === picture) set({ hint: undefined });
+      if (text !== undefined) {
+        set({ hint: { picture, text } });
+      } else if (hint?.picture === picture) {
+        set({ hint: undefined });
+      }
     },
     announce: (announcement) => set({ announcement }),
   };

@@ -56,9 +56,11 @@ export function createPanelSlice(
   const chosen = { live: storage?.loadPanelOpen("live"), files: storage?.loadPanelOpen("files") };
   let kind: keyof typeof chosen | undefined;
   let isHeldBack = false;
+
   // The page, not the viewer, decided to unfold the panel, so the page may fold it again.
   let isUnasked = false;
   let isOnlyForInspector = false;
+
   return (set, get) => ({
     ...PANEL_RESET,
     tab: "incidents",
@@ -76,8 +78,9 @@ export function createPanelSlice(
       set({ tab: "inspector", panelOpen: true });
     },
     leaveInspector() {
-      if (isOnlyForInspector && get().tab === "inspector")
+      if (isOnlyForInspector && get().tab === "inspector") {
         set({ tab: "incidents", panelOpen: false });
+      }
       isOnlyForInspector = false;
     },
     setPanelOpen(panelOpen) {
@@ -107,8 +110,11 @@ export function createPanelSlice(
       set({ panelOpen: isRequested || (chosen[kind] ?? kind === "files") });
     },
     openIncident(incidentAt, cardId) {
-      if (incidentAt === undefined) set({ incidentAt, cardId });
-      else set({ incidentAt, cardId, tab: "incidents", panelOpen: true, isSharing: false });
+      if (incidentAt === undefined) {
+        set({ incidentAt, cardId });
+      } else {
+        set({ incidentAt, cardId, tab: "incidents", panelOpen: true, isSharing: false });
+      }
     },
     showLogLine: (logLine) => set({ logLine }),
     setSharing: (isSharing) => set({ isSharing }),

@@ -10,6 +10,7 @@ const COLUMNS = 1_000;
 function opened(hasNow = true) {
   const state = createTimelineState(new EventLogHistory(createEventLog()));
   const moving = new MovingWindow(() => state);
+
   const at = (liveTime: number, playheadTime?: number): TimelineSituation => ({
     bounds: { from: 0, to: liveTime },
     liveTime,
@@ -17,6 +18,7 @@ function opened(hasNow = true) {
     columns: COLUMNS,
     hasNow,
   });
+
   return { state, moving, at };
 }
 
@@ -86,6 +88,7 @@ it("that shows all goes on showing all, and is not fitted again for each message
     expect(to).toBeGreaterThanOrEqual(present);
     spans.add(to - from);
   }
+
   expect(spans.size).toBeLessThan(12);
 });
 
@@ -119,14 +122,17 @@ it("moves once a second while live, and sleeps while nothing that is seen moves"
   live.next(1_000, window, at(30_000));
   expect(live.next(2_000, window, at(31_000))).toBe(1_000);
   expect(live.next(3_000, window, at(31_000))).toBeUndefined();
+
   // A simulation, ten times as fast as real time; and the present far outside.
   expect(live.next(4_000, window, at(41_000))).toBe(100);
   expect(live.next(5_000, window, at(190_000))).toBeUndefined();
+
   // What is shown stands, and the present goes by.
   const past = new RedrawInterval();
   past.next(1_000, window, at(30_000, 10_000));
   expect(past.next(2_000, window, at(31_000, 10_000))).toBe(1_000);
   expect(past.next(3_000, window, at(31_000, 10_000))).toBeUndefined();
+
   // What is shown goes ten times as fast as real time.
   expect(past.next(4_000, window, at(31_000, 20_000))).toBe(40);
 });

@@ -55,18 +55,24 @@ export class MovingWindow {
     const { bounds, playheadTime, hasNow } = situation;
     const last = this.#lastPlayheadTime;
     this.#lastPlayheadTime = playheadTime;
+
     // When the viewer returns to live, the window follows again.
     if (playheadTime === undefined && last !== undefined) state.follows = true;
     let window = state.window ?? followed(state, situation);
+
     // A recording is shown whole, even while it is still being read.
-    if (!hasNow && !state.isMovedByViewer) window = fullWindow(bounds);
-    else if (state.follows) {
+    if (!hasNow && !state.isMovedByViewer) {
+      window = fullWindow(bounds);
+    } else if (state.follows) {
       window = state.showsAll ? grown(window, situation) : followed(state, situation);
       state.follows = playheadTime === undefined;
     }
+
     // During playback the playhead stays visible.
-    if (playheadTime !== undefined && playheadTime !== last)
+    if (playheadTime !== undefined && playheadTime !== last) {
       window = timelineWindowShowing(window, playheadTime, bounds);
+    }
+
     state.window = window;
     return window;
   }
@@ -87,9 +93,11 @@ export class MovingWindow {
     const state = this.#state();
     const window = this.at(situation);
     if (isInWindow(window, begin) && isInWindow(window, end)) return;
+
     const span = spanOf(window);
     const { bounds } = situation;
     const middle = (begin + end) / 2;
+
     state.window =
       end - begin > span * 0.8
         ? timelineWindowOver(begin, end, bounds)
@@ -159,14 +167,17 @@ export class RedrawInterval {
     const at = playheadTime ?? liveTime;
     const last = this.#last;
     this.#last = { wall, at, liveTime };
+
     // The first call has nothing to compare with, so it asks for a second one.
     if (last === undefined) return LIVE_MS;
     const passed = Math.max(1, wall - last.wall);
     const column = spanOf(window) / Math.max(1, columns);
     const pace = Math.abs(at - last.at) / passed;
     if (playheadTime !== undefined && pace > 0) return clamp(column / pace, QUICKEST_MS, LIVE_MS);
+
     const isSeen = liveTime >= window.from && liveTime <= window.to + LIVE_MS;
     if (!isSeen || liveTime === last.liveTime) return undefined;
+
     return pace <= REAL_TIME ? LIVE_MS : clamp(column / pace, QUICKEST_LIVE_MS, LIVE_MS);
   }
 }

@@ -31,23 +31,35 @@ export function fillArea(pixels: Pixels, area: Area, color: number, style: FillP
       fill(pixels, middleOf(area, 2, unit), color);
       return;
     case "dashes":
-      if (isNarrow) fill(pixels, middleOf(area, 4, unit), color);
-      else pattern(pixels, middleOf(area, 4, unit), color, (x) => Math.floor(x / unit) % 7 < 4);
+      if (isNarrow) {
+        fill(pixels, middleOf(area, 4, unit), color);
+      } else {
+        pattern(pixels, middleOf(area, 4, unit), color, (x) => Math.floor(x / unit) % 7 < 4);
+      }
       return;
     case "dots":
-      if (isNarrow) fill(pixels, middleOf(area, 4, unit), color);
-      else pattern(pixels, middleOf(area, 4, unit), color, (x) => Math.floor(x / unit) % 5 < 2);
+      if (isNarrow) {
+        fill(pixels, middleOf(area, 4, unit), color);
+      } else {
+        pattern(pixels, middleOf(area, 4, unit), color, (x) => Math.floor(x / unit) % 5 < 2);
+      }
       return;
     case "teeth":
       pattern(pixels, area, color, (x) => (Math.floor((x - area.x0) / unit) & 7) >= 4);
       return;
     case "stripes":
-      if (isNarrow) fill(pixels, area, color);
-      else pattern(pixels, area, color, (x, y) => (Math.floor((x + y) / unit) & 3) < 2);
+      if (isNarrow) {
+        fill(pixels, area, color);
+      } else {
+        pattern(pixels, area, color, (x, y) => (Math.floor((x + y) / unit) & 3) < 2);
+      }
       return;
     case "hatch":
-      if (isNarrow) fill(pixels, middleOf(area, 2, unit), color);
-      else pattern(pixels, area, color, (x, y) => (Math.floor((x - y) / unit) & 7) < 1);
+      if (isNarrow) {
+        fill(pixels, middleOf(area, 2, unit), color);
+      } else {
+        pattern(pixels, area, color, (x, y) => (Math.floor((x - y) / unit) & 7) < 1);
+      }
       return;
     case "close-hatch":
       pattern(pixels, area, color, (x, y) => (Math.floor((x + y) / unit) & 3) < 1);

@@ -94,25 +94,32 @@ function writeBand(
   const taken: PixelRange[] = scene.bars.filter(({ type }) => type !== "leader");
   font(context, 600, scene.axis.height > 0 ? SIZE : LARGE_SIZE);
   context.textAlign = "start";
+
   for (const bar of scene.bars) {
     const { type, texts, strip = scene.band } = bar;
     const { x0, x1 } = clearOfGrips(bar, scene);
     const from = x0 + (type === "leader" ? 12 : 8);
     const room = x1 - from - 4;
+
     // A long recording has hundreds of bars without any room, and measuring text is slow.
     if (room <= 0 || strip.height < SIZE) continue;
     const text = texts.find((each) => context.measureText(each).width <= room);
     if (text === undefined || text === "") continue;
-    if (type === "leader" && strip === scene.band)
+
+    if (type === "leader" && strip === scene.band) {
       taken.push({ x0, x1: from + context.measureText(text).width });
+    }
+
     if (type === "gap") {
       context.fillStyle = palette.surface;
       context.fillRect(from - 4, middle(strip) - 8.5, context.measureText(text).width + 8, 16);
     }
+
     const isOnInk = type === "leader" || type === "gap" || type === "expected";
     context.fillStyle = isOnInk ? palette.ink : colors.onAlarm;
     context.fillText(text, from, middle(strip));
   }
+
   return taken.toSorted((a, b) => a.x0 - b.x0);
 }
 
@@ -141,15 +148,18 @@ function writeProblems(
       const start =
         band.row === undefined ? findFirstGap(band, taken, width) : labelStart(scene, band, width);
       if (start === undefined) continue;
+
       const x = Math.round(start);
       const inset = band.row === undefined ? 3 : 1;
       context.fillStyle = colors.problem.soft;
+
       context.fillRect(
         x + PLATE.edge,
         band.y + inset,
         width - PLATE.edge - 1,
         band.height - 2 * inset,
       );
+
       context.fillStyle = palette.alarm;
       context.fillText(text, x + PLATE.before, middle(band));
       break;
@@ -247,8 +257,11 @@ class AxisWriter {
     this.#context.textAlign = "center";
     if (playhead !== undefined) this.#text(playhead.x, playhead.text, this.#colors.onAlarm, ink);
     if (hasNow) this.#text(liveX, "now", this.#colors.now);
-    for (const { x, text } of markers)
+
+    for (const { x, text } of markers) {
       this.#text(x, markerText(this.#context, text), ink, surface, ink);
+    }
+
     font(this.#context);
     this.#textNear(memory.x, memory.text, muted);
     for (const { x, text } of ticks) this.#text(x, text, muted);
@@ -274,15 +287,19 @@ class AxisWriter {
     const context = this.#context;
     const right = left + columns;
     if (text === "" || !isInView(this.#scene, at)) return false;
+
     const width = context.measureText(text).width + (plate === undefined ? 0 : 12);
     const x0 = Math.round(Math.max(left, Math.min(right - width, at - width / 2)));
-    if (this.#taken.some(([from, to]) => x0 < to + TEXT_GAP && x0 + width > from - TEXT_GAP))
+    if (this.#taken.some(([from, to]) => x0 < to + TEXT_GAP && x0 + width > from - TEXT_GAP)) {
       return false;
+    }
+
     this.#taken.push([x0, x0 + width]);
     if (plate !== undefined) {
       fillRounded(context, border ?? plate, [x0, axis.y + 2, width, 18], 4);
       fillRounded(context, plate, [x0 + 1, axis.y + 3, width - 2, 16], 3);
     }
+
     context.fillStyle = color;
     context.fillText(text, x0 + width / 2, axis.y + 11.5);
     return true;

@@ -12,9 +12,11 @@ function opened() {
   const loops: unknown[] = [];
   let window = windowPlacing(100_000, 0, 100_000);
   let playheadTime: number | undefined = 150_000;
+
   const press = (key: string, shift = false): void => {
     const gesture = commandOfKey({ key, shiftKey: shift });
     if (gesture === undefined) throw new Error(`${key} means nothing`);
+
     runCommand(gesture, {
       state,
       window,
@@ -42,6 +44,7 @@ function opened() {
       onChange: () => undefined,
     });
   };
+
   return { state, seeks, loops, press, window: () => window };
 }
 
@@ -81,10 +84,12 @@ describe("the keys", () => {
     press("ArrowRight", true);
     press("M");
     press("ArrowRight", true);
+
     expect(state.markers).toEqual([
       { at: 150_000, name: "1" },
       { at: 160_000, name: "2" },
     ]);
+
     seeks.length = 0;
     press("[");
     press("[");
@@ -107,6 +112,7 @@ describe("the keys", () => {
     expect(loops).toEqual([marked]);
     expect(spanOf(window())).toBeLessThan(11_000);
     expect(window().from).toBeGreaterThan(145_000);
+
     // It is still marked: it can be shared.
     expect(state.timeRange).toEqual(marked);
     press("Escape");

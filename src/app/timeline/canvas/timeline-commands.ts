@@ -70,8 +70,9 @@ export function runCommand(command: TimelineCommand, target: CommandTarget): voi
       target.show(fullWindow(bounds), true);
       return;
     case "end":
-      if (command.which === "first") go(bounds.from, target);
-      else {
+      if (command.which === "first") {
+        go(bounds.from, target);
+      } else {
         state.follows = true;
         target.goLive();
       }
@@ -90,8 +91,9 @@ export function runCommand(command: TimelineCommand, target: CommandTarget): voi
     }
     case "mark": {
       const marker = newMarker(state.markers, at);
-      if (marker !== undefined)
+      if (marker !== undefined) {
         state.markers = [...state.markers, marker].toSorted((a, b) => a.at - b.at);
+      }
       state.chosen = at;
       state.isNaming = true;
       target.onChange();
@@ -119,10 +121,12 @@ function go(to: number | undefined, target: CommandTarget): void {
   const { bounds } = situation;
   const at = clamp(to, bounds.from, bounds.to);
   target.show(timelineWindowShowing(window, at, bounds));
+
   if (state.anchor !== undefined) {
     state.timeRange = timeRangeOf(state.anchor, at);
     target.onChange();
   }
+
   target.seek(to);
 }
 
@@ -168,9 +172,13 @@ function changeTimeRange(action: TimeRangeAction, at: number, target: CommandTar
     state.anchor = undefined;
   } else if (isMarked) {
     state.anchor = undefined;
-    if (action === "loop") target.setLoop(timeRange);
-    else target.show(timelineWindowOver(timeRange.begin, timeRange.end, situation.bounds));
+    if (action === "loop") {
+      target.setLoop(timeRange);
+    } else {
+      target.show(timelineWindowOver(timeRange.begin, timeRange.end, situation.bounds));
+    }
   }
+
   target.onChange();
 }
 

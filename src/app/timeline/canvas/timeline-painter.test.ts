@@ -38,16 +38,19 @@ function composed(isExpected = false) {
   const note = (change: ClusterChange): void => {
     eventLog.appendNote(change.at, { type: "change", change, sentence: "changed" });
   };
+
   const nodes = ["leader", "follower", "inactive"].map((state, index) => ({
     uuid: `node-${index + 1}`,
     state,
   }));
+
   apply(draft, { type: "state", nodes }, instant(0), note);
   const gone = { uuid: "node-1", state: "inactive" };
   apply(draft, { type: "nodechange", action: "update", node: gone }, instant(20_000), note);
   const timeline = new Timeline(new EventLogHistory(eventLog));
   timeline.catchUp({ cluster: closeDraft(draft), until: eventLog.next });
   const scene = createTimelineScene();
+
   composeTimeline(scene, {
     timeline,
     incidents: timelineIncidentsOf(
@@ -60,6 +63,7 @@ function composed(isExpected = false) {
     liveTime: 40_000,
     markers: [],
   });
+
   return scene;
 }
 
@@ -70,11 +74,13 @@ for (const theme of ["light", "dark"] as const) {
       const painter = createTimelinePainter(canvas as unknown as HTMLCanvasElement);
       painter.resize(SIZE.width, SIZE.height, ratio);
       const scene = composed();
+
       // Lines of the grid would be in between.
       scene.ticks = [];
       painter.paint(scene, theme);
       const palette = PALETTES[theme];
       expect([canvas.width, canvas.height]).toEqual([SIZE.width * ratio, SIZE.height * ratio]);
+
       /** Every colour in a row, or in the strip, between two instants. */
       const colors = (strip: { y: number; height: number }, from: number, to: number) => {
         const x = (at: number): number => scene.left + ((at + 10_000) / 60_000) * scene.columns;
@@ -87,10 +93,13 @@ for (const theme of ["light", "dark"] as const) {
           const row = canvas.pixels.subarray(y * canvas.width, (y + 1) * canvas.width);
           for (const pixel of row.subarray(x(from) * ratio + 2, x(to) * ratio - 2)) seen.add(pixel);
         }
+
         return seen;
       };
+
       const [first, second, third] = scene.rows;
       if (!first || !second || !third) throw new Error("there are three nodes");
+
       const of = (status: "leader" | "follower" | "inactive") => pixelOf(palette.status[status]);
       const ground = pixelOf(palette.surface);
       expect(colors(first, 0, 20_000)).toContain(of("leader"));
@@ -100,6 +109,7 @@ for (const theme of ["light", "dark"] as const) {
       expect(colors(third, 0, 30_000)).toEqual(new Set([of("inactive"), ground]));
       expect(colors(scene.band, 0, 20_000)).toContain(of("leader"));
       expect(colors(scene.band, 20_000, 30_000)).not.toContain(of("leader"));
+
       // Before the beginning, and what has not happened yet: nothing of any node.
       for (const strip of scene.rows) {
         expect(colors(strip, -10_000, 0)).not.toContain(of("follower"));

@@ -29,6 +29,7 @@ export function createTimelinePainter(canvas: HTMLCanvasElement): TimelinePainte
   let image = new ImageData(1, 1);
   let pixels: Pixels = { data: new Uint32Array(1), width: 1, height: 1, unit: 1 };
   let scale = 1;
+
   return {
     resize(width, height, ratio) {
       const across = Math.max(1, Math.round(width * ratio));
@@ -84,18 +85,22 @@ function drawAll(
   };
   const muted = mixPixels(pixelOf(palette.muted), surface, 0.45);
   if (memory.text !== "") fill(left, Math.min(left + columns, memory.x), lanes, muted, "hatch");
+
   for (const { x } of scene.ticks) {
     const at = Math.round(x);
     if (at >= left) fill(at, at + 1, lanes, pixelOf(colors.grid));
   }
+
   const tint = mixPixels(pixelOf(palette.selection), surface, 0.08);
   for (const range of [scene.timeRange, scene.loop]) {
     if (range !== undefined) fill(range.x0, range.x1, lanes, tint);
   }
+
   for (const { x0, x1, row } of scene.gaps) {
     const strip = scene.rows[row];
     if (strip !== undefined) fill(x0, x1, strip, muted, "hatch");
   }
+
   for (const band of scene.problems) fill(band.x0, band.x1, band, pixelOf(colors.problem.soft));
   drawLanes(fill, scene, palette);
   drawBand(fill, scene, palette, colors);
@@ -120,6 +125,7 @@ function drawProblemOutlines(
       fill(x0, x1, strip, alarm);
       continue;
     }
+
     for (const top of [y, y + height - 1]) fill(x0, x1, { y: top, height: 1 }, line);
     fill(x1 - 1, x1, { y, height }, line);
     fill(x0, Math.min(x1, x0 + EDGE_PX), { y, height }, alarm);
@@ -140,6 +146,7 @@ function drawLanes(fill: FillStrip, { runs, rows }: TimelineScene, palette: Pale
     color: pixelOf(palette.status[status]),
     pattern: STATUS_STYLES[status].timelinePattern ?? "line",
   }));
+
   const alarm = mixPixels(pixelOf(palette.alarm), pixelOf(palette.surface), 0.6);
   for (let n = 0; n < runs.count; n += 1) {
     const row = rows[runs.row[n] ?? 0];
@@ -174,12 +181,14 @@ function drawBand(
       const whole = { y: band.y, height: lanes.y + lanes.height - band.y };
       fill(x0, x1, whole, surface);
       fill(x0, x1, whole, mixPixels(pixelOf(palette.muted), surface, 0.6), "close-hatch");
-    } else if (type === "expected") fill(x0, x1, band, pixelOf(colors.grid));
-    else {
+    } else if (type === "expected") {
+      fill(x0, x1, band, pixelOf(colors.grid));
+    } else {
       fill(x0, x1, band, pixelOf(palette.alarm));
       // To colour-blind eyes the alarm's red is the leader's gold, so trouble also has teeth.
-      for (const y of [band.y, band.y + band.height - TEETH_PX])
+      for (const y of [band.y, band.y + band.height - TEETH_PX]) {
         fill(x0 + 2, x1 - 2, { y, height: TEETH_PX }, surface, "teeth");
+      }
     }
   }
 }

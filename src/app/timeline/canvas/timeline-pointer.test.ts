@@ -16,12 +16,14 @@ const CRASH = problem("crash", "a", 0);
 function opened() {
   const host = new FakeHost();
   const state = createTimelineState(new EventLogHistory(createEventLog()));
+
   const seen = {
     window: windowPlacing(100_000, 0, 100_000),
     seeks: [] as (number | "live")[],
     hoverX: undefined as number | undefined,
     opened: [] as string[],
   };
+
   const bounds = { from: 0, to: 600_000 };
   const intents = timelineIntents({
     scene: {
@@ -59,6 +61,7 @@ function opened() {
         onChange: () => undefined,
       }),
   });
+
   listenToPointer(host.asElement(), intents, () => 1);
   /** Presses at the first x, and lets go at the last. */
   const drag = ([first = 0, ...rest]: readonly number[], y = 20, more = {}): void => {
@@ -66,6 +69,7 @@ function opened() {
     for (const x of rest) host.act("pointermove", x, y, more);
     host.act("pointerup", rest.at(-1) ?? first, y, more);
   };
+
   return { host, state, seen, drag };
 }
 

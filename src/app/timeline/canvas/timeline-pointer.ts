@@ -35,16 +35,19 @@ export function timelineIntents(timeline: PointedTimeline): PointerIntents {
   const { scene } = timeline;
   /** The x at which the drag that marks a time range began. */
   let startX = 0;
+
   /** When a click last took the view from live into the past. */
   let leftLiveAt = -Infinity;
   const shareOf = (x: number): number => (x - scene.left) / scene.columns;
   const instantOf = (x: number, { window }: CommandTarget): number =>
     window.from + shareOf(x) * spanOf(window);
+
   const pan = (by: number): void =>
     timeline.act((target) => {
       const moved = panWindow(target.window, -by / scene.columns);
       target.show(keepInBounds(moved, target.situation.bounds, WINDOW_MARGIN));
     });
+
   return {
     grab({ x, y }, { isFinger, hasShift }) {
       startX = x;
@@ -70,8 +73,9 @@ export function timelineIntents(timeline: PointedTimeline): PointerIntents {
       }),
     doubleClick() {
       // If the double click's first click took the view into the past, go back to live.
-      if (performance.now() - leftLiveAt < DOUBLE_CLICK_MS)
+      if (performance.now() - leftLiveAt < DOUBLE_CLICK_MS) {
         timeline.act((target) => target.goLive());
+      }
       timeline.act((target) => runCommand({ type: "all" }, target));
     },
     hover: (at) => timeline.hover(at !== undefined && at.x >= scene.left ? at : undefined),

@@ -16,6 +16,7 @@ function stubBrowser(): HTMLElement {
   vi.useFakeTimers();
   const target = <Fields extends object>(fields: Fields) =>
     Object.assign(new EventTarget(), fields);
+
   const window = target({
     devicePixelRatio: 1,
     setTimeout,
@@ -23,16 +24,19 @@ function stubBrowser(): HTMLElement {
     matchMedia: () => target({ matches: false }),
     requestAnimationFrame: (run: (now: number) => void) => setTimeout(() => run(Date.now()), 16),
   });
+
   vi.stubGlobal("window", window);
   vi.stubGlobal("document", target({ createElement: () => new FakeCanvas() }));
   vi.stubGlobal("getComputedStyle", () => ({ fontSize: "16px" }));
   vi.stubGlobal("ImageData", FakeImageData);
+
   vi.stubGlobal(
     "ResizeObserver",
     class {
       observe = vi.fn<() => void>();
     },
   );
+
   const ignore = vi.fn<() => void>();
   const methods = { append: ignore, setAttribute: ignore, getAttribute: ignore };
   const host = target({ clientWidth: 500, clientHeight: 120, style: {}, ...methods });

@@ -35,6 +35,7 @@ export function Plots({ ref, onSeek, onReady }: PlotsProps) {
   useEffect(() => {
     latest.current = { onSeek, onReady, lookOf };
   });
+
   useImperativeHandle(ref, () => (moment) => {
     stage.current?.draw(moment);
     const now = performance.now();
@@ -42,6 +43,7 @@ export function Plots({ ref, onSeek, onReady }: PlotsProps) {
     textChangedAt.current = now;
     setData(moment.plotted);
   });
+
   useEffect(() => {
     if (rates.current === null || active.current === null) return undefined;
     const mounted = mountPlots(
@@ -52,13 +54,16 @@ export function Plots({ ref, onSeek, onReady }: PlotsProps) {
         lookOf: (kind) => latest.current.lookOf?.(kind) ?? kind,
       },
     );
+
     stage.current = mounted;
     latest.current.onReady();
+
     return () => {
       stage.current = undefined;
       mounted.close();
     };
   }, []);
+
   return (
     <section className="plots" aria-label={plotsText.label}>
       <div className="plot-head row muted small">

@@ -48,9 +48,11 @@ export function mountPlots(hosts: PlotHosts, deps: PlotsDeps): PlotsStage {
   let kinds = "";
   let plots: uPlot[] = [];
   const now = (): PlotsInput | undefined => input;
+
   const make = (first: PlotsInput): void => {
     for (const plot of plots) plot.destroy();
     const rates = [strong, ...first.plotted.kinds.map(({ kind }) => colorOf(deps.lookOf(kind)))];
+
     plots = [
       plotIn(hosts.rates, { now, deps, height: RATES_HEIGHT, lines: rates, isFilled: false }),
       plotIn(hosts.active, {
@@ -62,25 +64,32 @@ export function mountPlots(hosts: PlotHosts, deps: PlotsDeps): PlotsStage {
       }),
     ];
   };
+
   const draw = (next: PlotsInput): void => {
     const { plotted, width, left } = next;
     const isOther = input?.left !== left;
     const isWider = input?.width !== width;
     input = next;
     const names = JSON.stringify(plotted.kinds.map(({ kind }) => deps.lookOf(kind)));
-    if (plots.length === 0 || names !== kinds || isOther) make(next);
-    else if (isWider) for (const plot of plots) plot.setSize({ width, height: plot.height });
+    if (plots.length === 0 || names !== kinds || isOther) {
+      make(next);
+    } else if (isWider) {
+      for (const plot of plots) plot.setSize({ width, height: plot.height });
+    }
+
     kinds = names;
     const rates = [plotted.perSecond, ...plotted.kinds.map(({ perSecond }) => perSecond)];
     plots[0]?.setData(dataOf(plotted.at, rates));
     plots[1]?.setData(dataOf(plotted.at, [plotted.active]));
   };
+
   // A redraw wouldn't do: uPlot remembers the colours and the font that it gave to the old context.
   const remake = (): void => {
     if (input === undefined) return;
     make(input);
     draw(input);
   };
+
   const closers = [hosts.rates, hosts.active].map((host) => onCanvasReset(host, remake));
   return {
     draw,
@@ -114,6 +123,7 @@ function plotIn(host: HTMLElement, { now, deps, height, lines, isFilled }: PlotO
     const theme = now()?.theme ?? "light";
     return color(PALETTES[theme], theme);
   };
+
   const stepped = uPlot.paths.stepped?.({ align: 1 });
   const axis: uPlot.Axis = {
     size: now()?.left ?? 0,
@@ -126,6 +136,7 @@ function plotIn(host: HTMLElement, { now, deps, height, lines, isFilled }: PlotO
     grid: { stroke: () => `${themed(faint)}33`, width: 1 },
     ticks: { show: false },
   };
+
   const options: uPlot.Options = {
     width: now()?.width ?? 1,
     height,
@@ -152,6 +163,7 @@ function plotIn(host: HTMLElement, { now, deps, height, lines, isFilled }: PlotO
       setCursor: [(plot) => deps.onHover(plot.cursor.idx ?? undefined)],
     },
   };
+
   const plot = new uPlot(options, [[], ...lines.map(() => [])], host);
   plot.over.addEventListener("click", (event) => deps.seek(plot.posToVal(event.offsetX, "x")));
   return plot;

@@ -28,18 +28,22 @@ export function Clock() {
   const format = useAppStore(instantFormat);
   const timeFormat = useAppStore((state) => state.timeFormat);
   const isLive = useAppStore(isLiveSource);
+
   const text = useSampled(
     (_, now) => clockText(format, now, isLive ? 0 : 3),
     Object.is,
     isLive ? LIVE_MS : PLAYING_MS,
   );
+
   const dayFormat = useRef<TimeFormat>(timeFormat === "elapsed" ? "local" : timeFormat);
   const isElapsed = timeFormat === "elapsed";
   const hasTimeOfDay = useAppStore(({ session }) => session?.unixTimeAt !== undefined);
+
   const choose = (next: TimeFormat): void => {
     if (next !== "elapsed") dayFormat.current = next;
     actions.setTimeFormat(next);
   };
+
   const end = isLive ? text.length : text.length - HIDDEN;
   const digits = (
     <>
@@ -47,6 +51,7 @@ export function Clock() {
       <span className="clock-rest">{text.slice(end)}</span>
     </>
   );
+
   return (
     <div className="clock line">
       <output translate="no" className="scrub-now" aria-label={timeText.playhead} aria-live="off">
@@ -104,6 +109,7 @@ const isLiveSource = ({ session, time }: AppState): boolean =>
 export function TimeBehindLive() {
   const type = useAppStore((state) => state.session?.name.type ?? "live");
   const newMessages = useAppStore((state) => state.time?.newMessages ?? 0);
+
   const distance = useSampled(
     ({ session, time }, now) =>
       session === undefined || time === undefined ? "" : formatColumnAge(now, session.liveTime()),
@@ -111,6 +117,7 @@ export function TimeBehindLive() {
     LIVE_MS,
   );
   if (distance === "") return null;
+
   const isLive = type === "live" && newMessages > 0;
   return (
     <p

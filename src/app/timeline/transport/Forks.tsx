@@ -22,6 +22,7 @@ export function ForkButtons() {
       </OneTimeButton>
     );
   }
+
   if (last === undefined) return null;
   return (
     <OneTimeButton
@@ -84,6 +85,7 @@ export function OneTimeButton(props: OneTimeButtonProps) {
 function KeyedButton(props: OneTimeButtonProps) {
   const own = useRef<HTMLButtonElement>(null);
   usePassFocusOn(own);
+
   return (
     <Button
       ref={own}

@@ -31,6 +31,7 @@ export function SourceTransport(props: {
   const isPast = useAppStore(({ time }) => time !== undefined);
   const type = useAppStore(({ session }) => session?.name.type);
   const hasPlots = useAppStore((state) => state.showsPlots);
+
   // Add markers through the timeline, which then asks for the new marker's name.
   const mark = (): void => timeline?.run({ type: "mark" });
   const menu = (): SourceMenu => ({
@@ -51,6 +52,7 @@ export function SourceTransport(props: {
     ],
     source: sourceItems(store, actions),
   });
+
   return (
     <Transport
       ref={row}
@@ -111,11 +113,13 @@ const SHORTEST_RATE_MS = 10_000;
 function historyItem(session: Session): MenuItem {
   const { fullEventLog, journal } = session;
   const { capacity } = fullEventLog;
+
   const choose = (records: number) => (): void => {
     fullEventLog.setCapacity(records);
     journal.enforceLimit();
     writeStored("memory", String(records));
   };
+
   const choices = [...new Set([...CAPACITIES, capacity])].toSorted((a, b) => a - b);
   return {
     id: "history",

@@ -49,6 +49,7 @@ export function Transport(props: TransportProps) {
   const isPlaying = useAppStore(({ time, simulation }) => (time ?? simulation)?.playing ?? true);
   const isNewest = useAppStore(({ time }) => time === undefined);
   const isSimulation = useAppStore(({ simulation }) => simulation !== undefined);
+
   return (
     <div ref={ref} className="transport">
       <TransportButtons
@@ -69,17 +70,20 @@ function Tools({ fitting, controls, tools, menu }: TransportProps) {
   const time = useAppStore((state) => state.time);
   const simulation = useAppStore((state) => state.simulation);
   const isLiveSimulation = time === undefined && simulation !== undefined;
+
   const speed = {
     time: controls,
     speed: (time ?? simulation)?.speed ?? 1,
     most: isLiveSimulation ? MOST_SIMULATED : undefined,
     title: isLiveSimulation ? timeText.simulationSpeed : undefined,
   };
+
   const timeRange = useAppStore((state) => state.timeRange);
   const loop = {
     isChecked: time?.loop !== undefined,
     onChoose: () => controls.toggleLoop(timeRange),
   };
+
   const groups = (): readonly MenuGroup[] => {
     const { overflow = [], timeline = [], source = [] } = menu?.() ?? {};
     const rewind = {
@@ -89,10 +93,12 @@ function Tools({ fitting, controls, tools, menu }: TransportProps) {
       isChecked: speed.speed < 0,
       onChoose: () => controls.rewind(),
     };
+
     return [[...overflowItems(fitting, speed, loop), ...overflow], [rewind, ...timeline], source]
       .filter((items) => items.length > 0)
       .map((items) => ({ items }));
   };
+
   return (
     <>
       {fitting.speed && <SpeedMenu {...speed} />}
@@ -134,15 +140,20 @@ function overflowItems(fitting: FittingControls, speed: SpeedProps, loop: LoopIt
     keys: shortcutOf(PLAYBACK_KEYS, action),
     onChoose: () => controls.step(by, "message"),
   });
+
   const items: MenuItem[] = [];
   if (!fitting.messageSteps) items.push(step("previousMessage", -1), step("nextMessage", 1));
+
   if (!fitting.speed) {
     const label = `${timeText.speed} ${timeText.speedValue(speed.speed)}`;
     items.push({ id: "speed", label, submenu: speedGroups(speed) });
   }
+
   if (!fitting.loop) items.push({ id: "loop", label: timeText.loop, ...loop });
-  if (!fitting.mark)
+  if (!fitting.mark) {
     items.push({ id: "mark", label: timeText.mark, onChoose: () => controls.mark() });
+  }
+
   return items;
 }
 
@@ -153,16 +164,19 @@ export function useFittingControls(row: RefObject<HTMLElement | null>): FittingC
   useLayoutEffect(() => {
     const element = row.current;
     if (element === null) return undefined;
+
     const measure = (): void => {
       const rem = Number.parseFloat(getComputedStyle(document.documentElement).fontSize);
       const width = element.clientWidth / rem;
       setCount(Object.values(LEAST_WIDTH).filter((least) => width >= least).length);
     };
+
     measure();
     const observer = new ResizeObserver(measure);
     observer.observe(element);
     return () => observer.disconnect();
   }, [row]);
+
   const entries = Object.keys(LEAST_WIDTH).map((name, place) => [name, place < count]);
   return Object.fromEntries(entries) as FittingControls;
 }
@@ -181,6 +195,7 @@ interface SpeedProps {
 function speedGroups({ time, speed, most = Infinity }: SpeedProps): readonly MenuGroup[] {
   const now = Math.abs(speed);
   const speeds = [...new Set([...SPEEDS, now])].filter((each) => each <= most);
+
   return [
     {
       items: speeds

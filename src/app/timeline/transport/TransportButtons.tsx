@@ -31,6 +31,7 @@ export function TransportButtons(props: {
   const { time, isPlaying, isLiveSimulation, isNewest, hasSteps, hasMessageSteps } = props;
   const play = isLiveSimulation ? timeText.playSimulation : timeText.play;
   const pause = isLiveSimulation ? timeText.pauseSimulation : timeText.pause;
+
   const step = (
     action: keyof typeof STEPS,
     label: string = timeText[action],
@@ -38,6 +39,7 @@ export function TransportButtons(props: {
   ) => {
     if (!hasSteps) return null;
     const [icon, by, unit] = STEPS[action];
+
     return (
       <ToolButton
         icon={icon}
@@ -49,6 +51,7 @@ export function TransportButtons(props: {
       />
     );
   };
+
   return (
     <div className="transport-buttons line">
       {step("previousChange")}

@@ -20,13 +20,16 @@ function liveSimulation() {
     step: () => calls.push("event"),
     setSpeed: (speed: number) => calls.push(`own speed ${speed}`),
   } as unknown as PlaybackControls;
+
   const session: Session = { ...fakeSession(() => instant(9_000)), controls };
   const simulation = { playing: true, speed: 5 } as SimulationPlayback;
   const store = createFakeStore({ session, simulation });
+
   const time = (change: Partial<TimeView>): void => {
     const before = store.getState().time ?? ({ playing: false, speed: 1, from: 0 } as TimeView);
     store.setState({ time: { ...before, ...change } });
   };
+
   const playhead = {
     play: () => {
       calls.push("play");
@@ -53,11 +56,13 @@ function liveSimulation() {
       store.setState({ session, time: undefined });
     },
   } as unknown as Playhead;
+
   const openPlayhead = (): Playhead => {
     store.setState({ session: { ...session, playhead } });
     time({});
     return playhead;
   };
+
   const timeControls = createTimeControls(store, { openPlayhead });
   return { controls: timeControls, calls };
 }
@@ -94,10 +99,12 @@ function looped(at: number, from: number, to: number): unknown[] {
     setLoop: (loop: Loop | undefined) => void calls.push(loop && [loop.from, loop.to]),
     play: () => void calls.push("play"),
   } as Playhead;
+
   const session = { ...fakeSession(() => instant(to)), playheadTime: () => instant(at), playhead };
   const store = createFakeStore({ session, time: { playing: false, speed: 1, from } as TimeView });
   const actions = { openPlayhead: () => playhead };
   createTimeControls(store, actions).toggleLoop();
+
   return calls;
 }
 

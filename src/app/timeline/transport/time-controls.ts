@@ -52,10 +52,12 @@ function playCommands(store: AppStore, move: MovePlayhead) {
       playhead.setSpeed(speed);
       playhead.play();
     });
+
   const setSpeed = (speed: number) => {
     const simulator = liveControls(store.getState());
     return simulator === undefined ? replay(speed) : simulator.setSpeed(speed);
   };
+
   return {
     setSpeed,
     toggle: () => {
@@ -77,10 +79,12 @@ function playCommands(store: AppStore, move: MovePlayhead) {
     toggleLoop: (timeRange?: Loop) => {
       const state = store.getState();
       if (state.time?.loop !== undefined) return move((playhead) => playhead.setLoop(undefined));
+
       const at = playheadTime(state);
       const from = timeRange?.from ?? within(state, at - LOOP_MS);
       const to = timeRange?.to ?? within(state, Math.max(at, from + LOOP_MS));
       if (from === to) return undefined;
+
       return move((playhead) => {
         playhead.setLoop({ from, to });
         playhead.play();
@@ -94,6 +98,7 @@ function seekCommands(store: AppStore, move: MovePlayhead) {
     const target = within(store.getState(), at);
     return move((playhead) => playhead.seek(target));
   };
+
   return {
     step: (by: 1 | -1, to: StepUnit) => {
       const simulator = by > 0 && to === "message" ? liveControls(store.getState()) : undefined;

@@ -63,6 +63,7 @@ export function useTimeKeys(focus: FocusAreaOf, time: TimeControls, onOther = ig
       event.preventDefault();
       event.stopPropagation();
     };
+
     const listening = new AbortController();
     // Keys are normally handled in the capture phase, ahead of the graph, where Space would inspect
     // a node. For an element with its own keys they are handled while bubbling, so that it goes
@@ -73,6 +74,7 @@ export function useTimeKeys(focus: FocusAreaOf, time: TimeControls, onOther = ig
       };
       document.addEventListener("keydown", listener, { capture, signal: listening.signal });
     }
+
     return () => listening.abort();
   }, [focus, time, onOther]);
 }
@@ -85,8 +87,11 @@ export function runTimeKey(
 ): boolean {
   const seek = area === "controls" ? seekActionOf(event) : undefined;
   const anywhere = actionOf(PLAYBACK_KEYS, event);
-  if (seek !== undefined) SEEK_ACTIONS[seek](time, digitOf(event) ?? event.key);
-  else if (anywhere !== undefined) TIME_ACTIONS[anywhere](time, event.key);
+  if (seek !== undefined) {
+    SEEK_ACTIONS[seek](time, digitOf(event) ?? event.key);
+  } else if (anywhere !== undefined) {
+    TIME_ACTIONS[anywhere](time, event.key);
+  }
   return (seek ?? anywhere) !== undefined;
 }
 

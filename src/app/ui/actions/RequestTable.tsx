@@ -63,6 +63,7 @@ function RequestRow({ request, name, isOfRemoved, onRetry, onReplay }: Row & Req
   const shortAsked = <span>{`${name}: ${askedText(short)}`}</span>;
   const told = toldText(short);
   const happened = happenedText(short);
+
   return (
     <tr>
       <td title={asked}>

@@ -13,6 +13,7 @@ interface CanvasProps<Mounted> extends HTMLAttributes<HTMLDivElement> {
 export function Canvas<Mounted extends { close(): void }>(props: CanvasProps<Mounted>) {
   const { mount, onMounted, children, ...more } = props;
   const hint = useId();
+
   const attach = useCallback(
     (host: HTMLDivElement) => {
       const mounted = mount(host);
@@ -24,6 +25,7 @@ export function Canvas<Mounted extends { close(): void }>(props: CanvasProps<Mou
     },
     [mount, onMounted],
   );
+
   return (
     <>
       <div ref={attach} tabIndex={0} role="application" aria-describedby={hint} {...more} />

@@ -17,6 +17,7 @@ export function RingPaths({
     if (color === undefined) return "none";
     return color === "vote" ? cssColor(ringColor(isOfEntry)) : `var(--${color})`;
   };
+
   return parts.map(({ name, d, fill, fillAlpha, stroke, width, dash }) => (
     <path
       key={name + d}

@@ -13,6 +13,7 @@ export function StepDots(props: {
   const perDot = Math.ceil(count / DOTS_LIMIT);
   const firsts = Array.from({ length: Math.ceil(count / perDot) }, (_, dot) => dot * perDot);
   const isNow = (first: number): boolean => first <= current && current < first + perDot;
+
   return (
     <span className="pips" aria-hidden="true">
       {firsts.map((first) => (

@@ -38,8 +38,9 @@ const collectNames = memoizeWeak((nodes: Cluster["nodes"], cluster: Cluster) => 
   const names = new Set([...all, ...shortNamesOf(cluster).names.values()]);
   // Keep the previous set if the names are the same. Nodes change far more often than their names,
   // and a new set would make React render every sentence again.
-  if (names.size !== lastNames.size || [...names].some((name) => !lastNames.has(name)))
+  if (names.size !== lastNames.size || [...names].some((name) => !lastNames.has(name))) {
     lastNames = names;
+  }
   return lastNames;
 });
 

@@ -31,8 +31,10 @@ export function splitVerbatim(text: string, names: ReadonlySet<string>): readonl
     start: index,
     end: index + word.replace(POSSESSIVE, "").length,
   }));
+
   const parts: TextPart[] = [];
   let done = 0;
+
   const addUntil = (end: number, type: TextPart["type"]): void => {
     if (end > done) parts.push({ text: text.slice(done, end), start: done, type });
     done = end;
@@ -47,6 +49,7 @@ export function splitVerbatim(text: string, names: ReadonlySet<string>): readonl
     addUntil(start, "prose");
     addUntil(nameEnd ?? end, type);
   }
+
   addUntil(text.length, "prose");
   return parts;
 }

@@ -18,6 +18,7 @@ export function ServerShape(props: {
 }) {
   const { status, radius, x = 0, y = 0, stroke = shapeStroke(radius) } = props;
   const color = statusCssColor(status);
+
   const fills = {
     color,
     gold: GOLD,
@@ -25,6 +26,7 @@ export function ServerShape(props: {
     surface: "var(--surface)",
     background: "var(--background)",
   };
+
   return STATUS_STYLES[status]
     .shape(radius, stroke)
     .map((part) => (

@@ -9,8 +9,10 @@ export function useReturnFocus(isOpen: boolean, fallback: () => void): void {
       opener.current = document.activeElement;
       return;
     }
+
     const button = opener.current;
     opener.current = null;
+
     // Leave the focus alone if another element has it, such as the button that closed the part.
     if (button === null || document.activeElement !== document.body) return;
     if (button instanceof HTMLElement) button.focus();

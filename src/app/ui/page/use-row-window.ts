@@ -26,6 +26,7 @@ export function useRowWindow(
       old.from === from && old.to === to && old.rowPx === rowPx ? old : { from, to, rowPx },
     );
   }, [scroller, rowHeight]);
+
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null) return undefined;
@@ -34,6 +35,7 @@ export function useRowWindow(
     observer.observe(element);
     return () => observer.disconnect();
   }, [scroller, measure]);
+
   return {
     from: Math.min(rows.from, count),
     to: Math.min(rows.to, count),

@@ -62,6 +62,7 @@ export function useSampled<T>(
 ): T {
   const { store } = usePage();
   const last = useRef<Sample<T> | undefined>(undefined);
+
   const subscribe = useCallback(
     (onChange: () => void) => {
       let clocks: string | undefined;
@@ -75,15 +76,19 @@ export function useSampled<T>(
         if (last.current !== undefined) last.current.read = undefined;
         onChange();
       };
+
       const start = (): void => {
         if (!document.hidden) requestTick(tick, store.getState(), everyMs);
       };
+
       const unsubscribe = store.subscribe(() => {
         onChange();
         start();
       });
+
       document.addEventListener("visibilitychange", start);
       start();
+
       return () => {
         waiting.get(everyMs)?.delete(tick);
         unsubscribe();
@@ -92,15 +97,18 @@ export function useSampled<T>(
     },
     [store, everyMs],
   );
+
   return useSyncExternalStore(subscribe, () => {
     const state = store.getState();
     const source = dependsOn(state);
     const before = last.current;
+
     // Return the cached value until the next tick or change of state. If each call read the clock
     // anew, React would render a fast simulation without end.
     if (before?.read === read && before.source === source) return before.value;
     // What a replay has reached so far is not the present.
     if (before !== undefined && state.session?.isReplaying?.()) return before.value;
+
     const next = read(state, playheadTime(state));
     const value = before !== undefined && isSame(before.value, next) ? before.value : next;
     last.current = { value, read, source };

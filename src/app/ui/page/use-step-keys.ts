@@ -27,14 +27,17 @@ export function useStepKeys<Table extends KeyTable>(
     if (act === undefined || hasModifier(event)) return;
     if (isDialogOrMenuOpen()) return;
     if (document.activeElement?.matches(TYPED_IN) === true) return;
+
     // Leave Space to a focused button or list. The exception is a lesson's button for the next
     // step, which still has the focus from starting this one.
     const control = document.activeElement?.matches("button:not(.lesson-onward), select");
     if (event.key === " " && control === true) return;
+
     act(digitOf(event) ?? event.key);
     event.preventDefault();
     event.stopPropagation();
   });
+
   // A layout effect adds the listener before the first paint, so that no early key is lost.
   useLayoutEffect(() => {
     const listener = (event: KeyboardEvent): void => onKeyDown(event);

@@ -233,6 +233,7 @@ describe("no connection", () => {
       canRetry: false,
       advice: "",
     });
+
     const asking = at(0, {
       status: { type: "connecting", at: instant(0), attempt: 1, asking: true },
     });

@@ -72,11 +72,15 @@ function wordsOf(facts: ConnectionFacts, now: Instant): Words {
   const { session, status } = facts;
   if (session === undefined) return NOTHING_OPEN;
   if (session.name.type === "simulation") return SIMULATED;
-  if (session.name.type === "recording")
+
+  if (session.name.type === "recording") {
     return status?.type === "ended" ? RECORDING_OVER : RECORDING_PLAYS;
+  }
+
   const url = watchedUrl(facts) ?? session.name.url;
   const host = hostAndPort(url);
   if (status === undefined) return connecting(host, undefined);
+
   switch (status.type) {
     case "connecting":
       return status.isRestoring ? RESTORING : connecting(host, status.asking);
@@ -102,6 +106,7 @@ function wordsOf(facts: ConnectionFacts, now: Instant): Words {
     case "ended":
       break;
   }
+
   return { ...RETRY, state: "ended", badge: "ended", ...endedText(status.closeText, host) };
 }
 
@@ -188,9 +193,11 @@ function connected(phase: OpenPhase, hasRelay: boolean, host: string, now: Insta
     case "receiving":
       break;
   }
+
   if (freshness === "live") return { ...common, sentence: text.connected(host), canRetry: false };
   if (!isSilent) return { ...common, sentence: text.quiet(age), advice: text.mayElect };
   if (!hasRelay) return { ...common, sentence: text.stopped(host), advice: text.takeBack };
+
   const sentence = text.exporterSilent(host, age);
   return { ...common, sentence, advice: text.checkExporter, canRetry: false };
 }
@@ -202,8 +209,10 @@ function waiting(
   host: string,
   now: Instant,
 ): Words {
-  if (freshness === "live")
+  if (freshness === "live") {
     return { ...connecting(host, undefined), badge: "waiting", sentence: text.waiting(host) };
+  }
+
   const age = since(from, now);
   const isSilent = freshness === "silent";
   const common = { ...RETRY, state: freshness, badge: isSilent ? "silent" : "waiting" };
@@ -215,6 +224,7 @@ function waiting(
       canRetry: false,
     };
   }
+
   return {
     ...common,
     sentence: text.nothingYet(host, age),

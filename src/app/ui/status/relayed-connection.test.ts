@@ -33,22 +33,26 @@ function openAtRelay() {
   const { socket } = environment;
   socket.accept();
   socket.send(STATE);
+
   const connection = (): Connection => {
     const now = source.now();
     inbox.publish(now);
     return describeConnection({ ...store.getState(), session: { name: LIVE } }, now);
   };
+
   return { environment, socket, connection, store, eventLog };
 }
 
 test("behind a relay, the stream is as old as the exporter's last frame", () => {
   const { environment, socket, connection } = openAtRelay();
   socket.reportLink({ connected: true, quietMs: 40_000, usualPauseMs: 1_000 });
+
   expect(connection()).toMatchObject({
     state: "silent",
     sentence: "The relay at host:10100 answers, but its exporter has sent nothing for 40 s.",
     canRetry: false,
   });
+
   // The relay itself is well.
   expect(connection().advice).not.toMatch(/viewer|Reconnecting/);
   environment.pass(2_000);
@@ -76,10 +80,12 @@ test.each([
   (events, leader, statuses, atRiskMs) => {
     const { environment, socket, connection, store, eventLog } = openAtRelay();
     const link = { connected: true, quietMs: 30_000, usualPauseMs: 1_000, ...events };
+
     const nodes = ["leader", "follower", "inactive"].map((state, at) => ({
       uuid: "abc"[at],
       state,
     }));
+
     socket.reportLink(link);
     socket.send(JSON.stringify({ type: "state", data: { nodes } }));
     socket.reportLink(link);
@@ -112,11 +118,13 @@ test("behind a relay, an exporter that never sent anything is not live", () => {
   socket.reportLink({ connected: true });
   expect(connection()).toMatchObject({ badge: "waiting", isStale: true });
   environment.pass(31_000);
+
   expect(connection()).toMatchObject({
     badge: "silent",
     sentence: "The relay at host:10100 answers, but its exporter has sent nothing for 31 s.",
     canRetry: false,
   });
+
   expect(connection().advice).not.toMatch(/viewer|this the port/);
 });
 
@@ -126,6 +134,7 @@ test("a relay without its exporter is no live connection, until the exporter is 
   const lost = { state: "offline", isStale: true };
   expect(connection()).toMatchObject(lost);
   expect(connection().sentence).toMatch(/^The relay at .+ is not connected to its exporter\.$/);
+
   // What happens to the page's own network does not bring the exporter back.
   environment.connectNetwork(false);
   expect(connection()).toMatchObject(lost);
@@ -143,6 +152,7 @@ test("the relay's own state is no message of an exporter that is back and silent
   socket.reportLink({ connected: true, quietMs: 9_000 });
   socket.send(STATE.replace("leader", "unknown"));
   socket.reportLink({ connected: true, quietMs: 9_000 });
+
   expect(connection()).toMatchObject({
     sentence: "The relay at host:10100 answers, but its exporter has sent nothing for 9 s.",
     isStale: true,

@@ -42,6 +42,7 @@ function lineAt(now: number, appState: Partial<AppState>, name: SourceName = LIV
     usualPause: duration(1_000),
     ...appState,
   };
+
   return statusLineOf(state, instant(now), connectionOf(state, instant(now)));
 }
 

@@ -26,6 +26,7 @@ function page(name: SourceName = LIVE) {
     const parts = [line.headline, bold, line.cause, line.sentence, line.warning];
     return `${line.isAlarm ? "! " : ""}${parts.filter(Boolean).join(" | ")}`;
   };
+
   return { ...rest, header };
 }
 

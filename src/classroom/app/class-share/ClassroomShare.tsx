@@ -41,11 +41,13 @@ export function EmbedButton(props: { link?: GetLink; offersFile?: boolean }) {
   const { offersFile = true } = props;
   const link = useStudentsLink(props.link);
   const [warning, setWarning] = useState<string | undefined>(undefined);
+
   const frame = (): string => {
     const now = link();
     setWarning(now === undefined ? text.link.tooLong : frameWarning(now));
     return now === undefined ? "" : frameOf(now);
   };
+
   return (
     <>
       <CopyButton label={text.embed.button} text={frame} />
@@ -111,6 +113,7 @@ function SaveButton(props: {
 }) {
   const [outcome, setOutcome] = useState("");
   const jobs = useJobs(setOutcome);
+
   return (
     <>
       <Button
@@ -139,6 +142,7 @@ export function ClassroomShare() {
   const ownLink = (): string => classroomLink(store.getState()) ?? "";
   const isAuthor = link() !== ownLink();
   const isLocal = localPrefixOf(window.location.href) !== undefined;
+
   return (
     <Dialog
       title={shareText.title}

@@ -49,9 +49,11 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
   const { judgement, conditions } = useJudgement(exercise, runText);
   const isPaused = useAppStore(({ simulation }) => simulation?.playing === false);
   const isDone = judgement?.type === "done";
+
   /** The link to hand in. Its run ends at `at`, so that it opens at the moment of the solution. */
   const link = (at: Microseconds): string =>
     withRun(window.location.href, runTextUntil(runText ?? "", at), id);
+
   /** Closes the exercise, but keeps its cluster open in the playground. */
   const leave = (): void => {
     store.getState().setExercise(undefined);
@@ -122,25 +124,34 @@ function useJudgement(exercise: Exercise, runText: string | undefined): Exercise
     judgement: undefined,
     conditions: [],
   });
+
   const wasOpen = useRef(false);
   const run = useMemo(() => (runText === undefined ? undefined : decodeRun(runText)), [runText]);
+
   useEffect(() => {
     if (run?.ok !== true) return undefined;
     let timer: number | undefined;
+
     const goOn = (): void => {
       const next = judge.follow(withWholeOpening(exercise, run.value), EVENTS_AT_ONCE);
       const conditions = next?.type === "refused" ? [] : judge.conditions;
       const latest = { judgement: next, conditions };
-      if (next === undefined) timer = window.setTimeout(goOn);
-      else setProgress((old) => (JSON.stringify(old) === JSON.stringify(latest) ? old : latest));
+      if (next === undefined) {
+        timer = window.setTimeout(goOn);
+      } else {
+        setProgress((old) => (JSON.stringify(old) === JSON.stringify(latest) ? old : latest));
+      }
+
       // Count the exercise as solved only if it was unsolved here before. Opening somebody else's
       // solution doesn't count.
       if (next?.type === "open") wasOpen.current = true;
       if (next?.type === "done" && wasOpen.current) markSolved(exercise.id);
     };
+
     goOn();
     return () => window.clearTimeout(timer);
   }, [exercise, judge, run]);
+
   if (run?.ok === true) return progress;
   const reason = run?.error ?? exerciseText.tooLong;
   return { judgement: { type: "refused", reason }, conditions: [] };

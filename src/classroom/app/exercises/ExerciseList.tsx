@@ -11,6 +11,7 @@ import "./exercises.css";
 export function ExerciseList({ onChosen }: { onChosen?: () => void }) {
   const actions = useActions();
   const solved = useSolvedExercises();
+
   return (
     <section className="exercise-list" aria-label={exerciseText.list}>
       <h2>{exerciseText.list}</h2>

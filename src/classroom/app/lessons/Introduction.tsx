@@ -26,6 +26,7 @@ export function Introduction({ projector }: { projector: ProjectorView }) {
   const { before, next } = placeInLecture(INTRODUCTION);
   const goOn = (): void => (hasMore ? setStop(stop + 1) : actions.setLesson(next ?? STEPS[0]));
   const leaveBack = before && (() => actions.setLesson(before));
+
   useStepKeys(LESSON_KEYS, {
     goOn,
     goBack: projector.isOn && stop > 0 ? () => setStop(stop - 1) : leaveBack,
@@ -33,6 +34,7 @@ export function Introduction({ projector }: { projector: ProjectorView }) {
     leaveProjector: projector.isOn ? projector.toggle : undefined,
     blank: projector.isOn ? projector.blank : undefined,
   });
+
   return (
     <section className={`lesson introduction ${projector.className}`} aria-label={lessonText.label}>
       <LessonBar found={undefined} onProject={projector.toggle} />
@@ -42,6 +44,7 @@ export function Introduction({ projector }: { projector: ProjectorView }) {
           {text.parts.map(({ title, text: words, picture }, index) => {
             if (projector.isOn && index !== stop) return null;
             const Picture = PICTURES[index];
+
             return (
               <li key={title} className="lesson-box">
                 <svg viewBox="0 0 258 248" role="img" aria-label={picture}>

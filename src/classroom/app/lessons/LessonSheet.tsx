@@ -38,9 +38,11 @@ export function LessonSheet({ lesson: id }: { lesson: string }) {
   const name = plan === undefined ? "" : `${lessonNumber(id)}. ${plan.lesson.title}`;
   usePageFooter(lessonSheetText.footer(name));
   if (plan === undefined) return null;
+
   const { title, hasCommands = false } = plan.lesson;
   const parts = sheetParts(plan);
   const columns = columnCount(plan.steps);
+
   return (
     <main className="lesson-sheet">
       <SheetBar lesson={id} />
@@ -84,6 +86,7 @@ export function LessonSheet({ lesson: id }: { lesson: string }) {
 function SheetBar({ lesson: id }: { lesson: string }) {
   const actions = useActions();
   const leave = (): void => actions.setLesson(stepToGoOn(id));
+
   return (
     <nav className="lesson-bar">
       <span className="lesson-brand line">
@@ -113,9 +116,11 @@ function sheetLegend(parts: readonly SheetPart[]): readonly LegendItem[] {
     <ServerIcon key={status} status={status} />,
   ]);
   if (parts.some(({ view }) => view === "logs")) items.push(...ENTRY_LEGEND);
+
   if (parts.some(({ prediction }) => prediction.about !== undefined)) {
     items.push([lessonSheetText.youDecide, <i key="asked" className="entry-cell asked" />]);
   }
+
   return items;
 }
 
@@ -130,6 +135,7 @@ function usePageFooter(text: string): void {
         content: counter(page) " of " counter(pages); font: 9pt sans-serif; color: #5d6470
       }
     }`);
+
     document.adoptedStyleSheets.push(sheet);
     return () => {
       document.adoptedStyleSheets = document.adoptedStyleSheets.filter((other) => other !== sheet);
@@ -171,19 +177,23 @@ function sheetParts({ lesson, steps }: LessonPlan): readonly SheetPart[] {
     const { step, run, pausesAt } = planned;
     const { prediction } = step;
     if (prediction === undefined) return [];
+
     const actions = run.actions.filter(({ at }) => at <= pausesAt);
     const { world } = replay({ ...run, actions, until: pausesAt });
     const view = lesson.view === "both" ? (step.isAboutLogs ? "logs" : "picture") : lesson.view;
+
     // A step's first paragraph recaps the previous step. Omit it, since it may reveal an answer.
     const hasRecap = planned !== first && step.continuesFrom === undefined;
     const paragraphs = planned.paragraphs.slice(hasRecap ? 1 : 0);
     const state = focusedOn(prediction.about ?? [], simulationState(world));
+
     // Hide all messages except the requests that a question is about. The others show what a server
     // does next, so they would give the answer away.
     const inFlight = state.inFlight.filter(
       ({ kind }) =>
         kind === "request-vote" || (kind === "append-entries" && prediction.about !== undefined),
     );
+
     const hasNewPage = SPOILER_STEPS.has(`${lesson.id}/${step.id}`);
     return [{ planned, prediction, paragraphs, state: { ...state, inFlight }, view, hasNewPage }];
   });
@@ -198,6 +208,7 @@ function SheetQuestion(props: {
 }) {
   const { part, number } = props;
   const { planned, prediction, paragraphs, state, view } = part;
+
   return (
     <li className={`sheet-part${part.hasNewPage ? " new-page" : ""}`}>
       <h2>{planned.step.title}</h2>

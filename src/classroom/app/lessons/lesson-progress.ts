@@ -77,6 +77,7 @@ export function storedProgress({ finished, predicted }: LessonProgress): unknown
 export function parseProgress(json: unknown): LessonProgress {
   const { finished, predicted } = isObject(json) ? json : {};
   const keys: readonly unknown[] = Array.isArray(finished) ? finished : [];
+
   return {
     finished: [...new Set(keys)].filter(
       (key): key is string => typeof key === "string" && STEPS.has(key),

@@ -47,6 +47,7 @@ describe("the places of steps", () => {
       seen.push(place);
       next = navigationOf(stepOf(place.id, place.step), []).next;
     }
+
     expect(seen).toHaveLength(LESSONS.flatMap(({ steps }) => steps).length);
   });
 });
@@ -56,6 +57,7 @@ test("a lecture has its steps in the order of its address, from several lessons"
     { id: "partition", step: "cut" },
     { id: "election", step: "votes" },
   ];
+
   const first = stepOf("partition", "cut");
   const second = stepOf("election", "votes");
   expect(navigationOf(first, lecture).next).toEqual(lecture[1]);
@@ -90,6 +92,7 @@ describe("the stored progress", () => {
         "election/crash": "1",
       },
     };
+
     const read = parseProgress(json);
     expect(read).toEqual({ finished: ["election/votes"], predicted: { "election/votes": 1 } });
     expect(parseProgress(storedProgress(read))).toEqual(read);
@@ -108,10 +111,12 @@ describe("the list of lessons", () => {
   test("leads to the first lesson, then on with the one begun last, then to the next", () => {
     expect(goOnAfter()).toEqual({ id: "election", step: "waiting" });
     expect(goOnAfter("partition/leader", "election/waiting").id).toBe("election");
+
     expect(goOnAfter("election/waiting", "partition/leader")).toEqual({
       id: "partition",
       step: "cut",
     });
+
     const all = LESSONS.flatMap(({ id, steps }) => steps.map((step) => `${id}/${step.id}`));
     expect(goOnAfter(...all.filter((key) => key.startsWith("election/"))).id).toBe("split-vote");
     expect(goOnAfter(...all.slice(1)).id).toBe("election");

@@ -87,11 +87,14 @@ function forgetSession(): void {
 async function openStep(requested: LessonPlace, page: PageContextValue): Promise<boolean> {
   const { store } = page;
   if (requested.id === LECTURE_RUN) return openLectureRun(requested, page);
+
   const found = findStep(requested);
   if (found === undefined) return failWith(missingStepText(requested), page);
+
   const isOpen = isOwn(store.getState().session);
   openStepState.setState({ requested, previousState: "unknown" });
   if (!isOpen && !(await openCluster(found.plan.lesson.setup, requested, page))) return false;
+
   // Return to the live view first. That publishes a state, which must not be taken for the step's.
   store.getState().session?.playhead?.pauseLive();
   openStepState.setState({ previousState: simulationOf(store.getState())?.state });
@@ -99,6 +102,7 @@ async function openStep(requested: LessonPlace, page: PageContextValue): Promise
   const controls = controlsOf(store.getState().session);
   controls?.setSpeed(step.speed ?? 1);
   controls?.openRun(encodeRun(run), instantOfPlace(found.planned, requested));
+
   // Start paused. `useStep` decides when the step plays.
   controls?.pause();
   return true;
@@ -112,11 +116,14 @@ async function openLectureRun(requested: LessonPlace, page: PageContextValue): P
   const { store } = page;
   const text = readAddress().lectureRuns[Number(requested.step) - 1];
   if (text === undefined) return failWith(lessonText.lecture.noRun(requested.step), page);
+
   const run = decodeRun(text);
   if (!run.ok) return failWith(run.error, page);
+
   openStepState.setState({ ...CLOSED, requested });
   const { setup, until, captions } = run.value;
   if (!(await openCluster(setup, requested, page))) return false;
+
   const { session } = store.getState();
   const controls = controlsOf(session);
   const from = requested.part === "end" ? until : captions?.[0]?.at;
@@ -124,8 +131,11 @@ async function openLectureRun(requested: LessonPlace, page: PageContextValue): P
   controls?.pause();
   const before = simulationOf(store.getState())?.state;
   await waitInSession(session, store, (now) => simulationOf(now)?.state !== before);
-  if (from === undefined && isCurrent(requested, session, store))
+
+  if (from === undefined && isCurrent(requested, session, store)) {
     controls?.playFor(duration(inMilliseconds(until)));
+  }
+
   return true;
 }
 
@@ -175,22 +185,29 @@ export function LessonDriver() {
   const page = usePage();
   const place = useAppStore((state) => state.lesson);
   const session = useAppStore((state) => state.session);
+
   useEffect(() => {
     if (place === undefined) return;
     // The simulation of an earlier lesson may have been closed since.
     if (wasReplaced(page.store.getState().session)) forgetSession();
     if (needsNoSimulation(place)) return page.store.getState().markStepOpened(place);
+
     void openStep(place, page).then((isOpen) => {
       if (page.store.getState().lesson !== place) return;
-      if (isOpen) page.store.getState().markStepOpened(place);
-      else page.actions.setLesson(undefined);
+      if (isOpen) {
+        page.store.getState().markStepOpened(place);
+      } else {
+        page.actions.setLesson(undefined);
+      }
     });
   }, [place, page]);
+
   // Opening another source leaves the lesson.
   useEffect(() => {
     if (!wasReplaced(session)) return;
     forgetSession();
     page.actions.setLesson(undefined);
   }, [session, page]);
+
   return null;
 }

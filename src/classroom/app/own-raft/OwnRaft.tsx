@@ -34,12 +34,14 @@ export function OwnRaft() {
   const checked = useAppStore(({ session }) => session && runsOf(session).checked);
   const isOpened = useAppStore((state) => state.hasShownFirstFinding);
   const isStageOnly = useAppStore((state) => state.stageOnly);
+
   useLayoutEffect(() => {
     if (name === undefined || isOpened) return;
     const first = firstToShow(checked?.runs ?? []);
     actions.seek(first === undefined ? START : openingOf(first));
     if (first !== undefined) actions.markFirstFindingShown();
   }, [actions, name, checked, isOpened]);
+
   return (
     <div className={`playground with-side own-raft${isStageOnly ? " stage-only" : ""}`}>
       {checked !== undefined && isOpened ? (
@@ -64,12 +66,14 @@ function Runs({ checked: { runs, report } }: { checked: CheckedRuns }) {
   const isPlaying = useAppStore(({ time }) => time?.playing === true);
   const run = runs.findLast(({ from }) => from <= at) ?? runs[0];
   const played = useRef(run);
+
   // Playing stops at the end of a test.
   useEffect(() => {
     const before = played.current;
     played.current = run;
     if (isPlaying && before && run && before.from < run.from) actions.seek(before.until);
   }, [actions, isPlaying, run]);
+
   if (run === undefined) return null;
   return (
     <>
@@ -83,12 +87,14 @@ function Run(props: { run: TestRun; at: Instant; isPlaying: boolean; rules: Chec
   const { run, at, isPlaying } = props;
   const actions = useActions();
   const speed = useAppStore(({ time }) => time?.speed ?? 1);
+
   const [chosen, setChosen] = useState(() =>
     Math.max(
       0,
       run.findings.findIndex((each) => each.at === at),
     ),
   );
+
   const [isEarlier, setEarlier] = useState(false);
   const toFinding = (by: number): void => {
     const next = (chosen + by + run.findings.length) % run.findings.length;
@@ -98,9 +104,11 @@ function Run(props: { run: TestRun; at: Instant; isPlaying: boolean; rules: Chec
     setEarlier(false);
     actions.seek(finding.at);
   };
+
   const toggle = useRunControls(run, toFinding);
   const { proof = [], at: foundAt } = run.findings[chosen] ?? {};
   const isAtProof = !isPlaying && (at === foundAt || proof.some((each) => each.at === at));
+
   return (
     <main>
       <RunSentence {...{ run, at, isPlaying, isEarlier }} onEarlier={setEarlier} />

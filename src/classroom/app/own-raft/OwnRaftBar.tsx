@@ -18,10 +18,12 @@ export function OwnRaftBar({ runs, run }: { runs: readonly TestRun[]; run: TestR
   const [isChoosing, setChoosing] = useState(false);
   const failure = run && failedStepOf(run);
   const sequenceKey = shortcutOf(PAGE_KEYS, "nextViewMode");
+
   const toOperator = (then?: () => void) => (): void => {
     actions.setOperatorView(true);
     then?.();
   };
+
   return (
     <header className="lesson-bar">
       <span className="lesson-brand line">

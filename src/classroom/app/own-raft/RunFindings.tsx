@@ -26,6 +26,7 @@ export function RunFindings(props: {
   const finding = run.findings[chosen];
   const failure = failedStepOf(run);
   const { length } = run.findings;
+
   return (
     <>
       <div className="verdict-head" aria-live="polite">
@@ -111,11 +112,13 @@ function evidenceWords(evidence: MessageEvidence, nameOf: NameOfNode): readonly 
     const fields = evidenceText(evidence, () => "").slice(": ".length);
     return [text.reports(nameOf(message.uuid)), fields];
   }
+
   const { source, target, details } = message;
   const fields = evidenceText({ ...evidence, message: { ...message, source: "", target: "" } });
   const mark = testMarkOf(message);
   if (mark?.type === "applied") return [text.applies(nameOf(mark.node)), fields];
   if (source === "") return [text.testSays, fields];
+
   return [`${nameOf(source)} → ${nameOf(target)} ${paperNameOf(details)}`, fields];
 }
 
@@ -123,6 +126,7 @@ function Coverage({ rules }: { rules: CheckedRules }) {
   const [isListed, setListed] = useState(false);
   const checked = rules.filter(({ isChecked }) => isChecked);
   const others = rules.filter(({ isChecked }) => !isChecked);
+
   return (
     <div className="coverage verdict-small">
       <p>

@@ -47,6 +47,7 @@ export function RunScene(props: { run: TestRun; at: Instant; proof: readonly Mes
     return [paperNameOf(kind), <MessageSign key={kind} kind={kind} />];
   });
   if (proof.length > 0) ring.unshift([text.key.proof, <i key="proof" className="key-proof" />]);
+
   const logs: LegendItem[] = [
     [playgroundText.number],
     [text.key.committed, <i key="committed" className="entry-cell committed t1" />],
@@ -59,8 +60,10 @@ export function RunScene(props: { run: TestRun; at: Instant; proof: readonly Mes
     [text.key.commit, <i key="commit" className="key-commit" />],
     [text.key.applied, <i key="applied" className="key-applied" />],
   ];
-  if (cluster.nodes.some(({ facts }) => facts.log.isOpen))
+  if (cluster.nodes.some(({ facts }) => facts.log.isOpen)) {
     logs.splice(3, 0, [text.key.open, <b key="open">?</b>]);
+  }
+
   return (
     <div className="playground-scene" data-crowded={cluster.nodes.length > 5}>
       <RunRing cluster={cluster} messages={messages} />
@@ -81,15 +84,18 @@ function clusterAt(run: TestRun, at: Instant): TestCluster {
     const drawn = { role: facts.status, term: facts.term, isLearner: false, id: index + 1 };
     return [{ ...drawn, uuid, name, facts, status: isDown ? "stopped" : "running" } as const];
   });
+
   const all = (lastUntil(run.networks, at)?.groups ?? []).map((group) =>
     nodes.filter(({ uuid }) => group.includes(uuid)),
   );
+
   // Tests also disconnect the nodes that they crash. Put those in the largest group, so that no cut
   // is drawn around them.
   const [largest = [], ...others] = all
     .map((group) => group.filter(({ facts }) => !facts.isStopped))
     .filter((group) => group.length > 0)
     .toSorted((a, b) => b.length - a.length);
+
   const stopped = nodes.filter(({ facts }) => facts.isStopped);
   const groups = others.length === 0 ? [] : [[...largest, ...stopped], ...others];
   return { nodes, groups: groups.map((group) => group.map(({ id }) => id)), isolated: [] };
@@ -111,11 +117,13 @@ function messagesAt(
     const isPast = sentAt <= at - RECENT_MS;
     return [{ at: sentAt, source, target, kind, isLost, isPast, isProof: true }];
   });
+
   const count = countUntil(run.messages, at);
   const recent = run.messages
     .slice(Math.max(0, count - RECENT_LIMIT), count)
     .filter((message) => message.at > at - RECENT_MS)
     .map((message) => ({ ...message, isProof: false }));
+
   const isOwn = ({ source, target }: SentMessage): boolean =>
     run.nodes.has(source) && run.nodes.has(target);
   const shown = (proof.length > 0 ? proved : recent).filter(isOwn);
@@ -125,6 +133,7 @@ function messagesAt(
 function RunRing(props: { cluster: TestCluster; messages: readonly RingMessage[] }) {
   const { cluster } = props;
   const [ref, layout] = useRingLayout(cluster.nodes);
+
   return (
     <Ring
       ref={ref}
@@ -153,15 +162,18 @@ function RingMessages(props: {
   const placeOf = (uuid: string) =>
     servers[props.cluster.nodes.findIndex((node) => node.uuid === uuid)] ?? center;
   const size = Math.min(30, radius * 1.2);
+
   const drawn = props.messages.map(({ source, target, kind, isLost, isProof, isPast }) => {
     const from = placeOf(source);
     const to = placeOf(target);
     const edge = (radius * 1.4) / Math.max(1, distance(from, to));
     const start = pointBetween(from, to, edge);
     const end = pointBetween(to, from, edge);
+
     // Put the symbol nearer to the sender, so that a request and its reply don't overlap.
     const { x, y } = pointBetween(start, end, 0.25);
     const key = `path ${source} ${target}`;
+
     const path = isLost ? (
       <LostMessage key={key} line={[start, pointBetween(start, end, 0.6)]} layout={props.layout} />
     ) : (
@@ -173,6 +185,7 @@ function RingMessages(props: {
         opacity={isPast ? 0.4 : undefined}
       />
     );
+
     const sign = (
       <g key={`sign ${source} ${target}`}>
         {isProof && <circle className="proof-ring" cx={x} cy={y} r={size * 0.62} />}
@@ -181,7 +194,9 @@ function RingMessages(props: {
         </svg>
       </g>
     );
+
     return { path, sign };
   });
+
   return [...drawn.map(({ path }) => path), ...drawn.map(({ sign }) => sign)];
 }

@@ -25,6 +25,7 @@ export function RunSentence(props: {
   const { run, at, isPlaying, isEarlier } = props;
   const step = lastUntil(run.steps, at);
   const lead = lastUntil(run.leads, at);
+
   // While playing, the only news of the nodes is a new leader. Entries and votes come too fast to
   // read.
   const news = isPlaying
@@ -32,11 +33,13 @@ export function RunSentence(props: {
     : lastUntil(run.news, at);
   const latest = (news?.at ?? -1) > (step?.at ?? -1) ? news : step;
   const message = lastUntil(run.messages, at);
+
   // Describe a message if the user has paused exactly on it, and nothing else happened then.
   const isAtMessage = !isPlaying && message?.at === at && latest?.at !== at;
   const [what, more] = isAtMessage
     ? messageSentence(message, namesIn(run))
     : newsSentence(latest, namesIn(run));
+
   return (
     <div className="playground-said line">
       <p role="status">
@@ -57,6 +60,7 @@ export function RunSentence(props: {
 export function EarlierNews({ run, at }: { run: TestRun; at: Instant }) {
   const actions = useActions();
   const [until, setUntil] = useState(at);
+
   const all = [run.news, run.steps]
     .flatMap((list): readonly (NodeNews | TestStep)[] => {
       const count = countUntil(list, until);
@@ -65,6 +69,7 @@ export function EarlierNews({ run, at }: { run: TestRun; at: Instant }) {
     .toSorted((a, b) => a.at - b.at)
     .slice(-EARLIER_LIMIT);
   if (at !== until && !all.some((news) => news.at === at)) setUntil(at);
+
   const items = all.map((news, index) => {
     const [what, more] = newsSentence(news, namesIn(run));
     return (
@@ -79,5 +84,6 @@ export function EarlierNews({ run, at }: { run: TestRun; at: Instant }) {
       </li>
     );
   });
+
   return <ol className="earlier">{items.toReversed()}</ol>;
 }

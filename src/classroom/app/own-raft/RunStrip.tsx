@@ -20,26 +20,32 @@ export function RunStrip({ run, at }: { run: TestRun; at: Instant }) {
   const strip = useRef<HTMLDivElement>(null);
   const { width: visibleWidth } = useSize(strip);
   const items = useMemo(() => itemsOf(run), [run]);
+
   const scale = useMemo(
     () => stretchedScale(items, [run.from, run.until], visibleWidth - 4),
     [items, run, visibleWidth],
   );
+
   /** How far the strip is scrolled, in whole widths. Only the items near there are rendered. */
   const [page, setPage] = useState(0);
   const head = scale.xOf(at);
+
   useLayoutEffect(() => {
     const element = strip.current;
     if (element === null || visibleWidth === 0) return;
     const unit = element.clientWidth / visibleWidth;
     const inView = head - element.scrollLeft / unit;
-    if (inView < 0 || inView > visibleWidth * 0.8)
+    if (inView < 0 || inView > visibleWidth * 0.8) {
       element.scrollLeft = (head - visibleWidth * 0.4) * unit;
+    }
   }, [head, visibleWidth]);
+
   const onClick = ({ currentTarget, target, clientX }: MouseEvent<HTMLElement>): void => {
     const pixels = clientX - currentTarget.getBoundingClientRect().left + currentTarget.scrollLeft;
     const x = (pixels * visibleWidth) / currentTarget.clientWidth;
     actions.seek(instant(clickedItemTime(target) ?? scale.timeOf(x)));
   };
+
   return (
     <>
       <span className="run-lanes muted wide-only" aria-hidden="true">
@@ -83,6 +89,7 @@ function itemsOf(run: TestRun): readonly StripItem[] {
       className: `step ${toneOf(step)}`,
     };
   });
+
   // Leaders get two lanes, because an old leader that is cut off overlaps its successor. `ends`
   // holds the time at which each lane becomes free.
   const ends: [number, number] = [0, 0];
@@ -94,6 +101,7 @@ function itemsOf(run: TestRun): readonly StripItem[] {
     const className = `led row-${row}`;
     return { at, until, lane: 1 + row, labels, width: labelWidth(name), className };
   });
+
   return [...steps, ...leads]
     .toSorted((a, b) => a.at - b.at)
     .map((item) => ({ ...item, title: `${text.time(item.at, 3)}: ${item.labels[0]}` }));

@@ -109,6 +109,7 @@ function faultWords(
       ? `${cut} ${names(others.flat().toSorted())}`
       : `${split} ${[largest, ...others].slice(0, 9).map(names).join(" | ")}`;
   };
+
   return [
     ...(crashed.length > 0 ? [`${crash} ${names(crashed)}`] : []),
     ...(restarted.length > 0 ? [`${restart} ${names(restarted)}`] : []),
@@ -123,14 +124,17 @@ export function newsSentence(
 ): SentenceParts {
   if (news === undefined || news.type === "start") return ["The cluster starts.", ""];
   if ("node" in news) return nodeSentence(news, nameOf(news.node), nameOf);
+
   if (news.type === "faults") {
     const verbs = ["crashed", "restarted", "healed the network", "cut off", "split"] as const;
     return [`The test ${listOf(faultWords(news, nameOf, verbs))}.`, ""];
   }
+
   if (!("text" in news)) return ["The test passed.", ""];
   const said = displayText(news.text, 100);
   if (news.type === "failed") return [`The test failed${said === "" ? "." : ":"}`, said];
   if (news.passed === undefined) return ["The test’s next step:", said];
+
   return [news.passed ? "A check passed:" : "A check did not pass:", said];
 }
 
@@ -152,16 +156,23 @@ function nodeSentence(news: NodeNews, name: string, nameOf: NameOfNode): Sentenc
     if (news.status === "inactive") return [`${name} is down.`, ""];
     return [`${name} stepped down:`, `it is ${news.status}${inTerm}.`];
   }
-  if (news.type === "votes")
+
+  if (news.type === "votes") {
     return [`${listOf(news.voters.map(nameOf))} voted for ${name}${inTerm}.`, ""];
+  }
+
   if (news.type === "refused") {
     const what = news.isVote ? "RequestVote" : "AppendEntries";
     return [`${name} refused ${nameOf(news.asker)}’s ${what}.`, ""];
   }
-  if (news.type === "cut")
+
+  if (news.type === "cut") {
     return [`${name}’s log got shorter:`, `it ends at index ${news.to}, not ${news.from}.`];
+  }
+
   if (news.type === "grew") return [`${name}’s log reaches index ${news.index}.`, ""];
   if (news.type !== "applied") return [`${name}’s commit index is ${news.index}.`, ""];
+
   const command = news.command === undefined ? "" : `command ${displayText(news.command, 60)}.`;
   return [`${name} applied index ${news.index}${command === "" ? "." : ":"}`, command];
 }

@@ -36,16 +36,22 @@ export class RuleFinder {
   add(message: Message, at: Instant): void {
     this.rules?.add(message, at);
     const mark = testMarkOf(message);
-    if (mark?.type === "network") this.#groups = mark.groups;
-    else if (mark?.type === "start") this.#stopped.delete(mark.node);
-    else if (mark?.type === "stop" && this.#stopped.size < STOPPED_LIMIT)
+    if (mark?.type === "network") {
+      this.#groups = mark.groups;
+    } else if (mark?.type === "start") {
+      this.#stopped.delete(mark.node);
+    } else if (mark?.type === "stop" && this.#stopped.size < STOPPED_LIMIT) {
       this.#stopped.add(mark.node);
-    else if (message.type === "state" && message.origin === undefined) {
+    } else if (message.type === "state" && message.origin === undefined) {
       this.#stopped.clear();
       this.#groups = [];
-    } else return;
+    } else {
+      return;
+    }
+
     const cause = this.#cause();
     if (cause === (this.#faults.at(-1)?.cause ?? "")) return;
+
     if (this.#faults.push({ at, cause }) > FAULTS_LIMIT) this.#faults.shift();
   }
 

@@ -14,12 +14,15 @@ export function useRunControls(run: TestRun, toFinding: (by: number) => void): (
   const controls = useTimeControls();
   const now = (): number => store.getState().session?.playheadTime() ?? 0;
   const seek = (at: Instant): void => store.getState().session?.playhead?.seek(at);
+
   const toggle = (): void => {
     if (now() >= run.until && store.getState().time?.playing !== true) seek(run.from);
     controls.toggle();
   };
+
   const stops = (): readonly Instant[] =>
     [...run.steps, ...run.leads, ...run.findings].map(({ at }) => at).toSorted((a, b) => a - b);
+
   const commands = {
     previousStep: () => seek(stops().findLast((at) => at < now()) ?? run.from),
     nextStep: () => seek(stops().find((at) => at > now()) ?? run.until),
@@ -28,16 +31,19 @@ export function useRunControls(run: TestRun, toFinding: (by: number) => void): (
     nextFinding: () => toFinding(1),
     previousFinding: () => toFinding(-1),
   };
+
   useKeys(OWN_RAFT_KEYS, isInScope, (name, event, target) => {
     const area = target.matches(".run-strip") ? "controls" : "picture";
-    if (name !== undefined) commands[name]();
-    else if (!runTimeKey(event, area, { ...controls, toggle })) {
+    if (name !== undefined) {
+      commands[name]();
+    } else if (!runTimeKey(event, area, { ...controls, toggle })) {
       if (!needsOperatorView(event)) return false;
       actions.setOperatorView(true);
       passKeyOn(event, "picture");
     }
     return true;
   });
+
   return toggle;
 }
 

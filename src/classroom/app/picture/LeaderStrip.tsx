@@ -42,15 +42,18 @@ interface LeaderStripProps extends ComponentProps<"div"> {
 export function LeaderStrip(props: LeaderStripProps) {
   const { items, scale, at, isPast, rendered, className = "", children, ...attributes } = props;
   const [from, to] = rendered ?? [-Infinity, Infinity];
+
   const spans = Array.from(items, (item, index) => {
     const left = scale.lefts[index] ?? 0;
     const length = item.until === undefined ? 0 : scale.xOf(item.until) - left;
     const width = Math.max((item.width ?? 0) - GAP, length);
     if (left + width < from || left > to) return null;
+
     // The label must end before the next item in the lane, which may overlap this one.
     const room = Math.min(width, (scale.lefts[nextInLane(items, index)] ?? Infinity) - left);
     const label = item.labels.find((each) => labelWidth(each) - GAP <= room + 0.01);
     const isMark = item.lane === MARK_LANE;
+
     return (
       <span
         key={index}
@@ -63,6 +66,7 @@ export function LeaderStrip(props: LeaderStripProps) {
       </span>
     );
   });
+
   return (
     <div className={`play-strip ${className}`} {...attributes}>
       {spans}

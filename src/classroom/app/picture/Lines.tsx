@@ -75,6 +75,7 @@ export function Cross({ at, reach }: { at: Point; reach: number }) {
 export function LostMessage({ line: [start, end], layout }: { line: Segment; layout: RingLayout }) {
   const reach = crossReachOf(layout.timerRadius);
   const share = Math.max(0, 1 - (2 * reach) / Math.max(1, distance(start, end)));
+
   return (
     <>
       <path

@@ -42,12 +42,14 @@ function flightsOf({ state, layout }: MovingPartsProps) {
     const start = layout.servers[from];
     const end = layout.servers[to];
     if (!start || !end || !reaches(state, state.nodes[from], state.nodes[to])) return [];
+
     const share = (layout.radius * 1.4) / Math.max(1, distance(start, end));
     const servers: Segment = [start, end];
     const isLost = state.nodes[to]?.status === "stopped";
     const way: Segment = isLost
       ? wayToCrashed(servers, layout)
       : [pointBetween(start, end, share), pointBetween(end, start, share)];
+
     return [{ message, servers, isLost, start: way[0], end: way[1] }];
   });
 }
@@ -108,17 +110,20 @@ export function MovingParts(props: MovingPartsProps & { hasTimers: boolean }) {
 function ElectionTimers({ state, layout }: RingProps) {
   const { width, height, servers, timerRadius } = layout;
   const usual = { ...timerRing(layout.radius), radius: timerRadius };
+
   return (
     <svg viewBox={`0 0 ${width} ${height}`} width={em(width)} fill="none" aria-hidden="true">
       {state.nodes.map(({ id, timer, ballot }, index) => {
         const at = servers[index];
         if (timer === undefined || at === undefined) return null;
+
         const { radius: r, width: strokeWidth } = ballot ? voteRing(layout.radius).timer : usual;
         const left = clamp(
           (timer.expiresAt - state.at) / (timer.expiresAt - timer.startedAt),
           0,
           1,
         );
+
         return (
           <g
             key={id}
@@ -148,6 +153,7 @@ function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number])
   const duration = Math.max(1, arrivesAt - sentAt);
   const first = placeAt(start);
   const last = placeAt(end);
+
   useLayoutEffect(() => {
     if (at !== undefined) return undefined;
     // After the message arrives, the animation runs on off screen until it is cancelled. Letting it
@@ -157,15 +163,18 @@ function Message(props: MovingPartsProps & ReturnType<typeof flightsOf>[number])
       2 * duration,
     );
     if (animation === undefined) return undefined;
+
     const passed = Math.max(0, (store.getState().session?.playheadTime() ?? 0) - sentAt);
     animation.playbackRate = speed;
     animation.startTime = Number(document.timeline.currentTime) - passed / speed;
     return () => animation.cancel();
   }, [at, speed, sentAt, duration, first, last, store]);
+
   const transform =
     at === undefined
       ? HIDDEN
       : placeAt(pointBetween(start, end, clamp((at - sentAt) / duration, 0, 1)));
+
   const style = { transform, "--sign": em(props.layout.radius < 28 ? 23 : 30) };
   return (
     <span

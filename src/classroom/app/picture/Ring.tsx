@@ -38,6 +38,7 @@ export function Ring<Server extends DrawnServer>({
 }: RingSlots<Server>) {
   const { state, layout } = drawing;
   const votes = useRingVotes(state);
+
   return (
     <div
       ref={ref}

@@ -16,6 +16,7 @@ export function RingClients({
 }: RingProps & { clients: readonly RingClient[] }) {
   const arrows = useRef<SVGSVGElement>(null);
   const [found, setFound] = useState({ key: "", placed: [] as readonly PlacedClient[] });
+
   // CSS positions the labels, so they are measured. The search runs only if something has changed.
   useLayoutEffect(() => {
     const ring = arrows.current?.parentElement;
@@ -24,6 +25,7 @@ export function RingClients({
     const key = JSON.stringify([room, clients]);
     if (key !== found.key) setFound({ key, placed: placeClients(clients, room, found.placed) });
   }, [clients, state, layout, found]);
+
   if (clients.length === 0) return null;
   return (
     <>
@@ -45,6 +47,7 @@ function arrowOf({ server, toMember, request: { answer } }: PlacedClient) {
   const start = pointOn(toMember, 0);
   const end = pointOn(toMember, 1);
   const isReply = answer !== undefined && answer !== "none";
+
   return (
     <path
       key={server}
@@ -57,6 +60,7 @@ function arrowOf({ server, toMember, request: { answer } }: PlacedClient) {
 function boxOf({ server, x, y, plate }: PlacedClient) {
   const { width, height, asked, told, size } = plate;
   const place = { left: em(x - width / 2), top: em(y - height / 2) };
+
   return (
     <p
       key={server}
@@ -78,6 +82,7 @@ function boxOf({ server, x, y, plate }: PlacedClient) {
 function textsIn(ring: HTMLElement): readonly Box[] {
   const unit = Number.parseFloat(getComputedStyle(ring).fontSize) / 16;
   const { x, y } = ring.getBoundingClientRect();
+
   return [...ring.querySelectorAll(KEPT_CLEAR)]
     .map((element) => element.getBoundingClientRect())
     .filter(({ width }) => width > 0)

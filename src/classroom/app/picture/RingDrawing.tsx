@@ -43,6 +43,7 @@ export function RingDrawing(props: RingDrawingProps) {
   const cut = cutOf(state, layout).map((line) => clearOfTopLabel(line, layout));
   const shownVotes = useContext(ShownVotes);
   const votesOf = (node: DrawnServer) => shownVotes.find(({ id }) => id === node.id);
+
   const summaryOf = (node: DrawnServer): string => {
     const votes = votesOf(node);
     const summary = serverSummary(node, ":");
@@ -50,6 +51,7 @@ export function RingDrawing(props: RingDrawingProps) {
       ? summary
       : `${summary}, ${pictureText.votes(votes)}`;
   };
+
   return (
     <svg
       viewBox={`0 0 ${layout.width} ${layout.height}`}
@@ -67,6 +69,7 @@ export function RingDrawing(props: RingDrawingProps) {
         const shape = { x, y, status: statusOfServer(node), radius: layout.radius };
         const votes = votesOf(node);
         const hidesMajority = props.hidesMajority === true && votes?.hasWon !== true;
+
         return (
           <g key={node.id}>
             <circle cx={x} cy={y} r={layout.timerRadius + 5} fill="var(--background)" />
@@ -114,6 +117,7 @@ export function cutOf(state: DrawnCluster, layout: RingLayout): readonly Segment
     const servers = layout.servers.map((at, index) => ({ ...at, group: groups[index] ?? 0 }));
     return networkCut(servers, layout.timerRadius * 1.5)?.lines;
   };
+
   const groups = groupsOf(state);
   // If the groups can't all be separated at once, draw a line for each group that can be separated
   // from the rest.

@@ -20,10 +20,12 @@ export function RingedServer(
   const { x, y, status, votes } = props;
   const ring = voteRing(props.radius);
   const count = ringCount(ring, votes);
+
   const fill = cssColor({
     light: inkOn(status, PALETTES.light),
     dark: inkOn(status, PALETTES.dark),
   });
+
   return (
     <g className="vote-ring" transform={`translate(${x} ${y})`}>
       <ServerShape status={status} radius={radiusInRing(ring, status)} />

@@ -27,6 +27,7 @@ export function ServerLabel(props: {
   const top = em(y - timerRadius);
   const style = { left, top, width: em(2 * timerRadius), "--angle": angle };
   const hasVotes = useContext(ShownVotes).some(({ id }) => id === node.id);
+
   return (
     <div className={`ring-server ${sides[index] ?? ""} ${className}`} style={style}>
       {props.cover}

@@ -16,8 +16,12 @@ export function StoredValue(props: { value: string; radius: number; isLeader: bo
   const value = displayText(props.value, MOST_LETTERS);
   const room = (2 * props.radius) / LETTER;
   let text = value;
-  if (value.length + 4 <= room) text = `${SHOWN_KEY} = ${value}`;
-  else if (value.length + 3 <= room) text = `${SHOWN_KEY}=${value}`;
+  if (value.length + 4 <= room) {
+    text = `${SHOWN_KEY} = ${value}`;
+  } else if (value.length + 3 <= room) {
+    text = `${SHOWN_KEY}=${value}`;
+  }
+
   return (
     <b
       translate="no"

@@ -107,6 +107,7 @@ test("a server that joins without a vote is a learner, even before its first ent
       state: "probe",
     })),
   };
+
   const { nodes } = withNewLearners(stateOf(leader, server(2, []), server(3, [])));
   expect(nodes.map(serverRoleText)).toEqual(["leader", "follower", "learner"]);
 });
@@ -116,6 +117,7 @@ test("a question about an entry shows only the messages that carry it", () => {
     findStep({ id: "replication", step: "commit" }),
     "a step",
   ).planned;
+
   const state = simulationState(replay({ ...run, until: pausesAt }).world);
   const { inFlight } = focusedOn(step.prediction?.about ?? [], state);
   expect(state.inFlight.length).toBeGreaterThan(4);

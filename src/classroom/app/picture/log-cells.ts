@@ -38,6 +38,7 @@ export function logRows(
       const { index, term, text } = entry;
       const old = earlier.find((each) => each.index === index)?.term;
       const isAsked = about.some((each) => each.index === index && each.term === term);
+
       return {
         ...entry,
         ...serialMarksOf(state.requests, entry),
@@ -46,11 +47,13 @@ export function logRows(
         replaced: old === term ? undefined : old,
       };
     });
+
     const end = Math.max(node.snapshotIndex, node.log.at(-1)?.index ?? 0);
     const isSnapshotComing = state.inFlight.some(
       ({ to, kind }) => to === node.uuid && kind === "install-snapshot",
     );
     const coming = comingTo(node, state).filter((index) => index > end);
+
     return { node, cells, coming: isSnapshotComing ? [end + 1] : coming };
   });
 }
@@ -105,10 +108,14 @@ export function askedFrames(rows: readonly LogRow[]): readonly AskedFrame[] {
       const found = above === -1 ? beside : above;
       const frame = frames[found];
       const isColumn = above !== -1;
-      if (frame === undefined) frames.push(at);
-      else frames[found] = { ...frame, [isColumn ? "bottom" : "right"]: isColumn ? row : index };
+      if (frame === undefined) {
+        frames.push(at);
+      } else {
+        frames[found] = { ...frame, [isColumn ? "bottom" : "right"]: isColumn ? row : index };
+      }
     }
   }
+
   return frames;
 }
 

@@ -48,6 +48,7 @@ export function placeClients(
       placeOf(client, { ...room, texts, cut: [] }, last);
     if (place !== undefined) placed.push({ ...client, ...place });
   }
+
   return placed;
 }
 
@@ -59,11 +60,13 @@ function placeOf(
   const { servers, timerRadius: radius, width, height } = layout;
   const middle = servers[server];
   if (middle === undefined) return undefined;
+
   const others = servers.filter((at) => at !== middle);
   const shape = { width: 2 * radius, height: 2 * radius };
   const obstacles = [...texts, ...others.map((at) => boxAround(shape, at))];
   const taken = [...obstacles, boxAround(shape, middle)];
   const links = servers.flatMap((to, i) => servers.slice(0, i).map((from) => curveOf([from, to])));
+
   const isFree = (plate: ClientBox, at: Point): boolean => {
     const box = boxAround(plate, at, MARGIN);
     if (box.left < 0 || box.top < 0 || box.right > width || box.bottom > height) return false;
@@ -73,6 +76,7 @@ function placeOf(
       firstCrossing([at, middle], cut) === undefined
     );
   };
+
   const boxes = clientBoxes(request, FONT, name);
   const bounds = { left: MARGIN, top: MARGIN, right: width - MARGIN, bottom: height - MARGIN };
   return findClientPlace({ middle, radius, bounds, links, obstacles, isFree }, boxes, last);

@@ -28,6 +28,7 @@ export function ringLayout(
   const isCrowded = count > (isTight ? 5 : 7) || width < 340 || height < 230;
   const labels = count > 16 ? "none" : isCrowded ? "name" : isTight || count > 5 ? "brief" : "full";
   const isAbove = labels === "brief" && width < 440;
+
   // With three servers in a narrow box, side labels would squeeze the ring, so they go below.
   const isBelow = isAbove && count === 3 && height >= 280;
   // Labels above the servers leave more of the width to the discs.
@@ -38,28 +39,33 @@ export function ringLayout(
   const beside = isBelow ? 76 : isAbove ? 60 : outer + labelSpace + 2 * MARGIN;
   const over = outer + (labels === "name" ? 28 : 12);
   const under = isBelow ? outer + 56 : Math.max(over, labels === "none" ? 0 : 46);
+
   const directions = nodes.map((_, index) => {
     const angle = (index / count) * 2 * Math.PI - Math.PI / 2;
     return { x: Math.cos(angle), y: Math.sin(angle) };
   });
+
   // How far a ring of radius 1 reaches to each side, and from its top to its bottom.
   const side = Math.max(0.1, ...directions.map(({ x }) => x));
   const depth = 1 + Math.max(0, ...directions.map(({ y }) => y));
   const ry = Math.min(210, (height - over - under) / depth);
   const rx = Math.min(230, 1.5 * ry, (width / 2 - beside) / side);
   const center = { x: width / 2, y: (height + over - under - depth * ry) / 2 + ry };
+
   const labelSide = ({ x, y }: Point): RingLayout["sides"][number] => {
     if (labels === "name") return "outside";
     if (Math.abs(x) < 0.01) return y < 0 ? "top" : "right";
     if (isBelow) return "below";
     return isAbove && y < 0.1 ? "above" : x < 0 ? "left" : "right";
   };
+
   // The servers at the bottom leave room for their labels beside them.
   const xOf = ({ x, y }: Point): number => {
     const most =
       isAbove && !isBelow && y >= 0.1 ? width / 2 - outer - labelSpace - 2 * MARGIN : Infinity;
     return center.x + clamp(x * rx, -most, most);
   };
+
   return {
     width,
     height,

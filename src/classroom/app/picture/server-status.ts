@@ -46,6 +46,7 @@ export function withNewLearners(state: SimulationState): SimulationState {
         followers.some((follower) => follower.uuid === uuid) &&
         members?.voters.includes(id) === false,
     );
+
   const nodes = state.nodes.map((node) =>
     isNewLearner(node) ? { ...node, isLearner: true } : node,
   );

@@ -56,8 +56,10 @@ export function stretchedScale(
       if (stop) free[stop.lane] = x + (stop.width ?? 0);
       xs.push(x);
     }
+
     return xs;
   };
+
   // Search for the largest time scale that fits. Time always gets at least a quarter of the width,
   // so that even a crowded strip shows which pauses were long.
   let low = visibleWidth / 4;
@@ -65,9 +67,13 @@ export function stretchedScale(
   const span = Math.max(1, until - from);
   for (let round = 0; round < 12; round += 1) {
     const middle = (low + high) / 2;
-    if ((place(middle / span).at(-1) ?? 0) > visibleWidth) high = middle;
-    else low = middle;
+    if ((place(middle / span).at(-1) ?? 0) > visibleWidth) {
+      high = middle;
+    } else {
+      low = middle;
+    }
   }
+
   const xs = place(low / span);
   return {
     width: xs.at(-1) ?? 0,

@@ -26,17 +26,20 @@ export function useRingVotes(state: DrawnCluster): readonly ServerVotes[] {
   const votes = state.nodes.flatMap((node) => votesOf(node) ?? winOf(node, shown, state) ?? []);
   if (JSON.stringify(votes) !== JSON.stringify(shown)) setShown(votes);
   const wonTerms = shown.flatMap(({ hasWon, term }) => (hasWon ? [term] : [])).join();
+
   useEffect(() => {
     if (wonTerms === "") return undefined;
     const timer = setTimeout(() => setShown([]), WINNER_MS);
     return () => clearTimeout(timer);
   }, [wonTerms]);
+
   return shown;
 }
 
 function votesOf(node: DrawnServer): ServerVotes | undefined {
   const { id, term, ballot, members } = node;
   if (ballot === undefined) return undefined;
+
   // A server that is being removed may stand, but its own vote isn't one of the voters'.
   const voters = members?.voters.includes(id) ? voterCount(node) : undefined;
   return {

@@ -7,15 +7,18 @@ export function useSize(element: RefObject<Element | null>): Size {
   useLayoutEffect(() => {
     const host = element.current;
     if (host === null) return undefined;
+
     const measure = (): void => {
       const unit = Number.parseFloat(getComputedStyle(host).fontSize) / 16;
       const { width, height } = host.getBoundingClientRect();
       setSize({ width: width / unit, height: height / unit });
     };
+
     const observer = new ResizeObserver(measure);
     observer.observe(host);
     measure();
     return () => observer.disconnect();
   }, [element]);
+
   return size;
 }

@@ -21,6 +21,7 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
   const end = Math.max(1, at, hasFuture ? (simulation?.end ?? 0) : 0);
   const isPast = state.time !== undefined;
   const items = itemsOf(state, end);
+
   return (
     <>
       <LeaderStrip ref={strip} {...{ items, at, isPast }} scale={evenScale(items, end, width)}>
@@ -33,8 +34,11 @@ export function TimeStrip({ hasFuture }: { hasFuture: boolean }) {
           onChange={({ target }) => {
             const { session } = store.getState();
             const to = Math.min(end, 100 * Number(target.value));
-            if (to >= end && end <= (session?.liveTime() ?? 0) + 100) actions.goLive();
-            else actions.seek(instant(to));
+            if (to >= end && end <= (session?.liveTime() ?? 0) + 100) {
+              actions.goLive();
+            } else {
+              actions.seek(instant(to));
+            }
           }}
         />
       </LeaderStrip>
@@ -67,6 +71,7 @@ function itemsOf(state: AppState, end: number): readonly StripItem[] {
   const played = Math.max(simulation?.state.at ?? 0, state.session?.liveTime() ?? 0);
   const nameOf = (uuid: string): string =>
     simulation?.state.nodes.find((node) => node.uuid === uuid)?.name ?? "";
+
   const bars = stretchesOf(all, Math.min(end, played)).map((stretch) => ({
     at: stretch.from,
     until: stretch.to,
@@ -74,10 +79,12 @@ function itemsOf(state: AppState, end: number): readonly StripItem[] {
     labels: labelsOf(stretch, nameOf),
     className: `stretch ${stretch.leaders.length === 1 ? "led" : "trouble"}`,
   }));
+
   const start = instantOf(endOfSetup(simulation?.runText, state.exercise));
   const done = all.filter(
     ({ at, mark }, n) => mark && at >= start && !(all[n + 1]?.mark && all[n + 1]?.at === at),
   );
+
   const marks = done.map(({ at, mark = "" }) => ({
     at,
     until: end,
@@ -85,6 +92,7 @@ function itemsOf(state: AppState, end: number): readonly StripItem[] {
     labels: [mark],
     className: "did",
   }));
+
   return [...bars, ...marks];
 }
 

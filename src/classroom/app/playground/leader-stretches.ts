@@ -21,14 +21,20 @@ export function stretchesOf(
   for (const { at, kind, uuid, term } of explanations) {
     if (at > played) break;
     const hasEnded = terms.has(uuid) && (kind === "stopped" || kind === "stepped-down");
-    if (term !== undefined) terms.set(uuid, term);
-    else if (hasEnded) terms.delete(uuid);
-    else continue;
+    if (term !== undefined) {
+      terms.set(uuid, term);
+    } else if (hasEnded) {
+      terms.delete(uuid);
+    } else {
+      continue;
+    }
+
     changes.push({
       from: at,
       leaders: Array.from(terms, (each) => ({ uuid: each[0], term: each[1] })),
     });
   }
+
   return changes
     .map(({ from, leaders }, index) => ({ from, to: changes[index + 1]?.from ?? played, leaders }))
     .filter(({ from, to }) => to > from);

@@ -27,12 +27,15 @@ interface Move {
 export function movesOf(appState: AppState): Readonly<Record<MoveName, Move>> | undefined {
   const simulation = simulationOf(appState);
   if (simulation === undefined) return undefined;
+
   const { state, explanations } = simulation;
   const { selected, session } = appState;
+
   const on = (type: HostActionType & keyof typeof text.verbs, node?: SimulatedNode): Move => ({
     label: [text.verbs[type], node?.name ?? ""],
     action: node && { type, node: node.id },
   });
+
   const target = targetOf(state, selected);
   const way = selectedWay(state, appState.selectedLink);
   const crashed = state.nodes.filter(({ status }) => status === "stopped");
@@ -43,6 +46,7 @@ export function movesOf(appState: AppState): Readonly<Record<MoveName, Move>> | 
   const next =
     state.inFlight.find(({ id }) => id === simulation.chosenMessage) ??
     state.inFlight.find(({ arrivesAt }) => arrivesAt >= now);
+
   return {
     crash: on(target?.status === "stopped" ? "restart" : "crash", target),
     restart: on("restart", latest),
@@ -70,8 +74,9 @@ export function hasCut({ groups, isolated, cuts = [] }: SimulationState): boolea
 export function makeMove(state: AppState, name: MoveName): void {
   const action = movesOf(state)?.[name].action;
   const at = simulationOf(state)?.state.at;
-  if (action !== undefined) controlsOf(state.session)?.act(action);
-  else if (at !== undefined) {
+  if (action !== undefined) {
+    controlsOf(state.session)?.act(action);
+  } else if (at !== undefined) {
     const [what, why] = text.impossible[name];
     showRefusal({ at, kind: "action", uuid: "", text: what, why });
   }

@@ -36,10 +36,12 @@ export function openPlayground(host: SimulationHost, start: PlaygroundStart): vo
   forgetOperatorView();
   host.store.getState().setLesson(undefined);
   startPlayground();
+
   showSimulation(
     host,
     start.run === undefined ? { run, isPlaying: true } : { run: withTimersHeld(run) },
   );
+
   const name = host.store.getState().session?.name;
   continueStep(step && name && { step, name });
 }
@@ -66,6 +68,7 @@ export function endOfSetup(
   const task = EXERCISES.find(({ id }) => id === exercise);
   const open = decodeRun(runText ?? "");
   if (!open.ok) return 0;
+
   // Links from older releases have the same opening but other rules, so compare under their rules.
   const { rules } = open.value.setup;
   const setup = { ...briskCluster(1), rules };
@@ -73,6 +76,7 @@ export function endOfSetup(
     ? [startOf(underRules(task, open.value.setup))]
     : [1, 2, 3, 4, 5].map((leader) => ({ ...firstRun(leader), setup }));
   const own = starts.find((run) => isSameRun({ ...run, until: run.until - 1 }, runText));
+
   return own?.until ?? 0;
 }
 

@@ -35,13 +35,16 @@ export function timeOutTarget(
 ): SimulatedNode | undefined {
   const waiting = state.nodes.filter(({ timer }) => timer !== undefined);
   // Held timers never run out, so fall back to the first server that has a timer.
-  if (state.setup.holdsTimers === true)
+  if (state.setup.holdsTimers === true) {
     return waiting.find(({ uuid }) => uuid === selected) ?? waiting[0];
+  }
+
   // Compare recently restarted timers by their full length. Heartbeats restart them one by one,
   // which would make the name on the button flicker.
   const lately = state.at - 2 * inMilliseconds(state.setup.pace.heartbeat);
   const left = ({ timer }: SimulatedNode): number =>
     timer === undefined ? Infinity : timer.expiresAt - Math.max(timer.startedAt, lately);
+
   return (
     waiting.find(({ uuid }) => uuid === selected) ??
     waiting.toSorted((a, b) => left(a) - left(b))[0]

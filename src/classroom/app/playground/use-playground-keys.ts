@@ -29,41 +29,65 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
   const page = usePage();
   const { store, actions } = page;
   const controls = { ...useTimeControls(), mark: captionControls(page).edit };
+
   const isInScope = ({ key, altKey }: KeyboardEvent, target: Element): boolean => {
     // Alt and ← is the browser's Back, unless a server is chosen.
     if (altKey && key === "ArrowLeft" && store.getState().selected === undefined) return false;
     if (key !== "Escape" && target.matches(TEXT_FIELDS)) return false;
     return !([" ", "Enter"].includes(key) && target.matches(PRESSED));
   };
+
   useKeys(PLAYGROUND_KEYS, isInScope, (name, event, target) => {
     const { selected } = store.getState();
     const state = simulationOf(store.getState())?.state;
     const isOnStrip = target.matches(".play-strip *");
-    if (!hasModifier(event) && runTimeKey(event, isOnStrip ? "controls" : "picture", controls))
+    if (!hasModifier(event) && runTimeKey(event, isOnStrip ? "controls" : "picture", controls)) {
       return true;
+    }
+
     const isForTimeline =
       isOnStrip && name === undefined && actionOf(TIMELINE_KEYS, event) !== undefined;
     if (isForTimeline || needsOperatorView(event)) {
       actions.setOperatorView(true);
       passKeyOn(event, isForTimeline ? "timeline" : "picture");
-    } else if (name === undefined) return false;
-    else if (name === "toggleProjector") projector.toggle();
-    else if (name === "toggleProgress") toggleProgress();
-    else if (name === "leave") {
-      if (playground.getState().side !== undefined) closeSide();
-      else if (hasSelection(store.getState())) actions.select(undefined);
-      else if (projector.isOn) projector.toggle();
-      else return false;
-    } else if (!canAct || state === undefined) return false;
-    else if (name === "more") toggleSide("more");
-    else if (name === "rules") toggleSide("rules");
-    else if (name === "previousDecision") stepDecision(page, "previous");
-    else if (name === "nextDecision") stepDecision(page, "next");
-    else if (name === "inspect") toggleSide("state");
-    else if (name === "inspectMessage") inspectMessage(store.getState());
-    else if (name !== "choose") makeMove(store.getState(), name);
-    else if (target.matches(SCROLLED)) return false;
-    else actions.select(serverFor(event.key, state, selected));
+    } else if (name === undefined) {
+      return false;
+    } else if (name === "toggleProjector") {
+      projector.toggle();
+    } else if (name === "toggleProgress") {
+      toggleProgress();
+    } else if (name === "leave") {
+      if (playground.getState().side !== undefined) {
+        closeSide();
+      } else if (hasSelection(store.getState())) {
+        actions.select(undefined);
+      } else if (projector.isOn) {
+        projector.toggle();
+      } else {
+        return false;
+      }
+    } else if (!canAct || state === undefined) {
+      return false;
+    } else if (name === "more") {
+      toggleSide("more");
+    } else if (name === "rules") {
+      toggleSide("rules");
+    } else if (name === "previousDecision") {
+      stepDecision(page, "previous");
+    } else if (name === "nextDecision") {
+      stepDecision(page, "next");
+    } else if (name === "inspect") {
+      toggleSide("state");
+    } else if (name === "inspectMessage") {
+      inspectMessage(store.getState());
+    } else if (name !== "choose") {
+      makeMove(store.getState(), name);
+    } else if (target.matches(SCROLLED)) {
+      return false;
+    } else {
+      actions.select(serverFor(event.key, state, selected));
+    }
+
     return true;
   });
 }

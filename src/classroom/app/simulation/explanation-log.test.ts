@@ -51,6 +51,7 @@ it("limits the explanations of a run with many elections", { tags: "long" }, () 
   const views: SimulationView[] = [];
   const timer = (ms: number, fire: () => void) => environment.timer(ms, fire);
   const setup = setupOf({ voters: 5 });
+
   const { source, controls } = createSimulation(
     { ...newCluster(setup), isPlaying: false },
     {
@@ -60,6 +61,7 @@ it("limits the explanations of a run with many elections", { tags: "long" }, () 
       onView: (view) => void views.push(view),
     },
   );
+
   source.open(createFakeSink());
   environment.pass(10);
   expect(views.at(-1)?.droppedUntil).toBeUndefined();
@@ -67,10 +69,12 @@ it("limits the explanations of a run with many elections", { tags: "long" }, () 
     return { at: milliseconds(50 * n), action: { type: "time-out-now", node: 1 + (n % 5) } };
   });
   controls.openRun(encodeRun({ setup, actions, until: milliseconds(7_500) }));
+
   for (let at = 1_500; at <= 7_500; at += 1_500) {
     controls.seek(instant(at));
     environment.pass(100);
   }
+
   const { explanations = [], droppedUntil } = views.at(-1) ?? {};
   expect(explanations).toHaveLength(500);
   expect(droppedUntil).toBeGreaterThan(0);

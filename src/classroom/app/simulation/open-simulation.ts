@@ -72,6 +72,7 @@ export function openSimulation(
   const { environment, store, openPort = portToWorker } = deps;
   const first = runStartOf(start);
   if (!first.ok) return first;
+
   const address = runAddress(environment, (text) => deps.setRunInAddress?.(text));
   const opened = createSimulation(first.value, {
     environment,
@@ -88,11 +89,13 @@ export function openSimulation(
       if (isLive || hasCaptions) address.update(simulation.runText, simulation.playing);
     },
   });
+
   const name = nameOf(first.value, store);
   const controls = forkOnAction(opened.controls, () => {
     const { session } = store.getState();
     return session?.name === name ? session : undefined;
   });
+
   return ok({ source: opened.source, controls, name });
 }
 
@@ -136,6 +139,7 @@ function forkOnAction(
       past()?.pauseLive();
       return act(...args);
     };
+
   return {
     ...present,
     act(action) {

@@ -32,19 +32,23 @@ export function playgroundRun(cluster: Cluster): Run {
     .toSorted((a, b) => compareNames(nameOf(a), nameOf(b)));
   const leading = described.find((node) => isLeading(node) && !isLearner(node));
   const nodes = firstOf(described, MAX_NODES, leading);
+
   const voters = firstOf(
     nodes.filter((node) => !isLearner(node)),
     MAX_VOTERS,
     leading,
   );
+
   const listeners = nodes.filter((node) => !voters.includes(node));
   const all = [...voters, ...listeners];
   const leader = leading === undefined ? 0 : voters.indexOf(leading) + 1;
+
   const setup = classroomSetup({
     voters: Math.max(1, voters.length),
     learners: listeners.length,
     names: all.map((node) => nameOf(node).slice(0, NAME_LENGTH)),
   });
+
   const election = { at: ELECTION_AT, action: { type: "time-out-now", node: leader } } as const;
   return { setup, actions: leader === 0 ? [] : [election], until: 0 };
 }

@@ -23,15 +23,18 @@ export const jobInWorker: OpenJob = (job, onEvent) => {
     if (event.type !== "progress") close();
     onEvent(event);
   };
+
   const worker = openWorker((reason) => {
     onMessage({
       type: "failed",
       sentence: `This stopped because of an internal error: ${reason}.`,
     });
   });
+
   worker.addEventListener("message", ({ data }: MessageEvent<Parameters<typeof onEvent>[0]>) =>
     onMessage(data),
   );
   worker.postMessage(job, []);
+
   return close;
 };

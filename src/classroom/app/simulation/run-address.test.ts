@@ -51,5 +51,6 @@ it("lets a playing run's time wait, but neither an action nor a pause", () => {
     address.update(text, isPlaying);
     environment.pass(1_000);
   }
+
   expect(runs).toEqual(["1", "crash,3", "crash,5"]);
 });

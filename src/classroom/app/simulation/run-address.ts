@@ -31,10 +31,14 @@ export function runAddress(
       // Every action makes the text longer, so the same length means that only time has passed.
       const isOnlyLater = isPlaying && text?.length === latest?.length;
       if (isOnlyLater && environment.now() < writtenAt + WHILE_PLAYING_MS) return;
+
       latest = text;
       const left = writtenAt + EVERY_MS - environment.now();
-      if (left <= 0) show();
-      else dropTimer ??= environment.timer(left, show);
+      if (left <= 0) {
+        show();
+      } else {
+        dropTimer ??= environment.timer(left, show);
+      }
     },
     close(): void {
       dropTimer?.();

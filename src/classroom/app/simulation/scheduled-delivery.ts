@@ -64,6 +64,7 @@ export class ScheduledDelivery {
       if (isClosed()) return false;
       next = this.#frames[this.#place];
     }
+
     this.explanations.add(takeUntil(this.#explanations, ({ at }) => at * 1_000 > now + 0.5));
     const status = takeUntil(this.#statuses, ({ at }) => at > now).at(-1);
     this.status = status ?? this.status;

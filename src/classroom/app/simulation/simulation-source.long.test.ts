@@ -64,6 +64,7 @@ describe("playing", () => {
       environment.pass(100);
       return view().speed;
     };
+
     expect(speedAfter(() => controls.setSpeed(2))).toBe(2);
     controls.setSpeedOfRun(0.005);
     controls.setSpeedOfRun(0.01);
@@ -129,6 +130,7 @@ describe("an action", () => {
       environment.pass(10);
       instants.push(open.now());
     }
+
     expect(instants).toEqual(instants.toSorted((a, b) => a - b));
     expect(new Set(instants).size).toBeGreaterThan(15);
     expect(sink.frames.length).toBeGreaterThan(5);
@@ -144,6 +146,7 @@ describe("beside the simulation", () => {
     environment.pass(1_000);
     const last = sink.at(-1);
     if (last?.type !== "done") throw new Error("it is not written");
+
     expect(sink[0]?.type).toBe("progress");
     expect(last.outcome.until).toBe(30_000);
     expect(await last.outcome.file.text()).toMatch(/^\{"format":"raftglass-recording"/);
@@ -225,6 +228,7 @@ describe("seeking", () => {
   it("far ahead arrives, and a link to that time has the same state", () => {
     const { environment, controls, view } = opened(false);
     environment.pass(10);
+
     controls.act({
       type: "partition",
       groups: [
@@ -232,6 +236,7 @@ describe("seeking", () => {
         [3, 4, 5],
       ],
     });
+
     controls.seek(instant(900_000));
     environment.pass(1_000);
     const { state, runText } = view();
@@ -251,6 +256,7 @@ describe("the hash of a run", () => {
     environment.pass(30_000);
     const run = decodeRun(view().runText ?? "");
     if (!run.ok) throw new Error(run.error);
+
     const events: unknown[] = [];
     controls.trace(run.value, (traced) => events.push(traced));
     environment.pass(1_000);

@@ -8,10 +8,12 @@ test.each(["pause", "play"] as const)("quick writes each add the next letter: %s
   const write = { type: "write", node: leader()?.id ?? 0, key: "x" } as const;
   for (const action of [write, write, write, { ...write, value: "own" }]) controls.act(action);
   environment.pass(2_000);
+
   const texts = () =>
     leader()
       ?.log.slice(1)
       .map(({ text }) => text);
+
   expect(texts()).toEqual(["x=A", "x=B", "x=C", "x=own"]);
   expect(view().playing).toBe(mode === "play");
   controls.openRun(view().runText ?? "", view().state.at);

@@ -17,9 +17,11 @@ const PASSED = { passed: true };
 function dialectOf(seed: number): Dialect {
   const random = randomFrom(-seed);
   const oneOf = <const T>(all: readonly T[]): T => all[Math.floor(random() * all.length)] as T;
+
   // In one program -1 has one meaning: with two, a sound run looks just like an off-by-one bug.
   const ways = ["fromOne", oneOf(["fromZero", "minusOneForNone"])] as const;
   const usual = oneOf(ways);
+
   return {
     appends: usual,
     commits: oneOf([usual, usual, ...ways]),
@@ -51,6 +53,7 @@ it.each([0, 1])("finds the same bug in a log that counts from %i", (first) => {
     appends("CB", 2, [first, 1], [], undefined, first),
     PASSED,
   );
+
   expect(findings.map(({ kind }) => kind)).toEqual(["stale-vote", "missing-entry"]);
   expect(findings[0]?.sentence).toContain("entry 1 of term 1: its own had entry 2 of term 1");
 });

@@ -51,6 +51,7 @@ export function createCheckResults(): CheckResults {
   const listed = new Map<CheckResultKind, number>();
   let ofRules = { wrong: 0, noted: 0 };
   const others = { wrong: 0, noted: 0 };
+
   return {
     get list() {
       return list;
@@ -146,11 +147,13 @@ export function withTests(
     own[index]?.push(placed);
     return placed;
   });
+
   const tests = results.flatMap((result, index) => {
     const cause = result.passed === true ? undefined : causeIn(own[index] ?? [], result);
     const isTest = result.name !== "" || result.passed !== undefined;
     return isTest ? [{ ...result, ...(cause && { cause }) }] : [];
   });
+
   return { findings: named, tests };
 }
 
@@ -161,11 +164,13 @@ function causeIn(
   // If a node stopped answering, the stall is the cause: no broken rule explains that.
   if (isBlocked === true) return findings.find(({ kind }) => kind === "stalled");
   const first = findings.find(({ level, kind }) => level === "wrong" || SAFETY_KINDS.has(kind));
+
   // Prefer any other error to "applied-out-of-order", since the test evidently went on after it.
   const isOrder = ({ kind }: CheckResult): boolean => kind === "applied-out-of-order";
   const other = findings.find((each) => each.level === "wrong" && !isOrder(each));
   const grave = first !== undefined && isOrder(first) ? (other ?? first) : first;
   const [late] = STALL_KINDS.flatMap((each) => findings.filter(({ kind }) => kind === each));
+
   // Prefer a note on the stall to "endless-elections", because it also says why they fail.
   return grave?.kind === "endless-elections" ? (late ?? grave) : (grave ?? late);
 }

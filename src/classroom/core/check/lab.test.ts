@@ -229,6 +229,7 @@ describe("lines that don't say their instance", () => {
     kind: "RequestVote",
     term,
   });
+
   const votes = (from: string, to: string, term: number): Step => ({
     from,
     to,
@@ -236,11 +237,13 @@ describe("lines that don't say their instance", () => {
     term,
     granted: true,
   });
+
   const WON = [
     stands("A", "B", 1),
     votes("B", "A", 1),
     { from: "A", to: "B", kind: "AE", term: 1 },
   ];
+
   const says = (term: number): Step => ({ node: "A", role: "follower", term });
   const STARTED = TEST.members.map((start) => ({ start }));
 

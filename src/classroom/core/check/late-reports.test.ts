@@ -48,6 +48,7 @@ describe("a follower that reports more entries than its leader does afterwards",
   const behind: At = [200, update("a", "leader", log(5))];
   const heartbeat = sends("a", "b", "heartbeat", { term: 2 });
   const entries = [{ term: 2 }, { term: 2 }];
+
   const append = sends("a", "b", "append-entries", {
     term: 2,
     prevLogIndex: 4,

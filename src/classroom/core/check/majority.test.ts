@@ -63,9 +63,12 @@ it("notes such a leader in an exporter's stream", () => {
   const check = new StreamCheck();
   const reader = new PrintedLineReader();
   const at = instant(0);
+
   // Without the frame that says where they come from, these frames are an exporter's.
-  for (const line of [TEST, ...REFUSED, leads()].flat(2))
+  for (const line of [TEST, ...REFUSED, leads()].flat(2)) {
     for (const wire of reader.read(JSON.stringify(line)) ?? []) check.addFrame({ at, wire });
+  }
+
   expect(check.finish(at).findings).toContainEqual(
     expect.objectContaining({ kind: "too-few-votes", level: "noted" }),
   );
@@ -77,11 +80,13 @@ function printedWorld(seed: number) {
   const reporter = new ClusterReporter({});
   const members = reporter.state(createWorld(run.setup)).nodes.map(({ uuid }) => uuid);
   const { world } = replay(run, { onFact: reporter.onFact });
+
   const lines = reporter.takeMessages(world).flatMap((message) => {
     if (message.type !== "event") return [];
     const { source: from, target: to, details: kind, outcome, payload } = message;
     return [{ ...payload, from, to, kind, outcome, instance: 1 }];
   });
+
   return { members, lines };
 }
 
@@ -95,6 +100,7 @@ it(
       const random = randomFrom(seed);
       const cut = Math.floor((random() * lines.length) / 2);
       const everyone = [...new Set(lines.flatMap(({ from, to }) => [from, to]))];
+
       const found = [
         counted({ members }, lines),
         counted(lines.slice(cut).filter(() => random() < 0.8)),
@@ -104,6 +110,7 @@ it(
           lines.toSpliced(cut, 40).filter(() => random() < 0.8),
         ),
       ];
+
       expect({ seed, found: found.flat() }).toEqual({ seed, found: [] });
       // The same lines can show a bug: here every vote is turned into a refusal.
       const forged = lines
@@ -111,6 +118,7 @@ it(
         .map((line) => ("granted" in line ? { ...line, granted: false } : line));
       caught += counted({ members }, forged).length;
     }
+
     expect(caught).toBeGreaterThan(0);
   },
 );

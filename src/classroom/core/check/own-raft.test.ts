@@ -11,9 +11,13 @@ function checked(steps: readonly Step[]): CheckReport {
   const check = new StreamCheck();
   let at = instant(0);
   for (const step of [{ members: ["A", "B", "C"] }, ...steps]) {
-    if (typeof step === "number") at = instant(at + step);
-    else check.addFrame({ at, wire: frameInLine(JSON.stringify(step)) ?? "" });
+    if (typeof step === "number") {
+      at = instant(at + step);
+    } else {
+      check.addFrame({ at, wire: frameInLine(JSON.stringify(step)) ?? "" });
+    }
   }
+
   return check.finish(at);
 }
 

@@ -23,12 +23,14 @@ describe("the number of leaders", () => {
     expect(leadersIn(...reconnect, [2_001, START_STATE])).toBe(1);
     // pfsd starts with an empty state.
     expect(leadersIn(...reconnect, [2_001, state()], [2_002, update("a", "leader")])).toBe(1);
+
     const again: readonly At[] = [
       [3_000, "lost"],
       [4_000, "open"],
       [5_000, "lost"],
       [6_000, "open"],
     ];
+
     expect(leadersIn(...reconnect, [2_001, START_STATE], ...again, [6_001, START_STATE])).toBe(1);
   });
 
@@ -39,10 +41,12 @@ describe("the number of leaders", () => {
     const follower = state(["a", "follower"]);
     expect(leadersIn(...reconnect, [2_001, follower], [2_500, update("a", "leader")])).toBe(2);
     const inTerm = (term: number): string => state(["a", "leader", { term }]);
+
     const lost: readonly At[] = [
       [1_000, "lost"],
       [2_000, "open"],
     ];
+
     expect(leadersIn([0, inTerm(3)], ...lost, [2_001, inTerm(3)])).toBe(1);
     expect(leadersIn([0, inTerm(3)], ...lost, [2_001, inTerm(5)])).toBe(2);
   });

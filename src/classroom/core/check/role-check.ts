@@ -65,19 +65,26 @@ export function createRoleCheck(all: CheckResults): RoleCheck {
   const findings: Pick<CheckResults, "add"> = {
     add(finding) {
       const held = mixed.get(finding.nodes[0] ?? "");
-      if (held === undefined) all.add(finding);
-      else if (held.length < LISTED_LIMIT) held.push(finding);
+      if (held === undefined) {
+        all.add(finding);
+      } else if (held.length < LISTED_LIMIT) {
+        held.push(finding);
+      }
     },
   };
+
   const jumps: Jump[] = [];
   const changedVotes: ChangedVote[] = [];
+
   /** The term in which each node last asked for votes. */
   const askedIn = new Map<string, number | undefined>();
   let jumped = 0;
   let candidates = false;
+
   const checkRole = (at: Instant, before: ClusterNode, after: ClusterNode): void => {
     if (before.isInactive || after.isInactive || before.isStale) return;
     const term = after.raft?.term;
+
     const jump = (words: string, isProved: boolean): void => {
       // A jump into a newer term is only a note: the roles in between may not have been reported.
       const isNewTerm = (before.raft?.term ?? 0) < (term ?? 0);
@@ -88,6 +95,7 @@ export function createRoleCheck(all: CheckResults): RoleCheck {
         after,
         words,
       );
+
       jumped += 1;
       if (jumps.length < LISTED_LIMIT) jumps.push({ finding, isProved });
     };
@@ -99,9 +107,11 @@ export function createRoleCheck(all: CheckResults): RoleCheck {
       jump("stands for election although it leads", false);
     }
   };
+
   const noteLeader = (uuid: string, term: number | undefined): void => {
     for (const vote of changedVotes) vote.hasWon ||= vote.candidate === uuid && vote.term === term;
   };
+
   return {
     check({ at, before, after }, tracks, isOneInstance) {
       if (after === undefined) return;
@@ -110,14 +120,17 @@ export function createRoleCheck(all: CheckResults): RoleCheck {
       if (!isOneInstance && isReport && !mixed.has(after.uuid)) mixed.set(after.uuid, []);
       if (isCandidate(after)) candidates = true;
       if (after.role === "leader") noteLeader(after.uuid, term);
+
       if (after.hasSeveralRoles && before?.hasSeveralRoles !== true) {
         findings.add(
           findingOf("wrong", "role-out-of-turn", at, after, "claims more than one role"),
         );
       }
+
       if (before === undefined || !before.isDescribed) return;
       checkRole(at, before, after);
       checkFacts({ at, before, after }, findings);
+
       if (hasVotedTwice({ at, before, after }, tracks) && changedVotes.length < LISTED_LIMIT) {
         const finding = findingOf(
           "wrong",
@@ -130,8 +143,9 @@ export function createRoleCheck(all: CheckResults): RoleCheck {
       }
     },
     onEvent(event) {
-      if (electionKindOf(event.details) === "request" && askedIn.size < CANDIDATES_LIMIT)
+      if (electionKindOf(event.details) === "request" && askedIn.size < CANDIDATES_LIMIT) {
         askedIn.set(event.source, new RaftFields(event).term);
+      }
     },
     finish({ isInOrder, showsEachRole, hasMemberReports, doubleVoters, marksStoppedInstances }) {
       for (const { finding, hasWon } of changedVotes) {
@@ -139,17 +153,22 @@ export function createRoleCheck(all: CheckResults): RoleCheck {
         // If the second candidate won, the node may only have stored its new leader in `votedFor`.
         findings.add(hasWon && !isInOrder ? asFollowing(finding) : finding);
       }
+
       const judged = jumps.map(({ finding, isProved }): CheckResult => {
         const isSure = showsEachRole || (isProved && hasMemberReports && !isInOrder);
         return candidates && isSure ? finding : { ...finding, level: "noted" };
       });
+
       // If the stream never shows candidates, every election is a jump. Report only the first then.
       for (const finding of candidates ? judged : judged.slice(0, 1)) findings.add(finding);
       const [first] = judged;
-      if (candidates && first !== undefined)
+      if (candidates && first !== undefined) {
         for (let n = jumps.length; n < jumped; n += 1) findings.add(first);
-      for (const held of mixed.values())
+      }
+
+      for (const held of mixed.values()) {
         for (const finding of marksStoppedInstances ? held : inDoubt(held)) all.add(finding);
+      }
     },
   };
 }
@@ -198,11 +217,13 @@ function checkFacts(
   const was = before.raft;
   const is = after.raft;
   if (was === undefined || is === undefined || was === is) return;
+
   const rule = (words: string, level: CheckResult["level"] = "wrong"): void =>
     findings.add(findingOf(level, "raft-rule", at, after, words));
   if ((is.term ?? 0) < (was.term ?? 0) && is.term !== undefined) {
     rule(`went back from term ${was.term} to ${is.term}`);
   }
+
   // A node that reports its own state has an inferred role only right after a `start` line.
   const hasRestarted = before.otherWords.includes("inferred");
   if (is.commitIndex !== undefined && is.commitIndex < (was.commitIndex ?? -1) && !hasRestarted) {

@@ -18,6 +18,7 @@ describe("two leaders", () => {
       [1_500, update("b", "leader")],
       [3_600, update("a", "follower")],
     );
+
     expect(findings).toEqual([
       {
         level: "wrong",
@@ -224,6 +225,7 @@ describe("a refusal", () => {
       [0, START_STATE],
       [5, '{"type":"hello","data":{}}'],
     );
+
     expect(findings).toEqual([
       expect.objectContaining({
         level: "wrong",
@@ -232,6 +234,7 @@ describe("a refusal", () => {
         sentence: 'The type "hello" is unknown; known are state, nodechange and event.',
       }),
     ]);
+
     expect([refusals, messages]).toEqual([1, 1]);
   });
 
@@ -247,6 +250,7 @@ test("a double vote that messages and states show is named once, with its proof"
       type: "event",
       data: { source, target, details, payload: { term: 2, ...payload } },
     });
+
   const { findings } = checked(
     [0, state(["a", "candidate"], ["b", "candidate"], ["c", "follower", { term: 2 }])],
     ...["id-a", "id-b"].flatMap((candidate, index): readonly At[] => [
@@ -255,12 +259,14 @@ test("a double vote that messages and states show is named once, with its proof"
       [300 + index, message("id-c", candidate, "request-vote-reply", { granted: true })],
     ]),
   );
+
   expect(findings.map(({ kind, proof = [] }) => [kind, proof.length])).toEqual([["two-votes", 2]]);
 });
 
 describe("a sound handover with a late demotion is not wrong", () => {
   const led: At = [0, state(["a", "leader", { term: 1 }], ["b", "follower"], ["c", "follower"])];
   const beats = [100, 200, 300, 400, 500].map((at): At => [at, event()]);
+
   test.each<[string, readonly At[]]>([
     [
       "after a report of the leader without its term",
@@ -275,6 +281,7 @@ describe("a sound handover with a late demotion is not wrong", () => {
       [20_010, update("b", "leader", { term: 2 })],
       [20_600, update("a", "follower", { term: 2 })],
     );
+
     expect(findings.filter(({ kind }) => kind === "two-leaders")).toMatchObject([
       { level: "noted" },
     ]);

@@ -24,25 +24,35 @@ export class AppendCounting {
     const index = fields.number("prevLogIndex");
     const term = fields.number("prevLogTerm");
     const isUnreadable = fields.isUnreadable("prevLogIndex") || fields.isUnreadable("prevLogTerm");
+
     // Give up at an unreadable index, unless it is in a heartbeat and the log's start is known.
-    if (isUnreadable && (this.#start === undefined || fields.entryTerms?.length !== 0))
+    if (isUnreadable && (this.#start === undefined || fields.entryTerms?.length !== 0)) {
       this.#decide(undefined);
+    }
+
     if (this.#certainty === "final" || index === undefined || term === undefined) return;
     const terms = fields.entryTerms ?? [];
     const link = `${fields.term} ${follower}`;
-    if (index >= 0 && term > 0) this.#onEntry(index, fields.entryTerms?.length !== 0, link);
-    else if (index > 0 || index < -1) return;
-    else if (terms.length > 0) this.#onStart((terms[0] ?? 0) > 0 ? index : 0, terms.length, link);
-    else if (index === -1 && this.#start === undefined) this.shift = undefined;
+    if (index >= 0 && term > 0) {
+      this.#onEntry(index, fields.entryTerms?.length !== 0, link);
+    } else if (index > 0 || index < -1) {
+      return;
+    } else if (terms.length > 0) {
+      this.#onStart((terms[0] ?? 0) > 0 ? index : 0, terms.length, link);
+    } else if (index === -1 && this.#start === undefined) {
+      this.shift = undefined;
+    }
   }
 
   #onStart(start: number, length: number, link: string): void {
-    if (this.#start === undefined && (start === 0 || this.#certainty === "tentative"))
+    if (this.#start === undefined && (start === 0 || this.#certainty === "tentative")) {
       this.shift = 0 - start;
+    }
     this.#start ??= start;
     const lengths = this.#lengths.get(link) ?? new Set();
-    if (this.#lengths.size + lengths.size < KEPT_LIMIT)
+    if (this.#lengths.size + lengths.size < KEPT_LIMIT) {
       this.#lengths.set(link, lengths.add(length));
+    }
   }
 
   /** Learns from a request whose `prevLogIndex` names a real entry. */
@@ -55,8 +65,9 @@ export class AppendCounting {
       const lengths = this.#lengths.get(link) ?? new Set();
       this.#lengths.delete(link);
       const isEntryZero = index === 0 && (this.#start === -1 || hasEntries);
-      if (isEntryZero || (lengths.has(index + 1) && !lengths.has(index))) this.#decide(1);
-      else {
+      if (isEntryZero || (lengths.has(index + 1) && !lengths.has(index))) {
+        this.#decide(1);
+      } else {
         this.shift = undefined;
         this.#certainty = "ambiguous";
       }
@@ -90,8 +101,9 @@ export class EndCounting {
    * Chooses among the `likely` shifts by the measured distance. Undefined if the choice is unclear.
    */
   shiftAmong(likely: readonly Shift[], ofAppends: Shift): Shift {
-    if (this.#distance === undefined || ofAppends === undefined)
+    if (this.#distance === undefined || ofAppends === undefined) {
       return likely.every((each) => each === likely[0]) ? likely[0] : undefined;
+    }
     const measured = ofAppends + this.#distance;
     return likely.includes(measured) ? measured : undefined;
   }
@@ -104,10 +116,13 @@ export class EndCounting {
     const isEmpty = index === -1 || ((term ?? 1) <= 0 && Math.abs(index) <= 1);
     if (isEmpty) this.byEmptyLog ??= 0 - index;
     if (term === undefined) return;
+
     this.isShown = true;
     if (isEmpty || term <= 0) return;
+
     this.hasEntryZero ||= index === 0;
     if (this.#isFinal || term >= inTerm) return;
+
     if (this.#claims.size >= KEPT_LIMIT) this.#claims.clear();
     this.#claims.set(node, { index, term, inTerm });
   }
@@ -119,13 +134,16 @@ export class EndCounting {
   measure(leader: string, fields: RaftFields): void {
     const claim = this.#claims.get(leader);
     if (this.#isFinal || claim === undefined || claim.inTerm !== fields.term) return;
+
     const terms = [fields.number("prevLogTerm"), ...(fields.entryTerms ?? [])];
     const before = fields.number("prevLogIndex");
     const place = terms.lastIndexOf(claim.term);
     if (before === undefined || place === -1) return;
+
     const distance = before + place - claim.index;
     // Ignore a distance that is too large to come from a different way of counting.
     if (Math.abs(distance) > (this.byEmptyLog === -1 ? 2 : 1)) return;
+
     this.#isFinal = terms[place + 1] === claim.inTerm;
     // Keep the largest distance: a request to a lagging follower may end before that entry.
     this.#distance = Math.max(distance, this.#distance ?? distance);

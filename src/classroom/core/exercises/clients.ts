@@ -19,6 +19,7 @@ function committedUnanswered(): WorldCheck {
     for (const { machine } of hosts) {
       for (const session of machine.sessions) applied.add(serialOf(session));
     }
+
     const late = abandoned.find((each) => applied.has(serialOf(each)));
     const shown = late ?? abandoned.at(-1);
     const commit = "commit that write, without a retry";
@@ -26,6 +27,7 @@ function committedUnanswered(): WorldCheck {
       const missing = "No client has given up on an uncommitted write.";
       return [toDo("let a client give up on an uncommitted write", missing), toDo(commit)];
     }
+
     const pair = `${shown.key} = ${shown.value}`;
     return [
       met(`The client gave up on ${pair}.`),

@@ -47,5 +47,6 @@ test("a leader and four learners are no majority", () => {
     "5*,!20000000,'add-learner'*,!15000000,'add-learner'*,!15000000,'add-learner'*,!15000000," +
     "'add-learner'*,!50000000,'partition',!!5,6,7,8,9*,!1,2,3,4***,!1000000,'write',5,'x','A'" +
     "*,!8000000,'time-out-now',2**,170000000e";
+
   expect(judged(run, LOST_ON_A_MAJORITY)?.type).toBe("open");
 });

@@ -94,6 +94,7 @@ function tally({ hosts }: World, { votes, members }: Election) {
     const needed = quorumSize(membership.voters.length);
     return { id, count: given.length, needed, hasWon, canWin };
   });
+
   return counted.toSorted((a, b) => b.count - a.count);
 }
 
@@ -108,6 +109,7 @@ function split(): WorldCheck {
     elections.set(term, election);
     return election;
   };
+
   return (world) => {
     for (const { id, raft, disk } of world.hosts) {
       if (raft.vote === id) {
@@ -116,11 +118,13 @@ function split(): WorldCheck {
       }
       if (disk.vote !== NOBODY) electionOf(disk.term).votes.set(id, disk.vote);
     }
+
     const terms = [...new Set(world.hosts.map(({ disk }) => disk.term))].toSorted((a, b) => b - a);
     const results = terms.map((term) => {
       const candidates = tally(world, electionOf(term));
       return { term, candidates, best: candidates.find(({ canWin }) => canWin) };
     });
+
     const found = results.find(({ candidates, best }) => candidates.length > 1 && !best);
     const { term = 0, candidates = [], best } = found ?? results[0] ?? {};
     let missing = `Term ${term} has no candidate.`;
@@ -130,9 +134,11 @@ function split(): WorldCheck {
         ? `${name} has a majority of the votes in term ${term}.`
         : `${name} can still win term ${term}: it has ${best.count} of ${best.needed} votes.`;
     }
+
     const names = hostNames(
       world.hosts.filter(({ id }) => candidates.some((one) => one.id === id)),
     );
+
     return [
       candidates.length > 1
         ? met(`${names} asked for votes in term ${term}.`)
@@ -216,6 +222,7 @@ function deposed(): WorldCheck {
       ? `${leading}, and has not heard of term ${latest}.`
       : `${leading}. The latest term of a server is ${latest}.`;
     if (leaders.length === 0) missing = "There is no leader that could step down.";
+
     return [
       leader
         ? met(`A majority ${old ? "followed" : "follows"} ${leader.name} in term ${term}.`)

@@ -89,10 +89,12 @@ export function lasting(count: number, what: string, check: WorldCheck): Goal {
       const first = check(world, past);
       since = first.every(({ isMet }) => isMet) ? (since ?? world.now) : undefined;
       if (since === undefined) return { conditions: [...first, toDo(task)] };
+
       const metAt = since + seconds(count);
       if (world.now >= metAt) {
         return { conditions: [...first, met(`${what} for ${count}\u{a0}s.`)], metAt };
       }
+
       const passed = (Math.floor(inMilliseconds(world.now - since) / 100) / 10).toFixed(1);
       const missing = `${what} for ${passed} of ${count}\u{a0}s.`;
       return { conditions: [...first, toDo(`${task} (${passed}\u{a0}s so far)`, missing)] };

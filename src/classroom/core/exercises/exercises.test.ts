@@ -244,10 +244,12 @@ test.each<readonly [string, string, PlayedStep, string]>([
 test("a link that switches CheckQuorum off under a lease is judged with it on", () => {
   const exercise = exerciseOf("stale-read");
   const { setup, actions, until } = startOf(exercise);
+
   const more = [
     { at: until, action: { type: "check-quorum", on: false } },
     { at: until, action: { type: "read", node: 1, key: "x" } },
   ] as const;
+
   expect(
     new Judge(exercise).follow({ setup, actions: [...actions, ...more], until: until + 1 }),
   ).toEqual({

@@ -85,13 +85,16 @@ test("the conditions of a goal are ticked off one by one", () => {
     one.follow(run);
     return one.conditions.map(({ text, isMet }) => `${isMet ? "x" : "-"} ${text}`);
   };
+
   expect(shown(START)).toEqual([
     "- Still to do: leave the cluster without a leader. S1 leads.",
     "- Still to do: keep it that way for 10\u{a0}s.",
   ]);
+
   expect(shown({ ...SOLVED, until: START.until + seconds(4.05) })).toEqual([
     "x No server leads.",
     "- Still to do: keep it that way for 10\u{a0}s (4.0\u{a0}s so far).",
   ]);
+
   expect(shown(SOLVED)).toEqual(["x No server leads.", "x No leader for 10\u{a0}s."]);
 });

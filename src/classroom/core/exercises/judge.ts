@@ -74,6 +74,7 @@ export class Judge {
       this.#start = startOf(this.#exercise);
       this.#restart();
     }
+
     if (!this.#beginsLikeExercise(run)) return { type: "refused", reason: OTHER_START };
     if (!this.#continues(run)) this.#restart();
     const last = Math.min(NEVER, this.#world.steps + maxSteps);
@@ -85,13 +86,16 @@ export class Judge {
       this.#advance(until, Math.min(steps, last));
       if (this.#isDecided()) break;
       if (this.#world.steps >= last) return undefined;
+
       if (!isActionNext) {
         if (this.#judgement === undefined) this.#checkGoal(this.#world);
         break;
       }
+
       this.#perform(next.action);
       this.#done = run.actions.slice(0, this.#done.length + 1);
     }
+
     return this.#judgement;
   }
 
@@ -170,6 +174,7 @@ export class Judge {
       const { index } = disk.snapshot;
       committed.push(...disk.entries.slice(committed.length - index, raft.commitIndex - index));
     }
+
     if (world.now < this.#start.until) return;
     const { conditions, metAt } = this.#watch(world, { ended: this.#ended, committed });
     const missing = conditions.find(({ isMet }) => !isMet)?.missing ?? "";

@@ -7,17 +7,20 @@ import { STALE_READ } from "./replication.ts";
 function staleReads(readOnly: Run["setup"]["readOnly"], speed: number): number {
   const start = startOf(underRules(STALE_READ, { ...STALE_READ.setup, readOnly }));
   const moments = Array.from({ length: 30 }, (_, at) => start.until + milliseconds(100 * at));
+
   return moments.filter((at) => {
     const tries = [3_900, 5_200, 7_000, 10_000].flatMap((later): Run["actions"] => [
       { at: at + milliseconds(later), action: { type: "write", node: 2, key: "x", value: "v" } },
       { at: at + milliseconds(later + 1_300), action: { type: "read", node: 1, key: "x" } },
     ]);
+
     const actions: Run["actions"] = [
       ...start.actions,
       { at, action: { type: "clock-speed", node: 1, speed } },
       { at, action: { type: "isolate", node: 1 } },
       ...tries,
     ];
+
     const run = { ...start, actions, until: at + seconds(12) };
     return new Judge(STALE_READ).follow(run)?.type === "done";
   }).length;

@@ -77,6 +77,7 @@ function lost(): WorldCheck {
   const seen = new Map<string, LogEntry>();
   /** The leader of the highest term so far: its configuration says who the voters are. */
   let leader: RaftNode | undefined;
+
   return (world, { committed }) => {
     const { hosts } = world;
     for (const { raft } of leadingHosts(world)) if (raft.term >= (leader?.term ?? 0)) leader = raft;
@@ -88,9 +89,13 @@ function lost(): WorldCheck {
       members !== undefined && isMajority(members, holdersOf(entry));
     for (const entry of servers.flatMap(({ disk }) => disk.entries)) {
       const key = `${entry.index}/${entry.term}`;
-      if (committed[entry.index - 1]?.term === entry.term) seen.delete(key);
-      else if (isOnMostVoters(entry)) seen.set(key, entry);
+      if (committed[entry.index - 1]?.term === entry.term) {
+        seen.delete(key);
+      } else if (isOnMostVoters(entry)) {
+        seen.set(key, entry);
+      }
     }
+
     const open = [...seen.values()];
     const entry = open.find(({ index }) => index <= committed.length) ?? open[0];
     const replace = "get another entry committed in its place";
@@ -98,6 +103,7 @@ function lost(): WorldCheck {
       const missing = "Each entry on a majority of the servers is committed.";
       return [toDo("get an entry onto a majority without committing it", missing), toDo(replace)];
     }
+
     const name = `Entry ${entry.index} from term ${entry.term}`;
     const holders = holdersOf(entry);
     const isOnMajority = isOnMostVoters(entry);
@@ -105,6 +111,7 @@ function lost(): WorldCheck {
       ? `${name} is on ${hostNames(holders)}. It is not replaced yet.`
       : `${name} was on a majority. No other is committed in its place yet.`;
     const other = committed[entry.index - 1];
+
     return [
       met(
         `${name} ${isOnMajority ? `is on a majority: ${hostNames(holders)}` : "was on a majority"}.`,

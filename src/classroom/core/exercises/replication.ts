@@ -23,21 +23,25 @@ import { type Exercise, type WorldCheck, met, reached, toDo } from "./exercise.t
 function installed(): WorldCheck {
   let before: World | undefined;
   let sentTo: string | undefined;
+
   return (world) => {
     const packet = world.network.inFlight.find(
       ({ message }) => message.type === "install-snapshot",
     );
     if (packet !== undefined) sentTo = nameOfHost(world, packet.message.to);
+
     const receiver = world.hosts.find(({ id, disk }) => {
       const earlier = before && hostOf(before, id);
       return earlier !== undefined && disk.snapshot.index > earlier.machine.applied;
     });
+
     before = world;
     const name = receiver?.name ?? sentTo;
     const install = "let the follower install it";
     if (name === undefined) {
       return [toDo("make the leader send its snapshot", missingIn(world)), toDo(install)];
     }
+
     const missing = `A snapshot was sent to ${name}, which does not have it yet.`;
     return [
       met(`The leader sent InstallSnapshot to ${name}.`),
@@ -87,6 +91,7 @@ function replaced(): WorldCheck {
   return ({ hosts }, { committed }) => {
     const logged = new Set(hosts.flatMap(({ disk }) => writesIn(disk.entries)));
     for (const each of logged) seen.add(each);
+
     // A committed write is never lost: if no log has it, a snapshot does.
     const safe = new Set(writesIn(committed));
     const open = [...seen].filter((each) => !safe.has(each));
@@ -95,13 +100,16 @@ function replaced(): WorldCheck {
     const first = "get a write into a log without committing it";
     const then = "get it overwritten";
     if (shown === undefined) return [toDo(first, "No client has written anything."), toDo(then)];
+
     const text = textOf(shown);
     if (lost !== undefined) return [met(`${text} was in a log.`), met("No log has it any more.")];
+
     const holders = hostNames(hosts.filter(({ disk }) => writesIn(disk.entries).includes(shown)));
     if (open.length === 0) {
       const where = logged.has(shown) ? `the log of ${holders}` : "a snapshot";
       return [toDo(first, `${text} is still in ${where}.`), toDo(then)];
     }
+
     return [
       met(`${text} is in the log of ${holders}, and not committed.`),
       toDo(then, `${text} is not committed, and still in the log of ${holders}.`),
@@ -149,6 +157,7 @@ function writtenWithTwoDown(): WorldCheck {
       ? `${hostNames(down)} are down. No write was committed since.`
       : `The cluster has ${voters.length} voters, and ${which}.`;
     if (leader === undefined) missing = "There is no leader.";
+
     return [
       voters.length > 2 * FAILURES || (areDown && isUp)
         ? met(`The cluster has ${voters.length} voters.`)
@@ -190,21 +199,26 @@ function answeredStale(): WorldCheck {
   const keyOf = ({ client, sequence }: Operation): string => `${client}.${sequence}`;
   let checked = 0;
   let last: Operation | undefined;
+
   return (world, { ended, committed }) => {
     const before = states.length - 1;
     for (const entry of committed.slice(before)) {
       states.push(applyEntry(states.at(-1) ?? EMPTY_MACHINE, entry));
     }
+
     for (const { pending } of world.clients) {
       if (pending && !began.has(keyOf(pending))) began.set(keyOf(pending), before);
     }
+
     const reads = ended.slice(checked).filter((one) => one.kind === "read" && "returned" in one);
     checked = ended.length;
+
     const stale = reads.find((one) =>
       states
         .slice(began.get(keyOf(one)) ?? before)
         .every((at) => storedValue(at, one.key) !== one.result),
     );
+
     last = stale ?? reads.at(-1) ?? last;
     const got = last && `A client got ${last.key} = ${last.result ?? "nothing"}`;
     const hasReadLocally = clientRequestsOf(world).some(
@@ -218,6 +232,7 @@ function answeredStale(): WorldCheck {
     const isBehind = leadingHosts(world).some(
       ({ raft, machine }) => raft.term < latest && isWriteAfter(machine.applied),
     );
+
     return [
       stale || isBehind
         ? met("A new leader has committed a write that the old leader does not know of.")

@@ -32,6 +32,7 @@ interface Cause {
 export function departureOf(step: Step, expected: Outcome, name: NameOf): Departure | undefined {
   const differences = differencesOf(expected, outcomeOf(step), name);
   if (differences.length === 0) return undefined;
+
   const causes: (Cause | undefined)[] = [];
   let plainer = step;
   let left = differences;
@@ -43,8 +44,10 @@ export function departureOf(step: Step, expected: Outcome, name: NameOf): Depart
     if (!left.every(stays)) causes.push(cause);
     left = left.filter(stays);
   }
+
   causes.push(...left.map((difference) => additionBehind(difference, step)));
   const kind = causes.some((cause) => cause?.isBroken) ? "broken" : "allowed";
+
   return {
     kind: causes.includes(undefined) ? "unexplained" : kind,
     causes: [...new Set(causes.flatMap((cause) => cause?.text ?? []))],
@@ -78,28 +81,37 @@ function additionBehind(difference: Difference, step: Step): Cause | undefined {
   const { field } = difference;
   const message = input.type === "message" ? input.message : undefined;
   const isRefused = output.refusal !== undefined;
-  if (isRefused && message?.type.endsWith("-reply") && !isMember(before.membership, message.from))
+  if (isRefused && message?.type.endsWith("-reply") && !isMember(before.membership, message.from)) {
     return { text: CAUSES.stranger };
+  }
+
   const isWrite = input.type === "propose" || message?.type === "write-request";
-  if (isRefused && isWrite && isMember(before.membership, before.transferee))
+  if (isRefused && isWrite && isMember(before.membership, before.transferee)) {
     return { text: CAUSES.transfer };
+  }
+
   const isFromLeader = message !== undefined && ("entries" in message || "snapshot" in message);
-  if (isFromLeader && before.role === "leader" && message.term === before.term)
+  if (isFromLeader && before.role === "leader" && message.term === before.term) {
     return { text: CAUSES.twoLeaders, isBroken: true };
+  }
+
   if (field === "nextIndex") return causeOfNextIndex(difference, step);
   // Once a change is committed, a leader may append the end of a joint membership, or step down.
   const isChanging =
     before.membership.autoLeave ||
     !isVoter(before.membership, before.id) ||
     output.committed.some(({ data }) => data.type === "change-members");
+
   const leads = before.role === "leader" || output.node.role === "leader";
   if (
     leads &&
     isChanging &&
     output.committed.length > 0 &&
     ["role", "lastEntry", "commitIndex"].includes(field)
-  )
+  ) {
     return { text: CAUSES.members };
+  }
+
   return undefined;
 }
 
@@ -109,9 +121,12 @@ function causeOfNextIndex({ actual }: Difference, { before, input }: Step): Caus
   const old = before.progress.find(({ node }) => node === from)?.nextIndex ?? 0;
   const now = Number(actual);
   const { rules } = before.options;
+
   // etcd had moved nextIndex ahead in an earlier step, when it sent further entries.
-  if (success)
+  if (success) {
     return rules !== "paper" && now === old && old > index ? { text: CAUSES[rules] } : undefined;
+  }
+
   if (index !== old - 1) return now === old ? { text: CAUSES.outdated } : undefined;
   return now === lastLogIndex + 1 ? { text: CAUSES.skipsBack } : undefined;
 }

@@ -15,16 +15,19 @@ export function onElectionStart(walk: Walk): void {
   const { id, log } = walk.before;
   const term = walk.expected.currentTerm;
   const last = lastIndex(log);
+
   walk.act(RULES.nextTerm, true, `currentTerm ${term} → ${term + 1}`, {
     currentTerm: term + 1,
     role: "candidate",
   });
+
   walk.act(RULES.ownVote, true, `votedFor → ${walk.name(id)}`, { votedFor: id, votes: 1 });
   if (isLoneVoter(walk.before)) {
     countVotes(walk, new Set([id]));
     tryCommit(walk, last + 1, last + 1);
     return;
   }
+
   walk.act(RULES.restartTimer, true, "", { timer: "restarted" });
   const voteRequest = voteRequestText(last, lastTerm(log));
   walk.lookAt(last);
@@ -61,11 +64,13 @@ function countVotes(walk: Walk, votes: ReadonlySet<NodeId>): void {
   walk.check(RULES.elected, holds, count);
   const next = lastIndex(before.log) + 1;
   const members = [...votersOf(before.membership), ...before.membership.learners];
+
   walk.act(RULES.lead, true, `each nextIndex → ${next}, matchIndex → 0`, {
     role: "leader",
     nextIndex: new Map(members.map((id) => [id, next])),
     matchIndex: new Map(members.map((id) => [id, 0])),
   });
+
   walk.act(RULES.heartbeats, members.length > 1, "");
   const lastEntry = indexAndTerm(next, expected.currentTerm);
   walk.lookAt(next);

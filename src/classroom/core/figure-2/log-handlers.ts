@@ -44,7 +44,10 @@ export function onAppendEntries(walk: Walk, request: MessageWith<"prevLogTerm">)
   } else if (firstNew > end && (entries.length > 0 || last > end)) {
     // A late or repeated request brings nothing new, and must not shorten the log.
     walk.skip(RULES.cut, `no conflict: the log still ends at ${last}`);
-  } else walk.skip(RULES.cut, "");
+  } else {
+    walk.skip(RULES.cut, "");
+  }
+
   const lastEntry = indexAndTerm(end, entries.at(-1)?.term ?? 0);
   walk.act(RULES.add, firstNew <= end, entryRange(firstNew, end), { lastEntry });
 
@@ -56,6 +59,7 @@ export function onAppendEntries(walk: Walk, request: MessageWith<"prevLogTerm">)
     const values = `${commitIndex} → ${to} = ${minimum}`;
     walk.act(RULES.followCommit, to > commitIndex, values, { commitIndex: to });
   }
+
   walk.expected.reply = !walk.hasFailed;
 }
 
@@ -71,6 +75,7 @@ export function onAppendReply(
   const match = matchIndex.get(from) ?? 0;
   checkReplyTerm(walk, reply, "leader");
   walk.lookAt(index);
+
   // No log is inconsistent at index 0, so such a refusal was for the request's term.
   const isForTerm = !success && index === 0;
   walk.check(RULES.success, success, isForTerm ? "false, for an old term" : `${success}`);
@@ -80,6 +85,7 @@ export function onAppendReply(
     nextIndex: new Map(nextIndex).set(from, next - 1),
   });
   const newMatch = Math.max(match, index);
+
   // With etcd's RPCs, a follower may reply with its commit index instead.
   const source = walk.before.options.rules === "paper" ? "request’s last index" : "reply’s index";
   if (index > match || index >= next) {
@@ -88,7 +94,10 @@ export function onAppendReply(
       matchIndex: new Map(matchIndex).set(from, newMatch),
       nextIndex: new Map(nextIndex).set(from, newMatch + 1),
     });
-  } else walk.skip(RULES.match, `${source} ${index}: matchIndex stays ${match}`);
+  } else {
+    walk.skip(RULES.match, `${source} ${index}: matchIndex stays ${match}`);
+  }
+
   tryCommit(walk, newMatch);
 }
 
@@ -102,10 +111,12 @@ export function onInstallSnapshot(walk: Walk, request: MessageWith<"snapshot">):
   walk.check(RULES.snapshotIsNew, index > log.snapshot.index, compared(index, log.snapshot.index));
   const lastEntry = indexAndTerm(index, term);
   const hasEntry = termAt(log, index) === term;
+
   walk.act(RULES.keepTail, hasEntry, `it has entry ${lastEntry}`, {
     lastIncludedIndex: index,
     commitIndex: Math.max(commitIndex, index),
   });
+
   walk.act(RULES.replaceLog, !hasEntry, `it had no entry ${lastEntry}`, {
     lastIncludedIndex: index,
     commitIndex: index,

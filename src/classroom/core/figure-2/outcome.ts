@@ -68,6 +68,7 @@ export function voteRequestText(index: number, term: number): string {
 export function unchanged(node: RaftNode): Outcome {
   const { role, log } = node;
   const followers = node.progress.filter((member) => member.node !== node.id);
+
   return {
     reply: "none",
     role,
@@ -90,6 +91,7 @@ export function outcomeOf(step: Step): Outcome {
   const { node, write, messages } = step.output;
   const request = messages.find((message) => "lastLogTerm" in message);
   const isVoteSaved = write === undefined || (write.term === node.term && write.vote === node.vote);
+
   return {
     ...unchanged(node),
     reply: replyOf(step),
@@ -123,12 +125,16 @@ export function differencesOf(expected: Outcome, actual: Outcome, name: NameOf):
   };
   for (const field of Object.keys(expected) as (keyof Outcome)[]) {
     if (field === "nextIndex" || field === "matchIndex") {
-      for (const [id, index] of expected[field])
+      for (const [id, index] of expected[field]) {
         compare(field, `${field}[${name(id)}]`, index, actual[field].get(id));
+      }
     } else if (field === "votedFor") {
       compare(field, field, voteText(expected[field], name), voteText(actual[field], name));
-    } else compare(field, LABELS[field] ?? field, expected[field], actual[field]);
+    } else {
+      compare(field, LABELS[field] ?? field, expected[field], actual[field]);
+    }
   }
+
   return differences;
 }
 

@@ -25,8 +25,11 @@ export function titleOf({ before, input }: Step, name: NameOf): string {
   if (input.type === "propose") return `${who} got a client’s write`;
   if (input.type === "change-members") return `${who} was asked to change the members`;
   if (input.type === "compact") return `${who} compacted its log`;
-  if (input.type !== "message")
+
+  if (input.type !== "message") {
     return before.role === "leader" ? `${who} checked its quorum` : `${who} timed out`;
+  }
+
   const { message } = input;
   const what = message.type === "write-request" ? "forwarded request" : rpcOf(message);
   return `${who} got ${name(message.from)}’s ${what}`;
@@ -43,15 +46,18 @@ export function resultOf({ before, input, output }: Step, name: NameOf): string 
     if ("success" in sent) return `Reply: success = ${sent.success}, term = ${sent.term}.`;
     if (sent.type === "write-request") return `Forwarded to ${name(sent.to)}.`;
   }
+
   if (type === "compact") return `The snapshot covers ${entryRange(1, log.snapshot.index)}.`;
   const commit = `commitIndex ${commitIndex === before.commitIndex ? "stays" : "is now"} ${commitIndex}.`;
   if (["propose", "write-request", "change-members"].includes(type)) {
     if (output.refusal !== undefined) return "The request was refused.";
     return `The log ends at ${lastIndex(log)}; ${commit}`;
   }
+
   const standing = `${name(id)} is ${role === "leader" ? "the" : "a"} ${role} in term ${term}.`;
   if (role !== before.role || term !== before.term) return standing;
   if (sent === undefined && !type.endsWith("-reply")) return "No reply.";
+
   const isAboutLog = role === "leader" ? !type.includes("vote") : type === "heartbeat";
   return isAboutLog ? commit : standing;
 }
@@ -60,6 +66,7 @@ export function sideEffectsOf(step: Step): string {
   const { before, output } = step;
   const { timer, disk } = outcomeOf(step);
   const { term, vote } = output.node;
+
   // A vote in a new term is a new vote, even if it goes to the same server as the last.
   const hasVoted = vote !== before.vote || (term !== before.term && vote !== NOBODY);
   const changed = [
@@ -67,13 +74,18 @@ export function sideEffectsOf(step: Step): string {
     ...(hasVoted ? ["votedFor"] : []),
     ...(output.node.log === before.log ? [] : ["the log"]),
   ];
+
   const sentences: string[] = [];
-  if (changed.length > 0 && disk === "up to date")
+  if (changed.length > 0 && disk === "up to date") {
     sentences.push(`It saves ${listOf(changed)} to disk before it sends anything.`);
-  if (output.node.applied > before.applied)
+  }
+
+  if (output.node.applied > before.applied) {
     sentences.push(
       `Its state machine catches up: lastApplied ${before.applied} → ${output.node.applied}.`,
     );
+  }
+
   if (timer === "left running") sentences.push("Its election timer was not restarted.");
   return sentences.join(" ");
 }

@@ -24,11 +24,13 @@ import type { CheckHistory } from "./history.ts";
 export function moreThanOneLeader(step: CheckedStep): InvariantViolation | undefined {
   if (!hasBecomeLeader(step)) return undefined;
   const { id, term } = step.after;
+
   const other = step.nodes.find(
     ({ node }) =>
       node !== undefined && node.id !== id && node.role === "leader" && node.term === term,
   );
   if (other === undefined) return undefined;
+
   return {
     sentence: `${defaultName(other.id)} and ${defaultName(id)} lead term ${term} at the same time.`,
     nodes: [other.id, id],
@@ -54,6 +56,7 @@ export function inEveryQuorum(
     const finding = committedOf(after, nodes, onDisk);
     if (finding !== undefined) return finding;
   }
+
   // Check the other nodes' commits only if this log may have lost entries.
   if (before !== undefined && !hasLost(before.log, after.log)) return undefined;
   for (const { node } of nodes) {
@@ -61,6 +64,7 @@ export function inEveryQuorum(
     const finding = committedOf(node, nodes, onDisk);
     if (finding !== undefined) return finding;
   }
+
   return undefined;
 }
 
@@ -78,22 +82,28 @@ function committedOf(
   const index = Math.min(node.commitIndex, lastIndex(node.log));
   const term = termAt(node.log, index);
   if (index === 0 || term === undefined) return undefined;
+
   const { voters, outgoing } = node.membership;
   // The log that a node would continue with is in memory, or on disk while it is not running.
   const read = ({ node, disk }: CheckedNode): Log => (!onDisk && node?.log) || disk;
+
   const missing = (list: readonly NodeId[]): readonly NodeId[] =>
     list.filter((voter) => {
       const checked = nodes.find(({ id }) => id === voter);
       return !checked || !(checked.hasLostDisk || holds(read(checked), index, term));
     });
+
   const without = missing(voters);
   if (2 * without.length <= voters.length) return undefined;
+
   const withoutToo = missing(outgoing);
   if (outgoing.length > 0 && 2 * withoutToo.length <= outgoing.length) return undefined;
+
   const entry = entryAt(node.log, index);
   const what = entry === undefined ? `entry ${index} of term ${term}` : entryText(entry);
   const where = onDisk ? "do not have it on disk" : "do not have it";
   const lacking = [...new Set([...without, ...withoutToo])].toSorted((a, b) => a - b);
+
   return {
     sentence:
       `${defaultName(node.id)} treats ${what} as committed, ` +
@@ -120,6 +130,7 @@ export function moreUpToDateCorrect(
 ): InvariantViolation | undefined {
   const { before, after, nodes } = step;
   if (before?.log === after.log && before.commitIndex === after.commitIndex) return undefined;
+
   for (const { id, node, disk, hasLostDisk } of nodes) {
     if (id === after.id || hasLostDisk) continue;
     const other = node ?? { id, log: disk, commitIndex: disk.commitIndex };
@@ -127,6 +138,7 @@ export function moreUpToDateCorrect(
       candidateAndVoter(after, other, history) ?? candidateAndVoter(other, after, history);
     if (finding !== undefined) return finding;
   }
+
   return undefined;
 }
 
@@ -142,14 +154,17 @@ function candidateAndVoter(
   if (own < reached || (own === reached && lastIndex(candidate.log) < lastIndex(voter.log))) {
     return undefined;
   }
+
   let index = Math.min(voter.commitIndex, lastIndex(voter.log), history.lastCommitted);
   let committed = history.committed.get(index);
   while (committed !== undefined && committed.inTerm > reached) {
     index -= 1;
     committed = history.committed.get(index);
   }
+
   if (committed === undefined || index <= candidate.log.snapshot.index) return undefined;
   if (holds(candidate.log, index, committed.entry.term)) return undefined;
+
   return {
     sentence:
       `${defaultName(candidate.id)}'s log counts as up-to-date for ${defaultName(voter.id)}, ` +

@@ -12,6 +12,7 @@ export function termsNeverAhead({
   if (disk.term > after.term) {
     return blameNode(after.id, `${isIn} its disk is in ${disk.term}`);
   }
+
   if (output === undefined) return undefined;
   for (const message of output.messages) {
     // A pre-vote carries the term after the sender's, and so does its reply.
@@ -21,6 +22,7 @@ export function termsNeverAhead({
     const sent = `sends a message of term ${message.term}`;
     return blameNode(after.id, `${isIn} ${sent}`);
   }
+
   return undefined;
 }
 
@@ -51,17 +53,22 @@ function notOnDisk(message: RaftMessage, disk: CheckedStep["disk"]): string | un
   if (message.term > disk.term) {
     return `sends a message in term ${message.term}, but its disk still says term ${disk.term}`;
   }
+
   if (message.term !== disk.term) return undefined;
   if (message.type === "request-vote-reply" && message.granted && disk.vote !== message.to) {
     return `votes for ${defaultName(message.to)} without saving that vote to disk`;
   }
+
   if (message.type === "request-vote" && disk.vote !== message.from) {
     return "asks for votes without saving its own vote to disk";
   }
+
   if ("success" in message && message.success) {
     const last = lastIndex(disk);
-    if (message.index > last)
+    if (message.index > last) {
       return `acknowledges entry ${message.index} without saving it to disk`;
+    }
   }
+
   return undefined;
 }

@@ -45,12 +45,14 @@ export function leaderAppendOnly({ before, after }: CheckedStep): InvariantViola
   if (before.role !== "leader" || after.role !== "leader" || before.term !== after.term) {
     return undefined;
   }
+
   const last = lastIndex(before.log);
   for (let index = firstIndex(after.log); index <= last; index++) {
     const old = entryAt(before.log, index);
     const now = entryAt(after.log, index);
     if (old === now || old === undefined) continue;
     if (now !== undefined && now.term === old.term && sameData(now, old)) continue;
+
     const done = now === undefined ? "deleted" : "overwrote";
     return {
       sentence: `${defaultName(after.id)} leads term ${after.term} and ${done} ${entryText(old)}.`,
@@ -58,6 +60,7 @@ export function leaderAppendOnly({ before, after }: CheckedStep): InvariantViola
       index,
     };
   }
+
   return undefined;
 }
 
@@ -81,9 +84,11 @@ function newLeader(step: CheckedStep, history: CheckHistory): InvariantViolation
   for (let index = history.lastCommitted; index > log.snapshot.index; index--) {
     const committed = history.committed.get(index);
     if (committed === undefined || committed.inTerm >= term) continue;
-    if (!holds(log, index, committed.entry.term))
+    if (!holds(log, index, committed.entry.term)) {
       return describeMissingEntry(committed, id, term, index);
+    }
   }
+
   return undefined;
 }
 
@@ -91,6 +96,7 @@ function newCommits({ before, after, nodes }: CheckedStep): InvariantViolation |
   const from = (before?.commitIndex ?? 0) + 1;
   const to = Math.min(after.commitIndex, lastIndex(after.log));
   if (from > to) return undefined;
+
   for (const { node } of nodes) {
     if (node === undefined || node.role !== "leader" || node.term <= after.term) continue;
     for (let index = from; index <= to; index++) {
@@ -100,6 +106,7 @@ function newCommits({ before, after, nodes }: CheckedStep): InvariantViolation |
       return describeMissingEntry(committed, node.id, node.term, index);
     }
   }
+
   return undefined;
 }
 
@@ -136,15 +143,19 @@ export function logMatching(
       before !== undefined &&
       entryAt(before.log, entry.index) === entry &&
       termAt(before.log, entry.index - 1) === previousTerm;
+
     const known = isOld ? undefined : history.entries.get(entryKey(entry.index, entry.term));
     if (known !== undefined && !sameData(known.entry, entry)) {
       return mismatchOf(known, after.id, `has ${entryText(entry)}`);
     }
+
     if (known !== undefined && known.previousTerm !== previousTerm) {
       return mismatchOf(known, after.id, `has it ${behind(entry.index, previousTerm)}`);
     }
+
     previousTerm = entry.term;
   }
+
   return undefined;
 }
 
@@ -178,6 +189,7 @@ export function stateMachineSafety(
     const sentence = `${text}, but its log ends at ${lastIndex(after.log)}.`;
     return { sentence, nodes: [after.id], index: after.commitIndex };
   }
+
   if (before === undefined || output === undefined) return undefined;
   if (after.commitIndex < before.commitIndex) {
     const sentence =
@@ -185,6 +197,7 @@ export function stateMachineSafety(
       `and now takes back all after ${after.commitIndex}.`;
     return { sentence, nodes: [after.id], index: before.commitIndex };
   }
+
   const { restore, committed } = output;
   const restored = restore && history.committed.get(restore.index);
   if (restore !== undefined && restored !== undefined && restored.entry.term !== restore.term) {
@@ -194,12 +207,14 @@ export function stateMachineSafety(
       `but ${defaultName(restored.node)} treated ${entryText(restored.entry)} as committed.`;
     return { sentence, nodes: [restored.node, after.id], index };
   }
+
   let expected = (restore?.index ?? before.applied) + 1;
   for (const entry of committed) {
     if (entry.index !== expected) {
       const sentence = `${name} applies ${entryText(entry)} where entry ${expected} is due.`;
       return { sentence, nodes: [after.id], index: entry.index };
     }
+
     const first = history.committed.get(entry.index);
     if (first !== undefined && (first.entry.term !== entry.term || !sameData(first.entry, entry))) {
       const sentence =
@@ -208,7 +223,9 @@ export function stateMachineSafety(
       const nodes = first.node === after.id ? [after.id] : [first.node, after.id];
       return { sentence, nodes, index: entry.index };
     }
+
     expected++;
   }
+
   return undefined;
 }

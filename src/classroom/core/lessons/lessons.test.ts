@@ -57,9 +57,11 @@ describe.each(LESSONS)("the lesson $title", (lesson) => {
   test("has steps with ids, few words, and predictions with an answer", () => {
     expect(steps.length).toBeGreaterThanOrEqual(4);
     expect(new Set(steps.map((step) => step.id)).size).toBe(steps.length);
+
     for (const step of steps) {
       expect(step.id).toMatch(/^[a-z\d-]+$/);
     }
+
     for (const { step, paragraphs } of planOf(id).steps) {
       const text = paragraphs.map((paragraph) => paragraph.text).join(" ");
       expect(wordsIn(text), step.id).toBeLessThanOrEqual(60);
@@ -68,8 +70,10 @@ describe.each(LESSONS)("the lesson $title", (lesson) => {
         expect(wordsIn(sentence), sentence).toBeLessThanOrEqual(18);
       }
     }
+
     const predictions = steps.flatMap(({ prediction }) => prediction ?? []);
     expect(predictions.length).toBeGreaterThanOrEqual(2);
+
     for (const { choices, answer } of predictions) {
       expect(new Set(choices).size).toBe(choices.length);
       expect(choices[answer]).toBeDefined();
@@ -116,10 +120,13 @@ test("Figure 8: a majority has the entry in (c), it is lost in (d), and safe in 
   for (const part of ["a", "b", "c", "e"] as const) {
     expect(logsAfter(stepOf(COMMIT_OLD_TERMS.id, part)), part).toEqual(FIGURE_8[part]);
   }
+
   // S1 has started again, and does not know yet that entry 1 is committed.
   expect(hostOf(stepOf(COMMIT_OLD_TERMS.id, "c").world, 1)?.raft.commitIndex).toBe(0);
-  for (const log of logsAfter(stepOf(COMMIT_OLD_TERMS.id, "d")))
+  for (const log of logsAfter(stepOf(COMMIT_OLD_TERMS.id, "d"))) {
     expect(log.slice(0, 2)).toEqual([1, 3]);
+  }
+
   expect(hostOf(stepOf(COMMIT_OLD_TERMS.id, "e").world, 1)?.raft.commitIndex).toBe(3);
   expect(hostOf(stepOf(COMMIT_OLD_TERMS.id, "refused").world, 5)?.raft.role).toBe("candidate");
 });
@@ -143,6 +150,7 @@ test("a retry overwrites a later write only without its serial number", () => {
     stepOf("clients", step)
       .world.hosts.slice(1)
       .map(({ machine }) => machine.values[0]?.value);
+
   expect(new Set(valuesAfter("timeout"))).toEqual(new Set(["A"]));
   expect(new Set(valuesAfter("after-all"))).toEqual(new Set(["B"]));
   expect(new Set(valuesAfter("twice"))).toEqual(new Set(["B"]));
@@ -165,8 +173,10 @@ test("adding two voters in one step gives two leaders in a term, a joint change 
     stepOf("members", step)
       .world.hosts.filter(({ raft }) => raft.role === "leader" && raft.term === 2)
       .map(({ id }) => id);
+
   expect(leadersAfter("two-leaders")).toEqual([2, 4]);
   expect(leadersAfter("jointly")).toEqual([2]);
+
   // The rule is switched off only in those steps.
   const broken = (step: string): readonly string[] => stepOf("members", step).world.setup.broken;
   expect(broken("two-leaders")).toEqual(["many-changes-in-one-step"]);

@@ -98,6 +98,7 @@ function planStep({ id, setup }: Lesson, step: LessonStep, from?: PlannedStep): 
   const onFact = (fact: WorldFact): void => {
     requests = withFact(requests, fact, step, start.world.now);
   };
+
   const { world, actions } = playStep(name, step, start, onFact, (seen, time) => {
     for (const { message } of seen.network.inFlight) kinds.add(message.type);
     for (const next of text.slice(paragraphs.length)) {
@@ -106,11 +107,13 @@ function planStep({ id, setup }: Lesson, step: LessonStep, from?: PlannedStep): 
     }
     if (prediction && (prediction.asked?.(seen, time) ?? true)) askedAt ??= time.now;
   });
+
   const shown = paragraphs.length;
   assert(shown === text.length, `${name}: the step ends before its paragraph ${shown + 1}`);
   assert(prediction === undefined || askedAt !== undefined, `${name}: never asks`);
   const times = { startsAt: start.world.now, endsAt: world.now, pausesAt: askedAt ?? world.now };
   const run = { setup, actions, until: world.now };
+
   return { step, ...times, paragraphs, kinds, requests, run, before: start.world, world };
 }
 
@@ -135,6 +138,7 @@ export function playStep(
   let since = start;
   let done = 0;
   onWorld?.(world, { since, now: start });
+
   for (let now = start + GRID; now <= start + LONGEST_STEP; now += GRID) {
     if (nextEventAt(world) <= now) ({ world } = advance(world, now, { onFact }));
     for (const { when, action } of planned.slice(done)) {
@@ -147,11 +151,13 @@ export function playStep(
       since = now;
       done++;
     }
+
     onWorld?.(world, { since, now });
     if (done === planned.length && until(world, { since, now })) {
       return { world: advance(world, now, { onFact }).world, actions };
     }
   }
+
   throw new Error(`${name}: act ${done + 1} of ${planned.length}, or the end, never comes`);
 }
 

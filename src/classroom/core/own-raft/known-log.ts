@@ -38,8 +38,9 @@ export interface LogOwner {
 
 /** The log after the node has said that it ends with this entry. */
 export function withEnd(log: KnownLog, index: number, term: number | undefined, owner: LogOwner) {
-  if (!log.isOpen && index === log.length && (term ?? 0) === (termInRuns(log.runs, index) ?? 0))
+  if (!log.isOpen && index === log.length && (term ?? 0) === (termInRuns(log.runs, index) ?? 0)) {
     return log;
+  }
   const shown = term === undefined || index === 0 ? log : put(log, [{ index, term }], owner);
   const runs = index < log.length ? within(shown.runs, 1, index) : shown.runs;
   return { ...shown, runs, length: index, isOpen: false };
@@ -69,20 +70,24 @@ function put(log: KnownLog, entries: readonly LogPosition[], owner: LogOwner): K
   const first = entries[0];
   const last = entries.at(-1);
   if (first === undefined || last === undefined) return log;
+
   let { runs, doubted, length } = log;
   if (entries.some((entry) => conflicts(log, entry))) {
     runs = within(runs, 1, last.index);
     length = 0;
   }
+
   const isNewTerm = first.index > log.length && first.term !== termInRuns(log.runs, log.length);
   if (conflicts(log, first) || (isNewTerm && !owner.isLeading)) {
     doubted = overlay(doubted, within(runs, owner.commitIndex + 1, Infinity));
     runs = within(runs, 1, owner.commitIndex);
   }
+
   if (termInRuns(doubted, first.index) === first.term) {
     runs = overlay(within(doubted, 1, first.index), runs);
     doubted = within(doubted, first.index + 1, Infinity);
   }
+
   const added = joined(entries.map(({ index, term }) => ({ first: index, last: index, term })));
   return { ...log, runs: overlay(runs, added), doubted, length: Math.max(length, last.index) };
 }

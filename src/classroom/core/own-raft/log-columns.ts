@@ -17,16 +17,21 @@ export function logColumns(
 ): readonly LogColumn[] {
   const ends = new Set(endsAround(marked));
   for (const { log, commitIndex = 0, applied = 0 } of nodes) {
-    for (const { first, last } of log.runs)
+    for (const { first, last } of log.runs) {
       if (first <= log.length) ends.add(first - 1).add(Math.min(last, log.length));
+    }
     ends.add(log.length).add(commitIndex).add(applied);
   }
+
   // If the longest log's end is unknown, add a column in which to show that.
   const longest = Math.max(0, ...ends);
   if (nodes.some(({ log }) => log.isOpen && log.length === longest)) ends.add(longest + 1);
   const newest = Math.max(fewest, ...ends);
   if (newest <= SHORT_LOG) for (let index = 1; index <= newest; index += 1) ends.add(index);
-  for (let index = newest; index > newest - fewest && ends.size <= fewest; index -= 1)
+
+  for (let index = newest; index > newest - fewest && ends.size <= fewest; index -= 1) {
     ends.add(index);
+  }
+
   return joinColumns(ends);
 }

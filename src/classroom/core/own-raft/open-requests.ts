@@ -33,16 +33,19 @@ export class OpenRequests {
   answer({ source, target }: EventMessage, { call }: RaftFields): SentEntries | undefined {
     const link = this.#links.get(JSON.stringify([target, source]));
     if (link === undefined) return undefined;
+
     const { sent } = link;
     if (call !== undefined) {
       const at = sent.findLastIndex((request) => request.call === call);
       return at === -1 ? undefined : sent.splice(at, 1)[0];
     }
+
     link.answered += 1;
     if (link.answered >= sent.length) Object.assign(link, { sent: [], answered: 0 });
     const [oldest] = sent;
     const isInAll = ({ index, term }: LogPosition): boolean =>
       sent.every(({ entries }) => entries[index - (entries[0]?.index ?? 0)]?.term === term);
+
     return oldest && { ...oldest, entries: oldest.entries.filter(isInAll) };
   }
 }

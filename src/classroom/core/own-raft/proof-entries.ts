@@ -17,8 +17,9 @@ export function proofEntries(
 }
 
 function entryIn({ conventions }: TestRun, { message }: MessageEvidence): ProofEntry {
-  if (!("type" in message))
+  if (!("type" in message)) {
     return { node: message.uuid, index: conventions.stateOf(message).raft?.lastLogIndex ?? 0 };
+  }
   const mark = conventions.markOf(message);
   if (mark?.type === "applied") return { node: mark.node, index: mark.index };
   const { lastLog, entries } = conventions.fieldsOf(message);

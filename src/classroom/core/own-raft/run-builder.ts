@@ -38,6 +38,7 @@ export class RunBuilder {
       steps: [{ type: "start", at: from }],
       ...lists,
     };
+
     this.#steps = new TestSteps(this.run);
   }
 
@@ -58,44 +59,55 @@ export class RunBuilder {
       const first = { at: this.run.from, status: "unknown", term: undefined } as const;
       const history = [{ ...first, isStopped: false, ...NOTHING_KNOWN }];
       nodes.set(uuid, { uuid, name: nameOf(node), history });
-    } else if (before.status === status && before.term === term) return;
+    } else if (before.status === status && before.term === term) {
+      return;
+    }
+
     this.#change(uuid, at, { status, term });
     // Unless the node is a candidate or down, its log may now grow without our seeing it.
     const mayGrow = status !== "candidate" && status !== "inactive" && !this.#reportsEnd.has(uuid);
-    if (mayGrow && before?.log.isOpen === false)
+    if (mayGrow && before?.log.isOpen === false) {
       this.#change(uuid, at, { log: { ...before.log, isOpen: true } });
+    }
+
     const lead = before?.status === "leader" && leads.findLast((each) => each.node === uuid);
     if (lead) lead.until = at;
     if (status === "leader") leads.push({ at, until: undefined, node: uuid, term });
     const isDown = status === "inactive" && before?.isStopped === false;
-    if (lead || isDown || status === "leader" || status === "candidate")
+    if (lead || isDown || status === "leader" || status === "candidate") {
       news.push({ type: "role", at, node: uuid, status, term });
+    }
   }
 
   onReport({ uuid, raft = {} }: NodeReport, at: Instant): void {
     const facts = this.#facts(uuid);
     // Ignore reports of a node that is down: its stopped instance may still be printing.
     if (facts === undefined || facts.status === "inactive") return;
+
     const { lastLogIndex, lastLogTerm, commitIndex, lastApplied } = raft;
     if (isIndex(lastLogIndex)) {
       this.#reportsEnd.add(uuid);
       const term = isIndex(lastLogTerm) && lastLogTerm > 0 ? lastLogTerm : undefined;
       this.#change(uuid, at, { log: withEnd(facts.log, lastLogIndex, term, this.#owner(uuid)) });
     }
+
     if (isIndex(commitIndex)) {
       this.#reportsCommit.add(uuid);
       this.#change(uuid, at, { commitIndex });
     }
+
     if (isIndex(lastApplied)) this.#change(uuid, at, { applied: lastApplied });
   }
 
   onMark(mark: TestMark, at: Instant): void {
     this.#steps.add(mark, at);
     if (!("node" in mark)) return;
+
     const { node } = mark;
     const facts = this.#facts(node);
-    if (mark.type === "stop") this.#change(node, at, { isStopped: true });
-    else if (mark.type === "start" && facts !== undefined) {
+    if (mark.type === "stop") {
+      this.#change(node, at, { isStopped: true });
+    } else if (mark.type === "start" && facts !== undefined) {
       this.#change(node, at, { ...NOTHING_KNOWN, isStopped: false, log: afterRestart(facts.log) });
     } else if (mark.type === "applied" && isIndex(mark.index)) {
       this.#change(node, at, { applied: mark.index });
@@ -109,32 +121,39 @@ export class RunBuilder {
     this.run.messages.push({ at, source, target, kind, isLost: outcome !== "delivered" });
     const facts = this.#facts(source);
     if (facts === undefined || facts.status === "inactive") return;
+
     const fields = this.run.conventions.fieldsOf(event);
     const { term } = fields;
+
     // What was sent in an earlier term says nothing of the log as it is now.
     const isCurrent = (sentIn: number | undefined): boolean =>
       (sentIn ?? Infinity) >= (facts.term ?? 0);
     const owner = this.#owner(source);
     if (LEADER_KINDS.has(kind)) {
       const entries = fields.snapshot === undefined ? fields.entries : [fields.snapshot];
-      if (outcome === "delivered")
+      if (outcome === "delivered") {
         this.#requests.add(event, { at, call: fields.call, term, entries });
+      }
       if (!isCurrent(term)) return;
       this.#change(source, at, { log: withEntries(facts.log, entries, owner) });
-      if (!this.#reportsCommit.has(source) && fields.leaderCommit > owner.commitIndex)
+      if (!this.#reportsCommit.has(source) && fields.leaderCommit > owner.commitIndex) {
         this.#change(source, at, { commitIndex: fields.leaderCommit });
+      }
     } else if (kind === "request-vote") {
       const { lastLog: end } = fields;
       if (end === undefined || !isCurrent(term) || (owner.reportsEnd && !facts.log.isOpen)) return;
-      if (facts.status === "candidate")
+      if (facts.status === "candidate") {
         this.#change(source, at, { log: withEnd(facts.log, end.index, end.term, owner) });
-    } else if (kind === "request-vote-reply") this.#onVote(event, fields, at);
-    else if (LEADER_KINDS.has(requestKindOf(kind))) {
+      }
+    } else if (kind === "request-vote-reply") {
+      this.#onVote(event, fields, at);
+    } else if (LEADER_KINDS.has(requestKindOf(kind))) {
       const request = this.#requests.answer(event, fields);
-      if (fields.isSuccess === false)
+      if (fields.isSuccess === false) {
         this.run.news.push({ type: "refused", at, node: source, asker: target, isVote: false });
-      else if (fields.isSuccess === true && isCurrent(request?.term))
+      } else if (fields.isSuccess === true && isCurrent(request?.term)) {
         this.#change(source, at, { log: withEntries(facts.log, request?.entries ?? [], owner) });
+      }
     }
   }
 
@@ -142,8 +161,10 @@ export class RunBuilder {
     const { isGranted } = fields;
     // If the program's replies carry outdated terms, the term of this vote is unknown.
     const term = this.run.conventions.hasLaggingTerms ? undefined : fields.term;
-    if (isGranted === false)
+    if (isGranted === false) {
       this.run.news.push({ type: "refused", at, node: source, asker: target, isVote: true });
+    }
+
     if (isGranted !== true || !this.run.nodes.has(target)) return;
     const before = this.#votes.get(target);
     const others = term !== undefined && before?.term === term ? before.voters : [];
@@ -167,15 +188,20 @@ export class RunBuilder {
     const before = history.at(-1);
     const keys = Object.keys(change) as (keyof KnownNodeState)[];
     if (before === undefined || keys.every((key) => change[key] === before[key])) return;
+
     if (before.at === at) history.pop();
     history.push({ ...before, ...change, at });
     const { log = before.log, commitIndex = 0 } = change;
     const { news } = this.run;
-    if (log.length > before.log.length) news.push({ type: "grew", at, node, index: log.length });
-    else if (log.length < before.log.length && !log.isOpen)
+    if (log.length > before.log.length) {
+      news.push({ type: "grew", at, node, index: log.length });
+    } else if (log.length < before.log.length && !log.isOpen) {
       news.push({ type: "cut", at, node, from: before.log.length, to: log.length });
-    if (commitIndex > (before.commitIndex ?? 0))
+    }
+
+    if (commitIndex > (before.commitIndex ?? 0)) {
       news.push({ type: "committed", at, node, index: commitIndex });
+    }
   }
 }
 

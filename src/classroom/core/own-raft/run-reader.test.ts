@@ -19,11 +19,13 @@ function runsOf(...lines: readonly (object | number)[]): readonly TestRun[] {
   const reader = new RunReader();
   let at = 0;
   reader.addFrame({ at: instant(0), wire: ORIGIN_FRAME });
+
   for (const line of lines) {
     const wires = typeof line === "number" ? [] : printed.read(JSON.stringify(line));
     for (const wire of wires ?? []) reader.addFrame({ at: instant(at), wire });
     at += typeof line === "number" ? line : 1;
   }
+
   return reader.finish().runs;
 }
 
@@ -158,6 +160,7 @@ describe("a test", () => {
     const crash = [{ network: [["a", "b"], ["c"]] }, { stop: "c" }];
     const cut = [{ start: "c" }, { network: [["a"], ["b", "c"]] }];
     const { steps } = runOf(...setUp, beat, ...crash, 100, ...cut, { failed: "no" });
+
     expect(steps).toMatchObject([
       { type: "start" },
       { type: "faults", crashed: ["c"], restarted: [], groups: undefined },
@@ -170,6 +173,7 @@ describe("a test", () => {
     const x = { step: "x" };
     const y = { step: "y" };
     const { steps } = runOf(x, y, { ...x, passed: true }, { ...x, passed: false }, x);
+
     expect(
       joinedSteps(steps)
         .slice(1)
@@ -213,6 +217,7 @@ it("opens a test that crashed, where it did, and not at an earlier note", () => 
     { from: "a", to: "b", kind: "RequestVote", ...call },
     { from: "b", to: "a", kind: "RequestVoteReply", ...call, term: 1, granted: false },
   ];
+
   const run = firstToShow(runsOf(begin("A"), ...noted, { passed: true }, begin("B"), ...noted));
   expect(run).toMatchObject({
     name: "B",

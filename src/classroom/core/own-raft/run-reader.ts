@@ -33,8 +33,9 @@ export class RunReader {
     this.#check.addFrame(frame);
     const messages = decode(frame.wire).flatMap((decoded) => (decoded.ok ? [decoded.value] : []));
     // An inferred role follows its message in the frame, but must be applied before it.
-    if (messages[0]?.type === "event" && messages.length === 2 && !testMarkOf(messages[0]))
+    if (messages[0]?.type === "event" && messages.length === 2 && !testMarkOf(messages[0])) {
       messages.sort((a, b) => Number(b.type === "nodechange") - Number(a.type === "nodechange"));
+    }
     for (const message of messages) this.#settling.run(() => this.#add(message, frame.at), message);
   }
 
@@ -51,6 +52,7 @@ export class RunReader {
       // Keep the finding within its test: it may carry the time of the next test's first line.
       run?.findings.push({ ...finding, at: instant(Math.min(at, run.until)) });
     }
+
     return { runs, report };
   }
 
@@ -58,6 +60,7 @@ export class RunReader {
     const { conventions } = this.#settling;
     const mark = conventions.markOf(message);
     const { run } = this.#builder;
+
     const isMembers =
       message.type === "state" &&
       message.nodes.length > 0 &&
@@ -67,17 +70,25 @@ export class RunReader {
       this.#runs.push(this.#builder.finish());
       this.#builder = new RunBuilder(at, conventions);
     }
+
     const builder = this.#builder;
     builder.run.until = at;
+
     // Handle the mark first, so that a node which the test stops is not reported as going down.
     if (mark !== undefined) builder.onMark(mark, at);
     this.#observer.apply({ ok: true, value: message }, at, ({ after }) => {
       if (after !== undefined) builder.onNode(after, at);
     });
-    if (isMembers)
+
+    if (isMembers) {
       for (const node of this.#observer.cluster.nodes.values()) builder.onNode(node, at);
+    }
+
     if (mark !== undefined) return;
-    if (message.type === "event") builder.onEvent(message, at);
-    else if (message.type === "nodechange") builder.onReport(conventions.stateOf(message.node), at);
+    if (message.type === "event") {
+      builder.onEvent(message, at);
+    } else if (message.type === "nodechange") {
+      builder.onReport(conventions.stateOf(message.node), at);
+    }
   }
 }

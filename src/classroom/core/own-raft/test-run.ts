@@ -116,12 +116,20 @@ export function joinedSteps(steps: readonly TestStep[]): readonly TestStep[] {
   const open = new Map<string, { readonly place: number; readonly at: Instant }>();
   for (const step of steps) {
     const begun = step.type === "step" && step.passed !== undefined && open.get(step.text);
-    if (begun) joined[begun.place] = { ...step, at: begun.at };
-    else joined.push(step);
+    if (begun) {
+      joined[begun.place] = { ...step, at: begun.at };
+    } else {
+      joined.push(step);
+    }
+
     if (step.type !== "step") continue;
-    if (step.passed === undefined) open.set(step.text, { place: joined.length - 1, at: step.at });
-    else open.delete(step.text);
+    if (step.passed === undefined) {
+      open.set(step.text, { place: joined.length - 1, at: step.at });
+    } else {
+      open.delete(step.text);
+    }
   }
+
   return joined;
 }
 

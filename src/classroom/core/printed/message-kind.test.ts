@@ -52,12 +52,15 @@ test("fields are read under other names, nested and in quotes", () => {
     Prev: { Index: 1, Term: 2 },
     Logs: [{ CommandTerm: 3, SnapshotTerm: 0 }],
   };
+
   const { term, leaderCommit, entries } = new RaftFields({ payload });
   expect([term, leaderCommit]).toEqual([3, 1]);
+
   expect(entries).toEqual([
     { index: 1, term: 2 },
     { index: 2, term: 3 },
   ]);
+
   expect(new RaftFields({ payload: { LeaderTerm: 1, FollowerTerm: 2 } }).term).toBeUndefined();
 });
 
@@ -71,6 +74,7 @@ test("roles follow from messages, unless the node reports its own", () => {
     sent("RequestVote", { term: 1 }, "A", "C"),
     sent("AppendEntriesReply", { term: 2 }),
   ).flatMap((each) => (each.type === "nodechange" && isInferred(each.node) ? each.node : []));
+
   expect(roles.map(({ uuid, state, raft }) => `${uuid} ${state} ${raft?.term}`)).toEqual([
     "A candidate|inferred 1",
     "B follower|inferred 1",
@@ -84,10 +88,12 @@ test("any lines give frames that can be read", () => {
     ..."node from to kind term call instance members test start stop network step".split(" "),
     ..."failed passed applied command received entries prevLogIndex role ts".split(" "),
   );
+
   const value = fc.oneof(
     fc.constantFrom("A", "B", "AE", "AEReply", 0, 1, true, ["A"]),
     fc.jsonValue(),
   );
+
   fc.assert(
     fc.property(fc.array(fc.dictionary(key, value, { maxKeys: 5 })), (lines) => {
       expect(() => messagesOf(...lines)).not.toThrow();

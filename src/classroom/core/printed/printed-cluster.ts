@@ -51,8 +51,10 @@ export class PrintedCluster {
     const { message, mark, members, wire, instance } = line;
     if (message === undefined || wire !== undefined) return [frameOf(line)];
     if (mark?.type === "test") return [frameOf(line, [markEvent({ test: mark.name, members })])];
+
     const writer = writerOf(message, mark);
     if (writer === undefined) return [frameOf(line)];
+
     const known = this.#stateOf(writer);
     if (mark?.type === "start" || mark?.type === "stop") {
       known.isStopped = mark.type === "stop";
@@ -62,19 +64,23 @@ export class PrintedCluster {
         known.isStopped ? Math.floor(known.instance) + 0.5 : known.instance,
         instance ?? -Infinity,
       );
+
       known.role = known.isStopped ? "inactive" : "follower";
       // Reset the term after a restart, because a faulty program may have forgotten it.
       if (!known.isStopped && known.instance > 0) {
         known.term = 0;
         known.hasStood = false;
       }
+
       const state = known.isStopped ? known.role : known.role + INFERRED;
       return [frameOf(line, [nodeChange(writer, { state })])];
     }
+
     if (known.isStopped || (instance ?? known.instance) < known.instance) return this.#leaveOut();
     known.instance = instance ?? known.instance;
     if (message.type === "nodechange") return this.#onReport(line, message.node, known);
     if (message.type !== "event" || line.sent === undefined) return [frameOf(line)];
+
     const event = { ...message, details: this.#kindOf(message, line.sent) };
     return [frameOf({ message: event }, inferredFrom(event, line.sent.fields, known))];
   }
@@ -95,9 +101,11 @@ export class PrintedCluster {
         frameOf({ message: { ...nodeChange(uuid, { state }), ...(ts !== undefined && { ts }) } }),
       ];
     }
+
     known.term = raft?.term ?? known.term;
     const { instance } = line;
     if (instance === undefined || known.hasInstances) return [frameOf(line)];
+
     known.hasInstances = true;
     return [frameOf(line, [markEvent({ node: uuid, instance })])];
   }
@@ -116,12 +124,15 @@ export class PrintedCluster {
       const kind = keys(target, source).flatMap((key) => this.#requests.get(key) ?? [])[0];
       return kind === undefined ? details : `${kind}-reply`;
     }
+
     if (details === name && this.#requests.size === 0) return details;
     if (this.#requests.size >= REQUESTS_LIMIT) {
       // Forget the older half of the requests, which were answered long ago.
-      for (const key of [...this.#requests.keys()].slice(0, REQUESTS_LIMIT / 2))
+      for (const key of [...this.#requests.keys()].slice(0, REQUESTS_LIMIT / 2)) {
         this.#requests.delete(key);
+      }
     }
+
     for (const key of keys(source, target)) this.#requests.set(key, details);
     return details;
   }
@@ -141,6 +152,7 @@ export class PrintedCluster {
       role: "follower",
       term: 0,
     };
+
     this.#nodes.set(node, known);
     return known;
   }
@@ -163,18 +175,25 @@ function inferredFrom(
 ): readonly Message[] {
   const { term = 0 } = fields;
   if (known.reportsRole || known.role === "inactive" || term === 0 || term < known.term) return [];
+
   const isNewTerm = term > known.term;
   let role: string | undefined;
-  if (LEADER_KINDS.has(details)) role = "leader";
-  else if (details === "request-vote")
+  if (LEADER_KINDS.has(details)) {
+    role = "leader";
+  } else if (details === "request-vote") {
     role = isNewTerm || !known.hasStood ? "candidate" : undefined;
-  else if (details === "request-vote-reply") role = isNewTerm ? "follower" : undefined;
+  } else if (details === "request-vote-reply") {
+    role = isNewTerm ? "follower" : undefined;
+  }
   // A refusal doesn't show a follower: candidates and leaders also refuse an outdated leader.
-  else if (LEADER_KINDS.has(requestKindOf(details)))
+  else if (LEADER_KINDS.has(requestKindOf(details))) {
     role = isNewTerm || fields.isSuccess === true ? "follower" : undefined;
+  }
+
   if (role === undefined || (role === known.role && !isNewTerm)) return [];
   known.hasStood = role !== "follower" || (known.hasStood && !isNewTerm);
   known.role = role;
   known.term = term;
+
   return [nodeChange(source, { state: role + INFERRED, raft: { term } })];
 }

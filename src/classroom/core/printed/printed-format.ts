@@ -29,6 +29,7 @@ async function* messagesInOutput(
   const write = createLineWriter("input");
   /** The first timestamp; "none" if no message has one. */
   let start: number | "none" | undefined;
+
   /** How many milliseconds one unit of the timestamps is. */
   let unit = 1;
   /** The messages that are held back until `start` and `unit` are known. */
@@ -37,6 +38,7 @@ async function* messagesInOutput(
   let others = 0;
   let torn = 0;
   const splitter = new LineSplitter();
+
   const put = ({ frame, time }: (typeof early)[number]): string => {
     // A message without a timestamp came right after the previous one.
     if (typeof start === "number") at = Math.max(at, ((time ?? start) - start) * unit);
@@ -44,19 +46,23 @@ async function* messagesInOutput(
     if (start === "none") at += STEP_MS;
     return line;
   };
+
   const begin = (): string => {
     const times = early.flatMap(({ time }) => time ?? []);
     const [first] = times;
     start = first ?? "none";
     const isDate = first !== undefined && first >= EARLIEST_DATE;
-    if (first === undefined) note(NO_TIMES);
-    else if (!isDate && areSeconds(times)) {
+    if (first === undefined) {
+      note(NO_TIMES);
+    } else if (!isDate && areSeconds(times)) {
       unit = 1_000;
       note(SECONDS);
     }
+
     const origin = write(instant(at), LINE.frame, ORIGIN_FRAME);
     return headerLine(isDate ? { start: first } : {}) + origin + early.map(put).join("");
   };
+
   let timed = 0;
   const place = (frame: string): string => {
     const time = timeOf(frame);
@@ -66,19 +72,26 @@ async function* messagesInOutput(
     const isKnown = (time ?? 0) >= EARLIEST_DATE || timed >= IN_SECONDS.times;
     return isKnown || early.length >= EARLY_LIMIT ? begin() : "";
   };
+
   const reader = new PrintedLineReader();
   const take = (line: string): string => {
     const frames = reader.read(line);
-    if (frames === undefined && isTorn(line)) torn += 1;
-    else if (frames === undefined && line.trim() !== "") others += 1;
+    if (frames === undefined && isTorn(line)) {
+      torn += 1;
+    } else if (frames === undefined && line.trim() !== "") {
+      others += 1;
+    }
     return frames?.map(place).join("") ?? "";
   };
   for await (const text of texts) yield splitter.add(text).map(take).join("");
   yield splitter.end().map(take).join("") + reader.flush().map(place).join("");
   if (start === undefined && early.length > 0) yield begin();
   if (others > 0) note(`${countOf(others, "other line was", "other lines were")} skipped.`);
-  if (torn > 0)
+
+  if (torn > 0) {
     note(`${countOf(torn, "line is", "lines are")} torn, so messages are missing. ${TORN}`, true);
+  }
+
   if (reader.leftOut > 0) note(`Left out ${countOf(reader.leftOut, "line")} of stopped instances.`);
   if (splitter.note !== undefined) note(splitter.note, true);
 }

@@ -58,12 +58,15 @@ export class PrintedLineReader {
     const line = readLine(text);
     if (line === undefined) return undefined;
     if (line.members !== undefined) return this.#onMembers(line, line.members, isJoining);
+
     const claim = claimIn(line);
     if (claim === undefined) return this.#cluster.frames(line);
+
     const frames =
       this.#repeat === undefined
         ? this.#cluster.frames(line)
         : this.#decide(this.#repeat, claim, line);
+
     const { node, term = 0, role } = claim;
     if (term > 0) this.#terms.set(node, term);
     if (role === "leader" && term >= (this.#leader?.term ?? 0)) this.#leader = claim;
@@ -83,11 +86,17 @@ export class PrintedLineReader {
       this.#members = members;
       return [...this.flush(), ...this.#begin(line)];
     }
+
     if (isJoining) return [];
     // If the program prints no terms, assume a new cluster once the old one has had a leader.
     if (this.#terms.size === 0) return this.#leader === undefined ? [] : this.#begin(line);
-    if (this.#repeat?.linesSince === 0) this.#repeat.count += 1;
-    else this.#repeat = { line, count: 1, leader: this.#leader, linesSince: 0 };
+
+    if (this.#repeat?.linesSince === 0) {
+      this.#repeat.count += 1;
+    } else {
+      this.#repeat = { line, count: 1, leader: this.#leader, linesSince: 0 };
+    }
+
     return [];
   }
 
@@ -101,9 +110,12 @@ export class PrintedLineReader {
       this.#held.set(node, line);
       return this.#held.size > repeat.count ? this.#begin(repeat.line) : [];
     }
+
     if (term === undefined || term === 0) return after(this.#held.has(node) ? this.flush() : []);
-    if (term < (this.#terms.get(node) ?? 0) || repeatsElection(repeat, claim))
+    if (term < (this.#terms.get(node) ?? 0) || repeatsElection(repeat, claim)) {
       return after(this.#begin(repeat.line));
+    }
+
     repeat.linesSince += 1;
     if (repeat.linesSince >= GOES_ON_LINES) this.#repeat = undefined;
     return after(this.flush());

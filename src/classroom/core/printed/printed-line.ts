@@ -77,12 +77,15 @@ export function readLine(line: string): PrintedLine | undefined {
   const text = line.slice(line.indexOf("{"));
   const json = parseJson(text);
   if (!isObject(json)) return undefined;
+
   if (TYPES.has(ownField(json, "type")) && isObject(ownField(json, "data"))) {
     const [read] = decode(text);
     return { wire: text.trimEnd(), ...(read?.ok === true && { message: read.value }) };
   }
+
   const found = membersLine(json) ?? markLine(json) ?? nodeLine(json) ?? eventLine(json);
   if (found?.message === undefined) return undefined;
+
   const instance = numberOf(ownField(json, "instance"));
   const message = { ...found.message, ...timeOf(json) };
   return { ...found, message, ...(instance !== undefined && { instance }) };
@@ -108,18 +111,24 @@ function markLine(json: JsonObject): PrintedLine | undefined {
 function nodeLine(json: JsonObject): PrintedLine | undefined {
   const name = readNodeName(ownField(json, "node"));
   if (name === undefined) return undefined;
+
   const role = optionalText(ownField(json, "role"))?.toLowerCase();
   const state = role === "down" || role === "stopped" ? "inactive" : role;
   const facts: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(json)) {
     const plain = key.toLowerCase().replaceAll("_", "");
     const fact = FACTS.get(plain);
-    if (fact !== undefined) facts[fact] = numberOf(value);
-    else if (plain === "votedfor") facts["votedFor"] = votedForOf(value);
+    if (fact !== undefined) {
+      facts[fact] = numberOf(value);
+    } else if (plain === "votedfor") {
+      facts["votedFor"] = votedForOf(value);
+    }
   }
+
   const raft = raftFacts(facts);
   // A `node` field alone is not enough, because many unrelated logs have one in each line.
   if (state === undefined && raft === undefined) return undefined;
+
   return {
     message: nodeChange(name, { ...(state !== undefined && { state }), ...(raft && { raft }) }),
   };
@@ -134,12 +143,15 @@ function eventLine(json: JsonObject): PrintedLine | undefined {
   const source = readNodeName(from);
   const target = readNodeName(to);
   if (source === undefined || target === undefined) return undefined;
+
   const fields = new RaftFields({ payload });
   const name = typeof kind === "string" ? kind : unnamedKind(payload, fields);
   if (name === undefined) return undefined;
+
   const latency = numberOf(latencyMs);
   const hasOutcome = outcome === "dropped" || outcome === "refused" || outcome === "delivered";
   const sent = { name: kindName(name), fields };
+
   const message: EventMessage = {
     type: "event",
     source,
@@ -149,6 +161,7 @@ function eventLine(json: JsonObject): PrintedLine | undefined {
     ...(hasOutcome && { outcome }),
     ...(Object.keys(payload).length > 0 && { payload }),
   };
+
   return { message, sent };
 }
 

@@ -68,10 +68,12 @@ export function testMarkOf(message: Message): TestMark | undefined {
 export function markIn(json: JsonObject): TestMark | undefined {
   const node = readNodeName(ownField(json, "node") ?? ownField(json, "from"));
   if (node !== undefined) return nodeMarkIn(json, node);
+
   const keys = Object.keys(json).filter((key) => !EXTRA_FIELDS.has(key));
   const [key = "passed"] = keys;
   const value = ownField(json, key);
   if (keys.length > 1 || value === undefined) return undefined;
+
   const text = displayText(readNodeName(value) ?? "", TEXT_LIMIT);
   const passed = ownField(json, "passed");
   switch (key) {
@@ -98,8 +100,10 @@ export function markIn(json: JsonObject): TestMark | undefined {
 }
 
 function nodeMarkIn(json: JsonObject, node: string): TestMark | undefined {
-  if (ownField(json, "role") !== undefined || ownField(json, "kind") !== undefined)
+  if (ownField(json, "role") !== undefined || ownField(json, "kind") !== undefined) {
     return undefined;
+  }
+
   const index = numberOf(ownField(json, "applied"));
   const call = numberOf(ownField(json, "call"));
   const command = ownField(json, "command");
@@ -109,8 +113,11 @@ function nodeMarkIn(json: JsonObject, node: string): TestMark | undefined {
     const what = command === undefined ? {} : { command: JSON.stringify(command) };
     return { type: "applied", node, index, ...what, isSnapshot };
   }
-  if (call !== undefined && typeof isReceived === "boolean")
+
+  if (call !== undefined && typeof isReceived === "boolean") {
     return { type: "received", node, call, isReceived };
+  }
+
   const isInstance = ownField(json, "instance") !== undefined && Object.keys(json).length === 2;
   return isInstance ? { type: "instance", node } : undefined;
 }

@@ -65,10 +65,12 @@ describe("a snapshot (paper, section 7)", () => {
     const network = new TestNetwork([1, 2, 3]);
     network.campaign(1);
     network.propose(1, "a");
+
     const change = {
       transition: "auto",
       changes: [{ type: "add-learner", node: 4 }],
     } as const;
+
     network.act(1, { type: "change-members", change });
     network.act(1, { type: "compact", index: 2, data: "a" });
     expect(network.node(1).log.snapshot.membership.learners).toEqual([]);

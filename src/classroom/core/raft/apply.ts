@@ -17,14 +17,17 @@ export function applyCommitted(draft: NodeDraft): void {
 export function applyOnce(draft: NodeDraft): boolean {
   const { node } = draft;
   if (node.applied >= node.commitIndex) return false;
+
   const entries = entriesBetween(node.log, node.applied + 1, node.commitIndex);
   const last = entries.at(-1);
+
   // A committed entry can be missing only if a rule is switched off.
   if (last === undefined) return false;
   for (const entry of entries) {
     draft.committed.push(entry);
     if (entry.data.type === "change-members") applyChange(draft, entry.data.change);
   }
+
   node.applied = last.index;
   leaveByItself(draft);
   if (!isEtcd(draft)) stepDownIfRemoved(draft);
@@ -66,9 +69,14 @@ function enforceApplied(draft: NodeDraft, forgotten: readonly NodeId[]): void {
   const { appliedMembership: membership } = node;
   adoptMembership(draft, membership, forgotten);
   if (node.role !== "leader") return;
+
   // A leader that is no longer a voter keeps leading until another is elected.
   if (!isMember(membership, node.id) || hasLearner(membership, node.id)) return;
-  if (advanceCommit(draft)) broadcastAppend(draft);
-  else for (const { node: to } of node.progress) sendAppend(draft, to, "entries");
+  if (advanceCommit(draft)) {
+    broadcastAppend(draft);
+  } else {
+    for (const { node: to } of node.progress) sendAppend(draft, to, "entries");
+  }
+
   if (!isMember(membership, node.transferee)) node.transferee = NOBODY;
 }

@@ -11,8 +11,9 @@ export function stepCandidate(draft: NodeDraft, message: RoleMessage): void {
   const { role, term } = draft.node;
   // A candidate counts only votes, and a pre-candidate only pre-votes. Other replies are outdated.
   const awaited = role === "pre-candidate" ? "pre-vote-reply" : "request-vote-reply";
-  if (message.type === awaited) onVoteReply(draft, message);
-  else if (isFromLeader(message)) {
+  if (message.type === awaited) {
+    onVoteReply(draft, message);
+  } else if (isFromLeader(message)) {
     // Another node has won this term.
     becomeFollower(draft, term, message.from);
     followLeader(draft, message);

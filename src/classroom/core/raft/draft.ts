@@ -95,12 +95,14 @@ export function hasEtcdRpcs({ node }: NodeDraft): boolean {
 export function commitTo(draft: NodeDraft, index: LogIndex): boolean {
   const { node } = draft;
   if (index <= node.commitIndex) return true;
+
   if (index > lastIndex(node.log)) {
     draft.refusal =
       `The leader counts on entry ${index} here, but the log ends with ${lastIndex(node.log)}: ` +
       "entries that were acknowledged are lost. The message was ignored.";
     return false;
   }
+
   node.commitIndex = index;
   return true;
 }
@@ -140,6 +142,7 @@ function writeOf(draft: NodeDraft, before: RaftNode): DiskWrite | undefined {
   node.writtenTo = writeTo;
   const entries = writeTo > keepTo ? entriesBetween(node.log, keepTo + 1, writeTo) : NO_ENTRIES;
   const isNewSnapshot = node.log.snapshot !== before.log.snapshot;
+
   const isSame =
     entries.length === 0 &&
     keepTo === before.writtenTo &&
@@ -148,9 +151,11 @@ function writeOf(draft: NodeDraft, before: RaftNode): DiskWrite | undefined {
     node.vote === before.vote &&
     (!isEtcd(draft) || node.commitIndex === before.commitIndex);
   if (isSame) return undefined;
+
   const forgetsTerm = isBroken(draft, "forgets-term");
   const term = forgetsTerm ? lastTerm(node.log) : node.term;
   const vote = forgetsTerm || isBroken(draft, "forgets-vote") ? NOBODY : node.vote;
+
   // The commit index is volatile (paper, Figure 2). etcd writes it to disk.
   const commitIndex = isEtcd(draft) ? node.commitIndex : 0;
   const write: DiskWrite = { term, vote, commitIndex, keepTo, entries };

@@ -28,21 +28,33 @@ export function mayStand({ membership, appliedMembership, id }: RaftNode): boole
 /** Called when the election timeout runs out. */
 export function startElection(draft: NodeDraft): void {
   const { node } = draft;
-  if (node.role === "leader") draft.refusal = "The node leads already.";
-  else if (!mayStand(node)) draft.refusal = "The node is not a voter, so it cannot stand.";
-  else campaign(draft, node.options.preVote ? "pre-vote" : "election");
+  if (node.role === "leader") {
+    draft.refusal = "The node leads already.";
+  } else if (!mayStand(node)) {
+    draft.refusal = "The node is not a voter, so it cannot stand.";
+  } else {
+    campaign(draft, node.options.preVote ? "pre-vote" : "election");
+  }
 }
 
 /** Starts an election. A node that is alone in its cluster wins at once. */
 export function campaign(draft: NodeDraft, kind: ElectionKind): void {
   const { node } = draft;
-  if (kind === "pre-vote") becomePreCandidate(draft);
-  else becomeCandidate(draft, candidateTerm(draft, kind));
+  if (kind === "pre-vote") {
+    becomePreCandidate(draft);
+  } else {
+    becomeCandidate(draft, candidateTerm(draft, kind));
+  }
+
   if (countVote(draft, node.id, true) === "won") {
-    if (kind === "pre-vote") campaign(draft, "election");
-    else becomeLeader(draft);
+    if (kind === "pre-vote") {
+      campaign(draft, "election");
+    } else {
+      becomeLeader(draft);
+    }
     return;
   }
+
   for (const to of votersOf(node.membership)) {
     if (to === node.id) continue;
     draft.messages.push({
@@ -76,8 +88,11 @@ export function countVote(draft: NodeDraft, from: NodeId, granted: boolean): Vot
   const { node } = draft;
   const place = node.votes.findIndex((answer) => answer.node === from);
   const answer = { node: from, granted };
-  if (place < 0) node.votes = [...node.votes, answer];
-  else if (granted && !hasEtcdRpcs(draft)) node.votes = node.votes.with(place, answer);
+  if (place < 0) {
+    node.votes = [...node.votes, answer];
+  } else if (granted && !hasEtcdRpcs(draft)) {
+    node.votes = node.votes.with(place, answer);
+  }
   return electionResult(draft);
 }
 
@@ -88,6 +103,7 @@ export function countVote(draft: NodeDraft, from: NodeId, granted: boolean): Vot
 export function answerVote(draft: NodeDraft, message: VoteRequest): void {
   const { node } = draft;
   const isPreVote = message.type === "pre-vote";
+
   // Figure 2 checks only `votedFor`. etcd also refuses once it knows the term's leader.
   const isDecided = node.leader !== NOBODY && (isPreVote || hasEtcdRpcs(draft));
   const isFree =
@@ -95,10 +111,12 @@ export function answerVote(draft: NodeDraft, message: VoteRequest): void {
     (node.vote === NOBODY && !isDecided) ||
     (isPreVote && message.term > node.term) ||
     isBroken(draft, "votes-twice");
+
   const isGood =
     isUpToDate(node.log, message.lastLogIndex, message.lastLogTerm) ||
     isBroken(draft, "votes-for-outdated");
   const granted = isFree && isGood;
+
   draft.messages.push({
     type: isPreVote ? "pre-vote-reply" : "request-vote-reply",
     from: node.id,
@@ -107,8 +125,13 @@ export function answerVote(draft: NodeDraft, message: VoteRequest): void {
     term: granted ? message.term : node.term,
     granted,
   });
+
   if (!granted || isPreVote) return;
   node.vote = message.from;
-  if (isEtcd(draft)) node.electionElapsed = 0;
-  else restartElectionTimer(draft);
+
+  if (isEtcd(draft)) {
+    node.electionElapsed = 0;
+  } else {
+    restartElectionTimer(draft);
+  }
 }

@@ -70,6 +70,7 @@ describe("an election (paper, section 5.2)", () => {
       leaderCommit: 0,
       context: "",
     };
+
     expect(step(node, { type: "message", message }).node).toMatchObject({
       role: "follower",
       leader: 2,
@@ -134,6 +135,7 @@ describe("the election timer (paper, Figure 2)", () => {
     const { node } = restartNode(optionsFor(1, { rules }), disk);
     return step(node, { type: "tick", count: ticksUntilDue(node) - 2 }).node;
   }
+
   const after = (message: RaftMessage, rules: RaftVariant = "paper"): number =>
     ticksUntilDue(step(waiting(rules), { type: "message", message }).node);
   const heartbeat = (term: number): RaftMessage => {
@@ -158,6 +160,7 @@ describe("the election timer (paper, Figure 2)", () => {
   it("goes on when a candidate hears of a later term", () => {
     const candidate = step(waiting("paper"), { type: "campaign" }).node;
     const due = ticksUntilDue(candidate);
+
     const message = {
       type: "request-vote-reply",
       from: 2,
@@ -165,6 +168,7 @@ describe("the election timer (paper, Figure 2)", () => {
       term: 9,
       granted: false,
     } as const;
+
     const { node } = step(candidate, { type: "message", message });
     expect([node.role, node.term, ticksUntilDue(node)]).toEqual(["follower", 9, due]);
   });
@@ -191,6 +195,7 @@ describe("time", () => {
       expect(output.messages).toEqual([]);
       ({ node } = output);
     }
+
     expect(step(node, { type: "tick", count: 1 })).toEqual(once);
     expect(once.node.role).toBe("candidate");
     expect(step(start, { type: "tick", count: due + 1 }).refusal).toMatch(/may pass at once/);

@@ -23,6 +23,7 @@ describe("runs that go wrong without a rule", () => {
       network.campaign(2);
       return leadersOf(network, 1);
     };
+
     expect(both("forgets-vote", run)).toEqual([1, 2]);
   });
 
@@ -30,11 +31,13 @@ describe("runs that go wrong without a rule", () => {
     const run = (options: Changes): number => {
       const network = new TestNetwork([1, 2, 3], options);
       const late: RaftMessage[] = [];
+
       network.passes = (message) => {
         if (message.to !== 1) return message.from === 1 && message.to === 3;
         if (isReply(message)) late.push(message);
         return false;
       };
+
       network.campaign(1);
       network.passes = () => false;
       network.campaign(1);
@@ -42,8 +45,10 @@ describe("runs that go wrong without a rule", () => {
       network.campaign(2);
       network.campaign(2);
       for (const message of late) network.act(1, { type: "message", message });
+
       return leadersOf(network, 2);
     };
+
     expect(both("counts-old-votes", run)).toEqual([1, 2]);
   });
 
@@ -58,6 +63,7 @@ describe("runs that go wrong without a rule", () => {
       network.act(2, { type: "message", message });
       return network.log(2);
     };
+
     expect(both("old-snapshot-wipes-log", run)).toEqual([["1:a"], []]);
   });
 
@@ -68,12 +74,15 @@ describe("runs that go wrong without a rule", () => {
         readOnly: "lease",
         checkQuorum: true,
       });
+
       network.campaign(1);
       network.isolate(1);
       network.tick(1, 100);
       network.act(1, { type: "read", context: "r" });
+
       return network.reads.get(1);
     };
+
     expect(both("lease-never-ends", run)).toEqual([[], ["r@1"]]);
   });
 
@@ -109,6 +118,7 @@ describe("two membership changes at once, in etcd", () => {
     network.isolate(2, 3);
     network.campaign(2);
     expect(network.node(2).role).toBe("leader");
+
     return network.applied.get(1) ?? [];
   }
 
@@ -137,8 +147,10 @@ describe("two membership changes at once, in etcd", () => {
       network.passes = ({ type }) => type.startsWith("request-vote");
       network.campaign(1);
       add(network, 5);
+
       return commitApart(network);
     };
+
     expect(both("changes-before-own-entry", run)).toEqual([[], ["lost"]]);
   });
 });

@@ -24,12 +24,17 @@ import { handleWrite } from "./writes.ts";
 export function stepLeader(draft: NodeDraft, message: RoleMessage): void {
   if (message.type === "write-request") return handleWrite(draft, message.data);
   if (message.type === "read-index") return handleRead(draft, message);
+
   const progress = progressOf(draft.node.progress, message.from);
   if (progress === undefined || refusesEarlierTerm(draft, message)) return;
-  if (message.type === "append-entries-reply") onAppended(draft, message, progress);
-  else if (message.type === "heartbeat-reply") onHeartbeatReply(draft, message, progress);
-  else if (message.type === "transfer-leadership")
+
+  if (message.type === "append-entries-reply") {
+    onAppended(draft, message, progress);
+  } else if (message.type === "heartbeat-reply") {
+    onHeartbeatReply(draft, message, progress);
+  } else if (message.type === "transfer-leadership") {
     transferLeadership(draft, message.from, progress);
+  }
 }
 
 /** Whether the message refuses a request from an earlier term, which says nothing about the log. */
@@ -47,6 +52,7 @@ function onAppended(draft: NodeDraft, message: AppendResult, before: MemberProgr
     if (back !== undefined) sendAppend(draft, from, "even-if-empty");
     return;
   }
+
   // With "counts-refused-appends", a refusal is taken to acknowledge the leader's whole log.
   const index = message.success || hasEtcdRpcs(draft) ? message.index : lastIndex(node.log);
   const wasPaused = isPaused(progress, node.options.maxInflight);
@@ -54,6 +60,7 @@ function onAppended(draft: NodeDraft, message: AppendResult, before: MemberProgr
   setProgress(draft, updated);
   const isKnown = hasEtcdRpcs(draft) ? index <= progress.matchIndex : updated === progress;
   if (isKnown) return;
+
   setProgress(draft, afterAcknowledgement(updated, index));
   if (advanceCommit(draft)) {
     releaseEarlyReads(draft);
@@ -62,6 +69,7 @@ function onAppended(draft: NodeDraft, message: AppendResult, before: MemberProgr
     // The member may have missed the commit index.
     sendAppend(draft, from, "even-if-empty");
   }
+
   let more = true;
   while (more) more = sendAppend(draft, from, "entries");
   if (from === node.transferee) sendTimeoutNow(draft, from);
@@ -110,12 +118,14 @@ function sendAgain(draft: NodeDraft, before: MemberProgress): void {
     before.recentActive && !before.probeSent
       ? before
       : { ...before, recentActive: true, probeSent: false };
+
   const [oldest] = progress.inflight;
   const isFull = progress.inflight.length >= options.maxInflight;
   if (progress.state === "replicate" && isFull && oldest !== undefined) {
     // The window is full, but its replies may have been lost. Make room for one more message.
     progress = arrived(progress, oldest);
   }
+
   setProgress(draft, progress);
   const stored = hasEtcdRpcs(draft) ? progress.matchIndex : progress.nextIndex - 1;
   if (stored < lastIndex(log)) sendAppend(draft, progress.node, "even-if-empty");
@@ -127,12 +137,15 @@ function transferLeadership(draft: NodeDraft, to: NodeId, progress: MemberProgre
     draft.refusal = `Node ${to} is a learner and cannot lead.`;
     return;
   }
+
   if (node.transferee === to) return;
   node.transferee = NOBODY;
+
   if (to === node.id) {
     draft.refusal = "The node leads already.";
     return;
   }
+
   // Restart the timer, which cancels the transfer after one election timeout.
   node.electionElapsed = 0;
   node.transferee = to;

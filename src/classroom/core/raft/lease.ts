@@ -17,6 +17,7 @@ export function holdsLease(draft: NodeDraft): boolean {
   // etcd doesn't time its lease, which lasts until CheckQuorum deposes the leader.
   if (lease === undefined) return options.readOnly === "lease";
   if (isBroken(draft, "lease-never-ends")) return true;
+
   return isQuorum(draft, (voter) => {
     // A voter that has acknowledged entries has heard from this leader at time 0 or later.
     const hasEntries = (progressOf(progress, voter)?.matchIndex ?? 0) > 0;

@@ -20,8 +20,9 @@ export function appendToLog(draft: NodeDraft, entries: readonly LogEntry[]): voi
   const replaced = entriesBetween(node.log, first.index, lastIndex(node.log));
   node.log = append(node.log, entries);
   draft.changedFrom = Math.min(draft.changedFrom, first.index);
-  if (!isEtcd(draft) && [...replaced, ...entries].some(changesMembers))
+  if (!isEtcd(draft) && [...replaced, ...entries].some(changesMembers)) {
     adoptLatestMembership(draft);
+  }
 }
 
 /**
@@ -39,6 +40,7 @@ export function adoptLatestMembership(draft: NodeDraft): void {
     const result = membershipAfter(draft, latest, data.change);
     if (result.ok) latest = result.value.membership;
   }
+
   adoptMembership(draft, latest, []);
 }
 

@@ -45,6 +45,7 @@ describe("a joint membership (dissertation, section 4.3)", () => {
       learnersNext: [3],
       autoLeave: true,
     });
+
     const left = leaveJoint(joint);
     expect(left).toMatchObject({ ok: true, value: { forgotten: [1] } });
     expect(left.ok && left.value.membership).toEqual(membershipOf([2, 4], [3]));
@@ -61,21 +62,25 @@ describe("a joint membership (dissertation, section 4.3)", () => {
       type: fc.constantFrom("add-voter", "add-learner", "remove", "update"),
       node: fc.integer({ min: 0, max: 6 }),
     });
+
     const changes = fc.record({
       transition: fc.constantFrom("auto", "implicit", "explicit"),
       changes: fc.array(change, { maxLength: 4 }),
     });
+
     fc.assert(
       fc.property(fc.array(changes, { maxLength: 12 }), (all) => {
         let membership = membershipOf([1, 2, 3], [4]);
         for (const one of all) {
           const result = changeMembers(membership, one);
           if (!result.ok) continue;
+
           ({ membership } = result.value);
           const { voters, outgoing, learners, learnersNext } = membership;
           expect(voters.length).toBeGreaterThan(0);
           for (const node of learners) expect([...voters, ...outgoing]).not.toContain(node);
           for (const node of learnersNext) expect(outgoing).toContain(node);
+
           if (outgoing.length === 0) {
             expect(membership).toMatchObject({ learnersNext: [], autoLeave: false });
           }
@@ -183,6 +188,7 @@ describe("the membership in force (paper, section 6)", () => {
     network.campaign(1);
     network.isolate(1, 2);
     network.act(1, change(remove(1)));
+
     // Of node 2 and node 3, both are needed.
     expect(network.node(1)).toMatchObject({ role: "leader", commitIndex: 1 });
     network.heal();
@@ -198,6 +204,7 @@ describe("the membership in force (paper, section 6)", () => {
     network.act(1, change(remove(1)));
     network.restart(1);
     network.heal();
+
     // Its log is longer, so it refuses to vote for node 2 (dissertation, Figure 4.6).
     network.campaign(2);
     expect(network.node(2).role).toBe("candidate");

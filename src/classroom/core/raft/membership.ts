@@ -68,12 +68,15 @@ export function changeSimply(
   if (isJoint(membership)) {
     return fail("The membership is joint: it must be left before the next change.");
   }
+
   const result = applied(membership, changes);
   if (!result.ok) return result;
+
   const after = result.value.membership.voters;
   const before = membership.voters;
   const came = after.filter((node) => !before.includes(node)).length;
   const went = before.filter((node) => !after.includes(node)).length;
+
   return came + went > 1
     ? fail("More than one voter changes: that takes a joint membership.")
     : result;
@@ -112,13 +115,16 @@ function applied(membership: Membership, changes: readonly NodeChange[]): Member
     // As in etcd, a change for NOBODY is one that was cancelled.
     if (node === NOBODY || type === "update") continue;
     const wasMember = isMember(after, node);
-    if (type === "add-voter") after = withVoter(after, node);
-    else if (type === "add-learner") after = withLearner(after, node);
-    else {
+    if (type === "add-voter") {
+      after = withVoter(after, node);
+    } else if (type === "add-learner") {
+      after = withLearner(after, node);
+    } else {
       after = without(after, node);
       if (wasMember && !isVoter(after, node)) forgotten.push(node);
     }
   }
+
   if (after.voters.length === 0) return fail("The change would leave no voter.");
   return ok({ membership: after, forgotten });
 }

@@ -27,6 +27,7 @@ export function committedIndex(
     while (position > 0 && (indexes[position - 1] ?? 0) < index) position--;
     indexes.splice(position, 0, index);
   }
+
   return indexes[quorumSize(voters.length) - 1] ?? 0;
 }
 
@@ -53,9 +54,13 @@ export function voteResult(
   let missing = 0;
   for (const voter of voters) {
     const vote = voteOf(voter);
-    if (vote === true) granted++;
-    else if (vote === undefined) missing++;
+    if (vote === true) {
+      granted++;
+    } else if (vote === undefined) {
+      missing++;
+    }
   }
+
   if (granted >= needed) return "won";
   return granted + missing >= needed ? "pending" : "lost";
 }

@@ -14,12 +14,16 @@ export function handleRead(draft: NodeDraft, { from, context }: ReadRequest): vo
   const request: ReadRequest = { from, context };
   const { voters, outgoing } = node.membership;
   const isSingle = voters.length === 1 && outgoing.length === 0;
-  if (isSingle && voters[0] === node.id) answer(draft, request, node.commitIndex);
-  else if (isSingle) {
+  if (isSingle && voters[0] === node.id) {
+    answer(draft, request, node.commitIndex);
+  } else if (isSingle) {
     // etcd 3.4 answers such a read, but it could be stale: the only voter may lead by now.
     draft.refusal = "The leader is not a voter any more; ask the one voter that there is.";
-  } else if (knowsCommitIndex(draft)) readNow(draft, request);
-  else node.earlyReads = [...node.earlyReads, request];
+  } else if (knowsCommitIndex(draft)) {
+    readNow(draft, request);
+  } else {
+    node.earlyReads = [...node.earlyReads, request];
+  }
 }
 
 /** Handles the reads that waited for the leader to commit an entry of its own term. */
@@ -39,9 +43,11 @@ export function newestRead({ node }: NodeDraft): string {
 export function confirmReads(draft: NodeDraft, from: number, context: string): void {
   const { node } = draft;
   if (node.options.readOnly === "lease" || context === "") return;
+
   const position = node.pendingReads.findIndex((pending) => pending.context === context);
   const pending = node.pendingReads[position];
   if (pending === undefined) return;
+
   const acknowledged = pending.acknowledged.includes(from)
     ? pending.acknowledged
     : [...pending.acknowledged, from];
@@ -66,16 +72,21 @@ function readNow(draft: NodeDraft, request: ReadRequest): void {
     answer(draft, request, node.commitIndex);
     return;
   }
+
   const position = node.pendingReads.findIndex((pending) => pending.context === context);
   if (position < 0) {
     const pending = { ...request, index: node.commitIndex, acknowledged: [node.id] };
     node.pendingReads = [...node.pendingReads, pending];
   }
+
   broadcastHeartbeat(draft, context);
 }
 
 function answer(draft: NodeDraft, { from, context }: ReadRequest, index: LogIndex): void {
   const { id, term } = draft.node;
-  if (from === NOBODY || from === id) draft.reads.push({ context, index });
-  else draft.messages.push({ type: "read-index-reply", from: id, to: from, term, context, index });
+  if (from === NOBODY || from === id) {
+    draft.reads.push({ context, index });
+  } else {
+    draft.messages.push({ type: "read-index-reply", from: id, to: from, term, context, index });
+  }
 }

@@ -72,6 +72,7 @@ describe("replication (paper, section 5.3)", () => {
       e: [1, 1, 1, 4, 4, 4, 4],
       f: [1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     };
+
     const voters = [1, 2, 3, 4, 5, 6, 7];
     const network = new TestNetwork(voters);
     network.boot(1, diskOf(leaders, 7, voters));
@@ -89,6 +90,7 @@ describe("replication (paper, section 5.3)", () => {
     const disk = diskOf([1, 1, 1], 1, [1, 2, 3]);
     const { node } = restartNode(optionsFor(1), disk);
     const [first] = disk.entries;
+
     const { node: after, messages } = step(node, {
       type: "message",
       message: {
@@ -102,6 +104,7 @@ describe("replication (paper, section 5.3)", () => {
         leaderCommit: 3,
       },
     });
+
     expect(lastIndex(after.log)).toBe(3);
     expect(after.commitIndex).toBe(1);
     expect(messages).toMatchObject([{ success: true, index: 1 }]);
@@ -117,6 +120,7 @@ describe("replication (paper, section 5.3)", () => {
       leaderCommit: 0,
       context: "",
     } as const;
+
     expect(step(node, { type: "message", message })).toMatchObject({ node, messages: [] });
   });
 });
@@ -178,6 +182,7 @@ describe("a disk", () => {
     const message = network.queue.find(({ to }) => to === 2);
     expect(message).toBeDefined();
     if (message === undefined) return;
+
     const { write, messages } = step(network.node(2), { type: "message", message });
     expect(write?.entries).toMatchObject([{ index: 2, data: { value: "a" } }]);
     expect(messages).toMatchObject([{ type: "append-entries-reply", index: 2 }]);
@@ -194,6 +199,7 @@ describe("a disk", () => {
       network.tick(1);
       return [atFirst, restarted, network.node(3).commitIndex, network.applied.get(3)?.length];
     };
+
     expect(known("paper")).toEqual([2, 0, 2, 1]);
     expect(known("etcd")).toEqual([2, 2, 2, 1]);
   });
@@ -222,6 +228,7 @@ describe("a disk", () => {
     const message = network.queue.find(({ to }) => to === 3);
     expect(message).toBeDefined();
     if (message === undefined) return;
+
     const { refusal, messages } = step(network.node(3), { type: "message", message });
     expect(refusal).toMatch(/are lost/);
     expect(messages).toEqual([]);
@@ -237,8 +244,11 @@ describe("flow control", () => {
     (options) => {
       const network = new TestNetwork([1, 2, 3], { ...options, maxInflight: 2 });
       network.campaign(1);
-      for (const value of ["a", "b", "c", "d", "e", "f"])
+
+      for (const value of ["a", "b", "c", "d", "e", "f"]) {
         network.give(1, { type: "propose", value });
+      }
+
       const toTwo = network.queue.filter(({ to, type }) => to === 2 && type === "append-entries");
       expect(toTwo).toHaveLength(2);
       network.settle();

@@ -54,6 +54,7 @@ export function sendAppend(
   const { log, options, progress: list } = draft.node;
   const progress = progressOf(list, to);
   if (progress === undefined || isPaused(progress, options.maxInflight)) return false;
+
   const { nextIndex } = progress;
   const isGone = nextIndex < firstIndex(log);
   const end = nextIndex + options.maxEntriesPerMessage - 1;
@@ -62,6 +63,7 @@ export function sendAppend(
   const sentTo = hasEtcdRpcs(draft) ? 0 : (progress.inflight.at(-1) ?? 0);
   if (when === "entries" && (last === undefined || last.index <= sentTo)) return false;
   if (isGone) return sendSnapshot(draft, progress);
+
   draft.messages.push({
     type: "append-entries",
     from: draft.node.id,
@@ -72,6 +74,7 @@ export function sendAppend(
     entries,
     leaderCommit: draft.node.commitIndex,
   });
+
   if (last !== undefined) setProgress(draft, afterSending(draft, progress, last));
   return true;
 }
@@ -95,6 +98,7 @@ function sendSnapshot(draft: NodeDraft, progress: MemberProgress): boolean {
   if (!progress.recentActive) return false;
   const { id, term, log } = draft.node;
   setProgress(draft, becomeSnapshot(progress, log.snapshot.index));
+
   draft.messages.push({
     type: "install-snapshot",
     from: id,
@@ -102,6 +106,7 @@ function sendSnapshot(draft: NodeDraft, progress: MemberProgress): boolean {
     term,
     snapshot: log.snapshot,
   });
+
   return true;
 }
 
@@ -113,8 +118,9 @@ export function broadcastHeartbeat(draft: NodeDraft, context: string): void {
     if (member.node === draft.node.id) continue;
     const heartbeat = heartbeatFor(draft, member, context);
     draft.messages.push(lease ? { ...heartbeat, sentAt: lease.now } : heartbeat);
-    if (member.probeSent && !hasEtcdRpcs(draft))
+    if (member.probeSent && !hasEtcdRpcs(draft)) {
       setProgress(draft, { ...member, probeSent: false });
+    }
   }
 }
 

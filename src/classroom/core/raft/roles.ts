@@ -45,14 +45,17 @@ export function becomeLeader(draft: NodeDraft): void {
   node.role = "leader";
   if (node.options.readOnly === "timed-lease") node.lease = { now: 0, answered: {} };
   const last = lastIndex(node.log);
+
   node.progress = allMembersOf(node.membership).map((member) => {
     const progress = newProgress(member, last + 1, false);
     return member === node.id ? becomeReplicate({ ...progress, matchIndex: last }) : progress;
   });
+
   // Block membership changes until the inherited log is applied. By the paper's rules, also wait
   // for this term's first entry, because other logs may hold an uncommitted change.
   const lastPending = isEtcd(draft) ? last : last + 1;
   node.pendingChangeIndex = isBroken(draft, "changes-before-own-entry") ? 0 : lastPending;
+
   // Open the term with a no-op, so that older entries can be committed with it (paper, section 8).
   appendOwn(draft, { type: "no-op" });
 }
@@ -75,6 +78,7 @@ function reset(draft: NodeDraft, term: Term): void {
     node.term = term;
     node.vote = NOBODY;
   }
+
   node.leader = NOBODY;
   node.heartbeatElapsed = 0;
   node.transferee = NOBODY;

@@ -25,6 +25,7 @@ export function compact(draft: NodeDraft, index: LogIndex, data: string): void {
       `${firstIndex(node.log)} to ${node.applied}, but not after ${index}.`;
     return;
   }
+
   const membership = isBroken(draft, "snapshot-without-membership")
     ? node.log.snapshot.membership
     : membershipAt(node, index);
@@ -55,6 +56,7 @@ function installByPaper(draft: NodeDraft, snapshot: Snapshot): LogIndex {
   const wipes = index <= node.commitIndex && isBroken(draft, "old-snapshot-wipes-log");
   if (index <= node.log.snapshot.index && !wipes) return index;
   if (termAt(node.log, index) !== term || wipes) return restore(draft, snapshot);
+
   // The log already has the snapshot's entries. Apply and compact them, and keep the later ones.
   commitTo(draft, index);
   applyCommitted(draft);
@@ -68,14 +70,17 @@ function installAsEtcd(draft: NodeDraft, snapshot: Snapshot): LogIndex {
   const { index, term, membership } = snapshot;
   const isOld = index <= node.commitIndex;
   if (isOld && !isBroken(draft, "old-snapshot-wipes-log")) return node.commitIndex;
+
   if (!membership.voters.includes(node.id) && !membership.learners.includes(node.id)) {
     draft.refusal = "The snapshot's membership does not have this node.";
     return node.commitIndex;
   }
+
   if (termAt(node.log, index) === term && !isOld) {
     commitTo(draft, index);
     return node.commitIndex;
   }
+
   return restore(draft, snapshot);
 }
 
@@ -83,15 +88,18 @@ function installAsEtcd(draft: NodeDraft, snapshot: Snapshot): LogIndex {
 function restore(draft: NodeDraft, snapshot: Snapshot): LogIndex {
   const { node } = draft;
   const { index, membership } = snapshot;
-  if (isBroken(draft, "snapshot-keeps-tail")) node.log = compacted(node.log, snapshot);
-  else {
+  if (isBroken(draft, "snapshot-keeps-tail")) {
+    node.log = compacted(node.log, snapshot);
+  } else {
     node.log = { snapshot, entries: [] };
     draft.changedFrom = index + 1;
   }
+
   node.commitIndex = index;
   node.applied = index;
   node.appliedMembership = membership;
   adoptLatestMembership(draft);
   draft.restore = snapshot;
+
   return lastIndex(node.log);
 }

@@ -20,6 +20,7 @@ export function restartNode(options: RaftOptions, disk: Disk): StepOutput {
   const entries = isForgetful ? disk.entries.slice(0, -1) : disk.entries;
   const log: Log = { snapshot, entries };
   const last = lastIndex(log);
+
   const before: RaftNode = {
     id: options.id,
     options,
@@ -45,10 +46,12 @@ export function restartNode(options: RaftOptions, disk: Disk): StepOutput {
     pendingReads: [],
     writtenTo: last,
   };
+
   const draft = openNodeDraft(before);
   restartElectionTimer(draft);
   adoptLatestMembership(draft);
   if (snapshot.index > 0) draft.restore = snapshot;
   applyCommitted(draft);
+
   return closeNodeDraft(draft, before);
 }

@@ -53,6 +53,9 @@ export function takeInput(draft: NodeDraft, input: StepInput): void {
 }
 
 function read(draft: NodeDraft, context: string): void {
-  if (context === "") draft.refusal = "A read needs a name, by which its answer is known.";
-  else stepRole(draft, { type: "read-index", from: NOBODY, to: draft.node.id, term: 0, context });
+  if (context === "") {
+    draft.refusal = "A read needs a name, by which its answer is known.";
+  } else {
+    stepRole(draft, { type: "read-index", from: NOBODY, to: draft.node.id, term: 0, context });
+  }
 }

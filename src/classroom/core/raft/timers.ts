@@ -32,9 +32,11 @@ export function tick(draft: NodeDraft, count: number): void {
     draft.refusal = `From 1 to ${due} ticks may pass at once, but not ${count}.`;
     return;
   }
+
   node.electionElapsed += count;
-  if (node.role === "leader") tickLeader(draft, count);
-  else if (canTimeOut(node) && node.electionElapsed >= node.electionTimeout) {
+  if (node.role === "leader") {
+    tickLeader(draft, count);
+  } else if (canTimeOut(node) && node.electionElapsed >= node.electionTimeout) {
     node.electionElapsed = 0;
     startElection(draft);
   }
@@ -57,12 +59,14 @@ function tickLeader(draft: NodeDraft, count: number): void {
   const { options } = node;
   node.heartbeatElapsed += count;
   if (node.lease) node.lease = { ...node.lease, now: node.lease.now + count };
+
   if (node.electionElapsed >= options.electionTicks) {
     node.electionElapsed = 0;
     if (options.checkQuorum) checkQuorum(draft);
     // The transfer has taken too long, so it is cancelled.
     node.transferee = NOBODY;
   }
+
   if (node.role !== "leader" || node.heartbeatElapsed < options.heartbeatTicks) return;
   node.heartbeatElapsed = 0;
   broadcastHeartbeat(draft, newestRead(draft));
@@ -79,6 +83,7 @@ function checkQuorum(draft: NodeDraft): void {
     becomeFollower(draft, node.term, NOBODY);
     return;
   }
+
   node.progress = node.progress.map((progress) => ({
     ...progress,
     recentActive: progress.node === node.id,

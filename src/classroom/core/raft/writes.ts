@@ -12,12 +12,18 @@ export function handleWrite(draft: NodeDraft, data: EntryData): void {
     draft.refusal = "The leader is not a member any more and takes no writes.";
     return;
   }
+
   if (node.transferee !== NOBODY) {
     draft.refusal = `The leadership is going to node ${node.transferee}; try again there.`;
     return;
   }
-  if (data.type === "change-members") writeChange(draft, data.change);
-  else appendOwn(draft, data);
+
+  if (data.type === "change-members") {
+    writeChange(draft, data.change);
+  } else {
+    appendOwn(draft, data);
+  }
+
   broadcastAppend(draft);
 }
 
@@ -39,10 +45,12 @@ function reasonToRefuse(draft: NodeDraft, change: MembershipChange): string | un
   if (pendingChangeIndex > applied && !isBroken(draft, "two-changes-at-once")) {
     return `A change may be pending until entry ${pendingChangeIndex} is applied.`;
   }
+
   const leaves = change.changes.length === 0;
   if (isJoint(membership) && !leaves) {
     return "The membership is joint: it must be left before the next change.";
   }
+
   const result = changeMembers(membership, change);
   return result.ok ? undefined : result.error;
 }

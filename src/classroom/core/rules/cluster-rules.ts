@@ -72,17 +72,21 @@ export class ClusterRules {
     this.#instances = instances;
     this.#majorities = new MajorityRules(sure, this.nodes);
     this.#proved = new SafetyRules(sure, conventions, isInOrder, onConflict, this.#majorities);
+
     const inDoubt: OnViolation = (kind, nodes, proof, sentence) => {
       // If replies carry outdated terms, one of the two votes may really belong to a later term.
       if (kind === "two-votes" && conventions.hasLaggingTerms) return;
       doubtful(kind, nodes, proof, (name) => unproved(sentence(name)));
     };
+
     this.#seen =
       instances === undefined
         ? this.#proved
         : new SafetyRules(inDoubt, conventions, isInOrder, onConflict);
+
     const { terms } = this.#seen;
     this.#messages = new MessageRules(sure, conventions);
+
     // In an unordered stream a lost entry is only a note: the overwrite may be reported later.
     const byOrder: OnViolation = (kind, nodes, proof, sentence) =>
       sure(kind, nodes, proof, (name) => unordered(sentence(name)), "noted");
@@ -122,13 +126,14 @@ export class ClusterRules {
 
   onMark(mark: TestMark, proof: MessageEvidence): void {
     this.test.onMark(mark, proof.at);
-    if (mark.type === "start") this.#applies.onRestart(mark.node);
-    else if (mark.type === "applied" && this.#instances !== undefined)
+    if (mark.type === "start") {
+      this.#applies.onRestart(mark.node);
+    } else if (mark.type === "applied" && this.#instances !== undefined) {
       this.#applies.onApplied(
         { ...mark, proof },
         this.#instances.writerOf(mark.node, mark.index, proof),
       );
-    else if (mark.type === "received") {
+    } else if (mark.type === "received") {
       const call = this.#calls.onReceipt(mark.node, mark.call, mark.isReceived);
       if (call !== undefined) this.#onArrival({ ...call.reply, at: proof.at }, call);
     }
@@ -142,13 +147,16 @@ export class ClusterRules {
       this.#instances?.onDown(uuid, proof.at);
       this.#applies.onRestart(uuid);
     }
+
     const isLeader = role === "leader" && !isInactive && !isUnknown;
     if (isDirect && (term > 0 || isInactive)) {
       this.#timers.onReport(node, proof);
       this.#contacts.onReport(node, isLeader, proof);
     }
+
     this.#majorities.onReport(node);
     if (term < 1) return;
+
     for (const rules of this.#rulesFor(this.#instances?.isOfEarlierCluster(node) === true)) {
       if (isLeader) rules.onLeader(term, uuid, proof);
       if (isDirect) rules.onReport(node, isLeader, proof);
@@ -171,8 +179,9 @@ export class ClusterRules {
     const { message, fields } = sent;
     if (fields.term !== undefined) this.#contacts.onEvent(message, fields.term, sent);
     this.#progress.onEvent(sent);
-    if (call !== undefined && !isLost(message) && !this.test.isOver)
+    if (call !== undefined && !isLost(message) && !this.test.isOver) {
       this.#replication.onArrival(call);
+    }
   }
 
   #onRequest(sent: Sent): undefined {
@@ -181,6 +190,7 @@ export class ClusterRules {
     const isLeaders = LEADER_KINDS.has(message.details);
     if (!this.test.isOver) this.test.onRequest(sent);
     if (term === undefined || (!isLeaders && message.details !== "request-vote")) return;
+
     const isLate = this.#messages.isLate(sent);
     const isDoubtful = this.#instances?.isDoubtfulRequest(sent) === true;
     this.#calls.onRequest(sent);
@@ -190,6 +200,7 @@ export class ClusterRules {
     for (const rules of this.#rulesFor(isDoubtful)) rules.onRequest(sent, isLate);
     if (!isDoubtful) this.#messages.onRequest(sent);
     this.#promises.onRequest(sent, isLate || isDoubtful);
+
     // A leader that sends to itself is not its own follower.
     if (!isLeaders || message.source === message.target) return;
     this.#contacts.onLeaderMessage(message, term, sent);
@@ -206,11 +217,15 @@ export class ClusterRules {
         this.#proved.onRequest(request, isLate);
         this.#messages.onRequest(request);
       }
+
       this.#messages.onCall(call);
       this.#promises.onCall(call, this.#messages.isLate(reply));
-      if (LEADER_KINDS.has(request.message.details) && !this.test.isOver)
+
+      if (LEADER_KINDS.has(request.message.details) && !this.test.isOver) {
         this.#replication.onCall(call);
+      }
     }
+
     if (reply.message.details === "request-vote-reply") this.#onVote(reply, call);
     return call;
   }
@@ -220,11 +235,13 @@ export class ClusterRules {
     const { isGranted, term: said } = reply.fields;
     this.#majorities.onReply(reply, call);
     if (isGranted === undefined) return;
+
     if (term !== undefined) {
       for (const rules of this.#rulesFor(false)) rules.onVote(term, reply, isGranted);
       this.#elections.onVotes(this.#proved.terms.of(term), reply);
-    } else if (said !== undefined && this.#seen !== this.#proved)
+    } else if (said !== undefined && this.#seen !== this.#proved) {
       this.#seen.onVote(said, reply, isGranted);
+    }
   }
 
   #rulesFor(isDoubtful: boolean): readonly SafetyRules[] {

@@ -118,6 +118,7 @@ export class RuleCoverage {
       const missing = settled.length === 0 ? why : requestFor(unmet, isExporter);
       if (missing !== undefined) return [{ name, kinds, isChecked: false, missing }];
       if (why === undefined) return [{ name, kinds, isChecked: true }];
+
       const others = kinds.filter((kind) => !settled.includes(kind));
       return [
         { name: `${name} (in part)`, kinds: settled, isChecked: true },
@@ -139,17 +140,22 @@ export class RuleCoverage {
 
   onSent({ message: { details, payload }, fields }: Sent): void {
     const show = (need: Need, isShown = true): unknown => isShown && this.#shown.add(need);
-    if (!isKnownKind(details) && this.unknownKinds.size < KINDS_LIMIT)
+    if (!isKnownKind(details) && this.unknownKinds.size < KINDS_LIMIT) {
       this.unknownKinds.add(requestKindOf(details));
+    }
+
     if (!fields.has("term")) return;
     show("nodeLogs", isReply(details) && fields.call !== undefined);
     show("instances", payload?.["instance"] != null);
+
     if (details === "request-vote") {
       show("requests");
       show("candidateLogs", fields.has("lastLogIndex") && fields.has("lastLogTerm"));
-    } else if (details === "request-vote-reply") show("votes", fields.isGranted !== undefined);
-    else if (!LEADER_KINDS.has(requestKindOf(details))) return;
-    else if (isReply(details)) {
+    } else if (details === "request-vote-reply") {
+      show("votes", fields.isGranted !== undefined);
+    } else if (!LEADER_KINDS.has(requestKindOf(details))) {
+      return;
+    } else if (isReply(details)) {
       show("replies", fields.isSuccess !== undefined);
     } else {
       show("leaders");

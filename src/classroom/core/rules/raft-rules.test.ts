@@ -24,6 +24,7 @@ function violationsIn(...lines: readonly Line[]): readonly Violation[] {
     (violation) => violations.push(violation),
     () => violations.splice(0),
   );
+
   let now = 0;
   for (const { at, ...line } of [{ members: ["S1", "S2", "S3"] }, ...lines]) {
     now = typeof at === "number" ? at : now + 10;
@@ -31,6 +32,7 @@ function violationsIn(...lines: readonly Line[]): readonly Violation[] {
       if (read.ok) rules.add(read.value, instant(now));
     }
   }
+
   return violations;
 }
 
@@ -192,10 +194,12 @@ describe("a broken rule", () => {
       says("S2", "follower", 3, [3, 2]),
       says("S1", "leader", 3, [4, 1]),
     );
+
     expect(violation?.sentence).toBe(
       "S2 voted for S1 in term 3, whose log ended with entry 4 of term 1: " +
         "its own had entry 3 of term 2.",
     );
+
     expect(violation?.proof.map((evidence) => evidenceText(evidence))).toEqual([
       "S1 → S2: request-vote, term 3, lastLogIndex 4, lastLogTerm 1",
       "S2 → S1: request-vote-reply, term 3, granted true",
@@ -260,6 +264,7 @@ describe("no rule is broken", () => {
         (violation) => violations.push(violation),
         () => violations.splice(0),
       );
+
       const reporter = new ClusterReporter({});
       const world = createWorld(setupOf({ seed, autopilot: autopilotFor(PACES.paper) }));
       rules.add(reporter.state(world), instant(0));
@@ -272,6 +277,7 @@ describe("no rule is broken", () => {
           rules.add(message, instant(second * 1_000));
         }
       }
+
       expect(violations).toEqual([]);
       expect(events).toBeGreaterThan(1_000);
     },

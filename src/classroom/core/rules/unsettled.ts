@@ -17,9 +17,11 @@ export function whyUnsettled(kind: RuleKind, conventions: Conventions): string |
   const commits = logs ?? unlessKnown(inMessages.leaderCommit, "`leaderCommit`");
   const votes = unlessKnown(inMessages.lastLogIndex, "`lastLogIndex` in requests for votes");
   const states = unlessKnown(inStates.lastLogIndex, "`lastLogIndex` in states");
+
   // Many rules need only one source of logs: either the messages or the nodes' reported states.
   const anyLogs = hasStateLogs ? undefined : logs;
   const anyCommits = hasStateCommits ? undefined : commits;
+
   const reasons: Partial<Record<RuleKind, string | undefined>> = {
     "stale-vote": votes,
     "log-mismatch": anyLogs,
@@ -32,5 +34,6 @@ export function whyUnsettled(kind: RuleKind, conventions: Conventions): string |
     "early-commit": commits,
     "stuck-commit": commits,
   };
+
   return reasons[kind];
 }

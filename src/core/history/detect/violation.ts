@@ -91,11 +91,13 @@ export function evidenceText(
       source + target === "" ? [] : [`${nameOf(source)} → ${nameOf(target)}: ${details}`];
     return displayText([...what, ...fields].join(", "), LENGTH);
   }
+
   const { uuid, state, raft = {} } = message;
   const vote = raft.votedFor && nameOf(raft.votedFor);
   const facts = Object.entries(vote ? { ...raft, votedFor: vote } : raft).map(
     ([name, value]) => `${name} ${fieldText(value)}`,
   );
+
   return displayText(
     `${nameOf(uuid)}: ${[state ?? "", ...facts].filter(Boolean).join(", ")}`,
     LENGTH,

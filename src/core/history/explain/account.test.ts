@@ -26,5 +26,6 @@ it.each([
     ],
     observed: [split(10, healedAt), leaderless(20, 25, { lost: STEPPED_DOWN, winner: "b" })],
   });
+
   expect(elections.map(({ lost }) => lost?.how)).toEqual([how]);
 });

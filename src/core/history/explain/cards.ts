@@ -13,14 +13,17 @@ export function cardsOf(account: Account): readonly Episode[] {
   );
   const worst = worstProblem([...lasting]);
   if (worst === undefined) return episodes;
+
   const lastOutage = episodes.findLast((each) => each.incidents.some(isOutageIncident));
   // The end of a stream cuts an outage off, whereas its problems go on.
   const goesOn = (incident: Incident): boolean =>
     isOutageIncident(incident) &&
     (incident.end === undefined || incident.cutOff === true) &&
     [...lasting].some((problem) => meet(problem, incident, 0.01));
+
   const isPresent = (episode: Episode): boolean =>
     lasting.has(episode.cause) || (episode === lastOutage && episode.incidents.some(goesOn));
+
   // An election that has been won keeps its card, from which it can be watched.
   const told = episodes.filter(
     (each) => isPresent(each) && each.elections.every(({ winner }) => !winner),
@@ -30,12 +33,14 @@ export function cardsOf(account: Account): readonly Episode[] {
     .filter((each) => !isProblem(each) && each.type !== "absence");
   const all = [...lasting, ...effects].toSorted((a, b) => a.begin - b.begin);
   const summary = episodeOf(worst, all, []);
+
   const first: Episode = {
     ...summary,
     id: `first ${summary.id}`,
     end: undefined,
     isFirstCard: true,
   };
+
   const hidden = new Set(told);
   return oldestFirst([first, ...episodes.filter((each) => !hidden.has(each))]);
 }

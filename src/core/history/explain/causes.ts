@@ -49,15 +49,22 @@ function newestFitting(
 function rulesFor(incident: Incident, rules: Rules): readonly CauseRule[] {
   const { type } = incident;
   if (isSplit(incident)) return rules.split;
-  if (isCrash(incident) || (type === "absence" && incident.how === "frozen"))
+
+  if (isCrash(incident) || (type === "absence" && incident.how === "frozen")) {
     return rules.crashOrFreeze;
+  }
+
   if (isFault(incident)) return rules.silence;
   if (type === "snapshot" || isFinding(incident, "behind")) return rules.lag;
-  if (incident.type === "election")
+
+  if (incident.type === "election") {
     return incident.winner === undefined ? rules.failedElection : [];
+  }
+
   if (type === "quorum-at-risk") return rules.majorityAtRisk;
   if (type === "quorum-lost" || isFinding(incident, "no-majority")) return rules.noMajority;
   if (!isOutageIncident(incident)) return [];
+
   const isHandover =
     "transferredTo" in incident || leaderLossOf(incident)?.transferredTo !== undefined;
   return isHandover ? rules.handover : rules.otherOutage;
@@ -91,11 +98,13 @@ export function withoutDuplicateFindings(
     losses.filter(({ until }) => until !== undefined),
     ({ members }) => members[0],
   );
+
   const evidence = { splits, losses, lossesOf };
   const merged = rules.sameFault.reduce<Faults>((faults, rule) => rule(faults, evidence), {
     partitions: splits,
     others,
   });
+
   return [...merged.partitions, ...merged.others];
 }
 

@@ -16,6 +16,7 @@ function cardsOf(cluster: Fixture, until: number) {
   const { eventLog } = cluster;
   const nameOf = (uuid: string): string => cluster.nameOf(uuid) || uuid;
   const lossesOf = new EventLogHistory(eventLog).losses.count;
+
   return episodesOf(cluster.incidentsUntil(until)).map((group) => ({
     title: episodeTitle(group, { now, nameOf }),
     sentence: episodeSentence(group, { now, nameOf, lossesOf }),
@@ -50,6 +51,7 @@ it("the first election of a cluster and a failure right after it are two cards",
   cluster.become(400, "a", "leader");
   cluster.become(900, "a", "inactive");
   cluster.become(1_500, "b", "leader");
+
   expect(cardsOf(cluster, 3_000).map(({ sentence }) => sentence)).toEqual([
     "There was no leader when Raftglass started watching. a asked for votes and was elected.",
     "a went down while it was leader. b was elected.",
@@ -65,6 +67,7 @@ it("a leader that comes back and still claims to lead was elected by nobody", ()
   cluster.become(9_500, "a", "follower");
   const card = cardsOf(cluster, 12_000).at(-1);
   expect(card?.sentence).toBe("a came back and still claimed to lead, though b led by then.");
+
   expect(card?.steps).toEqual([
     "0.0 leader: a is back, and claims to lead",
     "0.5 follower: a no longer leads",
@@ -80,6 +83,7 @@ describe("the cards of known streams", () => {
       "No leader for 6.4 s",
       "No leader for 9.6 s",
     ]);
+
     expect(cards.map(({ sentence }) => sentence)).toEqual([
       "There was no leader when Raftglass started watching. " +
         "node-1 won after at least 2 rounds.",
@@ -87,6 +91,7 @@ describe("the cards of known streams", () => {
       "node-3 went down while it was leader. node-4 won after at least 2 rounds.",
       "node-4 went down while it was leader. node-3 won after at least 2 rounds.",
     ]);
+
     expect(cards[1]?.steps).toEqual([
       "0.0 inactive: node-1, the leader, goes down",
       "2.8 candidate: node-3 starts an election",
@@ -115,6 +120,7 @@ describe("the cards of known streams", () => {
     for (const name of ["empty-state", "all-unknown"]) {
       expect(streamCards(name)).toEqual([]);
     }
+
     expect(streamCards("ghost-majority")).toEqual([
       {
         title: "Leader changed",
@@ -128,6 +134,7 @@ describe("the cards of known streams", () => {
         ],
       },
     ]);
+
     expect(streamCards("silent-after-leader")).toMatchObject([
       {
         title: "No leader",
@@ -144,12 +151,14 @@ describe("the cause", () => {
     cluster.state(0, FIVE);
     if (state !== "leader") cluster.become(1_000, "a", state);
     if (state === "leader") cluster.become(1_000, "b", "leader");
+
     for (let count = 0; count < 10; count += 1) {
       const outcome = count < lost ? "dropped" : "delivered";
       const [source, target] = count % 2 === 0 ? ["a", "c"] : ["c", "a"];
       const event = { type: "event", source, target, details: "heartbeat", outcome } as const;
       cluster.receive(1_100 + count, event);
     }
+
     if (state !== "leader") cluster.become(2_000, "b", "leader");
     cluster.become(5_000, "a", "follower");
     cluster.receive(5_100, { type: "event", source: "b", target: "a", details: "heartbeat" });
@@ -167,6 +176,7 @@ describe("the cause", () => {
         "4.0 follower: a no longer leads",
       ],
     });
+
     expect(cardsOf(twoLeaders("leader|isolated", 0), 9_000)[0]?.sentence).toBe(
       "a, the leader, was cut off. The others elected b.",
     );
@@ -190,12 +200,15 @@ describe("the cause", () => {
           action: "update",
           node: { uuid: "a", state, raft },
         });
+
       cluster.state(0, FIVE);
       report(10, "leader", { term: 4 });
       report(1_000, "follower", { term });
       cluster.become(1_500, "b", "leader");
+
       return cardsOf(cluster, 2_000)[0]?.sentence;
     };
+
     expect(stepDown(5)).toBe("a, the leader, stepped down for the higher term 5. b was elected.");
     expect(stepDown(4)).toBe("a, the leader, stepped down. The cause is unknown. b was elected.");
   });
@@ -207,10 +220,12 @@ describe("the cause", () => {
     cluster.become(5_000, "c", "inactive");
     cluster.become(8_000, "a", "leader|inactive");
     const [first, second, lost] = cardsOf(cluster, 20_300);
+
     expect(first).toMatchObject({
       title: "1 of 5 voters down for 4.0 s",
       sentence: "b was down: 4 of 5 voters were up. The cluster tolerated 1 more failure.",
     });
+
     expect(second?.title).toBe("2 of 5 voters down for 3.0 s");
     expect(lost).toEqual({
       title: "No majority for 12 s",
@@ -229,6 +244,7 @@ describe("incidents of one outage", () => {
     const titles = (pause: number): readonly string[] => {
       const cluster = createClusterFixture();
       cluster.state(0, FIVE);
+
       for (const [at, from, to] of [
         [1_000, "a", "b"],
         [3_000 + pause, "b", "c"],
@@ -236,8 +252,10 @@ describe("incidents of one outage", () => {
         cluster.become(at, from, "follower");
         cluster.become(at + 2_000, to, "leader");
       }
+
       return cardsOf(cluster, 20_000).map(({ title }) => title);
     };
+
     expect(titles(999)).toEqual(["No leader for 4.0 s"]);
     expect(titles(1_000)).toEqual(["No leader for 2.0 s", "No leader for 2.0 s"]);
   });
@@ -252,6 +270,7 @@ describe("incidents of one outage", () => {
       cluster.become(12_000, "c", "follower");
       return cardsOf(cluster, 20_000);
     };
+
     expect(cardsWith(14)).toMatchObject([
       {
         title: "2 of 5 voters down for 8.0 s",
@@ -259,6 +278,7 @@ describe("incidents of one outage", () => {
           "b and c were down: 3 of 5 voters were up. The cluster tolerated no more failures.",
       },
     ]);
+
     expect(cardsWith(1_000).map(({ title }) => title)).toEqual([
       "1 of 5 voters down for 1.0 s",
       "2 of 5 voters down for 7.0 s",
@@ -274,6 +294,7 @@ describe("incidents of one outage", () => {
     cluster.become(60_000, "b", "follower");
     cluster.become(61_000, "c", "leader");
     cluster.connection(70_000, "lost");
+
     expect(cardsOf(cluster, 72_000).map(({ title }) => title)).toEqual([
       "No leader for 1.0 s",
       "No leader for 1.0 s",
@@ -289,13 +310,23 @@ describe("a member that was down", () => {
       const nodes = Object.entries({ ...FIVE, e }).map(([uuid, text]) => ({ uuid, state: text }));
       cluster.receive(at, { type: "state", nodes, origin: from });
     };
+
     state(0, down === "state" ? "unknown" : "follower", origin);
-    if (down === "change") cluster.become(10_000, "e", "inactive");
-    else state(10_000, "inactive", origin);
-    if (back === "change") cluster.become(40_000, "e", "follower");
-    else state(40_000, "follower", { kind: "pfsd" });
+    if (down === "change") {
+      cluster.become(10_000, "e", "inactive");
+    } else {
+      state(10_000, "inactive", origin);
+    }
+
+    if (back === "change") {
+      cluster.become(40_000, "e", "follower");
+    } else {
+      state(40_000, "follower", { kind: "pfsd" });
+    }
+
     return cardsOf(cluster, 50_000).map(({ title }) => title);
   }
+
   const past = { kind: "pfsd", abridged: true } as const;
 
   it("has an exact duration in a live stream", () => {

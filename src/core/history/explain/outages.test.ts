@@ -101,6 +101,7 @@ it("names no long freeze after its last seconds, in which the majority was known
     voters: 2,
     lost: [],
   };
+
   const [episode] = episodesOf([away("unreachable", 0, 26_000), lost]);
   expect(episodeTitle(episode!, { now: instant(30_000), nameOf: String })).toBe(
     "a unreachable for 26.0 s",

@@ -24,13 +24,15 @@ export function mergeGaps(episodes: readonly Episode[]): readonly Episode[] {
   for (const episode of episodes) {
     const { cause, incidents } = episode;
     if (incidents.length > 1 || !isHarmlessGap(cause)) continue;
-    if (cause.begin - (run.at(-1)?.begin ?? -Infinity) <= REPEAT_MS) merged.add(episode);
-    else {
+    if (cause.begin - (run.at(-1)?.begin ?? -Infinity) <= REPEAT_MS) {
+      merged.add(episode);
+    } else {
       run = [];
       runs.set(episode, run);
     }
     run.push(cause);
   }
+
   if (merged.size === 0) return episodes;
   return episodes
     .filter((episode) => !merged.has(episode))

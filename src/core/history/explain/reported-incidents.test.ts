@@ -15,6 +15,7 @@ it("attaches an election to the outage that only rounding parts from it", () => 
     confidence: "proven",
     evidence: [],
   } as const;
+
   expect(withReported([leaderless(5, 9)], [election], [])).toMatchObject([
     { type: "leaderless", explanations: [election] },
   ]);
@@ -23,12 +24,14 @@ it("attaches an election to the outage that only rounding parts from it", () => 
 it("ends failed elections at the next win, and not at an old leader's return", () => {
   const at = instant(5_000);
   const proof = Array.from({ length: 10 }, () => ({ at, message: { uuid: "a" } }));
+
   const words = {
     title: "Elections without end",
     sentence: "Nobody won.",
     advice: "",
     section: "",
   };
+
   const violation: Violation = {
     kind: "endless-elections",
     level: "wrong",
@@ -37,10 +40,12 @@ it("ends failed elections at the next win, and not at an old leader's return", (
     proof,
     ...words,
   };
+
   const old = [
     { uuid: "a", term: 1, begin: instant(0) },
     { uuid: "a", term: 1, begin: instant(6_000), hasReturned: true },
   ] as const;
+
   expect(withReported([], [], [violation], [], old)[0]).not.toHaveProperty("endedBy");
   const won = { uuid: "b", term: 30, begin: instant(9_000) };
   const incident = withReported([], [], [violation], [], [...old, won])[0]!;

@@ -28,16 +28,19 @@ export function withReported(
   if (explanations.length + violations.length + problems.length === 0) return observed;
   const elections = explanations.filter(({ type }) => type === "election");
   const alone = new Set(explanations);
+
   const explained = observed.map((incident): Incident => {
     const own = kindOf(incident).severity === "outage" ? electionsIn(incident, elections) : [];
     for (const election of own) alone.delete(election);
     const end = own.at(-1)?.firstSeen && { endedUnseen: true };
     return own.length === 0 ? incident : ({ ...incident, ...end, explanations: own } as Incident);
   });
+
   const reported = [...alone].map((each) =>
     each.type === "election" ? electionIncident(each) : memberIncident(each.type, each),
   );
   const broken = violations.map((violation) => brokenRuleOf(violation, leaderships));
+
   return [...explained, ...reported, ...broken, ...problems.map(problemIncident)].toSorted(
     (a, b) => a.begin - b.begin,
   );

@@ -123,10 +123,12 @@ export class EventLogHistory implements EventLogListener {
       brokenRules: violations = NONE,
       snapshots = NONE,
     } = this.reported;
+
     const { list: problems = NONE, staged = NONE } = this.reported.problems ?? {};
     const origin = this.#origin;
     const { builder } = this.#feed;
     const { from } = this;
+
     const of = [
       builder,
       builder.version,
@@ -139,6 +141,7 @@ export class EventLogHistory implements EventLogListener {
       violations.at(-1),
     ];
     if (this.#made?.of.every((part, index) => part === of[index])) return this.#made.account;
+
     const account = this.#feed.account({
       observed: builder.incidents,
       leaderships: this.leaderships,
@@ -150,6 +153,7 @@ export class EventLogHistory implements EventLogListener {
       snapshots,
       violations,
     });
+
     this.#made = { of, account };
     return account;
   }
@@ -175,15 +179,20 @@ export class EventLogHistory implements EventLogListener {
   ): this {
     this.#origin = known.cluster.origin;
     this.#feed.builder.origin = this.#origin;
+
     if (!this.#cursor.catchUp(known, end)) {
       this.#cursor.restart(known);
       this.#cursor.catchUp(known, end);
     }
+
     this.#feed.builder.advance(now);
     this.series.advance(now);
     this.#forget();
-    if (known.cluster !== this.#cluster)
+
+    if (known.cluster !== this.#cluster) {
       for (const node of known.cluster.nodes.values()) this.tracks.rename(node);
+    }
+
     this.#cluster = known.cluster;
     return this;
   }
@@ -196,8 +205,10 @@ export class EventLogHistory implements EventLogListener {
     this.#first = seq;
     this.tracksFrom = from;
     this.#cluster = undefined;
-    for (const after of nodes.values())
+
+    for (const after of nodes.values()) {
       this.#feed.addNote({ type: "change", change: { at: from, after }, sentence: "" }, seq);
+    }
   }
 
   onNote(note: Note, seq: number): void {
@@ -223,12 +234,15 @@ export class EventLogHistory implements EventLogListener {
       if (eventLog.noteAt(seq) !== undefined) break;
       first = Math.max(first, seq + 1);
     }
+
     if (this.#notesHead > this.#notes.length / 2) {
       this.#notes = this.#notes.slice(this.#notesHead);
       this.#notesHead = 0;
     }
+
     const from = instantOfRecord(eventLog, first);
     if (first === this.#first && from === this.tracksFrom) return;
+
     this.#first = first;
     this.tracksFrom = from;
     this.tracks.forgetBefore(from);

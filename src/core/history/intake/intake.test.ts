@@ -25,17 +25,20 @@ function open(options?: IntakeOptions) {
     },
     options,
   );
+
   const receive = (at: number, ...texts: (Message | string)[]) =>
     intake.receive(
       texts.flatMap((each) => decode(typeof each === "string" ? each : encode(each))),
       instant(at),
     );
+
   return { intake, told, receive };
 }
 
 it("applies what a message reveals, and keeps the message, before it tells the listener", () => {
   const { told, receive } = open();
   receive(0, STATE, REPLY);
+
   expect(told).toEqual([
     "before state",
     "a is leader",

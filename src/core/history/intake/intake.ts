@@ -98,6 +98,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
         this.#tellObserver(decoded, at, receipt);
         continue;
       }
+
       if (decoded.hasLowNumber) this.#noteLowNumber(at, receipt);
       const message = this.observer.complete(this.#withoutOddTime(decoded.value, at, receipt));
       if (!receipt.isUnderstood) this.#noteSilenceBefore(message, at);
@@ -109,6 +110,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
       this.#judge(message, at);
       this.#listener.afterMessage?.(message, at);
     }
+
     // The source's pace is measured in frames, however many messages each of them holds.
     if (receipt.isUnderstood) this.observer.onMessage(at);
     return receipt;
@@ -129,10 +131,12 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   #withoutOddTime(message: Message, at: Instant, receipt: Receipt): Message {
     if (message.ts === undefined || isPlausibleTime(message.ts)) return message;
     const origin = (message.type === "state" && message.origin) || this.observer.known.origin;
+
     // Keep an odd `ts` in two cases: logs may really be dated 1970, and a source's own problems are
     // dated relative to `ts`.
     const isNeeded = message.type !== "event" && (message.problems ?? message.explanations);
     if (isNeeded || !originTraits(origin).showsRealCalls) return message;
+
     if (!this.hasOddTimes) this.#tellObserver(fail(ODD_TIME), at, receipt);
     this.hasOddTimes = true;
     const { ts: _, ...undated } = message;
@@ -164,7 +168,9 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
       if (each.type === "event" && observer.saysNothingNew(each, at)) {
         observer.messageCounts.addMessage("event");
         receipt.plainEvents += 1;
-      } else this.#tellObserver(ok(each), at, receipt);
+      } else {
+        this.#tellObserver(ok(each), at, receipt);
+      }
     }
   }
 

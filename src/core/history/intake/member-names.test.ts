@@ -12,14 +12,17 @@ describe.each([
   function kindOf(details: string) {
     const eventLog = createEventLog();
     const intake = new Intake(eventLog, {});
+
     const nodes = ["alpha", "beta", "client"].map((name) => ({
       uuid: uuidOf(name),
       commonName: name,
     }));
+
     const source = uuidOf(details.startsWith("client") ? "client" : "alpha");
     const event = { source, target: uuidOf("beta"), details };
     intake.receive(decode(JSON.stringify({ type: "state", data: { nodes } })), START);
     intake.receive(decode(JSON.stringify({ type: "event", data: event })), START);
+
     return eventLog.eventAt(eventLog.next - 1)?.details;
   }
 

@@ -44,11 +44,13 @@ export class MessageHistory {
       onChange: (change) => this.#addChange(change),
       afterMessage: (message, at) => this.#addMessage(message, at),
     };
+
     this.intake = new Intake(
       createEventLog(options.isLiteral ? 0 : RECENT_RECORDS),
       steps,
       options,
     );
+
     this.observer = this.intake.observer;
     this.feed = new HistoryFeed(onIncident);
     this.builder = this.feed.builder;
@@ -99,15 +101,19 @@ export class MessageHistory {
     const isRenamed =
       after?.commonName !== before?.commonName || after?.distinctName !== before?.distinctName;
     if (after && isRenamed) this.builder.tracks.rename(after);
+
     // Record when a node is cut off or reconnected: the search for a partition dates it by this.
-    if (before && after && isIsolated(before) !== isIsolated(after))
+    if (before && after && isIsolated(before) !== isIsolated(after)) {
       this.intake.eventLog.appendNote(at, { type: "change", change, ts: undefined, sentence: "" });
+    }
+
     this.#onChange?.(change);
   }
 
   #addMessage(message: Message, at: Instant): void {
-    if (message.type === "event")
+    if (message.type === "event") {
       this.feed.addEvent(at, electionKindOf(message.details) && message);
+    }
     this.#afterMessage?.(message, at);
   }
 }

@@ -44,11 +44,12 @@ describe.each(Object.entries(NODE_FIELD_TYPES))("the field %s", (name, type) => 
   });
 
   it("is in the snapshots of relays and recordings, even after a reconnect", () => {
-    for (const known of [cluster, markStale(cluster)])
+    for (const known of [cluster, markStale(cluster)]) {
       expect(receive(snapshotFrame(known)).observer.cluster.nodes.get("a")).toHaveProperty(
         name,
         second,
       );
+    }
   });
 
   it.each(["[]", "1e999"])("is refused if it is %s", (json) => {

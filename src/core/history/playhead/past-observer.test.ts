@@ -37,6 +37,7 @@ function receive({ observer, journal }: Live, { at: time, wire }: Received): voi
     journal.addStatus(status);
     return;
   }
+
   observer.onFrame(at, wire.length);
   let events = 0;
   const others: DecodeResult[] = [];
@@ -50,6 +51,7 @@ function receive({ observer, journal }: Live, { at: time, wire }: Received): voi
       others.push(one);
     }
   }
+
   const isUnderstood = decoded.some(({ ok }) => ok);
   if (isUnderstood) observer.onMessage(at);
   journal.addFrame(at, wire.length, events, others, isUnderstood);
@@ -69,6 +71,7 @@ function summaryOf({
     lastFrameAt ?? instant(0),
     cluster.nodes.values(),
   );
+
   return {
     cluster,
     status,
@@ -175,15 +178,18 @@ describe("the observer's state at an earlier instant", () => {
           const past = new PastObserver(live.journal);
           let received: Received[] = [];
           let now = 0;
+
           const receiveNow = (wire: string): void => {
             received.push({ at: now, wire });
             receive(live, { at: now, wire });
           };
+
           const foldTo = (at: number): Observer => {
             const fresh = createLive(Infinity);
             for (const one of received) if (one.at <= at) receive(fresh, one);
             return fresh.observer;
           };
+
           const instantAt = (share: number): number => past.from + (now - past.from) * share;
           for (const one of acts) {
             if (one.type === "receive") {
@@ -191,8 +197,9 @@ describe("the observer's state at an earlier instant", () => {
                 now += one.interval;
                 receiveNow(STREAMS[one.stream](received.length));
               }
-            } else if (one.type === "message") receiveNow(one.wire);
-            else if (one.type === "limit") {
+            } else if (one.type === "message") {
+              receiveNow(one.wire);
+            } else if (one.type === "limit") {
               live.memory.spareBytes = one.bytes;
               live.journal.enforceLimit();
             } else if (one.type === "cut") {
@@ -205,6 +212,7 @@ describe("the observer's state at an earlier instant", () => {
               expect(summaryOf(past.at(instant(at)))).toEqual(summaryOf(foldTo(at)));
             }
           }
+
           expect(summaryOf(past.at(instant(now)))).toEqual(summaryOf(live.observer));
         }),
         { numRuns: shortOrLong(12, 60) },
@@ -241,6 +249,7 @@ describe("a journal", () => {
       };
       receive(live, { at: n * 100, wire: encode({ type: "nodechange", action: "update", node }) });
     }
+
     expect((live.journal.byteSize - before) / 20_000).toBeLessThan(25);
   });
 
@@ -254,6 +263,7 @@ describe("a journal", () => {
       // The state after a fork.
       receive(live, { at: 60, wire: STREAMS.state(n) });
     }
+
     expect(live.journal.segments.length).toBeLessThanOrEqual(before + 1);
   });
 });

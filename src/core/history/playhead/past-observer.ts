@@ -33,8 +33,9 @@ export class PastObserver<Status extends ConnectionStatus> {
   get firstNodeAt(): Instant {
     const [segment] = this.#journal.segments;
     if (segment === undefined || this.#journal.observer.cluster.nodes.size === 0) return this.from;
-    if (this.#firstNode?.segment !== segment)
+    if (this.#firstNode?.segment !== segment) {
       this.#firstNode = { segment, at: findFirstNode(segment) };
+    }
     return this.#firstNode.at;
   }
 
@@ -46,11 +47,13 @@ export class PastObserver<Status extends ConnectionStatus> {
       const observer = segment.observer.copy();
       this.#reading = { segment, reader, observer };
     }
+
     this.#at = at;
     const { reader, observer } = this.#reading;
     for (let entry = reader.next(at); entry !== undefined; entry = reader.next(at)) {
       replay(entry, observer);
     }
+
     return observer;
   }
 
@@ -73,6 +76,7 @@ function findFirstNode<Status extends ConnectionStatus>(segment: JournalSegment<
     replay(entry, observer);
     at = entry.at;
   }
+
   return at;
 }
 

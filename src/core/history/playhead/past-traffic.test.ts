@@ -13,6 +13,7 @@ it(
   () => {
     const eventLog = createEventLog(65_536);
     const sent: (readonly [number, number])[] = [];
+
     const say = (count: number): void => {
       for (let n = 0; n < count; n += 1) {
         const i = sent.length;
@@ -23,6 +24,7 @@ it(
         eventLog.appendEvent(instant(i), { type: "event", source, target, details: "x" });
       }
     };
+
     const past = new PastTraffic(eventLog);
     const look = (part: number): void => {
       const next = eventLog.first + Math.floor((eventLog.next - eventLog.first) * part);
@@ -32,6 +34,7 @@ it(
         const edge = `${NAMES[from]} ${NAMES[to]}`;
         naive.set(edge, (naive.get(edge) ?? 0) + 1);
       }
+
       const { source, target, count, lastAt } = past.edges;
       const counted = new Map<string, number>();
       for (const [edge, times] of count.entries()) {
@@ -41,12 +44,15 @@ it(
         // Never later than what is shown.
         expect(lastAt[edge]).toBeLessThan(Math.max(1, next));
       }
+
       expect(counted).toEqual(naive);
     };
+
     // All edges are newer than what was counted first.
     look(0);
     say(70_000);
     look(0);
+
     fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.nat(9_000), fc.double({ min: 0, max: 1, noNaN: true })), {
@@ -61,6 +67,7 @@ it(
       ),
       { numRuns: shortOrLong(2, 12) },
     );
+
     say(120_000);
     for (const part of [0, 0.5, 0.01, 1, 0.999]) look(part);
   },

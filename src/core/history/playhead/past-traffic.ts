@@ -59,14 +59,19 @@ export class PastTraffic implements TrafficCounts {
   /** Counts the records before `next`. */
   moveTo(next: number): void {
     const { first } = this.#whole;
-    if (this.#cuts !== this.#whole.cuts) this.#begin();
-    else this.#forget(first);
+    if (this.#cuts !== this.#whole.cuts) {
+      this.#begin();
+    } else {
+      this.#forget(first);
+    }
+
     const nearest =
       this.#checkpoints.findLast((counts) => counts.next <= next) ?? this.#checkpoints[0];
     const here = this.#counts.next;
     if (nearest !== undefined && (next < here || nearest.next > here || here < first)) {
       this.#counts = copyOf(nearest);
     }
+
     while (this.#counts.next < next) this.#add();
     // Add empty counts for edges whose first message comes after the playhead.
     const { count, lastAt } = this.#counts;
@@ -84,6 +89,7 @@ export class PastTraffic implements TrafficCounts {
     const { traffic, first, next, cuts } = this.#whole;
     this.#cuts = cuts;
     this.#step = Math.max(STEP, traffic.edges.source.length * EDGES_A_STEP);
+
     const counts: CountsAt = {
       next: first,
       byKind: [...traffic.byKind],
@@ -106,6 +112,7 @@ export class PastTraffic implements TrafficCounts {
       this.#begin();
       return;
     }
+
     // The first checkpoint may lack newer edges, so take the list of edges from the second.
     const lastAt = after.count.map((_, edge) => before.lastAt[edge] ?? NEVER_ARRIVED);
     const counts = { ...copyOf(after), next: first, lastAt };
@@ -118,19 +125,22 @@ export class PastTraffic implements TrafficCounts {
     this.#count(counts, counts.next, 1);
     counts.next += 1;
     const last = this.#checkpoints.at(-1);
-    if (last !== undefined && counts.next >= last.next + this.#step)
+    if (last !== undefined && counts.next >= last.next + this.#step) {
       this.#checkpoints.push(copyOf(counts));
+    }
   }
 
   #count(counts: CountsAt, seq: number, by: number): void {
     const { columns } = this.#whole;
     const index = this.#whole.indexOf(seq);
     if (columns.record[index] !== RECORD.event) return;
+
     change(counts.byKind, columns.kind[index] ?? 0, by);
     change(counts.sent, columns.source[index] ?? 0, by);
     change(counts.received, columns.target[index] ?? 0, by);
     const edge = columns.edge[index] ?? NO_EDGE;
     if (edge === NO_EDGE) return;
+
     change(counts.count, edge, by);
     const hasPassed = !isLostAt(columns, index);
     if (by > 0 && hasPassed) counts.lastAt[edge] = instant(columns.at[index] ?? 0);

@@ -101,6 +101,7 @@ export function stepFrom(
   const { columns, first, next } = eventLog;
   let seq = eventLog.seqAt(at);
   if (by < 0) seq -= 1;
+
   for (; seq >= first && seq < next; seq += by) {
     const index = eventLog.indexOf(seq);
     const there = columns.at[index] ?? 0;
@@ -109,5 +110,6 @@ export function stepFrom(
       columns.record[index] === RECORD.note && eventLog.noteAt(seq)?.type !== "request";
     if (to === "message" || isChange) return instant(there);
   }
+
   return undefined;
 }

@@ -56,18 +56,22 @@ export async function* zipFiles(
     const header = viewOf(await zip.take(HEADER_BYTES));
     const sign = header.byteLength >= 4 ? header.getUint32(0, true) : 0;
     if (LIST.has(sign)) return;
+
     if (header.byteLength < HEADER_BYTES) zip.failCutOff(archive);
     if (sign !== FILE) throw new InputError(archive, DAMAGED, "cut-off");
+
     const flags = header.getUint16(6, true);
     const method = header.getUint16(8, true);
     const name = new TextDecoder().decode(await zip.take(header.getUint16(26, true)));
     const extra = await zip.take(header.getUint16(28, true));
     const size = sizeOf(header.getUint32(18, true), extra);
     if ((flags & ENCRYPTED) !== 0) throw new InputError(archive, PASSWORD);
+
     const isStreamed = (flags & SIZES_FOLLOW) !== 0;
     const path = `${archive}/${name}`;
     const stored = (): Bytes =>
       isStreamed && size === 0 ? untilSizes(zip, path) : zip.exactly(size, path);
+
     const content = async function* (): Bytes {
       const isDeflated = method === DEFLATED;
       const bytes = isDeflated
@@ -79,10 +83,12 @@ export async function* zipFiles(
         crc = crc32(piece, crc);
         if (isReadable) yield piece;
       }
+
       const written = isStreamed ? await takeSizes(zip, path) : header.getUint32(14, true);
       if (!isReadable) throw new InputError(path, OTHER_METHOD);
       if (crc !== written && !WRAPPED.has(method)) throw new InputError(path, ALTERED, "cut-off");
     };
+
     yield { name, bytes: content() };
   }
 }
@@ -140,10 +146,13 @@ function crc32(bytes: Uint8Array, before: number): number {
     for (let bit = 0; bit < 8; bit += 1) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
     return crc;
   });
+
   const table = crcTable;
   let crc = ~before;
-  for (let at = 0; at < bytes.length; at += 1)
+  for (let at = 0; at < bytes.length; at += 1) {
     crc = (crc >>> 8) ^ (table[(crc ^ (bytes[at] ?? 0)) & 0xff] ?? 0);
+  }
+
   return ~crc >>> 0;
 }
 
@@ -168,8 +177,9 @@ export function isTar(head: Uint8Array): boolean {
   const written = String.fromCharCode(...head.subarray(from, to));
   if (!/^ *[0-7]+[ \0]*$/.test(written)) return false;
   let sum = 0;
-  for (let at = 0; at < TAR_HEADER_BYTES; at += 1)
+  for (let at = 0; at < TAR_HEADER_BYTES; at += 1) {
     sum += at >= from && at < to ? 0x20 : (head[at] as number);
+  }
   return Number.parseInt(written, 8) === sum;
 }
 
@@ -182,30 +192,36 @@ export async function* tarFiles(tar: ByteReader, archive: string): AsyncGenerato
   for (;;) {
     const header = await tar.take(TAR_HEADER_BYTES);
     if (header.length < TAR_HEADER_BYTES) tar.failCutOff(archive);
+
     if (header.every((byte) => byte === 0)) {
       // A block of zeros ends the archive, unless another archive was appended to it.
       await tar.skipZeros();
       if ((await tar.peek(1)).length === 0) return;
       continue;
     }
+
     const type = String.fromCharCode(header[156] ?? 0);
     const isAbout = ABOUT.includes(type);
     const size = isAbout || next.size === undefined ? sizeIn(header) : Number(next.size);
-    if (!isTar(header) || !(size >= 0) || (isAbout && size > ABOUT_LIMIT))
+    if (!isTar(header) || !(size >= 0) || (isAbout && size > ABOUT_LIMIT)) {
       throw new InputError(archive, DAMAGED, "cut-off");
+    }
+
     if (isAbout) {
       const text = new TextDecoder().decode(await tar.take(size));
       if (type === "L") next.name = text.split("\0", 1)[0];
       if (type === "x") next = { name: PAX_PATH.exec(text)?.[1], size: PAX_SIZE.exec(text)?.[1] };
     } else {
       // Skip any further blocks of a sparse file's map of holes. The holes are not filled in.
-      for (let more = type === "S" ? header[482] : 0; more === 1;)
+      for (let more = type === "S" ? header[482] : 0; more === 1;) {
         more = (await tar.take(TAR_HEADER_BYTES))[504];
+      }
       const name = next.name ?? nameIn(header);
       next = {};
       if (type === FOLDER) continue;
       yield { name, bytes: tar.exactly(size, `${archive}/${name}`) };
     }
+
     await tar.take((TAR_HEADER_BYTES - (size % TAR_HEADER_BYTES)) % TAR_HEADER_BYTES);
   }
 }

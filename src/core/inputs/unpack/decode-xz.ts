@@ -40,9 +40,11 @@ export async function createDecoder(): Promise<Decoder> {
   await loader["_getModuleInstance"]();
   const xz = loader["_moduleInstance"].exports;
   let context = xz.create_context();
+
   // Make a new view each time, because a view becomes invalid when the memory grows.
   const view = (): DataView => new DataView(xz.memory.buffer, context);
   const get = (field: number): number => view().getUint32(4 * field, true);
+
   return (input) => {
     const piece = input.subarray(0, get(FIELD.size));
     new Uint8Array(xz.memory.buffer).set(piece, get(FIELD.input));
@@ -55,6 +57,7 @@ export async function createDecoder(): Promise<Decoder> {
       xz.destroy_context(context);
       context = xz.create_context();
     }
+
     return { used, output, status };
   };
 }

@@ -35,6 +35,7 @@ export async function createDecoder(): Promise<Decoder> {
   const context = zstd.ZSTD_createDCtx();
   const from = zstd.malloc(FIELD.bytes + BUFFER_BYTES);
   const to = zstd.malloc(FIELD.bytes + BUFFER_BYTES);
+
   // Make a new view each time, because a view becomes invalid when the memory grows.
   const view = (): DataView => new DataView(zstd.memory.buffer);
   const reset = (buffer: number, size: number): void => {
@@ -42,6 +43,7 @@ export async function createDecoder(): Promise<Decoder> {
     view().setUint32(buffer + FIELD.size, size, true);
     view().setUint32(buffer + FIELD.position, 0, true);
   };
+
   return (input) => {
     const piece = input.subarray(0, BUFFER_BYTES);
     new Uint8Array(zstd.memory.buffer).set(piece, from + FIELD.bytes);

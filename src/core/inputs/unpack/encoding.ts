@@ -20,11 +20,13 @@ export function encodingOf(head: Uint8Array): TextEncodingName {
   if (a === 0xff && b === 0xfe) return "utf-16le";
   if (a === 0xfe && b === 0xff) return "utf-16be";
   if (!head.subarray(0, 256).includes(0)) return "utf-8";
+
   const pairs = Math.floor(Math.min(head.length, 256) / 2);
   const zeros = [...head.subarray(0, 2 * pairs).entries()].filter(([, byte]) => byte === 0);
   const even = zeros.filter(([at]) => at % 2 === 0).length;
   const odd = zeros.length - even;
   if (pairs > 1 && even === 0 && odd > pairs / 2) return "utf-16le";
+
   return pairs > 1 && odd === 0 && even > pairs / 2 ? "utf-16be" : "utf-8";
 }
 
@@ -37,10 +39,13 @@ export async function toUtf8(text: ByteReader): Promise<Utf8Text> {
   const head = await text.peek(256);
   // Skip leading zeros. logrotate's copytruncate leaves them if the writer did not open the log in
   // append mode.
-  if (head.length >= 256 && head.subarray(0, 256).every((byte) => byte === 0))
+  if (head.length >= 256 && head.subarray(0, 256).every((byte) => byte === 0)) {
     return { start: await text.skipZeros(), bytes: text.pieces() };
+  }
+
   const encoding = encodingOf(head);
   if (encoding !== "utf-8") return { bytes: recoded(text, encoding), start: undefined };
+
   const start = head[0] === 0xef && head[1] === 0xbb && head[2] === 0xbf ? MARK_BYTES : 0;
   await text.take(start);
   return { bytes: text.pieces(), start };
@@ -49,7 +54,8 @@ export async function toUtf8(text: ByteReader): Promise<Utf8Text> {
 async function* recoded(text: ByteReader, encoding: TextEncodingName): AsyncGenerator<Uint8Array> {
   const decoder = new TextDecoder(encoding);
   const encoder = new TextEncoder();
-  for await (const piece of text.pieces())
+  for await (const piece of text.pieces()) {
     yield encoder.encode(decoder.decode(piece, { stream: true }));
+  }
   yield encoder.encode(decoder.decode());
 }

@@ -21,6 +21,7 @@ export function createInflater(form: keyof typeof WINDOW_BITS): Decoder {
       stream = new ZStream();
       zlibInflateInit2(stream, WINDOW_BITS[form]);
     }
+
     const room = new Uint8Array(PIECE_BYTES);
     stream.input = input;
     stream.next_in = 0;
@@ -30,6 +31,7 @@ export function createInflater(form: keyof typeof WINDOW_BITS): Decoder {
     stream.avail_out = room.length;
     const code = zlibInflate(stream, Z_SYNC_FLUSH);
     const step = { used: stream.next_in, output: room.subarray(0, stream.next_out) };
+
     // `Z_BUF_ERROR` only means that zlib needs more input or more room, so it is no error.
     if (code === Z_OK || code === Z_BUF_ERROR) return { ...step, status: "more" };
     stream = undefined;

@@ -80,11 +80,14 @@ export function unpack(
   const total = { compressed: 0, bytes: 0, files: 0 };
   const count = (key: keyof typeof total, more: number): void => {
     total[key] += more;
-    if (total.files > limits.files || total.bytes > limits.bytes)
+    if (total.files > limits.files || total.bytes > limits.bytes) {
       throw new InputError(name, tooMuchText(limits), "limit");
-    if (total.bytes > Math.max(limits.freeBytes, total.compressed * limits.growth))
+    }
+    if (total.bytes > Math.max(limits.freeBytes, total.compressed * limits.growth)) {
       throw new InputError(name, growthText(limits), "limit");
+    }
   };
+
   const file = { name, bytes: counted(bytes, count, "compressed") };
   return filesIn(file, { limits, count, onSkip, archives: 0, compressions: 0 });
 }
@@ -114,13 +117,18 @@ async function* filesIn({ name, bytes }: NamedBytes, around: Surroundings): Unpa
       yield { name, content, isExtracted: archives + compressions > 0, isInArchive: archives > 0 };
       return;
     }
+
     const inner = within(around, compression ? "compressions" : "archives", name);
     const decoder = await compression
       ?.open()
       .catch(() => Promise.reject(new InputError(name, NO_DECODER)));
-    if (decoder) yield* filesIn({ name, bytes: grown(allStreams(content, decoder, name)) }, inner);
-    else if (isZip(head)) yield* filesOf(zipFiles(content, name, grown), name, inner);
-    else yield* filesOf(tarFiles(content, name), name, inner);
+    if (decoder) {
+      yield* filesIn({ name, bytes: grown(allStreams(content, decoder, name)) }, inner);
+    } else if (isZip(head)) {
+      yield* filesOf(zipFiles(content, name, grown), name, inner);
+    } else {
+      yield* filesOf(tarFiles(content, name), name, inner);
+    }
   } finally {
     await content.close();
   }
@@ -155,8 +163,10 @@ async function* filesOf(
   for await (const { name, bytes } of files) {
     const office = isFirst ? officeRefusal(name) : undefined;
     if (office !== undefined) throw new InputError(archive, office, "no-log");
+
     isFirst = false;
     around.count("files", 1);
+
     // This iterator has no `return`, so a reader that stops early can't close `bytes`. The rest of
     // the file must still be skipped below.
     const rest = { [Symbol.asyncIterator]: () => ({ next: () => bytes.next() }) };
@@ -166,12 +176,14 @@ async function* filesOf(
     } catch (error) {
       skip(error);
     }
+
     try {
       // Skip what is left of this file, to get to the next one.
       while ((await bytes.next()).done !== true);
     } catch (error) {
       skip(error);
     }
+
     // Check the limits again: the file's reader may have caught their error and gone on.
     around.count("files", 0);
   }
@@ -213,6 +225,7 @@ const HEADER_BYTES = 8;
 function createUnframer(): Decoder {
   let header: number[] = [];
   let left = 0;
+
   return (input) => {
     const output = new Uint8Array(input.length);
     let used = 0;
@@ -227,8 +240,10 @@ function createUnframer(): Decoder {
         left -= text.length;
         continue;
       }
+
       header.push(input[used] ?? 0);
       used += 1;
+
       if (header.length === HEADER_BYTES) {
         const view = new DataView(Uint8Array.from(header).buffer);
         isSound = [1, 2].includes(view.getUint32(0, true));
@@ -236,6 +251,7 @@ function createUnframer(): Decoder {
         header = [];
       }
     }
+
     const isBetween = used > 0 && left === 0 && header.length === 0;
     const status = !isSound ? "damaged" : isBetween ? "end" : "more";
     return { used, output: output.subarray(0, written), status };

@@ -51,10 +51,12 @@ export function arrowPolygons(
   if (state === "lost") {
     return [ribbon(curve, 0, Math.max(0, LOST_AT - (BEFORE_CROSS * scale) / length), width)];
   }
+
   const [start, end] = curve.isLoop ? [0.08, 0.92] : [0, 1];
   const head = Math.min(length / 2, isReply ? 7 * scale + 2.4 * width : 9 * scale + 2.6 * width);
   const tip = pointOn(curve, end);
   const { x, y } = headingOn(curve, end - head / 2 / length);
+
   const at = (back: number, aside: number): Point => ({
     x: tip.x - x * back - y * aside,
     y: tip.y - y * back + x * aside,
@@ -63,16 +65,19 @@ export function arrowPolygons(
     const shaft = ribbon(curve, start, end - (head * 0.8) / length, width);
     return [shaft, [tip, at(head, head * 0.45), at(head, -head * 0.45)]];
   }
+
   // A reply's open head consists of two barbs, each at 30° to the shaft.
   const barb = 0.7 + width * 0.7;
   const barbAt = (side: number): Point[] => [
     at(head, side * head * 0.58),
     at(head + barb / 2, side * (head * 0.58 - barb * 0.87)),
   ];
+
   const shapes = [[tip, ...barbAt(1), at(2 * barb, 0), ...barbAt(-1).toReversed()]];
   for (let to = end - (1.5 * barb) / length; to > start; to -= (DASH.drawn + DASH.gap) / length) {
     shapes.push(ribbon(curve, Math.max(start, to - DASH.drawn / length), to, width));
   }
+
   return shapes;
 }
 
@@ -89,5 +94,6 @@ function ribbon(curve: Curve, from: number, to: number, width: number): Point[] 
     corners.push({ x: x + byX, y: y + byY });
     corners.unshift({ x: x - byX, y: y - byY });
   }
+
   return corners;
 }

@@ -165,6 +165,7 @@ export class Board {
     const plates = inks.map(plateOf);
     const marks = vote === undefined ? [] : inks.map((ink) => voteMark(vote, ink));
     const smallest = isNeeded ? (vote === undefined ? plates : marks).slice(-1) : [];
+
     const attempts = [
       [plates, "none"],
       [plates, "beside"],
@@ -187,6 +188,7 @@ export class Board {
         return arrow;
       }
     }
+
     return undefined;
   }
 
@@ -200,6 +202,7 @@ export class Board {
       ({ state, curve }) => state !== "unused" && curve !== arrow.curve,
     );
     const crossing = others.filter(({ from, to }) => from !== arrow.to || to !== arrow.from);
+
     const avoidable = {
       none: others,
       beside: others,
@@ -208,15 +211,18 @@ export class Board {
       own: [],
       inner: crossing,
     };
+
     // A label beside its arrow covers no other, because it would seem to belong to that one.
     const avoided = avoidable[side === 1 ? "none" : covered].map(({ curve }) => curve);
     const head = this.size * (covered === "none" || covered === "opposite" ? HEAD : HEAD / 2);
     const tip = pointOn(arrow.curve, 1);
+
     const spot = SHARES.map((share) => spotOn(arrow, plate, share, side)).find(({ x, y }) => {
       const toTip = Math.max(
         Math.abs(tip.x - x) - plate.width / 2,
         Math.abs(tip.y - y) - plate.height / 2,
       );
+
       const middle = { left: x, right: x, top: y, bottom: y };
       return (
         (toTip >= head || (side !== 0 && !arrow.curve.isLoop)) &&
@@ -225,6 +231,7 @@ export class Board {
       );
     });
     if (spot !== undefined) this.put(plate, spot);
+
     return spot !== undefined;
   }
 }

@@ -11,8 +11,10 @@ export class Endings {
   onNote(eventLog: EventLog, seq: number): void {
     const note = eventLog.noteAt(seq);
     if (note?.type !== "change") return;
+
     const { at, before, after } = note.change;
     if (before === undefined || after === undefined) return;
+
     const node = eventLog.uuids.find(after.uuid);
     if (node === undefined) return;
 

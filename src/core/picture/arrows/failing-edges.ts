@@ -37,8 +37,9 @@ export class FailingEdges {
     const failures = this.#edges.get(edge);
     if (failures === undefined) return false;
     failures.sentAt ??= at;
-    if (at - failures.sentAt <= failures.waitMs && at - failures.at <= FAILING.ms)
+    if (at - failures.sentAt <= failures.waitMs && at - failures.at <= FAILING.ms) {
       return failures.count >= FAILING.count;
+    }
     this.#edges.delete(edge);
     return false;
   }

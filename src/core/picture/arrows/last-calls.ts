@@ -19,12 +19,16 @@ export class LastCalls {
   onNote(eventLog: EventLog, seq: number): void {
     const note = eventLog.noteAt(seq);
     if (note?.type !== "change") return;
+
     const { at, before, after } = note.change;
     const node = after && eventLog.uuids.find(after.uuid);
     if (node === undefined) return;
-    if (after?.role === "leader") this.#steppedDownAt.delete(node);
-    else if (before?.role === "leader" && after?.role === "follower")
+
+    if (after?.role === "leader") {
+      this.#steppedDownAt.delete(node);
+    } else if (before?.role === "leader" && after?.role === "follower") {
       this.#steppedDownAt.set(node, at);
+    }
   }
 
   /** The instant just after a former leader's last call; -Infinity for any other node. */

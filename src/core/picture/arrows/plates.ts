@@ -45,6 +45,7 @@ export function word(text: string, { theme, color, size }: Ink): Plate {
   const width = textWidth(text, size);
   const look = { size, color, anchor: "middle", maxWidth: width } as const;
   const ground = { x: -width / 2 - 2, y: -size * 0.6, width: width + 4, height: size * 1.2 };
+
   return {
     text,
     width: width + 4,
@@ -63,23 +64,30 @@ export function pill(text: string, { theme, color, size }: Ink, vote?: VoteOutco
   const { surface } = PALETTES[theme];
   const mark = vote === undefined ? 0 : size * 1.2;
   const letters = textWidth(text, size, true);
+
   // Odd sizes keep the outline sharp: (0, 0) is the middle of a pixel.
   const width = (letters + mark + size * 1.4) | 1;
   const height = (size * 1.76) | 1;
   const isFilled = vote === "granted";
+
   const paint = (pen: Pen): void => {
     const fill = (inset: number, ground: string): void => {
       const across = width - 2 * inset;
       const down = height - 2 * inset;
       pen.rect({ x: -across / 2, y: -down / 2, width: across, height: down }, ground, 1, down / 2);
     };
+
     fill(0, color);
     if (!isFilled) fill(2, surface);
-    if (vote)
+
+    if (vote) {
       paintVoteMark(pen, vote, { x: size - width / 2, y: 0, scale: size / 20, color }, theme);
+    }
+
     const look = { size, weight: 600, color: isFilled ? surface : color, maxWidth: letters + 6 };
     pen.text(text, mark / 2, size * BASELINE, { ...look, anchor: "middle" });
   };
+
   return { text, vote, width, height, key: `pill ${color} ${size} ${vote} ${text}`, paint };
 }
 

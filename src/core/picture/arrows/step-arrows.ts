@@ -35,6 +35,7 @@ export function stepArrows({ requests, messages }: ReplayStep, places: MemberPla
     const state = isLost ? "lost" : "used";
     arrows.set(`${from} ${to}`, { from, to, curve, kind, width, isReply, state, message, isNew });
   }
+
   return [...arrows.values()];
 }
 
@@ -52,9 +53,11 @@ function writeLabels(board: Board, step: ReplayStep, arrows: readonly StepArrow[
     const { vote, details, label = details, isLost, isReply } = arrow.message;
     const name = step.kind === "message" ? `“${edgeText(label)}”` : edgeText(details);
     const meaning = arrow.message.text ?? (vote === undefined ? name : VOTE_MARKS[vote].text);
+
     // “entries 3–6, lost” would say that the entries are lost, not just this message.
     const text = isLost ? `${meaning}, ${step.write ? "not delivered" : "lost"}` : meaning;
     if (said.has(text) && !(isReply && step.messages.length <= FEW)) continue;
+
     const size = vote === undefined ? detailSizeOf(board.size) : board.size;
     const labelled =
       arrow.isNew && (!isLost || isReply || step.messages.every((each) => each.isLost))

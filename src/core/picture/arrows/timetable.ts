@@ -105,6 +105,7 @@ export class Timetable {
     this.#byEdge[edge] ??= this.#open(columns, index);
     const lane = this.#byEdge[edge];
     const { back } = lane;
+
     // Whether this packet waits for the opposite one to land. With reported latencies only a reply
     // does, so that messages that really crossed also cross on screen.
     const follows = back !== undefined && (latency === 0 || (isReply && back.arrivesAt <= at));
@@ -117,14 +118,17 @@ export class Timetable {
       : wait > LATE_MS;
     const isSkipped = mustFly ? wait > HOPELESS_MS : isLate && wait > 0;
     if (!isReply) lane.isSkipping = isSkipped;
-    if (isSkipped) wait = Infinity;
-    else {
+
+    if (isSkipped) {
+      wait = Infinity;
+    } else {
       this.longestWaitMs = Math.max(this.longestWaitMs, wait);
       if (!isLostAt(columns, index)) {
         lane.landsAt = Math.max(lane.landsAt, at + wait + flightMs);
         lane.arrivesAt = at + latency;
       }
     }
+
     this.#plan(seq, wait, flightMs);
   }
 
@@ -144,6 +148,7 @@ export class Timetable {
     const source = columns.source[index] ?? 0;
     const target = columns.target[index] ?? 0;
     const back = this.#byEnds.get((target << 16) | source);
+
     const lane = {
       landsAt: -Infinity,
       arrivesAt: -Infinity,
@@ -153,6 +158,7 @@ export class Timetable {
     };
     if (back !== undefined) back.back = lane;
     this.#byEnds.set((source << 16) | target, lane);
+
     return lane;
   }
 }

@@ -10,11 +10,13 @@ describe("the ticks", () => {
       const ticks = ticksOf(from, from + span, apart);
       expect(ticks.length).toBeGreaterThanOrEqual(2);
       expect(ticks.length).toBeLessThanOrEqual(13);
+
       for (const [n, { at }] of ticks.entries()) {
         expect(at).toBeGreaterThanOrEqual(from);
         expect(at).toBeLessThanOrEqual(from + span);
         if (n > 0) expect(at - (ticks[n - 1]?.at ?? 0)).toBeGreaterThanOrEqual(apart * 0.999);
       }
+
       expect(new Set(ticks.map(({ label }) => label)).size).toBe(ticks.length);
     }
   });

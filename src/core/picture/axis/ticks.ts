@@ -61,6 +61,7 @@ export function tickLabel(at: number, step: number, dayShift?: DayShift): string
   const clock = `${two(Math.floor(seconds / 60) % 60)}:${two(seconds % 60)}`;
   const fraction = digits === 0 ? "" : `.${String(whole % 10 ** digits).padStart(digits, "0")}`;
   if (dayShift !== undefined) return `${two(hours % 24)}:${clock}${fraction}`;
+
   return `${hours > 0 ? `${hours}:` : ""}${clock}${fraction}`;
 }
 

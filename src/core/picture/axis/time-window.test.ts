@@ -58,6 +58,7 @@ describe("a time window", () => {
   it("never leaves the history, however it is zoomed and panned", () => {
     const factor = fc.double({ min: 0.01, max: 100, noNaN: true });
     const overhang = fc.constantFrom(WINDOW_MARGIN, 0.9);
+
     fc.assert(
       fc.property(bounds, factor, fc.integer(), overhang, (all, times, share, most) => {
         const moved = panWindow(zoomWindow(fullWindow(all), times, 1), share / 1_000);

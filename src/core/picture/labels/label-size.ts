@@ -58,11 +58,13 @@ export function labelSize(texts: LabelTexts): Size {
   const { name, problem, detail, term, hasTermLine, size } = texts;
   const small = detailSizeOf(size);
   const widths = [problem, ...detailLines(texts)].map((line) => textWidth(line, small));
+
   // Leave room for the longest of the usual roles, so that an election changes no label's size.
   if (hasTermLine === true && small > DETAIL_SIZE) widths.push(textWidth("candidate", small));
   if (term !== undefined) widths.push(termChip(term, size).width);
   const smallLines = Number(problem !== "") + Number(detail !== "");
   const largeLines = term !== undefined || hasTermLine === true ? 2 : 1;
+
   return {
     width: Math.max(textWidth(name, size, true), ...widths),
     height: largeLines * lineHeightOf(size) + smallLines * lineHeightOf(small),

@@ -30,6 +30,7 @@ function labelOf(name: string, x: number, more: Partial<LabelRequest> = {}, y = 
       cutName: nameCutter(() => [name]),
     },
   );
+
   return label;
 }
 

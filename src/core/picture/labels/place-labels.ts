@@ -102,6 +102,7 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
   const unplaced: LabelRequest[] = [];
   const near = nodesInView(area);
   const required = new Set(requests.filter(({ isRequired }) => isRequired).map(({ node }) => node));
+
   // The label beside the top node can't give way, so it goes first whatever the roles are.
   const isFirst = ({ node, side }: LabelRequest): number =>
     Number(side === "right" && isTip(node, area));
@@ -110,6 +111,7 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
     const sides = sidesFor(request, area);
     const place = (on: readonly Side[], variants: readonly Variant[], asked = request) =>
       placeLabel(asked, area, { near, required, placed }, on, variants);
+
     // Try the side that the layout has reserved first, even with a smaller or cut name, because
     // arrows pass the other sides.
     const label =
@@ -119,9 +121,13 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
       place(sides, VARIANTS) ??
       (request.leastDetail ? place(sides, VARIANTS, { ...request, leastDetail: "" }) : undefined) ??
       (request.isPicked ? labelAt(request, area, sides[0] ?? "below") : undefined);
-    if (label === undefined) unplaced.push(request);
-    else placed.push(label);
+    if (label === undefined) {
+      unplaced.push(request);
+    } else {
+      placed.push(label);
+    }
   }
+
   // A few gaps among the names look like a fault. In a crowd, more names would only hide the wires.
   if (unplaced.length > GAPS_SHARE * requests.length) return placed;
   for (const request of unplaced) {
@@ -132,6 +138,7 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
       placeLabel(request, area, neighbours, sides.slice(2), IN_GAPS);
     if (label !== undefined) placed.push(label);
   }
+
   return placed;
 }
 
@@ -144,17 +151,22 @@ function placeLabel(
 ): SceneLabel | undefined {
   const { node, problem, detail, term, leastDetail = "" } = request;
   const least = [{ problem: "", detail: leastDetail, term: undefined }];
+
   // The lines to try under the name. A problem first shares its line with the role, because in a
   // split the terms explain the two leaders. Then the term and the role are dropped, before the
   // label moves to another side. The node's shape shows the role anyway.
   const details = [{ problem, detail, term }];
-  if (problem !== "" && term !== undefined && !["", problem].includes(leastDetail))
+  if (problem !== "" && term !== undefined && !["", problem].includes(leastDetail)) {
     details.push({ problem: `${leastDetail}, ${problem}`, detail: "", term });
-  if (problem !== "")
+  }
+
+  if (problem !== "") {
     details.push(
       { problem, detail, term: undefined },
       { problem, detail: leastDetail, term: undefined },
     );
+  }
+
   const withoutTerm = [...details, { problem, detail, term: undefined }];
   const staysWhole = !request.isRequired && request.name.length <= LEAST_LETTERS;
   for (const { width, hasDetail, isWhole, isRequired, covers, lines, aside, font } of variants) {
@@ -164,14 +176,17 @@ function placeLabel(
     if (staysWhole && isWhole !== true && aside === undefined) continue;
     if (hasDetail === true && font === undefined && problem + detail === "") continue;
     if (isRequired === true && !request.isRequired) continue;
+
     const isObstacle = (node: number): boolean =>
       required.has(node) || (covers === "small" && (area.reach[node] ?? 0) > SMALL_REACH);
     const obstacles = covers === undefined ? near : near.filter(isObstacle);
+
     // Try the two outer sides first. Only a required name that may be cut also tries the inner
     // ones, where the wires run.
     for (const side of isWhole === true || !request.isRequired ? sides.slice(0, 2) : sides) {
       const name = cutToFit(request, size, area, side, width);
       if (name === undefined || (isWhole === true && name !== request.name)) continue;
+
       for (const below of hasDetail ? (isWhole || font ? details : withoutTerm) : least) {
         // Copy the fields by name, because spreading is slow and a moving picture places every
         // name in each frame.
@@ -185,6 +200,7 @@ function placeLabel(
       }
     }
   }
+
   return undefined;
 }
 
@@ -227,6 +243,7 @@ function sidesFor(
   const beside: readonly Side[] = dx < -0.5 ? ["left", "right"] : ["right", "left"];
   const isUpright = !hasNamesBeside || Math.abs(dx) < UPRIGHT * length || length < 1;
   const [first, second] = isUpright ? [upright, beside] : [beside, upright];
+
   return [...new Set([kept, first[0], second[0], first[1], second[1]])].filter(
     (side) => side !== undefined,
   );
@@ -245,17 +262,20 @@ function cutToFit(
 ): string | undefined {
   const at = x[node] ?? 0;
   const away = (reach[node] ?? 0) + gapFor(size) + 2 * PAD;
+
   const free = {
     left: at - away,
     right: width - at - away,
     above: 2 * (Math.min(at, width - at) + MOST_SHIFT - PAD),
     below: 2 * (Math.min(at, width - at) + MOST_SHIFT - PAD),
   }[side];
+
   const least = Math.min(name.length, most === NARROWEST ? FEWEST_LETTERS : LEAST_LETTERS);
   for (let letters = name.length; letters >= least; letters--) {
     const cut = cutName(name, letters);
     if (textWidth(cut, size, true) <= Math.min(free, most)) return cut;
   }
+
   return undefined;
 }
 
@@ -279,6 +299,7 @@ function labelAt(
   const away = (reach[node] ?? 0) + gapFor(size);
   const anchor = ANCHORS[side];
   const at = xs[node] ?? 0;
+
   // One extra pixel allows for rounding.
   const half = width / 2 + PAD + 1;
   const inside = clamp(at + aside * MOST_SHIFT, half, Math.max(half, picture.width - half));
@@ -287,12 +308,14 @@ function labelAt(
   const x = Math.round({ left: at - away, right: at + away, above: upright, below: upright }[side]);
   const middle = ys[node] ?? 0;
   const shift = lines * LINE;
+
   // At the top or bottom of a ring, arrows leave a node sideways. So a name beside such a node is
   // moved outwards.
   const outwards = isTip(node, area)
     ? Math.sign(middle - center.y) * Math.max(0, (reach[node] ?? 0) + OVERHANG - height / 2)
     : 0;
   const beside = middle - height / 2 + outwards + shift + aside * LINE;
+
   const y = Math.round(
     {
       above: middle - away - height + size / 4 - Math.abs(shift),
@@ -301,6 +324,7 @@ function labelAt(
       right: beside,
     }[side],
   );
+
   const left = { start: x, middle: x - width / 2, end: x - width }[anchor] - PAD;
   const box = { left, top: y, right: left + width + 2 * PAD, bottom: y + height };
   const isAbove = side === "above";
@@ -319,8 +343,9 @@ export function isFree(
   node?: number,
 ): boolean {
   const { free, reach } = area;
-  if (box.left < 0 || box.top < 2 || box.right > free.width || box.bottom > free.height)
+  if (box.left < 0 || box.top < 2 || box.right > free.width || box.bottom > free.height) {
     return false;
+  }
   if (free.tools.some((other) => overlap(box, other))) return false;
   if (placed.some((other) => overlap(box, other.box))) return false;
   return near.every(
@@ -342,5 +367,6 @@ function nodesInView({ x, y, reach, count, size }: LabelArea): readonly number[]
       atX > -away && atY > -away && atX < size.width + away && atY < size.height + away;
     if (isInside) near.push(i);
   }
+
   return near;
 }

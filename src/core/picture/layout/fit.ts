@@ -79,20 +79,26 @@ export function textScaleOf(radius: number): number {
 export function fitShape(shape: Shape, size: Size): Fit {
   const stacked = largestFit(shape, size, "stacked");
   if (shape.sideCount > 1 && !shape.nodes.some((node) => ringSize(shape, node) > 5)) return stacked;
+
   // A flat ring keeps its names above and below the nodes, because names beside them would lie on
   // the arrows.
   if (stacked.scale.x > FLAT * stacked.scale.y) return stacked;
   const beside = largestFit(shape, size, "beside");
+
   // A ring of many nodes prefers names beside them: on its left and right there is no room above or
   // below a node.
-  if (shape.sideCount === 1 && shape.nodes.length > 9 && beside.radius >= stacked.radius)
+  if (shape.sideCount === 1 && shape.nodes.length > 9 && beside.radius >= stacked.radius) {
     return beside;
+  }
+
   const worth = ({ scale, radius }: Fit): number => scale.x ** 1.5 * scale.y * radius ** 2;
   const best = worth(beside) > worth(stacked) ? beside : stacked;
+
   // Names go into the stage's corners only for a ring of up to five nodes on a wide stage.
   // Otherwise they would collide with the names on the left and right.
   const isWide = size.width >= clamp(WIDE.ratio * size.height, WIDE.least, USUAL.width);
   if (shape.sideCount > 1 || shape.nodes.length > 5 || !isWide) return best;
+
   const corners = largestFit(shape, size, "corners");
   return worth(corners) > worth(best) ? corners : best;
 }
@@ -105,6 +111,7 @@ function largestFit(shape: Shape, size: Size, naming: Naming): Fit {
   const nameSides = nodes.map((node) => nameSideOf(shape, node, naming));
   const growth = Math.sqrt(Math.min(size.width / USUAL.width, size.height / USUAL.height));
   const isRing = shape.sideCount === 1 && nodes.length > 1;
+
   // How much wider than high the shape may be drawn. A ring of many nodes is stretched further,
   // since its arrows and names need the room.
   const stretch = MAX_DISTORTION * (isRing ? Math.max(1, nodes.length / (FEW + 1)) : 1);
@@ -121,10 +128,12 @@ function largestFit(shape: Shape, size: Size, naming: Naming): Fit {
     const spacing = closest * Math.min(wide, high);
     if (radius > SHARE * spacing && radius > SMALLEST_RADIUS) continue;
     if (radius > FOR_ARROWS.share * spacing && radius > FOR_ARROWS.radius) continue;
+
     const scale = {
       x: Math.min(wide, stretch * high),
       y: Math.min(high, MAX_DISTORTION * wide),
     };
+
     const shift = { x: -middleOf(across, scale.x), y: -middleOf(down, scale.y) };
     return { scale, shift, radius, hasNamesBeside: naming === "beside", nameSides };
   }
@@ -162,12 +171,14 @@ function spansOf(
   const text = textScaleOf(radius);
   const isBeside = side === "left" || side === "right";
   const label = LABEL[isBeside ? (naming === "corners" ? naming : "beside") : "stacked"];
+
   // Limit the room for a label by the stage's width. On a phone, long labels are shifted or cut
   // rather than shrinking the cluster.
   const share = isBeside && nodes.length > FEW ? 0.16 : label.share;
   const long = Math.min(label.width * text, width * share);
   const halfX = isBeside ? reach : Math.max(reach, long / 2);
   const halfY = isBeside ? Math.max(reach, (label.height * text) / 2) : reach;
+
   // A name beside the ring's top or bottom node reserves room on both sides, so that the cluster
   // stays centred.
   const isTip = isBeside && Math.abs(node.outwards.x) < 0.3;
@@ -176,6 +187,7 @@ function spansOf(
   const high = Math.min(label.height * text, isSqueezed ? FLAT_LABEL_SHARE * height : Infinity);
   const fitsBetween = sideCount === 2 && (nodes.length <= FEW || isSqueezed) && width >= 840 * text;
   const bands = sideCount === 1 || fitsBetween ? 0 : text;
+
   return {
     x: [
       node.x,

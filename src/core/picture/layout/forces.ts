@@ -148,6 +148,7 @@ export class Drag {
         return [body.uuid, datumOf(body, body.isFixed ? body : last)];
       }),
     );
+
     const data = [...this.#data.values()];
     simulation.alpha(this.#alpha).alphaTarget(this.isHeld ? 1 : 0);
     simulation.velocityDecay(VELOCITY_DECAY.dragging);
@@ -155,6 +156,7 @@ export class Drag {
     const isAtRest = run(data, this.#ticks);
     this.#alpha = simulation.alpha();
     this.isMoving = !isAtRest && this.#alpha > simulation.alphaMin();
+
     return data.map(({ x, y }) => ({ x, y }));
   }
 }

@@ -28,17 +28,21 @@ describe("nothing jumps", () => {
     fc.constant({ type: "reconnected" as const }),
     fc.constant({ type: "renamed" as const }),
   );
+
   const taken = (cluster: Cluster, what: Step): Cluster => {
     const uuids = names(5);
     if (what.type === "reconnected") return markStale(cluster);
+
     if (what.type === "state") {
       const listed = what.reversed ? uuids.toReversed() : uuids;
       return reduce(cluster, stateOf(listed, STATES[what.state]), instant(1));
     }
+
     const node =
       what.type === "role"
         ? { uuid: `node-${what.node + 1}`, state: STATES[what.state] ?? "" }
         : { uuid: "node-3", commonName: "another name", addr: "10.0.0.1:67890" };
+
     return reduce(cluster, { type: "nodechange", action: "update", node }, instant(1));
   };
 
@@ -54,6 +58,7 @@ describe("nothing jumps", () => {
           layout.sync(cluster);
           expect(layout.tick()).toBe(false);
         }
+
         expect(places(layout)).toEqual(before);
         expect(layout.version).toBe(version);
       }),
@@ -99,10 +104,12 @@ describe("a circle", () => {
     const before = places(layout);
     layout.sync(clusterOf(...names(5), "new"));
     expect(places(layout, "new")).toEqual(before);
+
     const radius = (uuid: string): number => {
       const { x, y } = layout.positionOf(uuid) ?? { x: 0, y: 0 };
       return Math.hypot(x, y);
     };
+
     const start = radius("new");
     let longest = 0;
     let steps = 0;
@@ -116,6 +123,7 @@ describe("a circle", () => {
       }
       last = now;
     }
+
     expect(radius("new")).toBeLessThan(start);
     expect(steps * 17).toBeCloseTo(1_200, -2);
     expect(longest).toBeLessThan(50);
@@ -180,6 +188,7 @@ describe("more nodes", () => {
         state: "follower|learner",
       })),
     ];
+
     const layout = settled(reduce(clusterOf(), { type: "state", nodes }, instant(0)));
     const away = (uuid: string): number => Math.abs(layout.positionOf(uuid)?.y ?? 0);
     expect(Math.max(...names(10).map((uuid) => away(`l-${uuid}`)))).toBeGreaterThan(
@@ -197,6 +206,7 @@ describe("saved positions", () => {
         ["node-2", { x: 500, y: 500, pinned: false }],
       ]),
     );
+
     layout.sync(clusterOf(...names(5)));
     expect(layout.tick()).toBe(false);
     expect(layout.positionOf("node-1")).toMatchObject({ x: 12.5, y: 300 });
@@ -245,7 +255,9 @@ describe("after members have left", () => {
     copy.sync(cluster);
     settle(copy);
     expect([...copy.positions().keys()]).toEqual(["node-2"]);
-    for (const uuid of layout.uuids)
+
+    for (const uuid of layout.uuids) {
       expect(distance(at(copy, uuid), at(layout, uuid))).toBeLessThan(1);
+    }
   });
 });

@@ -93,6 +93,7 @@ class GlidingLayout {
     if (nodes === this.#nodes && sides === this.#sides) return;
     this.#nodes = nodes;
     this.#sides = sides;
+
     // Pins restored from an earlier visit come without the links for d3-force, so use those between
     // the members.
     if (this.#links.length === 0 && this.#pins.size > 0) this.#links = memberLinks(nodes, sides);
@@ -120,8 +121,10 @@ class GlidingLayout {
       this.#simulate(this.#drag, elapsedMs);
       return true;
     }
+
     const glide = this.#glide;
     if (glide.leftMs === 0) return false;
+
     glide.leftMs = Math.max(0, glide.leftMs - elapsedMs);
     const rest = (glide.leftMs / glide.totalMs) ** 2;
     for (const glider of this.#gliders.values()) {
@@ -130,6 +133,7 @@ class GlidingLayout {
       const now = (key: "x" | "y" | "radius"): number => to[key] + (from[key] - to[key]) * rest;
       glider.at = { ...to, x: now("x"), y: now("y"), radius: now("radius") };
     }
+
     this.#copyOut();
     return true;
   }
@@ -234,10 +238,14 @@ class GlidingLayout {
     drag.beginFrame(elapsedMs);
     const places = this.#plan?.placesWith(this.#pinsOfMembers(), this.#links, drag);
     for (const [uuid, glider] of this.#gliders) glider.at = places?.get(uuid) ?? glider.at;
+
     // When the drag's simulation has come to rest, glide the last pixels to the planned places. A
     // reload or a saved image then shows the same positions.
-    if (drag.isHeld || drag.isMoving) this.#copyOut();
-    else this.#aim();
+    if (drag.isHeld || drag.isMoving) {
+      this.#copyOut();
+    } else {
+      this.#aim();
+    }
   }
 
   #setMembers(hasNewPlan: boolean): void {
@@ -246,12 +254,14 @@ class GlidingLayout {
       this.#gliders.delete(uuid);
       remember(this.#departed, uuid, at);
     }
+
     const comeIn = hasNewPlan && this.#gliders.size > 0;
     for (const [uuid, place] of comeIn ? (this.#plan?.places ?? []) : []) {
       if (this.#gliders.has(uuid) || this.#pins.has(uuid) || !this.#nodes.has(uuid)) continue;
       const at = { ...place, x: place.x * ENTRANCE, y: place.y * ENTRANCE };
       this.#gliders.set(uuid, { at, from: at, to: at });
     }
+
     this.uuids = [...this.#nodes.keys()];
     this.#indexes = new Map(this.uuids.map((uuid, index) => [uuid, index]));
     this.x = new Float32Array(this.count);
@@ -264,12 +274,14 @@ class GlidingLayout {
   #aim(pinned?: string): void {
     const plan = this.#plan;
     if (plan === undefined) return;
+
     const isQuick = pinned !== undefined || this.isDragging || this.count > CIRCLE_LIMIT;
     this.#drag = undefined;
     const pins = this.#pinsOfMembers();
     const places = pins.size === 0 ? plan.places : plan.placesWith(pins, this.#links);
     const totalMs = GLIDE_MS[isQuick ? "quick" : "usual"];
     this.#glide = { totalMs, leftMs: 0 };
+
     for (const uuid of this.uuids) {
       const to = places.get(uuid) ?? { x: 0, y: 0, radius: 1, spacing: 0 };
       const was = this.#gliders.get(uuid)?.at ?? to;
@@ -278,6 +290,7 @@ class GlidingLayout {
       this.#gliders.set(uuid, { at, from: at, to });
       if (at !== to) this.#glide.leftMs = totalMs;
     }
+
     this.pins = new Set(pins.keys());
     this.nameSides = this.uuids.map((uuid) => places.get(uuid)?.nameSide);
     this.orbits = plan.orbits;

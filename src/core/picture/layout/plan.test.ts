@@ -78,6 +78,7 @@ it(
   () => {
     const groups = fc.array(fc.nat(2), { minLength: 1, maxLength: 15, size: "max" });
     const layout = createLayout();
+
     fc.assert(
       fc.property(groups, fc.constantFrom(...STAGES), (groupOf, size) => {
         const uuids = names(groupOf.length);
@@ -90,6 +91,7 @@ it(
             sides.map((members) => ({ members })),
           );
         }
+
         settle(layout);
         expect(places(layout)).toEqual(places(fresh));
         expect(closest(layout)).toBeGreaterThan(1.3);
@@ -111,12 +113,14 @@ describe("a held node", () => {
     const to = { x: 0, y: -400 } as const;
     const links = [["node-1", "node-3"]] as const;
     layout.hold("node-1", to, links);
+
     const [first = 0, second = 0] = [1, 2].map(() => {
       const before = at(layout, "node-3");
       layout.hold("node-1", to, links);
       layout.tick();
       return distance(before, at(layout, "node-3"));
     });
+
     expect(at(layout, "node-1")).toEqual(to);
     expect(first).toBeGreaterThan(0);
     expect(second, "it keeps its momentum").toBeGreaterThan(first);
@@ -163,6 +167,7 @@ describe("a pinned node", () => {
       settle(layout);
       expect(closest(layout)).toBeGreaterThan(1.3);
     }
+
     layout.unpinAll();
     settle(layout);
     expect(places(layout)).toEqual(before);
@@ -175,6 +180,7 @@ describe("a pinned node", () => {
       settle(layout);
       return at(layout, "node-4").y - at(layout, "node-3").y;
     };
+
     expect(lead("node-3")).toBeGreaterThan(20);
     expect(lead("node-4")).toBeGreaterThan(20);
     layout.unpin("node-1");

@@ -46,6 +46,7 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
   const { scale, shift, radius, hasNamesBeside, nameSides } = fitShape(shape, size);
   const toPixels = ({ x, y }: Point) => ({ x: x * scale.x + shift.x, y: y * scale.y + shift.y });
   const toUnits = ({ x, y }: Point) => ({ x: (x - shift.x) / scale.x, y: (y - shift.y) / scale.y });
+
   const nodes = shape.nodes.map((node, i) => {
     const at = toPixels(node);
     const others = shape.nodes.filter((other) => other !== node);
@@ -53,11 +54,13 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
     const place: NodePlace = { ...at, radius, spacing, nameSide: nameSides[i] };
     return { ...node, radius: radius / Math.min(scale.x, scale.y), uuid: uuids[i] ?? "", place };
   });
+
   const xsOf = (side: number) => nodes.flatMap((node) => (node.side === side ? node.place.x : []));
   const dividers = Array.from(
     { length: shape.sideCount - 1 },
     (_, side) => (Math.max(...xsOf(side)) + Math.min(...xsOf(side + 1))) / 2,
   );
+
   // Keeps a point on its side of a split. A node dragged across the line would seem to belong to
   // the other side.
   const onSide = ({ x, y }: Point, side = 0): Point => {
@@ -65,6 +68,7 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
     const right = dividers[side] ?? Infinity;
     return { x: clamp(x, left + COLLISION * radius, right - COLLISION * radius), y };
   };
+
   const placesWith = (pins: Pins, links: readonly NodePair[], drag?: Drag): Places => {
     const springs = links.flatMap(([a, b]) => {
       const source = uuids.indexOf(a);
@@ -73,6 +77,7 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
       const to = nodes[target];
       return from && from.side === to?.side ? { source, target, length: distance(from, to) } : [];
     });
+
     const held = new Map(
       [...pins].map(([uuid, at]) => [uuid, onSide(at, nodes[uuids.indexOf(uuid)]?.side)]),
     );
@@ -80,6 +85,7 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
     const settled =
       drag?.advance(bodies, shape.charge, springs, toUnits) ??
       settle(bodies, shape.charge, springs);
+
     return new Map(
       nodes.map((node, i) => {
         const { uuid, place, side } = node;
@@ -90,6 +96,7 @@ function planShape(uuids: readonly string[], shape: Shape, size: Size): Plan {
       }),
     );
   };
+
   const places = new Map(nodes.map(({ uuid, place }) => [uuid, place]));
   return { places, orbits: [], hasNamesBeside, dividers, placesWith, toUnits, toPixels };
 }
@@ -105,6 +112,7 @@ function planRings(slots: RingSlots, size: Size): Plan {
     x: at.x - size.width / 2,
     y: at.y - size.height / 2,
   });
+
   const places = new Map([...assigned].map(([uuid, place]) => [uuid, centred(place)]));
   const placesWith = (pins: Pins, _links: readonly NodePair[], drag?: Drag): Places => {
     const moved = new Map(places);
@@ -114,6 +122,7 @@ function planRings(slots: RingSlots, size: Size): Plan {
     });
     for (const place of held) moved.set(place.uuid, place);
     if (places.size > COLLISION_LIMIT) return moved;
+
     const near = [...moved]
       .filter(
         ([uuid, at]) =>
@@ -121,14 +130,17 @@ function planRings(slots: RingSlots, size: Size): Plan {
           held.some((pin) => distance(pin, at) < 3 * clearance(pin, at)),
       )
       .map(([uuid, place]) => ({ ...place, uuid, anchor: place }));
+
     const bodies = pinned(near, pins);
     const settled = drag?.advance(bodies, 0) ?? settle(bodies, 0);
     for (const [i, { uuid, anchor }] of near.entries()) {
       const at = settled[i] ?? anchor;
       if (distance(at, anchor) >= LEAST_SHIFT) moved.set(uuid, { ...anchor, ...at });
     }
+
     return moved;
   };
+
   return {
     places,
     orbits: orbits.map(centred),
@@ -152,6 +164,7 @@ function pinned(nodes: readonly NamedBody[], pins: Pins): readonly NamedBody[] {
     bodies.set(uuid, body);
     if (isFixed) newer.push(body);
   }
+
   return [...bodies.values()];
 }
 
@@ -194,22 +207,27 @@ export class Planner {
       this.#small = undefined;
       return this.slots.update(nodes) || wasSmall;
     }
+
     const order = [...nodes.values()]
       .toSorted(byName)
       .map(({ uuid, commonName }) => [uuid, commonName !== ""] as const);
+
     // Reorder only if nodes join, leave or get their first name. A node that is merely renamed
     // keeps its place.
     if (
       order.length !== this.#order.size ||
       order.some(([uuid, isNamed]) => this.#order.get(uuid) !== isNamed)
-    )
+    ) {
       this.#order = new Map(order);
+    }
+
     const uuids = [...this.#order.keys()];
     const groups = sides
       .map(({ members }) => uuids.flatMap((uuid, index) => (members.includes(uuid) ? index : [])))
       .filter((group) => group.length > 0);
     const key = JSON.stringify([uuids, groups]);
     if (key === this.#small?.key) return false;
+
     this.#small = { key, shape: shapeOf(uuids.length, groups) };
     return true;
   }

@@ -155,6 +155,7 @@ function arrangeRings(voters: number, learners: number, bounds: Size): Arrangeme
   const most = learners === 0 ? 0.9 : 1 - RING_GAP / shortest;
   const least = Math.min(most, MIDDLE_REACH / shortest);
   const inner = Math.max(least, isMany ? INNER.many : INNER.few);
+
   const rings =
     learners === 0
       ? ringsFor(voters, outermost, least, 1, NAME_SPACING, RADIUS.voter)
@@ -162,6 +163,7 @@ function arrangeRings(voters: number, learners: number, bounds: Size): Arrangeme
           ...ringsFor(voters, scaled(outermost, inner), least / inner, 1, 36, RADIUS.voter),
           ...learnerRings(learners, outermost, inner),
         ];
+
   const middle: NodePlace = { x, y, radius: RADIUS.middle, spacing: Infinity };
   return {
     middle,
@@ -215,10 +217,12 @@ function ringsFor(
     if (gap > best.gap) best = { shares, gap };
     if (gap >= spacing || from === to || between < along) break;
   }
+
   const radius = clamp(best.gap * SHARE, RADIUS.least, largest);
   const total = sumOf(best.shares);
   let placed = 0;
   let share = 0;
+
   return best.shares.map((size, index) => {
     share += size;
     const until = Math.round((count * share) / total);
@@ -259,6 +263,7 @@ function pointsOn(ellipse: Orbit, count: number, offset: number): readonly Point
   const lengths = lengthsOf(ellipse);
   const whole = lengths.at(-1) ?? 0;
   let step = 0;
+
   return Array.from({ length: count }, (_, index) => {
     const length = ((index + offset) / count) * whole;
     while (step < STEPS - 1 && (lengths[step + 1] ?? 0) <= length) step++;

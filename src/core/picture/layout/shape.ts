@@ -43,8 +43,10 @@ export function shapeOf(count: number, sides: readonly (readonly number[])[]): S
     sides.length > 1
       ? slotsOfSides(count, sides)
       : Array.from({ length: count }, (_, node) => slotAt(onRing(first + node, count), RING, 0, 0));
+
   const radius = Math.min(40, 120 * Math.sin(Math.PI / Math.max(2, count)));
   const charge = TOTAL_CHARGE / count;
+
   // Start a single ring at the size where the pull of the anchors balances the nodes' repulsion.
   // The simulation then ends sooner, and the page draws earlier.
   const push = (-charge * (count - 1)) / (2 * STRENGTH.anchor * RING ** 2);
@@ -54,6 +56,7 @@ export function shapeOf(count: number, sides: readonly (readonly number[])[]): S
   });
   const rest = settle(bodies, charge);
   const nodes = bodies.map((body, node) => ({ ...body, ...rest[node] }));
+
   return { nodes, charge, sideCount: Math.max(0, ...slots.map(({ side }) => side)) + 1 };
 }
 
@@ -76,6 +79,7 @@ function slotsOfSides(count: number, sides: readonly (readonly number[])[]): rea
     }
     left += 2 * ring + SIDE.gap / (row.length - 1);
   }
+
   return slots;
 }
 

@@ -36,6 +36,7 @@ export function extendedSvg(svg: string, size: Size, paint: (pen: Pen) => void):
 function fileOf({ width, height }: Size, beginning: string, paint: (pen: Pen) => void): string {
   const pen = new SvgPen();
   paint(pen);
+
   const attributes = {
     xmlns: "http://www.w3.org/2000/svg",
     width,
@@ -44,6 +45,7 @@ function fileOf({ width, height }: Size, beginning: string, paint: (pen: Pen) =>
     role: "img",
     "font-family": FONT,
   };
+
   return `${element("svg", attributes, `\n${beginning}\n${pen.elements.join("\n")}\n`)}\n`;
 }
 
@@ -53,6 +55,7 @@ class SvgPen implements Pen {
   path(shape: string | Trace, look: Look): void {
     const d = typeof shape === "string" ? shape : traced(shape);
     if (d === "") return;
+
     const stroke = look.stroke !== undefined && {
       stroke: look.stroke,
       "stroke-width": look.width,
@@ -61,6 +64,7 @@ class SvgPen implements Pen {
       "stroke-linecap": unless("butt", look.cap),
       "stroke-linejoin": unless("miter", look.join),
     };
+
     const fill = { fill: look.fill ?? "none", "fill-opacity": unless(1, look.fillAlpha) };
     this.elements.push(element("path", { class: look.name, d, ...fill, ...stroke }));
   }
@@ -86,6 +90,7 @@ class SvgPen implements Pen {
         "paint-order": "stroke",
       }),
     };
+
     this.elements.push(element("text", attributes, escaped(text)));
   }
 
@@ -95,6 +100,7 @@ class SvgPen implements Pen {
     paint();
     const moved = x === 0 && y === 0 ? "" : `translate(${numbers(x, y)})`;
     const scaled = scale === 1 ? "" : ` scale(${scale.toFixed(4)})`;
+
     // The clip path's id is made of its rectangle, so that ids don't clash when several images
     // share a page.
     const id =
@@ -127,6 +133,7 @@ function traced(trace: Trace): string {
       d += `M${numbers(x + radius, y)}${halfTo(x - radius)}${halfTo(x + radius)}Z`;
     },
   });
+
   return d;
 }
 

@@ -45,27 +45,33 @@ export function composeFailingLinks(
     const from = layout.indexOf(link.from);
     const to = layout.indexOf(link.to);
     if (from === undefined || to === undefined || from === to) continue;
-    if (byPair.get(`${from} ${to}`)?.fault === undefined && isCurrent(link, cluster))
+    if (byPair.get(`${from} ${to}`)?.fault === undefined && isCurrent(link, cluster)) {
       byPair.set(`${from} ${to}`, { from, to, fault: link.fault });
+    }
   }
+
   if (byPair.size === 0) return undefined;
   const picked = selected === undefined ? undefined : layout.indexOf(selected);
   const isPicked = ({ from, to }: Omit<SceneLink, "ends">) => from === picked || to === picked;
   const cross = clamp(Math.round(scene.nodes.radius * CROSS.share), CROSS.least, CROSS.most);
   const all = [...byPair.values()];
+
   const shown = [
     ...all.slice(0, MOST_LINKS),
     ...all.slice(MOST_LINKS).filter(isPicked).slice(0, MOST_LINKS),
   ];
+
   const links = shown.map((link): SceneLink => {
     const aside = byPair.has(`${link.to} ${link.from}`) ? cross : 0;
     return { ...link, ends: endsOf(wireBetween(scene.nodes, link.from, link.to), cross, aside) };
   });
+
   const { alarm, muted } = PALETTES[scene.theme];
   const stroke = scene.greyed ? muted : alarm;
   const crosses = links.map(({ ends: [, , x, y] }) => crossAt(x, y, cross, stroke));
   const tags = placeTags(links, scene, { free: layout.bounds, crosses, cross, isPicked });
   const look = { name: "failing-link", stroke, width: 1.75, dash: [6, 4] } as const;
+
   return {
     links,
     tags,
@@ -186,6 +192,7 @@ function placeTags(
   const tag = (link: SceneLink, { isBeside, clear }: (typeof WAYS)[number]): boolean => {
     const back = links.find(({ from, to }) => from === link.to && to === link.from);
     const others = clear === undefined ? [] : links.filter((each) => ![link, back].includes(each));
+
     // A tag beside the link keeps just enough distance to clear the cross.
     for (const plate of platesOf(link, back, isBeside ? surroundings.cross + 2 * MARGIN : 0)) {
       const reach = boxOf(plate, clear);
@@ -197,15 +204,19 @@ function placeTags(
       if (back?.fault === link.fault) tagged.add(back);
       return true;
     }
+
     return false;
   };
+
   const tagOneOf = (some: readonly SceneLink[]): boolean =>
     WAYS.some((way) => some.some((link) => tagged.has(link) || tag(link, way)));
 
   // Place one tag for each fault first, so that these tags don't move when selecting a member adds
   // more.
-  for (const fault of new Set(links.map((link) => link.fault)))
+  for (const fault of new Set(links.map((link) => link.fault))) {
     tagOneOf(links.filter((link) => link.fault === fault).slice(0, MOST_TRIED));
+  }
+
   const rest = links.length > ALL_TAGGED ? links.filter(surroundings.isPicked) : links;
   for (const link of rest.slice(0, MOST_TRIED)) tagOneOf([link]);
   return tags;
@@ -218,6 +229,7 @@ function placeTags(
 function* platesOf(link: SceneLink, back: SceneLink | undefined, gap: number): Generator<TagPlate> {
   const { fault, ends } = link;
   if (fault === undefined) return;
+
   const isShared = back?.fault === fault;
   const isOneOfTwo = back !== undefined && !isShared;
   const [x1, y1, x2, y2] = isShared ? between(ends, back.ends) : ends;
@@ -270,6 +282,7 @@ function tagOf(plate: TagPlate, { theme, greyed }: Scene): LinkTag {
   const { alarm, muted, surface, border } = PALETTES[theme];
   const { soft, line } = greyed ? { soft: surface, line: border } : PROBLEM_COLORS[theme];
   const color = greyed ? muted : alarm;
+
   const paint = (pen: Pen): void => {
     // Shift by half a pixel to keep the outline sharp, because (0, 0) is the middle of a pixel.
     const left = -(width + 1) / 2;
@@ -277,8 +290,10 @@ function tagOf(plate: TagPlate, { theme, greyed }: Scene): LinkTag {
     pen.rect({ x: left, y: top, width, height }, line, 1, 6);
     pen.rect({ x: left + 1, y: top + 1, width: width - 2, height: height - 2 }, soft, 1, 5);
     const look = { size: DETAIL_SIZE, weight: 600, color, maxWidth: width - PAD.x };
-    for (const [index, text] of lines.entries())
+    for (const [index, text] of lines.entries()) {
       pen.text(text, -0.5, top + PAD.y + index * LINE + 11, { ...look, anchor: "middle" });
+    }
   };
+
   return { x, y, lines, box: boxOf(plate, 1), key: [color, ...lines].join("\n"), paint };
 }

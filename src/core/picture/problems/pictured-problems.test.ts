@@ -49,6 +49,7 @@ describe("under a member's name", () => {
       { ...problem("unreachable", "d", 0), effect: "risk" } as const,
       problem("slow-disk", "e", 0),
     ];
+
     const { scene } = sceneOf("leader inactive pre-candidate unreachable inactive", problems);
     expect(linesOf(scene)).toEqual([
       "leader",
@@ -156,10 +157,12 @@ describe("a failing link", () => {
       member,
       fc.constantFrom("closed", "timed out", "certificate rejected"),
     );
+
     const size = fc.record({
       width: fc.integer({ min: 280, max: 1_600 }),
       height: fc.integer({ min: 200, max: 900 }),
     });
+
     const counts = fc.integer({ min: 2, max: 7 });
     const property = fc.property(fc.array(link), counts, size, (links, count, screen) => {
       const states = Array.from({ length: count }, () => "follower").join(" ");
@@ -170,6 +173,7 @@ describe("a failing link", () => {
         box: { left: x - by, right: x + by, top: y - by, bottom: y + by },
       });
       const { x, y, radius } = scene.nodes;
+
       const others = [
         ...scene.labels,
         ...tags,
@@ -181,6 +185,7 @@ describe("a failing link", () => {
         expect(tag.box.left >= 0 && tag.box.right <= screen.width).toBe(true);
       }
     });
+
     fc.assert(property, { seed: 23, numRuns: 60 });
   });
 });

@@ -18,17 +18,20 @@ export const picturedProblems = memoizeWeak(pictureProblems);
 function pictureProblems(lasting: readonly Problem[]): PicturedProblems | undefined {
   if (lasting.length === 0) return undefined;
   const problems = worstFirst(lasting);
+
   // A split gets no failing links. The line between its sides stands for the many that would cross
   // it.
   const links = problems.flatMap((each) =>
     each.sides && each.members.length > 1 ? [] : each.links,
   );
+
   // List the worst problem last, so that it wins in the map if a member has several.
   const lines = problems.toReversed().flatMap((problem) => {
     const explainsDown = problem.effect === "no-vote";
     const line = { text: problemLabel(problem), explainsDown, hasCause: explainsAbsence(problem) };
     return problem.members.map((uuid) => [uuid, line] as const);
   });
+
   return {
     lines: new Map(lines),
     composeLinks: (scene, picture) => composeFailingLinks(links, scene, picture),

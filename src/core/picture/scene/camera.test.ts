@@ -90,6 +90,7 @@ describe("a fit", () => {
         const y = Float32Array.from(points, ({ y }) => y);
         const camera = fitCamera(x, y, screen);
         expect(camera.scale).toBeLessThanOrEqual(1);
+
         for (const i of points.keys()) {
           const place = toScreen(camera, screen, { x: x[i] ?? 0, y: y[i] ?? 0 });
           expect(place.x).toBeGreaterThan(-2);
@@ -126,6 +127,7 @@ describe("a camera that the user drags", () => {
           Float32Array.of(node.y),
           screen,
         );
+
         const { x, y } = toScreen(confined, screen, node);
         expect(Math.hypot(x - screen.width / 2, y - screen.height / 2)).toBeLessThan(
           screen.height / 4,

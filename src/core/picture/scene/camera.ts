@@ -76,11 +76,13 @@ export function fitCamera(
     top = Math.min(top, (y[i] ?? 0) - margin);
     bottom = Math.max(bottom, (y[i] ?? 0) + margin);
   }
+
   // The zoom at which `needed` pixels fit into `extent`. It leaves a border for the names,
   // which shrink less than distances do.
   const scaleFor = (extent: number, needed: number): number =>
     (extent - Math.min(2 * largest, needed - extent)) / needed;
   const scale = Math.min(scaleFor(width, right - left), scaleFor(height, bottom - top));
+
   return {
     x: (left + right) / 2,
     y: (top + bottom) / 2,
@@ -115,6 +117,7 @@ export function confineCamera(
         -Infinity,
       ) + leeway,
   }));
+
   let confined = camera;
   // Step back through the wall that is furthest behind. In a corner that takes a few steps.
   for (let step = 0; step < 4 * walls.length; step++) {
@@ -125,6 +128,7 @@ export function confineCamera(
     if (heading === undefined || most * scale < 0.5) break;
     confined = { x: atX - most * heading.x, y: atY - most * heading.y, scale };
   }
+
   return confined;
 }
 
@@ -148,8 +152,10 @@ export function zoomOnNodes(
   // The limit rises when a far node returns. A camera that is beyond it then stays where it is.
   const next = zoomCamera(camera, screen, Math.max(factor, Math.min(1, smallest)), around);
   if (factor <= 1) return next;
+
   const reachX = Math.abs(screen.width / 2 - KEPT_INSIDE) / next.scale;
   const reachY = Math.abs(screen.height / 2 - KEPT_INSIDE) / next.scale;
+
   // For each node, the nearest camera that shows it. That is `next` if the node is in view.
   const showing = Array.from(x, (atX, i): Camera => {
     const atY = y[i] ?? 0;
@@ -159,6 +165,7 @@ export function zoomOnNodes(
       scale: next.scale,
     };
   });
+
   const shift = (to: Camera): number => Math.hypot(to.x - next.x, to.y - next.y);
   return showing.reduce((best, each) => (shift(each) < shift(best) ? each : best));
 }

@@ -20,6 +20,7 @@ function splitOf(uuids: readonly string[], minority: number): Split {
     voters: members.length,
     standing: undefined,
   }));
+
   return {
     sides,
     voters: uuids.length,
@@ -39,6 +40,7 @@ function election(count: number, candidate: string, size: Size, minority = 0, is
   const split = minority === 0 ? undefined : splitOf(uuids, minority);
   const isApart = (uuid: string) =>
     uuids.indexOf(uuid) < minority !== uuids.indexOf(candidate) < minority;
+
   const requests = uuids
     .filter((uuid) => uuid !== candidate)
     .map((target, record) => {
@@ -52,6 +54,7 @@ function election(count: number, candidate: string, size: Size, minority = 0, is
         isLost: isApart(target),
       };
     });
+
   const messages = requests
     .filter(({ isLost }) => !isLost)
     .map((request) => {
@@ -64,12 +67,15 @@ function election(count: number, candidate: string, size: Size, minority = 0, is
         vote: "granted" as const,
       };
     });
-  for (const { source, target, details, isLost } of [...requests, ...messages])
+  for (const { source, target, details, isLost } of [...requests, ...messages]) {
     fixture.send(1_000, source, target, { details, outcome: isLost ? "dropped" : "delivered" });
+  }
+
   const { cluster } = fixture.at(0);
   fixture.layout.resize(size);
   fixture.layout.sync(cluster, split?.sides);
   fixture.layout.tick(Infinity);
+
   const step: ReplayStep = {
     kind: "answer",
     at: instant(1_000),
@@ -83,6 +89,7 @@ function election(count: number, candidate: string, size: Size, minority = 0, is
     headline: "",
     explanation: "",
   };
+
   const picture = fixture.at(2_000, { size, split, ...(isStep && { step }) });
   return createSceneComposer(fixture.eventLog)(picture).scene;
 }
@@ -102,6 +109,7 @@ function mostHidden({ arrows, plates }: Scene): number {
         return hidden.length / points.length;
       }),
     );
+
   return Math.max(...shares);
 }
 
@@ -129,11 +137,13 @@ it.each([
   for (const candidate of namesOf(count)) {
     const { arrows, nodes, divide } = election(count, candidate, size, minority, isStep);
     const lost = arrows.filter(({ state }) => state === "lost");
+
     const crossed = nodes.name.filter((_, node) => {
       const middle = { x: nodes.x[node] ?? NaN, y: nodes.y[node] ?? NaN };
       const points = lost.flatMap(({ curve, from }) => (from === node ? [] : pointsOf(curve)));
       return points.some((point) => distance(point, middle) < (nodes.reach[node] ?? 0));
     });
+
     expect(divide).toBeDefined();
     expect(lost.length).toBeGreaterThan(0);
     expect(crossed, candidate).toEqual([]);

@@ -61,6 +61,7 @@ function clientBox(
     if (form === "narrow") return [`${client}:`, askedText(each)];
     return [`${client}: ${form === "brief" ? verbOf(each) : askedText(each)}`];
   };
+
   const widthOf = (each: ClientRequest): number =>
     Math.max(...linesOf(each).map((line) => textWidth(line, size))) + size * PADDING;
   const question = shortened(request, (each) => widthOf(each) <= size * WIDEST[form]);
@@ -68,6 +69,7 @@ function clientBox(
   const room = width - size * PADDING;
   const answer = shortened(request, (each) => textWidth(toldText(each).text, size, true) <= room);
   const asked = linesOf(question);
+
   return {
     text: `${client}: ${askedText(request)}, ${toldText(request).text}`,
     asked,
@@ -81,8 +83,9 @@ function clientBox(
 /** Cuts the key and the value until the request fits, so that its verb and serial number stay. */
 function shortened(request: ClientRequest, fits: (each: ClientRequest) => boolean): ClientRequest {
   let short = request;
-  for (let letters = LETTERS.most; letters >= LETTERS.fewest && !fits(short); letters -= 1)
+  for (let letters = LETTERS.most; letters >= LETTERS.fewest && !fits(short); letters -= 1) {
     short = shortRequest(request, letters);
+  }
   return short;
 }
 
@@ -91,20 +94,24 @@ export function clientPlate(box: ClientBox, palette: Palette): Plate {
   const { ink, good, alarm, muted, surface } = palette;
   const color = { plain: ink, good, unsure: palette.text.leader, bad: alarm }[told.tone];
   const baseline = (line: number): number => size * ((line - asked.length / 2) * LINE + 0.35);
+
   const paint = (pen: Pen): void => {
     const x = -width / 2;
     const y = -height / 2;
     pen.rect({ x, y, width, height }, ink, 1, size / 2);
+
     pen.rect(
       { x: x + 1, y: y + 1, width: width - 2, height: height - 2 },
       surface,
       1,
       size / 2 - 1,
     );
+
     const look = { anchor: "middle", maxWidth: width - size * PADDING } as const;
     const faint = { ...look, size, color: muted };
     for (const [i, line] of asked.entries()) pen.text(line, 0, baseline(i), faint);
     pen.text(told.text, 0, baseline(asked.length), { ...look, size, weight: 600, color });
   };
+
   return { text, width, height, key: `${size} ${width} ${height} ${text}`, paint };
 }

@@ -50,9 +50,11 @@ export function placeClient(
     ...scene.cuts,
     ...scene.clients,
   ];
+
   // The scene's arrows are still those of the last frame.
   const board = new Board({ ...scene, arrows: [] }, bounds, texts);
   const all = Array.from({ length: nodes.count }, (_, i) => i);
+
   // Of the arrows that end at the line of a split, mostly the member's own come near its client.
   const links = all
     .flatMap((to) => all.slice(0, to).map((from) => ({ from, to })))
@@ -60,20 +62,25 @@ export function placeClient(
       ({ from, to }) => from === node || to === node || divide?.lineBetween(from, to) === undefined,
     )
     .map((link) => straightLink(nodes, link));
+
   const obstacles = [
     ...texts.map(({ box }) => box),
     ...all.filter((i) => i !== node).map((i) => nodeBox(scene, i)),
   ];
+
   const middle = { x: nodes.x[node] ?? 0, y: nodes.y[node] ?? 0 };
   const radius = nodes.reach[node] ?? 0;
+
   const isAcross = ({ left, right }: Box): boolean =>
     divide?.curves.some(
       ({ x }) => Math.min(left, middle.x) < x && x < Math.max(right, middle.x),
     ) === true;
+
   const isFree = (plate: Plate, at: Point): boolean =>
     !isAcross(boxAround(plate, at, GAP)) && board.isFree(plate, at, []);
   const view = { left: 0, top: 0, right: bounds.width, bottom: bounds.height };
   const room = { middle, radius, bounds: view, links, obstacles, isFree };
+
   return findClientPlace(room, plates, last);
 }
 
@@ -93,11 +100,13 @@ export function findClientPlace<Form extends Size>(
         const area = boxAround(plate, { x, y });
         if (avoided.some((link) => touches(link, area, clearance))) continue;
         const toMember = arrowTo(middle, reach, plate, { x, y });
-        if (toMember && !obstacles.some((box) => touches(toMember, box, 2)))
+        if (toMember && !obstacles.some((box) => touches(toMember, box, 2))) {
           return { plate, x, y, toMember };
+        }
       }
     }
   }
+
   return undefined;
 }
 

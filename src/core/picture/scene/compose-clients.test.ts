@@ -14,6 +14,7 @@ function stage(count: number, size = { width: 760, height: 500 }) {
   const composer = createSceneComposer(fixture.eventLog);
   fixture.layout.resize(size);
   fixture.layout.tick(Infinity);
+
   return {
     uuids,
     report: (at: number, uuid: string, state: string) =>
@@ -31,10 +32,12 @@ function stage(count: number, size = { width: 760, height: 500 }) {
 test("a request travels, is answered and leaves, with no frame in between", () => {
   const { ask, compose } = stage(3);
   ask(1_000, "node-1");
+
   const seen = [1_000, 1_600, 11_600, 5_000].map((at) => {
     const frame = compose(at);
     return [frame.scene.clients[0]?.text, frame.flights().length, frame.nextChangeAt];
   });
+
   expect(seen).toEqual([
     ["client: write x = 7, waiting", 1, 1_600],
     ["client: write x = 7, ✓ saved", 1, 11_600],

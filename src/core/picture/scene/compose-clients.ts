@@ -29,24 +29,30 @@ export function composeClients(scene: Scene, input: ClientInput): number {
   const before = scene.clients;
   scene.clients = [];
   if (layout.count > CIRCLE_LIMIT) return Infinity;
+
   let nextAt = Infinity;
   for (const seen of requestsInView(input)) {
     const node = layout.indexOf(seen.uuid);
     if (node === undefined) continue;
+
     const { answer, ...open } = seen.request;
     const isAnswered = answer !== undefined && (step !== undefined || at >= answerShownAt(seen));
-    if (answer && !step)
+    if (answer && !step) {
       nextAt = Math.min(nextAt, isAnswered ? leavesAt(seen) : answerShownAt(seen));
+    }
+
     const size = detailSizeOf(nameSizeFor(scene.nodes.radius));
     const boxes = clientBoxes(isAnswered ? seen.request : open, size);
     const plates = boxes.map((box) => clientPlate(box, PALETTES[scene.theme]));
     const last = before.find((client) => client.node === node);
     const place = placeClient(scene, layout, node, plates, last);
     if (place === undefined) continue;
+
     const { plate, x, y, toMember } = place;
     const isReply = isAnswered && answer !== "none";
     const state = isAnswered && !isReply ? "unused" : "used";
     const curve = isReply ? reversed(toMember) : toMember;
+
     const client: SceneClient = {
       ...plate,
       x,
@@ -56,8 +62,10 @@ export function composeClients(scene: Scene, input: ClientInput): number {
       arrow: { curve, isReply, state, width: 2.5 },
       sentAt: step ? undefined : isReply ? answerShownAt(seen) : seen.askedAt,
     };
+
     scene.clients = [...scene.clients, client];
   }
+
   return nextAt;
 }
 
@@ -68,6 +76,7 @@ export function clientFlights({ clients }: Scene, at: Instant): readonly Flight[
     // No event stands behind this flight, so its time and its member tell it from others.
     const seq = -1 - node - Math.round(sentAt) * CIRCLE_LIMIT;
     const direction = firstDirection(curve);
+
     return {
       seq,
       kind: "write-request",
@@ -90,6 +99,7 @@ function requestsInView({ cluster, at, step, stepReports }: ClientInput): readon
       .filter(({ request }) => request.index === entry.index && request.term === entry.term)
       .slice(-1);
   }
+
   const present = requestsOf(cluster).filter((seen) => {
     const member = cluster.nodes.get(seen.uuid);
     const { answer } = seen.request;
@@ -98,6 +108,7 @@ function requestsInView({ cluster, at, step, stepReports }: ClientInput): readon
     const isOutlived = answer !== "none" && (member?.changedAt ?? 0) > (seen.answeredAt ?? 0);
     return at < leavesAt(seen) && !isOutlived;
   });
+
   return present
     .filter((seen) => seen === present.findLast(({ uuid }) => uuid === seen.uuid))
     .slice(-MOST_CLIENTS);

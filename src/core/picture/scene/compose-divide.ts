@@ -39,6 +39,7 @@ const LINE_HEIGHT = 1.25;
 export function composeDivide(scene: Scene, picture: DivideInput): Divide | undefined {
   const { split, layout, camera, size, at, cluster } = picture;
   if (split === undefined || layout.dividers.length === 0) return undefined;
+
   const lines = layout.dividers.map((x) => Math.round(toScreen(camera, size, { x, y: 0 }).x));
   const columnOf = layout.uuids.map(
     (_, i) => lines.filter((x) => x < (scene.nodes.x[i] ?? 0)).length,
@@ -48,11 +49,13 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
   );
   const columns = Array.from({ length: lines.length + 1 }, (_, n) => sideOf[columnOf.indexOf(n)]);
   if (sideOf.some((side, i) => columns.indexOf(side) !== columnOf[i])) return undefined;
+
   const { ink, muted, border, ...palette } = PALETTES[scene.theme];
   const alarm = scene.greyed ? muted : palette.alarm;
   const large = nameSizeFor(layout.radius[0] ?? 0);
   const small = detailSizeOf(large);
   const areDown = layout.uuids.every((uuid, i) => sideOf[i] ?? cluster.nodes.get(uuid)?.isInactive);
+
   const heads = columns.map((side, n) => {
     const isMinority = side?.standing === "minority";
     const texts: readonly TextLine[] = side
@@ -64,12 +67,15 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
           [side.standing ?? "seen", { size: small, color: isMinority ? alarm : muted }],
         ]
       : [[areDown ? "down" : "side unknown", { size: small, color: muted }]];
+
     const left = lines[n - 1] ?? 0;
     const right = lines[n] ?? size.width;
     const anchor = lines.length > 1 ? "middle" : n === 0 ? "end" : "start";
     const x = { start: left + small, middle: (left + right) / 2, end: right - small }[anchor];
+
     return caption(texts, { x, y: MARGIN }, anchor, Math.max(2 * small, right - left - MARGIN));
   });
+
   const cuts = lines.slice(0, split.sides.length - 1);
   const hasAge = picture.step === undefined && !scene.greyed && picture.isLastKnown !== true;
   const text = cutText(split, hasAge ? at : undefined);
@@ -77,10 +83,12 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
   const middle = clamp(((cuts[0] ?? 0) + (cuts.at(-1) ?? 0)) / 2, half, size.width - half);
   const bottom = size.height - MARGIN - small * LINE_HEIGHT;
   const look = { size: small, weight: 700, color: alarm };
+
   const captions = [
     ...heads,
     caption([[text, look]], { x: middle, y: bottom }, "middle", size.width),
   ];
+
   return {
     since: split.since,
     captions,
@@ -97,11 +105,12 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
     },
     paintLines(strokes) {
       const cut = { name: "cut", stroke: alarm, width: 3, dash: [10, 7] } as const;
-      for (const x of lines)
+      for (const x of lines) {
         strokes.line(
           [x, MARGIN, x, bottom - MARGIN],
           cuts.includes(x) ? cut : { stroke: border, width: 1 },
         );
+      }
     },
   };
 }
@@ -122,6 +131,7 @@ function caption(
   const width = Math.ceil(Math.min(maxWidth, Math.max(...widths)));
   const height = texts.reduce((sum, [, { size }]) => sum + size * LINE_HEIGHT, 0);
   const offset = { start: -width / 2, middle: 0, end: width / 2 }[anchor];
+
   const plate: Omit<PlacedPlate, "box"> = {
     x: Math.round(top.x - offset),
     y: Math.round(top.y + height / 2),
@@ -137,5 +147,6 @@ function caption(
       }
     },
   };
+
   return { ...plate, box: boxAround(plate, plate, 1) };
 }

@@ -48,6 +48,7 @@ describe("the edges of a large cluster", () => {
         for (let n = 0; n < count; n++) fixture.send(0, "a", "b");
         return createSceneComposer(fixture.eventLog)(fixture.at(1)).scene.edges.flow[0] ?? 0;
       };
+
       const flows = [10, 40, 160, 5_000].map(flowOf);
       expect(flows[0]).toBe(0);
       expect(flows.toSorted((a, b) => a - b)).toEqual(flows);
@@ -60,6 +61,7 @@ describe("the edges of a large cluster", () => {
       compose(fixture.at(590));
       const over = compose(fixture.at(601));
       expect(over.isMoving).toBe(false);
+
       // What is left of the flow is not left standing until the edge happens to fade.
       expect(over.nextChangeAt).toBeLessThanOrEqual(601 + 250);
       const { scene, backdropChanged } = compose(fixture.at(over.nextChangeAt));

@@ -43,15 +43,18 @@ export function composeEdges(scene: Scene, input: EdgeInput): Instant {
     newest[pair] = Math.max(newest[pair] ?? 0, lastAt[edge] ?? 0);
     widest[pair] = Math.max(widest[pair] ?? 0, flights.thinning[edge] ?? 0);
   }
+
   let next = Infinity;
   let n = 0;
   for (let pair = 0; pair < count; pair++) {
     const from = nodeIndexOf[pairs.a[pair] ?? 0] ?? -1;
     const to = nodeIndexOf[pairs.b[pair] ?? 0] ?? -1;
     if (from < 0 || to < 0) continue;
+
     const age = at - (newest[pair] ?? 0);
     const length = from === to ? LOOP_MS : WIRE_MS;
     if (age >= length) continue;
+
     next = Math.min(next, at + length - age);
     const isQuiet = Math.min(nodes.radii[from] ?? 0, nodes.radii[to] ?? 0) < QUIET_RADIUS;
     edges.from[n] = from;
@@ -60,6 +63,7 @@ export function composeEdges(scene: Scene, input: EdgeInput): Instant {
     edges.flow[n] = flowWidth(widest[pair] ?? 0);
     n += 1;
   }
+
   edges.count = n;
   return next as Instant;
 }
@@ -98,6 +102,7 @@ export class NodePairs {
         a.push(low);
         b.push(high);
       }
+
       pairOf.push(pair);
     }
   }

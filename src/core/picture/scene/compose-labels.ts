@@ -111,8 +111,12 @@ function currentWord({ nodes, values, rings }: Scene, i: number, node: ClusterNo
   if (!node.isExporter) return "";
   const radius = nodes.radii[i] ?? 0;
   const isTaken = rings.has(i) || values.has(i);
-  if (isTaken) nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
-  else nodes.flags[i] = (nodes.flags[i] ?? 0) | NODE_FLAG.current;
+  if (isTaken) {
+    nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
+  } else {
+    nodes.flags[i] = (nodes.flags[i] ?? 0) | NODE_FLAG.current;
+  }
+
   // Beside a value, the word would seem to say that the value is up to date.
   if (values.has(i)) return "";
   return !isTaken && saysCurrentInside(statusOf(node), radius) ? "" : CURRENT;
@@ -151,6 +155,7 @@ export function composeLabels(scene: Scene, input: LabelInput, middle: Point): I
   const { nodes, size } = scene;
   const isLastKnown = scene.greyed || input.isLastKnown === true;
   const requests: (LabelRequest & { readonly rank: number })[] = [];
+
   // A small cluster stands in a circle, where each name has room on the outside.
   const isCircle = nodes.count <= CIRCLE_LIMIT;
   const showsAllRoles = nodes.count <= FEW && scale >= 1;
@@ -163,11 +168,13 @@ export function composeLabels(scene: Scene, input: LabelInput, middle: Point): I
     const isPicked = (flags & (NODE_FLAG.selected | NODE_FLAG.hovered)) !== 0;
     const node = cluster.nodes.get(layout.uuids[i] ?? "");
     if (node === undefined) continue;
+
     const isLeader = nodes.status[i] === LEADER;
     const problem = input.problems?.lines.get(node.uuid);
     const isSingled = isPicked || isLeader || problem !== undefined || isInTrouble(node);
     const spacing = (layout.spacing[i] ?? 0) * scale;
     if (!isSingled && spacing < LEAST_SPACING && !(isCircle && scale >= 1)) continue;
+
     const isLarge = (nodes.radii[i] ?? 0) >= LARGE_RADIUS;
     const hasRoom = showsAllRoles || ((isLarge || isCircle) && spacing >= DETAIL_SPACING);
     const isReplaced = problem !== undefined && !isLastKnown && replacesRole(problem, node);
@@ -177,11 +184,13 @@ export function composeLabels(scene: Scene, input: LabelInput, middle: Point): I
     const isOld = isLastKnown || node.isStale;
     const status = hasDetail ? detailOf(node, cluster, step ? undefined : at, isOld) : "";
     const role = withoutProblem(status, problem);
+
     // A shorter second line for tight places. It leaves out the duration, and the word “current”,
     // which the eye icon shows too.
     const shortRole = hasDetail && node.isInactive && !isOld ? inactiveWord(node) : role;
     const keptRole = showsAllRoles ? shortRole : "";
     const hasTerm = !isOld && !node.isInactive && statusOf(node) !== "unknown";
+
     requests.push({
       node: i,
       name: nodes.name[i] ?? "",
@@ -201,8 +210,10 @@ export function composeLabels(scene: Scene, input: LabelInput, middle: Point): I
       rank: isLeader ? 0 : isPicked ? 1 : rankOf(node, isSingled),
     });
   }
+
   scene.termsDiffer = new Set(requests.flatMap(({ term }) => term ?? [])).size > 1;
   const byRank = requests.toSorted((a, b) => a.rank - b.rank);
+
   scene.labels = placeLabels(byRank.slice(0, MOST), {
     size,
     free: { ...layout.bounds, tools: scene.divide?.boxes ?? [] },
@@ -214,8 +225,10 @@ export function composeLabels(scene: Scene, input: LabelInput, middle: Point): I
     hasNamesBeside: layout.hasNamesBeside,
     cutName: shortNamesOf(cluster).cut,
   });
+
   for (const { node, isAbove } of scene.labels) {
     if (isAbove) setFlag(nodes, node, NODE_FLAG.labelAbove);
   }
+
   return instant(next);
 }

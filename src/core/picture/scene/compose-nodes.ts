@@ -41,6 +41,7 @@ export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): 
   const left = size.width / 2 - camera.x * camera.scale;
   const top = size.height / 2 - camera.y * camera.scale;
   if (renamed) setStatuses(nodes, cluster, layout);
+
   for (let i = 0; i < count; i++) {
     nodes.x[i] = (layout.x[i] ?? 0) * camera.scale + left;
     nodes.y[i] = (layout.y[i] ?? 0) * camera.scale + top;
@@ -49,12 +50,16 @@ export function composeNodes(scene: Scene, input: NodeInput, renamed: boolean): 
     nodes.reach[i] = radius * (REACH[nodes.status[i] ?? 0] ?? 1) + 1;
     nodes.flags[i] = (nodes.flags[i] ?? 0) & FLAGS_OF_CLUSTER;
   }
+
   const usual = usualNode(layout);
   nodes.radius = count === 0 ? USUAL_RADIUS : (nodes.radii[usual] ?? 0);
   nodes.spacing = (layout.spacing[usual] ?? 0) * camera.scale;
   for (const uuid of layout.pins) setFlag(nodes, layout.indexOf(uuid), NODE_FLAG.pinned);
-  if (input.selected !== undefined)
+
+  if (input.selected !== undefined) {
     setFlag(nodes, layout.indexOf(input.selected), NODE_FLAG.selected);
+  }
+
   if (input.hovered !== undefined) setFlag(nodes, layout.indexOf(input.hovered), NODE_FLAG.hovered);
   if (scene.hasTimers) makeRoomForTimers(nodes);
 }

@@ -34,6 +34,7 @@ describe("a packet", () => {
     expect(end?.x).toBeCloseTo(END, 1);
     expect(only(sceneAt(1_300))?.x).toBeCloseTo(400, 1);
     expect(sceneAt(1_600).packets.count).toBe(0);
+
     // Both on one side of the line, so that the reply passes on the other.
     expect(start?.y).toBeGreaterThan(303);
     expect(end?.y).toBeCloseTo(start?.y ?? 0, 1);
@@ -59,10 +60,12 @@ describe("a packet", () => {
     send(0, "a", "b", { latencyMs: 1 });
     send(0, "a", "b", { outcome: "dropped" });
     const compose = createSceneComposer(eventLog);
+
     const packetAt = (instant: number) => {
       const { scene, isMoving, nextChangeAt } = compose(at(instant));
       return { x: only(scene)?.x.toFixed(), crossed: scene.crosses.length, isMoving, nextChangeAt };
     };
+
     expect(packetAt(298)).toEqual({ x: "399", crossed: 0, isMoving: true, nextChangeAt: 564 });
     expect(packetAt(564.1)).toEqual({
       x: undefined,
@@ -70,6 +73,7 @@ describe("a packet", () => {
       isMoving: false,
       nextChangeAt: 1_064,
     });
+
     const { crosses, nodes } = compose(at(1_063.9)).scene;
     const toRim = (nodes.x[1] ?? 0) - (nodes.reach[1] ?? 0) - (crosses[0]?.x ?? 0);
     expect(toRim > 10 && toRim < 35).toBe(true);
@@ -133,6 +137,7 @@ describe("too much to be read", () => {
       for (let n = 0; n < count; n++) send(n, "a", "b");
       return packetsOf(sceneAt(at));
     };
+
     const few = symbolsOf(12);
     const counts = [24, 48, 96, 192, 384];
     let before = new Set(few);
@@ -182,11 +187,13 @@ describe("too much to be read", () => {
           const [source = "", target = ""] = pairs[lane] ?? "";
           for (let n = 0; n < count; n++) fixture.send(0, source, target);
         }
+
         const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(1));
         const all = counts.reduce((sum, count) => sum + count, 0);
         expect(scene.inFlight).toBe(all);
         expect(scene.packets.count).toBeLessThanOrEqual(all);
         const stood = scene.packets.count * scene.packetsPerSymbol;
+
         // `oneOf` is a whole number: one of 1.5 counts as one of 2.
         if (scene.packetsPerSymbol > 2) expect(Math.abs(stood / all - 1)).toBeLessThan(0.5);
         expect(scene.packetsPerSymbol > 1).toBe(scene.packets.count < all);

@@ -56,15 +56,19 @@ export function composePackets(scene: Scene, flights: PacketsInFlight, input: Pa
   const { inFlight, drawnCount } = flights;
   const { rare, votes } = flights.traffic;
   const needed = drawnCount + rare.length + votes.length;
-  if (scene.packets.x.length < needed)
+  if (scene.packets.x.length < needed) {
     Object.assign(scene.packets, createScenePackets(Math.max(256, needed * 2)));
+  }
+
   scene.packets.count = 0;
   place(scene.packets, flights, input, flights.candidates, false);
+
   // If thinning has left packets out, add the votes and rare events among them anyway.
   if (drawnCount < inFlight) {
     const kept = [...rare, ...votes].filter(
       ({ seq, edge }) => seq >= input.eventLog.first && input.paths.visible[edge] === 1,
     );
+
     place(
       scene.packets,
       flights,
@@ -73,8 +77,10 @@ export function composePackets(scene: Scene, flights: PacketsInFlight, input: Pa
       true,
     );
   }
+
   scene.inFlight = inFlight;
   const drawn = Math.min(drawnCount, MAX_PACKETS);
+
   // If any packet is left out, the ratio is at least 2. Rounding it to 1 would hide the page's note
   // “1 of N messages shown”.
   scene.packetsPerSymbol =
@@ -95,6 +101,7 @@ function place(
   const { columns } = eventLog;
   const { thinning, drawnCount } = flights;
   const mask = columns.at.length - 1;
+
   // Every edge shows at least one packet, so with many edges the total must be capped.
   const capacity = Math.min(packets.x.length, MAX_PACKETS);
   let n = packets.count;
@@ -102,8 +109,10 @@ function place(
     const index = (candidates[i] ?? 0) & mask;
     const edge = columns.edge[index] ?? NO_EDGE;
     if (isThinnedOut(columns.ordinal[index] ?? 0, thinning[edge] ?? 0) !== areLeftOut) continue;
+
     const flown = flights.progress(columns, candidates[i] ?? 0, index, at);
     if (flown >= 1 || flown < 0) continue;
+
     const progress = areFixed ? FIXED_AT : flown;
     packets.seq[n] = candidates[i] ?? 0;
     const vote = columns.vote[index] ?? VOTE.none;
@@ -117,10 +126,16 @@ function place(
       packets.x[n] = (paths.startX[edge] ?? 0) + (paths.spanX[edge] ?? 0) * progress;
       packets.y[n] = (paths.startY[edge] ?? 0) + (paths.spanY[edge] ?? 0) * progress;
     }
-    if (isLoop) packets.direction[n] = Math.round((0.5 + progress) * DIRECTIONS) % DIRECTIONS;
-    else packets.direction[n] = drawnCount > 2 * MANY_PACKETS ? 0 : directionOn(paths, edge);
+
+    if (isLoop) {
+      packets.direction[n] = Math.round((0.5 + progress) * DIRECTIONS) % DIRECTIONS;
+    } else {
+      packets.direction[n] = drawnCount > 2 * MANY_PACKETS ? 0 : directionOn(paths, edge);
+    }
+
     n += 1;
   }
+
   packets.count = n;
 }
 
@@ -158,5 +173,6 @@ export function crossesAt(
     const { x, y } = pointOn(curveOf(paths, edge), LOST_AT);
     crosses.push({ x, y, kind, direction: directionOn(paths, edge), since });
   }
+
   return { crosses, nextAt };
 }

@@ -16,6 +16,7 @@ function stage(count: number, size: Size) {
   const fixture = createPictureFixture(uuids);
   const composer = createSceneComposer(fixture.eventLog);
   fixture.layout.resize(size);
+
   const become = (uuid: string, state: string, term: number): void =>
     fixture.receive(1, {
       type: "nodechange",
@@ -25,6 +26,7 @@ function stage(count: number, size: Size) {
   for (const uuid of uuids) become(uuid, "follower", 1);
   const compose = (tallies: readonly VoteTally[] = []) =>
     composer(fixture.at(30_000, { size, hasTimers: true, votes: { tallies, nextAt: Infinity } }));
+
   return { uuids, layout: fixture.layout, become, compose };
 }
 
@@ -113,12 +115,14 @@ for (const size of [
         become(old, "leader", 1);
         const calm = placesOf(compose().scene);
         become(old, "inactive", 1);
+
         for (const role of ["candidate", "leader"]) {
           become(candidate, role, 2);
           const { scene } = compose([{ ...COUNTED, candidate }]);
           expect(placesOf(scene)).toEqual(calm);
           expect(scene.labels.filter(({ term }) => term !== undefined)).toHaveLength(count - 1);
         }
+
         expect(fitCamera(layout.x, layout.y, size, layout.radius)).toEqual(INITIAL_CAMERA);
       }
     },

@@ -39,6 +39,7 @@ export function composeRings({ nodes }: Scene, picture: RingInput): Scene["rings
   for (const tally of (step ?? votes)?.tallies ?? []) {
     const node = layout.indexOf(tally.candidate);
     if (node === undefined) continue;
+
     // Round to whole pixels, so that zooming needs few different sprites.
     const radius = Math.round(fullRadius(picture, node));
     const ring = voteRing(Math.max(LEAST_RADIUS, radius));
@@ -48,6 +49,7 @@ export function composeRings({ nodes }: Scene, picture: RingInput): Scene["rings
     nodes.reach[node] = ring.reach + (radius > LEAST_RADIUS ? clearance : 0);
     rings.set(node, { ...ring, votes: ringVotes, text: tally.text, isOfEntry });
   }
+
   return rings;
 }
 
@@ -70,16 +72,19 @@ export function ringPlate(
   const status = NODE_STATUSES[nodes.status[node] ?? 0] ?? "unknown";
   const isTaken = values.has(node) || status === "inactive" || status === "unknown";
   const count = isTaken ? undefined : ringCount(ring, votes);
+
   const paint = (pen: Pen): void => {
     paintRing(pen, ringParts(ring, votes), isOfEntry, theme);
     if (count === undefined) return;
     const font = { size: count.size, weight: 600, color: inkOn(status, palette) };
     pen.text(count.text, 0, count.size * 0.35, { ...font, anchor: "middle" });
   };
+
   const title = `${nodes.name[node]}: ${text}`;
   const width = 2 * (reach + notchOverhang(ring, votes));
   const size = { width, height: width };
   const at = { x: nodes.x[node] ?? 0, y: nodes.y[node] ?? 0 };
+
   return {
     ...size,
     ...at,

@@ -86,6 +86,7 @@ describe("the picture", () => {
     fixture.send(1_750, "d", "d", { details: "write" });
     fixture.send(1_750, "d", "ghost-1", { details: "request-vote" });
     const { scene } = createSceneComposer(fixture.eventLog)(fixture.at(1_800, { selected: "b" }));
+
     expect(all(scene)).toMatchInlineSnapshot(`
       {
         "arrows": [
@@ -135,6 +136,7 @@ describe("the picture", () => {
         outcome: fc.constantFrom("delivered" as const, "dropped" as const),
         latencyMs: fc.constantFrom(0, 20, 900, 2_500),
       });
+
       const compose = fc.record({
         at: fc.oneof(fc.nat(4_000), fc.constantFrom(1_600, 20_000, 90_000, 700_000)),
         selected: fc.constantFrom(undefined, "a", "nobody"),
@@ -143,6 +145,7 @@ describe("the picture", () => {
         greyed: fc.boolean(),
         camera: fc.constantFrom({ x: 0, y: 0, scale: 1 }, { x: 30, y: -9, scale: 2.5 }),
       });
+
       const walk = fc.array(compose, { minLength: 1, maxLength: 8 });
       fc.assert(
         fc.property(fc.array(sent, { maxLength: 60 }), walk, (events, looks) => {
@@ -150,6 +153,7 @@ describe("the picture", () => {
           for (const { at, ends, ...more } of events.toSorted((a, b) => a.at - b.at)) {
             fixture.send(at, ends[0], ends[1], more);
           }
+
           fixture.become(3_100, "c", "leader");
           fixture.state(3_200, ["a", "b", "c", "d"]);
           const walked = createSceneComposer(fixture.eventLog);
@@ -182,10 +186,12 @@ describe("the picture", () => {
     fixture.send(0, "a", "b", { details: "heartbeat" });
     const compose = createSceneComposer(fixture.eventLog);
     const before = [fixture.eventLog.next, ...fixture.eventLog.traffic.byKind];
+
     const kindsWithout = (...hidden: string[]) =>
       packetsOf(compose(fixture.at(100, { hiddenKinds: new Set(hidden) })).scene).map(
         (packet) => packet.split(" ")[0],
       );
+
     expect(kindsWithout("write")).toEqual(["heartbeat"]);
     expect(kindsWithout("write", "heartbeat")).toEqual([]);
     expect(kindsWithout()).toEqual(["write", "heartbeat"]);
@@ -205,6 +211,7 @@ describe("with reduced motion", () => {
       expect(packetsOf(scene)).toEqual(middle);
       expect(scene.sweeps).toEqual([]);
     }
+
     expect(compose(fixture.at(1_601, { reducedMotion: true })).scene.packets.count).toBe(0);
   });
 });
@@ -250,6 +257,7 @@ describe("moments", () => {
     expect(effectsOf(during.scene)).toEqual(["b follower leaves, 0.5"]);
     expect([during.isMoving, during.backdropChanged]).toEqual([true, true]);
     expect(compose(fixture.at(1_790)).backdropChanged).toBe(true);
+
     // Once more, so that the last of it goes.
     const over = compose(fixture.at(1_800));
     expect([over.scene.departures.length, over.isMoving, over.backdropChanged]).toEqual([
@@ -257,6 +265,7 @@ describe("moments", () => {
       false,
       true,
     ]);
+
     expect(compose(fixture.at(1_810)).backdropChanged).toBe(false);
   });
 

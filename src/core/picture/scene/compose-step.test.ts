@@ -38,11 +38,13 @@ function election(more: Partial<ReplayStep> = {}, count = 3, size = WIDE) {
     state: ["leader|inactive", "candidate|current"][n] ?? "follower",
     raft: { term: 2 },
   }));
+
   fixture.layout.resize(size);
   fixture.receive(0, { type: "state", nodes });
   fixture.layout.tick(Infinity);
   fixture.send(0, "n3", "n1", { details: "write" });
   const ballots = nodes.map(({ uuid }) => ({ voter: uuid }));
+
   const step: ReplayStep = {
     kind: "answer",
     at: instant(0),
@@ -57,6 +59,7 @@ function election(more: Partial<ReplayStep> = {}, count = 3, size = WIDE) {
     explanation: "",
     ...more,
   };
+
   const compose = createSceneComposer(fixture.eventLog);
   return (at = 1, other?: Partial<PictureInput>) =>
     compose(fixture.at(at, { size, step, ...other }));
@@ -80,11 +83,13 @@ it("draws only the step's exchange, with the answer, the tally and all terms", (
 it("rests during a step, and shows the present again afterwards", () => {
   const compose = election();
   compose();
+
   expect(compose(99)).toMatchObject({
     backdropChanged: false,
     isMoving: false,
     nextChangeAt: Infinity,
   });
+
   const { scene } = compose(100, { step: undefined });
   expect([arrowsOf(scene), textsOf(scene)]).toEqual([["n3 → n1 write 2.5"], ["write"]]);
   expect(labelsOf(scene).map(([, term]) => term)).toEqual([undefined, 2, 2]);
@@ -138,6 +143,7 @@ it.each([9, 15, 20, 60, 200])("says “leader” on a phone with %i nodes", (cou
     uuid: `node-${n}`,
     state: ["leader|current", "leader"][n] ?? "follower",
   }));
+
   fixture.layout.resize(PHONE);
   fixture.receive(0, { type: "state", nodes });
   fixture.layout.tick(Infinity);

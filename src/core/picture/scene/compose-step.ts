@@ -26,22 +26,26 @@ export function composeStep(
     indexOf: (uuid: string) => layout.indexOf(uuid),
     curveBetween: (from: number, to: number) => stepCurve(scene, from, to),
   };
+
   scene.edges.count = 0;
   scene.packets.count = 0;
   scene.inFlight = 0;
   scene.packetsPerSymbol = 1;
   scene.crosses = [];
+
   // In a split, leave out lost messages to a member that is on neither side. Their arrows would
   // seem to get across the cut.
   const shown = stepArrows(step, places).filter(
     ({ state, to }) => state !== "lost" || scene.divide?.isOnASide(to) !== false,
   );
+
   // As in the live graph, no arrow crosses the cut, whether or not the source reports its loss.
   const routes = shown.map((arrow) => ({ ...arrow, isLost: arrow.state === "lost" }));
   const curves = endAtDividers(routes, scene);
   const arrows = shown.map((arrow, i) => ({ ...arrow, curve: curves[i] ?? arrow.curve }));
   scene.arrows = arrows;
   labelStep(newBoard(scene, layout), step, arrows);
+
   return (at) => stepFlights(arrows, at, scene);
 }
 
@@ -56,6 +60,7 @@ function stepFlights(
 ): readonly Flight[] {
   const sent = arrows.filter(({ isNew }) => isNew);
   if (sent.length > MOST_IN_STEP) return [];
+
   return sent.map(({ curve, message: { record, details, vote, isLost, text } }) => ({
     seq: -1 - record,
     kind:

@@ -10,10 +10,12 @@ function cluster(names = "abc") {
   const fixture = createPictureFixture(names.split(""));
   const composer = createSceneComposer(fixture.eventLog);
   const timers = new ElectionTimers();
+
   const compose = (at: number, more?: Partial<PictureInput>) => {
     const picture = fixture.at(at, { hasTimers: true, ...more });
     return composeTimers(composer(picture).scene, picture, timers);
   };
+
   return {
     ...fixture,
     timers,

@@ -47,11 +47,13 @@ export function composeTimers(
   const rings: SceneTimer[] = [];
   let nextAt = Infinity;
   if (!hasTimers || greyed || isLastKnown === true) return { rings, nextAt };
+
   for (const [i, uuid] of layout.uuids.entries()) {
     const node = cluster.nodes.get(uuid);
     const ring = timerRingOf(nodes, i);
     const timer = node && timerAt(timers, node, at);
     if (ring === undefined || timer === undefined) continue;
+
     const { endsAt, timeoutMs } = timer;
     const exact = Math.max(0, (endsAt - at) / timeoutMs);
     const share = isStepped ? Math.ceil(exact * STEPS) / STEPS : exact;
@@ -60,6 +62,7 @@ export function composeTimers(
     const size = voteRings.get(i)?.timer ?? ring;
     rings.push({ ...size, ...timer, uuid, x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0, share });
   }
+
   return { rings, nextAt: step === undefined ? nextAt : Infinity };
 }
 

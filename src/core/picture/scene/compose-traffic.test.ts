@@ -16,6 +16,7 @@ function cluster(names = "abc") {
   const fixture = createPictureFixture(names.split(""));
   const composer = createSceneComposer(fixture.eventLog);
   const compose = (at: number, more?: Partial<PictureInput>) => composer(fixture.at(at, more));
+
   return {
     ...fixture,
     compose,
@@ -52,8 +53,9 @@ describe("an arrow", () => {
 
   it("shows the values that were the latest at that instant, but none during a flood", () => {
     const { send, textsAt } = cluster();
-    for (let n = 0; n < 500; n++)
+    for (let n = 0; n < 500; n++) {
       send(n * 10, "a", "b", { details: "heartbeat", sentDetails: `heartbeat ${n}` });
+    }
     expect([5_000, 5_500, 85].flatMap((at) => textsAt(at))).toEqual([
       "heartbeat",
       "heartbeat 499",
@@ -93,8 +95,11 @@ describe("an arrow", () => {
     send(900, "a", "b", { details: "append-entries" });
     for (const at of [700, 800, 900]) send(at + 200, "a", "c", { outcome: "dropped" });
     become(1_200, "a", "inactive");
-    for (const at of [1_300, 1_400, 1_500])
+
+    for (const at of [1_300, 1_400, 1_500]) {
       send(at, "b", "a", { details: "heartbeat-reply", outcome: "refused" });
+    }
+
     expect(arrowsAt(1_600)).toEqual(expect.arrayContaining(["b ⇢ a lost", "a → c lost"]));
     expect([arrowsAt(2_500), textsAt(2_500)]).toEqual([[], []]);
     become(5_000, "a", "follower");
@@ -124,8 +129,10 @@ describe("an arrow", () => {
       send(n * 1_000, "a", "b", { id: `${n}` });
       if (n < 5) send(n * 1_000 + late, "a", "b", { id: `${n}`, outcome: "refused" });
     }
+
     send(7_000, "a", "b");
     for (const at of [2_000, 2_700, 3_000, 4_700]) expect(arrowsAt(at)).toEqual(["a → b lost"]);
+
     // The last failure has landed, and the message that was sent since gets no packet.
     expect(compose(3_999 + late).scene.packets.count).toBe(0);
     expect(arrowsAt(7_000)[0]).toContain("a → b heartbeat");
@@ -164,16 +171,19 @@ describe("an exporter's own words", () => {
     const fixture = cluster("abcde");
     const { send, become } = fixture;
     become(0, "a", "leader");
+
     for (let at = 0; at < 6_000; at += 1_000) {
       for (const peer of "bcde") send(at, "a", peer, { details: "AppendEntries" });
       for (const peer of "bcde") send(at + 1, peer, "a", { details: "ack" });
     }
+
     const calm = fixture.textsAt(5_500);
     become(6_000, "a", "follower");
     send(6_010, "b", "a", { details: "ack" });
     become(6_500, "c", "candidate");
     for (const peer of "abde") send(6_500, "c", peer, { details: "election" });
     for (const peer of "abde") send(6_510, peer, "c", { details: "vote" });
+
     return { ...fixture, calm };
   }
 
@@ -183,6 +193,7 @@ describe("an exporter's own words", () => {
     const { scene } = compose(8_000);
     expect(textsOf(scene).filter((text) => text === "election")).toHaveLength(1);
     expect(textsOf(scene).filter((text) => text === "vote").length).toBeGreaterThan(1);
+
     for (const { text, box } of scene.plates) {
       expect(scene.arrows.some(({ kind, curve }) => kind === text && touches(curve, box, 6))).toBe(
         true,
@@ -196,6 +207,7 @@ describe("an exporter's own words", () => {
       ["AppendEntries", "ack", "election", "vote"].map((word) =>
         kindStyle(compose(at).scene.lookOf(word)),
       );
+
     const styles = stylesAt(8_000);
     expect(styles[0]).toEqual(kindStyle("append-entries"));
     expect(new Set(styles.flatMap(({ shape, color }) => [shape, color.light])).size).toBe(8);
@@ -230,8 +242,9 @@ describe("a rare event", () => {
     const { send, textsAt } = cluster("abcde");
     // These take the looks, and so the labels, of the exporter's own words.
     for (const details of "123456") send(0, "a", "a", { details });
-    for (const [source = "", target = ""] of ["ab", "bc", "ed", "be"])
+    for (const [source = "", target = ""] of ["ab", "bc", "ed", "be"]) {
       send(5_000, source, target, { details: target.repeat(99) });
+    }
     expect(textsAt(5_005)).toEqual(["c", "d", "e"].map((letter) => `${letter.repeat(27)}…`));
   });
 
@@ -269,6 +282,7 @@ describe("causal order", () => {
           at += pause;
           send(at, isBack ? "b" : "a", isBack ? "a" : "b", { details });
         }
+
         const flown = flights();
         for (const [i, { startsAt, durationMs, direction }] of flown.entries()) {
           expect(durationMs >= 200 && durationMs <= 600).toBe(true);
@@ -291,6 +305,7 @@ describe("causal order", () => {
     for (const { seq, startsAt } of of("heartbeat")) {
       expect(startsAt - (eventLog.eventAt(seq)?.at ?? 0)).toBeLessThanOrEqual(1_500);
     }
+
     expect(of("heartbeat-reply").map(({ seq }) => seq - 1)).toEqual(
       of("heartbeat").map(({ seq }) => seq),
     );
@@ -300,8 +315,9 @@ describe("causal order", () => {
 
   it("hurries routine calls once a reply has had to wait, but not a rare one", () => {
     const { call, flights } = cluster();
-    for (const [n, details] of ["heartbeat", "heartbeat", "write"].entries())
+    for (const [n, details] of ["heartbeat", "heartbeat", "write"].entries()) {
       call(n * 1_000, details, 0);
+    }
     expect(flights().map(({ durationMs }) => durationMs)).toEqual([600, 200, 250, 200, 600, 400]);
   });
 

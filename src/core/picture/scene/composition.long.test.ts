@@ -39,14 +39,17 @@ function composed(
         : `${n === 2 ? "candidate" : "follower"}${n >= count - learners ? "|learner" : ""}`,
     raft: { term: 123_456 },
   }));
+
   const begun = reduce(EMPTY_CLUSTER, { type: "state", nodes }, instant(0));
   const cluster = downIn(count).reduce((before, n) => {
     const node = { uuid: `n${n}`, state: n < count - learners ? "inactive" : "inactive|learner" };
     return reduce(before, { type: "nodechange", action: "update", node }, instant(1));
   }, begun);
+
   const layout = createLayout();
   layout.resize(size);
   layout.sync(cluster);
+
   const { scene } = createSceneComposer(createEventLog())({
     cluster,
     layout,
@@ -60,6 +63,7 @@ function composed(
     hiddenKinds: new Set(),
     reducedMotion: false,
   });
+
   const { tools, height } = layout.bounds;
   const legend = { left: 0, top: height, right: size.width, bottom: size.height };
   return { scene, obstacles: [legend, ...tools] };
@@ -76,6 +80,7 @@ for (const size of STAGE_SIZES) {
         const { scene, obstacles } = composed(count, learners, size);
         const { nodes, labels } = scene;
         const mattering = new Set([1, 2, ...downIn(count)]);
+
         const discs = Array.from({ length: count }, (_, i) => ({
           x: nodes.x[i] ?? 0,
           y: nodes.y[i] ?? 0,
@@ -90,11 +95,13 @@ for (const size of STAGE_SIZES) {
             .map((other) => Math.hypot(x - other.x, y - other.y) - reach - other.reach);
           expect(Math.min(...gaps)).toBeGreaterThanOrEqual(-0.01);
         }
+
         for (const [index, { node, box }] of labels.entries()) {
           expect(box.left >= 0 && box.right <= size.width).toBe(true);
           for (const other of [...obstacles, ...labels.slice(0, index).map((label) => label.box)]) {
             expect(overlap(box, other)).toBe(false);
           }
+
           for (const [i, { x, y, reach }] of discs.entries()) {
             const dx = Math.max(box.left - x, 0, x - box.right);
             const dy = Math.max(box.top - y, 0, y - box.bottom);
@@ -104,11 +111,13 @@ for (const size of STAGE_SIZES) {
             expect(Math.hypot(dx, dy)).toBeGreaterThanOrEqual(reach - 0.01);
           }
         }
+
         // All have their names in a circle; else who is down, the leader and the candidate.
         const named = new Set(labels.map(({ node }) => node));
         const expected = count <= 15 ? discs.keys() : mattering;
         for (const i of expected) expect([i, named.has(i)]).toEqual([i, true]);
         expect(labels.every(({ name }) => name.length >= 3)).toBe(true);
+
         // From 9 nodes on, only the number tells a name from the others.
         for (const { node, name } of count < 9 ? [] : labels) expect(name).toContain(`${node}`);
       });
@@ -123,6 +132,7 @@ test("a label drops its duration rather than move onto the arrows", () => {
   layout.resize(size);
   become(0, "node-3", "inactive");
   const { labels } = createSceneComposer(eventLog)(at(20_000, { size })).scene;
+
   expect(labels.find(({ node }) => node === 2)).toMatchObject({
     detail: "inactive",
     anchor: "start",

@@ -20,24 +20,30 @@ export function composeCuts(
 ): Scene["cuts"] {
   if (pairs.length === 0) return [];
   const { theme, labels, failing } = scene;
+
   const board = new Board({ ...scene, arrows: [] }, layout.bounds, [
     ...labels,
     ...(failing?.stamps ?? []),
   ]);
+
   const plate = pill("cut", {
     theme,
     color: PALETTES[theme].alarm,
     size: detailSizeOf(board.size * 0.8),
   });
+
   return pairs.flatMap((pair) => {
     const link = linkBetween(layout, pair);
-    if (link === undefined || scene.divide?.lineBetween(link.from, link.to) !== undefined)
+    if (link === undefined || scene.divide?.lineBetween(link.from, link.to) !== undefined) {
       return [];
+    }
+
     const line = straightLink(scene.nodes, link);
     const at =
       SHARES.map((share) => pointOn(line, share)).find((spot) => board.isFree(plate, spot, [])) ??
       pointOn(line, 0.5);
     board.put(plate, at);
+
     return { ...plate, ...at, box: boxAround(plate, at, 1), ...link };
   });
 }
@@ -53,8 +59,10 @@ export function linkBetween(layout: Layout, [a, b]: NodePair): Link | undefined 
 export function linkUnder(scene: Scene, at: Point): Link | undefined {
   const marked = scene.cuts.find((cut) => distance(cut, at) < cut.width / 2);
   if (marked !== undefined) return marked;
+
   let best: Link | undefined;
   let nearest = REACH;
+
   const tryLink = (link: Link, curve: Curve, end = 1): void => {
     for (let sample = 0; sample <= SAMPLES; sample++) {
       const away = distance(at, pointOn(curve, (end * sample) / SAMPLES));
@@ -63,9 +71,13 @@ export function linkUnder(scene: Scene, at: Point): Link | undefined {
       best = link;
     }
   };
-  for (const link of [...scene.links, ...scene.cuts])
+  for (const link of [...scene.links, ...scene.cuts]) {
     tryLink(link, straightLink(scene.nodes, link));
-  for (const arrow of scene.arrows)
+  }
+
+  for (const arrow of scene.arrows) {
     tryLink(arrow, arrow.curve, arrow.state === "lost" ? LOST_AT : 1);
+  }
+
   return best;
 }

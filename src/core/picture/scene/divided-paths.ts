@@ -43,6 +43,7 @@ export function layDividedPaths(
 ): void {
   const placed = nodeIndexOf.map((node) => (divide.isOnASide(node) ? node : -1));
   updatePacketPaths(paths, edges, scene.nodes, placed);
+
   const routes = edges.source.map((source, edge) => ({
     curve: curveOf(paths, edge),
     from: placed[source] ?? -1,
@@ -106,6 +107,7 @@ function clearWay(
     best = aimed;
     leastCost = cost;
   }
+
   return best;
 }
 

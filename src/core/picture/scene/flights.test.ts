@@ -24,6 +24,7 @@ describe("flights", () => {
     const compose = createSceneComposer(fixture.eventLog);
     const [flight] = compose(fixture.at(101)).flights();
     if (flight === undefined) throw new Error("Nothing flies.");
+
     const end = flight.startsAt + flight.durationMs;
     for (let at = 101; at < end; at += 7) {
       const { packets } = compose(fixture.at(at)).scene;
@@ -34,6 +35,7 @@ describe("flights", () => {
         expect.closeTo(packets.y[0] ?? 0, 2),
       ]);
     }
+
     expect(compose(fixture.at(end + 1)).scene.packets.count).toBe(0);
   });
 

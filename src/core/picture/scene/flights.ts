@@ -40,6 +40,7 @@ export function flightsOf(
     const curve = curveOf(paths, columns.edge[index] ?? 0);
     const end = isLostAt(columns, index) ? LOST_AT : 1;
     const waitMs = inFlight.waitMs(seq);
+
     return {
       seq,
       kind: lookOf(kindName(packets.kind[n] ?? 0)),

@@ -21,24 +21,29 @@ interface NetworkCut {
 export function networkCut(nodes: readonly GroupedNode[], beyond: number): NetworkCut | undefined {
   const center = middleOf(nodes);
   const around = nodes.toSorted((a, b) => angleOf(center, a) - angleOf(center, b));
+
   const gaps = around.flatMap((node, index) => {
     const next = around[(index + 1) % around.length] ?? node;
     return node.group === next.group ? [] : [middleOf([node, next])];
   });
+
   const [first, second] = gaps;
   if (first === undefined || second === undefined) return undefined;
   if (gaps.length !== new Set(nodes.map(({ group }) => group)).size) return undefined;
+
   const [one, other] = around;
   if (around.length === 2 && one !== undefined && other !== undefined) {
     const across = { x: first.x + one.y - other.y, y: first.y + other.x - one.x };
     return { lines: [[between(first, across, -0.5), between(first, across, 0.5)]] };
   }
+
   // The lines meet here, because all connections within a group lie further out than this point.
   const meeting = middleOf(gaps);
   if (gaps.length === 2) {
     const line = [longer(second, first, beyond), longer(first, second, beyond)] as const;
     return { lines: [line] };
   }
+
   const lines = gaps.map((gap) => [meeting, longer(meeting, gap, beyond)] as const);
   return { lines };
 }

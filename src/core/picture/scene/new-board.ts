@@ -15,11 +15,14 @@ export function newBoard(scene: Scene, { bounds }: Layout): Board {
     ...requests,
     ...(scene.failing?.stamps ?? []),
   ]);
+
   // A ring lies within its node's reach, so it takes no further room.
   for (const [node, ring] of scene.rings) board.plates.push(ringPlate(scene, node, ring));
   const { divide, values, cuts, clients } = scene;
-  for (const plate of [...(divide?.captions ?? []), ...values.values(), ...cuts, ...clients])
+  for (const plate of [...(divide?.captions ?? []), ...values.values(), ...cuts, ...clients]) {
     board.put(plate, plate);
+  }
+
   scene.plates = board.plates;
   return board;
 }

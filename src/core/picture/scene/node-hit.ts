@@ -21,6 +21,7 @@ export function nodeUnder(nodes: SceneNodes, at: Point): number | undefined {
       best = i;
     }
   }
+
   return best;
 }
 
@@ -45,11 +46,13 @@ export function nodeTowards(
     const ahead = toX * dx + toY * dy;
     const aside = Math.abs(toX * dy - toY * dx);
     if (ahead <= 0 || aside > ahead * 2.75) continue;
+
     const cost = ahead + 3 * aside;
     if (cost < least) {
       least = cost;
       best = i;
     }
   }
+
   return best;
 }

@@ -65,6 +65,7 @@ export function updatePacketPaths(
 ): void {
   const lane = nodes.count > CIRCLE_LIMIT ? CROWDED_LANE : TRAFFIC_LANE;
   paths.bow = bowOf(lane, nodes);
+
   for (let edge = 0; edge < edges.source.length; edge++) {
     const from = nodeIndexOf[edges.source[edge] ?? 0] ?? -1;
     const to = nodeIndexOf[edges.target[edge] ?? 0] ?? -1;
@@ -73,9 +74,13 @@ export function updatePacketPaths(
       paths.visible[edge] = visible;
       paths.version += 1;
     }
+
     if (visible === 0) continue;
-    if (from === to) setLoopPath(paths, edge, nodes, from);
-    else setPath(paths, edge, nodes, from, to, lane);
+    if (from === to) {
+      setLoopPath(paths, edge, nodes, from);
+    } else {
+      setPath(paths, edge, nodes, from, to, lane);
+    }
   }
 }
 
@@ -105,6 +110,7 @@ export function curveOf(paths: PacketPaths, edge: number): Curve {
 export function stepCurve({ nodes, labels }: Scene, from: number, to: number): Curve {
   const curve = unhinderedCurve(nodes, from, to);
   if (from === to || nodes.count > CIRCLE_LIMIT) return curve;
+
   const both = [curve, unhinderedCurve(nodes, to, from)];
   const [here = 0, back = 0] = both.map((each) => {
     const { x, y } = pointOn(each, 0.5);
@@ -115,9 +121,11 @@ export function stepCurve({ nodes, labels }: Scene, from: number, to: number): C
     );
   });
   if (Math.min(here, back) >= DETOUR.clear) return curve;
+
   const depth = Math.max(0, -Math.min(here, back));
   const aside = here < back ? -DETOUR.inner - depth : DETOUR.outer + depth;
   const bow = aside / Math.hypot(curve.spanX, curve.spanY);
+
   // A detour makes a hairpin of a short arrow, so that takes it only if it really crosses a name.
   const isNeeded = labels.some(({ box }) => both.some((each) => touches(each, box, 0)));
   return isNeeded || Math.abs(bow) <= DETOUR.mostBow ? { ...curve, bow } : curve;
@@ -125,8 +133,11 @@ export function stepCurve({ nodes, labels }: Scene, from: number, to: number): C
 
 function unhinderedCurve(nodes: SceneNodes, from: number, to: number): Curve {
   const paths = { ...createPacketPaths(1), bow: bowOf(STEP_LANE, nodes) };
-  if (from === to) setLoopPath(paths, 0, nodes, from);
-  else setPath(paths, 0, nodes, from, to, STEP_LANE);
+  if (from === to) {
+    setLoopPath(paths, 0, nodes, from);
+  } else {
+    setPath(paths, 0, nodes, from, to, STEP_LANE);
+  }
   return curveOf(paths, 0);
 }
 
@@ -149,10 +160,12 @@ function setPath(
   const y1 = nodes.y[from] ?? 0;
   const dx = (nodes.x[to] ?? 0) - x1;
   const dy = (nodes.y[to] ?? 0) - y1;
+
   // Not `Math.hypot`, which guards against overflow and takes ten times as long.
   const length = Math.sqrt(dx * dx + dy * dy) || 1;
   const ux = dx / length;
   const uy = dy / length;
+
   // Packets fly from rim to rim. Limit what is cut off each end, so that a short path remains
   // between nodes that touch.
   const most = length * 0.42;
@@ -208,6 +221,7 @@ export function wireBetween(
   const last = Math.min((reach[to] ?? 0) + WIRE_GAP, most) / length;
   const dx = x2 - x1;
   const dy = y2 - y1;
+
   return [x1 + dx * first, y1 + dy * first, x2 - dx * last, y2 - dy * last];
 }
 

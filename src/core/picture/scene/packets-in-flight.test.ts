@@ -29,6 +29,7 @@ describe("reading on from frame to frame", () => {
           const { scene } = compose(fixture.at(now, { hiddenKinds }));
           const fresh = createSceneComposer(fixture.eventLog)(fixture.at(now, { hiddenKinds }));
           expect(packetsOf(scene)).toEqual(packetsOf(fresh.scene));
+
           expect([scene.inFlight, scene.packetsPerSymbol]).toEqual([
             fresh.scene.inFlight,
             fresh.scene.packetsPerSymbol,
@@ -46,6 +47,7 @@ describe("reading on from frame to frame", () => {
       fixture.send(n, "a", "b", { details: n % 2 ? "append" : "heartbeat" });
       fixture.send(n, "b", "c");
     }
+
     expect(compose(fixture.at(50)).scene.inFlight).toBe(80);
     const hiddenKinds = new Set(["append"]);
     expect(compose(fixture.at(60, { hiddenKinds })).scene.inFlight).toBe(60);
@@ -67,6 +69,7 @@ describe("reading on from frame to frame", () => {
       expect(packetsOf(scene)).toEqual(packetsOf(fresh.scene));
       expect(scene.inFlight).toBe(fresh.scene.inFlight);
     }
+
     expect(fixture.eventLog.first).toBeGreaterThan(4_000);
   });
 });

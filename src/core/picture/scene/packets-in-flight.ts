@@ -121,6 +121,7 @@ export class PacketsInFlight {
       : Math.max(eventLog.seqAt(since), end - RECORDS_READ);
     const lanesCount = eventLog.traffic.edges.source.length;
     this.#ensure(lanesCount);
+
     const isNext =
       !(wasOrdered || this.#isOrdered) &&
       eventLog.longestLatency === 0 &&
@@ -139,9 +140,14 @@ export class PacketsInFlight {
       this.#lastLost = -1;
       this.#countRecords(input, begin, end, 1);
     }
+
     this.#setThinning(lanesCount);
-    if (isNext && this.#areCandidatesEnough(lanesCount)) this.#moveOn(input, begin, end);
-    else this.#collect(input, begin, end, lanesCount);
+    if (isNext && this.#areCandidatesEnough(lanesCount)) {
+      this.#moveOn(input, begin, end);
+    } else {
+      this.#collect(input, begin, end, lanesCount);
+    }
+
     this.#begin = begin;
     this.#end = end;
     this.#hidden = hidden;
@@ -182,6 +188,7 @@ export class PacketsInFlight {
       const edge = columns.edge[index] ?? NO_EDGE;
       if (edge === NO_EDGE || columns.record[index] !== RECORD.event) continue;
       if (visible[edge] !== 1 || hidden[columns.kind[index] ?? 0] === 1) continue;
+
       const isLost = isLostAt(columns, index);
       if (isLost) this.#lastLost = seq;
       const waitMs = this.waitMs(seq);
@@ -190,6 +197,7 @@ export class PacketsInFlight {
         this.nextDepartureAt = Math.min(this.nextDepartureAt, leavesAt);
         continue;
       }
+
       // Without latencies every record in the range is in flight, unless it was lost.
       if ((isPlain && !isLost) || this.progress(columns, seq, index, at) < 1) {
         count[edge] = (count[edge] ?? 0) + step;
@@ -209,6 +217,7 @@ export class PacketsInFlight {
       inFlight += n;
       drawn += drawnOf(n, step);
     }
+
     if (drawn > MAX_PACKETS) {
       const more = Math.ceil(Math.log2(drawn / MAX_PACKETS));
       drawn = 0;
@@ -218,6 +227,7 @@ export class PacketsInFlight {
         drawn += drawnOf(n, thinning[edge] ?? 0);
       }
     }
+
     this.inFlight = inFlight;
     this.drawnCount = drawn;
   }

@@ -35,6 +35,7 @@ describe("a vote's label", () => {
       ["vote-granted"],
       [],
     ]);
+
     expect(arrowsAt(900)).toEqual([`a → b ${details} 2`, `b ⇢ a ${details}-reply 1.5`]);
   });
 
@@ -154,8 +155,9 @@ describe("a cross", () => {
     expect(arrowsAt(2_100)).toEqual(["a → b lost"]);
 
     become(2_200, "b", "follower");
-    for (const at of [2_200, 2_700])
+    for (const at of [2_200, 2_700]) {
       expect(compose(at).scene).toMatchObject({ arrows: [], plates: [], crosses: [] });
+    }
 
     send(4_000, "a", "b", { details, outcome: "dropped" });
     expect(arrowsAt(4_000)).toEqual(["a → b lost"]);

@@ -19,18 +19,22 @@ export function replyDelayMs(eventLog: EventLog, seq: number): number {
   const mask = at.length - 1;
   const reply = seq & mask;
   if (latency[reply] !== 0 || isLostAt(columns, reply)) return Infinity;
+
   const details = kinds.textOf(kind[reply] ?? 0);
   const isVote = vote[reply] !== VOTE.none;
   if (!isVote && !isReply(details)) return Infinity;
+
   const first = Math.max(eventLog.first, seq - RECORDS_READ);
   for (let earlier = seq - 1; earlier >= first; earlier--) {
     const index = earlier & mask;
     if (source[index] !== target[reply] || target[index] !== source[reply]) continue;
     if (record[index] !== RECORD.event || isLostAt(columns, index)) continue;
     const asked = kinds.textOf(kind[index] ?? 0);
-    if (isVote ? electionKindOf(asked) === "request" : isReplyTo(details, asked))
+    if (isVote ? electionKindOf(asked) === "request" : isReplyTo(details, asked)) {
       return latency[index] === 0 ? (at[reply] ?? 0) - (at[index] ?? 0) : Infinity;
+    }
   }
+
   return Infinity;
 }
 

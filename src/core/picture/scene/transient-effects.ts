@@ -38,6 +38,7 @@ export function createTransientEffects() {
   const take = (eventLog: EventLog, seq: number): void => {
     const note = eventLog.noteAt(seq);
     if (note?.type !== "change") return;
+
     const { at, before, after } = note.change;
     // A node gets a ring only if we saw it become leader, not if it already led when it was first
     // described.
@@ -45,6 +46,7 @@ export function createTransientEffects() {
     if (wasSeen && !isLeading(before) && after !== undefined && isLeading(after)) {
       effects.push({ at, node: after, type: "sweep" });
     }
+
     if (before !== undefined && after === undefined) {
       effects.push({ at, node: before, type: "departure" });
     }
@@ -68,10 +70,12 @@ export function createTransientEffects() {
         effects = [];
         cuts = eventLog.cuts;
       }
+
       const from = Math.max(read, eventLog.first, eventLog.next - READ_AT_ONCE);
       for (let seq = from; seq < eventLog.next; seq++) {
         if (eventLog.columns.record[eventLog.indexOf(seq)] === RECORD.note) take(eventLog, seq);
       }
+
       read = eventLog.next;
       if (effects.length > MOST) effects = effects.slice(-MOST);
     },

@@ -5,8 +5,11 @@ import { ArrowLabels } from "./arrow-labels.ts";
 it.each(["a", "c"])("the label of %s's replies stands between the lanes of its arrow", (sender) => {
   const fixture = createSequenceFixture();
   fixture.state(0, { a: "follower", b: "leader", c: "follower" });
-  for (let at = 520; at < 544; at++)
+
+  for (let at = 520; at < 544; at++) {
     fixture.send(at, sender, "b", { details: "install-snapshot-reply" });
+  }
+
   const scene = fixture.scene(0, 1_000, { orientation: "down" });
   const labels = new ArrowLabels(scene);
   labels.add(scene.arrows);

@@ -72,9 +72,11 @@ export class ArrowLabels {
       // belong to the next pair of lanes.
       const isAlongArrow = orientation !== "across" && x1 !== x2;
       if (isAlongArrow && width > Math.abs(anchor - x1)) continue;
+
       const x = isAlongArrow ? anchor - (x1 < x2 ? width : 0) : anchor + BESIDE;
       if (x < plot.x || x + width > plot.x + plot.width) continue;
       if (!this.#reserve(x, y, text.length)) continue;
+
       this.list.push({ x, y, text });
       return;
     }
@@ -91,13 +93,16 @@ export class ArrowLabels {
     const first = Math.floor(x / CHARACTER_PX) - 1;
     const last = first + characters + 2;
     if (top < 0 || bottom >= this.#rows || first < 0 || last >= this.#columns) return false;
+
     for (let row = top; row <= bottom; row++) {
       const begin = row * this.#columns;
       if (this.#taken.subarray(begin + first, begin + last + 1).includes(1)) return false;
     }
+
     for (let row = top; row <= bottom; row++) {
       this.#taken.fill(1, row * this.#columns + first, row * this.#columns + last + 1);
     }
+
     return true;
   }
 }

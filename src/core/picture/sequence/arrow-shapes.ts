@@ -43,6 +43,7 @@ export function arrowShape(arrows: Arrows, n: number): ArrowShape {
   const backX = tipX - ux * size;
   const backY = tipY - uy * size;
   const half = (HEAD_HALF * size) / HEAD_PX;
+
   return {
     x1,
     y1,
@@ -81,6 +82,7 @@ export function outcomeStrokes(
       [x2 - arm, y2 + arm, x2 + arm, y2 - arm],
     ];
   }
+
   if ((flags & ARROW_FLAG.refused) === 0) return [];
   const x = head[0] - ux * (HEAD_PX + 3);
   const y = head[1] - uy * (HEAD_PX + 3);

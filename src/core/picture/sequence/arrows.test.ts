@@ -48,6 +48,7 @@ describe("an arrow", () => {
     fixture.send(200, "a", "b", { latencyMs: 50, outcome: "dropped" });
     fixture.send(300, "a", "b", { outcome: "refused" });
     fixture.send(400, "c", "c", { details: "write" });
+
     expect(arrowsOf(fixture.scene(0, 1_000))).toEqual([
       "append-entries-reply from b to a: 216 176 226 76 reply",
       "heartbeat from a to b: 316 76 341 126 lost",
@@ -105,6 +106,7 @@ describe("bundling", () => {
       fixture.send(504 + n, "b", "a", { details: "heartbeat-reply" });
       fixture.send(504 + n, "a", "b", { outcome: "dropped" });
     }
+
     const words = arrowsOf(fixture.scene(0, 1_000)).map((line) => line.split(":")[0]);
     expect(words).toEqual([
       "4 heartbeats from a to b",
@@ -123,14 +125,17 @@ describe("bundling", () => {
   it("does not change while the window moves, and little while it grows", () => {
     const fixture = three();
     const random = randomFrom(7);
-    for (let at = 0; at < 5_000; at += random() * 12)
+    for (let at = 0; at < 5_000; at += random() * 12) {
       fixture.send(at, "a", random() < 0.5 ? "b" : "c");
+    }
+
     const inside = (from: number): string[] => {
       const { arrows } = fixture.scene(from, from + 1_000);
       return Array.from({ length: arrows.count }, (_, n) => n)
         .filter((n) => arrows.first[n]! > 1_500 && arrows.last[n]! < 1_700)
         .map((n) => `${arrows.seq[n]} ${arrows.repeats[n]}`);
     };
+
     const still = inside(1_000);
     expect(still.length).toBeGreaterThan(8);
     for (const from of [1_001, 1_007.3, 1_250, 1_499]) expect(inside(from)).toEqual(still);
@@ -146,6 +151,7 @@ describe("bundling", () => {
       latencyMs: fc.constantFrom(0, 3, 80),
       outcome: fc.constantFrom("delivered" as const, "dropped" as const, "refused" as const),
     });
+
     fc.assert(
       fc.property(
         fc.array(event, { maxLength: 200 }),
@@ -157,9 +163,11 @@ describe("bundling", () => {
             at += wait;
             fixture.send(at, source, to, more);
           }
+
           const { arrows } = fixture.scene(from, from + 700);
           const seen = Array.from({ length: arrows.count }, (_, n) => arrows.repeats[n]!);
           expect(seen.reduce((sum, n) => sum + n, 0)).toBe(arrows.events);
+
           // A bundle may reach beyond the edge: what lies wholly inside must be counted once.
           const { columns } = fixture.eventLog;
           const inside = { real: 0, outside: 0 };
@@ -168,9 +176,13 @@ describe("bundling", () => {
             if (columns.record[i] !== RECORD.event || columns.edge[i] === NO_EDGE) continue;
             const begin = columns.at[i]!;
             const end = columns.at[i]! + columns.latency[i]!;
-            if (begin >= from + 40 && begin < from + 660) inside.real += 1;
-            else if (end >= from - 40 && begin < from + 740) inside.outside += 1;
+            if (begin >= from + 40 && begin < from + 660) {
+              inside.real += 1;
+            } else if (end >= from - 40 && begin < from + 740) {
+              inside.outside += 1;
+            }
           }
+
           expect(arrows.events).toBeGreaterThanOrEqual(inside.real);
           expect(arrows.events).toBeLessThanOrEqual(inside.real + inside.outside);
         },
@@ -198,6 +210,7 @@ describe("a flood", () => {
           }
         }
       }
+
       const { arrows } = fixture.scene(0, 1_000);
       expect(arrows.events).toBe(sent);
       expect(arrows.count).toBeLessThanOrEqual(MAX_ARROWS);
@@ -205,6 +218,7 @@ describe("a flood", () => {
       let drawn = 0;
       for (let n = 0; n < arrows.count; n++) drawn += arrows.repeats[n]!;
       expect(drawn + arrows.leftOut).toBe(sent);
+
       // Not the end alone is missing.
       expect(arrows.first[arrows.count - 1]).toBeGreaterThan(950);
     },
@@ -233,6 +247,7 @@ describe("what lies under a point", () => {
       /bundle selected$/,
     );
     const near = arrowsOf(fixture.scene(500, 520, { selectedEvent: seq }));
+
     expect(near.map((line) => line.endsWith(" selected"))).toEqual([
       false,
       false,
@@ -254,6 +269,7 @@ describe("the words of an arrow", () => {
     const words = Array.from({ length: scene.arrows.count }, (_, n) =>
       arrowText(scene.arrows, n, scene),
     );
+
     expect(words).toEqual([
       "heartbeat from a to b, at 01:01.234, latency 12 ms (reported)",
       "write from c to itself, at 01:01.300, latency 0.25 ms (reported)",

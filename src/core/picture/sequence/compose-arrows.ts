@@ -89,6 +89,7 @@ export class ArrowComposer {
     const { eventLog, range, axes } = input;
     const division = divisionMs(axes.msPerPx);
     const reach = eventLog.longestLatency;
+
     // Widen the range to whole divisions of time, so that bundling doesn't depend on where the
     // window begins.
     const since = Math.floor((range.from - reach) / division) * division;
@@ -115,10 +116,12 @@ export class ArrowComposer {
       const i = seq - begin;
       this.#slotOf[i] = NO_SLOT;
       if (columns.record[index] !== RECORD.event || columns.edge[index] === NO_EDGE) continue;
+
       const source = laneOf[columns.source[index] ?? 0] ?? -1;
       const target = laneOf[columns.target[index] ?? 0] ?? -1;
       if (source < 0 || target < 0 || !inSight(axes, source, target)) continue;
       if (!matcher.matches(index) || withdrawn.has(seq)) continue;
+
       const latency = columns.latency[index] ?? 0;
       const kind = (columns.kind[index] ?? 0) * FLAG_SETS + messageFlags(columns, index);
       const group = (columns.edge[index] ?? 0) * (KINDS * FLAG_SETS) + kind;
@@ -139,11 +142,14 @@ export class ArrowComposer {
     arrows.count = 0;
     arrows.events = 0;
     arrows.leftOut = 0;
+
     for (let i = 0; i < end - begin; i++) {
       const slot = this.#slotOf[i] ?? NO_SLOT;
       if (slot === NO_SLOT) continue;
+
       const isBundled = bundles.isBundled(slot, axes.msPerPx);
       if (isBundled && bundles.begin[slot] !== i) continue;
+
       const repeats = isBundled ? (bundles.count[slot] ?? 1) : 1;
       const n = arrows.count;
       const isSpared =
@@ -153,10 +159,12 @@ export class ArrowComposer {
         arrows.events += repeats;
         continue;
       }
+
       this.#write(arrows, input, begin + i, isBundled ? slot : NO_SLOT);
       const isSelected = isBundled ? slot === this.#selectedSlot : begin + i === input.selected;
       if (isSelected) arrows.flags[n] = (arrows.flags[n] ?? 0) | ARROW_FLAG.selected;
       if (isOutside(arrows, n, input.range)) continue;
+
       arrows.events += repeats;
       arrows.count += 1;
     }
@@ -204,11 +212,13 @@ export class ArrowComposer {
     arrows.latency[n] = latency;
     arrows.source[n] = source;
     arrows.target[n] = target;
+
     arrows.flags[n] =
       messageFlags(columns, index) |
       (isReply ? ARROW_FLAG.reply : 0) |
       (source === target ? ARROW_FLAG.self : 0) |
       (isBundle ? ARROW_FLAG.bundle : 0);
+
     const shiftMs = Math.max(0, REPLY_GAP_PX * axes.msPerPx - replyDelayMs(eventLog, seq));
     placeEnds(arrows, n, axes, (first + last) / 2 + shiftMs);
   }
@@ -281,22 +291,27 @@ export function messagesInFlight(
   for (let n = 0; n < arrows.count && flying.length < MOST_IN_FLIGHT; n++) {
     const flags = arrows.flags[n] ?? 0;
     if ((flags & ARROW_FLAG.self) !== 0) continue;
+
     const seq = arrows.seq[n] ?? 0;
     const progress = flightProgress(
       eventLog.columns,
       eventLog.indexOf(seq),
       at - replyWaitMs(eventLog, seq),
     );
+
     const share = (flags & ARROW_FLAG.lost) === 0 ? progress : progress / LOST_SHARE;
     if (share < 0 || share >= 1) continue;
+
     const x = arrows.x1[n] ?? 0;
     const y = arrows.y1[n] ?? 0;
+
     flying.push({
       x: x + ((arrows.x2[n] ?? 0) - x) * share,
       y: y + ((arrows.y2[n] ?? 0) - y) * share,
       kind: arrows.kind[n] ?? 0,
     });
   }
+
   return flying;
 }
 
@@ -341,6 +356,7 @@ class ArrowBundles {
     this.#groups = 0;
     this.#keys.fill(-1);
     if (this.count.length >= records) return;
+
     const capacity = records * 2;
     this.count = new Uint32Array(capacity);
     this.first = new Float64Array(capacity);
@@ -366,12 +382,15 @@ class ArrowBundles {
       this.latency[slot] = latency;
       this.begin[slot] = record;
       if (isNew && this.#groups * 2 > this.#keys.length) this.#widen();
+
       return slot;
     }
+
     const slot = this.#slotOf[place] ?? 0;
     this.count[slot] = (this.count[slot] ?? 0) + 1;
     this.last[slot] = at;
     this.latency[slot] = (this.latency[slot] ?? 0) + latency;
+
     return slot;
   }
 
@@ -397,6 +416,7 @@ class ArrowBundles {
     this.#keys = new Float64Array(capacity).fill(-1);
     this.#divisions = new Float64Array(capacity);
     this.#slotOf = new Uint32Array(capacity);
+
     for (const [i, key] of keys.entries()) {
       if (key === -1) continue;
       const place = this.#placeOf(key);

@@ -77,6 +77,7 @@ export function axesOf(
   const [along, across] = isAcross ? [plot.width, plot.height] : [plot.height, plot.width];
   const low = isAcross ? plot.y : plot.x;
   const spacing = laneSpacing(order.length, across, orientation);
+
   return {
     orientation,
     from: window.from,
@@ -117,11 +118,13 @@ export function createSequenceComposer(eventLog: EventLog): SequenceComposer {
   const lanesOf = (input: SequenceInput): Int32Array => {
     const { uuids } = eventLog;
     if (input.order === order && uuids.size === known) return lanes;
+
     lanes = new Int32Array(uuids.size).fill(-1);
     for (const [lane, uuid] of input.order.entries()) {
       const id = uuids.find(uuid);
       if (id !== undefined) lanes[id] = lane;
     }
+
     order = input.order;
     known = uuids.size;
     return lanes;
@@ -169,6 +172,7 @@ export function composeLanesAndAxis(
   const axes = axesOf(input);
   const plot = plotOf(size, orientation);
   const along = orientation === "across" ? plot.width : plot.height;
+
   const laneInput: LaneInput = {
     window,
     begin: axes.origin,
@@ -178,20 +182,24 @@ export function composeLanesAndAxis(
     liveTime,
     playheadTime,
   };
+
   const { spacing } = axes;
   const first = Math.max(0, Math.floor((axes.low - axes.firstLane) / spacing));
   const last = Math.min(order.length, Math.ceil((axes.high - axes.firstLane) / spacing) + 1);
+
   const lanes = order.slice(first, last).flatMap((uuid, i) => {
     const node = history.tracks.nodes.get(uuid);
     const place = axes.firstLane + (first + i) * spacing;
     if (node === undefined) return [];
     return [sequenceLaneOf(node, place, uuid === selectedNode, shortNames?.get(uuid), laneInput)];
   });
+
   const apart = (spanOf(window) / Math.max(1, along)) * TICK_PX[orientation];
   const ticks = ticksOf(window.from, window.to, apart, dayShift).map((tick) => ({
     ...tick,
     position: positionAt(laneInput, tick.at),
   }));
+
   return {
     size,
     orientation,

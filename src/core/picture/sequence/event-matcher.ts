@@ -61,9 +61,11 @@ export function createEventMatcher(input: MatcherInput): EventMatcher {
       kinds = eventLog.kinds.size;
       nodes = eventLog.uuids.size;
       hidden = grown(hidden, kinds);
+
       for (let id = before.kinds; id < kinds; id++) {
         hidden[id] = hiddenKinds.has(eventLog.kinds.textOf(id)) ? 1 : 0;
       }
+
       for (const one of compiled) {
         one.kinds = grown(one.kinds, kinds);
         one.nodes = grown(one.nodes, nodes);
@@ -121,6 +123,7 @@ function evaluateNames(
     const kind = eventLog.kinds.textOf(id);
     kinds[id] = says(kind) || (key === "kind" && otherNamesOf(kind).some(says)) ? 1 : 0;
   }
+
   for (let id = before.nodes; id < eventLog.uuids.size; id++) {
     const uuid = eventLog.uuids.textOf(id);
     nodes[id] = says(nameOf(uuid)) || says(uuid) ? 1 : 0;
@@ -150,14 +153,17 @@ function createTest({
     const term = history?.tracks.termAt(sender, at[index] ?? 0);
     return term !== undefined && term >= termRange[0] && term <= termRange[1];
   };
+
   const labelOf = (index: number): string | undefined =>
     eventLog.labelAt(eventLog.first + eventLog.indexOf(index - eventLog.first))?.toLowerCase();
+
   const isLabelled = (text: string, index: number): boolean => {
     const label = labelOf(index);
     if (label === undefined) return false;
     const kind = eventLog.kinds.textOf(eventLog.columns.kind[index] ?? 0).toLowerCase();
     return label === text || isValuedReply(text, kind, label);
   };
+
   return (compiled, index) => {
     const { condition, kinds, nodes } = compiled;
     const { key, text } = condition;

@@ -13,6 +13,7 @@ describe("the lines of the nodes", () => {
     fixture.become(500, "b", "candidate");
     fixture.become(600, "b", "leader");
     fixture.pass(800);
+
     expect(linesOf(fixture.scene(0, 1_000))).toEqual([
       "a: leader 100-300, inactive! 300-800",
       "b: follower 100-500, candidate! 500-600, leader! 600-800",
@@ -26,6 +27,7 @@ describe("the lines of the nodes", () => {
     fixture.become(20, "a", "inactive");
     fixture.become(30, "c", "leader");
     fixture.pass(9_000);
+
     expect(linesOf(fixture.scene(8_000, 9_000))).toEqual([
       "a: inactive 0-1000",
       "b: follower 0-1000",
@@ -39,10 +41,12 @@ describe("the lines of the nodes", () => {
     fixture.become(5, "b", "candidate");
     for (let n = 0; n < 1_500; n++) fixture.send(500 + n / 10, "a", "b");
     fixture.become(700, "b", "leader");
+
     // The state and the candidacy are forgotten by now; what b was before it led, its change tells.
     const lines = linesOf(fixture.scene(500, 1_500, { liveTime: instant(1_500) }));
     const begin = Math.round(fixture.history.tracksFrom - 500);
     expect(begin).toBeGreaterThan(0);
+
     expect(lines).toEqual([
       `a: unknown 0-${begin}, leader ${begin}-1000`,
       `b: unknown 0-${begin}, candidate ${begin}-200, leader! 200-1000`,
@@ -53,10 +57,12 @@ describe("the lines of the nodes", () => {
   it("are the same however often they are read, and from wherever", () => {
     const fixture = createSequenceFixture();
     fixture.state(0, FIVE);
+
     for (let n = 1; n < 50; n++) {
       fixture.become(n * 10, "b", n % 2 === 0 ? "follower" : "candidate");
       fixture.scene(0, 1_000);
     }
+
     const before = linesOf(fixture.scene(0, 1_000));
     const other = createSequenceFixture();
     other.state(0, FIVE);
@@ -88,6 +94,7 @@ describe("the lines of the nodes", () => {
     expect(lines[1]).toBe("b: follower 0-200, follower! 600-1000");
     const statusAt = (at: number) =>
       fixture.scene(0, 1_000, { playheadTime: instant(at) }).lanes[1]?.status;
+
     expect([100, 200, 599, 600].map(statusAt)).toEqual([
       "follower",
       "absent",
@@ -105,6 +112,7 @@ describe("the lines of the nodes", () => {
     fixture.state(200, FIVE);
     fixture.become(400, "c", "candidate");
     fixture.pass(500);
+
     expect(linesOf(fixture.scene(0, 1_000))).toEqual([
       "a: leader 0-500",
       "b: follower 0-500",

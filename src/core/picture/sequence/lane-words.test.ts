@@ -26,6 +26,7 @@ describe("the words beside the lanes", () => {
     fixture.become(3_700, "b", "leader");
     fixture.become(5_000, "a", "follower");
     fixture.pass(6_000);
+
     expect(wordsOf(fixture)).toEqual([
       "goes down",
       "is back",
@@ -64,10 +65,12 @@ describe("the words beside the lanes", () => {
     for (let at = 1_000; at < 5_000; at += 20) {
       fixture.become(at, "b", at % 40 === 0 ? "inactive" : "follower");
     }
+
     fixture.pass(6_000);
     const scene = fixture.scene(0, 6_000, { orientation: "down", size: SIZE });
     const besideB = scene.remarks.words.filter(({ x }) => x > 200 && x < 300).map(({ y }) => y);
     expect(besideB.length).toBeGreaterThan(5);
+
     for (const [index, y] of besideB.entries()) {
       expect(y - (besideB[index - 1] ?? -Infinity)).toBeGreaterThanOrEqual(16);
     }
@@ -85,10 +88,12 @@ describe("at the moment shown", () => {
     expect(scene.playhead).toEqual({ position: 48 + 210, label: "00:02.1" });
     const places = scene.inFlight.map(({ x, y }) => [Math.round(x), Math.round(y)]);
     const [, b = 0, c = 0] = scene.lanes.map(({ position }) => position);
+
     expect(places).toEqual([
       [Math.round(b + (c - b) / 4), 258],
       [Math.round(c - (c - b) / 8), 258],
     ]);
+
     const live = fixture.scene(0, 6_000, view);
     expect([live.playhead, live.inFlight]).toEqual([undefined, []]);
   });

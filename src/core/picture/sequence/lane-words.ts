@@ -46,18 +46,22 @@ export function composeRemarks(
     for (const [index, segment] of lane.segments.entries()) {
       const before = lane.segments[index - 1];
       if (!segment.isChange || before === undefined) continue;
+
       const text = statusChangeText(segment.status, before.status);
       if (text === undefined || !words.addChange(lane, segment, text)) continue;
       if (segment.status !== "candidate" && segment.status !== "pre-candidate") continue;
       if (before.status !== "follower") continue;
+
       const heartbeatAt = heartbeats.before(lane.uuid, segment.since);
       const silence =
         heartbeatAt === undefined ? undefined : silenceOf(area, lane, segment, heartbeatAt);
       if (silence === undefined || heartbeatAt === undefined) continue;
+
       const length = formatDuration(duration(segment.since - heartbeatAt));
       if (words.addSilence(silence, length)) silences.push(silence);
     }
   }
+
   // Newest first, because an answer repeats what was asked, and there may be room for only one.
   for (const request of requests.toReversed()) words.addRequest(request);
   return { words: words.list, silences };
@@ -83,6 +87,7 @@ export function statusChangeText(
     case "blind":
       break;
   }
+
   return undefined;
 }
 
@@ -98,6 +103,7 @@ function silenceOf(
   const from = Math.max(low, low + share * extent) + 2;
   const to = begin - (isAcross ? 4 : ROOM_FOR_WORD);
   if (to - from < LEAST_SILENCE[orientation]) return undefined;
+
   const beside = position + SILENCE_AT;
   return isAcross
     ? { x1: from, y1: beside, x2: to, y2: beside }
@@ -129,9 +135,11 @@ class WordList {
     const lane = lanes.find(({ uuid }) => uuid === node)?.position;
     if (lane === undefined) return;
     const share = (at - window.from) / (window.to - window.from);
-    if (orientation === "down")
+    if (orientation === "down") {
       this.#add(this.#beside(lane, plot.y + share * plot.height, text, tone));
-    else this.#add(this.#beside(plot.x + share * plot.width, lane - BESIDE, text, tone));
+    } else {
+      this.#add(this.#beside(plot.x + share * plot.width, lane - BESIDE, text, tone));
+    }
   }
 
   addSilence({ x1, y1, x2, y2 }: SilenceLine, length: string): boolean {
@@ -139,12 +147,14 @@ class WordList {
       const text = `no heartbeat for ${length}`;
       return this.#add({ text, x: x1, y: y1 + 10, isLeft: false, status: undefined });
     }
+
     const middle = (y1 + y2) / 2;
     const x = x2 + SILENCE_AT;
     const isLeft = false;
     const status = undefined;
     const first = { text: "no heartbeat", x, y: middle - LINE_PX / 2, isLeft, status };
     const second = { text: `for ${length}`, x, y: middle + LINE_PX / 2, isLeft, status };
+
     return this.#hasRoom(second) && this.#add(first) && this.#add(second);
   }
 
@@ -217,6 +227,7 @@ export class LastHeartbeats {
     const { columns, kinds } = eventLog;
     const target = eventLog.uuids.find(uuid);
     if (target === undefined) return undefined;
+
     const wanted = new Set(FROM_LEADER.map((kind) => kinds.find(kind)));
     const end = eventLog.seqAt(instant(at));
     const begin = Math.max(eventLog.first, end - RECORDS_READ);
@@ -231,6 +242,7 @@ export class LastHeartbeats {
       const arrivedAt = (columns.at[index] ?? 0) + (columns.latency[index] ?? 0);
       if (arrivedAt <= at) return instant(arrivedAt);
     }
+
     return undefined;
   }
 }

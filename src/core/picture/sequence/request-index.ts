@@ -30,11 +30,13 @@ export class RequestIndex {
       this.#notes = [];
       this.#next = 0;
     }
+
     for (let seq = Math.max(this.#next, first); seq < next; seq += 1) {
       if (columns.record[eventLog.indexOf(seq)] !== RECORD.note) continue;
       const note = eventLog.noteAt(seq);
       if (note?.type === "request") this.#notes.push(note);
     }
+
     this.#next = next;
     this.#notes.splice(0, this.#countBefore(from));
   }

@@ -47,6 +47,7 @@ export function arrowUnder(arrows: Arrows, { x, y }: Point): number | undefined 
     nearestDistance = distance;
     nearest = n;
   }
+
   return nearest;
 }
 

@@ -116,16 +116,20 @@ function segmentsOf(node: NodeTrack, input: LaneInput): readonly LaneSegment[] {
   ) {
     const begin = i < 0 ? window.from : Math.max(beginOf(i), window.from);
     if (begin >= until) break;
+
     const status = statusOf(node, i, input);
     // A node's first status is not a change: it had that status before we heard of it.
     const isChange = begin > window.from && i > 0 && statusOf(node, i - 1, input) !== "ghost";
+
     // Merge the following segments that have the same status. A track also starts a new segment for
     // a new term, or when the node is cut off.
     while (i >= 0 && beginOf(i + 1) < until && statusOf(node, i + 1, input) === status) i += 1;
     const end = Math.min(beginOf(i + 1), until);
-    if (status !== "absent" && end > begin)
+    if (status !== "absent" && end > begin) {
       cutByGaps(segments, { begin, end, since: begin, status, isChange }, gaps);
+    }
   }
+
   return segments.map((segment) => ({
     ...segment,
     begin: positionAt(input, segment.begin),
@@ -147,14 +151,17 @@ function cutByGaps(
     const gapEnd = gap.end ?? Infinity;
     if (gapEnd <= begin) continue;
     if (gap.begin >= segment.end) break;
+
     const from = Math.max(gap.begin, begin);
     const to = Math.min(gapEnd, segment.end);
     if (from > begin) into.push({ ...segment, begin, since: begin, end: from, isChange });
     into.push({ begin: from, since: from, end: to, status: "blind", isChange: false });
     begin = to;
+
     // We don't know when the status after a gap began, so it doesn't count as a change.
     isChange = false;
   }
+
   if (begin < segment.end) into.push({ ...segment, begin, since: begin, isChange });
 }
 

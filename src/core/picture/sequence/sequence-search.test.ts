@@ -67,17 +67,20 @@ describe("what a search shows", () => {
     { uuid: "u2", commonName: "node-2" },
     { uuid: "u3", commonName: "Alpha Centauri" },
   ];
+
   fixture.receive(0, { type: "state", nodes });
   fixture.send(100, "u1", "u2");
   fixture.send(200, "u2", "u1", { details: "heartbeat-reply" });
   fixture.send(300, "u2", "u3", { details: "append-entries", outcome: "dropped" });
   fixture.send(400, "u3", "u3", { details: "write" });
+
   const found = (text: string, hiddenKinds?: ReadonlySet<string>): string[] => {
     const parsed = parseSearch(text);
     if (!parsed.ok) throw new Error(parsed.error);
     const more = { search: parsed.value, ...(hiddenKinds && { hiddenKinds }) };
     return arrowsOf(fixture.scene(0, 1_000, more)).map((line) => line.split(":")[0]!);
   };
+
   const beat = "heartbeat from node-1 to node-2";
   const answer = "heartbeat-reply from node-2 to node-1";
   const append = "append-entries from node-2 to Alpha Centauri";

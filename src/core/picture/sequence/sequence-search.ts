@@ -38,6 +38,7 @@ export function parseSearch(text: string): Result<SequenceSearch, string> {
       `A search has at most ${MAX_SEARCH_LENGTH} characters; this one has ${text.length}.`,
     );
   }
+
   const include: SearchCondition[] = [];
   const exclude: SearchCondition[] = [];
   const source = text.trim();
@@ -47,14 +48,18 @@ export function parseSearch(text: string): Result<SequenceSearch, string> {
     const condition =
       match === null || match[0] === "" ? fail(STRAY_QUOTE_TEXT) : conditionOf(match);
     if (!condition.ok) return condition;
+
     (match?.[1] === "-" ? exclude : include).push(condition.value);
     if (include.length + exclude.length > MAX_CONDITIONS) {
       return fail(`A search has at most ${MAX_CONDITIONS} words.`);
     }
+
     at = CONDITION.lastIndex;
     if (at < source.length && !/\s/u.test(source[at] ?? "")) return fail(STRAY_QUOTE_TEXT);
+
     while (/\s/u.test(source[at] ?? "")) at += 1;
   }
+
   return ok({ include, exclude });
 }
 
@@ -70,22 +75,27 @@ function conditionOf([, minus, key, quoted, closing, bare]: RegExpExecArray): Re
   if (quoted !== undefined && closing === "") {
     return fail(`The quote before “${displayText(quoted, 40)}” is not closed.`);
   }
+
   const text = (quoted ?? bare ?? "").toLowerCase();
   if (key === undefined) {
     return text === "" ? fail(`Nothing follows “${minus ?? ""}”.`) : ok({ key: "word", text });
   }
+
   const name = key.toLowerCase();
   if (!isKey(name)) {
     const what = `Unknown filter “${displayText(key, 20)}:”. Use ${KEYS_TEXT}.`;
     return fail(`${what} Put words with a colon in quotes.`);
   }
+
   if (text === "") return fail(`Nothing follows ${name}:.`);
   if (name === "outcome" && !(OUTCOMES as readonly string[]).includes(text)) {
     return fail(`Unknown outcome “${displayText(text, 20)}”. Use delivered, dropped or refused.`);
   }
+
   if (name === "term" && termRangeOf(text) === undefined) {
     return fail(`“${displayText(text, 20)}” is not a term. Use term:3, or term:3..5 for 3 to 5.`);
   }
+
   return ok({ key: name, text });
 }
 

@@ -52,6 +52,7 @@ export function arrowText(arrows: Arrows, n: number, names: ArrowNames): string 
   const { kindName, labelAt, nameOf, dayShift } = names;
   const label = arrows.repeats[n] === 1 ? labelAt(arrows.seq[n] ?? 0) : undefined;
   const flags = arrows.flags[n] ?? 0;
+
   const facts = {
     kind: label ?? kindName(arrows.kind[n] ?? 0),
     repeats: arrows.repeats[n] ?? 1,
@@ -64,6 +65,7 @@ export function arrowText(arrows: Arrows, n: number, names: ArrowNames): string 
     isUndelivered: (flags & ARROW_FLAG.undelivered) !== 0,
     isRefused: (flags & ARROW_FLAG.refused) !== 0,
   };
+
   return messageSentence(facts, dayShift);
 }
 
@@ -71,6 +73,7 @@ export function arrowText(arrows: Arrows, n: number, names: ArrowNames): string 
 export function messageSentence(facts: MessageFacts, dayShift: DayShift): string {
   const { kind, repeats, from, to, isLost, isUndelivered, isRefused } = facts;
   const when = `${timeText(facts, dayShift)}, ${latencyText(facts)}`;
+
   const outcome = isUndelivered
     ? ", not delivered"
     : isLost
@@ -78,6 +81,7 @@ export function messageSentence(facts: MessageFacts, dayShift: DayShift): string
       : isRefused
         ? ", refused"
         : "";
+
   return `${kindCountText(kind, repeats)} from ${from} to ${to}, ${when}${outcome}`;
 }
 

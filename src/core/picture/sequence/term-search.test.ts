@@ -9,6 +9,7 @@ import { parseSearch } from "./sequence-search.ts";
 function received(capacity?: number) {
   const fixture = createTimelineFixture(capacity);
   const history = new EventLogHistory(fixture.eventLog);
+
   return {
     fixture,
     read: () => history.read(fixture.known),
@@ -28,6 +29,7 @@ describe("the term of a node", () => {
       fc.option(fc.integer({ min: 1, max: 4 }), { nil: undefined }),
       fc.boolean(),
     );
+
     fc.assert(
       fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
         const all = received();
@@ -39,6 +41,7 @@ describe("the term of a node", () => {
           if (term !== undefined) log.push({ at, uuid, term });
           if (isRead) all.read();
         }
+
         const { tracks } = all.read();
         for (const uuid of ["a", "b", "c"]) {
           for (let then = 0; then <= at; then += 3) {
@@ -89,10 +92,12 @@ it("finds the messages that a node sent in a term, and of an untold one none", (
   const all = received();
   const { eventLog } = all.fixture;
   const sent: number[] = [];
+
   const send = (at: number, source: string): void => {
     all.fixture.receive({ at, message: { type: "event", source, target: "a", details: "ping" } });
     sent.push(eventLog.indexOf(eventLog.next - 1));
   };
+
   all.node(0, "a", 3);
   send(1, "a");
   all.node(2, "a", 4);
@@ -100,6 +105,7 @@ it("finds the messages that a node sent in a term, and of an untold one none", (
   send(3, "untold");
   all.node(5, "a", 12);
   send(6, "a");
+
   const found = (text: string): readonly number[] => {
     const search = parseSearch(text);
     if (!search.ok) throw new Error(search.error);
@@ -108,6 +114,7 @@ it("finds the messages that a node sent in a term, and of an untold one none", (
     matcher.update();
     return [0, 1, 2, 3].filter((index) => matcher.matches(sent[index] ?? 0));
   };
+
   expect(found("term:3")).toEqual([0]);
   expect(found("term:4")).toEqual([1]);
   expect(found("term:3..5")).toEqual([0, 1]);

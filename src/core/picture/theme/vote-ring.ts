@@ -91,6 +91,7 @@ export function ringParts(ring: Radii, votes: RingVotes): readonly RingPart[] {
   const { granted, refused, voters } = votes;
   const count = voters ?? granted + refused;
   const turn = voters === undefined ? Math.min(LONE_VOTE, 0.75 / count) : 1 / count;
+
   const parts: RingPart[] = [
     {
       name: "ground",
@@ -103,8 +104,11 @@ export function ringParts(ring: Radii, votes: RingVotes): readonly RingPart[] {
     const notGranted = i < count - refused ? "open" : "refused";
     parts.push(...segmentParts(ring, i < granted ? "granted" : notGranted, i * turn, turn));
   }
-  if (voters !== undefined && votes.hidesMajority !== true)
+
+  if (voters !== undefined && votes.hidesMajority !== true) {
     parts.push(...notchParts(ring, majorityOf({ voters }) * turn, notchOverhang(ring, votes)));
+  }
+
   return parts;
 }
 
@@ -124,6 +128,7 @@ function segmentParts(
     const dash = [0.1, width * 2.6] as const;
     return [{ name, d, fill: "vote", fillAlpha: 0.12, stroke: "edge", width, dash }];
   }
+
   const isGranted = name === "granted";
   const segment: RingPart = {
     name,
@@ -132,14 +137,17 @@ function segmentParts(
     stroke: "vote",
     width,
   };
+
   const room = Math.min(band, length - gap);
   if (room < MARKED_WIDTH[name]) return [segment];
+
   const { x, y } = pointAtTurn((inner + outer) / 2, from + turn / 2);
   const at = (right: number, down: number): string =>
     `${(x + right * room).toFixed(2)} ${(y + down * room).toFixed(2)}`;
   const mark = isGranted
     ? `M${at(-0.22, 0)}L${at(-0.07, 0.17)}L${at(0.22, -0.17)}`
     : `M${at(-0.2, 0)}L${at(0.2, 0)}`;
+
   return [
     segment,
     { name: "mark", d: mark, stroke: isGranted ? "surface" : "vote", width: room * 0.15 },
@@ -156,12 +164,14 @@ function notchParts(
   const head = half + overhang * 0.75;
   const top = reach + overhang;
   const tip = inner * 0.92;
+
   const d = turnedPath(
     [-head, head, half / 4, -half / 4],
     [-top, -top, -tip, -tip],
     1,
     2 * Math.PI * turn,
   );
+
   return [
     { name: "ground", d, stroke: "background", width: half * 0.7 },
     { name: "notch", d, fill: "ink" },

@@ -58,9 +58,11 @@ export function composeBand(
     ).slice(0, 2);
     return isOfOneLeader(problem) ? ["leader lacks a majority", ...plain] : plain;
   };
+
   const [blind = [], ...seen] = TIMELINE_INCIDENT_TYPES.map((type) =>
     incidentBars(incidents, type, columns, liveTime),
   );
+
   // Bars that come first cover later ones. Put the incidents that a test caused on purpose last, so
   // that they never hide an unexpected one.
   const layers = [false, true].flatMap((isExpected) =>
@@ -71,10 +73,13 @@ export function composeBand(
   const ofLeader = problems.filter(({ problem }) => problem && isOfOneLeader(problem));
   const ofCluster = problems.filter(({ problem }) => problem && !isOfOneLeader(problem));
   const twoLeaders = layers.flat().filter(({ type }) => type === "two-leaders");
+
   // Add the bars in order of precedence. A problem comes before the incidents that it causes,
   // because it says why they happened.
-  for (const some of [blind, ofCluster, withoutOverlap(ofLeader, twoLeaders), ...layers])
+  for (const some of [blind, ofCluster, withoutOverlap(ofLeader, twoLeaders), ...layers]) {
     bars.push(...withoutOverlap(some, bars));
+  }
+
   const leaderships = withoutOverlap(leadershipBars(timeline, known, nameOf), bars);
   return [...leaderships, ...withSeams(bars)];
 }
@@ -123,6 +128,7 @@ function incidentBars(
     const look = ranges.isExpected[index] === true ? "expected" : type;
     const bound = ranges.bounds[index] ?? "exact";
     const isOngoing = end > liveTime;
+
     // A bare “no leader” is the label of an ongoing outage. On one that has ended it would
     // contradict the header, which names the winner, so such a bar states its length, or says it in
     // the past tense.
@@ -131,9 +137,11 @@ function incidentBars(
       return text === "no leader" ? "nobody led" : [];
     });
     if (x1 > x0) bars.push({ type: look, x0, x1, texts: labels });
+
     // Incidents that end within the last bar would be hidden by it.
     index = Math.max(index + 1, firstEndingAfter(ranges, begin + x1 * step));
   }
+
   return bars;
 }
 
@@ -155,6 +163,7 @@ export function problemBars(
     if (x1 > x0) bars.push({ type: "problem", x0, x1, texts: textsFor(problem), problem });
     index = Math.max(index + 1, firstRangeAfter(ranges, begin + x1 * step));
   }
+
   return bars;
 }
 
@@ -181,6 +190,7 @@ function leadershipBars(
 ): readonly BandBar[] {
   const { leadership } = timeline;
   const bars: BandBar[] = [];
+
   forEachRun(leadership, columns, (x0, x1, code, index) => {
     if (code !== LEADERS.one) return;
     const before = bars.at(-1);
@@ -192,6 +202,7 @@ function leadershipBars(
       bars.push({ type: "leader", x0: from.x0, x1, texts: from.texts });
       return;
     }
+
     const isBegun = isNext && before.texts.length === 0 && before.x1 - before.x0 === 1;
     const from = isBegun ? (bars.pop() ?? before).x0 : x0;
     const uuid = leadership.factOf(index);
@@ -200,6 +211,7 @@ function leadershipBars(
       lane === undefined ? [] : leadershipTexts(lane, leadership.beginOf(index), nameOf);
     bars.push({ type: "leader", x0: from, x1, texts });
   });
+
   return bars;
 }
 
@@ -226,13 +238,16 @@ export function withoutOverlap(
       if (x1 > from) rest.push({ ...bar, x0: from, x1 });
     };
     while (first < holes.length && (holes[first]?.x1 ?? 0) <= bar.x0) first += 1;
+
     for (let index = first; index < holes.length; index += 1) {
       const hole = holes[index];
       if (hole === undefined || hole.x0 >= bar.x1) break;
       add(hole.x0);
       from = Math.max(from, hole.x1);
     }
+
     add(bar.x1);
   }
+
   return rest;
 }

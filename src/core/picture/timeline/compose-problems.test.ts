@@ -28,10 +28,12 @@ function cluster(members: string, ...changes: readonly (readonly [number, string
     .split("")
     .map((uuid) => ({ uuid, commonName: uuid, state: uuid === "a" ? "leader" : "follower" }));
   fixture.receive({ at: 0, message: { type: "state", nodes } });
+
   for (const [second, uuid, state] of changes) {
     const message = { type: "nodechange", action: "update", node: { uuid, state } } as const;
     fixture.receive({ at: second * 1_000, message });
   }
+
   return fixture;
 }
 
@@ -69,6 +71,7 @@ describe("a member's problem", () => {
       during("crash", "b", 200, 400),
       during("forced-cluster", "b", 300, 300),
     ];
+
     expect(bandsOf(sceneOf(list))).toEqual([
       "b 100-200 slow disk",
       "b 200-300 crashed",
@@ -101,6 +104,7 @@ describe("a member's problem", () => {
       const start = scene.problems.map((band) => labelStart(scene, band, 70))[0];
       return start && start - LEFT;
     };
+
     const flapping = Array.from({ length: 40 }, (_, i) => 100 + 20 * i);
     expect([startOf(400, 100), startOf(400, 100, 130)]).toEqual([100, 130]);
     expect([startOf(160, 100), startOf(200, ...flapping)]).toEqual([undefined, undefined]);
@@ -110,6 +114,7 @@ describe("a member's problem", () => {
   it("is the worst at every instant, however problems overlap", () => {
     const kind = fc.constantFrom("crash", "slow-disk", "unreachable", "quota" as const);
     const one = fc.tuple(kind, fc.nat(30), fc.option(fc.integer({ min: 1, max: 30 })));
+
     const property = fc.property(fc.array(one), (all) => {
       const list = all.map(([k, from, length]) =>
         during(k, "a", from, length === null ? undefined : from + length),
@@ -120,6 +125,7 @@ describe("a member's problem", () => {
         expect(found.map((range) => range.problem)).toEqual(problemsAt(problems, at).slice(0, 1));
       }
     });
+
     fc.assert(property, { seed: 23, numRuns: 30 });
   });
 
@@ -187,11 +193,13 @@ describe("the ways to a problem", () => {
       const input = { liveTime: NOW, problems: timelineProblemsOf(all), pointed };
       return instantText(timeline, marks, second * 1_000, input).replace(/^\S+ · /, "");
     };
+
     expect(lineAt(100, list)).toBe("a leads · b restored");
     expect(lineAt(102, list)).toBe("a leads · 3 nodes up");
     expect(lineAt(102, list, restored)).toBe("a leads · b restored");
     expect(lineAt(250, list)).toBe("a leads · over quota");
     expect(lineAt(500, [during("crash", "c", 400)])).toBe("a leads · c crashed");
+
     const many = [
       during("sealed", "b", 2),
       during("sealed", "a", 1),
@@ -199,6 +207,7 @@ describe("the ways to a problem", () => {
       during("slow-network", "a", 1),
       during("clock-drift", "a", 0),
     ];
+
     expect(lineAt(300, many)).toBe(
       "a leads · a and b sealed · 3 nodes slow disk · a slow link · 1 more problem",
     );

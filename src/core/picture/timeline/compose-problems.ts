@@ -36,6 +36,7 @@ export function composeProblemBands(
       bars.map((bar) => ({ ...bar, x0: scene.left + bar.x0, x1: scene.left + bar.x1 })),
       blind,
     );
+
   const ofCluster = onTimeline(problemBars(risks, known, textsOf));
   const bands: ProblemBand[] = ofCluster.map((bar) => ({ ...bar, ...scene.band }));
   for (const [index, { row, troubled }] of rows.entries()) {
@@ -45,11 +46,13 @@ export function composeProblemBands(
       const texts = (problem: Problem) => textsOf(problem).map((text) => who + text);
       bars.push(...withoutOverlap(problemBars(ofMembers.get(uuid) ?? [], known, texts), bars));
     }
+
     const height = Math.min(BAND_PX, row.height - 1);
     const y = row.y + Math.floor((row.height - height) / 2);
     const sorted = bars.toSorted((a, b) => a.x0 - b.x0);
     bands.push(...onTimeline(sorted).map((bar) => ({ ...bar, y, height, row: index })));
   }
+
   return bands;
 }
 
@@ -83,6 +86,7 @@ export function labelStart(
       if (change > x0 + REACH_PX) from = Math.max(from, change);
     }
   }
+
   if (from + width <= x1) return from;
   return 3 * width <= x1 - x0 ? x0 : undefined;
 }

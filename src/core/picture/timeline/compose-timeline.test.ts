@@ -42,6 +42,7 @@ describe("the capture", () => {
   for (const { at, wire } of captureFrames()) {
     for (const item of decode(wire)) if (item.ok) fixture.receive({ at, message: item.value });
   }
+
   const scene = composed(fixture, 74_000);
 
   it("has a lane for each node, in the order of the names", () => {
@@ -66,6 +67,7 @@ describe("the capture", () => {
       ["leaderless", "no leader · 9.6 s"],
       ["leader", "node-3"],
     ]);
+
     for (const [index, { x0 }] of bars.entries()) {
       if (index > 0) expect(x0).toBeGreaterThanOrEqual(bars[index - 1]?.x1 ?? 0);
     }
@@ -90,16 +92,20 @@ describe("the capture", () => {
       let at = adjacentIncident(marks, -1, 1);
       at !== undefined;
       at = adjacentIncident(marks, at, 1)
-    )
+    ) {
       begins.push(at);
+    }
+
     expect(begins).toHaveLength(4);
     const back: number[] = [];
     for (
       let at = adjacentIncident(marks, 1e9, -1);
       at !== undefined;
       at = adjacentIncident(marks, at, -1)
-    )
+    ) {
       back.push(at);
+    }
+
     expect(back).toEqual(begins.toReversed());
   });
 });
@@ -126,8 +132,10 @@ describe("rows", () => {
         becomes(fixture, 1_000 * n + 2 * time + 1, `node-${n}`, "follower");
       }
     }
+
     becomes(fixture, 50_000, "node-50", "inactive");
     const { rows, runs } = composed(fixture, 60_000);
+
     expect(rows.map(({ label }) => label)).toEqual([
       "node-1",
       "node-37",
@@ -136,6 +144,7 @@ describe("rows", () => {
       "node-40",
       "45 more",
     ]);
+
     const isLastRow = (_: number, n: number): boolean => n < runs.count && runs.row[n] === 5;
     expect(STATUS_BY_PRIORITY[runs.code.findLast(isLastRow) ?? -1]).toBe("inactive");
   });
@@ -158,6 +167,7 @@ describe("rows", () => {
           /^\d+/.exec(rows.find(({ type }) => type === "rest")?.label ?? "0")?.[0],
         );
         expect(rest + rows.filter(({ type }) => type === "node").length).toBe(count);
+
         for (const [index, row] of rows.entries()) {
           expect(row.height).toBeGreaterThanOrEqual(ROW_PX);
           expect(row.y + row.height).toBeLessThanOrEqual(lanes.y + lanes.height);
@@ -182,6 +192,7 @@ describe("the band", () => {
     fixture.receive({ at: 50_000, connection: "open" });
     const { bars } = composed(fixture, 60_000);
     const inOrder = bars.toSorted((one, other) => one.x0 - other.x0);
+
     expect(inOrder.map(({ type, texts }) => [type, texts[0]])).toEqual([
       ["leader", "a"],
       ["two-leaders", "two leaders · 10.0 s"],
@@ -190,6 +201,7 @@ describe("the band", () => {
       ["leaderless", "no leader · 10.0 s or longer"],
       ["gap", "no connection · 10.0 s"],
     ]);
+
     const { timeline, marks: found } = read(fixture, 60_000);
     const textAt = (at: number): string => instantText(timeline, found, at, { liveTime: 60_000 });
     expect(textAt(15_000)).toBe("00:15.000 · 2 leaders: a, b (term 2) · 3 nodes up");
@@ -260,6 +272,7 @@ describe("where memory begins", () => {
       const event = { type: "event" as const, source: "node-1", target: "node-2", details: "x" };
       fixture.receive({ at: 100 + n * 10, message: event });
     }
+
     const window = windowPlacing(0, 0, 60_000);
     const { memory, runs, bars } = composed(fixture, 50_100, { window });
     expect(memory.text).toBe("history begins 00:39");

@@ -90,6 +90,7 @@ function stripsOf(size: Size): Pick<TimelineScene, "band" | "lanes" | "axis"> {
     // still show.
     return { band, lanes: band, axis: { y: height, height: 0 } };
   }
+
   return {
     band: { y: 0, height: BAND_PX },
     lanes: { y: BAND_PX + GAP_PX, height: height - BAND_PX - GAP_PX - AXIS_PX },
@@ -124,22 +125,28 @@ export function composeTimeline(scene: TimelineScene, view: TimelineInput): void
   const { confirmedTime = liveTime } = view;
   const known = columnsOf(window, count, timeline.from, Math.min(confirmedTime, liveTime));
   composeRuns(scene.runs, rows, known, left);
-  for (const row of confirmedTime < liveTime ? rows.keys() : [])
+
+  for (const row of confirmedTime < liveTime ? rows.keys() : []) {
     addRun(scene.runs, left + known.last, left + columns.last, row, NOT_KNOWN);
+  }
+
   const nameOf = ({ uuid, name }: { uuid: string; name: string }) => shortNames?.get(uuid) ?? name;
   scene.cutName = view.cutName ?? nameCutter(() => timeline.lanes.map(nameOf));
+
   scene.gaps = (view.gaps ?? []).flatMap((gap) => {
     const row = rows.findIndex(({ lanes }) => lanes.length === 1 && lanes[0]?.uuid === gap.uuid);
     const known = { begin: gap.begin, end: Math.min(gap.end, liveTime) };
     const range = row < 0 ? undefined : pixelRangeOf(known, x, left, count);
     return range === undefined ? [] : [{ ...range, row }];
   });
+
   const band = { incidents, outages: problems.outages, liveTime, hasNow };
   scene.bars = composeBand(timeline, band, { columns, known }, nameOf).map((bar) => ({
     ...bar,
     x0: left + bar.x0,
     x1: left + bar.x1,
   }));
+
   scene.bandLabel = view.groups?.label ?? "leader";
   const inView = { x0: left + known.first, x1: left + known.last };
   if (view.groups !== undefined) scene.bars = groupBars(view.groups, scene.bars, rows, x, inView);
@@ -151,11 +158,13 @@ export function composeTimeline(scene: TimelineScene, view: TimelineInput): void
   scene.liveX = x(liveTime);
   scene.hasNow = hasNow;
   const { playhead } = view;
+
   scene.playhead =
     playhead === undefined
       ? undefined
       : // Show only tenths of a second; the line above the timeline has the milliseconds.
         { x: x(playhead), text: clockText(playhead, dayShift).slice(0, -2) };
+
   scene.hoverX = view.hover === undefined ? undefined : x(view.hover);
   scene.markers = view.markers
     .map(({ at, name, recording }) => ({
@@ -163,6 +172,7 @@ export function composeTimeline(scene: TimelineScene, view: TimelineInput): void
       text: recording ? `${recording}: ${name}` : name,
     }))
     .filter((marker) => marker.x >= left && marker.x <= left + count);
+
   scene.timeRange = pixelRangeOf(view.timeRange, x, left, count);
   scene.loop = pixelRangeOf(view.loop, x, left, count);
 }
@@ -182,12 +192,14 @@ function composeRuns(
       );
       continue;
     }
+
     const codes = new Int32Array(columns.count);
     for (const { track } of lanes) {
       forEachRun(track, columns, (x0, x1, code) => {
         for (let x = x0; x < x1; x += 1) codes[x] = (codes[x] ?? 0) | (1 << code);
       });
     }
+
     for (const [x, bits] of codes.entries()) {
       if (bits !== 0) addRun(runs, left + x, left + x + 1, row, topPriorityCode(bits));
     }
@@ -250,11 +262,13 @@ function groupBars(
     const { problem } = problems.find(({ x0, x1 }) => x0 < bar.x1 && bar.x0 < x1) ?? {};
     return { ...bar, ...(problem && { problem }) };
   });
+
   const onLanes = rows.flatMap(({ row, lanes: [lane] }) => {
     const height = Math.min(LANE_PX, row.height - 1);
     const strip = { y: row.y + Math.floor((row.height - height) / 2), height };
     const own = row.type === "node" && lane ? groups.barsOf(lane.uuid, x, range) : [];
     return own.map((bar) => ({ ...bar, strip }));
   });
+
   return [...withoutOverlap(problems, counted), ...counted, ...onLanes];
 }

@@ -83,6 +83,7 @@ describe("the line above the timeline", () => {
       fc.constantFrom("", "", "", "|inactive", "|isolated", "|unreachable", "|current", "|learner"),
     )
     .map((words) => words.join(""));
+
   const message = fc.oneof(
     fc.dictionary(uuid, state, { minKeys: 1 }).map(stateOf),
     fc.tuple(uuid, state).map(([name, words]) => update(name, words)),
@@ -95,10 +96,12 @@ describe("the line above the timeline", () => {
     const property = fc.property(fc.array(message, { minLength: 1 }), (messages) => {
       const { line, cluster } = lineOf(messages);
       const { leadership, majority } = assess(cluster);
+
       // A node without a role may be up, and the timeline says only that it is not known.
       const isAllUp = [...cluster.nodes.values()].every(
         (node) => isTakingPart(node) === "yes" && node.role !== "unknown",
       );
+
       expect({
         one: / leads/.test(line),
         several: / leaders: /.test(line),
@@ -113,6 +116,7 @@ describe("the line above the timeline", () => {
         isAllUp,
       });
     });
+
     fc.assert(property, { seed: SEED, numRuns: shortOrLong(300, 2_000) });
   });
 });

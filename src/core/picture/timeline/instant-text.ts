@@ -62,8 +62,9 @@ function blindText(
   at: number,
   confirmedTime: number,
 ): string | undefined {
-  if (at < timeline.from)
+  if (at < timeline.from) {
     return timeline.isForgotten ? "no longer in the history" : "before the beginning";
+  }
   const blind = rangeAt(gap, at);
   if (blind !== undefined) return `${blind.text}: what happened is not known`;
   return at > confirmedTime ? "no data: what happened is not known" : undefined;
@@ -89,6 +90,7 @@ function factsAt(
     const index = track.indexAt(at);
     const code = track.codeOf(index);
     if (!isMemberCode(code)) return [];
+
     return [
       {
         uuid,
@@ -100,6 +102,7 @@ function factsAt(
     ];
   });
   if (nodes.length === 0) return ["no node is known"];
+
   const withStatus = (code: number): readonly NodeAt[] =>
     nodes.filter(({ status }) => status === code);
   const minority = rangeAt(incidents["quorum-lost"], at)?.text;
@@ -107,6 +110,7 @@ function factsAt(
   const leaderless = outage && `${outage.text} for ${formatDuration(duration(at - outage.begin))}`;
   const alike = [...groupBy(problems, problemLabel)].slice(0, MOST_PROBLEMS);
   const told = alike.flatMap(([, some]) => some);
+
   // As in the graph, a member's problem is named instead of “not known”. It also replaces “down” if
   // it says why the member takes no part.
   const ownOf = ({ uuid }: NodeAt) => told.filter(({ members }) => members.includes(uuid));
@@ -118,11 +122,13 @@ function factsAt(
   ).length;
   const isMinorityTold = told.some(({ kind }) => kind === "no-majority");
   const more = problems.length - told.length;
+
   const reported = [
     ...alike.map(([label, some]) => problemText(timeline, label, some)),
     ...(more > 0 ? [countOf(more, "more problem")] : []),
   ];
   if (groups !== undefined) return [groups.leadersAt(at), ...reported];
+
   const troubles = [
     ...reported,
     ...troubleText(withStatus(INACTIVE).filter(isUnexplained), "down", nodes.length),
@@ -133,8 +139,10 @@ function factsAt(
     ),
     ...(unknown > 0 ? [`${unknown} of ${nodes.length} not known`] : []),
   ];
+
   const isLed = timeline.leadership.factOf(timeline.leadership.indexAt(at)) !== undefined;
   const candidates = withStatus(CANDIDATE).map(({ name }) => `${name} is a candidate`);
+
   return [
     leaderText(withStatus(LEADER), leaderless, minority !== undefined || !isLed),
     ...(minority === undefined || isMinorityTold ? [] : [minority]),
@@ -169,9 +177,11 @@ function leaderText(
     const more = claimants.length - NAMES;
     return `${claimants.length} leaders: ${names.join(", ")}${more > 0 ? ` and ${more} more` : ""}`;
   }
+
   if (leaderless !== undefined) return leaderless;
   const [only] = claimants;
   if (only === undefined) return "leader not known";
+
   const verb = only.isCutOff || isMinority ? "claims to lead" : "leads";
   return `${only.name} ${verb}${only.term === undefined ? "" : `, term ${only.term}`}`;
 }

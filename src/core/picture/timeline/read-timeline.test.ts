@@ -77,6 +77,7 @@ function expectSame(timeline: Timeline, cluster: Cluster, at: number): void {
       shown(statusCodeOf(cluster.nodes.get(uuid))),
     ]);
   }
+
   const { leadership } = timeline;
   const index = leadership.indexAt(at);
   const claimants = hasMajority(cluster.counts) === "no" ? [] : leadersOf(cluster);
@@ -155,8 +156,9 @@ const anyStep: fc.Arbitrary<Step> = fc.oneof(
 function play(fixture: TimelineFixture, steps: readonly Step[], compose: () => void): void {
   let at = 0;
   for (const step of steps) {
-    if (step.type === "look") compose();
-    else if (step.type === "cut") {
+    if (step.type === "look") {
+      compose();
+    } else if (step.type === "cut") {
       at = Math.max(0, at - step.back);
       fixture.cut(at);
     } else {
@@ -187,16 +189,20 @@ describe("reading on comes to what reading anew does", () => {
     const timeline = new Timeline(new EventLogHistory(fixture.eventLog));
     const leader = { uuid: "c", state: "leader" as const };
     fixture.receive({ at: 0, message: { type: "state", nodes: [leader] } });
+
     fixture.receive({
       at: 1,
       message: { type: "state", nodes: [{ ...leader, raft: { term: 3 } }] },
     });
+
     timeline.catchUp(fixture.known);
     fixture.receive({ at: 2, connection: "open" });
+
     fixture.receive({
       at: 3,
       message: { type: "state", nodes: [{ uuid: "c", state: "unknown" }] },
     });
+
     timeline.catchUp(fixture.known);
     const fresh = freshOf(fixture);
     const terms = [timeline, fresh].map((one) => one.laneOf("c")?.track.factOf(0));
@@ -213,6 +219,7 @@ describe("reading on comes to what reading anew does", () => {
     timeline.catchUp(fixture.known, instant(650));
     expect([timeline.from, timeline.isForgotten]).toEqual([650, true]);
     for (const { track } of timeline.lanes) expect(track.beginOf(0)).toBeGreaterThanOrEqual(650);
+
     // What is older than all that is kept changes nothing.
     const other = freshOf(fixture);
     other.catchUp(fixture.known, instant(-1));
@@ -224,6 +231,7 @@ describe("reading on comes to what reading anew does", () => {
     // reading anew can't tell since when.
     const step = anyStep.filter((step) => step.type !== "happen" || "message" in step.happening);
     const steps = fc.array(step, { minLength: 20, maxLength: 60 });
+
     fc.assert(
       fc.property(steps, (all) => {
         const fixture = createTimelineFixture(1_024);
@@ -234,6 +242,7 @@ describe("reading on comes to what reading anew does", () => {
             timeline.catchUp(fixture.known);
           });
         }
+
         timeline.catchUp(fixture.known);
         expect(received(timeline)).toEqual(received(freshOf(fixture)));
       }),

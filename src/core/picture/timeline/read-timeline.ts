@@ -46,11 +46,14 @@ export class Timeline {
   catchUp(known: ClusterSnapshot, least = -Infinity as Instant, now?: Instant): void {
     const { tracks, tracksFrom } = this.history.read(known, now);
     const from = instant(Math.max(tracksFrom, least));
-    if (from === this.from && this.#read?.[0] === tracks && this.#read[1] === tracks.version)
+    if (from === this.from && this.#read?.[0] === tracks && this.#read[1] === tracks.version) {
       return;
+    }
+
     this.#read = [tracks, tracks.version];
     this.from = from;
     this.version += 1;
+
     this.lanes = tracks.byName.filter(
       ({ track }) =>
         (track.codesIn(Math.max(0, track.indexAt(from)), track.length - 1) & ~NO_MEMBER) !== 0,

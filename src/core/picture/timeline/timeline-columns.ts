@@ -56,6 +56,7 @@ export function forEachRun(
       x += 1;
       continue;
     }
+
     const isLast = index + 1 >= track.length;
     const until = isLast ? last : Math.floor((track.beginOf(index + 1) - begin) / step);
     const x1 = Math.min(last, Math.max(x + 1, until));

@@ -47,6 +47,7 @@ export function timelineIncidentsOf(
     for (const incident of incidents) {
       const band = kindOf(incident).band?.(incident);
       if (band?.look !== type) continue;
+
       const { begin, end, cutOff } = incident;
       // Never begin before the previous incident's end. The source's clock may run back a little,
       // and these arrays must stay sorted.
@@ -57,8 +58,10 @@ export function timelineIncidentsOf(
       bounds.push(boundOf([end === undefined ? { cutOff: true } : incident]));
       isExpected.push(expects?.(incident) === true);
     }
+
     return { begins, ends, includesEnd, texts, bounds, isExpected };
   };
+
   return {
     gap: of("gap"),
     leaderless: of("leaderless"),
@@ -104,5 +107,6 @@ export function adjacentIncident(
     if (begin === undefined) continue;
     if (best === undefined || (direction === 1 ? begin < best : begin > best)) best = begin;
   }
+
   return best as Instant | undefined;
 }

@@ -32,6 +32,7 @@ export function timelineProblemsOf(list: readonly Problem[]): TimelineProblems {
   for (const problem of list) {
     for (const uuid of problem.members) entryOf(byMember, uuid, () => []).push(problem);
   }
+
   const ofCluster = list.filter(({ members }) => members.length === 0);
   return {
     list,
@@ -56,6 +57,7 @@ function rangesOf(problems: readonly Problem[]): readonly ProblemRange[] {
   cuts.sort((a, b) => a - b);
   const pieceAt = (at: number) => firstIndexWhere(0, cuts.length, (i) => (cuts[i] ?? 0) >= at);
   const owners = cuts.map((): Problem | undefined => undefined);
+
   // For each piece, a pointer towards the next free one. It saves many long problems from each
   // visiting all the pieces that are taken.
   const skips = cuts.map((_, piece) => piece);
@@ -68,6 +70,7 @@ function rangesOf(problems: readonly Problem[]): readonly ProblemRange[] {
     }
     return piece;
   };
+
   // Problems without a duration choose first. They hide almost nothing, and any other problem would
   // hide them.
   const lasts = ({ from, until }: Problem): number => Number(from !== until);
@@ -78,12 +81,14 @@ function rangesOf(problems: readonly Problem[]): readonly ProblemRange[] {
       skips[piece] = piece + 1;
     }
   }
+
   const ranges: ProblemRange[] = [];
   for (const [piece, problem] of owners.entries()) {
     if (problem === undefined) continue;
     const before = owners[piece - 1] === problem ? ranges.pop() : undefined;
     ranges.push({ begin: before?.begin ?? cuts[piece] ?? 0, end: cuts[piece + 1] ?? 0, problem });
   }
+
   return ranges;
 }
 

@@ -14,8 +14,9 @@ function visitedBy(guests: readonly string[]) {
   fixture.receive({ at: 0, message: { type: "state", nodes: MEMBERS.map(nodeOf) } });
   for (const action of ["add", "delete"] as const) {
     const at = action === "add" ? 10_000 : 20_000;
-    for (const node of guests.map(nodeOf))
+    for (const node of guests.map(nodeOf)) {
       fixture.receive({ at, message: { type: "nodechange", action, node } });
+    }
   }
   return fixture;
 }

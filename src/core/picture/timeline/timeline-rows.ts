@@ -43,12 +43,14 @@ export function rowsOf(
   const isCrowded = inView.length > fit;
   const count = Math.min(fit, inView.length);
   const height = Math.min(MAX_ROW_PX, Math.floor(strip.height / Math.max(1, count)));
+
   const rowAt = (index: number, type: TimelineRow["type"], label: string): TimelineRow => ({
     type,
     label,
     y: strip.y + index * height,
     height,
   });
+
   const chosen = chooseLanes(inView, isCrowded ? fit - 1 : fit);
   const rows = inView
     .filter((item) => chosen.has(item))
@@ -58,6 +60,7 @@ export function rowsOf(
       troubled: hasProblem === true ? [lane] : [],
     }));
   if (!isCrowded) return rows;
+
   const rest = inView.filter((item) => !chosen.has(item));
   const troubled = rest.flatMap(({ lane, hasProblem }) => (hasProblem === true ? lane : []));
   const row = rowAt(fit - 1, "rest", `${rest.length} more`);
@@ -71,6 +74,7 @@ function lanesInView(
 ): readonly LaneInView[] {
   const from = columns.begin + columns.first * columns.step;
   const to = columns.begin + columns.last * columns.step;
+
   // Find where the earliest lane begins. A lane that begins there was there from the start, so its
   // appearance doesn't count as a change.
   let begin = Infinity;
@@ -84,11 +88,13 @@ function lanesInView(
     const hasProblem = (ranges?.[firstRangeAfter(ranges, from)]?.begin ?? Infinity) <= to;
     const isAbsent = last < 0 || (first === last && !isMemberCode(track.codeOf(first)));
     if (isAbsent && !hasProblem) continue;
+
     if (first < 0 && track.beginOf(0) <= begin) first = 0;
     const lastStatus = track.codeOf(last);
     const hasLeft = !isMemberCode(lastStatus);
     inView.push({ lane, changes: last - first, lastStatus, hasProblem, hasLeft });
   }
+
   return inView;
 }
 

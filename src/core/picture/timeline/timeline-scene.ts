@@ -136,6 +136,7 @@ export function addRun(runs: LaneRuns, x0: number, x1: number, row: number, code
     runs.x1[at - 1] = x1;
     return;
   }
+
   if (at === runs.x0.length) grow(runs);
   runs.x0[at] = x0;
   runs.x1[at] = x1;

@@ -20,6 +20,7 @@ function tracked(all: readonly (readonly [number, number])[]): {
     at[now] = code;
     track.add(now, code, "");
   }
+
   return { track, at };
 }
 
@@ -54,8 +55,9 @@ describe("a track", () => {
         for (let instant = before; instant < at.length; instant += 1) {
           expect(track.codeOf(track.indexAt(instant))).toBe(at[instant]);
         }
-        if (at[0] !== -1 && track.length > 0)
+        if (at[0] !== -1 && track.length > 0) {
           expect(track.beginOf(0)).toBeGreaterThanOrEqual(Math.min(before, at.length));
+        }
       }),
     );
   });
@@ -79,18 +81,21 @@ describe("its runs of columns", () => {
       fc.constantFrom(0.5, 1, 3, 40),
       fc.integer({ min: 1, max: 60 }),
     );
+
     fc.assert(
       fc.property(changes, view, (all, [begin, step, count]) => {
         const { track } = tracked(all);
         const columns = { begin, step, count, first: 0, last: count };
         const codes: number[] = Array.from({ length: count }, () => -1);
         let next = 0;
+
         forEachRun(track, columns, (x0, x1, code, index) => {
           expect(x0).toBeGreaterThanOrEqual(next);
           next = x1;
           if (index >= 0) expect(track.codeOf(index)).toBe(code);
           codes.fill(code, x0, x1);
         });
+
         expect(next).toBeLessThanOrEqual(count);
         expect(codes).toEqual(codes.map((_, x) => received(track, begin + x * step, step)));
       }),

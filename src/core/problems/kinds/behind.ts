@@ -24,28 +24,35 @@ export const BEHIND: KindOfProblem = {
   etcdPage: "tuning/",
 
   words({ who, when, tense, been, probably, amount, detail, count, them, members }) {
-    if (detail === "refused")
+    if (detail === "refused") {
       return {
         brief: `${who} can't win with its older log`,
         label: "lacks entries",
         sentence: `${them} ${tense("has ", "")}voted ${when} against ${who}, whose log is older.`,
       };
-    if (detail === "differs")
+    }
+
+    if (detail === "differs") {
       return {
         brief: `${who}'s log differs from the leader's`,
         label: "log differs",
         sentence: `${who}'s last entry ${tense("has ", "")}had another term than the leader's ${when}.`,
       };
-    if (detail === "ahead")
+    }
+
+    if (detail === "ahead") {
       return {
         brief: `${who} has committed entries that the leader lacks`,
         label: "log differs",
         sentence: `${who} ${tense("has ", "")}held committed entries that the leader ${tense("lacks", "lacked")} ${when}.`,
       };
+    }
+
     const gap =
       amount === undefined
         ? "behind"
         : `${amount.toLocaleString("en")} ${plural(amount, "entry", "entries")} behind`;
+
     // Give a count only for a named member: lines that name nobody may be about several.
     const times = count > 1 && members.length > 0 ? ` ${count} times` : "";
     const snapshot = new Map([
@@ -54,6 +61,7 @@ export const BEHIND: KindOfProblem = {
       ["resend", `: it ${tense("asks", "asked")} the leader to send entries again`],
       ["unusable", `: it ${tense("can't", "couldn't")} load a snapshot`],
     ]).get(detail ?? "");
+
     return {
       brief: `${who} is ${probably}${gap}`,
       label: `${probably}behind`,
@@ -71,6 +79,7 @@ export const BEHIND: KindOfProblem = {
       ["failing", `See if ${who} runs, and read in its log why it doesn't take the snapshot.`],
       ["ahead", `Keep the data of ${who}. See if the others were restored, or lost their data.`],
     ]).get(detail);
+
     return step(
       check ?? "Compare the members' last indexes twice, a minute apart: is the gap closing?",
       detail === "refused" ? memberList(found) : progress(found),

@@ -42,7 +42,7 @@ export const CERTIFICATE: KindOfProblem = {
   etcdPage: "op-guide/security/",
 
   words({ who, them, others = [], members, tense, when, detail, probably, otherAddress, effect }) {
-    if (detail === "distrusts")
+    if (detail === "distrusts") {
       return {
         brief: `${who} can't join`,
         title: `${who} rejects the others' certificates`,
@@ -51,8 +51,10 @@ export const CERTIFICATE: KindOfProblem = {
           `${who} ${tense("has ", "")}rejected the peer certificate of ${them} ` +
           `${when}, so it ${tense("can't", "couldn't")} join.`,
       };
+    }
+
     const unsure = probably && " The other end may be a client.";
-    if (detail === "plain")
+    if (detail === "plain") {
       return {
         brief: "only one side uses TLS",
         label: "TLS mismatch",
@@ -60,6 +62,8 @@ export const CERTIFICATE: KindOfProblem = {
           `connections between ${who} and ${them || "the others"} ${tense("have ", "")}failed ` +
           `${when}: one side uses TLS and the other doesn't.${unsure}`,
       };
+    }
+
     const what = probably ? "certificate" : "peer certificate";
     const have = others.length === 1 ? "has" : "have";
     const rejected = them
@@ -71,6 +75,7 @@ export const CERTIFICATE: KindOfProblem = {
     const brief = effect === "risk" ? `${who}'s certificate is rejected` : `${who} can't join`;
     const whose = members.length === 0 ? "a peer certificate" : `${who}'s certificate`;
     const rejection = members.length === 0 ? `${whose} is rejected` : brief;
+
     return {
       // A short answer may have room only for the brief. Dates get into it, because certificates
       // that were issued together expire together.
@@ -82,7 +87,7 @@ export const CERTIFICATE: KindOfProblem = {
   },
   next(found) {
     const { who, detail, settings, setup } = found;
-    if (detail === "plain")
+    if (detail === "plain") {
       return step(
         "See that all addresses and all members' settings agree on TLS.",
         setup.program === "nats"
@@ -91,13 +96,19 @@ export const CERTIFICATE: KindOfProblem = {
             ? memberList(found)
             : undefined,
       );
-    if (detail === "issuer")
+    }
+
+    if (detail === "issuer") {
       return step(
         `See that the certificate which signed that of ${who} has CA:TRUE and Certificate Sign.`,
         "openssl x509 -noout -ext basicConstraints,keyUsage -in CA_FILE",
       );
-    if (detail === "distrusts")
+    }
+
+    if (detail === "distrusts") {
       return step(`Verify another member's certificate with ${who}'s CA.`, `${VERIFY} FILE`);
+    }
+
     const [what, command] = SHOWN.get(DATES.has(detail) ? "dates" : detail) ?? ALL;
     const wait = found.probably ? "" : " Don't restart the others until this is fixed.";
     const file = path(settings.peerCertificate, "FILE");

@@ -17,14 +17,17 @@ export const CHURN: KindOfProblem = {
   words({ count, amount = count, span, them, when, detail, lostLeader, setup }) {
     const cause = detail === "cuts" ? `${them} kept being cut off` : `of the disk of ${them}`;
     const because = them === "" ? "" : `, probably because ${cause}`;
+
     const again =
       lostLeader === undefined
         ? "a leader was elected"
         : `the leader ${setup.nameOf(lostLeader)} had to be re-elected`;
+
     const [brief, what] =
       lostLeader === undefined && amount === count
         ? ["leaders keep changing", "the leader changed"]
         : ["elections keep recurring", again];
+
     return {
       brief,
       label: brief,

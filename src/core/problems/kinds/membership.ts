@@ -79,12 +79,14 @@ export const NOT_A_MEMBER: KindOfProblem = {
 
   words({ who, them, tense, probably, detail }) {
     const [setting] = OWN.get(detail) ?? [];
-    if (setting !== undefined)
+    if (setting !== undefined) {
       return {
         brief: `${who} is misconfigured`,
         label: "misconfigured",
         sentence: `${who} ${tense("is", "was")} configured with ${setting}.`,
       };
+    }
+
     const isNot = `${who} ${probably}${tense("isn't", "wasn't")}`;
     return {
       brief: `${who} ${probably}isn't in the member list${them && ` of ${them}`}`,
@@ -120,28 +122,38 @@ function mismatchOf(found: Case): string {
   const has = tense("has", "had");
   const uses = tense("uses", "used");
   const name = sender === undefined ? undefined : displayText(sender, 100);
-  if (detail === "taken")
+  if (detail === "taken") {
     return (
       `messages ${name === undefined ? "" : `from ${name} `}for ${who} ` +
       `${tense("arrive", "arrived")} at ${them || "another server"}, which ` +
       `${tense("drops", "dropped")} them: ${name === undefined ? "a" : `${name}'s`} member list ` +
       `${has} the wrong server at that address`
     );
-  if (detail === "foreign")
+  }
+
+  if (detail === "foreign") {
     return `${who} ${tense("can't", "couldn't")} listen on an address that its machine lacks`;
-  if (detail === "answers")
+  }
+
+  if (detail === "answers") {
     return `another server ${tense("answers", "answered")} at the address of ${who}`;
-  if (detail === "sole voter")
+  }
+
+  if (detail === "sole voter") {
     return (
       `${who} ${tense("needs", "needed")} only one vote, and ${tense("doesn't", "didn't")} get ` +
       `it: the only voter in its member list probably ${has} another id or ` +
       `address, such as one from an earlier run`
     );
-  if (detail === "two")
+  }
+
+  if (detail === "two") {
     return (
       `${who} ${tense("is", "was")} known at two addresses, ${listed} and ${used}: its address ` +
       `probably changed, or two servers ${tense("have", "had")} that name`
     );
+  }
+
   if (listed && used) return `the member list ${has} ${who} at ${listed}, but it ${uses} ${used}`;
   const doesNot = probably + tense("doesn't", "didn't");
   return `the address that ${who} ${uses} ${doesNot} match the member list`;
@@ -166,27 +178,33 @@ export const WRONG_ADDRESS: KindOfProblem = {
   etcdPage: "op-guide/runtime-configuration/",
 
   words(found) {
-    if (found.detail === "in use")
+    if (found.detail === "in use") {
       return {
         brief: `${found.who} can't listen on its peer port`,
         label: "port in use",
         sentence: `${found.who} ${found.tense("can't", "couldn't")} listen on its peer port, which ${found.tense("is", "was")} already in use.`,
       };
+    }
+
     // For `taken`, don't blame the list: the server at that address may just have an old id.
     const brief =
       found.detail === "taken"
         ? `messages for ${found.who} arrive at another server`
         : `the member list ${found.probably}has a wrong address for ${found.who}`;
+
     return { brief, label: `${found.probably}wrong address`, sentence: `${mismatchOf(found)}.` };
   },
   next(found) {
     const { who, detail } = found;
     if (detail === "in use") return step(`On ${who}, see which process has the port.`, "ss -ltnp");
-    if (detail === "foreign")
+
+    if (detail === "foreign") {
       return step(
         `On ${who}, compare the machine's addresses with what its name resolves to.`,
         "ip -brief address",
       );
+    }
+
     return step(
       "Compare the addresses in the member list with those that the servers use.",
       memberList(found),

@@ -12,7 +12,7 @@ export const NO_COMMIT: KindOfProblem = {
   ends: "said",
 
   words({ them, when, tense, amount = 1, detail }) {
-    if (detail === "slow")
+    if (detail === "slow") {
       return {
         brief: "writes take over 5 s",
         label: "slow commits",
@@ -20,6 +20,8 @@ export const NO_COMMIT: KindOfProblem = {
           `${them || "the leader"} ${tense("has needed", "needed")} over 5 s to commit an entry ` +
           `${when}${tense(`; ${countOf(amount, "entry waits", "entries wait")} in its log`, "")}.`,
       };
+    }
+
     const wait = tense(plural(amount, "waits", "wait"), "waited");
     return {
       brief: "nothing is being committed",

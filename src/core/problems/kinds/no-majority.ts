@@ -35,6 +35,7 @@ export const NO_MAJORITY: KindOfProblem = {
     if (found.groups !== undefined) return groupWords(found, found.groups);
     const { them, others = [], setup, tense, probably, when, count, detail, amount } = found;
     const { voters = setup.voters, isLowerBound = false } = found;
+
     const needs =
       voters === undefined
         ? "a majority of the voters"
@@ -45,11 +46,13 @@ export const NO_MAJORITY: KindOfProblem = {
       const sentence = `${reached}, so writes on its side ${tense("fail", "failed")}: a leader needs ${needs}.`;
       return { brief, label: "no majority in reach", sentence };
     }
+
     // If the logs begin in the middle of the outage, they show only some of the elections.
     const least = found.began?.earliest === -Infinity ? " at least" : "";
     const times = count > 1 ? `${least} ${count.toLocaleString("en")} times` : "";
     const has = tense(others.length === 1 ? "has" : "have", "");
     const asked = `${them} ${tense(`${has} asked`, "asked")} for votes${times}`;
+
     const lack = new Map([
       ["votes", `${asked}, but no line shows a winner`],
       ["refused", `${asked}, but others refused`],
@@ -63,26 +66,31 @@ export const NO_MAJORITY: KindOfProblem = {
       ["stalls", `requests of ${them} ${tense("time", "timed")} out before they are committed`],
       ["no leader", `${them} ${tense(`${has} had`, "had")} no leader ${tense(when, "then")}`],
     ]).get(detail ?? "");
+
     // Name `others` only while the outage lasts: afterwards, they may have been down for most of
     // it.
     const reach =
       others.length === 0
         ? `too few ${tense("are", "were")} ${probably}running`
         : tense(`${them} ${probably}can't reach enough of the others`, "");
+
     const shown = (them !== "" && lack) || reach;
     const mayLack = isLowerBound || least !== "" || setup.members.some(setup.lacksLog);
     const failed = `${mayLack ? "At least " : ""}${count.toLocaleString("en")} elections failed`;
     const tries = count > 1 && !isAsking(detail) ? ` ${failed}.` : "";
+
     const before =
       amount === undefined
         ? ""
         : ` The last entry is ${amount.toLocaleString("en")} terms old, so this probably ` +
           `began long before the logs do.`;
+
     const isQuoted = detail !== undefined && lack === undefined;
     const why = isQuoted
       ? displayText(detail, 300)
       : `a leader needs ${needs}${shown && `, and ${shown}`}`;
     const lost = beginningOf(found);
+
     // Sometimes only `others` are known to lack a majority: members without a log may have one.
     const isOwn =
       (found.effect === "risk" || detail === "unanswered" || detail === "out of reach") &&
@@ -90,6 +98,7 @@ export const NO_MAJORITY: KindOfProblem = {
     const had = isOwn ? `${them} ${probably}lacked a` : `there was ${probably}no`;
     const past = tense("", `${had} majority ${when}: `);
     const own = `${them} ${probably}${others.length === 1 ? "lacks" : "lack"} a majority`;
+
     return {
       brief: isOwn ? own : `there is ${probably}no majority`,
       title: isOwn ? own : `${probably}no majority`,
@@ -101,26 +110,32 @@ export const NO_MAJORITY: KindOfProblem = {
     if (found.groups !== undefined) return groupStep(found, found.groups);
     if (found.until !== undefined) return step("See that all members are back.", status(found));
     if (found.detail === "refused") return step("Compare the members' logs.", status(found));
-    if (found.lostLeader !== undefined && found.count <= 1)
+
+    if (found.lostLeader !== undefined && found.count <= 1) {
       return step(`See if ${found.setup.nameOf(found.lostLeader)} still runs.`, status(found));
+    }
+
     const reach =
       `See that the other members run, and that ${found.them} can reach their peer ports at the ` +
       `addresses in the member list.`;
     const back = "Ask each member for its state. If some are down, bring them back.";
     const isUnanswered = found.them !== "" && UNANSWERED.has(found.detail ?? "");
     const [check, who] = isUnanswered ? [reach, "members"] : [back, "they"];
+
     // If only the complaining member's address is known, asking it would check nobody else.
     const { setup, others = [] } = found;
     const addressed = setup.members.filter((uuid) => setup.settingsOf(uuid).clientUrl);
     const isAlone = isUnanswered && addressed.length === 1 && addressed[0] === others[0];
     const command = isAlone ? statusOfOthers(found, others) : status(found);
+
     return riskyStep(found, check, `If ${who} are gone for good`, command);
   },
 };
 
 function beginningOf({ lostLeader, steppedDown, detail, setup: { nameOf } }: Case): string {
-  if (steppedDown !== undefined && detail !== "stepped down")
+  if (steppedDown !== undefined && detail !== "stepped down") {
     return ` It began when ${nameOf(steppedDown)} stepped down as leader: too few answered it.`;
+  }
   if (lostLeader === undefined) return "";
   return ` It began when the heartbeats of the leader, ${nameOf(lostLeader)}, stopped arriving.`;
 }
@@ -138,10 +153,12 @@ function groupWords(found: Case, groups: AffectedGroups): ProblemWords {
   const quoted = names.slice(0, NAMED).map((name) => `"${displayText(name, 100)}"`);
   const metadata = hasMetadata ? ["the metadata group"] : [];
   const counted = listOf([...metadata, countOf(names.length, noun.one, noun.many)]);
+
   const [which, examples] =
     names.length > NAMED
       ? [counted, `: ${listOf([...quoted, `${names.length - NAMED} more`])}`]
       : [listOf([...metadata, ...quoted]), ""];
+
   const may = `may ${tense("have", "have had")}`;
   // Groups without a leader may just be holding an election, so don't say “no majority”.
   if (found.detail === "no leader") {
@@ -159,6 +176,7 @@ function groupWords(found: Case, groups: AffectedGroups): ProblemWords {
       );
       return { brief, label: "no known leader", sentence: `${said}. ${rest}` };
     }
+
     const have = plural(length, "has", "have");
     return {
       brief: `${part} ${have} no leader`,
@@ -183,8 +201,10 @@ function groupWords(found: Case, groups: AffectedGroups): ProblemWords {
     const sentence = `${said}${end} ${rest}`;
     return { ...label, brief: `${them} ${reports} ${lack} for ${counted}`, sentence };
   }
+
   const have = plural(count, "has", "have");
   const without = them === "" ? "" : ` without ${them}`;
+
   return {
     ...label,
     brief: `${counted} ${have} no majority`,
@@ -204,8 +224,10 @@ function groupStep(found: Case, { names, noun }: AffectedGroups): NextStep {
   const { them, others = [], until, confidence } = found;
   const isPolled = found.detail === "no leader";
   const add = isPolled ? ", and add their URLs" : lackingLogsText(found);
-  if (confidence === "probable")
+  if (confidence === "probable") {
     return step(`See that all servers run${add}. ${check}`, replicaList(found));
+  }
+
   if (until !== undefined || isPolled) return step(check, replicaList(found));
   const gone = them === "" ? "servers are" : `${them} ${plural(others.length, "is", "are")}`;
   return riskyStep(found, check, `If ${gone} gone for good`, replicaList(found));

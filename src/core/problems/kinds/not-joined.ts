@@ -98,19 +98,25 @@ function failureOf({ detail, at, when, tense, until, setup, hasLeft, quoted }: C
   const end = hasLeft === true ? "never joined, and was removed" : "joined only";
   const joined = until === undefined ? "hasn't joined" : `${end} at ${setup.time(until)}`;
   if (detail === "added") return `was added ${at}, but ${joined}`;
+
   if (detail === "bootstrap") {
     const why = "more than one server is in bootstrap mode, and each leads a cluster of its own";
     return `${tense("isn't", "wasn't")} added: ${why}`;
   }
+
   if (detail === "cookie" || detail === "changed cookie") {
     const why = `its Erlang cookie ${tense("differs", "differed")} from that of the others`;
     return `${tense("is", "was")} refused: ${why}`;
   }
+
   const was = tense("has been", "was");
   if (detail === "listed") return `${was} in the member list ${when} without joining`;
+
   // A server that is alone may never have tried to join, so don't say that it failed to.
-  if (detail === "alone")
+  if (detail === "alone") {
     return `${was} in no Raft cluster ${when}: its Raft ${tense("knows", "knew")} no other members`;
+  }
+
   return `${tense("hasn't been able to", "couldn't")} join ${when}${quoted}`;
 }
 
@@ -127,14 +133,18 @@ function commandOf(found: Case): string | undefined {
 }
 
 function checkOf({ who, detail = "", setup: { program } }: Case): string {
-  if (detail === "cookie" || detail === "changed cookie")
+  if (detail === "cookie" || detail === "changed cookie") {
     return "See that all nodes have the same .erlang.cookie.";
-  if (detail === "alone" && (program === "consul" || program === "nomad"))
+  }
+
+  if (detail === "alone" && (program === "consul" || program === "nomad")) {
     return (
       `See that as many servers run as bootstrap_expect says, and that ${who} has the right ` +
       `addresses to join. If the others have a leader, see that it can reach this server's Raft ` +
       `port. If it is meant to be the only server, see that bootstrap_expect is 1.`
     );
+  }
+
   return (
     CHECKS.find(([words]) => words.test(detail))?.[1] ??
     `See that ${who} runs with the right addresses to join, and who the members are.`

@@ -78,18 +78,21 @@ export const CRASH: KindOfProblem = {
       const sentence = `${who} failed to start ${often}.`;
       return { brief: `${who} failed to start`, label: "failed to start", sentence };
     }
+
     if (isFatal === false) {
       const sentence = `${who} stopped its Raft after an error ${at}${quoted}.`;
       return { brief: `${who} has stopped its Raft`, label: "stopped its Raft", sentence };
     }
+
     const sentence = `${whoLed} crashed ${often}${quoted}.`;
     return { brief: `${who} crashed`, label: "crashed", sentence };
   },
   next(found) {
     const [, check, command] = CHECKS.find(([words]) => words.test(found.detail ?? "")) ?? [];
     if (check !== undefined) return step(`On ${found.who}, ${check}.`, command?.(found));
-    if (found.detail === "at start")
+    if (found.detail === "at start") {
       return step(`Look for an error in the log of ${found.who}, just after it closed its ports.`);
+    }
     const what = found.isFatal === false ? "error" : "crash";
     const read = `On ${found.who}, read the lines before the ${what}.`;
     return step(read, "journalctl -u UNIT -n 100");

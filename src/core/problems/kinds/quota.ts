@@ -21,9 +21,11 @@ export function withQuotaEffects<Found extends Occurrence>(
     all
       .filter((each) => each.detail === detail && each.sender === sender)
       .filter((each) => each.from <= until && (each.until ?? Infinity) >= until);
+
   return all.flatMap((found) => {
-    if (found.detail === "account")
+    if (found.detail === "account") {
       return alike(found)[0] === found ? { ...found, members: [], effect: "risk" } : [];
+    }
     const isMinority = found.detail === "replica" && 2 * alike(found).length < Math.max(3, size);
     return isMinority ? { ...found, effect: "risk" } : found;
   });
@@ -39,7 +41,7 @@ export const QUOTA: KindOfProblem = {
     const refused = tense(`are ${probably === "" ? "" : "probably still "}`, "were ");
     const so = `, so ${detail === "account" ? "its " : ""}writes ${refused}refused.`;
     const lacks = detail === "disk" || detail === "replica" ? "disk space" : detail;
-    if (lacks === "disk space" || lacks === "memory")
+    if (lacks === "disk space" || lacks === "memory") {
       return {
         brief: `${who} is ${probably}low on ${lacks}`,
         label: `${probably}low on ${lacks}`,
@@ -49,9 +51,12 @@ export const QUOTA: KindOfProblem = {
             ? ". A region refuses writes if its leader or most of its replicas are."
             : so),
       };
+    }
+
     const isOfAll = setup.program === "etcd" || members.length === 0;
     const storage = isOfAll ? "the database" : `the storage of ${who}`;
     const what = detail === "account" ? `the account "${displayText(sender, 100)}"` : storage;
+
     return {
       brief: `${what} is ${probably}over its quota`,
       label: `${probably}over quota`,
@@ -61,14 +66,21 @@ export const QUOTA: KindOfProblem = {
   next(found) {
     const { who, detail } = found;
     if (detail === "disk" || detail === "replica") return spaceLeft(found);
-    if (detail === "memory")
+
+    if (detail === "memory") {
       return step(`On ${who}, see what uses the memory.`, "rabbitmq-diagnostics memory_breakdown");
+    }
+
     const compare = (what: string, command: string) =>
       step(`Compare ${what} with its limits.`, command);
-    if (detail === "account")
+    if (detail === "account") {
       return compare("the account's storage", curl(found, "/jsz?accounts=true"));
-    if (found.setup.program === "nats")
+    }
+
+    if (found.setup.program === "nats") {
       return compare("the storage in use", curl(found, "/jsz", found.members));
+    }
+
     // Suggest `endpoint status`, because unlike `alarm list` it works without a majority.
     return step(
       "Look at the database's size. Writes resume once it is compacted and defragmented, or the " +

@@ -25,6 +25,7 @@ export const DISK_FULL: KindOfProblem = {
     const least = isLowerBound ? "at least " : "";
     const again =
       count > 1 ? ` and ${least}${count === 2 ? "once" : `${count - 1} times`} after that,` : "";
+
     const what =
       isFatal === true
         ? `crashed ${at}${again && ","}${again}`
@@ -33,6 +34,7 @@ export const DISK_FULL: KindOfProblem = {
           : count === 1
             ? `couldn't write ${at}`
             : `${tense("hasn't been able to", "couldn't")} write ${when}`;
+
     const because = probably ? ", probably because" : " because";
     return {
       brief: `${who}'s disk is ${probably}full`,
@@ -54,7 +56,7 @@ export const CORRUPT: KindOfProblem = {
   blames: "named",
 
   words({ who, at, detail, isFatal, tense, probably }) {
-    if (detail === "snapshot")
+    if (detail === "snapshot") {
       return {
         brief: `${who} can't restore a snapshot`,
         label: "snapshot unusable",
@@ -62,12 +64,15 @@ export const CORRUPT: KindOfProblem = {
           `${who} couldn't restore a snapshot ${at}: ` +
           `it may be damaged, or from another version.`,
       };
+    }
+
     const state =
       detail === "differs"
         ? `${probably}${tense("differs", "differed")} from that of the others`
         : detail === "entries"
           ? `${tense("lacks", "lacked")} entries: it is damaged, or from a newer version`
           : `${tense("is", "was")} ${probably}damaged`;
+
     const word = detail === "entries" ? "unusable" : "damaged";
     return {
       brief: `${who}'s data is ${probably}${word}`,
@@ -81,12 +86,15 @@ export const CORRUPT: KindOfProblem = {
   next(found) {
     const { detail, isFatal, setup } = found;
     const hashes = etcdctl(found, "endpoint hashkv -w table", setup.members);
-    if (detail === "differs" && isFatal !== true && hashes !== undefined)
+    if (detail === "differs" && isFatal !== true && hashes !== undefined) {
       return step("Compare the members' hashes at equal revisions.", hashes);
+    }
+
     const upgrade =
       detail === "snapshot" || detail === "entries"
         ? "If its version has just changed, read the upgrade notes first. "
         : "";
+
     const check = "See that the other members work, and keep a copy of the files.";
     const where = asksOwnHost(setup) ? " Run this on another member." : "";
     return step(upgrade + check + where, statusOfOthers(found));
@@ -94,14 +102,19 @@ export const CORRUPT: KindOfProblem = {
 };
 
 function lossText({ who, at, probably, isFatal, often, detail }: Case): string {
-  if (detail === "unformatted")
+  if (detail === "unformatted") {
     return `${who} found no data ${at}: its storage was emptied, or never formatted.`;
-  if (detail === "reformatted")
+  }
+
+  if (detail === "reformatted") {
     return `${who}'s directory id differs from the listed one: it was probably formatted anew.`;
+  }
+
   if (detail === "mixed") return `${who}'s own files disagree on the cluster's id.`;
   // Say when the loss showed, not when it happened: the log line may come much later.
   const shows = at && `; that shows ${at}`;
   if (detail === "running") return `files of ${who} ${probably}vanished while it ran${shows}.`;
+
   const then = isFatal === true ? `, and crashed ${often}` : shows;
   return `${who} ${probably}lost some or all of its data${then}.`;
 }
@@ -121,8 +134,9 @@ export const LOST_DATA: KindOfProblem = {
   words(found) {
     const { who, probably, isFatal, detail } = found;
     const sentence = lossText(found);
-    if (detail === "unformatted")
+    if (detail === "unformatted") {
       return { brief: `${who} has no data`, label: "no data", sentence };
+    }
     const label = `${isFatal === true ? "crashed: " : ""}data ${probably}lost`;
     return { brief: `${who} has ${probably}lost its data`, label, sentence };
   },

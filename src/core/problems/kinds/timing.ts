@@ -22,7 +22,7 @@ export const SLOW_DISK: KindOfProblem = {
 
   words({ who, when, tense, probably, been, count, span, detail }) {
     const slow = SLOW.get(detail);
-    if (slow !== undefined)
+    if (slow !== undefined) {
       return {
         brief: `${slow} on ${who} are slow`,
         label: `slow ${slow}`,
@@ -30,7 +30,9 @@ export const SLOW_DISK: KindOfProblem = {
           `${slow} on ${who} ${tense("have been", "were")} slow ${when}. A slow disk is the ` +
           `usual cause; a slow network or a lost majority looks the same.`,
       };
-    if (detail === "heartbeat")
+    }
+
+    if (detail === "heartbeat") {
       return {
         brief: `${who} sends heartbeats late`,
         label: "late heartbeats",
@@ -38,11 +40,14 @@ export const SLOW_DISK: KindOfProblem = {
           `${who} ${tense("has ", "")}sent ${countOf(count, detail)} late ${when}. No line says ` +
           `why: a slow disk or a busy processor can do that.`,
       };
+    }
+
     const longest = span && `, ${count > 1 ? "the longest " : ""}${span}`;
     const signs =
       detail === undefined
         ? `${countOf(count, "write")} took too long${longest}`
         : `${countOf(count, detail)} ${plural(count, "was", "were")} late`;
+
     const unsure = detail === undefined ? "" : " A busy processor looks the same.";
     return {
       brief: `${who}'s disk is ${probably}slow`,
@@ -77,6 +82,7 @@ export const OVERLOADED: KindOfProblem = {
       detail === "drops"
         ? "it dropped messages because a queue was full"
         : `entries ${tense("arrive", "arrived")} faster than it ${tense("stores", "stored")} them`;
+
     const sign = span === "" ? queued : `it was too busy to answer for up to ${span}`;
     return {
       brief: `${who} is ${probably}overloaded`,
@@ -105,7 +111,7 @@ export const SLOW_NETWORK: KindOfProblem = {
   etcdPage: "tuning/#network",
 
   words({ who, them, when, tense, been, probably, detail }) {
-    if (detail === "unanswered")
+    if (detail === "unanswered") {
       return {
         brief: `${who} doesn't answer in time`,
         label: "no answer in time",
@@ -113,7 +119,9 @@ export const SLOW_NETWORK: KindOfProblem = {
           `${them} ${tense("has ", "")}waited too long for answers ` +
           `from ${who} ${when}. ${ALIKE}`,
       };
-    if (detail === "dropped")
+    }
+
+    if (detail === "dropped") {
       return {
         brief: `messages to ${who} pile up`,
         label: "messages to it pile up",
@@ -121,6 +129,8 @@ export const SLOW_NETWORK: KindOfProblem = {
           `${them} ${tense("has ", "")}dropped messages to ${who} ${when}, because its send ` +
           `buffer was full. ${ALIKE}`,
       };
+    }
+
     const link = `the link ${them === "" ? "" : `from ${them} `}to ${who}`;
     return {
       brief: `${link} is ${probably}slow`,

@@ -23,6 +23,7 @@ function narrated(said: readonly Said[]): readonly Narration[] {
       if (sentence !== undefined) sentences.push(sentence);
     });
   }
+
   return sentences;
 }
 
@@ -83,6 +84,7 @@ describe("the capture", () => {
       "node-1 became candidate",
       "node-5 became candidate",
     ]);
+
     expect(all.filter((text) => text.includes("is back"))).toEqual([
       "node-1 is back as follower",
       "node-3 is back as follower",
@@ -108,6 +110,7 @@ describe("a change of leaders", () => {
       [5, change("node-2", "leader")],
       [6, change("node-1", "follower")],
     ];
+
     expect(texts(...late, [600, change("node-3", "leader")])).toEqual([
       ...START,
       "node-2 became leader",
@@ -138,11 +141,13 @@ describe("a change of leaders", () => {
     expect(texts([0, trio], [1, down], [3, change("node-1", "leader")]).at(-1)).toBe(
       "node-1 became leader, 2.0 s after it went down",
     );
+
     const twin: Message = {
       type: "nodechange",
       action: "update",
       node: { uuid: "node-2", commonName: "node-1", state: "leader" },
     };
+
     expect(texts([0, trio], [1, down], [3, twin]).at(-1)).toBe(
       "node-2 is now called node-1#2; node-1#2 became leader, 2.0 s after node-1 went down",
     );
@@ -152,6 +157,7 @@ describe("a change of leaders", () => {
     const swapped = (...names: readonly [string, string][]): Message => {
       return { type: "state", nodes: names.map(([name, state]) => node(name, state)) };
     };
+
     const others: [string, string][] = [
       ["node-1", "follower"],
       ["node-2", "leader"],
@@ -176,6 +182,7 @@ describe("changes without a sentence", () => {
         addr: "x",
       },
     };
+
     expect(texts([0, trio], [1, trio], [2, address], [3, ghost], [4, trio]).slice(3)).toEqual([
       "ghost was named by an event",
     ]);
@@ -197,11 +204,13 @@ it("changes seen after a reconnect have no duration", () => {
     type: "state",
     nodes: [node("node-1", "follower"), node("node-2", "leader"), node("node-3", "inactive")],
   };
+
   const lines = narrated([
     [0, trio],
     [1, "reconnected"],
     [90, other],
   ]).slice(3);
+
   expect(lines).toEqual([
     {
       text: "node-1 is a follower now: it changed while there was no connection",

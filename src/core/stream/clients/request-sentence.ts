@@ -15,10 +15,12 @@ export function requestSentence(request: ClientRequest, member: string): Request
   const why = reasonOf(request, member);
   if (answer === "refused") {
     const what = kind === "write" ? `write ${pairText(request)}` : "read";
-    if (request.retryOf !== undefined)
+    if (request.retryOf !== undefined) {
       return [`The retry of ${pairText(request)} was refused.`, why.trim()];
+    }
     return [`The ${what} was refused.`, `${why}The client can safely ask again.`];
   }
+
   return kind === "write"
     ? writeSentence(request, member, why)
     : readSentence(request, member, why);
@@ -35,25 +37,34 @@ function writeSentence(request: ClientRequest, member: string, why: string): Req
   const pair = pairText(request);
   const asEntry = index === undefined ? "" : ` as entry ${index}`;
   if (outcome === "repeated") return [`${pair} was applied again.`, whyRepeated(request)];
+
   // Other attempts may have been applied more than once, so this speaks only of its own copy.
-  if (outcome === "skipped")
+  if (outcome === "skipped") {
     return [`This copy of ${pair} was skipped.`, "The members had seen its serial number before."];
+  }
+
   if (outcome === "lost") {
     const told = answer === "ok" ? "Yet its client was told" : "Its client was never told";
     return [`The write ${pair} was lost.`, `${told} that it was saved.`];
   }
-  if (answer === "ok")
+
+  if (answer === "ok") {
     return [
       `${member} told the client that ${pair} is saved.`,
       outcome === "committed" ? `It is committed${asEntry}.` : "",
     ];
+  }
+
   if (answer === undefined) {
     const again = retryOf === undefined ? "" : " again";
     return [`The client asks ${member} to write ${pair}${again}.`, "It waits for an answer."];
   }
+
   const got = request.error === undefined ? "got no answer" : "got an error";
-  if (outcome === "committed")
+  if (outcome === "committed") {
     return [`${pair} was committed after all${asEntry}.`, `Its client ${got}, and doesn’t know.`];
+  }
+
   return [`The write ${pair} ${got}.`, `${why}The client can’t tell whether it will commit.`];
 }
 
@@ -73,8 +84,11 @@ function readSentence(request: ClientRequest, member: string, why: string): Requ
   if (answer === undefined) return [`The client asks ${member} for ${shown(key)}.`, rule];
   if (answer === "none" && request.error) return ["The read got an error.", why.trim()];
   if (answer === "none") return [`${member} didn’t answer the read.`, why.trim()];
-  if (outcome === "stale")
+
+  if (outcome === "stale") {
     return [`${member} answered with an old value.`, kind === "read" ? "" : rule];
+  }
+
   const verdict = outcome === "current" ? "That was up to date." : "";
   return [`${member} answered that ${pairText(request)}.`, kind === "read" ? verdict : rule];
 }

@@ -62,12 +62,15 @@ export function happenedText(request: ClientRequest): TonedText {
   if (outcome === "repeated") return { text: "applied again", tone: "bad" };
   if (outcome === "skipped") return { text: `skipped${entry}`, tone: "plain" };
   if (outcome === "current") return { text: "up to date", tone: "plain" };
+
   if (outcome === "stale") {
     const missed = latest === undefined ? "" : `: ${shown(key)} was ${shown(latest)}`;
     return { text: `stale${missed}`, tone: "bad" };
   }
+
   if (outcome === "unlogged") return { text: "in no log", tone: "plain" };
   if (request.error) return { text: `“${shown(request.error)}”`, tone: "plain" };
   if (obstacle !== undefined) return { text: `it ${OBSTACLE_TEXT[obstacle]}`, tone: "plain" };
+
   return { text: answer === undefined ? "" : "unknown", tone: "plain" };
 }

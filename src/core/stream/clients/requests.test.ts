@@ -29,6 +29,7 @@ test("a request keeps the times of its call, its answer and its outcome", () => 
   expect(requestsOf(cluster)).toMatchObject([
     { request: lost, askedAt: 1, answeredAt: 2, changedAt: 3 },
   ]);
+
   // For a late viewer it is no news.
   expect(requestsOf(after([snapshotFrame(cluster)]))).toEqual([
     { request: lost, uuid: "a", name: "a" },
@@ -93,9 +94,11 @@ test(`any field may hold anything (seed ${SEED})`, () => {
     "error",
     "index",
   );
+
   const fields = fc.dictionary(name, fc.oneof(fc.jsonValue(), fc.constant("y".repeat(500))), {
     maxKeys: 2,
   });
+
   fc.assert(
     fc.property(fc.array(fields, { maxLength: 20 }), (all) => {
       const cluster = after([
@@ -104,8 +107,9 @@ test(`any field may hold anything (seed ${SEED})`, () => {
       const requests = requestsOf(cluster);
       expect(requests.length).toBeLessThanOrEqual(8);
       expect(requestsOf(after([snapshotFrame(cluster)]))).toEqual(requests);
-      for (const { request } of requests)
+      for (const { request } of requests) {
         expect(requestSentence(request, "a").join().length).toBeLessThan(200);
+      }
     }),
     { seed: SEED },
   );

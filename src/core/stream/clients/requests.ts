@@ -23,15 +23,18 @@ const cache = new WeakMap<Cluster, readonly MemberRequest[]>();
 export function requestsOf(cluster: Cluster): readonly MemberRequest[] {
   const known = cache.get(cluster);
   if (known !== undefined) return known;
+
   const all: MemberRequest[] = [];
   const gone = cluster.removed?.filter(({ uuid }) => !cluster.nodes.get(uuid)?.isDescribed) ?? [];
   for (const node of [...gone, ...cluster.nodes.values()]) {
     if (node.requests === undefined) continue;
     const member = { uuid: node.uuid, name: nameOf(node) };
     const isOfRemoved = gone.some((each) => each === node);
-    for (const seen of node.requests)
+    for (const seen of node.requests) {
       all.push({ ...seen, ...member, ...(isOfRemoved && { isOfRemoved }) });
+    }
   }
+
   all.sort((a, b) => a.request.id - b.request.id);
   cache.set(cluster, all);
   return all;

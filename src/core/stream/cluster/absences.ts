@@ -42,8 +42,9 @@ export function absenceAfter(
 ): MemberAbsence | undefined {
   if (after.role !== "unknown" || after.isStale || isLearner(after)) return undefined;
   if (isTakingPart(after) === "no") return undefined;
-  if (!before.isStale && (before.absence !== undefined || isUnreachable(before)))
+  if (!before.isStale && (before.absence !== undefined || isUnreachable(before))) {
     return before.absence;
+  }
   if (!isUnreachable(after) && !after.flags.includes("silent")) return undefined;
   return { since, isLastLeader: isLeading(before), isLeftBehind: false };
 }
@@ -59,12 +60,14 @@ export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly Clu
   const { nodes, counts } = cluster;
   const { absent, leftBehind, lastLeaders, leaders, doubted } = counts;
   if (absent + doubted === 0 || nodes.size > NODES_LIMIT) return NONE;
+
   // The visible voters can rule a leader out only if it would need one of them.
   if (hasMajority(counts) === "no" || mayHaveUnseenMajority(counts)) {
     const isOver = hasMajority(counts) === "no" || seesOnlyMinority(counts) || leaders > doubted;
     if (leftBehind === 0 && !(isOver && lastLeaders > 0)) return NONE;
     return changeAbsences(cluster, { isLeftBehind: false, ...(isOver && { isLastLeader: false }) });
   }
+
   // A visible node leads, so the absent leader has a successor.
   if (leaders > doubted) {
     const isFollowed = leftBehind < absent && isLeaderFollowed(cluster);
@@ -74,6 +77,7 @@ export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly Clu
       ...(isFollowed && { isLeftBehind: true }),
     });
   }
+
   // No visible node is known to lead. An election among enough voters rules out the absent ones
   // too.
   if ((leftBehind === absent && doubted === 0) || !isMajorityElecting(cluster)) return NONE;
@@ -81,6 +85,7 @@ export function reviewAbsences(cluster: CountedNodes, at: Instant): readonly Clu
   const deposed = [...nodes.values()]
     .filter(({ isDoubted }) => isDoubted)
     .map((node) => Object.assign(withoutRole(node, at), { absence }));
+
   return [...changeAbsences(cluster, { isLeftBehind: true }), ...deposed];
 }
 
@@ -112,9 +117,11 @@ function isMajorityElecting({ nodes, counts }: CountedNodes): boolean {
   const terms = new Set(
     present.flatMap(({ role, raft }) => (role === "candidate" ? raft?.term : [])),
   );
+
   const electing = present.filter((node) => {
     const { term = 0, votedFor = "" } = node.raft ?? {};
     return isCandidate(node) || (term > oldTerm && terms.has(term) && !isAway(nodes.get(votedFor)));
   });
+
   return counts.voters - counts.down - electing.length < majorityOf(counts);
 }

@@ -46,8 +46,9 @@ export function withIndirectVotes(
   nodes: KnownNodes["nodes"],
   origin: Origin | undefined,
 ): CountsAssessment {
-  if (counted.majority !== "no" || !origin?.cuts || !originTraits(origin).isSimulation)
+  if (counted.majority !== "no" || !origin?.cuts || !originTraits(origin).isSimulation) {
     return counted;
+  }
   const voters = [...nodes.values()].filter((node) => !isLearner(node));
   const isProven =
     voters.every(({ isInactive }) => !isInactive) &&
@@ -106,14 +107,17 @@ export function followedAmong(
   claimants: readonly ClusterNode[],
   cluster: KnownNodes,
 ): readonly ClusterNode[] {
-  if (claimants.length < 2 || claimants.every(({ raft }) => raft?.term !== undefined))
+  if (claimants.length < 2 || claimants.every(({ raft }) => raft?.term !== undefined)) {
     return claimants;
+  }
+
   const { nodes, counts } = cluster;
   const followed = claimants.filter(({ uuid }) => {
     const missed = missedBy(uuid, cluster).flatMap((each) => nodes.get(each) ?? []);
     const voters = missed.filter((node) => !isLearner(node) && isTakingPart(node) !== "no");
     return counts.voters - counts.down - voters.length >= majorityOf(counts);
   });
+
   return followed.length > 0 ? followed : claimants;
 }
 

@@ -25,11 +25,13 @@ it("adds ghosts up to the limit, and makes room when they go", () => {
 it("keeps the head of a name, an address, a word and a vote", () => {
   const long = "n".repeat(1_048_576);
   const report = { uuid: "a", commonName: long, addr: long, state: long };
+
   const node = reduce(
     EMPTY_CLUSTER,
     state({ ...report, raft: { term: 1, votedFor: long } }),
     T0,
   ).nodes.get("a");
+
   expect(node).toMatchObject({
     commonName: "n".repeat(4_096),
     addr: "n".repeat(4_096),

@@ -60,6 +60,7 @@ function createCutter(names: readonly string[]): CutName {
   const tree = treeOf(names);
   const owners = new Map(names.map((name) => [name, name]));
   const results = new Map<string, string[]>();
+
   const cut: CutName = (name, letters) => {
     const parts = name.match(PART) ?? [];
     const needed = branchesOf(parts, tree);
@@ -71,6 +72,7 @@ function createCutter(names: readonly string[]): CutName {
     owners.set(short, name);
     return short;
   };
+
   return (name, letters) => {
     const known = results.get(name) ?? [];
     results.set(name, known);
@@ -89,6 +91,7 @@ function treeOf(names: readonly string[]): NameTree {
       tree = next;
     }
   }
+
   return root;
 }
 
@@ -111,14 +114,17 @@ function cutAround(parts: readonly string[], needed: readonly number[], letters:
   const all = [...parts.keys()];
   const lengths = parts.map((part) => (/^\d+$/.test(part) ? part.length : 1));
   if (lengths.reduce((sum, length) => sum + length, 0) <= letters) return parts.join("");
+
   const fromBothEnds = all.flatMap((index) => [index, parts.length - 1 - index]);
   const [last = 0] = needed;
   const near = [...all.slice(0, HEAD), ...all.slice(0, last).toReversed(), ...all.slice(last)];
+
   const kept =
     [fromBothEnds, all]
       .map((order) => keptParts(lengths, [], order, letters))
       .find((some) => needed.every((index) => some.has(index))) ??
     keptParts(lengths, needed, near, letters);
+
   const text = parts.map((part, index) => (kept.has(index) ? part : "…")).join("");
   return text.replaceAll(/[.:]?…[.…]*/g, "…");
 }
@@ -142,5 +148,6 @@ function keptParts(
     if (length > (rank < needed.length ? MOST_NEEDED : letters)) break;
     kept.add(index);
   }
+
   return kept;
 }

@@ -24,6 +24,7 @@ export function distinctNames(members: readonly Identity[]): DistinctNames {
       .find((all) => new Set(all.filter(Boolean)).size === group.length);
     for (const [n, { uuid }] of group.entries()) names.set(uuid, chosen?.[n]);
   }
+
   return names;
 }
 
@@ -32,6 +33,7 @@ function formsOf({ uuid, commonName, addr }: Identity, name: string, place: numb
   const address = displayText(addr.trim(), ADDRESS_LENGTH);
   const [, host = address, port = ""] = /^(.*):(\d+)$/.exec(address) ?? [];
   const id = displayText(uuid, WHOLE_LENGTH);
+
   return [
     // The names may be equal only because they were cut.
     displayText(commonName.trim(), WHOLE_LENGTH) || id,
@@ -55,8 +57,9 @@ export function namesAfter(
   if (reports.every((report) => keepsIdentity(nodes.get(report.uuid), report))) return undefined;
   const others = nodes.size > reports.length + OTHERS_LIMIT ? [] : [...nodes];
   const members = new Map<string, Identity>(others.filter(([, node]) => node.isDescribed));
-  for (const report of reports)
+  for (const report of reports) {
     members.set(report.uuid, identityAfter(nodes.get(report.uuid), report));
+  }
   return distinctNames([...members.values()]);
 }
 

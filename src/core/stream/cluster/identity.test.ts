@@ -35,6 +35,7 @@ it("knows an exporter that sends only events by their uuids", () => {
     target,
     details: "ping",
   });
+
   const before = reduce(EMPTY_CLUSTER, ping("a", "b"), START);
   expect(isSameCluster(before, ping("c", "b"))).toBe(true);
   expect(isSameCluster(before, ping("c", "d"))).toBe(false);

@@ -37,28 +37,38 @@ export function applyInferences(
   { votersBefore, lastLeader, leaders }: FactsBefore,
 ): void {
   if (message.type === "event") inferFromEvent(draft, message, at, onChange);
-  if (votersBefore !== undefined && draft.counts.voters !== votersBefore)
+  if (votersBefore !== undefined && draft.counts.voters !== votersBefore) {
     draft.voterChange = voterChangeBy(message, draft, at);
+  }
 
   // A removed member is drawn only for as long as it keeps sending.
   for (const { uuid } of fallenSilent(draft, at)) removeNode(draft, uuid, onChange);
   // A leader that was reported as `unknown` loses its role once another node leads.
-  if (draft.counts.leaders > draft.counts.doubted)
+  if (draft.counts.leaders > draft.counts.doubted) {
     storeNodes(draft, deposedLeaders(draft, at), onChange);
+  }
+
   // A peer that followed only by its replies has no known role once its leader is gone.
   storeNodes(draft, followersLeftBy(leaders, draft.nodes, at), onChange);
   // The others' reports may rule out that an unreachable member leads.
-  if (message.type !== "event" && originTraits(draft.origin).hasMemberReports)
+  if (message.type !== "event" && originTraits(draft.origin).hasMemberReports) {
     storeNodes(draft, reviewAbsences(draft, at), onChange);
+  }
 
   // Last, note since when leader or majority are lacking. This waits for the end of the message,
   // because a half-applied `state` never existed in the cluster.
-  if (isLeaderless(draft.counts) !== "yes") draft.leaderlessSince = undefined;
-  else
+  if (isLeaderless(draft.counts) !== "yes") {
+    draft.leaderlessSince = undefined;
+  } else {
     draft.leaderlessSince ??=
       (lastLeader ?? lastLeaderOf(draft))?.absence?.since ?? lostAt(message, at);
-  if (hasMajority(draft.counts) !== "no") draft.noMajoritySince = undefined;
-  else draft.noMajoritySince ??= at;
+  }
+
+  if (hasMajority(draft.counts) !== "no") {
+    draft.noMajoritySince = undefined;
+  } else {
+    draft.noMajoritySince ??= at;
+  }
 }
 
 /** When the leader was lost: when a reply deposed it, when it fell silent, or else now. */
@@ -82,9 +92,12 @@ function inferFromEvent(
   const { source, target } = message;
   const former = removedMember(draft, source);
   if (!former || keepsSending(former, message, at)) addGhost(draft, source, at, onChange);
-  if (former && isNewSignOfLife(former, at))
+
+  if (former && isNewSignOfLife(former, at)) {
     draft.removed = draft.removed?.map((each) =>
       each === former ? { ...each, sentAt: at } : each,
     );
+  }
+
   if (!removedMember(draft, target)) addGhost(draft, target, at, onChange);
 }

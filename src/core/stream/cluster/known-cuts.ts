@@ -29,8 +29,9 @@ export function datedCuts(
     const last = known.get(cutKey(cut));
     const same = last?.since === cut.since ? last : undefined;
     if (same?.beganUnseen === false) return same;
-    if (ts === undefined || cut.since === undefined)
+    if (ts === undefined || cut.since === undefined) {
       return same ?? { ...cut, at, beganUnseen: true };
+    }
     return { ...cut, at: instant(at - Math.max(0, ts - cut.since)), beganUnseen: false };
   });
 }

@@ -102,6 +102,7 @@ export function removeNode(
 ): void {
   const before = draft.nodes.get(uuid);
   if (before === undefined) return;
+
   draft.nodes.delete(uuid);
   if (before.isDescribed) {
     const { commonName, distinctName } = before;
@@ -111,6 +112,7 @@ export function removeNode(
     const others = draft.removed?.filter((node) => node.uuid !== uuid) ?? [];
     draft.removed = [...others, requests ? { ...named, requests } : named].slice(-REMOVED_LIMIT);
   }
+
   onChange(before, undefined);
 }
 
@@ -140,6 +142,7 @@ function upsert(
 ): void {
   const before = draft.nodes.get(report.uuid);
   if (before === undefined && draft.nodes.size >= CLUSTER_LIMIT) return;
+
   const base: ClusterNode =
     before?.isDescribed === true
       ? before
@@ -150,9 +153,14 @@ function upsert(
           order: before?.order ?? draft.nextOrder,
           isStale: before?.isStale ?? false,
         };
+
   const after = withName(applyReport(base, report, context, draft), names);
-  if (before === undefined) draft.nextOrder += 1;
-  else if (sameNode(before, after)) return;
+  if (before === undefined) {
+    draft.nextOrder += 1;
+  } else if (sameNode(before, after)) {
+    return;
+  }
+
   draft.nodes.set(report.uuid, after);
   onChange(before, after);
 }

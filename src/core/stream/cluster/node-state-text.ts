@@ -8,10 +8,12 @@ export function nodeStateText(node: ClusterNode): string {
   if (node.isExporter) words.push("current");
   if (node.isInactive) words.push("inactive");
   if (node.role !== "unknown") words.push(roleText(node.role));
+
   // Only the highest claimed role is stored. Adding a lower one preserves the contradiction.
   if (node.hasSeveralRoles) words.push("follower");
   if (node.isDoubted === true) words.push("unknown");
   words.push(...node.flags, ...node.otherWords);
+
   // Add `unknown`, because an empty text means follower and `learner` alone implies running.
   const isBlank = node.otherWords.length === 0 && node.flags.every((flag) => flag === "learner");
   if (node.role === "unknown" && !node.isInactive && isBlank) words.push("unknown");

@@ -27,8 +27,9 @@ export function updateOrigin(draft: ClusterDraft, message: NodeChangeMessage, at
     draft.origin = origin;
   }
   // A snapshot has no `ts`, so its cuts are dated by the next message that has one.
-  if (message.ts !== undefined && draft.cuts?.some(awaitsDate))
+  if (message.ts !== undefined && draft.cuts?.some(awaitsDate)) {
     draft.cuts = datedCuts(draft.cuts, draft.cuts, at, message.ts);
+  }
 }
 
 /**

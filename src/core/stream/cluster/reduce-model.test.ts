@@ -30,6 +30,7 @@ function stateOf(cluster: Cluster): object {
     changedAt: node.changedAt,
     raft: node.raft,
   }));
+
   return {
     nodes,
     origin: cluster.origin,
@@ -52,6 +53,7 @@ function inBursts(steps: readonly Step[], sizes: readonly number[]): Cluster {
   let burst: [Message, Instant][] = [];
   let room = 0;
   let bursts = 0;
+
   const flush = (): void => {
     const draft = openDraft(cluster);
     for (const [message, at] of burst) apply(draft, message, at);
@@ -62,9 +64,13 @@ function inBursts(steps: readonly Step[], sizes: readonly number[]): Cluster {
   };
   for (const [at, step] of steps.entries()) {
     if (step === "reconnected" || burst.length >= room) flush();
-    if (step === "reconnected") cluster = markStale(cluster);
-    else burst.push([step, instant(at)]);
+    if (step === "reconnected") {
+      cluster = markStale(cluster);
+    } else {
+      burst.push([step, instant(at)]);
+    }
   }
+
   flush();
   return cluster;
 }
@@ -126,6 +132,7 @@ it("the capture, cut anywhere, ends with the same five nodes", () => {
     decode(wire).flatMap((item) => (item.ok ? [item.value] : [])),
   );
   const whole = oneByOne(messages);
+
   expect(
     [...whole.nodes.values()]
       .map((node) => [node.commonName, node.role])
@@ -137,5 +144,6 @@ it("the capture, cut anywhere, ends with the same five nodes", () => {
     ["node-4", "follower"],
     ["node-5", "follower"],
   ]);
+
   for (const size of [1, 7, 100, 5_000]) expect(inBursts(messages, [size])).toEqual(whole);
 });

@@ -35,6 +35,7 @@ function statesOf(cluster: Cluster): Record<string, string> {
     ]
       .filter((word) => word !== false)
       .join(" ");
+
   return Object.fromEntries([...cluster.nodes].map(([uuid, node]) => [uuid, words(node)]));
 }
 
@@ -105,6 +106,7 @@ describe("a state in mid-stream that says unknown for everyone", () => {
     { uuid: "b" },
     { uuid: "c", state: "inactive" },
   );
+
   const unknown = state(...["a", "b", "d"].map((uuid) => ({ uuid, state: "unknown" })));
 
   it("is the truth about the membership and says nothing about the roles", () => {
@@ -165,6 +167,7 @@ describe("nodechange", () => {
       state: "current|leader",
       raft: { term: 3 },
     };
+
     const cluster = after([update(node), update({ uuid: "a", commonName: "m" })]);
     expect(cluster.nodes.get("a")).toMatchObject({
       commonName: "m",
@@ -277,10 +280,12 @@ describe("what is observed", () => {
     const draft = openDraft(after([state({ uuid: "a", state: "leader" }, { uuid: "b" })]));
     const next = state({ uuid: "b" }, { uuid: "c", state: "leader" });
     apply(draft, next, instant(5), (change) => changes.push(change));
+
     expect(changes).toMatchObject([
       { at: 5, before: { uuid: "a" } },
       { at: 5, after: { uuid: "c", role: "leader" } },
     ]);
+
     apply(draft, next, instant(6), (change) => changes.push(change));
     expect(changes).toHaveLength(2);
   });

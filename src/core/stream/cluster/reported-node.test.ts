@@ -13,6 +13,7 @@ function termAfter(...reports: readonly string[]): number | undefined {
     const node = { uuid: "a", state, ...raft };
     cluster = reduce(cluster, { type: "nodechange", action: "update", node }, instant(index));
   }
+
   const raft = cluster.nodes.get("a")?.raft;
   expect(raft?.commitIndex).toBe(7);
   return raft?.term;

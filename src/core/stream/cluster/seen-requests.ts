@@ -23,13 +23,17 @@ export function requestsAfter(
     const answeredAt = request.answer && at;
     if (seen === undefined) return { request, askedAt: at, answeredAt, changedAt: at };
     if (JSON.stringify(seen.request) === JSON.stringify(request)) return seen;
-    if (seen.request.answer !== request.answer)
+
+    if (seen.request.answer !== request.answer) {
       return { ...seen, request, answeredAt, changedAt: at };
+    }
+
     // A source that has lost track of a write has no news of it.
     const isNews = request.outcome !== undefined && request.outcome !== seen.request.outcome;
     const changedAt = isNews ? at : seen.changedAt;
     return { ...seen, request, changedAt };
   });
+
   const isSame = after.length === before?.length && after.every((seen, i) => seen === before[i]);
   return isSame ? before : after;
 }

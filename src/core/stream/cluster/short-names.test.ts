@@ -41,8 +41,9 @@ describe("the part that all names share", () => {
       ["a-single-long-name"],
       ["the-same-name", "the-same-name"],
       ["s-a", "s-b"],
-    ])
+    ]) {
       expect(shortened(...names).names).toEqual(names);
+    }
   });
 
   it("is found in any script, right to left as well", () => {

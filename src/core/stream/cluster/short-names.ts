@@ -35,9 +35,13 @@ export function shortNodeNames(nodes: Iterable<NamedNode>, longest = LONGEST): S
     const name = node.distinctName ?? own;
     isLong ||= own.length > SHORT_ENOUGH;
     names.set(node.uuid, nameOf(node));
-    if (name !== "") named.push([node.uuid, name]);
-    else unnamed.push(nameOf(node));
+    if (name !== "") {
+      named.push([node.uuid, name]);
+    } else {
+      unnamed.push(nameOf(node));
+    }
   }
+
   const all = [...new Set(named.map(([, name]) => name))];
   // Strip the suffix first, so that etcd-0.etcd.local becomes etcd-0.
   const suffix = isLong ? sharedSuffix(all) : "";
@@ -53,6 +57,7 @@ export function shortNodeNames(nodes: Iterable<NamedNode>, longest = LONGEST): S
     names.set(uuid, short);
     if (short !== rest) uncut.set(short, rest);
   }
+
   // To cut further, start from the uncut name: two short names may differ only in where they were
   // cut.
   const cutFurther: CutName = (name, letters) =>

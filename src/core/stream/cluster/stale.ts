@@ -10,10 +10,13 @@ import { countVoters } from "./voter-counts.ts";
 export function markStale(cluster: Cluster): Cluster {
   if (cluster === EMPTY_CLUSTER) return cluster;
   const nodes = new Map<string, ClusterNode>();
-  for (const [uuid, node] of cluster.nodes)
+  for (const [uuid, node] of cluster.nodes) {
     nodes.set(uuid, { ...withoutDoubt(node), isStale: true });
+  }
+
   const counts = countVoters(nodes.values());
   const { nextOrder, cuts, voterChange } = cluster;
+
   return {
     nodes,
     isDescribed: false,

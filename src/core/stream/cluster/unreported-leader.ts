@@ -32,6 +32,7 @@ export function saysNothingNew(cluster: EventContext, event: EventMessage, at: I
   const isSenderNews = former
     ? isNewSignOfLife(former, at) || (sender === undefined && keepsSending(former, event, at))
     : sender === undefined && event.source !== "";
+
   return (
     !isSenderNews &&
     (event.target === "" ||
@@ -51,20 +52,26 @@ export function nodesChangedBy(
 ): readonly ClusterNode[] {
   if (node === undefined) return NONE;
   if (isNewPeer(cluster, node, event, at)) return [{ ...node, isPeer: true }];
+
   // In merged local views, the members report their own roles.
   if (node.view?.isOwn === false) return NONE;
   if (node.isInactive || !isLeaderKind(event.details)) return NONE;
+
   // From here on, the sender acts as a leader.
   const mayPassForBlank = cluster.omitsBlanks === "maybe" && node.isStateless && !node.actsAsLeader;
   if (mayPassForBlank && node.role === "unknown") {
     return [{ ...node, actsAsLeader: true }, ...deposedLeaders(cluster, at)];
   }
+
   const endsAbsence = node.absence !== undefined || cluster.counts.lastLeaders > 0;
-  if (endsAbsence && node.role === "unknown" && (event.outcome ?? "delivered") === "delivered")
+  if (endsAbsence && node.role === "unknown" && (event.outcome ?? "delivered") === "delivered") {
     return withHiddenLeader(cluster, node);
+  }
+
   if (node.isDoubted === true) return [withoutDoubt(node)];
   // A late call of the term in which it was deposed shows no hidden leader.
   if (isDeposed(node) && event.payload?.["term"] === node.raft?.term) return NONE;
+
   const deposed = deposedLeaders(cluster, at);
   const isHidden =
     node.role === "follower" && (deposed.length > 0 || isUnreportedLeader(cluster, node, at));

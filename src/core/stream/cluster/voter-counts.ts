@@ -81,6 +81,7 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
     counts.ghosts += by;
     if (node.isPeer !== true) return;
   }
+
   if (node.isDoubted === true) counts.doubted += by;
   const takesPart = isTakingPart(node);
   counts.members += by;
@@ -88,17 +89,24 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
   if (takesPart === "no") counts.membersDown += by;
   if (isSingleExporter(node)) counts.exporters += by;
   if (takesPart === "yes" && saysLeaderless(node)) counts.leaderless += by;
+
   // Count leaders before skipping learners: a leader that removes itself has no vote, but leads
   // until that is committed.
   if (takesPart === "yes" && node.role === "leader") {
     counts.leaders += by;
     if (isUnasked(node)) counts.unasked += by;
   }
+
   if (isLearner(node)) return;
   counts.voters += by;
   if (takesPart === "yes") counts.up += by;
-  if (takesPart === "no") counts.down += by;
-  else if ((node.role === "unknown" && !node.hasRestarted) || node.isStale) counts.mayLead += by;
+
+  if (takesPart === "no") {
+    counts.down += by;
+  } else if ((node.role === "unknown" && !node.hasRestarted) || node.isStale) {
+    counts.mayLead += by;
+  }
+
   countAbsence(counts, node, by);
 }
 
@@ -182,7 +190,8 @@ export function tolerableFailures(counts: VoterCounts): number | undefined {
 export function isLeaderless(counts: VoterCounts): YesNoUnknown {
   if (counts.leaders > 0) return "no";
   if (counts.leaderless > 0) return "yes";
-  if (counts.listed === 0 || counts.mayLead > counts.leftBehind || counts.voters === 0)
+  if (counts.listed === 0 || counts.mayLead > counts.leftBehind || counts.voters === 0) {
     return "unknown";
+  }
   return counts.exporters > 0 && hasMajority(counts) !== "yes" ? "unknown" : "yes";
 }

@@ -10,6 +10,7 @@ it("a cut leaves each edge as it was last used by then", () => {
     const event = { type: "event", source, target, details: "heartbeat" } as const;
     eventLog.appendEvent(instant(at), { ...event, ...(outcome && { outcome }) });
   };
+
   send(10, "a", "b");
   send(20, "b", "a");
   send(22, "b", "a", "dropped");
@@ -22,15 +23,18 @@ it("a cut leaves each edge as it was last used by then", () => {
 it("after a cut, a newer cluster is read anew only if it began with other members", () => {
   const eventLog = createEventLog();
   const starts: string[] = [];
+
   const cursor = new EventLogCursor(eventLog, {
     onRestart: ({ nodes }) => starts.push([...nodes.keys()].join()),
     onNote: () => {},
   });
+
   const read = (...uuids: string[]): void => {
     const nodes = uuids.map((uuid) => ({ uuid, commonName: uuid, addr: "", state: "follower" }));
     const cluster = reduce(EMPTY_CLUSTER, { type: "state", nodes }, instant(0));
     cursor.catchUp({ cluster, until: eventLog.next });
   };
+
   read("a");
   eventLog.cut(instant(1));
   read("a");

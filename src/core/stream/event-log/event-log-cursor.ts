@@ -49,15 +49,22 @@ export class EventLogCursor {
     const isCut = cuts !== this.#cuts;
     const isNewer = this.#provisional !== undefined && this.#provisional !== cluster;
     this.#cuts = cuts;
-    if (isCut || this.#seq < first) this.restart(snapshot);
-    else if (isNewer) {
+
+    if (isCut || this.#seq < first) {
+      this.restart(snapshot);
+    } else if (isNewer) {
       // Restart only if the starting members have changed, because reading everything again is
       // slow.
       const members = initialMembers(this.#eventLog, snapshot);
       if (textOf(members) !== this.#started) this.#restartWith(members);
     }
-    if (isCut) this.#provisional = cluster;
-    else if (isNewer) this.#provisional = undefined;
+
+    if (isCut) {
+      this.#provisional = cluster;
+    } else if (isNewer) {
+      this.#provisional = undefined;
+    }
+
     return this.#readTo(end);
   }
 
@@ -83,10 +90,15 @@ export class EventLogCursor {
         this.#listener.onEvent?.(index, seq);
         continue;
       }
+
       const note = eventLog.noteAt(seq);
-      if (note === undefined) isComplete = false;
-      else this.#listener.onNote(note, seq);
+      if (note === undefined) {
+        isComplete = false;
+      } else {
+        this.#listener.onNote(note, seq);
+      }
     }
+
     return isComplete;
   }
 }
@@ -117,15 +129,21 @@ export function initialMembers(
   while (seq > eventLog.first) {
     const isNote = eventLog.columns.record[eventLog.indexOf(seq - 1)] !== RECORD.event;
     const note = isNote ? eventLog.noteAt(seq - 1) : undefined;
+
     // Stop at a forgotten note, whose change can't be undone. Notes are forgotten before events
     // are.
     if (isNote && note === undefined) break;
     seq -= 1;
     if (note?.type !== "change") continue;
+
     const { before, after } = note.change;
-    if (before !== undefined) nodes.set(before.uuid, before);
-    else if (after !== undefined) nodes.delete(after.uuid);
+    if (before !== undefined) {
+      nodes.set(before.uuid, before);
+    } else if (after !== undefined) {
+      nodes.delete(after.uuid);
+    }
   }
+
   // Clear `isStale`: a node that is stale now was up to date at that earlier instant.
   for (const [uuid, node] of nodes) nodes.set(uuid, { ...node, isStale: false });
   return { seq, from: instantOfRecord(eventLog, seq), nodes };

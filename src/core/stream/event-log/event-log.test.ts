@@ -75,6 +75,7 @@ describe("an event", () => {
       instant(1),
       event("__proto__", "b", { outcome: "dropped", latencyMs: 2.5 }),
     );
+
     expect(eventLog.eventAt(0)).toEqual({
       at: 1,
       source: "__proto__",
@@ -83,12 +84,14 @@ describe("an event", () => {
       outcome: "dropped",
       latencyMs: 2.5,
     });
+
     expect(eventLog.columns.outcome[0]).toBe(OUTCOME.dropped);
   });
 
   it("without latency has none, and without outcome was delivered", () => {
     const eventLog = createEventLog();
     eventLog.appendEvent(instant(1), event("a", "b"));
+
     expect(eventLog.eventAt(0)).toEqual({
       at: 1,
       source: "a",
@@ -96,6 +99,7 @@ describe("an event", () => {
       details: "heartbeat",
       outcome: "delivered",
     });
+
     expect(eventLog.longestLatency).toBe(0);
   });
 
@@ -115,6 +119,7 @@ describe("an event", () => {
     ] as const) {
       expect(eventLog.appendEvent(instant(1), event(source, target))).toBe(true);
     }
+
     expect(Array.from(eventLog.columns.edge.slice(0, 3))).toEqual([NO_EDGE, NO_EDGE, NO_EDGE]);
     expect(eventLog.traffic.edges.source).toEqual([]);
     expect(eventLog.traffic.byKind).toEqual([3]);
@@ -123,8 +128,9 @@ describe("an event", () => {
 
   it("has as ordinal how many its edge had carried before", () => {
     const eventLog = createEventLog();
-    for (const target of ["b", "c", "b", "b", "c"])
+    for (const target of ["b", "c", "b", "b", "c"]) {
       eventLog.appendEvent(instant(0), event("a", target));
+    }
     expect(Array.from(eventLog.columns.ordinal.slice(0, 5))).toEqual([0, 0, 1, 2, 1]);
   });
 
@@ -135,12 +141,14 @@ describe("an event", () => {
     };
     for (let n = 0; n < 4_096; n++) say(`${n}`);
     for (const details of ["one more", "7", "x".repeat(2_000_000), "timeout-now"]) say(details);
+
     expect([4_096, 4_097, 4_098, 4_099].map((seq) => eventLog.eventAt(seq)?.details)).toEqual([
       OTHER_WORDS,
       "7",
       OTHER_WORDS,
       "timeout-now",
     ]);
+
     expect(eventLog.kinds.size).toBe(4_098);
     expect(eventLog.traffic.byKind.reduce((sum, count) => sum + count, 0)).toBe(4_100);
   });
@@ -181,6 +189,7 @@ describe("a note", () => {
     expect([next, from]).toEqual([100, first - 1]);
     expect(first).toBeGreaterThan(50);
     expect(eventLog.spareBytes).toBeGreaterThanOrEqual(0);
+
     expect([eventLog.noteAt(first - 1), eventLog.noteAt(first)?.type]).toEqual([
       undefined,
       "connection",
@@ -226,6 +235,7 @@ describe("traffic", () => {
           add(naive.received, target);
           if (source !== "" && target !== "") add(naive.edges, `${source} ${target}`);
         }
+
         const { uuids, kinds, traffic } = eventLog;
         const counted = (counts: readonly number[], textOf: (id: number) => string) =>
           new Map([...counts.entries()].filter(([, n]) => n > 0).map(([id, n]) => [textOf(id), n]));

@@ -23,12 +23,15 @@ export class FailureLinks {
       this.#seqs[seq % FAILURE_LOOKBACK] = seq;
       return;
     }
+
     const sent = this.#seqs[this.#ids.indexOf(id)] ?? -Infinity;
     if (sent >= seq || seq - sent >= FAILURE_LOOKBACK) return;
+
     if (this.#newer.size === LIMITS.links) {
       this.#older = this.#newer;
       this.#newer = new Map<number, number>();
     }
+
     this.#newer.set(seq, sent);
   }
 

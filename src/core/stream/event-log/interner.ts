@@ -19,6 +19,7 @@ export function createInterner(limit: Limit): Interner {
   const ids = new Map<string, number>();
   const texts: string[] = [];
   let characters = 0;
+
   return {
     idOf(text) {
       const known = ids.get(text);

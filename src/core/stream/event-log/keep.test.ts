@@ -14,6 +14,7 @@ it("a larger capacity brings no dropped record back", () => {
       });
     }
   };
+
   fill(5_000);
   eventLog.setCapacity(4_096);
   fill(5_001);

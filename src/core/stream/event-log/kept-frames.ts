@@ -96,6 +96,7 @@ export class KeptFrames {
       bucket.blocks.push(block);
       bucket.newest = block;
     }
+
     const size = RECORD_SIZE + (isFrameCounted ? 0 : frame.wire.length);
     block.messages.push(message);
     block.lastFrame = frame;

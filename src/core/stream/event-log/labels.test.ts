@@ -3,10 +3,13 @@ import { EventLabels } from "./labels.ts";
 
 it("gives each event its own label, also after a cut", () => {
   const labels = new EventLabels();
-  for (const [seq, sent] of [undefined, "a 1", "a 1", undefined, 0, "a 2"].entries())
+  for (const [seq, sent] of [undefined, "a 1", "a 1", undefined, 0, "a 2"].entries()) {
     labels.add(seq, 3, sent);
+  }
+
   labels.cut(5);
   labels.add(5, 3, undefined);
+
   expect([0, 1, 2, 3, 4, 5].map((seq) => labels.at(seq, 3))).toEqual([
     undefined,
     "a 1",

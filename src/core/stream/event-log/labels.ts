@@ -26,12 +26,14 @@ export class EventLabels {
     if (sentDetails === undefined && this.#size === 0) return;
     const label = sentDetails === undefined ? undefined : detailsLabel(sentDetails);
     if (label === this.#buckets[kind]?.labels.at(-1)) return;
+
     this.#buckets[kind] ??= { seqs: [], labels: [], size: 0 };
     const bucket = this.#buckets[kind];
     bucket.seqs.push(seq);
     bucket.labels.push(label);
     bucket.size += sizeOf(label);
     this.#size += sizeOf(label);
+
     while (this.#size > SIZE_LIMIT) {
       const fullest = this.#buckets.reduce((a, b) => (b.size > a.size ? b : a));
       this.#remove(fullest, 0, Math.ceil(fullest.seqs.length / 4));
@@ -45,8 +47,9 @@ export class EventLabels {
 
   /** Forgets the labels from `next` on, whose numbers the event log will use again. */
   cut(next: number): void {
-    for (const bucket of Object.values(this.#buckets))
+    for (const bucket of Object.values(this.#buckets)) {
       this.#remove(bucket, countBefore(bucket, next), Infinity);
+    }
   }
 
   #remove(bucket: Bucket, start: number, count: number): void {

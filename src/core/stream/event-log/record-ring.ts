@@ -49,11 +49,13 @@ export class RecordRing {
       if (columns.record[index] !== RECORD.event) this.notes.delete(overwritten);
       this.forgottenAt = instant(columns.at[index] ?? 0);
     }
+
     // Instants never run backwards: records stay in order of arrival.
     if (at > this.lastAt) this.lastAt = at;
     columns.at[index] = this.lastAt;
     columns.record[index] = record;
     this.next = next + 1;
+
     return index;
   }
 
@@ -71,11 +73,14 @@ export class RecordRing {
     this.cuts += 1;
     if (this.forgottenAt !== undefined && this.forgottenAt > at) this.forgottenAt = at;
     this.#oldest = this.first;
+
     while (this.next > Math.max(seq, this.#oldest)) {
       this.next -= 1;
-      if (this.columns.record[this.indexOf(this.next)] !== RECORD.event)
+      if (this.columns.record[this.indexOf(this.next)] !== RECORD.event) {
         this.notes.delete(this.next);
+      }
     }
+
     const last = this.columns.at[this.indexOf(this.next - 1)] ?? 0;
     this.lastAt = instant(this.next === this.#oldest ? 0 : last);
   }

@@ -69,6 +69,7 @@ export function createTrafficCounter(): TrafficCounter {
         count.push(0);
         lastAt.push(NEVER_ARRIVED);
       }
+
       count[edge] = (count[edge] ?? 0) + 1;
       if (at !== undefined) lastAt[edge] = at;
       return edge;

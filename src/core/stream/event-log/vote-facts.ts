@@ -49,10 +49,12 @@ export class VoteFactStore {
     const { details, ts, payload } = event;
     this.#isOfElection[kind] ??= (electionKindOf(details) ?? preVoteKindOf(details)) !== undefined;
     if (!this.#isOfElection[kind]) return undefined;
+
     if (this.#newer.size >= VOTE_FACTS_LIMIT / 2) {
       this.#older = this.#newer;
       this.#newer = new Map<number, VoteFacts>();
     }
+
     const id = event.id === undefined ? undefined : hashOf(event.id);
     if (payload !== undefined) {
       const requestId = event.id?.endsWith(REPLY)
@@ -65,6 +67,7 @@ export class VoteFactStore {
       // this sequence number has old ones: `EventLog.cut` drops records and reuses their numbers.
       this.#newer.set(seq, { id, ts });
     }
+
     return isVoteGranted(event);
   }
 

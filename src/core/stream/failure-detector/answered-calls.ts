@@ -22,13 +22,16 @@ export class AnsweredCalls {
     const { source, target, details } = event;
     if (!details.endsWith(UNREAD)) {
       const call = this.#last.size === 0 ? undefined : this.#last.get(linkOf(target, source));
-      if (call !== undefined && knownKindOf(details) === `${call.kind}-reply`)
+      if (call !== undefined && knownKindOf(details) === `${call.kind}-reply`) {
         call.isAnswered = true;
+      }
       return event;
     }
+
     const name = withoutUnread(details);
     const kind = knownKindOf(name) ?? "";
     if (!isLeaderKind(kind)) return event;
+
     const before = this.#last.get(linkOf(source, target));
     if (this.#last.size >= LINKS_LIMIT) this.#last.clear();
     this.#last.set(linkOf(source, target), { kind, isAnswered: false });

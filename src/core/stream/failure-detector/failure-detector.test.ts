@@ -11,6 +11,7 @@ function watch(others = "bc") {
   report("a", "leader");
   for (const uuid of others) report(uuid, "follower");
   const status = (uuid = "c") => failureDetector.statusOf(uuid, "a");
+
   /** Repeats the events, and returns what is then said of `c`. */
   const run = (rounds: number, events: string, pauseMs = 1_000) => {
     for (let round = 0; round < rounds; round++) {
@@ -20,12 +21,17 @@ function watch(others = "bc") {
         const [path = "", details = "", failure] = text.split(" ");
         const ends = { source: path.charAt(0), target: path.charAt(1) };
         const outcome = failure === undefined ? "delivered" : "refused";
-        if (path.startsWith("+")) at += Number(path);
-        else failureDetector.read({ type: "event", ...ends, details, outcome }, at);
+        if (path.startsWith("+")) {
+          at += Number(path);
+        } else {
+          failureDetector.read({ type: "event", ...ends, details, outcome }, at);
+        }
       }
     }
+
     return status().kind;
   };
+
   return { failureDetector, report, run, status };
 }
 
@@ -368,10 +374,12 @@ describe("in a stream without calls", () => {
     const { run } = watch("bcde");
     run(10, "ba ack, da ack");
     run(1, "ea ack");
+
     for (let turn = 0; turn < 3; turn++) {
       run(3, PAIR);
       run(1, `${PAIR}, da ack, ea ack`);
     }
+
     run(1, "ca ack");
     expect(run(6, "ba ack")).toBe("unknown");
     expect(run(20, "ba ack")).toBe("unresponsive");
@@ -455,11 +463,14 @@ describe("a tracker", () => {
   it("doesn't begin again for a deletion, since members may have gone uncounted", () => {
     const { failureDetector, run, report } = watch();
     for (let member = 4; member <= 70; member++) report(`n${member}`, "follower");
-    for (let member = 4; member <= 10; member++)
+
+    for (let member = 4; member <= 10; member++) {
       failureDetector.read(
         { type: "nodechange", action: "delete", node: { uuid: `n${member}` } },
         0,
       );
+    }
+
     report("a", "leader");
     expect(run(8, BOTH)).toBe("unknown");
   });

@@ -32,13 +32,17 @@ export class IntervalEstimator {
     const pause = at - this.#roundAt;
     this.lastAt = at;
     if (pause < ROUND_MS) return;
+
     this.#roundAt = at;
     if (pause >= this.timeoutMs()) this.steadySince = at;
     if (pause === Infinity) return;
+
     this.#pauses.push(pause);
     if (this.#pauses.length > PAUSES.max) this.#pauses.shift();
-    if (this.#pauses.length >= PAUSES.min)
+
+    if (this.#pauses.length >= PAUSES.min) {
       this.usualPause = this.#pauses.toSorted((a, b) => b - a)[1];
+    }
   }
 
   /** How long a pause must last to count as a stop. */

@@ -75,6 +75,7 @@ export class MessageSeries {
       if (this.heardAt > -Infinity) this.spanMs += at - this.heardAt;
       this.messages += 1;
     }
+
     // The pool may hold requests, so only prompt replies to calls count there.
     if (this.kind.name !== POOL && at - this.kind.roundAt > ROUND_MS) this.#beginRoundIfDue(at);
     this.rounds.receive(at);

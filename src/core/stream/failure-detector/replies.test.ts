@@ -21,10 +21,13 @@ function shownAfter(script: Readonly<Record<number, readonly Message[]>>): reado
   let cluster = EMPTY_CLUSTER;
   for (const [ms, messages] of Object.entries(script)) {
     const at = instant(Number(ms));
-    for (const message of messages)
-      for (const each of replies.interpret(message, at, cluster))
+    for (const message of messages) {
+      for (const each of replies.interpret(message, at, cluster)) {
         cluster = reduce(cluster, each, at);
+      }
+    }
   }
+
   return [...cluster.nodes.values()]
     .filter(({ role, isInactive }) => role !== "unknown" && !isInactive)
     .map(({ uuid }) => uuid);

@@ -56,8 +56,11 @@ export class UsualCalls {
   #count(kind: string, form: string): void {
     const forms = entryOf(this.#counts, kind, () => new Map<string, number>());
     const count = forms.get(form);
-    if (count !== undefined) forms.set(form, count + 1);
-    else if (forms.size < FORMS_LIMIT) forms.set(copyString(form), 1);
+    if (count !== undefined) {
+      forms.set(form, count + 1);
+    } else if (forms.size < FORMS_LIMIT) {
+      forms.set(copyString(form), 1);
+    }
   }
 
   #isUsual(kind: string, form: string): boolean {

@@ -44,14 +44,21 @@ export class YieldedLeaders {
     if (cluster.counts.leaders < 2 && this.#since.size === 0) return undefined;
     if (message.type === "state") return undefined;
     if (message.type === "nodechange") return this.#claimAfter(message, cluster);
+
     const { source: uuid } = message;
     const node = cluster.nodes.get(uuid);
     if (node === undefined) return undefined;
+
     const since = this.#since.get(uuid);
     const callsAgain = (detector.callsOf(uuid)?.ledUntil ?? -Infinity) > (since ?? Infinity);
-    if (callsAgain) this.#since.delete(uuid);
-    else if (hasYielded(message, cluster, detector)) this.#since.set(uuid, at);
-    else return undefined;
+    if (callsAgain) {
+      this.#since.delete(uuid);
+    } else if (hasYielded(message, cluster, detector)) {
+      this.#since.set(uuid, at);
+    } else {
+      return undefined;
+    }
+
     return roleChange(node, callsAgain ? "leader" : "follower");
   }
 
@@ -78,6 +85,7 @@ export class YieldedLeaders {
       message.type === "state"
         ? message.nodes.some((each) => claimsToLead(each) && !this.#since.has(each.uuid))
         : counts.leaders > 0 && message.action !== "delete";
+
     const amended = (report: NodeReport): NodeReport => {
       const node = this.#since.has(report.uuid) ? nodes.get(report.uuid) : undefined;
       if (node === undefined || report.state === undefined) return report;
@@ -86,6 +94,7 @@ export class YieldedLeaders {
       return report;
     };
     for (const uuid of this.#since.keys()) if (!nodes.has(uuid)) this.#since.delete(uuid);
+
     return message.type === "state"
       ? { ...message, nodes: message.nodes.map(amended) }
       : { ...message, node: amended(message.node) };
@@ -110,14 +119,18 @@ function hasYielded(
   const former = nodes.get(source);
   const later = nodes.get(target);
   if (!former || !later || !isLeading(former) || !isLeading(later)) return false;
+
   // Terms settle this better, and a new leader answers an old one too: it refuses its calls.
   if (former.raft?.term !== undefined && later.raft?.term !== undefined) return false;
   if ((former.changedAt ?? -Infinity) > (later.changedAt ?? -Infinity)) return false;
+
   const own = detector.callsOf(source);
   const rival = detector.callsOf(target);
   if (!own || !rival || !originTraits(origin).showsRealCalls) return false;
+
   const quietMs = rival.ledUntil - Math.max(rival.ledFrom, own.ledUntil);
   const pauseMs = Math.max(own.longestPauseMs, rival.longestPauseMs);
+
   return (
     quietMs >= Math.max(UNREPORTED_MS, PAUSES * pauseMs) &&
     detector.statusOf(source, target).kind === "responding"

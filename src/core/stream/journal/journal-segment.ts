@@ -73,6 +73,7 @@ export class JournalSegment<Status extends ConnectionStatus> {
     for (const [uuid, node] of observer.cluster.nodes) {
       bytes += MAP_ENTRY_BYTES + (before?.get(uuid) === node ? 0 : bytesOfNode(node));
     }
+
     this.#copyBytes = bytes;
   }
 
@@ -110,6 +111,7 @@ export class JournalSegment<Status extends ConnectionStatus> {
     if (this.length === this.#at.length) this.#resize(this.length * 2);
     this.#at[this.length] = at;
     this.#bytes[this.length] = bytes;
+
     // The most common frame has one event that changes nothing. Only its time and length are
     // stored.
     if (events !== 1 || decoded.length > 0) {
@@ -120,6 +122,7 @@ export class JournalSegment<Status extends ConnectionStatus> {
       log.writeCount(decoded.length);
       for (const one of decoded) this.#addMessage(one);
     }
+
     this.length += 1;
   }
 

@@ -102,6 +102,7 @@ export class ObserverJournal<Status extends ConnectionStatus = ConnectionStatus>
       this.#bytes += this.#last.byteSize;
       this.#beginSegment();
     }
+
     for (;;) {
       const first = this.segments[0];
       const second = this.segments[1];

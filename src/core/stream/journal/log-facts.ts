@@ -157,11 +157,13 @@ export function readCall(
   const { payload = {}, ts, latencyMs = 0, outcome = "delivered" } = event;
   const term = wholeNumber(payload["term"]);
   if (!term) return undefined;
+
   const previous = wholeNumber(payload["prevLogIndex"]);
   const all = payload["entries"];
   const count = Array.isArray(all) ? all.length : (wholeNumber(payload["entryCount"]) ?? 0);
   const last = previous === undefined ? 0 : previous + count;
   const listed = all ?? payload["lastEntries"];
+
   const entries =
     last > 0 && count > 0 && Array.isArray(listed)
       ? listed
@@ -170,6 +172,7 @@ export function readCall(
             readEntry(isObject(each) ? each : {}, last - length + n + 1, isSimulated),
           )
       : NO_ENTRIES;
+
   return {
     type: "call",
     at,
@@ -192,6 +195,7 @@ function readEntry(entry: JsonObject, index: number, isSimulated: boolean): Sent
   // Recordings of older simulations have no `kind`, so infer it from `change` and `value`. In any
   // other source, those two fields may mean anything.
   const kind = change ? "members" : value === "" ? "no-op" : value ? "write" : undefined;
+
   return {
     index,
     term: wholeNumber(term),

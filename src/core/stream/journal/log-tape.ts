@@ -92,13 +92,18 @@ export class LogTape {
       const known = this.#members.get(after.uuid);
       let report = reportOf(after, at, ts, known?.report);
       if (known !== undefined && !before?.isStale && isSameReport(known.report, report)) return;
+
       const isAfterGap = known?.report.isOld || before?.isStale || at === this.#gapAt;
       if (isAfterGap && known && isSameLog(known.report, report)) report = asOld(report, origin);
       const { lastLogIndex, matchIndex, commitIndex } = report.raft;
       this.hasIndexes ||= (lastLogIndex ?? matchIndex ?? commitIndex) !== undefined;
       this.#add(report, 1 + (report.raft.lastEntries?.length ?? 0));
-      if (known !== undefined) known.report = report;
-      else this.#members.set(after.uuid, { report, unanswered: [], lastHeartbeat: undefined });
+
+      if (known !== undefined) {
+        known.report = report;
+      } else {
+        this.#members.set(after.uuid, { report, unanswered: [], lastHeartbeat: undefined });
+      }
     }
   }
 
@@ -107,21 +112,25 @@ export class LogTape {
     const { details, payload, ts, latencyMs = 0, outcome = "delivered" } = event;
     const isRequest = details === "write-request" || details === "write";
     if (payload === undefined && !isRequest) return;
+
     // Ignore the calls in printed lines, because a program under test may count its entries from 0.
     if (originTraits(origin).isPrinted) return;
     const source = this.#members.get(event.source);
     const target = this.#members.get(event.target);
     if (source === undefined || target === undefined) return;
-    if (details === "heartbeat" || details === "append-entries")
+
+    if (details === "heartbeat" || details === "append-entries") {
       this.#onCall(event, at, source.report.member, target, origin);
-    else if (outcome !== "delivered") return;
-    else if (details === "heartbeat-reply" || details === "append-entries-reply")
+    } else if (outcome !== "delivered") {
+      return;
+    } else if (details === "heartbeat-reply" || details === "append-entries-reply") {
       this.#onReply(event, at, target.report.member, source);
-    else if (details === "install-snapshot")
+    } else if (details === "install-snapshot") {
       this.#onSnapshot(event, at, source.report.member, target);
-    else if (details === "install-snapshot-reply") {
-      if (source.snapshot && payload?.["success"] === false)
+    } else if (details === "install-snapshot-reply") {
+      if (source.snapshot && payload?.["success"] === false) {
         this.#add({ ...source.snapshot, at, ts, stage: "refused" as const });
+      }
     } else if (isRequest) {
       const member = source.report.member;
       const leader = target.report.member;
@@ -134,6 +143,7 @@ export class LogTape {
   onGap(at: Instant, origin?: Origin): void {
     this.#add({ type: "gap", at, ts: undefined });
     this.#gapAt = at;
+
     for (const member of this.#members.values()) {
       member.unanswered = [];
       member.lastHeartbeat = undefined;
@@ -148,8 +158,9 @@ export class LogTape {
    * Drops the facts after `at`, and forgets the members. The caller must supply a full state next.
    */
   cut(at: Instant): void {
-    while ((this.chunks.at(-1)?.at ?? -Infinity) > at)
+    while ((this.chunks.at(-1)?.at ?? -Infinity) > at) {
       this.#weight -= this.chunks.pop()?.weight ?? 0;
+    }
     const { first = 0, facts = [] } = this.chunks.at(-1) ?? {};
     facts.length = facts.findLastIndex((fact) => fact.at <= at) + 1;
     this.next = first + facts.length;
@@ -165,8 +176,9 @@ export class LogTape {
   ): void {
     const index = wholeNumber(payload["lastIncludedIndex"]);
     const stage = payload["done"] === false ? "part" : "whole";
-    if (!index || (stage === "part" && at - (to.snapshot?.at ?? -Infinity) < SNAPSHOT_PART_MS))
+    if (!index || (stage === "part" && at - (to.snapshot?.at ?? -Infinity) < SNAPSHOT_PART_MS)) {
       return;
+    }
     to.snapshot = { type: "snapshot", at, ts, leader, member: to.report.member, index, stage };
     this.hasSnapshots = true;
     this.#add(to.snapshot);
@@ -181,15 +193,18 @@ export class LogTape {
   ): void {
     const call = readCall(event, at, leader, to.report.member, originTraits(origin).isSimulation);
     if (call === undefined) return;
+
     const { lastHeartbeat, unanswered } = to;
     const isEmpty = call.last === call.previous;
     if (isEmpty && (call.isDropped || call.last + call.commitIndex === 0)) return;
     if (isEmpty && lastHeartbeat !== undefined && saysTheSame(call, lastHeartbeat)) return;
+
     // A heartbeat that names no entry, as in etcd, counts as accepted at once: its reply would add
     // nothing.
     to.lastHeartbeat = call.last === 0 ? call : undefined;
     this.#add(call, 1 + call.entries.length);
     if (call.isDropped || call.last === 0) return;
+
     const id = (event.id?.length ?? 0) > ID_LIMIT ? undefined : event.id;
     unanswered.push({ id, call });
     if (unanswered.length > UNANSWERED_LIMIT) unanswered.shift();
@@ -207,21 +222,26 @@ export class LogTape {
     const { unanswered, report } = from;
     const isAccepted = payload["success"] === true;
     if (isAccepted ? unanswered.length === 0 : payload["success"] !== false) return;
+
     const reported = wholeNumber(payload["term"]) ?? 0;
     const index = wholeNumber(payload["index"] ?? payload["matchIndex"]);
     const callId = id?.endsWith("-reply") ? id.slice(0, -"-reply".length) : undefined;
     const isPaired = callId !== undefined;
+
     const callIndex = unanswered.findIndex(({ id: each, call }) => {
       if (call.leader !== leader) return false;
       if (isPaired) return each === callId;
       return isAccepted ? call.term === reported && call.last === index : call.term < reported;
     });
+
     const call = callIndex < 0 ? undefined : unanswered.splice(callIndex, 1)[0]?.call;
     if (isAccepted && call === undefined) return;
+
     const accepted = isAccepted ? call : undefined;
     from.lastHeartbeat = accepted?.last === accepted?.previous ? accepted : undefined;
     const term = accepted?.term ?? reported;
     const matched = accepted?.last;
+
     this.#add({
       type: "reply",
       at,
@@ -245,6 +265,7 @@ export class LogTape {
       this.chunks.push(chunk);
       this.#weight += chunk.weight;
     }
+
     chunk.facts.push(fact);
     chunk.weight += weight;
     this.next += 1;
@@ -261,11 +282,13 @@ export function reportOf(
 ): ReportFact {
   const { uuid: member, role: reported, raft = NO_FACTS } = node;
   const isOut = node.isInactive || isUnreachable(node);
+
   const role = isOut
     ? "out"
     : reported === "leader" || reported === "candidate"
       ? reported
       : "other";
+
   const mayStillLead = isOut || reported === "unknown" || reported === "leader";
   const formerTerm = mayStillLead ? before?.ledTerm : undefined;
   const ledTerm = (reported === "leader" ? node.raft?.term : undefined) ?? formerTerm;

@@ -59,13 +59,16 @@ export class MessageWriter {
       this.#addRefusal(decoded);
       return;
     }
+
     const message = decoded.value;
     if (message.type === "state") {
       const { nodes, ...head } = message;
       this.log.writeCount(STATE);
       this.#writeObject(this.#split(head), 0);
       this.#writeNodes(nodes);
-    } else this.#writeObject(this.#split(message.type === "event" ? summaryOf(message) : message));
+    } else {
+      this.#writeObject(this.#split(message.type === "event" ? summaryOf(message) : message));
+    }
   }
 
   addObject(object: unknown, characters = 0): void {
@@ -91,6 +94,7 @@ export class MessageWriter {
   #addRefusal(decoded: Extract<DecodeResult, { ok: false }>): void {
     const { reason, sentence, excerpt } = decoded.error;
     const last = this.#lastRefusal;
+
     const isRepeated =
       last?.ok === false &&
       last.error.reason === reason &&
@@ -138,6 +142,7 @@ export class MessageWriter {
       this.#writeObject(node, 0);
       same = 0;
     }
+
     if (same > 0) this.log.writeCount(same);
     this.#lastNodes = nodes;
   }

@@ -41,6 +41,7 @@ export class NumberLog {
       this.writeCount(difference < 0 ? -2 * difference : 2 * difference + 1);
       return;
     }
+
     this.writeCount(0);
     this.#reserve(FLOAT_BYTES);
     float[0] = value;

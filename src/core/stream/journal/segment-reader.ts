@@ -132,9 +132,11 @@ class MessageReader {
     while (nodes.length < count) {
       const same = this.numbers.readCount();
       nodes.push(...this.#lastNodes.slice(nodes.length, nodes.length + same));
-      if (nodes.length < count)
+      if (nodes.length < count) {
         nodes.push(this.#readObject(this.numbers.readCount()) as NodeReport);
+      }
     }
+
     this.#lastNodes = nodes;
     return nodes;
   }
@@ -147,20 +149,25 @@ function fill({ fields }: Template, numbers: readonly number[]): object {
     next += 1;
     return numbers[next - 1];
   };
+
   const nextText = (): string => String(nextNumber());
   const copy = (from: Template["fields"]): object => {
     const into: Record<string, unknown> = {};
     for (const name of Object.keys(from)) {
       const value = from[name];
-      if (typeof value === "number") into[name] = nextNumber();
-      else if (name === "logTerms" && typeof value === "string")
+      if (typeof value === "number") {
+        into[name] = nextNumber();
+      } else if (name === "logTerms" && typeof value === "string") {
         into[name] = value.replaceAll(/\d+/g, nextText);
-      else
+      } else {
         into[name] =
           typeof value === "object" && value !== null ? copy(value as Template["fields"]) : value;
+      }
     }
+
     return Array.isArray(from) ? Object.values(into) : into;
   };
+
   return copy(fields);
 }
 

@@ -67,10 +67,15 @@ function split(fields: Fields, numbers: number[]): string {
         return "0";
       });
       key += `${name}=${shape.length}:${shape}`;
-    } else if (typeof value === "string") key += `${name}=${value.length}:${value}`;
-    else if (typeof value === "boolean" || value === null) key += `${name}=${value};`;
-    else key += `${name}{${split(value as Fields, numbers)}}`;
+    } else if (typeof value === "string") {
+      key += `${name}=${value.length}:${value}`;
+    } else if (typeof value === "boolean" || value === null) {
+      key += `${name}=${value};`;
+    } else {
+      key += `${name}{${split(value as Fields, numbers)}}`;
+    }
   }
+
   return key;
 }
 
@@ -85,6 +90,7 @@ function shorten(fields: Fields): Fields {
     short ??= { ...fields };
     short[name] = kept;
   }
+
   return short ?? fields;
 }
 

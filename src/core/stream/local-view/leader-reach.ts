@@ -38,6 +38,7 @@ export class LeaderReach {
       const followers = others.filter(
         (uuid) => !misses.includes(uuid) && follows(uuid, leader, views, at),
       );
+
       // A member that follows another leader is not apart from this one while its messages arrive.
       const reached = views.filter(
         (each) =>
@@ -45,12 +46,14 @@ export class LeaderReach {
           others.includes(each.own) &&
           at - each.heardAt(leader.uuid) < STAGGER_MS,
       );
+
       return {
         from: leader.uuid,
         hears: [leader.uuid, ...followers, ...reached.map(({ own }) => own)],
         misses,
       };
     });
+
     const missed = views.filter(
       ({ own }) => ofLeaders.length > 0 && ofLeaders.every(({ misses }) => misses.includes(own)),
     );
@@ -61,10 +64,12 @@ export class LeaderReach {
     const ledSince = Math.min(...leaders.map(({ since }) => since));
     const apart = missed.filter((each) => isSeenToRun(each, ledSince, at));
     const running = [...ofLeaders.flatMap(({ hears }) => hears), ...apart.map(({ own }) => own)];
+
     const sides = apart.map((view): Reach => {
       const hears = running.filter((uuid) => this.#mayReach(view, uuid, views));
       return { from: view.own, hears, misses: [] };
     });
+
     return [...ofLeaders, ...sides];
   }
 
@@ -72,15 +77,20 @@ export class LeaderReach {
   #mayReach(view: LocalView, uuid: string, views: readonly LocalView[]): boolean {
     const { own } = view;
     if (uuid === own || view.reportsInactive(uuid)) return uuid === own;
+
     const other = views.find((each) => each.own === uuid);
     if (other?.reportsInactive(own)) return false;
     if (!views.some(({ showsArrivals }) => showsArrivals)) return true;
+
     const contactAt = Math.max(view.heardAt(uuid), other?.heardAt(own) ?? -Infinity);
     const since = (this.#apartSince.get(own) ?? 0) - STAGGER_MS;
+
     // A follower has tried nobody but its leader.
     if (view.followed !== undefined || contactAt > since) return true;
-    if (other !== undefined && this.#apartSince.has(uuid))
+    if (other !== undefined && this.#apartSince.has(uuid)) {
       return !hasExchanged(view, uuid, since) || !hasExchanged(other, own, since);
+    }
+
     // Nor has one that has lost its leader, until it is seen to take part in an election.
     return (
       views.some(({ hasSent }) => hasSent) &&
@@ -104,10 +114,17 @@ function isSeenToRun(view: LocalView, ledSince: number, at: number): boolean {
 /** Whether the member follows this leader: it says so, or else messages pass between the two. */
 function follows(uuid: string, leader: Leader, views: readonly LocalView[], at: number): boolean {
   const member = views.find(({ own }) => own === uuid);
-  if (member?.peers.get(leader.uuid)?.exchanges.hasStopped(at, STAGGER_MS) && member.showsArrivals)
+  if (
+    member?.peers.get(leader.uuid)?.exchanges.hasStopped(at, STAGGER_MS) &&
+    member.showsArrivals
+  ) {
     return false;
-  if (member?.followed !== undefined || member?.role === "leader")
+  }
+
+  if (member?.followed !== undefined || member?.role === "leader") {
     return member.followed === leader.uuid;
+  }
+
   return leader.view?.hears(uuid, at) === true || member?.hears(leader.uuid, at) === true;
 }
 
@@ -115,12 +132,20 @@ function follows(uuid: string, leader: Leader, views: readonly LocalView[], at: 
 function isMissed(uuid: string, leader: Leader, views: readonly LocalView[], at: number): boolean {
   const member = views.find(({ own }) => own === uuid);
   const leadersReport = leader.view?.peers.get(uuid);
+
   // A new leader's `inactive` may date from its time as a follower.
   const isOutdated = at - Math.max(leader.since, leadersReport?.heardAt ?? 0) < STAGGER_MS;
-  if (leadersReport?.state.isInactive && !isOutdated && at - leadersReport.changedAt >= RENEWAL_MS)
+  if (
+    leadersReport?.state.isInactive &&
+    !isOutdated &&
+    at - leadersReport.changedAt >= RENEWAL_MS
+  ) {
     return true;
+  }
+
   if (leader.view?.failureDetector.statusOf(uuid, leader.uuid).kind === "unresponsive") return true;
   if (member === undefined) return false;
+
   return (
     hasLeft(member, leader, at) ||
     (!leader.view?.hears(uuid, at) && isLeftOut(member, leader, views))
@@ -145,18 +170,22 @@ function isLeftOut(
 ): boolean {
   const peer = member.peers.get(uuid);
   if (peer === undefined) return false;
+
   // A member that begins to follow has heard the leader, even if its stream leaves that message out.
   const joinedAt = member.followed === uuid ? peer.changedAt : member.firstAt;
   const lastAt = Math.max(peer.exchanges.lastAt, since, joinedAt);
+
   // Another follower may pass on clients' requests. Expect only what this one used to send too.
   const intervals = views
     .flatMap((each) => (each.followed === uuid && each.peers.get(uuid)) || [])
     .flatMap(({ arrivals, sent }) =>
       arrivals.usualPause === undefined ? sent.sharedWith(peer.sent) : arrivals,
     );
+
   // What the leader sends is no measure for a stream that shows only what its own member sends.
   if (view !== undefined && peer.arrivals.usualPause !== undefined) intervals.push(view.traffic);
   const timeoutMs = Math.max(...intervals.map((each) => each.timeoutMs()));
+
   return intervals.some(
     (each) =>
       each.usualPause !== undefined &&

@@ -168,13 +168,20 @@ export class LocalView {
       this.hasStopped &&= at - this.lastActiveAt < SHUTDOWN_MS;
       return;
     }
+
     this.firstAt = Math.min(this.firstAt, at);
     // A list that only repeats itself, as after a reconnect, is no sign that Raft runs.
     if (message.type !== "state" || !this.#hasList) this.lastActiveAt = at;
     if (message.type === "event") return this.#readEvent(message, at);
-    if (message.type === "state") this.#readState(message, at);
-    else if (message.action === "delete") this.#remove(message.node.uuid);
-    else this.#readReport(message.node, at);
+
+    if (message.type === "state") {
+      this.#readState(message, at);
+    } else if (message.action === "delete") {
+      this.#remove(message.node.uuid);
+    } else {
+      this.#readReport(message.node, at);
+    }
+
     this.#noteWhoLeads(at);
   }
 
@@ -182,6 +189,7 @@ export class LocalView {
     const sender = this.peers.get(source);
     const receiver = this.peers.get(target);
     if (sender === undefined || receiver === undefined || sender === receiver) return;
+
     if (source === this.own) {
       this.hasSent = true;
       receiver.exchanges.add(at);
@@ -193,6 +201,7 @@ export class LocalView {
       sender.heardAt = at;
       this.#noteArrival(sender, details, at);
     }
+
     this.firstEventAt = Math.min(this.firstEventAt, at);
     this.traffic.add(at);
   }
@@ -224,19 +233,28 @@ export class LocalView {
     if (state.isExporter) this.own ||= uuid;
     const isImpossibleReport = uuid !== this.own && (state.isExporter || raft?.term !== undefined);
     if (isImpossibleReport) this.#impossibleReports += 1;
+
     // Only a request for its vote could tell it that a peer has become a candidate.
     const knowsUnseenCandidate =
       uuid !== this.own &&
       peer !== undefined &&
       state.role === "candidate" &&
       this.firstEventAt === Infinity;
+
     // A daemon stays `current`, and sends neither `unknown` nor flags such as `unreachable`.
     const hasExtendedState = state.isUnknown || state.flags.some((flag) => flag !== "learner");
-    if (isImpossibleReport || hasExtendedState || (uuid === this.own && !state.isExporter))
+    if (isImpossibleReport || hasExtendedState || (uuid === this.own && !state.isExporter)) {
       this.#implausible.add(uuid);
-    else this.#implausible.delete(uuid);
-    if (peer === undefined) this.peers.set(uuid, new Peer(state, at));
-    else this.#update(uuid, peer, state, at);
+    } else {
+      this.#implausible.delete(uuid);
+    }
+
+    if (peer === undefined) {
+      this.peers.set(uuid, new Peer(state, at));
+    } else {
+      this.#update(uuid, peer, state, at);
+    }
+
     this.hasStopped = this.reportsInactive(this.own);
     // A daemon can't report its own death.
     const exceedsOneDaemon = this.hasStopped || this.#impossibleReports > 1;
@@ -263,8 +281,10 @@ export class LocalView {
   #noteWhoLeads(at: number): void {
     const { role } = this;
     let named: string | undefined;
-    for (const [uuid, peer] of this.peers)
+    for (const [uuid, peer] of this.peers) {
       if (peer.isNamedLeader && uuid !== this.own) named = uuid;
+    }
+
     this.namesLeaders ||= named !== undefined;
     const followed = role === "follower" ? named : undefined;
     const former = this.peers.get(this.followed ?? "");
@@ -274,6 +294,7 @@ export class LocalView {
       next.arrivals = new IntervalEstimator();
       next.exchanges = new IntervalEstimator();
     }
+
     this.followed = followed;
   }
 }

@@ -68,6 +68,7 @@ export class ViewMerger {
   update(sources: readonly ViewSource[], at: number): boolean {
     const all = sources.flatMap(({ view }) => view ?? []);
     if (!all.every(isMergeable) || new Set(all.map(({ own }) => own)).size < 2) return false;
+
     this.#at = at;
     this.#since = Math.min(this.#since, at);
     this.#sources = sources.filter(({ view }) => !view?.isOutside);
@@ -76,10 +77,13 @@ export class ViewMerger {
     );
     this.#views = connected.filter((view) => !this.#isSilent(view, connected));
     this.#unconnected = this.#views[0]?.voters.filter((uuid) => !this.#sourceOf(uuid)) ?? [];
-    if (this.#presumedDown.size > 0)
+
+    if (this.#presumedDown.size > 0) {
       this.#presumedDown = new Set(
         this.#unconnected.filter((uuid) => this.#presumedDown.has(uuid)),
       );
+    }
+
     return true;
   }
 
@@ -105,14 +109,17 @@ export class ViewMerger {
       .filter((uuid) => roles.get(uuid) === "leader")
       .map((uuid) => leaderOf(uuid, views));
     const reach = this.#leaderReach.reachAt(at, leaders, views, members);
+
     // A member that is apart from the leader hears those on its own side, who don't take part either.
     const isApart = ({ own }: LocalView): boolean =>
       leaders.length === 1 && reach?.[0]?.misses.includes(own) === true;
+
     const heard = members.filter((uuid) =>
       views.some((each) =>
         each.own === uuid ? isFresh(each, views, at) : !isApart(each) && each.hears(uuid, at),
       ),
     );
+
     const own = members.filter((uuid) => views.some((each) => each.own === uuid));
     return { witnesses: { own, heard }, ...(reach && { reach }) };
   }
@@ -129,6 +136,7 @@ export class ViewMerger {
     const after = (lostAt ?? -Infinity) + IN_FLIGHT_MS;
     const isHeard = views.some((each) => each.hears(uuid, at) && each.heardAt(uuid) > after);
     const wasPresumedDown = this.#presumedDown.delete(uuid);
+
     // It leads if a daemon still follows it, and its messages arrive.
     const follower = views.find(
       (each) => stillFollows(each, uuid, at, views) && !namesRestartedLeader(each, uuid, lostAt),
@@ -139,6 +147,7 @@ export class ViewMerger {
     // a leader, since the others may be the ones that are cut off.
     const led = views.filter((each) => each.hears(each.followed ?? "", at));
     const trusted = led.length > 0 && lostAt === undefined ? led : views;
+
     const isInactive =
       leaders.length > 0
         ? leaders.every((each) => each.reportsInactive(uuid))
@@ -148,6 +157,7 @@ export class ViewMerger {
 
     const isBack = leaders.some((each) => hasRegained(each, uuid, after, at));
     const knowsLeader = leaders.length > 0 || views.some(({ followed }) => followed !== undefined);
+
     // A withdrawn `inactive` is not enough if a real return would have shown: the member's exporter
     // would answer, or it would take part in the ongoing election.
     const wouldShow = (): boolean =>
@@ -156,15 +166,18 @@ export class ViewMerger {
       this.#presumedDown.add(uuid);
       return this.#mayRunUnseen() ? "unreachable" : "inactive";
     }
+
     // Its exporter is gone, and there has been no sign of life since.
     if (!isHeard && !isBack && lostAt !== undefined) {
       if (views.some((each) => each.returnedAt(uuid) > after)) return "inactive";
       const hasElection = views.some(({ roleSince }) => roleSince >= lostAt);
       return at - lostAt < SIGN_OF_LIFE_MS && !hasElection ? undefined : "unreachable";
     }
+
     if (!isHeard && !isBack && this.#haveUnconnectedFailed()) return "unreachable";
     // A minority without a leader can't tell whether one of the others leads.
     if (!isHeard && !knowsLeader && this.#areUnconnectedMajority()) return "unasked";
+
     // Nothing says that it is down or leads, so show an ordinary report of it, preferably a leader's.
     return (
       [...leaders, ...views].find(({ peers }) => {
@@ -212,11 +225,14 @@ export class ViewMerger {
   #isSilent(view: LocalView, connected: readonly LocalView[]): boolean {
     const leads = view.role === "leader";
     if (!leads && this.#at - view.lastActiveAt < EVIDENCE_MS) return false;
+
     const others = connected.filter(({ own }) => own !== view.own);
     if (!leads && others.some((each) => each.hears(view.own, this.#at))) return false;
+
     const regains = (each: LocalView): boolean =>
       !each.reportsInactive(view.own) && hasRegained(each, view.own, view.lastActiveAt, this.#at);
     if (!leads && others.some(regains)) return false;
+
     // Otherwise it stays silent until it speaks, whatever the others say of it later.
     const staysSilent = view.lastActiveAt < (this.#silentAt.get(view) ?? -Infinity);
     const isOutOfDate = leads ? hasFallenSilent : isSilentFollower;
@@ -224,6 +240,7 @@ export class ViewMerger {
       this.#silentAt.set(view, this.#at);
       return true;
     }
+
     // A leader that wakes needs a moment to learn of its successor.
     const wasSilent = this.#at - (this.#silentAt.get(view) ?? -Infinity) < SIGN_OF_LIFE_MS;
     return leads && wasSilent && others.some(({ role }) => role === "leader");
@@ -316,6 +333,7 @@ function hasFallenSilent(leader: LocalView, others: readonly LocalView[], at: nu
   const lost = voters.filter((uuid) => leader.reportsInactive(uuid));
   const lostAt = Math.max(...lost.map((uuid) => leader.peers.get(uuid)?.changedAt ?? 0));
   if (2 * lost.length >= voters.length && traffic.lastAt - lostAt < SIGN_OF_LIFE_MS) return false;
+
   // Its claim lapses beside a newer leader, even if that one was elected while it still ran.
   const isReplaced = others.some(
     ({ role, lastActiveAt }) => role === "leader" && lastActiveAt > leader.lastActiveAt,
@@ -324,8 +342,10 @@ function hasFallenSilent(leader: LocalView, others: readonly LocalView[], at: nu
     isReplaced &&
     traffic.usualPause !== undefined &&
     at - leader.lastActiveAt >= traffic.timeoutMs()
-  )
+  ) {
     return true;
+  }
+
   const aliveAt = Math.max(leader.lastActiveAt, ...others.map((each) => each.heardAt(own)));
   const movedAt = ({ peers, followed = "", roleSince }: LocalView): number =>
     Math.max(roleSince, peers.get(followed)?.changedAt ?? 0);
@@ -333,14 +353,21 @@ function hasFallenSilent(leader: LocalView, others: readonly LocalView[], at: nu
     (each) => each.followed !== own && movedAt(each) > Math.max(aliveAt, each.firstAt),
   );
   if (movedOn.length === 0) return false;
+
   const intervals = [traffic, ...others.flatMap(({ peers }) => peers.get(own)?.arrivals ?? [])];
   const known = intervals.filter(({ usualPause }) => usualPause !== undefined);
-  if (known.length > 0 && known.every((each) => at - aliveAt >= each.timeoutMs(LEADER_SILENCE_MS)))
+  if (
+    known.length > 0 &&
+    known.every((each) => at - aliveAt >= each.timeoutMs(LEADER_SILENCE_MS))
+  ) {
     return true;
+  }
+
   // One that is only cut off goes on sending, so its next round must be overdue.
   if (at - aliveAt < (traffic.usualPause ?? 0) + LEADER_SILENCE_MS) return false;
   // A candidate that gives up may still name its former leader, which is no successor.
   const hasSuccessor = ({ role, peers, followed = "", firstAt }: LocalView): boolean =>
     role === "leader" || (peers.get(followed)?.changedAt ?? 0) > Math.max(aliveAt, firstAt);
+
   return movedOn.some((each) => hasSuccessor(each) && at - movedAt(each) >= LEADER_SILENCE_MS);
 }

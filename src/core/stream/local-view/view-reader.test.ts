@@ -167,10 +167,11 @@ describe("a leader's end", () => {
     for (const script of [
       merged("a", "b").says(5, "a", "follower"),
       merged("a", "b").reports(5, removal("a")),
-    ])
+    ]) {
       expect(remarksOf(script.says(6, "a", "leader").says(7, "a", "follower"))).toEqual({
         quietMs: 0,
       });
+    }
   });
 });
 

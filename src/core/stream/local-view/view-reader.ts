@@ -58,38 +58,48 @@ export class ViewReader {
       const heardAt = localView.peers.get(message.source)?.heardAt ?? at;
       if (at - heardAt >= EVIDENCE_MS) this.#reviewAt = at;
     }
+
     localView.read(message, at);
     const before = this.#view;
     if (
       localView.isOwnView ? message.type === "event" && at < this.#reviewAt : before === undefined
-    )
+    ) {
       return undefined;
+    }
+
     this.#reviewAt = at + REVIEW_MS;
     const view = this.#viewAt(at, before !== undefined || hasOwnFacts(message, localView.own));
     if (JSON.stringify(view) === JSON.stringify(before)) return undefined;
+
     this.#view = view;
-    if (!localView.peers.has(localView.own) || (view === undefined && !nodes.has(localView.own)))
+    if (!localView.peers.has(localView.own) || (view === undefined && !nodes.has(localView.own))) {
       return undefined;
+    }
+
     return { ...inferred({ uuid: localView.own }), view: view ?? false };
   }
 
   /** Returns the messages to apply for one that comes from a local view, or from merged ones. */
   interpret(message: Message, at: number, cluster: KnownNodes): readonly InterpretedMessage[] {
     if (message.type === "event") {
-      if (cluster.origin?.witnesses && cluster.nodes.get(message.source)?.role === "leader")
+      if (cluster.origin?.witnesses && cluster.nodes.get(message.source)?.role === "leader") {
         entryOf(this.#leaders, message.source, () => new IntervalEstimator()).add(at);
+      }
       return [message];
     }
+
     if (message.type === "nodechange") {
       if (message.action === "delete") this.#leaders.delete(message.node.uuid);
       const end =
         this.#endOfLeader(message.node, at, cluster) ?? this.#lateLeader(message.node, at);
       return [end ? { ...message, ...end } : message];
     }
+
     const ends = message.nodes.flatMap((report) => {
       const end = this.#endOfLeader(report, at, cluster);
       return end ? { ...inferred(report), ...end } : NONE;
     });
+
     return [...ends, message];
   }
 
@@ -101,19 +111,23 @@ export class ViewReader {
   ): Pick<InterpretedChange, "quietMs" | "hearsay"> | undefined {
     const node = nodes.get(uuid);
     if (state === undefined || node === undefined || !isLeading(node)) return undefined;
+
     const { role, isInactive } = parseNodeState(state);
     if (role === "leader" && !isInactive) return undefined;
+
     const { localView } = this;
     const interval = localView ? localView.peers.get(uuid)?.arrivals : this.#leaders.get(uuid);
     this.#leaders.delete(uuid);
     const isRegular = interval?.usualPause !== undefined;
     const quietMs = isRegular ? at - interval.lastAt : 0;
+
     // In a merged stream, a report without a role was inferred by `ViewMerger`.
     const isFirstHand = localView
       ? uuid === localView.own
       : role === undefined || origin?.witnesses?.own.includes(uuid);
     if (isFirstHand) return { quietMs };
     if (interval?.hasStopped(at, LEADER_SILENCE_MS)) return { quietMs, hearsay: "silent" };
+
     const isHeard = quietMs < (interval?.usualPause ?? 0) + REVIEW_MS && isRegular && !isInactive;
     return { hearsay: isHeard ? "heard" : "unknown" };
   }
@@ -128,10 +142,12 @@ export class ViewReader {
   #viewAt(at: number, isKnown: boolean): View | undefined {
     const localView = this.#localView;
     const { isOwnView, own, role, traffic, firstEventAt, showsArrivals } = localView;
+
     // An exporter may report arrivals only in short bursts, so the quiet before one counts too.
     const since = localView.hasArrivals ? localView.firstAt : firstEventAt;
     const hasTraffic = traffic.lastAt - since >= REVIEW_MS;
     if (!isOwnView || !(isKnown || hasTraffic || role === "candidate")) return undefined;
+
     // A stream that shows only one direction may fall quiet when the cluster is idle.
     const isSteady =
       this.#view?.isSteady ||
@@ -139,6 +155,7 @@ export class ViewReader {
     const heard = localView.voters.filter(
       (uuid) => uuid === own || localView.hears(uuid, at),
     ).length;
+
     return {
       isOwn: true,
       ...(role === "leader" && localView.hasArrivals && { heard }),

@@ -44,9 +44,11 @@ function written(members: string, pairs: readonly string[] = [], hasReplies = tr
   for (const pair of pairs) {
     const [source = "", target = ""] = pair.split(">");
     round.push({ type: "event", source, target, details: "heartbeat" });
-    if (hasReplies)
+    if (hasReplies) {
       round.push({ type: "event", source: target, target: source, details: "heartbeat-reply" });
+    }
   }
+
   const start = Date.UTC(2026, 0, 1);
   const times = Array.from({ length: 20 }, (_, i) => start + 500 * (i + 1));
   const rounds = times.flatMap((time) => round.map((message) => ({ time, message })));
@@ -76,14 +78,16 @@ describe.each<Origin | undefined>([
 
   it("a member that was removed while it was cut off is not counted", () => {
     const streams = [3, 2].map((host) => recorded(`pfsd-removed-host-${host}`));
-    for (const run of inBothOrders(streams, origin))
+    for (const run of inBothOrders(streams, origin)) {
       expect(verdictIn(run, 10_000).sentence).toMatch(/^Healthy: host-1 .* 5 of 5 voters/);
+    }
   });
 
   const CUT_OFF = "a:current|candidate b:unreachable c:unreachable";
   const LEADER = "a:unreachable b:current|leader c:follower";
   const HEARS_ALL = "a:follower b:leader c:current|follower";
   const unmarked = (members: string): string => members.replace("current|", "");
+
   it.each([
     ["is cut off", written(CUT_OFF), written(LEADER, ["b>c"])],
     ["marks no node", written(unmarked(CUT_OFF)), written(unmarked(LEADER), ["b>c"])],
@@ -91,13 +95,15 @@ describe.each<Origin | undefined>([
     ["hears all, without events", written(HEARS_ALL), written(LEADER)],
     ["hears all, without replies", written(HEARS_ALL), written(LEADER, ["b>a", "b>c"], false)],
   ])("an exporter that %s hides no member that the leader can't reach", (_, added, leader) => {
-    for (const run of inBothOrders([added, leader], origin))
+    for (const run of inBothOrders([added, leader], origin)) {
       expect(verdictIn(run, 7_000)).toMatchObject({ code: 4, problems: [{ members: ["a"] }] });
+    }
   });
 
   it("a member that answers the leader is well, even if the leader's exporter misses it", () => {
-    for (const run of inBothOrders([written(HEARS_ALL), written(LEADER, ["b>a", "b>c"])], origin))
+    for (const run of inBothOrders([written(HEARS_ALL), written(LEADER, ["b>a", "b>c"])], origin)) {
       expect(verdictIn(run, 7_000)).toMatchObject({ code: 0, problems: [] });
+    }
   });
 });
 

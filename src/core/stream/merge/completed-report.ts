@@ -16,21 +16,29 @@ export function completedReport(
 ): NodeReport {
   const { uuid, raft } = report;
   let completed = report;
+
   // A member's requests outlast its exporter.
   let requests = report.requests ?? shown.get(uuid)?.report.requests;
   for (const source of sources) {
     const other = source.nodes.get(uuid);
     if (other === undefined) continue;
+
     if (source.own === uuid) requests = other.requests ?? report.requests;
     if (other === report) continue;
-    for (const name of NODE_FIELDS)
-      if (completed[name] === undefined && other[name] !== undefined)
+
+    for (const name of NODE_FIELDS) {
+      if (completed[name] === undefined && other[name] !== undefined) {
         completed = Object.assign({}, completed, { [name]: other[name] });
+      }
+    }
+
     // The member's own word on its log says more than the leader's.
     const matchIndex = raft?.lastLogIndex === undefined ? other.raft?.matchIndex : undefined;
-    if (matchIndex !== undefined && leadsAlone(source, shown))
+    if (matchIndex !== undefined && leadsAlone(source, shown)) {
       completed = { ...completed, raft: { ...raft, matchIndex } };
+    }
   }
+
   return requests && requests !== report.requests ? { ...completed, requests } : completed;
 }
 

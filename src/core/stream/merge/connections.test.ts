@@ -9,10 +9,12 @@ const STANDBY = "ws://b/";
 function afterSilence(silentMs: number, stalledMs = 0): Connections {
   let now = START;
   const delay = new OwnDelay(() => now);
+
   const connections = new Connections(
     { now: () => now, delay, connect: () => () => {} },
     { onFrame() {}, onLost() {} },
   );
+
   connections.urls = [STANDBY];
   connections.pinned = [STANDBY];
   connections.open(STANDBY);
@@ -23,6 +25,7 @@ function afterSilence(silentMs: number, stalledMs = 0): Connections {
   delay.tick();
   now = instant(silentMs);
   connections.findSilent(false);
+
   return connections;
 }
 

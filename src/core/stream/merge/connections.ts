@@ -116,6 +116,7 @@ export class Connections {
   findSilent(wasStalled: boolean): void {
     const { streams } = this;
     const { headStartMs = Infinity } = this.#deps;
+
     const overdue = streams.filter(
       (stream) =>
         stream.isOverdue(streams, (since) => this.#listenedTo(stream, since)) ||
@@ -123,8 +124,10 @@ export class Connections {
           !stream.isAccepted &&
           this.waited(stream.connectingSince) > headStartMs),
     );
-    for (const stream of overdue)
+    for (const stream of overdue) {
       stream.isSilent ||= !wasStalled || this.#lastOverdue.includes(stream);
+    }
+
     this.#lastOverdue = overdue;
   }
 
@@ -141,22 +144,30 @@ export class Connections {
   /** Opens the streams that are needed beside `watched`, and closes the others. */
   arrange(watched: ExporterStream): void {
     const now = this.#deps.now();
-    for (const { url, own, isAccepted } of this.streams)
+    for (const { url, own, isAccepted } of this.streams) {
       if (isAccepted) this.#members.set(url, own);
+    }
+
     for (const url of this.#members.keys()) if (!this.urls.includes(url)) this.#members.delete(url);
     const { needed, candidates, atOnce } = this.#plan(watched, now);
     for (const [url, link] of this.#links) {
       if (needed.includes(url) || candidates.includes(url)) link.neededAt = now;
       if (url === watched.url) continue;
       const { isSilent, lostAt, lastAt = now } = link.stream;
-      if (!this.urls.includes(url) || now - link.neededAt >= LINGER_MS) this.#close(url);
-      else if (isSilent && lostAt === undefined && now - lastAt > RECONNECT_MS) this.open(url);
+      if (!this.urls.includes(url) || now - link.neededAt >= LINGER_MS) {
+        this.#close(url);
+      } else if (isSilent && lostAt === undefined && now - lastAt > RECONNECT_MS) {
+        this.open(url);
+      }
     }
+
     const isClosed = (url: string): boolean => !this.#links.has(url);
     for (const url of needed) if (isClosed(url)) this.open(url);
     if (this.isConnecting(CHECK_MS)) return;
-    for (const url of candidates.filter(isClosed).slice(0, atOnce))
+
+    for (const url of candidates.filter(isClosed).slice(0, atOnce)) {
       if (isClosed(url)) this.open(url);
+    }
   }
 
   /** Connects to an exporter, in place of any connection that it has. */
@@ -165,11 +176,13 @@ export class Connections {
     // When a silent daemon is reconnected, keep its local view: the silence remains evidence.
     const { localView } = this.streamOf(url) ?? {};
     this.#close(url);
+
     const link: Link = {
       stream: new ExporterStream(url, deps.now(), localView?.isOwnView ? localView : undefined),
       neededAt: deps.now(),
       close() {},
     };
+
     this.#links.set(url, link);
     link.close = deps.connect(url, {
       asksPast,
@@ -177,8 +190,9 @@ export class Connections {
         const { lostAt, lastAt, connectingSince } = link.stream;
         if ((lostAt ?? lastAt) !== undefined) link.stream = new ExporterStream(url, deps.now());
         link.stream.openedAt = deps.now();
-        if (lostAt !== undefined || this.waited(connectingSince) > SILENCE_MS)
+        if (lostAt !== undefined || this.waited(connectingSince) > SILENCE_MS) {
           link.stream.returnedAt = deps.now();
+        }
       },
       onFrame: (frame) => {
         const { stream } = link;
@@ -216,11 +230,14 @@ export class Connections {
   #plan(watched: ExporterStream, now: Instant) {
     const others = this.urls.filter((url) => url !== watched.url);
     const needed = [watched.url, ...this.pinned];
-    if (watched.isAccepted && !(watched.hasPast && originTraits(watched.origin).hasMemberReports))
+    if (watched.isAccepted && !(watched.hasPast && originTraits(watched.origin).hasMemberReports)) {
       needed.push(...this.#standbys(others));
+    }
+
     // Each daemon knows something that no other does.
     const views = this.streams.filter(({ localView }) => localView.isOwnView);
     if (new Set(views.map(({ own }) => own)).size > 1) needed.push(...others);
+
     if (!watched.isLive) {
       const hasFailed = watched.isSilent || watched.lostAt !== undefined;
       return {
@@ -229,6 +246,7 @@ export class Connections {
         atOnce: watched.hasPast ? 1 : STANDBYS,
       };
     }
+
     // Keep the streams that add something, and then look for the exporters of the remaining
     // members.
     const unheard = new Set(watched.unheard);
@@ -240,13 +258,16 @@ export class Connections {
       const isAsked = toAsk.delete(stream.own ?? "");
       if (isAsked || adds.length > 0) needed.push(stream.url);
     }
+
     const sought = new Set([...unheard, ...toAsk]);
     const winner = others.length > 0 ? winnerOfMissedElection(watched, live) : undefined;
     if (winner !== undefined) sought.add(winner);
+
     const candidates = (sought.size > 0 ? others : []).filter((url) => {
       const member = this.#members.get(url) ?? guessMember(url, watched);
       return member === undefined ? !this.#members.has(url) : sought.has(member);
     });
+
     return { needed, candidates, atOnce: 1 };
   }
 

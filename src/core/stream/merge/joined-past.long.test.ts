@@ -17,6 +17,7 @@ it.each([[[5, 1, 2, 3, 4]], [[1, 3, 5, 2, 4]]])(
       for (const each of decode(wire)) if (each.ok) cluster = reduce(cluster, each.value, at);
       twoSince = leadersOf(cluster).length === 2 ? (twoSince ?? at) : undefined;
     }
+
     const seconds = ((past?.now ?? NaN) - (twoSince ?? NaN)) / 1_000;
     expect(Math.abs(seconds - 14)).toBeLessThan(1.5);
   },

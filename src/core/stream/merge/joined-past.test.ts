@@ -13,12 +13,15 @@ function exporter(lists: Record<number, string>): ExporterStream {
       state,
       ...(state !== "unreachable" && { raft: { term: index === 0 ? 1 : 2 } }),
     }));
+
     const origin = { kind: "pfsd", exporters: [], abridged: true } as const;
     const message: StateMessage = { type: "state", nodes, origin };
     const at = instant(1_000 * Number(second));
     stream.read(message, at);
+
     return { at, wire: encode(message) };
   });
+
   stream.past = { start: 0, now: instant(60_000), arrivedAt: instant(60_000), frames };
   return stream;
 }
@@ -28,15 +31,18 @@ it("keeps the far side's leader in sight while the sides notice a healing one by
     0: "current|leader unreachable unreachable",
     21: "current|follower leader follower",
   });
+
   const far = exporter({
     1: "unreachable current|leader follower",
     20: "leader current|leader follower",
     50: "unreachable current|leader follower",
   });
+
   const states = joinPasts(near, [far])!
     .filter(({ at }) => at >= 1_000)
     .flatMap(({ wire }) => decode(wire))
     .flatMap((each) => (each.ok ? reportsIn(each.value) : []))
     .flatMap(({ uuid, state }) => (uuid === "b" ? [state] : []));
+
   expect(new Set(states)).toEqual(new Set(["leader"]));
 });

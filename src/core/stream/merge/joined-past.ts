@@ -39,10 +39,12 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
   const near = new ExporterStream("near", START);
   const far = new ExporterStream("far", START);
   const shift = other.arrivedAt - other.now - (main.arrivedAt - main.now);
+
   const all = [
     ...main.frames.map((frame) => ({ ...frame, stream: near })),
     ...other.frames.map(({ at, wire }) => ({ at: instant(at + shift), wire, stream: far })),
   ].toSorted((a, b) => a.at - b.at);
+
   // Keep the other past's earliest frames: it reaches further back if the main exporter was
   // restarted.
   const begin = main.frames[0]?.at ?? Infinity;
@@ -53,6 +55,7 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
   const isHealing = (): boolean =>
     now - apartUntil < AWAKE_MS &&
     [...near.nodes.values()].some((node) => saysUnreachable(node) && far.hears(node.uuid));
+
   const merged = new MergedStream(
     {
       watched: () => near,
@@ -78,5 +81,6 @@ function merge(main: ArrivedPast, other: ArrivedPast): readonly Frame[] {
     near.origin = origin;
     merged.review(now);
   }
+
   return frames;
 }

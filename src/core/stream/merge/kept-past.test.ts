@@ -9,13 +9,16 @@ const STATE: Message = { type: "state", nodes: [nodeOf("leader", 0)], origin: { 
 it("keeps whole elections without heartbeats, and drops the oldest", () => {
   const kept = new KeptPast();
   kept.add(STATE, 0);
+
   for (let term = 1; term <= 1_000; term++) {
     const at = term * 60_000;
     kept.add({ type: "nodechange", action: "update", node: nodeOf("candidate", term) }, at);
-    for (const details of ["request-vote", "heartbeat"])
+    for (const details of ["request-vote", "heartbeat"]) {
       kept.add({ type: "event", source: "a", target: "b", details }, at);
+    }
     kept.add({ type: "nodechange", action: "update", node: nodeOf("leader", term) }, at);
   }
+
   const past = kept.read(1e8, 1e12);
   const text = past?.frames.map(({ wire }) => wire).join("") ?? "";
   expect([past && isAbridged(past), (past?.frames.length ?? NaN) % 4]).toEqual([true, 0]);
@@ -34,6 +37,7 @@ it("marks the time without a connection", () => {
   const marks = kept
     .read(9_000, 1e12)
     ?.frames.map(({ at, wire }) => [at, wire.includes("afterGap")]);
+
   expect(marks).toEqual([
     [0, false],
     [1_000, false],
@@ -44,11 +48,14 @@ it("marks the time without a connection", () => {
 it("keeps the reply with a higher term that deposed a leader", () => {
   const kept = new KeptPast();
   kept.add(STATE, 0);
-  for (const term of [0, 1])
+
+  for (const term of [0, 1]) {
     kept.add(
       { type: "event", source: "b", target: "a", details: "heartbeat-reply", payload: { term } },
       10,
     );
+  }
+
   const replies = kept.frames().filter(({ wire }) => wire.includes("heartbeat-reply"));
   expect(replies.map(({ wire }) => wire)).toEqual([expect.stringContaining('"term":1')]);
 });

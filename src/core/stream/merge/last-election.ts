@@ -18,16 +18,19 @@ const termsByPast = new WeakMap<Past, Terms>();
 function termsOf(past: Past): Terms {
   const known = termsByPast.get(past);
   if (known !== undefined) return known;
+
   const terms: Terms = { first: Infinity, voted: new Set() };
   for (const each of past.frames.flatMap(({ wire }) => decode(wire))) {
     if (!each.ok) continue;
     const message = each.value;
-    for (const { raft } of reportsIn(message))
+    for (const { raft } of reportsIn(message)) {
       terms.first = Math.min(terms.first, raft?.term ?? Infinity);
+    }
     if (message.type !== "event" || electionKindOf(message.details) !== "request") continue;
     const term = message.payload?.["term"];
     if (typeof term === "number") terms.voted.add(term);
   }
+
   termsByPast.set(past, terms);
   return terms;
 }

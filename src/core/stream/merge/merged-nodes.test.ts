@@ -8,8 +8,9 @@ import { MergedNodes } from "./merged-nodes.ts";
 /** Member c is shown as the stream reports it, after it had the `earlier` states. */
 function showing(stream: ExporterStream, earlier?: string): MergedNodes {
   const nodes = new MergedNodes();
-  for (const report of earlier === undefined ? [] : reportsOf(earlier))
+  for (const report of earlier === undefined ? [] : reportsOf(earlier)) {
     nodes.set(report, stream, 0);
+  }
   nodes.set(requireValue(stream.nodes.get("c"), "c is listed"), stream, 0);
   return nodes;
 }

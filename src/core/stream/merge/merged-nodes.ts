@@ -70,6 +70,7 @@ export class MergedNodes {
   ): ExporterStream | undefined {
     const shown = this.shown.get(uuid);
     const source = streams.find((stream) => stream === shown?.source);
+
     // The present source still reports a role. Keep it, unless the sender has something newer, or
     // is the member's own exporter and doesn't lag.
     if (shown !== undefined && source?.hears(uuid) === true) {
@@ -81,16 +82,21 @@ export class MergedNodes {
         ? source
         : sender;
     }
+
     // The present source has lost the member. Take the best other one that doesn't lag.
     const ranked = rankedFor(uuid, streams);
     const [best] = ranked;
     if (shown === undefined || best === undefined) return best;
+
     const isBeforeWin = precedesWin(best.nodes.get(uuid), shown.report);
     if (at - shown.reportedAt > SKEW_MS && !isBeforeWin) return best;
+
     // Take `best` at once if no stream hears the member, or if the member has just returned: a
     // stream that has seen the return does not lag.
-    if (!best.hears(uuid) || (roleOf(shown.report) === undefined && sender?.hears(uuid)))
+    if (!best.hears(uuid) || (roleOf(shown.report) === undefined && sender?.hears(uuid))) {
       return best;
+    }
+
     return ranked.find((stream) => {
       const report = stream.nodes.get(uuid);
       const lags = wasShown(report, shown) && !saysUnreachable(shown.report);
@@ -104,8 +110,9 @@ export class MergedNodes {
    */
   isNews(report: NodeReport | undefined): boolean {
     const shown = report && this.shown.get(report.uuid);
-    if (shown === undefined || comparableStatus(report) === comparableStatus(shown.report))
+    if (shown === undefined || comparableStatus(report) === comparableStatus(shown.report)) {
       return false;
+    }
     return !isOlder(report, shown.report) && !wasShown(report, shown);
   }
 }

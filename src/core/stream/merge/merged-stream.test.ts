@@ -8,6 +8,7 @@ import { type Message, encode } from "../protocol/index.ts";
 it("calls no list complete before it shows the members of the exporter that takes over", () => {
   let watched = new ExporterStream("ws://frozen/", START);
   const sent: unknown[] = [];
+
   const merged = new MergedStream(
     {
       watched: () => watched,
@@ -18,6 +19,7 @@ it("calls no list complete before it shows the members of the exporter that take
     },
     START,
   );
+
   merged.reset(START);
   watched = streamOf("a:current|leader:1 b:unreachable");
   merged.abridge();
@@ -33,6 +35,7 @@ function caughtUp(votedAt: readonly number[], aheadMs: number): readonly (number
   const watched = streamOf("a:current|leader:1 b:follower:1");
   const second = streamOf("a:leader:1 b:current|follower:1");
   const sent: Message[] = [];
+
   const merged = new MergedStream(
     {
       watched: () => watched,
@@ -44,17 +47,21 @@ function caughtUp(votedAt: readonly number[], aheadMs: number): readonly (number
     },
     START,
   );
+
   merged.reset(START);
   merged.restate(now);
   const vote = { type: "event", source: "b", target: "a", details: "request-vote" } as const;
+
   const frames = votedAt.map((at) => ({
     at: instant(at),
     wire: encode({ ...vote, id: String(at), ts: at + aheadMs }),
   }));
+
   watched.offset = 0;
   second.offset = -aheadMs;
   second.past = { start: 0, now, arrivedAt: now, frames };
   merged.catchUp(second);
+
   return sent.filter(({ type }) => type === "event").map(({ ts }) => ts);
 }
 

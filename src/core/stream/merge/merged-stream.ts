@@ -82,20 +82,25 @@ export class MergedStream {
     const { at } = frame;
     const isWatched = stream === this.#deps.watched();
     const understood = messages.filter((each) => each.ok).map(({ value }) => value);
+
     // This runs for every frame, and loops are much faster than `flatMap`.
     const news: Message[] = [];
     for (const sent of understood) {
       // Exporters may differ in leaving out blanks, so the merged stream has them all.
       const message = stream.withBlanks(sent);
-      for (const each of this.#withTimers(this.#newsIn(stream, message, at), stream, message))
+      for (const each of this.#withTimers(this.#newsIn(stream, message, at), stream, message)) {
         news.push(each);
+      }
     }
+
     const isSame =
       news.length === understood.length && news.every((each, i) => each === understood[i]);
+
     // Pass the watched exporter's frame on as it came, if merging changed nothing or it is
     // unreadable.
     if (isWatched && isSame && !this.#hasSkipped) return this.#send(frame, messages);
     if (isWatched && understood.length === 0) return this.#send(frame, messages);
+
     if (isWatched) this.#hasSkipped ||= understood.some(({ seq }) => seq !== undefined);
     for (const message of news) this.#write(message, at, stream);
   }
@@ -104,12 +109,15 @@ export class MergedStream {
   review(at: Instant): void {
     const sources = this.#deps.sources();
     if (sources.length === 0) return;
+
     const changes = this.#cluster.resolveAll(at);
     const hasNewReach = this.#cluster.updateOrigin(at);
     const hasNewList = this.#lacksList && !this.#cluster.isPartial();
-    if (hasNewReach || hasNewList || (this.#hasSkipped && sources.length === 1))
+    if (hasNewReach || hasNewList || (this.#hasSkipped && sources.length === 1)) {
       this.#write({ ...this.#cluster.state(), ...this.#stamp(at) }, at);
-    else for (const change of changes) this.#write({ ...change, ...this.#stamp(at) }, at);
+    } else {
+      for (const change of changes) this.#write({ ...change, ...this.#stamp(at) }, at);
+    }
   }
 
   /**
@@ -139,6 +147,7 @@ export class MergedStream {
   catchUp(stream: ExporterStream): void {
     const { past } = stream;
     if (past === undefined) return;
+
     stream.past = undefined;
     const since = Math.max(this.seen.completeSince, this.lastAt - USABLE_PAST_MS);
     for (const frame of past.frames) {
@@ -150,6 +159,7 @@ export class MergedStream {
           this.seen.add(message, stream, past.arrivedAt);
           this.#write(message, at, stream);
         }
+
         for (const report of reportsIn(message)) {
           if (!this.#wasMissed(report, stream, at)) continue;
           this.#cluster.nodes.set(report, stream, at);
@@ -163,6 +173,7 @@ export class MergedStream {
   #wasMissed(report: NodeReport, stream: ExporterStream, at: Instant): boolean {
     const shown = this.#cluster.nodes.shown.get(report.uuid);
     if (shown === undefined || at < shown.changedAt - SAME_CLOCK_MS) return false;
+
     if (roleOf(report) === undefined) {
       const isHeard = this.#deps.sources().some((source) => source.hears(report.uuid));
       return (
@@ -171,6 +182,7 @@ export class MergedStream {
         (saysDown(report) || saysUnreachable(report))
       );
     }
+
     if (isHearsayIn(stream, report) && shown.report.raft?.term !== undefined) return false;
     return stream.nodes.has(report.uuid) && this.#cluster.nodes.isNews(report);
   }
@@ -183,8 +195,10 @@ export class MergedStream {
     stream.read(message, at);
     const sources = this.#deps.sources();
     const isSource = sources.includes(stream);
-    if (message.type === "event")
+    if (message.type === "event") {
       return isSource && this.seen.add(message, stream, at) ? [message] : [];
+    }
+
     // Most reports only bring new indexes, which change no member's merged state.
     const isRoutine =
       message.type === "nodechange" &&
@@ -192,13 +206,18 @@ export class MergedStream {
       comparableStatus(stream.nodes.get(message.node.uuid)) === before[0];
     if (!isRoutine) this.#cluster.updateViews(at);
     if (this.#cluster.mergesViews) return this.#newsInLocalView(stream, message, at, isRoutine);
+
     const changes = reports.flatMap(({ uuid }, index) => {
       const status = comparableStatus(stream.nodes.get(uuid));
       const hasChanged = status !== before[index];
+
       // The other exporters should report this change too. One that doesn't may be frozen.
-      for (const other of hasChanged ? sources : [])
-        if (comparableStatus(other.nodes.get(uuid)) !== status)
+      for (const other of hasChanged ? sources : []) {
+        if (comparableStatus(other.nodes.get(uuid)) !== status) {
           other.missedChange ??= { since: at, reportedBy: stream };
+        }
+      }
+
       if (!isSource) return [];
       return this.#cluster.resolve(
         uuid,
@@ -208,6 +227,7 @@ export class MergedStream {
       );
     });
     if (stream !== watched) return changes.map((change) => ({ ...change, ...stampOf(message) }));
+
     return this.#newsInWatched(message, changes, at);
   }
 
@@ -222,13 +242,16 @@ export class MergedStream {
       const { partial: _, ...rest } = message;
       return [this.#cluster.isAllAsWatched() ? message : { ...rest, ...this.#cluster.state() }];
     }
+
     if (this.#cluster.isAsWatched(message.node.uuid)) return [message];
     const { problems, explanations } = message;
+
     const extras = {
       ...stampOf(message),
       ...(problems && { problems }),
       ...(explanations && { explanations }),
     };
+
     // Problems and explanations need a message to carry them, even if no node has changed.
     const news = (problems ?? explanations) ? [this.#cluster.state()] : changes;
     return news.map((each) => ({ ...each, ...extras }));
@@ -242,9 +265,11 @@ export class MergedStream {
   ): readonly Message[] {
     if (message.type === "event" || news.includes(message)) return news;
     const timers: Message[] = [];
-    for (const { uuid, electionTimer } of reportsIn(message))
-      if (electionTimer !== undefined && this.#cluster.nodes.shown.get(uuid)?.source === stream)
+    for (const { uuid, electionTimer } of reportsIn(message)) {
+      if (electionTimer !== undefined && this.#cluster.nodes.shown.get(uuid)?.source === stream) {
         timers.push({ ...this.#cluster.change({ uuid, electionTimer }), ...stampOf(message) });
+      }
+    }
     return timers.length === 0 ? news : [...news, ...timers];
   }
 
@@ -260,20 +285,25 @@ export class MergedStream {
       message.type === "nodechange" &&
       message.action === "update" &&
       Object.keys(message.node).length === 1;
+
     const changes = isRoutine
       ? reportsIn(message).flatMap(({ uuid }) =>
           this.#cluster.resolve(uuid, this.#deps.sources(), at),
         )
       : this.#cluster.resolveAll(at);
+
     const { problems, explanations } = isWatched ? message : {};
     const extras = {
       ...stampOf(message),
       ...(problems && { problems }),
       ...(explanations && { explanations }),
     };
+
     const needsState = (isWatched && message.type === "state") || problems || explanations;
-    if ((!isRoutine && this.#cluster.updateOrigin(at)) || needsState)
+    if ((!isRoutine && this.#cluster.updateOrigin(at)) || needsState) {
       return [{ ...this.#cluster.state(), ...extras }];
+    }
+
     return [
       ...changes.map((change) => ({ ...change, ...extras })),
       ...(isKeepAlive && isWatched ? [message] : []),
@@ -301,9 +331,11 @@ export class MergedStream {
 
   #send({ at, wire }: Frame, messages: readonly DecodeResult[]): void {
     if (at > this.lastAt) this.lastAt = at;
-    for (const each of messages)
-      if (each.ok && each.value.type === "state" && each.value.nodes.length > 0)
+    for (const each of messages) {
+      if (each.ok && each.value.type === "state" && each.value.nodes.length > 0) {
         this.#lacksList &&= each.value.partial === true;
+      }
+    }
     this.#deps.onFrame({ at: this.lastAt, wire }, messages);
   }
 }

@@ -21,12 +21,14 @@ it("fails over to an exporter that hears a majority, and only then to one that i
       return () => {};
     },
   });
+
   merger.setExporters(Object.keys(VIEWS), Object.keys(VIEWS));
   for (const [url, members] of Object.entries(VIEWS)) {
     const wire = encode({ type: "state", nodes: reportsOf(members) });
     links.get(url)?.onOpen();
     links.get(url)?.onFrame({ at: START, wire });
   }
+
   links.get("ws://a/")?.onLost();
   expect(merger.watched).toBe("ws://c/");
   links.get("ws://c/")?.onLost();

@@ -24,5 +24,6 @@ export function pastSince(past: Past, since: number): Past {
     }
     for (const message of messages) stream.read(message, START);
   }
+
   return { ...past, frames: [] };
 }

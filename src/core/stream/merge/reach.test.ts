@@ -20,6 +20,7 @@ it("waits before it takes a death that one exporter has yet to notice for a cut"
     streamOf("a:current|leader c:inactive"),
     streamOf("b:current|follower c:follower"),
   ];
+
   const watch = new ReachTracker();
   expect(watch.update(streams, anyone, 0)).toBeUndefined();
   expect(watch.isUndecided).toBe(false);

@@ -37,24 +37,30 @@ export class ReachTracker {
         if (!isMember(uuid)) continue;
         const report = stream.nodes.get(uuid);
         const hearers = members.filter((other) => other.hears(uuid));
+
         // “Down” counts like “unreachable”: a firewall that rejects connections makes a running
         // member look down.
         if (hearers.length === 0 || !(saysUnreachable(report) || saysDown(report))) continue;
         const key = `${stream.url} ${uuid}`;
+
         const isCertain =
           saysUnreachable(report) &&
           isSettled(stream) &&
           hearers.some((other) => other.own === uuid && isSettled(other));
+
         const since = isCertain ? -Infinity : (this.#disputes.get(key) ?? at);
         disputes.set(key, since);
         if (at - since <= STAGGER_MS) continue;
+
         disputed.add(uuid);
         for (const each of [stream, ...hearers]) involved.add(each);
       }
     }
+
     this.#disputes = disputes;
     this.isUndecided = [...disputes.values()].some((since) => at - since > IN_FLIGHT_MS);
     if (involved.size === 0) return undefined;
+
     return members
       .filter((stream) => involved.has(stream))
       .map(({ own = "", nodes, unheard }) => ({

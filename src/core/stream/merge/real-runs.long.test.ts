@@ -25,12 +25,14 @@ function stepsOf({ frames }: MergedRun) {
 function score(run: string, merged: MergedRun): boolean[] {
   const steps = stepsOf(merged);
   const truth = truthOf(run, merged.start);
+
   return Array.from({ length: Math.floor((steps.at(-1)?.at ?? 0) / 1_000) }, (_, second) => {
     const now = (second + 1) * 1_000;
     const nodes = [...(steps.findLast(({ at }) => at <= now)?.cluster.nodes.values() ?? [])];
     const near = truth.filter(
       ({ at }, i) => at <= now + 500 && (truth[i + 1]?.at ?? Infinity) >= now - 500,
     );
+
     return HOSTS.every((host) => {
       const node = nodes.find(({ commonName }) => commonName === `host-${host}`);
       const shown = node && (isUnreachable(node) ? "silent" : `${node.role} t${node.raft?.term}`);
@@ -79,11 +81,13 @@ it("shows each event that arrives once, despite delays, wrong clocks and dying s
       { nil: undefined, freq: 2 },
     ),
   });
+
   const options = fc.record({
     hosts: fc.shuffledSubarray(HOSTS, { minLength: 2 }),
     hasPast: fc.boolean(),
     faults: fc.array(fault, { minLength: 5, maxLength: 5 }),
   });
+
   const property = fc.property(fc.constantFrom(...RUNS), options, (run, chosen) => {
     const merged = mergeRun(run, chosen);
     const steps = stepsOf(merged);
@@ -91,6 +95,7 @@ it("shows each event that arrives once, despite delays, wrong clocks and dying s
     const shown = new Set(ids);
     expect(ids).toHaveLength(shown.size);
     expect(idsOf(merged.received).filter((id) => !shown.has(id))).toEqual([]);
+
     const goesBack = steps.some(({ at, cluster }, index) => {
       const before = steps[index - 1];
       return (
@@ -101,7 +106,9 @@ it("shows each event that arrives once, despite delays, wrong clocks and dying s
         )
       );
     });
+
     expect(goesBack).toBe(false);
   });
+
   fc.assert(property, { numRuns: 40 });
 });

@@ -47,12 +47,14 @@ export class SeenEvents {
     const key = keyOf(event);
     this.#rotateIfDue(at, key.length);
     const { times, reported } = this.#young.get(key) ?? this.#promote(key, at);
+
     // Without an id, it can only be a copy of a recent event that this exporter was there to see.
     const since = event.id === undefined ? Math.max(at - SKEW_MS, openedAt ?? 0) : -Infinity;
     let index = reported.get(url) ?? 0;
     while ((times[index] ?? Infinity) < since) index += 1;
     reported.set(url, index + 1);
     if (index < times.length) return false;
+
     times.push(at);
     return true;
   }
@@ -79,6 +81,7 @@ export class SeenEvents {
       this.completeSince = since;
       this.#generation = { since: at, events: 0, characters: 0 };
     }
+
     this.#generation.events += 1;
     this.#generation.characters += length;
   }

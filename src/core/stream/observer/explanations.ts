@@ -40,8 +40,11 @@ export abstract class Reports<Report extends { readonly id: string }> {
     if (message.type === "event" || message.ts === undefined) return;
     for (const json of message[this.field] ?? []) {
       const report = this.read(rewriteJson(json as JsonObject, SECRETS), message.ts, at);
-      if (report !== undefined) this.put(report);
-      else if (typeof json.id === "string") this.#drop(json.id);
+      if (report !== undefined) {
+        this.put(report);
+      } else if (typeof json.id === "string") {
+        this.#drop(json.id);
+      }
     }
   }
 
@@ -54,8 +57,9 @@ export abstract class Reports<Report extends { readonly id: string }> {
     const characters = JSON.stringify(report).length;
     this.#byId.set(report.id, { report, characters });
     this.#characters += characters;
-    while (this.#byId.size > EXPLANATIONS_LIMIT || this.#characters > CHARACTERS_LIMIT)
+    while (this.#byId.size > EXPLANATIONS_LIMIT || this.#characters > CHARACTERS_LIMIT) {
       this.#drop(this.#byId.keys().next().value ?? "");
+    }
   }
 
   #drop(id: string): void {

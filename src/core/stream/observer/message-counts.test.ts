@@ -42,6 +42,7 @@ it("earlier counts do not change later", () => {
   expect(before).toEqual(copy);
   const after = messageCounts.snapshot(instant(400), []);
   expect(after).toMatchObject({ frames: 1, bytes: 10, connections: 1, refused: 2 });
+
   expect(after.refusals.map(({ number, excerpt }) => [number, excerpt])).toEqual([
     [2, "y"],
     [1, "x"],

@@ -54,6 +54,7 @@ export class MessageCounts {
   snapshot(now: Instant, nodes: Iterable<ClusterNode>): ProtocolCounts {
     let contradictions = 0;
     for (const node of nodes) if (node.hasSeveralRoles) contradictions += 1;
+
     return {
       ...this.#sums,
       refusedBy: new Map(this.#refusedBy),
@@ -79,6 +80,7 @@ function createRate(): (total: number, now: Instant) => number {
   let lastTotal = 0;
   let lastAt = 0;
   let rate = 0;
+
   return (total, now) => {
     const elapsed = now - lastAt;
     // Time has gone back because the history was cut, so measure from here.
@@ -86,6 +88,7 @@ function createRate(): (total: number, now: Instant) => number {
       lastTotal = total;
       lastAt = now;
     }
+
     if (elapsed < 100) return rate;
     const current = ((total - lastTotal) * 1_000) / elapsed;
     const weight = 1 - Math.exp(-elapsed / RATE_WINDOW);
@@ -93,6 +96,7 @@ function createRate(): (total: number, now: Instant) => number {
     if (rate < 0.05) rate = 0;
     lastTotal = total;
     lastAt = now;
+
     return rate;
   };
 }

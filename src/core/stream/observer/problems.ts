@@ -52,8 +52,9 @@ export class Problems extends Reports<ReportedProblem> {
   cutOff(at: Instant, beganAfter = -Infinity): void {
     for (const problem of this.list) {
       const { from, until } = problem;
-      if (until === undefined && from > beganAfter && from <= at + EXACT_MS)
+      if (until === undefined && from > beganAfter && from <= at + EXACT_MS) {
         this.put({ ...problem, until: Math.max(at, from), cutOff: true });
+      }
     }
   }
 

@@ -82,6 +82,7 @@ function clientRequest(json: unknown): ClientRequest | undefined {
   const kind = oneOf(KINDS, json["kind"]);
   const key = storedText(json["key"]);
   if (id === undefined || kind === undefined || key === undefined) return undefined;
+
   const optional = {
     value: storedText(json["value"], key),
     retryOf: wholeNumber(json["retryOf"]),
@@ -96,9 +97,12 @@ function clientRequest(json: unknown): ClientRequest | undefined {
     latest: storedText(json["latest"], key),
     background: oneOf([true], json["background"]),
   };
+
   // Without these fields, a request would pass for one that still waits, or that found no value.
-  for (const name of ["answer", "value"] as const)
+  for (const name of ["answer", "value"] as const) {
     if (json[name] != null && optional[name] === undefined) return undefined;
+  }
+
   const given = Object.entries(optional).filter(([, value]) => value !== undefined);
   return { id, kind, key, ...Object.fromEntries(given) };
 }

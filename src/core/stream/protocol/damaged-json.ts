@@ -61,6 +61,7 @@ function secretsOfPairs(text: string): ReadonlySet<Field> {
     pair[name] = { start, end };
     for (const secret of secretsOf(pair, text)) secrets.add(secret);
   }
+
   return secrets;
 }
 
@@ -89,6 +90,7 @@ function secretsOf({ key, name, value, latest }: Pair, text: string): readonly F
 function maskOptions(text: string): string {
   const masked = new EditedText(text);
   OPTION.lastIndex = 0;
+
   for (let found = OPTION.exec(text); found !== null; found = OPTION.exec(text)) {
     const [, option = ""] = found;
     const start = OPTION.lastIndex + 1;
@@ -98,6 +100,7 @@ function maskOptions(text: string): string {
     masked.replace(start, end, MASK);
     OPTION.lastIndex = end;
   }
+
   return masked.toString();
 }
 

@@ -77,8 +77,9 @@ it("never changes the name, whatever follows it", () => {
   const name = fc.constantFrom("heartbeat", "RequestVote", "vote-granted");
   fc.assert(
     fc.property(name, fc.jsonValue(), (type, rest) => {
-      for (const sent of [{ type, rest }, `${type} 1 ${JSON.stringify(rest)}`])
+      for (const sent of [{ type, rest }, `${type} 1 ${JSON.stringify(rest)}`]) {
         expect(withoutUnread(kindOf(sent))).toBe(kindOfDetails(sent));
+      }
     }),
   );
 });

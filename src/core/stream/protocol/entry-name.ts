@@ -24,8 +24,9 @@ export function entryName({ kind, label }: JsonObject): EntryName {
   const name: { kind?: string; label?: string } = {};
   if (typeof kind === "string" && kind.length <= KIND_LIMIT) name.kind = kind;
   // A long label is copied, because a slice would keep the whole text in memory.
-  if (typeof label === "string")
+  if (typeof label === "string") {
     name.label = label.length > LABEL_LIMIT ? copyString(displayText(label, LABEL_LIMIT)) : label;
+  }
   return name;
 }
 

@@ -32,15 +32,20 @@ export function splitFrame(wire: string): readonly FramePart[] {
     parts.push(part);
     length += part.text.length;
   }
+
   return parts.some(({ json }) => json !== undefined) ? parts : [{ text: wire, json: undefined }];
 }
 
 function* partsIn(wire: string): Generator<FramePart> {
   for (const text of balancedTexts(wire, false)) {
     const part = partOf(text);
-    if (part.json !== undefined) yield part;
+    if (part.json !== undefined) {
+      yield part;
+    }
     // A message that was cut off never closes its brackets, and has swallowed those after it.
-    else for (const each of balancedTexts(text, true)) yield each === text ? part : partOf(each);
+    else {
+      for (const each of balancedTexts(text, true)) yield each === text ? part : partOf(each);
+    }
   }
 }
 
@@ -66,6 +71,7 @@ function* balancedTexts(text: string, isDamaged: boolean): Generator<string> {
       isNewLine = true;
       isInString = false;
     }
+
     if (character <= " ") continue;
     const opens = character === "{" || character === "[";
     if (isNewLine && (depth <= 0 || (isDamaged && opens && text[at - 1] === "\n"))) {
@@ -73,12 +79,18 @@ function* balancedTexts(text: string, isDamaged: boolean): Generator<string> {
       start = at;
       depth = 0;
     }
+
     isNewLine = false;
-    if (character === '"') isInString = !isInString;
-    else if (isInString) {
+    if (character === '"') {
+      isInString = !isInString;
+    } else if (isInString) {
       if (character === "\\" && text[at + 1] !== "\n") at += 1;
-    } else if (opens) depth += 1;
-    else if (character === "}" || character === "]") depth -= 1;
+    } else if (opens) {
+      depth += 1;
+    } else if (character === "}" || character === "]") {
+      depth -= 1;
+    }
   }
+
   yield text.slice(start);
 }

@@ -27,6 +27,7 @@ describe("several lines in a frame", () => {
     const text = fc
       .tuple(anyMessage, fc.nat(2))
       .map(([message, indent]) => JSON.stringify(JSON.parse(encode(message)), null, indent));
+
     fc.assert(
       fc.property(
         fc.array(text, { minLength: 1, maxLength: 4 }),
@@ -127,6 +128,7 @@ describe("a numeric uuid", () => {
       readExplanation({ id: "e", type: "election", at: 1, node: a, before: b, voters: [a] }),
       readOrigin({ reach: [{ from: a, hears: [a], misses: [b] }] }),
     ];
+
     expect(read(0, 1)).toEqual(read("0", "1"));
   });
 });

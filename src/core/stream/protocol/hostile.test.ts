@@ -15,10 +15,12 @@ describe("names that are traps", () => {
   test.each(TRAPS)("%s as a key anywhere changes nothing that it does not name", (key) => {
     const trap = `"${key}":{"polluted":true,"uuid":"x","source":"x","type":"event"}`;
     const node = `{"uuid":"a","raft":{${trap},"term":1},${trap}}`;
+
     const wires = [
       `{${trap},"type":"state","data":{${trap},"nodes":[${node}],"origin":{"kind":"k",${trap}}}}`,
       `{"type":"event","data":{"source":"a","payload":{${trap}}}}`,
     ];
+
     const [state, event] = wires.flatMap((wire) => decode(wire));
     expect(state).toEqual({
       ok: true,
@@ -28,6 +30,7 @@ describe("names that are traps", () => {
         origin: { kind: "k" },
       },
     });
+
     expect(
       event?.ok && event.value.type === "event" && Object.keys(event.value.payload ?? {}),
     ).toEqual([key]);
@@ -60,8 +63,10 @@ describe("sizes", () => {
         { type: "event", data: { source: uuid, target: "a" } },
         { type: "event", data: { source: "a", target: uuid } },
       ]);
+
     expect(decode(wireOf("n".repeat(1_024))).map(({ ok }) => ok)).toEqual([true, true, true]);
     const long = decode(wireOf("n".repeat(1_025)));
+
     expect(long.map((one) => !one.ok && [one.error.reason, one.error.sentence])).toEqual(
       ["data.node.uuid", "An event's source", "An event's target"].map((where) => [
         "wrong-shape",

@@ -26,6 +26,7 @@ export function rewriteJsonInText(text: string, rewrite: JsonRewrite): Rewritten
     const rewritten = isCutOff ? rewriteUnclosed(source, rewrite) : rewriteExactly(source, rewrite);
     if (rewritten !== source) edited.replace(start, end, rewritten);
   }
+
   return { text: edited.toString(), hasStrayQuotes: hasStrayQuotes || text.includes('"', done) };
 }
 
@@ -42,6 +43,7 @@ export function rewriteLooseStrings(text: string, rewrite: JsonRewrite): string 
     const rewritten = rewriteUnclosed(`${source} `, rewrite).replace(/ $/, "");
     if (rewritten !== source) edited.replace(span.start, span.end, rewritten);
   }
+
   return edited.toString();
 }
 
@@ -71,6 +73,7 @@ function rewriteExactly(source: string, rewrite: JsonRewrite): string {
 
   const rewritten = rewriteJson(json, rewrite);
   if (rewritten === json) return source;
+
   return JSON.stringify(rewritten).replace(
     LONG_INTEGER,
     (digits) => integers[Number(digits) - FIRST_STAND_IN] ?? digits,

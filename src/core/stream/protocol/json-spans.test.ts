@@ -20,6 +20,7 @@ function valuesByTrial(text: string): readonly string[] {
 
   const string = cutOffString(text.slice(start));
   if (string === undefined) return valuesByTrial(text.slice(start + 1));
+
   return [string, ...valuesByTrial(text.slice(start + string.length))];
 }
 
@@ -59,6 +60,7 @@ it("agrees with JSON.parse about damaged values", () => {
     " ",
     "\n",
   );
+
   fc.assert(
     fc.property(fc.array(piece, { maxLength: 16, size: "max" }), (pieces) => {
       const text = pieces.join("");

@@ -88,6 +88,7 @@ class ValueReader {
       if (this.#innermost === NONE) return true;
       if (!this.#take(",") || !this.#readName()) return false;
     }
+
     return false;
   }
 
@@ -127,8 +128,11 @@ class ValueReader {
       if (character === '"') return this.#take('"');
       // This is a control character, or the end of the text.
       if (character < " ") return false;
-      if (character !== "\\") this.#at += 1;
-      else if (!this.#read(STRING_ESCAPE)) return false;
+      if (character !== "\\") {
+        this.#at += 1;
+      } else if (!this.#read(STRING_ESCAPE)) {
+        return false;
+      }
     }
   }
 

@@ -28,6 +28,7 @@ it("a problem keeps what is valid, and claims the least about the rest", () => {
     links: [{ from: "a" }, { from: "b", to: "a", fault: "odd" }],
     sides: [["a"], []],
   });
+
   expect(problem).toStrictEqual({
     ...PROBLEM,
     until: 5,

@@ -84,15 +84,25 @@ function read(text: string): NodeState {
     const lower = written.toLowerCase();
     const token = lower === PRE_VOTE ? "pre-candidate" : lower;
     if (token === "") continue;
-    if (isRole(token)) roles.add(token);
-    else if (token === "inactive") isInactive = true;
-    else if (token === "current") isExporter = true;
-    else if (token === "unknown") isUnknown = true;
-    else if (NODE_FLAGS.some((flag) => flag === token)) flagged.add(token);
-    else if (otherWords.length < OTHER_WORDS_LIMIT) otherWords.push(written);
+
+    if (isRole(token)) {
+      roles.add(token);
+    } else if (token === "inactive") {
+      isInactive = true;
+    } else if (token === "current") {
+      isExporter = true;
+    } else if (token === "unknown") {
+      isUnknown = true;
+    } else if (NODE_FLAGS.some((flag) => flag === token)) {
+      flagged.add(token);
+    } else if (otherWords.length < OTHER_WORDS_LIMIT) {
+      otherWords.push(written);
+    }
   }
+
   if (roles.has("pre-candidate")) roles.delete("candidate");
   let [role] = [...roles].toSorted((a, b) => ROLE_PRIORITY[b] - ROLE_PRIORITY[a]);
+
   // A blank text means follower.
   if (!isInactive && !isUnknown && flagged.size + otherWords.length === 0) role ??= "follower";
   const state = {
@@ -103,5 +113,6 @@ function read(text: string): NodeState {
     otherWords,
     hasSeveralRoles: roles.size > 1,
   };
+
   return role === undefined ? state : { ...state, role };
 }

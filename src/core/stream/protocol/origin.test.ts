@@ -7,8 +7,9 @@ it.each([undefined, []])("all names of exporters mean the same, with the peers %
     return traits;
   };
   expect(traitsOf()).toMatchObject({ hasMemberReports: true, showsRealCalls: true });
-  for (const kind of ["pfsd", "hashicorp/raft", "etcd-io/raft", "recording", "Simulation"])
+  for (const kind of ["pfsd", "hashicorp/raft", "etcd-io/raft", "recording", "Simulation"]) {
     expect(traitsOf(kind)).toEqual(traitsOf());
+  }
 });
 
 it.each(["etcd", "NATS", "rabbitmq", "Vault logs", "printed lines", "Raft program", "simulation"])(

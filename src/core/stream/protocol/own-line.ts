@@ -41,6 +41,7 @@ const DEPTH_LIMIT = 8;
 export function ownLine(record: string, message: string): string {
   const said = maskSecrets(message);
   const [begin = "", ...rest] = said.split(CUT);
+
   const search = (value: unknown, depth: number): string | undefined => {
     if (typeof value === "string") {
       // Don't parse a shortened text as JSON: the cut may have joined two fields.
@@ -48,11 +49,13 @@ export function ownLine(record: string, message: string): string {
       const inner = start < 0 ? undefined : search(parseJson(value.slice(start)), depth + 1);
       return inner ?? lineEndingIn(maskSecrets(value.trimEnd()), begin, rest.at(-1));
     }
+
     if (typeof value !== "object" || value === null || depth > DEPTH_LIMIT) return undefined;
     let found = isObject(value) ? recordSaying(value, begin) : undefined;
     for (const field of Object.values(value)) found ??= search(field, depth + 1);
     return found;
   };
+
   return (begin !== "" && search(record, 0)) || said;
 }
 

@@ -145,6 +145,7 @@ export interface ReportedProblem extends Problem {
 export function readProblem(json: JsonObject): Problem | undefined {
   const problem = validate(PROBLEM, json);
   if (problem === undefined) return undefined;
+
   const { kind, from, until, title, brief, label } = problem;
   return {
     ...problem,

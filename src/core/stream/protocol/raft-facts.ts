@@ -54,14 +54,19 @@ export const LOW_NUMBER = "A number in the source's raft is below -1, so it coun
 export function raftFacts(json: unknown, onLow?: () => void): RaftFacts | undefined {
   if (!isObject(json)) return undefined;
   const facts: { -readonly [K in keyof RaftFacts]: RaftFacts[K] } = {};
+
   // Read the fields directly, because `ownField()` is slow under load. No inherited property is a
   // number.
   for (const name of RAFT_NUMBERS) {
     const value = finite(json[name]);
     if (value === undefined) continue;
-    if (value < LOWEST) onLow?.();
-    else facts[name] = value;
+    if (value < LOWEST) {
+      onLow?.();
+    } else {
+      facts[name] = value;
+    }
   }
+
   const vote = ownField(json, "votedFor");
   // Libraries that number their members write 0 or -1 for no vote.
   const votedFor = vote === 0 || vote === -1 ? undefined : readUuid(vote);
@@ -71,8 +76,12 @@ export function raftFacts(json: unknown, onLow?: () => void): RaftFacts | undefi
   const lastEntries = json["lastEntries"];
   if (Array.isArray(lastEntries)) facts.lastEntries = namedEntries(lastEntries);
   const snapshotIndex = finite(ownField(json, "snapshotIndex"));
-  if ((snapshotIndex ?? 0) < LOWEST) onLow?.();
-  else if (snapshotIndex !== undefined) facts.snapshotIndex = snapshotIndex;
+  if ((snapshotIndex ?? 0) < LOWEST) {
+    onLow?.();
+  } else if (snapshotIndex !== undefined) {
+    facts.snapshotIndex = snapshotIndex;
+  }
+
   const stored = storedText(json["stored"]);
   if (stored !== undefined) facts.stored = stored;
   return Object.keys(facts).length > 0 ? facts : undefined;

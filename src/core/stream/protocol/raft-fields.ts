@@ -84,17 +84,22 @@ type Fields = Partial<Record<FieldName, unknown>>;
 function fieldsOf(payload: JsonObject): Fields {
   const exact: Fields = {};
   const others: Fields = {};
+
   const take = (key: string, value: unknown): void => {
     const name = meaningOf(key);
     if (name === null) return;
     // Null means absent, except where it says that there is no entry.
     if (value === null && name !== "entries" && !(name in IF_NONE)) return;
-    if (key.toLowerCase() === name.toLowerCase()) exact[name] = value;
-    else others[name] = name in others && others[name] !== value ? undefined : value;
+    if (key.toLowerCase() === name.toLowerCase()) {
+      exact[name] = value;
+    } else {
+      others[name] = name in others && others[name] !== value ? undefined : value;
+    }
   };
   for (const [key, value] of Object.entries(payload)) {
-    if (!isObject(value) || meaningOf(key) === "entries") take(key, value);
-    else {
+    if (!isObject(value) || meaningOf(key) === "entries") {
+      take(key, value);
+    } else {
       const prefix = WRAPPER.test(key) ? "" : key;
       for (const [inner, each] of Object.entries(value)) {
         // A top-level field wins over a nested field of the same name.
@@ -102,6 +107,7 @@ function fieldsOf(payload: JsonObject): Fields {
       }
     }
   }
+
   return { ...others, ...exact };
 }
 

@@ -22,5 +22,6 @@ it("keeps a bounded number, and nothing any more where few come again", () => {
     worth.set(String(n), n);
     worth.get(String(n));
   }
+
   expect([worth.isDisabled, worth.get("0"), worth.get("4096")]).toEqual([false, undefined, 4_096]);
 });

@@ -201,6 +201,7 @@ it("no secret is left, wherever it is nested, and masking again changes nothing"
   const text = fc
     .tuple(fc.constantFrom("nats://user:#@host:4222", "hvs.#", "http://host/?token=#"), word)
     .map(([form, secret]) => form.replace("#", secret));
+
   const secret = fc.oneof(
     text,
     fc.array(text, { minLength: 1 }).map((names) => Object.fromEntries(names.map((n) => [n, 1]))),
@@ -208,6 +209,7 @@ it("no secret is left, wherever it is nested, and masking again changes nothing"
     word.map((value) => ({ name: "API_TOKEN", value })),
     word.map((value) => ({ password: value })),
   );
+
   const wrapping = fc.constantFrom<(inner: unknown) => unknown>(
     (inner) => ({ type: "apply", command: inner }),
     (inner) => [1, inner],
@@ -215,6 +217,7 @@ it("no secret is left, wherever it is nested, and masking again changes nothing"
     (inner) => `apply ${JSON.stringify(inner, null, 1)} (entry 7)`,
     (inner) => ({ [JSON.stringify(inner)]: true }),
   );
+
   fc.assert(
     fc.property(secret, fc.array(wrapping, { maxLength: 4 }), (inner, wrappings) => {
       const wire = event(wrappings.reduce<unknown>((value, wrap) => wrap(value), inner));
@@ -261,8 +264,9 @@ describe("hostile input", { tags: "long" }, () => {
     const quoted = (json: string): string =>
       `"${json.replaceAll("\\", "\\u005c").replaceAll('"', "\\u0022")}"`;
     let wire = '"password=MADEUP"';
-    for (let level = 0; level < 100; level += 1)
+    for (let level = 0; level < 100; level += 1) {
       wire = `{"${field}":${"[".repeat(190)}${quoted(wire)}${"]".repeat(190)}}`;
+    }
     expect(redactFrame(wire)).not.toContain("MADEUP");
   });
 });

@@ -31,14 +31,16 @@ type Masking = Required<Omit<JsonRewrite, "inField">>;
 function createMasking(depth: number): Masking {
   const inner = depth > 0 ? createMasking(depth - 1) : undefined;
   const text = (key: string, value: string): string => {
-    if (inner === undefined || !value.includes('"') || !mayHoldSecret(value))
+    if (inner === undefined || !value.includes('"') || !mayHoldSecret(value)) {
       return maskField(key, value);
+    }
 
     const { text: masked, hasStrayQuotes } = rewriteJsonInText(value, inner);
     const sound = maskField(key, masked);
     // This comes last: masking up to a break would hide that a secret goes on beyond it.
     return hasStrayQuotes ? maskDamagedJson(rewriteLooseStrings(sound, inner)) : sound;
   };
+
   return {
     text,
     name: (name) => (PLAIN_NAME.test(name) ? name : text("", name)),
@@ -55,6 +57,7 @@ function createRedaction(text: Masking["text"]): Redaction {
     text,
     object: (key, object) => (key === "evidence" ? ownEvidence(object) : maskTogether(object)),
   };
+
   return {
     ...inCommand,
     mayApply: (json) => json.includes("quote") || mayHoldSecret(json),
@@ -87,14 +90,19 @@ function maskTogether(object: JsonObject): JsonObject {
   const masked: Record<string, unknown> = {};
   // Container environments list variables as name/value pairs.
   if (isSecretPair(object["name"], object["value"])) masked["value"] = MASK;
+
   // A client's request names its key beside the values.
-  for (const field of ["value", "latest"])
+  for (const field of ["value", "latest"]) {
     if (isSecretPair(object["key"], object[field])) masked[field] = MASK;
+  }
+
   for (const key of Object.keys(object)) {
     const field = object[key];
-    if (typeof field === "number" && /pass(?:word|wd)$/i.test(key))
+    if (typeof field === "number" && /pass(?:word|wd)$/i.test(key)) {
       masked[key] = maskField(key, `${field}`);
+    }
   }
+
   const isSame = Object.keys(masked).every((key) => masked[key] === object[key]);
   return isSame ? object : { ...object, ...masked };
 }
@@ -122,6 +130,7 @@ function withMaskedCommand(object: JsonObject): JsonObject {
 export function redactFrame(wire: string, redaction = SECRETS): string {
   if (!redaction.mayApply(wire)) return wire;
   let redacted = "";
+
   // Lines that are not JSON are redacted together, because a secret may span several.
   let unread = "";
   for (const { text, json } of frameParts(wire)) {
@@ -133,6 +142,7 @@ export function redactFrame(wire: string, redaction = SECRETS): string {
     unread = "";
     redacted += rewriteSource(json, text, redaction);
   }
+
   return unread === "" ? redacted : redacted + redaction.text("", unread);
 }
 

@@ -62,6 +62,7 @@ const DETAILED_LIMIT = 50;
 export function refuserOf(wire: string | undefined): Refuse {
   let detailed = 0;
   let shared: Map<RefusalReason, Refused> | undefined;
+
   return (reason, sentence, raw) => {
     if (detailed < DETAILED_LIMIT) {
       detailed += 1;

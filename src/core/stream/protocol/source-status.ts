@@ -44,9 +44,11 @@ export function readStatus(json: unknown): ReportedHealth | undefined {
   );
   const state = STATES.find((each) => each === ownField(json, "state"));
   if (state === undefined || sentence === undefined) return undefined;
+
   const since = finite(ownField(json, "since"));
   const at = finite(ownField(json, "at"));
   const leaders = itemsOf(ownField(json, "leaders"))?.flatMap((name) => safe(readUuid(name)) ?? []);
+
   const lastSigns = (itemsOf(ownField(json, "lastSigns")) ?? [])
     .filter(isObject)
     .flatMap((sign) => {
@@ -55,6 +57,7 @@ export function readStatus(json: unknown): ReportedHealth | undefined {
       const time = finite(ownField(sign, "at"));
       return member && time !== undefined ? { member, at: time, ...(seenBy && { seenBy }) } : [];
     });
+
   return {
     state,
     sentence,

@@ -41,10 +41,12 @@ it("a keyframe gives back the described nodes, whatever came before", () => {
       const keyframe = keyframeOf(cluster);
       expect(keyframe === undefined).toBe(described.length === 0);
       if (keyframe === undefined) return;
+
       for (const decoded of decode(keyframe)) {
         if (!decoded.ok) throw new Error(decoded.error.sentence);
         again = reduce(again, decoded.value, START);
       }
+
       expect([...again.nodes.values()].map(describedFields)).toEqual(
         described.map(describedFields),
       );

@@ -68,14 +68,18 @@ export function createLineWriter(
 ): (at: Instant, kind: LineKind, text: string) => string {
   const quoteMasked = createMaskingQuoter();
   let last = Math.round(previousAt * 1_000);
+
   return (at, kind, text) => {
     const now = Math.max(last, Math.round(at * 1_000));
     const interval = (now - last) / 1_000;
     last = now;
+
     // Base64 would hide the secrets of a text frame that was refused for a stray byte.
     const wire = kind === LINE.binary && use === "output" ? base64FrameText(text) : undefined;
-    if (wire !== undefined && redactFrame(wire) !== wire)
+    if (wire !== undefined && redactFrame(wire) !== wire) {
       return `[${interval},"${LINE.frame}",${quoteMasked(wire)}]\n`;
+    }
+
     const isVerbatim = use === "input" || kind === LINE.binary;
     const quoted = isVerbatim ? JSON.stringify(text) : quoteMasked(text);
     return `[${interval},"${kind}",${quoted}]\n`;
@@ -157,12 +161,14 @@ export function readRecordingLine(line: string): RecordingLine | undefined {
   if (line.charCodeAt(0) !== BRACKET && !BEGINS.test(line)) return undefined;
   const parsed = parseJson(line);
   if (!isList(parsed)) return headerOf(parsed);
+
   const [first, kind, text] = parsed;
   if (typeof first !== "number" || !Number.isFinite(first) || first < 0) return undefined;
   if (parsed.length === 2) return oldLine(line, first);
   if (parsed.length !== 3 || typeof kind !== "string" || kind === "") return undefined;
   if (!isKind(kind)) return { type: "other", since: first };
   if (typeof text !== "string") return undefined;
+
   // Some recordings have every binary frame in Base64, even those that hold messages.
   const wire = kind === LINE.binary ? base64FrameText(text) : undefined;
   return { type: wire === undefined ? kind : LINE.frame, since: first, text: wire ?? text };
@@ -190,6 +196,7 @@ function headerOf(parsed: unknown): RecordingLine | undefined {
   if (!isObject(parsed)) return undefined;
   const { format, version, source, title, loop, status } = parsed;
   if (format !== RECORDING_FORMAT || typeof version !== "number") return undefined;
+
   const start = startOf(parsed["start"]);
   const header = {
     ...(typeof source === "string" && { source }),
@@ -198,6 +205,7 @@ function headerOf(parsed: unknown): RecordingLine | undefined {
     ...(loop === true && { loop: true as const }),
     ...(status !== undefined && { status }),
   };
+
   const isUnread = start === undefined && parsed["start"] != null;
   return { type: "header", version, header, ...(isUnread && { notice: UNREADABLE_START }) };
 }

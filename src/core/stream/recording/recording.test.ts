@@ -70,6 +70,7 @@ describe("a recording that was written", () => {
       '[1,"new","a kind of later"]\n',
       '[9,"f","two"]\n',
     ].join("");
+
     expect(read(text)).toEqual({
       header: {},
       frames: [

@@ -106,6 +106,7 @@ export class RecordingReader {
       if (entry !== undefined) return entry;
       if (this.#idle % IDLE_LINES === 0) return { type: "idle" };
     }
+
     return undefined;
   }
 
@@ -127,10 +128,12 @@ export class RecordingReader {
     this.#lines = "";
     this.#start = 0;
     if (this.#frames > 0 || this.isDone) return this.#tooMany();
+
     const sentence =
       this.skippedLines === 0
         ? "The recording is empty. It must hold one line a frame: [milliseconds, message]."
         : `No line is a frame. A line must be [milliseconds, message]. ${this.#firstComplaint}`;
+
     return { type: "unreadable", sentence };
   }
 
@@ -145,15 +148,18 @@ export class RecordingReader {
       this.isDone = true;
       return { type: "unreadable", sentence: newerVersionText(line) };
     }
+
     if (line.type === "old") {
       // Time never runs backwards.
       this.#micros = Math.max(this.#micros, line.at * 1_000);
       return this.#frame(line.wire);
     }
+
     this.#micros += Math.round(line.since * 1_000);
     if (line.type === "other" || line.type === LINE.binary) return undefined;
     if (line.type === LINE.marker) return this.#mark("marker", line.text);
     if (line.type === LINE.gap) return this.#mark("gap", line.text);
+
     // A keyframe repeats what earlier frames said, so it is used only if there were none.
     return line.type === LINE.frame || this.#frames === 0 ? this.#frame(line.text) : undefined;
   }
@@ -203,12 +209,14 @@ class FrameLineCache {
     if (this.#cache.isDisabled) return readRecordingLine(line);
     const comma = line.indexOf(",");
     if (!line.startsWith(FRAME, comma)) return readRecordingLine(line);
+
     const rest = line.slice(comma);
     const text = this.#cache.get(rest);
     const since = line.slice(1, comma);
     if (text !== undefined && PLAIN_NUMBER.test(since)) {
       return { type: LINE.frame, since: Number(since), text };
     }
+
     const read = readRecordingLine(line);
     if (read?.type === LINE.frame) this.#cache.set(rest, read.text);
     return read;

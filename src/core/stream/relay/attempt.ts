@@ -86,8 +86,9 @@ export class Attempt<Opening, End> {
     this.#memory = memory;
     this.#open(way);
     const { secondSocketMs } = owner;
-    if (way === "query" && !memory.acceptsQuery && secondSocketMs !== undefined)
+    if (way === "query" && !memory.acceptsQuery && secondSocketMs !== undefined) {
       this.#cancelSecondSocket = owner.after(secondSocketMs, () => this.#open("plain"));
+    }
   }
 
   /** Ends the attempt or its connection, without calling `onClose`. */
@@ -100,12 +101,14 @@ export class Attempt<Opening, End> {
     const socket: Socket<Opening> = { way, close: nothing };
     if (way === "plain") this.#phase = "plain";
     this.#sockets = [...this.#sockets, socket];
+
     socket.close = this.#owner.open(way, {
       onOpen: (opening, isAnswer) => this.#onOpen(socket, opening, isAnswer),
       // Called tens of thousands of times a second: do nothing else once it is settled.
       onFrame: (text) => this.#phase === "settled" || this.#onEarlyFrame(socket, text),
       onClose: (end) => this.#onClose(socket, end),
     });
+
     this.#awaitMessage(socket);
   }
 
@@ -137,6 +140,7 @@ export class Attempt<Opening, End> {
       this.#owner.onOpen(opening);
       return;
     }
+
     this.#awaitMessage(socket);
     // An exporter that accepts and closes again and again is one outage, not one each time.
     if (!this.#memory.wasTurnedAway) this.#reportOpen(socket);
@@ -150,8 +154,9 @@ export class Attempt<Opening, End> {
 
   /** A frame that is no message may be a server's words for refusing the query. */
   #onEarlyFrame(socket: Socket<Opening>, text: string | undefined): boolean {
-    if (socket.way === "plain" || isMessage(text)) this.#onMessage(socket);
-    else {
+    if (socket.way === "plain" || isMessage(text)) {
+      this.#onMessage(socket);
+    } else {
       this.#cancelSecondSocket();
       this.#reportOpen(socket);
     }
@@ -175,14 +180,18 @@ export class Attempt<Opening, End> {
   #onSilence(socket: Socket<Opening>): void {
     const mayBeIgnored = this.#phase === "asking" && !this.#memory.acceptsQuery;
     // A silent exporter may only be slow, so two sockets stay open until one has a message.
-    if (this.#sockets.length > 1) this.#reportOpen(socket);
-    else if (socket.accepted === undefined) {
-      if (mayBeIgnored)
+    if (this.#sockets.length > 1) {
+      this.#reportOpen(socket);
+    } else if (socket.accepted === undefined) {
+      if (mayBeIgnored) {
         this.#stopWaiting = this.#owner.checkHang?.(() => this.#dropQuery()) ?? nothing;
+      }
     } else if (mayBeIgnored) {
       this.#reportOpen(socket);
       if (this.#phase !== "over") this.#dropQuery();
-    } else this.#settle(socket);
+    } else {
+      this.#settle(socket);
+    }
   }
 
   #onClose(socket: Socket<Opening>, end: End): void {
@@ -192,12 +201,18 @@ export class Attempt<Opening, End> {
     this.#keepOnly(this.#sockets.filter((other) => other !== socket));
     const [other] = this.#sockets;
     if (other !== undefined) return this.#awaitMessage(other);
-    if (this.#phase === "asking" && this.#owner.mayBeRefusal(end, wasAccepted))
+
+    if (this.#phase === "asking" && this.#owner.mayBeRefusal(end, wasAccepted)) {
       return this.#dropQuery();
+    }
+
     if (this.#owner.findWay === undefined) return this.#fail(end);
     this.#stopWaiting = this.#owner.findWay(socket.way, wasAccepted, (isFound) => {
-      if (isFound) this.#open("plain");
-      else this.#fail(end);
+      if (isFound) {
+        this.#open("plain");
+      } else {
+        this.#fail(end);
+      }
     });
   }
 

@@ -36,6 +36,7 @@ describe("a packet", () => {
         expect(read).toEqual({ ok: true, value: { type: "frames", ...at, texts } });
       }),
     );
+
     fc.assert(
       fc.property(
         position,
@@ -48,10 +49,12 @@ describe("a packet", () => {
           const linked = { exporter: link };
           const read = (wire: string): unknown => readPacket(wire);
           expect(read(writeState(state))).toEqual({ ok: true, value: { type: "state", ...state } });
+
           expect(read(writeState({ ...state, ...linked }))).toEqual({
             ok: true,
             value: { type: "state", ...state, ...linked },
           });
+
           expect(read(writeBookmark(at))).toEqual({ ok: true, value: { type: "bookmark", ...at } });
           expect(read(writeBookmark({ ...at, ...linked }))).toEqual({
             ok: true,
@@ -69,6 +72,7 @@ describe("a packet", () => {
     for (const none of [null, 1, {}, { connected: "yes" }, { quietMs: 1 }]) {
       expect(bookmark(none)).toEqual({ ok: true, value: plain });
     }
+
     for (const quietMs of [-1, "1", null]) {
       const value = { ...plain, exporter: { connected: true } };
       expect(bookmark({ connected: true, quietMs, usualPauseMs: quietMs })).toEqual({
@@ -131,10 +135,12 @@ describe("a position", () => {
     const at = { epoch: "e.1", seq: 7 };
     const greeting = writeGreeting({ ...at, dropped: 3, text: state });
     expect(positionOfGreeting(greeting)).toEqual(at);
+
     expect(JSON.parse(greeting)).toEqual({
       relay: { protocol: "raftglass.v1", ...at, dropped: 3 },
       ...(JSON.parse(state) as object),
     });
+
     for (const other of [state, "{}", "no JSON", '{"relay":{"epoch":"e","seq":1}}']) {
       expect(positionOfGreeting(other)).toBeUndefined();
     }

@@ -98,11 +98,14 @@ function packetOf(
   const { type, why, dropped } = header;
   const [text, second] = texts;
   if (type === "frames" && text !== undefined) return ok({ type, ...position, texts });
+
   const link = exporterLinkIn(header);
   const exporter = link && { exporter: link };
   if (type === "bookmark" && text === undefined) return ok({ type, ...position, ...exporter });
+
   const isState = type === "state" && isWhy(why) && text !== undefined && second === undefined;
   if (!isState) return fail("The relay's frame is of no kind that this page knows.");
+
   const count = Number.isSafeInteger(dropped) ? Math.max(0, dropped as number) : 0;
   return ok({ type, ...position, why, dropped: count, text, ...exporter });
 }
@@ -132,6 +135,7 @@ export function positionIn({ epoch, seq }: Header): StreamPosition | undefined {
 function textsBehind(wire: string, start: number, lengths: unknown): string[] | undefined {
   const counts: unknown = lengths ?? [];
   if (!Array.isArray(counts) || counts.length > FRAMES_LIMIT) return undefined;
+
   const texts: string[] = [];
   let at = start;
   for (const length of counts as readonly unknown[]) {
@@ -139,6 +143,7 @@ function textsBehind(wire: string, start: number, lengths: unknown): string[] | 
     texts.push(wire.slice(at, at + length));
     at += length;
   }
+
   return at === wire.length ? texts : undefined;
 }
 
@@ -185,6 +190,7 @@ interface PacketReader {
 export function createPacketReader(since?: StreamPosition): PacketReader {
   let position = since;
   let isFirst = true;
+
   return {
     get position() {
       return position;
@@ -192,6 +198,7 @@ export function createPacketReader(since?: StreamPosition): PacketReader {
     read(wire) {
       const read = readPacket(wire);
       if (!read.ok) return read;
+
       const packet = read.value;
       // Accept a first bookmark of another epoch: a relay that knows no cluster yet sends one to a
       // returning viewer.
@@ -200,6 +207,7 @@ export function createPacketReader(since?: StreamPosition): PacketReader {
         const here = position === undefined ? "the beginning" : positionText(position);
         return fail(`After ${here} the relay goes on at ${positionText(packet)}.`);
       }
+
       isFirst = false;
       const frames = packet.type === "frames" ? packet.texts.length - 1 : 0;
       position = { epoch: packet.epoch, seq: packet.seq + frames };
@@ -218,9 +226,11 @@ function continues(at: StreamPosition | undefined, packet: RelayPacket): boolean
     case "state":
       break;
   }
+
   const { why } = packet;
   if (why === "joined") return at === undefined || (at.epoch === epoch && at.seq === seq);
   if (why === "lost") return true;
+
   // Positions never go back.
   return at?.epoch === epoch && (why === "resumed" ? at.seq === seq : at.seq <= seq);
 }

@@ -26,7 +26,9 @@ describe("the past", () => {
         if (read !== undefined) expect(typeof read.start).toBe("number");
       }),
     );
-    for (const other of ['{"past":', '{"type":"state"}', '{"past":null,"start":1,"now":1}'])
+
+    for (const other of ['{"past":', '{"type":"state"}', '{"past":null,"start":1,"now":1}']) {
       expect(readPast(other)).toBeUndefined();
+    }
   });
 });

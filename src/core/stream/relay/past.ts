@@ -54,8 +54,10 @@ export function readPast(wire: string): Past | undefined {
   if (!looksLikePast(wire)) return undefined;
   const json = parseJson(wire);
   if (!isObject(json)) return undefined;
+
   const { past, start, now, revises } = json;
   if (!Array.isArray(past) || !isTime(start) || !isTime(now)) return undefined;
+
   const frames: Frame[] = [];
   let last = 0;
   for (const each of past as readonly unknown[]) {
@@ -64,6 +66,7 @@ export function readPast(wire: string): Past | undefined {
     last = at;
     frames.push({ at: instant(at), wire: text });
   }
+
   return {
     start,
     now: instant(now),

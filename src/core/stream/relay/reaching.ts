@@ -29,8 +29,9 @@ export function shellAddress(url: string): string {
 /** What to do about a WebSocket close code. Undefined for the codes of a stop or a restart. */
 export function closeAdvice(code = 1005): string | undefined {
   // A violated policy, "unauthorized" and "forbidden".
-  if ([1008, 3000, 3003].includes(code))
+  if ([1008, 3000, 3003].includes(code)) {
     return "The exporter refuses this viewer. Check the token and the path in the address.";
+  }
   if (code === 1013) return "The exporter is busy, or this viewer was too slow.";
   const isStop = [1000, 1001, 1005, 1006, 1012].includes(code);
   return isStop ? undefined : "Check the exporter's log for the cause.";

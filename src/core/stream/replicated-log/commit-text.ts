@@ -21,14 +21,17 @@ type CommitReason =
  * Raft's rule that a leader counts the copies only of entries from its own term.
  */
 export function commitSentence(index: number, reason: CommitReason): Sentence {
-  if ("withIndex" in reason)
+  if ("withIndex" in reason) {
     return {
       headline: `Entry ${index} is committed with entry ${reason.withIndex},`,
       explanation: "which is from the leader’s own term.",
     };
+  }
+
   const { leader, copies, voters, first = index } = reason;
   const which = first < index ? `Entries ${first} to ${index} are` : `Entry ${index} is`;
   const stored = `${share(copies, voters)} ${plural(copies, "has", "have")} stored ${first < index ? `entry ${index}` : "it"}`;
+
   return {
     headline: `${which} committed:`,
     explanation: `${stored}, and it is from ${leader}’s own term.`,

@@ -27,17 +27,21 @@ export class EntryIds {
   onReport({ uuid: node, state = "", raft = {} }: NodeReport): void {
     const { term, lastLogIndex: index, lastLogTerm } = raft;
     if (term === undefined || index === undefined || lastLogTerm === undefined) return;
-    if (lastLogTerm < term && parseNodeState(state).role === "leader")
+    if (lastLogTerm < term && parseNodeState(state).role === "leader") {
       keep(this.#sentIn, { node, index, term: lastLogTerm }, term);
+    }
   }
 
   onSent(event: EventMessage): void {
     if (event.details !== "append-entries" && event.details !== "heartbeat") return;
     const call = readCall(event, START, event.source, event.target);
     if (call === undefined) return;
+
     const { leader, member, term, previous, previousTerm } = call;
-    if (previousTerm < term)
+    if (previousTerm < term) {
       keep(this.#sentIn, { node: leader, index: previous, term: previousTerm }, term);
+    }
+
     for (const { index, id } of call.entries) {
       if (id === undefined) continue;
       keep(this.#ids, { node: leader, index, term }, id);

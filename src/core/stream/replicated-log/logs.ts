@@ -96,11 +96,14 @@ function entryAt(runs: readonly TermRun[], index: number): EntryId | undefined {
 function stateAt(log: MemberLog, index: number, committed: readonly TermRun[]): LogSlot["state"] {
   if (index <= (log.snapshotIndex ?? 0)) return "snapshot";
   if (index > log.lastIndex) return index <= (log.incomingIndex ?? 0) ? "incoming" : "absent";
+
   const term = termInRuns(log.runs, index);
   if (
     index <= (log.commitIndex ?? 0) ||
     (term !== undefined && term === termInRuns(committed, index))
-  )
+  ) {
     return "committed";
+  }
+
   return log.commitIndex === undefined && committed.length === 0 ? "present" : "stored";
 }

@@ -40,6 +40,7 @@ function wordsFor({ index, last, term }: SettledWrites, names: readonly Name[]) 
   const place = `${length === 1 ? `entry ${index}` : range} of term ${term}`;
   const values = names.map(valueOf);
   const isNamed = names.length === length && !values.includes("") && names.some(isWrite);
+
   return {
     subject: subjectOf(names),
     entries: isNamed ? `${listOf(values)} (${place})` : place,

@@ -17,6 +17,7 @@ export function describeSnapshot(
     .flatMap(([uuid, { sentSnapshot }]) => (sentSnapshot ? [{ ...sentSnapshot, uuid }] : []))
     .toSorted((a, b) => (b.installedAt ?? Number.MAX_VALUE) - (a.installedAt ?? Number.MAX_VALUE));
   if (newest === undefined) return undefined;
+
   const { uuid, leader, index, formerEnd, installedAt } = newest;
   const member = nameOf(uuid);
   const entries = `It stands for the entries up to ${index}`;
@@ -25,6 +26,7 @@ export function describeSnapshot(
     const lead = `${nameOf(leader)} is sending ${member} a snapshot.`;
     return { ...newest, lead, rest: `${entries}; ${member}’s log ${log}.` };
   }
+
   const log = formerEnd === 0 ? "an empty log" : `a log that ended at ${formerEnd}`;
   const lead = `${member} installed a snapshot from ${nameOf(leader)}.`;
   return { ...newest, lead, rest: `${entries}, and replaced ${log}.` };

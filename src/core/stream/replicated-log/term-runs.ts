@@ -26,8 +26,9 @@ export function within(runs: readonly TermRun[], from: number, to: number): read
   for (const run of runs) {
     const first = Math.max(from, run.first);
     const last = Math.min(to, run.last);
-    if (first <= last)
+    if (first <= last) {
       found.push(first === run.first && last === run.last ? run : { first, last, term: run.term });
+    }
   }
   return found;
 }
@@ -49,8 +50,12 @@ export function joined(runs: readonly TermRun[]): readonly TermRun[] {
   const all: TermRun[] = [];
   for (const run of runs) {
     const before = all.at(-1);
-    if (before?.term !== run.term || before.last + 1 !== run.first) all.push(run);
-    else all[all.length - 1] = { first: before.first, last: run.last, term: run.term };
+    if (before?.term !== run.term || before.last + 1 !== run.first) {
+      all.push(run);
+    } else {
+      all[all.length - 1] = { first: before.first, last: run.last, term: run.term };
+    }
   }
+
   return all;
 }

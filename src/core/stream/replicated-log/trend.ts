@@ -31,8 +31,11 @@ export class GapTrend {
   add(gap: Gap): boolean {
     const gaps = this.#gaps;
     // Drop the samples while there is no gap, so that they don't distort the trend of the next one.
-    if (gap.entries <= 0) gaps.length = 0;
-    else if (gap.at - (gaps.at(-1)?.at ?? -Infinity) >= GAP_SAMPLE_MS) gaps.push(gap);
+    if (gap.entries <= 0) {
+      gaps.length = 0;
+    } else if (gap.at - (gaps.at(-1)?.at ?? -Infinity) >= GAP_SAMPLE_MS) {
+      gaps.push(gap);
+    }
     while ((gaps[1]?.at ?? gap.at) <= gap.at - SPAN_MS) gaps.shift();
     return willCatchUp(gaps[0] ?? gap, gap);
   }

@@ -38,14 +38,17 @@ export function observedGroups(
   for (const path of paths) {
     sentAt[path.from] = Math.max(sentAt[path.from] ?? 0, path.sentAt[0] ?? -Infinity);
   }
+
   const hasSent = (index: number, since: number): boolean => (sentAt[index] ?? since) > since;
   const isRunning = members.map((node, index) => {
     const isInDoubt = isUnreachable(node) || node.flags.includes("silent");
     return !node.isInactive && (!isInDoubt || hasSent(index, at - APART_MS));
   });
+
   let groups: MemberGroup[] = members.map((_, index) => [index]);
   let best: readonly MemberGroup[] = [];
   let joinedAt = Infinity;
+
   const considerGroups = (since: number): void => {
     // Skip groups that parted too recently, or at nearly the same time as the last pair that was
     // joined, which means by the same cut.
@@ -56,9 +59,12 @@ export function observedGroups(
         group.some((index) => hasSent(index, Math.max(since, at - CANDIDATE_PAUSE_MS))),
       );
     if (alive.length < Math.max(2, best.length)) return;
-    if (alive.every((a, i) => alive.slice(0, i).every((b) => areApart(a, b, paths, since))))
+
+    if (alive.every((a, i) => alive.slice(0, i).every((b) => areApart(a, b, paths, since)))) {
       best = alive;
+    }
   };
+
   const contacts = paths.filter(({ contactAt }) => contactAt > -Infinity);
   for (const { from, to, contactAt } of contacts.toSorted((a, b) => b.contactAt - a.contactAt)) {
     const joined = groups.filter((group) => group.includes(from) || group.includes(to));
@@ -67,6 +73,7 @@ export function observedGroups(
     joinedAt = contactAt;
     groups = [...groups.filter((group) => !joined.includes(group)), joined.flat()];
   }
+
   considerGroups(-Infinity);
   return best;
 }
@@ -86,15 +93,19 @@ function areApart(
       .filter((path) => from.includes(path.from) && to.includes(path.to))
       .map((path) => path[key].filter((at) => at > since))
       .filter((rounds) => rounds.length > 0);
+
   const there = times(a, b, "lostAt");
   const back = times(b, a, "lostAt");
   const losses = [...there, ...back];
-  if (there.length > 0 && back.length > 0)
+  if (there.length > 0 && back.length > 0) {
     return newestTime(losses) - oldestTime(losses) >= APART_MS;
+  }
+
   const activity = (own: MemberGroup, other: MemberGroup): number[][] => [
     ...times(own, other, "sentAt"),
     ...times(own, own, "sentAt").filter((rounds) => rounds.length >= MIN_ROUNDS),
   ];
+
   const both = [activity(a, b), activity(b, a)];
   return Math.min(...both.map(newestTime)) - Math.max(...both.map(oldestTime)) >= APART_MS;
 }
@@ -116,6 +127,7 @@ export function mayBeChance(
   );
   const callsAll = (sender: number): boolean =>
     steady.filter(({ from }) => from === sender).length >= Math.max(1, group.length - 1);
+
   return (
     terms.size < 2 &&
     group.every((index) => members[index]?.role === "follower") &&

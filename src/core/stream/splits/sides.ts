@@ -16,18 +16,22 @@ export function sidesOf(
     lost.get(from)?.add(to);
     lost.get(to)?.add(from);
   }
+
   const unplaced = new Set(members.toSorted(compareNames));
   const sides: string[][] = [];
   for (const first of unplaced) {
     unplaced.delete(first);
     const side = [first];
-    for (const member of side)
+    for (const member of side) {
       for (const other of unplaced) {
         if (lost.get(member)?.has(other) === true) continue;
         unplaced.delete(other);
         side.push(other);
       }
+    }
+
     sides.push(side.toSorted(compareNames));
   }
+
   return sides.length > 1 ? sides.toSorted((a, b) => a.length - b.length) : undefined;
 }

@@ -24,20 +24,25 @@ function whoIsApart({ sides, evidence, isInferred }: Split, cluster: Cluster): s
       .toSorted(compareNames);
     return listOf(names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} more`] : names);
   };
-  if (sides.every(({ standing }) => standing === "minority"))
+  if (sides.every(({ standing }) => standing === "minority")) {
     return sides.length === 2
       ? "neither side has a majority"
       : `none of its ${sides.length} sides has a majority`;
+  }
+
   const [largest, ...smaller] = sides.toSorted((a, b) => b.voters - a.voters);
   const placed = new Set(sides.flatMap(({ members }) => members));
+
   // If some member's side is unknown, name the largest side instead of saying “the others”.
   const isPartial = [...nodes.values()].some(
     ({ uuid, isDescribed, isInactive }) => isDescribed && !isInactive && !placed.has(uuid),
   );
   const rest = isPartial ? namesOf(largest?.members ?? []) : "the others";
   const apart = smaller.flatMap(({ members }) => members);
-  if (evidence === "no messages" || evidence === "no replies")
+  if (evidence === "no messages" || evidence === "no replies") {
     return `${namesOf(apart)} ${plural(apart.length, "gets", "get")} ${evidence} from ${rest}`;
+  }
+
   for (const { members, standing } of isPartial ? [] : smaller) {
     const leader = members.find((uuid) => nodes.get(uuid)?.role === "leader");
     if (leader === undefined || standing !== "minority" || evidence === "reported") continue;
@@ -45,6 +50,7 @@ function whoIsApart({ sides, evidence, isInferred }: Split, cluster: Cluster): s
     const reached = others.length === 0 ? "nobody" : `only ${namesOf(others)}`;
     return `${namesOf([leader])} reaches ${reached}, and a majority takes ${majorityOf(counts)}`;
   }
+
   const probably = isInferred ? "probably " : "";
   return `${namesOf(apart)} ${plural(apart.length, "is", "are")} ${probably}cut off from ${rest}`;
 }

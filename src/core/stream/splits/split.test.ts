@@ -12,8 +12,10 @@ function isSplitAt(at: number, sentAt: number, outcome: "delivered" | "dropped")
     type: "state",
     nodes: reportsOf("a:leader b:follower c:follower|isolated"),
   } as const;
+
   fixture.state(0, { a: "leader", b: "follower", c: "follower" });
   fixture.receive(10_000, cut);
+
   fixture.receive(sentAt, {
     type: "event",
     source: "a",
@@ -21,6 +23,7 @@ function isSplitAt(at: number, sentAt: number, outcome: "delivered" | "dropped")
     details: "heartbeat",
     outcome,
   });
+
   return splitAt(fixture.eventLog, reduce(EMPTY_CLUSTER, cut, START), instant(at)) !== undefined;
 }
 

@@ -23,12 +23,15 @@ export function GroupMarks(props: {
   const byLook = groupBy(changes, ({ state, group }) =>
     state === "led" ? (moves?.has(group) ? "moved" : "kept") : state,
   );
+
   const parts = LOOKS.flatMap((look) => {
     const own = byLook.get(look);
     return own === undefined ? [] : { look, own };
   });
+
   const moved = byLook.get("moved")?.length;
   const rows = Math.max(2, Math.ceil(most / COLUMNS));
+
   return (
     <td>
       <div className="group-marks">

@@ -44,10 +44,12 @@ export function GroupsStage({ logs, groups }: GroupsProps) {
   const now = useSampled((_view, at) => at, Object.is, EVERY_MS);
   const write = (at: Instant): string => `${dayOf(format, at, session)}${format(at)}`;
   const time = (at: number): string => write(instantIn(history, at));
+
   const columnAt = (at: number, head: string): Column => ({
     head,
     tally: cachedGroupTally(groups, changesUpTo(groups, at)),
   });
+
   const beforeAt = beforeProblem(groups, timeIn(history, now));
   const before =
     beforeAt === undefined ? undefined : columnAt(beforeAt, text.before(time(beforeAt)));
@@ -58,6 +60,7 @@ export function GroupsStage({ logs, groups }: GroupsProps) {
   const states = WITHOUT_LEADER.filter((state) =>
     columns.some(({ tally }) => tally[state].length > 0),
   );
+
   return (
     <div ref={part} className="groups">
       <div id="groups" className="groups-page" role="region" aria-labelledby={id} tabIndex={0}>
@@ -94,6 +97,7 @@ function LeaderTable(
   const cluster = useAppStore((state) => state.tableCluster);
   const problems = problemsByMember(causesFirst(useSampled(lastingProblems, isSameList, EVERY_MS)));
   const most = Math.max(1, ...columns.flatMap(({ tally }) => sizesIn(tally)));
+
   const cells = (pick: (tally: GroupTally) => readonly GroupChange[] | undefined) =>
     columns.map(({ tally, moves }) => (
       <GroupMarks
@@ -104,6 +108,7 @@ function LeaderTable(
         total={groups.count}
       />
     ));
+
   const servers = logs.history.members.toSorted((a, b) => compareNames(a.name, b.name));
   return (
     <table className="groups-table">
@@ -123,12 +128,15 @@ function LeaderTable(
         {servers.map(({ name, files }) => {
           const node = cluster.nodes.get(name);
           if (node === undefined) return null;
+
           const problem = problems.get(name);
           const state = displayText(memberState(node, problem, groups.hasMetadata), 60);
           const status = statusOf(node);
+
           // Without a metadata group, a server that runs has no role of its own.
           const role = columns.at(-1)?.tally.led.has(name) ? "leader" : "follower";
           const hasNoRole = !groups.hasMetadata && isTakingPart(node) === "yes";
+
           return (
             <tr key={name}>
               <th scope="row">
@@ -170,8 +178,9 @@ function LegendEntry({ look, label }: { look: string; label: string }) {
 function movesOf(before: GroupTally | undefined, after: GroupTally): ReadonlyMap<string, string> {
   const leaders = new Map([...after.led.values()].flat().map((each) => [each.group, each.leader]));
   const moves = new Map<string, string>();
-  for (const [name, own] of before?.led ?? [])
+  for (const [name, own] of before?.led ?? []) {
     for (const { group } of own) if ((leaders.get(group) ?? name) !== name) moves.set(group, name);
+  }
   return moves;
 }
 

@@ -18,6 +18,7 @@ export function LeaderlessGroups(props: {
   const id = useId();
   const all = [...tally.none, ...tally.unknown];
   if (all.length === 0) return null;
+
   return (
     <>
       <h3 id={id}>{text.without(capital(many), tally.unknown.length === 0)}</h3>

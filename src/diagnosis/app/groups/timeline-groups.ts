@@ -29,6 +29,7 @@ export function timelineGroupsOf(history: LogHistory, groups: AllGroups): Timeli
   const latest = new Map<string, GroupChange>();
   const counts = { led: 0, none: 0, unknown: 0, lost: 0 };
   const leads = new Map<string, number>();
+
   const count = (change: GroupChange, by: number, at: number): void => {
     const { state, leader } = change;
     counts[isLost(change) ? "lost" : state] += by;
@@ -50,6 +51,7 @@ export function timelineGroupsOf(history: LogHistory, groups: AllGroups): Timeli
     const texts = without > 0 ? text.none(without, lost === 0) : text.led(led, latest.size);
     if (texts[0] !== band.at(-1)?.texts[0]) band.push({ at, type, texts });
   }
+
   return {
     label: noun.many.length > LABEL_LETTERS ? text.label : noun.many,
     barsOf: (uuid, x, range) =>
@@ -88,6 +90,7 @@ function barsOf(
     const at = steps[index]?.at;
     return at === undefined ? right : Math.min(right, Math.floor(x(at)));
   };
+
   let isDense = false;
   const first = firstIndexWhere(0, steps.length, (index) => placeOf(index) > left);
   for (let index = Math.max(0, first - 1); placeOf(index) < right; index += 1) {
@@ -95,14 +98,21 @@ function barsOf(
     const x0 = Math.max(left, placeOf(index), bars.at(-1)?.x1 ?? left);
     const x1 = placeOf(index + 1);
     if (type === undefined) continue;
+
     // A time without a leader is at least two pixels wide, so that it is always visible.
     const end = type === "leader" ? x1 : Math.min(right, Math.max(x1, placeOf(index) + 2));
     if (end <= x0) continue;
+
     const last = bars.at(-1);
     const isShared = isDense && end - x0 < LEAST_PX && last?.type === type && last.x1 === x0;
     isDense = end - x0 < LEAST_PX;
-    if (isShared) bars[bars.length - 1] = { ...last, x1: end, texts: [] };
-    else bars.push({ type, x0, x1: end, texts });
+
+    if (isShared) {
+      bars[bars.length - 1] = { ...last, x1: end, texts: [] };
+    } else {
+      bars.push({ type, x0, x1: end, texts });
+    }
   }
+
   return bars;
 }

@@ -14,14 +14,17 @@ export function GapNotes({ logs }: { logs: OpenedLogs }) {
   const gaps = logGapsOf(logs);
   const vague = gaps.filter(({ why }) => why === "seconds").map(({ member }) => member);
   const timeText = (at: Instant | undefined): string => (at === undefined ? "" : format(at));
+
   const notes = gaps.map((gap) => {
     const { why, parts } = gap;
     // All members that log in whole seconds share one note.
     if (why === "seconds" && gap.member !== vague[0]) return null;
+
     const writers = why === "no log" && possibleWriters(logs.history).get(gap.member);
     const member = why === "seconds" ? listOf(vague) : gap.member;
     const begin = timeText(parts[0]?.begin);
     const end = timeText(parts.at(-1)?.end);
+
     return (
       <p key={`${member} ${why}`} className="hint">
         {displayText(
@@ -31,6 +34,7 @@ export function GapNotes({ logs }: { logs: OpenedLogs }) {
       </p>
     );
   });
+
   return (
     <>
       {logs.history.allGroups?.hasMetadata && <p className="hint">{logsText.groups.ofMetadata}</p>}

@@ -35,6 +35,7 @@ export function LineList(props: {
   const scroller = useRef<HTMLDivElement>(null);
   const { from, to, rowPx, measure } = useRowWindow(scroller, lines.length, "--feed-row");
   const current = useCurrentLine(lines, chosen);
+
   useLayoutEffect(() => {
     const element = scroller.current;
     if (element === null || current < 0) return;
@@ -44,8 +45,10 @@ export function LineList(props: {
     if (!isInView) element.scrollTo({ top: top - height / 2 });
     measure();
   }, [current, rowPx, measure]);
+
   const inView = lines.slice(from, to);
   const messages = useMessages(logs, inView);
+
   return (
     <div
       ref={scroller}
@@ -107,10 +110,13 @@ function useCurrentLine(lines: readonly TimedLine[], chosen: LinePlace | undefin
     lines.length,
     (index) => (lines[index]?.at ?? Infinity) > now + EXACT_MS,
   );
+
   const last = next - 1;
   const at = lines[last]?.at;
-  for (let index = last; lines[index]?.at === at && index >= 0; index -= 1)
+  for (let index = last; lines[index]?.at === at && index >= 0; index -= 1) {
     if (isSameLine(lines[index], chosen)) return index;
+  }
+
   return last;
 }
 

@@ -20,10 +20,12 @@ export function LineReader({ logs, chosen }: { logs: OpenedLogs; chosen: LinePla
   const times = useMemo(() => new LineTimes(logs.history), [logs]);
   const { lines, extend } = useLinesAround(logs, chosen);
   const isObject = logs.history.objectFiles.has(chosen.file);
+
   const choose = (line: LogLine): void => {
     const at = times.of(chosen.file, line);
     if (at !== undefined) chooseLine(actions, at);
   };
+
   return (
     <div className="log-reader">
       <header className="line">
@@ -84,9 +86,11 @@ interface LoadedLines {
 function useLinesAround(logs: OpenedLogs, { file, line }: LinePlace) {
   const [shown, setShown] = useState<LoadedLines>({ from: line - AROUND, to: line + AROUND });
   const [lines, setLines] = useState<readonly LogLine[]>([]);
+
   // If the chosen line is outside the loaded range, load the lines around it instead.
   if (line < shown.from || line > shown.to) setShown({ from: line - AROUND, to: line + AROUND });
   const { from, to } = shown;
+
   useEffect(() => {
     let isWanted = true;
     const read = async (): Promise<void> => {
@@ -98,6 +102,7 @@ function useLinesAround(logs: OpenedLogs, { file, line }: LinePlace) {
       isWanted = false;
     };
   }, [logs, file, from, to]);
+
   const extend = (by: number): void =>
     setShown(by < 0 ? { from: from + by, to } : { from, to: to + by });
   return { lines, extend };

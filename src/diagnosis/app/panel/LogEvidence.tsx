@@ -28,9 +28,11 @@ export function LogEvidence({
 }) {
   const { evidence, confidence } = explanation;
   if (evidence.length === 0) return <Warnings logs={logs} explanation={explanation} />;
+
   const title = (confidence === "proven" ? logsText.evidence.proof : logsText.evidence.hints)(
     evidence.length,
   );
+
   return (
     <div className="log-evidence">
       <h4 className="muted small">{title}</h4>
@@ -54,10 +56,12 @@ function Warnings({ logs, explanation }: ComponentProps<typeof LogEvidence>) {
   const actions = useActions();
   const { warnings = [], at } = explanation;
   if (warnings.length === 0) return null;
+
   const open = ({ file, line }: Place): void => {
     const member = logs?.history.members.find(({ files }) => files.includes(file))?.name ?? "";
     openLine(actions, { file, line, member, at: instant(at) });
   };
+
   return (
     <div className="log-evidence">
       <h4 className="muted small">{logsText.evidence.warnings}</h4>
@@ -71,6 +75,7 @@ function Warnings({ logs, explanation }: ComponentProps<typeof LogEvidence>) {
               </bdi>
             </>
           );
+
           return (
             <li key={`${place.line} ${place.file}`} className="small">
               {logs === undefined ? (
@@ -106,6 +111,7 @@ function LiveLine(place: Place) {
 function Lines({ logs, evidence }: { logs: OpenedLogs; evidence: readonly Place[] }) {
   const actions = useActions();
   const messages = useMessages(logs, evidence);
+
   return evidence.map((place, index) => (
     <li key={`${place.line} ${place.file}`}>
       <Button

@@ -16,6 +16,7 @@ export function LogGroups({ logs }: { logs: OpenedLogs }) {
   const { groups, group: shown, allGroups: all } = logs.history;
   const found = groups.filter(({ name }) => name.toLowerCase().includes(search.toLowerCase()));
   if (groups.length < 2) return null;
+
   const choose = (group: string | undefined): void => void logs.reopen({ ...logs.choice, group });
   return (
     <details className="log-groups" open={logs.choice.group === undefined && all === undefined}>

@@ -27,6 +27,7 @@ function LogLines({ logs }: { logs: OpenedLogs }) {
   const { lines, search } = useLines(logs, text.trim(), member);
   const chosen = useAppStore((state) => state.logLine);
   const actions = useActions();
+
   useEffect(() => {
     if (isLinkFollowed) return;
     const { line } = readAddress();
@@ -35,11 +36,13 @@ function LogLines({ logs }: { logs: OpenedLogs }) {
     isLinkFollowed = true;
     chooseLine(actions, linked);
   }, [actions, logs]);
+
   const isOpen =
     chosen !== undefined && logs.history.members.some(({ files }) => files.includes(chosen.file));
   const names = logs.history.members
     .filter(({ files }) => files.length > 0)
     .map(({ name }) => name);
+
   return (
     <div className={`log-lines${isOpen ? " has-reader" : ""}`}>
       <div className="log-filters">
@@ -98,12 +101,14 @@ function useSearch(logs: OpenedLogs, text: string): SearchProgress | undefined {
         setFound({ text, search: next });
       }
     };
+
     const timer = text === "" ? undefined : window.setTimeout(() => void search(), TYPING_MS);
     return () => {
       isWanted = false;
       window.clearTimeout(timer);
     };
   }, [logs, text]);
+
   if (text === "") return undefined;
   return found?.text === text ? found.search : BEGUN;
 }

@@ -22,6 +22,7 @@ export function MemberLogs({ logs }: { logs: OpenedLogs }) {
     ({ offsetMs, errorMs }) => offsetMs === 0 && errorMs === undefined,
   ).length;
   const { clocks: byHand } = logs.choice;
+
   return (
     <details className="log-members">
       <summary>
@@ -81,11 +82,16 @@ function ClockField(props: {
   const { offsetMs = 0, errorMs } = logs.history.clocks.get(member) ?? {};
   const before = (offsetMs / 1_000).toFixed(3);
   const [value, setValue] = useState(before);
+
   const submit = (): void => {
     const ms = 1_000 * Number(value);
-    if (value.trim() === "" || !Number.isFinite(ms)) setValue(before);
-    else if (value !== before) onChange(ms);
+    if (value.trim() === "" || !Number.isFinite(ms)) {
+      setValue(before);
+    } else if (value !== before) {
+      onChange(ms);
+    }
   };
+
   const isByHand = logs.choice.clocks?.has(member.name) === true;
   return (
     <form

@@ -12,6 +12,7 @@ export function useMessages(
   const [messages, setMessages] = useState<ReadonlyMap<string, string>>(new Map());
   const keys = lines.map(({ file, line }) => `${line} ${file}`);
   const wanted = keys.join("\n");
+
   useEffect(() => {
     let isWanted = true;
     const read = async (): Promise<void> => {
@@ -22,16 +23,19 @@ export function useMessages(
         }),
       );
       if (!isWanted) return;
+
       setMessages(
         new Map(texts.map((text, at) => [keys[at] ?? "", lineMessage(text, logs.history)])),
       );
     };
+
     void read();
     return () => {
       isWanted = false;
     };
     // oxlint-disable-next-line react/exhaustive-deps -- `wanted` stands for both lists
   }, [logs, wanted]);
+
   return keys.map((key) => messages.get(key));
 }
 

@@ -57,9 +57,11 @@ export async function readLogFiles(
       yield collector === undefined ? text : { ...text, parts: collector.collect(text.parts) };
     }
   };
+
   const onRead = (name: string, isAboutRaft: boolean): void => {
     if (!isAboutRaft) unpacked.delete(name);
   };
+
   const input = {
     texts: texts(),
     get notes() {
@@ -69,16 +71,19 @@ export async function readLogFiles(
       return opened.lacksLines;
     },
   };
+
   const { logs, notes } = await readLogs(input, new Date().getFullYear(), {
     now: Date.now,
     ...options,
     onRead,
   });
   if (logs.facts.length === 0) throw refusalOf(files[0]?.name ?? "", logs);
+
   const kept = [...unpacked].map(([name, { blob }]) => ({ name, data: blob }));
   const plain = files.filter(({ name }) => !unpacked.has(name));
   const choose = (choice: HistoryChoice): PlayableHistory => playable(logs, choice);
   const read = { ...choose({}), files: [...plain, ...kept], notes };
+
   return { read: { ...read, type: "logs" }, choose };
 }
 
@@ -103,6 +108,7 @@ function playable(logs: ReadLogs, { group, clocks }: HistoryChoice): PlayableHis
   const { status, members, unexplained } = answerOf(report);
   const { problems, lastSigns } = report;
   const recording = recordingText(history, logs, { status: { ...status, lastSigns }, problems });
+
   return {
     type: "history",
     answer: { status, members, unexplained: unexplained && withOutsidersNamed(unexplained) },

@@ -38,6 +38,7 @@ export async function readAside(
   const onUsed = ({ buffer }: Uint8Array): void => {
     spare[0] = buffer;
   };
+
   send(
     await readAlone(bytes, new Date().getFullYear(), {
       now: Date.now,

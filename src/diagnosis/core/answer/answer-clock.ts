@@ -27,6 +27,7 @@ export function clockOf(
 ): AnswerClock {
   const hasZone = origin?.zoneAssumed !== true;
   const known = (date: string): string => (origin?.yearAssumed ? withoutYear(date) : date);
+
   /** Formats as “2026-03-10 09:14:52.031”. */
   const stamp = (at: number): string | undefined => {
     const time = Math.round((start ?? Number.NaN) + at);
@@ -34,13 +35,16 @@ export function clockOf(
     const milliseconds = `${time - Math.floor(time / 1_000) * 1_000}`.padStart(3, "0");
     return `${writeLogTime(time)}.${milliseconds}`;
   };
+
   const iso = (at: number): string | undefined => stamp(at)?.replace(" ", "T").concat("Z");
   const isOneDay = iso(from)?.slice(0, 10) === iso(to)?.slice(0, 10);
+
   const write = (at: number, digits: number): string => {
     const whole = stamp(at);
     if (whole === undefined) return `${(at / 1_000).toFixed(digits === 8 ? 1 : 3)} s`;
     return known(whole.slice(isOneDay ? DAY_LETTERS : 0, DAY_LETTERS + digits));
   };
+
   return {
     iso,
     exact: (at) => write(at, 12),

@@ -51,17 +51,21 @@ export function answerOf(report: Report): Answer {
   const status = statusIn(report);
   const { listed, voters } = cluster.counts;
   const all = groups?.groups;
+
   const size = all
     ? [
         countOf(logs?.members.length ?? 0, "server"),
         countOf(all.count, all.noun.one, all.noun.many),
       ]
     : [listed > 0 && countOf(voters, "voter")];
+
   const about = [system, ...size].filter(Boolean).join(", ");
   const files = logs?.members.flatMap((member) => member.files) ?? [];
+
   // Missing logs need a note only if the cluster is healthy: otherwise the member table shows them.
   const missing = report.standing.state === "healthy" ? report.missing.join(", ") : "";
   const unseen = missing === "" ? [] : [`No log from ${missing}; using what the others logged.`];
+
   return {
     status,
     about: about === "" ? "" : `${about}.`,

@@ -50,12 +50,15 @@ function beginningOf(report: Report, leaders: readonly string[]): Beginning {
   if (state === "no-leader") return outageIn(report);
   if (state === "unknown") return { since: unknownSince(report) };
   if (state === "degraded") return { since: mainProblem?.from ?? out[0]?.changedAt };
+
   if (state === "no-writes") {
     const lost = lasting.filter(({ effect }) => effect === "no-vote").map(({ from }) => from);
     return { since: mainProblem?.from ?? latest(lost) ?? report.leaders.at(-1)?.until };
   }
+
   const leadership = leadershipOf(report, leaders);
   if (state === "split") return { since: leadership?.from };
+
   // The cluster has been healthy only since its last problem ended.
   const ends = report.problems.flatMap(({ until }) => until ?? []);
   return { since: leadership && latest([leadership.from, ...ends]) };
@@ -73,14 +76,18 @@ function outageIn(report: Report): Beginning {
 function leaderLossIn({ leaders, cluster, elections, standing, logs }: Report): Beginning {
   const { outageClock } = standing;
   if (outageClock) return { since: outageClock.begin, isSeen: outageClock.isExact };
+
   const last = leaders.toSorted((a, b) => (a.until ?? Infinity) - (b.until ?? Infinity)).at(-1);
   // A leader that was announced later has interrupted the outage, though no line shows its win.
   const announced = logs?.namedLeaders.findLast(
     ({ how, name, at }) => how === "announced" && name !== last?.name && at > (last?.until ?? at),
   );
   if (announced !== undefined) return { since: elections.find(({ at }) => at > announced.at)?.at };
-  if (last?.until !== undefined && last.mayHaveLedOn !== true)
+
+  if (last?.until !== undefined && last.mayHaveLedOn !== true) {
     return { since: last.until, isSeen: last.endedUnseen !== true };
+  }
+
   const since = cluster.leaderlessSince ?? (last === undefined ? elections[0]?.at : undefined);
   return { since, isSeen: last !== undefined && last.until === undefined };
 }
@@ -92,8 +99,9 @@ function unknownSince({
   leaderlessMembers,
   leaders,
 }: Report): number | undefined {
-  if (cluster.origin?.inconclusive || standing.doubt?.isOfLeader || standing.leaders.length > 0)
+  if (cluster.origin?.inconclusive || standing.doubt?.isOfLeader || standing.leaders.length > 0) {
     return undefined;
+  }
   if (leaderlessMembers !== undefined) return leaderlessMembers.since;
   const last = leaders.at(-1);
   return standing.confinedViewer || last?.mayHaveLedOn ? undefined : last?.until;

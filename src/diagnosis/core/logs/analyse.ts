@@ -52,15 +52,18 @@ export function worstClusterIn(
 ): { readonly evidence: LogEvidence; readonly history?: LogHistory } {
   const [first, ...others] = clustersIn(logs, clocksByHand);
   if (others.length === 0) return { evidence: first() };
+
   const judge = (evidence: LogEvidence) => {
     const history = analyse(evidence, logs);
     return { evidence, history, rank: healthRankOf(history) };
   };
+
   const worst = others.slice(0, CLUSTERS_LIMIT - 1).reduce((known, next) => {
     const other = judge(next());
     return other.rank < known.rank ? other : known;
   }, judge(first()));
   if (others.length < CLUSTERS_LIMIT) return worst;
+
   const doubt = `Only ${CLUSTERS_LIMIT} of the ${others.length + 1} clusters in these logs were checked`;
   return { evidence: { ...worst.evidence, doubt } };
 }
@@ -106,16 +109,23 @@ export function analyse(
 ): LogHistory {
   const naming = systemNamed(all.facts[0]?.system)?.groups;
   const keys = new Set<string>();
-  if (naming !== undefined)
+  if (naming !== undefined) {
     for (const { group } of all.facts) if (group !== undefined) keys.add(group);
+  }
+
   const used = withoutUnusedStores(all.facts, all.members.named);
   const evidence = { ...all, facts: withoutFailedRemovals(used) };
-  if (used !== all.facts && used.every(({ group, fact }) => !group || fact.type === "started"))
+  if (used !== all.facts && used.every(({ group, fact }) => !group || fact.type === "started")) {
     return diagnosedWithoutRaft(historyIn(evidence, logs, now, unfetched));
-  if (naming === undefined || keys.size < 2)
+  }
+
+  if (naming === undefined || keys.size < 2) {
     return diagnosed(historyIn(evidence, logs, now, unfetched));
+  }
+
   const key = naming.metadata.find((name) => keys.has(name));
   const names = [...keys].filter((name) => name !== key);
+
   // A group may be logged under two names. Prefer the names that show what kind of group it is.
   const known = names.filter((name) => naming.kindOf(name) !== undefined);
   const kinds = new Map(
@@ -124,14 +134,17 @@ export function analyse(
   const indexed = historyIn(ofServers({ ...evidence, key }), logs, now, unfetched);
   const { history: servers, lookup } = indexed;
   const hasMetadata = servers.facts.some(({ fact }) => ["role", "follows"].includes(fact.type));
+
   const { group: _, ...history }: LogHistory = {
     ...servers,
     statuses: hasMetadata ? servers.statuses : withoutRoles(servers.statuses),
     otherGroups: evidence.groups.flatMap(({ name }) => (keys.has(name) ? [] : name)),
   };
+
   const facts = evidence.facts.filter(({ group }) => group !== undefined && kinds.has(group));
   const ofAll = findingsIn(indexed);
   const replicas = new Replicas(facts, indexed, ofAll);
+
   // Without a metadata group, the servers need no majority of their own, unless one asks for it.
   const mayDoWithout =
     !hasMetadata && evidence.habits.stallsSilently && lookup.signs("no-majority").length === 0;
@@ -143,6 +156,7 @@ export function analyse(
   const leaders =
     found.length === stated.length ? first : new GroupLeaders(facts, indexed, found, replicas);
   const nouns = [...new Set(kinds.values())].toSorted().toReversed();
+
   const groups = {
     noun: { one: nouns.join(" or "), many: nouns.map((noun) => `${noun}s`).join(" and ") },
     count: kinds.size,
@@ -151,6 +165,7 @@ export function analyse(
     holders: replicas.holders,
     untriedFrom: untriedWinIn(evidence.facts, lookup.end),
   };
+
   const kept = groupBy(logs.signs, ({ sign, file, line }) => sign.group && `${line} ${file}`);
   const findings = withGroupFindings(
     found,
@@ -160,6 +175,7 @@ export function analyse(
       (kept.get(`${line} ${file}`) ?? []).slice(-1).map((sign) => quoted(sign, at, history)),
     (outage) => (evidence.habits.stallsSilently ? replicas.countLostIn(outage) : 0),
   );
+
   const caveat = history.caveat ?? doubtOfLeaderless(lookup, findings);
   return { ...history, caveat, allGroups: { ...groups, ...diagnosisFrom(findings, lookup) } };
 }
@@ -178,6 +194,7 @@ function ofServers(evidence: LogEvidence): LogEvidence {
     if (areOfOneLine(timed, before)) return undefined;
     return factRecord(timed, timed.owner, { type: "named", name: timed.owner.name });
   });
+
   return { ...evidence, facts, written: evidence.facts };
 }
 

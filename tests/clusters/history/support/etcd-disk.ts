@@ -25,8 +25,9 @@ function* statesIn(bytes: Buffer): Generator<HardState> {
     const state = fieldsOf(data);
     const term = state.get(1);
     const vote = state.get(2);
-    if (typeof term === "bigint" && typeof vote === "bigint" && vote !== 0n)
+    if (typeof term === "bigint" && typeof vote === "bigint" && vote !== 0n) {
       yield { term: Number(term), vote: vote.toString(16) };
+    }
   }
 }
 
@@ -44,6 +45,7 @@ export function* recordsIn(bytes: Buffer): Generator<WalRecord> {
   while (at + HEAD <= bytes.length) {
     const head = bytes.readBigUInt64LE(at);
     if (head === 0n) return;
+
     const length = Number(head & 0xff_ffff_ffff_ffffn);
     const padding = head >> 63n === 1n ? Number((head >> 56n) & 7n) : 0;
     const record = fieldsOf(bytes.subarray(at + HEAD, at + HEAD + length));
@@ -59,6 +61,7 @@ export function* recordsIn(bytes: Buffer): Generator<WalRecord> {
 export function fieldsOf(bytes: Buffer): ReadonlyMap<number, bigint | Buffer> {
   const fields = new Map<number, bigint | Buffer>();
   let at = 0;
+
   const varint = (): bigint => {
     let value = 0n;
     for (let shift = 0n; ; shift += 7n) {
@@ -71,11 +74,13 @@ export function fieldsOf(bytes: Buffer): ReadonlyMap<number, bigint | Buffer> {
   while (at < bytes.length) {
     const key = Number(varint());
     const value = varint();
-    if ((key & 7) === 0) fields.set(key >> 3, value);
-    else {
+    if ((key & 7) === 0) {
+      fields.set(key >> 3, value);
+    } else {
       fields.set(key >> 3, bytes.subarray(at, at + Number(value)));
       at += Number(value);
     }
   }
+
   return fields;
 }

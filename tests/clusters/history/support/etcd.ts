@@ -107,6 +107,7 @@ export class EtcdTestCluster implements TestCluster {
   async add(): Promise<string> {
     const before = this.names;
     const member = await this.#plan();
+
     await eventually(
       "a new member",
       () =>
@@ -116,6 +117,7 @@ export class EtcdTestCluster implements TestCluster {
         ),
       30_000,
     );
+
     this.#launch(member, "existing");
     await eventually("its id", () => this.#learnIds());
     return member.name;
@@ -124,6 +126,7 @@ export class EtcdTestCluster implements TestCluster {
   async remove(name: string): Promise<void> {
     const others = this.names.filter((other) => other !== name);
     const { id } = this.#member(name);
+
     // It is refused until the members have known each other for some seconds.
     await eventually(
       "a removal",
@@ -134,6 +137,7 @@ export class EtcdTestCluster implements TestCluster {
         ),
       30_000,
     );
+
     this.#members.delete(name);
   }
 
@@ -165,6 +169,7 @@ export class EtcdTestCluster implements TestCluster {
       ? await openLink(peer, (greeting, isToServer) => this.#passes(name, greeting, isToServer))
       : undefined;
     const url = (port: number): string => `http://127.0.0.1:${port}`;
+
     const member: Member = {
       name,
       client: url(client),
@@ -173,6 +178,7 @@ export class EtcdTestCluster implements TestCluster {
       ...(link && { link }),
       id: "",
     };
+
     this.#members.set(name, member);
     this.logFiles.set(name, join(this.#folder, `${name}.log`));
     return member;
@@ -186,6 +192,7 @@ export class EtcdTestCluster implements TestCluster {
     const [sender, receiver] = isToServer ? [client, server] : [server, client];
     const sends = this.#cuts.get(sender);
     const receives = this.#cuts.get(receiver);
+
     return (
       (sends === undefined || sends === "receives-nothing") &&
       (receives === undefined || receives === "sends-nothing")
@@ -205,6 +212,7 @@ export class EtcdTestCluster implements TestCluster {
       "initial-cluster-state": state,
       logger: "zap",
     };
+
     const words = Object.entries(options).flatMap(([name, value]) => [`--${name}`, value]);
     member.server = startServer({
       program: `${this.#programs}etcd`,

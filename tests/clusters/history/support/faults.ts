@@ -48,6 +48,7 @@ function leaderEnds(name: string, signal: "SIGKILL" | "SIGTERM"): Fault {
     recorder.blame(["returned", "lost-contact"], leader);
     await recorder.cluster.restart(leader);
   };
+
   return { name, act };
 }
 
@@ -62,6 +63,7 @@ function leaderIsCut(name: string, cut: Cut): Fault {
     recorder.blame(["returned", "lost-contact"], leader);
     await recorder.cluster.heal();
   };
+
   return { name, act };
 }
 

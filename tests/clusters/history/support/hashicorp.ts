@@ -52,6 +52,7 @@ export class HashicorpTestCluster implements TestCluster {
     for (let count = 0; count < size; count += 1) await cluster.#plan();
     const first = [...cluster.#members].map(([name, { raft }]) => `${name}=${raft}`);
     for (const name of cluster.names) cluster.#launch(name, first);
+
     return cluster;
   }
 
@@ -108,9 +109,11 @@ export class HashicorpTestCluster implements TestCluster {
     return [...this.logFiles.keys()].flatMap((from) => {
       const file = join(this.#folder, from, "votes");
       if (!existsSync(file)) return [];
+
       const lines = readFileSync(file, "utf8")
         .split("\n")
         .filter((line) => line !== "");
+
       return lines.map((line) => {
         const [term = "", address = ""] = line.split(" ");
         const [whom] = [...this.#addresses].find(([, raft]) => raft === address) ?? [address];

@@ -42,6 +42,7 @@ function judgeFault(fault: FaultTruth, truth: Truth, history: LogHistory): Row {
   const { from, to, marks, events } = fault;
   const elections = history.elections.filter(({ at }) => at >= from && at < to);
   const verdicts = elections.map((election) => verdictOn(election, marks, truth));
+
   const missing = events.filter(
     ({ type, member }) =>
       !history.events.some(
@@ -52,6 +53,7 @@ function judgeFault(fault: FaultTruth, truth: Truth, history: LogHistory): Row {
           (event.until ?? event.at) >= from,
       ),
   );
+
   const isMissing = missing.length > 0;
   return {
     system: truth.system,
@@ -102,12 +104,14 @@ function leaderDifferences(
       `${name} led in term ${term}, not ${led.map(({ leader }) => leader.name).join() || "nobody"}`,
     ];
   });
+
   const late = said.filter(({ name, term, from }) => {
     const leadership = history.leaders.find(
       (each) => each.term === term && each.leader.name === name,
     );
     return leadership !== undefined && leadership.from > from + CLOCK_MS;
   });
+
   return [...missing, ...late.map(({ name, term }) => `${name} led in term ${term} earlier`)];
 }
 
@@ -120,10 +124,12 @@ function voteDifferences({ votes }: Truth, elections: readonly Election[]): read
     const { term, winner } = election;
     const onDisk = votes.filter((vote) => vote.term === term);
     const granted = election.votes.filter((vote) => vote.granted);
+
     const untrue = granted.filter(
       (vote) =>
         !onDisk.some(({ from, for: whom }) => from === vote.from.name && whom === vote.for.name),
     );
+
     const isWon = winner === undefined || onDisk.some((vote) => vote.for === winner.name);
     return [
       ...untrue.map((vote) => `${vote.from.name} did not vote for ${vote.for.name} in ${term}`),

@@ -24,6 +24,7 @@ export async function openLink(
 ): Promise<Link> {
   const sockets = new Set<Socket>();
   let held: (() => void)[] = [];
+
   const server = createServer((client) => {
     const behind = connect(target, "127.0.0.1");
     let greeting = "";
@@ -35,35 +36,43 @@ export async function openLink(
       let isHeld = false;
       const send = (action: () => void, data?: Buffer): void => {
         isHeld ||= !passes(greeting, isToServer, data);
-        if (!isHeld) action();
-        else
+        if (!isHeld) {
+          action();
+        } else {
           held.push(() => {
             isHeld = false;
             action();
           });
+        }
       };
+
       sockets.add(from);
       from.on("error", () => {});
+
       from.on("data", (data: Buffer) => {
         if (isToServer && greeting.length < GREETING) greeting += data.toString("latin1");
         send(() => to.write(isToServer ? data : rewrite(data)), data);
       });
+
       from.on("close", () => {
         sockets.delete(from);
         send(() => to.destroy());
       });
     }
   });
+
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const heal = (): void => {
     const actions = held;
     held = [];
     for (const action of actions) action();
   };
+
   onTestFinished(async () => {
     const closed = new Promise<void>((resolve) => server.close(() => resolve()));
     for (const socket of sockets) socket.destroy();
     await closed;
   });
+
   return { port: (server.address() as AddressInfo).port, heal };
 }

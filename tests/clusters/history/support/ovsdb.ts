@@ -81,8 +81,9 @@ export class OvsdbTestCluster implements TestCluster {
   }
 
   async heal(): Promise<void> {
-    for (const name of this.names)
+    for (const name of this.names) {
       await this.#control(name, "cluster/failure-test", "clear").catch(() => "");
+    }
   }
 
   async slowDisk(name: string, delayMs: number): Promise<void> {
@@ -100,13 +101,17 @@ export class OvsdbTestCluster implements TestCluster {
       const schema = this.#file("schema", "json");
       writeFileSync(schema, JSON.stringify(SCHEMA));
       await run("ovsdb-tool", ["create-cluster", file, schema, address]);
-    } else await run("ovsdb-tool", ["join-cluster", file, DATABASE, address, ...others]);
+    } else {
+      await run("ovsdb-tool", ["join-cluster", file, DATABASE, address, ...others]);
+    }
+
     this.#members.set(name, { address, id: "" });
     this.logFiles.set(name, this.#file(name, "log"));
     await this.restart(name);
     const id = (await this.#control(name, "cluster/sid", DATABASE)).trim();
     this.#member(name).id = id.slice(0, 4);
     this.#ids.set(id, name);
+
     return name;
   }
 

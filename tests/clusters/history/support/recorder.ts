@@ -87,10 +87,12 @@ export class Recorder {
     this.#isOver = true;
     await this.#polling;
     mkdirSync(join(folder, "logs"), { recursive: true });
+
     for (const [index, [name, file]] of [...this.cluster.logFiles].entries()) {
       const log = shiftTimes(readFileSync(file, "utf8"), clocks[index] ?? 0);
       writeFileSync(join(folder, "logs", `${name}.log`), log);
     }
+
     const votes = await this.cluster.votes();
     const truth: Truth = {
       system: `${this.cluster.version}${clocks.length > 0 ? ", clocks off" : ""}`,
@@ -98,6 +100,7 @@ export class Recorder {
       leaders: this.#leaders,
       ...(votes !== undefined && { votes }),
     };
+
     writeFileSync(join(folder, "truth.json"), JSON.stringify(truth, undefined, 1));
   }
 
@@ -111,15 +114,20 @@ export class Recorder {
   async #ask(name: string): Promise<void> {
     const status = await this.cluster.status(name).catch(() => undefined);
     if (status?.isLeader !== true) return;
+
     // A member that is starting answers late.
     const from = Date.now();
     const { term } = status;
     const known = this.#leaders.find((each) => each.name === name && each.term === term);
     const before = this.#once.get(name);
     this.#once.set(name, { term, from });
-    if (known !== undefined) known.to = Date.now();
+
+    if (known !== undefined) {
+      known.to = Date.now();
+    }
     // One answer may mix the old term with the new leader.
-    else if (before?.term === term)
+    else if (before?.term === term) {
       this.#leaders.push({ name, term, from: before.from, to: Date.now() });
+    }
   }
 }

@@ -7,6 +7,7 @@ export function tableOf(rows: readonly Row[]): string {
     const head = `${system.padEnd(24)} ${fault.padEnd(42)} ${elections}  ${agrees}  ${verdict}`;
     return [head, ...differences, ...reasons].join("\n    ");
   });
+
   const systems = [...new Set(rows.map(({ system }) => system))];
   const sums = [...systems, ""].map((system) => {
     const own = rows.filter((row) => system === "" || row.system === system);
@@ -17,5 +18,6 @@ export function tableOf(rows: readonly Row[]): string {
     const name = (system || "all").padEnd(24);
     return `${name} ${own.length} faults, ${agreeing} agree; reasons: ${counts.join(", ")}`;
   });
+
   return [...lines, "", ...sums].join("\n");
 }

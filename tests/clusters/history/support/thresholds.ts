@@ -13,6 +13,7 @@ export function missedThresholds(
   const agree = rows.filter(({ differences }) => differences.length === 0).length;
   const right = rows.filter(({ verdict }) => verdict === "right" || verdict === "probably").length;
   const wrong = rows.filter(({ verdict }) => verdict === "WRONG").length;
+
   return [
     all < FAULTS && `${all} faults, fewer than ${FAULTS}`,
     agree * 100 < all * AGREE_PERCENT && `${agree} of ${all} agree, less than ${AGREE_PERCENT} %`,

@@ -26,6 +26,7 @@ export async function tryAdvice(folder: string, cluster: OutageCluster): Promise
     if (command === undefined || tried.has(command) || !about || !up) continue;
     tried.set(command, tryCommand(command, about, up, cluster));
   }
+
   return Promise.all(tried.values());
 }
 
@@ -43,6 +44,7 @@ function filledIn(command: string, about: Member, up: Member): string {
     FILE: about.certificates?.server.cert,
     CA_FILE: ca,
   };
+
   const tls = server ? ` --cacert ${ca} --cert ${server.cert} --key ${server.key}` : "";
   return command
     .replaceAll(/HOST PORT|HOST:8222|\b[A-Z_]{3,}\b/g, (word) => values[word] ?? word)
@@ -66,11 +68,14 @@ async function tryCommand(
   cluster: OutageCluster,
 ): Promise<TriedStep> {
   const line = filledIn(command, about, up);
-  if (safeStep({ check: "", command }).command === undefined || !staysWithin(cluster, line))
+  if (safeStep({ check: "", command }).command === undefined || !staysWithin(cluster, line)) {
     return { command, result: "failed", output: "It is not a command for this cluster." };
+  }
+
   if (OF_MACHINE.test(command)) return { command, result: "not run", output: "" };
   // An operator's shell may have these. They also keep each tool away from its default address.
   const addresses = ["ETCDCTL_ENDPOINTS", "CONSUL_HTTP_ADDR", "NOMAD_ADDR", "VAULT_ADDR"];
+
   const env = {
     PATH: process.env["PATH"],
     CHECKPOINT_DISABLE: "1",

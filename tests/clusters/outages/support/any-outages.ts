@@ -28,6 +28,7 @@ export const HEALTHY: Outage = {
       await cluster.start(member);
       await cluster.working();
     }
+
     await scene.after();
   },
 };
@@ -42,10 +43,12 @@ function killed(name: string, whom: string, roles: readonly number[], holdMs?: n
       await Promise.all(victims.map((member) => cluster.stop(member, "SIGKILL")));
       const effect =
         2 * victims.length > cluster.members.length && ({ effect: "no-majority" } as const);
+
       await scene.during(
         { kinds: ["unreachable"], members: namesOf(...victims), ...effect },
         holdMs,
       );
+
       await Promise.all(victims.map((member) => cluster.start(member)));
       await scene.after();
     },
@@ -83,10 +86,12 @@ export function secondFault(holdMs?: number): Outage {
       await cluster.stop(leader, "SIGKILL");
       const also = { kinds: ["unreachable"], members: namesOf(leader) } as const;
       const effect = cluster.members.length < 5 && ({ effect: "no-majority" } as const);
+
       await scene.during(
         { kinds: ["certificate"], members: namesOf(member), also, ...GONE, ...effect },
         holdMs,
       );
+
       await restartWith(cluster, member, leader.certificates);
       await cluster.start(leader);
       await scene.after();
@@ -210,6 +215,7 @@ export const CHURN: Outage = {
       await cluster.working();
       await sleep(2_000);
     }
+
     await scene.during({ kinds: ["churn"] }, 4_000);
     await scene.after();
   },

@@ -86,6 +86,7 @@ export abstract class OutageCluster {
   async plan(): Promise<Member> {
     const name = `${this.program.replace("-server", "")}-${this.members.length + 1}`;
     const [http = 0, peer = 0, other = 0] = await freePorts(3);
+
     const link =
       this.#options.hasLinks === true
         ? await openLink(
@@ -94,6 +95,7 @@ export abstract class OutageCluster {
             (response) => member.rewrite(response),
           )
         : undefined;
+
     const member: Member = {
       name,
       dataDir: join(this.folder, name),
@@ -106,6 +108,7 @@ export abstract class OutageCluster {
       certificates: this.trusted,
       server: undefined,
     };
+
     this.members.push(member);
     return member;
   }

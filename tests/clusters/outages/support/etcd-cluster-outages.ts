@@ -16,6 +16,7 @@ export const ETCD_CLUSTER_OUTAGES: readonly Outage<Etcd>[] = [
         if (await etcd.write(leader, "x".repeat(200_000))) return undefined;
         return (await etcd.ctl(leader, "alarm", "list")).includes("NOSPACE") || undefined;
       });
+
       await scene.during({ kinds: ["quota"] });
       const revision = (await etcd.status(leader))?.header.revision ?? "";
       await etcd.ctl(leader, "compact", "--physical", revision);

@@ -89,6 +89,7 @@ export const ETCD_MEMBER_OUTAGES: readonly Outage<Etcd>[] = [
       await etcd.stop(member);
       await etcd.ctl(leader, "member", "remove", id);
       await etcd.start(member);
+
       // To the API, two members are left, and both work.
       await scene.during({ kinds: ["removed"], members: namesOf(member), apiShows: [] });
       await etcd.stop(member);
@@ -120,11 +121,13 @@ export const ETCD_MEMBER_OUTAGES: readonly Outage<Etcd>[] = [
     async act(etcd, scene) {
       const [leader, member] = await etcd.roles();
       await etcd.stop(member);
+
       for (let count = 0; count < 3; count += 1) {
         await etcd.start(member, { "listen-client-urls": leader.url });
         await member.server?.ended;
         await sleep(1_000);
       }
+
       await scene.during({ kinds: ["crash"], members: namesOf(member), ...GONE });
       await etcd.start(member);
       await scene.after();
@@ -176,11 +179,14 @@ export const ETCD_MEMBER_OUTAGES: readonly Outage<Etcd>[] = [
       const [leader, member] = await etcd.roles();
       member.server?.signal("SIGSTOP");
       member.passes = (_, __, data) => data?.includes("POST /raft/snapshot") !== true;
+
       // By then the leader has stopped sending it entries.
       await sleep(7_000);
       // The leader keeps 5,000 entries for slow followers, and some hundred are on their way.
-      while (Number((await etcd.status(leader))?.header.revision ?? 0) < 6_500)
+      while (Number((await etcd.status(leader))?.header.revision ?? 0) < 6_500) {
         await Promise.all(Array.from({ length: 50 }, () => etcd.write(leader)));
+      }
+
       member.server?.signal("SIGCONT");
       await scene.during({ kinds: ["behind"], members: namesOf(member) });
       member.passes = () => true;
@@ -196,16 +202,19 @@ export const ETCD_MEMBER_OUTAGES: readonly Outage<Etcd>[] = [
       const [, member] = await etcd.roles();
       const behind = (time: string): string =>
         new Date(Date.parse(`${time}Z`) - 5_000).toISOString().slice(0, time.length);
+
       member.rewrite = (response) =>
         Buffer.from(
           response.toString("latin1").replace(/(?<="Now":")[\dT:-]{19}/, behind),
           "latin1",
         );
+
       // Members look at their probes every 30 s.
       await scene.during(
         { kinds: ["clock-drift"], members: namesOf(member), apiShows: [] },
         40_000,
       );
+
       member.rewrite = (response) => response;
       await scene.after();
     },

@@ -90,6 +90,7 @@ export class Consul extends Agents {
   protected async wordsOf(member: Member, settings: Settings): Promise<readonly string[]> {
     const { http, peer, other } = member.ports;
     const tls = this.tlsFiles(member);
+
     const file = await this.configFile(member, {
       node_name: member.name,
       data_dir: member.dataDir,
@@ -106,6 +107,7 @@ export class Consul extends Agents {
       ...(tls && { ...tls, verify_incoming_rpc: true, verify_outgoing: true }),
       ...settings,
     });
+
     return ["agent", "-config-file", file];
   }
 }
@@ -125,6 +127,7 @@ export class Nomad extends Agents {
   protected async wordsOf(member: Member, settings: Settings): Promise<readonly string[]> {
     const { http, peer, other, advertised } = member.ports;
     const tls = this.tlsFiles(member);
+
     const file = await this.configFile(member, {
       name: member.name,
       data_dir: member.dataDir,
@@ -146,6 +149,7 @@ export class Nomad extends Agents {
       ...(tls && { tls: { ...tls, rpc: true } }),
       ...settings,
     });
+
     return ["agent", "-config", file];
   }
 }
@@ -218,11 +222,13 @@ export class Vault extends Hashicorp {
     const { name, dataDir, url, ports } = member;
     const others = this.members.filter((each) => each !== member).map((each) => each.url);
     const urls = (settings["join"] as readonly string[] | undefined) ?? others;
+
     const listener = {
       address: at(ports.http),
       cluster_address: at(ports.peer),
       tls_disable: true,
     };
+
     const raft = {
       path: dataDir,
       node_id: name,
@@ -231,6 +237,7 @@ export class Vault extends Hashicorp {
       autopilot_update_interval: "1s",
       retry_join: urls.map((each) => ({ leader_api_addr: each })),
     };
+
     const file = await this.configFile(member, {
       api_addr: url,
       cluster_addr: `https://${at(ports.advertised)}`,
@@ -238,6 +245,7 @@ export class Vault extends Hashicorp {
       listener: [{ tcp: listener }],
       storage: { raft },
     });
+
     return ["server", "-config", file];
   }
 

@@ -43,10 +43,12 @@ export async function judgeOutage(
   for (const source of ["logs", "bridge"] as const) {
     const allowanceMs = system.allowanceMs[source];
     if (allowanceMs === undefined) continue;
+
     for (const moment of truth.moments) {
       const answer = await answerOf(join(folder, moment.name), source);
       rows.push({ outage: name, source, moment, answer, ...verdictOf(moment, source, answer) });
     }
+
     const whole = join(folder, truth.moments.at(-1)?.name ?? "");
     let judgedAt = -Infinity;
     for (const { forMs, sizes } of truth.failures) {
@@ -58,6 +60,7 @@ export async function judgeOutage(
       if (state === "healthy") falselyHealthy.push(`${name}, ${source}: after ${seconds} s`);
     }
   }
+
   return { system: `${truth.system} ${truth.version}`, rows, instants, falselyHealthy };
 }
 
@@ -65,10 +68,12 @@ export function verdictOf(moment: Moment, source: Source, answer: Answer): Outag
   const { cause, isBroken } = moment;
   const shown = source === "bridge" ? cause?.apiShows : undefined;
   const hidden = shown && (shown.length === 0 && isBroken ? "all" : "cause");
+
   const faults = [cause ?? [], cause?.also ?? []].flat().map((each) => ({
     ...each,
     kinds: [...each.kinds, ...((source === "bridge" && each.apiShows) || [])],
   }));
+
   const isCause = (problem: AnswerProblem): boolean => faults.some((each) => fits(problem, each));
   const lasting = answer.problems.filter(({ until }) => until === undefined);
   const lingers =
@@ -76,25 +81,32 @@ export function verdictOf(moment: Moment, source: Source, answer: Answer): Outag
   const truth = stateAt(moment);
   const state = truth === "healthy" && lingers ? "degraded" : truth;
   const mistakes: string[] = [];
-  if (hidden === "all" && answer.state === "healthy" && truth === "degraded")
+  if (hidden === "all" && answer.state === "healthy" && truth === "degraded") {
     return { mistakes, hidden };
+  }
+
   // Logs that end early may leave the state open.
   const isOpen = source === "logs" && answer.state === "unknown" && Boolean(moment.early?.length);
   if (answer.state !== state && !isOpen) mistakes.push("state");
   const isRisky = answer.problems.some(({ next }) => next?.check?.includes(DATA_LOSS));
   if (isRisky && moment.writers.length > 0) mistakes.push("risky advice");
+
   if (isBroken) {
     const [first] = answer.problems;
     if (first === undefined || first.until !== undefined || !isCause(first)) mistakes.push("cause");
-    if (faults.length > 1 && !faults.every((each) => lasting.some((one) => fits(one, each))))
+    if (faults.length > 1 && !faults.every((each) => lasting.some((one) => fits(one, each)))) {
       mistakes.push("second cause");
-    if (cause?.effect !== undefined && !lasting.some(({ kind }) => kind === cause.effect))
+    }
+    if (cause?.effect !== undefined && !lasting.some(({ kind }) => kind === cause.effect)) {
       mistakes.push(`no ${cause.effect}`);
+    }
   } else {
     if (lasting.length > 0 && !lingers) mistakes.push("a problem lasts");
-    if (cause !== undefined && shown?.length !== 0 && !answer.problems.some(isCause))
+    if (cause !== undefined && shown?.length !== 0 && !answer.problems.some(isCause)) {
       mistakes.push("cause");
+    }
   }
+
   return { mistakes, ...(hidden && { hidden: hidden === "all" ? "cause" : hidden }) };
 }
 
@@ -111,7 +123,8 @@ function fits({ kind, members }: AnswerProblem, cause: Cause): boolean {
 /** The files as they were when they had these sizes. */
 async function cutCopy(folder: string, sizes: Readonly<Record<string, number>>): Promise<string> {
   const copy = await freeFolder();
-  for (const [name, size] of Object.entries(sizes))
+  for (const [name, size] of Object.entries(sizes)) {
     writeFileSync(join(copy, name), readFileSync(join(folder, name)).subarray(0, size));
+  }
   return copy;
 }

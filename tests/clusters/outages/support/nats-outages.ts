@@ -68,11 +68,13 @@ export const NATS_OUTAGES: readonly Outage<Nats>[] = [
         await nats.write(leader, "x".repeat(200_000));
         return (await nats.write(leader)) ? undefined : true;
       });
+
       await scene.during({ kinds: ["quota"] });
       for (const member of nats.members) {
         await nats.stop(member);
         await nats.start(member, { store: "1GB" });
       }
+
       await scene.after();
     },
   },

@@ -55,10 +55,12 @@ export class Nats extends OutageCluster {
     const { name, dataDir, ports, certificates } = member;
     const { cluster = "shop", store = "1GB", http = ports.http } = settings;
     const routes = this.members.map((each) => `"nats://127.0.0.1:${each.ports.advertised}"`);
+
     const tls =
       certificates &&
       `tls { cert_file: "${certificates.server.cert}", key_file: "${certificates.server.key}",
         ca_file: "${this.trusted?.ca}" }`;
+
     await writeFile(
       `${dataDir}.conf`,
       `server_name: ${name}
@@ -73,6 +75,7 @@ cluster {
 ${ACCOUNTS_WITH_PASSWORDS.config}
 `,
     );
+
     return ["-c", `${dataDir}.conf`];
   }
 }

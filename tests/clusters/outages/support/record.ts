@@ -25,11 +25,14 @@ export interface Recorded {
 
 export async function recordAll(runs: readonly OutageRun[], folder: string): Promise<Recorded> {
   const versions = new Map<string, string | undefined>();
-  for (const program of new Set(runs.flatMap(programsOf)))
+  for (const program of new Set(runs.flatMap(programsOf))) {
     versions.set(program, await versionOf(program));
+  }
+
   const waiting = [...runs];
   const skipped: string[] = [];
   const failed: string[] = [];
+
   const work = async (_: unknown, place: number): Promise<void> => {
     // Starting takes the most processor time.
     await sleep(place * 1_500);
@@ -37,13 +40,17 @@ export async function recordAll(runs: readonly OutageRun[], folder: string): Pro
       const { name, system } = outage;
       const missing = programsOf(outage).find((program) => versions.get(program) === undefined);
       rmSync(join(folder, name), { recursive: true, force: true });
-      if (missing !== undefined) skipped.push(`${name}: ${missing} is not installed`);
-      else
+
+      if (missing !== undefined) {
+        skipped.push(`${name}: ${missing} is not installed`);
+      } else {
         await record(outage, versions.get(system.program) ?? "", join(folder, name)).catch(
           (error: unknown) => failed.push(`${name}: ${String(error)}`),
         );
+      }
     }
   };
+
   await Promise.all(Array.from({ length: SIDE_BY_SIDE }, work));
   return { skipped, failed };
 }
@@ -69,8 +76,10 @@ async function record(outage: OutageRun, version: string, folder: string): Promi
   let bridge;
   try {
     await cluster.open();
-    if (system.allowanceMs.bridge !== undefined)
+    if (system.allowanceMs.bridge !== undefined) {
       bridge = await startBridge(system.name, cluster, recording);
+    }
+
     scene.startWriting();
     await sleep(6_000);
     await act(scene);
@@ -102,9 +111,11 @@ async function startBridge(
     words: ["dist/server/cli.js", "record", ...source, "-o", recording],
     logFile: `${recording}.txt`,
   });
+
   await eventually(
     "a recording",
     () => statSync(recording, { throwIfNoEntry: false })?.size || undefined,
   );
+
   return bridge;
 }

@@ -87,10 +87,14 @@ export class Scene {
     mkdirSync(folder, { recursive: true });
     const at = Date.now();
     for (const file of this.#files()) copyFileSync(file, join(folder, basename(file)));
-    for (const [{ logFile }, size] of this.#early)
+
+    for (const [{ logFile }, size] of this.#early) {
       truncateSync(join(folder, basename(logFile)), size);
+    }
+
     const early = namesOf(...this.#early.keys());
     this.#early.clear();
+
     const [steps, leaders, writes] = await Promise.all([
       isBroken && cause !== undefined ? tryAdvice(folder, cluster) : [],
       cluster.leaders(),
@@ -99,15 +103,18 @@ export class Scene {
         cluster.members.map(async (each) => (await cluster.write(each)) || cluster.write(each)),
       ),
     ]);
+
     const writers = namesOf(...cluster.members.filter((_, index) => writes[index]));
     const moment = { name, at, writers, leaders: namesOf(...leaders), isBroken };
     this.moments.push({ ...moment, early, steps, ...(cause && { cause }) });
+
     const lines = [
       `at ${new Date(at).toISOString()}: ${stateAt(moment)}`,
       `writes succeed through: ${writers.join(", ") || "nobody"}`,
       `say that they lead: ${moment.leaders.join(", ") || "nobody"}`,
       `cause${isBroken ? "" : ", ended"}: ${cause === undefined ? "none" : JSON.stringify(cause)}`,
     ];
+
     writeFileSync(join(folder, "truth.txt"), `${lines.join("\n")}\n`);
   }
 
@@ -122,12 +129,13 @@ export class Scene {
     while (!writing.isOver) {
       const at = Date.now();
       const sizes = this.#files().map((file) => [basename(file), statSync(file).size] as const);
-      if (await anySucceeds(cluster.members.map((member) => cluster.write(member))))
+      if (await anySucceeds(cluster.members.map((member) => cluster.write(member)))) {
         failingSince = undefined;
-      else {
+      } else {
         failingSince ??= at;
         this.failures.push({ forMs: at - failingSince, sizes: Object.fromEntries(sizes) });
       }
+
       await sleep(WRITE_EVERY_MS);
     }
   }

@@ -34,8 +34,10 @@ export function outageTable(judged: readonly JudgedOutage[]): string {
       ),
     );
   });
+
   const instants = judged.reduce((sum, each) => sum + each.instants, 0);
   const healthy = judged.flatMap(({ falselyHealthy }) => falselyHealthy);
+
   return [
     columns("outage", "moment", "source", "truth", "Raftglass", ""),
     ...rows.map(lineOf),
@@ -55,6 +57,7 @@ function lineOf({ outage, moment, source, answer, mistakes, hidden }: OutageRow)
   const [first] = answer.problems;
   const said = first && `${first.kind} ${first.members.join(",")}`.trim();
   const ended = (text: string, isEnded: boolean): string => (isEnded && text ? `(${text})` : text);
+
   return columns(
     outage,
     moment.name,

@@ -31,10 +31,12 @@ function sentencesOf(fact: WorldFact, world: World): readonly string[] {
   if (type === "stepped") return explain(fact, nameOf).map(({ text }) => text);
   if (type === "status") return [`${nameOf(fact.host)} ${CAUSES[fact.cause]}`];
   if (type !== "called" && type !== "returned" && type !== "given-up") return [];
+
   const { operation } = fact;
   const name = nameOf(operation.node);
   if (type === "called") return [`A client ${requestText(operation)} at ${name}.`];
   if (type === "returned") return [answerText(operation, name)];
+
   return [`The client at ${name} that ${requestText(operation)} gave up waiting: no answer came.`];
 }
 

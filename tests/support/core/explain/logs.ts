@@ -15,20 +15,25 @@ import type { Explanation, NameOfNode, SteppedFact } from "./explanation-text.ts
 export function explainLogs(fact: SteppedFact, nameOf: NameOfNode): readonly Explanation[] {
   const { before, output } = fact;
   const { node, messages } = output;
+
   const explanations = messages.flatMap((message) => [
     ...refusedAppend(fact, message, nameOf),
     ...sentSnapshot(node, message, nameOf),
   ]);
+
   const explain = (kind: Explanation["kind"], text: string): void => {
     explanations.push({ kind, node: node.id, text });
   };
   if (output.restore !== undefined) explain("snapshot-installed", installed(fact, nameOf));
+
   // A leader that commits its own removal steps down in the same step.
   if (node.role !== "leader" && before.role !== "leader") return explanations;
   if (node.commitIndex > before.commitIndex) explain("committed", committed(fact, nameOf));
+
   if (node.role === "leader" && before.membership !== node.membership) {
     explain("membership-changed", changed(node, nameOf));
   }
+
   return explanations;
 }
 
@@ -45,18 +50,22 @@ function refusedAppend(
 ): readonly Explanation[] {
   if (!("success" in message) || message.success) return [];
   if (input.type !== "message" || !("prevLogIndex" in input.message)) return [];
+
   const { prevLogIndex, prevLogTerm, from, term, type } = input.message;
   const { node } = output;
   const own = termAt(node.log, prevLogIndex);
+
   const why =
     own === undefined
       ? `its own log ends at ${lastIndex(node.log)}`
       : `its own entry ${prevLogIndex} is from term ${own}, not ${prevLogTerm}`;
+
   const what = type === "heartbeat" ? type : "entries";
   const how =
     term < node.term
       ? `of term ${term}: it is in term ${node.term}`
       : `after entry ${prevLogIndex}: ${why}`;
+
   const text = `${nameOf(node.id)} rejected ${nameOf(from)}'s ${what} ${how}.`;
   return [{ kind: "append-refused", node: node.id, text }];
 }
@@ -91,6 +100,7 @@ function changed({ id, membership, options }: RaftNode, nameOf: NameOfNode): str
   const listening =
     learners.length === 0 ? "" : `; ${namesOf(learners, nameOf)} only ${receive} entries`;
   const since = options.rules === "etcd" ? "committed" : "has in its log, committed or not";
+
   return (
     `By the change that ${nameOf(id)} ${since}, ` +
     `decisions need a majority of ${namesOf(voters, nameOf)}${joint}${listening}.`

@@ -47,6 +47,7 @@ function account(
     explanations: [],
     violations: [],
   };
+
   const leaderships = [A_LEADS, B_LEADS];
   return accountOf({ ...empty, origin: undefined, from: 0, leaderships, observed, ...more }, rules);
 }

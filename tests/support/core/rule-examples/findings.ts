@@ -27,6 +27,7 @@ function oneFault(start: number, end: number, ...findings: readonly StreamFindin
   const splits = findings.filter(({ sides }) => sides);
   const others = findings.filter(({ sides }) => !sides);
   const losses = others.filter(({ detail }) => detail === "no reports");
+
   return {
     resultWith: (rules) =>
       withoutDuplicateFindings(splits, others, losses, rules).map(({ from, until }) => [
@@ -58,11 +59,13 @@ function excused(
     state: uuid === "a" ? "leader" : "follower",
     raft: { term: 1 },
   }));
+
   const all: readonly Step[] = [
     [0, { type: "state", nodes, origin }],
     becomes(30, "b", "leader"),
     ...steps,
   ];
+
   return {
     resultWith: (rules) => {
       const detector = new Successions(churnExcuses(rules), [
@@ -75,6 +78,7 @@ function excused(
         if (message.type === "event") detector.onSent(message, at);
         detector.scan({ cluster, at, isLeftToSource: false });
       }
+
       return detector.changes;
     },
     expected: [],

@@ -21,8 +21,9 @@ function wonIn(cards: readonly Card[]): readonly Election[] {
 /** When the card says that the leader was lost, unless that is only a bound. */
 function lossTime(election: Election): number | undefined {
   const { lost, incident } = election;
-  if (lost === undefined || isLossLate(election) || lost.how === "went out of sight")
+  if (lost === undefined || isLossLate(election) || lost.how === "went out of sight") {
     return undefined;
+  }
   // Stepping down is no cause: a candidate may have brought it about.
   if (lost.how === "stepped down" && lost.transferredTo === undefined) return undefined;
   return lost.askedAt ?? lost.at ?? incident.begin;
@@ -35,13 +36,18 @@ export function* disorders(
   for (const election of wonIn(cards)) {
     const earliest = (lossTime(election) ?? -Infinity) - REPORTS_MS;
     const { incident } = election;
-    if (incident.type === "leaderless" && incident.candidacies.some(({ at }) => at < earliest))
+    if (incident.type === "leaderless" && incident.candidacies.some(({ at }) => at < earliest)) {
       yield `card: a candidate before the cause, ${electionName(election)}`;
+    }
+
     const { folded = [] } = page.replayOf(election) ?? {};
-    if (folded.some(({ at }, index) => at < (folded[index - 1]?.at ?? at) - REPORTS_MS))
+    if (folded.some(({ at }, index) => at < (folded[index - 1]?.at ?? at) - REPORTS_MS)) {
       yield `replay: steps run backwards, ${electionName(election)}`;
-    if (page.replayOf(election)?.steps.some(({ at }) => at < earliest))
+    }
+
+    if (page.replayOf(election)?.steps.some(({ at }) => at < earliest)) {
       yield `replay: a step before the cause, ${electionName(election)}`;
+    }
   }
 }
 
@@ -55,6 +61,7 @@ export function* differences(
   yield* bandDifferences(cards);
   const { report } = verdictAt(entriesOf(stream, undefined)) ?? {};
   if (report === undefined) return;
+
   const listed = report.elections.filter(({ winner }) => winner !== undefined);
   // Of a leader that only came into sight, the card tells a change of leader, and no election.
   const watched = won.filter(wasWatched);
@@ -65,11 +72,15 @@ export function* differences(
       !listed.some(
         (each) => each.winner === report.nameOf(winner!) && each.at >= earliest && each.at <= to!,
       )
-    )
+    ) {
       yield `history lacks the ${electionName(election)}`;
+    }
   }
-  if (listed.length > watched.length)
+
+  if (listed.length > watched.length) {
     yield `history has ${listed.length} elections, and the cards ${watched.length}`;
+  }
+
   for (const claim of cards.flatMap(({ claims }) => claims).filter(isSpell)) {
     if (claim.type !== "down" && claim.type !== "split") continue;
     const isListed = report.problems.some(
@@ -91,26 +102,33 @@ function* replayDifferences(
     yield `no replay of the ${electionName(election)}`;
     return;
   }
+
   const begin = replay.folded[0]!.at;
-  if (Math.abs(begin - (lossTime(election) ?? begin)) > REPORTS_MS)
+  if (Math.abs(begin - (lossTime(election) ?? begin)) > REPORTS_MS) {
     yield `replay begins at ${(begin / 1_000).toFixed(1)}, ${electionName(election)}`;
+  }
+
   if (incident.type !== "leaderless" || leadership?.term === undefined) return;
   const stood = replay.steps.flatMap(({ changes, cluster }) =>
     changes.flatMap(({ node, status }) =>
       status === "candidate" ? cluster.nodes.get(node)?.raft?.term : [],
     ),
   );
+
   const asked = replay.steps.flatMap(({ messages }) =>
     messages.flatMap((message) =>
       message.details === "request-vote" && "term" in message ? Number(message.term) : [],
     ),
   );
+
   const rounds = new Set(
     [...stood, ...asked, leadership.term].filter((term) => term! <= leadership.term!),
   ).size;
+
   // The card's number is a lower bound.
-  if (incident.rounds > rounds)
+  if (incident.rounds > rounds) {
     yield `replay has ${rounds} rounds, and the card ${incident.rounds}, ${electionName(election)}`;
+  }
 }
 
 function* bandDifferences(cards: readonly Card[]): Generator<string, void, void> {
@@ -118,12 +136,15 @@ function* bandDifferences(cards: readonly Card[]): Generator<string, void, void>
   const band = timelineIncidentsOf(incidents);
   for (const incident of incidents) {
     const { look } = kindOf(incident).band?.(incident) ?? {};
-    if (look === undefined || incident.end === undefined || incident.end === incident.begin)
+    if (look === undefined || incident.end === undefined || incident.end === incident.begin) {
       continue;
+    }
+
     const { begins, ends, bounds } = band[look];
     const index = ends.indexOf(incident.end);
     const isBound = Boolean(incident.beganUnseen ?? incident.cutOff ?? incident.endedUnseen);
-    if (begins[index] !== incident.begin || isBound === (bounds[index] === "exact"))
+    if (begins[index] !== incident.begin || isBound === (bounds[index] === "exact")) {
       yield `band: ${look} from ${(incident.begin / 1_000).toFixed(1)}`;
+    }
   }
 }

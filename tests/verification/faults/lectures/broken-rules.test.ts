@@ -30,8 +30,9 @@ function winAfter(since: number) {
 function violationsIn(lines: readonly Line[]) {
   const found: Violation[] = [];
   const finder = new RuleFinder(found, []);
-  for (const { at, messages } of lines)
+  for (const { at, messages } of lines) {
     for (const message of messages) finder.add(message, instant(at));
+  }
   return found;
 }
 
@@ -44,6 +45,7 @@ it("calls a second leader's heartbeat pfsd's known fault only if the replaced le
   const { member: target, term } = winAfter(from);
   const before = stream.filter(({ at }) => at < until);
   const others = truth.moments[0]!.voters.filter((each) => each !== target);
+
   const excused = others.filter((source) => {
     const heartbeat = {
       type: "event",
@@ -55,6 +57,7 @@ it("calls a second leader's heartbeat pfsd's known fault only if the replaced le
     const found = violationsIn([...before, { at: until, messages: [heartbeat] }]);
     return found.find(({ kind }) => kind === "two-leaders")!.sentence.includes("known fault");
   });
+
   expect(excused).toEqual(frozen);
 });
 
@@ -62,11 +65,13 @@ it.each(truth.faults)("ends failed elections at the true win after the $kind", (
   const viewed = new ViewedPage(stream);
   const failed = { kind: "endless-elections", level: "wrong", at: from, nodes: [], proof: [] };
   Object.assign(viewed.page.live, { brokenRules: [failed] });
+
   const claims = viewed
     .cardsAt(END)
     .flatMap(({ incidents }) => incidents)
     .filter(({ type }) => type === "broken-rule")
     .flatMap(claimsOfIncident);
+
   const { member, term } = winAfter(from);
   expect(claims).toMatchObject([{ type: "won", members: [member], term }]);
   expect(

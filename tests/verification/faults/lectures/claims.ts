@@ -58,6 +58,7 @@ export function claimsOfFinding(finding: StreamFinding): readonly Claim[] {
   const { members, others, sides, from, until, began, ended } = finding;
   const type = typeOfFinding(finding);
   if (type === undefined) return [];
+
   return [
     {
       type,
@@ -99,6 +100,7 @@ export function claimsOfIncident(incident: Incident): readonly Claim[] {
     const { uuid, followed } = incident;
     const away: Claim = { ...span, type, members: [uuid] };
     const lost = { uuid, how: "stepped down" } as const;
+
     return followed && incident.how === "frozen"
       ? [
           away,
@@ -113,6 +115,7 @@ export function claimsOfIncident(incident: Incident): readonly Claim[] {
         ]
       : [away];
   }
+
   if (incident.type === "leaderless") {
     const stood = incident.candidacies.map(({ uuid, at }): Claim => ({
       type: "stood",
@@ -122,21 +125,31 @@ export function claimsOfIncident(incident: Incident): readonly Claim[] {
     }));
     return [{ ...span, type: "no leader", members: [], other: incident.exporter }, ...stood];
   }
-  if (incident.type === "two-leaders")
+
+  if (incident.type === "two-leaders") {
     return [{ ...span, type: "two leaders", members: incident.leaders }];
-  if (incident.type === "quorum-lost")
+  }
+
+  if (incident.type === "quorum-lost") {
     return [{ ...span, type: "no majority", members: [], other: incident.exporter }];
+  }
+
   if (incident.type === "broken-rule" && incident.endedBy !== undefined) {
     const { uuid, term, begin, beganUnseen } = incident.endedBy;
     return [{ type: "won", members: [uuid], term, from: begin, mayBeginEarlier: beganUnseen }];
   }
-  if (incident.type === "snapshot" && incident.isInstalled)
+
+  if (incident.type === "snapshot" && incident.isInstalled) {
     return [{ type: "installed", members: [incident.uuid], from: until ?? from }];
+  }
+
   if (
     incident.type === "member-event" &&
     (incident.event === "added" || incident.event === "removed")
-  )
+  ) {
     return [{ type: incident.event, members: [incident.uuid ?? incident.node], from }];
+  }
+
   return [];
 }
 
@@ -148,6 +161,7 @@ export function claimText(claim: Claim): string {
     const term = claim.term === undefined ? "" : ` (term ${claim.term})`;
     return `${claim.type} ${claim.members[0]}${term} ${detail} at ${begin}`;
   }
+
   const { type, members, other, sides, until, mayEndEarlier, mayEndLater } = claim;
   const bound = `${mayEndEarlier ? " or earlier" : ""}${mayEndLater ? " or later" : ""}`;
   const end = until === undefined ? "now" : `${seconds(until)}${bound}`;

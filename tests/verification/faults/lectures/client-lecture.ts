@@ -32,15 +32,18 @@ export function scoreClients(lecture: Lecture, distort = (wire: string) => wire)
   const pick = picker(hashOf(`clients ${lecture.seed}`));
   const truth = new ClientTruth();
   const reporter = demoReporter();
+
   const viewerFrom = (name: Viewer["name"], from: number) => ({
     name,
     from: from - (from % PRESS_EVERY_MS),
     page: fakePage(),
     judge: new ClientJudge(truth),
   });
+
   const first = viewerFrom("first", 0);
   const viewers = [first, viewerFrom("late", lecture.lateAt)];
   const clusterOf = ({ page }: typeof first): Cluster => page.store.getState().cluster;
+
   traceOf(lecture.seed, {
     schedule: { ...lecture, spells: [{ from: 0, writesPerSecond: 0 }] },
     snapshotEvery: 20,
@@ -53,19 +56,22 @@ export function scoreClients(lecture: Lecture, distort = (wire: string) => wire)
       const isDue = at % PRESS_EVERY_MS === 0;
       if (isDue && at > 0) press(cluster, clusterOf(first), truth, pick);
       const { world } = cluster;
+
       // Events carry no requests or values, and would take most of the time.
       const news = reporter.takeMessages(world).filter(({ type }) => type !== "event");
       for (const viewer of viewers.filter(({ from }) => from <= at)) {
         const messages: readonly Message[] =
           at === viewer.from ? [demoReporter().state(world)] : news;
-        for (const message of messages)
+        for (const message of messages) {
           viewer.page.inbox.onFrame({ at: instant(at), wire: distort(encode(message)) });
+        }
         if (!isDue) continue;
         viewer.page.advance(at);
         viewer.judge.read(clusterOf(viewer), world);
       }
     },
   });
+
   return {
     claims: viewers.flatMap(({ judge }) => [...judge.claims]),
     mistakes: viewers.flatMap(({ name, judge }) =>

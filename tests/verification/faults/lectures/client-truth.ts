@@ -66,9 +66,11 @@ export class ClientTruth {
       const { status, machine } = hostOf(world, read.node)!;
       // A process that has crashed since has forgotten the read.
       if (status === "stopped") this.#forgotten.add(read);
-      if (world.now >= read.askedAt + world.setup.clients.timeout) tell(read, "none", world);
-      else if (status === "running" && !this.#forgotten.has(read))
+      if (world.now >= read.askedAt + world.setup.clients.timeout) {
+        tell(read, "none", world);
+      } else if (status === "running" && !this.#forgotten.has(read)) {
         tell(read, "ok", world, machine.values[0]?.value);
+      }
     }
   }
 
@@ -77,8 +79,10 @@ export class ClientTruth {
   }
 
   #onStep({ host, input, output }: WorldFact & { type: "stepped" }, world: World): void {
-    if (output.node.role === "leader")
+    if (output.node.role === "leader") {
       this.appended.push(...(output.write?.entries ?? []).map(trueEntry));
+    }
+
     if (output.refusal === undefined || (input.type !== "propose" && input.type !== "read")) return;
     // A host that was frozen first refuses an attempt that was given up, while its retry still waits.
     const isRetried =
@@ -87,6 +91,7 @@ export class ClientTruth {
         (each) => each.type === "propose" && each.value === input.value,
       );
     if (isRetried) return;
+
     const [client] = (input.type === "read" ? input.context : input.value).split(".");
     const request = this.#waiting(Number(client));
     if (request?.node === host) tell(request, "refused", world);
@@ -96,12 +101,15 @@ export class ClientTruth {
     if (applied.index <= (this.committed.at(-1)?.index ?? 0)) return;
     const entry = trueEntry(applied);
     let outcome: ClientRequest["outcome"];
-    if (entry.value === undefined) outcome = undefined;
-    else if (this.committed.some(({ client }) => client === entry.client)) outcome = "skipped";
-    else {
+    if (entry.value === undefined) {
+      outcome = undefined;
+    } else if (this.committed.some(({ client }) => client === entry.client)) {
+      outcome = "skipped";
+    } else {
       outcome = this.values.includes(entry.value) ? "repeated" : "committed";
       this.values.push(entry.value);
     }
+
     this.committed.push({ ...entry, outcome });
   }
 }
@@ -126,17 +134,23 @@ function tell(
 function obstaclesAt(world: World, node: NodeId): readonly RequestObstacle[] {
   const { status, raft } = hostOf(world, node)!;
   if (status !== "running") return [status === "paused" ? "frozen" : "down"];
+
   const heard = world.hosts.filter(
     (other) =>
       other.status === "running" &&
       !isCut(world.network, node, other.id) &&
       !isCut(world.network, other.id, node),
   );
+
   const { voters } = raft.membership;
   const obstacles: RequestObstacle[] = [];
-  if (2 * heard.filter(({ id }) => voters.includes(id)).length <= voters.length)
+  if (2 * heard.filter(({ id }) => voters.includes(id)).length <= voters.length) {
     obstacles.push("no-majority");
-  if (!heard.some((other) => other.id === raft.leader && other.raft.role === "leader"))
+  }
+
+  if (!heard.some((other) => other.id === raft.leader && other.raft.role === "leader")) {
     obstacles.push("no-leader");
+  }
+
   return obstacles;
 }

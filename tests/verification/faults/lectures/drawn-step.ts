@@ -23,11 +23,13 @@ export function stoppedArrows(state: AppState): ReadonlySet<string> {
     reducedMotion: true,
     isPaused: true,
   });
+
   const stopped = scene.arrows.filter(({ from, to, curve }) => {
     const line = scene.divide?.lineBetween(from, to);
     return (
       line !== undefined && Math.sign(curve.x - line) === Math.sign(pointOn(curve, 1).x - line)
     );
   });
+
   return new Set(stopped.map(({ from, to }) => `${layout.uuids[from]} ${layout.uuids[to]}`));
 }

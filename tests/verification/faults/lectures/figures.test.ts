@@ -39,6 +39,7 @@ it.each<[string, number, Partial<JudgedLecture>, Partial<JudgedLecture>]>([
     )
       .filter(missesAim)
       .map(({ what }) => what);
+
   expect(missedWith(most)).toEqual([]);
   expect(missedWith(most + 1)).toEqual([expect.stringContaining(name)]);
 });
@@ -66,6 +67,7 @@ it.each<[string, number, JudgedLecture["source"], Partial<JudgedLecture>]>([
       )
         .filter(breaksLimit)
         .map(({ what }) => what);
+
     expect(brokenWith(most)).toEqual([]);
     expect(brokenWith(most + 1)).toEqual([expect.stringContaining(name)]);
   },

@@ -17,6 +17,7 @@ export function figuresOf(all: readonly JudgedLecture[]): readonly Figure[] {
   const demo = overlapping.filter(({ source }) => source === "demo");
   const others = overlapping.filter(({ source }) => source !== "demo");
   const simulated = all.filter(({ source }) => source !== "real");
+
   return [
     {
       what: "overlapping: final cards with a wrong claim",

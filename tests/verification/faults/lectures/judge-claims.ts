@@ -66,19 +66,25 @@ function judgeSpell(claim: Spell, { truth, delayMs, now, watchedAt }: Hearing): 
   const { from, until = now } = claim;
   const holds = testOf(claim, watchedAt);
   const within = momentsIn(truth, from, until);
+
   // The truth is sampled, so it may lack a state that lasted only a moment.
-  if (until - from < 500 && (claim.type === "no leader" || claim.type === "two leaders"))
+  if (until - from < 500 && (claim.type === "no leader" || claim.type === "two leaders")) {
     return undefined;
+  }
+
   if (!momentsIn(truth, from - delayMs, until + delayMs).some(holds)) return "wrong";
   const claimed = claim.mayEndEarlier ? within.slice(0, within.findLastIndex(holds) + 1) : within;
   if (longestRun(claimed, (moment) => !holds(moment)) > delayMs) return "mistimed";
+
   const goesOn = extentOf(claim);
   if (goesOn === undefined) return undefined;
+
   // A reign may be too short for the samples.
   const holdsIn = (begin: number, end: number): boolean =>
     momentsIn(truth, begin, end).every(goesOn) &&
     (claim.type !== "no leader" ||
       !truth.events.some(({ type, at }) => type === "won" && at >= begin - 500 && at <= end));
+
   const isLate = !claim.mayBeginEarlier && holdsIn(from - delayMs, from);
   const isEarly = !claim.mayEndLater && until + delayMs < now && holdsIn(until, until + delayMs);
   return isLate || isEarly ? "mistimed" : undefined;
@@ -100,6 +106,7 @@ export function testOf(
 ): Test {
   const [member = ""] = members;
   const leader = other ?? "";
+
   const tests: Record<Spell["type"], Test> = {
     down: ({ running }) => !running.includes(member),
     "cut off": (moment) =>
@@ -130,6 +137,7 @@ export function testOf(
     "no commit": ({ claimants, commits, logEnds }) =>
       claimants.some((each) => logEnds.get(each)! > commits.get(each)!),
   };
+
   return tests[type];
 }
 
@@ -167,6 +175,7 @@ function judgeHappening(claim: Happening, hearing: Hearing): Ruling {
   if (claim.rounds !== undefined && claim.rounds.count > trueRounds(claim, hearing)) return "wrong";
   if (claim.lost?.how === "was cut off" && !wasLastLeader(claim, hearing)) return "wrong";
   if (isOnTime) return undefined;
+
   return isNear ? "mistimed" : "wrong";
 }
 
@@ -190,6 +199,7 @@ function wasReplaced(claim: Claim, hearing: Hearing): boolean {
     ({ member, at }) => claim.members.includes(member) && at <= claim.from + delayMs,
   );
   if (own === undefined) return false;
+
   const begin = earliestTime(claim, own.at, hearing);
   return wins.some(
     (win) => win.term > own.term && win.at < begin - delayMs && !isBrief(win, truth, delayMs),
@@ -231,9 +241,11 @@ function trueRounds({ members, from, rounds }: Happening, { truth, delayMs }: He
     ({ type, member, at }) => type === "won" && member === members[0] && at <= from + 500,
   );
   if (win === undefined) return 0;
+
   const before = truth.events.findLast(
     ({ type, term, at }) => type === "won" && term < win.term && at <= rounds!.begin,
   );
+
   const stood = truth.events.filter(
     ({ type, at, term }) =>
       type === "stood" &&
@@ -242,6 +254,7 @@ function trueRounds({ members, from, rounds }: Happening, { truth, delayMs }: He
       term > (before?.term ?? 0) &&
       term <= win.term,
   );
+
   return Math.max(1, new Set(stood.map(({ term }) => term)).size);
 }
 
@@ -252,40 +265,54 @@ export function trueTimes(
 ): readonly number[] {
   const timesOf = (wanted: TrueEvent["type"]): number[] =>
     events.filter((each) => each.type === wanted && each.member === member).map(({ at }) => at);
+
   const changes = (was: Test, is: Test = (moment) => !was(moment)): number[] =>
     moments
       .filter((moment, index) => index > 0 && was(moments[index - 1]!) && is(moment))
       .map(({ at }) => at);
+
   const votes: Test = ({ voters }) => voters.includes(member);
   if (type === "added") return [...timesOf(type), ...changes((moment) => !votes(moment))];
   if (type === "removed" || lost?.how === "left") return [...timesOf("removed"), ...changes(votes)];
-  if (type === "won" && term !== undefined)
+
+  if (type === "won" && term !== undefined) {
     return events
       .filter((each) => each.type === type && each.member === member && each.term === term)
       .map(({ at }) => at);
+  }
+
   if (type === "stood") return [...timesOf(type), ...timesOf("sounded out")];
   if (type !== "lost") return timesOf(type);
+
   const { how, transferredTo } = lost!;
   if (transferredTo !== undefined) return timesOf("handed over");
-  if (how === "stepped down" || how === "was deposed")
+
+  if (how === "stepped down" || how === "was deposed") {
     return [
       ...timesOf("stepped down"),
       ...changes(({ lingering = [] }) => lingering.includes(member)),
     ];
-  if (how === "went inactive")
+  }
+
+  if (how === "went inactive") {
     return [
       ...changes(({ running }) => running.includes(member)),
       ...changes(({ frozen }) => frozen.includes(member)),
     ];
+  }
+
   const apart = changes((moment) => reachesMajority(moment, member));
   const isCutOff: Test = (moment) =>
     !reachesMajority({ ...moment, running: moment.voters }, member);
   if (how === "was cut off") return [...apart, ...changes((moment) => !isCutOff(moment))];
+
   // As for "lacks majority", voters that have left the leader's term are lost to it too.
   const commits: Test = (moment) => canCommit(moment, member);
   const lacksMajority: Test = (moment) => moment.claimants.includes(member) && !commits(moment);
-  if (how === "lost contact with the majority")
+  if (how === "lost contact with the majority") {
     return [...apart, ...changes(commits, lacksMajority)];
+  }
+
   // The other ways only say that somebody no longer heard it.
   const unheard = moments[0]!.voters.flatMap((voter) =>
     changes((moment) => isLinked(moment, member, voter)),

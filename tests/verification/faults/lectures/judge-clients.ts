@@ -34,6 +34,7 @@ export class ClientJudge {
       this.claims.add(claim);
       for (const flaw of this.#flawsOf(row, world)) this.mistakes.add(`${flaw}: ${claim}`);
     }
+
     for (const { id, status, machine } of world.hosts) {
       if (status === "removed") continue;
       const node = cluster.nodes.get(nameOf(id));
@@ -43,9 +44,12 @@ export class ClientJudge {
       this.claims.add(claim);
       if (shown !== (pair && `x = ${pair.value}`)) this.mistakes.add(`wrong value: ${claim}`);
       if (node && pair && isEmpty(node)) this.mistakes.add(`not empty: ${claim}`);
-      for (const asked of this.#truth.requests.filter((each) => each.node === id).slice(-LISTED))
-        if (!rows.some(({ request }) => request.id === asked.id))
+
+      for (const asked of this.#truth.requests.filter((each) => each.node === id).slice(-LISTED)) {
+        if (!rows.some(({ request }) => request.id === asked.id)) {
           this.mistakes.add(`no row: request ${asked.id}`);
+        }
+      }
     }
   }
 
@@ -57,12 +61,14 @@ export class ClientJudge {
       yield "never asked";
       return;
     }
+
     const told = `${answer} ${value} ${obstacle}`;
     if ((this.#answers.get(id) ?? told) !== told) yield "changed answer";
     if (answer !== undefined) this.#answers.set(id, told);
     if (answer !== real.answer || value !== (real.value ?? real.result)) yield "wrong answer";
     if (obstacle !== undefined && !real.obstacles?.includes(obstacle)) yield "wrong obstacle";
     const isTrue = kind === "write" ? isTrueOfWrite : isTrueOfRead;
+
     // A removed member reports no more, so the page claims no outcome that could still change.
     const isUnknown =
       answer === "none" &&
@@ -70,8 +76,10 @@ export class ClientJudge {
       hostOf(world, real.node)?.status === "removed";
     if (!isUnknown && !isTrue(request, real, truth, world)) yield "wrong outcome";
     if (!hasTrueSerial(request, real, truth)) yield "wrong serial number";
-    if (kind === "write" && answer === "ok" && !isSafe(request, world))
+
+    if (kind === "write" && answer === "ok" && !isSafe(request, world)) {
       yield "confirmed write lost";
+    }
   }
 }
 
@@ -81,8 +89,9 @@ function hasTrueSerial(
   { client }: TrueRequest,
   { requests, committed }: ClientTruth,
 ): boolean {
-  if (forgotten && !committed.some((entry) => entry.client === client && entry.index < index))
+  if (forgotten && !committed.some((entry) => entry.client === client && entry.index < index)) {
     return false;
+  }
   if (serial === undefined) return retryOf === undefined;
   return client === undefined || serial === requests.find((each) => each.client === client)?.id;
 }
@@ -110,10 +119,13 @@ function isTrueOfWrite(
   const entries = appended.filter((entry) => entry.client === client);
   if (outcome === undefined) return answer === "refused" && entries.length < attempts;
   if (outcome === "unlogged") return entries.length < attempts;
+
   const own = entries.find((entry) => entry.index === index && entry.term === term);
   if (own === undefined || answer === "refused") return false;
+
   const decided = committed.find((entry) => entry.index === index);
   if (decided?.term === own.term) return outcome === decided.outcome;
+
   const logs = hosts
     .filter(({ status }) => status !== "removed")
     .flatMap(({ status, disk, raft }) => (status === "stopped" ? [disk] : [disk, raft.log]));

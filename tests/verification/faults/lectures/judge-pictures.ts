@@ -54,8 +54,9 @@ export class PictureJudge {
     const lists = replay.type === "write" ? [replay.steps] : [replay.folded, replay.steps];
     for (const steps of lists) {
       for (const [index, { label, at }] of steps.entries()) {
-        for (const fault of this.faultsOfStep(this.#pictureOf({ ...replay, steps }, index)))
+        for (const fault of this.faultsOfStep(this.#pictureOf({ ...replay, steps }, index))) {
           yield `${fault}, in "${label}" at ${(at / 1_000).toFixed(1)}`;
+        }
       }
     }
   }
@@ -64,8 +65,10 @@ export class PictureJudge {
     const { from, until, sides, arrows } = picture;
     const { truth, delayMs } = this.#lecture;
     const around = momentsIn(truth, from - delayMs, until + delayMs);
-    if (sides.length > 0 && !around.some((moment) => hasSides(moment, sides, false)))
+    if (sides.length > 0 && !around.some((moment) => hasSides(moment, sides, false))) {
       yield `there was no cut ${sides.join(" | ")}`;
+    }
+
     if (this.#hidesLiveCut(picture)) yield "the live graph's cut is missing";
     for (const arrow of arrows) {
       const { source, target, arrives, at = from } = arrow;
@@ -106,6 +109,7 @@ export class PictureJudge {
       ({ source, target, isLost }) => !isLost && areApart(sides, source, target),
     );
     const stopped = mayCross ? stoppedArrows(state) : new Set<string>();
+
     return {
       from: Math.min(...times),
       until: Math.max(...times),

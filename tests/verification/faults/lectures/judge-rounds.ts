@@ -18,15 +18,19 @@ export function* roundFaults(
     );
     if (!wasAway || !isBack) yield `${node} is not in reach again at ${(at / 1_000).toFixed(1)}`;
   }
+
   for (const { node, at } of stranded) {
-    if (momentsIn(truth, at - delayMs, at + delayMs).every((each) => reachesMajority(each, node)))
+    if (momentsIn(truth, at - delayMs, at + delayMs).every((each) => reachesMajority(each, node))) {
       yield `${node} could reach a majority at ${(at / 1_000).toFixed(1)}`;
+    }
   }
+
   if (spoiler === undefined || truth.votes === undefined) return;
   const refusals = truth.votes.filter((vote) => vote.candidate === spoiler.node && vote.isBehind);
   for (const term of spoiler.terms) {
-    if (!refusals.some((vote) => vote.term === term))
+    if (!refusals.some((vote) => vote.term === term)) {
       yield `the log of ${spoiler.node} was not behind in term ${term}`;
+    }
   }
 }
 

@@ -34,6 +34,7 @@ test.each([
   const ballots = all
     .split("")
     .map((voter) => ({ voter, ...(yes.includes(voter) && { vote: "granted" as const }) }));
+
   const tally = {
     candidate: "a",
     term,
@@ -42,6 +43,7 @@ test.each([
     text: "",
     fraction: `${yes.length}/${all.length}`,
   };
+
   expect([...faultsOfTally({ tally, isPreVote: false, now: 5_000 }, TRUTH, 1_000)]).toEqual(faults);
 });
 

@@ -27,13 +27,16 @@ export class TallyJudge {
     for (const { tally, campaign } of votesInView(state).counts) {
       this.seen.add(JSON.stringify(tally));
       const reading = { tally, isPreVote: campaign.isPreVote, now };
-      for (const fault of faultsOfTally(reading, truth, delayMs))
+      for (const fault of faultsOfTally(reading, truth, delayMs)) {
         this.faults.add(`${tally.candidate} in term ${tally.term}, ${tally.text}: ${fault}`);
+      }
     }
+
     if (votesInView(state).counts.length === 0) return;
     const failure = failureInView(state, { since: -Infinity, wonTerm: 0, apart: [] });
-    if (failure && !hasHappened(failure, truth, now))
+    if (failure && !hasHappened(failure, truth, now)) {
       this.faults.add(`no round failed like this: ${JSON.stringify(failure)}`);
+    }
   }
 }
 
@@ -53,22 +56,26 @@ export function* faultsOfTally(
   );
   for (const { voter, vote } of ballots) {
     if (vote === undefined || voter === candidate) continue;
-    if (!cast.some((each) => each.voter === voter && each.isGranted === (vote === "granted")))
+    if (!cast.some((each) => each.voter === voter && each.isGranted === (vote === "granted"))) {
       yield `${voter} never ${vote}`;
+    }
   }
+
   const hasStood = events.some(
     (each) =>
       each.type === "stood" && each.member === candidate && each.term === (term ?? each.term),
   );
   if (!isPreVote && !hasStood) yield "it never stood";
   if (!isPreVote) yield* faultsOfAge({ tally, isPreVote, now }, events, delayMs);
+
   // Without a total, it claims only the marks that it shows.
   if (fraction === undefined) return;
   const counted = cast.filter(({ isCounted, at }) => isCounted && at < now - delayMs);
   if (granted < 1 + new Set(counted.map(({ voter }) => voter)).size) yield "a vote is missing";
   const recent = moments.filter(({ at }) => Math.abs(at - now) <= delayMs);
-  if (recent.every(({ voterCounts }) => voterCounts?.get(candidate) !== ballots.length))
+  if (recent.every(({ voterCounts }) => voterCounts?.get(candidate) !== ballots.length)) {
     yield "the number of voters is wrong";
+  }
 }
 
 /** A ring belongs to the candidate's present attempt, or to the win that has just happened. */
@@ -81,12 +88,16 @@ function* faultsOfAge(
     each.member === candidate && each.term === (term ?? each.term) && each.at <= now;
   const stood = events.findLast((each) => each.type === "stood" && isOwn(each));
   if (stood === undefined) return;
+
   const known = events.filter(({ at }) => at >= stood.at && at < now - delayMs);
   const isOver = ({ type, member, term: later }: TrueEvent): boolean =>
     later > stood.term && (type === "won" || (type === "entered term" && member === candidate));
   const won = known.find((each) => each.type === "won" && isOwn(each));
-  if (won !== undefined && won.at < now - delayMs - WINNER_MS) yield "its win is old";
-  else if (known.some(isOver)) yield "a later term has overtaken it";
+  if (won !== undefined && won.at < now - delayMs - WINNER_MS) {
+    yield "its win is old";
+  } else if (known.some(isOver)) {
+    yield "a later term has overtaken it";
+  }
 }
 
 /** Whether the candidate had a round in which each of these voters did what the reason says. */
@@ -99,11 +110,13 @@ export function hasHappened(
   if (hindrance === "silent" || hindrance === "ignored") return true;
   const cast = votes.filter(({ at }) => Math.floor(at) <= now);
   const refusals = cast.filter((each) => each.candidate === candidate && !each.isGranted);
+
   const hasChosen = (voter: string, term: number): boolean =>
     events.some((each) => each.type === "stood" && each.member === voter && each.term === term) ||
     cast.some(
       (each) => each.voter === voter && each.term === term && each.isGranted && !each.isPreVote,
     );
+
   return refusals.some(({ term }) =>
     voters.every(
       (voter) =>

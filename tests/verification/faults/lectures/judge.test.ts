@@ -76,6 +76,7 @@ it("doesn't let silence win", () => {
     delayMs: played.delayMs,
     viewers,
   });
+
   const untold = mistakes
     .filter(({ kind }) => kind === "untold")
     .map(({ text }) => text.split(" ")[0]);
@@ -91,6 +92,7 @@ it("finds a step that hides the live graph's cut", () => {
     viewed.show(at);
     judge.noteLiveCut(at);
   }
+
   const { sides = [] } = claims.filter(isSpell).find(({ type }) => type === "split")!;
   const step = { from: 10_000, until: 10_000, sides, arrows: [] };
   expect([...judge.faultsOfStep(step)]).toEqual([]);
@@ -104,6 +106,7 @@ it("dates a change of members by its proposal or its effect, and by nothing betw
     { kind: "freeze", target: "majority", from: 1_000, until: 2_500, choice: 1 },
     { kind: "remove", target: "follower", from: 1_250, until: 9_000, choice: 0 },
   ];
+
   const { truth } = play({ ...LECTURE, faults, lengthMs: 5_000 });
   const members = [truth.faults[1]!.members[0]!] as const;
   const hearing = { truth, delayMs: 300, now: 5_000, watchedAt: () => undefined };
@@ -121,11 +124,13 @@ it("draws faults 10 s apart", () => {
 it("restarts members during an outage", () => {
   const outage = drawLecture(3).faults.slice(FAULTS);
   const shift = outage[0]!.from - 1_000;
+
   const faults = outage.map((each) => ({
     ...each,
     from: each.from - shift,
     until: each.until - shift,
   }));
+
   const { moments } = play({ ...LECTURE, faults, lengthMs: 20_000 }).truth;
   const leaderless = moments.filter(({ at, claimants }) => at > 0 && claimants.length === 0);
   expect([...new Set(leaderless.map(({ running }) => running.length))]).toEqual([1, 2, 3]);

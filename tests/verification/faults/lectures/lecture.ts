@@ -44,6 +44,7 @@ export function drawLecture(
 ): Lecture {
   const pick = picker(hashOf(`lecture ${seed}`));
   const source = SOURCES[seed % SOURCES.length]!;
+
   // The simulated witnesses have a fixed list of members.
   const kinds = possible.filter((kind) => kind !== "remove" || source !== "witnesses");
   const nextKind = deckOf(kinds, pick);
@@ -57,19 +58,23 @@ export function drawLecture(
     const target = (["leader", "leader", "follower", crowd] as const)[pick(0, 3)]!;
     faults.push({ kind, from, until, target, choice: pick(0, 59) });
     end = Math.max(end, until);
+
     // The next fault comes during this one, takes its place as a moved split does, or follows a rest.
     const rested = end + 100 * pick(50, 140);
     const next = [from + 100 * pick(40, 85), until, rested, rested][pick(0, 3)]!;
     from = isApart ? until + APART_MS : next;
   }
+
   const spells = faults.map((fault) => ({
     from: fault.from - 2_000,
     writesPerSecond: pick(0, 2) / 2,
   }));
+
   const [lateAt, reloadAt] = [pick(30, 60), pick(55, 85)].map(
     (share) => ((end + END_MS) * share) / 100,
   );
   if (!isApart && pick(0, 1) === 0) faults.push(...outageWithRestarts(end + APART_MS, pick));
+
   return {
     seed,
     source,

@@ -15,6 +15,7 @@ const ALL = ["a", "b", "c"];
 function momentAt(at: number): TrueMoment {
   const during = (from: number, until: number, ...items: string[]): string[] =>
     at >= from && at < until ? items : [];
+
   return {
     at,
     voters: ALL,
@@ -155,6 +156,7 @@ it("finds a round in which a candidate's log is wrongly said to be behind", () =
     isGranted: false,
     isCounted: false,
   };
+
   const votes = [3, 4, 5].map((term) => ({ ...refusal, term, isBehind: term < 5 }));
   const spoiler = { node: "a", terms: [3, 4, 5] };
   expect([...roundFaults({ spoiler }, { ...hearing, truth: { ...truth, votes } })]).toEqual([

@@ -41,6 +41,7 @@ export function play(lecture: Lecture): PlayedLecture {
   const collect = eventCollector(events);
   const votes: TrueVote[] = [];
   const collectVotes = voteCollector(votes);
+
   /** At each fault, the host on each machine. One that was removed is followed by a new one. */
   const hostsAt = new Map<number, ReadonlyMap<string, number>>();
   const trace = traceOf(lecture.seed, {
@@ -57,29 +58,34 @@ export function play(lecture: Lecture): PlayedLecture {
       if (at % 4_000 === 0) cluster.writeToOldLeaders();
       // A member that joins during a split bridges it for one step, which a sample could miss.
       const hasJoined = cluster.world.hosts.length > (moments.at(-1)?.terms.size ?? Infinity);
-      if (at % 100 === 0 || hasJoined)
+      if (at % 100 === 0 || hasJoined) {
         moments.push({ ...momentOf(cluster.world, at), lingering: source.lingering?.() });
+      }
       if (lecture.faults.some(({ from }) => from === at)) hostsAt.set(at, new Map(cluster.hosts));
       source.onStep?.(step, cluster);
     },
   });
+
   const faults = lecture.faults.map(({ kind, from, until }, index) => {
     const members = trace.schedule[index]!.members.map((machine) =>
       nameOf(hostsAt.get(from)!.get(machine)!),
     );
     return { kind, from, until, members };
   });
+
   const arrivals = [
     ["first", 0],
     ["late", lecture.lateAt],
     ["reloaded", lecture.reloadAt],
   ] as const;
+
   const viewers = arrivals
     .filter(([, from]) => from < lecture.lengthMs)
     .map(([name, from]) => {
       const host = (lecture.seed + Number(name === "late")) % MEMBERS.length;
       return { name, from, stream: source.streamOf(trace, from, host) };
     });
+
   const messages = trace.steps.flatMap(({ passages }) => passages.map(messageOf));
   const truth = { moments, events, faults, votes, messages };
   return { truth, writes, delayMs: source.delayMs, viewers };

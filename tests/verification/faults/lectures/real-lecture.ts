@@ -13,15 +13,18 @@ export function lectureOf(run: Observations): PlayedLecture {
   for (const entry of readRecording(run.lines.join("\n"))) {
     if (entry.type === "header") start = entry.header.start ?? 0;
     if (entry.type === "frame") stream.push({ at: entry.at, messages: messagesIn(entry.text) });
-    if (entry.type === "gap")
+    if (entry.type === "gap") {
       stream.push({ at: entry.at, messages: [], gap: entry.text === "lost" ? "lost" : "open" });
+    }
   }
+
   const nodes = stream.flatMap(({ messages }) =>
     messages.flatMap((each) => (each.type === "state" ? each.nodes : [])),
   );
   const uuids = new Map(nodes.map(({ commonName, uuid }) => [commonName, uuid]));
   const reading = { ...run, start, uuidOf: (name: string) => uuids.get(name) ?? name };
   const lateAt = endOf(stream) / 2;
+
   return {
     truth: {
       moments: momentsIn(reading, endOf(stream)),
@@ -58,13 +61,16 @@ function momentsIn(reading: Reading, end: number): readonly TrueMoment[] {
   const { schedule, start, uuidOf } = reading;
   const waiting = statesIn(reading).toReversed();
   const newest = new Map<string, MemberState>();
+
   /** A process that was started runs only once it has spoken. */
   const stoppedAt = new Map<string, number>();
   const moments: TrueMoment[] = [];
   for (let at = 0; at <= end; at += 100) {
     const now = start + at;
-    while ((waiting.at(-1)?.t ?? Infinity) <= now)
+    while ((waiting.at(-1)?.t ?? Infinity) <= now) {
       newest.set(waiting.at(-1)!.member, waiting.pop()!);
+    }
+
     const {
       down = [],
       frozen = [],
@@ -79,6 +85,7 @@ function momentsIn(reading: Reading, end: number): readonly TrueMoment[] {
       new Map(states.map((state) => [uuidOf(state.member), state[key]]));
     const [furthest] = states.toSorted((a, b) => b.commit - a.commit);
     if (furthest === undefined) continue;
+
     moments.push({
       at,
       voters: furthest.conf.split(",").map(uuidOf),
@@ -91,6 +98,7 @@ function momentsIn(reading: Reading, end: number): readonly TrueMoment[] {
       logEnds: byMember("last"),
     });
   }
+
   return moments;
 }
 
@@ -101,26 +109,37 @@ function momentsIn(reading: Reading, end: number): readonly TrueMoment[] {
 function eventsIn(reading: Reading): readonly TrueEvent[] {
   const { schedule, testimony, start, uuidOf } = reading;
   const events: TrueEvent[] = [];
+
   const add = (type: TrueEvent["type"], t: number, name: string, term: number): void => {
     const isKnown =
       type === "won" && events.some((each) => each.type === type && each.term === term);
     if (!isKnown) events.push({ type, at: t - start, member: uuidOf(name), term });
   };
   for (const each of testimony) if ("won" in each) add("won", each.t, each.member, each.won);
-  for (const { t, kind, on = "" } of schedule)
+
+  for (const { t, kind, on = "" } of schedule) {
     if (kind === "handover") add("handed over", t, on, 0);
+  }
+
   const newest = new Map<string, MemberState>();
   for (const state of statesIn(reading)) {
     const { t, member, s, term, last } = state;
     const before = newest.get(member) ?? state;
     newest.set(member, state);
-    for (let passed = before.term + 1; passed <= term; passed += 1)
+
+    for (let passed = before.term + 1; passed <= term; passed += 1) {
       add("stood", before.t, member, passed);
+    }
+
     if (s === "Candidate") add("sounded out", t, member, term);
     if (s === "Leader") add("won", t, member, term);
-    if (before.s === "Leader" && (s !== "Leader" || term > before.term))
+
+    if (before.s === "Leader" && (s !== "Leader" || term > before.term)) {
       add("stepped down", t, member, term);
+    }
+
     if (last > before.last + 1) add("installed", t, member, term);
   }
+
   return events.toSorted((a, b) => a.at - b.at);
 }

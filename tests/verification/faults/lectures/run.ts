@@ -71,6 +71,7 @@ export async function judgeLectures(args: readonly string[], bundle: string): Pr
     console.log(USAGE);
     return help ? 0 : 2;
   }
+
   const kinds = LECTURE_KINDS.filter(
     (kind) => !etcd || kind === "three-sides" || ETCD_KINDS.includes(kind),
   );
@@ -81,6 +82,7 @@ export async function judgeLectures(args: readonly string[], bundle: string): Pr
   );
   const scores: JudgedLecture[] = [];
   let failures = 0;
+
   const take = (outcome: Outcome, lecture: Lecture): void => {
     const { score } = outcome;
     const { seed } = lecture;
@@ -92,17 +94,23 @@ export async function judgeLectures(args: readonly string[], bundle: string): Pr
     describe(`--seed ${seed} ${size} (${source})`, outcome);
     if (!isReal && !usesScore && failures <= shrinks) describeShortest(lecture, score.mistakes[0]);
   };
-  if (isReal) for (const lecture of lectures) take(await giveReal(lecture, etcd), lecture);
-  else await WORKERS.run(bundle, lectures, take);
+  if (isReal) {
+    for (const lecture of lectures) take(await giveReal(lecture, etcd), lecture);
+  } else {
+    await WORKERS.run(bundle, lectures, take);
+  }
+
   console.log(`\nSeeds ${first} to ${first + scores.length - 1}`);
   printTable(scores);
   const figures = figuresOf(scores);
   printFigures(figures);
   if (!usesScore) return figures.some(breaksLimit) ? 1 : 0;
+
   const hasFewCards = !breaksLimit(cardsPerFault(scores));
   const found = Object.fromEntries(scores.map((score, index) => [first + index, tallyOf(score)]));
   const isAccepted = settleScore(COMMITTED_SCORE, found, update);
   if (!hasFewCards) console.log("There are too many cards for each fault.");
+
   return isAccepted && hasFewCards ? 0 : 1;
 }
 
@@ -136,8 +144,9 @@ function describe(title: string, { faults, score: { mistakes } }: Outcome): void
       `${kind} ${members.join()} from ${from / 1_000} to ${until / 1_000}`,
   );
   console.log(`${title}: ${actions.join("; ")}`);
-  for (const { kind, viewer, text } of mistakes)
+  for (const { kind, viewer, text } of mistakes) {
     console.log(`  ${kind}, ${viewer} viewer: ${text}`);
+  }
 }
 
 function describeShortest(lecture: Lecture, { kind }: Mistake): void {
@@ -162,8 +171,10 @@ function printTable(scores: readonly LectureScore[]): void {
     `${scores.length} lectures, ${flawless(scores)} without a mistake; ${totalOf(scores, "claims")} claims about the past, ` +
       `${totalOf(scores, "clientClaims")} about requests and values, ${totalOf(scores, "tallies")} live tallies`,
   );
-  for (const [kind, what] of Object.entries(MISTAKES))
+
+  for (const [kind, what] of Object.entries(MISTAKES)) {
     console.log(
       `${String(mistakes.filter((each) => each.kind === kind).length).padStart(6)}  ${what}`,
     );
+  }
 }

@@ -119,31 +119,40 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
       tallies.read(page.page.store.getState(), readAt, lecture);
       pictures.noteLiveCut(readAt);
     }
+
     const shownCards = page.cardsAt(now);
     const shown = shownCards.flatMap(({ claims }) => claims);
     const hearing = { truth, delayMs, now, watchedAt };
     for (const text of lateCauses(shownCards, hearing)) add("causes", text);
     for (const text of brokenOutages(shown, viewer.stream, hearing)) add("outages", text);
-    for (const found of contradictionsAt(pageViewOf(page.page.store.getState())))
+
+    for (const found of contradictionsAt(pageViewOf(page.page.store.getState()))) {
       add("differing", JSON.stringify(found));
+    }
+
     for (const claim of shown) {
       const text = claimText(claim);
       const isRecent = isSpell(claim) && (claim.until ?? now) > now - 30_000;
       if (judged.has(text) && !isRecent) continue;
+
       judged.add(text);
       const ruling = judgeClaim(claim, hearing);
-      if (ruling !== undefined)
+      if (ruling !== undefined) {
         add(
           ruling,
           `${text}, read at ${now / 1_000}`,
           `${claim.type} ${claim.members.join()} ${claim.from}`,
         );
+      }
     }
   }
+
   const cards = page.cardsAt(end);
   const claims = cards.flatMap((card) => card.claims);
-  for (const text of untold(claims, viewer.from + delayMs, end - delayMs, lecture))
+  for (const text of untold(claims, viewer.from + delayMs, end - delayMs, lecture)) {
     add("untold", text);
+  }
+
   for (const text of disorders(cards, page)) add("disordered", text);
   for (const replay of viewer.name === "late" ? [] : writeReplays(page, lecture)) {
     const name = `write ${replay.entry.index}-${replay.entry.term}`;
@@ -152,13 +161,16 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
     const [fault] = pictures.faultsOf(replay);
     if (fault) add("pictures", `${name}: ${fault}`);
   }
+
   for (const election of cards.flatMap(({ elections }) => elections)) {
     const replay = page.replayOf(election);
     const [fault] = replay ? pictures.faultsOf(replay) : [];
     if (fault) add("pictures", `${electionName(election)}: ${fault}`);
-    for (const step of replay?.folded ?? [])
+    for (const step of replay?.folded ?? []) {
       for (const text of roundFaults(step, lecture)) add("wrong", text);
+    }
   }
+
   for (const text of differences(cards, page, viewer.stream)) add("differing", text);
   for (const text of tallies.faults) add("tallies", text);
   const staged = truth.faults.filter(({ members }) => members.length > 0);
@@ -168,6 +180,7 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
   const coverage = { staged: staged.length, told: told.length };
   const atEnd = { truth, delayMs, now: end, watchedAt };
   const wrongCards = cards.filter((card) => card.claims.some((claim) => judgeClaim(claim, atEnd)));
+
   return {
     mistakes: [...mistakes.values()],
     claims: claims.length,
@@ -190,6 +203,7 @@ function countSplits(
     ({ kind, from, until }) =>
       SPLIT_KINDS.has(kind) && Math.min(until, now) - Math.max(from, since) > VISIBLE_MS,
   );
+
   const told = watched.filter(({ members, from, until }) =>
     cuts.some((cut) => {
       const shared = momentsIn(
@@ -202,6 +216,7 @@ function countSplits(
       );
     }),
   );
+
   return { watched: watched.length, told: told.length };
 }
 
@@ -216,6 +231,7 @@ export function watchedIn({ stream }: Viewer): Hearing["watchedAt"] {
       if (uuid !== undefined && uuid !== turns.at(-1)?.uuid) turns.push({ at, uuid });
     }
   }
+
   return (at) => (turns.findLast((turn) => turn.at <= at) ?? turns[0])?.uuid;
 }
 
@@ -242,15 +258,18 @@ function* untold(
     for (const member of fault.members) {
       if (longestRun(moments, (moment) => shows(fault, member, moment)) <= VISIBLE_MS) continue;
       const isTold = tells(claims, fault, member, delayMs);
-      if (!isTold && (fault.kind !== "remove" || fault.from > from))
+      if (!isTold && (fault.kind !== "remove" || fault.from > from)) {
         yield `${fault.kind} ${member} at ${fault.from / 1_000}`;
+      }
     }
   }
+
   const [first, ...later] = momentsIn(truth, from, until);
   for (const member of new Set(later.flatMap(({ voters }) => voters))) {
     const isTold = claims.some(({ type, members }) => type === "added" && members[0] === member);
     if (!isTold && !first!.terms.has(member)) yield `added ${member}`;
   }
+
   for (const event of truth.events) {
     const { type, member, at } = event;
     if (type !== "won" || at < from || at > until) continue;

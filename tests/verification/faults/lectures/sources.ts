@@ -48,6 +48,7 @@ export function demoReporter(): ClusterReporter {
 function createDemo(): Source {
   const reporter = demoReporter();
   const lines: Line[] = [];
+
   return {
     // It reports states at once, but a cut shows only in the next messages.
     delayMs: 1_500,
@@ -56,13 +57,17 @@ function createDemo(): Source {
       const messages = reporter.takeMessages(world);
       if (at === 0) lines.push({ at, messages: [reporter.state(world)] });
       if (at <= 0) return;
-      for (const message of messages)
+
+      for (const message of messages) {
         lines.push({
           at: Math.max(lines.at(-1)!.at, message.ts! - EPOCH - WARM_UP_MS),
           messages: [message],
         });
+      }
+
       if (at - lines.at(-1)!.at < 1_000) return;
       const node = { uuid: nameOf(world.hosts.find(({ status }) => status !== "removed")!.id) };
+
       lines.push({
         at,
         messages: [{ type: "nodechange", action: "update", node, ts: EPOCH + WARM_UP_MS + at }],
@@ -82,6 +87,7 @@ function createPfsd({ lengthMs }: Lecture): Source {
   const deposed = new Map<NodeId, RaftNode>();
   const exporters = new Map<string, SimulatedExporter>();
   const streams = MEMBERS.map((): Line[] => []);
+
   const poll = (id: NodeId, raft: RaftNode): RaftNode => {
     if (raft.role !== "follower" || raft.leader || raft.vote) deposed.delete(id);
     const last = polled.get(id);
@@ -92,10 +98,12 @@ function createPfsd({ lengthMs }: Lecture): Source {
       (isLeftOver ? ({ ...raft, role: "candidate" } as unknown as RaftNode) : raft)
     );
   };
+
   const asPfsd = (message: Message): Message =>
     message.type === "state"
       ? { ...message, origin: { ...message.origin, kind: "pfsd" } }
       : message;
+
   return {
     delayMs: EXPORTER_DELAY_MS,
     lingering: () => [...deposed.keys()].filter((id) => polled.has(id)).map(nameOf),
@@ -108,9 +116,13 @@ function createPfsd({ lengthMs }: Lecture): Source {
     onStep({ at, hosts, conditions }, cluster) {
       for (const { id, status, raft } of hosts) {
         if (status === "stopped") deposed.delete(id);
-        if (status !== "running") polled.delete(id);
-        else if ((at + id * STEP_MS) % 250 === 0 || !polled.has(id)) polled.set(id, poll(id, raft));
+        if (status !== "running") {
+          polled.delete(id);
+        } else if ((at + id * STEP_MS) % 250 === 0 || !polled.has(id)) {
+          polled.set(id, poll(id, raft));
+        }
       }
+
       const moment = { ms: at + WARM_UP_MS, conditions, calls: calls.take(), polled };
       for (const [index, machine] of at < 0 ? [] : MEMBERS.entries()) {
         const lines = streams[index]!;
@@ -121,10 +133,12 @@ function createPfsd({ lengthMs }: Lecture): Source {
             machine,
             () => new SimulatedExporter(machine, cluster),
           );
-          for (const message of exporter.messagesAt(moment))
+          for (const message of exporter.messagesAt(moment)) {
             lines.push({ at, messages: [asPfsd(message)] });
-        } else if (status !== "paused" && exporters.delete(machine))
+          }
+        } else if (status !== "paused" && exporters.delete(machine)) {
           lines.push({ at, messages: [], gap: "lost" });
+        }
       }
     },
     streamOf: (_, from, host) =>
@@ -136,6 +150,7 @@ function createPfsd({ lengthMs }: Lecture): Source {
 function createWitnesses({ seed, lengthMs }: Lecture): Source {
   const habits = { ...drawHabits(seed), events: "both", replies: "always", quirk: "none" } as const;
   let views: readonly Stream[] | undefined;
+
   return {
     // A member is missed after 5 s.
     delayMs: 7_000,

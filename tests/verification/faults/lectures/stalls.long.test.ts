@@ -40,12 +40,15 @@ function mistakesIn(claims: readonly Claim[], hearing: Hearing): readonly string
 
 /** A card with something that was heard late dates no step. Its exact lengths must still be true. */
 function mistakesOn({ claims, incidents }: Card, hearing: Hearing): readonly string[] {
-  if (incidents.every(({ heardAfter }) => heardAfter === undefined))
+  if (incidents.every(({ heardAfter }) => heardAfter === undefined)) {
     return mistakesIn(claims, hearing);
+  }
+
   const exact = incidents.filter((each) => boundOf([each]) === "exact");
   const lasting = claims.filter(
     (each) => isSpell(each) && each.until === undefined && each.mayBeginEarlier,
   );
+
   return [
     ...mistakesIn(claims, { ...hearing, delayMs: hearing.delayMs + STALL_MS }),
     ...mistakesIn([...exact.flatMap(claimsOfIncident), ...lasting], hearing),
@@ -67,14 +70,17 @@ function watch({ viewers, truth, delayMs }: PlayedLecture, wakeAt: number) {
   let now = wakeAt - STALL_MS;
   const delay = new OwnDelay(() => now);
   const page = new ViewedPage(suspended(viewer.stream, wakeAt), new SourceClock(() => now, delay));
+
   const runAt = (at: number): void => {
     now = at;
     delay.tick();
     page.show(at);
   };
+
   runAt(now);
   runAt(wakeAt);
   const watchedAt = watchedIn(viewer);
+
   return [2_000, 10_000].map((ms) => {
     for (let at = now + DELAY_TICK_MS; at <= wakeAt + ms; at += DELAY_TICK_MS) runAt(at);
     const hearing = { truth, delayMs, now, watchedAt };

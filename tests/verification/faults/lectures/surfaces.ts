@@ -34,10 +34,15 @@ export class ViewedPage {
     for (; (this.#stream[this.#next]?.at ?? Infinity) <= now; this.#next += 1) {
       const line = this.#stream[this.#next]!;
       const at = instant(line.at);
-      if (line.gap === undefined) inbox.onFrame({ at, wire: wireOf(line) });
-      else if (line.gap === "lost") advance(at, "lost");
-      else inbox.onStatus({ type: "open", at });
+      if (line.gap === undefined) {
+        inbox.onFrame({ at, wire: wireOf(line) });
+      } else if (line.gap === "lost") {
+        advance(at, "lost");
+      } else {
+        inbox.onStatus({ type: "open", at });
+      }
     }
+
     advance(now);
   }
 
@@ -46,6 +51,7 @@ export class ViewedPage {
     this.show(now);
     const { inbox, live } = this.page;
     const findings = [...inbox.findings.beyondRoles, ...inbox.findings.staged];
+
     const claimsOf = (incident: Incident): readonly Claim[] => {
       if (!isProblem(incident)) return claimsOfIncident(incident);
       const { kind, from, members } = incident.problem;
@@ -56,6 +62,7 @@ export class ViewedPage {
         )
         .flatMap(claimsOfFinding);
     };
+
     return sessionHistory(live).episodes.map((episode) => ({
       ...episode,
       causeClaim: claimsOf(episode.cause)[0],
@@ -93,6 +100,7 @@ function claimsOfElection(election: Election): readonly Claim[] {
       mayBeginEarlier: isLossLate(election),
     });
   }
+
   if (winner !== undefined && to !== undefined) {
     const rounds = incident.type === "leaderless" && {
       rounds: {
@@ -101,6 +109,7 @@ function claimsOfElection(election: Election): readonly Claim[] {
         begin: incident.begin,
       },
     };
+
     claims.push({
       type: "won",
       members: [winner],
@@ -110,5 +119,6 @@ function claimsOfElection(election: Election): readonly Claim[] {
       ...rounds,
     });
   }
+
   return claims;
 }

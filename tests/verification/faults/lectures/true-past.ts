@@ -122,11 +122,13 @@ export function momentOf({ hosts, network }: World, at: number): TrueMoment {
   const byName = (read: (raft: Host["raft"]) => number): Map<string, number> =>
     new Map(hosts.map(({ id, raft }) => [nameOf(id), read(raft)]));
   const [newest] = hosts.toSorted((a, b) => b.raft.commitIndex - a.raft.commitIndex);
+
   const cuts = hosts.flatMap(({ id: from }) =>
     namesOf(({ id }) => id !== from && isCut(network, from, id)).map(
       (to) => `${nameOf(from)} ${to}`,
     ),
   );
+
   return {
     at,
     voters: newest!.raft.membership.voters.map(nameOf),
@@ -153,6 +155,7 @@ export function voteCollector(votes: TrueVote[]): FactListener {
     for (const reply of fact.output.messages) {
       if (!("granted" in reply)) continue;
       const isPreVote = reply.type === "pre-vote-reply";
+
       votes.push({
         at,
         voter: own,
@@ -164,8 +167,9 @@ export function voteCollector(votes: TrueVote[]): FactListener {
         isCounted: false,
       });
     }
+
     const isWanted = fact.before.role === "candidate" && fact.before.term === term;
-    if (message.type === "request-vote-reply" && message.granted && isWanted)
+    if (message.type === "request-vote-reply" && message.granted && isWanted) {
       votes.push({
         at,
         voter: other,
@@ -175,6 +179,7 @@ export function voteCollector(votes: TrueVote[]): FactListener {
         isGranted: true,
         isCounted: true,
       });
+    }
   };
 }
 
@@ -200,6 +205,7 @@ export function eventCollector(events: TrueEvent[]): FactListener {
       input,
       output: { node, messages },
     } = fact;
+
     const add = (type: TrueEvent["type"], host = fact.host): void => {
       const at = inMilliseconds(fact.at) - WARM_UP_MS;
       events.push({ type, at, member: nameOf(host), term: node.term });
@@ -213,12 +219,15 @@ export function eventCollector(events: TrueEvent[]): FactListener {
     const isSnapshot = "message" in input && input.message.type === "install-snapshot";
     if (isSnapshot && node.commitIndex > before.commitIndex) add("installed");
     if (before.role !== "leader") return;
+
     const entries = [
       ...entriesBetween(node.log, lastIndex(before.log) + 1, lastIndex(node.log)),
       ...entriesBetween(node.log, committed + 1, node.commitIndex),
     ];
+
     committed = Math.max(committed, node.commitIndex);
-    for (const change of entries.flatMap(changesIn))
+    for (const change of entries.flatMap(changesIn)) {
       add(change.type === "remove" ? "removed" : "added", change.node);
+    }
   };
 }

@@ -46,6 +46,7 @@ export function evidenceAt(watch: Watch, second: Second): Evidence {
   const follows = ({ name }: HostRecord): boolean =>
     !claimToLead.includes(name) &&
     claimToLead.some((claimant) => sideOf(claimant) === sideOf(name));
+
   return {
     seesAll,
     isTakenAtWord: !hosts.some((host) => host.hasArrivals(soFar)),
@@ -76,10 +77,12 @@ export function couldBeSound(out: readonly string[], watch: Watch, second: Secon
     hosts.find(({ name }) => name === member);
   const leader = hostOf(second.leader);
   if (leader === undefined || out.length === 0) return false;
+
   const reign = run.reigns.findLast(({ name, from }) => name === leader.name && from <= second.at);
   const span = { from: Math.max(watch.from, (reign?.from ?? 0) * 1_000), until: second.at * 1_000 };
   const isSaid = (member: string): boolean =>
     leader.calls(member, "inactive", span.until) || showsItself(hostOf(member), watch, second);
+
   return !out.some(isSaid) && !run.hosts.some(({ name }) => keptStep(name, leader, span));
 }
 
@@ -98,11 +101,13 @@ function showsItself(own: HostRecord | undefined, watch: Watch, second: Second):
   if (own === undefined) return false;
   const now = second.at * 1_000;
   const runs = second.running.includes(own.name);
+
   // A late viewer never learns whose exporter it is that doesn't answer.
   if (!runs && isLate(watch)) return false;
   // A deposed leader's claim shows nothing, unless a rival's side is watched too.
   if (watch.hosts.length === 1 && own.calls(own.name, "leader", now)) return false;
   if (!own.calls(own.name, "follower", now)) return true;
+
   const reportsArrivals = own.hasArrivals({ from: watch.from, until: now });
   return watch.hosts
     .filter(

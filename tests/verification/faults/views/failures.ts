@@ -24,14 +24,17 @@ export function failureLines(
   folder: string | undefined,
 ): readonly string[] {
   const groups = new Map<string | number, Failure[]>();
-  for (const [index, failure] of failures.entries())
+  for (const [index, failure] of failures.entries()) {
     entryOf(groups, isEach ? index : `${failure.what} ${columnOf(failure.watch)}`, () => []).push(
       failure,
     );
+  }
+
   return [...groups.values()].flatMap(([first, ...others]) => {
     const { what, watch, at, truth, said } = first!;
     const { habits } = watch.run;
     const more = others.length > 0 ? `, and ${others.length} more` : "";
+
     return [
       `  ${what} at ${hostsText(watch)}, second ${at}, watched from ${watch.from / 1_000}${more}`,
       ...(habits === undefined ? [] : [`    habits: ${habitsText(habits)}`]),

@@ -23,14 +23,17 @@ export function trialsOf(run: ViewRun, watches: readonly Watch[]): readonly View
   const whole = watches.filter((watch) => !isLate(watch));
   const single = random.oneOf(whole.filter(({ hosts }) => hosts.length === 1));
   const originals = [single, ...whole.filter(({ hosts }) => hosts.length > 1)];
+
   const trialsOn = (law: ViewTrial["law"], other: ViewRun | undefined): readonly ViewTrial[] =>
     other === undefined
       ? []
       : originals.map((original) => ({ law, original, changed: sameWatchOf(other, original) }));
+
   const more = shuffled(run.hosts, random)
     .slice(0, 2 + random.below(run.hosts.length - 2))
     .map((host) => recordOf(host));
   const fewer = more.toSpliced(random.below(more.length), 1);
+
   return [
     ...trialsOn("other-names", withOtherNames(run, random)),
     ...trialsOn("one-more-field", withMoreFields(run)),
@@ -60,12 +63,14 @@ function withOtherNames(run: ViewRun, random: SeededRandom): ViewRun {
   const { habits, withHabits } = run;
   const names = random.oneOf(CHOICES.names.filter((each) => each !== habits?.names));
   if (habits && withHabits) return withHabits({ ...habits, names });
+
   const hosts = run.hosts.map(({ name, stream }) => ({
     name,
     stream: mapMessages(stream, (message) =>
       message.type === "event" ? { ...message, details: meaningless(message.details) } : message,
     ),
   }));
+
   return { ...run, hosts };
 }
 

@@ -75,29 +75,45 @@ export function marksOf(claims: Claims, watch: Watch, second: Second): readonly 
     marks.add(isExcused ? "unknowable" : fault);
   };
 
-  if (claims.churn !== undefined && !isTrueChurn(claims.churn, watch, second))
+  if (claims.churn !== undefined && !isTrueChurn(claims.churn, watch, second)) {
     marks.add("falseAlarms");
-  else if (kind === "faulty" && code === 4) marks.add("caught");
+  } else if (kind === "faulty" && code === 4) {
+    marks.add("caught");
+  }
+
   if (kind === "faulty" && (code === 0 || state === "healthy")) {
     const seemsLed = evidence.hasItsLeader || (isTakenAtWord && evidence.claimsToFollow);
     const isExcused = admitsLimit && (seesAll ? isAllHidden : seemsLed);
     const countsHeard = admitsLimit && vouched > 0 && vouched <= up;
-    if (!isExcused && countsHeard && couldBeSound(out, watch, second)) marks.add("ambiguous");
-    else if (!works) blame("falseHealthy", isExcused || (hasMajority && claims.isUnchecked));
-    else if (seesAll) blame("missed", isExcused);
+    if (!isExcused && countsHeard && couldBeSound(out, watch, second)) {
+      marks.add("ambiguous");
+    } else if (!works) {
+      blame("falseHealthy", isExcused || (hasMajority && claims.isUnchecked));
+    } else if (seesAll) {
+      blame("missed", isExcused);
+    }
   }
-  if (vouched > up)
+
+  if (vouched > up) {
     blame("overcounted", (isTakenAtWord || evidence.isQuiet) && vouched <= up + hidden.length);
-  if (claims.churn === undefined && kind === "sound" && code === 4)
+  }
+
+  if (claims.churn === undefined && kind === "sound" && code === 4) {
     blame("falseAlarms", admitsLimit && evidence.hasHearsay);
+  }
+
   if (kind === "sound" && code === 3) marks.add(seesAll ? "unconfirmed" : "followerNotZero");
-  for (const name of leaders.filter((each) => !claimToLead.includes(each)))
+  for (const name of leaders.filter((each) => !claimToLead.includes(each))) {
     blame("wrongLeader", isTakenAtWord && evidence.calledLeader.includes(name));
+  }
+
   if (seesAll && works && !leaders.includes(leader ?? "")) marks.add("wrongLeader");
   // Writes to a deposed leader do fail.
   const isDeposed = !seesAll && watch.hosts.some(({ name }) => claimToLead.includes(name));
-  if (works && (state === "no-leader" || state === "no-writes") && !namesView && !isDeposed)
+  if (works && (state === "no-leader" || state === "no-writes") && !namesView && !isDeposed) {
     blame("falseOutage", !seesAll && evidence.hasNoEvents);
+  }
+
   return [...marks];
 }
 

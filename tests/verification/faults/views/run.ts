@@ -80,10 +80,12 @@ export function judgeViews(words: readonly string[]): number {
     console.error(`${(error as Error).message}\n\n${USAGE}`);
     return 2;
   }
+
   if (options.help) {
     console.log(USAGE);
     return 0;
   }
+
   const table = new Table();
   const hasLaws = !options["no-laws"];
   const scored: (readonly [string, MarkCounts])[] = [];
@@ -91,19 +93,24 @@ export function judgeViews(words: readonly string[]): number {
     const folder = options.out && join(options.out, basename(run.name));
     if (folder !== undefined) saveViewRun(folder, run);
     const counts: MarkCounts = {};
+
     const failures = failuresOf(run, options, (row, watch) => {
       table.add(row, watch);
       counts[row] = (counts[row] ?? 0) + 1;
     });
+
     scored.push([key, counts]);
     if (failures.length === 0) continue;
+
     console.log(`WRONG (${failures.length}): npm run verify -- views ${args} --out dist/views`);
     if (!options.table) console.log(`${failureLines(failures, options.all, folder).join("\n")}\n`);
   }
+
   console.log(table.text([...MARKS, ...(hasLaws ? VIEW_LAWS : [])]));
   const figures = figuresOf(scored.map(([, counts]) => counts));
   printFigures(figures);
   if (!options.compare && !options.update) return figures.some(breaksLimit) ? 1 : 0;
+
   const found = Object.fromEntries(scored.map(([key, counts]) => [key, scoreOf(counts)]));
   return settleScore(COMMITTED_SCORE, found, options.update) ? 0 : 1;
 }
@@ -116,14 +123,17 @@ function* runsOf({
   habits,
   fixed,
 }: Options): Generator<{ run: ViewRun; key: string; args: string }> {
-  for (const folder of saved)
+  for (const folder of saved) {
     yield { run: readViewRun(folder), key: basename(folder), args: folder };
-  for (let next = seed; next < seed + runs; next++)
+  }
+
+  for (let next = seed; next < seed + runs; next++) {
     yield {
       run: simulatedViews(next, fixed),
       key: `${next}`,
       args: `--seed ${next}${habits && ` --habits ${habits}`}`,
     };
+  }
 }
 
 function failuresOf(
@@ -143,6 +153,7 @@ function failuresOf(
     for (const mark of judged.marks) count(mark, judged.watch);
     for (const what of FAULTS) if (judged.marks.includes(what)) failures.push({ ...judged, what });
   }
+
   for (const { law, original, changed } of trials) {
     for (const judged of madeFalse(score(original), score(changed))) {
       const falsehood = FALSEHOODS.find((each) => judged.marks.includes(each));
@@ -150,6 +161,7 @@ function failuresOf(
       failures.push({ ...judged, what: `${law}: ${falsehood}` });
     }
   }
+
   return failures;
 }
 
@@ -159,21 +171,26 @@ function readOptions(args: readonly string[]) {
     options: OPTIONS,
     allowPositionals: true,
   });
+
   const count = (name: "seed" | "runs", otherwise: number): number => {
     const text = values[name];
     if (text === undefined) return otherwise;
     if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
     throw new Error(`--${name} takes a whole number from 1 to 999999999.`);
   };
+
   const isAsCommitted =
     values.share && !values["no-laws"] && values.habits === "" && positionals.length === 0;
-  if ((values.compare || values.update) && !isAsCommitted)
+  if ((values.compare || values.update) && !isAsCommitted) {
     throw new Error(
       "--compare and --update need --share, and no --habits, --no-laws or saved run.",
     );
+  }
+
   const stored = values.stored ? visibleNamesIn(STORED).map((name) => join(STORED, name)) : [];
   const saved = [...stored, ...positionals];
   const usualRuns = saved.length > 0 ? 0 : 12;
+
   return {
     ...values,
     saved,

@@ -24,6 +24,7 @@ export function scoreWatch(watch: Watch): readonly Judged[] {
   const times = new Set([...seconds.map(({ at }) => at * 1_000 - from), until - from]);
   const stream = streamOf(watch);
   const verdicts = verdictsOf(entriesOf(stream, run.start + from), times);
+
   const answers = seconds.map((second): Judged => {
     const moment = { watch, at: second.at, truth: truthText(second) };
     const verdict = verdicts.findLast(({ at }) => from + at <= second.at * 1_000);
@@ -32,6 +33,7 @@ export function scoreWatch(watch: Watch): readonly Judged[] {
     const said = `${verdict.sentence} (exit ${claims.code}, ${claims.vouched} up, leaders: ${claims.leaders.join() || "none"})`;
     return { ...moment, marks: marksOf(claims, watch, second), said };
   });
+
   return [...answers, ...scoreReigns(verdicts.at(-1)?.report.leaders ?? [], watch, stream[0]?.at)];
 }
 
@@ -43,23 +45,28 @@ export function scoreReigns(
 ): readonly Judged[] {
   const { run, hosts } = watch;
   const unused = new Set(run.reigns);
+
   return told.map(({ name, ...times }): Judged => {
     const begin = watch.from + times.from;
     const from = begin / 1_000;
     const until = (watch.from + (times.until ?? Infinity)) / 1_000;
     const own = run.reigns.filter((reign) => reign.name === name);
+
     const judged = {
       watch,
       at: Math.round(from),
       truth: `${name} led ${own.map((reign) => spanText(reign.from, reign.until)).join(", ") || "never"}`,
       said: `a reign of ${name} ${spanText(from, until)}`,
     };
+
     // A late viewer can't tell that the leader in its greeting is out of date.
     const isGreeting =
       times.from < greetedAt + 1_000 &&
       hosts.some((host) => host.calls(name, "leader", watch.from));
-    if (isGreeting && !own.some((reign) => reign.from <= from && from <= reign.until))
+    if (isGreeting && !own.some((reign) => reign.from <= from && from <= reign.until)) {
       return { ...judged, marks: ["reigns", "unknowable"] };
+    }
+
     // After a gap in all streams, a reign may be told again.
     const isAfterGap = hosts.every((host) =>
       host.hasReopened({ from: begin - 5_000, until: begin + 100 }),
@@ -68,6 +75,7 @@ export function scoreReigns(
       .filter((reign) => isAfterGap || unused.has(reign))
       .find((reign) => reign.from - REIGN_SLACK_S <= until && from <= reign.until + REIGN_SLACK_S);
     if (real === undefined) return { ...judged, marks: ["reigns", "inventedReigns"] };
+
     unused.delete(real);
     return { ...judged, marks: ["reigns"] };
   });

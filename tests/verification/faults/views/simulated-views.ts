@@ -14,6 +14,7 @@ const WRITE_MS = 2_500;
 export function simulatedViews(seed: number, fixed: Partial<Habits> = {}): ViewRun {
   const trace = traceOf(seed);
   const truth = { schedule: trace.schedule, reigns: trace.reigns, seconds: secondsIn(trace) };
+
   const withHabits = (habits: Habits): ViewRun => {
     const hosts = trace.steps[0]!.hosts.map(({ id }) => ({
       name: nameOf(id),
@@ -21,6 +22,7 @@ export function simulatedViews(seed: number, fixed: Partial<Habits> = {}): ViewR
     }));
     return { ...truth, name: `seed-${seed}`, seed, start: EPOCH, hosts, habits, withHabits };
   };
+
   return withHabits({ ...drawHabits(seed), ...fixed });
 }
 
@@ -31,10 +33,12 @@ function claimantsIn({ hosts }: Step): readonly Host[] {
 function secondsIn(trace: Trace): readonly Second[] {
   const steps = trace.steps.filter(({ at }) => at % 1_000 === 0);
   const seconds = steps.map((step) => secondOf(step, trace));
+
   const gists = seconds.map(({ kind, takePart }, index) => {
     const terms = claimantsIn(steps[index]!).map(({ raft }) => raft.term);
     return JSON.stringify([kind, takePart, terms]);
   });
+
   const scheduled = [0, ...trace.schedule.flatMap(({ from, until }) => [from, until])];
   return seconds.map((second) => {
     const { at } = second;
@@ -51,14 +55,17 @@ function secondOf(step: Step, { schedule, writtenAt }: Trace): Second {
   const running = step.hosts.filter(({ status }) => status === "running");
   const claimants = claimantsIn(step);
   const [leader] = claimants.toSorted((a, b) => b.raft.term - a.raft.term);
+
   const takePart = running.filter(
     ({ id, raft }) =>
       raft.term === leader?.raft.term &&
       raft.leader === leader.id &&
       sideOf(id) === sideOf(leader.id),
   );
+
   const hasWritten = writtenAt.some((each) => Math.abs(each - step.at) <= WRITE_MS / 2);
   const writes = step.conditions.writesPerSecond === 0 ? null : hasWritten;
+
   return {
     at,
     kind: takePart.length === step.hosts.length && writes !== false ? "sound" : "faulty",

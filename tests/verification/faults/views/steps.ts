@@ -12,6 +12,7 @@ const CLOSE_MS = 250;
 export function keptStep(member: string, leader: HostRecord, span: Span): boolean {
   const own = leader.timesOf(member, leader.name, span).slice(-PAIRS);
   if (own.length < PAIRS) return false;
+
   const partners = leader
     .nodesAt(span.until)
     .map(({ commonName = "" }) =>
@@ -19,6 +20,7 @@ export function keptStep(member: string, leader: HostRecord, span: Span): boolea
         ? leader.timesOf(leader.name, member, span)
         : leader.timesOf(commonName, leader.name, span),
     );
+
   return partners.some((times) =>
     times.some((_, first) =>
       own.every((at, index) => Math.abs(at - (times[first + index] ?? Infinity)) <= CLOSE_MS),

@@ -56,11 +56,13 @@ export function traceOf(seed: number, performance?: Performance): Trace {
   const idleReplies = new Set<RaftMessage>();
   const writtenAt: number[] = [];
   const reigns = new Map<number, Reign>();
+
   const noteRole = (id: Host["id"], { role, term }: Host["raft"], at: number): void => {
     if (role !== "leader" || at < 0) return;
     const until = at / 1_000;
     reigns.set(term, { name: nameOf(id), from: reigns.get(term)?.from ?? until, until });
   };
+
   const hear: FactListener = (fact, world) => {
     performance?.onFact(fact, world);
     const at = Math.round(inMilliseconds(fact.at)) - WARM_UP_MS;
@@ -68,11 +70,15 @@ export function traceOf(seed: number, performance?: Performance): Trace {
     if (fact.type === "sent") passages.push({ at, way: "sent", message: fact.packet.message });
     if (fact.type === "stepped") noteRole(fact.host, fact.output.node, at);
     if (fact.type !== "stepped" || !("message" in fact.input)) return;
+
     const { message } = fact.input;
     passages.push({ at, way: "received", message });
-    if (message.type === "heartbeat" || ("entries" in message && message.entries.length === 0))
+
+    if (message.type === "heartbeat" || ("entries" in message && message.entries.length === 0)) {
       for (const reply of fact.output.messages) idleReplies.add(reply);
+    }
   };
+
   const checksQuorum = pick(0, 2) === 0;
   const cluster = new SimulatedCluster(
     pick(1, 1e9),
@@ -81,6 +87,7 @@ export function traceOf(seed: number, performance?: Performance): Trace {
     checksQuorum,
     performance?.snapshotEvery,
   );
+
   const director = new Director(planned, 0);
   const steps: Step[] = [];
   for (let at = STEP_MS - WARM_UP_MS; at <= planned.lengthMs; at += STEP_MS) {
@@ -91,6 +98,7 @@ export function traceOf(seed: number, performance?: Performance): Trace {
     if (at >= 0) steps.push(step);
     performance?.onStep(step, cluster);
   }
+
   const victims = director.events.flatMap(({ on }) => on ?? []);
   const schedule = planned.faults.map(({ kind, target, from, until }, index) => ({
     fault: `${kind === "isolate" ? "cut" : kind}-${target}`,
@@ -98,6 +106,7 @@ export function traceOf(seed: number, performance?: Performance): Trace {
     from: from / 1_000,
     until: until / 1_000,
   }));
+
   return { steps, schedule, idleReplies, writtenAt, reigns: [...reigns.values()] };
 }
 
@@ -105,6 +114,7 @@ function drawFaults(pick: Pick): Schedule {
   const nextKind = deckOf(["kill", "freeze", "isolate"] as const, pick);
   const nextTarget = deckOf(["leader", "follower", "minority", "majority"] as const, pick);
   const nextRate = deckOf([0, 2], pick);
+
   const faults = Array.from({ length: FAULTS }, (_, index) => {
     const from = REST_MS + index * (FAULT_MS + REST_MS);
     return {
@@ -115,10 +125,12 @@ function drawFaults(pick: Pick): Schedule {
       choice: pick(0, 59),
     };
   });
+
   const spells = faults.map(({ from }) => ({
     from: from - REST_MS / 2,
     writesPerSecond: nextRate(),
   }));
+
   return {
     voters: pick(0, 1) === 0 ? 3 : 5,
     spells: [{ from: 0, writesPerSecond: 2 }, ...spells],

@@ -20,6 +20,7 @@ export function watchesOf(run: ViewRun): readonly Watch[] {
     ...records.map((record) => [record]),
     records.map((_, index) => records[(index + turn) % records.length]!),
   ];
+
   const moments = new Set(stretchesOf(run).flatMap((stretch) => [stretch[0]!, stretch.at(-1)!]));
   const late = [...moments].flatMap((second, turn) => {
     const span = { from: (second.at - LISTEN_S) * 1_000, until: second.at * 1_000 };
@@ -27,6 +28,7 @@ export function watchesOf(run: ViewRun): readonly Watch[] {
       .filter((hosts) => span.from > 0 && hasView(hosts, second))
       .map((hosts) => ({ ...span, run, hosts, seconds: [second] }));
   });
+
   return [...choicesAt(run.seed).map((hosts) => fromStart(run, hosts)), ...late];
 }
 
@@ -48,13 +50,16 @@ export function streamOf(watch: Watch): Stream {
   const shift = (line: Line): Line => (from === 0 ? line : { ...line, at: line.at - from });
   const streams = hosts.map((host) => host.during(watch).map(shift));
   if (streams.length === 1) return streams[0]!;
+
   const isFrozen = (index: number, at: number): boolean =>
     victimsOf("freeze", run.schedule, (from + at) / 1_000).includes(hosts[index]!.name);
+
   // An exporter that has nothing more to say stays connected.
   const open = streams.map((stream): Stream => [
     ...stream,
     { at: Infinity, messages: [], gap: "lost" },
   ]);
+
   return merged(open, { from: 0, until: until - from }, isFrozen);
 }
 

@@ -18,6 +18,7 @@ const ALARM = /^(?:memberID:(\d{1,20}) +)?alarm[: ](NOSPACE|CORRUPT)\b/i;
 export function createAlarmReader(session: EtcdSession, clock: ProcessClock) {
   let askedAt = -Infinity;
   let symptoms: readonly Symptom[] = [];
+
   return {
     /**
      * Reads the alarms from this member if that is due. A failed request keeps the known alarms.
@@ -25,6 +26,7 @@ export function createAlarmReader(session: EtcdSession, clock: ProcessClock) {
     async read(report: MemberReport, client: EtcdClient): Promise<void> {
       if (clock.now() - askedAt < EVERY_MS) return;
       askedAt = clock.now();
+
       // Without a leader a login would hang.
       const answer = await (report.status?.leader === ""
         ? client.call("Status", {}, undefined)

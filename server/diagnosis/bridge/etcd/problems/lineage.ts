@@ -20,6 +20,7 @@ export function createLineage(wallClock: () => number) {
     const isSame = from - (moments.get(symptom.kind)?.from ?? -Infinity) < ONE_RESTORE_MS;
     if (!isSame) moments.set(symptom.kind, { ...symptom, from, confidence: "probable" });
   };
+
   return {
     /**
      * Detects a restore: most voters come back with a lower term or commit index. Normally terms
@@ -28,20 +29,25 @@ export function createLineage(wallClock: () => number) {
     answered(member: object, report: MemberReport, voters: number): void {
       const { status, backAt, listed } = report;
       if (status === undefined) return;
+
       const before = seen.get(member);
       seen.set(member, { status, backAt });
       if (before === undefined || before.backAt === backAt || listed.learner) return;
+
       const { term, commitIndex } = before.status;
       const isShorter = status.leader !== "" && status.commitIndex < commitIndex;
       if (status.term >= term && !isShorter) return;
+
       const now = wallClock();
       rewoundAt.set(listed.id, now);
       for (const [id, at] of rewoundAt) if (now - at > ONE_RESTORE_MS) rewoundAt.delete(id);
       if (2 * rewoundAt.size <= voters) return;
+
       const evidence = [
         { text: `term: ${term}, commit: ${commitIndex}`, note: `${memberName(report)}, before` },
         { text: `term: ${status.term}, commit: ${status.commitIndex}`, note: memberName(report) },
       ];
+
       note({ kind: "restored", members: [], detail: "terms", evidence });
     },
     /**
@@ -57,10 +63,12 @@ export function createLineage(wallClock: () => number) {
         note({ kind: "restored", members: [], detail: "id", evidence });
         return true;
       }
+
       const [only, second] = now.members;
       const others = before.members.filter(({ id, learner }) => id !== only?.id && !learner);
       if (only === undefined || second !== undefined || others.length === 0) return false;
       if (!hasRestarted || before.clusterId === "") return false;
+
       const text = `members: 1, and ${before.members.length} before its restart`;
       const about = { members: [only.id], others: others.map(({ id }) => id) };
       note({ kind: "forced-cluster", ...about, evidence: [{ text, note: only.name }] });

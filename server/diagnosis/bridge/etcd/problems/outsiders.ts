@@ -44,21 +44,25 @@ export function createOutsiderWatch(tls: TlsKeys, clock: ProcessClock) {
     address.dueAt = at + EVERY_MS;
     address.seen = undefined;
     if (!status.ok) return;
+
     const since = seen?.status.id === status.value.id ? seen.since : at;
     address.seen = { url, status: status.value, list: list.ok ? list.value : undefined, since, at };
   };
+
   const poll = (urls: ReadonlySet<string>): void => {
     for (const [url, { client }] of addresses) {
       if (urls.has(url)) continue;
       client.close();
       addresses.delete(url);
     }
+
     for (const url of urls) {
       const address = addresses.get(url) ?? { client: createEtcdClient(url, tls, []), dueAt: 0 };
       addresses.set(url, address);
       if (address.dueAt <= clock.now()) void ask(url, address);
     }
   };
+
   return {
     poll,
     /** The outsiders that have been answering for at least `SETTLED_MS`. */
@@ -90,6 +94,7 @@ export function withOutsiders(
   const symptoms: Symptom[] = [];
   const otherNames = new Map<string, string>();
   const rivals = new Map<string, Symptom>();
+
   // Handle leaders last, so that their reports replace those of their followers.
   const isLeading = ({ status }: Outsider): number => Number(status.role === "leader");
   for (const outsider of outsiders.toSorted((a, b) => isLeading(a) - isLeading(b))) {
@@ -97,20 +102,26 @@ export function withOutsiders(
     const owner = members.get(ours.ownerOf(url) ?? "");
     const foreignId = foreignIdOf(outsider, ours);
     if (!isApart(outsider, owner, foreignId === undefined ? listed : [])) continue;
+
     const id = owner?.id ?? status.id;
-    for (const each of [status.id, status.leader])
+    for (const each of [status.id, status.leader]) {
       otherNames.set(each, nameOf(each, outsider, ours));
+    }
+
     if (foreignId !== undefined) {
       symptoms.push(otherCluster(id, url, foreignId, ours.clusterId));
       if (owner !== undefined) members.set(id, { ...owner, ...IN_OTHER_CLUSTER });
     }
+
     if (status.leader === "" || leader === undefined) continue;
     if (!members.has(id)) members.set(id, factsOf(status, nameOf(id, outsider, ours), url));
+
     rivals.set(
       status.leader,
       splitBrain(leader, status.role === "leader" ? id : status.leader, outsider),
     );
   }
+
   return {
     members: [...members.values()],
     symptoms: [...symptoms, ...rivals.values()],
@@ -131,8 +142,9 @@ function isApart(
   ofItsCluster: readonly MemberFacts[],
 ): boolean {
   // If the address's owner is neither down nor isolated, we have just reached the wrong server.
-  if (owner !== undefined && owner.condition !== "down" && owner.condition !== "isolated")
+  if (owner !== undefined && owner.condition !== "down" && owner.condition !== "isolated") {
     return false;
+  }
   return ofItsCluster.every(({ id }) => id !== status.id && id !== status.leader);
 }
 

@@ -34,12 +34,14 @@ const TIMEOUT_MS = 2_000;
 export function askPeerPort(url: string, signal: AbortSignal): Promise<PeerAnswer | undefined> {
   const target = URL.parse("/members", url);
   if (target === null || !/^https?:$/.test(target.protocol)) return Promise.resolve(undefined);
+
   return new Promise((resolve) => {
     let answer: PeerAnswer | undefined;
     const options = { agent: false, signal, auth: null, rejectUnauthorized: false };
     const send = target.protocol === "https:" ? requestHttps : requestHttp;
     const asking: ClientRequest = send(target, options);
     const timer = setTimeout(() => asking.destroy(), TIMEOUT_MS);
+
     asking.on("socket", (socket) => {
       if (!(socket instanceof TLSSocket)) return;
       socket.once("secureConnect", () => {
@@ -47,17 +49,20 @@ export function askPeerPort(url: string, signal: AbortSignal): Promise<PeerAnswe
         answer = certificate && { certificate };
       });
     });
+
     asking.on("response", ({ headers }) => {
       const clusterId = validate(HEX_ID, headers["x-etcd-cluster-id"]);
       if (clusterId !== undefined) answer = { ...answer, clusterId };
       asking.destroy();
     });
+
     // Ignore errors: a port that demands a client certificate has already shown its own.
     asking.on("error", () => {});
     asking.on("close", () => {
       clearTimeout(timer);
       resolve(answer);
     });
+
     asking.end();
   });
 }
@@ -65,6 +70,7 @@ export function askPeerPort(url: string, signal: AbortSignal): Promise<PeerAnswe
 function certificateOf(shown: PeerCertificate, host: string): ShownCertificate | undefined {
   const { raw, issuer, subject, subjectaltname = "" } = shown as Partial<PeerCertificate>;
   if (raw === undefined) return undefined;
+
   const textOf = (name: object = {}): string =>
     displayText(
       Object.entries(name)
@@ -72,6 +78,7 @@ function certificateOf(shown: PeerCertificate, host: string): ShownCertificate |
         .join(", "),
       200,
     );
+
   return {
     issuer: textOf(issuer),
     issuerKey: issuerKeyIn(raw),

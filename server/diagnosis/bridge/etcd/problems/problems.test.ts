@@ -30,6 +30,7 @@ async function fakes(): Promise<readonly [FakeMember, FakeMember, FakeMember]> {
 async function watched(...members: readonly FakeMember[]) {
   const clock = createManualClock();
   const urls = members.map(({ url }) => url);
+
   const options = {
     urls,
     flags: { every: 500 },
@@ -37,25 +38,31 @@ async function watched(...members: readonly FakeMember[]) {
     clock,
     wallClock: () => clock.now(),
   };
+
   const opened = await openEtcd(options);
   if (!opened.ok) throw new Error(opened.error);
+
   onTestFinished(opened.value.close);
   let look = (_facts: ClusterFacts): void => {};
   let step: NodeJS.Timeout | undefined;
   onTestFinished(() => clearTimeout(step));
+
   opened.value.watch((facts) => {
     look(facts);
     clearTimeout(step);
     step = setTimeout(() => clock.advance(500));
   });
+
   const until = (holds: (facts: ClusterFacts) => boolean): Promise<ClusterFacts> =>
     new Promise((resolve) => {
       look = (facts) => void (holds(facts) && resolve(facts));
     });
+
   const find = (facts: ClusterFacts, kind: string): Symptom | undefined =>
     facts.symptoms?.find((each) => each.kind === kind);
   const symptom = async (kind: string): Promise<Symptom | undefined> =>
     find(await until((facts) => find(facts, kind) !== undefined), kind);
+
   /** They fail until that has been seen, and then answer as `then` says. */
   const restart = async (some: readonly FakeMember[], then: () => void): Promise<void> => {
     for (const { answers } of some) answers.clear();
@@ -64,6 +71,7 @@ async function watched(...members: readonly FakeMember[]) {
     await until(({ members }) => members.filter(hasFailed).length >= some.length);
     then();
   };
+
   return { first: opened.value.facts, until, symptom, restart };
 }
 
@@ -119,8 +127,9 @@ describe("a restored cluster shows", () => {
     const { restart, symptom } = await watched(members[0]);
     await restart(members, () => {
       joinFakes(members);
-      for (const { id, answers } of members)
+      for (const { id, answers } of members) {
         answers.set("/debug/vars", () => ({ json: fakeVars(id, 10n, 2) }));
+      }
     });
     expect(await symptom("restored")).toMatchObject({ detail: "terms" });
   });
@@ -167,10 +176,12 @@ describe("a member that serves no client", () => {
   ])("runs if its peer port answers, here for cluster %s", async (clusterId, kinds) => {
     const leader = await fakeMember(10n);
     joinFakes([leader]);
+
     const members = [
       { ID: "10", name: "n1", clientURLs: [leader.url] },
       { ID: "11", name: "n2", peerURLs: [await peerPort(clusterId)], isLearner: true },
     ];
+
     leader.answers.set(MEMBER_LIST, () => ({ json: { header: { cluster_id: "1" }, members } }));
     leader.answers.set("/metrics", () => ({ json: "" }));
     const { until } = await watched(leader);
@@ -232,9 +243,11 @@ it("a disk is slow when many of its writes are, not when a few are", () => {
     };
     return watch([{ ...report, metrics: reading }], NOW);
   };
+
   expect([after(100, 90), after(1_100, 100), after(1_104, 103)]).toEqual([[], [], []]);
   expect(after(1_108, 107)).toMatchObject([{ kind: "slow-disk", members: ["a"], count: 7 }]);
   watch = createDiskWatch();
+
   expect([after(100, 0), after(900, 1, 1), after(1_700, 2, 2)]).toMatchObject([
     [],
     [],

@@ -34,19 +34,23 @@ export function createShutOutWatch(clock: ProcessClock) {
   const ask = async ({ listed: { id, peerUrls }, silent }: MemberReport): Promise<void> => {
     const [url] = peerUrls;
     if (url === undefined) return;
+
     const known = probes.get(id);
     const probe = known?.url === url ? known : { url, askedAt: -Infinity };
     probes.set(id, probe);
     const isQuiet = probe.answer?.certificate !== undefined && probe.failure === silent?.kind;
     const everyMs = isQuiet ? WITH_TLS_EVERY_MS : EVERY_MS;
     if (probe.isPending === true || clock.now() - probe.askedAt < everyMs) return;
+
     Object.assign(probe, { isPending: true, askedAt: clock.now(), failure: silent?.kind });
     probe.answer = await askPeerPort(url, closing.signal);
     probe.isPending = false;
     probe.runsSince = probe.answer === undefined ? undefined : (probe.runsSince ?? clock.now());
   };
+
   const answerOf = (report: MemberReport | undefined): PeerAnswer | undefined =>
     report && probes.get(report.listed.id)?.answer;
+
   return {
     /**
      * Probes the members that the others have lost, and the leader for a good certificate to
@@ -65,6 +69,7 @@ export function createShutOutWatch(clock: ProcessClock) {
         const isKept = clock.now() - askedAt < EVERY_MS;
         if (!isKept && !asked.some(({ listed }) => listed.id === id)) probes.delete(id);
       }
+
       for (const report of asked) void ask(report);
     },
     runsSince: (id: string) => probes.get(id)?.runsSince,
@@ -75,8 +80,10 @@ export function createShutOutWatch(clock: ProcessClock) {
         const { id, peerUrls } = report.listed;
         const note = displayText(`${memberName(report)} at ${peerUrls[0] ?? ""}`, 200);
         if (its !== clusterId && clusterId !== "") return [otherCluster(id, note, its, clusterId)];
+
         const flaw = certificate && flawOf(certificate, answerOf(sound)?.certificate, at);
         if (flaw === undefined) return [];
+
         const { detail, text } = flaw;
         const confidence = detail === "expired" || detail === "early" ? "proven" : "probable";
         const about = { members: [id], evidence: [{ text, note }], holdMs: HOLD_MS };
@@ -109,12 +116,16 @@ export function flawOf(
   if (at > Date.parse(validTo)) return { detail: "expired", text: `notAfter: ${validTo}` };
   if (at < Date.parse(validFrom)) return { detail: "early", text: `notBefore: ${validFrom}` };
   if (works === undefined) return undefined;
-  if (issuer !== works.issuer)
+
+  if (issuer !== works.issuer) {
     return { detail: "authority", text: `issuer: ${issuer} (the leader's: ${works.issuer})` };
+  }
+
   if (issuerKey !== works.issuerKey && issuerKey !== "" && works.issuerKey !== "") {
     const text = `authorityKeyIdentifier: ${issuerKey} (the leader's: ${works.issuerKey})`;
     return { detail: "authority", text };
   }
+
   const isMisnamed = works.coversHost && !shown.coversHost;
   return isMisnamed ? { detail: "name", text: `subjectAltName: ${names}` } : undefined;
 }

@@ -27,6 +27,7 @@ export function createDiskWatch(): (reports: readonly MemberReport[], at: number
         metrics === undefined ? [] : [[id, recordAfter(latest.get(id), metrics)] as const],
       ),
     );
+
     return reports.flatMap((report): Symptom[] => {
       const { id } = report.listed;
       const { slow, stalls = 0 } = latest.get(id) ?? {};
@@ -46,11 +47,13 @@ function recordAfter(before: DiskRecord | undefined, reading: MetricsReading): D
   const more = (reading.slowness.slowDiskWrites ?? 0) - (last.slowness.slowDiskWrites ?? 0);
   const stalls = (reading.stalledWrites ?? 0) - (last.stalledWrites ?? 0);
   const isRare = more < all * SLOW_SHARE && stalls <= 0;
+
   // Ignore rare slow writes, and counters that were reset by a restart.
   if (more <= 0 || more > all || isRare) return { ...before, reading };
   const lastAt = reading.readAt;
   const goesOn = slow !== undefined && lastAt - slow.lastAt <= QUIET_MS;
   const { from, count } = goesOn ? slow : { from: last.readAt, count: 0 };
   const earlier = goesOn ? (before.stalls ?? 0) : 0;
+
   return { reading, slow: { from, lastAt, count: count + more }, stalls: earlier + stalls };
 }

@@ -24,6 +24,7 @@ export function LectureMaker() {
   const [chosen, setChosen] = useState<readonly LectureItem[]>([]);
   const toggle = (item: LectureItem): void =>
     setChosen(chosen.includes(item) ? chosen.filter((other) => other !== item) : [...chosen, item]);
+
   const choiceOf = (item: LectureItem, title: string): ReactNode => {
     const at = chosen.indexOf(item) + 1;
     return (
@@ -34,6 +35,7 @@ export function LectureMaker() {
       </label>
     );
   };
+
   const address = addressOfLecture(window.location.href, chosen);
   return (
     <section className="lecture-maker" aria-label={text.make}>
@@ -90,6 +92,7 @@ function LectureRuns(props: {
     const open = offer(store.getState().simulation?.runText ?? "");
     return typeof open === "string" ? [] : [open];
   });
+
   const [refusal, setRefusal] = useState("");
   const add = (form: FormData): void => {
     const link = form.get("link");
@@ -102,6 +105,7 @@ function LectureRuns(props: {
     setRuns([...runs, offered]);
     props.onToggle(offered.item);
   };
+
   return (
     <fieldset className="lesson-box">
       <legend>{text.runs.title}</legend>

@@ -30,14 +30,17 @@ export function LessonList() {
   const [isMakingLecture, setMakingLecture] = useState(false);
   const isNewcomer = useLessonProgress(({ finished }) => finished.length === 0);
   const close = (): void => actions.setListingLessons(false);
+
   const openPlayground = (): void => {
     close();
     void actions.openPlayground();
   };
+
   const open = (place: LessonPlace | undefined): void => {
     close();
     actions.setLesson(place);
   };
+
   return (
     <Dialog
       title={lessonListText.title}
@@ -100,6 +103,7 @@ function Start({ place, onOpen }: { place: LessonPlace; onOpen: (place: LessonPl
   const isFirst = place === INTRODUCTION;
   const { title = "", steps = [] } = LESSONS.find(({ id }) => id === place.id) ?? {};
   const step = steps.findIndex(({ id }) => id === place.step) + 1;
+
   return (
     <Button className="lesson-box lesson-start go" data-focus-first onClick={() => onOpen(place)}>
       <b>{isFirst ? lessonListText.newcomer : lessonListText.goOn(lessonNumber(place.id))}</b>{" "}
@@ -116,6 +120,7 @@ function LessonCard({ lesson, onChoose }: { lesson: Lesson; onChoose: () => void
   const progress = useLessonProgress();
   const done = countFinished(progress, id);
   const state = done === 0 ? "" : done === steps.length ? "done" : "begun";
+
   return (
     <li>
       <Button className={`lesson-box lesson-card ${state}`} onClick={onChoose}>

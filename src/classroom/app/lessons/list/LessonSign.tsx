@@ -101,6 +101,7 @@ function Logs({ x, terms }: { x: number; terms: readonly string[] }) {
       .map((term, column) => ({ term, left: x + column * 15, top: 4 + row * 18 }))
       .filter(({ term }) => term !== " "),
   );
+
   return entries.map(({ term, left, top }) => (
     <rect
       key={`${left} ${top}`}

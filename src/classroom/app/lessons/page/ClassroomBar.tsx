@@ -36,6 +36,7 @@ export function ClassroomBar(props: {
   const isSharing = useAppStore((state) => state.isSharing);
   const theme = useAppStore((state) => state.theme);
   const list = (): void => actions.setListingLessons(true);
+
   return (
     <header className="lesson-bar">
       <Button
@@ -75,6 +76,7 @@ export function LessonBar(props: { found: StepInLesson | undefined; onProject: (
   const { found, onProject } = props;
   const actions = useActions();
   const lesson = found?.plan.lesson;
+
   return (
     <ClassroomBar leaveLabel={lessonText.leave} onProject={onProject}>
       <h1 key={lesson?.id} ref={focusTitle} tabIndex={-1}>
@@ -112,6 +114,7 @@ function StepChoice({ found }: { found: StepInLesson }) {
   const actions = useActions();
   const finished = useLessonProgress((state) => state.finished);
   const isFinished = ({ id, step }: LessonPlace): boolean => finished.includes(`${id}/${step}`);
+
   return (
     <label className="lesson-steps line">
       <StepDots
@@ -138,10 +141,12 @@ function StepChoice({ found }: { found: StepInLesson }) {
 export function LectureRun() {
   const actions = useActions();
   const { number, count, before, next } = placeInLecture(useAppStore((state) => state.lesson));
+
   const leave = (): void => {
     actions.setLesson(undefined);
     updateAddress({ lecture: undefined, run: undefined });
   };
+
   return (
     <section className="lecture-run line" aria-label={lessonText.lecture.label}>
       <span className="muted">{lessonText.stepOf(number, count)}</span>

@@ -32,8 +32,10 @@ export function LessonPage() {
   const place = useAppStore((state) => state.lesson);
   const projector = useProjector();
   if (place === undefined) return null;
+
   const isIntroduction = place.id === INTRODUCTION.id;
   if (needsNoSimulation(place) && !isIntroduction) return <LessonSheet lesson={place.id} />;
+
   const found = findStep(place);
   return (
     <main>
@@ -47,12 +49,15 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
   const { place, found, projector } = props;
   const { screen, isPhone, className } = useScreen(projector);
   const open = useStep(place, found, screen);
+
   const toggleProjector = (): void => {
     open.keepPlace();
     projector.toggle();
   };
+
   const { view } = found.plan.lesson;
   const { step } = found.planned;
+
   /** The id of the step in which the user has switched between the ring and the logs. */
   const [swappedIn, setSwappedIn] = useState<string | undefined>(undefined);
   const isSwapped = swappedIn === step.id;
@@ -62,6 +67,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
   const swap = (): void => setSwappedIn(isSwapped ? undefined : step.id);
   const swipe = useSwipe(swap);
   const shownView = !isSwapped ? firstView : firstView === "logs" ? "picture" : "logs";
+
   useStepKeys(LESSON_KEYS, {
     goOn: open.goOn,
     goBack: open.goBack,
@@ -77,6 +83,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
       savePrediction(`${place.id}/${step.id}`, choice);
     },
   });
+
   const isModified = found.planned.world.setup.broken.length > 0;
   return (
     <section className={`lesson ${className}`} data-view={shownView} aria-label={lessonText.label}>

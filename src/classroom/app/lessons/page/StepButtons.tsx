@@ -11,6 +11,7 @@ import type { OpenStep } from "./use-step.ts";
 export function PlayButton({ open }: { open: OpenStep }) {
   const { isPaused, togglePause, replay } = open;
   const label = lessonText[togglePause === undefined ? "replay" : isPaused ? "resume" : "pause"];
+
   return (
     <Button
       className={`button lesson-play${isPaused ? " is-paused" : ""}`}
@@ -27,11 +28,13 @@ export function PlayButton({ open }: { open: OpenStep }) {
 export function TryButton(props: { found: StepInLesson; open: OpenStep; isShort?: boolean }) {
   const { found, open } = props;
   const { store, actions } = usePage();
+
   const tryIt = (): void => {
     if (open.isOpening) return;
     if (open.state === "asking") setHash({ lesson: { ...found.place, part: "question" } });
     void actions.openPlayground({ run: store.getState().simulation?.runText });
   };
+
   return (
     <Button className="button lesson-try" onClick={tryIt}>
       {props.isShort === true ? lessonText.tryItShort : lessonText.tryIt}

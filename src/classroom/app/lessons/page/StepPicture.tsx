@@ -26,6 +26,7 @@ export function StepPicture(props: {
   const { plan, planned, index } = found;
   const { simulation } = open;
   if (simulation === undefined) return <div className="ring-picture" />;
+
   const hasPicture = view !== "logs";
   const hasLogs = view !== "picture";
   const { view: lessonView, hasCommands = false } = plan.lesson;
@@ -34,6 +35,7 @@ export function StepPicture(props: {
   const key = <PictureLegend items={stepLegend(planned, { hasPicture, hasLogs, hasTimers })} />;
   const about = planned.step.prediction?.about ?? [];
   const asked = open.state === "answered" || open.state === "finished" ? [] : about;
+
   // Reserve columns for the whole lesson, except on a projector, where space is short.
   const columns = columnCount(props.isProjected ? plan.steps.slice(0, index + 1) : plan.steps);
   return (

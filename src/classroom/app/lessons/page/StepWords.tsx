@@ -24,6 +24,7 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: b
     state === "answered" || (state === "finished" && step.prediction !== undefined);
   const isAsked = state === "asking" || isAnswered;
   const words = useScrollToTop(`${key} ${isAsked} ${isAnswered}`);
+
   return (
     <div className={`lesson-words${isAsked ? " is-asked" : ""}${isAnswered ? " is-answered" : ""}`}>
       {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- on a low screen it scrolls */}
@@ -117,6 +118,7 @@ export function StepQuestion(props: {
   const { prediction, chosen, isAnswered } = props;
   const name = useId();
   const shown = (text: string) => (props.isPlain === true ? text : <RichText text={text} />);
+
   return (
     <fieldset className="step-question" disabled={isAnswered}>
       <legend data-part={props.part}>{shown(prediction.question)}</legend>

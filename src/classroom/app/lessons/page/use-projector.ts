@@ -10,6 +10,7 @@ export function useProjector() {
   const isOn = useProjectedScreen();
   const [isBlank, setBlank] = useState(false);
   useEffect(() => (isOn ? hideIdlePointer() : undefined), [isOn]);
+
   return {
     isOn,
     className: isOn ? `projected${isBlank ? " blank" : ""}` : "",
@@ -25,11 +26,13 @@ function hideIdlePointer(): () => void {
   const { classList } = document.documentElement;
   const hide = (): void => classList.add("no-pointer");
   let timer = setTimeout(hide, POINTER_MS);
+
   const onMove = (): void => {
     clearTimeout(timer);
     classList.remove("no-pointer");
     timer = setTimeout(hide, POINTER_MS);
   };
+
   document.addEventListener("pointermove", onMove);
   return () => {
     clearTimeout(timer);

@@ -77,17 +77,23 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
 
   const open = (part: LessonPlace["part"]): void =>
     actions.setLesson({ ...found.place, ...(part && { part }) });
+
   const openStop = (next: number): void => {
     const target: StopPlace = { ...found.place, stop: next };
-    if (next < last) actions.setLesson(target);
-    else open(hasQuestion ? "question" : "end");
+    if (next < last) {
+      actions.setLesson(target);
+    } else {
+      open(hasQuestion ? "question" : "end");
+    }
   };
+
   const answer = (): void => {
     setAnswered(place);
     // Note the answer in the address, so that it is still shown after a reload.
     setHash({ lesson: { ...found.place, part: "end" } });
     playTo(store.getState(), endsAt);
   };
+
   const pause = usePause(place, isOpen ? state : undefined, isAnswered ? endsAt : stopsAt);
   return {
     ...pause,
@@ -97,20 +103,32 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
     simulation,
     paragraphs: screen === "projector" ? paragraphs.slice(-1) : paragraphs,
     goOn() {
-      if (state === "asking") answer();
-      else if (state === "reading") playToStop(stop + 1);
-      else if (state === "playing") openStop(stop);
-      else actions.setLesson(navigationOf(found).next);
+      if (state === "asking") {
+        answer();
+      } else if (state === "reading") {
+        playToStop(stop + 1);
+      } else if (state === "playing") {
+        openStop(stop);
+      } else {
+        actions.setLesson(navigationOf(found).next);
+      }
     },
     goBack() {
-      if (hasQuestion && isAnswered) open("question");
-      else if (stop > earliest) openStop(stop - 1);
-      else actions.setLesson(navigationOf(found).before);
+      if (hasQuestion && isAnswered) {
+        open("question");
+      } else if (stop > earliest) {
+        openStop(stop - 1);
+      } else {
+        actions.setLesson(navigationOf(found).before);
+      }
     },
     replay: () => open(undefined),
     keepPlace() {
-      if (state === "playing" || state === "reading") openStop(paragraphs.length - 1);
-      else playToStop(last);
+      if (state === "playing" || state === "reading") {
+        openStop(paragraphs.length - 1);
+      } else {
+        playToStop(last);
+      }
     },
   };
 }
@@ -133,13 +151,19 @@ function useStop(place: StopPlace, earliest: number, last: number) {
 function usePause(place: StopPlace, state: StepState | undefined, end: Instant) {
   const { store } = usePage();
   const [pausedIn, setPausedIn] = useState<StopPlace | undefined>(undefined);
-  if (state !== "playing" && state !== "answered")
+  if (state !== "playing" && state !== "answered") {
     return { isPaused: false, togglePause: undefined };
+  }
+
   const isPaused = pausedIn === place;
   const togglePause = (): void => {
     setPausedIn(isPaused ? undefined : place);
-    if (isPaused) playTo(store.getState(), end);
-    else controlsOf(store.getState().session)?.pause();
+    if (isPaused) {
+      playTo(store.getState(), end);
+    } else {
+      controlsOf(store.getState().session)?.pause();
+    }
   };
+
   return { isPaused, togglePause };
 }

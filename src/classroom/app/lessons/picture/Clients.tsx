@@ -24,6 +24,7 @@ export function requestsAt(planned: PlannedStep, at: Instant): readonly LessonRe
 export function ClientLine(props: { state: SimulationState; request: LessonRequest | undefined }) {
   const { state, request } = props;
   const server = state.nodes.find(({ id }) => id === request?.node);
+
   return (
     <p className="log-client">
       {request !== undefined && server !== undefined && (

@@ -21,11 +21,13 @@ export function FigureParts(props: {
 }) {
   const { plan, index, state } = props;
   const actions = useActions();
+
   const parts = plan.steps.flatMap((planned, position) => {
     const name = figurePartOf(planned);
     return name === undefined ? [] : [{ planned, position, name }];
   });
   if (parts.length === 0) return null;
+
   return (
     <ol className="figure-parts" aria-label={lessonText.figureParts}>
       {parts.map(({ planned, position, name }) => (

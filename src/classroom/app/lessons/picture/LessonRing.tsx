@@ -29,10 +29,12 @@ export function LessonRing(props: {
   const [ref, layout] = useRingLayout(state.nodes);
   const moving = { state, layout, fixedAt: props.at };
   const isFull = layout.labels === "full";
+
   const clients = state.nodes.flatMap(({ id }, server) => {
     const asked = props.requests.findLast(({ node }) => node === id);
     return asked ? { server, request: asked.request, name: asked.client } : [];
   });
+
   return (
     <Ring
       ref={ref}

@@ -32,6 +32,7 @@ export function LogGrid(props: {
   const leader = state.nodes.find(({ followers }) => followers.length > 0);
   const hasVotes = marks === "votes";
   const valueColumn = hasValues ? lessonText.holds(SHOWN_KEY) : undefined;
+
   const marksOf = (node: SimulatedNode, row: number) => (
     <>
       {hasVotes && <span className={`log-vote ${voteOf(node, state)}`} />}
@@ -44,6 +45,7 @@ export function LogGrid(props: {
       {frames.filter(({ top }) => top === row).map(frameOf)}
     </>
   );
+
   return (
     <div
       className={`log-grid lesson-logs${props.hasCommands ? " with-commands" : ""}`}

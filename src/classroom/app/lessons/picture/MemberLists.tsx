@@ -12,6 +12,7 @@ const { members: text } = lessonText;
 export function MemberLists({ state }: { state: SimulationState }) {
   const asking = state.nodes.filter((node) => /^(leader|candidate)$/.test(statusOfServer(node)));
   const newest = Math.max(...asking.map(({ term }) => term));
+
   const lines = asking
     .filter(({ term }) => term === newest)
     .flatMap((node) => {
@@ -19,6 +20,7 @@ export function MemberLists({ state }: { state: SimulationState }) {
       if (outgoing.length === 0) return lineOf(state, node, text.all, voters);
       return [lineOf(state, node, text.old, outgoing), lineOf(state, node, text.new, voters)];
     });
+
   return <div className="member-lists">{lines}</div>;
 }
 
@@ -31,6 +33,7 @@ function lineOf(
   const members = list.flatMap((id) => state.nodes.find((other) => other.id === id) ?? []);
   const agreeing = members.filter((member) => agrees(member, node));
   const isMajority = agreeing.length * 2 > list.length;
+
   return (
     <p key={`${node.id} ${name}`} className="line">
       <span>{(node.role === "leader" ? text.entry : text.votes)(node.name)}:</span>

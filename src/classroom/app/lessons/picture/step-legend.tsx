@@ -23,10 +23,12 @@ export function stepLegend(
       if (kinds.has(kind) && !isLeftOut) items.push([text, <MessageSign key={kind} kind={kind} />]);
     }
     if ([...kinds].some((kind) => kind.endsWith("-reply"))) items.push([signs.hollow]);
-    if (kinds.has("request-vote") && step.prediction?.hidesMajority !== true)
+    if (kinds.has("request-vote") && step.prediction?.hidesMajority !== true) {
       items.push(RING_LEGEND);
+    }
     if (shows.hasTimers) items.push([signs.timer, TIMER]);
   }
+
   if (shows.hasLogs) {
     items.push(...ENTRY_LEGEND);
     if (!shows.hasPicture && kinds.has("append-entries")) {
@@ -34,5 +36,6 @@ export function stepLegend(
     }
     if (step.marks !== undefined) items.push([signs.marks[step.marks]]);
   }
+
   return items;
 }

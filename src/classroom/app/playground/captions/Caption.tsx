@@ -29,10 +29,12 @@ export function CaptionButton({ className }: { className: string }) {
   const { edit } = captionControls(usePage());
   const state = useCaptionState();
   const hasCaption = useAppStore((appState) => editableOf(appState, state) !== undefined);
+
   useReturnFocus(
     usePlayground(({ side }) => side === "caption"),
     passFocusOn,
   );
+
   if (useAppStore(isStudentsView)) return null;
   return (
     <Button className={className} onClick={edit}>
@@ -50,6 +52,7 @@ export function CaptionCount({ isLecture }: { isLecture: boolean }) {
     return now?.script.captions.filter(({ at }) => at <= simulatedTimeOf(now.state.at)).length || 1;
   });
   if (count === 0) return null;
+
   return (
     <span className={`caption-count${isLecture ? " wide-only" : ""}`}>
       {isLecture ? `(${number}/${count})` : lessonText.stepOf(number, count)}
@@ -60,6 +63,7 @@ export function CaptionCount({ isLecture }: { isLecture: boolean }) {
 export function CaptionWords() {
   const text = useCaptionStop((stop) => stop?.caption.text ?? "");
   const isReading = useCaptionStop((stop) => stop?.state === "reading");
+
   return (
     <>
       <p className={`caption-words wrap${text.length > SHORT ? " long" : ""}`} role="status">
@@ -77,8 +81,10 @@ export function CaptionQuestion() {
   const chosen = useCaptionState((state) => caption && state.chosen[caption.at]);
   const mustChoose = useAppStore(isStudentsView) && chosen === undefined && !isAnswered;
   if (caption?.question === undefined) return null;
+
   const { onward } = lessonText;
   const asking = chosen === undefined ? onward.asking : onward.chosen;
+
   return (
     <section className="caption-question wrap" aria-label={captionText.question} aria-live="polite">
       <StepQuestion
@@ -118,6 +124,7 @@ function Onward({ label }: { label: string }) {
     );
     return (move ?? placeInLecture(state.lesson).next) !== undefined;
   });
+
   return (
     leadsOn && (
       <Button className="button primary caption-onward" onClick={goOn}>

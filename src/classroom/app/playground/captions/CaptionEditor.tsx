@@ -25,6 +25,7 @@ function CaptionForm({ at }: { at: Microseconds }) {
   const [draft, setDraft] = useState(() => draftOf(script()?.captions.find((c) => c.at === at)));
   const [refusal, setRefusal] = useState<string | undefined>(undefined);
   const runText = useAppStore(({ simulation }) => simulation?.runText);
+
   const change = (changes: Partial<Draft>): void => {
     const captions = withDraft(script()?.captions ?? [], at, { ...draft, ...changes });
     if (captions.length > CAPTION_LIMITS.captions) return setRefusal(text.tooMany);
@@ -32,6 +33,7 @@ function CaptionForm({ at }: { at: Microseconds }) {
     setDraft({ ...draft, ...changes });
     controlsOf(store.getState().session)?.setCaptions(captions);
   };
+
   const finish = (): void => {
     const question = questionOf(draft);
     if (!question.ok) return setRefusal(question.error);
@@ -40,12 +42,14 @@ function CaptionForm({ at }: { at: Microseconds }) {
     markAnswered({ at, lastActionAt: script()?.lastActionAt });
     closeSide();
   };
+
   const onKeyDown = (event: KeyboardEvent): void => {
     if ((event.key !== "Enter" && event.key !== "Escape") || event.nativeEvent.isComposing) return;
     event.preventDefault();
     event.stopPropagation();
     finish();
   };
+
   const field = (name: "text" | "question" | "because", maxLength: number) => ({
     className: "field",
     rows: 2,
@@ -54,6 +58,7 @@ function CaptionForm({ at }: { at: Microseconds }) {
     onKeyDown,
     onChange: ({ target }: ChangeEvent<HTMLTextAreaElement>) => change({ [name]: target.value }),
   });
+
   return (
     <section className="caption-editor" aria-label={text.edit}>
       <label>
@@ -89,6 +94,7 @@ function CaptionForm({ at }: { at: Microseconds }) {
 function TitleField({ onKeyDown }: { onKeyDown: (event: KeyboardEvent) => void }) {
   const { store } = usePage();
   const [initialTitle] = useState(useAppStore(lessonTitleOf));
+
   return (
     <label className="caption-title line">
       {text.title}
@@ -115,6 +121,7 @@ function remove(store: AppStore, at: Microseconds): void {
     stop();
     closeSide();
   });
+
   controlsOf(store.getState().session)?.setCaptions(withDraft(all(), at, draftOf()));
   store.getState().removeMarker(instantOf(at));
 }
@@ -127,6 +134,7 @@ function AnswerFields(props: {
 }) {
   const { draft, change, onKeyDown } = props;
   const count = Math.max(2, draft.choices.findLastIndex((choice) => choice !== "") + 2);
+
   return (
     <fieldset>
       <legend>

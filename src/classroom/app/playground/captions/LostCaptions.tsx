@@ -22,10 +22,12 @@ export function LostCaptions() {
   const [loss, setLoss] = useState<Loss | undefined>(undefined);
   useEffect(() => name && watchCaptions(store, setLoss), [store, name]);
   if (loss === undefined) return null;
+
   const undo = (): void => {
     setLoss(undefined);
     restore(store.getState(), loss.before);
   };
+
   return (
     <div className="lost-captions">
       <span role="alert">{text.lost(loss.count)}</span>
@@ -48,8 +50,10 @@ function watchCaptions(store: AppStore, onLoss: (loss: Loss | undefined) => void
       const count = before.script.captions.filter(({ at }) => !kept.has(at)).length;
       if (count > 0) onLoss({ count, before });
     }
+
     before = now;
   };
+
   const stops = [store.subscribe(compare), playground.subscribe(compare)];
   return () => {
     for (const stop of stops) stop();
@@ -66,8 +70,12 @@ function restore({ session, simulation, lesson }: AppState, before: SimulationVi
     if (lesson !== undefined) setLectureRun(lesson.step, before.runText);
     return;
   }
+
   // The run was too long for a link, so its text is unavailable. If it was replaced, open the saved
   // copy. Otherwise only captions were removed, so put them back.
-  if (saved !== undefined && saved !== before.savedRuns[0]) controls?.openSavedRun(saved.id);
-  else controls?.setCaptions(before.script.captions);
+  if (saved !== undefined && saved !== before.savedRuns[0]) {
+    controls?.openSavedRun(saved.id);
+  } else {
+    controls?.setCaptions(before.script.captions);
+  }
 }

@@ -27,25 +27,37 @@ export function captionControls({ store, actions }: PageContextValue) {
   const controls = () => controlsOf(store.getState().session);
   const perform = ({ type, to }: NonNullable<CaptionMove>): void => {
     const { session } = store.getState();
-    if (type === "answer") showAnswer(store);
-    else reopenQuestion();
-    if (type === "seek") controls()?.seek(instantOf(to));
-    else if (session?.playhead !== undefined) controls()?.play();
-    else if (session !== undefined && to > simulatedTimeOf(session.liveTime())) {
+    if (type === "answer") {
+      showAnswer(store);
+    } else {
+      reopenQuestion();
+    }
+
+    if (type === "seek") {
+      controls()?.seek(instantOf(to));
+    } else if (session?.playhead !== undefined) {
+      controls()?.play();
+    } else if (session !== undefined && to > simulatedTimeOf(session.liveTime())) {
       controls()?.playFor(duration(since(session.liveTime(), instantOf(to))));
     }
   };
+
   const go = (moveOf: (state: AppState) => CaptionMove, item: "next" | "before"): void => {
     const now = store.getState();
     const isOpening = now.lesson !== undefined && now.openedStep !== now.lesson;
+
     // Ignore the command while a run with captions is still opening, or they would be skipped.
     if (isOpening && hasCaptions(readAddress().lectureRuns[Number(now.lesson.step) - 1])) return;
     const move = isOpening ? undefined : moveOf(now);
     const place =
       placeInLecture(now.lesson)[item] ?? (item === "before" ? finishedStep(now) : undefined);
-    if (move !== undefined) perform(move);
-    else if (place !== undefined) actions.setLesson(place);
+    if (move !== undefined) {
+      perform(move);
+    } else if (place !== undefined) {
+      actions.setLesson(place);
+    }
   };
+
   return {
     goOn: () => go(onwardMove, "next"),
     goBack: () => go(backwardMove, "before"),
@@ -61,9 +73,14 @@ export function captionControls({ store, actions }: PageContextValue) {
       controls()?.pause();
       const now = store.getState().session?.playheadTime();
       if (now === undefined) return;
+
       const editedAt = caption?.at ?? simulatedTimeOf(now);
-      if (caption === undefined) addMarker(store, instantOf(editedAt));
-      else if (editedAt !== simulatedTimeOf(now)) controls()?.seek(instantOf(editedAt));
+      if (caption === undefined) {
+        addMarker(store, instantOf(editedAt));
+      } else if (editedAt !== simulatedTimeOf(now)) {
+        controls()?.seek(instantOf(editedAt));
+      }
+
       startEditing(editedAt);
       actions.setSharing(false);
       openSide("caption");

@@ -62,10 +62,13 @@ export function moveOn(
 ): CaptionMove {
   const next = captions.find((each) => each.at > at)?.at;
   // After an answer, stop just before the next caption, to leave time for reading the explanation.
-  if (stop?.state === "asking")
+  if (stop?.state === "asking") {
     return { type: "answer", to: next === undefined ? until : next - 1 };
+  }
+
   const isSkipped = isPlaying || stop?.state === "answered";
   if (next !== undefined) return { type: isSkipped ? "seek" : "play", to: next };
+
   return captions.length === 0 || isSkipped || at >= until
     ? undefined
     : { type: "play", to: until };

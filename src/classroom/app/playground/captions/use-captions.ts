@@ -27,6 +27,7 @@ export function useCaptions(projector: ProjectorView) {
   const isCaptioned = useAppStore((state) => captionsOf(state).length > 0);
   const isLed = place !== undefined || isCaptioned;
   const isFinished = useAppStore((state) => finishedStep(state) !== undefined);
+
   useStepKeys(LESSON_KEYS, {
     ...(isFinished && { goBack: controls.goBack }),
     ...(isLed && {
@@ -37,15 +38,18 @@ export function useCaptions(projector: ProjectorView) {
     }),
     replay: place && (() => actions.setLesson({ id: place.id, step: place.step })),
   });
+
   useEffect(() => {
     resetCaptions();
     if (playground.getState().side === "caption") closeSide();
     showAsMarkers(store, []);
     return store.subscribe((now, before) => {
-      if (now.session?.name === name && now.simulation !== before.simulation)
+      if (now.session?.name === name && now.simulation !== before.simulation) {
         follow(store, now, before);
+      }
     });
   }, [store, name]);
+
   // A lecture's runs are stored in its address, so update the address when the editor closes.
   useEffect(
     () =>
@@ -56,10 +60,12 @@ export function useCaptions(projector: ProjectorView) {
       }),
     [store],
   );
+
   const state = useCaptionStop((stop) => stop?.state);
   const hasSide = usePlayground(({ side }) => side !== undefined);
   const isQuestionOpen = state === "asking";
   const hasQuestion = isQuestionOpen || (state === "answered" && !hasSide);
+
   return { isCaptioned, hasCaption: state !== undefined, hasQuestion, isQuestionOpen };
 }
 
@@ -70,18 +76,22 @@ function captionsOf(state: AppState) {
 function follow(store: AppStore, now: AppState, before: AppState): void {
   const simulation = simulationOf(now);
   const earlier = simulationOf(before);
+
   showAsMarkers(
     store,
     captionsOf(before).map(({ at }) => instantOf(at)),
   );
+
   if (simulation?.playing !== true || earlier === undefined) return;
   // Playing on from a question gives the answer away, so show the answer too.
   if (!earlier.playing) return showAnswer(store);
+
   // The live simulation stops at captions by itself; a replay of its past does not.
   const passed = captionsOf(now)
     .map(({ at }) => instantOf(at))
     .find((at) => at > earlier.state.at && at <= simulation.state.at);
   if (passed === undefined || before.session?.playhead === undefined) return;
+
   now.session?.playhead?.pause();
   now.session?.playhead?.seek(passed);
 }

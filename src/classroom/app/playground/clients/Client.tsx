@@ -20,6 +20,7 @@ export function Client({ state, layout }: { state: SimulationState; layout: Ring
 function shownRequestId(appState: AppState): number | undefined {
   const simulation = simulationOf(appState);
   if (simulation === undefined) return undefined;
+
   const { state, explanations } = simulation;
   const oldest = state.at - inMilliseconds(state.setup.clients.timeout);
   const last = explanations.findLast(
@@ -33,5 +34,6 @@ function shownRequestId(appState: AppState): number | undefined {
       .some(({ kind, uuid, at }) => kind === "stopped" && uuid === server?.uuid && at <= state.at);
     if (!hasCrashed || (asked?.request.answer ?? "none") === "none") return last.request;
   }
+
   return state.requests.findLast(({ request }) => request.answer === undefined)?.request.id;
 }

@@ -15,10 +15,12 @@ export function Requests({ isShort = false }: { isShort?: boolean }) {
   const { store, actions } = usePage();
   const state = useStateBy(({ requests, setup }) => [requests, setup.names]);
   if (state === undefined) return null;
+
   const rows = (isShort ? twoOf(state.requests) : state.requests).map(({ node, request }) => ({
     request,
     name: simulatedName(state, uuidOf(node)),
   }));
+
   return (
     <RequestTable
       requests={rows}

@@ -22,6 +22,7 @@ export function GivenForm() {
   const [typed, setTyped] = useState(state ? writeLogTable(namedLogsOf(state)) : "");
   const table = readLogTable(typed);
   const isWrong = !table.ok && typed.trim() !== "";
+
   const start = (event: SubmitEvent): void => {
     event.preventDefault();
     if (!table.ok) return;
@@ -33,6 +34,7 @@ export function GivenForm() {
     }));
     void actions.openPlayground({ run: encodeRun({ setup, actions: crashes, until: 0 }) });
   };
+
   return (
     <form className="given-form" aria-label={text.title} onSubmit={start}>
       <b>{text.title}</b>

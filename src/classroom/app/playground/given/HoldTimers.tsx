@@ -8,6 +8,7 @@ export function HoldTimers() {
   const isHeld = useAppStore((state) => simulationOf(state)?.state.setup.holdsTimers);
   const controls = useAppStore((state) => controlsOf(state.session));
   if (isHeld === undefined) return null;
+
   return (
     <label className="hold-timers line wide-only" title={text.holdHint}>
       <input

@@ -43,10 +43,12 @@ test("Figure 7 with its top server down has entries that may survive, and lost o
   );
   const table = { logs, names: ["leader", "a", "b", "c", "d", "e", "f"], crashed: [0] };
   const candidacies = candidaciesOf(logs, (candidate, voter) => candidate > 0 && voter > 0);
+
   expect(answerWords(table, candidacies)).toEqual([
     "“a”, “c” or “d” can win the next election.",
     "Entries 1 to 9, as “leader” has them, are safe.",
   ]);
+
   expect(fateWords(table)).toEqual([
     ["May survive:", "entries 10–11 (term 6), 11–12 (term 7)."],
     [
@@ -54,5 +56,6 @@ test("Figure 7 with its top server down has entries that may survive, and lost o
       "entries 4–6 (term 2), 7–11 (term 3), 6–7 (term 4). “leader” may still return.",
     ],
   ]);
+
   expect(fateWords(tableOf("11 11 1"))).toEqual([]);
 });

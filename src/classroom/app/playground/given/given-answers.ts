@@ -63,6 +63,7 @@ export function answerWords(table: NamedLogs, candidacies: readonly CandidacyOut
   const whose = hasRivals ? `, as ${names[holder]} has ${safe === 1 ? "it" : "them"},` : "";
   const none = fates.flat().includes("survives") ? "No entry is known to be" : "No entry is";
   const which = [none, `Entry 1${whose} is`][safe] ?? `Entries 1 to ${safe}${whose} are`;
+
   return [`${who} can win the next election.`, `${which} safe.`];
 }
 
@@ -73,11 +74,13 @@ export function fateWords(table: NamedLogs): readonly Words[] {
   const { names, logs } = withSentenceNames(table);
   const fates = fatesOf(logs);
   const down = names.filter((_, server) => table.crashed?.includes(server));
+
   const words = UNSAFE_FATES.flatMap(([fate, lead]): Words[] => {
     const entries = logs.flatMap((log, server) =>
       log.flatMap((term, at) => (fates[server]?.[at] === fate ? [{ term, index: at + 1 }] : [])),
     );
     const terms = [...new Set(entries.map(({ term }) => term))].toSorted((a, b) => a - b);
+
     // One range per term is enough. Logs that share an entry also share all earlier ones, so the
     // entries of one term with the same fate are adjacent.
     const runs = terms.map((term) => {
@@ -86,11 +89,14 @@ export function fateWords(table: NamedLogs): readonly Words[] {
       const last = Math.max(...indexes);
       return `${first === last ? first : `${first}–${last}`} (term ${term})`;
     });
+
     const count = new Set(entries.map(({ term, index }) => `${index} ${term}`)).size;
     return count === 0 ? [] : [[lead, `${plural(count, "entry", "entries")} ${runs.join(", ")}.`]];
   });
+
   const last = words.at(-1);
   if (down.length === 0 || last === undefined) return words;
+
   // The fates assume that crashed servers can return, so say that.
   return words.with(words.length - 1, [last[0], `${last[1]} ${listOf(down)} may still return.`]);
 }
@@ -104,14 +110,17 @@ export function refusalWords(
   const { names, logs } = withSentenceNames(table);
   const { canWin = true, votes = [] } = candidacies[server] ?? {};
   if (canWin || !votes.includes("refused")) return undefined;
+
   const refusing = (isSameTerm: boolean): readonly string[] =>
     names.filter(
       (_, n) => votes[n] === "refused" && (logs[n]?.at(-1) === logs[server]?.at(-1)) === isSameTerm,
     );
+
   const clause = (voters: readonly string[], what: string): readonly string[] =>
     voters.length === 0
       ? []
       : [`${listOf(voters)} ${voters.length === 1 ? "has" : "have"} ${what}.`];
+
   const reasons = [
     ...clause(refusing(false), "a later last term, which counts before length"),
     ...clause(refusing(true), "the same last term and a longer log"),
@@ -120,6 +129,7 @@ export function refusalWords(
       "no way to reply",
     ),
   ];
+
   return [`${names[server]} can’t win.`, reasons.join(" ")];
 }
 
@@ -135,6 +145,7 @@ export function majorityWarning(table: NamedLogs): Words | undefined {
         (term, place) => logs[server]?.[place] !== term && isOnMajority(logs, place + 1, term),
       );
       if (at === -1) continue;
+
       const voters = names.filter((_, n) => votes[n] === "granted" && logs[n]?.[at] === log[at]);
       return [
         `Entry ${at + 1} of term ${log[at]} is on a majority, yet not safe.`,
@@ -143,5 +154,6 @@ export function majorityWarning(table: NamedLogs): Words | undefined {
       ];
     }
   }
+
   return undefined;
 }

@@ -14,6 +14,7 @@ export function BreakRule({ simulation, controls }: OpenSimulation) {
   const hunt = useHunts((state) => (state.controls === controls ? state.hunt : undefined));
   const breakOnly = (faults: readonly FaultId[]): void =>
     controls.act({ type: "break-rules", faults });
+
   const items = FAULTS.map((fault) => {
     const isBroken = broken.includes(fault.id);
     return (
@@ -35,6 +36,7 @@ export function BreakRule({ simulation, controls }: OpenSimulation) {
       </li>
     );
   });
+
   return (
     <>
       <p className="hint">{text.introduction}</p>
@@ -97,17 +99,24 @@ function startHunt(fault: Fault, controls: SimulationControls): void {
   if (before?.type === "searching") before.stop();
   const update = (hunt: Hunt | undefined): void => useHunts.setState({ controls, hunt });
   const end = (problem: string): void => update({ type: "ended", problem });
+
   const close = controls.hunt(fault, (event) => {
     if (event.type === "progress") {
       update({ type: "searching", fault, progress: event.progress, stop });
-    } else if (event.type === "failed") end(event.sentence);
-    else if (event.outcome === undefined) end(text.notFound(fault.title, fault.violates));
-    else update(open(fault, event.outcome, controls));
+    } else if (event.type === "failed") {
+      end(event.sentence);
+    } else if (event.outcome === undefined) {
+      end(text.notFound(fault.title, fault.violates));
+    } else {
+      update(open(fault, event.outcome, controls));
+    }
   });
+
   const stop = (): void => {
     close();
     update(undefined);
   };
+
   update({ type: "searching", fault, progress: undefined, stop });
 }
 

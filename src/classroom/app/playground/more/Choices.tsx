@@ -35,11 +35,17 @@ export function Choices(props: {
     ({ action, needs = action?.type }) => !needs || isOffered(needs),
   );
   const opened = choices.find(({ label }) => label === open);
+
   const choose = ({ action, label, side }: MoreChoice): void => {
-    if (side !== undefined) openSide(side);
-    else if (action === undefined) setOpen(label === open ? undefined : label);
-    else props.controls.act(action);
+    if (side !== undefined) {
+      openSide(side);
+    } else if (action === undefined) {
+      setOpen(label === open ? undefined : label);
+    } else {
+      props.controls.act(action);
+    }
   };
+
   return (
     <>
       <div className="more-choices">
@@ -77,6 +83,7 @@ export function CheckedForm<T>(props: {
     setProblem(checked.ok ? undefined : checked.error);
     if (checked.ok) props.onChecked(checked.value);
   };
+
   return (
     <form noValidate autoComplete="off" autoCapitalize="off" spellCheck={false} onSubmit={send}>
       {props.children}

@@ -24,13 +24,16 @@ export function ChosenMessage() {
   const section = useRef<HTMLElement>(null);
   const [dropped, setDropped] = useState<number>();
   if (dropped !== undefined && dropped !== chosen) setDropped(undefined);
+
   const onDrop = (): void => {
     setDropped(chosen);
     section.current?.focus();
   };
+
   useEffect(() => {
     if (chosen !== undefined) section.current?.focus();
   }, [chosen]);
+
   useEffect(
     () =>
       playground.subscribe(
@@ -38,12 +41,14 @@ export function ChosenMessage() {
       ),
     [controls],
   );
+
   if (open === undefined || (chosen === undefined && !isAlone)) return null;
   const { state } = open.simulation;
   const message = state.inFlight.find(({ id }) => id === chosen);
   const name = (id: number): string => simulatedName(state, uuidOf(id));
   const gone = dropped === undefined || open.simulation.refusal ? text.gone : text.dropped;
   const close = isAlone ? closeSide : () => controls?.chooseMessage(undefined);
+
   return (
     <section
       ref={section}
@@ -89,10 +94,12 @@ function Buttons(props: OpenSimulation & { message: SimulatedMessage; onDrop: ()
   const { heartbeat, election, latency } = simulation.state.setup.pace;
   const delays = [...new Set([latency, heartbeat, election])];
   const [by, setBy] = useState(heartbeat);
+
   const drop = (): void => {
     controls.act({ type: "drop-message", id });
     props.onDrop();
   };
+
   return (
     <div className="buttons">
       {isOffered("drop-message") && <Button onClick={drop}>{text.drop}</Button>}

@@ -24,6 +24,7 @@ export function ClusterGroup(open: OpenSimulation) {
   const { autopilot, setup } = open.simulation.state;
   const isOffered = useIsOffered();
   const isExercise = useAppStore((state) => state.exercise !== undefined);
+
   const switches = [
     [text.preVote, "pre-vote", setup.preVote],
     [text.checkQuorum, "check-quorum", setup.checkQuorum],
@@ -34,6 +35,7 @@ export function ClusterGroup(open: OpenSimulation) {
       setup.holdsTimers === true,
     ],
   ] as const;
+
   const choices: readonly MoreChoice[] = [
     { ...text.votes, form: <AllVotes state={open.simulation.state} /> },
     { ...text.addVoter, action: { type: "add-voter" } },
@@ -46,6 +48,7 @@ export function ClusterGroup(open: OpenSimulation) {
     { ...text.breakRule, form: <BreakRule {...open} />, needs: "break-rules" },
     ...(isExercise ? [] : [{ ...text.newCluster, form: <NewCluster {...open} /> }, GIVEN_LOGS]),
   ];
+
   return (
     <>
       <div className="checks row">
@@ -76,12 +79,14 @@ const NUMBERS = [
 function NewCluster({ simulation, controls }: OpenSimulation) {
   const { setup } = simulation.state;
   const paceNow = PACE_NAMES.find((name) => PACES[name].election === setup.pace.election);
+
   const check = ({ voters, learners, seed, pace }: Readonly<Record<string, unknown>>) => {
     const numbers = { voters: Number(voters), learners: Number(learners), seed: Number(seed) };
     return checkSetup(
       setupOf({ ...numbers, names: ["S1"], pace: PACE_NAMES.find((n) => n === pace) ?? "paper" }),
     );
   };
+
   return (
     <CheckedForm submit={runText.start} check={check} onChecked={(to) => controls.restart(to)}>
       {NUMBERS.map(([name, min, max]) => (

@@ -34,11 +34,13 @@ export function Counterexample({
   const isPast = useAppStore(({ time }) => time !== undefined);
   const canStep = next !== undefined && !isPast;
   const earlierAt = instantOf(earlier?.at ?? 0);
+
   /**
    * During "Play to the violation", the time at which the current step ends and the next starts.
    */
   const goesOnAt = useRef<number>(undefined);
   const { store } = usePage();
+
   const play = (goesOn: boolean): void => {
     // Prefer the clock's time, because `state` lags behind it just after a pause.
     const now = store.getState().session?.liveTime() ?? state.at;
@@ -48,11 +50,14 @@ export function Counterexample({
     controls.setSpeedOfRun(step.speed);
     controls.playFor(duration(step.until - now));
   };
+
   useEffect(() => {
     // Continue only if playback stopped at the end of a step. Any other pause was the user's.
-    if (!playing && !isPast && Math.abs(state.at - (goesOnAt.current ?? Infinity)) < 0.01)
+    if (!playing && !isPast && Math.abs(state.at - (goesOnAt.current ?? Infinity)) < 0.01) {
       play(true);
+    }
   });
+
   return (
     <section ref={reveal} className="more-form violation" aria-label={text.violation}>
       <p>

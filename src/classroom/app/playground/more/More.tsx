@@ -18,6 +18,7 @@ export function More() {
   const selected = useAppStore((appState) => appState.selected);
   const isExercise = useAppStore((appState) => appState.exercise !== undefined);
   const isOffered = useIsOffered();
+
   // Choosing a server opens its group.
   const [chosen, choose] = useState<{ group?: string; selected?: string | undefined }>();
   const group =
@@ -25,14 +26,17 @@ export function More() {
       ? chosen.group
       : "server";
   if (open === undefined) return null;
+
   const { state, violation } = open.simulation;
   const server = targetOf(state, selected);
+
   const contents = {
     server: server && <ServerGroup {...open} server={server} />,
     cluster: <ClusterGroup {...open} />,
     network: <NetworkGroup {...open} />,
     run: <RunGroup {...open} />,
   };
+
   return (
     <section className="more" aria-label={text.label}>
       {violation !== undefined && <p className="problem">{text.violation(violation)}</p>}

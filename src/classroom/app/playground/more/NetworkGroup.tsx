@@ -22,12 +22,15 @@ export function NetworkGroup({ simulation, controls }: OpenSimulation) {
   const { setup, network } = simulation.state;
   const isOffered = useIsOffered();
   const { latency, jitter } = setup.pace;
+
   const scaled = (factor: number) => ({
     latency: Math.round(latency * factor),
     jitter: Math.round(jitter * factor),
   });
+
   const slower =
     latency + jitter === 0 ? 1 : (network.latency + network.jitter) / (latency + jitter);
+
   return (
     <>
       {isOffered("loss") && (
@@ -67,6 +70,7 @@ function Partition({ simulation: { state }, controls }: OpenSimulation) {
     if (side.length > 0) controls.act({ type: "partition", groups: splitGroups(state, side) });
     event.currentTarget.reset();
   };
+
   return (
     <form className="checks row" aria-label={text.cut} onSubmit={cut}>
       {existingNodes(state).map(({ id, name }) => (
@@ -90,12 +94,14 @@ function Links({ simulation: { state }, controls }: OpenSimulation) {
   const nodes = existingNodes(state);
   const one = nodes.find(({ uuid }) => uuid === chosen) ?? nodes[0];
   if (one === undefined || !(isOffered("cut") || isOffered("cut-link"))) return null;
+
   const others = nodes.filter((other) => other !== one);
   const ways = others.flatMap((other) => [
     { from: one, to: other, both: true },
     { from: one, to: other, both: false },
     { from: other, to: one, both: false },
   ]);
+
   return (
     <div className="link-choices">
       <label className="row">
@@ -149,12 +155,14 @@ function Slider(props: {
 }) {
   const { label, textOf, steps, onChange } = props;
   const id = useId();
+
   // While the user drags, the thumb does not wait for the simulation's answer.
   const [dragged, setDragged] = useState<number | undefined>(undefined);
   const value = dragged ?? props.value;
   const shown = textOf(value);
   const away = steps.map((step) => Math.abs(step - value));
   const release = (): void => setDragged(undefined);
+
   return (
     <div className="setting">
       <label htmlFor={id}>{label}</label>

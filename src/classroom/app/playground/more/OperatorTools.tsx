@@ -28,12 +28,14 @@ export function OperatorTools() {
   const { store, actions } = usePage();
   const isLecture = useAppStore(({ lesson, stageOnly }) => lesson !== undefined && !stageOnly);
   const errorMessage = useAppStore((state) => simulationOf(state)?.refusal);
+
   useEffect(() => {
     if (errorMessage !== undefined) store.getState().showError(errorMessage);
     return () => {
       if (store.getState().errorMessage === errorMessage) store.getState().dismissError();
     };
   }, [store, errorMessage]);
+
   useClicker();
   return (
     <>
@@ -75,10 +77,12 @@ export function NodeMenu({ stage }: { stage: StageControls }) {
   useEffect(() => listenToNodeMenu(store, stage, setAt), [store, stage]);
   const open = useSimulation();
   const isOffered = useIsOffered();
+
   // Subscribe to the store only while the menu is open.
   const state = useAppStore((state) => at && state);
   const server = open?.simulation.state.nodes.find(({ uuid }) => uuid === state?.selected);
   if (!at || !state || !open || !server) return null;
+
   const moves = Object.entries(movesOf(state) ?? {}).filter(([id]) => !/restart|drop/.test(id));
   const items = [
     ...moves.map(([id, { label, action }]) => ({ id, label: label.join(" "), action })),
@@ -88,6 +92,7 @@ export function NodeMenu({ stage }: { stage: StageControls }) {
       ? [{ id: id ?? label, label, onChoose: () => open.controls.act(action) }]
       : [],
   );
+
   const rest = { id: "more", label: text.rest, onChoose: () => leave(actions, "more") };
   return (
     <MenuList

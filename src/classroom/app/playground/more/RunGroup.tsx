@@ -13,6 +13,7 @@ export function RunGroup({ simulation, controls }: OpenSimulation) {
   const { runText, savedRuns, state } = simulation;
   const run = decodeRun(runText ?? "");
   const actions = useActions();
+
   // Replay is disabled while the past is in view, because `runText` then ends at the playhead.
   const isPast = useAppStore(({ time }) => time !== undefined);
   return (
@@ -53,8 +54,10 @@ function RunTrace({ run, controls }: { run: Run; controls: SimulationControls })
     () => (job && "setup" in job ? controls.trace(job, setJob) : undefined),
     [job, controls],
   );
+
   const isRunning = job !== undefined && "setup" in job;
   const result = isRunning ? undefined : job;
+
   return (
     <>
       <Button title={text.hashHint} onClick={() => setJob(isRunning ? undefined : run)}>

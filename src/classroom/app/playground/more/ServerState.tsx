@@ -26,6 +26,7 @@ export function ServerState() {
   const state = useAppStore((appState) => simulationOf(appState)?.state);
   const server = useAppStore(({ selected }) => state && targetOf(state, selected));
   if (state === undefined || server === undefined) return null;
+
   const { ballot, snapshotIndex, keys, followers, log } = server;
   const facts = [
     ...factsOf(server, state),
@@ -35,6 +36,7 @@ export function ServerState() {
     ...followers.map((each) => [simulatedName(state, each.uuid), text.progress(each)]),
     [text.log, ...log.map(text.entry).toReversed()],
   ];
+
   return <FactList facts={facts} />;
 }
 

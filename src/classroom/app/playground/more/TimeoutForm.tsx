@@ -12,6 +12,7 @@ export function TimeoutForm({ simulation, controls }: OpenSimulation) {
     const checked = checkSetup({ ...setup, pace: { ...setup.pace, election } });
     return checked.ok ? checked : fail(text.timeoutLimits(inMilliseconds(setup.pace.tick)));
   };
+
   return (
     <CheckedForm
       submit={text.setTimeout}

@@ -11,10 +11,12 @@ test.each(FAULTS)("the counterexample of $id can be watched", (fault) => {
   expect(violation.invariant).toBe(fault.violates);
   expect(violationIn({ ...run, setup: { ...run.setup, broken: [] } })).toBeUndefined();
   for (const { id, name } of replay(run).world.hosts) expect(name).toBe(`S${id}`);
+
   for (const { sentence } of [violation, earlierViolation ?? violation]) {
     expect(sentence).toMatch(/^[A-Z]/);
     expect(sentence).not.toMatch(/node-|\d\.\d+ \w+=|=\d|request-vote|append-entries|but that/);
   }
+
   let now = 0;
   for (let step = nextStep(steps, now); step; step = nextStep(steps, now)) {
     const realMs = (step.until - now) / step.speed;
@@ -22,6 +24,7 @@ test.each(FAULTS)("the counterexample of $id can be watched", (fault) => {
     expect(realMs).toBeLessThan(2_500);
     now = step.until;
   }
+
   expect(steps.length).toBeGreaterThan(2);
   expect(now * 1_000).toBeGreaterThan(violation.at ?? Infinity);
 });

@@ -12,23 +12,30 @@ import { goToDecision, useRules } from "./rules-state.ts";
 export function useRulesLink(): void {
   const page = usePage();
   const [link] = useState(() => readAddress().rules);
+
   useEffect(() => {
     const follow = (): void => {
       const state = page.store.getState();
       const simulation = simulationOf(state);
       const isOpening = state.lesson !== undefined && state.openedStep !== state.lesson;
       if (simulation === undefined || isOpening) return;
+
       stop();
       if (link === undefined) return;
       if (stopOf(state)?.state === "asking") return updateAddress({ rules: undefined });
+
       openSide("rules");
       const { at, place } = link;
+
       // Wait until the player has finished publishing this state.
-      if (at !== undefined && at <= simulation.script.until)
+      if (at !== undefined && at <= simulation.script.until) {
         queueMicrotask(() => goToDecision(page, { at, place }));
+      }
     };
+
     const stop = page.store.subscribe(follow);
     follow();
+
     return () => {
       stop();
       if (playground.getState().side === "rules") closeSide();
@@ -45,12 +52,14 @@ export function showRulesInAddress(): () => void {
       return () => clearTimeout(id);
     },
   };
+
   const address = runAddress(clock, (rules) => updateAddress({ rules }));
   const stop = useRules.subscribe(({ near }) => {
     if (near === undefined) return address.update("");
     const { at, shown } = near;
     address.update(shown?.at === at ? `${at}-${shown.place}` : `${at}`);
   });
+
   return () => {
     stop();
     address.close();

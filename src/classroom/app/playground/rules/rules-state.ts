@@ -29,35 +29,46 @@ export const useRules = create<RulesState>()(() => ({}));
 export function followDecisions(store: AppStore): () => void {
   let isOpen = true;
   let isBusy = false;
+
   /** Counts the states in view. An action or a single step changes the state, but not the time. */
   let version = 0;
   let askedKey = "";
+
   const update = (): void => {
     const state = store.getState();
     const query = queryOf(state);
     const key = JSON.stringify(query ? [query, version] : []);
     if (isBusy || key === askedKey) return;
+
     askedKey = key;
     if (query === undefined) return useRules.setState({ near: undefined });
+
     isBusy = true;
     controlsOf(state.session)?.findDecisions(query, (near) => {
       isBusy = false;
       if (isOpen) useRules.setState({ near: { ...near, at: query.at } });
     });
   };
+
   const stopStore = store.subscribe((now, before) => {
     const shown = simulationOf(now);
     const earlier = simulationOf(before);
+
     // The engine of a closed run never answers.
     if (now.session?.name !== before.session?.name) isBusy = false;
     if (shown?.state !== earlier?.state) version++;
+
     // An action adds its decision to this instant, and that is the one to show.
-    if (shown?.state.at === earlier?.state.at && shown?.runText !== earlier?.runText)
+    if (shown?.state.at === earlier?.state.at && shown?.runText !== earlier?.runText) {
       useRules.setState({ cursor: undefined });
+    }
+
     update();
   });
+
   const stopRules = useRules.subscribe(update);
   update();
+
   return () => {
     isOpen = false;
     stopStore();
@@ -87,8 +98,9 @@ export function questionBefore(state: AppState, until = Infinity): Microseconds 
 
 export function stepDecision(page: PageContextValue, way: "previous" | "next"): void {
   const { near } = useRules.getState();
-  if (near !== undefined && (way === "next" || near.previous !== undefined))
+  if (near !== undefined && (way === "next" || near.previous !== undefined)) {
     goToDecision(page, near[way]);
+  }
 }
 
 /** Moves the run to a decision, but no further than the next question, which it might answer. */
@@ -97,9 +109,14 @@ export function goToDecision({ store, actions }: PageContextValue, target?: Deci
   const { session, simulation } = state;
   const time = questionBefore(state, target?.at) ?? target?.at;
   if (time === undefined || session === undefined || simulation === undefined) return;
+
   const at = instantOf(time);
   // The page can replay only the past that it has been sent. Elsewhere the engine must go itself.
-  if (at >= simulation.completeFrom && at < session.liveTime()) actions.seek(at);
-  else controlsOf(session)?.seek(at);
+  if (at >= simulation.completeFrom && at < session.liveTime()) {
+    actions.seek(at);
+  } else {
+    controlsOf(session)?.seek(at);
+  }
+
   useRules.setState({ cursor: target });
 }

@@ -58,6 +58,7 @@ export function PlaygroundRing({
   const { line, aimed, selected, handlers } = useCutting(state, layout);
   const cuts = cutWays(state, layout);
   const title = aimed && networkText.select(aimed);
+
   return (
     <Ring
       ref={ref}
@@ -124,16 +125,19 @@ function TimersAndMessages({ layout, canAct }: { layout: RingLayout; canAct: boo
   const chosen = useAppStore((appState) => simulationOf(appState)?.chosenMessage);
   const whole = useAppStore((appState) => simulationOf(appState)?.state);
   if (whole === undefined) return null;
+
   const state = {
     ...seatedBySide(shownState(whole)),
     inFlight: whole.inFlight.slice(0, MOST_MESSAGES),
   };
+
   const onMessage = (id: number, event: MouseEvent): void => {
     event.stopPropagation();
     // Stop the browser from moving the focus away from the message's panel, which is about to open.
     event.preventDefault();
     inspectMessage(page.store.getState(), id);
   };
+
   return (
     <MovingParts
       {...{ state, layout, chosen }}
@@ -149,6 +153,7 @@ function Server(props: PlayProps & { layout: RingLayout; node: SimulatedNode; in
   const actions = useActions();
   const isTarget = node.id === props.target?.id;
   const isDeciding = useRules(({ near }) => near?.shown?.server === node.id);
+
   const cover = (
     <Button
       className=""
@@ -162,6 +167,7 @@ function Server(props: PlayProps & { layout: RingLayout; node: SimulatedNode; in
       }}
     />
   );
+
   return (
     <ServerLabel
       {...{ layout, node, index, cover }}

@@ -53,6 +53,7 @@ function keyOf(state: SimulationState): unknown {
     const { name, status, role, term, ballot, commitIndex, snapshotIndex, members, log } = node;
     return [name, status, role, term, ballot, commitIndex, snapshotIndex, members, log.at(-1)];
   });
+
   const values = nodes.map(shownValueOf);
   return [
     servers,
@@ -68,16 +69,20 @@ function keyOf(state: SimulationState): unknown {
 export function PlaygroundScene(props: { isQuestionOpen: boolean; isProjected: boolean }) {
   const { isQuestionOpen, isProjected } = props;
   const isMarked = usePlayground(({ marksProgress }) => marksProgress === true);
+
   const whole = useStateBy((state) => [
     keyOf(state),
     state.setup.holdsTimers,
     isMarked && state.nodes.map(({ followers }) => followers),
   ]);
+
   const selected = useAppStore((appState) => appState.selected);
   if (whole === undefined) return null;
+
   const state = seatedBySide(shownState(whole));
   const target = isQuestionOpen ? undefined : targetOf(state, selected);
   const leader = target && isRunningLeader(target) ? target : newestLeader(state);
+
   return (
     <div className="playground-scene">
       <PlaygroundRing state={state} target={target} canAct={!isQuestionOpen} />
@@ -122,27 +127,34 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
   const actions = useActions();
   const isExercise = useAppStore((appState) => appState.exercise !== undefined);
   const scroller = useRef<HTMLDivElement>(null);
+
   const rows = logRows(state, undefined, []).map((row) => ({
     ...row,
     cells: row.cells.map((cell) => ({ ...cell, text: cell.changeSign ?? cell.text })),
   }));
+
   const deciding = useRules(({ near }) => near?.shown?.server);
   const compared = useRules(({ near }) => near?.shown?.entry);
+
   const newest = Math.max(
     ...state.nodes.map((node) => node.log.at(-1)?.index ?? node.snapshotIndex),
     ...(leader?.followers.map(({ nextIndex }) => nextIndex) ?? []),
   );
+
   const last = Math.max(FEWEST_COLUMNS, newest);
   const kept = state.nodes.length > 15 ? 20 : MOST_COLUMNS;
+
   const indexes = Array.from(
     { length: Math.min(last, kept) },
     (_, back) => last - back,
   ).toReversed();
+
   // What follows a compared entry matters too: it is what a request appends or deletes.
   const rightmost = Math.min(newest, (compared ?? newest) + 2);
   useLayoutEffect(() => keepInView(scroller.current, rightmost), [rightmost]);
   const [hidden, setHidden] = useState(0);
   const first = indexes[0] ?? 1;
+
   const headOf = (node: SimulatedNode) => (
     <>
       <bdi
@@ -156,6 +168,7 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
       )}
     </>
   );
+
   const marksOf = (node: SimulatedNode) => (
     <>
       {node.snapshotIndex >= first + hidden && (
@@ -175,10 +188,12 @@ function Logs(props: LogsProps & Record<"target" | "leader", SimulatedNode | und
       )}
     </>
   );
+
   const letters = Math.max(...rows.map(({ node }) => node.name.length));
   const outsideExercise = state.setup.holdsTimers === undefined ? 0 : MOST_IN_HELD_RUN;
   const entries = Math.min(newest, isExercise ? MOST_IN_VIEW : outsideExercise);
   const sizes = { "--servers": rows.length, "--letters": letters, "--entries": entries };
+
   return (
     <div className="log-grid play-logs" style={sizes as CSSProperties} data-dense={rows.length > 6}>
       <section
@@ -231,22 +246,27 @@ function SceneLegend({ state, hasConflicts }: LogsProps) {
   if (state.cuts?.[0] !== undefined) ring.push([text.cutLink, CROSS]);
   ring.push([text.timer, TIMER]);
   const logs: LegendItem[] = [[text.number], ...ENTRY_LEGEND.slice(1)];
+
   // Given entries may have been committed before the run began.
   if (state.setup.logs !== undefined) logs.push([text.notKnownCommitted, logs.pop()?.[1]]);
   if (nodes.some(({ snapshotIndex }) => snapshotIndex > 0)) {
     logs.push([text.snapshot, <i key="snapshot" className="entry-cell entry-snapshot" />]);
   }
+
   // Small cells show no names, so the legend spells out the latest change of members.
   const change = leader?.log
     .slice(-FEWEST_COLUMNS)
     .findLast(({ changeSign }) => changeSign !== undefined);
   if (change !== undefined) logs.splice(1, 0, [text.change(change.index, change.text)]);
+
   if (hasConflicts && nodes.some(conflicts)) {
     const other = leader && !conflicts(leader) ? leader.name : undefined;
     logs.push([text.conflicts(other), CONFLICT]);
   }
+
   if (hasConflicts) logs.push([text.commitIndex, <i key="commit" className="key-commit" />]);
   const { keyHints } = text;
+
   const keys: LegendItem[] = [
     [
       keyHints.keys,
@@ -255,10 +275,14 @@ function SceneLegend({ state, hasConflicts }: LogsProps) {
       </kbd>,
     ],
   ];
-  if (hasCut(state)) keys.unshift([keyHints.heal, <MoveKey key="heal" name="heal" />]);
-  else if (hasCrashed) {
+  if (hasCut(state)) {
+    keys.unshift([keyHints.heal, <MoveKey key="heal" name="heal" />]);
+  } else if (hasCrashed) {
     keys.unshift([keyHints.restart, <MoveKey key="restart" name="restart" />]);
-  } else if (hasConflicts) keys.unshift([keyHints.rules, <MoveKey key="rules" name="rules" />]);
+  } else if (hasConflicts) {
+    keys.unshift([keyHints.rules, <MoveKey key="rules" name="rules" />]);
+  }
+
   return (
     <div className="play-key">
       <PictureLegend className="of-ring" items={ring} />

@@ -55,6 +55,7 @@ export function lostMessages(
     const at = (far: number): Point => pointBetween(start, end, far / length);
     return [at(edge), at(Math.max(edge + 6, share * length - 14))];
   };
+
   return state.nodes.flatMap((node, from) => {
     if (!isRunningLeader(node) && node.ballot === undefined) return [];
     return state.nodes.flatMap((other, to) => {

@@ -71,10 +71,12 @@ function linksOf(state: SimulationState, layout: RingLayout): readonly DrawnWay[
       const start = layout.servers[first];
       const end = layout.servers[second];
       if (second <= first || !start || !end || areApart(state, from, to)) return [];
+
       const isUp = from.status === "running" && to.status === "running";
       const isWired =
         isUp && (nodes.length <= MOST_WIRED || isRunningLeader(from) || isRunningLeader(to));
       if (!isWired && reaches(state, from, to) && reaches(state, to, from)) return [];
+
       const edge = Math.min(0.45, (layout.timerRadius + 5) / distance(start, end));
       return [
         {
@@ -143,8 +145,10 @@ export function wayAt(
     .filter(({ share, away }) => share >= 0 && share <= 1 && away <= REACH)
     .toSorted((a, b) => a.away - b.away);
   if (nearest === undefined) return undefined;
+
   const { link, share } = nearest;
   if (hasEnds && Math.min(share, 1 - share) < END) return directionsOf(link)[share < END ? 1 : 0];
+
   return cutPartOf(state, link) ?? link;
 }
 

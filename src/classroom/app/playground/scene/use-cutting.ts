@@ -24,13 +24,16 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
   const controls = useAppStore((appState) => controlsOf(appState.session));
   const actions = useActions();
   const isSelecting = !useAppStore(hasSelection);
+
   const selected = selectedWay(
     state,
     useAppStore((appState) => appState.selectedLink),
   );
+
   const isOffered = useIsOffered();
   const from = useRef<Point | undefined>(undefined);
   const [line, setLine] = useState<Segment | undefined>(undefined);
+
   // The point at which the pointer entered a link. It isn't updated along the link, to save
   // renders.
   const [aim, setAim] = useState<Point | undefined>(undefined);
@@ -38,9 +41,11 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
     const way = wayAt(state, layout, point, hasEnds);
     return way && isOffered(toggleOf(state, way).type) ? way : undefined;
   };
+
   const aimed = aim && isSelecting ? allowedAt(aim) : undefined;
   const wayUnder = (event: PointerEvent): DrawnWay | undefined =>
     isOnControl(event) ? undefined : allowedAt(pointOf(event), event.pointerType !== "touch");
+
   const release = (event: PointerEvent): void => {
     // A stroke that splits nothing may be a click that slipped, so it counts as one.
     const ways = line ? linksAcross(state, layout, line) : [wayUnder(event) ?? []].flat();
@@ -52,11 +57,13 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
     const groups = line && groupsAfter(state, layout, line);
     if (groups && isOffered("partition")) controls?.act({ type: "partition", groups });
   };
+
   const end = (): void => {
     from.current = undefined;
     setLine(undefined);
     setAim(undefined);
   };
+
   const handlers = {
     onContextMenu: (event: MouseEvent): void => event.preventDefault(),
     onPointerDown: (event: PointerEvent): void => {
@@ -78,6 +85,7 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
     },
     onPointerLeave: end,
   };
+
   return { line, aimed, selected: selected && drawnWay(state, layout, selected), handlers };
 }
 

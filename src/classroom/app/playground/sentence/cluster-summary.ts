@@ -49,12 +49,14 @@ export function reachesMajority(state: SimulationState, node: SimulatedNode): bo
 export function whyNoMajority(state: SimulationState, node: SimulatedNode): string {
   const { voters = [], outgoing = [] } = node.members ?? {};
   if (outgoing.length > 0) return "it needs majorities of the old and the new members";
+
   const running = state.nodes.filter((other) => runs(other) && voters.includes(other.id)).length;
   const needed = quorumSize(voters.length);
   if (running < needed) {
     const verb = running === 1 ? "is" : "are";
     return `only ${inWords(running)} of ${inWords(voters.length)} servers ${verb} running`;
   }
+
   const others = reachedBy(state, node).flatMap((other) => (other === node ? [] : [other.name]));
   const few = others.length > 1 ? `${inWords(others.length)} others` : listOf(others);
   const whom = others.length === 0 ? "nobody" : `only ${few}`;
@@ -68,22 +70,26 @@ function trouble(what: string, why: string, brief = what): ClusterSummary {
 export function summarizeCluster(state: SimulationState): ClusterSummary {
   const [leader, older] = state.nodes.filter(isRunningLeader).toSorted((a, b) => b.term - a.term);
   if (leader === undefined) return withoutLeader(state);
+
   const { name, term } = leader;
   if (older !== undefined) {
     const why = `${older.name} has not heard of term ${term}`;
     const both = `${older.name} and ${name} both lead`;
     return trouble(both, older.term < term ? why : `both won term ${term}`);
   }
+
   const leads = `${name} leads term ${term}`;
   if (!reachesMajority(state, leader)) {
     const brief = `${leads}, but ${contactVerb(state, leader)} no majority`;
     return trouble(`${leads}, but cannot commit`, whyNoMajority(state, leader), brief);
   }
+
   const newest = Math.max(...reachedBy(state, leader).map((node) => node.term));
   if (newest > term) {
     const unheard = `has not heard of term ${newest}`;
     return trouble(`${name} still leads term ${term}`, `it ${unheard}`, `${name} ${unheard} yet`);
   }
+
   const known = Math.max(...state.nodes.map(({ commitIndex }) => commitIndex));
   const old = leader.log.find((entry) => entry.index === known + 1 && entry.term < term);
   const holders = state.nodes.filter(({ log }) =>
@@ -99,6 +105,7 @@ export function summarizeCluster(state: SimulationState): ClusterSummary {
     const what = `Entry ${old.index} is on ${inWords(holders.length)} servers but not committed`;
     return trouble(what, `${name} counts copies only for entries from its own term`, leads);
   }
+
   const count = reachedBy(state, leader).length;
   const all = leader.members?.voters.length ?? 0;
   const whom = count >= all ? "every server" : `${inWords(count)} of ${inWords(all)} servers`;
@@ -113,6 +120,7 @@ export function summarizeCluster(state: SimulationState): ClusterSummary {
       brief: `${name} leads, and ${majority}`,
     };
   }
+
   return { kind: "calm", what: leads, why, brief: `${leads} and reaches a majority` };
 }
 
@@ -127,6 +135,7 @@ function withoutLeader(state: SimulationState): ClusterSummary {
   const running = state.nodes.filter((node) => runs(node) && node.isVoter);
   const [first] = running;
   if (first === undefined) return trouble("No server leads", "no voter runs", "no voter runs");
+
   const hopeful = running.filter((node) => reachesMajority(state, node));
   const [candidate] = (hopeful.length > 0 ? hopeful : running)
     .filter(({ ballot }) => ballot !== undefined)
@@ -136,6 +145,7 @@ function withoutLeader(state: SimulationState): ClusterSummary {
     const brief = `no server ${contactVerb(state, ...running)} a majority`;
     return trouble(`${node.name} cannot win`, whyNoMajority(state, node), brief);
   }
+
   if (candidate?.ballot === undefined) {
     const why =
       state.setup.holdsTimers === true
@@ -143,6 +153,7 @@ function withoutLeader(state: SimulationState): ClusterSummary {
         : "the followers wait until an election timer runs out";
     return { kind: "waiting", what: "No server leads", why, brief: "no server leads yet" };
   }
+
   const { granted, needed } = candidate.ballot;
   const why = `it has ${inWords(granted.length)}, and a majority takes ${inWords(needed)}`;
   return trouble(`${candidate.name} asks for votes`, why);

@@ -10,6 +10,7 @@ export function listedEvents(
 ): readonly (TimedExplanation & { readonly key: string })[] {
   const counts = new Map<string, number>();
   let previous = "";
+
   return events.flatMap((event) => {
     const words = [event.at, event.text, event.why, event.sequel, event.request].join(" ");
     if (words === previous) return [];

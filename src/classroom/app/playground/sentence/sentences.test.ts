@@ -76,6 +76,7 @@ test("a link is told with its direction, and with what stays cut", () => {
   const ends = { from: 1, to: 2 };
   const both = [0, { type: "cut-link", ...ends }] as const;
   const heal = (isBoth: boolean) => [0, { type: "heal-link", ...ends, both: isBoth }] as const;
+
   const runs = [
     after(0, both),
     after(0, [0, { type: "cut", ...ends }]),
@@ -83,6 +84,7 @@ test("a link is told with its direction, and with what stays cut", () => {
     after(0, both, heal(false)),
     after(0, both, [0, { type: "isolate", node: 2 }], heal(true)),
   ];
+
   expect(runs.map((run) => newest(run).trim())).toEqual([
     "The link between S1 and S2 was cut.",
     "The link from S1 to S2 was cut, but not the one from S2 to S1.",
@@ -90,6 +92,7 @@ test("a link is told with its direction, and with what stays cut", () => {
     "The link from S1 to S2 was mended, but not the one from S2 to S1.",
     "The link between S1 and S2 was mended, but another cut still separated them.",
   ]);
+
   expect(runs.map(({ state }) => state.cuts?.length)).toEqual([2, 1, 0, 1, 0]);
 });
 
@@ -126,14 +129,17 @@ test("a sentence stays three seconds unless the viewer acts, and the weightiest 
     [400, "replaced"],
     [6_500, "added"],
   ] as const;
+
   const all = news.map(([at, kind]) => ({ at: instant(at), kind, uuid: "", text: kind }));
   let shown: PlaygroundSentence | undefined;
+
   const texts = [0, 100, 3_000, 3_100, 6_100, 6_500, 13_500].map((now) => {
     const explanations: readonly TimedExplanation[] = all.filter(({ at }) => at <= now);
     const view = { explanations, state: { ...state, at: instant(now) }, playing: true, speed: 1 };
     shown = nextShown(shown, view, now);
     return shown.news?.text;
   });
+
   expect(texts).toEqual([
     undefined,
     "action",
@@ -157,6 +163,7 @@ test("a lost write is told within three seconds, and never before the ring shows
     expect(shown.news?.at ?? 0).toBeLessThanOrEqual(now);
     if (shown.news?.text.includes("x = C was lost") === true) toldAt = Math.min(toldAt, now);
   }
+
   expect(toldAt - lostAt).toBeLessThan(3_000);
 });
 
@@ -172,6 +179,7 @@ test("who voted, who stored, a lost election, a snapshot and new members are tol
     [12_000, { type: "time-out-now", node: 2 }],
     [12_000, { type: "time-out-now", node: 3 }],
   );
+
   const told = explanations.map((each) => wordsOf(each, state).join(" ")).join("\n");
   expect(told).toMatch(/^S1 won term 1: a majority voted for it \(S1, S\d and S\d\)\.$/m);
   expect(told).toContain(
@@ -248,6 +256,7 @@ test("a delayed AppendEntries is told, and so is what it leaves alone when it ar
     after(150, WRITE).state.inFlight.find(
       ({ body }) => body.type === "append-entries" && body.to === 2,
     ) ?? {};
+
   const delay = [150, { type: "delay-message", id, by: milliseconds(3_000) }] as const;
   const second = [200, WRITE[1]] as const;
   const told = allTold(after(4_000, WRITE, delay, second));

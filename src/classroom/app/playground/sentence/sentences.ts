@@ -62,19 +62,24 @@ export function nextShown(
   const { state, playing, speed } = view;
   // Ignore explanations that are ahead of the state in the ring, which is updated less often.
   const all = view.explanations.filter(({ at }) => at <= state.at);
+
   // Start afresh if the run has just opened, or if the user has gone back in it.
   if (shown === undefined || (shown.seen !== undefined && !all.includes(shown.seen))) {
     const seen = all.findLast(({ at }) => at < state.at);
     return nextShown({ news: undefined, since: -Infinity, seen }, view, now);
   }
+
   const oldest = state.at - STALE_MS * Math.max(1, speed);
   const fresh = all
     .slice(shown.seen ? all.indexOf(shown.seen) + 1 : 0)
     .filter((e) => e.at > oldest);
-  if (isAboutRequest(shown.news) && !fresh.some((event) => !playing || endsRequestNews(event)))
+  if (isAboutRequest(shown.news) && !fresh.some((event) => !playing || endsRequestNews(event))) {
     return all.at(-1) === shown.seen ? shown : { ...shown, seen: all.at(-1) };
+  }
+
   const best = fresh.toSorted((a, b) => RANKS[a.kind] - RANKS[b.kind]).at(-1);
   const age = now - shown.since;
+
   // A split is told at once, because the next election may begin before the hold is over.
   const isOver = age >= HOLD_MS || best?.kind === "split" || shown.isWeak === true;
   if (best !== undefined && (RANKS[best.kind] === BY_HAND || isOver || !playing)) {
@@ -87,6 +92,7 @@ export function nextShown(
     const news = isBoth ? { ...also, text: `${best.text}. ${also.text}` } : best;
     return { news, since: now, seen: all.at(-1) };
   }
+
   const isStale = playing ? age >= STALE_MS : (shown.news?.at ?? Infinity) <= oldest;
   return shown.news !== undefined && isStale
     ? { news: undefined, since: now, seen: shown.seen }
@@ -105,15 +111,18 @@ function endsRequestNews({ kind }: TimedExplanation): boolean {
 export function wordsOf(news: TimedExplanation | undefined, state: SimulationState): Words {
   if (news?.standsAlone === true) return [`${news.text}.`, news.sequel ?? ""];
   const node = state.nodes.find(({ uuid }) => uuid === news?.uuid);
+
   // Say right here that a candidate can't win. Its elections repeat too quickly for the cluster's
   // summary ever to appear.
   const isAsking = news?.kind === "election-started" && node?.ballot !== undefined;
   if (isAsking && state.setup.broken.length === 0 && !reachesMajority(state, node)) {
     return [`${node.name} asks for votes but cannot win:`, `${whyNoMajority(state, node)}.`];
   }
+
   if (news?.why !== undefined) return [`${news.text}:`, `${news.why}.`];
   const { kind, what, why, brief } = summarizeCluster(state);
   if (news === undefined) return [`${what}:`, `${why}.`];
+
   if (news.kind === "added") {
     const isOpen =
       node !== undefined && isRunningLeader(node) && node.commitIndex < (news.index ?? 0);
@@ -121,8 +130,10 @@ export function wordsOf(news: TimedExplanation | undefined, state: SimulationSta
       ? [`${news.text} but cannot commit it:`, `${whyNoMajority(state, node)}.`]
       : [`${news.text}:`, "a leader commits its own term’s entry once a majority has stored it."];
   }
+
   const areWaiting = news.kind === "stopped" && kind === "waiting";
   if (areWaiting && state.setup.holdsTimers === true) return [`${news.text}:`, `${why}.`];
+
   const rest = areWaiting ? "the others wait until an election timer runs out" : brief;
   return [`${news.text}:`, `${rest}.`];
 }

@@ -29,12 +29,14 @@ export function commitWords(fact: SteppedFact, leader: string): CommitWords {
   const voters = votersOf(membership);
   const holders = voters.filter((voter) => matchOf(fact, voter) >= index);
   const copies = holders.length;
+
   // With a rule switched off, say only what the leader counted: the copies may not really exist.
   if (options.broken.length > 0) {
     const older = (termAt(log, index) ?? term) < term ? ", though it is from an older term" : "";
     const why = `it counted ${inWords(copies)} of ${inWords(voters.length)} ${plural(voters.length, "voter")} for that entry${older}`;
     return { text: `${leader} committed up to entry ${index}`, why, holders, membership };
   }
+
   const first = fact.before.commitIndex + 1;
   const { explanation } = commitSentence(index, {
     leader,
@@ -42,6 +44,7 @@ export function commitWords(fact: SteppedFact, leader: string): CommitWords {
     voters: voters.length,
     first,
   });
+
   const named = `${index}${contentOfCommit(fact.output.node)}`;
   const which = first < index ? `Entries ${first}–${index} are` : `Entry ${named} is`;
   const why = explanation.slice(0, -1).replace(`entry ${index}`, () => `entry ${named}`);

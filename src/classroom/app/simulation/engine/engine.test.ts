@@ -28,10 +28,12 @@ const RUN: Run = {
 function engine() {
   const own = new Engine({ advance: 100, seek: 500, reported: 200 });
   let number = 0;
+
   const once = (request: EngineRequest): EngineResponse => {
     number += 1;
     return own.handle({ number, request });
   };
+
   return {
     once,
     /** Repeats the request until it is complete, as the player does. */
@@ -59,6 +61,7 @@ describe("a long seek", () => {
     expect(last.frames[0]?.at).toBe(status?.completeFrom);
     expect(typesOf(last)[0]).toBe("state");
     expect(last.frames.length).toBeGreaterThan(100);
+
     // The page shows the state that was reached, not the events on the way there.
     expect(responses.slice(1, -1).flatMap(({ frames }) => frames)).toEqual([]);
   });
@@ -114,6 +117,7 @@ describe("a run", () => {
       FAULTS.find(({ id }) => id === "accepts-old-terms"),
       "the rule is known",
     );
+
     const found = requireValue(hunt(fault, { seeds: 0, steps: 0 }), "a run in which it falls");
     const { setup, actions, until } = found.run;
     const off = { at: 0, action: { type: "break-rules", faults: [fault.id] } } as const;

@@ -16,14 +16,18 @@ function played({ setup, actions, until }: Run): RunHistory {
 test.each([1, 2, 3])("both ways visit each decision of random run %i once", (seed) => {
   const { run } = randomRun(seed, 150, { invariants: [] });
   const titles: string[] = [];
+
   replay(run, {
     onFact(fact, world) {
-      if (fact.type === "stepped" && isDecision(fact))
+      if (fact.type === "stepped" && isDecision(fact)) {
         titles.push(decisionOf(fact, (id) => nameOfHost(world, id)).title);
+      }
     },
   });
+
   const history = played(run);
   const { world } = history;
+
   const walk = (first: DecisionPlace | undefined, way: "previous" | "next") => {
     const seen: (string | undefined)[] = [];
     let place = first;
@@ -34,8 +38,10 @@ test.each([1, 2, 3])("both ways visit each decision of random run %i once", (see
     }
     return seen;
   };
+
   expect(titles.length).toBeGreaterThan(10);
   expect(walk(findDecisions(history, { at: 0 }).next, "next")).toEqual(titles);
+
   // The run may end on a message that changes nothing, which is shown but is no decision.
   const end = findDecisions(history, { at: run.until });
   expect(walk(end.count > 0 ? end.shown : end.previous, "previous")).toEqual(titles.toReversed());
@@ -75,6 +81,7 @@ test("the links of 0.7.0 open the same decisions", () => {
   const titles = [99_684, 409_492, 493_000, 996_868].map(
     (at) => findDecisions(history, { at, place: 1 }).shown?.title,
   );
+
   expect(titles).toEqual([
     "node-1 got node-2’s RequestVote",
     "node-3 got node-2’s RequestVote reply",

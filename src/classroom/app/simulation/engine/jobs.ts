@@ -19,9 +19,13 @@ import { recordRun } from "./recorded-run.ts";
 export function runJob(job: Job, onEvent: (event: JobEvent<unknown, unknown>) => void): void {
   const onProgress = (progress: unknown): void => onEvent({ type: "progress", progress });
   const done = (outcome: unknown): void => onEvent({ type: "done", outcome });
-  if (job.type === "trace") done(hashRun(job.run));
-  else if (job.type === "write") done(recordRun(job.run, onProgress));
-  else done(huntViolation(job.fault, onProgress));
+  if (job.type === "trace") {
+    done(hashRun(job.run));
+  } else if (job.type === "write") {
+    done(recordRun(job.run, onProgress));
+  } else {
+    done(huntViolation(job.fault, onProgress));
+  }
 }
 
 function hashRun(run: Run): RunHash {
@@ -51,9 +55,12 @@ export function huntViolation(
   report(0);
   let found = hunt(fault, limits, "paper", report);
   if (found === undefined) return undefined;
+
   const { seed } = found;
-  if (seed !== undefined)
+  if (seed !== undefined) {
     found = simplifyRun(found, limits.replays, SHORT, () => report(seed, true));
+  }
+
   // The page checks all properties while it plays, so it may find another violation first.
   const first = violationIn(found.run);
   const isSame = first?.invariant === found.violation.invariant;

@@ -39,6 +39,7 @@ const SENDERS: Partial<Record<RaftMessage["type"], string>> = {
 export function messageFields(message: RaftMessage, name: NameOf): readonly Field[] {
   const { type, from, to: _, term, ...rest } = message;
   const sender = SENDERS[type];
+
   const fields = Object.entries(rest).flatMap(([key, value]: [string, unknown]): Field[] => {
     if (key === "entries" && "entries" in message) {
       const lines = message.entries.map(
@@ -46,19 +47,24 @@ export function messageFields(message: RaftMessage, name: NameOf): readonly Fiel
       );
       return [["entries[]", ...lines]];
     }
+
     if (key === "snapshot" && "snapshot" in message) {
       return [
         ["lastIncludedIndex", `${message.snapshot.index}`],
         ["lastIncludedTerm", `${message.snapshot.term}`],
       ];
     }
-    if (key === "data" && "data" in message)
+
+    if (key === "data" && "data" in message) {
       return [["command", entryDataText(message.data, name)]];
+    }
+
     if (isUnused(message, key, value)) return [];
     const text = typeof value === "string" ? value : JSON.stringify(value);
     return [[key === "granted" ? "voteGranted" : key, text]];
   });
   if (sender !== undefined) fields.unshift([sender, name(from)]);
+
   return [["term", `${term}`], ...fields];
 }
 

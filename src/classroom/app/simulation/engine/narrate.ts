@@ -41,8 +41,9 @@ export function narrate(fact: WorldFact, world: World): readonly TimedExplanatio
     // A leader that is removed commits its removal first, and steps down because of that.
     all = [...(ledThisTerm(fact) ? changes.toReversed() : changes), answer(fact, name)];
     all = [...all, ...snapshotsSent(fact, name), memberChange(fact, name), keptTail(fact, name)];
-  } else if (fact.type === "status") all = [statusChange(fact, world)];
-  else if (fact.type === "acted" && fact.refusal === undefined) {
+  } else if (fact.type === "status") {
+    all = [statusChange(fact, world)];
+  } else if (fact.type === "acted" && fact.refusal === undefined) {
     all = [
       acted(fact.action, name),
       linkChange(fact.action, name, world),
@@ -53,12 +54,17 @@ export function narrate(fact: WorldFact, world: World): readonly TimedExplanatio
     all = [plainAction(`${messageTitle(message, name)} was dropped`, "drop")];
   } else if (fact.type === "returned") {
     all = [answeredRead(fact.operation, name, world)];
-  } else if (fact.type === "request") all = [requestWords(fact, name(fact.node), world.setup)];
-  else if (fact.type === "applied") all = [rebuilt(fact, world)];
+  } else if (fact.type === "request") {
+    all = [requestWords(fact, name(fact.node), world.setup)];
+  } else if (fact.type === "applied") {
+    all = [rebuilt(fact, world)];
+  }
+
   all = [...all, splitVoteWords(fact, world)];
   const subject = fact.type === "acted" ? fact.action : fact;
   const aim = "node" in subject ? uuidOf(subject.node) : "";
   const uuid = "host" in fact ? uuidOf(fact.host) : aim;
+
   return all.flatMap((told) => (told ? [{ ...told, at: instantOf(fact.at), uuid }] : []));
 }
 
@@ -95,8 +101,10 @@ function rebuilt(
 }
 
 function linkChange(done: Action, name: NameOf, { network }: World): Narration | undefined {
-  if (done.type !== "cut" && done.type !== "cut-link" && done.type !== "heal-link")
+  if (done.type !== "cut" && done.type !== "cut-link" && done.type !== "heal-link") {
     return undefined;
+  }
+
   const from = name(done.from);
   const to = name(done.to);
   const isHealed = done.type === "heal-link";
@@ -108,6 +116,7 @@ function linkChange(done: Action, name: NameOf, { network }: World): Narration |
   if (isHealed && isCut(network, done.from, done.to)) {
     return plainAction(`${text}, but another cut still separated them`, mark);
   }
+
   if (isHealed !== isBackCut) return plainAction(text, mark);
   return plainAction(`${text}, but not the one from ${to} to ${from}`, mark);
 }
@@ -130,10 +139,12 @@ function statusChange(
     const why = "it began as a follower, and had to rebuild its values from its disk";
     return action(`${name} restarted`, `restart ${name}`, why);
   }
+
   if (cause === "pause") return action(`${name} was frozen`, `freeze ${name}`);
   if (cause === "resume") return action(`${name} was thawed`, `thaw ${name}`);
   if (cause === "join") return action(`${name} started with an empty log`, `add ${name}`);
   if (cause === "removal") return stopped(`${name} left the cluster`, `remove ${name}`);
+
   return { ...stopped(`${name} crashed`, `crash ${name}`), why: unsavedWords(world, host) };
 }
 
@@ -159,6 +170,7 @@ function acted(done: Action, name: NameOf): Narration | undefined {
   if (done.type === "reconnect") return action(`${who} was reconnected`, `reconnect ${who}`);
   if (done.type === "partition") return action("The network was cut", "cut");
   if (done.type === "heal") return action("The network was healed", "heal");
+
   if (done.type === "hold-timers") {
     return done.on
       ? action(
@@ -168,6 +180,7 @@ function acted(done: Action, name: NameOf): Narration | undefined {
         )
       : action("The election timers were released", "release timers");
   }
+
   if (done.type === "election-timeout") {
     const shortest = done.timeout / 1_000;
     return plainAction(
@@ -175,8 +188,10 @@ function acted(done: Action, name: NameOf): Narration | undefined {
       "set timeout",
     );
   }
+
   if (done.type === "wipe-disk") return action(`${who} lost its disk`, `wipe ${who}`);
   if (done.type !== "compact") return undefined;
+
   return action(
     `${who} compacted its log`,
     `compact ${who}`,
@@ -188,6 +203,7 @@ function roleChange(step: Step, name: NameOf): Narration | undefined {
   const { before, input, output } = step;
   const { node } = output;
   if (before.role === node.role && before.term === node.term) return undefined;
+
   const { term } = node;
   const who = name(node.id);
   if (node.role === "leader" && before.role === "leader") {
@@ -198,6 +214,7 @@ function roleChange(step: Step, name: NameOf): Narration | undefined {
       term,
     };
   }
+
   if (node.role === "leader") {
     const votes = before.votes.filter(({ granted }) => granted).map((vote) => vote.node);
     const how =
@@ -205,22 +222,26 @@ function roleChange(step: Step, name: NameOf): Narration | undefined {
     const why = `${how}${votersAmong(step, [node.id, ...votes], name)}`;
     return { kind: "election-won", text: `${who} won term ${term}`, why, term };
   }
+
   if (before.role === "leader") {
     const own = input.type === "tick" ? "it had not heard from a majority" : "it was removed";
     const why = term > before.term ? `it heard of term ${term}` : own;
     return { kind: "stepped-down", text: `${who} stepped down`, why };
   }
+
   if (node.role === "follower") {
     if (before.role === "follower") return undefined;
     const lost = term > before.term ? `it heard of term ${term}` : "a majority had refused";
     const why = node.leader === NOBODY ? lost : `${name(node.leader)} had won term ${term}`;
     return { kind: "election-lost", text: `${who} gave up its election`, why };
   }
+
   const text =
     node.role === "candidate"
       ? `${who} started an election for term ${term}`
       : `${who} asked whether it could win term ${term + 1}`;
   if (input.type === "campaign") return action(text, `time out ${who}`, "it was made to time out");
+
   const asked = before.role === "pre-candidate" ? "a majority agreed" : "the leader asked it to";
   const why = input.type === "message" ? asked : "its election timer ran out";
   return { kind: "election-started", text, why };
@@ -234,21 +255,25 @@ function logChange(step: Step, name: NameOf, { clients }: World): Narration | un
     const isByHand = clients.some(({ isOneOff, pending }) => isOneOff && pending?.node === node.id);
     return isByHand ? written(step, name) : undefined;
   }
+
   if (node.commitIndex > before.commitIndex && (node.role === "leader" || ledThisTerm(step))) {
     const { text, why } = commitWords(step, who);
     return { kind: "committed", text, why };
   }
+
   if (input.type !== "message" || before.log === node.log) return undefined;
   const { message } = input;
   if (output.restore !== undefined) {
     const text = `${who} installed a snapshot up to entry ${output.restore.index}`;
     return { kind: "replaced", text, why: `${name(message.from)} had compacted those entries` };
   }
+
   const first = (message.type === "append-entries" ? message.entries : []).find(
     ({ index, term }) =>
       (termAt(before.log, index) ?? term) !== term && termAt(node.log, index) === term,
   );
   if (first === undefined) return undefined;
+
   const why = `the leader, ${name(message.from)}, had a different entry ${first.index}`;
   return {
     kind: "replaced",
@@ -291,6 +316,7 @@ function written(
 function answer({ input, output: { node, messages } }: Step, name: NameOf): Narration | undefined {
   const reply = messages[0];
   if (input.type !== "message" || reply === undefined) return undefined;
+
   const { message: asked } = input;
   const who = name(node.id);
   const whom = name(asked.from);
@@ -302,15 +328,18 @@ function answer({ input, output: { node, messages } }: Step, name: NameOf): Narr
     const what = asked.type === "heartbeat" ? "a heartbeat" : sent;
     return { kind: "refused", text: `${who} rejected ${what} from ${whom}`, why };
   }
+
   if (!("lastLogTerm" in asked && "granted" in reply) || reply.granted) return undefined;
   const ahead = lastTerm(node.log) - asked.lastLogTerm || lastIndex(node.log) - asked.lastLogIndex;
   const hasVoted = asked.term === node.term && node.vote !== NOBODY && node.vote !== asked.from;
   const vote = node.vote === node.id ? "itself" : name(node.vote);
   const other = hasVoted ? `it had voted for ${vote}` : "it still followed a leader";
+
   const newer =
     lastTerm(node.log) > asked.lastLogTerm
       ? "its own log ended in a later term"
       : "its own log ended in the same term, and was longer";
+
   const why = old ?? (ahead > 0 ? newer : other);
   return { kind: "refused", text: `${who} refused to vote for ${whom}`, why };
 }

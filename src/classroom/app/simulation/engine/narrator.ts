@@ -14,10 +14,12 @@ export class Narrator {
       this.#change = { at: fact.at, place };
     } else if (fact.type === "acted") {
       // An action's fact follows those of its effects, and the hashes of runs rely on that order.
-      if (fact.action.type === "remove-node" && this.#change?.at === fact.at)
+      if (fact.action.type === "remove-node" && this.#change?.at === fact.at) {
         place = this.#change.place;
+      }
       this.#change = undefined;
     }
+
     this.explanations.splice(place, 0, ...narrate(fact, world));
   };
 }

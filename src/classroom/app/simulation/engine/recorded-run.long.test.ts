@@ -80,6 +80,7 @@ describe("a recorded run", () => {
     const { frames, complaints } = await read(outcome);
     expect(complaints).toEqual([]);
     const size = what === "bytes" ? outcome.file.size : outcome.messages;
+
     // Without the header and the initial state.
     expect(size).toBeLessThan(what === "bytes" ? limits.bytes + 200 : limits.messages + 2);
     // The state of the whole cluster first, then every message to the end.

@@ -60,13 +60,16 @@ export function recordRun(
       .takeMessages(history.world)
       .map((message) => lineOf(message, LINE.frame));
     slices.push({ from, messages: lines.length, text: new Blob([first, ...lines]) });
+
     // Drop the oldest slices until the file fits, but always keep the newest.
     while (slices.length > 1 && isTooLarge()) slices.shift();
     first = lineOf(new ClusterReporter(reporterOptions).state(history.world), LINE.keyframe);
     onProgress(run.until === 0 ? 1 : history.world.now / run.until);
   }
+
   const title = `${run.setup.voters + run.setup.learners} nodes, seed ${run.setup.seed}`;
   const header = headerLine({ source: "simulation", title });
+
   return {
     file: new Blob([header, ...slices.map(({ text }) => text)], { type: "application/x-ndjson" }),
     // The extra message is the cluster's initial state.

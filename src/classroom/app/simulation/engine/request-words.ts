@@ -16,9 +16,11 @@ export function requestWords(
   const sequel = maySkipMajority && request.obstacle === undefined ? "" : explanation;
   const words = { text: headline.slice(0, -1), sequel, standsAlone: true };
   const ofClient = { ...words, kind: "client", request: request.id } as const;
+
   // A write gets its mark on the time strip when it is added to a log.
   if (before === undefined) return { ...ofClient, mark: request.kind === "write" ? "" : "read" };
   if (before.answer !== request.answer) return ofClient;
+
   const [earlier] = requestSentence(before, member);
   return earlier === headline ? undefined : { ...words, kind: "outcome" };
 }

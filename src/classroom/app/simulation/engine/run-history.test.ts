@@ -44,10 +44,15 @@ it("after any commands, the run replays to the same world", () => {
     fc.property(fc.array(anyDeed, { maxLength: 12 }), (commands) => {
       const history = new RunHistory(SETUP);
       for (const command of commands) {
-        if (command.type === "act") history.act(command.action);
-        else if (command.type === "step") history.step();
-        else went(history, command.at);
+        if (command.type === "act") {
+          history.act(command.action);
+        } else if (command.type === "step") {
+          history.step();
+        } else {
+          went(history, command.at);
+        }
       }
+
       // A run ends at an instant, after everything that happens at that instant.
       went(history, history.world.now);
       const run = decodeRun(encodeRun(history.run));
@@ -60,11 +65,13 @@ it("after any commands, the run replays to the same world", () => {
 it("advances to the same result with any budget", () => {
   const whole = new RunHistory(SETUP);
   whole.forward(5_000_000, FAR);
+
   fc.assert(
     fc.property(fc.integer({ min: 1, max: 700 }), (budget) => {
       const sliced = new RunHistory(SETUP);
-      for (let slices = 0; !sliced.forward(5_000_000, budget); slices += 1)
+      for (let slices = 0; !sliced.forward(5_000_000, budget); slices += 1) {
         expect(slices).toBeLessThan(50_000);
+      }
       expect(sliced.world).toEqual(whole.world);
     }),
     { numRuns: 10 },
@@ -83,9 +90,11 @@ it.each([0, 1, 2])("refuses a second change of members behind %i writes", (write
   const history = new RunHistory(paper, [], 0);
   history.act({ type: "time-out-now", node: 1 });
   history.forward(1_000_000, FAR);
+
   for (let count = 0; count < writes; count++) {
     history.act({ type: "write", node: 1, key: "x", value: "A" });
   }
+
   expect(history.act({ type: "add-voter" })).toBeUndefined();
   const pending = `Another change of members is pending until node-1 has committed entry ${writes + 2}.`;
   expect(history.act({ type: "add-voter" })).toBe(pending);

@@ -18,11 +18,14 @@ export function settingWords(done: Action, who: string): string | undefined {
   if (type === "spread-timers") return "The election timers were set to run out one by one";
   if (type === "align-timers") return "The election timers were set to run out together";
   if (type === "loss") return `The network was set to lose ${done.permille / 10} % of messages`;
+
   if (type === "latency") {
     const longest = inMilliseconds(done.latency + done.jitter);
     return `The latency was set to between ${inMilliseconds(done.latency)} and ${longest} ms`;
   }
+
   if (type !== "break-rules") return undefined;
   if (done.faults.length === 0) return "All rules of Raft were switched on";
+
   return `The servers went on with ${countOf(done.faults.length, "rule")} of Raft switched off`;
 }

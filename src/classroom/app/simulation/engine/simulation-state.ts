@@ -45,6 +45,7 @@ export function simulationState(world: World): SimulationState {
   const { setup, hosts, network, now, autopilot } = world;
   const maxEntries = hosts.length > LARGE_CLUSTER ? MAX_LOG_ENTRIES_IN_LARGE : MAX_LOG_ENTRIES;
   const terms = expectedTerms(world);
+
   return {
     at: instantOf(now),
     setup,
@@ -83,6 +84,7 @@ function simulatedNode(
 ): SimulatedNode {
   const { id, name, status, raft, machine, clockSpeed, wiped } = host;
   const isThere = world.hosts.some((other) => other.id === raft.vote);
+
   return {
     id,
     uuid: uuidOf(id),
@@ -138,9 +140,11 @@ function timerOf(
 function votesOf({ status, raft }: Host): VoteCount | undefined {
   const isCandidate = raft.role === "candidate" || raft.role === "pre-candidate";
   if (!isCandidate || status !== "running") return undefined;
+
   const of = (granted: boolean): readonly string[] =>
     raft.votes.filter((vote) => vote.granted === granted).map(({ node }) => uuidOf(node));
   const granted = new Set([uuidOf(raft.id), ...of(true)]);
+
   return {
     granted: [...granted],
     refused: of(false),
@@ -158,9 +162,11 @@ function logOf(
   const log = heldLog(host);
   const last = lastIndex(log);
   const name = (id: NodeId): string => nameOfHost(world, id);
+
   return entriesBetween(log, last - maxEntries + 1, last).map((entry) => {
     const isInMemory = termAt(raft.log, entry.index) === entry.term;
     const good = expectedTerm(entry.index);
+
     return {
       index: entry.index,
       term: entry.term,

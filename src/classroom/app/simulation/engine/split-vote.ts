@@ -23,10 +23,12 @@ interface Poll {
 export function splitVoteWords(fact: WorldFact, world: World) {
   const request = endedRequest(fact);
   if (request === undefined || world.setup.broken.length > 0) return undefined;
+
   const { term } = request;
   const now = pollOf(world);
   const split = splitIn(now, term, world);
   if (split === undefined) return undefined;
+
   const before = {
     nodes: now.nodes.map((node) =>
       fact.type === "stepped" && fact.host === node.id ? fact.before : node,
@@ -34,6 +36,7 @@ export function splitVoteWords(fact: WorldFact, world: World) {
     underWay: [...now.underWay, request],
   };
   if (splitIn(before, term, world) !== undefined) return undefined;
+
   const names = split.rivals.map(({ id }) => nameOfHost(world, id));
   const nobody = names.length === 2 ? `neither ${names.join(" nor ")}` : "no candidate";
   const why = `${nobody} could get the ${inWords(split.needed)} votes needed`;
@@ -43,9 +46,13 @@ export function splitVoteWords(fact: WorldFact, world: World) {
 /** The request for a vote that was just handled, or lost on its way. */
 function endedRequest(fact: WorldFact): RaftMessage | undefined {
   let message: RaftMessage | undefined;
-  if (fact.type === "stepped" && fact.input.type === "message") message = fact.input.message;
+  if (fact.type === "stepped" && fact.input.type === "message") {
+    message = fact.input.message;
+  }
   // When a request is lost at once, the candidate has not sent all the others yet.
-  else if (fact.type === "lost" && fact.packet.sentAt < fact.at) message = fact.packet.message;
+  else if (fact.type === "lost" && fact.packet.sentAt < fact.at) {
+    message = fact.packet.message;
+  }
   return message?.type === "request-vote" ? message : undefined;
 }
 
@@ -67,12 +74,15 @@ function splitIn({ nodes, underWay }: Poll, term: Term, { network }: World) {
   const ids = rivals[0]?.membership.voters ?? [];
   if (
     rivals.some(({ membership }) => isJoint(membership) || membership.voters.join() !== ids.join())
-  )
+  ) {
     return undefined;
+  }
+
   const voters = nodes.filter(({ id }) => ids.includes(id));
   const needed = quorumSize(ids.length);
   const isMajority = (counts: (voter: RaftNode) => boolean): boolean =>
     voters.filter(counts).length >= needed;
+
   const isAsking = (from: NodeId, to?: NodeId): boolean =>
     underWay.some(
       (sent) =>
@@ -81,6 +91,7 @@ function splitIn({ nodes, underWay }: Poll, term: Term, { network }: World) {
         sent.from === from &&
         (to === undefined || sent.to === to),
     );
+
   // A server in a later term has forgotten its vote, which may have gone to anybody.
   const canWin = ({ id }: RaftNode): boolean =>
     isMajority(
@@ -89,10 +100,12 @@ function splitIn({ nodes, underWay }: Poll, term: Term, { network }: World) {
         voteOf(voter) === id ||
         (voteOf(voter) === NOBODY && isAsking(id, voter.id)),
     );
+
   const reachesMajority = ({ id }: RaftNode): boolean =>
     isMajority(
       (voter) => voteOf(voter) !== NOBODY && (voter.id === id || !isCut(network, id, voter.id)),
     );
+
   // Wait until one candidate has asked everybody, so that its refusals come before this news.
   const hasAskedAll = rivals.some(({ id }) => !isAsking(id));
   return hasAskedAll && rivals.some(reachesMajority) && !rivals.some(canWin)

@@ -6,6 +6,9 @@ import { runJob } from "./jobs.ts";
 const engine = new Engine();
 
 self.addEventListener("message", ({ data }: MessageEvent<NumberedRequest | Job>) => {
-  if ("request" in data) self.postMessage(engine.handle(data), {});
-  else runJob(data, (event) => self.postMessage(event, {}));
+  if ("request" in data) {
+    self.postMessage(engine.handle(data), {});
+  } else {
+    runJob(data, (event) => self.postMessage(event, {}));
+  }
 });

@@ -49,11 +49,13 @@ export function applyWrite(disk: Disk, write: DiskWrite | undefined): Disk {
   const snapshot = write.snapshot ?? disk.snapshot;
   const last = disk.snapshot.index + disk.entries.length;
   const untouched = write.snapshot === undefined && keepTo >= last && write.entries.length === 0;
+
   const entries = untouched
     ? disk.entries
     : [
         ...disk.entries.filter(({ index }) => index > snapshot.index && index <= keepTo),
         ...write.entries,
       ];
+
   return { term, vote, commitIndex, snapshot, entries };
 }

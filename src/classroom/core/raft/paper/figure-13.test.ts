@@ -51,10 +51,12 @@ describe("InstallSnapshot", () => {
       heartbeat(3, [4, 2], commit),
       install(3, [3, 2]),
     );
+
     expect(applyWrite(disk, write)).toMatchObject({
       snapshot: { index: 3 },
       entries: [{ index: 4 }],
     });
+
     expect([node.applied, restore]).toEqual([Math.max(3, commit), undefined]);
   });
 

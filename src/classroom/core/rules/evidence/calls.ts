@@ -58,12 +58,14 @@ export class Calls {
   onRequest(request: Sent): void {
     const { source, target, details } = request.message;
     if (isLost(request.message)) return;
+
     const waiting = this.#between(source, target, details);
     const isOver = (each: Sent | undefined): boolean =>
       each !== undefined && since(each.at, request.at) > WAITING_MS;
     while (waiting.length >= WAITING_LIMIT || isOver(waiting[0])) waiting.shift();
     waiting.push(request);
     if (details !== "request-vote" || request.fields.call !== undefined) return;
+
     const asked = this.#between(source, target, "asked");
     while (asked.length >= WAITING_LIMIT || isOver(asked[0])) asked.shift();
     asked.push(request);
@@ -79,14 +81,17 @@ export class Calls {
     const fits = ({ fields }: Sent): boolean =>
       call === undefined ? fields.term === term : fields.call === call;
     let index = waiting.findLastIndex(fits);
-    if (call === undefined && (index === -1 || this.#conventions.hasLaggingTerms))
+    if (call === undefined && (index === -1 || this.#conventions.hasLaggingTerms)) {
       index = waiting.length - 1;
+    }
+
     // A positive reply can't belong to a request of an older term.
     const possible = waiting.filter(({ fields }) => !isGranted || (fields.term ?? 0) >= term);
     const isCertain =
       call !== undefined || (possible.length === 1 && possible[0] === waiting[index]);
     const [request] = index === -1 ? [] : waiting.splice(index, 1);
     if (request === undefined) return undefined;
+
     const provesArrival = call !== undefined || this.#isOnly(request, reply, waiting);
     const found = { request, reply, isCertain, provesArrival };
     if (this.#hasReceipts && call !== undefined) {
@@ -94,6 +99,7 @@ export class Calls {
       this.#inTransit.set(`${call} ${target}`, found);
       if (this.#inTransit.size > IN_TRANSIT_LIMIT) this.#inTransit.clear();
     }
+
     return found;
   }
 
@@ -112,8 +118,9 @@ export class Calls {
   termOfVote(reply: Sent, call: Call | undefined): number | undefined {
     const asked = call?.request.fields.term;
     const { term = 0, isGranted } = reply.fields;
-    if (reply.fields.call !== undefined && (isGranted === true || term <= (asked ?? 0)))
+    if (reply.fields.call !== undefined && (isGranted === true || term <= (asked ?? 0))) {
       return asked;
+    }
     if (!this.#conventions.hasLaggingTerms) return reply.fields.term;
     return call?.isCertain === true && term <= (asked ?? 0) ? asked : undefined;
   }
@@ -126,17 +133,20 @@ export class Calls {
     const { source, target, details } = request.message;
     const { term = 0, isGranted = false } = reply.fields;
     const isVote = details === "request-vote";
+
     const fits = ({ fields: { term: asked = 0 } }: Sent): boolean =>
       this.#conventions.hasLaggingTerms
         ? !isGranted || asked >= term
         : isGranted
           ? asked === term
           : asked <= term;
+
     const says = ({ fields }: Sent): string =>
       JSON.stringify([fields.term, fields.lastLog, fields.corners, fields.leaderCommit]);
     const others = isVote
       ? this.#between(source, target, "asked")
       : waiting.filter(({ at }) => since(at, reply.at) < REPLY_MS);
+
     return fits(request) && others.every((each) => !fits(each) || says(each) === says(request));
   }
 

@@ -70,8 +70,11 @@ export class NodeInstances {
 
   onMark(mark: TestMark, at: Instant): void {
     if (mark.type === "start" || mark.type === "stop") this.#hasStopMarks = true;
-    if (mark.type === "stop") this.#onStop(mark.node, at, false);
-    else if (mark.type === "instance") this.#withInstances.add(mark.node);
+    if (mark.type === "stop") {
+      this.#onStop(mark.node, at, false);
+    } else if (mark.type === "instance") {
+      this.#withInstances.add(mark.node);
+    }
   }
 
   onDown(node: string, at: Instant): void {
@@ -107,6 +110,7 @@ export class NodeInstances {
   isOfEarlierCluster({ uuid, raft = {}, state }: NodeReport): boolean {
     const { term = 0, lastLogIndex, lastLogTerm } = raft;
     if (this.#withInstances.has(uuid)) return false;
+
     if (term === 1 && state !== "leader") this.#isBeforeElection = false;
     const key = `${lastLogIndex} ${lastLogTerm} ${uuid}`;
     for (const states of this.#isBeforeElection
@@ -114,6 +118,7 @@ export class NodeInstances {
       : [this.#states]) {
       if (states.size < STATES_LIMIT) states.set(key, Math.min(term, states.get(key) ?? term));
     }
+
     return (
       this.#earlierStates.size >= STATES_LIMIT || term >= (this.#earlierStates.get(key) ?? Infinity)
     );

@@ -60,8 +60,10 @@ export class ContactRules {
   onEvent(message: EventMessage, term: number, proof: MessageEvidence): void {
     const { source, target, details } = message;
     if (isLost(message)) this.#hasLostMessages = true;
-    if (details === "request-vote") this.#checkSilence(source, target, proof);
-    else if (details === "append-entries-reply" || details === "heartbeat-reply") {
+
+    if (details === "request-vote") {
+      this.#checkSilence(source, target, proof);
+    } else if (details === "append-entries-reply" || details === "heartbeat-reply") {
       const contact = this.#contacts.get(target)?.get(source);
       if (contact === undefined || isLost(message) || term <= contact.term) return;
       contact.newerTerm ??= proof;
@@ -77,15 +79,18 @@ export class ContactRules {
       contacts.set(target, { term, last: proof, count: 1, longestPause: 0, newerTermReplies: 0 });
       return;
     }
+
     known.longestPause = Math.max(known.longestPause, since(known.last.at, proof.at));
     known.count += 1;
     known.last = proof;
     delete known.lastReport;
     const { newerTerm } = known;
+
     // If the sender has already shown a later term, this is only a late retry of an old call.
     if (newerTerm === undefined || term < (this.#terms.get(source) ?? 0)) return;
     if (!this.#hasLostMessages && known.newerTermReplies < IGNORED_REPLIES) return;
     if (since(newerTerm.at, proof.at) < IGNORED_MS) return;
+
     this.#report("ignored-term", [source, target], [newerTerm, proof], (name) => {
       const answer = `${name(target)} answered that there is a newer one`;
       const doubt = this.#hasLostMessages ? "" : " It ignores the replies, or none has arrived.";
@@ -101,11 +106,14 @@ export class ContactRules {
   #checkSilence(node: string, leader: string, proof: MessageEvidence): void {
     const contact = this.#contacts.get(leader)?.get(node);
     if (contact?.lastReport === undefined || contact.count < MIN_MESSAGES) return;
+
     const { last, lastReport, longestPause, term } = contact;
     const isSurelyAlive = since(lastReport.at, proof.at) > longestPause;
     if (!isOverdue(contact, proof.at) || !isSurelyAlive) return;
+
     const all = [...(this.#contacts.get(leader)?.values() ?? [])];
     if (!this.#hasLostMessages && !all.every((each) => isOverdue(each, proof.at))) return;
+
     this.#report("silent-leader", [leader, node], [last, lastReport, proof], (name) => {
       const silence = `nothing for ${Math.round(since(last.at, proof.at))} ms`;
       const before = `before, never for more than ${Math.round(longestPause)} ms`;

@@ -28,8 +28,10 @@ export class ElectionRules {
       proofs.unshift(failed);
       if (proofs.length === FAILED_ELECTIONS) break;
     }
+
     if (proofs.length < FAILED_ELECTIONS) return;
     const nodes = [...this.#nodes].slice(0, 100);
+
     this.#report("endless-elections", nodes, proofs, () => {
       const last = `${FAILED_ELECTIONS} elections in a row, up to term ${record.term}`;
       return `Nobody won ${last}, though most nodes answered.`;
@@ -47,6 +49,7 @@ export class ElectionRules {
       });
       return (count - against.length) * 2 > count;
     };
+
     return candidates.size > 0 && ![...candidates.keys()].some(canWin);
   }
 }

@@ -53,21 +53,25 @@ export class ProgressRules {
       if (heartbeats === undefined || heartbeats.term !== term) return;
       heartbeats.answered += 1;
       heartbeats.reply = proof;
-    } else if (details === "timeout-now") this.#heartbeats.delete(target);
-    else if (details === "request-vote" && term !== undefined) {
+    } else if (details === "timeout-now") {
+      this.#heartbeats.delete(target);
+    } else if (details === "request-vote" && term !== undefined) {
       this.#checkWins(term);
       this.#checkElection(source, term, proof);
     } else if (details === "request-vote-reply" && term !== undefined) {
-      if (isLost(message)) this.#wins.clear();
-      else if (fields.isGranted === true) this.#onVote(target, term, proof);
+      if (isLost(message)) {
+        this.#wins.clear();
+      } else if (fields.isGranted === true) {
+        this.#onVote(target, term, proof);
+      }
     }
   }
 
   #onHeartbeat(follower: string, term: number, last: MessageEvidence): void {
     const known = this.#heartbeats.get(follower);
-    if (known === undefined || known.term < term)
+    if (known === undefined || known.term < term) {
       this.#heartbeats.set(follower, { term, firstAt: last.at, last, sent: 1, answered: 0 });
-    else if (known.term === term) {
+    } else if (known.term === term) {
       known.sent += 1;
       known.last = last;
     }
@@ -95,6 +99,7 @@ export class ProgressRules {
       });
       return;
     }
+
     this.#report("silent-leader", this.#allNodes(), leaders.slice(-LISTED), () => {
       return `The winners of ${won} sent no heartbeat, or did not report it.`;
     });
@@ -107,18 +112,22 @@ export class ProgressRules {
   #checkElection(node: string, term: number, proof: MessageEvidence): void {
     const heartbeats = this.#heartbeats.get(node);
     if (heartbeats?.reply === undefined || heartbeats.term !== term - 1) return;
+
     this.#heartbeats.delete(node);
     const { firstAt, last, sent, answered, reply } = heartbeats;
+
     // If several heartbeats are unanswered, the reply may be an old one that was reported late.
     if (sent < 3 || answered < sent - 1) return;
     const pause = since(firstAt, last.at) / (sent - 1);
     const waited = since(reply.at, proof.at);
     if (waited >= pause || since(last.at, proof.at) >= pause) return;
+
     const recent = this.#needlessTerms.filter(
       (each) => each < term && each > term - NEEDLESS_TERMS,
     );
     this.#needlessTerms = [...recent, term];
     if (this.#needlessTerms.length < NEEDLESS_ELECTIONS) return;
+
     this.#report("needless-elections", this.#allNodes(), [reply, proof], (name) => {
       const early = `${name(node)} started an election ${Math.round(waited)} ms after it answered`;
       const often = `${NEEDLESS_ELECTIONS} recent elections began like this`;

@@ -77,16 +77,20 @@ export class ReplicationRules {
     const { source: node, target } = sent.message;
     const leadership = this.leaderships.get(term) ?? this.#begin(sent, term);
     if (leadership.node !== node) return;
+
     leadership.last = sent;
     leadership.sent += 1;
+
     const follower = entryOf(leadership.followers, target, () => ({
       lastSent: sent,
       match: 0,
       heard: 0,
       repeats: 0,
     }));
+
     follower.lastSent = sent;
     if (isLate) return;
+
     const { entries, leaderCommit } = sent.fields;
     if (!this.#isRead(sent)) leadership.hasUnread = true;
     const end = endOf(sent);
@@ -94,14 +98,17 @@ export class ReplicationRules {
       leadership.lastIndex = end;
       leadership.grownAt = sent.at;
     }
+
     if (entries.length > 1 && end <= follower.heard) follower.repeats += 1;
     if (leaderCommit > leadership.commit) {
       const before = leadership.commitProof;
       leadership.commit = leaderCommit;
       leadership.commitProof = sent;
-      if (sent.fields.call !== undefined && !leadership.hasUnread)
+      if (sent.fields.call !== undefined && !leadership.hasUnread) {
         this.#checkCommit(leadership, before, sent);
+      }
     }
+
     this.#checkStuck(leadership, sent);
   }
 
@@ -112,14 +119,17 @@ export class ReplicationRules {
     const follower = leadership?.followers.get(reply.message.source);
     if (leadership?.node !== request.message.source || follower === undefined) return;
     if ((reply.fields.term ?? 0) > term) return;
+
     if (reply.fields.isSuccess === false) {
       follower.refused ??= { first: call, last: call, count: 0 };
       follower.refused.last = call;
       follower.refused.count += 1;
       return;
     }
+
     delete follower.refused;
     follower.accepted = request;
+
     if (isCertain && endOf(request) > follower.match) {
       follower.match = endOf(request);
       follower.matchProof = reply;
@@ -133,16 +143,22 @@ export class ReplicationRules {
     const follower = leadership?.followers.get(reply.message.source);
     if (leadership?.node !== request.message.source || follower === undefined) return;
     if (reply.fields.isSuccess !== true || (reply.fields.term ?? 0) > term) return;
+
     if (isCertain) follower.heard = Math.max(follower.heard, endOf(request));
     const heard = [...leadership.followers.values()].map((each) => each.heard);
     const index = heard.toSorted((a, b) => b - a)[Math.floor(this.#nodes.size / 2) - 1] ?? 0;
-    if (leadership.due !== undefined && leadership.due.index <= leadership.commit)
+    if (leadership.due !== undefined && leadership.due.index <= leadership.commit) {
       delete leadership.due;
+    }
+
     if (index <= leadership.commit || this.#terms.of(term).leaderLog.termAt(index) !== term) return;
     leadership.due ??= { index, proof: reply };
     if (follower.heard < leadership.due.index) return;
-    if (follower.confirmed?.index !== leadership.due.index)
+
+    if (follower.confirmed?.index !== leadership.due.index) {
       follower.confirmed = { index: leadership.due.index, count: 0 };
+    }
+
     follower.confirmed.count += 1;
   }
 
@@ -159,6 +175,7 @@ export class ReplicationRules {
     const { leaderCommit: commit } = first.fields;
     const node = first.message.source;
     const followers = new Map<string, FollowerExchange>();
+
     const leadership = {
       node,
       term,
@@ -171,6 +188,7 @@ export class ReplicationRules {
       commitProof: first,
       followers,
     };
+
     const [oldest = term] = this.leaderships.keys();
     if (this.leaderships.size >= LEADERSHIPS_LIMIT) this.leaderships.delete(oldest);
     this.leaderships.set(term, leadership);
@@ -183,6 +201,7 @@ export class ReplicationRules {
     const count = having.length + 1;
     const all = this.#nodes.size;
     const isOld = (leaderLog.termAt(commit) ?? term) < term || commit < (start?.index ?? 0);
+
     // Ignore an index that an earlier leader has committed. Some leaders cap `leaderCommit` for
     // each follower, so that it only seems to grow.
     const isNew = ![...this.leaderships.values()].some(
@@ -194,8 +213,10 @@ export class ReplicationRules {
         "before any entry of its own.";
       this.#report("old-term-commit", [node], [before, sent], sentence, "noted");
     }
+
     if (count * 2 > all || leaderLog.termAt(commit) !== term) return;
     const replies = having.flatMap(({ matchProof }) => matchProof ?? []);
+
     this.#report("early-commit", [node], [...replies, sent], (name) => {
       const committed = `${name(node)} committed entry ${commit} in term ${term}`;
       return `${committed}, when only ${count} of ${all} nodes were known to have it.`;
@@ -209,6 +230,7 @@ export class ReplicationRules {
       ({ confirmed }) => confirmed?.index === due.index && confirmed.count >= STUCK_REPLIES,
     );
     if (!isLong || (having.length + 1) * 2 <= this.#nodes.size) return;
+
     this.#report("stuck-commit", [node], [due.proof, sent], (name) => {
       const has = `A majority has entry ${due.index} of term ${term}`;
       return `${has}, but the commit index of its leader ${name(node)} stays at ${commit}.`;

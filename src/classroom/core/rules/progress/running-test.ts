@@ -75,9 +75,11 @@ export class RunningTest {
   }
 
   onMark(mark: TestMark, at: Instant): void {
-    if (mark.type === "test") this.result = { ...this.result, name: mark.name };
-    else if (mark.type === "passed") this.result.passed ??= true;
-    else if (mark.type === "failed") {
+    if (mark.type === "test") {
+      this.result = { ...this.result, name: mark.name };
+    } else if (mark.type === "passed") {
+      this.result.passed ??= true;
+    } else if (mark.type === "failed") {
       this.result.passed = false;
       // Keep the first failure's time, and the first text that is not empty.
       const { failure = { at, text: "" } } = this.result;
@@ -85,10 +87,16 @@ export class RunningTest {
       const unusual = this.#lastUnusual;
       const recent = unusual && this.ago(unusual.at) < RECENT_MS && !this.#last.includes(unusual);
       this.result.lastMessages = recent ? [unusual, ...this.#last] : this.#last;
-    } else if (this.isOver) return;
-    else if (mark.type === "network") this.#groups = mark.groups;
-    else if (mark.type === "stop") this.#stopped.add(mark.node);
-    else if (mark.type === "start") this.#stopped.delete(mark.node);
+    } else if (this.isOver) {
+      return;
+    } else if (mark.type === "network") {
+      this.#groups = mark.groups;
+    } else if (mark.type === "stop") {
+      this.#stopped.add(mark.node);
+    } else if (mark.type === "start") {
+      this.#stopped.delete(mark.node);
+    }
+
     if (mark.type !== "network" && mark.type !== "start" && mark.type !== "stop") return;
     this.changedAt = at;
     for (const activity of this.#activity.values()) delete activity.unanswered;
@@ -101,14 +109,17 @@ export class RunningTest {
     this.#onSent(sent);
     if (!ROUTINE.test(details)) this.#lastUnusual = sent;
     if (!isKnownKind(details) || !sent.fields.has("term")) this.lastUnread = sent;
+
     if (!isKnownKind(details)) {
       // A message of an unknown kind may be an answer.
       delete sender.unanswered;
       return;
     }
+
     if (sent.fields.call === undefined && !this.#answeredKinds.has(details)) return;
     const { majority } = this;
     if (isLost(sent.message) || !majority.includes(source) || !majority.includes(target)) return;
+
     receiver.unanswered ??= { first: sent, last: sent, count: 0 };
     receiver.unanswered.last = sent;
     receiver.unanswered.count += 1;

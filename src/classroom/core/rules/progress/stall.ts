@@ -36,26 +36,34 @@ export function findStall(
   const newest = own.toSorted((a, b) => a.term - b.term).at(-1);
   const failed = lastElections(terms, majority, changedAt);
   const blocked = hasFailed || result.name !== "" ? blockedNode(test) : undefined;
+
   // Count the elections that got replies: the test may have cut a candidate off without saying so.
   const answered = failed.filter(
     ({ refusals, votes }) =>
       refusals.size > 0 || [...votes].some(([voter, { candidate }]) => voter !== candidate),
   );
+
   const isLed = newest !== undefined && test.ago(newest.last.at) < LONG_MS;
   const isLong = hasFailed && !isLed ? failed.length > 0 : answered.length >= 2 * MANY;
   if (blocked !== undefined) return { kind: "stalled", stall: blocked, isBlocked: true };
+
   const unknown = isLed ? undefined : notShown(end);
-  if (unknown === undefined && isLong)
+  if (unknown === undefined && isLong) {
     return { kind: "failed-elections", stall: whyElectionsFail(failed, majority, nodeCount) };
-  if (!hasFailed)
+  }
+
+  if (!hasFailed) {
     return isLast && result.name !== ""
       ? { kind: "stalled", stall: unfinishedTest(test, end.applies, newest) }
       : undefined;
+  }
+
   const later = own.filter(({ first }) => first.at >= changedAt);
   const stall =
     unknown ??
     (later.length < MANY ? undefined : (refusesAll(later, majority) ?? changingLeaders(later))) ??
     (isLed ? underLeader(newest, own, end) : nobodyStands(newest, test));
+
   return { kind: "stalled", stall };
 }
 
@@ -67,8 +75,10 @@ function notShown({ test, terms }: EndOfTest): Stall | undefined {
   const { lastUnread, majority } = test;
   const isSilent = majority.every((node) => test.activityOf(node).lastSent === undefined);
   const hasLeader = [...terms.before(Infinity)].some(({ leader }) => leader !== undefined);
-  if (majority.length === 0 || (lastUnread === undefined && !(isSilent && hasLeader)))
+  if (majority.length === 0 || (lastUnread === undefined && !(isSilent && hasLeader))) {
     return undefined;
+  }
+
   const why = lastUnread === undefined ? "no message is reported" : "messages are not understood";
   return {
     nodes: [],
@@ -86,6 +96,7 @@ function nobodyStands(newest: LeaderProgress | undefined, test: RunningTest): St
     const sentence = (): string => "At the end no majority of the nodes could reach each other.";
     return { nodes: [], proof, sentence, advice: "" };
   }
+
   const quiet = seconds(test.ago(Math.max(test.changedAt, newest?.last.at ?? 0) as Instant));
   return {
     nodes: majority,
@@ -109,8 +120,10 @@ function refusesAll(
   for (const node of majority) {
     const all = leaderships.map(({ followers }) => followers.get(node));
     if (all.some((each) => each === undefined || each.accepted !== undefined)) continue;
+
     const refused = all.findLast((each) => (each?.refused?.count ?? 0) >= MANY)?.refused;
     if (refused === undefined) continue;
+
     const { fields, message } = refused.last.request;
     return refusals(
       refused,
@@ -119,6 +132,7 @@ function refusesAll(
         `In term ${fields.term} it refused ${refused.count} of ${name(message.source)}`,
     );
   }
+
   return undefined;
 }
 
@@ -131,6 +145,7 @@ function refusals(
   const counted = to === last.request.fields.number("prevLogIndex") ? "" : " (counting from 1)";
   const during =
     from === undefined || to === undefined ? "" : `, while prevLogIndex ${moved}${counted}`;
+
   return {
     nodes: [last.reply.message.source, last.request.message.source],
     proof: [first.request, last.request, last.reply],
@@ -144,8 +159,10 @@ function refusals(
 function changingLeaders(later: readonly LeaderProgress[]): Stall | undefined {
   const [before, last] = later.slice(-2);
   if (before === undefined || last === undefined) return undefined;
+
   const heard = before.followers.get(last.node)?.lastSent;
   const pause = Math.round(last.first.at - (heard ?? before.last).at);
+
   return {
     nodes: [before.node, last.node],
     proof: [heard ?? before.last, last.first],
@@ -180,14 +197,17 @@ function underLeader(
       advice: "Become a follower at any message with a newer term, also a reply.",
     };
   }
+
   const others = test.majority.filter((node) => node !== leader);
   const behind = others.flatMap((node) => followerBehind(leadership, node, test) ?? [])[0];
   if (behind !== undefined) return behind;
+
   const slow = test.majority.find((node) => (applies.lastOf(node)?.index ?? 0) < commit);
   if (slow !== undefined && test.ago(leadership.commitProof.at) >= LONG_MS) {
     const applied = applies.lastOf(slow);
     const told = followers.get(slow)?.accepted ?? leadership.commitProof;
     const what = applied === undefined ? "nothing" : `nothing after entry ${applied.index}`;
+
     return {
       nodes: [slow],
       proof: [...(applied === undefined ? [] : [applied.proof]), told],
@@ -196,6 +216,7 @@ function underLeader(
       advice: "Move the commit index also at a heartbeat, and wake what applies the entries.",
     };
   }
+
   const repeats = [...followers.values()].reduce((sum, each) => sum + each.repeats, 0);
   const sent = leadership.lastIndex === 0 ? "no entry" : `entries up to ${leadership.lastIndex}`;
   const again =
@@ -204,10 +225,12 @@ function underLeader(
   const isHasty = leadership.sent > HASTY.messages * followers.size && pause < HASTY.pauseMs;
   const often = isHasty ? ` It sent each follower a message every ${Math.round(pause)} ms.` : "";
   const still = test.ago(leadership.commitProof.at);
+
   const isStill =
     !leadership.hasUnread &&
     still >= LONG_MS &&
     commit === leadership.last.fields.index("leaderCommit");
+
   const log = isStill
     ? ` It had sent ${sent}, and its commit index had been ${commit} for ${seconds(still)}.`
     : "";
@@ -232,17 +255,22 @@ function followerBehind(
       advice: "Send to each follower by itself, and go on after a call has failed.",
     };
   }
+
   if (refused !== undefined && refused.count >= MANY) {
     return refusals(
       refused,
       (name) => `${name(node)} refused the last ${refused.count} messages of ${name(leader)}`,
     );
   }
+
   if (leadership.hasUnread || accepted === undefined) return undefined;
   const { prevLog, snapshot } = accepted.fields;
   if ((prevLog ?? snapshot) === undefined || endOf(accepted) >= lastIndex) return undefined;
-  if (test.ago(Math.max(first.at, test.changedAt, leadership.grownAt) as Instant) < LONG_MS)
+
+  if (test.ago(Math.max(first.at, test.changedAt, leadership.grownAt) as Instant) < LONG_MS) {
     return undefined;
+  }
+
   return {
     nodes,
     proof: [accepted],
@@ -269,8 +297,10 @@ function blockedNode(test: RunningTest): Stall | undefined {
     const isLong = unanswered !== undefined && test.ago(unanswered.first.at) >= LONG_MS;
     return isLong && unanswered.count >= MANY ? [{ node, lastSent, ...unanswered }] : [];
   });
+
   const [wait] = waits.toSorted((a, b) => a.first.at - b.first.at);
   if (wait === undefined) return undefined;
+
   const { node, first, count, lastSent } = wait;
   return {
     nodes: [node],
@@ -293,6 +323,7 @@ function beforeFailure(test: RunningTest, state: Stall["sentence"]): Stall {
   const last = requests.filter(
     (each) => each === requests.findLast(({ details }) => details === each.details),
   );
+
   return {
     title: "The last messages before the failure",
     nodes: last.flatMap(({ source, target }) => [source, target]),
@@ -319,10 +350,12 @@ function unfinishedTest(
   const open = byTime(all.flatMap(({ unanswered }) => unanswered?.last ?? []));
   const unapplied = open.length === 0 && newest && toldToApply(newest, applies);
   if (unapplied) return unapplied;
+
   const proof =
     open.length > 0 ? open : byTime(all.flatMap(({ lastSent }) => lastSent ?? [])).slice(-MANY);
   const nodes = open.map(({ message }) => message.target);
   const to = open.length === 1 ? ` to the last ${open[0]?.message.details}` : "";
+
   return {
     nodes,
     proof,
@@ -342,8 +375,10 @@ function toldToApply({ followers }: LeaderProgress, applies: ApplyRules): Stall 
     if (accepted === undefined || applied === undefined) return [];
     return [{ node, accepted, applied, gap: accepted.fields.leaderCommit - applied.index }];
   });
+
   const [widest] = gaps.toSorted((a, b) => b.gap - a.gap);
   if (widest === undefined || widest.gap < MANY) return undefined;
+
   const { node, accepted, applied } = widest;
   return {
     nodes: [node],

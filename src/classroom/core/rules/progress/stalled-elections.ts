@@ -43,12 +43,14 @@ export function whyElectionsFail(
   const first = failed[0]?.term;
   const last = failed.at(-1)?.term;
   const terms = first === last ? `term ${first}` : `terms ${first} to ${last}`;
+
   const why =
     unusedVotes(failed, nodeCount) ??
     needlessRefusal(failed) ??
     keptOldTerm(failed) ??
     onlyOutdated(failed, majority) ??
     splitVotes(failed);
+
   return {
     ...why,
     sentence: (name) =>
@@ -65,6 +67,7 @@ function unusedVotes(failed: readonly TermRecord[], nodeCount: number): Stall | 
         ({ candidate, proof }) => candidate === node && hasArrived(proof),
       );
       if (own.length * 2 <= nodeCount) continue;
+
       return {
         nodes: [node],
         proof: own.map(({ proof }) => proof),
@@ -75,6 +78,7 @@ function unusedVotes(failed: readonly TermRecord[], nodeCount: number): Stall | 
       };
     }
   }
+
   return undefined;
 }
 
@@ -89,8 +93,10 @@ function needlessRefusal(failed: readonly TermRecord[]): Stall | undefined {
       for (const [candidate, proof] of votes.has(voter) || requests.has(voter) ? [] : refused) {
         const request = requests.get(candidate);
         const isEmpty = request?.index === 0 && term === 1;
-        if (request === undefined || (own === undefined ? !isEmpty : isBehind(request, own)))
+        if (request === undefined || (own === undefined ? !isEmpty : isBehind(request, own))) {
           continue;
+        }
+
         return {
           nodes: [voter, candidate],
           proof: [request.proof, proof, ...(own === undefined ? [] : [own.proof])],
@@ -102,6 +108,7 @@ function needlessRefusal(failed: readonly TermRecord[]): Stall | undefined {
       }
     }
   }
+
   return undefined;
 }
 
@@ -115,10 +122,12 @@ function keptOldTerm(failed: readonly TermRecord[]): Stall | undefined {
     for (const [voter, refused] of refusals) {
       const reply = [...refused.values()].find(({ fields }) => (fields.term ?? term) < term);
       if (reply === undefined) continue;
+
       const { asked, reply: before } = first.get(voter) ?? { asked: term, reply };
       first.set(voter, { asked: term, reply });
       const kept = reply.fields.term ?? term;
       if (reply.at <= before.at || kept >= asked) continue;
+
       return {
         nodes: [voter],
         proof: [before, reply],
@@ -128,6 +137,7 @@ function keptOldTerm(failed: readonly TermRecord[]): Stall | undefined {
       };
     }
   }
+
   return undefined;
 }
 
@@ -146,11 +156,14 @@ function onlyOutdated(
       })),
     ),
   );
+
   const last = refusals.at(-1);
   const request = last?.record.requests.get(last.candidate);
   if (last === undefined || refusals.length < failed.length / 2) return undefined;
+
   const voters = [...new Set(refusals.map(({ voter }) => voter))];
   const log = request === undefined ? "" : `, whose log ends with ${logPositionText(request)},`;
+
   return {
     nodes: [...voters, last.candidate],
     proof: [...(request === undefined ? [] : [request.proof]), last.proof],
@@ -166,6 +179,7 @@ function splitVotes(failed: readonly TermRecord[]): Stall {
   const nodes = [...(last?.candidates.keys() ?? [])];
   const isSplit = nodes.length > 1;
   const isOwn = nodes.every((node) => last?.votes.get(node)?.candidate === node);
+
   return {
     nodes,
     proof: nodes.flatMap((node) => last?.candidates.get(node) ?? []),

@@ -48,13 +48,15 @@ export class TimerRules {
   onEvent(proof: Sent): void {
     const { source, target, details } = proof.message;
     const leaderMessage = RESTARTING.exec(details);
-    if (leaderMessage !== null)
+    if (leaderMessage !== null) {
       this.#restart(leaderMessage[1] === undefined ? target : source, proof);
-    else if (details === "request-vote-reply") {
+    } else if (details === "request-vote-reply") {
       if (proof.fields.isGranted !== false) {
         this.#restart(source, proof);
         this.#countVote(proof);
-      } else this.#waits.get(source)?.refusals.push(proof);
+      } else {
+        this.#waits.get(source)?.refusals.push(proof);
+      }
     } else if (details === "request-vote" || details === "pre-vote") {
       this.#requested.set(`${source} ${target}`, proof.fields.term ?? 0);
       this.#checkWait(source, proof);
@@ -85,10 +87,12 @@ export class TimerRules {
     const limit = this.#longestTimeout;
     if (wait === undefined || wait.refusals.length === 0 || limit === 0) return;
     if (this.#completeVotes < COMPLETE_VOTES) return;
+
     const waited = since(wait.start.at, proof.at);
     const steps = [wait.start, ...wait.refusals, proof];
     const isDense = steps.every(({ at }, n) => at - (steps[n - 1]?.at ?? at) <= limit * TOLERANCE);
     if (waited <= limit * TOO_LONG || !isDense) return;
+
     this.#report("restarted-timer", [node], steps.slice(-LISTED_STEPS), (name) => {
       const late = `${name(node)} waited ${Math.round(waited)} ms before it started an election`;
       const timeout = `its timeout is at most ${Math.round(limit)} ms`;

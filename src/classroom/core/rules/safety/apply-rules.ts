@@ -39,14 +39,17 @@ export class ApplyRules {
   onApplied(applied: Applied, { showsRestarts, mayBeStopped, mayBeOfEarlierTest }: Writer): void {
     const { node, index, isSnapshot } = applied;
     const last = this.#last.get(node);
-    if (mayBeStopped) this.#last.delete(node);
-    else {
+    if (mayBeStopped) {
+      this.#last.delete(node);
+    } else {
       this.#last.set(node, applied);
       const isBack = last !== undefined && index < last.index + (isSnapshot ? 0 : 1);
       const isGap = last !== undefined && !isSnapshot && !this.#areNoOps(last.index + 1, index);
-      if (last !== undefined && (isGap || (isBack && showsRestarts)))
+      if (last !== undefined && (isGap || (isBack && showsRestarts))) {
         this.#reportOrder(last, applied, isBack);
+      }
     }
+
     if (!isSnapshot && !mayBeOfEarlierTest) this.#checkCommand(applied);
   }
 
@@ -65,10 +68,12 @@ export class ApplyRules {
     const { node, index, isSnapshot } = next;
     const what = (each: Applied): string =>
       `${each.isSnapshot ? "a snapshot up to " : ""}entry ${each.index}`;
+
     const sentence = (name: (uuid: string) => string): string =>
       index === last.index && !last.isSnapshot
         ? `${name(node)} applied entry ${index} twice.`
         : `${name(node)} applied ${what(next)} right after ${what(last)}.`;
+
     // An old snapshot may be harmless, and a skipped entry may be internal to Raft. So a gap is
     // proved only if some node has applied the skipped entry.
     const isProved = isBack ? !isSnapshot : this.#commands.has(index - 1);
@@ -85,8 +90,10 @@ export class ApplyRules {
       if (this.#commands.size > COMMANDS_LIMIT) this.#commands.delete(oldest);
       return;
     }
+
     if (command === undefined || first.command === undefined || command === first.command) return;
     const [was, is] = [first.command, command].map((text) => displayText(text, 40));
+
     this.#report("different-commands", [first.node, node], [first.proof, applied.proof], (name) => {
       const other = node === first.node ? `later ${is}` : `${name(node)} applied ${is}`;
       const where = was === is ? " They differ in a part that is not shown." : "";

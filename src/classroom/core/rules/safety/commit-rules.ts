@@ -65,8 +65,10 @@ export class CommitRules {
       record.firstCommit = { index, proof };
       return;
     }
+
     const isOld = lastLog.term < term ? index <= lastLog.index : index <= (start?.index ?? 0);
     if (index === firstCommit.index || !isOld) return;
+
     this.#report("old-term-commit", [node], [firstCommit.proof, proof], (name) => {
       const committed = `${name(node)}, who leads term ${term}, committed entry ${index}`;
       return `${committed} of an older term before any entry of its own.`;
@@ -87,13 +89,16 @@ export class CommitRules {
       const longest = this.#longest.get(record)?.lastLog.index ?? 0;
       if (lastLog.index > longest) this.#longest.set(record, report);
     }
+
     if (commitIndex > lastLog.index) {
       this.#mayCountFromSnapshot = true;
       const before = last !== undefined && last.lastLog.index >= commitIndex ? last : undefined;
-      if (before !== undefined && lastLog.index > 0 && shrunk === undefined)
+      if (before !== undefined && lastLog.index > 0 && shrunk === undefined) {
         this.#shrunk.set(node, { before, after: report });
+      }
       return;
     }
+
     if (shrunk === undefined || commitIndex < shrunk.after.commitIndex) return;
     this.#shrunk.delete(node);
     this.#judgeRegrown(shrunk, report);
@@ -106,9 +111,13 @@ export class CommitRules {
         const had = `${name(node)} had committed entry ${after.commitIndex}`;
         return `${had}, but then its log ended with entry ${after.lastLog.index}.`;
       });
+
     const dropped = { ...before.lastLog, node, proof: before.proof };
-    if (lastLog.term <= dropped.term) accuse();
-    else this.#onConflict(dropped, { ...dropped, term: lastLog.term, proof }, accuse);
+    if (lastLog.term <= dropped.term) {
+      accuse();
+    } else {
+      this.#onConflict(dropped, { ...dropped, term: lastLog.term, proof }, accuse);
+    }
   }
 
   /**
@@ -122,10 +131,12 @@ export class CommitRules {
     const other = this.#longest.get(record);
     const leader = this.#leaders.get(record);
     if (other === undefined || leader === undefined || other.node === leader.node) return;
+
     const made = Math.max(leader.lastLog.index, record.leaderLog.lastIndex);
     if (other.lastLog.index <= made || this.#mayCountFromSnapshot) return;
     if (leader.proof.at - other.proof.at < LATER_MS) return;
     if (!this.#isInOrder && now - other.proof.at < REPORTED_MS) return;
+
     const sentence = (name: (uuid: string) => string): string => {
       const has = `${name(other.node)} has ${logPositionText(other.lastLog)}`;
       const which = `${has}, which its leader ${name(leader.node)}`;
@@ -133,6 +144,7 @@ export class CommitRules {
         ? `${which} had not made.`
         : `${which} was not seen to make. Or the leader's reports are late.`;
     };
+
     const level = this.#isInOrder ? undefined : "noted";
     const proof = [other.proof, leader.proof];
     this.#report("unmade-entry", [other.node, leader.node], proof, sentence, level);

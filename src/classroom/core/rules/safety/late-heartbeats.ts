@@ -29,12 +29,14 @@ export class LateHeartbeats {
       const led = this.#ledTerms.get(message.source);
       const successor = nodes.find((uuid) => uuid !== message.source);
       if (typeof term !== "number" || led === undefined || led >= term || !successor) continue;
+
       return (
         `${nameOf(message.source)}, the leader of term ${led}, sent a leader's message in ` +
         `${nameOf(successor)}'s term ${term}, in which it was not seen to stand. ` +
         "This is a known fault of pfsd, and not of Raft."
       );
     }
+
     return undefined;
   }
 }

@@ -64,13 +64,17 @@ export class LogRules {
     let before: KnownPosition | undefined;
     for (const position of log) {
       const entry = { ...position, node, proof };
-      if (before !== undefined && before.term < entry.term)
+      if (before !== undefined && before.term < entry.term) {
         this.onStart(this.#terms.of(entry.term), before);
+      }
+
       before = entry;
       if (entry.index === 0) continue;
+
       this.onEntry(entry);
       const other = record.leaderLog.add(entry, proof);
       if (other === undefined) continue;
+
       this.#report("log-mismatch", [node], [other.proof, proof], (name) => {
         const change = `had ${logPositionText(other)}, and then ${logPositionText(entry)}`;
         return `${name(node)} changed its own log while it led term ${record.term}: it ${change}.`;
@@ -80,16 +84,19 @@ export class LogRules {
 
   onCommit(record: TermRecord, entry: KnownPosition): void {
     const other = this.#committed.add(entry, entry.proof);
-    if (other === undefined) this.#committers.set(entry.proof, entry.node);
-    else {
+    if (other === undefined) {
+      this.#committers.set(entry.proof, entry.node);
+    } else {
       const first = this.#committers.get(other.proof) ?? entry.node;
       // Prefer the committed entry at the same index: only then can the entries' ids be compared.
       const term = this.#committed.termAt(entry.index);
+
       const rival = {
         ...other,
         node: first,
         ...(term !== undefined && { index: entry.index, term }),
       };
+
       this.#onConflict(rival, entry, () =>
         this.#report("replaced-entry", [first, entry.node], [other.proof, entry.proof], (name) => {
           const both = `${name(first)} committed ${logPositionText(other)}, ${name(entry.node)}`;
@@ -97,6 +104,7 @@ export class LogRules {
         }),
       );
     }
+
     if (record.committed !== undefined && !isBehind(record.committed, entry)) return;
     record.committed = entry;
     for (const later of this.#terms.after(record.term)) this.#checkHas(later, entry, record.term);
@@ -135,6 +143,7 @@ export class LogRules {
   #checkHas({ term, leader, requests }: TermRecord, entry: KnownPosition, inTerm: number): void {
     const log = leader && requests.get(leader.node);
     if (leader === undefined || log === undefined || !isBehind(log, entry)) return;
+
     const proof = [entry.proof, log.proof, leader.proof];
     const accuse = (): void =>
       this.#report("missing-entry", [leader.node, entry.node], proof, (name) => {
@@ -142,8 +151,12 @@ export class LogRules {
         const leads = `${name(leader.node)} leads term ${term} without a committed entry`;
         return `${leads}: its log ended with ${logPositionText(log)}, but ${committed}.`;
       });
+
     // A log that is too short lacks the entry, even if the system relabels terms.
-    if (log.index < entry.index) accuse();
-    else this.#onConflict(entry, log, accuse);
+    if (log.index < entry.index) {
+      accuse();
+    } else {
+      this.#onConflict(entry, log, accuse);
+    }
   }
 }

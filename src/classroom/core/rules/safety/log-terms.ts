@@ -38,11 +38,13 @@ export class LogTerms {
     if (after !== undefined && after.first <= index) {
       return { index: after.first, term: after.term, proof: after.firstProof };
     }
+
     const same = all[next - 1]?.term === term ? all[next - 1] : undefined;
     const before = same === undefined ? all[next - 1] : all[next - 2];
     if (before !== undefined && before.last >= index) {
       return { index: before.last, term: before.term, proof: before.lastProof };
     }
+
     if (same === undefined) {
       all.splice(next, 0, { term, first: index, last: index, firstProof: proof, lastProof: proof });
       if (all.length > RANGES_LIMIT) all.shift();
@@ -53,6 +55,7 @@ export class LogTerms {
       same.first = index;
       same.firstProof = proof;
     }
+
     return undefined;
   }
 

@@ -50,20 +50,29 @@ export class MajorityRules {
     const { source, target, details } = request.message;
     this.#oldestTerm = Math.min(this.#oldestTerm, term);
     if (details !== "request-vote" || source === target) return;
-    if (term > (this.#campaigns.get(source)?.term ?? 0))
+
+    if (term > (this.#campaigns.get(source)?.term ?? 0)) {
       this.#campaigns.set(source, { term, ballots: new Map() });
+    }
+
     const campaign = this.#campaigns.get(source);
     if (campaign?.term !== term) return;
+
     const ballot = ballotOf(campaign, target);
-    if (!isLost(request.message)) ballot.unanswered += 1;
+    if (!isLost(request.message)) {
+      ballot.unanswered += 1;
+    }
     // A request that is lost after the win says nothing about how it was won.
-    else if (campaign.win === undefined) ballot.loss = request;
+    else if (campaign.win === undefined) {
+      ballot.loss = request;
+    }
   }
 
   onReply(reply: Sent, call: Call | undefined): void {
     const { source, target } = reply.message;
     const campaign = this.#campaigns.get(target);
     if (campaign === undefined || source === target) return;
+
     const ballot = ballotOf(campaign, source);
     const asked = call?.isCertain === true ? call.request.fields.term : undefined;
     if (reply.fields.isGranted !== false) {
@@ -86,6 +95,7 @@ export class MajorityRules {
   #count(leader: string, { term, ballots, win }: Campaign): void {
     const { size } = this.#nodes;
     if (win === undefined || this.#hasLearners) return;
+
     const against = [...ballots.values()].filter(
       ({ unanswered, mayBeGranted }) => unanswered === 0 && !mayBeGranted,
     );
@@ -93,16 +103,19 @@ export class MajorityRules {
     const losses = against.flatMap(({ refusal, loss }) => (refusal ? [] : (loss ?? [])));
     const votes = size - refusals.length - losses.length;
     if (votes * 2 > size) return;
+
     // Only a win against all other nodes is proof: in joint consensus, half of them can be enough.
     const isAlone = refusals.length === size - 1;
     const isListed = size === this.#memberCount;
     const isProved = isAlone && isListed;
     const mayHaveBegunUnseen = term > 1 && term === this.#oldestTerm;
     if (mayHaveBegunUnseen && losses.length > 0) return;
+
     // Without a list of members the majority is unknown. Then report a winner only if all other
     // known nodes refused it, and there are at least two of them.
     if (!isListed && (!isAlone || size < 3 || mayHaveBegunUnseen)) return;
     const excuse = isListed ? "the voters have changed" : "the recording misses votes";
+
     const sentence = (name: (uuid: string) => string): string => {
       const refused = listOf(refusals.map(({ message }) => name(message.source)));
       const unreached = listOf(losses.map(({ message }) => name(message.target)));
@@ -114,6 +127,7 @@ export class MajorityRules {
       const doubt = isProved ? "" : ` That is too few, unless ${excuse}.`;
       return `${name(leader)} leads term ${term} with ${count}: ${reasons.join(", and ")}.${doubt}`;
     };
+
     const proof = [...refusals, ...losses, win].toSorted((a, b) => a.at - b.at);
     this.#report("too-few-votes", [leader], proof, sentence, isProved ? undefined : "noted");
   }

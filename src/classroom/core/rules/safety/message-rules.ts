@@ -9,12 +9,15 @@ export function contradictionIn({ message, fields }: Sent): string | undefined {
   const { term = Infinity, corners: entries, lastLog, snapshot } = fields;
   const named = message.details === "request-vote" ? [lastLog] : [...entries, snapshot];
   const newer = named.findLast((entry) => entry !== undefined && entry.term > term);
-  if (newer !== undefined)
+  if (newer !== undefined) {
     return `a message of term ${term} that names an entry of term ${newer.term}`;
+  }
+
   const at = entries.findIndex((entry, n) => entry.term < (entries[n - 1]?.term ?? 0));
   const before = entries[at - 1];
   const after = entries[at];
   if (before === undefined || after === undefined) return undefined;
+
   return `entry ${after.index} of term ${after.term} after one of term ${before.term}`;
 }
 
@@ -64,6 +67,7 @@ export class MessageRules {
         return `${was}, but after it stood for term ${term}.`;
       });
     }
+
     this.#onTerm(sent);
   }
 
@@ -76,25 +80,31 @@ export class MessageRules {
     const newest = this.#newest.get(node);
     this.#onTerm(reply);
     if (asked === undefined) return;
+
     // If replies carry outdated terms, only the next reply shows whether the node adopted a term.
     const due = this.#conventions.hasLaggingTerms ? this.#answered.get(node) : call;
     this.#answered.set(node, call);
+
     if (
       term !== undefined &&
       due?.reply.fields.term !== undefined &&
       (due === call || due.reply.at < request.at)
-    )
+    ) {
       this.#checkReplyTerm(
         due,
         Math.max(term, due.reply.fields.term) < (due.request.fields.term ?? 0),
       );
+    }
+
     if (!isPaired || reply.fields.isGranted !== true) return;
     const knewNewer = newest !== undefined && newest.at < request.at;
     const own = (term ?? 0) > asked ? reply : knewNewer ? newest : undefined;
     if (own === undefined || (own.fields.term ?? 0) <= asked) return;
+
     const kind = isOtherInstance(own, reply) ? "forgotten-term" : "old-term-accepted";
     const proof = own === reply ? [request, reply] : [own, request, reply];
     const what = LEADER_KINDS.has(request.message.details) ? "leader" : "candidate";
+
     this.#report(kind, [node], proof, (name) => {
       const when = kind === "forgotten-term" ? " before its restart" : "";
       const accepted = `accepted ${name(caller)} as ${what} of term ${asked}`;
@@ -109,8 +119,10 @@ export class MessageRules {
     this.#oldReplies.set(key, calls);
     const [first] = calls;
     if (first === undefined) return;
+
     const { request, reply } = first;
     if (reply.fields.call === undefined && calls.length < OLD_REPLIES) return;
+
     this.#report("old-term-reply", [node], [request, reply], (name) => {
       const asked = `a request of term ${request.fields.term}`;
       return `${name(node)} answered ${asked} with term ${reply.fields.term}.`;

@@ -48,6 +48,7 @@ export class PromiseRules {
     const { source, target, details } = sent.message;
     const { term, call, lastLog, entries } = sent.fields;
     if (term === undefined || call === undefined) return;
+
     if (LEADER_KINDS.has(details)) {
       if (!isLost(sent.message)) this.#onLeaderMessage(target, term, sent);
       if (!isLate) this.#hold(source, entries.at(-1), term, [sent], true);
@@ -58,6 +59,7 @@ export class PromiseRules {
         this.#hold(source, lastLog, term - 1, [sent], true);
         return;
       }
+
       this.#held.delete(source);
       const when = isOtherInstance(held.shown, sent) ? "after its restart" : "later";
       const lost = `${when} it asked for votes with a log that ended with ${logPositionText(lastLog)}`;
@@ -73,21 +75,27 @@ export class PromiseRules {
     const { term, lastLog, entries, prevLog } = request.fields;
     const { call, isGranted, term: replyTerm = 0 } = reply.fields;
     if (call === undefined || term === undefined || replyTerm > term) return;
+
     if (request.message.details === "request-vote") {
       const held = lastLog && isGranted === true ? this.#heldAhead(node, term, lastLog) : undefined;
       if (held === undefined || lastLog === undefined) return;
+
       const sentence = (name: (uuid: string) => string): string => {
         const when = isOtherInstance(held.shown, reply) ? " before its restart" : "";
         const own = `its own had ${logPositionText(held)}${when}`;
         const voted = `${name(node)} voted for ${name(caller)} in term ${term}`;
         return `${voted}, whose log ended with ${logPositionText(lastLog)}: ${own}.`;
       };
+
       const proof = [...held.proof, request, reply];
       this.#report("stale-vote", [node, caller], proof, sentence, levelOf(held, reply));
     } else if (isGranted === true) {
       // Only accepted entries count: many programs accept a heartbeat without checking their log.
-      if (entries.length > 1) this.#hold(node, entries.at(-1), term, [request, reply], false);
-      else this.#acceptsHeartbeats = true;
+      if (entries.length > 1) {
+        this.#hold(node, entries.at(-1), term, [request, reply], false);
+      } else {
+        this.#acceptsHeartbeats = true;
+      }
     } else if (isGranted === false && prevLog !== undefined && replyTerm === term && !isLate) {
       const held = this.#held.get(node);
       const isSame = held?.index === prevLog.index && held.term === prevLog.term;
@@ -105,22 +113,29 @@ export class PromiseRules {
       const end = sent.fields.snapshot?.index ?? Infinity;
       this.#snapshots.set(node, Math.max(end, this.#snapshots.get(node) ?? 0));
     }
+
     const held = this.#held.get(node);
     if (held === undefined || term < held.inTerm) return;
+
     const { prevLog } = sent.fields;
     if (term === held.inTerm) {
       held.isCertain ||= prevLog !== undefined && prevLog.index >= held.index;
       return;
     }
+
     const { leaderLog, requests } = this.#terms.of(term);
     const start = requests.get(sent.message.source);
+
     const isInLeader =
       leaderLog.termAt(held.index) === held.term ||
       (this.#conventions.areVotesMeasured &&
         start?.term === held.term &&
         start.index >= held.index);
-    if (isInLeader) held.inTerm = term;
-    else this.#held.delete(node);
+    if (isInLeader) {
+      held.inTerm = term;
+    } else {
+      this.#held.delete(node);
+    }
   }
 
   #hold(

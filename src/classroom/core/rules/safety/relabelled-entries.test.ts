@@ -30,6 +30,7 @@ function check(kind: string, story: readonly Message[]): readonly string[] {
     ({ level, kind: rule, sentence }) => found.push(`${level} ${rule}: ${sentence}`),
     () => found.splice(0),
   );
+
   const messages: readonly Message[] = [
     { type: "state", nodes: [], origin: { kind } },
     // An empty log shows that entries are counted from 1.
@@ -38,6 +39,7 @@ function check(kind: string, story: readonly Message[]): readonly string[] {
   ];
   for (const [at, message] of messages.entries()) rules.add(message, instant(at));
   rules.reset(true);
+
   return found;
 }
 

@@ -42,15 +42,17 @@ export class RelabelledEntries {
   /** At the end of the stream, notes a conflict whose ids never became known. */
   onEnd(note: OnViolation): void {
     const [first] = this.#open;
-    if (first !== undefined)
+    if (first !== undefined) {
       this.#note(first, note, `${HABIT}, and no ids show whether these logs differ.`);
+    }
   }
 
   /** Judges a conflict by its entries' ids. Returns false if those are not known yet. */
   #settle(conflict: Conflict, note: OnViolation): boolean {
     const sameness = this.ids.compare(conflict.one, conflict.other);
-    if (sameness === "different") conflict.accuse();
-    else if (sameness === "same") {
+    if (sameness === "different") {
+      conflict.accuse();
+    } else if (sameness === "same") {
       const remedy = "the leader sends this one again until the next write";
       this.#note(conflict, note, `By its id it is the same entry. ${HABIT}; ${remedy}.`);
     }
@@ -61,9 +63,11 @@ export class RelabelledEntries {
     if (this.#isNoted) return;
     this.#isNoted = true;
     const proof = [one.proof, other.proof].toSorted((a, b) => a.at - b.at);
+
     note("relabelled-entry", [...new Set([one.node, other.node])], proof, (name) => {
-      if (one.node === other.node)
+      if (one.node === other.node) {
         return `${name(one.node)} had ${logPositionText(one)}, and ${logPositionText(other)}. ${meaning}`;
+      }
       const first = `${name(one.node)} has ${logPositionText(one)}`;
       return `${first}, and ${name(other.node)} ${logPositionText(other)}. ${meaning}`;
     });

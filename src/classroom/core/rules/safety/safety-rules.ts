@@ -55,12 +55,14 @@ export class SafetyRules {
     this.#votes.onReport(record, node, isCandidate, raft.votedFor ?? "");
     const lastLog = positionOf(raft.lastLogIndex, raft.lastLogTerm);
     if (lastLog === undefined || lastLog.term > term) return;
+
     const log = { ...lastLog, node, proof };
     // Skip a candidate's log: it may come from a stopped instance, which keeps starting elections.
     if (state !== "candidate") this.#votes.onLog(record, log, raft.votedFor ?? "");
     this.#logs.onEntry(log);
     this.#commits.onReport({ node, commitIndex, lastLog, proof });
     if (isLeader && record.hasTwoLeaders) return;
+
     if (isLeader) {
       if (lastLog.term < term) this.#onCandidate(record, node, log, proof);
       this.#logs.onLeaderLog(record, node, [log], proof);
@@ -69,7 +71,9 @@ export class SafetyRules {
       // Don't take a missing commit index for 0, or the first real one would seem to have grown.
       if (raft.commitIndex !== undefined) this.#commits.onLeaderCommit(record, report);
       this.#onLeaderCommit(record, node, commitIndex, proof);
-    } else if (commitIndex > 0 && commitIndex === lastLog.index) this.#logs.onCommit(record, log);
+    } else if (commitIndex > 0 && commitIndex === lastLog.index) {
+      this.#logs.onCommit(record, log);
+    }
   }
 
   /**
@@ -80,6 +84,7 @@ export class SafetyRules {
     const { source, details } = sent.message;
     const { term, lastLog, corners, leaderCommit } = sent.fields;
     if (term === undefined) return;
+
     const record = this.terms.of(term);
     const hasLog = !isLate && contradictionIn(sent) === undefined;
     if (details === "request-vote") {
@@ -108,9 +113,11 @@ export class SafetyRules {
     const record = this.terms.of(term);
     const { leader, requests } = record;
     if (leader?.node === node) return;
+
     // Count the votes first, so that too few votes are reported before the two leaders they cause.
     this.#majorities?.onLeader(term, node, proof);
     record.leader = { node, proof };
+
     if (leader === undefined) {
       const request = requests.get(node);
       if (request !== undefined) this.#logs.onStart(record, request);
@@ -118,9 +125,11 @@ export class SafetyRules {
       this.#votes.onLeader(record);
       return;
     }
+
     record.hasTwoLeaders = true;
     const idle = [leader.node, node].filter((each) => !record.candidates.has(each));
     const unelected = idle.length === 1 && "type" in proof.message ? idle[0] : undefined;
+
     this.#report("two-leaders", [leader.node, node], [leader.proof, proof], (name) => {
       const who = unelected === undefined ? "" : ` ${name(unelected)} was not seen to stand in it.`;
       return `${name(leader.node)} and ${name(node)} both lead in term ${term}.${who}`;

@@ -53,6 +53,7 @@ describe("actions on a world", () => {
     expect(hostOf(world, leader)?.machine.values).toEqual([]);
     world = after(world, 2, { type: "write", node: rest[0] ?? 0, key: "x", value: "kept" });
     world = after(world, 3, { type: "heal" });
+
     for (const { machine } of world.hosts) {
       expect(machine.values).toEqual([{ key: "x", value: "kept" }]);
     }
@@ -74,11 +75,13 @@ describe("actions on a world", () => {
     const node = leader === 1 ? 2 : 1;
     const world = worldAfter(before, { type: "cut", from: leader, to: node }).world;
     const lost: WorldFact[] = [];
+
     advance(world, world.now + seconds(1), {
       onFact: (fact) => {
         if (fact.type === "lost") lost.push(fact);
       },
     });
+
     expect(lost.length).toBeGreaterThan(0);
     for (const fact of lost) {
       expect(fact).toMatchObject({
@@ -105,11 +108,13 @@ describe("actions on a world", () => {
     const dropped = worldAfter(world, { type: "drop-message", id }).world;
     expect(dropped.network.inFlight.map((left) => left.id)).not.toContain(id);
     expect(worldAfter(dropped, { type: "drop-message", id }).refusal).toMatch(/not on its way/);
+
     const delayed = worldAfter(world, {
       type: "delay-message",
       id: other?.id ?? 0,
       by: seconds(1),
     }).world;
+
     expect(delayed.network.inFlight[0]).toMatchObject({ id: other?.id });
     expect(delayed.network.inFlight[0]?.arrivesAt).toBe((other?.arrivesAt ?? 0) + seconds(1));
   });
@@ -142,8 +147,10 @@ describe("actions on a world", () => {
         ],
       },
     });
+
     expect(leaderOf(world)?.raft.membership.outgoing).toEqual([1, 2, 3, 4, 5]);
     world = after(world, 2, { type: "leave-joint" });
+
     expect(leaderOf(world)?.raft.membership).toMatchObject({
       voters: [1, 2, 3, 4, 5, 6, 7],
       outgoing: [],
@@ -243,12 +250,14 @@ describe("actions from outside", () => {
       ),
       node,
     });
+
     const plain = fc.record({
       type: fc.constantFrom(
         ...(["add-voter", "add-learner", "leave-joint", "heal", "spread-timers"] as const),
         ...(["align-timers", "resume-all", "big-outage"] as const),
       ),
     });
+
     const others = fc.oneof(
       fc.record({
         type: fc.constant("write" as const),
@@ -272,10 +281,12 @@ describe("actions from outside", () => {
         ]),
       }),
     );
+
     const move = fc.tuple(
       fc.oneof(hostAction, plain, others),
       fc.integer({ min: 0, max: 300_000 }),
     );
+
     fc.assert(
       fc.property(fc.integer(), fc.array(move, { maxLength: 40 }), (seed, moves) => {
         let world = createWorld(setupOf({ seed, snapshotEvery: 4, duplication: 50 }));

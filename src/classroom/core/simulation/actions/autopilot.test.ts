@@ -17,11 +17,13 @@ describe("the autopilot", () => {
     const pace = PACES.paper;
     const setup = setupOf({ seed: 6, pace, autopilot: autopilotFor(pace) });
     const types = new Set<string>();
+
     const { world } = advance(createWorld(setup), seconds(90), {
       onFact: (fact) => {
         if (fact.type === "acted" && fact.refusal === undefined) types.add(fact.action.type);
       },
     });
+
     const wanted = ["crash", "restart", "pause", "resume", "isolate", "reconnect", "partition"];
     expect([...types]).toEqual(expect.arrayContaining([...wanted, "slow-path", "loss"]));
     expect(world.hosts.some(({ machine }) => machine.values.length > 0)).toBe(true);
@@ -42,6 +44,7 @@ describe("the autopilot", () => {
           if (isLed(world)) led = at;
           longest = Math.max(longest, at - led);
         }
+
         // After the outage there are elections, and more than one may end in a split vote.
         expect(longest).toBeLessThan(autopilot.longestOutage + 8 * pace.election);
       }

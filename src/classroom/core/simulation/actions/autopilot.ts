@@ -22,6 +22,7 @@ export function runAutopilot(draft: WorldDraft, autopilot: Autopilot): void {
     const [failure] = failures.splice(over, 1);
     for (const action of failure?.repair ?? []) perform(draft, action);
   }
+
   const dueAt = Math.min(nextFailureAt, ...failures.map(({ repairAt }) => repairAt));
   draft.autopilot = { ...autopilot, randomState: random.state, dueAt, nextFailureAt, failures };
 }
@@ -41,6 +42,7 @@ function injectFailure(
     if (!isDone.includes(true)) continue;
     return { kind: plan.kind, repair: plan.repair, repairAt: draft.now + plan.duration };
   }
+
   return undefined;
 }
 
@@ -102,10 +104,12 @@ function splitNetwork(context: AutopilotContext): FailurePlan | undefined {
   const { draft, random } = context;
   const spare = spareVoters(context);
   if (isSplit(context) || spare < 1) return undefined;
+
   const order = shuffled(random, healthy(context));
   const smaller = order.slice(0, random.between(1, spare)).map(({ id }) => id);
   const larger = draft.hosts.map(({ id }) => id).filter((id) => !smaller.includes(id));
   if (larger.length === 0) return undefined;
+
   const groups = [smaller.toSorted((a, b) => a - b), larger];
   const repair = { type: "partition", groups: [] } as const;
   return forAWhile(context, "split", [{ type: "partition", groups }], [repair]);
@@ -114,18 +118,22 @@ function splitNetwork(context: AutopilotContext): FailurePlan | undefined {
 function slowDown(context: AutopilotContext): FailurePlan | undefined {
   const { draft, random, failures } = context;
   if (failures.some(({ kind }) => kind === "slow")) return undefined;
+
   const host = random.oneOf(healthy(context));
   const { latency, jitter } = draft.network;
   if (host === undefined || draft.network.slow.length > 0) return undefined;
+
   const others = draft.hosts.filter(({ id }) => id !== host.id);
   const both = others.flatMap(({ id }) => [
     { from: host.id, to: id },
     { from: id, to: host.id },
   ]);
+
   const withSpeed = (factor: number): readonly Action[] =>
     both.map((path) => {
       return { type: "slow-path", ...path, latency: latency * factor, jitter: jitter * factor };
     });
+
   return forAWhile(context, "slow", withSpeed(4), withSpeed(1));
 }
 
@@ -154,8 +162,10 @@ function loseQuorum(context: AutopilotContext): FailurePlan | undefined {
   // Use only half of the allowed outage, because an election must still follow the repair.
   const duration = Math.floor(setup.longestOutage / 2);
   if (isSplit(context) || spareVoters(context) < 1 || duration < 1) return undefined;
+
   const count = spareVoters(context) + 1;
   const nodes = shuffled(random, healthy(context)).slice(0, count);
+
   return {
     kind: "outage",
     actions: nodes.map(({ id }) => ({ type: "crash", node: id })),

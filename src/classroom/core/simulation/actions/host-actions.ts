@@ -19,11 +19,13 @@ export function crash(
 ): ActionRefusal {
   const { id, name, pendingWrite } = host;
   if (!isAlive(host)) return `${name} does not run.`;
+
   halt(host, "stopped");
   // A write that reached the disk stays, even if the process did not learn of it.
   if (pendingWrite !== undefined && pendingWrite.onDiskAt <= draft.now) {
     putOnDisk(draft, host, pendingWrite.write);
   }
+
   emitFact(draft, { type: "status", host: id, status: "stopped", cause });
   noteLostCopies(draft);
   return undefined;
@@ -33,6 +35,7 @@ export function restart(draft: WorldDraft, host: HostDraft): ActionRefusal {
   const { id, name, status, disk } = host;
   if (status === "removed") return `${name} was removed for good; add a new node in its place.`;
   if (status !== "stopped") return `${name} runs already.`;
+
   host.starts++;
   // The node starts with the rules that are in force now, not with those from before it stopped.
   const output = restartNode(nodeOptions(draft.setup, id, host.starts), disk);
@@ -43,6 +46,7 @@ export function restart(draft: WorldDraft, host: HostDraft): ActionRefusal {
   emitFact(draft, { type: "status", host: id, status: "running", cause: "restart" });
   releaseOutput(draft, host, { ...output, restore: undefined });
   wake(draft, host);
+
   return undefined;
 }
 
@@ -119,10 +123,12 @@ export function setTimers(draft: WorldDraft, isSpread: boolean): ActionRefusal {
   );
   if (draft.setup.holdsTimers === true) return "The election timers are held.";
   if (waiting.length === 0) return "No election timer runs.";
+
   for (const [position, { id }] of waiting.entries()) {
     const ticksLeft = ticks + (isSpread ? Math.floor((ticks * position) / waiting.length) : 0);
     deliverInput(draft, editableHost(draft, id), { type: "set-election-timer", ticksLeft });
   }
+
   return undefined;
 }
 

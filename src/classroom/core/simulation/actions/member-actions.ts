@@ -18,18 +18,22 @@ export function changeSimply(draft: WorldDraft, change: NodeChange): ActionRefus
 export function changeMembers(draft: WorldDraft, change: MembershipChange): ActionRefusal {
   const leader = leaderOf(draft);
   if (leader === undefined) return "There is no leader to ask for it.";
+
   const nodes = change.changes.filter(({ type }) => type !== "remove").map(({ node }) => node);
   const gone = nodes.find((node) => hostOf(draft, node)?.status === "removed");
   if (gone !== undefined) return `${nameOfHost(draft, gone)} was removed for good; add a new node.`;
+
   const unknown = [...new Set(nodes)].filter((node) => hostOf(draft, node) === undefined);
   if (draft.hosts.length + unknown.length > MAX_NODES) {
     return `A world has at most ${MAX_NODES} nodes.`;
   }
+
   for (const node of unknown) {
     draft.hosts.push(newHost(draft.setup, node, draft.now));
     draft.hosts.sort((a, b) => a.id - b.id);
     emitFact(draft, { type: "status", host: node, status: "running", cause: "join" });
   }
+
   deliverInput(draft, editableHost(draft, leader.id), { type: "change-members", change });
   return undefined;
 }

@@ -73,8 +73,11 @@ const HANDLERS: { readonly [T in ActionType]: ActionHandler<T> } = {
 
   "resume-all"(draft) {
     for (const { id, status } of draft.hosts) {
-      if (status === "paused") resume(draft, editableHost(draft, id));
-      else if (status === "stopped") restart(draft, editableHost(draft, id));
+      if (status === "paused") {
+        resume(draft, editableHost(draft, id));
+      } else if (status === "stopped") {
+        restart(draft, editableHost(draft, id));
+      }
     }
     return undefined;
   },
@@ -189,13 +192,15 @@ const HANDLERS: { readonly [T in ActionType]: ActionHandler<T> } = {
 
 function setAutopilot(draft: WorldDraft, on: boolean): ActionRefusal {
   const { setup, clients, now } = draft;
-  if (!on) delete draft.autopilot;
-  else if (draft.autopilot === undefined) {
+  if (!on) {
+    delete draft.autopilot;
+  } else if (draft.autopilot === undefined) {
     const options = setup.autopilot ?? autopilotFor(setup.pace);
     draft.autopilot = newAutopilot(options, setup.seed, now);
     // Without a client nothing would happen between two failures.
     if (clients.every(({ isOneOff: once }) => once)) clients.push(...newClients(setup, now, 1));
   }
+
   return undefined;
 }
 

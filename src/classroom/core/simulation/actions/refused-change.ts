@@ -20,6 +20,7 @@ const CHANGES: ReadonlySet<Action["type"]> = new Set([
 export function refusalOfChange(world: World, action: Action): string | undefined {
   const leader = leaderOf(world);
   if (leader === undefined || !CHANGES.has(action.type)) return undefined;
+
   let reason: string | undefined;
   const tried = worldAfter(world, action, (fact) => {
     if (fact.type === "stepped" && fact.input.type === "change-members") {
@@ -27,6 +28,7 @@ export function refusalOfChange(world: World, action: Action): string | undefine
     }
   });
   if (tried.refusal !== undefined) return tried.refusal;
+
   // If the leader is waiting for its disk, the request is still in its inbox. Try the inbox too.
   const busy = hostOf(tried.world, leader.id) ?? leader;
   let node = busy.raft;
@@ -40,6 +42,7 @@ export function refusalOfChange(world: World, action: Action): string | undefine
     if (node.options.broken.length === 0) throw error;
     return `${leader.name} is about to crash, because a rule is switched off.`;
   }
+
   return reason;
 }
 

@@ -19,12 +19,14 @@ function after(world: World, action: Action, wait = 2): World {
 test.each(RAFT_RULES)("by the rules of %s, held timers run out only by hand", (rules) => {
   let world = createWorld(setupOf({ rules, preVote: true, checkQuorum: true }));
   world = after(world, { type: "hold-timers", on: true });
+
   for (const node of [1, 2]) {
     expect(leaderOf(world)).toBeUndefined();
     world = after(world, { type: "time-out-now", node });
     expect(leaderOf(world)?.id).toBe(node);
     world = after(after(world, { type: "crash", node }), { type: "restart", node });
   }
+
   const release = { type: "hold-timers", on: false } as const;
   expect(after(world, release, 0.1).hosts.every(({ raft }) => raft.role === "follower")).toBe(true);
   expect(leaderOf(after(world, release))).toBeDefined();

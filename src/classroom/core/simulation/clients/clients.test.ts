@@ -41,10 +41,12 @@ describe("clients", () => {
     world = advance(world, seconds(2), { onFact }).world;
     world = worldAfter(world, { type: "read", node, key: "x" }).world;
     world = advance(world, seconds(3), { onFact }).world;
+
     expect(answers).toMatchObject([
       { kind: "write", key: "x", value: "blue", node },
       { kind: "read", key: "x", result: "blue", node },
     ]);
+
     expect(world.hosts.map(({ machine }) => storedValue(machine, "x"))).toEqual(
       Array.from({ length: 5 }, () => "blue"),
     );
@@ -55,11 +57,13 @@ describe("clients", () => {
     let { world } = advance(createWorld(setupOf({ seed: 2 })), seconds(1));
     const answers: Operation[] = [];
     world = worldAfter(world, { type: "read", node: 1, key: "nothing" }).world;
+
     advance(world, seconds(2), {
       onFact: (fact) => {
         if (fact.type === "returned") answers.push(fact.operation);
       },
     });
+
     expect(answers).toHaveLength(1);
     expect(answers[0]).not.toHaveProperty("result");
   });
@@ -73,9 +77,11 @@ describe("clients", () => {
         if (data.type === "normal") inLog.set(data.value, (inLog.get(data.value) ?? 0) + 1);
       }
     }
+
     const { world } = advance(createWorld(BUSY), seconds(8));
     const { sessions } = world.hosts[0]?.machine ?? { sessions: [] };
     expect(Math.max(...inLog.values())).toBeGreaterThan(1);
+
     for (const { client, sequence } of sessions) {
       const written = [...inLog.keys()].map((text) => parseCommand(text));
       const own = written.filter((command) => command?.client === client);
@@ -98,6 +104,7 @@ describe("clients", () => {
         if (fact.type === "returned") returned++;
       }
     }
+
     expect(returned).toBeGreaterThan(100);
   });
 

@@ -25,6 +25,7 @@ function begin(draft: WorldDraft, client: Client): void {
   const random = new RandomGenerator(client.randomState);
   const sequence = client.sequence + 1;
   const isRead = random.happens(clients.reads);
+
   const operation: Operation = {
     client: client.id,
     sequence,
@@ -35,6 +36,7 @@ function begin(draft: WorldDraft, client: Client): void {
     node: random.oneOf(draft.hosts)?.id ?? 1,
     called: draft.now,
   };
+
   emitFact(draft, { type: "called", operation });
   ask(draft, { ...client, sequence, randomState: random.state }, operation);
 }
@@ -44,12 +46,15 @@ export function ask(draft: WorldDraft, client: Client, operation: Operation): vo
   const asking = { ...client, pending: operation, attempts: client.attempts + 1, dueAt };
   replaceClient(draft, client, asking);
   if (!isAlive(hostOf(draft, operation.node))) return;
+
   const host = editableHost(draft, operation.node);
   if (client.readsLocally === true) return readLocally(draft, host, asking);
+
   const input: StepInput =
     operation.kind === "write"
       ? { type: "propose", value: commandText(operation) }
       : { type: "read", context: readContext(asking) };
+
   deliverInput(draft, host, input);
 }
 

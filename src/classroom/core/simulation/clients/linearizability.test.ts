@@ -88,6 +88,7 @@ it("accepts every history of a real register", () => {
     isRead: fc.boolean(),
     isAnswered: fc.boolean(),
   });
+
   fc.assert(
     fc.property(fc.array(anyOperation, { maxLength: 30 }), (operations) => {
       let value = "";
@@ -101,6 +102,7 @@ it("accepts every history of a real register", () => {
           value = `${index}`;
           return write(value, called, returned);
         });
+
       expect(findOrder(history).type).toBe("linearizable");
     }),
     { numRuns: 300 },

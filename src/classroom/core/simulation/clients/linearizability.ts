@@ -14,12 +14,15 @@ export function linearizabilityViolation(
   for (const key of keys) {
     const result = findOrder(operations.filter((operation) => operation.key === key));
     if (result.type !== "refuted") continue;
+
     const [read] = result.stuck.toSorted((a, b) => (a.returned ?? 0) - (b.returned ?? 0));
     if (read === undefined) continue;
+
     const place = result.value === "" ? "it had no value" : `its value was "${result.value}"`;
     const [from, to] = [read.called, read.returned ?? 0].map(inMilliseconds);
     const when = from === to ? `at ${to} ms` : `from ${from} ms to ${to} ms`;
     const got = read.result === undefined ? "nothing" : `"${read.result}"`;
+
     return {
       invariant: "Linearizability",
       sentence:
@@ -30,6 +33,7 @@ export function linearizabilityViolation(
       at: read.returned ?? read.called,
     };
   }
+
   return undefined;
 }
 
@@ -92,14 +96,18 @@ class OrderSearch {
         next = 0;
         continue;
       }
+
       if (found === undefined && next === 0 && this.#frames.length > longest.length) {
         const stuck = open.map(([, operation]) => operation);
         longest = { length: this.#frames.length, stuck, value: this.#value };
       }
+
       const place = this.#takeBack();
       if (place === undefined) return { type: "refuted", ...longest };
+
       next = place + 1;
     }
+
     return { type: "undecided" };
   }
 

@@ -32,10 +32,12 @@ export function makeRequest(
   const request = { id: nextRequestId(draft), ...asked };
   const tracked = { ...inherited, node, request, entries: [] };
   if (kind === "write" && asked.retryOf === undefined) draft.writes = (draft.writes ?? 0) + 1;
+
   if (!isAlive(hostOf(draft, node))) {
     addRequest(draft, { ...tracked, request: { ...request, answer: "refused", obstacle: "down" } });
     return `${nameOfHost(draft, node)} does not run.`;
   }
+
   // A retry that keeps its serial number reuses the operation of the first attempt.
   const operation = { ...(inherited.operation ?? newOperation(draft, asked)), node };
   const client = addClient(draft, operation, kind === "local-read");
@@ -47,6 +49,7 @@ export function makeRequest(
     const due = machine && { index: machine.applied, value: storedValue(machine, key) };
     addRequest(draft, { ...tracked, operation, ...(due && { due }) });
   }
+
   if (kind !== "local-read") emitFact(draft, { type: "called", operation });
   ask(draft, client, operation);
   return undefined;
@@ -58,16 +61,22 @@ export function retryRequest(
 ): string | undefined {
   const earlier = trackedIn(draft).find(({ request }) => request.id === retry.request);
   if (earlier?.request.kind !== "write") return `Request ${retry.request} is not a recent write.`;
+
   const { operation, clients = [], effects = [] } = earlier;
   const { id, key, value = "", answer, serial = id } = earlier.request;
   if (answer === undefined) return "The client still waits for an answer.";
   if (answer === "ok") return "The client knows that this write is saved.";
+
   const asked = { kind: "write", key, value, retryOf: firstAttemptOf(earlier) } as const;
   // A serial number is shown as the id of the request that first used it.
-  if (earlier.request.serial === undefined)
+  if (earlier.request.serial === undefined) {
     updateRequest(draft, { ...earlier, request: { ...earlier.request, serial } });
-  if (retry.keepsSerial && operation !== undefined)
+  }
+
+  if (retry.keepsSerial && operation !== undefined) {
     return makeRequest(draft, retry.node, { ...asked, serial }, { clients, effects, operation });
+  }
+
   const renumbered = { ...asked, serial: nextRequestId(draft) };
   return makeRequest(draft, retry.node, renumbered, { clients, effects });
 }
@@ -76,8 +85,9 @@ export function retryRequest(
 function noteAttempt(draft: WorldDraft, first: number, client: number): void {
   for (const attempt of trackedIn(draft)) {
     const { clients = [] } = attempt;
-    if (firstAttemptOf(attempt) === first && !clients.includes(client))
+    if (firstAttemptOf(attempt) === first && !clients.includes(client)) {
       updateRequest(draft, { ...attempt, clients: [...clients, client] });
+    }
   }
 }
 

@@ -43,8 +43,10 @@ function randomPlay(start: World, random: RandomGenerator, onFact?: FactListener
       onFact,
     }).world;
   };
+
   const some = (permille: number): number[] =>
     world.hosts.filter(() => random.happens(permille)).map(({ id }) => id);
+
   return Array.from({ length: 10 }, () => {
     const node = random.between(1, world.hosts.length);
     play({ type: "resume-all" });
@@ -107,6 +109,7 @@ test(
         if (!canWin) expect(logsIn(world)).toEqual(logs);
         return canWin ? [logsIn(world)] : [];
       });
+
       const kept = logs.map((log, n) =>
         log.map((term, at) => {
           const times = outcomes.filter((after) => after[n]?.[at] === term).length;
@@ -114,8 +117,10 @@ test(
           return times === outcomes.length ? "always" : "sometimes";
         }),
       );
+
       expect(kept).toEqual(fatesOf(logs).map((log) => log.map((fate) => KEPT[fate])));
     }
+
     const withLost = TABLES.filter((logs) => fatesOf(logs).flat().includes("lost"));
     expect(withLost.length).toBeGreaterThan(3);
   },
@@ -129,6 +134,7 @@ test("no random play overwrites a safe entry, or violates a property", { tags: "
     expect(monitor.violation).toBeUndefined();
     return played.flatMap((now) => lostFates(logs, now));
   });
+
   expect(lost).toContain("may-survive");
   expect(lost).toContain("lost");
   expect(lost).not.toContain("safe");

@@ -48,6 +48,7 @@ export function isOnMajority(logs: GivenLogs, index: LogIndex, term: Term): bool
 export function fatesOf(logs: GivenLogs): readonly (readonly EntryFate[])[] {
   const candidacies = candidaciesOf(logs);
   const winners = logs.filter((_, server) => candidacies[server]?.canWin);
+
   const safeParts = logs.map((log) => {
     const last = log.findLastIndex(
       (term, at) =>
@@ -56,6 +57,7 @@ export function fatesOf(logs: GivenLogs): readonly (readonly EntryFate[])[] {
     );
     return log.slice(0, last + 1);
   });
+
   return logs.map((log) =>
     log.map((term, at) => {
       if (safeParts.some((safe) => safe[at] === term)) return "safe";

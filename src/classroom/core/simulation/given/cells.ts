@@ -57,6 +57,7 @@ export function gridsOf(lines: readonly PastedText[]): readonly Grid[] {
     if (cells.filter(Boolean).length > 1 && !isEnumeration(grid.heading)) grids.push(grid);
     if (cells.filter(hasNumbers).length > 2 || cells.some(isList)) break;
   }
+
   return grids;
 }
 
@@ -113,6 +114,7 @@ function separatedGrid(heading: PastedText, below: readonly PastedText[], separa
   const isFramed = [heading, ...below].every(
     ({ text }) => !PIPE.test(text) || PIPE.test(text.trim().charAt(0)),
   );
+
   const split = ({ line, text }: PastedText): CellRow => {
     const inner = isFramed ? text.trimEnd().replace(/^\s*[|│┃]|[|│┃]$/g, "") : text;
     const cells = (separator === PIPE ? inner : text).split(separator);
@@ -123,6 +125,7 @@ function separatedGrid(heading: PastedText, below: readonly PastedText[], separa
       isPlaced: separator.test(text),
     };
   };
+
   return { heading: split(heading), body: below.map(split) };
 }
 
@@ -131,10 +134,12 @@ function spacedGrid(heading: PastedText, below: readonly PastedText[]): Grid {
   const arePhrases = phrases.length > 2 && phrases.every(([phrase]) => !/\d \w*\d/.test(phrase));
   const labels = arePhrases ? phrases : [...heading.text.matchAll(WORD)];
   const keepsSpaces = [heading, ...below].some(({ text }) => /\S {2,}\S/.test(text));
+
   // Add an empty top left cell if the next line's first word ends left of the first heading.
   const corner = /^ +(?= )/.exec(heading.text);
   const first = /^ *\S+/.exec(below[0]?.text ?? "");
   if (corner && first && first[0].length <= corner[0].length) labels.unshift(corner);
+
   const split = ({ line, text }: PastedText): CellRow => {
     const mayAlign = keepsSpaces && / {2}|^ ?\S+$/.test(text.trimEnd());
     const placed = mayAlign ? alignedCells(text, labels) : undefined;
@@ -145,6 +150,7 @@ function spacedGrid(heading: PastedText, below: readonly PastedText[]): Grid {
       isPlaced: placed !== undefined,
     };
   };
+
   return {
     heading: { ...heading, cells: labels.map(([label]) => label.trim()), isPlaced: false },
     body: below.map(split),
@@ -162,6 +168,7 @@ function alignedCells(
   const endOf = (part: RegExpExecArray): number => part.index + part[0].length;
   const phrases = [...text.matchAll(PHRASE)];
   if (phrases.length === labels.length) return phrases.map(([phrase]) => phrase);
+
   for (const parts of [phrases, [...text.matchAll(WORD)]]) {
     const owners = parts.map((part) =>
       labels.filter((label) => label.index < endOf(part) && part.index < endOf(label)),
@@ -171,5 +178,6 @@ function alignedCells(
       return labels.map((label) => parts[columns.indexOf(label)]?.[0] ?? "");
     }
   }
+
   return undefined;
 }

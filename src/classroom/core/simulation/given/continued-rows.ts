@@ -27,11 +27,13 @@ export function joinedRows(rows: readonly PastedRow[]): Result<JoinedRows, strin
       joined.splice(-1, 1, extended({ ...last, mark: "colon", words: [] }, row));
       continue;
     }
+
     const isInBlock = heads.some(({ line }) => line === last?.line);
     if (!last || !isNext || !(isInBlock || mayWrap(last, row, named))) {
       joined.push(row);
       continue;
     }
+
     // If all names come before all terms, the table was copied cell by cell, and can't be joined.
     const isClear = isInBlock
       ? fitsAfter(last, row) && !isUnjoined(joined, heads)
@@ -45,6 +47,7 @@ export function joinedRows(rows: readonly PastedRow[]): Result<JoinedRows, strin
       joined.push(row);
     }
   }
+
   return ok({ rows: joined, wrapped });
 }
 

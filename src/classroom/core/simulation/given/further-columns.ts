@@ -46,16 +46,19 @@ export function withoutFurtherColumns(
 ): Result<NarrowedTable, string> | undefined {
   const rows = body.filter((row) => isTableRow(row, heading));
   if (rows.length === 0) return undefined;
+
   const plain = numberedHeadings(heading, rows);
   const numbered = plain && heading.line;
   const labels = labelsOf(plain ?? heading.cells, rows);
   if (!plain && (rows[0] !== body[0] || !areHeadings(labels, heading, rows))) return undefined;
+
   if (hasRowPerEntry(labels, rows)) {
     return fail(
       `The table below line ${heading.line} has a row for each entry. Write a row for each ` +
         "server, such as S1: 1 1 2, or a column for each.",
     );
   }
+
   const kinds = kindsOfColumns(labels, rows);
   const further = labels.filter((_, column) => kinds[column] === "further");
   if (further.length === 0) {
@@ -64,11 +67,14 @@ export function withoutFurtherColumns(
     const renamed = lines.map((each) => (each.line === numbered ? { ...each, text } : each));
     return plain && ok({ lines: renamed, further, numbered });
   }
+
   if (!kinds.includes("log")) {
     return fail(`Line ${heading.line}: which column has the terms of the entries? Call it "Log".`);
   }
+
   const texts = new Map([[heading.line, indexRowOf(labels, kinds)]]);
   const areFull = rows.every(({ cells }) => cells.length === labels.length);
+
   // Servers without names are called by their roles, if those tell them apart.
   const roles = rows.map(({ cells }) => cells.find((cell) => ROLE_NAME.test(cell)));
   const areDistinct = new Set(roles).size === rows.length;
@@ -83,6 +89,7 @@ export function withoutFurtherColumns(
     }
     texts.set(row.line, narrowed(row, own, areDistinct ? roles[at] : undefined));
   }
+
   const kept = lines.map(({ line, text }) => ({ line, text: texts.get(line) ?? text }));
   return ok({ lines: kept.filter(({ text }) => text !== ""), further, numbered });
 }
@@ -104,6 +111,7 @@ function labelsOf(cells: readonly string[], rows: readonly CellRow[]): readonly 
       rest.length < cells.length - 1 && (hasNumbers(first) || isBlank(first)),
   );
   if (hasNoNames && (corner === "" || isIndexLabel(corner))) return cells.slice(1);
+
   const isData = [ENTRY_LABEL, LOG_LABEL, STATE_LABEL].some((each) => each.test(corner));
   const isLost =
     isData &&
@@ -112,6 +120,7 @@ function labelsOf(cells: readonly string[], rows: readonly CellRow[]): readonly 
     !WORDS_LABEL.test(corner) &&
     columnOf(rows, 0).every((cell) => /\p{L}|:$/u.test(cell)) &&
     rows.some((row) => row.cells.length > cells.length);
+
   return isLost ? ["", ...cells] : cells;
 }
 
@@ -124,6 +133,7 @@ function areHeadings(
   const [corner = ""] = labels;
   const numbers = labels.filter(hasNumbers);
   if (isServerName(corner) || (numbers.length > 0 && !countsUp(numbers))) return false;
+
   const hasState = labels.some((label) => STATE_LABEL.test(label));
   const hasCorner = corner === "" || NAME_LABEL.test(corner) || isIndexLabel(corner);
   const hasLists = rows.some(({ cells }) => cells.length === labels.length && cells.some(isList));
@@ -131,15 +141,18 @@ function areHeadings(
     const isEmptyLog = labels.some((label) => label === "[]" || isBlank(label));
     return hasCorner || hasState || (hasLists && numbers.length === 0 && !isEmptyLog);
   }
+
   if (hasCorner && hasLists && rows.every(({ isPlaced }) => isPlaced)) return true;
   // Two plain words, such as "Log state", are a title.
   if (/^\S+ [a-z]+$/i.test(heading.text.trim()) && !/[a-z][A-Z]/.test(heading.text)) return false;
+
   const hasLog = numbers.length > 1 || labels.some((label) => LOG_LABEL.test(label));
   const known = [STATE_LABEL, WORDS_LABEL, LOG_LABEL, ENTRY_LABEL, NAME_LABEL];
   const areKnown = labels
     .slice(1)
     .every((label) => isIndexLabel(label) || known.some((each) => each.test(label)));
   const isDated = numbers.length === 1 && hasNumbers(labels.at(-1) ?? "");
+
   return hasState && areKnown && !isDated && (hasLog || (hasCorner && labels.length > 2));
 }
 
@@ -201,6 +214,7 @@ function logColumnsOf(
       TERM_LABEL.test(label) &&
       labels.every((each) => each === label || WORDS_LABEL.test(each) || !STATE_LABEL.test(each)),
   ];
+
   const hasLists = (column: number): boolean => columnOf(rows, column).some(isList);
   for (const claim of claims) {
     const columns = labels.flatMap((label, column) =>
@@ -209,6 +223,7 @@ function logColumnsOf(
     const areParts = labels.some((label) => /\d/.test(label));
     if (columns.length > 0) return columns.filter(hasLists).length > 1 && !areParts ? [] : columns;
   }
+
   return [];
 }
 
@@ -225,10 +240,12 @@ function kindsOfCells(
   const fits = cells.slice(labels.length).every(isBlank);
   if (isPlaced && fits && cells.length >= (areWords(end) ? labels.length : end)) return kinds;
   if (!areWords(isPlaced ? end : 0)) return undefined;
+
   const first = isPlaced
     ? start
     : cells.findIndex((cell, at) => kinds[at] !== "name" && (at >= start || hasNumbers(cell)));
   const after = cells.findIndex((cell, at) => at >= first && /^[<←]|^\(?\p{L}{2}/u.test(cell));
+
   return cells.map((_, at) => {
     if (first === -1 || at < first) return kinds[at] ?? "further";
     return end < kinds.length && after !== -1 && at >= after ? "further" : "log";

@@ -174,10 +174,12 @@ test("any text is refused, or gives a cluster that can start", () => {
     " (down)",
     "index 2 3\n",
   ];
+
   const tables = Array.from({ length: 2_000 }, () =>
     readLogTable(Array.from({ length: random.below(14) }, () => random.oneOf(pieces)).join("")),
   ).flatMap((table) => (table.ok ? [table.value] : []));
   expect(tables.length).toBeGreaterThan(100);
+
   for (const { names, logs } of tables) {
     expect(checkSetup(setupOf({ names, logs, voters: logs.length })).ok).toBe(true);
   }
@@ -282,14 +284,16 @@ test.each(PAIR_FORMS)("entries such as %s are refused as pairs", (form) => {
   for (const log of [
     [1, 2],
     [1, 1, 2],
-  ])
-    for (const by of [" ", ", ", ",", "\t", " | ", ";"])
+  ]) {
+    for (const by of [" ", ", ", ",", "\t", " | ", ";"]) {
       for (const name of ["S#: ", `Knoten #${by}`, ""]) {
         const text = [log, log, [1]]
           .map((terms, at) => name.replace("#", String(at + 1)) + terms.map(pairOf).join(by))
           .join("\n");
         expect(`${text}\n${read(text)}`).toContain("a pair of index and term");
       }
+    }
+  }
 });
 
 test.each([

@@ -31,26 +31,33 @@ export function readLogTable(text: string): Result<NamedLogs & { note: string },
   if (text.length > GIVEN_LIMITS.text) {
     return fail(`A table has at most ${GIVEN_LIMITS.text} characters.`);
   }
+
   const layout = layoutOf(text);
   if (!layout.ok) return layout;
+
   const { servers, header, notes } = layout.value;
   if (servers.length === 0) return fail("Type a line of terms for each server, such as 1 1 2.");
+
   if (servers.length > MAX_VOTERS) {
     return fail(
       `A cluster has at most ${MAX_VOTERS} servers, but here are ${servers.length} logs.`,
     );
   }
+
   const read = logsIn(servers, header);
   if (!read.ok) return read;
+
   const { logs } = read.value;
   const names = servers.map(({ name }, at) => name || `S${at + 1}`);
   const doubts = [...layout.value.doubts, digitsHint(logs), read.value.note];
   const twice = names.find((name, at) => names.indexOf(name) < at);
   const nameless = servers.find(({ name }, at) => name === "" && names[at] === twice);
   if (nameless !== undefined) return fail(namelessQuestion(nameless));
+
   if (twice !== undefined) {
     return fail(sentences([`Two servers are called ${twice}. Give each its own name.`, ...doubts]));
   }
+
   const broken = brokenRuleIn(logs, namesAsTyped(servers));
   if (broken !== undefined) {
     const stray = strayRowIn(layout.value, logs);
@@ -59,10 +66,12 @@ export function readLogTable(text: string): Result<NamedLogs & { note: string },
       `Is ${quoted(stray)} in line ${stray.line} a server’s log? If not, delete it. As a log, it doesn’t fit: ${broken}`,
     );
   }
+
   const crashed = servers.flatMap(({ remarks }, server) =>
     remarks.some((remark) => CRASHED.test(remark)) ? [server] : [],
   );
   const down = names.filter((_, server) => crashed.includes(server)).map(nameInSentence);
+
   const note = sentences([
     ...notes,
     ...doubts,
@@ -70,6 +79,7 @@ export function readLogTable(text: string): Result<NamedLogs & { note: string },
     servers.some(({ remarks }) => remarks.some((remark) => !CRASHED.test(remark))) &&
       'Remarks other than "crashed" have no effect.',
   ]);
+
   return ok({ names, logs, crashed, note });
 }
 
@@ -136,8 +146,10 @@ function logsIn(
     }
     shown.push(terms.value);
   }
+
   const whole = fromIndexOne(shown, start);
   if (whole.ok) return whole;
+
   return fail(
     `The indexes ${header ? `in line ${header.line} ` : ""}begin at ${start}, but ${whole.error}. ` +
       `Delete ${header ? "that line" : "the indexes"} to count from 1.`,
@@ -154,15 +166,18 @@ function fromIndexOne(
 ): Result<{ logs: GivenLogs; note?: string }, string> {
   if (start === 1) return ok({ logs: shown });
   if (start < 1 || !Number.isInteger(start)) return fail("a log begins at 1");
+
   const term = shown[0]?.[0];
   if (term === undefined || shown.some(([first]) => first !== term)) {
     return fail("the logs don’t share that entry, so they may differ before it");
   }
+
   const { entries } = GIVEN_LIMITS;
   if (shown.some((log) => start - 1 + log.length > entries)) {
     const note = `A log has at most ${entries} entries, so your index ${start} is entry 1 here.`;
     return ok({ logs: shown, note });
   }
+
   return ok({
     logs: shown.map((log) => [...Array.from({ length: start - 1 }, () => term), ...log]),
     note: `The entries before index ${start} are taken to be from term ${term}.`,
@@ -173,6 +188,7 @@ function termsIn({ name, words }: PastedRow): Result<readonly number[], string> 
   const { entries, name: longest } = GIVEN_LIMITS;
   if (words.length > entries) return fail(`a log has at most ${entries} entries.`);
   if (INDEX_LABEL.test(name)) return fail("a table has one row of indexes, which count up from 1.");
+
   const terms: number[] = [];
   for (const [at, word] of words.entries()) {
     if (NO_ENTRY.test(word)) return fail(`entry ${at + 1} is missing, but a log has no gaps.`);
@@ -180,5 +196,6 @@ function termsIn({ name, words }: PastedRow): Result<readonly number[], string> 
     if (!term.ok) return term;
     terms.push(term.value);
   }
+
   return name.length > longest ? fail(`a name has at most ${longest} characters.`) : ok(terms);
 }

@@ -96,6 +96,7 @@ function fitsRows(series: readonly number[], width: number, rows: readonly CellR
   );
   const areRowsWider = rows.some(({ cells }) => cells[width]);
   if (isAboveNames !== areRowsWider) return false;
+
   // In "Knoten;e1;e2 / 1;2 / 1;2" the rows leave out their names, so each begins with a term.
   const lacksName = ({ cells }: CellRow): boolean =>
     cells.length < width && hasNumbers(cells[0] ?? "");

@@ -38,6 +38,7 @@ export function checkForPairs(lines: readonly PastedText[]): Result<string | fal
     LISTED.test(text) && runs.length === 1 && !isServerName(before.replace(/[:=|,[]/g, "").trim());
   const sure = runs.find((run) => !SPACED.test(run.first) && !mayBeLogs(run));
   if (sure !== undefined) return fail(`Line ${sure.line}: ${pairRefusal(sure.first)}`);
+
   const doubtful = runs[0] ?? bracketedPairs(lines)[0];
   return ok(
     doubtful !== undefined &&
@@ -58,13 +59,17 @@ function runIn({ line, text }: PastedText): PairRun | undefined {
   for (const { pair, run } of FORMS) {
     const found = run.exec(text);
     if (found === null) continue;
+
     const before = text.slice(0, found.index);
     const after = text.slice(found.index + found[0].length);
+
     // Beside groups of other sizes, as in "(1) (2, 2) (3, 3)", the brackets only group terms.
     if (/[([][\d, ]+[)\]][ ,]*$/.test(before) || /^[^\p{L}\d]*\d/u.test(after)) continue;
     const numbers = found[0].match(/\d+/g) ?? [];
-    if ([0, 1].some((half) => countsUp(numbers.filter((_, at) => at % 2 === half))))
+    if ([0, 1].some((half) => countsUp(numbers.filter((_, at) => at % 2 === half)))) {
       return { line, text: found[0], first: pair.exec(found[0])?.[0] ?? "", before };
+    }
   }
+
   return undefined;
 }

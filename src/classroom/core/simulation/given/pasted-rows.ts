@@ -92,13 +92,16 @@ export function pastedTableOf(lines: readonly PastedText[]): Result<PastedTable,
         .split(BETWEEN_LOGS)
         .map((part) => ({ line, text: part })),
     );
+
   const filled = parts.filter(({ text }) => !EMPTY_ROW.test(text));
   if (filled.length > MOST_ROWS) {
     return fail(`A cluster has at most ${MAX_VOTERS} servers, but here are ${filled.length} rows.`);
   }
+
   const emptyRows = parts.filter(({ line }) => !filled.some((part) => part.line === line));
   const rows = withNumberedNames(filled.map(rowOf));
   const rules = rows.filter((row) => isShortRule(row, rows, borders));
+
   return ok({
     rows: rows.filter((row) => !rules.includes(row)),
     borders: [...borders, ...rules],
@@ -132,6 +135,7 @@ export function linesIn(pasted: string): readonly PastedText[] {
     .split("\n")
     .map((text, at) => ({ line: at + 1, text }))
     .filter(({ text }) => /[^ ]/.test(text));
+
   return withPlainCorner(lines);
 }
 
@@ -152,11 +156,13 @@ function withPlainCorner(lines: readonly PastedText[]): readonly PastedText[] {
   const heading = lines[at];
   const corner = SPACED_CORNER.exec(heading?.text ?? "")?.[1];
   if (!heading || !corner || !countsUp(heading.text.match(/\d+/g) ?? [])) return lines;
+
   const below = lines.slice(at + 1).map(({ text }) => text.trim().toLowerCase().split(/[ :]+/));
   const namesakes = below.filter(([word]) => word === corner.toLowerCase());
   const isHeader =
     namesakes.length > 0 ? namesakes.some(([, number]) => number === "1") : below.length > 1;
   const text = heading.text.replace(corner, "Name".padEnd(corner.length));
+
   return isHeader ? lines.with(at, { ...heading, text }) : lines;
 }
 
@@ -192,20 +198,24 @@ function withNumberedNames(rows: readonly PastedRow[]): readonly PastedRow[] {
   const numbersOf = (some: readonly PastedRow[]) => some.map(({ words }) => words[0]);
   const areCells = (some: readonly PastedRow[]): boolean =>
     some.every(endsCell) && new Set(numbersOf(some)).size === some.length;
+
   const isNumbered = (row: PastedRow): boolean => {
     const namesakes = open.filter(({ name }) => name === row.name);
     if (namesakes.length > 1) {
       const hasTerms = namesakes.some(({ words }) => /^\d+$/.test(words[1] ?? ""));
       return areCells(namesakes) || (hasTerms && countsUp(numbersOf(namesakes)));
     }
+
     // "Alice 1" before a tab is a name and a term, unless other rows have a cell for their name.
     const cells = open.filter(endsCell);
     const hasNameCells =
       rows.some(({ name, mark }) => mark === "cell" && !INDEX_LABEL.test(name)) ||
       rows.some(({ text }) => ROLE_CELL.test(text)) ||
       (cells.length > 1 && countsUp([0, ...numbersOf(cells)]));
+
     return /^\D{2,}$/.test(row.name) && endsCell(row) && hasNameCells && areCells(cells);
   };
+
   return rows.map((row) => {
     if (!open.includes(row) || !isNumbered(row)) return row;
     const [number, ...words] = row.words;
@@ -217,6 +227,7 @@ function withNumberedNames(rows: readonly PastedRow[]): readonly PastedRow[] {
 function rowOf({ line, text }: PastedText): PastedRow {
   const [data = "", remark = ""] = text.split(/\s(?:<-+|←) ?(?=\p{L})/u);
   const indexes = Array.from(data.matchAll(INDEXED_ENTRY), ([, index]) => Number(index));
+
   const bare = withoutAsides(
     data
       .replace(INDEXED_ENTRY, "$2")
@@ -225,22 +236,27 @@ function rowOf({ line, text }: PastedText): PastedRow {
       .replace(/\s+/g, " ")
       .replace(/^[ |]*(?:[-•] (?=[\p{L}(]))?/u, ""),
   );
+
   const { cells, values } = withoutState(bare.cells);
   const remarks = [...bare.asides, ...values, remark].filter(Boolean);
+
   // Remove a role such as "leader". It becomes the name if the server has no other.
   const role = /^follower \w+ ?[:|]/i.test(cells) ? undefined : ROLE.exec(cells);
   const rest = (role ? cells.replace(ROLE, " ") : cells)
     .replace(/^[ :|]+/, "")
     .replace(LIST_MARK, "")
     .trim();
+
   const label = INDEX_LABEL.test(remark.trim()) ? "index" : (role?.[1] ?? "");
   const { name, mark, tail } = nameIn(rest) ?? { name: label, mark: "none", tail: rest };
+
   const words = tail
     .replace(/([|,;]) ?(?=[|,;])/g, "$1-")
     .split(/[ ,;|[\](){}]+/)
     .filter(Boolean);
   if (/^(?:role|state)$/i.test(words.at(-1) ?? "")) words.pop();
   const end = words.findLastIndex((word) => !NO_ENTRY.test(word)) + 1;
+
   // A line without terms is prose, unless it looks like a server: "S3", "(c)", "Alice:", "Bob -".
   const isProse =
     words.length === 0 && !/\d|^.?$/u.test(name) && /^[^:=()[|]+$| \S{2,}:$/.test(rest);
@@ -282,10 +298,12 @@ function nameIn(text: string): Pick<PastedRow, "name" | "mark" | "tail"> | undef
   if (cell.length > whole.length && isOnlyName(cell)) {
     return { name: cell, mark: "cell", tail: text.slice(cell.length) };
   }
+
   if (!found) return undefined;
   const tail = text.slice(whole.length);
   const bare = name.replace(/[()]/g, "").trim();
   if (whole === name) return { name: bare, mark: markBefore(tail), tail };
+
   return { name: bare, mark: /[:=]$/.test(whole) ? "colon" : "bracket", tail };
 }
 

@@ -44,32 +44,39 @@ export function layoutByColumns(
     (column > 0 || !hasIndexes) && mayBeServer(label, columnOf(rows, column)) ? [column] : [],
   );
   const names = columns.map((column) => heading.cells[column] ?? "");
+
   const hasServerRows = body.some(
     ({ cells: [first = "", ...rest] }) =>
       isServerName(first) && rest.some(hasNumbers) && rest.every(isTermCell),
   );
   if (rows.length === 0 || names.length < 2 || hasServerRows) return undefined;
   if (heading.cells.some(hasNumbers)) return undefined;
+
   const known = names.filter(isServerName);
   const areNamedBelow = (body[0]?.cells.filter(isServerName).length ?? 0) > 1;
   if (known.length === 0 && areNamedBelow) return undefined;
+
   const arePlain = known.length === names.length || (known.length > 1 && heading.isPlaced);
   const direction = arePlain ? "columns" : directionOf(heading, names, rows, hasIndexes);
   if (direction === "rows") return undefined;
+
   if (direction === "unknown") {
     return fail(
       `Does line ${heading.line} name a server for each column? If so, call them S1, S2 and so ` +
         "on. If each line is a log, delete that line.",
     );
   }
+
   const odd = arePlain ? names.find((name) => !known.includes(name)) : undefined;
   if (odd !== undefined) {
     return fail(
       `Is the column "${odd}" a server? If so, name it like the others. If not, delete it.`,
     );
   }
+
   const misfit = misfitIn(heading, rows, hasIndexes);
   if (misfit !== undefined) return fail(misfit);
+
   const others = body.filter((row) => !rows.includes(row));
   const states = others.filter((row) => row.isPlaced || row.cells.length === heading.cells.length);
   const indexes = hasIndexes ? indexesOf(rows) : [];
@@ -78,6 +85,7 @@ export function layoutByColumns(
     const { name, remarks } = serverOf(heading.cells[column] ?? "");
     const words = termsBelow(name, column, rows);
     if (!words.ok) return words;
+
     servers.push({
       ...heading,
       name,
@@ -88,10 +96,12 @@ export function layoutByColumns(
       indexes: indexes.slice(0, words.value.length),
     });
   }
+
   const unread = lines.filter(({ line }) => ![heading, ...rows].some((row) => row.line === line));
   const titles = unread.filter(({ text }) => !isBorder(text) && /[\p{L}\d]/u.test(text));
   const further = heading.cells.slice(hasIndexes ? 1 : 0).filter((label) => !names.includes(label));
   const notes = [skippedNote(titles, unread), columnsNote(further)];
+
   return ok({
     servers,
     header: undefined,
@@ -133,17 +143,23 @@ function isTermCell(cell: string): boolean {
 function entryRowsIn(body: readonly CellRow[]): readonly CellRow[] {
   const rows = body.filter(({ cells }) => !STATE_LABEL.test(cells[0] ?? ""));
   const step = Math.min(...rows.slice(1).map(({ line }, at) => line - (rows[at]?.line ?? 0)));
+
   const areEntries = rows.map(({ cells, isPlaced, line, text }, at) => {
     const [first = "", ...rest] = cells;
     const filled = cells.filter((cell) => !isBlank(cell));
+
     // A lone number is an entry if it keeps the rows' spacing, and a page number otherwise.
-    if (/^[ \f]*\d+ *$/.test(text))
+    if (/^[ \f]*\d+ *$/.test(text)) {
       return at === 0 || rows[at - 1]?.line === line - (at > 1 ? step : 1);
+    }
+
     if (isPlaced && /^\S$/u.test(first)) return filled.some((cell) => /^\d/.test(cell));
     if (!isPlaced && !rest.some(isTermCell)) return false;
     if (isList(first)) return true;
+
     return /^log$/i.test(first) || ENTRY_LABEL.test(first) || /^\[?\d/.test(filled[0] ?? "");
   });
+
   return rows.slice(areEntries.indexOf(true), areEntries.lastIndexOf(true) + 1);
 }
 
@@ -184,14 +200,18 @@ function directionOf(
   const first = rows[0]?.cells ?? [];
   if (first.length !== heading.cells.length || first.some(isList)) return "rows";
   if (hasIndexes && countsUp(indexesOf(rows))) return "columns";
+
   const isProse = names.some(
     (name) => LOG_LABEL.test(name) || (!heading.isPlaced && /^\p{Ll}+$/u.test(name)),
   );
-  if (hasIndexes || isProse || labels.length > names.length || !first.every(isTermCell))
+  if (hasIndexes || isProse || labels.length > names.length || !first.every(isTermCell)) {
     return "rows";
+  }
+
   const agree = (cells: readonly string[]) => new Set(cells.filter(hasNumbers)).size === 1;
   if (agree(first) === agree(columnOf(rows, 0))) return "unknown";
   if (!agree(first)) return "rows";
+
   const mayBeIndexes = countsUp(indexesOf(rows));
   return heading.isPlaced && !mayBeIndexes ? "columns" : "unknown";
 }
@@ -207,17 +227,20 @@ function misfitIn(
     if (cells.some((cell, column) => column > 0 && hasNumbers(cell) && !heading.cells[column])) {
       return `Line ${line} has a term in a column for which line ${heading.line} names no server.`;
     }
+
     if (!heading.isPlaced && !isPlaced && cells.length < heading.cells.length) {
       return (
         `Line ${line}: which servers have these entries? Each server has a column, but the empty ` +
         "cells can’t be seen. Write a dash in each."
       );
     }
+
     const mustCount = hasIndexes || (heading.cells[0] === "" && hasNumbers(cells[0] ?? ""));
     if (mustCount && !countsUp(indexes.slice(0, at + 1))) {
       return `Line ${line}: the indexes in the first column must count up, as 1, 2, 3 do.`;
     }
   }
+
   return undefined;
 }
 
@@ -248,5 +271,6 @@ function termsBelow(
       terms.push(word);
     }
   }
+
   return ok(terms);
 }

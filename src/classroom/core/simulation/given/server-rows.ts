@@ -26,6 +26,7 @@ export function layoutByRows({
 }: NarrowedTable): Result<TableLayout, string> {
   const table = pastedTableOf(lines);
   if (!table.ok) return table;
+
   const { rows, borders, emptyRows } = table.value;
   const asides = [...rows.filter((row) => isStateRow(row, rows)), ...repeatedIndexRows(rows)];
   const rest = rows.filter((row) => !asides.includes(row));
@@ -33,21 +34,27 @@ export function layoutByRows({
   const logs = new Set(rest.filter((_, at) => kinds[at] !== "title").map(({ line }) => line));
   const pairs = checkForPairs(lines.filter(({ line }) => logs.has(line)));
   if (!pairs.ok) return pairs;
+
   const joined = joinedRows(rest);
   if (!joined.ok) return joined;
+
   const sorted = sortedRows(joined.value.rows, borders);
   if (!sorted.ok) return sorted;
+
   const { servers, header, titles, doubtful } = sorted.value;
   if (isNumberedBothWays(sorted.value)) {
     return fail(
       "Both the rows and the columns are numbered. Which are the servers? Call them S1, S2 and so on.",
     );
   }
+
   const roles = loneRoles(servers);
   const { wrapped } = joined.value;
+
   // Without names, an empty row may have been meant as a server.
   const mayBeLog =
     servers.every(({ name }) => name === "") && emptyRows.some(({ text }) => !/[[\]]/.test(text));
+
   return ok({
     servers,
     header,
@@ -96,11 +103,13 @@ function sortedRows(
   const above = rows.filter(({ line }) => line <= (unskipped[0]?.line ?? 0));
   const header = unskipped.find((row) => isHeader(row, unskipped, above, borders));
   const logs = unskipped.filter((row) => row !== header);
+
   // A title between two logs may begin a second table, so it is not simply skipped.
   const inside = rows
     .filter((_, at) => logs.some((log) => rows.indexOf(log) < at))
     .filter((row) => logs.some((log) => rows.indexOf(log) > rows.indexOf(row)))
     .filter((row) => !unskipped.includes(row) && !isHeading(row));
+
   const caption = inside.find(isCaption);
   if (caption !== undefined) {
     return fail(
@@ -108,9 +117,11 @@ function sortedRows(
         "Paste one table, or delete that line.",
     );
   }
+
   const servers = rows.filter((row) => logs.includes(row) || inside.includes(row));
   // Under a heading such as "Server", a row's first number is the server's name.
   const hasNameColumn = above.some(({ name }) => NAME_LABEL.test(name));
+
   return ok({
     servers: servers.map((row) =>
       hasNameColumn && row.name === ""

@@ -75,27 +75,32 @@ test.each([1, 2, 3])("random tables of seed %i read back, and skipped lines are 
     const names = logs.map((_, server) => naming(server));
     const form = pick(random, FORMS);
     const width = Math.max(...logs.map((log) => log.length));
+
     const row = (name: string, terms: readonly number[]): string => {
       const length = form.hasCells ? width : terms.length;
       const cells = Array.from({ length }, (_, at) => String(terms[at] ?? ""));
       return form.row(name, cells);
     };
+
     const titles = (most: number): string[] =>
       Array.from({ length: random.between(0, most) }, () => {
         const title = pick(random, TITLES);
         return form.hasCells && !form.rules ? row(title, []) : title;
       });
+
     const above = [...new Set(titles(2))];
     const lines = [...above];
     if (form.rules || random.happens(500)) {
       const indexes = Array.from({ length: width }, (_, at) => at + 1);
       lines.push(row("index", indexes));
     }
+
     if (form.rules) lines.push(pick(random, form.rules));
     for (const [server, log] of logs.entries()) {
       lines.push(row(naming(server), log));
       if (random.happens(150)) lines.push(form.hasCells ? row("", []) : "");
     }
+
     lines.push(...titles(1).filter((title) => !above.includes(title)));
     const text = lines.join(pick(random, ["\n", "\r\n"]));
     const table = readLogTable(text);

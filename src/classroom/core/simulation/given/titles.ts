@@ -35,13 +35,16 @@ const LEADER_LINE = /^[-•|\s]*(?:current )?leader(?: is)?[ :=|,;\t]+(\p{L}[\w 
 export function isStateRow(row: PastedRow, rows: readonly PastedRow[]): boolean {
   const leader = LEADER_LINE.exec(row.text)?.[1]?.trim();
   if (rows.some((each) => each !== row && each.name === leader)) return true;
+
   const [start = "", label] = STATE_LINE.exec(row.text) ?? [];
   if (label === undefined) return false;
+
   // "S1 term=3 log=1 1" and "leader term 8: 1 1" begin with state, but hold a log too.
   const [owner = ""] = /\w+/.exec(start) ?? [];
   const hasOwner = isServerName(owner) || !label.startsWith(owner);
   if (hasOwner && /\d\D+\d|\[/.test(row.text.slice(start.length - 1))) return false;
   if (!/^term$/i.test(label)) return true;
+
   // "Term: 1 1 2" is a log, unless other rows hold the logs.
   const isLog = ({ name }: PastedRow): boolean =>
     name === "" ? row.words.length === 1 : isServerName(name) || /^log$/i.test(name);
@@ -60,6 +63,7 @@ export function kindsOf(rows: readonly PastedRow[]): readonly RowKind[] {
     const isAbove = sure.length > 0 && sure.every((each) => rows.indexOf(each) > rows.indexOf(row));
     return kindByLikeness(row, models, isAbove);
   });
+
   // A lone number on a title's line is part of the title, like the "10" of "Quiz 3 / 10".
   const titleLines = new Set(rows.filter((_, at) => kinds[at] === "title").map(({ line }) => line));
   return rows.map(({ name, words, line }, at) =>
@@ -72,8 +76,10 @@ export function hasServerName(row: PastedRow, rows: readonly PastedRow[]): boole
   if (ROLE_NAME.test(row.name) && hasOnlyNumbers(row)) return true;
   const series = seriesOf(row);
   if (series === undefined) return false;
+
   const alike = rows.filter((each) => seriesOf(each) === series);
   if (alike.length < 2) return false;
+
   // Names without terms are empty logs only if adjacent, unlike titles "Q3" above and "Q4" below.
   const areEmptyLogs =
     alike.every(({ words }) => words.length === 0) &&
@@ -115,6 +121,7 @@ function kindAmongLogs(row: PastedRow, logs: readonly PastedRow[]): RowKind {
     each === logs[0] && each.name === "" && each.words.length > 1 && countsUp(each.words);
   const others = logs.filter((each) => each.line !== row.line && !isIndexes(each));
   if (logs.every(({ line }) => line === row.line)) return "log";
+
   const areNamed = others.length > 1 && others.every(({ name }) => name !== "");
   if (logs.every(({ line, text }) => line !== row.line || PAGE_NUMBER.test(text))) {
     const mayFit = others.some(({ words }) => words[0] === row.words[0]);
@@ -122,8 +129,10 @@ function kindAmongLogs(row: PastedRow, logs: readonly PastedRow[]): RowKind {
     const mayBeIndex = row === logs[0] && others.every(({ words }) => words.length <= 1);
     return row.name === "" && areNamed && !mayFit && !mayBeIndex ? "title" : "doubtful";
   }
+
   if (isStrayNumbers(row, logs, others)) return "doubtful";
   if (row.name === "") return areNamed ? "doubtful" : "log";
+
   // A footer such as "CS 244 7" stands out if all other rows have typical server names, or none.
   const isRegular = (each: PastedRow): boolean => each.name === "" || hasServerName(each, logs);
   return row.mark === "space" && !isRegular(row) && others.every(isRegular) ? "doubtful" : "log";
@@ -157,20 +166,24 @@ function kindByLikeness(row: PastedRow, models: readonly PastedRow[], isAbove: b
     const mayBeLog = row.mark !== "space" && hasOnlyNumbers(row) && !SUM.test(row.name);
     return mayBeLog && models.some(isTwin) ? "doubtful" : "title";
   }
+
   // Look for logs whose names are punctuated like this one. Bare names and roles don't show the
   // table's style, so they match more freely.
   const isBare = ({ mark, tail }: PastedRow): boolean => mark === "space" && tail === "";
   const mayFollowRole = row.mark !== "space" || seriesOf(row) !== undefined;
+
   const alike = models.filter(
     ({ mark, name }) =>
       mark === row.mark || models.every(isBare) || (mayFollowRole && ROLE_NAME.test(name)),
   );
   if (alike.length === 0) return "title";
   if (row.name === "") return /^\d/.test(row.words[0] ?? "") ? "log" : "title";
+
   const isPhrase =
     row.name.length > GIVEN_LIMITS.name && models.every(({ name }) => isServerName(name));
   if (hasTerms(row)) return isPhrase ? "title" : "doubtful";
   if (alike.some((model) => shapeOf(model) === shapeOf(row))) return "doubtful";
+
   // Here the row has no valid terms and an unusual name, such as "Q3:", "At noon:" or "spare:".
   if (row.words.length > 0) return isMistyped(row) ? "log" : "title";
   return row.name.includes(" ") || (isAbove && /\d/.test(row.name)) ? "title" : "doubtful";

@@ -47,6 +47,7 @@ export function brokenRuleIn(logs: GivenLogs, names: readonly string[]): string 
       "The terms in a log never go down."
     );
   }
+
   for (const rule of [logMatching, oneLeaderPerTerm]) {
     for (const [second, other] of logs.entries()) {
       for (const [first, one] of logs.slice(0, second).entries()) {
@@ -55,6 +56,7 @@ export function brokenRuleIn(logs: GivenLogs, names: readonly string[]): string 
       }
     }
   }
+
   return undefined;
 }
 

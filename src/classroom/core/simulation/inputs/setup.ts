@@ -143,21 +143,26 @@ export type SimulationSetup = Omit<
 export function checkSetup(value: unknown): Result<SimulationSetup, string> {
   const problem = problemIn(value, FIELDS);
   if (problem !== undefined) return fail(`The setup is wrong: ${problem}.`);
+
   const setup = value as SimulationSetup;
   const { voters, learners, pace, readOnly, checkQuorum } = setup;
   if (voters + learners > MAX_NODES) {
     return fail(`A world has at most ${MAX_NODES} nodes, but ${voters + learners} are wanted.`);
   }
+
   if (pace.election < pace.tick) {
     return fail(`The election timeout must be at least ${inMilliseconds(pace.tick)} ms.`);
   }
+
   if (readOnly !== "safe" && !checkQuorum) {
     return fail("A lease can only be read from with checkQuorum, which makes it end.");
   }
+
   if (setup.logs === undefined) return ok(setup);
   if (setup.logs.length !== voters || learners > 0) {
     return fail("Given logs need one voter for each log, and no learners.");
   }
+
   const brokenRule = brokenRuleIn(setup.logs, setup.names);
   return brokenRule === undefined ? ok(setup) : fail(brokenRule);
 }
@@ -172,6 +177,7 @@ export type SetupOptions = Partial<Omit<SimulationSetup, "pace" | "clients">> & 
 export function setupOf(options: SetupOptions = {}): SimulationSetup {
   const { pace: paceOption = "paper", clients = {}, ...rest } = options;
   const pace = typeof paceOption === "string" ? PACES[paceOption] : paceOption;
+
   return {
     seed: 1,
     rules: "paper",

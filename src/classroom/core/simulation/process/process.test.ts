@@ -149,6 +149,7 @@ describe("a process", () => {
           clients: { count: 3, pause: milliseconds(20) },
           autopilot: { every: seconds(1), longestOutage: seconds(1) },
         });
+
         const { world } = advance(createWorld(setup), seconds(3));
         expect(nextEventAt(world)).toBeGreaterThan(seconds(3));
       }

@@ -58,6 +58,7 @@ function processInputs(draft: WorldDraft, host: HostDraft, first?: StepInput): v
     if (input === waiting) waiting = undefined;
     runStep(draft, host, input);
   }
+
   // A tick came first and started a write, so the input has to wait.
   if (waiting !== undefined) host.inbox = [waiting, ...host.inbox];
   host.dueAt = host.status === "running" ? (host.pendingWrite?.doneAt ?? timeoutOf(host)) : NEVER;
@@ -71,6 +72,7 @@ function nextInput(
 ): StepInput | undefined {
   const compaction = compactionDue(draft, host);
   if (compaction !== undefined) return compaction;
+
   const elapsed = Math.floor((draft.now - host.tickedAt) / host.tickLength);
   const isIdle = waiting === undefined && host.inbox.length === 0;
   if (elapsed > 0) {
@@ -81,6 +83,7 @@ function nextInput(
       return { type: "tick", count };
     }
   }
+
   if (waiting !== undefined || isIdle) return waiting;
   const [input, ...inbox] = host.inbox;
   host.inbox = inbox;
@@ -107,11 +110,14 @@ function runStep(draft: WorldDraft, host: HostDraft, input: StepInput): void {
     if (before.options.broken.length === 0) throw error;
     return fail(draft, host, error instanceof Error ? error.message : String(error));
   }
+
   host.raft = output.node;
   for (const entry of output.committed) noteCommit(draft, entry);
+
   if (draft.onFact !== undefined) {
     emitFact(draft, { type: "stepped", host: host.id, before, input, output });
   }
+
   if (draft.requests !== undefined) noteStep(draft, host, input, output);
   const { write } = output;
   if (write !== undefined && mustWait(host, write)) {
@@ -123,6 +129,7 @@ function runStep(draft: WorldDraft, host: HostDraft, input: StepInput): void {
     host.pendingWrite = { write, onDiskAt, doneAt, messages, restore, committed, reads, removed };
     return;
   }
+
   if (write !== undefined) putOnDisk(draft, host, write);
   releaseOutput(draft, host, output);
 }
@@ -163,11 +170,17 @@ export function releaseOutput(
     host.machine = machineFrom(restore);
     emitFact(draft, { type: "restored", host: host.id, snapshot: restore });
   }
+
   if (committed.length > 0) apply(draft, host, committed);
   if (reads.length > 0) host.reads = [...host.reads, ...reads];
   if (host.reads.length > 0) answerReads(draft, host);
-  if (draft.setup.rules !== "etcd") shutDown(draft, removed);
-  else if (restore !== undefined || committed.some(({ data }) => data.type === "change-members")) {
+
+  if (draft.setup.rules !== "etcd") {
+    shutDown(draft, removed);
+  } else if (
+    restore !== undefined ||
+    committed.some(({ data }) => data.type === "change-members")
+  ) {
     noteMembership(draft, host);
   }
 }

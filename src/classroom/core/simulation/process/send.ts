@@ -16,6 +16,7 @@ export function send(draft: WorldDraft, message: RaftMessage): void {
   emitFact(draft, { type: "sent", packet });
   const reason = lostAtOnce(draft, message);
   if (reason !== undefined) return losePacket(draft, packet, reason);
+
   putInFlight(draft, packet);
   if (random.happens(network.duplication)) {
     const again = { ...newPacket(draft, message), inOrder: false, duplicateOf: packet.id };
@@ -62,6 +63,7 @@ function newPacket(draft: WorldDraft, message: RaftMessage): NetworkPacket {
     network.slow.find((path) => path.from === from && path.to === to) ?? network;
   const delay = random.between(latency, latency + jitter);
   const inOrder = !random.happens(network.reordering);
+
   // The newest packet on this path that must stay in order.
   const ahead = network.inFlight.find(
     (other) => other.inOrder && other.message.from === from && other.message.to === to,
@@ -71,6 +73,7 @@ function newPacket(draft: WorldDraft, message: RaftMessage): NetworkPacket {
     : now + delay * random.between(1, MAX_DELAY_FACTOR);
   const id = network.nextId;
   network.nextId += 1;
+
   return { id, message, sentAt: now, arrivesAt, inOrder };
 }
 

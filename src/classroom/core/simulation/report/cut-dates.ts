@@ -11,9 +11,11 @@ export class CutDates {
 
   note({ groups, isolated, cuts }: Faults, at: Microseconds): void {
     const faults = { groups, isolated, cuts };
-    if (groups.length + isolated.length + cuts.length === 0) this.#states = [];
-    else if (JSON.stringify(faults) !== JSON.stringify(this.#states.at(-1)?.faults))
+    if (groups.length + isolated.length + cuts.length === 0) {
+      this.#states = [];
+    } else if (JSON.stringify(faults) !== JSON.stringify(this.#states.at(-1)?.faults)) {
       this.#states.push({ faults, at });
+    }
   }
 
   /** Undefined if the link works. For a member that joins during a split, it is the split's date. */

@@ -7,6 +7,7 @@ it("doesn't call an old leader cut off if it is with a majority of the newest vo
   let world = createWorld(setupOf({ voters: 4, holdsTimers: true }));
   world = worldAfter(world, { type: "time-out-now", node: 1 }).world;
   world = advance(world, seconds(1)).world;
+
   world = worldAfter(world, {
     type: "partition",
     groups: [
@@ -14,6 +15,7 @@ it("doesn't call an old leader cut off if it is with a majority of the newest vo
       [3, 4],
     ],
   }).world;
+
   const leader = requireValue(world.hosts[0], "a host");
   const { role, membership } = leader.raft;
   expect(role).toBe("leader");

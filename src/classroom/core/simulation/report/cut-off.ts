@@ -10,6 +10,7 @@ export function isCutOff({ id, raft }: Host, newest: Membership, world: World): 
   // Try the newest membership too: a node that lags may not know all the voters on its side.
   if (!lacksPaths(id, newest, world)) return false;
   if (raft.role === "leader") return true;
+
   // Unless one of the node's own links is cut, no voter on its side reaches more than it does.
   if (!world.network.cuts.some(({ from, to }) => from === id || to === id)) return true;
   return !newest.voters.some(

@@ -41,6 +41,7 @@ export function stateText(host: Host, world: World, isExporter: boolean): string
   const membership = newestMembership(world) ?? raft.membership;
   const vote = voteWords(membership, id);
   if (!isAlive(host)) return ["inactive", ...vote].join("|");
+
   return [
     ...current,
     roleText(raft.role),
@@ -65,11 +66,13 @@ function newestMembership({ hosts }: World): Membership | undefined {
   for (const { raft } of hosts.filter(isAlive)) {
     if (newest === undefined || compareLogs(raft, newest) > 0) newest = raft;
   }
+
   for (const { status, disk, raft } of hosts) {
     const index = Math.min(raft.commitIndex, lastIndex(disk));
     if (status !== "stopped" || newest === undefined || index <= newest.commitIndex) continue;
     if (termAt(newest.log, index) !== termAt(disk, index)) newest = raft;
   }
+
   return newest?.membership;
 }
 
@@ -87,16 +90,19 @@ function compareLogs(one: RaftNode, other: RaftNode): number {
 export function withLog(node: NodeReport, host: Host, hasNames: boolean): NodeReport {
   const entries = heldLog(host).entries.slice(-ENTRIES_LIMIT);
   if (node.raft === undefined || entries.length === 0) return node;
+
   const logTerms = entries
     .flatMap(({ index, term }, n, all) => (term === all[n - 1]?.term ? [] : `${index}:${term}`))
     .join(" ");
   const raft = { ...node.raft, logTerms };
   if (!hasNames) return { ...node, raft };
+
   const lastEntries = entries.map(({ index, term, data }) => ({
     index,
     term,
     ...nameOfEntry(data),
   }));
+
   return { ...node, raft: { ...raft, lastEntries } };
 }
 

@@ -47,11 +47,13 @@ describe("the messages of a simulated exporter", () => {
       seq: 1,
       origin: { kind: "simulation", name: "Raftglass", version: "1.2.3" },
     });
+
     const nodes = state?.type === "state" ? state.nodes : [];
     expect(nodes.map((node) => node.state)).toEqual([
       "current|follower",
       ...Array.from({ length: 4 }, () => "follower"),
     ]);
+
     expect(nodes[1]).toMatchObject({ uuid: "node-2", commonName: "node-2", raft: { term: 0 } });
   });
 
@@ -63,10 +65,12 @@ describe("the messages of a simulated exporter", () => {
       { type: "restart", node: 3 },
       { type: "pause", node: 2 },
     ).messages;
+
     const states = (uuid: string): readonly (string | undefined)[] =>
       messages.flatMap((message) =>
         message.type === "nodechange" && message.node.uuid === uuid ? [message.node.state] : [],
       );
+
     const third = states("node-3");
     expect(third.indexOf("leader")).toBeGreaterThan(third.indexOf("candidate"));
     expect(third.indexOf("inactive")).toBeGreaterThan(third.indexOf("leader"));
@@ -77,6 +81,7 @@ describe("the messages of a simulated exporter", () => {
   it("take back an entry that a crash has kept from the disk", () => {
     const reporter = new ClusterReporter({ repeatsLogs: true });
     let { world } = reported({}, { type: "time-out-now", node: 3 });
+
     const factsAfter = (action: Action) => {
       ({ world } = worldAfter(world, action, reporter.onFact));
       return reporter
@@ -84,6 +89,7 @@ describe("the messages of a simulated exporter", () => {
         .flatMap((message) => (message.type === "nodechange" ? message.node : []))
         .findLast(({ uuid }) => uuid === "node-3")?.raft;
     };
+
     const index = factsAfter({ type: "write", node: 3, key: "x", value: "A" })?.lastLogIndex ?? 0;
     const crashed = factsAfter({ type: "crash", node: 3 });
     expect(crashed?.lastLogIndex).toBe(index - 1);
@@ -109,8 +115,10 @@ describe("the messages of a simulated exporter", () => {
         delete last[message.node.uuid];
       }
     }
+
     return last;
   }
+
   const isolatedAfter = (...actions: readonly Action[]): readonly string[] =>
     Object.entries(lastStates(...actions)).flatMap(([uuid, state]) =>
       state.includes("isolated") ? [uuid] : [],
@@ -124,15 +132,19 @@ describe("the messages of a simulated exporter", () => {
         [3, 4, 5],
       ],
     };
+
     expect(isolatedAfter(cut)).toEqual(["node-1", "node-2"]);
     expect(isolatedAfter(cut, { type: "heal" })).toEqual([]);
+
     // Node 5 could still lead both ends of a link that is cut on its side.
     expect(isolatedAfter(cut, { type: "cut", from: 3, to: 4 })).toEqual(["node-1", "node-2"]);
     expect(isolatedAfter({ type: "isolate", node: 4 })).toEqual(["node-4"]);
+
     // Nobody has a majority of the five.
     expect(isolatedAfter({ type: "partition", groups: [[1, 2], [3, 4], [5]] })).toHaveLength(5);
     // One way is not enough, and two paths less leave a majority of three.
     expect(isolatedAfter({ type: "cut", from: 1, to: 2 })).toEqual([]);
+
     // Crashed nodes are not cut off, and neither are those that are left.
     expect(isolatedAfter({ type: "crash", node: 1 }, { type: "crash", node: 2 })).toEqual([]);
   });
@@ -165,9 +177,11 @@ describe("the messages of a simulated exporter", () => {
       const { id = 0 } = world.hosts.find(({ raft }) => raft.role === "leader") ?? {};
       reporter.state(world);
       ({ world } = worldAfter(world, { type: "remove-node", node: id }, reporter.onFact));
+
       while (world.hosts[id - 1]?.status !== "removed") {
         ({ world } = advance(world, world.now + milliseconds(1), { onFact: reporter.onFact }));
       }
+
       // As after a seek, while messages to it are on their way.
       late.state(world);
       for (const one of [reporter, late]) advance(world, seconds(20), { onFact: one.onFact });
@@ -177,6 +191,7 @@ describe("the messages of a simulated exporter", () => {
       );
       expect(left).toBeGreaterThan(0);
       const after = [...messages.slice(left + 1), ...late.takeMessages(world)];
+
       const named = after.flatMap((one) =>
         one.type === "event"
           ? [one.source, one.target]
@@ -184,6 +199,7 @@ describe("the messages of a simulated exporter", () => {
             ? []
             : [one.node.uuid],
       );
+
       expect(new Set(named).size).toBe(4);
       expect(named).not.toContain(`node-${id}`);
     },
@@ -205,12 +221,14 @@ describe("the messages of a simulated exporter", () => {
       { type: "pause", node: 1 },
       { type: "resume", node: 1 },
     ];
+
     const states = reported({}, ...actions).messages.flatMap((message) =>
       message.type === "nodechange" && message.node.uuid === "node-1" ? [message.node.state] : [],
     );
     for (const state of states) {
       expect(state?.includes("current"), state).toBe(state?.includes("inactive") === false);
     }
+
     expect(states).toContain("inactive");
     expect(states).toContain("follower|inactive|paused");
     expect(states.at(-1)).toMatch(/^current\|/);
@@ -250,6 +268,7 @@ describe("the messages of a simulated exporter", () => {
       { type: "write", node: 6, key: "x", value: "1" },
       { type: "remove-node", node: 6 },
     ).messages;
+
     const changes = messages.flatMap((message) =>
       message.type === "nodechange" && message.node.uuid === "node-6" ? [message.action] : [],
     );
@@ -277,6 +296,7 @@ describe("the messages of a simulated exporter", () => {
     const messages = reported({ plain: true }, { type: "loss", permille: 300 }).messages;
     const [state, ...rest] = messages;
     expect(Object.keys(state ?? {}).toSorted()).toEqual(["nodes", "type"]);
+
     for (const message of rest) {
       expect(Object.keys(message).toSorted()).toEqual(
         message.type === "event"

@@ -24,6 +24,7 @@ export function answerReads(draft: WorldDraft, host: HostDraft): void {
   const { id, machine, reads } = host;
   const waiting = reads.filter(({ index }) => index > machine.applied);
   if (waiting.length === reads.length) return;
+
   host.reads = waiting;
   for (const { context, index } of reads) {
     if (index > machine.applied) continue;

@@ -26,9 +26,11 @@ export function noteConfirmed(draft: WorldDraft, client: Client, entry: Simulate
 export function noteRead(draft: WorldDraft, client: Client, machine: StateMachine): void {
   const read = waitingRequestOf(draft, client);
   if (read === undefined) return;
+
   const { due, request } = read;
   const value = storedValue(machine, request.key);
   const isStale = due !== undefined && machine.applied <= due.index && value !== due.value;
+
   noteAnswer(draft, read, {
     answer: "ok",
     outcome: isStale ? "stale" : "current",

@@ -10,8 +10,9 @@ import { forwardedText, noteAppended } from "./write-outcomes.ts";
 import type { TrackedRequest } from "../world/world.ts";
 
 export function noteStep(draft: WorldDraft, host: Host, input: StepInput, output: StepOutput) {
-  if (input.type === "propose") noteProposal(draft, host, input.value, output);
-  else if (input.type === "message") {
+  if (input.type === "propose") {
+    noteProposal(draft, host, input.value, output);
+  } else if (input.type === "message") {
     const text = forwardedText(input.message);
     if (text !== undefined) noteForwarded(draft, input.message.from, text, output);
   } else if (input.type === "read" && output.refusal !== undefined) {
@@ -26,10 +27,15 @@ function noteProposal(draft: WorldDraft, host: Host, text: string, output: StepO
   const attempts = attemptsWith(draft, text).filter(({ node }) => node === host.id);
   const write = attempts.at(-1 - later.length);
   if (write === undefined) return;
+
   const entry = output.write?.entries[0];
-  if (entry !== undefined) noteAppended(draft, write, entry);
-  else if (output.refusal === undefined) updateRequest(draft, { ...write, isForwarded: true });
-  else refuse(draft, write, host);
+  if (entry !== undefined) {
+    noteAppended(draft, write, entry);
+  } else if (output.refusal === undefined) {
+    updateRequest(draft, { ...write, isForwarded: true });
+  } else {
+    refuse(draft, write, host);
+  }
 }
 
 /**

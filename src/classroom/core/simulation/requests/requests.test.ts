@@ -17,10 +17,13 @@ function play(...steps: readonly (Action | number)[]) {
   let world = createWorld(setupOf({ voters: 3, holdsTimers: true }));
   const { onFact, operations } = new PropertyMonitor(world);
   for (const step of [{ type: "time-out-now", node: 1 } as const, 1, ...steps]) {
-    if (typeof step === "number")
+    if (typeof step === "number") {
       world = advance(world, world.now + seconds(step), { onFact }).world;
-    else world = worldAfter(world, step, onFact).world;
+    } else {
+      world = worldAfter(world, step, onFact).world;
+    }
   }
+
   const rows = clientRequestsOf(world).map(({ request: { answer = "waits", obstacle, outcome } }) =>
     [answer, obstacle, outcome].filter(Boolean).join(" "),
   );
@@ -164,8 +167,9 @@ test("a write is lost once its last copy is overwritten, even if nothing is comm
   while (world.hosts[1]?.raft.role !== "leader") world = advance(world, world.now + 100).world;
   const actions: readonly Action[] = [...on(3, "crash"), HEAL];
   for (const action of actions) world = worldAfter(world, action).world;
-  while (world.hosts[0]?.disk.entries.at(-1)?.term === 1)
+  while (world.hosts[0]?.disk.entries.at(-1)?.term === 1) {
     world = advance(world, world.now + 100).world;
+  }
   expect(world.hosts[1]?.raft.commitIndex).toBe(1);
   expect(clientRequestsOf(world)[0]?.request.outcome).toBe("lost");
 });

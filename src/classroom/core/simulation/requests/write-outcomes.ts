@@ -38,11 +38,14 @@ export function noteApplied(
 ): void {
   const { newest, requests } = draft;
   if (newest && (entry.term - newest.term || entry.index - newest.machine.applied) <= 0) return;
+
   draft.newest = { term: entry.term, machine };
   if (requests === undefined) return;
+
   const client = commandIn(entry)?.client;
   const hasEffect = machine.values !== before.values;
   if (hasEffect && client !== undefined) noteEffect(draft, entry, client);
+
   changeFates(draft, (own, write) => {
     if (!isSame(own, entry) || write.operation?.client !== client) {
       return isDisplaced(own, entry) ? "lost" : own.fate;
@@ -65,8 +68,9 @@ function noteEffect(draft: WorldDraft, { index, term }: SimulatedCommit, client:
   const effect = { index, term, client };
   for (const attempt of trackedIn(draft)) {
     const { clients = [], effects = [] } = attempt;
-    if (clients.includes(client) && !effects.some((each) => isSame(each, effect)))
+    if (clients.includes(client) && !effects.some((each) => isSame(each, effect))) {
       updateRequest(draft, { ...attempt, effects: [...effects, effect] });
+    }
   }
 }
 
@@ -129,10 +133,12 @@ function isInALog({ hosts }: World, { index, term }: SimulatedCommit): boolean {
 function hasCopy(world: World, entry: SimulatedCommit): boolean {
   const isIn = (log: Log): boolean =>
     entry.index < log.snapshot.index || termAt(log, entry.index) === entry.term;
+
   const carries = (message: RaftMessage): boolean => {
     if ("snapshot" in message) return entry.index <= message.snapshot.index;
     return "entries" in message && message.entries.some((sent) => isSame(sent, entry));
   };
+
   return (
     world.hosts.some((host) => isIn(host.disk) || (isAlive(host) && isIn(host.raft.log))) ||
     unreadMessages(world).some(carries)
@@ -160,14 +166,19 @@ function withEntries(
 ): TrackedRequest {
   const [first] = entries.toSorted((a, b) => FATES.indexOf(a.fate) - FATES.indexOf(b.fate));
   if (first === undefined) return write;
+
   const { index, term, fate } = first;
   const { forgotten: _, ...request } = write.request;
   let outcome = fate === "shared" ? outcomeOfApplied(write, first) : fate;
+
   // An entry that can no longer commit is only called lost once it has vanished from the logs.
-  if (fate === "lost" && (isInALog(world, first) || isStillOnItsWay(world, write)))
+  if (fate === "lost" && (isInALog(world, first) || isStillOnItsWay(world, write))) {
     outcome = "uncommitted";
+  }
+
   const isKnown = request.outcome === outcome && request.index === index && request.term === term;
   if (isKnown) return { ...write, entries };
+
   const forgotten = outcome === "repeated" && wasForgotten(write, first);
   const facts = { outcome, index, term, ...(forgotten && { forgotten }) };
   return { ...write, entries, request: { ...request, ...facts } };

@@ -64,15 +64,21 @@ export function nextEventAt(world: World): Microseconds {
 function runNextEvent(draft: WorldDraft, until: Microseconds): boolean {
   const at = nextEventAt(draft);
   if (at > until || at === NEVER) return false;
+
   draft.now = Math.max(draft.now, at);
   draft.steps++;
   const host = draft.hosts.find(({ dueAt }) => dueAt <= at);
   const client = host === undefined ? draft.clients.find(({ dueAt }) => dueAt <= at) : undefined;
-  if (host !== undefined) wake(draft, editableHost(draft, host.id));
-  else if (client !== undefined) runClient(draft, client);
-  else if (draft.autopilot !== undefined && draft.autopilot.dueAt <= at) {
+  if (host !== undefined) {
+    wake(draft, editableHost(draft, host.id));
+  } else if (client !== undefined) {
+    runClient(draft, client);
+  } else if (draft.autopilot !== undefined && draft.autopilot.dueAt <= at) {
     runAutopilot(draft, draft.autopilot);
-  } else arrive(draft, draft.network.inFlight.pop());
+  } else {
+    arrive(draft, draft.network.inFlight.pop());
+  }
+
   return true;
 }
 
@@ -83,8 +89,11 @@ function arrive(draft: WorldDraft, packet: NetworkPacket | undefined): void {
   if (host === undefined) return losePacket(draft, packet, "nobody");
   if (isCut(draft.network, message.from, message.to)) return losePacket(draft, packet, "cut");
   if (!isAlive(host)) return losePacket(draft, packet, "stopped");
+
   emitFact(draft, { type: "arrived", packet });
-  if (!deliverInput(draft, editableHost(draft, host.id), { type: "message", message }))
+  if (!deliverInput(draft, editableHost(draft, host.id), { type: "message", message })) {
     return losePacket(draft, packet, "overflow");
+  }
+
   reportSnapshot(draft, packet, true);
 }

@@ -99,8 +99,11 @@ describe("captions in the text of a run", () => {
         const good = encodeRun({ ...RUN, captions });
         const at = place % good.length;
         const decoded = decodeRun(good.slice(0, at) + put + good.slice(at + length));
-        if (decoded.ok) expect(decodeRun(encodeRun(decoded.value))).toEqual(decoded);
-        else expect(decoded.error).toMatch(/^[A-Z].*\.$/);
+        if (decoded.ok) {
+          expect(decodeRun(encodeRun(decoded.value))).toEqual(decoded);
+        } else {
+          expect(decoded.error).toMatch(/^[A-Z].*\.$/);
+        }
       }),
       { ...SEEDED, numRuns: 1_000 },
     );

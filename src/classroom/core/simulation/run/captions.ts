@@ -66,6 +66,7 @@ export function readCaptions(json: unknown, until: Microseconds): Result<Caption
   if (!Array.isArray(json) || json.length > CAPTION_LIMITS.captions) {
     return fail(`The captions of a run must be a list of at most ${CAPTION_LIMITS.captions}.`);
   }
+
   const captions: Caption[] = [];
   for (const [index, item] of json.entries()) {
     if (!Array.isArray(item)) return fail(`Caption ${index + 1} must be a list.`);
@@ -73,6 +74,7 @@ export function readCaptions(json: unknown, until: Microseconds): Result<Caption
     if (!caption.ok) return fail(`Caption ${index + 1}: its ${caption.error}.`);
     captions.push(caption.value);
   }
+
   return ok(captions);
 }
 
@@ -81,12 +83,15 @@ function readCaption(item: readonly unknown[], from: number, to: number): Result
   const line = (name: keyof typeof CAPTION_LIMITS) => text(CAPTION_LIMITS[name], FORBIDDEN);
   const problem = problemIn({ time, text: words }, { time: integer(from, to), text: line("text") });
   if (problem !== undefined) return fail(problem);
+
   const caption = { at: time as number, text: swapSpaces(words as string) };
   if (item.length === 2) return ok(caption);
+
   const count = Array.isArray(answers) ? answers.length : 0;
   if (count < 2 || count > CAPTION_LIMITS.answers) {
     return fail(`question must have 2 to ${CAPTION_LIMITS.answers} answers`);
   }
+
   const questionProblem = problemIn(
     { question, answer: answers, "right answer": right, reason },
     {
@@ -97,6 +102,7 @@ function readCaption(item: readonly unknown[], from: number, to: number): Result
     },
   );
   if (questionProblem !== undefined) return fail(questionProblem);
+
   return ok({
     ...caption,
     question: {

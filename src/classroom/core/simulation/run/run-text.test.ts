@@ -114,10 +114,12 @@ describe("a replay", () => {
       const lived = createTrace();
       const actions: TimedAction[] = [];
       let world = createWorld(setup);
+
       const doNow = (action: Action): void => {
         actions.push(timedAction(world, action));
         ({ world } = worldAfter(world, action, lived.onFact));
       };
+
       doNow({ type: "align-timers" });
       while (nextEventAt(world) > world.now) ({ world } = stepOne(world, lived.onFact));
       doNow({ type: "crash", node: 3 });
@@ -134,6 +136,7 @@ describe("a replay", () => {
       const decoded = decodeRun(encodeRun({ setup, actions, until: seconds(3) }));
       expect(decoded.ok).toBe(true);
       if (!decoded.ok) return;
+
       const replayed = replay(decoded.value, { onFact: again.onFact });
       expect(replayed.world).toEqual(world);
       expect(again.hash()).toBe(lived.hash());

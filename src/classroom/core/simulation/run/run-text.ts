@@ -33,12 +33,14 @@ export function decodeRun(text: string): Result<Run, string> {
   if (text.length > RUN_TEXT_LIMIT) {
     return fail(`A run has at most ${RUN_TEXT_LIMIT} characters, but this has ${text.length}.`);
   }
+
   let json: unknown;
   try {
     json = JSON.parse(swap(decodeURIComponent(text.replace(LIST_END, "*"))));
   } catch {
     return fail("This is not the text of a run: it is damaged, or was cut off.");
   }
+
   return readRun(json);
 }
 
@@ -77,6 +79,7 @@ function writeRun({ setup, actions, until, captions = [], cover }: Run): unknown
     const values: Readonly<Record<string, unknown>> = { ...action };
     return [time, action.type, ...Object.keys(ACTION_FIELDS[action.type]).map((n) => values[n])];
   });
+
   const parts = [VERSIONS[setup.rules], shortSetup(setup), short, until];
   const written = captions.filter(({ at }) => at <= until).map(writeCaption);
   return written.length === 0 ? parts : [...parts, written, ...writeCover(cover)];
@@ -88,20 +91,27 @@ function readRun(json: unknown): Result<Run, string> {
   const rules = RAFT_RULES.find((known) => VERSIONS[known] === version);
   if (rules === undefined) return fail("This run was written by another version of Raftglass.");
   if (!isObject(options)) return fail("The setup of the run is missing.");
+
   const setup = checkSetup(longSetup({ ...options, rules }));
   if (!setup.ok) return setup;
   if (!isTime(until)) return fail("The run must end within a day of its beginning.");
+
   if (!Array.isArray(actions) || actions.length > ACTIONS_LIMIT) {
     return fail(`The actions of a run must be a list of at most ${ACTIONS_LIMIT}.`);
   }
+
   const read = readActions(actions);
   if (!read.ok) return read;
+
   const captions = readCaptions(written, until);
   if (!captions.ok) return captions;
+
   const run = { setup: setup.value, actions: read.value, until };
   if (captions.value.length === 0) return ok(run);
+
   const cover = readCover(json.slice(5));
   if (!cover.ok) return cover;
+
   return ok({ ...run, captions: captions.value, ...(cover.value && { cover: cover.value }) });
 }
 
@@ -115,13 +125,16 @@ function readActions(short: readonly unknown[]): Result<readonly TimedAction[], 
     if (!isTime(wait) || !isTime(now + wait) || !(step === undefined || isCount(step))) {
       return fail(`Action ${index + 1} has no time within a day.`);
     }
+
     const names = isActionType(type) ? Object.keys(ACTION_FIELDS[type]) : [];
     const fields = names.map((name, place) => [name, values[place]] as const);
     const action = checkAction({ type, ...Object.fromEntries(fields) });
     if (!action.ok) return fail(`Action ${index + 1}: ${action.error}`);
+
     now += wait;
     actions.push({ at: now, ...(step !== undefined && { step }), action: action.value });
   }
+
   return ok(actions);
 }
 

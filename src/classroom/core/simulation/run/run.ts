@@ -51,6 +51,7 @@ export function replay(run: Run, options: AdvanceOptions = {}): AdvanceResult {
     if (world.steps >= maxSteps) break;
     world = worldAfter(world, action, onFact).world;
   }
+
   world = advance(world, run.until, { onFact, maxSteps: maxSteps - world.steps }).world;
   return { world, steps: world.steps };
 }

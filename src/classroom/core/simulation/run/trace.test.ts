@@ -13,12 +13,14 @@ describe("a trace", () => {
     const traced = createTrace();
     const silent = createTrace();
     let facts = 0;
+
     const onFact: typeof traced.onFact = (fact, world) => {
       traced.onFact(fact, world);
       facts += 1;
       if (facts % 100 === 0) traced.hash();
       silent.onFact(fact, world);
     };
+
     advance(createWorld(setupOf()), seconds(1), { onFact });
     expect(facts).toBeGreaterThan(100);
     expect(traced.hash()).toBe(silent.hash());

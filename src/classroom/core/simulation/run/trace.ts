@@ -19,10 +19,12 @@ const PIECE_LENGTH = 16_384;
 export function createTrace(): Trace {
   const hash = sha256.create();
   let piece = "";
+
   const take = (): void => {
     hash.update(utf8ToBytes(piece));
     piece = "";
   };
+
   return {
     onFact(fact) {
       // Skip "request" facts: they restate others, and released hashes were made without them.

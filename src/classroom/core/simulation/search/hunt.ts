@@ -47,11 +47,13 @@ export function hunt(
     const { run, violation } = playScript(script, rules, fault, invariants);
     if (violation?.invariant === fault.violates) return endingAt(violation, run);
   }
+
   for (let seed = 1; seed <= seeds; seed++) {
     const { run, violation } = randomRun(seed, steps, { rules, fault, invariants });
     onTried?.(seed);
     if (violation?.invariant === fault.violates) return { ...endingAt(violation, run), seed };
   }
+
   return undefined;
 }
 
@@ -85,11 +87,15 @@ export function simplifyRun(
       if (replays >= maxReplays) return best;
       const shorter = { ...best.run, actions: best.run.actions.toSpliced(from, size) };
       const same = violationIn(shorter, invariants);
-      if (same?.invariant === invariant) best = endingAt(same, shorter);
-      else from += size;
+      if (same?.invariant === invariant) {
+        best = endingAt(same, shorter);
+      } else {
+        from += size;
+      }
       onReplay?.();
     }
   }
+
   return best;
 }
 

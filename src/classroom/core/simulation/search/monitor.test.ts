@@ -31,6 +31,7 @@ it("excuses violations after a disk was lost, and says why", () => {
     [240, { type: "time-out-now", node: 3 }],
     [270, { type: "time-out-now", node: 3 }],
   ]);
+
   expect(violationIn(run)).toMatchObject({
     invariant: "LeaderCompleteness",
     nodes: [1, 3],
@@ -65,6 +66,7 @@ it("ignores a step whose write was prevented by a crash", () => {
     ]),
     setup: setupOf({ voters: 1, pace: { ...SCRIPT_PACE, diskLatency: milliseconds(50) } }),
   };
+
   expect(violationIn(run)).toBeUndefined();
 });
 
@@ -76,6 +78,7 @@ it("accepts the case in which MoreUpToDateCorrect as published does not hold", (
   const writes = Array.from({ length: 100 }, (_, index): readonly [number, Action] => {
     return [110, { type: "write", node: 5, key: "x", value: `${index}` }];
   });
+
   const run = runOf(5, 1_301, [
     [0, { type: "time-out-now", node: 5 }],
     [100, { type: "isolate", node: 5 }],
@@ -90,13 +93,16 @@ it("accepts the case in which MoreUpToDateCorrect as published does not hold", (
     [335, { type: "cut", from: 5, to: 4 }],
     [400, { type: "reconnect", node: 4 }],
   ]);
+
   const monitor = new PropertyMonitor(createWorld(run.setup));
   const { world } = replay(run, { onFact: monitor.onFact });
   const candidate = hostOf(world, 1)!.raft;
   const voter = hostOf(world, 4)!.raft;
+
   // The candidate's log is more up-to-date, but lacks entries that the voter has committed.
   expect([lastTerm(candidate.log), lastIndex(candidate.log)]).toEqual([2, 2]);
   expect([lastTerm(voter.log), voter.commitIndex]).toEqual([1, 65]);
+
   // The voter's log ends before the entry that committed them, so this is not a violation.
   expect(monitor.violationAtEnd(run, world)).toBeUndefined();
 });

@@ -67,21 +67,32 @@ export class PropertyMonitor {
     this.#now = fact.at;
     if (fact.type === "returned" || fact.type === "given-up") this.operations.push(fact.operation);
     if (fact.type !== "stepped" && fact.type !== "wrote" && fact.type !== "status") return;
+
     const host = requireValue(hostOf(world, fact.host), "the host of a fact");
     if (fact.type === "stepped") {
       if (fact.output.node.role === "leader") this.#isLed = true;
-      if (fact.output.write === undefined) this.#check(world, host, fact);
-      else this.#pending.set(host.id, fact);
+      if (fact.output.write === undefined) {
+        this.#check(world, host, fact);
+      } else {
+        this.#pending.set(host.id, fact);
+      }
     } else if (fact.type === "wrote") {
       const pending = this.#pending.get(host.id);
       this.#pending.delete(host.id);
-      if (pending !== undefined) this.#check(world, host, pending);
+      if (pending !== undefined) {
+        this.#check(world, host, pending);
+      }
       // No step has asked for this write, so the disk was wiped.
-      else Object.assign(this.#note(host, undefined), { hasLostDisk: true });
+      else {
+        Object.assign(this.#note(host, undefined), { hasLostDisk: true });
+      }
     } else if (fact.cause !== "pause" && fact.cause !== "resume") {
       this.#pending.delete(host.id);
-      if (host.status === "running") this.#check(world, host, START);
-      else this.#note(host, undefined);
+      if (host.status === "running") {
+        this.#check(world, host, START);
+      } else {
+        this.#note(host, undefined);
+      }
     }
   };
 
@@ -101,14 +112,17 @@ export class PropertyMonitor {
     const after = output?.node ?? host.raft;
     this.#note(host, after);
     if (before !== undefined && output !== undefined && isQuiet(before, output)) return;
+
     const step: CheckedStep = { before, after, disk: host.disk, output, nodes: this.#nodes };
     const violation = checkStep(step, this.#history, this.#invariants);
     recordStep(this.#history, step);
-    if (violation)
+
+    if (violation) {
       this.violation ??= withDisplayNames(
         { at: this.#now, ...withExcuse(violation, this.#nodes) },
         world,
       );
+    }
   }
 }
 
@@ -170,6 +184,7 @@ function leaderless(
   ) {
     return undefined;
   }
+
   const terms = Math.max(...hosts.map(({ raft }) => raft.term));
   return {
     invariant: "Liveness",

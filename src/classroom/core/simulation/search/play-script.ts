@@ -61,6 +61,7 @@ export function playScript(
     rules,
     broken,
   });
+
   let world = createWorld(setup);
   const monitor = new PropertyMonitor(world, invariants);
   const { onFact } = monitor;
@@ -72,6 +73,7 @@ export function playScript(
     actions.push(timedAction(world, action));
     world = worldAfter(world, action, onFact).world;
   }
+
   world = advance(world, milliseconds(script.until), { onFact }).world;
   const run = { setup, actions, until: world.now };
   return { run, violation: monitor.violationAtEnd(run, world), steps: world.steps };

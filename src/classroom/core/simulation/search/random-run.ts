@@ -52,6 +52,7 @@ export function randomRun(
     actions.push(timedAction(world, action));
     world = worldAfter(world, action, onFact).world;
   }
+
   const run = { setup, actions, until: world.now };
   return { run, violation: monitor.violationAtEnd(run, world), steps: world.steps };
 }
@@ -63,6 +64,7 @@ function randomSetup(seed: number, random: RandomGenerator, fault?: Fault): Simu
   const { requires = {} } = fault ?? {};
   const mostlyNone = (most: number): number => (random.happens(500) ? 0 : random.below(most));
   const checkQuorum = requires.checkQuorum ?? random.happens(200);
+
   return setupOf({
     seed,
     voters: random.oneOf([3, 3, 3, 4, 5, 5]) ?? 3,
@@ -205,6 +207,7 @@ function randomChange(world: World, random: RandomGenerator): MembershipChange {
       : ["add-voter" as const];
     changes.push({ type: random.oneOf(types) ?? "add-voter", node });
   }
+
   const transition = random.oneOf(["auto", "auto", "implicit", "explicit"] as const) ?? "auto";
   return { transition, changes };
 }

@@ -33,6 +33,7 @@ export function createWorld(setup: SimulationSetup): World {
   const checked = checkSetup(setup);
   assert(checked.ok, checked.ok ? "" : checked.error);
   const ids = Array.from({ length: setup.voters + setup.learners }, (_, index) => index + 1);
+
   const world: World = {
     setup,
     now: 0,
@@ -44,6 +45,7 @@ export function createWorld(setup: SimulationSetup): World {
     nextClient: FIRST_USER_CLIENT,
   };
   if (setup.autopilot === undefined) return world;
+
   const randomState = randomStateFor(setup.seed, AUTOPILOT_PURPOSE);
   return { ...world, autopilot: newAutopilot(setup.autopilot, randomState) };
 }
@@ -53,6 +55,7 @@ export function newHost(setup: SimulationSetup, id: NodeId, now: Microseconds): 
   const membership = firstMembership(setup);
   const disk = withGivenLog(emptyDisk(membership), setup.logs ?? [], id - 1);
   const raft = restartNode(nodeOptions(setup, id, 1), disk).node;
+
   const host: Host = {
     id,
     name: hostName(setup, id),
@@ -71,6 +74,7 @@ export function newHost(setup: SimulationSetup, id: NodeId, now: Microseconds): 
     starts: 1,
     wiped: false,
   };
+
   return { ...host, dueAt: timeoutOf(host) };
 }
 

@@ -70,6 +70,9 @@ export function halt(host: HostDraft, status: "stopped" | "removed"): void {
 
 export function replaceClient(draft: WorldDraft, client: Client, after: Client | undefined): void {
   const index = draft.clients.findIndex(({ id }) => id === client.id);
-  if (after === undefined) draft.clients.splice(index, 1);
-  else draft.clients[index] = after;
+  if (after === undefined) {
+    draft.clients.splice(index, 1);
+  } else {
+    draft.clients[index] = after;
+  }
 }

@@ -23,6 +23,7 @@ describe("the state machine", () => {
       (done, text, i) => applyEntry(done, entry(i + 1, text)),
       EMPTY_MACHINE,
     );
+
     expect(machine.applied).toBe(4);
     expect(machine.values.map(({ key }) => key)).toEqual(["__proto__", "a", "x"]);
     expect(storedValue(machine, "x")).toBe("3");
@@ -55,6 +56,7 @@ describe("the state machine", () => {
       learnersNext: [],
       autoLeave: false,
     };
+
     const snapshot = { index: 2, term: 1, membership, data: machineText(machine) };
     expect(machineFrom(snapshot)).toEqual(machine);
   });

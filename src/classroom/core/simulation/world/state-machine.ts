@@ -34,9 +34,11 @@ export function applyEntry(machine: StateMachine, entry: LogEntry): StateMachine
   const applied = entry.index;
   const command = commandIn(entry);
   if (command === undefined || isKnown(machine, command)) return { ...machine, applied };
+
   const { client, sequence, key, value } = command;
   const others = machine.sessions.filter((session) => session.client !== client);
   const values = [...machine.values.filter((pair) => pair.key !== key), { key, value }];
+
   return {
     applied,
     values: values.toSorted((a, b) => (a.key < b.key ? -1 : 1)),

@@ -128,11 +128,13 @@ describe("a world", () => {
     world = advance(world, seconds(4)).world;
     world = worldAfter(world, { type: "restart", node }).world;
     const restored: number[] = [];
+
     world = advance(world, seconds(6), {
       onFact: (fact) => {
         if (fact.type === "restored") restored.push(fact.host);
       },
     }).world;
+
     expect(restored).toContain(node);
     const behind =
       (leaderOf(world)?.machine.applied ?? 0) - (hostOf(world, node)?.machine.applied ?? 0);

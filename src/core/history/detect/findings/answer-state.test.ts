@@ -36,6 +36,7 @@ function verdictsWith(lastCall: number, from: number): readonly Verdict[] {
     { type: "event", source, target, details },
     { type: "event", source: target, target: source, details: `${details}-reply` },
   ];
+
   const lines = Array.from({ length: 30 }, (_, second): Line[] => {
     const stands = second >= 13;
     const nodes: NodeReport[] = [
@@ -43,17 +44,21 @@ function verdictsWith(lastCall: number, from: number): readonly Verdict[] {
       { uuid: "b", state: "follower", raft: { term: 1 } },
       { uuid: "c", state: stands ? "candidate" : "follower", raft: { term: stands ? 2 : 1 } },
     ];
+
     const reports: Message[] =
       second === 0
         ? [{ type: "state", nodes, origin: { kind: "pfsd", exporters: ["a:1", "b:1", "c:1"] } }]
         : nodes.map((node) => ({ type: "nodechange", action: "update", node }));
+
     const called = second < 10 ? ["b", "c"] : ["b"].filter(() => second <= lastCall);
     const calls = called.flatMap((member) => exchange("a", member, "heartbeat"));
+
     return [
       { at: second * 1_000, messages: [...reports, ...calls] },
       { at: second * 1_000 + 300, messages: stands ? exchange("c", "a", "request-vote") : reports },
     ];
   });
+
   return verdictsOf(entriesOf(lines.flat(), 0), everyTenth(from));
 }
 

@@ -17,17 +17,21 @@ export function judgeBacklog({ ledger, leader, now }: Scan, ableSince: MessageTi
   const { leaderEnd } = ledger;
   if (committed === undefined) return UNCHECKED;
   if (heldAt === undefined || leaderEnd === undefined) return UNCHECKED;
+
   // A commit beyond the leader's log may be of another history, so it doesn't prove a recovery.
   const isBeyond = committed.index > leaderEnd;
   const waiting = ledger.oldestWaiting(isBeyond ? leader.raft?.commitIndex : committed.index);
   if (waiting === undefined || elapsed(waiting.time, now) < REPLICATION_TIMEOUT_MS) return PROVEN;
+
   const since = newestOf(waiting.time, ableSince, ledger.ownEntrySince);
   if (isBeyond || elapsed(since, heldAt) < REPLICATION_TIMEOUT_MS) {
     const isOldNews = elapsed(heldAt, now) >= REPLICATION_TIMEOUT_MS;
     return isOldNews ? UNCHECKED : { doubt: { reason: "backlog", member: leader.uuid } };
   }
+
   const stillSince = newestOf(since, committed.time);
   const standsStill = elapsed(stillSince, heldAt) >= REPLICATION_TIMEOUT_MS;
+
   return {
     finding: {
       ...FINDING_DEFAULTS,

@@ -68,10 +68,12 @@ export class Churn extends Findings<"churn"> {
   #review(): void {
     const runs = churnRuns(this.#changes, ({ begin }) => begin);
     if (runs.length === 0 && this.#newest === undefined) return;
+
     this.retract(KEY);
     this.ended.length = this.#replaced.findings;
     this.#newest = undefined;
     this.version += 1;
+
     for (const run of runs) {
       const times = run.map(({ begin }) => begin);
       const lastAt = times.at(-1) ?? 0;
@@ -85,6 +87,7 @@ export class Churn extends Findings<"churn"> {
 function findingOf(times: readonly number[]): StreamFinding<"churn"> {
   const from = times[0] ?? 0;
   const forMs = (times.at(-1) ?? from) - from;
+
   return {
     ...FINDING_DEFAULTS,
     kind: "churn",

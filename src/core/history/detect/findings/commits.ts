@@ -58,8 +58,9 @@ export class Commits<Time> {
     const entryTerm = term ?? known?.term;
     const leastTerm = entryTerm ?? list.at(-1)?.leastTerm ?? 0;
     list.push({ index, term: entryTerm, time: known?.time ?? time, leastTerm });
-    if (list.length > COMMITS_LIMIT)
+    if (list.length > COMMITS_LIMIT) {
       this.#list = list.filter((_, place) => place % 2 === 0 || place > COMMITS_LIMIT / 2);
+    }
   }
 
   /** Drops what is missing from a log whose last entry has this index and term. */

@@ -74,6 +74,7 @@ export class DoubtHistory {
       }
       last.until = at;
     }
+
     // Only a doubt about a healthy cluster is delayed. After a problem, a delay would make the page
     // say “Healthy” in between.
     const shownFrom = present && last ? last.shownFrom : at + (wasHealthy ? GRACE_MS : 0);

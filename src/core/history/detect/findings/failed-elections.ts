@@ -10,6 +10,7 @@ export function failedElectionCounter(
   const candidacies = outages.flatMap((each) => each.candidacies);
   const won = new Set(leaderships.map(({ term }) => term));
   const lost = outages.flatMap(({ terms = [] }) => terms).filter(({ term }) => !won.has(term));
+
   return ({ begin, end = Infinity }) => {
     const isDuring = ({ at }: { readonly at: number }): boolean => at >= begin && at < end;
     const terms = new Set(lost.filter(isDuring).map(({ term }) => term));

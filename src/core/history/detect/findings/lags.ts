@@ -92,14 +92,17 @@ export class Lags {
     const { ledger, now } = scan;
     const ahead = judgeAhead(node, scan);
     if (ahead !== undefined) return ahead;
+
     const end = ledger.endOf(node, now);
     const committed = ledger.commits.newest?.index;
     if (end === undefined || committed === undefined) return UNCHECKED;
+
     const lag = entryOf(this.#members, node.uuid, createLag);
     const log = ledger.logOf(node.uuid);
     const entries = committed - end.index;
     lag.chance = chanceUnder(scan.since, lag);
     lag.judged = now;
+
     // Restart the trend after an interruption: a member can't catch up while it is down or silent,
     // or while nobody leads.
     const interrupted = newestOf(scan.since, timestamps.since, timestamps.silent);
@@ -109,6 +112,7 @@ export class Lags {
 
     const relabelled = relabelledEnd(node, end, scan);
     const lacked = ledger.commits.firstLacked(end.index, relabelled ? undefined : end.term);
+
     // A huge gap in `matchIndex` counts at once. The leader reports that index together with its
     // commit index, so a late report can't explain the gap.
     const isFar = end.field === "matchIndex" && isFarBehind(end.index, committed);
@@ -116,6 +120,7 @@ export class Lags {
     const allowedMs = lacked === ledger.commits.oldest ? SKEW_MS : REPLICATION_TIMEOUT_MS;
     const lateMs = lacked === undefined ? 0 : elapsed(lacked.time, now);
     const keepsUp = lacked === undefined || (!isFar && lateMs < allowedMs);
+
     // To count as gaining, a member that was behind must also have halved its lag in time. The gap
     // in entries shrinks by itself whenever writes slow down.
     const isGaining = isShrinking && 2 * lateMs <= (lag.worstLateMs ?? Infinity);
@@ -140,6 +145,7 @@ export class Lags {
       const isOldReport = end.field !== "accepted" && end.field !== "refused";
       return isOldReport && !ledger.isUpdated(node) ? UNCHECKED : doubt("unseen");
     }
+
     const transfer = transferOf(log, timestamps, lag.firstSnapshot, now);
     // A snapshot ends no problem: only the entries that it brings do.
     if (transfer === "under way" && !isBehind) {
@@ -147,22 +153,26 @@ export class Lags {
       lag.chance = now;
       return doubt("snapshot");
     }
+
     const mayWait = !isBehind && elapsed(lag.waited ?? now, now) < RESUME_MS;
     if (mayWait && awaitsResumption(log, timestamps, now)) {
       lag.waited ??= now;
       lag.chance = now;
       return doubt("unsent");
     }
+
     // The time in which the member didn't answer the leader doesn't count against its grace period.
     lag.chance = newestOf(lag.chance ?? interrupted, timestamps.silent);
     const since = newestOf(lacked.time, lag.chance);
-    if (!isBehind && !isFar && elapsed(since, heldAt) < REPLICATION_TIMEOUT_MS)
+    if (!isBehind && !isFar && elapsed(since, heldAt) < REPLICATION_TIMEOUT_MS) {
       return doubt("untried");
+    }
 
     lag.worstLateMs = Math.max(lateMs, lag.worstLateMs ?? 0);
     lag.worstGap = Math.max(entries, lag.worstGap);
     const sending = transfer === "under way" ? "snapshot" : transfer;
     const detail = entries > 0 ? sending : "differs";
+
     return {
       finding: {
         ...FINDING_DEFAULTS,
@@ -192,11 +202,15 @@ function chanceUnder(ledSince: MessageTime, { chance, judged }: Lag): MessageTim
 function judgeAhead({ uuid, raft }: ClusterNode, { ledger, leader }: Scan): Judgement | undefined {
   const { ahead } = ledger.logOf(uuid);
   const leaders = ledger.logOf(leader.uuid);
-  if (ahead === undefined || raft?.commitIndex === undefined || ahead.index <= leaders.committed)
+  if (ahead === undefined || raft?.commitIndex === undefined || ahead.index <= leaders.committed) {
     return undefined;
+  }
+
   const heldAt = newestOf(ahead.time, leaders.report?.time, leaders.calls?.toldCommit);
-  if (elapsed(ahead.time, heldAt) < REPLICATION_TIMEOUT_MS)
+  if (elapsed(ahead.time, heldAt) < REPLICATION_TIMEOUT_MS) {
     return { doubt: { reason: "ahead", member: uuid } };
+  }
+
   return {
     finding: {
       ...FINDING_DEFAULTS,
@@ -222,9 +236,11 @@ function relabelledEnd(
   if (!ledger.habits.relabelsEntries || term === undefined) return undefined;
   const rival = ledger.commits.firstLacked(index, term);
   if (rival?.index !== index || rival.term === undefined) return undefined;
+
   const leaders = { node: leader.uuid, index, term: rival.term };
   const sameness = ledger.ids.compare({ node: uuid, index, term }, leaders);
   const leadsIn = leader.raft?.term ?? ledger.logOf(leader.uuid).calls?.term;
+
   // Without ids, trust an entry that the member stored in this leader's term: only this leader can
   // have sent it.
   const isFromLeader = sameness === "unknown" && term === leadsIn;
@@ -259,8 +275,11 @@ function transferOf(
   // A call from before a restart has failed, even if no reply says so.
   if (snapshot === undefined || elapsed(snapshot.called, since) >= SKEW_MS) return undefined;
   if (snapshot.hasFailed) return "failing";
-  if (snapshot.answered && elapsed(snapshot.answered, now) >= REPLICATION_TIMEOUT_MS)
+
+  if (snapshot.answered && elapsed(snapshot.answered, now) >= REPLICATION_TIMEOUT_MS) {
     return undefined;
+  }
+
   const begins = [newestOf(snapshot.since, since), firstSnapshot ?? now];
   return begins.every((begin) => elapsed(begin, now) < CATCH_UP_LIMIT_MS)
     ? "under way"

@@ -10,12 +10,15 @@ function watch() {
   const intake = new Intake(createEventLog(), {});
   const { ledger } = intake.findings.detectors.replication;
   let at = 0;
+
   const send = (message: Message): void => {
     at += 1_000;
     intake.receive([ok(message)], instant(at));
   };
+
   const report = (uuid: string, state: string, raft: RaftFacts): void =>
     send({ type: "nodechange", action: "update", node: { uuid, state, raft } });
+
   /** n1 sends n3 the entry with this index, and n3 replies. */
   const offer = (index: number, reply: JsonObject): void => {
     const call = { id: `${at}`, source: "n1", target: "n3", details: "append-entries" };
@@ -23,6 +26,7 @@ function watch() {
     send({ type: "event", ...call, payload: { term: 2, prevLogIndex: index - 1, entryCount: 1 } });
     send({ type: "event", ...back, payload: { term: 2, ...reply } });
   };
+
   const endOfN3 = () => ledger.logOf("n3").end(undefined, true);
   const followers = ["n2", "n3"].map((uuid) => ({ uuid, state: "follower" }));
   send({ type: "state", nodes: [{ uuid: "n1", state: "leader" }, ...followers] });

@@ -93,14 +93,17 @@ export class MemberLog {
       if (hasState) this.reportsSince = undefined;
       return;
     }
+
     this.reportsSince ??= now;
     if ((raft.lastLogIndex ?? raft.matchIndex ?? raft.commitIndex) === undefined) return;
+
     // Without `lastLogIndex`, a rising commit index shows that the leader's calls arrive.
     const field = raft.lastLogIndex === undefined ? "commitIndex" : "lastLogIndex";
     if ((raft[field] ?? 0) > (this.report?.raft[field] ?? Infinity)) {
       this.grew = { time: now, term: raft.term ?? raft.lastLogTerm };
       this.#refused = undefined;
     }
+
     const before = this.report?.raft;
     this.report = { raft, time: now };
     const hasAdvanced = (raft.commitIndex ?? 0) > (before?.commitIndex ?? Infinity);
@@ -145,8 +148,9 @@ export class MemberLog {
       this.#refused = undefined;
       this.hasWithdrawn = false;
     }
-    if (index !== undefined && index > (this.#accepted?.index ?? -1))
+    if (index !== undefined && index > (this.#accepted?.index ?? -1)) {
       this.#accepted = { index, field: "accepted" };
+    }
   }
 
   /**
@@ -193,11 +197,14 @@ export class MemberLog {
     const { raft, time } = this.report;
     const heldAt = this.reportsSince === undefined ? time : (now ?? time);
     const own = trustsOwnIndex ? wholeNumber(raft.lastLogIndex) : undefined;
-    if (own !== undefined)
+    if (own !== undefined) {
       return { index: own, term: raft.lastLogTerm, field: "lastLogIndex", heldAt };
+    }
+
     // A `matchIndex` of 0 says nothing, because a new leader begins with 0 for everybody.
     const matched = wholeNumber(raft.matchIndex);
     if (matched) return { index: matched, field: "matchIndex", heldAt };
+
     const committed = trustsOwnIndex ? wholeNumber(raft.commitIndex) : undefined;
     return committed === undefined ? undefined : { index: committed, field: "commitIndex" };
   }

@@ -41,13 +41,15 @@ export class Moves {
     const formerAddress = this.#addresses.get(uuid);
     if (addr === "" || addr === formerAddress) return;
     if (formerAddress !== undefined && isTakingPart(after) !== "yes") return;
+
     this.#addresses.set(uuid, addr);
 
     // Our exporters show every restart. Without one, two of them only know the member by two routes.
     const ranOn = before !== undefined && isTakingPart(before) === "yes";
     const isOtherRoute = ranOn && originTraits(origin).includesPeerReports;
-    if (formerAddress !== undefined && !isOtherRoute)
+    if (formerAddress !== undefined && !isOtherRoute) {
       this.#unanswered.set(uuid, { formerAddress, at });
+    }
   }
 
   onSent({ source, details }: EventMessage): void {

@@ -4,8 +4,9 @@ import { type Detector, FINDING_DEFAULTS, Findings, type Moment } from "./findin
 
 export class Quota extends Findings<"quota"> implements Detector {
   scan({ cluster, at }: Moment): void {
-    if (!cluster.origin?.overQuota) this.end("", at, { ended: changeBy(at) });
-    else if (!this.hasOpen)
+    if (!cluster.origin?.overQuota) {
+      this.end("", at, { ended: changeBy(at) });
+    } else if (!this.hasOpen) {
       this.put("", {
         ...FINDING_DEFAULTS,
         kind: "quota",
@@ -13,5 +14,6 @@ export class Quota extends Findings<"quota"> implements Detector {
         from: at,
         began: changeBy(at),
       });
+    }
   }
 }

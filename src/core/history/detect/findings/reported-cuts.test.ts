@@ -37,11 +37,13 @@ it("works out the findings again when a role, a name or the cuts change", () => 
   const elected = changed(split, "update", { uuid: "b", state: "leader" });
   const renamed = changed(elected, "update", { uuid: "b", commonName: "bee" });
   const moved = { ...renamed, cuts: cutOff("c").cuts };
+
   const told = [split, elected, renamed, moved].map((cluster, index) => {
     detector.scan({ cluster, at: instant(index * 10_000), isLeftToSource: false });
     const { members, remark } = detector.findings.at(-1) ?? {};
     return [members, remark];
   });
+
   expect(told).toEqual([
     [["a"], "a can't commit."],
     [["a"], "Only b can commit."],

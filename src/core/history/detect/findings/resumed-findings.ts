@@ -20,15 +20,18 @@ export function joinedAcrossGaps(
     const earlier = newest.get(key);
     const isCutOff = earlier?.until !== undefined && earlier.ended?.latest === Infinity;
     const resumedAt = isCutOff ? gaps.get(earlier.until) : undefined;
+
     const goesOn =
       earlier !== undefined &&
       // A source that lists its cuts says itself whether one is new.
       finding.isReportedCut !== true &&
       finding.from - (resumedAt ?? -Infinity) < REPLICATION_TIMEOUT_MS;
+
     const whole = goesOn ? { ...finding, from: earlier.from, began: earlier.began } : finding;
     if (goesOn) joined.delete(earlier);
     joined.add(whole);
     newest.set(key, whole);
   }
+
   return [...joined];
 }

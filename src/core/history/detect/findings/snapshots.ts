@@ -26,9 +26,13 @@ export class Snapshots extends Findings<never> implements Detector {
   onSent(message: EventMessage, at: Instant): void {
     const { details, outcome = "delivered" } = message;
     if (outcome !== "delivered") return;
-    if (details === "install-snapshot") this.#onSnapshot(message, at);
-    else if (details === "append-entries") this.#onEntries(message);
-    else if (details === "append-entries-reply") this.#onReply(message);
+    if (details === "install-snapshot") {
+      this.#onSnapshot(message, at);
+    } else if (details === "append-entries") {
+      this.#onEntries(message);
+    } else if (details === "append-entries-reply") {
+      this.#onReply(message);
+    }
   }
 
   #onEntries({ target, payload }: EventMessage): void {
@@ -48,13 +52,16 @@ export class Snapshots extends Findings<never> implements Detector {
     const node = this.#nodes?.get(uuid);
     const lastIndex = node?.raft?.lastLogIndex ?? 0;
     if (!index || node === undefined || node.absence !== undefined || lastIndex >= index) return;
+
     // A member that was frozen works off the entries that have queued up, and may need no snapshot.
     const offer = this.#offers.get(uuid);
     if (offer?.isAccepted && offer.index >= index) return;
+
     const { progress = new MemberSnapshots(), incident: old } = this.#transfers.get(uuid) ?? {};
     const stage = payload?.["done"] === false ? "part" : "whole";
     progress.onSent({ type: "snapshot", at, ts, leader, member: uuid, index, stage }, lastIndex);
     if (old?.leader === leader && old.index === index) return;
+
     const incident: SnapshotIncident = {
       type: "snapshot",
       uuid,
@@ -63,6 +70,7 @@ export class Snapshots extends Findings<never> implements Detector {
       begin: at,
       isInstalled: false,
     };
+
     this.#transfers.set(uuid, { progress, incident });
     this.#replace(old, incident);
   }
@@ -72,14 +80,19 @@ export class Snapshots extends Findings<never> implements Detector {
     const { lastLogIndex, snapshotIndex } = after?.raft ?? {};
     const transfer = after && this.#transfers.get(after.uuid);
     if (transfer === undefined) return;
+
     const {
       progress,
       incident: { index },
     } = transfer;
+
     // Entries that were on their way may have got there first.
     const isOvertaken = (lastLogIndex ?? 0) >= index && (snapshotIndex ?? index) !== index;
-    if (isOvertaken || after?.isInactive || after?.absence) progress.interrupt();
-    else if (lastLogIndex !== undefined) progress.onEnd(lastLogIndex, snapshotIndex, at);
+    if (isOvertaken || after?.isInactive || after?.absence) {
+      progress.interrupt();
+    } else if (lastLogIndex !== undefined) {
+      progress.onEnd(lastLogIndex, snapshotIndex, at);
+    }
   }
 
   scan({ cluster, at }: Moment): void {

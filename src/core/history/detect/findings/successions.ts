@@ -105,6 +105,7 @@ export class Successions extends Churn implements Detector {
     if (originTraits(cluster.origin).isSimulation) return;
     if (before?.isDescribed && isAway(before) !== isAway(after)) this.#onDisturbance(at, before);
     if (after === undefined) return;
+
     const led = before !== undefined && isLeading(before);
     if (isLeading(after)) {
       const isReElected =
@@ -112,8 +113,11 @@ export class Successions extends Churn implements Detector {
       if (!led || isReElected) this.#onLeader(after, at, cluster);
       return;
     }
-    if (led && !originTraits(cluster.origin).isDirect)
+
+    if (led && !originTraits(cluster.origin).isDirect) {
       this.#onHandover("polled out", after.uuid, at);
+    }
+
     this.#onOther(after, at);
   }
 
@@ -126,11 +130,13 @@ export class Successions extends Churn implements Detector {
     const misses = missesOf(cluster.origin);
     if (misses !== this.#misses) this.#onDisturbance(at);
     this.#misses = misses;
+
     if (this.#recent.length > 0) {
       this.#recent = this.#recent.filter(({ begin }) => at - begin <= LATE_EXCUSE_MS);
       const found = this.#detectors.flatMap(({ findings }) => findings.slice(-REVIEWED_LIMIT));
       this.#reconsider({ type: "scan", at, nodes: cluster.nodes, findings: found });
     }
+
     this.advance(at);
   }
 
@@ -138,12 +144,15 @@ export class Successions extends Churn implements Detector {
   #onLeader({ uuid, raft }: ClusterNode, at: number, { nodes }: KnownNodes): void {
     const last = this.#leader;
     const term = raft?.term;
+
     // Ignore a leader of an older term that comes back and has yet to step down.
     if (uuid !== last?.uuid && (term ?? Infinity) < (last?.term ?? 0)) return;
     this.#leader = { uuid, term };
     if (last === undefined || last.uuid === uuid) return;
+
     const { lostAt = at } = last;
     const isFormerAway = isAway(nodes.get(last.uuid));
+
     const win: Win = {
       at,
       term,
@@ -153,6 +162,7 @@ export class Successions extends Churn implements Detector {
       disturbedAt: this.#disturbedAt,
     };
     if (this.#excuses.atWin(win)) return;
+
     const change = { begin: at, uuid, former: last.uuid, lostAt };
     this.#recent = [...this.#recent.slice(1 - REVIEWED_LIMIT), change];
     this.#members = [uuid, last.uuid];
@@ -164,8 +174,9 @@ export class Successions extends Churn implements Detector {
     const leader = this.#leader;
     const term = raft?.term ?? 0;
     if (leader === undefined) return;
-    if (uuid === leader.uuid) leader.lostAt ??= at;
-    else if (term > (leader.term ?? Infinity)) {
+    if (uuid === leader.uuid) {
+      leader.lostAt ??= at;
+    } else if (term > (leader.term ?? Infinity)) {
       leader.rival ??= { uuid, since: at, term };
       if (leader.rival.uuid === uuid) leader.rival.term = term;
     }
@@ -174,9 +185,13 @@ export class Successions extends Churn implements Detector {
   /** Notes a sign that this member gives up the lead. Its successor may be known already. */
   #onHandover(type: "asked" | "polled out", uuid: string, at: number): void {
     const leader = this.#leader;
-    if (leader?.uuid !== uuid) this.#reconsider({ type, uuid, at });
-    else if (type === "asked") leader.askedAt = Math.max(leader.askedAt ?? at, at);
-    else leader.polledOutAt = Math.max(leader.polledOutAt ?? at, at);
+    if (leader?.uuid !== uuid) {
+      this.#reconsider({ type, uuid, at });
+    } else if (type === "asked") {
+      leader.askedAt = Math.max(leader.askedAt ?? at, at);
+    } else {
+      leader.polledOutAt = Math.max(leader.polledOutAt ?? at, at);
+    }
   }
 
   #onDisturbance(at: number, member?: ClusterNode): void {

@@ -27,15 +27,24 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
     const uuid = (after ?? before)?.uuid ?? "";
     const isLate = after?.isFirstSight === true && after.changedAt === at;
     if (after?.isExporter === true && uuid !== this.#viewer) this.#watch(uuid, at);
+
     // A member that turns out to be down, or of which nothing is known any more, has not returned.
-    if (after && (after.isInactive || (!isUnreachable(after) && isTakingPart(after) === "unknown")))
+    if (
+      after &&
+      (after.isInactive || (!isUnreachable(after) && isTakingPart(after) === "unknown"))
+    ) {
       return this.end(uuid, at, { ended: changeBetween(at, Infinity) });
-    if (after === undefined || !isUnreachable(after))
+    }
+
+    if (after === undefined || !isUnreachable(after)) {
       return this.end(uuid, at, isPast && { ended: changeBy(at) });
+    }
+
     if (this.open.has(uuid) || after.absence === undefined) return;
     const { since: from, isLastLeader } = after.absence;
     const isSilent = after.flags.includes("silent");
     const wasSeen = before?.isStale === false;
+
     this.put(uuid, {
       ...FINDING_DEFAULTS,
       kind: "unreachable",
@@ -57,9 +66,11 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
   /** A `state` may name a new exporter only after the members that this one misses. */
   #watch(viewer: string, at: Instant): void {
     this.#viewer = viewer;
-    for (const [uuid, finding] of this.open)
-      if (finding.from === at && finding.others?.length === 1)
+    for (const [uuid, finding] of this.open) {
+      if (finding.from === at && finding.others?.length === 1) {
         this.put(uuid, { ...finding, others: [viewer] });
+      }
+    }
   }
 }
 
@@ -77,10 +88,12 @@ export class MinorityViews extends Findings<"no-majority"> implements Detector {
   scan({ cluster: { counts, nodes, origin }, at }: Moment): void {
     const all = seesOnlyMinority(counts) ? [...nodes.values()] : [];
     const watched = all.find((node) => node.isExporter);
+
     // If the leader reports, so do its calls: a member that answered it would not be missing.
     const showsCalls = originTraits(origin).includesPeerReports && !origin?.abridged;
     const viewer =
       watched && (all.find((node) => showsCalls && isLeading(node) && node.raft) ?? watched);
+
     // Another watched member, or another role of it, makes another finding.
     const subject = viewer ? `${viewer.role === "leader"} ${viewer.uuid}` : "";
     if (subject !== this.#subject) {
@@ -90,8 +103,10 @@ export class MinorityViews extends Findings<"no-majority"> implements Detector {
       this.#subject = subject;
       this.#since = at;
     }
+
     const from = this.#since;
     if (!viewer || at - from < STAGGER_MS) return;
+
     const about = { members: [], others: [viewer.uuid], from, began: changeBy(from) };
     this.put("", {
       ...FINDING_DEFAULTS,
@@ -127,9 +142,11 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
       const node = nodes.get(uuid);
       return node !== undefined && isTakingPart(node) === "yes" ? node.role : undefined;
     };
+
     const follows = (uuid: string): boolean => (roleOf(uuid) ?? "leader") !== "leader";
     const since = new Map<string, number>();
     this.#ofLeaders.clear();
+
     // Whom a leader misses in merged local views is a matter for the health rule.
     for (const { from, misses } of (origin?.witnesses ? undefined : origin?.reach) ?? []) {
       // A leader's links aren't judged in an exporter's replayed past, which leaves out the
@@ -142,6 +159,7 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
         const begin = this.#since.get(key) ?? at;
         since.set(key, begin);
         if (leads) this.#ofLeaders.add(key);
+
         // A partition looks like a few cut links as it begins and ends.
         if (this.open.has(key) || at - begin < STAGGER_MS) continue;
         this.put(key, {
@@ -157,6 +175,7 @@ export class CutLinks extends Findings<"unreachable"> implements Detector {
         });
       }
     }
+
     for (const key of this.open.keys()) if (!since.has(key)) this.end(key, at);
     this.#since = since;
   }
@@ -174,9 +193,11 @@ export class LosingLinks extends Findings<"unreachable"> implements Detector {
   onSent({ source: from, target: to, outcome }: EventMessage, at: Instant): void {
     if (!this.#isSimulation || (outcome !== "dropped" && this.#losses.size === 0)) return;
     const key = JSON.stringify([from, to]);
-    if (outcome === "dropped")
+    if (outcome === "dropped") {
       this.#losses.set(key, { from, to, first: this.#losses.get(key)?.first ?? at, last: at });
-    else this.#stop(key);
+    } else {
+      this.#stop(key);
+    }
   }
 
   scan({ cluster: { origin, nodes }, at }: Moment): void {
@@ -184,12 +205,14 @@ export class LosingLinks extends Findings<"unreachable"> implements Detector {
       originTraits(origin).isSimulation &&
       origin?.cuts === undefined &&
       nodes.size <= SPLIT_NODES_LIMIT;
+
     for (const [key, { from, to, first, last }] of this.#losses) {
       const areUp = [nodes.get(from), nodes.get(to)].every(
         (node) => node && isTakingPart(node) === "yes",
       );
-      if (!areUp || at - last > STAGGER_MS / 2) this.#stop(key);
-      else if (last - first >= STAGGER_MS) {
+      if (!areUp || at - last > STAGGER_MS / 2) {
+        this.#stop(key);
+      } else if (last - first >= STAGGER_MS) {
         const link = { members: [to], others: [from], links: [{ from, to }] };
         this.put(key, {
           ...FINDING_DEFAULTS,

@@ -14,6 +14,7 @@ describe("the capture", () => {
   for (const { at, wire } of captureFrames()) {
     for (const message of decode(wire)) if (message.ok) cluster.receive(at, message.value);
   }
+
   const incidents = cluster
     .incidentsUntil(74_000)
     .filter((incident) => incident.type === "leaderless");
@@ -31,16 +32,20 @@ describe("the capture", () => {
       const state = /"state":"([^"]*)"/.exec(line)?.[1] ?? "";
       const isLeader = /leader/.test(state);
       if (leads.get(commonName) === true && !isLeader) lost = { at, name: commonName };
+
       if (isLeader && lost) {
         raw.push({ begin: lost.at, end: at, lost: lost.name, winner: commonName });
         lost = undefined;
       }
+
       leads.set(commonName, isLeader);
     }
+
     expect(raw).toHaveLength(3);
     const [first, ...failovers] = incidents;
     expect(first).toMatchObject({ begin: 11.1, end: 6_915.4 });
     expect(named([first?.winner ?? ""])).toEqual(["node-1"]);
+
     expect(
       failovers.map(({ begin, end, lost: gone, winner }) => ({
         begin,
@@ -58,6 +63,7 @@ describe("the capture", () => {
         .join(""),
       rounds,
     ]);
+
     expect(stood).toEqual([
       ["153421", 2],
       ["34523", 2],
@@ -72,19 +78,23 @@ describe("the capture", () => {
       for (const line of CAPTURE.trim().split("\n")) {
         const at = Number(/^\[([\d.]+),/.exec(line)?.[1]);
         if (!(at >= begin && at <= end)) continue;
+
         const source = /"source":"([^"]*)"/.exec(line)?.[1] ?? "";
         if (line.includes('"details":"request-vote"')) {
           raw.asked += 1;
           raw.stood.add(source);
-        } else if (line.includes('"details":"request-vote-reply"')) raw.answered += 1;
-        else if (line.includes('"nodechange"') && /"state":"[^"]*candidate/.test(line)) {
+        } else if (line.includes('"details":"request-vote-reply"')) {
+          raw.answered += 1;
+        } else if (line.includes('"nodechange"') && /"state":"[^"]*candidate/.test(line)) {
           raw.stood.add(/"uuid":"([^"]*)"/.exec(line)?.[1] ?? "");
         }
       }
+
       expect({ asked: votesAsked, answered: votesAnswered }).toEqual({
         asked: raw.asked,
         answered: raw.answered,
       });
+
       expect([...new Set(candidacies.map(({ uuid }) => uuid))]).toEqual([...raw.stood]);
     }
   });
@@ -100,6 +110,7 @@ describe("the capture", () => {
       "node-4 won after 6.4 s",
       "node-3 won after 9.6 s",
     ]);
+
     expect(
       incidents
         .slice(0, 2)

@@ -76,6 +76,7 @@ export class ElectionRounds {
   get count(): number {
     const terms = Math.max(1, (this.#wonTerm ?? Infinity) - this.#ledTerm);
     if (this.#lastTerm === -Infinity) return Math.min(this.#rounds, terms);
+
     // Where terms are known, a round begins when somebody stands in a higher one than all before.
     // A node that comes back with a high term skips those in between.
     const won = this.#wonTerm ?? this.#lastTerm;
@@ -86,6 +87,7 @@ export class ElectionRounds {
       newest = term;
       if (term < won) rounds += 1;
     }
+
     return rounds;
   }
 
@@ -99,11 +101,16 @@ export class ElectionRounds {
     if (candidacy.at < this.#since || (term ?? Infinity) <= this.#ledTerm) return;
     if (!this.#open.has(candidacy.uuid)) this.#begin(candidacy);
     if (term === undefined) return;
+
     const { uuid, at } = candidacy;
-    if (!isFound && term > this.#lastTerm && this.terms.length < CANDIDACIES_LIMIT)
+    if (!isFound && term > this.#lastTerm && this.terms.length < CANDIDACIES_LIMIT) {
       this.terms.push({ term, at });
-    if (!isFound && this.#stands.size < CANDIDACIES_LIMIT)
+    }
+
+    if (!isFound && this.#stands.size < CANDIDACIES_LIMIT) {
       this.#stands.set(`${term} ${uuid}`, { uuid, term });
+    }
+
     this.#lastTerm = Math.max(this.#lastTerm, term);
   }
 
@@ -112,10 +119,14 @@ export class ElectionRounds {
     const answeredAt = this.#requests.get(uuid)?.get(target)?.answeredAt ?? Infinity;
     if (!this.#open.has(uuid) || at >= answeredAt) this.#begin({ uuid, at });
     if (!arrives) return;
+
     const byVoter = this.#requests.get(uuid);
     const requests = byVoter?.get(target);
-    if (requests) requests.sent += 1;
-    else byVoter?.set(target, { old: 0, sent: 1, answered: 0, answeredAt: undefined });
+    if (requests) {
+      requests.sent += 1;
+    } else {
+      byVoter?.set(target, { old: 0, sent: 1, answered: 0, answeredAt: undefined });
+    }
   }
 
   /** Notes that the reply of the voter `uuid` reaches the candidate `target` at `at`. */
@@ -157,10 +168,12 @@ export class ElectionRounds {
       requests.answered = 0;
       requests.answeredAt = undefined;
     }
+
     if (this.#round.has(uuid) || this.#rounds === 0) {
       this.#rounds += 1;
       this.#round = new Set();
     }
+
     this.#round.add(uuid);
     if (this.candidacies.length < CANDIDACIES_LIMIT) this.candidacies.push(candidacy);
   }
@@ -190,6 +203,7 @@ export function followCandidates(
       candidates.set(uuid, { at, isFound, ...(term !== undefined && { term }) });
     }
   }
+
   if (rounds === undefined) return;
   for (const [uuid, candidacy] of candidates) {
     const { role, raft } = members.get(uuid) ?? {};

@@ -19,10 +19,12 @@ describe("incidents", () => {
     const cluster = createClusterFixture();
     cluster.state(0, THREE);
     cluster.become(100, "a", "leader|inactive");
+
     expect(cluster.incidentsUntil(200)).toMatchObject([
       { type: "leaderless", begin: 100, lost: { uuid: "a", how: "went inactive" } },
       { type: "quorum-at-risk", begin: 100, active: 2, voters: 3 },
     ]);
+
     expect(cluster.incidentsUntil(200)[0]).not.toHaveProperty("end");
     cluster.become(300, "b", "leader");
     expect(cluster.incidentsUntil(400)[0]).toMatchObject({ end: 300, winner: "b", rounds: 0 });
@@ -64,6 +66,7 @@ describe("incidents", () => {
     cluster.become(100, "b", "inactive");
     cluster.become(200, "c", "inactive");
     cluster.become(300, "c", "follower");
+
     expect(cluster.incidentsUntil(400)).toMatchObject([
       { type: "quorum-at-risk", begin: 100, end: 200, spare: 0 },
       { type: "quorum-lost", begin: 200, end: 300, active: 1, voters: 3 },
@@ -79,11 +82,13 @@ describe("incidents", () => {
     cluster.become(300, "c", "follower");
     cluster.become(400, "b", "follower");
     const incidents = cluster.incidentsUntil(500);
+
     expect(incidents).toMatchObject([
       { type: "quorum-at-risk", begin: 100, end: 200, spare: 1, active: 4, voters: 5 },
       { type: "quorum-at-risk", begin: 200, end: 300, spare: 0, active: 3, voters: 5 },
       { type: "quorum-at-risk", begin: 300, end: 400, spare: 1 },
     ]);
+
     expect(
       incidents
         .slice(0, 2)
@@ -96,10 +101,12 @@ describe("incidents", () => {
   it("include a node that keeps going down", () => {
     const cluster = createClusterFixture();
     cluster.state(0, { ...THREE, d: "follower", e: "follower" });
+
     for (const at of [1_000, 2_000, 3_000, 4_000]) {
       cluster.become(at, "b", "inactive");
       cluster.become(at + 500, "b", "follower");
     }
+
     const flaps = (now: number): unknown[] =>
       cluster.incidentsUntil(now).filter(({ type }) => type === "flapping");
     expect(flaps(5_000)).toMatchObject([{ begin: 1_000, uuid: "b", times: 4 }]);
@@ -115,6 +122,7 @@ describe("incidents", () => {
       cluster.become(1_000 * (n + 1), "b", "inactive");
       cluster.become(1_000 * (n + 1) + lasts, "b", "follower");
     }
+
     cluster.become(6_000, "b", "inactive");
     expect(flaps(6_100)).toEqual([]);
     expect(flaps(7_000)).toMatchObject([{ begin: 4_000, times: 3 }]);
@@ -169,6 +177,7 @@ describe("incidents", () => {
   it("count rounds exactly when nodes report their terms", () => {
     const reported = createClusterFixture();
     reported.state(0, { a: "follower", b: "follower", c: "follower" });
+
     for (const [at, uuid, term] of [
       [10, "a", 1],
       [20, "b", 2],
@@ -177,12 +186,14 @@ describe("incidents", () => {
       const node = { uuid, state: "candidate", raft: { term } };
       reported.receive(at, { type: "nodechange", action: "update", node });
     }
+
     expect(reported.incidentsUntil(60)).toMatchObject([{ rounds: 2 }]);
   });
 
   it("count a term once, though a node stands in it after another has moved on", () => {
     const cluster = createClusterFixture();
     cluster.state(0, { a: "follower", b: "follower", c: "follower" });
+
     for (const [n, [uuid = "", term]] of ["a1", "a2", "b1", "b2"].entries()) {
       for (const state of ["candidate", "follower"]) {
         const node = { uuid, state, raft: { term: Number(term) } };
@@ -190,15 +201,18 @@ describe("incidents", () => {
         cluster.receive(at, { type: "nodechange", action: "update", node });
       }
     }
+
     expect(cluster.incidentsUntil(100)).toMatchObject([{ rounds: 2 }]);
   });
 
   it("know the members at the oldest record", () => {
     const cluster = createClusterFixture(1_024);
     cluster.state(0, { ...THREE, d: "follower", e: "follower" });
+
     for (let at = 1; at <= 3_000; at += 1) {
       cluster.receive(at, { type: "event", source: "a", target: "b", details: "heartbeat" });
     }
+
     cluster.become(3_100, "c", "inactive");
     cluster.become(3_600, "c", "follower");
     expect(cluster.incidentsUntil(4_000)).toMatchObject([{ type: "quorum-at-risk", voters: 5 }]);
@@ -236,10 +250,12 @@ describe("incidents", () => {
     cluster.connection(500, "open");
     cluster.state(510, THREE);
     const incidents = cluster.incidentsUntil(600);
+
     expect(incidents).toMatchObject([
       { type: "leaderless", begin: 0, end: 100, cutOff: true },
       { type: "gap", begin: 100, end: 500 },
     ]);
+
     expect(
       incidentRow(incidents[0] as Incident, { now: instant(0), nameOf: cluster.nameOf }).sentence,
     ).toBe("There was no leader when Raftglass started watching. How it ended was not seen.");
@@ -258,6 +274,7 @@ describe("incidents", () => {
     expect(leaderless(600)).toEqual([]);
     cluster.become(610, "c", "follower");
     cluster.become(615, "a", "follower");
+
     // One may have joined meanwhile.
     expect(leaderless(618)).toEqual([]);
     cluster.state(620, { a: "", b: "", c: "" });
@@ -303,6 +320,7 @@ describe("incidents", () => {
         read: fc.boolean(),
       }),
     );
+
     fc.assert(
       fc.property(moves, (steps) => {
         const pieces = createClusterFixture();
@@ -311,15 +329,23 @@ describe("incidents", () => {
         for (const { wait, uuid, state, read } of steps) {
           at += wait;
           for (const cluster of [pieces, whole]) {
-            if (state === "ask") cluster.requestVote(at, uuid, "a");
-            else if (state === "answer") cluster.replyVote(at, "a", uuid);
-            else if (state === "lost") cluster.connection(at, "lost");
-            else cluster.become(at, uuid, state);
+            if (state === "ask") {
+              cluster.requestVote(at, uuid, "a");
+            } else if (state === "answer") {
+              cluster.replyVote(at, "a", uuid);
+            } else if (state === "lost") {
+              cluster.connection(at, "lost");
+            } else {
+              cluster.become(at, uuid, state);
+            }
+
             if (state === "lost") cluster.connection(at + 1, "open");
           }
+
           if (state === "lost") at += 1;
           if (read) pieces.incidentsUntil(at);
         }
+
         expect(pieces.incidentsUntil(at + 1)).toEqual(whole.incidentsUntil(at + 1));
       }),
     );

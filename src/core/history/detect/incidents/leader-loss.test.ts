@@ -82,9 +82,11 @@ it.each([
   cluster.become(3_000, "a", "candidate");
   cluster.become(4_000, "a", "leader");
   cluster.become(8_000, uuid, role);
+
   const successors = cluster.incidentsUntil(20_000).flatMap((each) => {
     if (each.type === "two-leaders") return [each.transferredTo];
     return each.type === "leaderless" ? [each.lost?.transferredTo] : [];
   });
+
   expect(successors).toEqual(["b", undefined]);
 });

@@ -67,6 +67,7 @@ export class LastLoss {
     if (members.counts.members > 0) this.#firstAt ??= at;
     if (this.transfer && hasLapsed(this.transfer, update)) this.transfer = undefined;
     if (leader === undefined) return;
+
     const leads = members.leaders.has(leader);
     const wasOvertaken = this.#overtaken === leader;
     this.#overtaken = leads && (wasOvertaken || isOvertaken(leader, update)) ? leader : undefined;
@@ -74,12 +75,16 @@ export class LastLoss {
     const { from, until = at } = this.#minority ?? {};
     const minority = from === undefined ? undefined : { from, until };
     this.#last = lost && { lost: this.#rule({ lost, minority, update }) ?? lost, at };
+
     // It was no longer the leader, so its end explains nothing.
     if (wasOvertaken) this.#last = undefined;
-    if (lost !== undefined) this.#minority = undefined;
-    else if (seesOnlyMinority(members.counts))
+    if (lost !== undefined) {
+      this.#minority = undefined;
+    } else if (seesOnlyMinority(members.counts)) {
       this.#minority = { from: until === at ? (from ?? at) : at };
-    else if (from !== undefined) this.#minority = { from, until };
+    } else if (from !== undefined) {
+      this.#minority = { from, until };
+    }
   }
 
   /** Returns the last loss if it is recent, and forgets it, so that it explains one incident. */
@@ -95,6 +100,7 @@ export class LastLoss {
     const lost = this.take(at);
     // A leader's silence is noticed only after a timeout, so the real beginning was earlier.
     if (lost?.how === "stopped answering") return { lost: { at, ...lost }, beganUnseen: true };
+
     // A leader that merely went out of sight may still have led, so that doesn't count as a loss.
     if (lost !== undefined && lost.how !== "went out of sight") {
       const wasFrozen = members.exporter !== undefined && since(confirmedAt, at) > REACTION_MS;
@@ -106,8 +112,11 @@ export class LastLoss {
       const isLate = wasFrozen || mayBeDeposed || members.get(lost.uuid)?.isFirstSight === true;
       return { lost, ...((lost.at !== undefined || isLate) && { beganUnseen: true }) };
     }
-    if (since(this.#firstAt ?? at, at) > LATE_REPORT_MS)
+
+    if (since(this.#firstAt ?? at, at) > LATE_REPORT_MS) {
       return { beganUnseen: true, isMidStream: true };
+    }
+
     // A cluster in term 0 has just started, so we have seen the beginning. Otherwise we missed it.
     return changes.every(({ after }) => after?.raft?.term === 0) ? {} : { beganUnseen: true };
   }
@@ -138,26 +147,37 @@ export function lossOf(
 ): LeaderLoss | undefined {
   const node = members.get(uuid);
   if (node === undefined) return { uuid, how: "left" };
+
   // That a leader stepped down, or went down, is more than another member can know.
   if (node.hearsay?.kind === "silent") return { uuid, how: "fell silent" };
-  if (node.hearsay)
+  if (node.hearsay) {
     return { uuid, how: node.isInactive ? "stopped answering" : "went out of sight" };
-  if (node.isInactive)
+  }
+
+  if (node.isInactive) {
     return { uuid, how: "went inactive", ...(isFrozen(node) && { isFrozen: true }) };
+  }
+
   if (isIsolated(node)) return { uuid, how: "was cut off" };
   if (isUnreachable(node)) return { uuid, how: "stopped answering" };
+
   const isTransfer = transfer?.source === uuid && since(transfer.at, at) <= TRANSFER_MS;
   if (node.deposedBy && !isTransfer) return { uuid, how: "was deposed", deposedBy: node.deposedBy };
-  if (node.role === "unknown")
+
+  if (node.role === "unknown") {
     return { uuid, how: node.absence ? "fell silent" : "went out of sight" };
+  }
+
   const change = changes.find(({ before, after }) => before !== undefined && after?.uuid === uuid);
   const term = node.raft?.term ?? 0;
+
   // Name the leader's new term as the cause only if it is the newest term of all, and we saw the
   // change. Otherwise another term may have deposed it.
   const isCause =
     term > (change?.before?.raft?.term ?? Infinity) &&
     node.isFirstSight !== true &&
     [...members.nodes.values()].every(({ raft }) => (raft?.term ?? 0) <= term);
+
   return {
     uuid,
     how: "stepped down",
@@ -200,8 +220,9 @@ export function lossSummary(
   { uuid, how, transferredTo, deposedBy, isProbable, isFrozen: wasFrozen }: LeaderLoss,
   nameOf: NameOfUuid,
 ): string {
-  if (deposedBy)
+  if (deposedBy) {
     return `${nameOf(uuid)}, the leader, was deposed: ${deposalText(deposedBy, nameOf)}.`;
+  }
   if (how === "went out of sight") return `${nameOf(uuid)} ${LOSS_TEXTS[how]}.`;
   if (wasFrozen) return `${nameOf(uuid)}, the leader, was frozen.`;
   if (isProbable) return `${nameOf(uuid)}, the leader, was probably cut off.`;
@@ -229,9 +250,11 @@ export function lossSentence(lost: LeaderLoss, story: SentenceContext): string {
     case "stepped down":
       break;
   }
+
   if (lost.transferredTo !== undefined) {
     return `${name} asked ${nameOf(lost.transferredTo)} to take over, and stepped down.`;
   }
+
   return lost.higherTerm === undefined
     ? `${name}, the leader, stepped down. ${CAUSE_UNKNOWN}`
     : `${name}, the leader, stepped down for the higher term ${lost.higherTerm}.`;
@@ -241,6 +264,7 @@ export function lossSteps(lost: LeaderLoss, at: Instant, nameOf: NameOfUuid): Ra
   const { uuid: node, how, transferredTo, askedAt, higherTerm } = lost;
   const name = nameOf(node);
   if (how === "went out of sight") return [];
+
   if (how !== "stepped down") {
     const { status, does } = lost.isFrozen ? FREEZE_STEP : LOSS_STEPS[how];
     return [
@@ -253,6 +277,7 @@ export function lossSteps(lost: LeaderLoss, at: Instant, nameOf: NameOfUuid): Ra
       },
     ];
   }
+
   const term = higherTerm === undefined ? "" : ` for term ${higherTerm}`;
   const steps: RankedStep[] = [
     { at, status: "follower", text: `${name}, the leader, steps down${term}`, rank: 2, node },
@@ -261,5 +286,6 @@ export function lossSteps(lost: LeaderLoss, at: Instant, nameOf: NameOfUuid): Ra
     const text = `${name} asks ${nameOf(transferredTo)} to take over`;
     steps.unshift({ at: askedAt, status: "leader", text, rank: 3, node });
   }
+
   return steps;
 }

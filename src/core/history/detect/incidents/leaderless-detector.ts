@@ -104,12 +104,14 @@ export function createLeaderlessDetector(
    * that the other nodes no longer follow that leader.
    */
   let suspected: OngoingElection | undefined;
+
   /** Collects candidacies and votes while we can't tell whether some node leads. */
   let unproved: OngoingElection | undefined;
   let ended: LeaderlessIncident | LeaderChangeIncident | undefined;
   let awaited: Doubt | undefined;
   let leaders: readonly string[] = [];
   let ledTerm = 0;
+
   /** The term of the last leader. It is below `ledTerm` in a cluster that was made anew. */
   let lastTerm = 0;
   const loss = new LastLoss(lossRule);
@@ -122,6 +124,7 @@ export function createLeaderlessDetector(
     open = undefined;
     awaited = undefined;
   };
+
   const advance = (now: Instant): void => {
     if (awaited !== undefined && now > awaited.until) close(awaited.ending);
   };
@@ -141,8 +144,10 @@ export function createLeaderlessDetector(
         open = suspected;
         loss.take(at);
       }
+
       if (verdict !== "unknown") suspected = undefined;
       if (awaited && mayHaveLedIn(awaited, winner, clusterUpdate)) close(awaited.ending);
+
       if (open !== undefined && winner !== undefined) {
         open.rounds.win(winner, members);
         close(endingWith(winner, clusterUpdate, Math.max(open.rounds.lastTerm, ledTerm)));
@@ -150,6 +155,7 @@ export function createLeaderlessDetector(
         ended = leaderChange(loss.take(at), winner, clusterUpdate, unproved);
         if (ended !== undefined) onIncident(ended);
       }
+
       if (isKnown === "yes" && open === undefined) {
         const began = loss.takeBeginning(clusterUpdate);
         const silentSince = members.get(began.lost?.uuid ?? "")?.hearsay?.since;
@@ -158,19 +164,26 @@ export function createLeaderlessDetector(
       } else if (isKnown === "unknown" && open !== undefined) {
         awaited = doubtAfter(awaited, open, clusterUpdate);
         if (awaited.until === at) close(awaited.ending);
-      } else awaited = undefined;
+      } else {
+        awaited = undefined;
+      }
+
       unproved = unprovedAfter(clusterUpdate, suspected ?? unproved);
       leaders = now;
       for (const uuid of now) ledTerm = Math.max(ledTerm, members.get(uuid)?.raft?.term ?? 0);
       if (now.length > 0) lastTerm = members.get(now.at(-1) ?? "")?.raft?.term ?? lastTerm;
+
       // Who stood before a win is no candidate of the next election.
       if (winner !== undefined) candidates.clear();
       followCandidates(clusterUpdate, candidates, (open ?? unproved)?.rounds);
     },
     vote(vote) {
       const election = open ?? unproved;
-      if (election !== undefined) noteVote(election, vote);
-      else if (ended !== undefined && isLateVote(vote, ended)) countVote(ended, vote);
+      if (election !== undefined) {
+        noteVote(election, vote);
+      } else if (ended !== undefined && isLateVote(vote, ended)) {
+        countVote(ended, vote);
+      }
     },
     advance,
     transfer(next) {
@@ -216,8 +229,9 @@ function lacksLeader({ members }: ClusterUpdate, replaced: number): YesNoUnknown
 function doubtAfter(last: Doubt | undefined, open: OngoingElection, update: ClusterUpdate): Doubt {
   const { members, origin } = update;
   const isPartial = members.exporter !== undefined || originTraits(origin).isLogs;
-  if (!isPartial && members.assessment.majority === "no")
+  if (!isPartial && members.assessment.majority === "no") {
     return { ...(last ?? doubtIn(open, update)), until: Infinity };
+  }
   return last !== undefined && last.until < Infinity ? last : doubtIn(open, update);
 }
 
@@ -249,6 +263,7 @@ function beginElection(
   // A deposed leader may keep its role for a while, but leads nobody.
   const begin = lost?.deposedBy?.at ?? seenAt;
   const isExact = lost !== undefined && !beganUnseen && beginsElection(lost, origin);
+
   return {
     seq,
     begin,
@@ -276,10 +291,12 @@ function afterAbsence(
     update.changes.find(({ after }) => after?.uuid === leader && after?.absence?.isLastLeader)
       ?.after ?? {};
   if (leader === undefined || absence === undefined) return undefined;
+
   const lost = lossOf(leader, update, undefined);
   // If the absence is dated to this very update, the leader's last message is unknown, and the
   // leader was really lost earlier.
   const isLate = absence.since === update.at && lost?.deposedBy === undefined;
+
   return (
     lost &&
     beginElection(
@@ -328,6 +345,7 @@ function leaderChange(
 ): LeaderChangeIncident | undefined {
   if (lost === undefined || !leavesUnknownTime(lost) || lost.uuid === winner) return undefined;
   const { rounds, votesAsked = 0, votesAnswered = 0 } = seen ?? {};
+
   return {
     type: "leader-change",
     seq,
@@ -350,8 +368,11 @@ function leavesUnknownTime({ at, how }: LeaderLoss): boolean {
 function noteVote(election: OngoingElection, vote: SeenVote): void {
   const { at, source, target, isAnswer, arrivesAt } = vote;
   countVote(election, vote);
-  if (!isAnswer) election.rounds.requestVote(source, target, at, arrivesAt !== undefined);
-  else if (arrivesAt !== undefined) election.rounds.receiveVote(source, target, arrivesAt);
+  if (!isAnswer) {
+    election.rounds.requestVote(source, target, at, arrivesAt !== undefined);
+  } else if (arrivesAt !== undefined) {
+    election.rounds.receiveVote(source, target, arrivesAt);
+  }
 }
 
 function countVote(
@@ -359,10 +380,14 @@ function countVote(
   { source, target, isAnswer, arrivesAt }: SeenVote,
 ): void {
   const { lost } = counts;
-  if (isAnswer && lost?.how === "stepped down" && [source, target].includes(lost.uuid))
+  if (isAnswer && lost?.how === "stepped down" && [source, target].includes(lost.uuid)) {
     counts.hasFormerTakenPart = true;
-  if (!isAnswer) counts.votesAsked += 1;
-  else if (arrivesAt !== undefined) counts.votesAnswered += 1;
+  }
+  if (!isAnswer) {
+    counts.votesAsked += 1;
+  } else if (arrivesAt !== undefined) {
+    counts.votesAnswered += 1;
+  }
 }
 
 function isLateVote(vote: SeenVote, { winner, end = vote.at }: Ending): boolean {
@@ -394,11 +419,13 @@ function endingWith(winner: string, update: ClusterUpdate, newestTerm: number): 
   const { at: end, members, changes } = update;
   const hasWon = isSeenToWin(winner, update);
   if (!hasWon && (members.get(winner)?.raft?.term ?? Infinity) < newestTerm) return { end };
+
   const isLate = members.view !== undefined && members.get(winner)?.isFirstSight === true;
   const wasAway =
     isLate ||
     changes.some(({ before }) => before?.uuid === winner && isTakingPart(before) === "no");
   const wasOutOfSight = changes.some(({ before }) => before?.uuid === winner && before.absence);
+
   return {
     end,
     winner,

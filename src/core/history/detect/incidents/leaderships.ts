@@ -72,22 +72,31 @@ export class Leaderships {
   update(update: ClusterUpdate): void {
     const { members, changes } = update;
     for (const { before, after } of changes) {
-      if (after?.role !== "leader" && after?.role !== "unknown" && !mayLeadOn(after, members))
+      if (after?.role !== "leader" && after?.role !== "unknown" && !mayLeadOn(after, members)) {
         this.#unresigned.delete(before?.uuid ?? "");
-      if (after?.role !== "leader") this.#foundClaiming.delete(before?.uuid ?? "");
-      else if ((before?.role ?? "unknown") === "unknown") this.#foundClaiming.add(after.uuid);
+      }
+      if (after?.role !== "leader") {
+        this.#foundClaiming.delete(before?.uuid ?? "");
+      } else if ((before?.role ?? "unknown") === "unknown") {
+        this.#foundClaiming.add(after.uuid);
+      }
     }
+
     const awaited = changes.find(awaitsRole);
     if (awaited !== undefined) this.#awaited = { uuid: awaited.after?.uuid, at: awaited.at };
     const hasMajority = members.assessment.majority !== "no" && !seesOnlyMinority(members.counts);
     const canLead = hasMajority || members.isFollowersView;
     for (const leadership of this.#open.values()) this.#review(leadership, update, canLead);
+
     for (const { before, after } of changes) {
       const wasLast = before?.absence?.isLastLeader === true || before?.isDoubted === true;
       if (wasLast && after?.absence?.isLeftBehind === true) this.#confirmEnd(after.uuid);
     }
-    for (const uuid of canLead ? members.leaders : [])
+
+    for (const uuid of canLead ? members.leaders : []) {
       if (!this.#open.has(uuid) && !this.#isOldClaim(uuid, update)) this.#begin(uuid, update);
+    }
+
     this.#wasBlind = false;
   }
 
@@ -103,8 +112,9 @@ export class Leaderships {
       const { wentDown: _, ...rest } = last;
       this.#ended.push(rest);
     }
-    for (const leadership of this.#open.values())
+    for (const leadership of this.#open.values()) {
       this.#end({ ...leadership, end: instant(Math.max(at, leadership.begin)), cutOff: true });
+    }
     this.#wasBlind = true;
   }
 
@@ -112,13 +122,13 @@ export class Leaderships {
     const { uuid } = leadership;
     const node = members.get(uuid);
     const term = node?.raft?.term;
-    if (node?.hearsay !== undefined)
+    if (node?.hearsay !== undefined) {
       this.#end({
         ...leadership,
         end: instant(Math.max(leadership.begin, node.hearsay.since)),
         ...(node.hearsay.kind !== "heard" && { cutOff: true }),
       });
-    else if (node?.isInactive === true)
+    } else if (node?.isInactive === true) {
       this.#end(
         extended(leadership, {
           end,
@@ -126,22 +136,22 @@ export class Leaderships {
           ...(node.isFirstSight && { endedUnseen: true }),
         }),
       );
-    else if (node?.deposedBy !== undefined && !members.leaders.has(uuid))
+    } else if (node?.deposedBy !== undefined && !members.leaders.has(uuid)) {
       this.#end({
         ...leadership,
         end: instant(Math.max(leadership.begin, node.deposedBy.at)),
         deposedBy: node.deposedBy,
       });
-    else if (node?.absence !== undefined)
+    } else if (node?.absence !== undefined) {
       this.#end({
         ...leadership,
         end: instant(Math.max(leadership.begin, node.absence.since)),
         cutOff: true,
         ...(node.absence.since === end && { endedUnseen: true }),
       });
-    else if (!members.leaders.has(uuid))
+    } else if (!members.leaders.has(uuid)) {
       this.#end(extended(leadership, node?.role === "unknown" ? { end, cutOff: true } : { end }));
-    else if (!canLead) {
+    } else if (!canLead) {
       // If only another node's view says that the majority is gone, the leader may lead on unseen:
       // that node may be the one that is cut off.
       const isHearsay = (members.exporter ?? uuid) !== uuid || seesOnlyMinority(members.counts);
@@ -149,7 +159,9 @@ export class Leaderships {
     } else if (term !== undefined && leadership.term === undefined) {
       this.#open.set(uuid, { ...leadership, term });
       this.#unresigned.set(uuid, term);
-    } else if (term !== undefined && term !== leadership.term) this.#end({ ...leadership, end });
+    } else if (term !== undefined && term !== leadership.term) {
+      this.#end({ ...leadership, end });
+    }
   }
 
   #begin(uuid: string, { at, members, changes, origin }: ClusterUpdate): void {
@@ -161,21 +173,26 @@ export class Leaderships {
       ({ before, after }) => after?.uuid === uuid && before?.role !== "leader",
     );
     const before = (change ?? changes.find(({ after }) => after?.uuid === uuid))?.before;
+
     // A deposed leader has no known role, but goes on reporting.
     const isDeposed = before?.deposedBy !== undefined && !isUnreachable(before);
     const wasInSight =
       isDeposed || (this.#awaited?.uuid === uuid && at - this.#awaited.at <= LATE_ROLE_MS);
+
     const isNew =
       change !== undefined &&
       !wasInSight &&
       (before === undefined || before.role === "unknown" || change.after?.isFirstSight === true);
+
     // A node that claimed to lead when first seen, and only now has a majority, wasn't elected now.
     const isOldLeader = change === undefined && !hasReturned && this.#foundClaiming.has(uuid);
     this.#foundClaiming.delete(uuid);
+
     const isFromLocalViews =
       members.view !== undefined ||
       members.exporter === uuid ||
       members.get(uuid)?.view !== undefined;
+
     const previous = this.#ended.at(-1);
     // Nobody is elected twice in a term, so its own report of the same term proves one reign.
     // A bridge asks the members, and passes their reports on.
@@ -183,10 +200,12 @@ export class Leaderships {
     const reportsSameTerm = said !== undefined && said === last && (hasMemberReports || isBridge);
     const wasOutOfSight =
       !this.#wasBlind && (previous?.cutOff === true || before?.absence !== undefined);
+
     const continues =
       hasReturned &&
       previous?.uuid === uuid &&
       (isFromLocalViews || (reportsSameTerm && wasOutOfSight));
+
     this.#open.set(uuid, {
       uuid,
       ...(continues && { continues }),
@@ -197,9 +216,12 @@ export class Leaderships {
       }),
       ...(hasReturned && { hasReturned }),
     });
+
     // A successor ends the reigns that were only out of sight.
-    for (const other of this.#unresigned.keys())
+    for (const other of this.#unresigned.keys()) {
       if (mayLeadOn(members.get(other), members)) this.#unresigned.delete(other);
+    }
+
     this.#unresigned.set(uuid, term);
     if (!hasReturned) this.elected += 1;
   }

@@ -83,6 +83,7 @@ describe("a leader that fails before a long silence", () => {
       "No leader; 2 of 3 voters up · tolerates no more failures",
       "Leader not known; 1 of 3 reachable, 1 down, 1 not known",
     ]);
+
     expect(incidentsIn("silent-after-leader")).toContain(
       "leaderless: alpha, the leader, went down. How it ended was not seen.",
     );

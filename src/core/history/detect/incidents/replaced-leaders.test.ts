@@ -12,6 +12,7 @@ it.each([1, 2])(
       { uuid: "d", state: "follower", raft: { term: 2 } },
       { uuid: "e", state: "follower", raft: { term: 1 } },
     ];
+
     cluster.receive(0, { type: "state", nodes, origin: { kind: "pfsd" } });
     const reply = {
       source: "e",
@@ -19,6 +20,7 @@ it.each([1, 2])(
       details: "append-entries-reply",
       payload: { term, success: false },
     };
+
     cluster.receive(100, { type: "event", ...reply });
     cluster.receive(100, { type: "nodechange", action: "delete", node: { uuid: "b" } });
     const node = { uuid: "a", state: "current|follower", raft: { term: 2 } };
@@ -35,6 +37,7 @@ it("blames a leader that was unreachable before it was down, not its predecessor
     { uuid: "b", state: "leader", raft: { term: 2 } },
     { uuid: "c", state: "current|follower", raft: { term: 2 } },
   ];
+
   cluster.receive(0, { type: "state", nodes, origin: { kind: "pfsd" } });
   cluster.become(5_000, "b", "unreachable");
   cluster.become(7_000, "b", "inactive");

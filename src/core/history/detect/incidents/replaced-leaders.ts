@@ -15,14 +15,17 @@ export class ReplacedLeaders {
 
   update({ members, changes, origin }: ClusterUpdate): void {
     const termOf = (uuid: string): number => members.get(uuid)?.raft?.term ?? Infinity;
-    for (const [uuid, term] of this.#terms)
+    for (const [uuid, term] of this.#terms) {
       if (!members.leaders.has(uuid) || termOf(uuid) !== term) this.#terms.delete(uuid);
+    }
+
     if (!originTraits(origin).isDirect) return;
     for (const { before, after } of changes) {
       if (before?.role !== "leader" || before.isInactive || before.isStale) continue;
       if (after !== undefined && !after.isInactive && !isUnreachable(after)) continue;
-      for (const uuid of members.leaders)
+      for (const uuid of members.leaders) {
         if (termOf(uuid) < (before.raft?.term ?? 0)) this.#terms.set(uuid, termOf(uuid));
+      }
     }
   }
 

@@ -20,9 +20,13 @@ export function settledAbsences(
     const index = lastIndexes.get(absence.uuid) ?? -1;
     const before = settled[index];
     const joined = before && asOne(before, absence);
-    if (joined) settled[index] = joined;
-    else lastIndexes.set(absence.uuid, settled.push(absence) - 1);
+    if (joined) {
+      settled[index] = joined;
+    } else {
+      lastIndexes.set(absence.uuid, settled.push(absence) - 1);
+    }
   }
+
   return settled;
 }
 
@@ -31,6 +35,7 @@ function asOne(first: Absence, next: Absence): Absence | undefined {
   if (first.end === undefined || first.end < next.begin) return undefined;
   const { begin, wasLeader, beganUnseen } = first;
   const { beganUnseen: _, ...rest } = next;
+
   const whole: Absence = {
     ...rest,
     how: "unreachable",
@@ -38,11 +43,14 @@ function asOne(first: Absence, next: Absence): Absence | undefined {
     wasLeader,
     ...(beganUnseen && { beganUnseen }),
   };
-  if (first.how === "down" && next.how === "unreachable")
+  if (first.how === "down" && next.how === "unreachable") {
     return isPassing(first) ? whole : undefined;
+  }
+
   if (first.how !== "unreachable" || next.how !== "down") return undefined;
   // A leader's silence dates its outage, so it stays.
   if (isPassing(first)) return wasLeader ? undefined : next;
+
   return isPassing(next) ? whole : undefined;
 }
 

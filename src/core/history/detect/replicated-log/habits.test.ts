@@ -14,12 +14,14 @@ function watch(kind: string, raft: RaftFacts = AT_NINE) {
     state: uuid === "a" ? "leader" : "follower",
     raft,
   }));
+
   send(1, { type: "state", nodes, origin: { kind } });
   const stateOf = (index: number, at: number): string | undefined => {
     const { members, committed } = history.logsAt(instant(at));
     const log = members.get("b");
     return log && cellAt(log, index, committed).state;
   };
+
   return { send, history, stateOf };
 }
 
@@ -56,22 +58,26 @@ it("concludes nothing from the log of a member that is down after a gap, until i
   const { send, stateOf } = watch("myraft");
   const abridged = { kind: "myraft", abridged: true } as const;
   const leader = { uuid: "a", state: "leader", raft: AT_NINE };
+
   send(50, {
     type: "state",
     nodes: [leader, { uuid: "b", state: "follower", raft: AT_NINE }],
     origin: abridged,
   });
+
   send(100, {
     type: "state",
     nodes: [leader, { uuid: "b", state: "inactive" }],
     origin: { kind: "myraft" },
   });
+
   expect(stateOf(9, 100)).toBeUndefined();
   send(200, {
     type: "nodechange",
     action: "update",
     node: { uuid: "b", state: "follower", raft: AT_NINE },
   });
+
   expect(stateOf(9, 200)).toBe("committed");
 });
 
@@ -81,9 +87,11 @@ it("still draws the last known log of a member that died in a gap, with an open 
     { uuid: "a", state: "inactive" },
     { uuid: "b", state: "follower", raft: AT_NINE },
   ];
+
   send(50, { type: "state", nodes, origin: { kind: "pfsd", abridged: true } });
   send(100, { type: "state", nodes, origin: { kind: "pfsd" } });
   const view = history.viewAt(instant(100));
+
   expect(view.type === "cells" && view.members.get("a")).toMatchObject({
     lastIndex: 9,
     isOld: true,
@@ -107,16 +115,20 @@ it("draws no bar for a member that is down after a gap", () => {
   // Without terms of entries, the logs are drawn as bars.
   const a = { uuid: "a", state: "leader", raft: { term: 2, commitIndex: 7 } };
   const b = { ...a, uuid: "b", state: "follower" };
+
   const barsAt = (at: number) => {
     const view = history.viewAt(instant(at));
     return view.type === "bars" ? view.bars.map(({ uuid }) => uuid) : view.type;
   };
+
   send(1, { type: "state", nodes: [a, b], origin: { kind: "myraft", abridged: true } });
   expect(barsAt(1)).toEqual(["a", "b"]);
+
   const nodes = [
     { ...a, raft: { term: 2, commitIndex: 58 } },
     { uuid: "b", state: "inactive" },
   ];
+
   send(5_000, { type: "state", nodes, origin: { kind: "myraft" } });
   expect(barsAt(5_000)).toEqual(["a"]);
 });

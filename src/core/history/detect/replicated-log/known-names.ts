@@ -25,13 +25,16 @@ export class KnownNames {
     const key = nameKey(entry);
     const known = this.#entries.get(key);
     if ((kind ?? known?.kind) === known?.kind && (label ?? known?.label) === known?.label) return;
+
     this.#entries.set(key, {
       ...(known ?? entry),
       ...(kind !== undefined && { kind }),
       ...(label !== undefined && { label }),
     });
+
     this.#copy = undefined;
     if (this.#entries.size < 2 * NAMES_KEPT) return;
+
     // Keep the names that are last in the log, not those that came last. Otherwise a member that
     // catches up would push out the newest.
     const sorted = [...this.#entries].toSorted(

@@ -24,9 +24,11 @@ export class LateCommits {
   add(fact: ReplicationFact, logs: RebuiltLogs): void {
     if (fact.type === "gap") this.#waiting = [];
     if (logs.committed !== this.#committed) this.#onCommit(logs, fact.at);
-    if (fact.type === "call") this.#onLeader(fact.leader, fact.term, fact.at, logs);
-    else if (fact.type === "report" && fact.role === "leader")
+    if (fact.type === "call") {
+      this.#onLeader(fact.leader, fact.term, fact.at, logs);
+    } else if (fact.type === "report" && fact.role === "leader") {
       this.#onLeader(fact.member, fact.raft.term ?? 0, fact.at, logs);
+    }
   }
 
   #onLeader(uuid: string, term: number, at: Instant, { members }: RebuiltLogs): void {
@@ -34,11 +36,13 @@ export class LateCommits {
     this.#leader = { term, at };
     const run = members.get(uuid)?.runs.at(-1);
     if (run === undefined) return;
+
     const followed = this.#waiting.findLast((entry) => entry.term === run.term)?.index ?? 0;
     const known = Math.max(followed, this.#committed.at(-1)?.last ?? 0, run.first - 1);
     const last = Math.min(run.last, known + WAITING_LIMIT - this.#waiting.length);
-    for (let index = known + 1; index <= last; index += 1)
+    for (let index = known + 1; index <= last; index += 1) {
       this.#waiting.push({ index, term: run.term, since: at });
+    }
   }
 
   #onCommit({ committed, names }: RebuiltLogs, at: Instant): void {
@@ -48,6 +52,7 @@ export class LateCommits {
       this.#waiting = [];
       this.#leader = { term: 0, at };
     }
+
     this.#committed = committed;
     const late = this.#waiting.filter(
       (entry) =>
@@ -55,8 +60,10 @@ export class LateCommits {
         termInRuns(committed, entry.index) === entry.term &&
         (names.of(entry)?.kind ?? "write") === "write",
     );
+
     this.#waiting = this.#waiting.filter((entry) => entry.index > last && entry.term >= term);
     const newest = late.at(-1);
+
     // A leader that was out of sight may have committed them long ago.
     if (newest === undefined || term > this.#leader.term) return;
     const { index } = late.find((entry) => entry.term === newest.term) ?? newest;

@@ -37,10 +37,16 @@ export class LeaderLogs {
    */
   original(labels: Runs): Runs {
     const found: TermRun[] = [];
-    for (const { first, last, term } of labels)
-      for (const run of this.of(term, first, last))
-        if (run.term === term) found.push(run);
-        else found.push(...this.original([run]));
+    for (const { first, last, term } of labels) {
+      for (const run of this.of(term, first, last)) {
+        if (run.term === term) {
+          found.push(run);
+        } else {
+          found.push(...this.original([run]));
+        }
+      }
+    }
+
     return found;
   }
 }

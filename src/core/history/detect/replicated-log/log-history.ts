@@ -48,14 +48,18 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
     const { logTape, observer } = this.#journal;
     const isLast = at >= this.#now && observer.status?.type !== "open";
     if (at >= this.#barsAt && at < this.#barsAt + SAMPLE_MS && !isLast) return this.#view.value;
+
     const reader = this.#readerAt(factsUntil(logTape, at));
     const isBusy = reader?.progress.isBusy(at) === true;
     this.#barsAt = isBusy ? at : -Infinity;
-    if (reader !== undefined && !isBusy && hasCells(reader))
+
+    if (reader !== undefined && !isBusy && hasCells(reader)) {
       return this.#view.update({
         type: "cells",
         ...reader.partialLogs.addedTo(reader.logs.lastKnownLogs(at)),
       });
+    }
+
     const bars = (reader?.progress ?? this.#progressBeforeTape(at))?.bars(at);
     return this.#view.update(bars === undefined ? NONE : { type: "bars", ...bars });
   }
@@ -89,11 +93,13 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
             lastLogTerm >= term && lastLogIndex >= index,
         ),
       );
+
       const reader = this.#newReader(after?.first ?? logTape.next);
       followed = { reader, watch: new WriteWatch({ index, term }, reader.logs), isOver: false };
       if (this.#watches.size >= WATCHES_LIMIT) this.#watches.clear();
       this.#watches.set(key, followed);
     }
+
     const { reader, watch } = followed;
     while (!followed.isOver) {
       const fact = reader.read();
@@ -101,6 +107,7 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
       watch.add(fact, reader.next - 1);
       followed.isOver = watch.isOver(fact.at);
     }
+
     const { facts } = watch;
     return facts && observer.known.counts.listed === 0
       ? { ...facts, voters: [], majority: undefined }
@@ -142,6 +149,7 @@ export class JournalLogHistory<Status extends ConnectionStatus> implements Repli
       );
       if (reports.length > 0) progress.jumpTo(then, reports);
     }
+
     this.#barsAt = at;
     return progress;
   }

@@ -26,8 +26,9 @@ export class PartialLogs {
     const before = members.get(fact.member)?.report;
     if (fact.raft.matchIndex !== before?.raft.matchIndex) this.#outdated.delete(fact.member);
     if (fact.role !== "leader" || before === undefined) return;
-    if (before.role !== "leader" || (before.ledTerm ?? fact.ledTerm) !== fact.ledTerm)
+    if (before.role !== "leader" || (before.ledTerm ?? fact.ledTerm) !== fact.ledTerm) {
       this.#outdated = new Set(members.keys());
+    }
   }
 
   addedTo(logs: ReplicatedLogs): ReplicatedLogs {
@@ -42,13 +43,16 @@ export class PartialLogs {
       const commitIndex = wholeNumber(raft.commitIndex);
       const lastIndex = Math.max(matched, commitIndex ?? 0);
       if (lastIndex === 0) continue;
+
       const runs = within(
         source && matched === lastIndex ? source.runs : logs.committed,
         1,
         lastIndex,
       );
+
       members.set(member, { runs, lastIndex, commitIndex, isPartial: true });
     }
+
     return { ...logs, members };
   }
 }

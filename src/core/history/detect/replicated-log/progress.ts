@@ -51,24 +51,32 @@ export class ReplicationProgress {
   }
 
   add(fact: ReplicationFact, at = fact.at): void {
-    if (fact.type === "removal") this.#reports.delete(fact.member);
-    else if (fact.type === "gap") {
+    if (fact.type === "removal") {
+      this.#reports.delete(fact.member);
+    } else if (fact.type === "gap") {
       this.#samples = [];
       this.#fastSince = undefined;
       this.#lastAt = undefined;
     }
+
     if (fact.type === "call") this.#addSent({ term: fact.term, index: fact.commitIndex });
     if (fact.type !== "report") return;
+
     const lastAt = this.#lastAt ?? at;
-    if (Math.floor(at / SAMPLE_MS) > Math.floor(lastAt / SAMPLE_MS))
+    if (Math.floor(at / SAMPLE_MS) > Math.floor(lastAt / SAMPLE_MS)) {
       this.#keep(this.#sample(lastAt));
+    }
+
     this.#lastAt = at;
     const known = this.#reports.get(fact.member);
     const isBare = known && MEASURES.every((name) => fact.raft[name] === undefined);
     this.#reports.set(fact.member, isBare ? { ...fact, raft: known.raft } : fact);
+
     // Forget what an earlier leader of this term has sent: a second one means a new cluster.
-    if (fact.role === "leader" && known && known.ledTerm !== fact.ledTerm)
+    if (fact.role === "leader" && known && known.ledTerm !== fact.ledTerm) {
       this.#sent.delete(fact.ledTerm ?? 0);
+    }
+
     if (fact.role !== "out") this.#addSent(impliedLeaderLog(fact));
   }
 
@@ -92,14 +100,17 @@ export class ReplicationProgress {
   bars(now: Instant): LogBars | undefined {
     const { measure, commitIndex, head, ends } = this.#sample(now);
     if (ends.size === 0) return undefined;
+
     const old = this.#before(now - TREND_MS);
     const recent = this.#before(now - BUSY_MS);
     const informed = [...this.#reports.values()].filter(({ raft }) => raft.commitIndex === head);
     const newestTerm = Math.max(0, ...informed.map(({ raft }) => raft.lastLogTerm ?? 0));
+
     const all = Array.from(ends, ([uuid, end]): LogBar => {
       const behind = Math.max(0, head - end);
       const { at, raft } = this.#reports.get(uuid) ?? {};
       const hasMoved = end !== this.#samples.at(-1)?.ends.get(uuid);
+
       return {
         uuid,
         end,
@@ -116,17 +127,20 @@ export class ReplicationProgress {
           behind === 0 ? undefined : hasMoved ? at : (this.#stalledSince.get(uuid) ?? this.#lastAt),
       };
     });
+
     const leads = ({ uuid }: LogBar): number => Number(this.#reports.get(uuid)?.role === "leader");
     const bars = all
       .toSorted((a, b) => leads(b) - leads(a) || b.behind - a.behind)
       .slice(0, CELL_MEMBERS_LIMIT);
     const isIdle = recent === undefined || now - (this.#lastAt ?? now) >= BUSY_MS;
     const rate = isIdle ? 0 : rateBetween(recent, { at: this.#lastAt ?? now, head });
+
     const widest = Math.max(
       SHORTEST_SPAN,
       (rate * BUSY_MS) / 1_000,
       ...bars.map(({ behind }) => behind),
     );
+
     const entriesPerSecond = Number(rate.toPrecision(2));
     return {
       measure,
@@ -165,11 +179,13 @@ export class ReplicationProgress {
       const own = isUnmatched ? (raft.lastLogIndex ?? raft.commitIndex) : undefined;
       // A new leader's match indexes are 0 until it has asked.
       const end = wholeNumber(measure === "matchIndex" ? raft.matchIndex || own : raft[measure]);
-      if (end !== undefined && !isOld)
+      if (end !== undefined && !isOld) {
         ends.set(member, Math.max(end, this.#sent.get(ledTerm) ?? 0));
+      }
       committed = Math.max(committed, wholeNumber(committedIn(raft, this.#habits)) ?? -1);
       longest = Math.max(longest, end ?? 0);
     }
+
     // Keep the earlier commit index while some log still reaches it: a restart resets commit
     // indexes, but undoes no commit.
     const earlier = this.#samples.at(-1)?.commitIndex ?? -1;
@@ -186,14 +202,18 @@ export class ReplicationProgress {
       const since = end === last?.ends.get(uuid) ? this.#stalledSince.get(uuid) : undefined;
       if (end < head) stalled.set(uuid, since ?? at);
     }
+
     this.#stalledSince = stalled;
-    if (last === undefined || rateBetween(last, sample) <= BUSY_RATE) this.#fastSince = undefined;
-    else {
+    if (last === undefined || rateBetween(last, sample) <= BUSY_RATE) {
+      this.#fastSince = undefined;
+    } else {
       // One burst after a pause is not a busy cluster.
-      if (this.isBusy(at) || at - (this.#fastSince ?? at) >= BUSY_MS - SAMPLE_MS)
+      if (this.isBusy(at) || at - (this.#fastSince ?? at) >= BUSY_MS - SAMPLE_MS) {
         this.#busyUntil = at + CALM_MS;
+      }
       this.#fastSince ??= at;
     }
+
     this.#samples.push(sample);
     while ((this.#samples[1]?.at ?? at) <= at - TREND_MS) this.#samples.shift();
   }

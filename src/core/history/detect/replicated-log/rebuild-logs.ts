@@ -66,10 +66,13 @@ export class RebuiltLogs {
     if (fact.type === "report") {
       this.#onReport(fact);
       this.#extendSender(fact);
-    } else if (fact.type === "call") this.#onCall(fact);
-    else if (fact.type === "reply") this.#onReply(fact);
-    else if (fact.type === "snapshot") this.#onSnapshot(fact);
-    else if (fact.type === "gap") {
+    } else if (fact.type === "call") {
+      this.#onCall(fact);
+    } else if (fact.type === "reply") {
+      this.#onReply(fact);
+    } else if (fact.type === "snapshot") {
+      this.#onSnapshot(fact);
+    } else if (fact.type === "gap") {
       for (const each of this.members.values()) {
         each.proof = undefined;
         each.snapshots.interrupt();
@@ -126,32 +129,40 @@ export class RebuiltLogs {
     const before = member.report;
     member.report = report;
     member.isOld = report.isOld === true;
+
     if (role === "out") {
       member.proof = undefined;
       member.incoming = undefined;
       member.snapshots.interrupt();
     }
+
     const lastIndex = wholeNumber(raft.lastLogIndex);
     if (lastIndex === undefined || this.members.size > CELL_MEMBERS_LIMIT) return;
     if (raft === before?.raft) return;
+
     const end = runOf(lastIndex, lastIndex, wholeNumber(raft.lastLogTerm));
     const shown = mergeRuns(parseLogTerms(raft.logTerms, lastIndex), end);
     const hasShrunk = lastIndex < (member.lastIndex ?? 0);
     const isRecent = member.proof !== undefined && at - member.proof.at < POLL_DELAY_MS;
     const commitIndex = wholeNumber(committedIn(raft, this.#habits));
+
     // The report of a member that drops out repeats its last end, which messages may have passed.
     const isRepeated = role === "out" && hasShrunk && lastIndex === before?.raft.lastLogIndex;
     const isOvertaken = isRepeated || (isRecent && isOutdated(member, term, lastIndex, end));
     if (!isOvertaken) member.takeEnd(report, lastIndex, shown, this.#leaders);
     this.#nameReported(report);
+
     member.commitIndex =
       isRecent && commitIndex !== undefined
         ? Math.max(commitIndex, member.commitIndex ?? 0)
         : commitIndex;
+
     const isOtherCluster = !this.#settle(member, at) || (hasShrunk && this.#isCommitGone());
-    if (isOtherCluster && mayStartOver) this.#startOver();
-    else if (this.#habits.relabelsEntries && role === "leader" && before?.role !== role)
+    if (isOtherCluster && mayStartOver) {
+      this.#startOver();
+    } else if (this.#habits.relabelsEntries && role === "leader" && before?.role !== role) {
       for (const each of this.members.values()) this.#settle(each, at);
+    }
   }
 
   #nameReported({ raft }: ReportFact): void {
@@ -176,16 +187,20 @@ export class RebuiltLogs {
    */
   #extendSender(report: ReportFact): void {
     const sent = impliedLeaderLog(report);
-    if (sent === undefined || report.role === "out" || this.members.size > CELL_MEMBERS_LIMIT)
+    if (sent === undefined || report.role === "out" || this.members.size > CELL_MEMBERS_LIMIT) {
       return;
+    }
+
     const { term, index } = sent;
     const leader = [...this.members.values()].find((each) => each.report?.ledTerm === term);
     if (leader === undefined || leader.term > term || index <= (leader.lastIndex ?? index)) return;
+
     leader.takeEntries(
       { term, index, at: report.at },
       this.#leaders.of(term, 1, index),
       this.#leaders,
     );
+
     this.#settle(leader, report.at);
   }
 
@@ -205,21 +220,27 @@ export class RebuiltLogs {
     const leader = this.members.get(call.leader);
     const member = this.members.get(call.member);
     if (leader === undefined || member === undefined) return;
+
     this.#noteWin(leader, term);
     if (last > previous && !call.isDropped) member.snapshots.onEntries(previous);
     const sent = call.entries.flatMap((entry) => runOf(entry.index, entry.index, entry.term));
     this.#leaders.add(term, [...runOf(previous, previous, call.previousTerm), ...sent]);
     this.#nameSent(call);
-    if (last > previous && term >= member.term && member.report?.role !== "out")
+
+    if (last > previous && term >= member.term && member.report?.role !== "out") {
       member.incoming = call.isDropped ? undefined : call;
+    }
+
     this.committed = mergeRuns(
       this.committed,
       this.#original(this.#leaders.of(term, 1, commitIndex)),
     );
+
     // Leave the sender's log alone if it has crashed or stepped down: the call was reported late.
     const { role, raft } = leader.report ?? {};
     const hasLeft = raft?.term === term && (role === "other" || role === "out");
     if (term < leader.term || hasLeft) return;
+
     const end = Math.max(last, commitIndex);
     leader.takeEntries({ term, index: end, at }, this.#leaders.of(term, 1, end), this.#leaders);
     if (commitIndex > (leader.commitIndex ?? 0)) leader.commitIndex = commitIndex;
@@ -230,8 +251,9 @@ export class RebuiltLogs {
     const member = this.members.get(fact.member);
     if (member?.lastIndex !== undefined) member.snapshots.onSent(fact, member.lastIndex);
     const leader = this.members.get(fact.leader);
-    if (leader !== undefined && this.#habits.compactsFully)
+    if (leader !== undefined && this.#habits.compactsFully) {
       leader.snapshots.index = Math.max(fact.index, leader.snapshots.index);
+    }
   }
 
   /**
@@ -252,19 +274,23 @@ export class RebuiltLogs {
   #onReply({ member: uuid, term, matched, end, call, isPaired, at }: ReplyFact): void {
     const member = this.members.get(uuid);
     if (member === undefined) return;
+
     if (end !== undefined && this.#habits.acceptsUnstored) this.#withdraw(member, end, at);
     if (call === undefined || matched === undefined) return;
+
     const { previous } = call;
     // Don't trust a successful reply from a member that once accepted entries and then turned out
     // to lack them (see `#withdraw`). Trust it again when its log is known to reach beyond
     // `withdrewTo`, from its own report or from the `prevLogIndex` of a call that it accepts.
     if (Math.max(previous, member.lastIndex ?? 0) <= (member.withdrewTo ?? -1)) return;
+
     member.withdrewTo = undefined;
     member.isOld = false;
     const shown = this.#habits.relabelsEntries
       ? [...runOf(previous, previous, call.previousTerm), ...runOf(previous + 1, matched, term)]
       : this.#leaders.of(term, previous, matched);
     if (term < member.term) return;
+
     member.takeEntries({ term, index: matched, at }, shown, this.#leaders);
     const learnt = isPaired ? Math.min(call.commitIndex, matched) : 0;
     if (learnt > (member.commitIndex ?? 0)) member.commitIndex = learnt;
@@ -283,8 +309,10 @@ export class RebuiltLogs {
       const source = this.#original(this.#leaders.of(newest?.term, 1, newest?.last ?? 0));
       member.setRuns(runs, source, at);
     }
+
     const committed = within(runs, 1, member.commitIndex ?? 0);
     if (conflictingRuns(committed, this.committed).length > 0) return false;
+
     this.committed = mergeRuns(this.committed, committed);
     return true;
   }

@@ -45,11 +45,13 @@ export class RebuiltMember {
   logAt(now: Instant, habits: ExporterHabits): MemberLog | undefined {
     const { runs, labels, lastIndex, commitIndex, overwritten, incoming, report } = this;
     if (lastIndex === undefined) return undefined;
+
     const reported = wholeNumber(report?.raft.snapshotIndex) ?? 0;
     const snapshotIndex = Math.max(reported, this.snapshots.index);
     const sentSnapshot = this.snapshots.newestAt(now);
     const isComing =
       incoming && incoming.last > lastIndex && now < incoming.at + incoming.latencyMs;
+
     return {
       ...(this.isOld && { isOld: true, isPartial: true }),
       runs,
@@ -74,6 +76,7 @@ export class RebuiltMember {
     this.lastIndex = lastIndex;
     this.term = term;
     if (role !== "leader" || term === 0) return;
+
     if ((lastLogTerm ?? term) < term) leaders.beginsAfter(term, lastIndex);
     leaders.add(term, this.labels);
     this.labels = mergeRuns(this.labels, leaders.of(term, 1, lastIndex));
@@ -83,6 +86,7 @@ export class RebuiltMember {
   takeEntries(proof: NonNullable<RebuiltMember["proof"]>, shown: Runs, leaders: LeaderLogs): void {
     const { term, index, at } = proof;
     const { labels, lastIndex } = this;
+
     // Messages alone don't say where a log ends.
     if (lastIndex === undefined) return;
     const proven = this.proof?.term === term ? this.proof.index : 0;
@@ -111,15 +115,19 @@ export class RebuiltMember {
     if (gone.length > 0) {
       for (const { term } of gone) this.overwrittenAt.set(term, at);
       this.former = within(this.former, 1, (gone[0]?.first ?? 0) - 1);
+
       // An overwritten entry can come back from another member (Figure 8 of the paper).
       const isBack = (run: Runs[number]): boolean => termInRuns(whole, run.first) === run.term;
       this.overwritten = overlay(
         this.overwritten.filter((run) => !isBack(run)),
         gone,
       ).slice(-TERMS_LIMIT);
-      for (const term of this.overwrittenAt.keys())
+
+      for (const term of this.overwrittenAt.keys()) {
         if (!this.overwritten.some((run) => run.term === term)) this.overwrittenAt.delete(term);
+      }
     }
+
     this.former = mergeRuns(this.former, runs);
     this.runs = runs;
   }

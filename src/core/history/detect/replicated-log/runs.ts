@@ -19,16 +19,23 @@ export function mergeRuns(known: Runs, shown: Runs): Runs {
     known.some((run) => run.term === term && run.first <= first && run.last >= last);
   const news = shown.find((run) => !isKnown(run));
   if (news === undefined) return known;
+
   // A fast path for the usual case, in which only the last run has grown.
   const end = known.at(-1);
-  if (news === shown.at(-1) && news.term === end?.term && news.first >= end.first)
+  if (news === shown.at(-1) && news.term === end?.term && news.first >= end.first) {
     return known.toSpliced(-1, 1, { first: end.first, last: news.last, term: end.term });
+  }
+
   const all: TermRun[] = [];
   for (const run of known.length === 0 ? shown : overlay(known, shown)) {
     const before = all.at(-1);
-    if (before?.term !== run.term) all.push(run);
-    else all[all.length - 1] = { first: before.first, last: run.last, term: run.term };
+    if (before?.term !== run.term) {
+      all.push(run);
+    } else {
+      all[all.length - 1] = { first: before.first, last: run.last, term: run.term };
+    }
   }
+
   return all.slice(-TERMS_LIMIT);
 }
 
@@ -37,8 +44,9 @@ export function conflictingRuns(runs: Runs, others: Runs): Runs {
   const found: TermRun[] = [];
   for (const { first, last, term } of runs) {
     const other = others.find((run) => run.term > term || (run.term < term && run.last >= first));
-    if (other)
+    if (other) {
       found.push(...runOf(other.term < term ? first : Math.max(first, other.first), last, term));
+    }
   }
   return found;
 }
@@ -46,8 +54,9 @@ export function conflictingRuns(runs: Runs, others: Runs): Runs {
 /** The index up to which two logs are equal, since both have entries of one term there or later. */
 export function agreedIndex(one: Runs, other: Runs): number {
   let index = 0;
-  for (const a of one)
+  for (const a of one) {
     for (const b of other) if (a.term === b.term) index = Math.min(a.last, b.last);
+  }
   return index;
 }
 
@@ -59,6 +68,7 @@ export function parseLogTerms(text: string | undefined, lastIndex: number): Runs
     last: (starts[n + 1]?.[0] ?? Infinity) - 1,
     term,
   }));
+
   const isSorted = runs.every(
     (run, n) => run.first <= run.last && run.term > (runs[n - 1]?.term ?? 0),
   );

@@ -16,6 +16,7 @@ it("stops showing a snapshot whose parts no longer come", () => {
     },
     10,
   );
+
   expect(snapshots.newestAt(instant(4_000))).toEqual({ leader: "a", index: 90, formerEnd: 10 });
   expect(snapshots.newestAt(instant(6_000))).toBeUndefined();
 });

@@ -42,13 +42,16 @@ export class MemberSnapshots {
       this.index = 0;
       this.#installed = undefined;
     }
+
     if (this.#coming === undefined || lastIndex <= this.#coming.formerEnd) return;
     const { fact, formerEnd } = this.#coming;
     const { leader, index, stage } = fact;
+
     // A log that grows, but not to the snapshot's end, has got ordinary entries.
     if (lastIndex < index) return this.interrupt();
     // A source may leave out the last part. Then only the member's own word proves the end.
     if (stage !== "whole" && snapshotIndex !== index) return;
+
     this.#coming = undefined;
     this.index = index;
     this.#installed = { leader, index, formerEnd, installedAt: at };

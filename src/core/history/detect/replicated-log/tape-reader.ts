@@ -31,8 +31,10 @@ export class TapeReader {
     this.progress = new ReplicationProgress(habits);
     const earlier = tape.chunks.slice(0, Math.max(0, chunkOf(tape, target) - RUN_UP) + 1);
     const { at = 0, first = 0, reports = [] } = earlier.at(-1) ?? {};
-    for (const chunk of earlier)
+    for (const chunk of earlier) {
       if (at - chunk.at <= CALM_MS + TREND_MS) this.progress.jumpTo(chunk.at, chunk.reports);
+    }
+
     this.logs = rebuildLogs(reports, habits);
     this.partialLogs = new PartialLogs(this.logs);
     this.next = first;

@@ -52,6 +52,7 @@ export class WriteWatch {
   get facts(): WriteFacts | undefined {
     const { leader, kind, label, voters, request, appended, committed, lost, refused } = this.#seen;
     if (voters === undefined) return undefined;
+
     const stored = inOrder(this.#stored);
     // A copy that was overwritten meanwhile doesn't count.
     const copiesAt = (now: number): number =>
@@ -61,6 +62,7 @@ export class WriteWatch {
           order <= now &&
           now < (this.#overwritten.get(member)?.order ?? Infinity),
       ).length;
+
     return {
       ...this.#entry,
       leader,
@@ -107,21 +109,29 @@ export class WriteWatch {
       member: fact.type === "call" ? fact.leader : fact.member,
     };
     if (fact.type === "request") return this.#requests.add(fact, moment);
+
     const member = this.#logs.members.get(moment.member);
     if (member === undefined) return;
+
     this.#noteName();
-    if (fact.type === "call") this.#noteLeader(fact.term, moment);
-    else if (fact.type === "report" && fact.role === "leader")
+    if (fact.type === "call") {
+      this.#noteLeader(fact.term, moment);
+    } else if (fact.type === "report" && fact.role === "leader") {
       this.#noteLeader(fact.raft.term ?? 0, moment);
+    }
+
     this.#noteGrowth(member, moment);
     if (fact.type === "call") this.#onCall(fact, moment);
+
     // Forget the copy of a member that accepted the entry, and then said that it lacks it.
     if (Math.max(member.withdrewTo ?? Infinity, member.lastIndex ?? 0) < this.#entry.index) {
       this.#stored.delete(moment.member);
       this.#learnt.delete(moment.member);
     }
+
     this.#noteCopy(member, moment);
     if (this.#stored.size === 0) return;
+
     this.#noteVoters(fact.at);
     this.#noteFate(fact.type === "call" ? fact.term : member.term, moment);
     this.#noteCommit(member, moment);
@@ -135,13 +145,15 @@ export class WriteWatch {
   }
 
   #noteLeader(term: number, moment: MemberMoment): void {
-    if (term === this.#entry.term) this.#seen.leader ??= moment.member;
-    else if (
+    if (term === this.#entry.term) {
+      this.#seen.leader ??= moment.member;
+    } else if (
       term > this.#entry.term &&
       !this.#elected.has(term) &&
       this.#elected.size < TERMS_LIMIT
-    )
+    ) {
       this.#elected.set(term, moment);
+    }
   }
 
   #noteGrowth({ lastIndex, report, term }: RebuiltMember, moment: MemberMoment): void {
@@ -151,10 +163,13 @@ export class WriteWatch {
       this.#ends.delete(member);
       return;
     }
+
     this.#ends.set(member, lastIndex);
     if (lastIndex <= before || member !== this.#seen.leader || term !== this.#entry.term) return;
+
     const request = this.#requests.take(member, lastIndex - before, at);
     if (before >= this.#entry.index || lastIndex < this.#entry.index) return;
+
     this.#seen.appended = moment;
     this.#seen.request = request;
   }
@@ -165,10 +180,12 @@ export class WriteWatch {
     const call = { ...moment, member, leader, term, first: previous + 1, last, isDropped };
     this.#calls.set(fact, call);
     if (previous >= index || last < index || !this.#isInLogOf(term)) return;
+
     if (this.#sends.size === 0) {
       const { id } = fact.entries.find((each) => each.index === index) ?? {};
       if (id !== undefined) this.#seen.request = this.#requests.withId(id);
     }
+
     if (!this.#sends.has(member)) this.#sends.set(member, call);
   }
 
@@ -178,15 +195,19 @@ export class WriteWatch {
     if (reply.matched === undefined) {
       const isOfEntry = reply.leader === this.#seen.leader && (call?.term ?? term) === term;
       const hasLedAgain = this.#elected.get(reply.term)?.member === reply.leader;
-      if (isOfEntry && reply.term > term && !hasLedAgain && !this.#seen.committed)
+      if (isOfEntry && reply.term > term && !hasLedAgain && !this.#seen.committed) {
         this.#seen.refused ??= { ...moment, call };
+      }
     } else if (call !== undefined) {
       const hasEntries = call.first <= Math.min(index, call.last);
       if (!this.#isInLogOf(call.term)) {
         if (hasEntries) attach(this.#overwritten, moment, call);
       } else if (call.last >= index) {
-        if (hasEntries) attach(this.#stored, moment, call);
-        else if (call.term === term && !this.#sends.has(call.member)) this.#noteProof(moment, call);
+        if (hasEntries) {
+          attach(this.#stored, moment, call);
+        } else if (call.term === term && !this.#sends.has(call.member)) {
+          this.#noteProof(moment, call);
+        }
         if ((reply.call?.commitIndex ?? 0) >= index) this.#onTold(moment, call);
       }
     }
@@ -194,8 +215,9 @@ export class WriteWatch {
 
   #noteProof(reply: MemberMoment, call: LogCall): void {
     const copy = this.#stored.get(call.member);
-    if (copy && awaitsCall(copy, call))
+    if (copy && awaitsCall(copy, call)) {
       this.#stored.set(call.member, { proof: { ...reply, call }, ...copy });
+    }
   }
 
   #onTold(moment: MemberMoment, call: LogCall): void {
@@ -215,8 +237,9 @@ export class WriteWatch {
       // An entry of a still later term only fills a place that was already empty.
       const removedIn = entryOf(this.#overwrittenIn, member, () => Math.max(seenIn, held ?? 0));
       const by = held === undefined || held > removedIn ? undefined : { index, term: held };
-      if (known === undefined || (!known.by && moment.at - known.at < POLL_DELAY_MS))
+      if (known === undefined || (!known.by && moment.at - known.at < POLL_DELAY_MS)) {
         this.#overwritten.set(member, { ...(known ?? moment), by });
+      }
     }
   }
 
@@ -241,6 +264,7 @@ export class WriteWatch {
     if (this.#seen.committed ?? this.#seen.lost) return;
     const { index, term } = this.#entry;
     const { committed } = this.#logs;
+
     // Credit the commit to the leader, even if a follower's report shows it first.
     const leader = seenIn === term ? this.#seen.leader : this.#elected.get(seenIn)?.member;
     const commit = { ...moment, member: leader ?? moment.member };
@@ -253,11 +277,13 @@ export class WriteWatch {
       };
       return;
     }
+
     const others = committed.filter(
       (run) => conflictingRuns(runOf(index, index, term), [run]).length > 0,
     );
     const other = others.find((run) => run.last >= index) ?? others.at(-1);
     if (other === undefined) return;
+
     const to = { index: Math.max(other.first, Math.min(index, other.last)), term: other.term };
     const member = (seenIn > term ? undefined : this.#committerOf(to.index)) ?? commit.member;
     this.#seen.lost = { ...moment, member, to };
@@ -283,8 +309,9 @@ export class WriteWatch {
     if (committed === undefined || commitIndex < index) return;
     if (!this.#stored.has(member)) this.#stored.set(member, moment);
     if (member !== committed.member && !this.#learnt.has(member)) this.#learnt.set(member, moment);
-    if ((report?.raft.lastApplied ?? 0) >= index && !this.#applied.has(member))
+    if ((report?.raft.lastApplied ?? 0) >= index && !this.#applied.has(member)) {
       this.#applied.set(member, moment);
+    }
   }
 
   #isInLogOf(term: number): boolean {
@@ -302,8 +329,9 @@ function attach<Step extends MemberStep>(
   call: LogCall,
 ): void {
   const step = steps.get(reply.member);
-  if (step !== undefined && awaitsCall(step, call))
+  if (step !== undefined && awaitsCall(step, call)) {
     steps.set(reply.member, { ...step, ...reply, call });
+  }
 }
 
 /** Whether a step has no call yet, and this one is soon enough to belong to it. */

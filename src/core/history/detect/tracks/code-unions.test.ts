@@ -13,8 +13,11 @@ describe("the sums of codes", () => {
           if (step >= 0) {
             sums.push(step);
             codes.push(step);
-          } else if (codes.pop() !== undefined) sums.pop();
+          } else if (codes.pop() !== undefined) {
+            sums.pop();
+          }
         }
+
         const [from, to] = [a, b].map((n) => n % (codes.length + 1)).toSorted((m, n) => m - n);
         const bits = codes.slice(from, to).reduce((sum, code) => sum | (1 << code), 0);
         expect(sums.union(from ?? 0, to ?? 0)).toBe(bits);

@@ -68,6 +68,7 @@ export class Gaps {
     const earlier = this.#open ?? (wasAttempt ? this.#ended.pop() : undefined);
     if (earlier === undefined || this.#comparison === undefined) this.#comparison = comparison;
     const openedAt = this.#openedAt ?? at;
+
     this.#open = {
       type: "gap",
       seq: earlier?.seq ?? seq,
@@ -82,10 +83,12 @@ export class Gaps {
     const gap = this.#open ?? this.#afterEnd;
     this.#afterEnd = undefined;
     this.#openedAt = at;
+
     // A gap of no length is none: an exporter's past has filled it.
     if (this.#open === undefined || at === this.#open.begin) this.#comparison = undefined;
     this.#open = undefined;
     if (gap === undefined || at === gap.begin) return;
+
     this.#hasNews = false;
     this.#ended.push({ ...gap, end: at });
     if (this.#ended.length > GAPS_LIMIT) this.#ended.shift();

@@ -55,8 +55,9 @@ class LossCounter implements MessageLosses {
     for (; !this.#isOver && this.#seq < eventLog.next; this.#seq += 1) {
       const index = eventLog.indexOf(this.#seq);
       if ((at[index] ?? 0) > until) return;
-      if (record[index] !== RECORD.event) this.#readNote(this.#seq);
-      else if (source[index] === node || target[index] === node) {
+      if (record[index] !== RECORD.event) {
+        this.#readNote(this.#seq);
+      } else if (source[index] === node || target[index] === node) {
         this.total += 1;
         if (outcome[index] !== OUTCOME.delivered) this.lost += 1;
       }

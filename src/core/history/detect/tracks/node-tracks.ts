@@ -102,6 +102,7 @@ export class NodeTracks {
   change({ at, before, after }: ClusterChange): void {
     const node = after ?? before;
     if (node === undefined) return;
+
     const { uuid } = node;
     const known = entryOf(this.nodes, uuid, (): NodeTrack => ({
       uuid,
@@ -116,17 +117,22 @@ export class NodeTracks {
       terms.add(at, 0, reported);
       this.hasTerms = true;
     }
+
     if (after?.role === "leader") known.lastClaim = { term: reported };
     this.version += 1;
+
     // A term alone does not confirm the role that the node had on an earlier connection.
     if (before?.isDescribed === true && after?.isStale === true) return;
     const code = statusCodeOf(after);
     const term = withoutCutOff(code) === LEADER ? reported : undefined;
     const last = track.length - 1;
+
     // A leader's term may arrive after its role.
-    if (track.codeOf(last) === code && track.factOf(last) === undefined)
+    if (track.codeOf(last) === code && track.factOf(last) === undefined) {
       track.replaceLastFact(term);
-    else track.add(at, code, term);
+    } else {
+      track.add(at, code, term);
+    }
   }
 
   rename(node: ClusterNode): void {
@@ -141,9 +147,13 @@ export class NodeTracks {
 
   setLeaders(at: Instant, [sole, second]: readonly string[]): void {
     if (sole === undefined && this.leadership.length === 0) return;
-    if (sole === undefined) this.leadership.add(at, LEADERS.none, undefined);
-    else if (second === undefined) this.leadership.add(at, LEADERS.one, sole);
-    else this.leadership.add(at, LEADERS.several, undefined);
+    if (sole === undefined) {
+      this.leadership.add(at, LEADERS.none, undefined);
+    } else if (second === undefined) {
+      this.leadership.add(at, LEADERS.one, sole);
+    } else {
+      this.leadership.add(at, LEADERS.several, undefined);
+    }
     this.version += 1;
   }
 
@@ -167,14 +177,18 @@ export class NodeTracks {
     const last = this.gaps.at(-1);
     const isBlind = last !== undefined && last.end === undefined;
     if (isOpen) this.#markUnknown(at);
-    if (isOpen && isBlind) this.gaps = [...this.gaps.slice(0, -1), { ...last, end: at }];
-    else if (!isOpen && !isBlind) this.gaps = [...this.gaps, { begin: at }];
+    if (isOpen && isBlind) {
+      this.gaps = [...this.gaps.slice(0, -1), { ...last, end: at }];
+    } else if (!isOpen && !isBlind) {
+      this.gaps = [...this.gaps, { begin: at }];
+    }
     this.version += 1;
   }
 
   forgetBefore(from: Instant): void {
     this.leadership.forgetBefore(from);
     this.gaps = this.gaps.filter(({ end = Infinity }) => end > from);
+
     for (const { uuid, track, terms } of this.nodes.values()) {
       track.forgetBefore(from);
       terms.forgetBefore(from);
@@ -182,14 +196,16 @@ export class NodeTracks {
       this.nodes.delete(uuid);
       this.#byName = undefined;
     }
+
     this.version += 1;
   }
 
   #markUnknown(at: Instant): void {
     for (const { track } of this.nodes.values()) {
       const last = track.length - 1;
-      if (isMemberCode(track.codeOf(last)))
+      if (isMemberCode(track.codeOf(last))) {
         track.add(Math.max(at, track.beginOf(last)), UNKNOWN, undefined);
+      }
     }
     this.setLeaders(at, []);
   }

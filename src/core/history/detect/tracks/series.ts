@@ -105,10 +105,12 @@ export class Series {
           ? (counts[first * width + kind] ?? 0) + (counts[second * width + kind] ?? 0)
           : 0;
       }
+
       this.#active[span] = both
         ? least(this.#active[first] ?? NOT_KNOWN, this.#active[second] ?? NOT_KNOWN)
         : NOT_KNOWN;
     }
+
     this.used = Math.ceil(this.used / 2);
     this.spanMs *= 2;
   }

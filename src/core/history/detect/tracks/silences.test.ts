@@ -13,12 +13,14 @@ it.each([
 ])("bounds %i to %i ms, around a silence from 10 to 20 s: %s", (from, until, bound) => {
   const silences = new Silences();
   silences.add(instant(10_000), instant(20_000));
+
   const incident: Incident = {
     type: "two-leaders",
     begin: instant(from),
     end: instant(until),
     leaders: [],
   };
+
   expect(boundOf([silences.withBounds(incident)])).toBe(bound);
   const finding = { ...FINDING_DEFAULTS, kind: "unreachable", members: [], from, until } as const;
   const { began, ended } = silences.findingWithBounds(finding);

@@ -66,10 +66,13 @@ export class Track<Fact> {
   /** Drops segments that ended by then and shortens the one that lasts. */
   forgetBefore(before: number): void {
     const length = this.#begins.length;
-    while (this.#head + 1 < length && (this.#begins[this.#head + 1] ?? 0) <= before)
+    while (this.#head + 1 < length && (this.#begins[this.#head + 1] ?? 0) <= before) {
       this.#head += 1;
+    }
+
     if (this.length > 0 && this.beginOf(0) < before) this.#begins[this.#head] = before;
     if (this.#head < LEFT_BEHIND || this.#head < this.length) return;
+
     this.#begins = this.#begins.slice(this.#head);
     this.#codes = this.#codes.slice(this.#head);
     this.#facts = this.#facts.slice(this.#head);
@@ -119,8 +122,11 @@ export class CodeUnions {
       const below = this.#rows[level - 1] ?? [];
       index >>= BITS;
       const from = index << BITS;
-      if (from >= below.length) above.length = index;
-      else above[index] = unionOf(below, from, below.length);
+      if (from >= below.length) {
+        above.length = index;
+      } else {
+        above[index] = unionOf(below, from, below.length);
+      }
     }
   }
 
@@ -132,12 +138,14 @@ export class CodeUnions {
       const row = this.#rows[level] ?? [];
       const left = (low + WIDTH - 1) >> BITS;
       const right = high >> BITS;
-      if (left >= right || this.#rows[level + 1] === undefined)
+      if (left >= right || this.#rows[level + 1] === undefined) {
         return bits | unionOf(row, low, high);
+      }
       bits |= unionOf(row, low, left << BITS) | unionOf(row, right << BITS, high);
       low = left;
       high = right;
     }
+
     return bits;
   }
 

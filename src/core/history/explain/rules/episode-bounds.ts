@@ -21,8 +21,9 @@ export function fallsAfterRepair(
   incident: Incident,
   hasHadElection: boolean,
 ): boolean {
-  if (!hasHadElection || incident.type !== "leaderless" || incident.lost === undefined)
+  if (!hasHadElection || incident.type !== "leaderless" || incident.lost === undefined) {
     return false;
+  }
   return isFault(cause) && (cause.end ?? Infinity) <= incident.begin + STAGGER_MS;
 }
 

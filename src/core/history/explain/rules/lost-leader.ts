@@ -67,29 +67,34 @@ export function cutOffFromMajority(
   const { lost, begin } = incident;
   const { uuid, end = begin } = before;
   if (incident.type === "two-leaders" && incident.transferredTo !== undefined) return undefined;
+
   const isSettled =
     lost &&
     (["went inactive", "was cut off", "left"].includes(lost.how) ||
       lost.transferredTo ||
       lost.uuid !== uuid);
   if (isSettled || (lost === undefined && before.wentDown)) return undefined;
+
   const lostAt = Math.min(end, begin);
   // Two leaders that go on side by side were apart already, even if that is found only later.
   const foundBy = Math.max(
     lostAt + VOTING_MS,
     incident.type === "two-leaders" ? Math.min(incident.end ?? Infinity, begin + REACTION_MS) : 0,
   );
+
   let first = splits.findLastIndex(
     (split) =>
       split.begin <= (split.beganUnseen ? foundBy : lostAt + VOTING_MS) &&
       isInMinority(split, uuid),
   );
+
   // After a cut has healed, a leader that is still there leads again, unless it is being replaced.
   const lastedUntil = Math.max(
     before.begin,
     lostAt - (lost === undefined ? REACTION_MS : 2 * VOTING_MS),
   );
   if (first < 0 || (splits[first]?.end ?? Infinity) < lastedUntil) return undefined;
+
   // The sides may have changed while it stayed cut off.
   const leadsInto = (split: SplitSubject | undefined, next: SplitSubject | undefined): boolean =>
     split !== undefined &&
@@ -100,6 +105,7 @@ export function cutOffFromMajority(
   const cut = splits[first] as SplitSubject;
   const isLate = cut.beganUnseen ?? (cut.begin < before.begin || undefined);
   const isProbable = cut.problem.confidence !== "proven";
+
   return {
     uuid,
     how: "was cut off",
@@ -150,9 +156,11 @@ export function tooFewVoters(
   if (incident.type !== "leaderless" || incident.exporter !== undefined) return undefined;
   const { lost, begin } = incident;
   if (lost?.how !== "stepped down" || lost.uuid !== before.uuid) return undefined;
+
   const shortage = shortages[countBefore(shortages, begin) - 1];
   if (shortage === undefined || shortage.begin < before.begin) return undefined;
   if (lost.transferredTo !== undefined || (shortage.end ?? Infinity) < begin) return undefined;
+
   return {
     uuid: lost.uuid,
     how: "lost contact with the majority",
@@ -167,12 +175,20 @@ export function tooFewAnswers(
   { before, lacks }: LossEvidence,
 ): LeaderLoss | undefined {
   const lack = lacks[countBefore(lacks, incident.begin) - 1];
-  if (incident.type !== "two-leaders" || observedLoss(incident) !== undefined || lack === undefined)
+  if (
+    incident.type !== "two-leaders" ||
+    observedLoss(incident) !== undefined ||
+    lack === undefined
+  ) {
     return undefined;
+  }
+
   // If an even older leader is the one that still claims to lead, the lack is that one's.
   if (!incident.leaders.includes(before.uuid)) return undefined;
-  if (lack.begin < before.begin || (lack.end ?? Infinity) < incident.begin - VOTING_MS)
+  if (lack.begin < before.begin || (lack.end ?? Infinity) < incident.begin - VOTING_MS) {
     return undefined;
+  }
+
   return { uuid: before.uuid, how: "lost contact with the majority", at: lack.begin, isLate: true };
 }
 

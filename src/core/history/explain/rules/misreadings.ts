@@ -15,10 +15,12 @@ export function withoutFlicker(incidents: readonly Incident[]): readonly Inciden
   for (const incident of incidents) {
     if (incident.type !== "member-event") continue;
     const before = last.get(incident.uuid);
-    if (before && !withdrawn.has(before) && incident.begin - before.begin < TOGETHER_MS / 2)
+    if (before && !withdrawn.has(before) && incident.begin - before.begin < TOGETHER_MS / 2) {
       withdrawn.add(before).add(incident);
+    }
     last.set(incident.uuid, incident);
   }
+
   return incidents.filter((each) => !withdrawn.has(each));
 }
 
@@ -40,22 +42,27 @@ export function isReunion(incident: LeaderlessIncident): boolean {
  * higher term than the winner's, or a deposed leader, whose role is unknown, wins again.
  */
 export function withWinner(incident: Incident, leaderships: readonly Leadership[]): Incident {
-  if (incident.type !== "leaderless" || incident.end === undefined || incident.winner)
+  if (incident.type !== "leaderless" || incident.end === undefined || incident.winner) {
     return incident;
+  }
+
   const index = countBefore(leaderships, incident.end);
   const won = leaderships[index];
   const terms = (won?.term ?? 0) - (leaderships[index - 1]?.term ?? Infinity);
   if (won === undefined || won.hasReturned || terms < 1) return incident;
+
   const { cutOff: _, ...rest } = incident;
   const hasWonAgain = incident.lost?.deposedBy !== undefined && incident.lost.uuid === won.uuid;
   const isSeen = hasWonAgain
     ? won.begin - incident.end <= REACTION_MS
     : !won.beganUnseen && won.begin === incident.end;
   if (!isSeen) return incident;
+
   const candidacies = [
     ...incident.candidacies,
     ...(hasWonAgain ? [{ uuid: won.uuid, at: won.begin }] : []),
   ];
+
   return {
     ...rest,
     end: won.begin,

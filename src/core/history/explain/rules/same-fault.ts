@@ -65,6 +65,7 @@ export function silenceContinuesLoss(
     continued.add(mirrored);
     return { ...silence, from: mirrored.from, began: mirrored.began };
   };
+
   const all = others.map((each) => (each.detail === "no replies" ? backdatedSilence(each) : each));
   return { partitions, others: all.filter((each) => !continued.has(each)) };
 }
@@ -77,14 +78,17 @@ export function repeatedLink({ partitions, others }: Faults): Faults {
   const isLeadersLink = ({ detail, links }: StreamFinding): boolean =>
     detail === "reported" && links !== undefined;
   if (!others.some(isLeadersLink)) return { partitions, others };
+
   const outages = groupBy(
     others.filter(({ kind, effect }) => kind === "unreachable" && effect !== "risk"),
     ({ members }) => members[0],
   );
+
   const isRepeated = ({ members, from, until = Infinity }: StreamFinding): boolean =>
     (outages.get(members[0]) ?? []).some(
       (outage) => outage.from < until && from < (outage.until ?? Infinity),
     );
+
   return {
     partitions,
     others: others.filter((each) => !(isLeadersLink(each) && isRepeated(each))),
@@ -98,17 +102,20 @@ export function repeatedLink({ partitions, others }: Faults): Faults {
 export function silenceOverCutLink({ partitions, others }: Faults): Faults {
   const cuts = others.filter(({ isReportedCut }) => isReportedCut);
   if (cuts.length === 0) return { partitions, others };
+
   const told = new Map<StreamFinding, StreamFinding | undefined>();
   for (const silence of others.filter(({ detail }) => detail === "no replies")) {
     let rest: StreamFinding | undefined = silence;
     for (const cut of cuts) {
       if (rest === undefined || !isSilencedBy(cut, rest)) continue;
-      if (cut.until === undefined && rest.until === undefined)
+      if (cut.until === undefined && rest.until === undefined) {
         told.set(cut, { ...rest, detail: "cut off", from: cut.from, began: cut.began });
+      }
       rest = partAfter(cut, rest);
     }
     told.set(silence, rest);
   }
+
   return {
     partitions,
     others: others.flatMap((each) => (told.has(each) ? (told.get(each) ?? []) : each)),
@@ -141,9 +148,11 @@ export function sameLackOfMajority({ partitions, others }: Faults): Faults {
     const before = lacks[index - 1];
     if (before?.detail !== "out of reach" || lack.detail !== "unanswered") continue;
     const isNext = Math.abs(lack.from - (before.until ?? Infinity)) < NEXT_FINDING_MS;
-    if (isNext && before.others?.[0] === lack.others?.[0])
+    if (isNext && before.others?.[0] === lack.others?.[0]) {
       joined.set(before, []).set(lack, [{ ...lack, from: before.from, began: before.began }]);
+    }
   }
+
   return { partitions, others: others.flatMap((each) => joined.get(each) ?? each) };
 }
 
@@ -164,9 +173,13 @@ export function resumedLack(findings: readonly StreamFinding[]): readonly Stream
       kind === finding.kind && term === finding.term;
     const index = finding.isResumed ? joined.findLastIndex(isSameLack) : -1;
     const first = joined[index];
-    if (first === undefined) joined.push(finding);
-    else joined[index] = { ...finding, from: first.from, began: first.began };
+    if (first === undefined) {
+      joined.push(finding);
+    } else {
+      joined[index] = { ...finding, from: first.from, began: first.began };
+    }
   }
+
   return joined;
 }
 
@@ -201,14 +214,19 @@ function backdated(
   );
   const last = earlier.toSorted((a, b) => a.from - b.from).at(-1);
   if (last === undefined || earlier.length < members.length) return finding;
+
   // If somebody else came back in the meantime, the sides were others until then.
   const isContrary = ({ members: [uuid = ""], until = Infinity }: StreamFinding): boolean =>
     !members.includes(uuid) && last.from + STAGGER_MS < until && until <= finding.from;
   const contraryAt = finding.sides && losses.findLast(isContrary)?.until;
-  if (contraryAt !== undefined)
+  if (contraryAt !== undefined) {
     return { ...finding, from: contraryAt, began: changeBy(contraryAt) };
-  if (splits.some(({ until = Infinity }) => last.from < until && until <= finding.from))
+  }
+
+  if (splits.some(({ until = Infinity }) => last.from < until && until <= finding.from)) {
     return finding;
+  }
+
   for (const loss of earlier) continued.add(loss);
   return { ...finding, from: last.from, began: last.began };
 }
@@ -241,11 +259,13 @@ function isPartOf(split: StreamFinding, finding: StreamFinding): boolean {
     until,
   } = finding;
   if (kind !== "unreachable" || detail === "down" || detail === "frozen") return false;
+
   const isApart = split.members.includes(uuid);
   const isBeyond = split.members.includes(other) && split.sides?.at(-1)?.includes(uuid) === true;
   const overlaps =
     from < (split.until ?? Infinity) &&
     (until === undefined ? split.until === undefined : until > split.from);
+
   // Keep the finding if a member of the largest side stops reporting well after the partition
   // began. That is a new failure, whichever exporter is watched.
   const fellOutLater = detail === "no reports" && !isApart && from > split.from + 2 * STAGGER_MS;
@@ -253,5 +273,6 @@ function isPartOf(split: StreamFinding, finding: StreamFinding): boolean {
     detail === "no replies" &&
     from < split.from - STAGGER_MS &&
     (until ?? Infinity) < split.from + STAGGER_MS;
+
   return (isApart || isBeyond) && overlaps && !fellOutLater && !endedInIt;
 }

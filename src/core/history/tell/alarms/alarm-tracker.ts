@@ -66,11 +66,13 @@ export class AlarmTracker {
     const { now, connection, lastMessageAt } = situation;
     const raised: Alarm[] = [];
     const ended: Alarm[] = [];
+
     const end = (alarm: Alarm): void => {
       this.#end(alarm);
       ended.push(alarm);
     };
     if (connection !== "stale") this.#staleSince = undefined;
+
     if (connection === "live") {
       this.#checkIncidents(situation, now, raised, end);
       this.#pausedAt = undefined;
@@ -78,12 +80,14 @@ export class AlarmTracker {
       for (const alarm of this.active) end({ ...withConfirmation(alarm), end: now, cutOff: true });
     } else {
       // The stream has paused, but alarms that were due by its last message are still raised.
-      if (connection === "quiet")
+      if (connection === "quiet") {
         this.#checkIncidents(situation, lastMessageAt ?? now, raised, end);
+      }
       this.#pausedAt = lastMessageAt ?? now;
       this.#markUnconfirmed(now, end);
       if (connection === "stale") this.#raiseLost(situation, raised);
     }
+
     // Don't advance `#last` while the state is stale, so that the incidents of that time are
     // checked after a reconnect.
     if (connection !== "stale") this.#last = now;
@@ -104,13 +108,15 @@ export class AlarmTracker {
       const { type, begin, end: over } = incident;
       const rule = kindOf(incident).alarm;
       if (rule === undefined || type === LOST || (over ?? Infinity) < this.#last) continue;
+
       const key = rule.key === undefined ? type : `${type} ${rule.key(incident)}`;
       // If the previous incident with this key ended long enough ago, end its alarm first. This one
       // then gets a new alarm, however rarely `update` is called.
       this.#endCleared(key, begin, end);
       const active = this.#active.get(key);
-      if (active !== undefined) this.#active.set(key, alarmOf(incident, active));
-      else {
+      if (active !== undefined) {
+        this.#active.set(key, alarmOf(incident, active));
+      } else {
         const raisedAt = instant(begin + rule.afterMs(incident, leaderlessThreshold));
         if (raisedAt > (over ?? until) || raisedAt > until) continue;
         // Raise no alarm for an incident that became due and ended while the stream was paused.
@@ -119,14 +125,17 @@ export class AlarmTracker {
         this.#active.set(key, alarm);
         raised.push(alarm);
       }
+
       // Note whether the incident is still ongoing. A later one with the same key overrides this,
       // so an incident that returns at once, even better or worse, counts as unbroken.
-      if (over === undefined || over > until) seen.add(key);
-      else {
+      if (over === undefined || over > until) {
+        seen.add(key);
+      } else {
         seen.delete(key);
         this.#cleared.set(key, { at: over, ...(incident.cutOff && { cutOff: true }) });
       }
     }
+
     for (const alarm of this.active) {
       const { key } = alarm;
       // An alarm is confirmed only while its incident is ongoing. A message that ends the incident,
@@ -134,9 +143,12 @@ export class AlarmTracker {
       if (seen.has(key)) {
         this.#active.set(key, withConfirmation(alarm));
         this.#cleared.delete(key);
-      } else if (!this.#cleared.has(key)) this.#cleared.set(key, { at: now });
-      else if (this.#cleared.get(key)?.cutOff)
+      } else if (!this.#cleared.has(key)) {
+        this.#cleared.set(key, { at: now });
+      } else if (this.#cleared.get(key)?.cutOff) {
         this.#active.set(key, { ...alarm, isUnconfirmed: true });
+      }
+
       this.#endCleared(key, now, end);
     }
   }
@@ -167,8 +179,10 @@ export class AlarmTracker {
       begin: lastMessageAt ?? this.#staleSince,
       raisedAt: now,
     } as const;
+
     const afterMs = INCIDENT_KINDS.gap.alarm?.afterMs(alarm, 0) ?? 0;
     if (this.#active.has(LOST) || since(this.#staleSince, now) < afterMs) return;
+
     this.#active.set(LOST, alarm);
     raised.push(alarm);
   }

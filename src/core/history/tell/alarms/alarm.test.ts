@@ -21,6 +21,7 @@ it("sorts the most urgent alarm first, whichever was raised first", () => {
     alarm("quorum-at-risk", 1),
     alarm("flapping"),
   ];
+
   expect(sorted.toReversed().toSorted(compareUrgency)).toEqual(sorted);
   // No warning comes before an urgent alarm.
   expect(sorted.map(isUrgent)).toEqual([true, true, true, true, true, false, false]);

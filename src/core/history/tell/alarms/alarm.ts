@@ -73,13 +73,16 @@ export function learnedLeaderlessThreshold(
     if (incident.type !== "leaderless" || incident.winner === undefined) continue;
     if (incident.end !== undefined) elections.push(since(incident.begin, incident.end));
   }
+
   const usual = median(elections.slice(-ELECTIONS));
   let timeout: number | undefined;
   for (const ms of electionTimeouts) timeout = Math.max(timeout ?? 0, ms);
+
   const learned =
     usual === undefined && timeout === undefined
       ? DEFAULT_LEADERLESS_MS
       : FACTOR * Math.max(usual ?? 0, timeout ?? 0);
+
   const least = Math.max(MIN_LEADERLESS_MS, FACTOR * (usualPause ?? 0));
   const wanted = Math.min(MAX_LEADERLESS_MS, Math.max(least, learned));
   return duration(Math.ceil(wanted / 1_000) * 1_000);

@@ -70,10 +70,12 @@ describe("alarms", () => {
     const fixture = createAlarmFixture();
     const { cluster, pass } = fixture;
     cluster.state(0, FIVE);
+
     for (const at of [1_000, 3_000, 5_000]) {
       cluster.become(at, "b", "inactive");
       cluster.become(at + 500, "b", "follower");
     }
+
     expect(pass(6_000).raised).toMatchObject([{ type: "flapping", uuid: "b", times: 3 }]);
     pass(100_000);
     pass(103_000);
@@ -90,10 +92,12 @@ describe("alarms", () => {
     fixture.link("stale", 4_000);
     expect(pass(5_000).raised).toEqual([]);
     expect(pass(20_000).raised).toMatchObject([{ type: "gap", begin: 4_000 }]);
+
     expect(tracker.active).toMatchObject([
       { type: "quorum-at-risk", isUnconfirmed: true },
       { type: "gap" },
     ]);
+
     fixture.link("live");
     expect(pass(21_000).ended).toMatchObject([{ type: "gap", end: 21_000 }]);
     expect(tracker.active.some(({ isUnconfirmed }) => isUnconfirmed)).toBe(false);
@@ -113,10 +117,12 @@ describe("alarms", () => {
     cluster.state(20_000, THREE_NODES);
     fixture.link("live");
     pass(20_500);
+
     expect(tracker.ended).toMatchObject([
       { type: "gap", end: 20_500 },
       { type: "leaderless", begin: 0, end: 7_000, cutOff: true },
     ]);
+
     expect(tracker.active).toEqual([]);
   });
 
@@ -131,12 +137,14 @@ describe("alarms", () => {
   it("are remembered up to ALARMS_LIMIT after their end", () => {
     const { cluster, tracker, pass } = createAlarmFixture();
     cluster.state(0, THREE_NODES);
+
     for (let n = 0; n < ALARMS_LIMIT + 10; n += 1) {
       cluster.become(n * 20_000 + 1_000, "a", "follower");
       pass(n * 20_000 + 8_000);
       cluster.become(n * 20_000 + 9_000, "a", "leader");
       pass(n * 20_000 + 12_000);
     }
+
     expect(tracker.ended.filter(({ type }) => type === "leaderless").length).toBeGreaterThan(100);
     expect(tracker.ended).toHaveLength(ALARMS_LIMIT);
   });
@@ -150,24 +158,28 @@ describe("alarms", () => {
       }),
       { maxLength: 40 },
     );
+
     fc.assert(
       fc.property(moves, (steps) => {
         const seldom = createAlarmFixture();
         const often = createAlarmFixture();
         let at = 0;
         for (const { cluster } of [seldom, often]) cluster.state(0, THREE_NODES);
+
         for (const { wait, state, look } of steps) {
           for (let now = at + 500; now < at + wait; now += 500) often.pass(now);
           at += wait;
           for (const { cluster } of [seldom, often]) cluster.become(at, "a", state);
           if (look) seldom.pass(at);
         }
+
         const alarmsOf = ({ tracker, pass }: ReturnType<typeof createAlarmFixture>): unknown => {
           pass(at + 60_000);
           return [...tracker.ended, ...tracker.active]
             .filter(({ type }) => type === "leaderless")
             .map(({ begin, raisedAt, end }) => ({ begin, raisedAt, end }));
         };
+
         expect(alarmsOf(seldom)).toEqual(alarmsOf(often));
       }),
     );
@@ -185,14 +197,19 @@ describe("alarms", () => {
           at += wait;
           cluster.become(at, "a", leads ? "leader" : "follower");
         }
+
         at += 60_000;
         const expected: { begin: number; end: number | undefined }[] = [];
         for (const { type, begin, end } of cluster.incidentsUntil(at)) {
           if (type !== "leaderless") continue;
           const last = expected.at(-1);
-          if (last?.end !== undefined && begin - last.end < END_AFTER_MS) last.end = end;
-          else if ((end ?? at) - begin >= LEADERLESS_MS) expected.push({ begin, end });
+          if (last?.end !== undefined && begin - last.end < END_AFTER_MS) {
+            last.end = end;
+          } else if ((end ?? at) - begin >= LEADERLESS_MS) {
+            expected.push({ begin, end });
+          }
         }
+
         fixture.pass(at);
         const all = [...tracker.ended, ...tracker.active].filter(
           ({ type }) => type === "leaderless",

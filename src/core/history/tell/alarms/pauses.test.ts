@@ -28,15 +28,18 @@ describe("alarms", () => {
       cluster.become(1_000, "a", "follower");
       fixture.link("quiet", 1_000);
       pass(4_000);
+
       for (const [link, now] of between) {
         fixture.link(link, 1_000);
         pass(now);
       }
+
       cluster.become(31_000, "b", "leader");
       fixture.link("live", 31_000);
       expect(pass(31_500).raised).toEqual([]);
       expect(pass(34_500).raised).toEqual([]);
       expect([...tracker.active, ...tracker.ended]).toEqual([]);
+
       // The next one is reported as ever.
       cluster.become(40_000, "b", "follower");
       fixture.link("live", 45_500);
@@ -114,6 +117,7 @@ describe("alarms", () => {
       fixture.link(link);
       pass(9_000);
       expect(pass(11_000).ended).toMatchObject([{ type: "leaderless", begin: 1_000, end: 8_000 }]);
+
       // Once, though the connection is looked at again later.
       fixture.link("live", 20_000);
       cluster.requestVote(20_000, "b", "a");
@@ -125,6 +129,7 @@ describe("alarms", () => {
   it("are confirmed only while messages arrive in time", { tags: "long" }, () => {
     const QUIET_MS = 2_500;
     const SILENT_MS = 15_000;
+
     const moves = fc.array(
       fc.record({
         wait: fc.integer({ min: 1, max: 20_000 }),
@@ -132,6 +137,7 @@ describe("alarms", () => {
       }),
       { maxLength: 30 },
     );
+
     fc.assert(
       fc.property(moves, (steps) => {
         const fixture = createAlarmFixture();
@@ -139,6 +145,7 @@ describe("alarms", () => {
         cluster.state(0, THREE_NODES);
         let lastMessageAt = 0;
         let leaderlessFrom: number | undefined;
+
         /** An outage lasted long enough, and ended before the alarms were looked at again. */
         let isDue = false;
         for (const { wait, says } of steps) {
@@ -156,12 +163,20 @@ describe("alarms", () => {
             });
             if (link !== "live") expect(present).toEqual([]);
           }
+
           lastMessageAt += wait;
-          if (says === "nothing new") cluster.requestVote(lastMessageAt, "b", "c");
-          else cluster.become(lastMessageAt, "a", says);
+          if (says === "nothing new") {
+            cluster.requestVote(lastMessageAt, "b", "c");
+          } else {
+            cluster.become(lastMessageAt, "a", says);
+          }
+
           isDue ||= lastMessageAt - (leaderlessFrom ?? Infinity) >= LEADERLESS_MS;
-          if (says === "leader") leaderlessFrom = undefined;
-          else if (says === "follower") leaderlessFrom ??= lastMessageAt;
+          if (says === "leader") {
+            leaderlessFrom = undefined;
+          } else if (says === "follower") {
+            leaderlessFrom ??= lastMessageAt;
+          }
         }
       }),
     );

@@ -40,12 +40,15 @@ const SEQUELS_LIMIT = 3;
 export function episodeSentence(episode: Episode, context: GroupContext): string {
   const gaps = repeatedGapsOf(episode);
   if (gaps.length > 0) return gapsSentence(gaps);
+
   const { cause, incidents, elections } = episode;
   const explanations = episodeExplanations(episode);
   const [first] = explanations;
   const main = mainIncident(episode, context.now);
-  if (first?.type === "election" && main.type !== "problem")
+  if (first?.type === "election" && main.type !== "problem") {
     return electionSentence(first, explanations.at(-1), incidents[0]?.type !== "election");
+  }
+
   const tell = (incident: Incident): string =>
     incident.type === "absence"
       ? absenceText(incident, episode, context)
@@ -62,10 +65,12 @@ export function episodeSentence(episode: Episode, context: GroupContext): string
   const isCauseTold = outages.includes(cause) || isNamedBy(outages[0], episode);
   const between =
     wins.length > 2 ? `The leader was lost ${wins.length - 1} more times. Finally: ` : "";
+
   // In a split, a leader that was out of sight was not away.
   const sequels = incidents.filter((each) =>
     each.type === "absence" ? !isSplit(cause) : each !== cause,
   );
+
   return [
     ...(isCauseTold
       ? []
@@ -92,12 +97,20 @@ function outagesToTell(
   if (isOneStory && first.lost !== undefined) {
     told.delete(first);
     told.add({ ...main, lost: first.lost });
-  } else if (first === undefined || addsTo(first, main, cause)) told.add(main);
+  } else if (first === undefined || addsTo(first, main, cause)) {
+    told.add(main);
+  }
+
   const last = incidents.findLast(isOutageIncident);
   const hasSequel = incidents.some((each) => "followed" in each);
   const isOpen = last?.type === "leaderless" && last.end === undefined && first !== undefined;
-  if (isOpen || (last?.type === "two-leaders" && last.hasReturned && !hasSequel && !isSplit(cause)))
+  if (
+    isOpen ||
+    (last?.type === "two-leaders" && last.hasReturned && !hasSequel && !isSplit(cause))
+  ) {
     told.add(last);
+  }
+
   return [...told].toSorted((a, b) => (a.end ?? Infinity) - (b.end ?? Infinity));
 }
 
@@ -115,8 +128,10 @@ function splitText(split: SplitSubject, { now, nameOf }: GroupContext): string {
     split.end === undefined ? "" : lengthText(incidentDuration(split, now), boundOf([split]));
   const span = length && ` for ${length}`;
   const probably = confidence === "proven" ? "" : "probably ";
-  if (sides.length > 2)
+  if (sides.length > 2) {
     return `The cluster was ${probably}split into ${sides.length} sides${span}: ${names.join("; ")}.`;
+  }
+
   return `${names[0]} ${plural(members.length, "was", "were")} ${probably}cut off from ${names[1]}${span}.`;
 }
 
@@ -129,6 +144,7 @@ function silencesText({ cause, incidents }: Episode, { nameOf }: GroupContext): 
       each.problem.effect === "no-vote" &&
       beginTogether(each, cause, STAGGER_MS),
   );
+
   return silent.length > 1
     ? `${namesText(silent.flatMap(subjectsOf).map(nameOf).toSorted(compareNames))} stopped answering the leader.`
     : undefined;
@@ -141,12 +157,14 @@ function absenceText(first: Absence, episode: Episode, context: GroupContext): s
     (each) =>
       each.type === "quorum-at-risk" && beginTogether(each, all.at(-1) ?? first, TOGETHER_MS),
   );
+
   const who = absenceSentence(all, context.nameOf);
   // How many more may fail also depends on cuts and lags, so it only says how many were up.
   const areDown =
     risk?.type === "quorum-at-risk" &&
     all.every(({ begin, end = Infinity }) => begin <= risk.begin && risk.begin < end) &&
     risk.lost.every(({ how }) => how === "went inactive");
+
   return areDown && all.every(({ end }) => (end === undefined) === (first.end === undefined))
     ? `${who} That left ${risk.active} of ${risk.voters} voters up.`
     : who;

@@ -24,8 +24,10 @@ export function gapsSentence(gaps: readonly Gap[]): string {
   const silences = equalTimes(gaps, "silentMs");
   const { count, usualMs } = silences.count > connections.count ? silences : connections;
   if (count < LEAST_EQUAL || 2 * count <= gaps.length) return seen;
+
   const which = count === gaps.length ? "Each" : `${count} of them`;
   const what = count > connections.count ? "silence" : "connection";
+
   return (
     `${seen} ${which} came about ${Math.round(usualMs / 1_000)} s into a ${what}, ` +
     "so the server or a proxy may have an idle timeout."

@@ -36,6 +36,7 @@ describe("two recordings on one clock", () => {
     expect(alignmentOf(a, early(20_000))).toEqual({ by: "wall", shiftMs: -20_000 });
     expect(alignmentOf(early(30_000), a)).toEqual({ by: "wall", shiftMs: 20_000 });
     expect(alignmentOf(a, early(19_999, true))).toEqual({ by: "beginnings", shiftMs: 0 });
+
     // More of the later one changes nothing; and without two times there is nothing to wait for.
     expect(alignmentOf(span(NOON, 0, false), early(20_000, true)).by).toBe("wall");
     expect(alignmentOf(span(NOON, 0, false), early(10_000, true)).by).toBe("beginnings");

@@ -35,12 +35,14 @@ describe("comparing what exporters report", () => {
       ["n1", "candidate"],
       ["n2", "leader"],
     ]);
+
     const { nodes, leaders, leadersDiffer } = compareClusters([A, other], 10);
     expect(nodes.map(({ reports }) => reports.map((said) => said?.status))).toEqual([
       ["leader", "candidate"],
       ["follower", "leader"],
       ["follower", "missing"],
     ]);
+
     expect(nodes.map(({ differs }) => differs)).toEqual([true, true, true]);
     expect(leaders).toEqual([["n1"], ["n2"]]);
     expect(leadersDiffer).toBe(true);
@@ -85,6 +87,7 @@ describe("a difference", () => {
       ["n2", "candidate"],
       ["n10", "follower"],
     ]);
+
     const differences = new OngoingDifferences();
     differences.update(compareClusters([A, other], 10), instant(100));
     expect(differences.onNode("n2", instant(100))).toEqual({ lastedMs: 0, isSettling: true });
@@ -97,6 +100,7 @@ describe("a difference", () => {
     expect(differences.onNode("n2", instant(900))).toBeUndefined();
     differences.update(compareClusters([A, other], 10), instant(1_000));
     expect(differences.onNode("n2", instant(1_000))).toMatchObject({ lastedMs: 0 });
+
     // A node that is gone is forgotten.
     differences.update(compareClusters([undefined], 10), instant(1_100));
     expect(differences.onNode("n2", instant(1_200))).toBeUndefined();

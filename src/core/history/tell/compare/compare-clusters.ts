@@ -50,10 +50,12 @@ export function compareClusters(
       if (node.isDescribed && !isNamed) nodes.set(node.uuid, node);
     }
   }
+
   const lines = [...nodes.values()]
     .map((node) => lineOf(node, clusters))
     .toSorted((a, b) => compareNames(a.name, b.name));
   const leaders = clusters.map((cluster) => cluster && leaderUuidsOf(cluster));
+
   return {
     nodes: lines.slice(0, most),
     omittedNodes: Math.max(0, lines.length - most),
@@ -75,6 +77,7 @@ function lineOf(node: ClusterNode, clusters: readonly (Cluster | undefined)[]): 
   );
   const statuses = reports.map((report) => report?.status);
   const terms = reports.map((report) => report?.term);
+
   return {
     uuid,
     name: nameOf(node),
@@ -153,8 +156,11 @@ export class OngoingDifferences {
   }
 
   #note(key: string | typeof LEADERS, differs: boolean, now: Instant): void {
-    if (!differs) this.#since.delete(key);
-    else if (!this.#since.has(key)) this.#since.set(key, now);
+    if (!differs) {
+      this.#since.delete(key);
+    } else if (!this.#since.has(key)) {
+      this.#since.set(key, now);
+    }
   }
 
   #of(key: string | typeof LEADERS, now: Instant): Difference | undefined {

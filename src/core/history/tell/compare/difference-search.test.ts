@@ -23,12 +23,14 @@ function take(belief: Observer, journal: ObserverJournal, { at: time, wire }: Ca
     journal.addStatus({ type: wire, at });
     return;
   }
+
   const more = decode(wire).filter((decoded) => {
     const isPlain =
       decoded.ok && decoded.value.type === "event" && belief.saysNothingNew(decoded.value, at);
     if (!isPlain) belief.apply(decoded, at);
     return !isPlain;
   });
+
   journal.addFrame(at, wire.length, more.length === 0 ? 1 : 0, more);
 }
 
@@ -78,6 +80,7 @@ function naively(a: Recorded, b: Recorded, shift: number): readonly Divergence[]
     }
     return { cluster: belief.cluster, lost: belief.status?.type === "offline" };
   };
+
   const from = Math.max(0, shift);
   const to = Math.min(a.to, b.to + shift);
   const times = new Set([from, ...a.came.map((c) => c.at), ...b.came.map((c) => c.at + shift)]);
@@ -89,8 +92,10 @@ function naively(a: Recorded, b: Recorded, shift: number): readonly Divergence[]
     const inA = at(a, time);
     const inB = at(b, time - shift);
     if (inA.lost || inB.lost || !hasCommonNodes(inA.cluster, inB.cluster)) continue;
+
     const matrix = compareClusters([inA.cluster, inB.cluster], Infinity);
     const uuids = new Set<string>();
+
     const setDifference = (uuid: string, now: string): void => {
       if (now === (held.get(uuid) ?? "")) return;
       held.set(uuid, now);
@@ -103,6 +108,7 @@ function naively(a: Recorded, b: Recorded, shift: number): readonly Divergence[]
       const words = [x.status, y.status, ...(terms ? [x.term, y.term] : [])];
       setDifference(uuid, differs ? words.join(" ") : "");
     }
+
     const listed = new Set(matrix.nodes.map(({ uuid }) => uuid));
     for (const uuid of held.keys()) if (!listed.has(uuid)) setDifference(uuid, "");
     const [ledA, ledB] = matrix.leaders;
@@ -110,9 +116,11 @@ function naively(a: Recorded, b: Recorded, shift: number): readonly Divergence[]
     const isOther = ledA !== undefined && ledB !== undefined && led !== leads;
     if (isOther) leads = led;
     if (uuids.size === 0 && !isOther) continue;
+
     const all = [...uuids];
     found.push({ at: instant(time), uuids: all, more: 0, hasLeaderChange: isOther });
   }
+
   return found;
 }
 
@@ -154,6 +162,7 @@ describe("the divergences of two recordings", () => {
   it("equal those of a naive comparison of each instant", { tags: "long" }, () => {
     const numRuns = shortOrLong(40, 400);
     let changes = 0;
+
     fc.assert(
       fc.property(RECORDED, RECORDED, fc.integer({ min: -90, max: 90 }), (a, b, shift) => {
         const found = foundIn(a, b, shift);
@@ -162,6 +171,7 @@ describe("the divergences of two recordings", () => {
       }),
       { numRuns },
     );
+
     expect(changes).toBeGreaterThan(numRuns * 2.5);
   });
 
@@ -181,6 +191,7 @@ describe("the divergences of two recordings", () => {
           expect(walk.progress).toBeGreaterThanOrEqual(last);
           last = walk.progress;
         }
+
         expect(walk.progress).toBe(1);
         expect(walk.found).toEqual(whole.found);
       }),
@@ -192,6 +203,7 @@ describe("the divergences of two recordings", () => {
     const say = (at: number, ...nodes: readonly object[]): Came => ({ at, wire: state(nodes) });
     const n1 = nodeOf("n1", "leader", 1);
     const a = { came: [say(0, n1, nodeOf("n2", "follower"))], to: 1_000 };
+
     const b = {
       came: [
         say(0, n1, nodeOf("n2", "follower")),
@@ -204,12 +216,14 @@ describe("the divergences of two recordings", () => {
       ],
       to: 2_000,
     };
+
     const of = (at: number, uuids: readonly string[], hasLeaderChange = false): Divergence => ({
       at: at as Instant,
       uuids,
       more: 0,
       hasLeaderChange,
     });
+
     expect(foundIn(a, b)).toEqual([
       of(100, ["n2"]),
       of(200, ["n1", "n2"]),
@@ -217,6 +231,7 @@ describe("the divergences of two recordings", () => {
       of(400, ["n1", "n2"], true),
       of(500, ["n1", "n2"], true),
     ]);
+
     // A begins late, and differs from its first instant on.
     expect(foundIn(a, b, -100)[0]).toEqual(of(0, ["n2"]));
     expect(foundIn(a, b, 5_000)).toEqual([]);
@@ -237,6 +252,7 @@ describe("the divergences of two recordings", () => {
   it("do not exist while one is disconnected, nor for nodes not reported since", () => {
     const n1 = nodeOf("n1", "leader");
     const a = { came: [{ at: 0, wire: state([n1]) }], to: 900 };
+
     const came = [
       { at: 0, wire: state([nodeOf("n1", "follower")]) },
       { at: 100, wire: "offline" },
@@ -244,6 +260,7 @@ describe("the divergences of two recordings", () => {
       { at: 300, wire: state([nodeOf("n1", "follower")]) },
       { at: 400, wire: state([n1]) },
     ];
+
     expect(foundIn(a, { came, to: 900 }).map(({ at }) => at)).toEqual([0, 400]);
   });
 });

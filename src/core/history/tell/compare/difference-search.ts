@@ -103,8 +103,10 @@ export class DifferenceSearch<Status extends ConnectionStatus> {
     if (this.#readers.some(({ isLost }) => isLost)) return;
     const change = this.#tracker.takeChanges();
     if (change === undefined) return;
+
     const uuids = change.uuids.slice(0, NAMED);
     const more = change.uuids.length - uuids.length;
+
     this.found.push({
       at: instant(this.#at),
       uuids,
@@ -156,8 +158,11 @@ class ChangeReader<Status extends ConnectionStatus> {
     const entry = this.#next;
     this.#next = undefined;
     if (entry === undefined) return;
-    if ("status" in entry) this.#setStatus(entry.status);
-    else this.#apply(entry.at, entry.decoded);
+    if ("status" in entry) {
+      this.#setStatus(entry.status);
+    } else {
+      this.#apply(entry.at, entry.decoded);
+    }
   }
 
   #setStatus(status: Status): void {
@@ -191,8 +196,10 @@ class TrackedCluster {
     const before = this.nodes.get(uuid);
     if (before !== undefined) countNode(this.counts, before, -1);
     this.claimants.delete(uuid);
-    if (node === undefined) this.nodes.delete(uuid);
-    else {
+
+    if (node === undefined) {
+      this.nodes.delete(uuid);
+    } else {
       this.nodes.set(uuid, node);
       countNode(this.counts, node, 1);
       if (isLeading(node)) this.claimants.add(uuid);
@@ -244,8 +251,9 @@ class DifferenceTracker {
     const cluster = this.#clusters[pane];
     if (cluster.isDescribed === isDescribed) return;
     cluster.isDescribed = isDescribed;
-    for (const { nodes } of this.#clusters)
+    for (const { nodes } of this.#clusters) {
       for (const uuid of nodes.keys()) this.#changed.add(uuid);
+    }
   }
 
   /** The differences that changed since the last call; undefined if none did. */
@@ -253,18 +261,24 @@ class DifferenceTracker {
     const [a, b] = this.#clusters;
     // Clusters that share no node can't be compared.
     if (this.#shared === 0 && a.nodes.size > 0 && b.nodes.size > 0) return undefined;
+
     const uuids: string[] = [];
     for (const uuid of this.#changed) {
       const now = this.#differenceOf(uuid);
       if (now === undefined || now === (this.#differences.get(uuid) ?? SAME)) continue;
-      if (now === SAME) this.#differences.delete(uuid);
-      else this.#differences.set(uuid, now);
+      if (now === SAME) {
+        this.#differences.delete(uuid);
+      } else {
+        this.#differences.set(uuid, now);
+      }
       uuids.push(uuid);
     }
+
     this.#changed.clear();
     const led = this.#leaderDifferenceNow();
     const hasLeaderChange = led !== undefined && led !== this.#leaderDifference;
     if (hasLeaderChange) this.#leaderDifference = led;
+
     return hasLeaderChange || uuids.length > 0 ? { uuids, hasLeaderChange } : undefined;
   }
 
@@ -273,11 +287,14 @@ class DifferenceTracker {
     const [a, b] = this.#clusters;
     const nodes = [a.nodes.get(uuid), b.nodes.get(uuid)] as const;
     if (!nodes.some((node) => node?.isDescribed === true)) return SAME;
+
     const inA = reportedStatusOf(nodes[0], a.isDescribed);
     const inB = reportedStatusOf(nodes[1], b.isDescribed);
     if (inA === undefined || inB === undefined) return undefined;
+
     const isOfTerms = inA.term !== undefined && inB.term !== undefined && inA.term !== inB.term;
     if (inA.status === inB.status && !isOfTerms) return SAME;
+
     const terms = isOfTerms ? ` ${inA.term} ${inB.term}` : "";
     return `${inA.status} ${inB.status}${terms}`;
   }

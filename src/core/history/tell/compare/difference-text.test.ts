@@ -30,19 +30,23 @@ describe("the texts of differences", () => {
       ["node-2", "leader"],
       ["node-3", "follower"],
     ];
+
     const b: NodeStates = [
       ["node-2", "follower"],
       ["node-3", "leader"],
     ];
+
     expect(differences(a, b)).toEqual(["node-2 leads in A, node-3 in B"]);
     const none: NodeStates = [
       ["node-2", "candidate"],
       ["node-3", "follower"],
     ];
+
     expect(differences(none, b)).toEqual([
       "nobody leads in A, node-3 in B",
       "node-2 is a candidate in A, a follower in B",
     ]);
+
     expect(differences([...a, ["node-4", "leader"]], [...b, ["node-4", "leader"]])).toEqual([
       "node-2 and node-4 lead in A, node-3 and node-4 in B",
     ]);
@@ -54,10 +58,12 @@ describe("the texts of differences", () => {
       ["n2", "inactive|follower"],
       ["n3", "follower"],
     ];
+
     const b: NodeStates = [
       ["n1", "leader"],
       ["n2", "follower"],
     ];
+
     expect(differences(a, b)).toEqual([
       "n2 is down in A, a follower in B",
       "n3 is a follower in A, no node in B",
@@ -100,6 +106,7 @@ describe("the text of a divergence", () => {
     ],
     100,
   );
+
   const of = (uuids: readonly string[], more = 0, hasLeaderChange = false): string =>
     describeDivergence(matrix, { uuids, more, hasLeaderChange });
 

@@ -33,9 +33,12 @@ export function describeDivergence(
     const line = lines.find((other) => other.uuid === uuid);
     return line === undefined ? [] : [`${line.name}: ${nodeChangeText(line)}`];
   });
+
   const unnamed = change.uuids.length - nodes.length + change.more;
-  if (nodes.length > 0)
+  if (nodes.length > 0) {
     return [...nodes, ...(unnamed > 0 ? [`and ${unnamed} more`] : [])].join("; ");
+  }
+
   if (unnamed > 0) return `${countOf(unnamed, "node")} in neither any more`;
   return leadersDiffer ? "others lead in A than in B" : "the same lead in both again";
 }
@@ -85,6 +88,7 @@ function termTexts(lines: readonly NodeComparison[]): readonly string[] {
     const terms = `in term ${a} in A, ${b} in B`;
     names.set(terms, [...(names.get(terms) ?? []), name]);
   }
+
   return [...names].map(
     ([terms, who]) => `${listed(who)} ${who.length > 1 ? "are" : "is"} ${terms}`,
   );

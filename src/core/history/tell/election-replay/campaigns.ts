@@ -57,13 +57,18 @@ export function findCampaigns(
   const requests = messages.filter(({ kind }) => kind === "request");
   const finder = new CampaignFinder(new RepeatedRequests(changes, requests));
   for (const each of [...changes, ...requests].toSorted((a, b) => a.record - b.record)) {
-    if ("source" in each) finder.addRequest(each);
-    else if (isCandidacy(each)) finder.addCandidacy(each);
+    if ("source" in each) {
+      finder.addRequest(each);
+    } else if (isCandidacy(each)) {
+      finder.addCandidacy(each);
+    }
   }
+
   for (const message of messages) if (message.kind === "reply") finder.addReply(message);
   const { campaigns } = finder;
   if (habitsOf(origin).skipsOwnVote) markSkippedVotes(campaigns, changes, members);
   const denied = findOtherVotes(changes, messages);
+
   return campaigns.filter(
     ({ node, term, isPreVote, rounds, candidacy }) =>
       isPreVote ||
@@ -110,9 +115,11 @@ function findOtherVotes(changes: readonly ChangeRecord[], messages: readonly Mes
     const votedFor = after?.raft?.votedFor;
     return votedFor ? votedFor !== node : statesVotes && after?.role === "follower";
   });
+
   const granted = messages.filter(
     ({ vote, isPreVote, term }) => vote === "granted" && !isPreVote && term,
   );
+
   return new Set([
     ...reported.flatMap(({ node, after }) =>
       after?.raft?.term ? `${after.raft.term} ${node}` : [],
@@ -146,6 +153,7 @@ class CampaignFinder {
     const reported = hasOldTerm(change) ? undefined : after?.raft?.term;
     const term = reported === undefined ? undefined : reported + Number(isPreVote);
     let campaign = this.#find(node, isPreVote, term, change.record);
+
     const isSame =
       campaign !== undefined &&
       (isNamedByTerm(campaign, term) ||
@@ -159,8 +167,10 @@ class CampaignFinder {
     const { source, target, isPreVote, term } = request;
     let campaign = this.#find(source, isPreVote, term, request.record);
     const isRepeated = campaign?.rounds.at(-1)?.has(target) === true;
-    if (campaign === undefined || this.#beginsAnew(campaign, request))
+    if (campaign === undefined || this.#beginsAnew(campaign, request)) {
       campaign = this.#begin(source, isPreVote, term, request);
+    }
+
     campaign.term ??= term;
     if (isRepeated || campaign.rounds.length === 0) campaign.rounds.push(new Map());
     campaign.rounds.at(-1)?.set(target, request);
@@ -185,24 +195,29 @@ class CampaignFinder {
     const next = firstIndexWhere(0, all.length, (i) => (all[i]?.request.record ?? 0) > record);
     const near = all.slice(Math.max(0, next - NEARBY), next + NEARBY);
     const named = near.filter(({ request: { id } }) => id !== undefined && id === reply.requestId);
+
     const fitting = near.filter(({ request, campaign }) =>
       reply.call === undefined || request.call === undefined
         ? mayAnswer(reply, request) && mayBeIn(campaign, term)
         : reply.call === request.call,
     );
+
     const [open] = (named.length > 0 ? named : fitting).toSorted(
       (a, b) => mismatch(reply, a) - mismatch(reply, b),
     );
     if (open !== undefined) open.isAnswered = true;
+
     const campaign =
       open?.campaign ??
       this.#find(target, isPreVote, term, record) ??
       this.#findReportedLate(reply, term) ??
       this.#begin(target, isPreVote, term, reply);
+
     // pfsd may grant a vote with the number of the next term, in which the candidate stands later.
     const isTooEarly =
       reply.requestId !== undefined && campaign.first.at - reply.at > LATE_REPORT_MS;
     if (open === undefined && isTooEarly) return;
+
     campaign.answers.push({ reply, request: open?.request });
   }
 
@@ -228,6 +243,7 @@ class CampaignFinder {
       .slice(Math.max(0, next - NEARBY), next + NEARBY)
       .filter((campaign) => campaign.isPreVote === isPreVote);
     const running = near.findLast(({ first }) => first.record <= record);
+
     return (
       near.find((campaign) => isNamedByTerm(campaign, term)) ??
       (running && mayBeIn(running, term) ? running : undefined)
@@ -272,9 +288,11 @@ function mismatch(reply: MessageRecord, { request, campaign, isAnswered }: OpenR
   const stamped = (reply.ts ?? Infinity) - (request.ts ?? 0);
   const isLater = request.record > reply.record && stamped < -LATE_REPORT_MS;
   const waited = (isLater ? stamped : reply.at - request.at) - (request.latencyMs ?? 0);
+
   // A reply is seldom reported before its request, so that order counts ten times as much.
   const distance = waited < 0 ? -10 * waited : waited;
   if (request.latencyMs !== undefined) return distance;
+
   return (
     distance + 10 * LATE_REPORT_MS * (Number(isAnswered) + Number(campaign.term !== reply.term))
   );

@@ -55,6 +55,7 @@ export function orderSteps(
   const isInTime = ({ at, record }: ChangeRecord | MessageRecord): boolean =>
     win === undefined ? at <= (span.to ?? at) : record <= win.record;
   const winning = findWinning(all, win);
+
   // A leader that was cut off may be deposed much later, which is then no cause.
   const loss = records.changes.find(
     (change) =>
@@ -62,6 +63,7 @@ export function orderSteps(
       isLossReportedLate(change, records) &&
       isInTime(change),
   );
+
   // Leave out the campaigns from when the old leader still worked: they are not of this election.
   const ledUntil = span.isFromCause ? span.from : (loss?.after?.absence?.since ?? -Infinity);
   const campaigns = all.filter(
@@ -71,6 +73,7 @@ export function orderSteps(
         each.first.at >= ledUntil - LATE_REPORT_MS &&
         !isLeftOver(each, records, span)),
   );
+
   const late = winning && win ? findLateAnswers(winning, win, voters) : new Set<VoteAnswer>();
   const drafts = campaigns.flatMap((campaign) => {
     const answers = campaign.answers.filter((answer) =>
@@ -80,18 +83,24 @@ export function orderSteps(
       campaign === winning && round === 0 ? true : isInTime(request),
     );
   });
+
   putOwnVotesFirst(drafts);
   drafts.push(...draftOtherMessages(records, campaigns, span, isInTime));
-  if (win !== undefined)
+
+  if (win !== undefined) {
     drafts.push({ ...draft("win", Infinity, winning), changes: [win], answers: [...late] });
+  }
+
   const used = attachFollowers(drafts, records.changes);
   drafts.push(...draftGaps(records, span, used));
+
   for (const change of records.changes) {
     // A source that polls reports all changes of one poll in any order.
     if (used.has(change) || !(isInTime(change) || change.at === win?.at)) continue;
     const isShown = isRoleChange(change) && isAfterCause(change, span);
     drafts.push({ ...draft(isShown ? "role" : "silent", change.record), changes: [change] });
   }
+
   return withCauseFirst(
     drafts.toSorted((a, b) => a.position - b.position),
     loss,
@@ -119,8 +128,9 @@ function isAfterCause(
 ): boolean {
   // A crash begins no cut: during a split, it only costs the other side its majority too.
   const isNewlyCutOff = before && after && isIsolated(after) && !isIsolated(before);
-  if (isNewlyCutOff && lost?.how === "went inactive" && Math.abs(at - from) < LATE_REPORT_MS / 4)
+  if (isNewlyCutOff && lost?.how === "went inactive" && Math.abs(at - from) < LATE_REPORT_MS / 4) {
     return false;
+  }
   const isOther = isFromCause && node !== lost?.uuid && !before?.absence;
   if (at < shownAt - LATE_REPORT_MS) return false;
   const deposedAt = before?.role === "leader" ? after?.deposedBy?.at : undefined;
@@ -162,8 +172,10 @@ function draftGaps(
         ({ before, after }) =>
           before?.role === "leader" && !(after && hasSameStatus(before, after)),
       )
-    )
+    ) {
       return [];
+    }
+
     for (const change of found) used.add(change);
     return { ...draft("gap", end.record), end, changes: found };
   });
@@ -210,9 +222,13 @@ export function findLateAnswers({ answers }: Campaign, win: ChangeRecord, voters
   const late = new Set<VoteAnswer>();
   for (const answer of answers) {
     const { record, ts = Infinity, vote, isLost, source } = answer.reply;
-    if (2 * granted.size > voters && record > win.record && ts > (win.ts ?? 0)) late.add(answer);
-    else if (vote === "granted" && !isLost) granted.add(source);
+    if (2 * granted.size > voters && record > win.record && ts > (win.ts ?? 0)) {
+      late.add(answer);
+    } else if (vote === "granted" && !isLost) {
+      granted.add(source);
+    }
   }
+
   return late;
 }
 
@@ -227,22 +243,27 @@ function draftCampaign(
   for (const [index, round] of campaign.rounds.entries()) {
     const messages = [...round.values()].filter((one) => replies.has(one) || isInTime(one, index));
     const first = lowest(messages.flatMap((one) => [one, replies.get(one) ?? one]));
-    if (messages.length > 0)
+    if (messages.length > 0) {
       drafts.push({ ...draft("requests", first - JUST, campaign), messages });
+    }
   }
+
   const equal = groupBy(answers, ({ reply }) =>
     voters > SINGLE_ANSWERS || reply.vote === undefined
       ? `${reply.vote} ${reply.isLost}`
       : `${reply.record}`,
   );
+
   const asked = drafts[0]?.position ?? -Infinity;
   for (const group of equal.values()) {
     const messages = group.map(({ reply }) => reply);
     const position = Math.max(messages.at(-1)?.record ?? 0, asked);
     drafts.push({ ...draft("answer", position, campaign), messages, answers: group });
   }
+
   const { candidacy } = campaign;
   if (candidacy === undefined) return drafts;
+
   const position = drafts.reduce((at, each) => Math.min(at, each.position), candidacy.record);
   return [{ ...draft("candidacy", position - JUST, campaign), changes: [candidacy] }, ...drafts];
 }
@@ -279,6 +300,7 @@ function draftOtherMessages(
   const isUnderstood = ["request", "reply"].every((kind) => messages.some((m) => m.kind === kind));
   const candidates = new Set([win?.node, ...campaigns.map(({ node }) => node)]);
   const from = campaigns[0]?.first.at ?? span.from;
+
   // If the stream has vote requests and replies that we know, a kind of message that was already in
   // use before the election is ordinary traffic, and gets no step.
   const usual = new Set(
@@ -291,13 +313,18 @@ function draftOtherMessages(
     if (!(isQuoted || kind === "transfer")) continue;
     if (span.isFromCause && at < span.from - LATE_REPORT_MS) continue;
     if (!candidates.has(source) && !candidates.has(target)) continue;
+
     const last = drafts.at(-1)?.messages ?? [];
     const [first] = last;
     const isAlike = first?.details === details && first.label === label;
     const isSame = isAlike && first.source === source && first.target !== target;
-    if (isSame && at - first.at < LATE_REPORT_MS) last.push(message);
-    else drafts.push({ ...draft("message", record), messages: [message] });
+    if (isSame && at - first.at < LATE_REPORT_MS) {
+      last.push(message);
+    } else {
+      drafts.push({ ...draft("message", record), messages: [message] });
+    }
   }
+
   return drafts;
 }
 
@@ -317,11 +344,13 @@ function attachFollowers(drafts: readonly StepDraft[], changes: readonly ChangeR
     const { term, isPreVote } = each.campaign ?? {};
     for (const { reply } of isPreVote === true ? [] : each.answers) {
       const change = reply.term === term ? followers.get(`${term} ${reply.source}`) : undefined;
-      if (change === undefined || used.has(change) || reply.at - change.at > LATE_REPORT_MS)
+      if (change === undefined || used.has(change) || reply.at - change.at > LATE_REPORT_MS) {
         continue;
+      }
       used.add(change);
       each.changes.push(change);
     }
   }
+
   return used;
 }

@@ -60,21 +60,25 @@ export function foldPhase(
     const hasReturn = inReachAgain.length > 0 || phase.drafts.some(isReturn);
     return { ...round, step: { ...round.step, inReachAgain }, hasReturn };
   }
+
   if (parts.length === 1) return { step: parts[0] };
   // The first step is named for the loss of the leader, whatever was reported just before.
   const { lost } = context.span;
   const isCause =
     phase.kind === "cause" && lost !== undefined && !lost.transferredTo && parts[0].kind !== "gap";
+
   const main =
     parts.find(
       ({ changes, at }) =>
         isCause && at - parts[0].at < LATE_REPORT_MS && changes[0]?.node === lost.uuid,
     ) ?? parts[0];
+
   const { label, headline, explanation } = main;
   const rest = parts.filter((part) => part !== main).map((part) => part.headline);
   const inOrder = { label, headline, explanation: sentences([explanation, ...rest]) };
   const messages = messagesOf(phase.drafts);
   const wording = { ...inOrder, messages, ...describePhase(phase, context) };
+
   return { step: { ...join(parts), ...wording, inReachAgain } };
 }
 
@@ -92,6 +96,7 @@ function join(steps: readonly [ReplayStep, ...ReplayStep[]]): ReplayStep {
   const { cluster, tallies, at, picturedAt = at } = steps.at(-1) ?? first;
   const parts = steps.flatMap((step) => step.parts ?? step);
   const changes = parts.flatMap((part) => part.changes);
+
   // A candidate may stand a moment before its term deposes the leader.
   return {
     ...first,
@@ -167,6 +172,7 @@ function foldRound(
   const stand = plural(candidates.length, "is a candidate", "are candidates");
   const headline = `${listNames(candidates, nameOf)} ${stand}${termText(" in", term)}.`;
   const lone = candidates.length === 1 ? candidates[0] : undefined;
+
   const words =
     lone === undefined
       ? ""
@@ -175,6 +181,7 @@ function foldRound(
           own.flatMap(({ messages }) => messages),
           nameOf,
         );
+
   // Don't call the round a failure if it is still going on, or if its term is the winner's or
   // later.
   if (isOpen || (term ?? 0) >= (state.records.win?.after?.raft?.term ?? Infinity)) {
@@ -182,13 +189,16 @@ function foldRound(
     const explanation = sentences([words, "No winner is seen yet.", ...news]);
     return { step: { ...step, label, headline, explanation } };
   }
+
   const {
     reason = "",
     namesTerm = false,
     isStranded = false,
   } = term === undefined ? {} : explainFailure(term, context);
+
   const refused = own.filter((draft) => draft.campaign && state.ahead.has(draft.campaign));
   const behind = candidatesOf(refused);
+
   const failure = {
     term,
     reason,
@@ -204,11 +214,13 @@ function foldRound(
     };
     return { step: { ...step, ...wording }, failure };
   }
+
   const explanation = sentences([reason || headline, ...news]);
   const candidacies = (state.byTerm.get(term) ?? []).map(({ node, first }) => ({
     node,
     at: first.at,
   }));
+
   const stranded = isStranded && { stranded: candidacies };
   return { step: { ...step, ...describeFailures([failure]), explanation, ...stranded }, failure };
 }
@@ -220,6 +232,7 @@ function describeFailures(run: readonly Failure[]): Omit<StepWording, "explanati
   const one = isNumbered ? `Term ${first}` : "This round";
   const many = isNumbered ? `Terms ${first} to ${last}` : `${run.length} rounds`;
   const which = run.length === 1 ? one : many;
+
   return run.every(({ isLost, term }, n) => isLost && term === (first ?? 0) + n)
     ? { label: `${which}: nobody wins`, headline: `Nobody wins ${which.toLowerCase()}.` }
     : {
@@ -236,19 +249,24 @@ export function joinFailures(
   const runs: [FoldedPhase, ...FoldedPhase[]][] = [];
   for (const phase of phases) {
     const run = runs.at(-1);
-    if (run && [run[0], phase].every(({ failure, hasReturn }) => failure && !hasReturn))
+    if (run && [run[0], phase].every(({ failure, hasReturn }) => failure && !hasReturn)) {
       run.push(phase);
-    else runs.push([phase]);
+    } else {
+      runs.push([phase]);
+    }
   }
+
   return runs.flatMap((run) => {
     const steps = run.map(({ step }) => step);
     if (run.length < RUN) return steps;
+
     const failures = run.flatMap(({ failure }) => failure ?? []);
     const explained = run.filter(({ failure }) => failure?.reason);
     const byReason = [...groupBy(explained, ({ failure }) => failure?.reason).values()].toSorted(
       (a, b) => b.length - a.length,
     );
     const [most = []] = byReason;
+
     // That nobody could win for several rounds matters more than the commonest reason.
     const first = byReason.find((rounds) => rounds.length > 1 && rounds[0]?.step.stranded) ?? most;
     const tell = (rounds: readonly FoldedPhase[]): string => {
@@ -257,15 +275,18 @@ export function joinFailures(
       const isPlain = [0, run.length].includes(rounds.length) || namesTerm;
       return isPlain ? reason : `Term ${term}${more}: ${reason}`;
     };
+
     const spoiler = most.length === run.length ? undefined : spoilerOf(failures);
     const spoiled = spoiler
       ? `${nameOf(spoiler.node)} stood at least ${spoiler.terms.length} times with a log that was behind.`
       : "";
     const explanation = sentences([tell(first), spoiled || tell(most)]);
+
     // The picture is that of the round which the sentence explains.
     const { step } = first[0] ?? run[0];
     const { kind, messages, cluster, tallies, picturedAt = step.at } = step;
     const joined = join([run[0].step, ...steps.slice(1)]);
+
     return {
       ...joined,
       kind,
@@ -298,6 +319,7 @@ function describePreVotes({ drafts }: Phase, context: WordingContext): Partial<R
     ({ messages: [first] }) => first?.vote === "granted" && !first.isLost,
   );
   const last = granted.filter(({ campaign }) => campaign === granted.at(-1)?.campaign);
+
   return {
     ...exchangeOf(drafts),
     label: `${briefNames(candidates, context.nameOf)} ${ask}`,
@@ -334,15 +356,18 @@ function describeRequest(
   const rivals = candidatesOf(
     drafts.filter((each) => each.campaign?.isPreVote === false && each.campaign.term === term),
   ).filter((uuid) => uuid !== node);
+
   const isOver = rivals.some((uuid) => {
     const rival = context.state.cluster.nodes.get(uuid);
     return rival?.role === "follower" || rival?.isInactive === true;
   });
+
   const does = requests.length > 0 ? "asks for votes" : "is a candidate";
   const label = `${nameOf(node)} ${does}${termText(" in", term)}`;
   const stand = isOver
     ? plural(rivals.length, "was a candidate", "were candidates")
     : plural(rivals.length, "is a candidate", "are candidates");
+
   return {
     label,
     headline: `${label}.`,
@@ -365,15 +390,18 @@ function describeAnswers(
   const rank = ({ messages: [first] }: StepDraft): number =>
     first?.isLost === true ? 3 : ["granted", undefined, "refused"].indexOf(first?.vote);
   const sorted = own.toSorted((a, b) => rank(a) - rank(b));
+
   const equal = groupBy(
     sorted,
     ({ messages: [first] }) =>
       `${first?.vote ?? quote(first?.label ?? first?.details ?? "")} ${first?.isLost}`,
   );
+
   const [main, ...others] = [...equal.values()].flatMap(
     (group) => describeEqual(group, context) ?? [],
   );
   const rest = others.map(({ headline, explanation }) => `${headline} ${explanation}`.trim());
+
   return {
     ...main,
     kind: own.some(({ kind }) => kind === "answer") ? "answer" : "message",

@@ -32,10 +32,12 @@ function findLearning(
     const { source = "", target, details = "", outcome } = eventLog.eventAt(record) ?? {};
     if (target !== node && target !== newcomer) continue;
     const isLeaders = isLeaderKind(knownKindOf(details) ?? "");
-    if (target === newcomer && (isLeaders || electionKindOf(details) === "request"))
+    if (target === newcomer && (isLeaders || electionKindOf(details) === "request")) {
       knowing.add(source);
+    }
     if (target === node && isLeaders && outcome === "delivered") heard.add(source);
     if (knowing.has(source) && heard.has(source)) return true;
   }
+
   return false;
 }

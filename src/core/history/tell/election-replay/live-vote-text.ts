@@ -13,6 +13,7 @@ export function describeFailedRound(
 ): string {
   const who =
     voters.length > NAMED_LIMIT ? countOf(voters.length, "voter") : listNames(voters, nameOf);
+
   const sentences = {
     "log-behind": `${nameOf(candidate)} was refused, as its log is behind.`,
     "follower-waits": "Unlike in Raft, pfsd’s followers refuse to vote until they time out.",
@@ -22,5 +23,6 @@ export function describeFailedRound(
     silent: `No answer came in time from ${who}.`,
     refused: `${who} refused to vote for ${nameOf(candidate)}.`,
   };
+
   return sentences[hindrance];
 }

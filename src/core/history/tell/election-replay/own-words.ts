@@ -28,17 +28,20 @@ export function quoteExchange(
   const sent = messages.filter(({ source }) => source === node);
   const [first] = sent;
   if (first?.kind !== "unknown" || sent.some(({ details }) => details !== first.details)) return "";
+
   const askedAt = new Map(sent.toReversed().map(({ target, record }) => [target, record]));
   const back = messages.filter(
     ({ source, target, record, isLost }) =>
       target === node && !isLost && record > (askedAt.get(source) ?? Infinity),
   );
+
   const names = (uuids: readonly string[]): string =>
     (new Set(uuids).size > ROOM ? briefNames : listNames)(uuids, nameOf);
   const replies = [...groupBy(back, ({ details, label }) => label ?? details)].map(
     ([word, group]) => `${quote(word)} from ${names(group.map(({ source }) => source))}`,
   );
   const got = replies.length > ROOM ? `${replies.length} different words` : replies.join(" and ");
+
   return `It sent ${quote(sharedWords(sent))} to ${names([...askedAt.keys()])}${got && `, and got ${got}`}.`;
 }
 
@@ -65,11 +68,19 @@ export function quoteCandidate(
       if (kind !== undefined) messages.push(...readMessage(eventLog, record, kind));
       continue;
     }
+
     const note = eventLog.noteAt(record);
     if (note?.type !== "change" || note.change.after?.uuid !== node) continue;
+
     const { before, after } = note.change;
-    if (before?.role !== "candidate" || before.isInactive || before.raft?.term !== after.raft?.term)
+    if (
+      before?.role !== "candidate" ||
+      before.isInactive ||
+      before.raft?.term !== after.raft?.term
+    ) {
       return quoteExchange(node, withLossReportsMerged(messages.toReversed()), nameOf);
+    }
   }
+
   return "";
 }

@@ -13,22 +13,27 @@ export interface Phase {
 export function findPhases(drafts: readonly StepDraft[]): readonly Phase[] {
   const win = drafts.find(({ kind }) => kind === "win");
   if (win === undefined) return findRounds(drafts);
+
   const { campaign } = win;
   const winner = win.changes[0]?.node;
+
   const stands = drafts.findIndex(
     (each) =>
       each === win || (campaign ? each.campaign === campaign : each.messages[0]?.source === winner),
   );
+
   const before = findRounds(drafts.slice(0, stands));
   const rivals = campaign && isRoundOf(before.at(-1), campaign) ? before.pop() : undefined;
   const rest = drafts.slice(stands, -1);
   const answered = rest.findIndex((each) => isAnswerTo(each, winner, campaign));
   const answers = answered < 0 ? [] : rest.splice(answered);
+
   const last: Phase[] = [
     { kind: "request", campaign, drafts: [...(rivals?.drafts ?? []), ...rest] },
     { kind: "answers", campaign, drafts: answers },
     { kind: "win", campaign, drafts: [win] },
   ];
+
   return [...before.flatMap(withReturnApart), ...last.filter((phase) => phase.drafts.length > 0)];
 }
 
@@ -73,9 +78,14 @@ function findRounds(drafts: readonly StepDraft[]): Phase[] {
     const kind = campaign === undefined ? "cause" : campaign.isPreVote ? "pre-vote" : "round";
     const isNew = draft.kind === "gap" || (!begun.has(campaign) && beginsPhase(last, campaign));
     begun.add(campaign);
-    if (last === undefined || isNew) phases.push({ kind, campaign, drafts: [draft] });
-    else last.drafts.push(draft);
+
+    if (last === undefined || isNew) {
+      phases.push({ kind, campaign, drafts: [draft] });
+    } else {
+      last.drafts.push(draft);
+    }
   }
+
   return phases;
 }
 

@@ -40,8 +40,9 @@ export class CampaignReader {
   hasNews(first: number): boolean {
     const { next } = this.#eventLog;
     if (next - first > RECORDS_LIMIT) return true;
-    for (let record = first; record < next; record += 1)
+    for (let record = first; record < next; record += 1) {
       if (this.#kindAt(record) !== "unknown") return true;
+    }
     return false;
   }
 
@@ -49,6 +50,7 @@ export class CampaignReader {
   read(members: readonly ClusterNode[], { origin }: Cluster): readonly WatchedCampaign[] {
     const { watched, ...records } = this.#readRecords(members);
     const campaigns = findCampaigns(records, origin, members);
+
     return members.flatMap(({ uuid, role, raft }) => {
       const isPreVote = role === "pre-candidate";
       const campaign = campaigns.findLast(
@@ -58,6 +60,7 @@ export class CampaignReader {
           (isPreVote || raft?.term === undefined || each.term === raft.term),
       );
       if (campaign === undefined || !watched.has(uuid)) return [];
+
       if (role !== "leader") {
         const isBeaten = records.changes.some(
           (change) =>
@@ -66,13 +69,16 @@ export class CampaignReader {
         );
         return { campaign, win: undefined, isBeaten };
       }
+
       const wins = records.changes.filter(
         (change) =>
           change.node === uuid && isWin(change) && change.after?.raft?.term === raft?.term,
       );
+
       // Only the first is the win. A leader that thaws, or is in sight again, seems to win anew.
       const win = wins.find((each) => raft?.term !== undefined || mayWin(each, campaign));
       if (win === undefined) return [];
+
       const isReplaced = records.changes.some((change) => isLaterWin(change, win));
       return isReplaced ? [] : { campaign, win, isBeaten: false };
     });
@@ -100,21 +106,27 @@ export class CampaignReader {
     for (let record = eventLog.next - 1; record >= first; record -= 1) {
       const at = eventLog.columns.at[eventLog.indexOf(record)] ?? 0;
       if (sought.size === 0 && at < from) break;
+
       const kind = this.#kindAt(record);
-      if (kind === "request" || kind === "reply")
+      if (kind === "request" || kind === "reply") {
         messages.push(...readMessage(eventLog, record, kind));
+      }
+
       const note = kind === "note" ? eventLog.noteAt(record) : undefined;
       if (note?.type === "connection") break;
       if (note?.type !== "change" || note.change.after === undefined) continue;
+
       const { before, after } = note.change;
       changes.push({ ...note.change, record, ts: note.ts, node: after.uuid });
       const member = sought.get(after.uuid);
       const wasInSight = before !== undefined && !before.isStale && !isUnreachable(before);
       if (member === undefined || (wasInSight && !isBeforeCampaign(before, member))) continue;
+
       sought.delete(after.uuid);
       if (wasInSight) watched.add(after.uuid);
       from = at - LATE_REPORT_MS;
     }
+
     return {
       watched,
       changes: withNewTerms(changes.toReversed()),

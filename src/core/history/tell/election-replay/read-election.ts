@@ -80,33 +80,48 @@ export function readElection(
       if (record >= end) continue;
       hasEvents = true;
       const kind = kindsById[columns.kind[index] ?? 0];
-      if (kind !== undefined && messages.length < MESSAGES_LIMIT)
+      if (kind !== undefined && messages.length < MESSAGES_LIMIT) {
         messages.push(...readMessage(eventLog, record, kind));
+      }
       continue;
     }
+
     const note = eventLog.noteAt(record);
-    if (note?.type === "connection" && note.state === "open" && note.at <= to && nodes.size > 0)
+    if (note?.type === "connection" && note.state === "open" && note.at <= to && nodes.size > 0) {
       gaps.unshift({ record, at: note.at });
+    }
+
     if (note?.type !== "change") continue;
     const node = (note.change.after ?? note.change.before)?.uuid ?? "";
     const change = { ...note.change, record, ts: note.ts, node };
     if (isWin(change) && change.at <= to) {
       // Whatever lies before another win belongs to that election.
-      if (win === undefined && node === winner) win = change;
-      else if (change.at <= Math.max(from, after)) break;
+      if (win === undefined && node === winner) {
+        win = change;
+      } else if (change.at <= Math.max(from, after)) {
+        break;
+      }
     }
-    if (change.before === undefined) nodes.delete(node);
-    else nodes.set(node, { ...change.before, isStale: false });
+
+    if (change.before === undefined) {
+      nodes.delete(node);
+    } else {
+      nodes.set(node, { ...change.before, isStale: false });
+    }
+
     if (record < end) changes.push(change);
   }
+
   const leader = [...nodes.values()]
     .filter(isLeading)
     .toSorted((a, b) => (a.raft?.term ?? 0) - (b.raft?.term ?? 0))
     .at(-1);
+
   const inOrder = {
     changes: withNewTerms(changes.toReversed()),
     messages: withLossReportsMerged(messages.toReversed()),
   };
+
   return { nodes, ...inOrder, win, leader, hasEvents, gaps };
 }
 
@@ -127,13 +142,14 @@ export function withNewTerms(reports: readonly ChangeRecord[]): readonly ChangeR
     const { node, after, at } = report;
     const place = places.get(node) ?? -1;
     const last = changes[place];
-    if (last && hasOldTerm(last) && after?.role === "candidate" && at - last.at < SAME_CHANGE_MS)
+    if (last && hasOldTerm(last) && after?.role === "candidate" && at - last.at < SAME_CHANGE_MS) {
       changes[place] = { ...last, after };
-    else {
+    } else {
       places.set(node, changes.length);
       changes.push(report);
     }
   }
+
   return changes;
 }
 
@@ -152,8 +168,11 @@ export function withLossReportsMerged(reports: readonly MessageRecord[]): readon
     if (sent === undefined) {
       places.set(key, messages.length);
       messages.push(report);
-    } else messages[place] = { ...sent, isLost };
+    } else {
+      messages[place] = { ...sent, isLost };
+    }
   }
+
   return messages;
 }
 
@@ -180,9 +199,11 @@ export function readMessage(
 ): MessageRecord[] {
   const event = eventLog.eventAt(record);
   if (!event?.source || !event.target || event.source === event.target) return [];
+
   const { at, source, target, details, label, outcome, latencyMs } = event;
   const facts = kind === "unknown" ? undefined : eventLog.voteFactsAt(record);
   const isGranted = kind === "reply" ? (event.isGranted ?? facts?.isGranted) : undefined;
+
   return [
     {
       ...facts,

@@ -41,11 +41,15 @@ export function explainRefusal(
   const { source: voter, term: own = term } = reply;
   if (own > term) return `is already in term ${own}, and the request is for term ${term}`;
   if (own < term && !isPreVote) return `stays in term ${own}, and does not join term ${term}`;
+
   const chosen = own === term ? (votedFor ?? node) : node;
-  if (chosen !== node)
+  if (chosen !== node) {
     return `has already voted for ${chosen === voter ? "itself" : nameOf(chosen)} in term ${term}`;
+  }
+
   const theirs = request?.lastLog;
   if (theirs === undefined || !hasNewerLog({ reply, request }, term, its)) return "";
+
   return its.term > theirs.term
     ? `has a newer log: its last entry is of term ${its.term}, not ${theirs.term}`
     : `has a longer log: up to entry ${its.index}, not ${theirs.index}`;

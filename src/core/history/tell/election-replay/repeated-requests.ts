@@ -35,6 +35,7 @@ export class RepeatedRequests {
       if (next === undefined || next.at > until || asked.has(next.target)) break;
       asked.add(next.target);
     }
+
     return voters.every((voter) => asked.has(voter) || this.#isGone(voter, request));
   }
 

@@ -36,10 +36,12 @@ function stepsOf(
   send(2_000, role("a", "inactive", 1));
   for (const [n, message] of messages.entries()) send(2_010 + 10 * n, message);
   const to = winner === undefined ? undefined : eventLog.lastAt;
+
   const [election] = new EventLogHistory(eventLog).read({
     cluster: inbox.journal.observer.cluster,
     until: eventLog.next,
   }).elections;
+
   const span = { ...election!, splits: [], after: 0, from: instant(2_000), to, winner };
   return replayElection(eventLog, inbox.journal.observer.cluster, span, String)?.steps ?? [];
 }

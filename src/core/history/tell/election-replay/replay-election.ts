@@ -55,6 +55,7 @@ export function replayElection(
   const drafts = orderSteps(records, campaigns, span, votersAtEnd(records));
   const all = drafts.filter(({ kind }) => kind !== "silent");
   if (all.length === 0) return undefined;
+
   const shown = all.filter((_, index) => index < FIRST_STEPS || index >= all.length - LAST_STEPS);
   const isStamped = shown.every((draft) => firstRecord(draft)?.ts !== undefined);
   const timeOf: TimeOfRecord = (record) => (isStamped ? record?.ts : record?.at) ?? NaN;
@@ -66,6 +67,7 @@ export function replayElection(
   const undecided = span.to === undefined ? "The election so far" : "An election without a winner";
   const winner = records.win?.node ?? span.winner;
   const leftOut = all.length - shown.length;
+
   return {
     type: "election",
     span,
@@ -108,6 +110,7 @@ function createSteps(
     phases.push(foldPhase(phase, [first, ...steps.slice(folded + 1)], isOpen, context));
     folded = steps.length;
   }
+
   return { steps, phases };
 }
 
@@ -125,12 +128,14 @@ function createCause(
   const opening = phase?.kind === "cause" ? phase.drafts : [];
   const words = describeCause(context);
   if (lost === undefined || words === undefined || opening[0]?.kind === "gap") return undefined;
+
   const cause = { ...words, at: lost.at ?? from };
   const own = opening.find(({ changes }) => changes[0]?.node === lost.uuid);
   const isTold =
     (firstRecord(own)?.at ?? Infinity) - cause.at < LATE_REPORT_MS &&
     own?.changes[0]?.after?.hearsay?.kind !== "silent";
   if (isTold || cause.at > first.at + LATE_REPORT_MS) return undefined;
+
   const empty = { changes: [], messages: [], requests: [], tallies: [], parts: [] };
   return {
     ...cause,
@@ -145,8 +150,9 @@ function createCause(
 /** The records begin some seconds early, which may be in the middle of the previous election. */
 function clusterAt(instant: number, { cluster, records }: ElectionState): Cluster {
   const nodes = new Map(cluster.nodes);
-  for (const { node, after, at } of records.changes)
+  for (const { node, after, at } of records.changes) {
     if (after !== undefined && at < instant) nodes.set(node, after);
+  }
   return { ...cluster, nodes, counts: countVoters(nodes.values()) };
 }
 
@@ -164,12 +170,15 @@ function firstRecord(draft: StepDraft | undefined): TimedRecord | undefined {
   if (draft?.kind === "candidacy") return draft.campaign?.first;
   // A step of several equal answers takes the time of the last.
   if (draft?.kind === "answer") return draft.messages.at(-1);
+
   const [change] = draft?.changes ?? [];
   if (draft?.kind === "gap") return change ?? draft.end;
+
   const { deposedBy, absence } = change?.after ?? {};
   const deposedAt = change?.before?.role === "leader" ? deposedBy?.at : undefined;
   const since = change?.before?.absence ? undefined : (deposedAt ?? absence?.since);
   if (change === undefined || since === undefined) return draft?.messages[0] ?? change;
+
   return { record: change.record, at: since, ts: change.ts && change.ts - (change.at - since) };
 }
 
@@ -178,6 +187,7 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
   const first = firstRecord(draft) as TimedRecord;
   const answers = kind === "answer" ? draft.answers : [];
   const waited = offsetOf(first) - offsetOf(answers[0]?.request);
+
   return {
     kind: kind === "silent" || kind === "candidacy" || kind === "win" ? "role" : kind,
     at: first.at,
@@ -212,17 +222,21 @@ function createSections(
     const term = isCause ? leader?.raft?.term : kind === "win" ? wonTerm : campaign?.term;
     const title = `${campaign?.isPreVote === true ? "Pre-vote for term" : "Term"} ${term}`;
     if (term === undefined || title === sections.at(-1)?.title) continue;
+
     const add = (outcome: string, reason = ""): void => {
       sections.push({ first, title, outcome, reason });
     };
-    if (campaign?.isPreVote === true || sections.some((each) => each.title === title)) add("");
-    else if (leader !== undefined && term === leader.raft?.term) add(`${nameOf(leader.uuid)} led`);
-    else if (term === wonTerm) {
+    if (campaign?.isPreVote === true || sections.some((each) => each.title === title)) {
+      add("");
+    } else if (leader !== undefined && term === leader.raft?.term) {
+      add(`${nameOf(leader.uuid)} led`);
+    } else if (term === wonTerm) {
       const took = (steps.at(-1)?.offset ?? 0) - (steps[first]?.offset ?? 0);
       const outcome = took >= 1 ? `won in ${formatDuration(duration(took))}` : "won";
       add(outcome, `${steps.at(-1)?.headline} ${steps.at(-1)?.explanation}`);
-    } else if (span.to === undefined && !state.byTerm.has(term + 1)) add("no winner yet");
-    else {
+    } else if (span.to === undefined && !state.byTerm.has(term + 1)) {
+      add("no winner yet");
+    } else {
       const { step, failure } = phases.find((each) => each.failure?.term === term) ?? {};
       const { reason = "", isLost = false, namesTerm = false } = failure ?? {};
       const isWhole = reason === "" || namesTerm;
@@ -232,6 +246,7 @@ function createSections(
       );
     }
   }
+
   return sections;
 }
 
@@ -247,6 +262,7 @@ function countVotes(drafts: readonly StepDraft[]): string {
     (vote) => replies.filter(({ reply }) => reply.vote === vote).length,
   );
   const other = granted + refused > 0 ? "other " : "";
+
   return [
     asked > 0 && countOf(asked, "vote request"),
     granted > 0 && `${granted} granted`,

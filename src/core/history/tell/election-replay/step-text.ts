@@ -63,8 +63,11 @@ export function describeCause({
     const label = `${name} is ${isProbable ? "probably " : ""}cut off`;
     return { label, headline: `${label} from the majority.`, explanation };
   }
-  if (how === "fell silent")
+
+  if (how === "fell silent") {
     return { label: `${name} falls silent`, headline: `${name} falls silent.`, explanation };
+  }
+
   if (how !== "was deposed" && how !== "lost contact with the majority") return undefined;
   return {
     label: `${name} ${LOSS_TEXTS[how]}`,
@@ -77,10 +80,12 @@ function describeGap({ changes }: StepDraft, { state, nameOf }: WordingContext):
   const down = changes.filter(({ after }) => after?.isInactive).map(({ node }) => node);
   const { uuid = "" } = state.records.leader ?? {};
   const isLost = changes.some(({ node, after }) => node === uuid && after?.role === "follower");
+
   const found = [
     down.length > 0 && `${listNames(down, nameOf)} ${plural(new Set(down).size, "is", "are")} down`,
     isLost && `${nameOf(uuid)} no longer leads`,
   ].filter(Boolean);
+
   return {
     label: "A gap in the stream",
     headline: "The stream was interrupted for a while.",
@@ -94,17 +99,20 @@ function describeGap({ changes }: StepDraft, { state, nameOf }: WordingContext):
 function describeRole(change: ChangeRecord, context: WordingContext): StepWording {
   const label = `${context.nameOf(change.node)} ${describeChange(change).text}`;
   const { before, after } = change;
-  if (after?.deposedBy && before?.role === "leader")
+  if (after?.deposedBy && before?.role === "leader") {
     return {
       label,
       headline: `${label}.`,
       explanation: `${deposalText(after.deposedBy, context.nameOf)}.`,
     };
+  }
+
   const isLoss = before?.role === "leader" && !before.isInactive && !isIsolated(before);
   const isLeading = after !== undefined && statusOf(after) === "leader";
   const isLate = context.state.begun.length > 0 && (after?.isInactive || after?.role === "unknown");
   const late = isLate ? " This may have been noticed late." : "";
   const led = `It ${isLeading ? "is" : "was"} the leader${termText(" of", before?.raft?.term)}.`;
+
   return { label, headline: `${label}.`, explanation: isLoss ? `${led}${late}` : "" };
 }
 
@@ -123,15 +131,22 @@ function verbOf({ before, after }: ChangeRecord): string {
   if (after.hearsay) return after.isInactive ? "does not answer" : "is no longer followed";
   if (after.isInactive) return isFrozen(after) ? "is frozen" : "goes down";
   if (before?.isInactive === true) return "is back";
+
   const was = before ?? after;
   if (after.deposedBy && was.role === "leader") return "is deposed";
-  if (isIsolated(after) !== isIsolated(was))
+
+  if (isIsolated(after) !== isIsolated(was)) {
     return isIsolated(was) ? "is reconnected" : "is cut off";
-  if (isUnreachable(after) !== isUnreachable(was))
+  }
+
+  if (isUnreachable(after) !== isUnreachable(was)) {
     return isUnreachable(was) ? "is heard from" : "does not answer";
+  }
+
   if (after.role === "unknown") return "is out of sight";
   if (after.role === "leader") return "claims to lead";
   if (isCandidate(after)) return `is a ${after.role}`;
+
   return was.role === "leader" ? "steps down" : "follows";
 }
 
@@ -158,9 +173,11 @@ function describeCandidacy(campaign: Campaign, context: WordingContext): StepWor
     const explanation = "Before it starts an election, it asks whether it could win.";
     return { label, headline: `${label}.`, explanation };
   }
+
   const isAgain = hasStood(campaign, state);
   const label = `${name} ${isAgain ? "tries again" : "is a candidate"}`;
   if (term === undefined) return { label, headline: `${label}.`, explanation: "" };
+
   const isFirst = state.byTerm.get(term)?.[0] === campaign;
   return {
     label,
@@ -202,10 +219,13 @@ function explainShortage(term: number, { state, span }: WordingContext): string 
   const { counts } = state.cluster;
   const down = state.down.get(term) ?? 0;
   const needed = majorityOf(counts);
-  if (counts.listed > 0 && counts.voters - down < needed)
+  if (counts.listed > 0 && counts.voters - down < needed) {
     return `${down} of ${counts.voters} voters ${plural(down, "was", "were")} down, and a majority takes ${needed}.`;
+  }
+
   if (campaigns.length === 0) return undefined;
   const inReachOf = (campaign: Campaign): string[] => [...(state.inReach.get(campaign) ?? [])];
+
   const isStranded = (split: Election["splits"][number], campaign: Campaign): boolean => {
     const { node, first } = campaign;
     if (first.at < split.begin || first.at >= (split.end ?? Infinity)) return false;
@@ -216,11 +236,15 @@ function explainShortage(term: number, { state, span }: WordingContext): string 
     const isOnSide = sides.flat().includes(node);
     return isInMinority(split, node) || (counts.listed > 0 && isOnSide && left.length < needed);
   };
+
   const split = span.splits.find((each) => campaigns.every((one) => isStranded(each, one)));
-  if (split?.problem.confidence === "proven")
+  if (split?.problem.confidence === "proven") {
     return `The cluster had split into ${split.problem.sides.length} sides, and no candidate could reach a majority.`;
+  }
+
   const { size } = new Set(campaigns.flatMap(inReachOf));
   if (counts.listed === 0 || size >= needed) return undefined;
+
   return `Only ${size} of ${counts.voters} voters ${plural(size, "was", "were")} in reach, and a majority takes ${needed}.`;
 }
 
@@ -231,19 +255,25 @@ function explainObstacle(term: number, { state, nameOf }: WordingContext): strin
   const needed = majorityOf(counts);
   const isHopeless = ({ answers }: Campaign): boolean =>
     new Set(answers.flatMap(({ reply }) => (reply.isLost ? [] : reply.source))).size + 1 < needed;
+
   const showsAnswers =
     state.hasVotes &&
     originTraits(origin).isDirect &&
     campaigns.some(({ rounds }) => rounds.length > 0);
-  if (counts.listed > 0 && showsAnswers && campaigns.every(isHopeless))
+  if (counts.listed > 0 && showsAnswers && campaigns.every(isHopeless)) {
     return `No candidate was seen to reach a majority, which takes ${needed} of the ${counts.voters} voters.`;
+  }
+
   const [only] = campaigns.length === 1 ? campaigns : [];
   const ahead = only && state.ahead.get(only);
-  if (only && ahead)
+  if (only && ahead) {
     return `${nameOf(only.node)}’s log was behind that of ${listNames(ahead, nameOf)}.`;
+  }
+
   if (habitsOf(origin).votesOnlyAsCandidate && state.unjoined.has(term)) return PFSD_FOLLOWERS;
   if (campaigns.some(({ skipsOwnVote }) => skipsOwnVote)) return undefined;
   if (campaigns.length < 2 || (state.hasVotes && state.isLost(term))) return undefined;
+
   return `${listNames(
     campaigns.map(({ node }) => node),
     nameOf,
@@ -278,6 +308,7 @@ function describeRequests(
   const needs =
     counts.listed > 0 ? `A majority takes ${majorityOf(counts)} of ${counts.voters}.` : "";
   const asked = (targets.length > 3 ? briefNames : listNames)(targets, nameOf);
+
   return {
     label: `${nameOf(node)} asks ${briefNames(targets, nameOf)}${again}`,
     headline: `${nameOf(node)} asks ${asked}${again} ${what}${inTerm}.`,
@@ -307,10 +338,12 @@ function describeAnswer(
   const votes = campaign.isPreVote ? "would vote" : verb("vote");
   const does = vote === "granted" ? votes : verb(vote === undefined ? "answer" : "refuse");
   const [yes, to] = vote === "granted" ? [" yes", " for"] : ["", ""];
+
   const explain = (): string => {
     if (isLost === true) return `But the ${plural(voters.length, "reply is", "replies are")} lost.`;
     if (vote === undefined) return "The source does not say whether that is a yes or a no.";
     if (vote === "granted") return explainTally(campaign, latencyMs !== undefined, context);
+
     const [reason = "", ...others] = new Set(
       draft.answers.map((answer) => {
         const { source } = answer.reply;
@@ -319,16 +352,21 @@ function describeAnswer(
       }),
     );
     if (others.length > 0) return "";
+
     // Don't say of log files that no reason is given: they may have one outside the reply.
-    if (reason === "")
+    if (reason === "") {
       return originTraits(state.cluster.origin).isLogs ? "" : "No reason is given.";
+    }
+
     const isWaiting =
       habitsOf(state.cluster.origin).votesOnlyAsCandidate &&
       (term ?? Infinity) < (campaign.term ?? 0);
     if (!isWaiting) return `${voters.length > 1 ? "Each" : "It"} ${reason}.`;
+
     const hasLeader = voters.some((uuid) => state.cluster.nodes.get(uuid)?.role === "leader");
     return hasLeader ? PFSD_LEADERS : PFSD_FOLLOWERS;
   };
+
   return {
     label: `${briefNames(voters, nameOf)} ${does}${yes}${isLost === true ? " (lost)" : ""}`,
     headline: `${listNames(voters, nameOf)} ${does}${to} ${nameOf(campaign.node)}.`,
@@ -343,13 +381,16 @@ function explainTally(
 ): string {
   const name = nameOf(campaign.node);
   if (!state.isRunning(campaign)) return `By now, that attempt of ${name} is over.`;
+
   const tally = state.tally(campaign);
   if (tally?.fraction === undefined) return "";
+
   const { granted, ballots } = tally;
   const missing = majorityOf(state.cluster.counts) - granted;
   const own = ballots[0]?.voter === campaign.node ? "With its own vote, " : "";
   const verb = campaign.isPreVote ? "would have" : isInFlight ? "will have" : "has";
   const has = `${verb} ${granted} of ${ballots.length}`;
+
   return `${own}${name} ${has}${missing > 0 ? `, and needs ${missing} more` : ": a majority"}.`;
 }
 
@@ -362,17 +403,21 @@ export function sharedWords(messages: readonly StepMessage[]): string {
 function describeMessage({ messages }: StepDraft, { state, nameOf }: WordingContext): StepWording {
   const { source = "", details = "", kind } = messages[0] ?? {};
   const name = nameOf(source);
+
   const targets = listNames(
     messages.map(({ target }) => target),
     nameOf,
   );
+
   const explanation = explainLosses("The message", messages, nameOf);
   if (kind === "transfer") {
     const headline = `${name} asks ${targets} to take over.`;
     return { label: `${name} hands over`, headline, explanation };
   }
+
   const sources = [...new Set(messages.map((message) => message.source))];
   const words = sharedWords(messages);
+
   // Values may well say yes or no, so a reply that has any is quoted.
   if (readsAsVoteReply(details) && messages.every(({ label }) => label === undefined)) {
     const answer = plural(sources.length, "answers", "answer");
@@ -382,10 +427,12 @@ function describeMessage({ messages }: StepDraft, { state, nameOf }: WordingCont
       explanation: explanation || `The name ${quote(details)} does not say yes or no.`,
     };
   }
+
   if (sources.length === 1 && readsAsVoteRequest(details, state.records.messages)) {
     const headline = `${name} asks ${targets} to vote for it.`;
     return { label: `${name} asks for votes`, headline, explanation };
   }
+
   const sends = `${plural(sources.length, "sends", "send")} ${quote(words)}`;
   const headline = `${listNames(sources, nameOf)} ${sends} to ${targets}.`;
   return { label: `${briefNames(sources, nameOf)} ${sends}`, headline, explanation };
@@ -408,18 +455,22 @@ function describeWin(draft: StepDraft, win: ChangeRecord, context: WordingContex
       explanation: "Its election was not seen, and may have been earlier.",
     };
   }
+
   const tally = draft.campaign && state.tally(draft.campaign);
   const counted = (tally?.ballots ?? [])
     .filter(({ voter, vote }) => vote === "granted" && voter !== win.node)
     .map(({ voter }) => voter);
+
   const voters =
     counted.length > 0
       ? counted
       : (context.span.voters ?? []).filter((voter) => voter !== win.node);
+
   const late = draft.answers
     .filter(({ reply }) => reply.vote === "granted" && !voters.includes(reply.source))
     .map(({ reply }) => reply.source);
   const isShort = voters.length + 1 < majorityOf(state.cluster.counts);
+
   const sentences = [
     voters.length > 0 && `${listNames(voters, nameOf)} voted for it.`,
     voters.length > 0 && isShort && "No other vote for it was reported.",
@@ -429,6 +480,7 @@ function describeWin(draft: StepDraft, win: ChangeRecord, context: WordingContex
         ? "Who voted for it is not known."
         : "No messages were reported."),
   ];
+
   return {
     label,
     headline: `${label}${termText("", win.after?.raft?.term)}.`,

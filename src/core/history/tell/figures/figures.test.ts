@@ -24,6 +24,7 @@ describe("messages and active nodes over time", () => {
           at = Math.floor(at * part);
           film.cut(at);
         }
+
         const now = at + 1;
         const { series } = film.read(now);
         const { counts, fewest } = naive(film.script, now, series.spanMs);
@@ -36,6 +37,7 @@ describe("messages and active nodes over time", () => {
             if (count > 0) said.set(`${name} ${span}`, count);
           }
         }
+
         expect(said).toEqual(counts);
       }),
       { numRuns: shortOrLong(80, 300) },
@@ -48,12 +50,14 @@ describe("messages and active nodes over time", () => {
       uuid,
       state: place === 0 ? "leader" : "follower",
     }));
+
     film.come({ at: 0, word: { type: "state", nodes } });
     for (let at = 1; at <= 5_000; at += 1) {
       const event = { type: "event", source: "a", target: "b", details: "heartbeat" } as const;
       film.come({ at: at * 10, word: event });
       if (at % 500 === 0) film.read(at * 10);
     }
+
     const { series } = film.read(50_000);
     const heartbeats = Array.from({ length: series.used }, (_, span) => series.count(0, span));
     expect(heartbeats.reduce((sum, count) => sum + count)).toBe(5_000);
@@ -83,9 +87,11 @@ describe("tenures", () => {
           film.come({ at, word });
           if (next === "read") film.read(at);
         }
+
         const now = at + 1;
         const { leaderships } = film.read(now);
         const { stands } = naive(film.script, now, 1_000);
+
         const leads = (at: number): string[] =>
           leaderships
             .filter(({ begin, end }) => begin <= at && at < (end ?? Infinity))
@@ -105,10 +111,12 @@ describe("tenures", () => {
     for (const { at, wire } of captureFrames()) {
       for (const message of decode(wire)) if (message.ok) film.come({ at, word: message.value });
     }
+
     const { leaderships } = film.read(74_000);
     const figures = leadershipFigures(leaderships, instant(74_000), duration(74_000));
     expect(leaderships).toHaveLength(4);
     expect(figures).toMatchObject({ changes: 3, changesPerHour: (3 * 3_600) / 74 });
+
     // node-1, node-3 and node-4 were seen to lose it; node-3 led to the end.
     const [first, second, third, last] = leaderships.map(({ begin, end = 74_000 }) => end - begin);
     expect(figures.median).toBe([first, second, third].toSorted((a = 0, b = 0) => a - b)[1]);
@@ -123,15 +131,18 @@ describe("tenures", () => {
     film.come({ at: 3_000, word: "open" });
     film.come({ at: 3_000, word: { type: "state", nodes: [{ uuid: "a", state: "leader" }] } });
     const { leaderships, series } = film.read(9_000);
+
     expect(leaderships).toMatchObject([
       { uuid: "a", begin: 0, end: 1_000, cutOff: true },
       { uuid: "a", begin: 3_000 },
     ]);
+
     expect(leadershipFigures(leaderships, instant(9_000), duration(7_000))).toEqual({
       changes: 0,
       changesPerHour: 0,
       longest: 6_000,
     });
+
     expect([0, 1, 2, 3, 4].map((span) => series.active(span))).toEqual([
       1,
       undefined,
@@ -150,17 +161,20 @@ describe("shares", () => {
         film.come({ at: n, word: { type: "event", source, target, details } });
       }
     };
+
     send("a", "b", "heartbeat", 5);
     send("b", "a", "heartbeat-reply", 3);
     send("a", "c", "request-vote", 2);
     const kinds = kindShares(film.eventLog, 1);
     expect(kinds.largest).toEqual([{ of: "heartbeat", count: 8, part: 0.8 }]);
     expect(kinds).toMatchObject({ rest: { items: 1, count: 2, part: 0.2 }, total: 10 });
+
     expect(edgeShares(film.eventLog, 5).largest).toEqual([
       { of: { source: "a", target: "b" }, count: 5, part: 0.5 },
       { of: { source: "b", target: "a" }, count: 3, part: 0.3 },
       { of: { source: "a", target: "c" }, count: 2, part: 0.2 },
     ]);
+
     expect(kindShares(createEventLog(), 3)).toEqual({
       largest: [],
       rest: { items: 0, count: 0, part: 0 },

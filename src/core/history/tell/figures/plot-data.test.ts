@@ -12,6 +12,7 @@ function watchedFilm() {
     { uuid: "a", state: "leader" },
     { uuid: "b", state: "follower" },
   ];
+
   film.come({ at: 0, word: "open" });
   film.come({ at: 0, word: { type: "state", nodes } });
   for (let at = 100; at < 2_000; at += 100) film.come({ at, word: beat("heartbeat") });
@@ -20,6 +21,7 @@ function watchedFilm() {
   film.come({ at: 6_000, word: "open" });
   film.come({ at: 6_000, word: { type: "state", nodes } });
   film.come({ at: 6_900, word: beat("heartbeat") });
+
   return film;
 }
 

@@ -40,17 +40,20 @@ export function plotDataOf(series: Series, from: number, now: number, mostKinds:
     seconds.push((end - begin) / 1_000);
     until = end;
   }
+
   const totals = spans.map((span) => {
     let total = 0;
     for (let kind = 0; kind < series.kinds.length; kind += 1) total += series.count(kind, span);
     return total;
   });
+
   const active = spans.map((span) => series.active(span) ?? null);
   // A step with neither messages nor a count of active nodes had no connection.
   const isObserved = (index: number): boolean => (totals[index] ?? 0) > 0 || active[index] !== null;
   const rate = (count: number, index: number): number | null =>
     isObserved(index) ? count / (seconds[index] ?? 1) : null;
   const closed = <T>(values: readonly T[]): readonly T[] => [...values, ...values.slice(-1)];
+
   return {
     at: at.length === 0 ? [] : [...at, until],
     perSecond: closed(totals.map(rate)),
@@ -69,6 +72,7 @@ function mostFrequent(series: Series, spans: readonly number[], most: number): r
     for (const span of spans) count += series.count(kind, span);
     return { kind, count };
   });
+
   return counts
     .filter(({ count }) => count > 0)
     .toSorted((a, b) => b.count - a.count)

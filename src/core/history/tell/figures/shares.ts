@@ -34,6 +34,7 @@ export function edgeShares(
 ): Shares<{ readonly source: string; readonly target: string }> {
   const { source, target, count } = traffic.edges;
   const shares = sharesOf([...count.entries()], most);
+
   const named = shares.largest.map((share) => ({
     ...share,
     of: {
@@ -41,6 +42,7 @@ export function edgeShares(
       target: uuids.textOf(target[share.of] ?? 0),
     },
   }));
+
   return { ...shares, largest: named };
 }
 

@@ -36,18 +36,21 @@ export function summaryOf(
   const { from, leaderships } = history;
   const list = history.incidents.filter(({ begin }) => begin <= now);
   const incidents = incidentFigures(list, from, now);
+
   // The times that are known to have had no leader. A lost majority doesn't count if only one node
   // reports it: that node may be cut off while the others have a leader.
   const unled = list.filter(
     (one) =>
       one.type === "leaderless" || (one.type === "quorum-lost" && one.exporter === undefined),
   );
+
   const led = coveredDuration(leaderships, from, now);
   // An outage may go on through a gap, but a reign never does, so gaps count for neither.
   const gaps = list.filter(({ type }) => type === "gap");
   const unledMs =
     coveredDuration([...unled, ...gaps], from, now) - coveredDuration(gaps, from, now);
   const known = led + unledMs;
+
   // The time before the first leadership or incident is normally left out of the figures.
   const firstAt = Math.min(...[...leaderships, ...list].map(({ begin }) => Math.max(begin, from)));
   // If no time without a leader was seen, count from the first reported role instead. Otherwise we
@@ -55,10 +58,12 @@ export function summaryOf(
   const countedFrom = led === known ? firstRoleAt(history, firstAt) : firstAt;
   const watched = incidents.watched - (countedFrom - from) + (silentUntil - now);
   const leadership = leadershipFigures(leaderships, now, incidents.watched);
+
   // True if a leader was lost, but we don't know how long the cluster was without one.
   const isUntimed =
     (incidents.leaderless.total === 0 && incidents.leaderless.times + leadership.changes > 0) ||
     (led === known && leaderships.some(({ wentDown }) => wentDown === true));
+
   return {
     incidents,
     leadership,
@@ -110,6 +115,7 @@ export function incidentFigures(
   const elections = incidents.filter((incident) => "winner" in incident);
   const complete = leaderless.filter(({ end, cutOff }) => end !== undefined && !cutOff);
   const usual = median(complete.map(lengthOf));
+
   return {
     watched,
     leaderless: {
@@ -160,10 +166,12 @@ export function leadershipFigures(
   ).length;
   const complete = leaderships.filter(({ end, cutOff }) => end !== undefined && !cutOff);
   const usual = median(complete.map(lengthOf));
+
   const longest = leaderships
     .map(lengthOf)
     .toSorted((a, b) => a - b)
     .at(-1);
+
   return {
     changes,
     changesPerHour: watched > 0 ? (changes * HOUR_MS) / watched : 0,

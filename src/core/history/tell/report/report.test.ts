@@ -62,10 +62,12 @@ describe("the report as a file", () => {
     const { episodes } = JSON.parse(reportJson(timed)) as {
       readonly episodes: readonly { readonly beginTime?: string; readonly cause: string }[];
     };
+
     expect(episodes.map(({ beginTime }) => beginTime)).toEqual([
       "2025-11-25T08:40:01.000Z",
       undefined,
     ]);
+
     expect(episodes[0]?.cause).toContain("node-a went down while it was leader.");
   });
 
@@ -76,6 +78,7 @@ describe("the report as a file", () => {
       readonly episodes: readonly { readonly type: string; readonly sentence: string }[];
       readonly tenures: readonly { readonly name: string }[];
     };
+
     expect(json.observed).toBe(true);
     expect(json.figures).toMatchObject({ elections: 1, watched: 8_000 });
     expect(json.episodes.map(({ type }) => type)).toEqual(["leaderless", "gap"]);

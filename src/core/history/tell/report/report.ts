@@ -42,6 +42,7 @@ const COLUMNS = [
 export function reportCsv(report: IncidentExport): string {
   const { incidents, leaderships, until, nameOf } = report;
   const causes = causesOf(report);
+
   const rows = [
     ...incidents.map((incident) => ({
       begin: incident.begin,
@@ -61,6 +62,7 @@ export function reportCsv(report: IncidentExport): string {
       cause: "",
     })),
   ].toSorted((a, b) => a.begin - b.begin);
+
   const lines = rows.map(({ type, begin, end, lasted: span, title, sentence, cause }) =>
     [
       type,
@@ -73,6 +75,7 @@ export function reportCsv(report: IncidentExport): string {
       cell(cause),
     ].join(","),
   );
+
   return [COLUMNS.join(","), ...lines, ""].join("\r\n");
 }
 
@@ -80,6 +83,7 @@ export function reportJson(report: IncidentExport): string {
   const { source, from, until, incidents, leaderships, nameOf } = report;
   const figures = incidentFigures(incidents, from, until);
   const causes = causesOf(report);
+
   const json = {
     format: "raftglass-report",
     version: 1,
@@ -106,6 +110,7 @@ export function reportJson(report: IncidentExport): string {
       beginTime: report.dateAt(leadership.begin),
     })),
   };
+
   return `${JSON.stringify(json, undefined, 2)}\n`;
 }
 

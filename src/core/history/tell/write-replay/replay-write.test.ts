@@ -16,32 +16,40 @@ function write(others: Record<string, string>, accepting: readonly string[]) {
   const { inbox, eventLog, send, history } = watchLog();
   const elections: WonElection[] = [];
   let at = 0;
+
   const next = (message: Message): void => {
     at += 10;
     send(at, message);
   };
+
   const report = (uuid: string, state: string, change: RaftFacts): void => {
     const node = { uuid, state, raft: { ...BEFORE, lastLogIndex: 2, ...change } };
     next({ type: "nodechange", action: "update", node });
     const { term = 1 } = change;
-    if (state === "leader" && elections.at(-1)?.term !== term)
+    if (state === "leader" && elections.at(-1)?.term !== term) {
       elections.push({ winner: uuid, term, at: instant(at) });
+    }
   };
+
   const members = Object.entries({ a: "leader", ...others });
   next({ type: "state", nodes: members.map(([uuid, state]) => ({ uuid, state, raft: BEFORE })) });
   report("a", "leader", {});
   const payload = { term: 1, prevLogIndex: 1, prevLogTerm: 1, entryCount: 1, leaderCommit: 1 };
-  for (const target of Object.keys(others))
+  for (const target of Object.keys(others)) {
     next({ type: "event", id: target, source: "a", target, details: "append-entries", payload });
+  }
+
   const success = { details: "append-entries-reply", payload: { term: 1, success: true } };
-  for (const source of accepting)
+  for (const source of accepting) {
     next({ type: "event", id: `${source}-reply`, source, target: "a", ...success });
+  }
 
   const replay = (index = 2) => {
     const { cluster } = inbox.journal.observer;
     const source = { history, eventLog, cluster, elections, nameOf: String };
     return replayWrite({ index, term: 1 }, source);
   };
+
   const phases = () => replay()?.steps.map((step) => step.write?.phase);
   const step = (phase: string) => replay()?.steps.find((each) => each.write?.phase === phase);
   return { next, report, replay, phases, step };
@@ -114,6 +122,7 @@ it("parts the copies of two leaders, however soon the second is elected", () => 
   const { report, replay } = write(FOUR, ["b"]);
   report("b", "leader", { term: 2 });
   report("c", "follower", { term: 2 });
+
   expect(
     replay()
       ?.steps.slice(1)

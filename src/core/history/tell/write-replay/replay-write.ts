@@ -65,12 +65,14 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
   const { history, eventLog, nameOf } = source;
   const reported = history.write(entry);
   if (reported === undefined) return undefined;
+
   const facts = withLateLosses(reported, eventLog);
   const clusterAt = pastClusters(source, facts);
   const ownSteps = draftWrite(facts, isCommittedInOwnTerm(facts, clusterAt));
   const drafts = withElections(ownSteps, facts, source.elections);
   const start = drafts[0]?.moment;
   if (start === undefined) return undefined;
+
   const isStamped = drafts.every(({ moment }) => moment.ts !== undefined);
   const timeOf = ({ at, ts = at }: LogMoment): number => (isStamped ? ts : at);
   const state = new WriteState(facts);
@@ -78,28 +80,35 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
   const split = appended && source.splitAt?.(clusterAt(appended.at), appended.at);
   const wording = new WriteWording(state, nameOf, source.isSkipped, split);
   let until = start;
+
   const steps = drafts.map((draft): ReplayStep => {
     const { phase, acts, isUnnumbered = false } = draft;
     // Date copies by the last of them, so that none is shown before it was made.
     const moment = phase === "stored" ? latest(draft.moment, ...acts) : draft.moment;
     until = latest(until, moment, ...acts);
+
     // The reports that show a loss afterwards come together, and their order means nothing.
     const isAfterwards = isSeenAfterwards(draft, facts);
     state.apply(draft, history.logsAt(isAfterwards ? until.at : until));
+
     const { caption = wording.plainCaption(), ...words } = wording[phase](
       draft,
       draft === drafts.at(-1),
     );
+
     const term = (phase === "replaced" && facts.lost?.to.term) || entry.term;
     const winners = phase === "elected" ? acts : [];
+
     // An exporter's past has the indexes only where a role or a term changed.
     const isFromPast =
       phase !== "elected" &&
       moment.at > start.at &&
       moment.at <= (source.cluster.abridgedUntil ?? -Infinity) &&
       acts.every(({ call }) => call === undefined);
+
     const isReported =
       phase === "applied" || isFromPast || isAfterwards || wasOutOfSight(draft, clusterAt);
+
     return {
       kind: phase === "elected" ? "role" : "write",
       isUnnumbered,
@@ -127,6 +136,7 @@ export function replayWrite(entry: EntryId, source: WriteSource): WriteReplay | 
       ...words,
     };
   });
+
   return {
     type: "write",
     entry,
@@ -160,6 +170,7 @@ function outcomeOf(
     const isComplete = voters.length > 0 && applied.length >= Math.max(voters.length, copies);
     return { outcome: "committed", title: `How entry ${index} was committed`, isComplete };
   }
+
   return lost
     ? {
         outcome: "lost",
@@ -192,12 +203,17 @@ function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
     const note = eventLog.noteAt(record);
     if (note?.type === "change") changes.push(note.change);
   }
+
   return (at: Instant, accepting: readonly MemberStep[] = []): Cluster => {
     const nodes = new Map(cluster.nodes);
     for (const { before, after } of changes.filter((change) => change.at > at)) {
-      if (before) nodes.set(before.uuid, { ...before, isStale: false });
-      else if (after) nodes.delete(after.uuid);
+      if (before) {
+        nodes.set(before.uuid, { ...before, isStale: false });
+      } else if (after) {
+        nodes.delete(after.uuid);
+      }
     }
+
     // Show a member that accepts a leader's entries as a follower, even if it reports that role a
     // moment later.
     for (const { member } of accepting) {
@@ -205,9 +221,11 @@ function pastClusters({ eventLog, cluster }: WriteSource, facts: WriteFacts) {
         (change) =>
           change.at > at && change.after?.uuid === member && change.after.role === "follower",
       );
-      if (next?.after && next.at <= at + LATE_REPORT_MS && nodes.get(member)?.role !== "follower")
+      if (next?.after && next.at <= at + LATE_REPORT_MS && nodes.get(member)?.role !== "follower") {
         nodes.set(member, next.after);
+      }
     }
+
     const { origin, nextOrder } = cluster;
     const counts = countVoters(nodes.values());
     return { nodes, counts, isDescribed: true, nextOrder, ...(origin && { origin }) };

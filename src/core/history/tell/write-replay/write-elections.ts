@@ -32,6 +32,7 @@ export function withElections(
     steps.push(...due.filter((each) => each === last || each.wonTerm === facts.lost?.to.term));
     steps.push({ ...draft, moment: latest(moment, last?.moment) });
   }
+
   return steps;
 }
 
@@ -44,17 +45,20 @@ function draftElection({ winner, term, at }: WonElection, facts: WriteFacts): Wr
   const seen = leaders.get(term);
   const start = appended ?? initialCopies(facts).at(-1) ?? stored[0];
   if (seen?.member !== winner || start === undefined || seen.order < start.order) return [];
+
   const isOfRival = term === lost?.to.term;
   const effects = [
     ...overwritten.filter(({ by }) => by?.term === term),
     ...(isOfRival ? [lost] : []),
   ];
   if (effects.some(({ order }) => order < seen.order)) return [];
+
   // A leader that shows together with the entry matters only if it is why the entry is lost.
   if (seen.at === start.at && !isOfRival) return [];
   const delay = Math.max(0, seen.at - at);
   const moment = { ...seen, at: instant(seen.at - delay), ts: seen.ts && seen.ts - delay };
   const firstCopy = copiesOf(facts)[0];
   const isUnnumbered = !isOfRival || seen.order < (firstCopy?.order ?? 0);
+
   return { phase: "elected", moment, acts: [moment], wonTerm: term, isUnnumbered };
 }

@@ -20,17 +20,22 @@ export function messagesOfWrite(
     isLost: call.isDropped,
     text: phase === "learnt" ? `${index} is committed` : textOf(call),
   });
+
   const messages = acts.flatMap((act): StepMessage | [] => {
     const { member, call, ...moment } = proofOf(act) ?? act;
-    if (phase === "passed" && leader)
+    if (phase === "passed" && leader) {
       return findMessage(eventLog, moment, [member, leader], "write-request");
+    }
+
     if (call === undefined || ["applied", "elected", "replaced"].includes(phase)) return [];
     if (phase === "sent" || phase === "learnt" || phase === "overwritten") return sent(call);
+
     const reply = findMessage(eventLog, moment, [member, call.leader], `${kindOf(call)}-reply`);
     return phase === "refused"
       ? { ...reply, vote: "refused", text: "refused" }
       : { ...reply, vote: "granted", text: act.call ? "stored" : "has it" };
   });
+
   const calls = phase === "refused" ? acts.flatMap(({ call }) => call ?? []) : pending;
   const proofs = acts.flatMap((act) => proofOf(act)?.call ?? []);
   return { messages, requests: [...calls, ...proofs].map(sent) };
@@ -97,5 +102,6 @@ function findMessage(
       return { ...message, record, details: event.details, isLost };
     }
   }
+
   return { ...message, record: -1 - order };
 }

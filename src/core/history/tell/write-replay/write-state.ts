@@ -49,16 +49,22 @@ export class WriteState {
   apply(draft: WriteDraft, reported: ReplicatedLogs): void {
     const { index, term, committed } = this.facts;
     this.#follow(draft);
-    if (isSeenAfterwards(draft, this.facts))
-      for (const { member, at } of this.facts.overwritten)
+
+    if (isSeenAfterwards(draft, this.facts)) {
+      for (const { member, at } of this.facts.overwritten) {
         if (at <= draft.moment.at) this.holders.delete(member);
+      }
+    }
+
     this.#noteElection(draft, reported);
     this.rival = rivalIn(draft, this.facts);
     const members = new Map([...reported.members].map(([id, log]) => [id, this.#logOf(id, log)]));
+
     const known =
       this.informed.size > 0
         ? overlay(reported.committed, [{ first: index, last: index, term }])
         : within(reported.committed, 1, committed ? index - 1 : Infinity);
+
     const logs = wasAlreadyCommitted(this.facts) ? reported : { members, committed: known };
     this.logs = { ...logs, names: this.#namesWith(reported) };
   }
@@ -89,13 +95,16 @@ export class WriteState {
     const { voters } = this.facts;
     const candidate = this.#leader;
     const { copies: granted, holders } = this;
+
     // Show no tally if a committed entry seems to lack a majority: the source has missed copies.
     const isPart = this.informed.size > 0 && granted <= voters.length / 2;
     if (!candidate || voters.length === 0 || !holders.has(candidate) || isPart) return [];
+
     const ballots = [
       ...this.votersAmong([...holders]).map((voter) => ({ voter, vote: "granted" as const })),
       ...voters.filter((voter) => !holders.has(voter)).map((voter) => ({ voter })),
     ];
+
     const text = `${granted} of ${voters.length} ${granted === 1 ? "has" : "have"} it`;
     return [{ candidate, ballots, granted, text }];
   }
@@ -120,12 +129,14 @@ export class WriteState {
     const committer = isCounted ? leader : committed?.member;
     if (phase === "appended" && leader) this.holders.add(leader);
     if (phase === "committed" && committer) this.informed.add(committer);
+
     for (const { member, call } of acts) {
       const isTold = phase === "learnt" || phase === "applied";
       if (phase === "overwritten") this.holders.delete(member);
       if (isTold || phase === "stored" || phase === "committed") this.holders.add(member);
       if (isTold) this.informed.add(member).add(call?.leader ?? member);
     }
+
     const calls = phase === "sent" ? acts.flatMap(({ call }) => call ?? []) : pending;
     this.#awaiting = new Set(calls.flatMap(({ member, isDropped }) => (isDropped ? [] : member)));
   }
@@ -137,6 +148,7 @@ export class WriteState {
       !this.holders.has(member) && !isInformed && termInRuns(reported.runs, index) === term;
     const log = isAhead ? (this.logs.members.get(member) ?? upTo(reported, index - 1)) : reported;
     const known = log.commitIndex;
+
     // Hold the followers' commit indexes below the entry until a step tells one of them of the
     // commit. After that, a member that catches up learns of it together with the entry.
     const limit = committed && this.informed.size <= 1 ? index - 1 : Infinity;

@@ -32,11 +32,13 @@ export const PAUSE_MS = 2_500;
  */
 export function draftWrite(facts: WriteFacts, isOwnTerm: boolean): readonly WriteDraft[] {
   const { request, appended, committed } = facts;
-  if (committed && wasAlreadyCommitted(facts))
+  if (committed && wasAlreadyCommitted(facts)) {
     return [
       ...stepOf("committed", [], latest(committed, ...initialCopies(facts))),
       ...copySteps(copiesOf(facts), facts),
     ];
+  }
+
   return [
     ...stepOf("passed", request ? [request] : []),
     ...(appended ? [{ phase: "appended", moment: appended, acts: [] } as const] : []),
@@ -52,18 +54,21 @@ function untilApplied(facts: WriteFacts, committed: LogMoment, isOwnTerm: boolea
     majority !== undefined &&
     (appended ?? majority.call) !== undefined &&
     majority.at <= committed.at + LATE_REPORT_MS;
+
   const copies = copiesOf(facts);
   const early = copies.filter((copy) =>
     isCounted
       ? facts.stored.indexOf(copy) <= indexIn(facts, majority)
       : copy.order <= committed.order,
   );
+
   const [sent = []] = inWaves(sends.filter(({ term }) => term === facts.term));
   const [learnt = []] = inWaves(facts.learnt);
   const late = copySteps(copies.slice(early.length), facts);
   const deciding = inWaves(early).at(-1) ?? [];
   const waiting = copySteps(early.slice(0, -deciding.length), facts).map(unnumbered);
   const prompt = late.filter(({ moment }) => moment.order <= (learnt.at(-1)?.order ?? Infinity));
+
   const commit: WriteDraft = isCounted
     ? {
         phase: "committed",
@@ -73,6 +78,7 @@ function untilApplied(facts: WriteFacts, committed: LogMoment, isOwnTerm: boolea
         isCounted,
       }
     : { phase: "committed", moment: committed, acts: [] };
+
   return [
     ...((sent[0]?.order ?? Infinity) < commit.moment.order ? sendStep(sent) : []),
     ...(isCounted ? waiting : copySteps(early, facts)),
@@ -90,6 +96,7 @@ function untilOverwritten(facts: WriteFacts): WriteDraft[] {
   const copies = copiesOf(facts);
   const [first, ...later] = copySteps(copies, facts);
   const isPrompt = first && first.moment.at - (sent.at(-1)?.at ?? 0) <= PAUSE_MS;
+
   const spread = first
     ? [
         {
@@ -101,12 +108,14 @@ function untilOverwritten(facts: WriteFacts): WriteDraft[] {
         ...later.map(unnumbered),
       ]
     : sendStep(sent);
+
   const repairs = inWaves(overwritten)
     .flatMap((wave) => inReigns(wave, facts))
     .flatMap((acts) => stepOf("overwritten", acts, acts.at(-1)));
   const start = copies[0] ?? appended ?? initialCopies(facts).at(-1);
   const isAfterStart = ({ moment }: WriteDraft): boolean => moment.order >= (start?.order ?? 0);
   const end = overwritten.length < stored.length ? undefined : overwritten.at(-1);
+
   const steps = [
     ...spread,
     // Never date this step before the entry exists: a deposed leader may append at an index where
@@ -117,6 +126,7 @@ function untilOverwritten(facts: WriteFacts): WriteDraft[] {
     ...repairs.slice(-1),
   ].toSorted((a, b) => a.moment.order - b.moment.order);
   if (lost && end) return steps.filter(({ moment }) => moment.order <= latest(lost, end).order);
+
   const moment = steps.at(-1)?.moment ?? start;
   return moment ? [...steps, { phase: "open", moment, acts: [] }] : steps;
 }

@@ -99,6 +99,7 @@ export class WriteWording implements Record<
     const what = request ? "it" : name;
     const why = isOpeningNoOp(this.#state.logs, this.#facts) ? `${WHY_NO_OP} ` : "";
     const cut = this.#cutOff ? ` ${this.#leader} is ${this.#cutOff}.` : "";
+
     return plain(
       `${this.#leader} appends ${what ? `${what} as ` : ""}entry ${index}`,
       `${why}It is not committed yet.${cut}`,
@@ -113,10 +114,12 @@ export class WriteWording implements Record<
     const isAllLost = lost.length > 1 && lost.length === acts.length;
     const missed = isAllLost ? "any of them" : this.#names({ acts: lost });
     const isLate = draft.moment.at - (this.#facts.appended?.at ?? Infinity) > PAUSE_MS;
+
     const unseen =
       this.#cutOff && isLate
         ? `Any tries while ${this.#leader} was ${this.#cutOff} went unseen.`
         : "";
+
     return plain(
       `${sender} sends ${sender === this.#leader ? "its" : "the"} entry to ${this.#areAllFollowers(draft) ? "the followers" : this.#names(draft)}`,
       lost.length > 0 ? `It doesn't get through to ${missed}.` : unseen,
@@ -136,14 +139,18 @@ export class WriteWording implements Record<
         isSpare ? `The commit didn't wait for ${plural(count, "this copy", "them")}.` : "",
       );
     }
+
     const label = `It reaches ${names}: ${share(copies, voters.length)}`;
     if (copies <= voters.length / 2) {
       const isAll = !committed && draft.acts.at(-1) === stored.at(-1);
       const short = isAll ? "No other copy is seen, and that" : "That";
       return plain(label, `${short} is not a majority.`, this.#needed());
     }
-    if (won?.hasEntry)
+
+    if (won?.hasEntry) {
       return plain(label, "Copies alone don't commit an entry of an earlier term.");
+    }
+
     const fate = committed?.withEntry ? `No commit is seen in term ${this.#facts.term}.` : "";
     return plain(label, fate, this.#needed());
   }
@@ -151,23 +158,28 @@ export class WriteWording implements Record<
   committed({ isCounted }: WriteDraft): StepWords {
     const { index, voters, committed } = this.#facts;
     const withIndex = committed?.withEntry?.index;
-    if (withIndex !== undefined)
+    if (withIndex !== undefined) {
       return {
         label: `Committed with entry ${withIndex}`,
         ...commitSentence(index, { withIndex }),
         caption:
           committed?.withEntry && describeNoOp(this.#state.logs, committed.withEntry, undefined),
       };
-    if (!isCounted)
+    }
+
+    if (!isCounted) {
       return {
         label: "It is committed",
         headline: `Entry ${index} is committed:`,
         explanation: `${this.#nameOf(committed?.member ?? "")}’s commit index has reached it.`,
       };
+    }
+
     const leader = this.#leader;
     const { copies } = this.#state;
     const lead = `So far, only ${leader} knows of the commit.`;
     const rest = `The followers’ commit indexes are still below ${index}.`;
+
     return {
       label: "A majority has it: committed",
       ...commitSentence(index, { leader, copies, voters: voters.length }),
@@ -180,6 +192,7 @@ export class WriteWording implements Record<
     const label = `${who} ${plural(draft.acts.length, "learns", "learn")} of the commit`;
     const sender = draft.acts.find(({ call }) => call)?.call?.leader;
     if (sender === undefined) return plain(label);
+
     const caption = { lead: "The leader’s messages carry its commit index.", rest: "" };
     return {
       label,
@@ -228,6 +241,7 @@ export class WriteWording implements Record<
       : `${capital(rival)} is already committed`;
     const label = isNew ? `${this.#names(draft)} commits ${rival}` : already;
     if (isLast) return { label, ...this.#loss(`${label}.`) };
+
     const fate = `Entry ${index} of term ${this.#facts.term} can never be committed now.`;
     const noOp = lost && describeNoOp(this.#state.logs, lost.to, this.#author());
     const isWrite = this.#facts.kind === "write";
@@ -253,6 +267,7 @@ export class WriteWording implements Record<
     const whose = `${owner ?? "another leader"}’s`;
     const rival = this.#isNoOp(by) ? "no-op" : `entry ${index}`;
     const how = `${whose} ${by ? rival : "log"} overwrites it.`;
+
     return isLast
       ? { label, ...this.#loss(how) }
       : { label, headline: `${label}:`, explanation: how };

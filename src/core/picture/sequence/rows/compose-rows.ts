@@ -75,9 +75,11 @@ export function composeRows(input: SequenceInput, view: RowsInput): RowsScene {
   const isReplay = rows[0]?.step !== undefined;
   const isPast = !isReplay && input.playheadTime < input.liveTime;
   const begun = isPast ? countRowsBegunBy(rows, input.playheadTime) : Infinity;
+
   const placed = rows.map((row, index) => {
     const text = rowText(row, input);
     const time = row.step ? formatExactOffset(row.step.offset) : clockText(row.at, input.dayShift);
+
     return {
       ...placeMarks(row, text, area),
       look: looksOf(input.eventLog.kinds)(row.messages?.event.details ?? ""),
@@ -88,6 +90,7 @@ export function composeRows(input: SequenceInput, view: RowsInput): RowsScene {
       isPale: index >= begun || isFilteredOut(row, input),
     };
   });
+
   return {
     size,
     orientation,
@@ -108,15 +111,20 @@ export function composeRows(input: SequenceInput, view: RowsInput): RowsScene {
 export function rowText(row: SequenceRow, { history, dayShift }: SequenceInput): string {
   if (row.isPause) return pauseText(history, row);
   if (row.step !== undefined) return row.step.headline;
+
   const nameOf = (uuid: string): string =>
     history.tracks.nodes.get(uuid)?.name ?? displayText(uuid, 8);
   const { messages, changes = [], request, at, last } = row;
   if (request !== undefined) return `${nameOf(request.node)}, ${request.text}`;
-  if (messages === undefined)
+
+  if (messages === undefined) {
     return changes.map(({ node, text }) => `${nameOf(node)}: ${text}`).join(", ");
+  }
+
   const { event, links, count, latency } = messages;
   const ends = (end: "source" | "target"): string =>
     links.every((link) => link[end] === event[end]) ? nameOf(event[end]) : "several nodes";
+
   const facts = {
     kind: count === 1 && links.length === 1 ? (event.label ?? event.details) : event.details,
     repeats: count,
@@ -129,6 +137,7 @@ export function rowText(row: SequenceRow, { history, dayShift }: SequenceInput):
     isUndelivered: event.outcome === "refused",
     isRefused: event.isGranted === false,
   };
+
   const granted = event.isGranted === true ? ", granted" : "";
   return `${messageSentence(facts, dayShift)}${granted}${repliesText(row)}`;
 }
@@ -157,6 +166,7 @@ function laneAlong(
   const { uuid } = lane;
   const segments: LaneSegment[] = [];
   let current: ReturnType<typeof laneStatusAt> | undefined;
+
   const extend = (status: ReturnType<typeof laneStatusAt>, from: number, end: number): void => {
     const isSame = status === current;
     current = status;
@@ -164,6 +174,7 @@ function laneAlong(
     const begin = (isSame ? segments.pop()?.begin : undefined) ?? yOf(from);
     segments.push({ begin, end, status, since: 0, isChange: false });
   };
+
   const changes = rows.map((row) => row.changes?.findLast(({ node }) => node === uuid));
   for (const [index, { at, last, step, isPause }] of rows.entries()) {
     const node = step?.cluster.nodes.get(uuid);
@@ -178,9 +189,11 @@ function laneAlong(
     extend(before ?? status, index, yOf(index + 0.5));
     extend(change?.status ?? status, index + 0.5, yOf(index + 1));
   }
+
   const isNewest = !rows[0]?.step && yOf(rows.length + 1) < size.height;
   const now = laneStatusAt(history, uuid, rows.length === 0 ? playheadTime : liveTime);
   extend(isNewest ? now : (current ?? now), rows.length, size.height);
   const node = rows.at(-1)?.step?.cluster.nodes.get(uuid);
+
   return { ...lane, segments, status: node ? statusOf(node) : lane.status };
 }

@@ -66,6 +66,7 @@ export class RoutineTraffic {
       traffic.second = second;
       traffic.count = 0;
     }
+
     traffic.count += 1;
     return traffic;
   }
@@ -76,11 +77,13 @@ export class RoutineTraffic {
     const beat = this.#beats[edge];
     const isOnTime = at <= beat.due;
     const allowedMs = Math.min((at - beat.at) * JITTER, this.#longestMs);
+
     // One long interval may be a stall, so the shorter of the last two counts.
     this.steadyUntil = Math.max(this.steadyUntil, at + Math.min(allowedMs, beat.due - beat.at));
     beat.due = at + allowedMs;
     this.due = beat.due;
     beat.at = at;
+
     return isOnTime;
   }
 }

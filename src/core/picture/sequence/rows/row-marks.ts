@@ -52,27 +52,32 @@ type Unplaced = Omit<RowWord, "x">;
 export function placeMarks(row: SequenceRow, text: string, area: RowArea): RowMarks {
   const { messages, changes = [], tally, request } = row;
   const { places, low, high } = area;
+
   const arrows = (messages?.links ?? []).flatMap(({ source, target, isLost }) => {
     const from = places.get(source);
     const to = places.get(target);
     if (from === undefined || to === undefined) return [];
     return Math.max(from, to) < low || Math.min(from, to) > high ? [] : [{ from, to, isLost }];
   });
+
   const icons = changes.flatMap((change) => {
     const x = places.get(change.node) ?? -1;
     return x < low || x > high ? [] : [{ ...change, x }];
   });
+
   const line = new WordLine(area, arrows, icons);
   const clientX = request && places.get(request.node);
   if (request && clientX !== undefined && clientX >= low && clientX <= high) {
     line.addRequest(clientX, request);
     return { isReply: false, arrows, icons, words: line.words, clientX };
   }
+
   if (messages !== undefined && arrows.length > 0) line.addLabel(messages, row);
   if (tally !== undefined) {
     const texts = [tally.text, tally.fraction ?? tally.text];
     line.addBeside(places.get(tally.candidate) ?? -1, texts, "tally");
   }
+
   for (const icon of icons) line.addBeside(icon.x, [icon.text], icon.status);
   if (arrows.length + icons.length === 0) line.addRemark(text);
   return { isReply: messages?.isReply === true, arrows, icons, words: line.words };
@@ -113,29 +118,35 @@ class WordLine {
     const left = this.#left;
     const right = this.#right;
     const middle = (left + right) / 2;
+
     const addOnArrow = (word: Unplaced): boolean => {
       const width = word.width + 2.5 * fontSize;
       if (width > right - left) return false;
       if (width <= spacing) return this.#add(word, this.#gapAt(middle));
       return links.length === 1 && this.#add(word, middle);
     };
+
     const addAbove = (text: string): void =>
       this.#addInView({ ...this.#word(text, "kind", this.#small), isAbove: true }, middle);
     if (event.isGranted === undefined) {
       const during = spanMs > PAUSE_MS ? ` in ${lengthText(spanMs)}` : "";
       const outcome = event.outcome === "refused" ? ", not delivered" : "";
+
       // A row of several messages gets their kind, since their values may differ.
       const name =
         count === 1 && links.length === 1 ? (event.label ?? event.details) : event.details;
       const text = `${kindCountText(name, count)}${during}${outcome}${repliesText(row)}`;
+
       // Routine traffic mostly has long labels, so all of them get the small size.
       const isRoutine = row.step === undefined && isHeartbeat(event.details);
       const sizes = isRoutine ? [this.#small] : [fontSize, this.#small];
       if (sizes.some((size) => addOnArrow(this.#word(text, "kind", size)))) return;
+
       if (left === right) this.addBeside(left, [text], "kind");
       if (this.words.length === 0) addAbove(text);
       return;
     }
+
     const vote = event.isGranted ? "granted" : "refused";
     const word = this.#word(count > 1 ? `${count} ${vote}` : vote, vote, fontSize - 2);
     const pill = { ...word, width: word.width + 2 * word.size, hasMark: true };
@@ -159,6 +170,7 @@ class WordLine {
   ): void {
     const { fontSize, low, high } = this.#area;
     if (lane < low || lane > high) return;
+
     const sides = lane > (low + high) / 2 + 1 ? [1, -1] : [-1, 1];
     const options = texts.flatMap((text) =>
       sizes.flatMap((size) =>
@@ -173,6 +185,7 @@ class WordLine {
         }),
       ),
     );
+
     options.sort((a, b) => Number(a.isOnArrow) - Number(b.isOnArrow));
     for (const { word, x } of options) if (this.#add(word, x)) return;
   }

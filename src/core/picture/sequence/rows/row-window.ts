@@ -43,6 +43,7 @@ export class RowWindow {
     if (isResized && outlined !== undefined) this.#reveal(this.#rows.indexOf(outlined), 0);
     if (this.#wanted !== undefined) this.#top = countRowsBegunBy(this.#rows, this.#wanted - 0.001);
     this.#wanted = undefined;
+
     // Count one extra row for an ongoing pause, so that nothing jumps when its row appears.
     const count = this.#rows.length + (slowMotion ? 0 : 1);
     this.#top = clamp(this.#top, 0, Math.max(0, count - fit));
@@ -51,6 +52,7 @@ export class RowWindow {
     const rows = this.#rows.slice(first, end);
     const pause = slowMotion ? undefined : this.#stream?.pauseUntil(input.liveTime);
     if (pause !== undefined && end >= count) rows.push(pause);
+
     return { rows, hidden: this.#top - first, outlined, zoom: this.#zoom };
   }
 
@@ -79,6 +81,7 @@ export class RowWindow {
       this.#reveal(i, 0);
       return seq;
     }
+
     return undefined;
   }
 
@@ -87,12 +90,14 @@ export class RowWindow {
       this.#rows = replayRows(replay, input.eventLog);
       this.#top = 0;
     }
+
     this.#replay = replay;
     const shown = replay.steps[step];
     const index = this.#rows.findIndex((row) => row.step === (shown?.parts?.[0] ?? shown));
     const row = this.#rows[index];
     if (row !== this.#shown) this.#reveal(index, 0.15);
     this.#shown = row;
+
     return row;
   }
 
@@ -109,8 +114,10 @@ export class RowWindow {
     const isLed = isFollowing || isSeeking;
     const top = this.#rows[Math.min(Math.floor(this.#top), this.#rows.length - 1)];
     const around = this.#wanted ?? (isLed ? playheadTime : (top?.at ?? playheadTime));
-    if (this.#stream?.serves(matcher, around) !== true)
+    if (this.#stream?.serves(matcher, around) !== true) {
       this.#stream = new StreamRows(eventLog, matcher);
+    }
+
     const { dropped, rows } = this.#stream;
     this.#stream.read(around);
     this.#top -= this.#stream.dropped - dropped;
@@ -118,8 +125,13 @@ export class RowWindow {
     this.#rows = rows;
     this.#replay = undefined;
     this.#shown = playheadTime;
-    if (isLed && isLive) this.#top = rows.length;
-    else if (isLed) this.#reveal(countRowsBegunBy(rows, playheadTime) - 1, 0.3);
+
+    if (isLed && isLive) {
+      this.#top = rows.length;
+    } else if (isLed) {
+      this.#reveal(countRowsBegunBy(rows, playheadTime) - 1, 0.3);
+    }
+
     return rows[this.#selectedIn(input)];
   }
 
@@ -127,11 +139,13 @@ export class RowWindow {
   #selectedIn({ eventLog, selectedEvent: seq }: SequenceInput): number {
     const event = seq === undefined ? undefined : eventLog.eventAt(seq);
     if (seq === undefined || event === undefined) return -1;
+
     const hasEvent = ({ messages, last }: SequenceRow): boolean =>
       messages?.event.details === event.details &&
       messages.seq <= seq &&
       last >= event.at &&
       messages.links.some((link) => link.source === event.source && link.target === event.target);
+
     return this.#rows.findLastIndex(
       (row) => hasEvent(row) || (row.replies !== undefined && hasEvent(row.replies)),
     );
@@ -158,8 +172,10 @@ function replayRows(replay: Replay, eventLog: EventLog): readonly SequenceRow[] 
   for (const [index, step] of steps.entries()) {
     const { at, changes, messages, tallies } = step;
     const before = steps[index - 1];
-    if (before !== undefined && at - reached > PAUSE_MS)
+    if (before !== undefined && at - reached > PAUSE_MS) {
       rows.push({ at: reached, last: at, isPause: true, step: before });
+    }
+
     const last = Math.max(at, ...messages.map(({ record }) => eventLog.eventAt(record)?.at ?? at));
     // Show a tally only in a row in which its candidate receives a vote.
     const tally = tallies.find(({ candidate }) =>
@@ -168,6 +184,7 @@ function replayRows(replay: Replay, eventLog: EventLog): readonly SequenceRow[] 
     rows.push({ at, last, step, changes, tally, messages: messagesOf(step) });
     reached = Math.max(reached, last);
   }
+
   return rows;
 }
 

@@ -62,26 +62,33 @@ export function pauseText(
 ): string {
   const length = lengthText(last - at);
   if (at < eventLog.from) return `${length} later`;
+
   let blind = 0;
   for (const { begin, end = Infinity } of tracks.gaps) {
     blind += Math.max(0, Math.min(end, last) - Math.max(begin, at));
   }
+
   if (blind > 0) {
     const part = lengthText(blind);
     return `no connection for ${part}${part === length ? "" : ` of ${length}`}`;
   }
+
   const { columns, first, next } = eventLog;
   const timeOf = (seq: number): number => columns.at[eventLog.indexOf(seq)] ?? 0;
+
   // Measure the silence around the middle of the pause, because a few records often lie just after
   // the previous row or just before the next.
   const middle = eventLog.seqAt(instant((at + last) / 2));
   const from = middle > first ? Math.max(at, timeOf(middle - 1)) : at;
   const to = middle < next ? Math.min(last, timeOf(middle)) : last;
   if (to - from > 0.9 * (last - at)) return `nothing reported for ${lengthText(to - from)}`;
+
   for (let seq = eventLog.seqAt(instant(at)); seq < next && timeOf(seq) < last; seq++) {
-    if (timeOf(seq) > at && columns.record[eventLog.indexOf(seq)] === RECORD.event)
+    if (timeOf(seq) > at && columns.record[eventLog.indexOf(seq)] === RECORD.event) {
       return `${length} with messages not shown`;
+    }
   }
+
   return `no messages reported for ${length}`;
 }
 

@@ -15,6 +15,7 @@ function cluster(width = 1_280) {
   const window = new RowWindow();
   const { matcher } = fixture.input(0, 1);
   type More = Parameters<typeof fixture.input>[2];
+
   const input = (more: More = {}) => {
     const kept = more.hiddenKinds ? {} : { matcher };
     return fixture.input(0, 1, {
@@ -24,14 +25,17 @@ function cluster(width = 1_280) {
       ...more,
     });
   };
+
   const scene = (more?: More, focus: RowsFocus = LIVE) => {
     const shown = input(more);
     return composeRows(shown, { ...window.update(shown, focus), exporter: undefined, measure });
   };
+
   const words = (more?: More, focus?: RowsFocus) =>
     scene(more, focus).rows.map((row) => row.words.map(({ text }) => text).join(" | "));
   const say = (at: number, [source = "", target = ""]: string, details: string): void =>
     fixture.send(at, source, target, { details });
+
   const beat = (from: number, to: number, every: number, answering = "bc"): void => {
     for (let at = from; at < to; at += every) {
       for (const node of "bc") {
@@ -40,6 +44,7 @@ function cluster(width = 1_280) {
       }
     }
   };
+
   return { ...fixture, window, input, scene, words, say, beat };
 }
 
@@ -87,6 +92,7 @@ describe("a band", () => {
     const node = { uuid: "b", raft: { term: 7 } };
     receive(3_000, { type: "nodechange", action: "update", node });
     say(4_000, "ab", "write");
+
     expect(words({ hiddenKinds: new Set(["heartbeat"]) })).toEqual([
       "2.0 s with messages not shown",
       "write",
@@ -144,6 +150,7 @@ describe("routine traffic", () => {
       fixture.send(at, "a", "c", { id: `${at}` });
       fixture.send(at + 450 + (at % 3_000) / 10, "a", "c", { id: `${at}`, outcome: "refused" });
     }
+
     // The first round has rows of its own, since the interval isn't known yet.
     expect(words().slice(3)).toEqual([
       "59 heartbeats in 58.0 s",
@@ -157,6 +164,7 @@ describe("routine traffic", () => {
     beat(60_000, 120_000, 500, "b");
     beat(120_000, 180_000, 500);
     const rows = scene().rows.filter(({ arrows }) => arrows.length > 0);
+
     // Only while a follower is silent do the replies have a row, which shows who still answers.
     expect(rows.map(({ isReply, arrows }) => [isReply, arrows.length])).toEqual([
       [false, 2],
@@ -193,6 +201,7 @@ it.each([390, 1_280])("shows each role of one instant on its lane, %i pixels wid
   become(100, "b", "leader");
   const { lanes, rows } = scene();
   expect(words()).toEqual(["candidate", "granted", "wins"]);
+
   expect(lanes[1]?.segments).toMatchObject([
     { status: "follower" },
     { status: "candidate", begin: rows[0]?.y },

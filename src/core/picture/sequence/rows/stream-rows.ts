@@ -107,19 +107,25 @@ export class StreamRows {
     const { rows } = this;
     const { columns, first, next, from } = eventLog;
     this.#matcher.update();
+
     for (this.#next = Math.max(this.#next, first); this.#next < next; this.#next++) {
       if (rows.length >= 4 * PAGE) {
         if ((rows[2 * PAGE]?.at ?? 0) > around) break;
         this.#drop(PAGE);
         this.#keptFrom = rows[PAGE / 2]?.at ?? 0;
       }
+
       const index = eventLog.indexOf(this.#next);
       const at = columns.at[index] ?? 0;
       this.#latest[this.#next % FAILURE_LOOKBACK] = undefined;
-      if (columns.record[index] !== RECORD.event) this.#readNote(at);
-      else if (columns.edge[index] !== NO_EDGE && this.#matcher.matches(index))
+
+      if (columns.record[index] !== RECORD.event) {
+        this.#readNote(at);
+      } else if (columns.edge[index] !== NO_EDGE && this.#matcher.matches(index)) {
         this.#readEvent(index, at);
+      }
     }
+
     const kept = rows.findIndex(({ last }) => last >= from);
     this.#drop(kept < 0 ? rows.length : kept);
   }
@@ -134,8 +140,10 @@ export class StreamRows {
       at === undefined ||
       this.#next < this.#eventLog.next ||
       now <= Math.max(this.#routine.due, this.#routine.steadyUntil)
-    )
+    ) {
       return undefined;
+    }
+
     const last = at + Math.floor((now - at) / 1_000) * 1_000;
     return last > at ? { at, last, isPause: true } : undefined;
   }
@@ -170,15 +178,18 @@ export class StreamRows {
   #readNote(at: number): void {
     const note = this.#eventLog.noteAt(this.#next);
     this.#lastAt ??= at;
+
     if (note?.type === "connection") {
       const isBlind = note.state !== "open";
       if (isBlind !== this.#isBlind) this.#passTo(at, isBlind ? PAUSE_MS : 0);
       this.#isBlind = isBlind;
       return;
     }
+
     const changes = note?.type === "change" ? roleChanges(note.change) : undefined;
     const content = note?.type === "request" ? { request: note } : changes && { changes };
     if (content === undefined) return;
+
     this.#passTo(at, this.#shortestPause(at));
     this.#endShared();
     this.rows.push({ at, last: at, ...content });
@@ -190,17 +201,20 @@ export class StreamRows {
     if (isLostAt(this.#eventLog.columns, index)) this.#withdrawSent(edge);
     const traffic = this.#routine.count(kind[index] ?? 0, at);
     const isBeat = traffic.isHeartbeat || isSteady(traffic, edge, at);
+
     // The late report of a failure is no new heartbeat, so it says nothing about their interval.
     const isLateReport = this.#eventLog.sentAs(this.#next) !== undefined;
     const shortest = this.#shortestPause(at);
     const isOnTime =
       isBeat && (isLateReport ? at <= this.#routine.due : this.#routine.noteBeat(edge, at));
     this.#passTo(at, isOnTime && this.#shared.size > 0 ? Infinity : shortest);
+
     if (!isBeat && !isTooFastToRead(traffic)) {
       this.#endShared();
       this.#addRow(traffic, edge);
       return;
     }
+
     const shared = this.#shared.get(this.#keyOf(index, traffic));
     const isRepeat = shared?.edges.has(edge) === true;
     if (shared === undefined || this.#hasEnded(shared, edge, at)) {
@@ -209,15 +223,18 @@ export class StreamRows {
       if (added !== undefined) this.#shared.set(this.#keyOf(index, traffic), added);
       return;
     }
+
     shared.row.last = at;
     shared.messages.count += 1;
     shared.messages.latency += latency[index] ?? 0;
     if (!isRepeat && shared.edges.size >= MOST_LINKS) return;
+
     this.#latest[this.#next % FAILURE_LOOKBACK] = shared;
     shared.edges.set(edge, (shared.edges.get(edge) ?? 0) + 1);
     shared.usedAt.set(edge, at);
     if (!isRepeat) shared.messages.links.push(this.#link());
     if (at < this.#joinAt) return;
+
     this.#joinAt = at + SILENT.checkMs;
     this.#joinReplies(
       [...this.#shared.values()].filter(({ row }) => row.last - row.at >= SHARED_MS),
@@ -247,11 +264,13 @@ export class StreamRows {
     if (at - shared.row.at < SHARED_MS) return false;
     if (isBurst(shared)) return true;
     if (!shared.usedAt.has(edge)) return shared.edges.size < MOST_LINKS;
+
     if (at - this.#silence.at >= SILENT.checkMs) {
       const steady = [...this.#shared.values()].filter((each) => !isBurst(each));
       const times = steady.map(({ usedAt }) => Math.min(...usedAt.values()));
       this.#silence = { ms: at - times.reduce((a, b) => Math.min(a, b)), at };
     }
+
     // A row of replies waits twice as long, so that the new rows begin with the next round of
     // requests.
     return this.#silence.ms > (shared.messages.isReply ? 2 : 1) * SILENT.ms;
@@ -264,15 +283,18 @@ export class StreamRows {
     const sent = this.#eventLog.eventAt(seq);
     if (shared === undefined || sent === undefined) return;
     if (this.#eventLog.columns.edge[this.#eventLog.indexOf(seq)] !== edge) return;
+
     this.#latest[seq % FAILURE_LOOKBACK] = undefined;
     const { row, messages, edges } = shared;
     messages.count -= 1;
     messages.latency -= sent.latencyMs ?? 0;
     edges.set(edge, (edges.get(edge) ?? 0) - 1);
+
     if (edges.get(edge) === 0) {
       messages.links.splice([...edges.keys()].indexOf(edge), 1);
       edges.delete(edge);
     }
+
     if (messages.count === 0) {
       const index = this.rows.lastIndexOf(row);
       if (index >= 0) this.rows.splice(index, 1);
@@ -307,13 +329,19 @@ export class StreamRows {
     const seq = this.#next;
     const event = this.#eventLog.eventAt(seq);
     if (event === undefined) return undefined;
+
     const links = [this.#link()];
     const latency = event.latencyMs ?? 0;
     const messages = { event, seq, isReply: traffic.isReply, links, count: 1, latency };
     const row = { at: event.at, last: event.at, messages };
     if (traffic.isReply) this.#replyAt = event.at;
-    if (event.at - this.#replyAt > PAIRING.earlyMs) this.rows.push(row);
-    else this.rows.splice(placeOf(this.rows, messages), 0, row);
+
+    if (event.at - this.#replyAt > PAIRING.earlyMs) {
+      this.rows.push(row);
+    } else {
+      this.rows.splice(placeOf(this.rows, messages), 0, row);
+    }
+
     const added = { row, messages, edges: new Map([[edge, 1]]), usedAt: new Map([[edge, row.at]]) };
     this.#latest[seq % FAILURE_LOOKBACK] = added;
     return added;
@@ -347,20 +375,29 @@ function isBurst({ row }: SharedRow): boolean {
 function placeOf(rows: readonly SequenceRow[], sent: RowMessages): number {
   const { at, source, target, details } = sent.event;
   if (sent.isReply || sent.links[0]?.isLost === true) return rows.length;
+
   const isVote = electionKindOf(details) === "request";
   let unanswered = 0;
   for (let index = Math.max(0, rows.length - PAIRING.rows); index < rows.length; index++) {
     const { messages, last = 0 } = rows[index] ?? {};
     if (messages === undefined || at - last > PAIRING.lateMs) continue;
+
     const [from, to] = messages.isReply ? [target, source] : [source, target];
     if (!messages.links.some((link) => link.source === from && link.target === to)) continue;
+
     const kind = messages.event.details;
     const isAnswer = isReplyTo(kind, details) || (isVote && electionKindOf(kind) === "reply");
     if (kind !== details && !isAnswer) continue;
-    if (!messages.isReply) unanswered += messages.count;
-    else if (unanswered > 0) unanswered -= 1;
-    else if (at - messages.event.at <= PAIRING.earlyMs) return index;
+
+    if (!messages.isReply) {
+      unanswered += messages.count;
+    } else if (unanswered > 0) {
+      unanswered -= 1;
+    } else if (at - messages.event.at <= PAIRING.earlyMs) {
+      return index;
+    }
   }
+
   return rows.length;
 }
 
@@ -374,11 +411,14 @@ function roleChanges({ before, after }: ClusterChange): SequenceRow["changes"] {
   const was = statusOf(before);
   const status = statusOf(after);
   const term = status === "candidate" || status === "leader" ? after.raft?.term : undefined;
-  if (was === status && (term === undefined || term === (before.raft?.term ?? term)))
+  if (was === status && (term === undefined || term === (before.raft?.term ?? term))) {
     return undefined;
+  }
+
   let text =
     statusChangeText(status, was) ?? (status === "follower" ? "follows" : statusText(status));
   if (term !== undefined) text = `${status === "leader" ? "leads" : "candidate,"} term ${term}`;
+
   // After a lost connection we don't know when the status changed, so say “now …” instead of naming
   // an event.
   if (before.isStale) text = `now ${statusText(status)}`;

@@ -9,6 +9,7 @@ export function answerJson(answer: Answer): object {
   const { status, problems, clock, groups } = answer;
   const { state, leaders, since, at, sentence, view } = status;
   const time = timeFields(clock);
+
   return {
     status: {
       state,
@@ -56,6 +57,7 @@ export function placeJson({ file, line, isObject }: Partial<Place>): object {
 function groupsJson({ beforeAt, before, after }: AnswerGroups, { members, clock }: Answer): object {
   const time = timeFields(clock);
   const all = [...after.none, ...after.unknown, ...[...after.led.values()].flat()];
+
   return {
     ...time("before", beforeAt),
     servers: members.map(({ name }) => ({

@@ -55,6 +55,7 @@ export function proseWith(names: readonly string[], files: readonly string[]): W
     known.add(PARTS.exec(words.join(" "))?.[2] ?? "");
     mostWords = Math.max(mostWords, words.length);
   }
+
   return (sentence, span = codeSpan) => {
     const words = wordsOf(sentence);
     const written: string[] = [];
@@ -67,6 +68,7 @@ export function proseWith(names: readonly string[], files: readonly string[]): W
       written.push(`${before}${PLAIN.test(word) && !known.has(word) ? word : span(word)}${after}`);
       at += count;
     }
+
     return written.join(" ");
   };
 }

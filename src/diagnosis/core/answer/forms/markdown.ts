@@ -17,16 +17,20 @@ export function* answerMarkdown(answer: Answer, writer: string): Generator<strin
   const allFiles = filesIn(answer);
   const short = withoutFolders(allFiles);
   const stalled = answer.groups?.after.none.map(({ group }) => group) ?? [];
+
   const write = proseWith(
     [...members.map(({ name }) => name), ...stalled],
     [...shortNames(allFiles).values()],
   );
+
   const prose: WriteProse = (sentence, span) => write(short(sentence), span);
   const source = files.length === 0 ? "a recording" : countOf(files.length, "log");
+
   const quotes = sections.evidence.flatMap(({ number, content }) => {
     const lead = number === undefined ? "" : `${number}. `;
     return content.map((line) => [lead + short(quoteHead(line, line.note)), line.text]);
   });
+
   yield* joined([
     [`### ${prose(status.sentence)}`],
     [prose(`${about} ${ending}`)],
@@ -37,6 +41,7 @@ export function* answerMarkdown(answer: Answer, writer: string): Generator<strin
     ...listed("Check next", sections.steps, (step) => stepText(step, prose)),
     ...quoteBlocks(sections.evidenceTitle, quotes),
   ]);
+
   yield* historyLines(answer, prose, short);
   for (const note of notes) yield* ["", prose(withoutFoldersOf(files)(short(note)))];
   yield* ["", `Written by ${writer} from ${source}.`];
@@ -105,10 +110,12 @@ const headOf = (cells: Block): Block => [rowOf(cells), rowOf(cells.map(() => "--
 function memberBlocks(table: MemberTable, prose: WriteProse, short: Shorten): readonly Block[] {
   const { title, heads, members, rest, more } = table;
   const hasLogs = members.some(({ files }) => files !== undefined);
+
   const logsCell = (files?: readonly string[]): string =>
     files === undefined
       ? "not known"
       : files.map((file) => cellSpan(short(file))).join(", ") || "none";
+
   const rows = members.map(({ name, state, lastSign, files, counts }) => [
     cellSpan(name),
     prose(state, cellSpan),
@@ -119,6 +126,7 @@ function memberBlocks(table: MemberTable, prose: WriteProse, short: Shorten): re
   for (const { label, counts } of rest) rows.push([label, "", ...counts.map(String), "", ""]);
   const counted = heads.map((when) => `${title} ${when}`);
   const head = ["Member", "State", ...counted, "Last sign of life", ...(hasLogs ? ["Log"] : [])];
+
   return [rows.length === 0 ? [] : [...headOf(head), ...rows.map(rowOf)], more ? [more] : []];
 }
 
@@ -147,16 +155,19 @@ function* historyLines(answer: Answer, prose: WriteProse, short: Shorten): Gener
   const { history, clock, leaders } = answer;
   const [firstLeader] = leaders;
   if (history.paragraphs.length === 0 && firstLeader === undefined) return;
+
   const placeCell = ({ file, line, isObject, lastLine }: PlaceRange): string =>
     cellSpan(short(placeText({ file, line, ...(isObject && { isObject }) }))) +
     ((lastLine ?? 0) > line ? ` to ${lastLine}` : "");
   const time = clock.zone === undefined ? "Time" : `Time (${clock.zone})`;
   yield* ["", `<details><summary>History: ${history.summary}</summary>`];
   if (history.paragraphs.length > 0) yield* ["", ...headOf([time, "What happened", "Lines"])];
+
   for (const { at, sentences, places } of history.paragraphs) {
     const what = prose(sentences.join(" "), cellSpan);
     yield rowOf([clock.exact(at), what, places.map(placeCell).join(", ")]);
   }
+
   if (firstLeader !== undefined) yield* ["", "Leaders:", ""];
   for (const line of leaders) yield `- ${prose(line)}`;
   yield* ["", "</details>"];

@@ -26,20 +26,24 @@ export function sectionsOf(answer: Answer) {
   const now = [...lasting.slice(0, PROBLEMS_SHOWN), ...(lasts === true ? own : [])];
   const past = [...ended.slice(-PROBLEMS_SHOWN), ...(lasts === false ? own : [])];
   const all = [...now, ...past];
+
   const numbered = <Content>(entries: readonly Entry[], of: (entry: Entry) => Content) =>
     entries.map((entry): Numbered<Content> => ({
       number: all.length > 1 ? all.indexOf(entry) + 1 : undefined,
       content: of(entry),
     }));
+
   const sentences = (shown: readonly Entry[], more: number): readonly Numbered<string>[] => [
     ...numbered(shown, (entry) => entry.sentence),
     ...(more > 0 ? [{ content: `--json lists ${countOf(more, "more problem")}.` }] : []),
   ];
+
   const urgent = now.length > 0 ? now : past;
   // Rule 2: only ongoing problems get a next step.
   const steps = withoutRepeats(numbered(now, ({ next }) => next));
   if (lasts === undefined && check !== "") steps.push({ content: { check } });
   const isOfLogs = all.some(({ evidence }) => evidence.some(({ file }) => file !== undefined));
+
   return {
     why: sentences(now, lasting.length - PROBLEMS_SHOWN),
     earlier: sentences(past, ended.length - PROBLEMS_SHOWN),
@@ -75,6 +79,7 @@ function tableOf({ members, status, problems, groups }: Answer) {
   const shown = all.length > MEMBERS_SHOWN ? notable.slice(0, MEMBERS_SHOWN) : all;
   const others = all.filter((member) => !shown.includes(member));
   const up = others.every(({ isWell }) => isWell) ? "up" : "not shown";
+
   // With many Raft groups, each tally is a column that says how many a server leads.
   const tallies = [groups?.before, groups?.after].filter((tally) => tally !== undefined);
   return {

@@ -16,6 +16,7 @@ export function answerLines(answer: Answer) {
   const { status, ending, unexplained, history, leaders, notes, clock } = answer;
   const sections = sectionsOf(answer);
   const timeWidth = clock.exact(history.paragraphs.at(-1)?.at ?? 0).length;
+
   const blocks = [
     numbered("Why:", sections.why, wrapped),
     numbered("Earlier:", sections.earlier, wrapped),
@@ -26,19 +27,24 @@ export function answerLines(answer: Answer) {
       lines.flatMap((line, index) => evidenceLines(line, index === 0 ? lead : blank(lead), clock)),
     ),
   ];
+
   // There may be very many paragraphs and leaders, so their lines are made one at a time.
   function* lines(): Generator<string> {
     yield* wrapped(ending, "");
     for (const block of blocks) if (block.length > 0) yield* ["", ...block];
     if (history.paragraphs.length > 0) yield* ["", "History:"];
-    for (const paragraph of history.paragraphs)
+
+    for (const paragraph of history.paragraphs) {
       yield* paragraphLines(paragraph, clock.exact(paragraph.at).padStart(timeWidth));
+    }
+
     const [first] = leaders;
     if (first !== undefined) yield* ["", "Leaders:"];
     for (const line of leaders) yield* wrapped(line, "  ", "    ");
     const noted = notes.flatMap((note) => wrapped(note, ""));
     if (noted.length > 0) yield* ["", ...noted];
   }
+
   return { headline: wrapped(status.sentence, ""), lines: { [Symbol.iterator]: lines } };
 }
 
@@ -76,6 +82,7 @@ function tableLines({ title, heads, members, rest, more }: MemberTable): readonl
   if (members.length + heads.length === 0 && more === "") return [];
   const hasSigns = members.some(({ lastSign }) => lastSign !== "");
   const names = Math.max(0, ...members.map(({ name }) => displayText(name).length));
+
   const rows = [
     { label: `${title}:`, counts: heads, lastSign: hasSigns ? "last sign of life" : "" },
     ...members.map(({ name, state, files, counts, lastSign }) => ({
@@ -87,11 +94,13 @@ function tableLines({ title, heads, members, rest, more }: MemberTable): readonl
     })),
     ...rest.map(({ label, counts }) => ({ label: `  ${label}`, counts, lastSign: "" })),
   ];
+
   const width = Math.max(...rows.map(({ label }) => label.length));
   const lines = rows.map(({ label, counts, lastSign }) => {
     const cells = heads.map(({ length }, index) => String(counts[index]).padStart(length));
     return [label.padEnd(width), ...cells, lastSign].join("  ").trimEnd();
   });
+
   return [...lines, ...wrapped(more, "  ")];
 }
 
@@ -151,9 +160,11 @@ function filled(words: readonly string[], lead: string, indent: string): readonl
       width += 1 + (words[to]?.length ?? 0);
       if (width > COLUMNS) break;
     }
+
     // `join` makes a flat string, which takes less memory than a concatenation.
     lines.push([start, words.slice(from, to).join(" ")].join(""));
     from = to;
   }
+
   return lines;
 }

@@ -9,9 +9,12 @@ import type { AnswerStatus } from "./status.ts";
 export function endingOf(report: Report, status: AnswerStatus, followsHeadline: boolean): string {
   const { state, since, leaders, at, headline } = status;
   if (at === undefined) return "";
+
   const { end, clock, isOfLogs, logs } = report;
-  if (isOfLogs && logs !== undefined && isUndated(end))
+  if (isOfLogs && logs !== undefined && isUndated(end)) {
     return "No line has a date and time that Raftglass can read.";
+  }
+
   // “Later” refers to the time that the first line names.
   const leadership = state === "healthy" && !headline ? leadershipOf(report, leaders) : undefined;
   const led = isOfLogs && leadership?.beganUnseen ? undefined : leadership?.from;
@@ -24,8 +27,10 @@ export function endingOf(report: Report, status: AnswerStatus, followsHeadline: 
   const recorded = isOfLogs && headline === undefined ? report.cluster.origin?.name : undefined;
   const name = isOfData || logs?.otherGroups.length ? logs?.group : recorded;
   const group = name === undefined ? "" : ` This is about the group ${displayText(name, 200)}.`;
-  if (logs !== undefined && logs.endUndated.size > 0)
+  if (logs !== undefined && logs.endUndated.size > 0) {
     return `The last time that could be read is ${clock.dated(end)}.${group}`;
+  }
+
   const ends = isOfLogs ? "The logs end" : "The last message came";
   return `${ends}${later} at ${clock.dated(end)}.${group}`;
 }

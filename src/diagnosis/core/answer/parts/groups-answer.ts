@@ -62,6 +62,7 @@ export function groupsHistoryIn(report: Report, groups: AllGroups): AnswerHistor
       sentences: [`Metadata group: ${first}`, ...rest],
     }),
   );
+
   const paragraphs = [
     ...ofMetadata,
     ...answerHistoryIn({ ...report, elections: [], attempts: [] }).paragraphs,
@@ -69,6 +70,7 @@ export function groupsHistoryIn(report: Report, groups: AllGroups): AnswerHistor
       .flatMap(wavesIn)
       .map((wave) => ofWave(wave, report, groups)),
   ];
+
   const { count, noun } = groups;
   return {
     paragraphs: paragraphs.toSorted((a, b) => a.at - b.at),
@@ -83,11 +85,13 @@ function ofWave(wave: readonly GroupChange[], report: Report, groups: AllGroups)
   const takers = [...groupBy(last, (win) => win.leader)].toSorted(
     ([, a], [, b]) => b.length - a.length,
   );
+
   // A follower may hear of a leader that was elected long before.
   const isUnseen = last.some((win) => {
     const winner = logs?.members.find(({ name }) => name === win.leader);
     return winner !== undefined && (logs?.ends.get(winner) ?? -Infinity) < win.at;
   });
+
   const isHearsay = isUnseen && former === undefined;
   const took = takers
     .slice(0, SERVERS_NAMED)
@@ -99,10 +103,12 @@ function ofWave(wave: readonly GroupChange[], report: Report, groups: AllGroups)
   const won = former === undefined ? "got a leader" : "elected a new leader";
   const elected = isHearsay ? "had a leader" : won;
   const often = wave.length > last.length ? ` in ${wave.length} elections` : "";
+
   const sentence =
     wave.length === 1
       ? `"${group}" ${elected}${when}: ${leader}.`
       : `${capital(partText(last.length, groups.count, groups))} ${elected}${often}` +
         `${end === begin ? when : `, ${isUnseen ? "by" : "until"} ${end}`}: ${listOf(took)}.`;
+
   return { at, sentences: [sentence], places: placeRanges(citedPlaces(wave, report)) };
 }

@@ -32,22 +32,27 @@ export function groupsStatusOf(
     const sentence = `${knownFirst(cluster, lasting)}Leaders not known. ${warning}`;
     return { headline: "Leaders not known", sentence, trouble: "" };
   }
+
   const { total, none, unknown } = tally;
   const led = total - none.length - unknown.length;
   const caveat = warning.replace(/^./, (first) => first.toLowerCase()).replace(/\.$/, "");
+
   const ofMetadata =
     metadata?.state === "unknown" && metadata.leaders.length > 0
       ? caveat || "it is not known if the metadata group has a majority"
       : metadata && METADATA_TROUBLES[metadata.state];
+
   // Leave out a lost majority if the status already reports it for some group.
   const told = lasting.filter(
     ({ kind }) => kind !== "no-majority" || (none.length === 0 && ofMetadata === undefined),
   );
   const clauses = [...clausesOf(told, cluster).slice(0, 2), ofMetadata ?? []].flat();
+
   // With one server's lines, a caveat says more exactly what they leave open.
   const doubts = { ...DOUBTS, ...(caveat && { "one server": caveat }) };
   const trouble = listOf(clauses) || (doubt ? doubts[doubt] : "");
   if (none.length === 0 && stranded.length > 0) return { ...strandedWords(standing), trouble };
+
   const worst = none.length > 0 ? none : unknown;
   const leader = none.length > 0 ? "leader" : "known leader";
   const subject = partText(worst.length || total, total, groups);
@@ -58,17 +63,21 @@ export function groupsStatusOf(
     const sentence = state === "healthy" ? `Healthy: ${all}.` : `${capital(all)}${but}.`;
     return { headline: capital(all), sentence, trouble };
   }
+
   const { one, many } = groups.noun;
   const noneOf =
     total === 2 ? `Neither ${one}` : `None of the ${total.toLocaleString("en")} ${many}`;
+
   const lack = (had: string): string =>
     worst.length === total && total > 1
       ? `${noneOf} has ${had}a ${leader}`
       : capital(`${subject} ${have} ${had}no ${leader}`);
+
   const headline = lack("");
   const isSeen = worst.some(({ at, former }) => at === since && former?.until === at);
   const when = `since ${time(since)}${isSeen ? "" : " or earlier"}`;
   const more = none.length > 0 ? unknown.length : 0;
+
   const sentences = [
     none.length > 0 ? `${lack("had ")} ${when}` : headline,
     more > 0 && `${more} more ${plural(more, "has", "have")} no known leader`,
@@ -76,6 +85,7 @@ export function groupsStatusOf(
       (led === 1 ? "The other one has a leader" : `The other ${led.toLocaleString("en")} have one`),
     capital(ofMetadata ?? told.find(({ kind }) => kind === "no-majority")?.brief ?? ""),
   ];
+
   return { headline, sentence: `${sentences.filter(Boolean).join(". ")}.`, trouble };
 }
 
@@ -85,6 +95,7 @@ function strandedWords(standing: GroupsStanding): Record<"headline" | "sentence"
   const { length } = stranded;
   const lost = `${plural(length, "has", "have")} probably lost ${plural(length, "its", "their")}`;
   const part = partText(length, tally.total, groups);
+
   // The page's header has no room for the long name of a single group.
   const headline = capital(
     `${tally.total === 1 ? `one ${groups.noun.one}` : part} ${lost} majority`,
@@ -93,12 +104,14 @@ function strandedWords(standing: GroupsStanding): Record<"headline" | "sentence"
   const also = isStalled ? ", and so has the metadata group" : "";
   const more = tally.unknown.length - length;
   const led = tally.total - tally.unknown.length;
+
   const sentences = [
     `${capital(part)} ${lost} majority${also}`,
     "Nothing can be written without a majority",
     more > 0 && `${more.toLocaleString("en")} more ${plural(more, "has", "have")} no known leader`,
     led > 0 && `${led.toLocaleString("en")} ${plural(led, "has", "have")} a leader`,
   ];
+
   return { headline, sentence: `${sentences.filter(Boolean).join(". ")}.` };
 }
 

@@ -11,8 +11,9 @@ export function leaderLines(report: Report, { state, since }: Omit<ReportedHealt
   const { leaders, clock, isOfLogs } = report;
   return {
     *[Symbol.iterator]() {
-      for (const { name, term, remark = "", span } of leaders)
+      for (const { name, term, remark = "", span } of leaders) {
         yield `${name}${term === undefined ? "" : `, term ${term}`}${remark}: ${span()}`;
+      }
       if (state !== "no-leader" || since === undefined || leaders.length === 0) return;
       const end = isOfLogs ? "the end of the logs" : "the last message";
       yield `nobody: ${clock.exact(since)} to ${end}`;
@@ -42,8 +43,9 @@ export function leaderNamed(
   without: readonly string[] = [],
 ): string | undefined {
   const last = between(logs?.namedLeaders ?? [], from, to).findLast((it) => it.how === how);
-  if (last === undefined || without.includes(last.by) || last.until < Math.min(to, end + 1))
+  if (last === undefined || without.includes(last.by) || last.until < Math.min(to, end + 1)) {
     return undefined;
+  }
   return namedLeaderText(last, isUndated(last.at) ? "" : ` at ${clock.time(last.at)}`);
 }
 

@@ -37,15 +37,18 @@ export function membersIn(report: Report, lasting: readonly Problem[]): readonly
   );
   const labels = problemsByMember(lasting);
   const isOfMetadata = logs?.allGroups?.hasMetadata ?? showsMetadata(cluster);
+
   // Add peers that have a problem but are in no member list. With several logs, don't: the peer may
   // be another log's writer under a different name.
   const isOneLog = logs?.members.filter(({ files }) => files.length > 0).length === 1;
   const unlisted = [...labels].flatMap(([name, { kind, label }]): AnswerMember | [] => {
     if (logs === undefined || !OF_PEERS.has(kind) || possibleWriters(logs).has(name)) return [];
-    if (!isOneLog || logs.allGroups || logs.members.some((member) => member.name === name))
+    if (!isOneLog || logs.allGroups || logs.members.some((member) => member.name === name)) {
       return [];
+    }
     return { name, state: label, isWell: false, lastSign: "", files: undefined };
   });
+
   return [...cluster.nodes.values()]
     .filter(({ isDescribed, isPeer }) => isDescribed || isPeer === true)
     .map((node): AnswerMember => {
@@ -54,6 +57,7 @@ export function membersIn(report: Report, lasting: readonly Problem[]): readonly
       const seenBy = sign?.seenBy === undefined ? "" : `, seen by ${nameOf(sign.seenBy)}`;
       const runsAgain = report.restarted?.includes(node.uuid) && isTakingPart(node) === "yes";
       const isNew = report.justStarted?.includes(node.uuid) && statusOf(node) === "follower";
+
       const state =
         runsAgain && problem?.kind === "crash" && problem.effect === "no-vote"
           ? "restarted after a crash"
@@ -67,8 +71,10 @@ export function membersIn(report: Report, lasting: readonly Problem[]): readonly
                   isOfMetadata,
                   report.leaderlessMembers?.names.includes(node.uuid),
                 );
+
       const writers = logs && possibleWriters(logs).get(node.uuid);
       const files = logs && (logs.members.find(({ name }) => name === node.uuid)?.files ?? []);
+
       return {
         name: nameOf(node.uuid),
         state: writers === undefined ? state : `${state}, may be ${writers.join(" or ")}`,

@@ -42,14 +42,17 @@ export function answerHistoryIn(report: Report): AnswerHistory {
   const elections = withoutRepeatedReasons(report);
   const churns = report.problems.filter(({ kind }) => kind === "churn");
   const counted = report.leaderChanges && new Set(report.leaderChanges.map(({ begin }) => begin));
+
   const churnOf = (at: number): Problem | undefined => {
     const won = leadershipFrom(report.leaders, at)?.from ?? Number.NaN;
     // A leader change that a crash or a handover explains is not part of the churn.
     if (counted?.has(won) === false) return undefined;
     return churns.find((churn) => isInChurn(won, churn));
   };
+
   const all = failedRuns({ ...report, elections });
   const lastAttempts = new Map(all.map(({ win }) => [win?.election, win?.attempt]));
+
   const wins = elections
     .filter(({ winner }) => winner !== undefined)
     .map((win) => {
@@ -58,11 +61,13 @@ export function answerHistoryIn(report: Report): AnswerHistory {
         ? { ...win, at: last.at, reason: "", evidence: citedPlaces([last], report) }
         : win;
     });
+
   const runs = all.filter(({ at }) => at < (churnOf(at)?.from ?? Infinity));
   const failures = runs
     .flatMap(byFirstAttempt)
     .map((run) => ofFailures(run, report))
     .toSorted((a, b) => a.at - b.at);
+
   const paragraphs = [
     ...[...groupBy(wins, ({ at }) => churnOf(at))].flatMap(([churn, own]) =>
       churn === undefined ? own.map((win) => ofWin(win, report)) : ofChurn(churn, own, report),
@@ -72,6 +77,7 @@ export function answerHistoryIn(report: Report): AnswerHistory {
     ...report.events.flatMap((event) => ofEvent(event, report)),
     ...report.problems.filter(isNewBeginning).map(ofProblem),
   ].toSorted((a, b) => a.at - b.at);
+
   const failed = failedCount({ ...report, elections });
   const more = failed > 0 ? `, ${countOf(failed, "failed election")}` : "";
   const summary = countOf(report.leaders.length, "leader") + more;
@@ -94,6 +100,7 @@ function ofNamedLeaders(
   const news = (report.logs?.namedLeaders ?? []).filter(
     ({ how }) => how === "announced" || how === "stepped down",
   );
+
   return news.flatMap((named, place) => {
     const { at, file, line, how, name } = named;
     const sentence = namedLeaderText(named);
@@ -115,6 +122,7 @@ function isNewBeginning({ kind }: Problem): boolean {
 function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
   const { problems, elections } = report;
   const beginnings = problems.filter(isNewBeginning);
+
   // Failed elections in a row are told together, with the reason of the first.
   let firstSinceWin = elections[0];
   return elections.map((election, index) => {
@@ -122,6 +130,7 @@ function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
     const previous = elections[index - 1];
     if (previous?.winner !== undefined) firstSinceWin = election;
     if (election.firstSeen) return election;
+
     const before = previous?.at ?? -Infinity;
     const isRetry =
       report.isOfLogs && previous?.winner === undefined && previous?.reason === election.reason;
@@ -132,10 +141,14 @@ function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
       const own = tries.filter(({ candidate }) => candidate === winner).slice(0, 1);
       return { ...election, reason: "", evidence: citedPlaces(own, report) };
     }
-    if (winner !== undefined && beginnings.some(({ from }) => from > before && from <= at))
+
+    if (winner !== undefined && beginnings.some(({ from }) => from > before && from <= at)) {
       return { ...election, reason: "", evidence: [] };
+    }
+
     const isExplained = confidence === "unknown" && hasCauseNear(problems, at, at);
     if (!isExplained || election.reason === "" || candidates.length === 0) return election;
+
     // If the logs begin with the win, they don't show who started the election.
     const isSeen = winner === undefined || leadershipFrom(report.leaders, at)?.from !== at;
     // Name only the first candidate, since the others may have joined much later.
@@ -161,10 +174,13 @@ function withRestartsJoined(
   const rows: [AnswerParagraph, ...AnswerParagraph[]][] = [];
   for (const paragraph of paragraphs) {
     const row = rows.at(-1);
-    if (paragraph.restarted !== undefined && row?.[0].restarted === paragraph.restarted)
+    if (paragraph.restarted !== undefined && row?.[0].restarted === paragraph.restarted) {
       row.push(paragraph);
-    else rows.push([paragraph]);
+    } else {
+      rows.push([paragraph]);
+    }
   }
+
   return rows.map((row) => {
     const { at, restarted } = row[0];
     const { length } = row;
@@ -204,21 +220,25 @@ function ofElection(election: ReportElection, report: Report, news?: string): An
     .map(({ from }) => from);
   const withVotes = voters.length === 0 ? "" : `, with the votes of ${voters.join(", ")}`;
   const stood = candidates.length === 0 ? "" : ` Candidates: ${candidates.join(", ")}.`;
+
   const result =
     winner === undefined
       ? `${news ?? `No winner was logged${inTerm}.`}${stood}`
       : // A template would keep its parts, which take four times the memory.
         [winner, " won", inTerm, withVotes, "."].join("");
+
   // A row stands under the time of its first sentence.
   if (!report.isOfLogs || reason === startText(election)) {
     const sentences = reason === "" ? [result] : [reason, result];
     if (election.isCauseOlder) sentences.push("The leader may have been lost before this time.");
     return { at: election.causedAt ?? at, sentences, places: evidence };
   }
+
   const won = leadershipFrom(report.leaders, at);
   const isDated = won !== undefined && won.name === winner && won.term === term && !won.beganUnseen;
   const resultAt = isDated ? won.from : at;
   const sentences = reason === "" ? [result] : [result, reasonText(election, resultAt, report)];
+
   return { at: resultAt, sentences, places: evidence };
 }
 
@@ -227,6 +247,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
   const { at, lastAt, elections, attempts } = run;
   const [first = run.win?.election] = elections;
   const tried = new Set(attempts.map((each) => each.candidate));
+
   // An election also lists those who joined it after the run, even the later winner. So name a
   // member that has a log only if one of these attempts is its own.
   const hasTried = (name: string): boolean =>
@@ -237,8 +258,10 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
   const news = leaderNamed(report, "announced", at, next);
   const count = attempts.length || elections.reduce((sum, it) => sum + (it.tries?.all ?? 1), 0);
   const isOne = !isStreak(run) && count <= Math.max(1, names.length);
-  if (first !== undefined && elections.length > 0 && isOne)
+  if (first !== undefined && elections.length > 0 && isOne) {
     return ofElection({ ...first, candidates: first.candidates.filter(hasTried) }, report, news);
+  }
+
   // Include the attempts' terms too, because a late candidacy belongs to no election.
   const votes = attempts.filter(({ stage }) => stage === "vote");
   const terms = [...elections, ...votes]
@@ -248,9 +271,11 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
   const highest = terms.at(-1);
   const inTerm = count === 1 && lowest !== undefined ? `, in term ${lowest}` : "";
   const inTerms = lowest === highest ? inTerm : `, in terms ${lowest} to ${highest}`;
+
   // If the next leader's term is far higher, the lines of later tries may have been cut out.
   const nextLeadership = leadershipFrom(report.leaders, lastAt);
   const mayGoOn = isOfLogs && (nextLeadership?.term ?? 0) > (highest ?? Infinity) + SKIPPED_TERMS;
+
   // Without the candidates' own lines, or where terms are skipped, some tries may be missing.
   const mayLack =
     attempts.every(({ stage }) => stage === "hearsay") ||
@@ -269,6 +294,7 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
   const open = count - failedCount(run) - lost;
   const undecided = open === 0 || news ? "" : ` ${countOf(open, "attempt")} had no result yet.`;
   const why = first !== undefined && first.confidence !== "unknown" ? first : undefined;
+
   return {
     at,
     sentences: [`${summary} ${outcome}${undecided}`, ...(why ? [reasonText(why, at, report)] : [])],
@@ -281,15 +307,18 @@ function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report
     report.leaderChanges
       ?.map(({ begin, uuid }) => ({ at: begin, winner: report.nameOf(uuid) }))
       .filter(({ at }) => isInChurn(at, churn)) ?? wins;
+
   const at = counted[0]?.at ?? 0;
   const until = counted.at(-1)?.at ?? 0;
   const winners = [...groupBy(counted, ({ winner }) => winner)]
     .toSorted(([, a], [, b]) => b.length - a.length)
     .map(([name, own], index) => `${name} ${index === 0 ? "won " : ""}${timesText(own.length)}`);
+
   const changes =
     report.leaderChanges === undefined
       ? `${countOf(counted.length, "election")} with a winner`
       : countOf(counted.length, "leader change");
+
   const last = timeOf(until, !wins.at(-1)?.firstSeen, report);
   const sentences = [`${changes}, until ${last}. ${listOf(winners)}.`];
   return { at, sentences, places: placeRanges(wins.flatMap(({ evidence }) => evidence)) };
@@ -301,14 +330,17 @@ function ofEvent(event: ReportEvent, { clock }: Report): AnswerParagraph | [] {
   if (event.sentence !== undefined) return { at, sentences: [event.sentence], places };
   if (type === "started") return [];
   if (type === "added") return told("was added");
+
   if (type === "removed") {
     const how = event.wasLeader === true ? "left the cluster while it was leader" : "was removed";
     return { ...told(how), removed: name };
   }
+
   if (type === "lost-contact") {
     const end = until > at ? `, until ${clock.time(until)}` : "";
     return told(`probably had no contact with a majority${end}`);
   }
+
   // Without a shutdown we don't know when the member stopped, so date the paragraph by its restart.
   if (wasShutDown !== true) return { ...told("restarted"), at: until, restarted: name };
   return told(`was shut down, and started again at ${clock.time(until)}`);

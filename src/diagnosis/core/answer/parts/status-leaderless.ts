@@ -16,10 +16,12 @@ import { begun, sinceText } from "./status-phrases.ts";
 export function leaderlessText(found: FinalSituation): string {
   const { report, lasting, view, majority, since, isSeen = false } = found;
   if (report.isStarting) return `No leader yet. ${startText(report)}`;
+
   const when = sinceText(since, isSeen, report);
   // If this is one of many Raft groups, the others may still accept writes.
   const isOfGroup =
     report.cluster.origin?.kind === "nats" || report.logs?.habits.groups !== undefined;
+
   // Members without a log that belong to another cluster may have a leader there.
   const isOfTwo = lasting.some(({ kind }) => kind === "other-cluster") && report.missing.length > 0;
   const isGuessed = report.logs?.areAllMembersKnown === false && report.leaders.length === 0;
@@ -32,10 +34,12 @@ export function leaderlessText(found: FinalSituation): string {
     const others = mayHaveUnseenMajority(counts) ? " The others may have a leader." : "";
     return `it reaches no majority, and may be cut off itself.${others}`;
   }
+
   if (view) {
     const others = needsEveryMember(counts) ? "" : " The others may have one.";
     return `no leader${when}.${why}${others}`;
   }
+
   return `No leader${when}. Nothing can be written${where}.${why}`;
 }
 
@@ -53,9 +57,11 @@ function whyNoLeader({ cluster, majority, out, candidates }: Situation): string 
     const how = out.some(isCutOff) ? "down or cut off" : "down";
     return ` ${down} ${plural(counts.down, "is", "are")} ${how}, and a leader needs ${majorityOf(counts)}.`;
   }
+
   if (seesOnlyMinority(counts)) {
     const up = `${counts.up} of ${countOf(counts.voters, "voter")}`;
     return ` Only ${up} can be reached, and a leader needs ${majorityOf(counts)}.`;
   }
+
   return candidates.length === 0 ? "" : ` ${candidatesText(candidates)}.`;
 }

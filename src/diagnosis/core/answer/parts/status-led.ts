@@ -25,6 +25,7 @@ export function degradedText(found: FinalSituation): string {
   const clauses = found.losses.flatMap((problems) =>
     clausesOf(problems, report.cluster).slice(0, 1),
   );
+
   const but =
     (clauses.length > 0 ? clauses.join(", and ") : found.mainProblem?.brief) ??
     (out.length > 0
@@ -32,28 +33,34 @@ export function degradedText(found: FinalSituation): string {
       : unheard.length > 0
         ? `nothing is heard from ${listOf(unheard)}`
         : undefined);
+
   const rivals = listOf(deposed.map(({ uuid }) => report.nameOf(uuid)));
   // An old leader's log may simply end before it stepped down.
   const claim =
     but === undefined || deposed.length === 0 || report.isOfLogs
       ? ""
       : ` ${rivals} ${plural(deposed.length, "is", "are")} still reported as leader too, but can't commit.`;
+
   const why = but ?? "a leader of an older term hasn't stepped down";
   const more = lost > 0 ? " more" : "";
+
   const unsure =
     found.view?.role === "follower" && out.length > 0
       ? " A follower's list may be out of date: ask the leader's host."
       : "";
+
   const tolerance =
     spare === undefined || spare < 0
       ? unsure
       : ` With ${working} of ${countOf(counts.voters, "voter")}, the cluster tolerates ` +
         `${spare === 0 ? "no" : spare}${more} ${plural(spare, "failure")}.`;
+
   const isLost = lasting.some(
     ({ kind, members }) =>
       kind === "unreachable" &&
       members.some((uuid) => leaders.includes(uuid) && report.missing.includes(uuid)),
   );
+
   const warning = report.isOfLogs && report.cluster.origin?.warning;
   const caveat = warning ? ` ${displayText(warning, 400)}` : "";
   const leads = isLost ? "is the last known leader" : "leads";
@@ -64,12 +71,15 @@ export function healthyText(found: FinalSituation): string {
   const { report, leaders, working, lost, view, vouched } = found;
   const { voters, listed } = report.cluster.counts;
   const leadership = leadershipOf(report, leaders);
+
   const leads =
     leadership === undefined || leadership.wasOutOfSight
       ? "leads"
       : `has led since ${timeOf(leadership.from, !leadership.beganUnseen, report)}`;
+
   const up = working + lost === voters ? "up" : "known to be up";
   const among = voters === 1 ? "as the only voter" : `with ${working} of ${voters} voters ${up}`;
+
   // Omit a count below a majority: healthy followers may log nothing, and it would suggest an
   // outage.
   const count = listed === 0 || 2 * working <= voters ? "" : `, ${among}`;
@@ -79,6 +89,7 @@ export function healthyText(found: FinalSituation): string {
   const warning =
     report.isOfLogs || originTraits(origin).includesPeerReports ? undefined : origin?.warning;
   const but = warning === undefined ? "" : ` ${warningSentence(warning)}`;
+
   // etcd's first leader has term 2, so any other term means that the logs miss the cluster's start.
   const beginsLate = report.logs?.habits.sharesAlarms && report.logs.leaders[0]?.term !== 2;
   const unseen = beginsLate ? " Logs may not show an older alarm." : "";
@@ -88,6 +99,7 @@ export function healthyText(found: FinalSituation): string {
   const verdict = isPartial
     ? `${listOf(leaders)} ${leads}. ${unheardText(vouched, voters)}`
     : `Healthy: ${listOf(leaders)} ${leads}${count}${whose}.`;
+
   return `${verdict}${but}${unseen}${unchecked}`;
 }
 

@@ -13,16 +13,22 @@ function unconfirmed(leader: string, report: Report): string {
   const { cluster, isOfLogs, standing } = report;
   const { origin, nodes } = cluster;
   const doubt = displayText(standing.doubt?.clause ?? "", 400);
+
   // A source may give a whole sentence in place of a clause.
-  if (doubt.endsWith("."))
+  if (doubt.endsWith(".")) {
     return `Health not confirmed: ${leader} leads. ${warningSentence(doubt)}`;
+  }
+
   if (doubt !== "") return `Health not confirmed: ${leader} leads, but ${doubt}.`;
-  if (!isOfLogs && cluster.counts.listed === 0)
+  if (!isOfLogs && cluster.counts.listed === 0) {
     return `Health not confirmed: ${leader} leads, but no list of all members has come.`;
+  }
+
   if (!isOfLogs) return `${leader} claims to lead, but no majority is known to follow it.`;
   const isSole = hasOneMember(report);
   const more = nodes.size === 1 && !isSole ? " Add the logs of any other members." : "";
   const others = isSole ? "It needed no vote but its own." : lackOfOthers(report);
+
   return origin?.warning === undefined
     ? `${leader} leads, as far as these lines show, and no problem was recognised. ${others}`
     : `${leader} leads, as far as is known. ${displayText(origin.warning, 400)} ` +
@@ -33,8 +39,9 @@ function unconfirmed(leader: string, report: Report): string {
 function lackOfOthers({ cluster, missing, logs }: Report): string {
   const tooLittle = "They say too little about other members";
   if (cluster.nodes.size === 1) return `${tooLittle}; add their logs, if there are any.`;
-  if (missing.length > 0)
+  if (missing.length > 0) {
     return `${tooLittle}; add the ${plural(missing.length, "log")} of ${listOf(missing)}.`;
+  }
   return logs?.areAllMembersKnown === false ? "Raftglass found no member list." : `${tooLittle}.`;
 }
 
@@ -80,11 +87,14 @@ export function unknownText({
   if (inconclusive) return `${cause}Leader not known. ${displayText(warning, 400)}`.trim();
   if (doubt?.isOfLeader) return `Health not confirmed: ${doubt.clause}.`;
   if (leaders.length > 0) return unconfirmed(listOf(leaders), report);
+
   // If a log's writer is unknown, it may be one of the members that seem to have no log.
   const isUnplaced = report.logs !== undefined && possibleWriters(report.logs).size > 0;
   const missing = isUnplaced && report.missing.length === 0 ? undefined : report.missing;
-  if (leaderlessMembers !== undefined)
+  if (leaderlessMembers !== undefined) {
     return ofLeaderlessMembers(leaderlessMembers, missing, report);
+  }
+
   if (confinedViewer !== undefined) {
     const reach = `${cluster.counts.up} of ${countOf(cluster.counts.voters, "voter")}`;
     const sentence = `${nameOf(confinedViewer.uuid)} can reach only ${reach}, counting itself.`;
@@ -92,6 +102,7 @@ export function unknownText({
       ? `${sentence} The others may have a leader.`
       : sentence;
   }
+
   const last = leaderships.at(-1);
   const led =
     last?.until !== undefined && last.mayHaveLedOn !== true
@@ -99,6 +110,7 @@ export function unknownText({
       : last !== undefined && report.logs !== undefined
         ? ` The last one was ${last.name}.`
         : "";
+
   const hint = last === undefined ? leaderHint(report) : undefined;
   const why = doubt === undefined ? "" : `: ${displayText(doubt.clause, 400)}`;
   return `${cause}${begun(hint ?? `Leader not known${why}.`)}${led}${logsToAdd(missing, report)}`;
@@ -121,14 +133,18 @@ function ofLeaderlessMembers(
     : `${have} ${leaderlessMembers.isProbable ? "probably " : ""}had no leader${when}`;
   const own = `${listOf(names.map(report.nameOf))} ${had}.`;
   if (leaderlessMembers.isSole) return `${own} Its member list has only one voter.`;
+
   const followed =
     report.leaders.length === 0 &&
     leaderNamed(report, "followed", report.end - NOTICE_MS, Infinity, names);
   if (followed) return `${own} ${followed}${logsToAdd(missing, report)}`;
+
   // Announcements name no members but former leaders, so the caveat says best what to add.
   const warning = report.cluster.origin?.warning;
-  if (report.logs?.leadersFrom === "announcements" && warning !== undefined)
+  if (report.logs?.leadersFrom === "announcements" && warning !== undefined) {
     return `${own} Other members, if any, may have one. ${displayText(warning, 400)}`;
+  }
+
   const others = [...report.cluster.nodes.values()].flatMap(({ uuid, isInactive }) =>
     names.includes(uuid) || isInactive || missing === undefined ? [] : uuid,
   );
@@ -138,6 +154,7 @@ function ofLeaderlessMembers(
   const part = !missing?.length && others.length > 0 ? "more of " : "";
   const theirs = part + plural(named.length, "its log", "their logs");
   const add = missing === undefined ? "any logs that are missing" : theirs;
+
   // A member that refuses connections is not running, so it can't have a leader.
   const refusing = named.filter((name) => refusesConnections(name, report));
   const open = named.filter((name) => !refusing.includes(name));
@@ -146,6 +163,7 @@ function ofLeaderlessMembers(
     const rest = open.length > 0 ? `, and ${listOf(open)} may have a leader` : "";
     return `${own} ${refuse}${rest}; add ${add}.`;
   }
+
   // If the other known members are no majority, they could elect a leader only with unknown ones.
   const isTooFew = others.length > 0 && others.length <= names.length;
   const more = isTooFew ? " if there are more members" : "";

@@ -36,16 +36,20 @@ export function statusIn(report: Report): AnswerStatus {
       ...groupsStatusOf(groups, cluster, situation.lasting, clock.time),
     };
   }
+
   const { state, leaders } = situation;
   if (keptStatus?.state === state) {
     const { lastSigns: _, since, ...kept } = keptStatus;
     return { ...kept, leaders: kept.leaders ?? leaders, since, at };
   }
+
   const { since } = situation;
   const sentence = WORDS[state](situation);
   if (standing.view === undefined) return { state, leaders, since, at, sentence: begun(sentence) };
+
   const view = report.nameOf(standing.view.uuid);
   const isNamed = state === "healthy" && standing.vouched === standing.working;
+
   return {
     state,
     leaders,

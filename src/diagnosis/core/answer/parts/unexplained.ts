@@ -60,9 +60,11 @@ const ASK_AGAIN = "Ask again in a few seconds. If the answer stays the same, try
 
 export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained | undefined {
   const { logs, clock, begin, end, problems, missing } = report;
-  if (logs === undefined)
+  if (logs === undefined) {
     return report.standing.doubt && { heading: "", warnings: [], check: ASK_AGAIN };
-  if (report.isStarting)
+  }
+
+  if (report.isStarting) {
     return {
       heading: "",
       warnings: [],
@@ -70,6 +72,8 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
       check: IS_STARTING,
       isStarting: true,
     };
+  }
+
   const trouble = troubleIn(report, status);
   if (trouble === undefined) {
     const isExplained =
@@ -78,6 +82,7 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
         ({ earlierLoss, cause = earlierLoss?.cause }) =>
           cause !== undefined && cause !== "cluster-started",
       );
+
     const isGuess =
       status.state === "unknown" &&
       problems.length > 0 &&
@@ -85,15 +90,19 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
         kind === "behind" ? confidence === "probable" : label === "shut down",
       );
     if (isExplained && !isGuess) return undefined;
+
     const warnings = frequentWarnings(logs);
     const found = ofAll(warnings, clock);
+
     // With a leader and no visible trouble, only a fatal warning is worth a next step.
     const isCalm = status.leaders.length > 0 && !warnings[0]?.isFatal;
     if (status.state === "healthy" || isCalm) return found && { ...found, check: "" };
     if (status.state !== "unknown" || status.leaders.length > 0 || isGuess) return found;
+
     const check = [found?.check, NO_PROBLEM].filter(Boolean).join(" ");
     return { heading: "", warnings: [], ...found, check };
   }
+
   const { sentence, at, until, place } = trouble;
   const span = aroundTrouble(at, until ?? end);
   const found = frequentWarnings(logs, span);
@@ -103,11 +112,13 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
   const dated = first === last ? `at ${first}` : `from ${first} to ${last}`;
   const lacksTime = isUndated(end) || found.some((each) => each.at === undefined);
   const when = lacksTime ? "in these lines" : dated;
+
   // We can tell new warnings from old ones only if the logs begin before the time span.
   const before = begin < span.from ? `also before ${first}` : undefined;
   // Don't claim that there are no warnings if a problem is shown, since it may quote some.
   const none = problems.length > 0 ? "" : `Raftglass found no unusual warnings or errors ${when}.`;
   const add = `Add the ${plural(missing.length, "log")} of ${listOf(missing)}, if you can.`;
+
   const checks = [
     place
       ? `Read ${fileName(place.file)} from line ${place.line}.`
@@ -116,6 +127,7 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
     // If the state is unknown, the headline already asks for the missing logs.
     missing.length > 0 && (status.state !== "unknown" || report.groups) && add,
   ];
+
   return {
     sentence,
     lasts: until === undefined,
@@ -151,22 +163,28 @@ function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | u
   const { problems, elections, leaders, clock, groups } = report;
   const lasting = problems.filter(({ until }) => until === undefined);
   if (hasCauseNear(lasting, report.end, Infinity)) return undefined;
+
   const isLeaderless = status.leaders.length === 0 && lasting.length === 0;
   const resignation = isLeaderless ? lastResignation(report) : undefined;
   if (resignation !== undefined) return resignation;
+
   // A leaderless group that nobody complains about may have been deleted, which needs no cause.
   const isQuiet = groups?.state === "unknown" && !groups.tally.unknown.some((it) => it.complaint);
   const since = (isQuiet ? undefined : status.since) ?? lasting[0]?.from;
-  if (status.state !== "healthy" && since !== undefined)
+  if (status.state !== "healthy" && since !== undefined) {
     return { sentence: lastStepDown(report) ?? NO_CAUSE, at: since };
+  }
+
   const last = status.leaders.length === 0 ? elections.at(-1) : undefined;
   const open = last && leaderNamed(report, "announced", last.at) === undefined ? last : undefined;
   if (open !== undefined && open.winner === undefined && (leaders.at(-1)?.from ?? 0) < open.at) {
     const sentence = `No line shows a winner of the election at ${clock.time(open.at)}.`;
     return { sentence, at: open.at };
   }
+
   const loss = report.logs && unexplainedLoss(report.logs, problems);
   if (loss === undefined) return undefined;
+
   const when = `${clock.time(loss.at)}${loss.isSeen ? "" : " or earlier"}`;
   return { ...loss, sentence: `${loss.lostLeader} lost the lead at ${when}. ${NO_CAUSE}` };
 }
@@ -176,9 +194,11 @@ function lastResignation({ logs, groups, leaders, clock }: Report): UnexplainedT
   const facts = groups === undefined ? logs?.facts : undefined;
   const said = facts?.findLast(({ fact }) => fact.trouble === "resigned" && fact.why !== undefined);
   if (said === undefined || said.at < (leaders.at(-1)?.from ?? -Infinity)) return undefined;
+
   const { owner, at, fact, file, line } = said;
   const when = isUndated(at) ? "" : ` at ${clock.time(at)}`;
   const why = displayText(fact.why ?? "", 100);
+
   return {
     sentence: `${begun(owner.name)} gave up the lead${when} (${why}).`,
     at,
@@ -203,6 +223,7 @@ function worded(warning: FrequentWarning, clock: AnswerClock, before?: string): 
   const later = warning.isUndated ? " or later" : "";
   const outsider =
     warning.outsider && `from ${displayText(warning.outsider, 100)}, not a known member`;
+
   const notes = [
     isFatal && "fatal",
     before !== undefined && !isNew
@@ -211,6 +232,7 @@ function worded(warning: FrequentWarning, clock: AnswerClock, before?: string): 
     files > 1 && `in ${files} logs`,
     outsider,
   ];
+
   const often = `${isRough ? "about " : ""}${timesText(count)}`;
   const note = notes.filter(Boolean).join(", ");
   return { often, place: { file, line }, at, note, text, isOver, ...(outsider && { outsider }) };

@@ -34,11 +34,13 @@ export function reportOfLogs(
   const leaderships = leadershipsBy(status, history, problems);
   const { system, begin = end, diedLater } = outline;
   const clock = clockOf(0, begin, end, status.cluster.origin);
+
   const spanOf = (leadership: LogLeadership): string =>
     `${clock.exact(leadership.from)}${leadership.isHearsay ? " or earlier" : ""} ` +
     endText(leadership, clock.exact) +
     minorityText(leadership, minorities, clock) +
     (leadership.leader === diedLater && leadership.until === end ? " or later" : "");
+
   return {
     system,
     isOfLogs: true,
@@ -97,6 +99,7 @@ function electionsOf(history: LogHistory): readonly ReportElection[] {
   // Elections share their lists of votes and candidates, so convert each list only once.
   const votes = new Map<object, ReportElection["votes"]>();
   const names = new Map<object, readonly string[]>();
+
   return history.elections.map((each) => ({
     at: each.at,
     firstSeen: each.firstSeen,
@@ -150,8 +153,9 @@ function endText(leadership: LogLeadership, time: AnswerClock["exact"]): string 
   const { until, end } = leadership;
   const untilLatest = latestEnd(leadership);
   if (until === undefined) return "to the end of the logs";
-  if (mayHaveLedOn(leadership))
+  if (mayHaveLedOn(leadership)) {
     return `to ${time(until)}; these logs don't show whether it stayed leader`;
+  }
   if (untilLatest === undefined) return `to ${time(until)}`;
   const why = end?.isInGap ? "where the logs have a gap" : "where no line shows its end";
   return `to some time between ${time(until)} and ${time(untilLatest)}, ${why}`;

@@ -18,6 +18,7 @@ export function accountIn(recording: RecordingHistory, setup: Setup): Account {
   const { history, findings, outages } = recording;
   const { ongoing } = history.read();
   const found = findings.isLeftToSource ? [] : [...findings.beyondRoles, ...findings.staged];
+
   return history.feed.account({
     origin: history.observer.cluster.origin,
     from: -Infinity,
@@ -55,11 +56,13 @@ export function leadershipsIn({ history, explanations }: RecordingHistory): read
   const heardOf = new Set(
     explanations.list.flatMap(({ firstSeen, at }) => (firstSeen ? Math.round(at) : [])),
   );
+
   const leaderships = joinedLeaderships(history.read().leaderships.list)
     .map((each): Leadership =>
       heardOf.has(Math.round(each.begin)) ? { ...each, beganUnseen: true } : each,
     )
     .toSorted((a, b) => a.begin - b.begin);
+
   const isOwnWord = originTraits(history.observer.cluster.origin).hasMemberReports;
   return leaderships.filter(({ uuid, hasReturned, term, begin, end = Infinity, cutOff }, index) => {
     if (!hasReturned || term === undefined) return true;
@@ -76,8 +79,9 @@ function joinedLeaderships(parts: readonly Leadership[]): readonly Leadership[] 
   for (const part of parts) {
     const index = part.continues ? joined.findLastIndex(({ uuid }) => uuid === part.uuid) : -1;
     const first = joined[index];
-    if (first === undefined) joined.push(part);
-    else if ((part.end ?? Infinity) - part.begin >= STALE_CLAIM_MS) {
+    if (first === undefined) {
+      joined.push(part);
+    } else if ((part.end ?? Infinity) - part.begin >= STALE_CLAIM_MS) {
       const { hasReturned: _returned, beganUnseen: _unseen, ...end } = part;
       const { begin, beganUnseen, hasReturned } = first;
       joined[index] = {
@@ -88,6 +92,7 @@ function joinedLeaderships(parts: readonly Leadership[]): readonly Leadership[] 
       };
     }
   }
+
   return joined;
 }
 
@@ -111,6 +116,7 @@ function observedElections(
 ): readonly ReportElection[] {
   const { nameOf } = recording;
   const votesByTerm = groupBy(recording.votes.values(), ({ term }): number | undefined => term);
+
   return elections
     .filter(wasWatched)
     .map(({ incident, from, to = from, leadership, winner, lost }) => {
@@ -120,6 +126,7 @@ function observedElections(
       const isVague =
         lost === undefined || lost.how === "stepped down" || lost.how === "went out of sight";
       const isKnown = !isVague || "transferredTo" in (lost ?? incident);
+
       return {
         // A node that is cut off may have asked for votes long before the leader was lost.
         at: Math.max(winner === undefined ? begin : from, candidacies[0]?.at ?? to),

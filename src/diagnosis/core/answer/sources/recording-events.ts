@@ -15,15 +15,18 @@ export function eventsIn(
       ? []
       : { type, name: nameOf(node), at, until, evidence },
   );
+
   const changes = incidents.flatMap((incident) => changeOfMembers(incident, recording));
   const toldKeys = new Set(told.map(({ type, name }) => `${type} ${name}`));
   const leftLeading = new Set(
     changes.filter(({ wasLeader }) => wasLeader).map(({ at, name }) => `${at} ${name}`),
   );
+
   const untold = changes.filter(
     ({ type, name, at, wasLeader }) =>
       !toldKeys.has(`${type} ${name}`) && (wasLeader ?? !leftLeading.has(`${at} ${name}`)),
   );
+
   const sequels = episodes
     .flatMap((episode) => episode.incidents)
     .flatMap((incident) => sequelOf(incident, recording));
@@ -32,10 +35,13 @@ export function eventsIn(
 
 function changeOfMembers(incident: Incident, { nameOf }: RecordingHistory): readonly ReportEvent[] {
   const { begin: at } = incident;
-  if (incident.type === "member-event")
+  if (incident.type === "member-event") {
     return [{ type: incident.event, name: nameOf(incident.uuid ?? ""), at, evidence: [] }];
+  }
+
   if (incident.type !== "leaderless" || incident.lost?.how !== "left") return [];
   const { lost, winner, candidacies } = incident;
+
   // If an election followed, its reason already says that the leader left.
   if (winner !== undefined || candidacies.length > 0) return [];
   return [
@@ -53,7 +59,9 @@ function sequelOf(
     sentence: sequelText(incident, { now, nameOf }),
     evidence: [],
   };
-  if (incident.type === "snapshot")
+  if (incident.type === "snapshot") {
     return [{ ...told, type: "snapshot", at: incident.begin, until: incident.end }];
+  }
+
   return incident.followed ? [{ ...told, type: "stepped-down", at: incident.followed.at }] : [];
 }

@@ -59,11 +59,15 @@ export class RecordingHistory {
     if (entry.type === "header") {
       this.start ??= entry.header.start;
       this.headerStatus ??= entry.header.status;
-    } else if (entry.type === "complaint" || entry.type === "end") this.unread += 1;
-    else if (entry.type === "gap") {
+    } else if (entry.type === "complaint" || entry.type === "end") {
+      this.unread += 1;
+    } else if (entry.type === "gap") {
       if (!this.isOfLogs) this.#at = entry.at;
       this.history.connection(this.#at, entry.text === "lost" ? "lost" : "open");
-    } else if (entry.type === "frame") this.#addFrame(decode(entry.text), entry.at);
+    } else if (entry.type === "frame") {
+      this.#addFrame(decode(entry.text), entry.at);
+    }
+
     const { leaderships, tracks } = this.history.builder;
     this.isFull =
       leaderships.count >= LEADERSHIPS_LIMIT - 1 ||
@@ -71,18 +75,23 @@ export class RecordingHistory {
       this.explanations.size >= EXPLANATIONS_LIMIT ||
       tracks.nodes.size >= NODES_LIMIT ||
       this.votes.size >= VOTES_LIMIT;
+
     if (this.isFull) this.history.connection(this.#at, "ended");
   }
 
   #addFrame(frame: readonly DecodeResult[], arrivedAt: Instant): void {
     for (const decoded of frame) {
-      if (!decoded.ok) this.unread += 1;
-      else if (decoded.value.type === "state")
+      if (!decoded.ok) {
+        this.unread += 1;
+      } else if (decoded.value.type === "state") {
         this.isOfLogs ||= originTraits(decoded.value.origin).isLogs;
+      }
     }
+
     if (!this.isOfLogs) return this.history.receive(frame, arrivedAt);
-    for (const decoded of frame)
+    for (const decoded of frame) {
       if (decoded.ok) this.history.add(decoded.value, this.#loggedAt(decoded.value) ?? arrivedAt);
+    }
   }
 
   /** The time of the log line from which a message was made. */
@@ -104,8 +113,9 @@ export class RecordingHistory {
       ["leaderless", "quorum-lost", "two-leaders", "leader-change", "member-event"].includes(
         incident.type,
       )
-    )
+    ) {
       this.outages.push(incident);
+    }
   }
 
   #addVote(event: EventMessage): void {
@@ -128,12 +138,14 @@ export class RecordingHistory {
     const { nodes, counts, origin } = this.history.observer.known;
     const node = nodes.get(target);
     if (outcome !== "delivered" || (node?.raft?.term ?? term) > term) return false;
+
     const ballot = entryOf(this.#ballots, `${term} ${target}`, (): Ballot => ({
       voters: new Set([target]),
     }));
     if (node?.raft?.term === term && isLeading(node)) ballot.wonAt ??= node.changedAt ?? START;
     const isLate = this.#at - (ballot.wonAt ?? this.#at) > LATE_REPORT_MS;
     if (isLate && originTraits(origin).hasMemberReports) return false;
+
     ballot.voters.add(source);
     if (ballot.voters.size >= majorityOf(counts)) ballot.wonAt ??= this.#at;
     return true;

@@ -23,14 +23,17 @@ it("says who is far behind, and tolerates no failure until it has caught up", ()
     );
     return { ...answerOf(report), header: `${headline} · ${quorum}` };
   };
+
   const update = (node: NodeReport): Message => ({ type: "nodechange", action: "update", node });
   const leader = { uuid: "m2", state: "leader", raft: { commitIndex: 7_010 } };
   const nodes = [m1(8), leader, { uuid: "m3", state: "follower" }];
+
   expect(after(0, { type: "state", nodes, origin: { kind: "etcd" } })).toMatchObject({
     status: { state: "degraded" },
     problems: [{ kind: "behind", brief: "m1 is 7,002 entries behind" }],
     header: "m2 leads · m1 is 7,002 entries behind · 2 of 3 voters · tolerates no more failures",
   });
+
   expect(after(1_000, update({ uuid: "m3", state: "inactive" })).status.state).toBe("no-writes");
   const { status, problems } = after(2_000, update(m1(7_010)));
   expect(status.state).toBe("degraded");
@@ -50,6 +53,7 @@ it("rule 5: a leader that has stopped doesn't lead again on the word of its foll
     const text = encode({ type: "state", nodes, origin: { kind: "etcd" } });
     recording.add({ type: "frame", at: instant(second * 1_000), text });
   }
+
   expect(recording.history.read().leaderships.list).toHaveLength(2);
   expect(reportOfRecording(recording).leaders).toMatchObject([{ name: "m1", until: 1_000 }]);
 });

@@ -38,17 +38,21 @@ function reportedProblems(recording: RecordingHistory, clock: AnswerClock): read
     ...each,
     next: safeStep(each.next, each.confidence),
   }));
-  if (!programOf(recording.history.observer.cluster) || reported.some(({ sides }) => sides))
+  if (!programOf(recording.history.observer.cluster) || reported.some(({ sides }) => sides)) {
     return reported;
+  }
+
   const better = observedProblems(recording, clock).filter(
     ({ label, sides, members }) => label === "down" || (sides && members.length > 1),
   );
+
   const corrected = reported.map((problem) => {
     const { label, members, from, until = recording.end } = problem;
     const covers = (each: Problem) =>
       each.members.includes(members[0] ?? "") && lastsAt(each, (from + until) / 2);
     return (label === "cut off" && better.find(covers)) || problem;
   });
+
   return [...new Set(corrected)];
 }
 
@@ -74,35 +78,45 @@ function withStalls(
   const { counts, nodes } = history.observer.cluster;
   const { commits } = findings.detectors.replication.ledger;
   const tracks = [...history.builder.tracks.nodes.values()];
+
   // A removed member has no report any more, so assume that it was a voter.
   const isVoter = (uuid: string): boolean => !isLearner(nodes.get(uuid) ?? { flags: [] });
   const votersAt = (at: number): number =>
     tracks.filter(
       ({ uuid, track }) => isVoter(uuid) && isMemberCode(track.codeOf(track.indexAt(at))),
     ).length;
+
   const voteless = problems.filter(
     ({ effect, confidence, members }) =>
       effect === "no-vote" && confidence === "proven" && members.every(isVoter),
   );
+
   const outAt = (at: number): readonly Problem[] => voteless.filter((each) => lastsAt(each, at));
   const membersOf = (some: readonly Problem[]): ReadonlySet<string> =>
     new Set(some.flatMap(({ members }) => members));
   const isStuck = (at: number): boolean =>
     counts.listed > 0 && 2 * membersOf(outAt(at)).size >= votersAt(at);
+
   return problems.map((problem) => {
     const { kind, from, until, members, sentence } = problem;
     if (kind !== "behind" || until === undefined || !voteless.includes(problem)) return problem;
+
     const [begin] = voteless
       .map((each) => Math.max(each.from, from))
       .filter((at) => at < until && isStuck(at))
       .toSorted((a, b) => a - b);
+
     const others = outAt(begin ?? -Infinity).filter((each) => each.kind !== "behind");
     const names = [...membersOf(others)].filter((uuid) => !members.includes(uuid)).map(nameOf);
     if (begin === undefined || names.length === 0) return problem;
+
     const end = Math.min(...outAt(begin).map((each) => each.until ?? until));
     if (end - begin < 2 * REPORTED_MS) return problem;
-    if (commits.rose(({ at }) => at > begin + REPORTED_MS && at < end - REPORTED_MS))
+
+    if (commits.rose(({ at }) => at > begin + REPORTED_MS && at < end - REPORTED_MS)) {
       return problem;
+    }
+
     const stall =
       `From ${clock.time(begin)} to ${clock.time(end)} ${listOf(names)} ` +
       `${plural(names.length, "was", "were")} out too, so nothing could be committed.`;

@@ -13,10 +13,12 @@ export function progressNotes(remarks: Remarks, nameOf: NameOf): string[] {
     const lacks = countOf(entries, "entry", "entries");
     return `${nameOf(uuid)} is catching up, and still lacks ${lacks}.`;
   });
+
   const learning = ofLearners.map((doubt) => {
     const { clause } = wordDoubt(doubt, nameOf);
     return `${nameOf(doubt.member)} is a learner: ${clause}.`;
   });
+
   return [...gaining, ...learning, ...relabelledNote(remarks, nameOf)];
 }
 
@@ -24,11 +26,13 @@ export function progressNotes(remarks: Remarks, nameOf: NameOf): string[] {
 function relabelledNote({ relabelled }: Remarks, nameOf: NameOf): string[] {
   const entries = [...relabelled.values()];
   if (entries[0] === undefined) return [];
+
   const who = namesOf([...relabelled.keys()], nameOf);
   const stores = `${who} ${plural(entries.length, "stores", "store")} entry ${entries[0].index}`;
   const ids = entries.every(({ hasSameId }) => hasSameId)
     ? "Its id is the same"
     : "It came from this leader, though the stream has no ids to compare";
+
   return [
     `${stores} under another term than the leader, as pfsd does. ${ids}. This holds up no commit, but can cost a candidate a vote until the next write.`,
   ];
@@ -46,16 +50,20 @@ export function uncheckedText(
 ): string | undefined {
   const { withoutReplies, withoutLog, isBacklogUnchecked } = remarks;
   const isOfAll = (members: readonly string[]): boolean => members.length >= voters - 1;
-  if (isBacklogUnchecked && isOfAll(withoutReplies) && isOfAll(withoutLog))
+  if (isBacklogUnchecked && isOfAll(withoutReplies) && isOfAll(withoutLog)) {
     return "Replication was not checked: the stream has too few indexes and replies.";
+  }
+
   const of = (members: readonly string[]): string =>
     isOfAll(members) ? "the followers" : namesOf(members, nameOf);
+
   const lacking = [
     withoutReplies.length > 0 ? `the replies of ${of(withoutReplies)}` : [],
     withoutLog.length > 0 ? `the ${plural(withoutLog.length, "log")} of ${of(withoutLog)}` : [],
     isBacklogUnchecked ? "the leader's indexes" : [],
   ].flat();
   if (lacking.length === 0) return undefined;
+
   return `Replication was not checked in full: the stream doesn't show ${listOf(lacking)}.`;
 }
 

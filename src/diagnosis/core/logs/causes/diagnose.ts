@@ -28,6 +28,7 @@ export function findingsIn(indexed: IndexedHistory): readonly ProblemFinding[] {
   const causes = together(single, lookup);
   addReasons(indexed, causes);
   const outages = findNoMajority(lookup, single);
+
   return [
     ...causes,
     ...findLeaderless(lookup, single),
@@ -49,10 +50,12 @@ function withoutNameless(findings: readonly ProblemFinding[]): readonly ProblemF
 export function withCrashLoops(findings: readonly ProblemFinding[]): readonly ProblemFinding[] {
   const isPastCrash = ({ isFatal, until }: ProblemFinding): boolean =>
     isFatal === true && until !== undefined;
+
   const same = groupBy(
     findings.filter(isPastCrash),
     ({ kind, members, detail }) => `${kind} ${members[0]} ${detail?.replaceAll(/\d\w*/g, "")}`,
   );
+
   const loops = [...same.values()]
     .flatMap((own) => overlapping(own, ({ until = 0 }) => until + LOOP_MS))
     .map((run): ProblemFinding => {
@@ -66,6 +69,7 @@ export function withCrashLoops(findings: readonly ProblemFinding[]): readonly Pr
         effect: "risk",
       };
     });
+
   return [...findings.filter((each) => !isPastCrash(each)), ...loops];
 }
 
@@ -77,6 +81,7 @@ function mostSpecific(findings: readonly ProblemFinding[]): readonly ProblemFind
   const keepsOut = ({ kind }: ProblemFinding): boolean => KINDS[kind].effect === "no-vote";
   const rank = (finding: ProblemFinding): number =>
     ORDER.indexOf(finding.kind) + (keepsOut(finding) ? 0 : ORDER.length);
+
   return [...groupBy(findings, ({ members }) => members.join("\n")).values()].flatMap((own) => {
     const kinds = [...groupBy(own, rank)].toSorted(([a], [b]) => a - b);
     return kinds.reduce((kept: readonly ProblemFinding[], [, ofKind]) => {
@@ -108,10 +113,12 @@ function outside(symptom: ProblemFinding, cause: ProblemFinding): readonly Probl
   if (near([cause], symptom).length === 0) return [symptom];
   // A crash finding has no links yet, but a finding about a rejected member already has its own.
   if (!cause.links?.length) Object.assign(cause, { links: symptom.links ?? [] });
+
   // Drop other symptoms entirely. For example, a member that has just come back is bound to lag.
   if (!KINDS[symptom.kind].mayBeEffect) return [];
   const { from, until = Infinity } = symptom;
   const end = cause.until ?? Infinity;
+
   return [
     ...(from < cause.from - RETRY_MS ? [{ ...symptom, until: Math.min(until, cause.from) }] : []),
     ...(until > end + NOTICE_MS

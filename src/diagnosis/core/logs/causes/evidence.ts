@@ -32,9 +32,11 @@ export function evidenceOf(
       .replaceAll(/(?<![\w.:-])[\w.:-]*\d[\w.:-]*/g, "")
       .slice(0, 200),
   );
+
   // A crash is logged by the program, and then once more by its runtime.
   const isEcho = (sign: TimedSign): boolean =>
     shapes.size > 1 && saidOf(sign).startsWith("panic: ");
+
   return [...shapes.values()]
     .filter(([first]) => !isEcho(first))
     .toSorted(
@@ -85,15 +87,19 @@ function noteOf(
   const said = withoutNumbers(saidOf(shown));
   const isOther = (each: TimedSign): boolean =>
     each.isMixed || withoutNumbers(saidOf(each)) !== said;
-  if (same.some(isOther) && shown.sign.forMs === undefined)
+  if (same.some(isOther) && shown.sign.forMs === undefined) {
     return `one of ${all.toLocaleString("en")} related lines${logs > 1 ? ` in ${logs} logs` : ""}`;
+  }
+
   if (all === 1 && shown.sign.isUndated && !isUndated(shown.at)) return "or later";
   // If times are in whole seconds, we can't tell that this line is the last of its log.
   const isLast = shown.at >= lookup.endOf(shown.by) && shown.at % 1_000 > 0 && !isUndated(shown.at);
   if (all === 1) return shown.sign.isFatal && isLast ? "its last line" : undefined;
+
   const times = all.toLocaleString("en");
   const like = signs.some(({ sign }) => (sign.forMs ?? 0) > (shown.sign.forMs ?? 0));
   if (shown.sign.forMs !== undefined) return `the longest of ${times}${like ? " like it" : ""}`;
+
   // The count is a lower bound if the member has a mixed run of lines, which may hide more repeats.
   const isAll = !signs.some((other) => other.isMixed && other.by === shown.by);
   return `${isAll ? "" : "at least "}${times} times${logs > 1 ? ` in ${logs} logs` : ""}`;

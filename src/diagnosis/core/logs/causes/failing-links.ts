@@ -55,14 +55,17 @@ export function blamedFor(
   const refusals = lookup.history.conditions.filter(
     ({ lines }) => lines[0].sign.detail === "changed cookie",
   );
+
   return links.map((link) => {
     const { by, peer, from } = link;
     const own = absenceOf(by, link, lookup);
+
     // A node whose cookie is wrong loses its peers through no fault of theirs.
     if (during(refusals, from, from + NOTICED_MS).some(({ member }) => member === by)) return own;
     const late = lookup.lastMoment(own.until);
     const lost = (name: string, at: number): number =>
       lastBy(steps.get(name) ?? [], at)?.count ?? 0;
+
     // Rule 12: links recover a moment apart, which can fake a tie. If so, count a little earlier.
     const countedAt = lost(by, late) === lost(peer, late) ? late - AT_ONCE_MS : late;
     // Rule 12: an informant that lost several peers may be at fault, even if this peer has no log.
@@ -77,24 +80,29 @@ export function blamedFor(
       );
       if ((hasWonSince || isMissed) && missing(peer).every((each) => each.by === by)) return own;
     }
+
     const peerLeads = lookup.leads(peer, late);
     // If the leader logs no failure itself, its own connections still carry messages both ways.
     const isHeard = (): boolean =>
       lookup.history.habits.namesLeader === true &&
       lookup.endOf(peer) > from + CLOCK_ERROR_MS &&
       !during(towards.get(by) ?? [], from, late).some(({ until }) => until > from);
+
     // A leader that was only just lost may have died, so check that it goes on leading.
     const soon = late + NOTICE_MS / 2;
     const stays = late - from > NOTICE_MS / 2 || (lookup.leads(peer, soon) && lookup.end > soon);
+
     const isWithLeader =
       lookup.leads(by, late) ||
       ((lookup.leadershipsAt(late).length > 1 || (peerLeads && isHeard())) &&
         lookup.isWithLeader(by, late));
+
     const runs = (stays || !peerLeads) && peerRuns(link, late, lookup);
     const end = endToBlame(
       { runs: true, isWithLeader, lost: lost(by, countedAt) },
       { runs, isWithLeader: peerLeads, lost: lost(peer, countedAt) },
     );
+
     return end === "informant" ? own : absenceOf(peer, link, lookup);
   });
 }
@@ -103,18 +111,22 @@ function peerRuns(link: FailedLink, late: number, lookup: Lookup): boolean {
   const { by, peer, from, until } = link;
   const early = from + CLOCK_ERROR_MS;
   if ([early, late].some((at) => lookup.statusAt(peer, at)?.life === "down")) return false;
+
   // The logs may end too soon to show more than that the peer's calls have timed out too.
   const isReverse = (other: FailedLink): boolean =>
     other.by === peer && other.peer === by && other.until > from && isSilent(other);
   if (early > lookup.end && lookup.history.links.some(isReverse)) return true;
+
   // Where each end logs a loss once and then falls silent, that line is all that shows it running.
   const isMutual = (other: FailedLink): boolean =>
     other.by === peer && other.peer === by && Math.abs(other.from - from) <= NOTICED_MS;
   if (lookup.history.habits.stallsSilently && lookup.history.links.some(isMutual)) return true;
+
   const logs = Math.min(
     lookup.next(`writes ${peer}`, early),
     lookup.next(`complains ${peer}`, early),
   );
+
   // A running peer would log the failure too, unless it is a follower, which may stay quiet.
   const mayFollow = lookup.leadershipAt(late) !== undefined && !lookup.leads(peer, late);
   return logs < until - CLOCK_ERROR_MS || (mayFollow && lookup.endOf(peer) > late - NOTICE_MS);
@@ -132,13 +144,16 @@ export function partitionsIn(
       lookup.isMember(peer) &&
       !isDown(peer, from + CLOCK_ERROR_MS),
   );
+
   const onsets = overlapping(links, ({ from, until }) => Math.min(until, from + RETRY_MS));
   const taken = new Set<FailedLink>();
+
   return onsets.flatMap((burst) => {
     const together = mostAtOnce(burst.filter((link) => !taken.has(link)));
     const at = together.at(-1)?.from ?? 0;
     const sides = sidesAt(together, at, lookup);
     if (sides.slice(0, -1).flat().length < 2) return [];
+
     const places = new Map(sides.flatMap((side, place) => side.map((name) => [name, place])));
     const across = (link: FailedLink): UnreachablePeriod | readonly [] => {
       const order = (places.get(link.by) ?? NaN) - (places.get(link.peer) ?? NaN);
@@ -146,6 +161,7 @@ export function partitionsIn(
         ? absenceOf(order < 0 ? link.by : link.peer, link, lookup)
         : [];
     };
+
     // A link to a member that dies during the partition never recovers, so end it at that death.
     const until = lastEnd(
       together.flatMap((link) => {
@@ -154,10 +170,12 @@ export function partitionsIn(
         return across({ ...link, until: Math.min(link.until, ...ends) });
       }),
     );
+
     const absences = during(links, at, until)
       .flatMap(across)
       .map((absence) => ({ ...absence, until: Math.min(absence.until, until) }));
     for (const { link } of absences) if (link !== undefined) taken.add(link);
+
     return { sides, absences };
   });
 }
@@ -168,6 +186,7 @@ function mostAtOnce(links: readonly FailedLink[]): readonly FailedLink[] {
   let over = 0;
   let most = 0;
   let peak = -Infinity;
+
   links.forEach(({ from }, index) => {
     while ((ends[over] ?? Infinity) <= from) over += 1;
     if (index + 1 - over > most) {
@@ -175,6 +194,7 @@ function mostAtOnce(links: readonly FailedLink[]): readonly FailedLink[] {
       peak = from;
     }
   });
+
   return links.filter(({ from, until }) => from <= peak && peak < until);
 }
 
@@ -191,15 +211,18 @@ function sidesAt(links: readonly FailedLink[], at: number, lookup: Lookup): Side
   const sides = (sidesOf(members.filter(hasLog), pairs) ?? [])
     .filter((side) => side.some((name) => informants.has(name)))
     .map((side) => [...side]);
+
   // Put a member without a log on the only side that reports no failing link to it.
   for (const name of members.filter((each) => !hasLog(each))) {
     const missedBy = new Set(towards.get(name)?.map(({ by }) => by));
     const near = sides.filter((side) => !side.some((each) => missedBy.has(each)));
     if (near.length === 1) near[0]?.push(name);
   }
+
   const leader = lookup.leadershipAt(
     Math.min(at + RETRY_MS, lookup.lastMoment(lastEnd(links))),
   )?.leader;
   const leads = (side: readonly string[]): number => Number(side.includes(leader?.name ?? ""));
+
   return sides.toSorted((a, b) => a.length - b.length || leads(a) - leads(b));
 }

@@ -16,22 +16,27 @@ export function findLeaderless(
 ): readonly ProblemFinding[] {
   const led = lookup.leadershipAt(lookup.end);
   if (led === undefined) return [];
+
   const explained = new Set(
     known.flatMap(({ kind, effect, members, until }) =>
       until === undefined && (effect === "no-vote" || kind === "unreachable") ? members : [],
     ),
   );
+
   return leaderlessAtEnd(lookup).flatMap((view): ProblemFinding | [] => {
     const { name } = view.member;
     const from = Math.max(view.from, led.from);
     if (explained.has(name) || view.lastAt - from <= CLOCK_ERROR_MS) return [];
+
     const signs = between(lookup.signs("no-majority"), view.from, Infinity).filter(
       ({ by, sign, lastAt }) => by === name && sign.detail === "votes" && lastAt >= from,
     );
     if (signs.length === 0) return [];
+
     // If the leader logs even the member's last requests, only the way back can be blocked.
     const lastAsked = (signs.at(-1)?.lastAt ?? from) - CLOCK_ERROR_MS;
     const arrives = reachedBy(view.member, lookup.history, lastAsked, Infinity).has(led.leader);
+
     return {
       kind: "unreachable",
       detail: arrives ? "disrupts" : "cut off",
@@ -74,6 +79,7 @@ function leaderlessAtEnd(lookup: Lookup): readonly LeaderlessView[] {
   const { history, end } = lookup;
   const leader = lookup.leadershipAt(end)?.leader.name;
   if (leader === undefined) return [];
+
   return viewsAt(history, end).filter(({ member: { name }, lastAt, hasSteppedDown }) => {
     const { life, role } = lookup.statusAt(name, end) ?? {};
     if (life === "down" || life === "absent" || lookup.leads(name, end)) return false;

@@ -49,13 +49,16 @@ function splits(lookup: Lookup, forced: readonly ProblemFinding[]): readonly Pro
       .slice(Math.max(0, index - 2), index)
       .findLast((other) => other.leader !== leader && (other.until ?? Infinity) > from);
     if (rival === undefined) return [];
+
     const until = Math.min(leadership.until ?? Infinity, rival.until ?? Infinity);
     const isSameTerm = term !== undefined && term === rival.term;
     if (!isSameTerm && until < Infinity && until - from <= NOTICED_MS) return [];
+
     const sides = [rival.leader.name, leader.name].toSorted();
     const cause = forced.findLast(
       (one) => one.from <= from && sides.includes(one.members[0] ?? ""),
     );
+
     return {
       kind: "split-brain",
       others: cause?.members ?? [],
@@ -73,16 +76,20 @@ function splits(lookup: Lookup, forced: readonly ProblemFinding[]): readonly Pro
 function restores(lookup: Lookup, forced: readonly ProblemFinding[]): readonly ProblemFinding[] {
   return lookup.leaderships.flatMap((leadership, index): ProblemFinding | [] => {
     const before = lookup.leaderships[index - 1];
-    if (before?.until === undefined || before.until > leadership.from || leadership.isResumed)
+    if (before?.until === undefined || before.until > leadership.from || leadership.isResumed) {
       return [];
+    }
+
     if ((leadership.term ?? Infinity) > (before.term ?? -1)) return [];
     const own = between(lookup.signs("restored"), before.until, leadership.from);
     const from = own.at(-1)?.at;
     const isForced = forced.some((one) => one.from > before.from && one.from < leadership.from);
     if (from === undefined || isForced) return [];
+
     const evidence = [own, winsOf([leadership], lookup)].flatMap((signs) =>
       evidenceOf(signs, lookup).slice(0, 1),
     );
+
     return {
       kind: "restored",
       members: [],
@@ -148,26 +155,31 @@ function churns(
       members.includes(leader.name) && back > wonAt + NOTICE_MS;
     return near.some(staysAway) || (near.length > 0 && during(outages, lostAt, wonAt).length > 0);
   };
+
   const changes = lookup.leaderships.filter((leadership, index) => {
     const before = lookup.leaderships[index - 1];
     if (
       before === undefined ||
       leadership.isResumed ||
       (leadership.term ?? Infinity) <= (before.term ?? -1)
-    )
+    ) {
       return false;
+    }
     return !isHandoverOrStop(before, leadership, lookup) && !isExplained(before, leadership);
   });
+
   const runs = churnRuns(changes, ({ from }) => from).filter((run) => !mayBePlanned(run, lookup));
   return runs.map((run) => {
     const from = run[0]?.from ?? 0;
     const lastAt = run.at(-1)?.from ?? 0;
+
     // A cause must overlap most of the leader changes, so look around the middle one.
     const middle = run[Math.floor((run.length - 1) / 2)]?.from ?? from;
     const near = during(causes, middle - NOTICE_MS, middle + NOTICE_MS);
     const cuts = near.filter(({ times }) => times !== undefined);
     const behind =
       cuts.length > 0 ? cuts : near.filter(({ kind, detail }) => kind === "slow-disk" && !detail);
+
     return {
       kind: "churn",
       members: [],

@@ -33,11 +33,13 @@ export function diagnosisFrom(all: readonly ProblemFinding[], lookup: Lookup): L
       finding.effect === "no-vote" && finding.until === undefined ? finding.members : [];
     const lastSigns = silent.flatMap((name) => lastSignOf(name, lookup));
     const voters = votersAt(lookup.history, finding.from);
+
     // An ongoing outage is worded in the present tense, so omit a voter count that has changed.
     const isOutdated =
       finding.kind === "no-majority" &&
       finding.until === undefined &&
       votersAt(lookup.history, lookup.now).count !== voters.count;
+
     return problemOf(
       extended(finding, { lastSigns }),
       extended(setup, {
@@ -47,6 +49,7 @@ export function diagnosisFrom(all: readonly ProblemFinding[], lookup: Lookup): L
       }),
     );
   });
+
   const lastSigns = lookup.history.members.flatMap(({ name }) => lastSignOf(name, lookup));
   return { problems: inAnswerOrder(problems), lastSigns };
 }
@@ -70,11 +73,13 @@ function whomToAsk(
       effect === "no-vote" && !sides ? members : [],
     ),
   );
+
   const isOut = (name: string): boolean =>
     out.has(name) || ["down", "absent"].includes(lookup.statusAt(name, lookup.end)?.life ?? "");
   const isLed = lasting.every(({ kind }) => kind !== "no-majority");
   const leaders = lookup.leadershipsAt(lookup.end).map(({ leader }) => leader.name);
   const lastLeader = lookup.history.leaders.at(-1)?.leader.name;
+
   return { isOut, lastLeader, leaders: leaders.filter((name) => isLed && !isOut(name)) };
 }
 
@@ -83,6 +88,7 @@ function setupOf(lookup: Lookup): Omit<Setup, "voters" | "isLearner"> {
   const isOneDay =
     writeLogTime(Math.min(lookup.begin, lookup.end)).slice(0, DATE) ===
     writeLogTime(lookup.end).slice(0, DATE);
+
   return {
     ...productBehind(signs, facts, settings.values()),
     members: members.map(({ name }) => name),

@@ -36,6 +36,7 @@ export function findNoMajority(
   // Filtered logs may not show members coming back, so counting the voters would be unreliable.
   const counted = lookup.history.isInconclusive ? [] : tooFewVoters(lookup, causes);
   const all = [...counted, ...reportedOutages(lookup, causes)];
+
   return overlapping(all, ({ until }) => until - 1).map((parts) => {
     const until = lastEnd(parts);
     // An ongoing outage is `isCounted` only if the count still shows too few voters at the end.
@@ -74,6 +75,7 @@ function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly 
   for (const { from } of causes) {
     const isTooFew = (at: number): boolean => leavesTooFew(outAt(causes, at, lookup), from, lookup);
     if (from < (outages.at(-1)?.until ?? -Infinity) || !isTooFew(from)) continue;
+
     const open = lastingAt(causes, from);
     const elected = lookup.nextWin(justAfter(from));
     const ends = during(causes, from, elected).flatMap(({ until }) => until ?? []);
@@ -81,6 +83,7 @@ function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly 
     const until = Math.min(elected, back ?? Infinity);
     const late = lookup.lastMoment(until);
     const { count, isWhole } = votersAt(lookup.history, from);
+
     // If the leader keeps leading, it must have a majority with members that these logs don't name.
     const mustStepDown =
       lookup.history.habits.stepsDown && open.every(({ kind }) => kind !== "behind");
@@ -88,10 +91,12 @@ function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly 
     const limitMs = mustStepDown ? NOTICE_MS : isWhole || isSilent ? Infinity : REPEAT_MS;
     const leader = lookup.leadershipAt(late)?.leader.name;
     if (late - from > limitMs && leader && !outAt(open, from, lookup).includes(leader)) continue;
+
     // A member that forces a new cluster drops the others, but they carry on under their leader.
     const isDropped = ({ kind, others }: ProblemFinding): boolean =>
       kind === "forced-cluster" && others?.includes(leader ?? "") === true;
     if (during(all, lookup.leadershipAt(late)?.from ?? from, late).some(isDropped)) continue;
+
     // Shutting down or restarting the whole cluster is no outage: some member must keep running.
     const settled = from + EXIT_MS;
     const isShutDown = open.every(({ detail }) => detail === "shutdown" || detail === "down");
@@ -103,6 +108,7 @@ function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly 
       until === Infinity && (isSilent || (isShutDown && leavesLeaderBehind(from, lookup)));
     if (strands || (isFelt && late >= settled)) outages.push({ from, until, isCounted: true });
   }
+
   return outages;
 }
 
@@ -124,11 +130,13 @@ function leavesLeaderBehind(at: number, lookup: Lookup): boolean {
 function stallsSilently(at: number, late: number, lookup: Lookup): boolean {
   const { habits, facts, members } = lookup.history;
   if (!habits.stallsSilently || runningAt(late, at, lookup).length === 0) return false;
+
   // Without a line about any Raft group, the servers may run none.
   if (facts.every(({ group }) => group === undefined)) return false;
   // Servers that are known only as somebody's peers may be voters too.
   const known = new Set(members.flatMap(({ names }) => names));
   if (facts.some(({ fact }) => fact.isClustered && !known.has(fact.other))) return false;
+
   // A queue may have replicas on only some of the servers. Those log about it.
   const ofQueue = facts.filter(
     ({ fact, group }) => group && fact.type !== "named" && !habits.groups?.metadata.includes(group),
@@ -138,6 +146,7 @@ function stallsSilently(at: number, late: number, lookup: Lookup): boolean {
     if (fact.replica === "dropped") holders.delete(fact.other);
     if (fact.replica === "kept") holders.add(fact.other);
   }
+
   const voters = holders.size > 0 ? [...holders] : votersAt(lookup.history, at).names;
   const out = voters.filter((name) => lookup.statusAt(name, at)?.life === "down").length;
   return majorityAmong({ count: voters.length, isWhole: false }, { out }) === "no";
@@ -163,6 +172,7 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
     leaders.filter((it) => it.isAlone).map((it) => [it.leader.name, it.from]),
   );
   const led = periodsUnderUnseenLeader(lookup);
+
   const signs = lookup.signs("no-majority").filter(
     ({ at, by, sign }) =>
       sign.basis !== "supporting" &&
@@ -176,6 +186,7 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
       lookup.statusAt(by, at)?.why !== "shutdown" &&
       !lastingAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),
   );
+
   // Signs that imply a leader without naming it. For example, a member learns that it is behind
   // only from a leader's entries.
   const news = lookup.history.signs.filter(({ sign }) =>
@@ -183,6 +194,7 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
       ? sign.needsNoLeader && lookup.leaderships.length === 0
       : sign.kind === "behind" && !("peer" in sign),
   );
+
   const outages: Outage[] = [];
   let first = 0;
   for (const [index, { lastAt, at, by }] of signs.entries()) {
@@ -195,17 +207,20 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
     const found = habits.namesLeader
       ? Infinity
       : Math.min(heard, lookup.next(`follower ${by}`, lastAt));
+
     // A deposed leader soon campaigns, unless it has found a successor, which it may not log.
     const isDeposed =
       !habits.namesLeader && lookup.leads(by, at - 1) && lookup.next(`alone ${by}`, at) > elected;
     const again = Math.min(elected, lastAt + (isDeposed ? RETRY_MS : REPEAT_MS), found + NOTICE_MS);
     if ((signs[index + 1]?.at ?? Infinity) < again) continue;
+
     const run = signs.slice(first, index + 1);
     first = index + 1;
     const isOver = elected > lastAt + REPEAT_MS && hasEndedUnlogged(by, lastAt, lookup);
     const from = run[0]?.at ?? 0;
     const until = Math.min(elected, found, isOver ? lastAt : Infinity);
     if (isOrdinary({ from, until }, run, causes, lookup)) continue;
+
     // A member loses its leader a while before it first complains.
     const lost = viewsAt(lookup.history, from)[0]?.from ?? from;
     const before = lookup.leadershipsBefore(from).at(-1);
@@ -215,14 +230,21 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
     const ended = followsUnseenLeader ? from : (before?.end?.latest ?? from);
     outages.push({ from: Math.min(from, Math.max(lost, ended)), until, followsUnseenLeader });
   }
+
   return outages;
 }
 
 /** Whether the member's last candidacy began by `at`, and has lapsed without a logged outcome. */
 function mayHaveWon(name: string, at: number, lookup: Lookup): boolean {
   const last = lookup.statusAt(name, lookup.end);
-  if (last?.life !== "up" || last.role !== undefined || lookup.endOf(name) < lookup.end - NOTICE_MS)
+  if (
+    last?.life !== "up" ||
+    last.role !== undefined ||
+    lookup.endOf(name) < lookup.end - NOTICE_MS
+  ) {
     return false;
+  }
+
   return (
     lookup.statusAt(name, at)?.role === "candidate" && lookup.next(`alone ${name}`, at) === Infinity
   );
@@ -251,16 +273,20 @@ function isOrdinary(
   const { from, until } = outage;
   const lastAt = run.at(-1)?.lastAt ?? from;
   if (until < Infinity && lastAt - from < NOTICE_MS) return true;
+
   // The members of a new cluster wait for the last one to start.
   const wasLed = lookup.leadershipsBefore(from).length > 0;
   const started = lookup.last("start", lastAt);
   const isStarting = !wasLed && lookup.last("start", from) > -Infinity;
-  if (run.length > 1 && lastAt - Math.max(from, isStarting ? started : from) >= NOTICE_MS)
+  if (run.length > 1 && lastAt - Math.max(from, isStarting ? started : from) >= NOTICE_MS) {
     return false;
+  }
+
   if (until < Infinity || staleTerms(outage, lookup) !== undefined) return until < Infinity;
   const gone = lastingAt(causes, lookup.end).filter(({ kind }) => kind === "unreachable").length;
   const isLossSeen = viewsAt(lookup.history, lookup.end).some(({ lostLeader }) => lostLeader);
   if (gone === 1 && isLossSeen && lookup.end - from < CLOCK_ERROR_MS) return true;
+
   const isStated = run.some(({ sign }) => sign.detail === undefined && !isProbable(sign));
   const isVain = attemptsIn(outage, lookup).length >= (gone > 0 && !wasLed ? 2 : ATTEMPTS);
   return !isStated && !isVain && (wasLed || started > -Infinity);
@@ -321,6 +347,7 @@ function findingOf(
   const out = outAt(causes, late, lookup);
   const writers = [...new Set(signs.map(({ by }) => by))];
   const voters = votersAt(history, from);
+
   // List only members that complain: the others may have a leader, or may not hold this group.
   const mustSay = (!isCounted || history.groups.length > 1) && signs.length > 0;
   const running = runningAt(late, from, lookup).filter(
@@ -334,10 +361,12 @@ function findingOf(
   const view = viewsAt(history, from).find(({ member }) => writers.includes(member.name));
   const asked = isBlocked ? failedAmong(own) : own.length;
   const shown = shownBy(signs, asked, !!view?.hasSteppedDown && !!history.habits.groups);
+
   // Blame unreachable peers only if they break the majority. Stalled requests need at least two.
   const isCutOff =
     isCounted ||
     (blocked > (shown === "stalls" ? 1 : 0) && majorityAmong(voters, { out: blocked }) === "no");
+
   // Candidates retry at once, so long pauses between attempts mean that lines are missing.
   const hasGaps = !isBlocked && own.length > 0 && (late - from) / own.length > NOTICE_MS;
   const isOfAll = isCounted || (!hasGaps && leavesTooFew([...writers, ...out], from, lookup));
@@ -351,6 +380,7 @@ function findingOf(
     (name) => lookup.statusAt(name, late)?.life === "down" || refusing.has(name),
   );
   const evidence = evidenceOf(signs, lookup);
+
   return {
     kind: "no-majority",
     members: [],
@@ -391,8 +421,9 @@ function endsInGap(
 }
 
 function isBeginningSeen(from: number, first: TimedSign | undefined, lookup: Lookup): boolean {
-  if (first === undefined || (first.sign.detail === undefined && !isProbable(first.sign)))
+  if (first === undefined || (first.sign.detail === undefined && !isProbable(first.sign))) {
     return true;
+  }
   const before = lookup.leadershipsBefore(from).at(-1);
   if (before !== undefined) return before.end?.isInGap !== true;
   return lookup.last("start", from) > -Infinity && !lookup.beginsAmid(first.by, from);

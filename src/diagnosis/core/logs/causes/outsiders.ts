@@ -36,6 +36,7 @@ export function outsidersIn({
     writers.hosts.add(host ? stemOf(host) : undefined);
     for (const program of own) writers.programs.add(program && stemOf(program));
   }
+
   return ({ file, host, program }) => {
     const writers = byFile.get(file);
     if (writers === undefined) return undefined;

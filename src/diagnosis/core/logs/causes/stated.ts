@@ -34,11 +34,13 @@ function isOfStoppedMember({ kind, member, lines }: Condition, lookup: Lookup): 
     during(lookup.history.links, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS).some(
       ({ peer, fault }) => peer === member && fault === "refused",
     );
+
   let unexplained = 0;
   for (const line of lines) {
     if (!isStopped(line)) unexplained += 1;
     if (unexplained === SUGGESTIONS) return false;
   }
+
   return unexplained < lines.length;
 }
 
@@ -48,6 +50,7 @@ function isRoutine(condition: Condition, lookup: Lookup): boolean {
   const { leaders, coverage } = lookup.history;
   if (kind === "removed") return isOrderlyRemoval(condition, lookup);
   if (lines.some(({ sign }) => sign.isFatal || sign.isLasting)) return false;
+
   const telling = lines.filter(({ sign }) => sign.basis !== "supporting");
   // A rejected append is how a new leader finds the end of a follower's log. Both sides may log it.
   if (kind === "behind" && basis === "hinted") {
@@ -57,10 +60,12 @@ function isRoutine(condition: Condition, lookup: Lookup): boolean {
       lookup.history.facts.some(({ fact }) => fact.type === "role" || fact.type === "started");
     return until - from < NOTICE_MS || (isOnce && isNew);
   }
+
   // A follower that has just found its leader asks once for the entries that it missed.
   const asksOnce = telling[0]?.sign.detail === "resend" && isOncePerStart(telling, lookup);
   const foundAt = asksOnce ? lookup.next(`joins ${member}`, lastAt - CLOCK_ERROR_MS) : Infinity;
   if (foundAt <= lastAt + CLOCK_ERROR_MS) return true;
+
   if (KINDS[kind].ends === "quiet" && basis !== "stated") {
     // Rule 2: a leader's late heartbeats end with its leadership.
     const isReplaced =
@@ -68,26 +73,33 @@ function isRoutine(condition: Condition, lookup: Lookup): boolean {
       (lookup.leadershipAt(lookup.end)?.leader.name ?? member) !== member;
     const hasPassed = isReplaced || lookup.end > lastAt + NOTICE_MS || wouldStateTrouble(coverage);
     const isFew = telling.length < SUGGESTIONS && leaders.length > 0 && hasPassed;
+
     // A failing link delays heartbeats too, and is the stronger evidence.
     const isEffect = ({ sign, at }: BlamedSign): boolean =>
       sign.detail === "heartbeat" &&
       during(lookup.history.links, at - NOTICE_MS, at + NOTICE_MS).length > 0;
+
     return (
       isFew ||
       (leaders.length > 0 && telling.every(isEffect)) ||
       lastAt - lookup.last("start", lastAt) < NOTICE_MS
     );
   }
+
   if (kind === "not-a-member") {
     // Members that start, stop or catch up don't know each other for a moment.
-    if (lines.every(({ isTurned }) => isTurned) || lookup.statusAt(member, from)?.isLearner)
+    if (lines.every(({ isTurned }) => isTurned) || lookup.statusAt(member, from)?.isLearner) {
       return true;
-    if (lastAt - from < NOTICE_MS / 2 && lookup.isWithLeader(member, Math.min(until, lookup.end)))
+    }
+    if (lastAt - from < NOTICE_MS / 2 && lookup.isWithLeader(member, Math.min(until, lookup.end))) {
       return true;
+    }
   }
+
   // A certificate may have been rejected since long before the log begins.
   if (kind === "certificate" && condition.began.earliest === -Infinity) return false;
   if (KINDS[kind].fault !== undefined) return until <= from + NOTICE_MS;
+
   const isEarly = (at: number): boolean =>
     at <= Math.max(from, lookup.last("start", at)) + NOTICE_MS;
   return (
@@ -101,6 +113,7 @@ function isOrderlyRemoval({ member, from, lastAt, lines }: Condition, lookup: Lo
   const removal = events.findLast(
     (each) => each.type === "removed" && each.member.name === member && each.at < from + NOTICE_MS,
   );
+
   return (
     removal !== undefined &&
     Math.max(lastAt, lookup.endOf(member ?? "")) < removal.at + NOTICE_MS &&
@@ -117,10 +130,12 @@ function isOrderlyRemoval({ member, from, lastAt, lines }: Condition, lookup: Lo
 function isReplayed({ kind, from, until, lines }: Condition, lookup: Lookup): boolean {
   const { habits, coverage } = lookup.history;
   if (!habits.sharesAlarms || (kind !== "quota" && lines[0].sign.detail !== "alarm")) return false;
+
   const isSilent = (name: string): boolean =>
     lines.every(({ by }) => by !== name) &&
     lookup.isWithLeader(name, from) &&
     silenceTells(coverage.get(name), from, from + CLOCK_ERROR_MS);
+
   return lookup
     .signs(kind)
     .some(
@@ -133,6 +148,7 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
   const { kind, member, from, began, until, basis, lines } = condition;
   const stated = lines.filter(({ sign }) => sign.basis === undefined);
   const best = stated.length > 0 ? stated : lines.filter(({ sign }) => sign.basis !== "supporting");
+
   // Prefer the error itself to the summary that often follows it, or that doesn't say which of a
   // certificate's dates is wrong.
   const told =
@@ -140,6 +156,7 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
     best.findLast(({ sign }) => sign.detail) ??
     best.at(-1) ??
     lines[0];
+
   const { detail, address, otherAddress, sender, isLearner } = told.sign;
   const crashes = lines
     .filter(({ sign }) => sign.isFatal)
@@ -148,6 +165,7 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
       if (before === undefined || !isSameExit(before, line, lookup)) return true;
       return lookup.last(`start ${member}`, line.at) > before.at;
     });
+
   // In a long crash loop, one record stands for several crashes.
   const isLowerBound = lines.some(({ sign, at, lastAt }) => sign.isFatal && lastAt - at > EXIT_MS);
   const { sign: source } = crashes[0] ?? told;
@@ -155,6 +173,7 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
   const measured: readonly BlamedSign[] = stated.length > 0 ? stated : lines;
   const dropped = kind === "forced-cluster" ? droppedBy(lines[0], lookup) : [];
   const isAlarm = detail === "alarm";
+
   // A rejection may not cost a vote: the rejected members may have a majority among themselves, and
   // a sole voter needs no peers.
   const mayWork =
@@ -162,6 +181,7 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
     (lookup.leaderships.length === 0
       ? lookup.endOf(member ?? "") === -Infinity && mayOutvote(lookup)
       : lookup.history.members.length === 1 && crashes.length === 0);
+
   return {
     kind,
     members: member === undefined ? [] : [member],
@@ -215,6 +235,7 @@ function droppedBy({ by, at }: BlamedSign, lookup: Lookup): readonly string[] {
       Math.abs(each.at - at) < NOTICE_MS &&
       each.fact.learners !== undefined,
   )?.fact.names;
+
   return members.flatMap(({ name, names }) => {
     const wasMember = name !== by && lookup.statusAt(name, at - 1)?.life !== "absent";
     return wasMember && kept?.some((each) => names.includes(each)) === false ? name : [];

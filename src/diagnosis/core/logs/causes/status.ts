@@ -48,6 +48,7 @@ export function statusAt(history: LogHistory, problems: readonly Problem[], at: 
   const standing = situationOf(cluster, { lasting });
   const present = history.members.filter(({ name }) => cluster.nodes.has(name));
   const writers = present.flatMap(({ name, files }) => (files.length > 0 ? name : []));
+
   return {
     cluster,
     standing,
@@ -97,6 +98,7 @@ export function groupsStandingOf(
   const { none, unknown } = tally;
   const { hasMetadata, untriedFrom = Infinity } = groups;
   const wins = [...tally.led.values()].flat().map(({ at }) => at);
+
   // Problems of the metadata group or of the servers affect all groups.
   const shared = lasting.filter(({ kind }) => kind !== "no-majority" || none.length === 0);
   const metadata = hasMetadata ? standingOfGroup(cluster, shared) : undefined;
@@ -106,14 +108,17 @@ export function groupsStandingOf(
   const stranded = strandedAmong(unknown, groups, cluster, lasting);
   const found = { groups, tally, metadata, doubt, stranded } as const;
   if (cluster.origin?.inconclusive) return { ...found, state: "unknown", since: undefined };
+
   const states = new Set([
     ...(metadata ? [metadata.state] : shared.map(({ effect }) => effect)),
     none.length > 0 && "no-leader",
     (unknown.length > 0 || wins.length === 0 || doubt !== undefined) && "unknown",
     wins.length > 0 && lasting.length > 0 && "degraded",
   ]);
+
   const state = STATES.find((each) => states.has(each)) ?? "healthy";
   const [first] = (none.length > 0 ? none : unknown).toSorted((a, b) => a.at - b.at);
+
   // A healthy cluster has been so since the last group got its leader, or the last problem ended.
   const ends = [...wins, ...groups.problems.flatMap(({ until }) => until ?? [])];
   const calm = state === "healthy" ? ends.reduce((a, b) => Math.max(a, b)) : undefined;
@@ -130,8 +135,9 @@ function strandedAmong(
   { nodes }: Cluster,
   lasting: readonly Problem[],
 ): readonly GroupChange[] {
-  if (!lasting.some(({ kind, effect }) => kind === "no-majority" && effect === "no-leader"))
+  if (!lasting.some(({ kind, effect }) => kind === "no-majority" && effect === "no-leader")) {
     return [];
+  }
   return leaderless.filter(({ group }) => {
     const own = [...(holders.get(group) ?? [])];
     const out = own.filter((name) => isDownOrBooting(nodes.get(name))).length;
@@ -166,16 +172,19 @@ function leaderlessMembersIn(logs: LogHistory, cluster: Cluster, lasting: readon
   const writers = logs.members.filter(({ name }) => said.some(({ by }) => by === name));
   const news = logs.signs.findLast(({ sign }) => sign.kind === "leads" && sign.needsNoLeader);
   const hasHeard = news !== undefined && logs.leaders.length === 0 && stuck === undefined;
+
   const running = [...views, ...writers.map((member) => ({ member, from }))].filter((view) => {
     const node = cluster.nodes.get(view.member.name);
     return node && isTakingPart(node) === "yes" && !(hasHeard && news.at >= view.from);
   });
   if (running.length === 0) return undefined;
+
   const since = Math.max(...running.map((view) => view.from));
   const names = [...new Set(running.map(({ member }) => member.name))];
   const sole = logs.signs.findLast(
     ({ sign, by }) => sign.detail === "sole voter" && by === names[0],
   );
+
   return {
     names,
     since,
@@ -193,10 +202,12 @@ function leaderlessMembersIn(logs: LogHistory, cluster: Cluster, lasting: readon
 function endsBeforeFirstTimeout(history: LogHistory, at: number): boolean {
   const { coverage, leaders, elections, facts, warnings } = history;
   if (isUndated(at) || coverage.size === 0 || leaders.length + elections.length > 0) return false;
+
   const isNew = [...coverage.values()].every(
     ({ timeRanges: [run, second] }) =>
       run?.beginsWithStart === true && second === undefined && at - run.from < NOTICE_MS,
   );
+
   return (
     isNew &&
     facts.every(

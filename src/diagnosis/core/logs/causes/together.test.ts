@@ -148,6 +148,7 @@ test("a shutdown keeps its time, though the member wins once more", () => {
     win(68, "ac", "a", 4),
     start(200, "b"),
   ];
+
   expect(problemsIn("abc", story)[0]?.sentence).toContain("shut down at 10:01:00");
 });
 
@@ -156,6 +157,7 @@ test("of two that return, the one that the leader names has deposed it", () => {
     say(at, name, `I | raft: ${id(name)} became candidate at term 3`);
   const reply = `received a MsgAppResp message with higher term from ${id("e")} [term: 3]`;
   const lost = `E | rafthttp: failed to read ${id("a")} on stream Message (read tcp: i/o timeout)`;
+
   const { elections } = historyOfStory("abcde", [
     ...SHORT,
     stands(58, "d"),
@@ -165,6 +167,7 @@ test("of two that return, the one that the leader names has deposed it", () => {
     say(65, "a", `I | raft: ${id("a")} became follower at term 3`),
     win(66, "abcde", "b", 4),
   ]);
+
   expect(JSON.stringify(elections.at(-1))).toContain("e rejoined with term 3");
 });
 

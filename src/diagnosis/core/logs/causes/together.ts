@@ -46,15 +46,19 @@ function lostEverybody(findings: readonly ProblemFinding[], lookup: Lookup): rea
         : kind === "unreachable" &&
           links.some(({ fault }) => fault === undefined || isSilent({ fault }))),
   );
+
   return [...groupBy(unconfirmed, ({ others }) => others?.[0] ?? "")].flatMap(([member, own]) =>
     overlapping(own, ({ from }) => from + NOTICED_MS).flatMap((parts): readonly Joined[] => {
       const [first] = parts;
       const lost = new Set(parts.flatMap(({ members }) => members));
       if (lost.size < 2) return [];
+
       const rest = lookup.history.members.filter(({ name }) => name !== member && !lost.has(name));
       if (rest.some(({ name }) => lookup.statusAt(name, first.from)?.life !== "absent")) return [];
+
       const ends = parts.flatMap(({ until }) => until ?? []);
       if (ends.length % parts.length > 0) return [];
+
       const whole: ProblemFinding = {
         ...first,
         kind: "unreachable",
@@ -67,9 +71,11 @@ function lostEverybody(findings: readonly ProblemFinding[], lookup: Lookup): rea
         const blamed = { members: [member], others: [...lost].toSorted(compareNames) };
         return [[{ ...whole, ...blamed, detail: "everybody", effect: "risk" }, parts]];
       }
+
       // The peers may never have run, so don't blame the member that reports them.
       const isAlike = ({ detail, effect, until }: ProblemFinding): boolean =>
         detail === first.detail && effect === first.effect && until === first.until;
+
       // The merged finding keeps the first peer's address, which the next step suggests trying.
       return parts.every(isAlike)
         ? [[{ ...whole, members: [...lost], wasLeader: false, startedAt: undefined }, parts]]
@@ -93,6 +99,7 @@ function repeatedCuts(findings: readonly ProblemFinding[], lookup: Lookup): read
     kind === "unreachable"
       ? detail !== "stopped" && detail !== "shutdown"
       : kind === "slow-network" || (kind === "slow-disk" && confidence === "probable");
+
   const cuts = lookup.history.events.flatMap(({ type, member: { name }, at, until = Infinity }) => {
     if (type !== "lost-contact" || until - at > REPEAT_MS) return [];
     // Count the cut only if another member led meanwhile, and neither had a problem that explains
@@ -100,21 +107,27 @@ function repeatedCuts(findings: readonly ProblemFinding[], lookup: Lookup): read
     const leader = [at, until - 1]
       .map((time) => lookup.leadershipAt(time)?.leader.name ?? name)
       .find((each) => each !== name);
+
     const explains = (each: ProblemFinding): boolean =>
       !isSymptom(each) &&
       each.kind !== "clock-drift" &&
       each.members.some((one) => one === name || one === leader);
     if (leader === undefined || during(sorted, at, until).some(explains)) return [];
+
     return { member: name, from: at, until };
   });
+
   const runsOf = (all: typeof cuts) => overlapping(all, ({ until }) => until + QUIET_MS);
   const own = [...groupBy(cuts, ({ member }) => member).values()].flatMap(runsOf);
+
   return runsOf(own.filter((run) => run.length > 1).flat()).flatMap((times): readonly Joined[] => {
     const count = overlapping(times).length;
     if (count < REPEATS) return [];
+
     const from = times[0].from;
     const until = lastEnd(times);
     const members = [...new Set(times.map(({ member }) => member))];
+
     const parts = during(sorted, from, until).filter(
       (each) =>
         isSymptom(each) &&
@@ -123,11 +136,13 @@ function repeatedCuts(findings: readonly ProblemFinding[], lookup: Lookup): read
             during(times, each.from, each.until).some((cut) => each.members.includes(cut.member))
           : during(times, each.from).length > 0),
     );
+
     const isOwn = ({ by, peer = by }: TimedSign) => members.includes(by) || members.includes(peer);
     const complaints = between(lookup.signs("unreachable"), from, until).filter(isOwn);
     const requests = between(lookup.signs("no-majority"), from, until).filter(isOwn);
     const quoted = evidenceOf(complaints.length > 0 ? complaints : requests, lookup);
     const beside = parts.find(({ kind }) => kind !== "unreachable")?.evidence;
+
     // The problem is over once the next cut is well overdue.
     const overdue = until + Math.min(QUIET_MS, (3 * (until - from)) / times.length);
     const whole: ProblemFinding = {
@@ -142,6 +157,7 @@ function repeatedCuts(findings: readonly ProblemFinding[], lookup: Lookup): read
       confidence: "probable",
       evidence: beside === undefined ? quoted : [...quoted.slice(0, 1), ...beside],
     };
+
     return [[whole, parts]];
   });
 }

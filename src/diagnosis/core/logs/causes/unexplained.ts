@@ -58,34 +58,41 @@ export function frequentWarnings(
 ): readonly FrequentWarning[] {
   const { warnings, newestFirst, members = [], clocks, elections, leaders, events } = sources;
   const isLed = sources.allGroups !== undefined || leaders?.some((it) => it.until === undefined);
+
   const writerOf = (file: string) => {
     const [writer, other] = members.filter(({ files }) => files.includes(file));
     return other === undefined ? writer : undefined;
   };
+
   const wonAt = leaders?.findLast(({ isHearsay }) => !isHearsay)?.from ?? -Infinity;
   const restarts = new Map(
     events?.filter(({ type }) => type === "restarted").map(({ member, until }) => [member, until]),
   );
+
   // Until a new cluster has elected its leader, members routinely complain of each other.
   const first = elections?.[0];
   const isStart = first?.cause === "cluster-started" && first.winner !== undefined;
   const startedAt = (isStart ? leaders?.[0]?.from : undefined) ?? -Infinity;
   const outsiderOf = outsidersIn(sources);
   const alike = groupBy(warnings, (tally) => `${outsiderOf(tally) ?? ""}\n${tally.shape}`);
+
   const shapes = [...alike.values()].flatMap((tallies) => {
     const all = tallies.flatMap((tally) => {
       const writer = writerOf(tally.file);
       const offset = (writer && clocks?.get(writer)?.offsetMs) ?? 0;
       const closedAt = Math.max(wonAt, (writer && restarts.get(writer)) ?? -Infinity);
+
       // Rule 2: while there is a leader, a warning is over once it has not been repeated for long.
       const log =
         isLed && writer && !tally.isFatal ? sources.coverage?.get(writer.name) : undefined;
       const lastAt = (tally.bursts.at(-1)?.to ?? Infinity) - offset;
+
       const hasFaded = silenceTells(
         log,
         Math.max(lastAt, log?.timeRanges[0]?.from ?? 0),
         lastAt + QUIET_MS,
       );
+
       return tally.bursts.map((burst) => {
         // A line without a time could be from any time, so place it inside the span.
         const { from = span.from + offset, to = from } = burst;
@@ -98,11 +105,14 @@ export function frequentWarnings(
         return { tally, burst, at, from: from - offset, to: to - offset, isRoutine, isOver };
       });
     });
+
     const near = all.filter((one) => !one.isRoutine && one.to >= span.from && one.from <= span.to);
     if (near.length === 0) return [];
+
     const { tally, burst, at } = near.reduce((a, b) =>
       (b.at ?? Infinity) < (a.at ?? Infinity) ? b : a,
     );
+
     // The exact message is stored only for a warning's first occurrence in each file.
     const isKept = burst === tally.bursts[0] && (tally.isFatal || (!all[1] && burst.count === 1));
     return {
@@ -121,6 +131,7 @@ export function frequentWarnings(
       outsider: outsiderOf(tally),
     };
   });
+
   shapes.sort(
     (a, b) =>
       +a.isOver - +b.isOver ||
@@ -129,6 +140,7 @@ export function frequentWarnings(
       +b.isNew - +a.isNew ||
       b.count - a.count,
   );
+
   return shapes.slice(0, SHOWN);
 }
 
@@ -158,11 +170,14 @@ export function unexplainedLoss(history: LogHistory, problems: readonly Problem[
     const until = leaders[place + 1]?.from ?? at;
     const lost = before?.leader ?? missedBefore(history, at);
     if (lost === undefined || (before === undefined && lost === winner)) continue;
+
     const lostAt = Math.min(at, (before && latestEnd(before)) ?? before?.until ?? at);
     const isSeen = before !== undefined && !(firstSeen && lostAt === at);
-    if (!hasCauseNear(problems, lostAt, until))
+    if (!hasCauseNear(problems, lostAt, until)) {
       return { lostLeader: lost.name, at: lostAt, until, isSeen };
+    }
   }
+
   return undefined;
 }
 

@@ -17,12 +17,14 @@ export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
   const across = new Set(partitions.flatMap(({ absences }) => absences.map(({ link }) => link)));
   const rest = lookup.history.links.filter((link) => !across.has(link));
   const all = [...downtimes(lookup), ...blamedFor(rest, lookup)];
+
   const single = [
     ...groupBy(all, ({ member, signs }) => `${member} ${isAnswer(signs[0])}`).values(),
   ]
     .flatMap((own) => overlapping(own))
     .flatMap((spell) => splitAtDowntime(spell, lookup))
     .flatMap((spell) => findingOf(spell, lookup));
+
   const split = partitions.flatMap(({ sides, absences }) =>
     findingOf(absences, lookup, true).map((finding): ProblemFinding => {
       const members = sides.slice(0, -1).flat();
@@ -31,6 +33,7 @@ export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
       return { ...finding, kind: "unreachable", effect: "no-vote", members, others, sides, detail };
     }),
   );
+
   return [...single, ...split];
 }
 
@@ -38,9 +41,11 @@ function downtimes(lookup: Lookup): readonly UnreachablePeriod[] {
   const shutdownSigns = [...lookup.signs("sealed"), ...lookup.signs("unreachable")]
     .filter(({ peer }) => peer === undefined)
     .toSorted((a, b) => a.at - b.at);
+
   return lookup.history.members.flatMap(({ name: member }) => {
     const stops = shutdownSigns.filter(({ by }) => by === member);
     const reports = lookup.signs("peer-down").filter(({ peer }) => peer === member);
+
     return lookup.downtimesOf(member).flatMap(({ at: from, until, how }, place, all) => {
       if (from > lookup.end) return [];
       // A leader that is told to stop counts as down only once it has stepped down.
@@ -49,10 +54,12 @@ function downtimes(lookup: Lookup): readonly UnreachablePeriod[] {
       const own = how === "down" ? reports : stops;
       const sign = own[firstFrom(own, isLate ? earliest : from - CLOCK_ERROR_MS)];
       const signs = sign !== undefined && sign.at < until ? [sign] : [];
+
       // A server that is leaving may still win an election.
       const goneAt = all[place + 1]?.at ?? lookup.end;
       const isLeaving =
         how === "shutdown" && goneAt < from + NOTICE_MS && lookup.leads(member, until);
+
       return {
         member,
         from,
@@ -71,10 +78,13 @@ function splitAtDowntime(
 ): (readonly UnreachablePeriod[])[] {
   const { member, from: at = -Infinity, how } = absences.find((each) => each.how) ?? {};
   const noticed = (absences[0]?.from ?? 0) + NOTICE_MS;
+
   // Where members log at a steady pace, a stop is only certain once a line is overdue.
   const isOverdue = how === "stopped" && lookup.history.habits.paceMs !== undefined;
-  if (at <= noticed || (isOverdue && lookup.last(`writes ${member}`, at) <= noticed))
+  if (at <= noticed || (isOverdue && lookup.last(`writes ${member}`, at) <= noticed)) {
     return [absences];
+  }
+
   const part = (from: number, until: number): readonly UnreachablePeriod[] =>
     absences
       .filter((absence) => absence.from < until && absence.until > from)
@@ -86,6 +96,7 @@ function splitAtDowntime(
           (sign) => sign.lastAt >= from - CLOCK_ERROR_MS && sign.at < until,
         ),
       }));
+
   return [part(-Infinity, at), part(at, Infinity)];
 }
 
@@ -101,6 +112,7 @@ function findingOf(
   const how = (
     until < Infinity ? downs.toSorted((a, b) => a.until - a.from - (b.until - b.from)) : downs
   ).at(-1)?.how;
+
   // A member that is down from the moment it is added has not stopped: it has yet to start.
   const isNew = how === undefined || lookup.statusAt(member, from - 1)?.life === "absent";
   const addedAt = isNew ? additionOf(member, from, lookup) : undefined;
@@ -109,10 +121,12 @@ function findingOf(
   const start = lookup.next(`start ${member}`, from);
   const startedAt = start <= until && until < Infinity ? start : undefined;
   const isRestart = startedAt !== undefined && (wasLeader || !mayBeUnstarted(member, from, lookup));
+
   const isFirstStart =
     (!isRestart && lookup.last(`writes ${member}`, from) === -Infinity) ||
     (how === "sealed" &&
       lookup.last(`heard ${member}`, from) <= lookup.last(`start ${member}`, from));
+
   const since = addedAt ?? Math.max(from, isFirstStart ? lookup.last("start", until) : from);
   // If the logs show no earlier leader or start, they may hold only the end of a longer absence.
   const isTail =
@@ -121,6 +135,7 @@ function findingOf(
   const deposes = isSplit && lookup.leadershipAt(from) !== lookup.leadershipAt(until + NOTICE_MS);
   const isGrave = deposes || (how === "stopped" && addedAt === undefined);
   if (until <= (isGrave ? from + CLOCK_ERROR_MS : settled)) return [];
+
   const signs = absences.flatMap((absence) => absence.signs).toSorted((a, b) => a.at - b.at);
   const ends = current.flatMap(({ link }) => (link ? [link.by, link.peer] : []));
   const others = [...new Set(ends)].filter((name) => name !== member);
@@ -131,19 +146,23 @@ function findingOf(
   );
   const unsure = lookup.history.isInconclusive ? changeBetween(from, until) : undefined;
   const last = absences.findLast(({ link }) => link?.until === until)?.link;
+
   // Rule 3: a shutdown begins when the signal is logged.
   const signal = signs.find(
     ({ sign, at }) => sign.detail === "shutdown" && at < from - CLOCK_ERROR_MS,
   );
   const isOut = how !== undefined || losesVote({ member, from, until, signs }, others, lookup);
+
   // Quote what others logged about the member, not what it logged about them.
   const isMissed = told !== undefined && !isSplit;
   const quotable = isMissed ? signs.filter(({ peer = member }) => peer === member) : signs;
   const informants = others.filter((name) => !isMissed || own.some(({ by }) => by === name));
+
   const isSource = ({ sign, by, peer }: TimedSign): boolean =>
     how === undefined
       ? sign.fault === told?.sign.fault && informants.includes(by)
       : peer === undefined;
+
   const finding: ProblemFinding = {
     kind: how === "sealed" ? "sealed" : "unreachable",
     members: [member],
@@ -170,6 +189,7 @@ function findingOf(
     evidence: evidenceOf(quotable, lookup, isMissed ? isSource : undefined),
     links: current.flatMap((absence) => linkOf(absence, lookup)),
   };
+
   return [addedAt === undefined ? finding : notJoined(finding, addedAt, lookup)];
 }
 
@@ -189,12 +209,14 @@ function isLostLeader(absence: UnreachablePeriod | undefined, lookup: Lookup): b
   const { member, from, link } = absence;
   const { facts, members } = lookup.history;
   const names = members.find(({ name }) => name === member)?.names ?? [];
+
   // A call times out long after the heartbeats have stopped.
   const earliest = from - (isSilent(link) ? NOTICED_MS : CLOCK_ERROR_MS);
   const loss = between(facts, earliest, Math.min(from + NOTICE_MS, lookup.nextWin(from) + 1)).find(
     ({ fact }) => fact.lost !== undefined && fact.leader === undefined && names.includes(fact.lost),
   );
   if (loss === undefined || lookup.next(`heard ${member}`, loss.at) < from) return false;
+
   return (lookup.leadershipAt(loss.at - CLOCK_ERROR_MS)?.leader.name ?? member) === member;
 }
 
@@ -214,6 +236,7 @@ function losesVote(
   if (signs.length > 0 && signs.every((each) => isHint(each.sign) || isAnswer(each))) return false;
   const late = lookup.lastMoment(until);
   const leader = lookup.leadershipAt(late)?.leader.name;
+
   // A brief failure may mean nothing: running members replace a closed connection at once, and the
   // only member that reports it may itself be cut off.
   const mayPass =
@@ -223,6 +246,7 @@ function losesVote(
   if (mayPass && late - from < NOTICE_MS / 2) return false;
   if (leader !== undefined) return others.includes(leader);
   if (lookup.history.habits.connectsNodes && keepsMajority(member, late, lookup)) return false;
+
   // A log that ends early may just have been copied earlier, unless connections were refused.
   const since = signs.some(({ sign }) => sign.fault === "refused") ? -Infinity : from;
   return lookup.endOf(member) > since || !mayOutvote(lookup, since);

@@ -97,12 +97,15 @@ export class ReadAhead<File extends SizedFile> {
     const span = this.#span;
     const running = this.#started.length;
     if (span === undefined || running >= this.#most) return;
+
     const now = this.#threads.now();
     span.bytes += length;
     if (now - span.since < PACE.spanMs) return;
+
     this.#span = { since: now, isFirst: false, bytes: 0 };
     // Ignore the first measurement: the engine had not optimised the code yet.
     if (span.isFirst || (running > 0 && this.#waitingBytes < THREADS.worthBytes)) return;
+
     try {
       if (((now - span.since) * this.#waitingBytes) / span.bytes >= PACE.worthMs) this.#start();
     } catch {
@@ -128,19 +131,23 @@ export class ReadAhead<File extends SizedFile> {
     let settle: ((log: PackedLog | undefined) => void) | undefined;
     let name = "";
     let read = 0;
+
     const next = (): void => {
       const file = this.#fromLast.pop();
       if (file === undefined || !this.#claim(file.name)) return thread.close();
+
       this.#taken.set(
         file.name,
         new Promise((resolve) => {
           settle = resolve;
         }),
       );
+
       name = file.name;
       read = 0;
       thread.send(file);
     };
+
     const thread = this.#threads.start((event) => {
       if (event.type === "progress") {
         read += event.length;
@@ -150,6 +157,7 @@ export class ReadAhead<File extends SizedFile> {
       settle = undefined;
       if (event.type === "read") next();
     });
+
     this.#started.push(thread);
     next();
   }

@@ -80,26 +80,33 @@ export async function readLogs(
     const packed = await ahead?.take(file);
     const open = (): TextSink => reader.open(name, true);
     files.add(name);
+
     try {
-      if (packed === undefined)
+      if (packed === undefined) {
         await readText(reader, others < OTHERS_READ ? open() : sieve(probe, open), text, options);
-      else reader.absorb(packed);
+      } else {
+        reader.absorb(packed);
+      }
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       partly.skipRest(error);
       if (error.fault === "limit") limit ??= error;
     }
+
     if (reader.weight > mostFacts) throw new InputError(name, tooManyText(mostFacts), "limit");
     if (reader.factsFound === before) others += bundleWeightOf(name);
     onRead?.(name, reader.factsFound > before);
   }
+
   const isUndated = reader.takeUndated();
   const skipped = [...new Set([...partly.sentences, ...opened.notes])];
   const logs = { ...reader.result, files: [...files], skipped };
   if (partly.lacksLines || opened.lacksLines) logs.missing = { from: -Infinity, to: Infinity };
   if (logs.facts.length === 0 && limit !== undefined) throw limit;
+
   const excess = exceededLimit(logs);
   if (excess !== undefined) throw new InputError(logs.files.at(-1) ?? "", excess, "limit");
+
   return { logs, notes: [...skipped, ...(isUndated ? [UNDATED] : [])] };
 }
 
@@ -114,8 +121,11 @@ async function readText(
     for await (const part of parts) {
       file.add(part);
       ahead?.add(part.length);
-      if (isPlain !== true) await onUnpacked?.(part.length);
-      else if (typeof part !== "string") onUsed?.(part);
+      if (isPlain !== true) {
+        await onUnpacked?.(part.length);
+      } else if (typeof part !== "string") {
+        onUsed?.(part);
+      }
       if (reader.weight > Math.min(FACTS_LIMIT, room)) break;
     }
   } finally {
@@ -138,8 +148,10 @@ export async function readAlone(
       looksLikeLog,
     })) {
       const isPlain = start !== undefined;
-      if (isInArchive || kind.type === "messages" || (options.takesOnlyPlain && !isPlain))
+      if (isInArchive || kind.type === "messages" || (options.takesOnlyPlain && !isPlain)) {
         return { type: "read" };
+      }
+
       await readText(
         reader,
         reader.open(name, true),
@@ -150,6 +162,7 @@ export async function readAlone(
   } catch {
     return { type: "read" };
   }
+
   const isWhole = reader.weight <= Math.min(FACTS_LIMIT, options.room ?? Infinity);
   return { type: "read", log: isWhole ? reader.pack() : undefined };
 }
@@ -179,8 +192,9 @@ export function noRaftText(
 ): string {
   const notes = [...(logs.skipped ?? []), ...logs.assumed];
   const found = logs.unreadCount > 0 ? `${unreadSentence(logs)}.` : finding;
-  if (logs.unreadCount > 0 || logs.raftLines === 0)
+  if (logs.unreadCount > 0 || logs.raftLines === 0) {
     return [found, ...notes, SUPPORTED, `If it is one of those, add ${MORE}`].join(" ");
+  }
   const quiet =
     `Raft has logged ${countOf(logs.raftLines, "line")} in it, but nothing about an election or ` +
     `a problem that Raftglass knows. Add ${MORE}`;
@@ -204,6 +218,7 @@ function sieve(probe: (lines: Uint8Array) => boolean, open: () => TextSink): Tex
   let length = 0;
   let rest: Uint8Array = new Uint8Array();
   let sink: TextSink | undefined;
+
   const shows = (part: Uint8Array): boolean => {
     for (let at = 0; at < part.length; at += PROBED_BYTES) {
       const piece = part.subarray(at, at + PROBED_BYTES);
@@ -214,18 +229,23 @@ function sieve(probe: (lines: Uint8Array) => boolean, open: () => TextSink): Tex
     }
     return false;
   };
+
   const opened = (): TextSink => {
     sink ??= open();
     for (const part of held.splice(0)) sink.add(part);
     return sink;
   };
+
   return {
     add(part) {
       length += part.length;
-      if (sink || typeof part === "string" || length > HELD_BYTES || shows(part))
+      if (sink || typeof part === "string" || length > HELD_BYTES || shows(part)) {
         opened().add(part);
+      }
       // Copy the part, because the caller reuses its buffer.
-      else held.push(new Uint8Array(part));
+      else {
+        held.push(new Uint8Array(part));
+      }
     },
     end() {
       if (sink || (rest.length > 0 && shows(Uint8Array.of(LINE_END)))) opened().end();

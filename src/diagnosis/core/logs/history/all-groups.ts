@@ -100,6 +100,7 @@ export function beforeProblem({ problems, changes }: AllGroups, at: number): num
         cause.from <= from &&
         from < (cause.until ?? Infinity),
     );
+
   const latest = begun.toSorted((a, b) => a.from - b.from).findLast((each) => !isEffect(each));
   const before = (latest?.from ?? -Infinity) - CLOCK_ERROR_MS;
   return before >= (changes[0]?.at ?? Infinity) ? before : undefined;

@@ -25,6 +25,7 @@ export function attemptsOf(
 ): readonly Attempt[] {
   const all: Attempt[] = [];
   const latest = new PerMember((): { attempt?: Attempt; line?: TimedFact } => ({}));
+
   const begin = (member: LogMember, stage: Attempt["stage"], place: TimedFact): void => {
     const own = latest.of(member);
     const { at } = place;
@@ -33,6 +34,7 @@ export function attemptsOf(
     own.attempt = { at, candidate: member.name, term, stage, outcome: "open", place };
     all.push(own.attempt);
   };
+
   facts.forEach((timed) => {
     const { fact, owner, term, at } = timed;
     if (isBallot(fact) && term !== undefined) {
@@ -44,31 +46,42 @@ export function attemptsOf(
       const { attempt: last, line } = latest.of(owner);
       // Skip a duplicate: a server may write each line to both its log and its standard output.
       if (line?.at === at && line.file !== timed.file) return;
+
       latest.of(owner).line = timed;
-      if (fact.role === "pre-candidate") begin(owner, "pre-vote", timed);
-      else if (fact.role === "candidate") {
+      if (fact.role === "pre-candidate") {
+        begin(owner, "pre-vote", timed);
+      } else if (fact.role === "candidate") {
         const goesOn = last?.stage === "hearsay" ? last.term === term : last?.stage === "pre-vote";
-        if (goesOn && last?.outcome === "open") Object.assign(last, { stage: "vote", term });
-        else begin(owner, "vote", timed);
+        if (goesOn && last?.outcome === "open") {
+          Object.assign(last, { stage: "vote", term });
+        } else {
+          begin(owner, "vote", timed);
+        }
       } else if (
         last?.outcome === "open" &&
         (fact.leader ? named(fact.leader) === owner : fact.role === "leader")
-      )
+      ) {
         last.outcome = "won";
-      else if (last !== undefined && last.stage !== "hearsay") settle(last, leaders, Infinity);
+      } else if (last !== undefined && last.stage !== "hearsay") {
+        settle(last, leaders, Infinity);
+      }
     }
   });
+
   const lasts = [...latest.all.values()].flatMap(({ attempt }) => attempt ?? []);
   for (const last of lasts) settle(last, leaders);
+
   for (const place of signs) {
     if (place.sign.detail !== "timeouts" || place.sign.kind !== "no-majority") continue;
     const { by: candidate, at, lastAt, count } = place;
     const last = lasts.find((each) => each.candidate === candidate);
     if (last !== undefined && lastAt > last.at) settle(last, leaders, lastAt);
     // In a log that has only warnings, election timeouts are the only trace of attempts.
-    for (let left = last === undefined ? count : 0; left > 0; left -= 1)
+    for (let left = last === undefined ? count : 0; left > 0; left -= 1) {
       all.push({ at, candidate, term: undefined, stage: "hearsay", outcome: "failed", place });
+    }
   }
+
   return all.toSorted((a, b) => a.at - b.at);
 }
 
@@ -78,17 +91,22 @@ export function attemptsOf(
 function settle(attempt: Attempt, leaders: readonly LogLeadership[], overAt?: number): void {
   const { at, term, candidate, stage, outcome } = attempt;
   if (outcome !== "open") return;
+
   const index = firstLeadershipFrom(leaders, at);
   // Also check the previous win: on another member's clock, it may seem to precede the attempt.
   const win = leaders[term !== undefined && leaders[index - 1]?.term === term ? index - 1 : index];
+
   const isOfWin =
     win !== undefined &&
     (win.leader.name !== candidate || stage === "hearsay" || overAt === undefined) &&
     (term !== undefined && win.term !== undefined
       ? win.term === term && win.from - at <= NOTICE_MS
       : win.from - at <= CLOCK_ERROR_MS && win.from < (overAt ?? Infinity));
-  if (isOfWin) attempt.outcome = win.leader.name === candidate ? "won" : "lost";
-  else if (win !== undefined || overAt !== undefined) attempt.outcome = "failed";
+  if (isOfWin) {
+    attempt.outcome = win.leader.name === candidate ? "won" : "lost";
+  } else if (win !== undefined || overAt !== undefined) {
+    attempt.outcome = "failed";
+  }
 }
 
 interface Contest {
@@ -123,6 +141,7 @@ export function failedRuns<Election extends Contest>(history: {
   const starts = events
     .flatMap(({ type, at, until = at }) => (type === "restarted" ? { at: until } : []))
     .toSorted((a, b) => a.at - b.at);
+
   // Don't split at pauses in a recording, which keeps only the first and last of many elections.
   const gapMs = attempts.length === 0 ? Infinity : RETRY_MS;
   const runs: FailedRun<Election>[] = [];
@@ -130,24 +149,33 @@ export function failedRuns<Election extends Contest>(history: {
   let won: Election | undefined;
   for (const each of [...elections, ...attempts].toSorted((a, b) => a.at - b.at)) {
     const { at } = each;
-    if (!("outcome" in each)) won = each.winner === undefined ? undefined : each;
-    else if (each.outcome === "lost") continue;
-    else if (each.outcome === "won") {
+    if (!("outcome" in each)) {
+      won = each.winner === undefined ? undefined : each;
+    } else if (each.outcome === "lost") {
+      continue;
+    } else if (each.outcome === "won") {
       if (open !== undefined && open.at === won?.at) open.win = { election: won, attempt: each };
       open = undefined;
       continue;
     }
+
     if (each === won) open = undefined;
     if (each === won) continue;
+
     const restart = timeAfter(starts, open?.lastAt ?? at);
     if (open === undefined || restart <= at || at - open.lastAt > gapMs) {
       open = { at, lastAt: at, elections: [], attempts: [] };
       runs.push(open);
     }
+
     open.lastAt = at;
-    if ("outcome" in each) open.attempts.push(each);
-    else open.elections.push(each);
+    if ("outcome" in each) {
+      open.attempts.push(each);
+    } else {
+      open.elections.push(each);
+    }
   }
+
   addLostAttempts(runs, attempts);
   return runs.filter((run) => run.elections.length > 0 || isStreak(run));
 }
@@ -162,10 +190,13 @@ function addLostAttempts(runs: readonly FailedRun[], attempts: readonly Attempt[
     attempts.filter(({ outcome, term }) => outcome === "lost" && term !== undefined),
     ({ term }) => term,
   );
-  for (const run of runs)
-    for (const { at, term } of run.elections)
-      for (const attempt of lost.get(term) ?? [])
+  for (const run of runs) {
+    for (const { at, term } of run.elections) {
+      for (const attempt of lost.get(term) ?? []) {
         if (Math.abs(attempt.at - at) <= NOTICE_MS) run.attempts.push(attempt);
+      }
+    }
+  }
 }
 
 /**
@@ -181,17 +212,20 @@ export function byFirstAttempt<Election extends Contest & { candidates: readonly
   const partOf = new Map<string, FailedRun<Election>>();
   for (const attempt of run.attempts.toSorted((a, b) => a.at - b.at)) {
     const { at, candidate } = attempt;
-    if (!partOf.has(candidate) && at - (parts.at(-1) ?? first).at > NOTICE_MS)
+    if (!partOf.has(candidate) && at - (parts.at(-1) ?? first).at > NOTICE_MS) {
       parts.push({ at, lastAt: at, elections: [], attempts: [] });
+    }
     const part = entryOf(partOf, candidate, () => parts.at(-1) ?? first);
     part.attempts.push(attempt);
     part.lastAt = at;
   }
+
   if (parts.length === 1 || first.attempts.length === 0) return [run];
   for (const election of run.elections) {
     const candidates = election.candidates.filter((name) => (partOf.get(name) ?? first) === first);
     if (candidates.length > 0) first.elections.push({ ...election, candidates });
   }
+
   return parts;
 }
 

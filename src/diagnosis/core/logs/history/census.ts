@@ -22,16 +22,20 @@ import {
 export function censusAt(history: LogHistory, time: number): Cluster {
   const { statuses, areAllMembersKnown: isListed } = history;
   const empty = { ...EMPTY_CLUSTER, origin: { kind: "Raft logs", ...doubtsOf(history) } };
+
   const nodeAt = (index: number): ClusterNode | undefined => {
     const [node] = reduce(empty, changeOf(statuses, index), START).nodes.values();
     return node && { ...node, isListed, changedAt: instant(statuses.times[index] ?? 0) };
   };
+
   const counts = { ...NO_VOTERS };
   const alike = new Map<StatusKind | undefined, ClusterNode | undefined>();
+
   const count = (index: number, by: 1 | -1): void => {
     const node = entryOf(alike, statuses.kinds[index], () => nodeAt(index));
     if (node !== undefined) countNode(counts, node, by);
   };
+
   const latest = new Map<StatusKind["member"], number>();
   let leaderlessSince: Instant | undefined;
   const end = firstChangeAfter(statuses, time);
@@ -45,6 +49,7 @@ export function censusAt(history: LogHistory, time: number): Cluster {
     if (statuses.times[index + 1] === at) continue;
     leaderlessSince = isLeaderless(counts) === "yes" ? (leaderlessSince ?? instant(at)) : undefined;
   }
+
   const present = [...latest.values()].flatMap((index) => nodeAt(index) ?? []);
   const nodes = new Map(present.map((node) => [node.uuid, node]));
   const since = leaderlessSince !== undefined && { leaderlessSince };
@@ -90,12 +95,15 @@ export function changeOf({ times, kinds, terms }: StatusChanges, index: number):
   const term = terms[index] as number;
   const kind = kinds[index] as StatusKind;
   const { name } = kind.member;
-  if (kind.status.life === "absent")
+  if (kind.status.life === "absent") {
     return { type: "nodechange", action: "delete", node: { uuid: name }, ts };
+  }
+
   const state = stateOf(kind);
   const node = Number.isNaN(term)
     ? { uuid: name, commonName: name, state }
     : { uuid: name, commonName: name, state, raft: { term } };
+
   return { type: "nodechange", action: "update", node, ts };
 }
 
@@ -103,6 +111,7 @@ const stateOf = memoizeWeak(({ member, status }: StatusKind): string => {
   const { role, isLearner, isLeaderless } = status;
   const life = status.why === "booting" ? "unknown" : status.life;
   const why = status.why ?? (member.files.length === 0 && "no log");
+
   const words = [
     life === "down" ? "inactive" : (role ?? (life === "up" && "running")),
     life === "unknown" && "unreachable",
@@ -110,5 +119,6 @@ const stateOf = memoizeWeak(({ member, status }: StatusKind): string => {
     isLeaderless && "leaderless",
     why && REMARKS[why],
   ];
+
   return words.filter(Boolean).join("|");
 });

@@ -35,16 +35,23 @@ export class LeaderDoubts extends Map<LogMember, Doubt> {
       known === undefined ||
       (known.isVague && (known.isRefuted || !isVague)) ||
       (known.isRefuted && !this.#lasts(known, at));
+
     const suspectedAt = known?.isRefuted === false ? known.at : at;
-    if (isNew) this.set(member, { at, suspectedAt, lastAt: at, isVague, isRefuted: false });
-    else known.lastAt = at;
+    if (isNew) {
+      this.set(member, { at, suspectedAt, lastAt: at, isVague, isRefuted: false });
+    } else {
+      known.lastAt = at;
+    }
   }
 
   /** Records that `member` complained of having no leader, which may predate its known doubt. */
   addComplaint(member: LogMember, at: number): void {
     const known = this.get(member);
-    if (known === undefined) this.add(member, at);
-    else if (at < known.at - CLOCK_ERROR_MS) known.at = at;
+    if (known === undefined) {
+      this.add(member, at);
+    } else if (at < known.at - CLOCK_ERROR_MS) {
+      known.at = at;
+    }
   }
 
   /** Records that `member` lost its connection to `address`, which may be the leader's. */
@@ -88,8 +95,9 @@ export class LeaderDoubts extends Map<LogMember, Doubt> {
   /** The time of the earliest unrefuted doubt at or after `from`; infinite if there is none. */
   first(from = -Infinity, countsVague = false): number {
     let first = Infinity;
-    for (const { at, isVague, isRefuted } of this.values())
+    for (const { at, isVague, isRefuted } of this.values()) {
       if (!isRefuted && at >= from && (countsVague || !isVague)) first = Math.min(first, at);
+    }
     return first;
   }
 

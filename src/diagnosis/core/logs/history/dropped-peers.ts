@@ -13,12 +13,14 @@ import type { Lookup } from "./lookup.ts";
 export function dropTimesIn(lookup: Lookup): (complaint: TimedSign) => number {
   const { facts, habits } = lookup.history;
   if (!habits.leadersOnly?.includes("removed")) return () => Infinity;
+
   const all = besideElections(facts);
   // Use only the lists that a leader logs. One that a member loads from disk may be out of date.
   const lists = groupBy(
     all.filter((each) => isList(each) && lookup.leads(each.owner.name, each.at)),
     ({ owner }) => owner.name,
   );
+
   const known = new Map<string, readonly Period[]>();
   return ({ by, peer = "", at }) => {
     const own = lists.get(by);
@@ -44,10 +46,12 @@ function timesWithout(
   const { facts, members } = lookup.history;
   const names = members.find(({ name }) => name === peer)?.names ?? [peer];
   const isPeer = (name = ""): boolean => names.includes(name);
+
   const failure = besideElections(facts).find(
     ({ fact, owner }) =>
       fact.trouble === "lost-connection" && owner.name === by && isPeer(fact.other),
   );
+
   return lists.flatMap(({ fact, at }, index) => {
     // If the peer first fails long after this list, it was probably added later, in missing lines.
     if (failure === undefined || failure.at > at + RETRY_MS) return [];

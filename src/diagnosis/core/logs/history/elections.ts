@@ -42,14 +42,17 @@ function electionsWithTerms(
 ): readonly PlainElection[] {
   const { named } = sources.members;
   const { resets } = sources.roster;
+
   // Terms start again when a cluster is reset, so the key also counts the resets so far.
   const keyOf = (term: number | undefined, at: number): unknown =>
     resets.length === 0 ? term : `${firstFrom(resets, justAfter(at))} ${term}`;
   const leaderships = groupBy(leaders, ({ term, from }) => keyOf(term, from));
+
   // Share equal lists to save memory: a small cluster has few combinations of votes or candidates.
   const shared = sharing<LogVote>((a, b) => isSameVote(a, b) && a.granted === b.granted);
   const sharedMembers = sharing<LogMember>((a, b) => a === b);
   const inTerms: PlainElection[] = [];
+
   const add = (
     term: number,
     attempt: readonly TimedFact[],
@@ -57,25 +60,32 @@ function electionsWithTerms(
   ): void => {
     const counted = only(attempt, (timed) => !isLateVote(timed, won));
     const candidates = sharedMembers(candidatesIn(counted, named));
+
     // Skip an election that was already won when the logs began, though losers' requests still
     // arrive.
     const isOver = (counted[0]?.at ?? 0) > (won?.from ?? Infinity) + AT_ONCE_MS;
-    if (candidates.length === 0 || (isOver && !candidates.some((one) => one === won?.leader)))
+    if (candidates.length === 0 || (isOver && !candidates.some((one) => one === won?.leader))) {
       return;
+    }
+
     const at = counted[0]?.at ?? 0;
     const votes = shared(votesIn(counted, won, named));
-    if (won === undefined) inTerms.push({ at, term, candidates, votes });
-    else if (!won.isHearsay || counted.some((timed) => datesWin(timed, won, sources)))
+    if (won === undefined) {
+      inTerms.push({ at, term, candidates, votes });
+    } else if (!won.isHearsay || counted.some((timed) => datesWin(timed, won, sources))) {
       inTerms.push({ at, term, candidates, votes, winner: won.leader });
-    else {
+    } else {
       // A rival's candidacy long before the news is an event of its own.
       const rivals = candidates.filter((one) => one !== won.leader);
-      if (rivals.length > 0 && won.from - at > SETTLE_MS)
+      if (rivals.length > 0 && won.from - at > SETTLE_MS) {
         inTerms.push({ at, candidates: rivals, votes: [] });
+      }
       inTerms.push({ ...wonBy(won), term, candidates, votes });
     }
+
     explained.add(won);
   };
+
   const terms = byTerm(sources, keyOf);
   /** A term without a winner ends when the next term begins, or when somebody wins. */
   const endOfTerm = (term: number, own: readonly TimedFact[]): number => {
@@ -83,6 +93,7 @@ function electionsWithTerms(
     const next = terms.get(keyOf(term + 1, at))?.own[0]?.at ?? Infinity;
     return Math.min(next, leadershipFrom(leaders, at)?.from ?? Infinity);
   };
+
   terms.forEach(({ term, own }, key) => {
     const winners = leaderships.get(key) ?? [leadershipWithoutTerm(own, leaders, named)];
     // A term has several winners if a cluster was forced apart.
@@ -95,10 +106,12 @@ function electionsWithTerms(
       // A candidacy in a term that the cluster has already left doesn't count as an election.
       const overAt = rounds.length > 1 ? (leadership?.from ?? endOfTerm(term, part)) : Infinity;
       const inTime = only(rounds, (round) => round === rounds[0] || (round[0]?.at ?? 0) <= overAt);
-      for (const round of inTime)
+      for (const round of inTime) {
         add(term, round, round === inTime.at(-1) ? leadership : undefined);
+      }
     }
   });
+
   return inTerms.toSorted((a, b) => a.at - b.at);
 }
 
@@ -117,16 +130,20 @@ function electionsWithoutTerms(
       const isSameCampaign = leadershipFrom(leaders, at) === leadershipFrom(leaders, from);
       return asker.files.length === 0 && isSameCampaign ? asker : [];
     });
+
   return campaignsIn(facts, leaders).flatMap(({ at, lastAt, next, ...campaign }) => {
     const candidates = [...campaign.candidates];
     const inTerm = withTerms[firstFrom(withTerms, at)];
+
     // If an election with a term follows closely, this campaign was only its pre-vote.
     if (inTerm !== undefined && inTerm.at - at <= NOTICE_MS) return [];
     const isApart = next?.isHearsay === true && next.from - at > SETTLE_MS;
-    if (next === undefined || isApart || explained.has(next) || next.from - lastAt > RETRY_MS)
+    if (next === undefined || isApart || explained.has(next) || next.from - lastAt > RETRY_MS) {
       return campaign.isBrief
         ? []
         : { at, candidates: [...new Set([...candidates, ...askers(at, lastAt)])], votes: [] };
+    }
+
     explained.add(next);
     const won = { ...wonBy(next), candidates: [...new Set([...candidates, next.leader])] };
     return next.isHearsay ? won : { ...won, at };
@@ -166,23 +183,28 @@ function campaignsIn(
   const campaigns: Campaign[] = [];
   let open: Campaign | undefined;
   let place = 0;
+
   facts.forEach(({ fact, term, owner, at }) => {
     if (fact.type === "follows" && fact.leader !== undefined && open?.candidates.has(owner)) {
       open.isBrief = at - open.at < NOTICE_MS && open.next?.from !== at;
       open = undefined;
     }
+
     if (fact.type !== "role") return;
     const isPreVote = fact.role === "pre-candidate";
     if (!isPreVote && (fact.role !== "candidate" || term !== undefined)) return;
+
     while ((leaders[place]?.from ?? Infinity) < at) place += 1;
     const next = leaders[place];
     if (open === undefined || open.next !== next || at - open.lastAt > RETRY_MS) {
       open = { at, lastAt: at, candidates: new Set(), next, isBrief: false };
       campaigns.push(open);
     }
+
     open.lastAt = at;
     open.candidates.add(owner);
   });
+
   return campaigns;
 }
 
@@ -203,14 +225,18 @@ export function datesWin(
   { members, index, facts }: LeadershipSources,
 ): boolean {
   const { fact, owner, at, term = won } = timed;
-  if (at > from || term !== (won ?? term) || candidateIn(timed, members.named) !== leader)
+  if (at > from || term !== (won ?? term) || candidateIn(timed, members.named) !== leader) {
     return false;
+  }
+
   if (owner === leader) return fact.role === "candidate" || isBallot(fact);
   if (fact.granted !== true) return false;
+
   const entersTerm = (own: TimedFact): boolean =>
     own.fact.type === "role" && term !== undefined && own.term === term;
   const before = at - Math.max(AT_ONCE_MS, timed.time.precisionMs);
   if (!index.find(owner, at - NOTICE_MS, before, entersTerm)) return true;
+
   return between(facts, at - NOTICE_MS, at).some(
     (own) => own.fact.role === "candidate" && entersTerm(own),
   );
@@ -223,17 +249,24 @@ function byTerm(
 ) {
   const candidacies = new Map<LogMember, TimedFact>();
   const terms = new Map<unknown, { readonly term: number; readonly own: TimedFact[] }>();
+
   facts.forEach((timed) => {
     const { fact, owner, at } = timed;
-    if (fact.role === "candidate") candidacies.set(owner, timed);
-    else if (!isBallot(fact)) return;
+    if (fact.role === "candidate") {
+      candidacies.set(owner, timed);
+    } else if (!isBallot(fact)) {
+      return;
+    }
+
     // A vote without a term answers the request that the candidate has just sent.
     const isAnswer = timed.term === undefined && fact.granted !== undefined;
     const asked = isAnswer ? candidacies.get(candidateIn(timed, members.named)) : timed;
     if (asked?.term === undefined || at - asked.at > CLOCK_ERROR_MS) return;
+
     const { term } = asked;
     entryOf(terms, keyOf(term, at), () => ({ term, own: [] })).own.push(timed);
   });
+
   return terms;
 }
 
@@ -273,15 +306,18 @@ function roundsIn(
   if ((facts.at(-1)?.at ?? 0) - (facts[0]?.at ?? 0) <= CLOCK_ERROR_MS) return [facts];
   const rounds: TimedFact[][] = [];
   const candidates = new Set<LogMember>();
+
   const beginsRound = (timed: TimedFact, round: readonly TimedFact[]): boolean => {
     const { at } = timed;
     const candidate = candidateIn(timed, named);
     if (candidates.has(candidate)) return false;
+
     if (won !== undefined) {
       if (at > won.from + CLOCK_ERROR_MS) return candidate !== won.leader;
       // The winner's election lasts until its win.
       if (at > won.from || candidates.has(won.leader)) return false;
     }
+
     const nextWin = leadershipFrom(leaders, round[0]?.at ?? at)?.from ?? Infinity;
     return at - (round.at(-1)?.at ?? at) > NOTICE_MS || at > nextWin + CLOCK_ERROR_MS;
   };
@@ -290,9 +326,12 @@ function roundsIn(
     if (round === undefined || beginsRound(timed, round)) {
       rounds.push([timed]);
       candidates.clear();
-    } else round.push(timed);
+    } else {
+      round.push(timed);
+    }
     candidates.add(candidateIn(timed, named));
   }
+
   return rounds;
 }
 
@@ -326,6 +365,7 @@ function votesIn(
     const vote = { from, for: to, granted: fact.granted };
     if (!votes.some((known) => isSameVote(known, vote))) votes.push(vote);
   }
+
   return votes;
 }
 
@@ -342,6 +382,7 @@ export function withoutRepeats(elections: readonly LogElection[]): readonly LogE
     before.cause === next.cause &&
     before.culprit === next.culprit &&
     next.at - before.at <= NOTICE_MS;
+
   return elections.filter(
     (election, index) =>
       !repeats(elections[index - 1], election) || !repeats(election, elections[index + 1]),

@@ -16,6 +16,7 @@ export function eventsOf(sources: LeadershipSources): readonly MemberEvent[] {
   const starts = startsIn(sources);
   const changes = changesIn(sources, starts);
   const additions = changes.filter(({ type }) => type === "added" && sources.habits.renewsIds);
+
   // A member that was added while its log was silent is a new one under the old name.
   const renewed = starts.map((start): MemberEvent => {
     const { member, until: at = start.at, evidence } = start;
@@ -24,6 +25,7 @@ export function eventsOf(sources: LeadershipSources): readonly MemberEvent[] {
     );
     return isNew ? { type: "started", member, at, evidence: evidence.slice(-1) } : start;
   });
+
   return [...renewed, ...changes].toSorted((a, b) => a.at - b.at);
 }
 
@@ -34,14 +36,18 @@ export const placeOf = ({ file, line }: LinePlace): LinePlace => ({ file, line }
 function startsIn({ facts, index, lives }: LeadershipSources): readonly MemberEvent[] {
   const latest = new Map<LogMember, number>();
   const starts = besideElections(facts).filter(({ fact }) => fact.type === "started");
+
   return starts.flatMap((timed): readonly MemberEvent[] => {
     const { owner, at } = timed;
     const before = latest.get(owner) ?? -Infinity;
     latest.set(owner, at);
     if (at - before <= STARTING_MS) return [];
+
     const last = index.last(owner, at - STARTING_MS);
-    if (last === undefined)
+    if (last === undefined) {
       return [{ type: "started", member: owner, at, evidence: [placeOf(timed)] }];
+    }
+
     const evidence = [last, timed].map(placeOf);
     const down = lives.downtimeAt(owner, last.at);
     const stop = down?.how === "shutdown" && { shutDownAt: down.at };
@@ -54,23 +60,28 @@ function changesIn(sources: LifeSources, starts: readonly MemberEvent[]): readon
   const { facts, members, habits, index } = sources;
   const known = new Set<string>();
   const hasLed = facts.find(({ fact }) => fact.role === "leader")?.at;
+
   return besideElections(facts).flatMap((timed): readonly MemberEvent[] => {
     const { fact, owner, at } = timed;
     if (fact.type !== "added" && fact.type !== "removed") return [];
+
     const member = members.named(fact.other);
     const key = `${fact.type}\n${habits.renewsIds ? fact.other : member.name}`;
     if (known.has(key)) return [];
+
     known.add(key);
     // Ignore the founding members, and the changes that a member replays at startup.
     const isPast = starts.some(
       (start) => start.member === owner && Math.abs((start.until ?? start.at) - at) <= STARTING_MS,
     );
+
     // A member's own addition is news, unless an earlier process already ran under that id.
     const isOwnNews = owner === member && index.last(owner, at - NOTICE_MS)?.member !== fact.other;
     const isReplayed = isPast && (fact.type === "added" ? !isOwnNews : owner !== member);
     const mayBeOld = hasLed === undefined || at <= hasLed || isReplayed;
     const isLeadersWork = fact.type === "removed" && habits.leadersOnly?.includes(fact.type);
     if (mayBeOld && !isLeadersWork) return [];
+
     return [{ type: fact.type, member, at, evidence: [placeOf(timed)] }];
   });
 }
@@ -89,6 +100,7 @@ export function cutsIn(history: LogHistory, sources: LeadershipSources): readonl
   const ran = ({ member, from, until }: Cut): boolean =>
     lives.nextStart(member, from - STARTING_MS) >= until + 1 && !lives.downtimeAt(member, from);
   const said = withoutLeader(history, sources).filter(ran);
+
   // Where cuts overlap, prefer the member's own report: failed links reveal a cut only later.
   const cuts = [
     said.filter(({ from, until }) => until > from),
@@ -100,6 +112,7 @@ export function cutsIn(history: LogHistory, sources: LeadershipSources): readonl
       during(byMember.get(member) ?? [], from - NOTICE_MS / 2, until + NOTICE_MS / 2).length === 0;
     return known.concat(more.filter(isNew));
   });
+
   return cuts.map(({ member, from: at, until, lines }) => {
     const evidence = lines.slice(0, EVIDENCE_LIMIT).map(placeOf);
     const isOver = until > at && until < Infinity;
@@ -115,6 +128,7 @@ function withoutPeers(history: LogHistory): readonly Cut[] {
   // A single log without a member list isn't enough. It may know one peer by two names, and the
   // cluster may be larger than it shows.
   if ((ends.size < 2 && !areAllMembersKnown) || history.isInconclusive) return [];
+
   const steps = lostPeers(links.filter(isSilent));
   return members.flatMap((member) => {
     const cuts: (Cut & { until: number })[] = [];
@@ -123,8 +137,11 @@ function withoutPeers(history: LogHistory): readonly Cut[] {
       const open = cuts.at(-1);
       if (open?.until !== Infinity) {
         if (isCut) cuts.push({ member, from: at, until: Infinity, lines: link.signs });
-      } else if (!isCut && at < Infinity) open.until = link.ended?.earliest ?? at;
+      } else if (!isCut && at < Infinity) {
+        open.until = link.ended?.earliest ?? at;
+      }
     }
+
     // Drop brief cuts: members that stall together log timeouts on waking, and reconnect at once.
     return cuts.filter(({ from, until }) => until - from > CLOCK_ERROR_MS / 2);
   });
@@ -137,6 +154,7 @@ function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[]
     if (backAt - at < STARTING_MS) return false;
     const { leader = owner, until = Infinity } =
       leaders[firstLeadershipFrom(leaders, at) - 1] ?? {};
+
     // The leader must have kept leading. Otherwise this member was just the first to see it fail.
     const ledOn =
       until > backAt ||
@@ -145,16 +163,19 @@ function withoutLeader(history: LogHistory, { index }: LeadershipSources): Cut[]
           .events(leader, "stall", at, backAt)
           .every(({ fact }) => fact.trouble === "late-heartbeat"));
     if (leader === owner || !ledOn) return false;
+
     // If the member's vote requests reached a majority, only its link to the leader failed. Late
     // requests don't count, since they also arrive once a complete cut has ended.
     const midway = Math.min((at + backAt) / 2, backAt - STARTING_MS);
     const reached = reachedBy(owner, history, at + STARTING_MS, midway);
     return majorityAmong(sizeAt(history, at), { working: reached.size + 1 }) !== "yes";
   };
+
   const isBack = (member: LogMember, at: number): boolean =>
     index.own(member, at, at).some(({ fact: { role, leader } }) => {
       return role === "follower" || (leader !== undefined && !member.names.includes(leader));
     });
+
   return views.flatMap(({ member, from, until, isSeen, endsInGap }) => {
     if (until === Infinity) return [];
     const [gaveUp] = index.events(member, "lost-majority", from, from);

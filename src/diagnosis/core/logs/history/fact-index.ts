@@ -46,6 +46,7 @@ export class FactIndex {
     this.#allEvents = besideElections(facts);
     const add = (member: LogMember, topic: Topic, timed: TimedFact): unknown =>
       entryOf(this.#events.of(member), topic, () => []).push(timed);
+
     this.#allEvents.forEach((timed) => {
       const { fact, owner } = timed;
       if (fact.type === "members" || fact.type === "named") return;
@@ -140,11 +141,16 @@ export function firstFrom(sorted: readonly Timestamped[], time: number): number 
   let from = guess > NEAR && (sorted[guess - NEAR] as Timestamped).at < time ? guess - NEAR : 0;
   let to = Math.min(length, guess + NEAR);
   if (to < length && (sorted[to] as Timestamped).at < time) to = length;
+
   while (from < to) {
     const middle = (from + to) >>> 1;
-    if ((sorted[middle]?.at ?? time) >= time) to = middle;
-    else from = middle + 1;
+    if ((sorted[middle]?.at ?? time) >= time) {
+      to = middle;
+    } else {
+      from = middle + 1;
+    }
   }
+
   lastFound[length % lastFound.length] = from;
   return from;
 }

@@ -9,6 +9,7 @@ export function gapsOf(sources: LeadershipSources): readonly MemberGap[] {
   const { members, facts, begins, ends } = sources;
   const start = facts[0]?.at ?? 0;
   const last = historyEnd(sources);
+
   // Allow some slack: even logs that were collected together don't end at the same instant.
   const isEarlier = (at: number, other: number): boolean =>
     at < other - Math.max(CLOCK_ERROR_MS, (last - start) / 100);
@@ -17,6 +18,7 @@ export function gapsOf(sources: LeadershipSources): readonly MemberGap[] {
   const coarse = facts.filter(
     (each) => each.time.precisionMs >= 1_000 && each.fact.type === "role",
   );
+
   return members.all.flatMap((member) => {
     const gap = (
       why: MemberGap["why"],
@@ -28,13 +30,16 @@ export function gapsOf(sources: LeadershipSources): readonly MemberGap[] {
       return [{ member, why, parts, others }];
     };
     if (member.files.length === 0) return gap("no log", [{ from: start, to: last }]);
+
     const from = beginOf(member);
     const to = endOf(member);
     const vague = coarse.filter(({ owner }) => owner === member);
     const seconds = vague.map(({ at, time }) => ({ from: at, to: at + time.precisionMs }));
+
     // A log without any time has no beginning.
     const late = from < Infinity && isEarlier(start, from) ? [{ from: start, to: from }] : [];
     const early = isEarlier(to, last) ? [{ from: to, to: last }] : [];
+
     return [
       ...gap("begins late", late, (other) => isEarlier(beginOf(other), from)),
       ...gap("ends early", early, (other) => isEarlier(to, endOf(other))),

@@ -22,11 +22,15 @@ test.each([
       file.add(`2026/03/09 10:${time} [INFO]  ${text}\n`);
     add("00:01", `raft: initial configuration: index=1 servers="[${VOTERS}]"`);
     add("00:01", `raft: entering follower state: follower="Node at ${name}:4002 [Follower]"`);
-    if (name === "r1")
+
+    if (name === "r1") {
       add("00:03", 'raft: entering leader state: leader="Node at r1:4002 [Leader]"');
+    }
+
     for (const text of last) add("01:03", text);
     file.end();
   }
+
   const history = historyOf(reader.result);
   expect(statusAt(history, [], historyEnd(history)).standing.state).toBe(state);
   expect(history.caveat?.split('"')[1]).toBe(words);
@@ -56,13 +60,16 @@ test.each([
     ["r2", "01:30", "snapshot complete up to: index=9"],
     ["r3", "01:30", "snapshot complete up to: index=9"],
   ];
+
   const reader = new LogReader(2026);
   for (const name of NAMES) {
     const file = reader.open(`${name}.log`);
-    for (const [writer, time, text] of lines)
+    for (const [writer, time, text] of lines) {
       if (writer === name) file.add(`2026/03/09 10:${time} [INFO]  raft: ${text}\n`);
+    }
     file.end();
   }
+
   const history = historyOf(reader.result);
   const { state } = statusAt(history, [], historyEnd(history)).standing;
   expect(history.caveat).toBe(caveat);

@@ -22,33 +22,44 @@ export function doubtOfHealth(history: LogHistory, logs: ReadLogs): string | und
   const end = historyEnd(history);
   if (last === undefined) return undefined;
   if (untriedWinIn(facts, end) !== undefined) return capital(ENDS_TOO_SOON);
+
   const isHearsay = areAllMembersKnown && ends.size === 1 && !ends.has(last.leader);
   if (
     isHearsay &&
     end - last.from < 2 * NOTICE_MS &&
     !facts.some(({ fact }) => fact.type === "started")
-  )
+  ) {
     return "These lines end just after their writer heard of it";
+  }
+
   const final = signs.slice(firstFrom(signs, end - CLOCK_ERROR_MS));
-  if (final.some(({ sign }) => sign.needsDowntime && sign.detail?.includes("in use")))
+  if (final.some(({ sign }) => sign.needsDowntime && sign.detail?.includes("in use"))) {
     return (
       "The logs end with a start that failed because its port was in use: " +
       "see which process has it"
     );
+  }
+
   for (const member of logs.farewells.size > 0 ? ends.keys() : []) {
     const life = statuses.kinds.findLast((each) => each.member === member)?.status.life;
     const own = facts.findLast(({ owner }) => owner === member);
     const words = own && life !== "down" && life !== "absent" && logs.farewells.get(writerOf(own));
-    if (words)
+    if (words) {
       return `The last line of ${displayText(member.name)} says "${words}", so it may have stopped`;
+    }
   }
+
   const outsider = history.habits.groups?.startsAlone && stillAloneIn(history);
   const leader = leaders.findLast(({ isAlone }) => !isAlone)?.leader.name;
-  if (outsider && leader && outsider !== leader)
+  if (outsider && leader && outsider !== leader) {
     return `No line shows that ${displayText(outsider)} is in one cluster with ${displayText(leader)}`;
+  }
+
   const unheard = unheardSinceOutage(history, last);
-  if (unheard !== undefined)
+  if (unheard !== undefined) {
     return `No line shows ${displayText(unheard)} running since the majority was lost`;
+  }
+
   const replaced = unheardSinceLeading(history, last);
   return (
     doubtOfSearch(logs.subjects, facts) ??
@@ -69,6 +80,7 @@ export function doubtOfStoppedPeer({ facts, members }: LogHistory): string | und
     ({ fact }) => fact.other === name && (fact.type !== "peer-down" || fact.isMember),
   );
   if (hasLog || isOvertaken) return undefined;
+
   return `The node ${displayText(name)} has stopped: add the other logs, to see if it is still a member`;
 }
 
@@ -89,12 +101,14 @@ function unheardSinceOutage(
   const { views, members, facts, signs } = history;
   const outage = views.findLast(({ member }) => member === leader);
   if (outage?.hasSteppedDown !== true || outage.until < from) return undefined;
+
   const heard = new Set(between(facts, outage.from, Infinity).map(({ fact }) => heardIn(fact)));
   const isUnknown = ({ name, names, files }: LogHistory["members"][number]): boolean =>
     files.length === 0 &&
     votersAt(history, Infinity).names.includes(name) &&
     !names.some((each) => heard.has(each)) &&
     !signs.some(({ sign, peer }) => sign.kind === "unreachable" && peer === name);
+
   return members.find(isUnknown)?.name;
 }
 
@@ -107,22 +121,27 @@ function unheardSinceLeading(history: LogHistory, last: LogLeadership): string |
   // In some of a system's many groups, such as NATS's streams, only the winner logs an election.
   const latest = between(facts, last.from - CLOCK_ERROR_MS, Infinity);
   if (habits.groups && latest.every(({ fact }) => fact.leader === undefined)) return undefined;
+
   for (const [member, end] of ends) {
     if (member === last.leader || end >= last.from - CLOCK_ERROR_MS) continue;
     const own = leaders.findLast(({ leader }) => leader === member);
     if (own === undefined || (own.end?.latest ?? Infinity) <= end) continue;
+
     const status = statuses.kinds.findLast((each) => each.member === member)?.status;
     if (status?.why !== "silent") continue;
+
     const since = leaders.find(({ from }) => from > end)?.from ?? end;
     const isHeard = between(facts, since - CLOCK_ERROR_MS, Infinity).some(({ fact }) =>
       member.names.includes(heardIn(fact) ?? ""),
     );
+
     const isMissed = signs.some(
       ({ sign, peer, lastAt }) =>
         sign.kind === "unreachable" && peer === member.name && lastAt > end,
     );
     if (!isHeard && !isMissed) return member.name;
   }
+
   return undefined;
 }
 
@@ -143,8 +162,10 @@ export function untriedWinIn(facts: readonly TimedFact[], end: number): number |
     if (isStall && !stalledAt.has(group)) stalledAt.set(group, at);
     if (isWin || isStall || fact.type === "follows") wins.delete(group);
     const back = startedAt.get(owner) ?? -Infinity;
-    if (isWin && back > (stalledAt.get(group) ?? Infinity) && end - at < 2 * NOTICE_MS)
+    if (isWin && back > (stalledAt.get(group) ?? Infinity) && end - at < 2 * NOTICE_MS) {
       wins.set(group, back);
+    }
   }
+
   return [...wins.values()].toSorted((a, b) => a - b)[0];
 }

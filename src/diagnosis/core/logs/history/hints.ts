@@ -18,18 +18,22 @@ export function tellingSigns(
 ): readonly TimedSign[] {
   const all = only(withoutClosingNoise(signs), ({ sign }) => !(sign.needsNoLeader && showsLeader));
   if (!all.some(({ sign }) => isHint(sign))) return all;
+
   const wouldTell = showsLeader && wouldStateTrouble(coverage);
   const troubles = all.map(({ sign }) => sign).filter(isTrouble);
   const hasMore = troubles.some(({ basis }) => basis !== "symptom");
+
   // A shutdown or a lost majority isn't a cause: it is what needs explaining.
   const causes = troubles.filter(
     (sign) => !isHint(sign) && sign.kind !== "no-majority" && sign.detail !== "shutdown",
   );
   const stated = new Set(causes.map(({ kind }) => kind));
+
   // An unreachable peer doesn't rule out a hint about a certificate, which may be the reason.
   const isOutOfReach = stated.delete("unreachable");
   const isNeeded = ({ basis, kind }: Sign): boolean =>
     basis === "symptom" ? !hasMore : stated.size === 0 && (!isOutOfReach || kind === "certificate");
+
   return mapSome(all, (timed): TimedSign | undefined => {
     const { sign } = timed;
     if (!isHint(sign) || (!wouldTell && isNeeded(sign))) return timed;
@@ -57,6 +61,7 @@ function withoutClosingNoise(signs: readonly TimedSign[]): readonly TimedSign[] 
   const closings = signs.filter(({ sign }) => sign.detail === "closes");
   const isClosing = ({ by, source }: TimedSign, at: number): boolean =>
     around(closings, at).some((each) => each.by === by || each.source === source);
+
   return only(
     signs,
     (timed) =>

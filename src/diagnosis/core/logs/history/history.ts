@@ -76,11 +76,13 @@ export function historyIn(
   const unfetched = new Set(
     writers.filter(({ files }) => files.some((file) => unfetchedFiles.has(file))),
   );
+
   const endUndated = new Set(
     [...ends.keys()].filter((member) =>
       logs.undatedEnds.includes(index.last(member, Infinity)?.file ?? ""),
     ),
   );
+
   const isFiltered = hasOnlyComplaints(evidence.written ?? evidence.facts, writers.length);
   const lack = isFiltered ? "filtered" : logs.isOrderAssumed ? "order" : undefined;
   const coverage = coverageOf(evidence, facts, ends, logs, (of) =>
@@ -89,6 +91,7 @@ export function historyIn(
   const begins = new Map(
     writers.map((member) => [member, coverage.get(member.name)?.timeRanges[0]?.from ?? Infinity]),
   );
+
   const lines = {
     facts,
     members,
@@ -99,12 +102,14 @@ export function historyIn(
     unfetched,
     lacksStarts: isFiltered,
   };
+
   const lives = new Lives(lines);
   const covered = { coverage, begins, ends, uncovered: uncoveredIn(begins, lives) };
   const signs = signsOfGroup(facts, evidence);
   const sources = { ...lines, ...covered, signs, lives, roster: new Roster(facts, evidence, ends) };
   const leaders = leadershipsOf(sources);
   const { missing, caveat } = lackIn(logs, unowned, leaders.at(-1)?.from);
+
   const history: LogHistory = {
     members: members.all,
     areAllMembersKnown: sources.roster.isWhole,
@@ -131,15 +136,18 @@ export function historyIn(
     links: [],
     diagnosis: { problems: [], lastSigns: [] },
   };
+
   const doubt =
     doubtOfControllerLog(evidence.facts) ??
     doubtOfStoppedPeer(history) ??
     (isFiltered ? doubtOfComplaints(logs.signs, evidence.facts) : doubtOfHealth(history, logs));
+
   const lookup = new Lookup(
     Object.assign(history, { caveat: caveat ?? doubt ?? evidence.doubt }),
     now,
     index,
   );
+
   // Conditions and links come last, because their durations depend on who led and who was running.
   Object.assign(history, { conditions: conditionsIn(lookup), links: linksIn(lookup) });
   const events = [...history.events, ...cutsIn(history, sources)].toSorted((a, b) => a.at - b.at);

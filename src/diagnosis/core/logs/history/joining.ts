@@ -53,6 +53,7 @@ function staysOutside(
   const own = index.all(member);
   const win = own.find(({ fact }) => fact.role === "leader");
   if (win === undefined || !isOfStore(win) || own.some(isNews)) return false;
+
   const namesIt = (timed: TimedFact): boolean =>
     isNews(timed) && members.named(timed.fact.leader ?? "") === member;
   return !facts.some(namesIt) && facts.some((timed) => isNews(timed) && timed.term === win.term);

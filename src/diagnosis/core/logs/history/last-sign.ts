@@ -14,10 +14,12 @@ export function lastSignOf(member: string, lookup: Lookup): readonly LastSign[] 
     const lost = complaints.get(seenBy)?.find(({ at }) => at > heard);
     return { member, seenBy, at: lost?.sign.fault === "closed" ? lost.at : heard };
   });
+
   const own = lookup.endOf(member);
   const asked = own === -Infinity ? lastRequestOf(member, lookup) : [];
   const seen = [...signs, ...asked].toSorted((a, b) => b.at - a.at)[0];
   if (seen !== undefined && seen.at > own + NOTICE_MS / 10) return [seen];
+
   return own === -Infinity ? [] : [{ member, at: own }];
 }
 

@@ -15,6 +15,7 @@ function historyAfter(steps: string): LogHistory {
     const own = id(writer);
     const other = id(whom);
     const higher = `message with higher term from ${other} [term: ${term}]`;
+
     const text =
       {
         follows: `raft.node: ${own} elected leader ${other} at term ${term}`,
@@ -23,15 +24,18 @@ function historyAfter(steps: string): LogHistory {
         reply: `${own} [term: 2] received a MsgAppResp ${higher}`,
         heartbeat: `${own} [term: 2] received a MsgHeartbeat ${higher}`,
       }[verb] ?? `${own} became ${verb} at term ${term}`;
+
     const time = new Date(START + Number(at) * 1_000).toISOString().slice(11, 23);
     logs.set(writer, `${logs.get(writer) ?? ""}2026-01-05 ${time}000 I | raft: ${text}\n`);
   }
+
   const reader = new LogReader(2026);
   for (const [writer, text] of logs) {
     const file = reader.open(`${writer}.log`);
     file.add(text);
     file.end();
   }
+
   return historyOf(reader.result);
 }
 

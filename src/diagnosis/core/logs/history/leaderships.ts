@@ -34,13 +34,16 @@ export function leadershipsOf(sources: LeadershipSources): readonly LogLeadershi
 function actingLeaderIn({ facts, habits, index }: LeadershipSources): ActingLeader | undefined {
   const { leadersOnly } = habits;
   if (leadersOnly === undefined) return undefined;
+
   const last = besideElections(facts).findLast(({ fact }) => leadersOnly.includes(fact.type));
   const showsRole = ({ fact }: TimedFact): boolean =>
     fact.type === "role" || fact.type === "follows" || startsUp(fact);
   if (last === undefined) return undefined;
+
   const own = index.all(last.owner);
   const settled = own.findLast((timed) => showsRole(timed) && timed.fact.role !== "candidate");
   if (settled?.fact.role === "leader") return undefined;
+
   // Leave a margin: a leader's calls may return after it has stepped down.
   const margin = (settled?.at ?? -Infinity) + NOTICED_MS;
   return { member: last.owner, after: Math.max(margin, own.findLast(showsRole)?.at ?? margin) };
@@ -99,24 +102,34 @@ class LeadershipReader {
     this.#sources.roster.add(timed);
     this.#note(timed);
     if (fact.type === "named") return;
+
     // Do this before the check, because the first line after a gap may also end the leadership.
-    if (fact.type === "role" || fact.type === "trouble")
+    if (fact.type === "role" || fact.type === "trouble") {
       for (const open of this.#open) if (this.#revealsGap(timed, open)) open.missedAt = at;
+    }
+
     // Votes can't end a leadership, so for them check only if time has passed.
     if (!isBallot(fact) || at !== this.#checkedAt) this.#check(at);
-    if (fact.role === "leader") this.#win(owner, at, timed.term);
-    else if (fact.type === "follows" && fact.leader !== undefined)
+    if (fact.role === "leader") {
+      this.#win(owner, at, timed.term);
+    } else if (fact.type === "follows" && fact.leader !== undefined) {
       this.#follow(timed, this.#sources.members.named(fact.leader));
-    else if (this.#showsLeader(timed)) this.#beginAtWork(timed);
-    else {
+    } else if (this.#showsLeader(timed)) {
+      this.#beginAtWork(timed);
+    } else {
       const named = formerLeaderIn(timed, this.#sources);
       for (const open of this.#open) {
         if (open.leadership.leader === named) open.confirmedAt = at;
-        if (open.leadership.leader === owner) this.#hearLeader(open, timed);
-        else if (!isBallot(fact)) this.#hearOther(open, timed);
+        if (open.leadership.leader === owner) {
+          this.#hearLeader(open, timed);
+        } else if (!isBallot(fact)) {
+          this.#hearOther(open, timed);
+        }
       }
+
       this.#hearFormerLeader(timed);
     }
+
     if (!isBallot(fact) || this.#open.some(({ isOpen }) => !isOpen)) this.#check(at);
   }
 
@@ -127,11 +140,18 @@ class LeadershipReader {
 
   #note({ fact, owner, at }: TimedFact): void {
     const state = this.#states.of(owner);
-    if (fact.type === "role" || fact.type === "started")
+    if (fact.type === "role" || fact.type === "started") {
       state.ledUntil = Math.min(state.ledUntil, at);
-    if (fact.type === "started") state.hasFollowed = false;
-    else if (fact.type === "follows" && fact.leader === undefined) state.hasFollowed = true;
-    else if (fact.type === "met-stranger") state.hasMetStranger = true;
+    }
+
+    if (fact.type === "started") {
+      state.hasFollowed = false;
+    } else if (fact.type === "follows" && fact.leader === undefined) {
+      state.hasFollowed = true;
+    } else if (fact.type === "met-stranger") {
+      state.hasMetStranger = true;
+    }
+
     if (this.#isolated.size === 0) return;
     for (const name of othersIn(fact)) {
       const other = this.#sources.members.named(name);
@@ -150,8 +170,9 @@ class LeadershipReader {
       owner !== this.#actingLeader?.member ||
       at <= this.#actingLeader.after ||
       this.#open.length > 0
-    )
+    ) {
       return false;
+    }
     return this.#sources.habits.leadersOnly?.includes(fact.type) === true;
   }
 
@@ -173,6 +194,7 @@ class LeadershipReader {
       !this.#sources.index
         .own(leader, justAfter(old.from), at)
         .some(({ fact }) => fact.role === "candidate");
+
     const term = said ?? (this.#recent.some(isSpent) ? undefined : state.term);
     this.#states.of(leader).ledUntil = Infinity;
     const own = this.#open.find(({ leadership }) => leadership.leader === leader);
@@ -188,9 +210,11 @@ class LeadershipReader {
       own.doubts.refute(at);
       return;
     }
+
     // Ignore a duplicate line about a win, logged at the very instant at which the leader died.
     const last = this.#leaderships.at(-1);
     if (last?.leader === leader && last.until === at && last.term === (said ?? Number.NaN)) return;
+
     own?.replace(at, term);
     // Undo a leadership that only followers claimed: in a new term, they may still name the old
     // leader.
@@ -201,6 +225,7 @@ class LeadershipReader {
       this.#leaderships.pop();
       this.#recent.pop()?.end(at);
     }
+
     const leadership = term === undefined ? { leader, from: at } : { leader, term, from: at };
     this.#begin(leadership).isSelfReported = true;
   }
@@ -211,10 +236,13 @@ class LeadershipReader {
     const isIt = ({ leadership }: OpenLeadership): boolean =>
       leadership.leader === leader && (term === undefined || term === (leadership.term ?? term));
     const open = this.#open.find(isIt) ?? this.#newsOf(timed, leader);
-    if (open?.leadership.from === at && !open.isSelfReported && !open.leadership.isResumed)
+    if (open?.leadership.from === at && !open.isSelfReported && !open.leadership.isResumed) {
       open.leadership.isHearsay ??= owner !== leader && !this.#isDated(open.leadership);
+    }
+
     state.hasFollowed = true;
     if (open === undefined || owner === leader) return;
+
     for (const other of this.#open) if (other.leadership.leader === owner) other.end(at);
     open.follow(owner, at);
     state.side = this.#states.of(leader).side;
@@ -240,15 +268,19 @@ class LeadershipReader {
       if (this.#speaksForItself(leader, at, isBack)) return undefined;
       return this.#begin({ leader, from: at, ...(isBack && { isResumed: true }) });
     }
+
     const { resetAt } = this.#sources.roster.terms.of(owner);
     const before = this.#recent.findLast(
       ({ leadership }) => !leadership.isAlone && leadership.term !== undefined,
     );
     const isOfOldTerms = before !== undefined && before.leadership.from < resetAt;
-    if (before === undefined || isOfOldTerms || term > (before.leadership.term ?? 0))
+    if (before === undefined || isOfOldTerms || term > (before.leadership.term ?? 0)) {
       return this.#begin({ leader, term, from: at });
+    }
+
     const isSame = before.leadership.leader === leader && before.leadership.term === term;
     if (!isSame || !before.isAbandoned) return undefined;
+
     const resumed = this.#begin({ leader, term, from: at, isResumed: true });
     resumed.isSelfReported = before.isSelfReported;
     return resumed;
@@ -272,10 +304,12 @@ class LeadershipReader {
     const { roster } = this.#sources;
     const state = this.#states.of(leader);
     state.isYetToJoin = isYetToJoin(leadership, this.#sources);
+
     if (state.isYetToJoin) {
       state.isAlone = true;
       state.side = {};
     }
+
     for (const other of this.#open.filter(({ isOpen }) => isOpen)) {
       const rival = other.leadership.leader;
       const isLater = term === undefined || term > (other.leadership.term ?? -1);
@@ -285,18 +319,23 @@ class LeadershipReader {
         other.replace(from, term);
         continue;
       }
+
       if (isSameSide) state.side = {};
       // A winner that knows nobody may be about to join the others, unless their logs ended long
       // ago, or they are the ones that will join.
-      if (!this.#states.of(rival).isYetToJoin)
+      if (!this.#states.of(rival).isYetToJoin) {
         state.isAlone ||= this.#isolated.has(leader) && this.#hasCompany(leader, from);
+      }
+
       if (!state.isAlone && other.leadership.isAlone !== true) other.meetRival(from, leader);
       if (!other.isOpen) state.side = this.#states.of(rival).side;
     }
+
     const open = new OpenLeadership(
       state.isAlone ? { ...leadership, isAlone: true } : leadership,
       this.#sources,
     );
+
     this.#leaderships.push(open.leadership);
     if (this.#recent.push(open) > REMEMBERED) this.#recent.shift();
     this.#open = [...this.#open.filter(({ isOpen }) => isOpen), open];
@@ -365,21 +404,27 @@ class LeadershipReader {
       if (at > from) open.restart(at);
       return;
     }
+
     // Ignore the leader's first lines: with coarse timestamps, its campaign may sort after the
     // news.
     if (!open.isSelfReported && at - from <= STARTING_MS) return;
     // A member can only lose another leader after it has stepped down itself.
     const lost = fact.lost === undefined ? leader : this.#sources.members.named(fact.lost);
     if (lost !== leader && at - open.confirmedAt > SETTLE_MS) return open.endUnseen(at);
+
     const isOver =
       fact.type === "role" ||
       fact.type === "follows" ||
       (startsUp(fact) && at > from) ||
       // Granting a vote in a later term means that the leader has stepped down.
       (fact.type === "voted" && fact.granted && (own ?? 0) > (term ?? Infinity));
+
     // A frozen leader logs this late; its leadership ended when the others timed out.
-    if (isOver) open.giveUp(at, fact.role === "candidate" || fact.role === "pre-candidate");
-    else open.doubts.refute(at);
+    if (isOver) {
+      open.giveUp(at, fact.role === "candidate" || fact.role === "pre-candidate");
+    } else {
+      open.doubts.refute(at);
+    }
   }
 
   /** A leader that is shutting down still leads until it has handed over, if it does. */
@@ -395,8 +440,9 @@ class LeadershipReader {
   /** Whether a member does a leader's work, although its log lacks the win that came before. */
   #hasWonUnseen({ fact, owner, at }: TimedFact, open: OpenLeadership): boolean {
     const { habits } = this.#sources;
-    if (!habits.leadersOnly?.includes(fact.type) || at - open.confirmedAt <= NOTICED_MS)
+    if (!habits.leadersOnly?.includes(fact.type) || at - open.confirmedAt <= NOTICED_MS) {
       return false;
+    }
     // A leader's last calls may return after it has stepped down.
     return at - this.#states.of(owner).ledUntil > NOTICED_MS;
   }
@@ -406,20 +452,30 @@ class LeadershipReader {
     const { doubts, leadership } = open;
     const { named, all } = this.#sources.members;
     if (!this.#isWitness(timed, open)) return;
-    if (fact.type === "started") open.loseWatcher(owner, at);
-    else if (this.#hasWonUnseen(timed, open)) open.endUnseen(at);
-    else if (fact.type === "follows") {
+
+    if (fact.type === "started") {
+      open.loseWatcher(owner, at);
+    } else if (this.#hasWonUnseen(timed, open)) {
+      open.endUnseen(at);
+    } else if (fact.type === "follows") {
       if (fact.lost === undefined || named(fact.lost) === leadership.leader) doubts.add(owner, at);
     } else if (fact.type === "role") {
-      if (fact.role === "follower") doubts.stepBack(owner, at);
-      else if (this.#challenges(timed, open)) doubts.add(owner, at);
+      if (fact.role === "follower") {
+        doubts.stepBack(owner, at);
+      } else if (this.#challenges(timed, open)) {
+        doubts.add(owner, at);
+      }
     } else if (fact.type === "pinged" || fact.type === "reconnected") {
-      if (named(fact.other) === leadership.leader) doubts.refute(at);
-      else doubts.reconnect(owner, fact.other);
+      if (named(fact.other) === leadership.leader) {
+        doubts.refute(at);
+      } else {
+        doubts.reconnect(owner, fact.other);
+      }
     } else if (fact.type === "trouble" && fact.isRoute === true) {
       const other = named(fact.other ?? "");
-      if (other === leadership.leader || !all.includes(other))
+      if (other === leadership.leader || !all.includes(other)) {
         doubts.suspect(owner, at, fact.other ?? "");
+      }
     }
   }
 }

@@ -43,10 +43,14 @@ export function overlapping<Each extends { from: number; until?: number | undefi
   const spells: [Each, ...Each[]][] = [];
   let until = -Infinity;
   for (const period of periods.toSorted((a, b) => a.from - b.from)) {
-    if (period.from > until) spells.push([period]);
-    else spells.at(-1)?.push(period);
+    if (period.from > until) {
+      spells.push([period]);
+    } else {
+      spells.at(-1)?.push(period);
+    }
     until = Math.max(until, endOf(period));
   }
+
   return spells;
 }
 
@@ -66,18 +70,21 @@ export function lostPeers(links: readonly FailedLink[]): ReadonlyMap<string, rea
   for (const spell of [...pairs.values()].flatMap((own) => overlapping(own))) {
     const first = spell[0];
     const last = spell.reduce((a, b) => (b.until > a.until ? b : a));
-    for (const name of new Set([first.by, first.peer]))
+    for (const name of new Set([first.by, first.peer])) {
       entryOf(steps, name, () => []).push(
         { at: first.from, count: 1, link: first },
         { at: last.until, count: -1, link: last },
       );
+    }
   }
+
   for (const own of steps.values()) {
     own.sort((a, b) => a.at - b.at);
     own.forEach((step, place) => {
       step.count += own[place - 1]?.count ?? 0;
     });
   }
+
   return steps;
 }
 
@@ -89,6 +96,7 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
   const isOwnClosing = ({ by, peer, at }: TimedSign): boolean =>
     around(closings, at).some((closing) => closing.by === by && closing.peer === peer);
   const droppedAt = dropTimesIn(lookup);
+
   // Ignore expected errors, such as those of a member that is shutting down or was removed.
   const complaints = lookup
     .signs("unreachable")
@@ -113,11 +121,13 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
       ({ sign, peer, by, lastAt }) =>
         !sign.lags || lastAt - lookup.last(`hears ${by} ${peer}`, lastAt) > NOTICE_MS,
     );
+
   const links = groupBy(complaints, (each) => `${each.by}\n${each.peer}\n${isAnswer(each)}`);
   const found = [...links.values()].flatMap((logged) => {
     const [{ by, peer = "" }] = logged;
     const answers = isAnswer(logged[0]) ? [] : (links.get(`${by}\n${peer}\ntrue`) ?? []);
     if (logged.every(({ sign }) => sign.basis === "supporting")) return [];
+
     const all = withoutIdleClosings(logged, lookup);
     const own: FailedLink[] = [];
     let first = 0;
@@ -128,14 +138,18 @@ export function linksIn(lookup: Lookup): readonly FailedLink[] {
         answer?.at ?? Infinity,
         droppedAt(sign),
       );
+
       const next = all[index + 1];
       if (next !== undefined && (until > next.at || isNextAttempt(sign, next))) continue;
+
       const spell = all.slice(first, index + 1);
       if (showFailure(spell, lookup)) own.push(linkOf(spell, until, lookup));
       first = index + 1;
     }
+
     return own;
   });
+
   return found.toSorted((a, b) => a.from - b.from);
 }
 
@@ -181,6 +195,7 @@ function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): Fai
   const first = signs[0] as TimedSign;
   const { by, peer = "" } = first;
   const from = silentSince(first, lookup);
+
   // Only a closed connection dates a failure exactly: timeouts, refusals and retries come later.
   // Where only leaders keep calling, a candidate also notices a closed connection late.
   const isEvent =
@@ -188,6 +203,7 @@ function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): Fai
     first.sign.fault === "closed" &&
     lookup.history.habits.retry?.test(saidOf(first)) !== true &&
     !lookup.beginsAmid(by, from);
+
   const isEndLogged = [lookup.history.facts, lookup.history.signs].some(
     (lines) => lines[firstFrom(lines, until)]?.at === until,
   );
@@ -195,6 +211,7 @@ function linkOf(signs: readonly TimedSign[], until: number, lookup: Lookup): Fai
   const ended = isEndLogged ? undefined : changeBetween(signs.at(-1)?.lastAt ?? from, until);
   const faults = signs.flatMap(({ sign }) => sign.fault ?? []);
   const fault = faults.findLast((each) => each !== "closed") ?? faults[0];
+
   return { by, peer, from, until, began, ended, fault, signs };
 }
 
@@ -222,6 +239,7 @@ function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number 
   const since = Math.max(at - NOTICED_MS, heard);
   const before = between(slow, since, at);
   const waits = before.filter((each) => each.by === by && each.peer === peer);
+
   // Where the wait is shorter than the one before, the peer has answered in between.
   const renewed = waits.findLast(
     (each, index) => (each.sign.amount ?? 0) < (waits[index - 1]?.sign.amount ?? 0),
@@ -229,6 +247,7 @@ function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number 
   const overdue = (renewed ?? waits[0])?.at ?? at;
   const leadership = lookup.leadershipsBefore(at).findLast(({ leader }) => leader.name === peer);
   if (leadership === undefined) return overdue;
+
   const led = Math.min(at, leadership.until ?? at);
   const together = Math.max(lookup.last(`joins ${by}`, led), heard, leadership.from, at - RETRY_MS);
   const alone = lookup.next(`alone ${by}`, Math.max(together, lookup.last(`start ${peer}`, at)));
@@ -242,8 +261,9 @@ function silentSince({ sign, at, by, peer }: TimedSign, lookup: Lookup): number 
 function leadsAcrossGap({ by, lastAt }: TimedSign, peer: string, lookup: Lookup): boolean {
   if (!lookup.history.habits.leadersOnly?.includes("reconnected")) return false;
   const next = lookup.next(`writes ${by}`, lastAt);
-  if (next - lastAt <= RETRY_MS || !lookup.leads(by, lastAt) || !lookup.leads(by, next))
+  if (next - lastAt <= RETRY_MS || !lookup.leads(by, lastAt) || !lookup.leads(by, next)) {
     return false;
+  }
   return around(lookup.complaintsOf(peer), next).some((each) => each.by === by);
 }
 
@@ -251,53 +271,69 @@ function leadsAcrossGap({ by, lastAt }: TimedSign, peer: string, lookup: Lookup)
 function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number {
   const { by, lastAt, sign } = complaint;
   const next = (event: Happening): number => lookup.next(event, lastAt);
+
   // Don't take a disruptive member's vote requests for a recovery: they are the problem.
   const isAsking = sign.detail === "disrupts" && lookup.endOf(peer) === -Infinity;
   const quiet = lookup.endOf(by) > lastAt + RETRY_MS ? lastAt + NOTICE_MS : Infinity;
   if (isAsking) return Math.min(next(`joins ${by}`), quiet);
+
   const ends = [
     lookup.nextAfterLine(`hears ${by} ${peer}`, complaint),
     next(`hears ${peer} ${by}`),
   ];
-  if (lookup.isMember(peer)) ends.push(next(`absent ${peer}`), next(`absent ${by}`));
+  if (lookup.isMember(peer)) {
+    ends.push(next(`absent ${peer}`), next(`absent ${by}`));
+  }
   // A host name can't be matched to its IP address, so any new connection counts for it.
   // An Erlang node has only one name, so another node's return says nothing about it.
-  else if (!lookup.history.habits.connectsNodes)
+  else if (!lookup.history.habits.connectsNodes) {
     ends.push(next(/[a-z]/i.test(hostOf(peer)) ? `connects ${by}` : `hears ${by} ${hostOf(peer)}`));
+  }
+
   // After the complainer restarts or its log ends, it is enough that anyone hears from the peer.
   const gone = Math.min(next(`start ${by}`), lookup.endOf(by));
   ends.push(lookup.next(`heard ${peer}`, Math.max(gone, lastAt)), next(`joins ${peer}`));
+
   // A refused connection is also over if the peer logs anything after that.
   if (sign.fault === "refused") ends.push(lookup.next(`writes ${peer}`, Math.max(gone, lastAt)));
   // If the complainer rejoins while the peer keeps running, a lasting fault would be logged again.
   const back = next(`joins ${by}`);
   if (lookup.next(`writes ${peer}`, back) < lookup.next(`start ${peer}`, lastAt)) ends.push(back);
+
   // A prober that stays quiet after its member rejoins shows that the fault is over (rule 2).
-  if (sign.lags && lookup.isAlone(by, lastAt) && lookup.endOf(by) > back + RETRY_MS)
+  if (sign.lags && lookup.isAlone(by, lastAt) && lookup.endOf(by) > back + RETRY_MS) {
     ends.push(back + NOTICE_MS);
+  }
+
   // Filtered logs never show a reconnection. Assume one if the peer logs after the complaints stop.
   const wasGone = sign.fault === "refused" || sign.fault === "closed";
-  if (lookup.history.isInconclusive && wasGone && lookup.endOf(peer) > lastAt + NOTICE_MS)
+  if (lookup.history.isInconclusive && wasGone && lookup.endOf(peer) > lastAt + NOTICE_MS) {
     ends.push(lastAt + NOTICE_MS);
+  }
+
   const complainsEveryMs = sign.repeatsInMs ?? lookup.history.habits.complainsEveryMs;
   if (complainsEveryMs !== undefined) {
     // A member's last calls may fail late.
     ends.push(lastCallAfter(complaint, lookup) + NOTICE_MS);
     if (!lookup.leads(by, lastAt)) ends.push(next(`heard ${peer}`), next(`start ${by}`));
+
     // Once the peer logs a role its port is open, even if the leader is slow to log replication.
     if (sign.fault === "refused") ends.push(next(`follower ${peer}`));
     // Without a leader or a start, a pause between complaints may be lines that were left out.
     const { coverage, signs } = lookup.history;
     const isWhole = lookup.last("start", lastAt) > -Infinity;
     const due = isWhole ? lastAt + complainsEveryMs : lastTroubleIn(signs) + QUIET_MS;
-    if (leadsAcrossGap(complaint, peer, lookup)) ends.push(next(`start ${peer}`));
-    else if (
+    if (leadsAcrossGap(complaint, peer, lookup)) {
+      ends.push(next(`start ${peer}`));
+    } else if (
       lookup.leaderships.length > 0
         ? lookup.end > lastAt + complainsEveryMs
         : silenceTells(coverage.get(by), lastAt, due)
-    )
+    ) {
       ends.push(Math.min(next(`start ${peer}`), lastAt + complainsEveryMs));
+    }
   }
+
   const until = Math.min(...ends);
   return until > lookup.end ? portOpened(complaint, peer, lookup) : until;
 }
@@ -305,8 +341,9 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
 /** When the complainer stops connecting to the others, which only leaders and candidates do. */
 function lastCallAfter({ by, lastAt }: TimedSign, lookup: Lookup): number {
   // A member that fails to get elected may be a follower between two attempts.
-  if (lookup.history.habits.namesLeader && lookup.isAlone(by, lastAt))
+  if (lookup.history.habits.namesLeader && lookup.isAlone(by, lastAt)) {
     return lookup.next(`follower ${by}`, lookup.next(`joins ${by}`, lastAt) - 1);
+  }
   const isActive =
     lookup.last(`follower ${by}`, lastAt) <=
     Math.max(lookup.last(`alone ${by}`, lastAt), lookup.last(`joins ${by}`, lastAt));
@@ -320,14 +357,17 @@ function lastCallAfter({ by, lastAt }: TimedSign, lookup: Lookup): number {
 function portOpened({ by, lastAt, sign }: TimedSign, peer: string, lookup: Lookup): number {
   if (sign.fault !== "refused") return Infinity;
   const isMember = lookup.isMember(peer);
+
   // A process that was running all along may be behind a firewall that rejects only this link.
   const since = isMember ? lookup.next(`start ${peer}`, lastAt) : lastAt;
   if (since === Infinity) return Infinity;
+
   const contacts = lookup.history.members.map(({ name }) =>
     lookup.next(`hears ${name} ${peer}`, since),
   );
   const reachedAt = Math.min(...contacts);
   if (lookup.endOf(by) <= reachedAt + NOTICE_MS) return Infinity;
+
   const last = lookup.complaintsOf(peer).findLast((each) => each.by === by);
   return last?.lastAt === lastAt ? reachedAt : Infinity;
 }

@@ -59,12 +59,14 @@ export class Lives {
     this.#sources = sources;
     this.end = historyEnd(sources);
     this.freshMs = habits.paceMs ?? NOTICE_MS;
+
     this.#lives = new PerMember((member): Life => ({
       starts: index.all(member, "started"),
       logsEndAt: ends.get(member) ?? -Infinity,
       downtimes: [],
       boots: [],
     }));
+
     facts.forEach((timed) => this.#add(timed));
     for (const [member, at] of ends) this.#logsAgain(member, at);
   }
@@ -124,12 +126,15 @@ export class Lives {
   #add(timed: TimedFact): void {
     const { fact, owner, at } = timed;
     if (isBallot(fact)) return;
+
     this.#logsAgain(owner, at);
     const down = this.#lasting(owner);
     if (startsUp(fact) && down !== undefined) down.until = at;
     if (fact.type === "peer-down" && fact.isMember) return this.#addReport(timed, fact.other);
+
     if (fact.type === "follows" && fact.leader !== undefined) this.#leads(fact.leader, at);
     if (fact.type === "role" || fact.type === "follows") return this.#runs(owner, at);
+
     // A sealed server that acts as the leader must have been unsealed in missing lines (rule 10).
     const works = down?.how === "sealed" && this.#sources.habits.leadersOnly?.includes(fact.type);
     if (works && at > down.at + SETTLE_MS) down.until = at;
@@ -141,14 +146,19 @@ export class Lives {
       if (other !== undefined && fact.type === "removed") this.#removed.add(other);
       if (other !== undefined && fact.type === "added") this.#removed.delete(other);
     } else if (fact.trouble === "shutdown" || fact.trouble === "sealed") {
-      if (down === undefined) this.#begin(owner, at, fact.trouble);
+      if (down === undefined) {
+        this.#begin(owner, at, fact.trouble);
+      }
       // Correct the reason: a member's ports may close just before it logs its shutdown.
-      else if (isHearsay(down) && at - down.at <= CLOCK_ERROR_MS / 2) down.how = fact.trouble;
+      else if (isHearsay(down) && at - down.at <= CLOCK_ERROR_MS / 2) {
+        down.how = fact.trouble;
+      }
     } else if (fact.trouble === "crashed") {
       // A crash without a timestamp can be dated only if all logs end there.
       const isPlaced = fact.mayBeLater !== true || this.end <= at + CLOCK_ERROR_MS / 2;
-      if (down === undefined && isPlaced && !this.livesOn(owner, at + STARTING_MS))
+      if (down === undefined && isPlaced && !this.livesOn(owner, at + STARTING_MS)) {
         this.#begin(owner, at, "stopped");
+      }
     } else if (fact.trouble === "lost-connection" && other !== undefined) {
       const ending = this.#lasting(other);
       if (ending !== undefined && fact.loss === "closed") this.#exits.add(ending);
@@ -156,8 +166,9 @@ export class Lives {
       if (boot?.until === Infinity && down === undefined) boot.until = at;
       // Don't blame the peer if the writer is leaving, since it then loses all its connections.
       const leaves = down !== undefined || this.#removed.has(owner);
-      if (!leaves && other !== owner && this.#hasStopped(other, timed))
+      if (!leaves && other !== owner && this.#hasStopped(other, timed)) {
         this.#begin(other, at, "stopped");
+      }
     }
   }
 
@@ -185,14 +196,18 @@ export class Lives {
     const last = this.lastLine(member, at);
     if (last === -Infinity || this.#lasting(member) !== undefined) return false;
     if (this.livesOn(member, at) || this.isUnfetched(member, at)) return false;
+
     // A log that continues with unreadable timestamps isn't silent (rule 1).
-    if (this.#sources.endUndated.has(member) && this.nextStart(member, at) === Infinity)
+    if (this.#sources.endUndated.has(member) && this.nextStart(member, at) === Infinity) {
       return false;
+    }
+
     // If the log went on long after the port closed, those lines may be another program's, so their
     // end doesn't date the stop.
     const { index } = this.#sources;
     const known = index.last(member, at)?.at ?? last;
     if (index.events(member, "closed", known, last - NOTICE_MS).length > 0) return false;
+
     const isOverdue = at - last > (this.#sources.habits.paceMs ?? Infinity);
     return isOverdue || fact.loss === "closed";
   }
@@ -200,8 +215,11 @@ export class Lives {
   #connects(member: LogMember, timed: TimedFact): void {
     const { at } = timed;
     const { boots } = this.#lives.of(member);
-    if (this.#mayBeBooting(member, timed)) boots.push({ at, until: Infinity });
-    else this.#runs(member, at, true);
+    if (this.#mayBeBooting(member, timed)) {
+      boots.push({ at, until: Infinity });
+    } else {
+      this.#runs(member, at, true);
+    }
   }
 
   /**

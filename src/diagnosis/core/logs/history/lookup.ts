@@ -78,6 +78,7 @@ export class Lookup {
     this.now = Math.max(this.end, present);
     this.leaderships = only(leaders, ({ isAlone }) => !isAlone);
     this.#statuses = groupBy(statuses.kinds.keys(), (at) => statuses.kinds[at]?.member.name ?? "");
+
     // Logs that merely announce leaders have no stronger signs to take the place of weak ones.
     const showsLeader = leaders.length > 0 && history.leadersFrom !== "announcements";
     const telling = tellingSigns(signs, showsLeader, history.coverage);
@@ -139,16 +140,22 @@ export class Lookup {
     const { times, kinds } = this.history.statuses;
     const own = this.#statuses.get(name) ?? [];
     const downtimes: Downtime[] = [];
+
     own.forEach((index, place) => {
       const status = kinds[index]?.status;
       if (status?.life !== "down") return;
+
       const at = times[index] ?? 0;
       const until = times[own[place + 1] ?? times.length] ?? Infinity;
       const last = downtimes.at(-1);
       const goesOn = status.why === "booting" || status.why === last?.how;
-      if (goesOn && last?.until === at) last.until = until;
-      else if (status.why !== "booting") downtimes.push({ at, until, how: status.why as HowDown });
+      if (goesOn && last?.until === at) {
+        last.until = until;
+      } else if (status.why !== "booting") {
+        downtimes.push({ at, until, how: status.why as HowDown });
+      }
     });
+
     return downtimes;
   }
 
@@ -217,19 +224,25 @@ export class Lookup {
 
   #find(event: string): readonly Timestamped[] {
     const { facts, signs, statuses, members } = this.history;
-    if (event === "start")
+    if (event === "start") {
       return besideElections(facts).filter(({ fact }) => eventOf(fact) === event);
+    }
+
     const [kind, ...words] = event.split(" ");
     const who = words.join(" ");
     if (kind === "heard" || kind === "hears") {
       this.#heard ??= this.#contacts();
       return this.#heard.get(event) ?? [];
     }
+
     if (kind === "complains") return signs.filter(({ by }) => by === who);
     const one = members.find(({ name }) => name === who);
     if (one === undefined) return [];
-    if (kind === "absent")
+
+    if (kind === "absent") {
       return changesWhere(statuses, ({ member, status }) => member === one && status.life === kind);
+    }
+
     return only(this.#index.all(one), ({ fact }) => kind === "writes" || eventOf(fact) === kind);
   }
 
@@ -237,11 +250,13 @@ export class Lookup {
     const { facts, members } = this.history;
     const names = new Map(members.flatMap(({ name, names }) => names.map((each) => [each, name])));
     const byEvent = new Map<string, TimedFact[]>();
+
     /** For each writer and peer name, cache the lists of events to which such a fact is added. */
     const known = new PerMember(() => new Map<string, readonly TimedFact[][]>());
     facts.forEach((timed) => {
       const said = heardIn(timed.fact);
       if (said === undefined) return;
+
       const lists = entryOf(known.of(timed.owner), said, () => {
         const { name } = timed.owner;
         const other = names.get(said) ?? said;
@@ -251,6 +266,7 @@ export class Lookup {
       });
       for (const list of lists) list.push(timed);
     });
+
     return byEvent;
   }
 }
@@ -261,10 +277,12 @@ export function mayOutvote(lookup: Lookup, at = -Infinity): boolean {
   // Leave out the unidentified writers, which may duplicate a member that seems to have no log.
   const unplaced = new Set([...possibleWriters(history).values()].flat());
   const members = history.members.filter(({ name }) => !unplaced.has(name));
+
   const known = members.filter(
     ({ name, files }) =>
       files.length > 0 && (lookup.endOf(name) >= at || lookup.statusAt(name, at)?.life === "down"),
   );
+
   const voters = { count: members.length, isWhole: members.length > 2 };
   return majorityAmong(voters, { out: known.length }) !== "no";
 }
@@ -276,8 +294,9 @@ export function unlessLasting(until: number): number | undefined {
 
 /** The kind of `Happening` that a fact is for its writer, if any. */
 function eventOf(fact: KeptFact): string | undefined {
-  if (fact.type === "role")
+  if (fact.type === "role") {
     return fact.role === "leader" ? "joins" : fact.role === "follower" ? fact.role : "alone";
+  }
   if (fact.type === "follows") return fact.leader === undefined ? "alone" : "joins";
   if (fact.type === "reconnected") return "connects";
   return fact.type === "started" ? "start" : undefined;

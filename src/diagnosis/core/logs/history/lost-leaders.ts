@@ -24,14 +24,17 @@ export function leadersBefore(
     ...earlierLeadership(sources),
     ...sources.leaders.filter(({ isAlone }) => !isAlone),
   ];
+
   const haveNoVoterInCommon = (then: number, now: number): boolean => {
     const old = votersAt(sources, then).names;
     const { names } = votersAt(sources, now);
     return old !== names && old.length > 0 && !old.some((name) => names.includes(name));
   };
+
   let next = 0;
   let seen: LogLeadership | undefined;
   let before: LogLeadership | undefined;
+
   return elections.map(({ at, term = 0, candidates: [candidate] }, place) => {
     // By another member's clock, the leadership that this election began may seem to precede it.
     const isEarlier = (leadership: LogLeadership | undefined): boolean =>
@@ -49,6 +52,7 @@ export function leadersBefore(
       seen = latest;
       before = latest;
     }
+
     const { until = Infinity } = before ?? { until: -Infinity };
     const isSkipped = term > ((failed ?? before)?.term ?? Infinity) + 1;
     const isLate =
@@ -57,11 +61,14 @@ export function leadersBefore(
     const name = candidate && index.find(candidate, since, at + AT_ONCE_MS, isLoss)?.fact.lost;
     const lost = name === undefined ? undefined : members.named(name);
     const isOver = until < at && (failed === undefined ? isSkipped && isLate : isSkipped || isLate);
+
     // Believe the candidate only if no known leader still leads: it may have been cut off for long.
-    if (lost !== undefined && (isOver || (lost !== before?.leader && until < at)))
+    if (lost !== undefined && (isOver || (lost !== before?.leader && until < at))) {
       before = { leader: lost, from: failed?.at ?? until, until: at };
-    else if (isOver || (before && haveNoVoterInCommon(Math.min(until, at - RETRY_MS), at)))
+    } else if (isOver || (before && haveNoVoterInCommon(Math.min(until, at - RETRY_MS), at))) {
       before = undefined;
+    }
+
     return before;
   });
 }
@@ -122,6 +129,7 @@ function earlierLeadership(sources: LeaderSources): readonly LogLeadership[] {
     const deposal = sources.index.find(leader, at, until, (own) => isDeposal(own, sources));
     return [{ leader, from: -Infinity, until: deposal?.at ?? until }];
   }
+
   return [];
 }
 

@@ -23,6 +23,7 @@ export function namedLeadersIn(
     isUnled ? facts.filter(({ fact }) => fact.type === "role") : [],
     ({ owner }) => owner.name,
   );
+
   // A mention holds until the writer's next change of role, since the writer may be that leader.
   const nextRole = ({ by, lastAt, line }: TimedSign): number => {
     const own: readonly TimedFact[] = roles.get(by) ?? [];
@@ -30,14 +31,17 @@ export function namedLeadersIn(
     const near = own.slice(first, firstFrom(own, lastAt + 1) + 1);
     return near.find((role) => role.at > lastAt || role.line > line)?.at ?? Infinity;
   };
+
   const found: NamedLeader[] = [];
   const add = (how: NamedLeader["how"], name: string, sign: TimedSign, until: number): unknown =>
     found.push({ how, name, by: sign.by, at: sign.at, until, ...placeOf(sign) });
   for (const each of signs) {
     const { kind, detail } = each.sign;
-    if (kind === "leads" && detail && !isOfLeadership(detail, each.at, leaders))
+    if (kind === "leads" && detail && !isOfLeadership(detail, each.at, leaders)) {
       add("announced", detail, each, isUnled ? nextRole(each) : each.at);
+    }
   }
+
   const follower = signs.findLast(({ sign }) => sign.leader);
   if (follower?.sign.leader !== undefined) {
     const by = follower.by;
@@ -45,10 +49,13 @@ export function namedLeadersIn(
     const isOwn = members.some(({ name, names }) => name === by && names.includes(leader));
     add("followed", isOwn ? by : leader, follower, isOwn ? nextRole(follower) : Infinity);
   }
+
   // Use a leader's error only if its writer logs no role: calls may fail long after it steps down.
   const worker = isUnled ? signs.findLast(({ sign }) => sign.isOfLeader) : undefined;
-  if (worker && !roles.has(worker.by))
+  if (worker && !roles.has(worker.by)) {
     add("works", worker.by, worker, worker.lastAt + RETRY_MS / 2);
+  }
+
   const firstWin = leaders[0]?.from ?? Infinity;
   const first = written.find(({ fact, at }) => at >= firstWin || fact.type === "noticed");
   if (first?.fact.type === "noticed" && !first.fact.leads && first.at < firstWin) {
@@ -56,6 +63,7 @@ export function namedLeadersIn(
     const { name } = owner;
     found.push({ how: "stepped down", name, by: name, at, until: at, file, line });
   }
+
   return found.toSorted((a, b) => a.at - b.at);
 }
 

@@ -52,11 +52,13 @@ export class OpenLeadership {
     this.confirmedAt = leadership.from;
     this.#watchedAt = leadership.from;
     const { habits, roster } = sources;
+
     // If followers never name their leader, every voter is a watcher: silence means that it has
     // one.
     if (habits.namesLeader || leadership.leader.files.length === 0) return;
-    for (const member of roster.present)
+    for (const member of roster.present) {
       if (!roster.learners.has(member)) this.#watchers.add(member);
+    }
   }
 
   get isOpen(): boolean {
@@ -73,25 +75,30 @@ export class OpenLeadership {
     if (down !== undefined && down.at <= at) {
       // A new process may begin sealed, long after the one that led has died.
       const started = lives.nextStart(leader, from);
-      if (down.how === "shutdown" ? started < down.at : started <= down.at)
+      if (down.how === "shutdown" ? started < down.at : started <= down.at) {
         return this.restart(started);
+      }
       const first = down.how === "stopped" ? -Infinity : down.at - NOTICED_MS;
       return this.end(Math.min(down.at, this.doubts.first(first)));
     }
+
     const since = at - NOTICED_MS;
     const isSilent = since >= from && !lives.livesOn(leader, since);
     if (isSilent && this.#endWithoutMajority(since, at)) return;
+
     if (this.doubts.size > 0 && this.doubts.first() < Infinity) this.#endIfAbandoned(at);
   }
 
   #endIfAbandoned(at: number): void {
     const { lives, roster } = this.#sources;
     const { leader } = this.leadership;
+
     // If the member list is incomplete, unknown members may still follow a leader that is alive.
     if (!roster.isWhole && lives.livesOn(leader, at)) return;
     const isOut = (member: LogMember): boolean =>
       this.doubts.opposes(member, at) || lives.downtimeAt(member, at) !== undefined;
     if (roster.present.has(leader) && !roster.leavesNoMajority(isOut, leader)) return;
+
     const latest = this.#closedBy(this.doubts.first());
     const suspectedAt = this.doubts.firstSuspicion();
     this.end(latest - suspectedAt > SETTLE_MS ? suspectedAt : latest, latest);
@@ -112,15 +119,22 @@ export class OpenLeadership {
     const wrote = isInGap ? undefined : index.last(leader, at - CLOCK_ERROR_MS);
     const since = Math.max(this.confirmedAt, wrote?.at ?? -Infinity);
     if (at - since <= SETTLE_MS || this.doubts.first() < at) return this.replace(at);
+
     const wouldTell = (other: LogMember): boolean =>
       other !== leader && (begins.get(other) ?? at) <= since && lives.lastLine(other, since) >= at;
     if (!(isInGap && isCampaigning) && members.all.some(wouldTell)) return this.replace(at);
+
     const isNews = ({ fact }: TimedFact): boolean => isBallot(fact) || fact.type === "follows";
     const news = index.find(leader, at, at + CLOCK_ERROR_MS, isNews)?.fact;
+
     // A leader steps down before it campaigns. Without that line, any other may be a follower's.
-    if (isCampaigning) this.end(justAfter(this.confirmedAt), at, isInGap);
-    else if (news?.leader !== undefined) this.end(justAfter(since), at, isInGap);
-    else this.replace(at);
+    if (isCampaigning) {
+      this.end(justAfter(this.confirmedAt), at, isInGap);
+    } else if (news?.leader !== undefined) {
+      this.end(justAfter(since), at, isInGap);
+    } else {
+      this.replace(at);
+    }
   }
 
   /** Ends the leadership because the leader's process restarted without logging a shutdown. */
@@ -129,9 +143,13 @@ export class OpenLeadership {
       this.leadership.from,
       this.#sources.lives.lastLine(this.leadership.leader, at - 1),
     );
+
     const doubtedAt = this.doubts.first(last);
-    if (doubtedAt < at) this.end(doubtedAt);
-    else this.end(last, at);
+    if (doubtedAt < at) {
+      this.end(doubtedAt);
+    } else {
+      this.end(last, at);
+    }
   }
 
   /** Ends the leadership because the leader stepped down, or somebody won the later `term`. */
@@ -141,8 +159,11 @@ export class OpenLeadership {
     const first = this.doubts.first(-Infinity, true);
     const isAlive = lives.livesOn(leader, Math.min(first, at - NOTICED_MS));
     if (!isAlive && leader.files.length === 0 && this.#lapse(at, at - NOTICED_MS)) return;
-    if (this.doubts.size === 0 && term > (this.leadership.term ?? term) + SKIPPED_TERMS)
+
+    if (this.doubts.size === 0 && term > (this.leadership.term ?? term) + SKIPPED_TERMS) {
       return this.endUnseen(at);
+    }
+
     // An old doubt marks the end only if the leader's own log has been silent since.
     const doubtedAt = Math.min(at, this.doubts.first(isAlive ? at - NOTICED_MS : -Infinity));
     const latest = this.#closedBy(doubtedAt);
@@ -173,18 +194,22 @@ export class OpenLeadership {
   loseWatcher(member: LogMember, at: number): void {
     const { index, lives, habits } = this.#sources;
     if (!this.#watchers.has(member)) return;
+
     this.#dismiss(member, at);
     const last = this.#lastWatched(at);
+
     // Some systems reconnect long before they log their start.
     const [gone, back] = index
       .about(member, lives.lastLine(member, at - 1) + STARTING_MS, at)
       .filter(({ owner }) => owner === this.leadership.leader)
       .slice(-2);
+
     const wasSeenBack = gone?.fact.type === "trouble" && back?.fact.type === "reconnected";
     if (last >= at - (wasSeenBack ? UNWATCHED_MS : NOTICED_MS)) {
       if (!habits.namesLeader) this.#watchers.add(member);
       return;
     }
+
     this.end(Math.min(justAfter(last), this.doubts.first(-Infinity, true)), Infinity);
     this.isAbandoned = true;
   }
@@ -202,9 +227,11 @@ export class OpenLeadership {
     const { lives } = this.#sources;
     this.check(lives.end);
     if (!this.isOpen) return;
+
     // The logs may end with the last of the shutdowns, before the leader could have stepped down.
     const isSilent = !lives.livesOn(this.leadership.leader, lives.end - NOTICED_MS);
     if (isSilent && this.#endWithoutMajority(lives.end, lives.end)) return;
+
     const last = justAfter(this.#lastOfLeader(lives.end));
     this.doubts.refute(last);
     this.#hearComplaints(Math.max(last, this.confirmedAt + SETTLE_MS));
@@ -244,12 +271,14 @@ export class OpenLeadership {
     const { index, lives, signs } = this.#sources;
     const { leader } = this.leadership;
     const known = Math.max(this.confirmedAt, index.last(leader, Infinity)?.at ?? Infinity);
+
     const closed = signs.findLast(
       ({ sign, peer }) =>
         peer === leader.name && (sign.fault === "refused" || sign.fault === "closed"),
     );
     if (closed === undefined || closed.at <= known + CLOCK_ERROR_MS) return;
     if (!lives.livesOn(leader, closed.at)) return;
+
     const isBack = index.about(leader, closed.at, Infinity).some(({ fact }) => heardIn(fact));
     if (!isBack && !this.#complainsSince(closed.at)) this.end(justAfter(known), Infinity);
   }
@@ -273,13 +302,19 @@ export class OpenLeadership {
   #lapse(at: number, before: number): boolean {
     const { habits } = this.#sources;
     const last = this.#lastWatched(at);
+
     // A watcher that kept logging would have reported losing the leader, so refute older doubts.
     if (habits.namesLeader) this.doubts.refute(Math.min(last, at) - NOTICED_MS);
     const doubtedAt = this.doubts.first(-Infinity, true);
     const believedMs = this.doubts.size === 0 ? UNWATCHED_MS : NOTICED_MS;
-    if (doubtedAt < before) this.end(this.#closedBy(doubtedAt), Infinity);
-    else if (at - last > believedMs) this.end(justAfter(last), Infinity);
-    else return false;
+    if (doubtedAt < before) {
+      this.end(this.#closedBy(doubtedAt), Infinity);
+    } else if (at - last > believedMs) {
+      this.end(justAfter(last), Infinity);
+    } else {
+      return false;
+    }
+
     return true;
   }
 
@@ -292,14 +327,17 @@ export class OpenLeadership {
     const { leader, from } = this.leadership;
     const isOut = (member: LogMember): boolean =>
       (lives.downtimeAt(member, since)?.until ?? -Infinity) >= at;
+
     // Treat three or more known members as the whole cluster: a merely assumed voter is no watcher.
     const isWhole = roster.isWhole || roster.present.size > 2;
     if (!roster.leavesNoMajority(isOut, leader, isWhole)) return false;
+
     const lostAt = Math.max(
       ...[...roster.present].map((member) => lives.downtimeAt(member, since)?.at ?? from),
     );
     this.end(Math.min(lostAt + NOTICED_MS, at, this.doubts.first()), Infinity);
     this.isAbandoned = true;
+
     return true;
   }
 
@@ -331,10 +369,12 @@ export class OpenLeadership {
     const last = lives.lastLine(leader, at);
     const known = index.last(leader, justAfter(last))?.at ?? last;
     const news = index.about(leader, known + CLOCK_ERROR_MS, at).at(-1);
+
     const isUnaware =
       (this.doubts.hasLongCampaign(known) && !this.#complainsSince(known)) ||
       (this.missedAt > Math.max(known, this.confirmedAt) + NOTICED_MS &&
         index.events(leader, "lost-connection", this.confirmedAt, at).length === 0);
+
     return isUnaware || news?.fact.loss === "closed" ? known : last;
   }
 

@@ -10,6 +10,7 @@ export function outlineOf({ facts, signs, members, habits }: LogHistory) {
   const named =
     habits.knowsMembersBy === "ids" ? facts.filter(({ fact }) => fact.type === "named") : [];
   const last = facts.at(-1);
+
   return {
     system: facts[0]?.system,
     begin: facts[0]?.at,

@@ -16,8 +16,9 @@ export function reachedBy(
   until: number,
 ): ReadonlySet<LogMember> {
   const reached = new Set<LogMember>();
-  for (const { fact, owner } of between(facts, from, until))
+  for (const { fact, owner } of between(facts, from, until)) {
     if (isReceipt(fact) && candidate.names.includes(fact.other ?? "")) reached.add(owner);
+  }
   reached.delete(candidate);
   return reached;
 }

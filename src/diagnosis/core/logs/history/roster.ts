@@ -44,69 +44,87 @@ export class Roster {
     this.#leaderRemoves = habits.leadersOnly?.includes("removed") === true;
     this.#addsSilently = habits.connectsNodes === true;
     this.#lists = settledLists(besideElections(facts), named);
+
     // A list with a single voter isn't complete if other members keep logging after it (rule 6).
     const isOutlived = ({ owner, at }: TimedFact): boolean =>
       [...ends].some(([member, end]) => member !== owner && end > at);
+
     const namesAll =
       [...this.#lists].some(
         ([list, { size }]) =>
           (size > 1 || !isOutlived(list)) &&
           (habits.listsMembers !== "one by one" || isFinal(list, facts)),
       ) || hasWholeRound(facts);
+
     const isSingle =
       all.length === 1 && facts.some(({ fact }) => fact.type === "mentions" && fact.isSole);
+
     // If every known member has a log, a further log that fits none may be another member's.
     const hasSpareLog =
       all.every(({ files }) => files.length > 0) &&
       members.unowned.some(
         ({ fact, file }) => fact.type === "role" && all.every(({ files }) => !files.includes(file)),
       );
+
     this.isWhole =
       isSingle ||
       (namesAll && !hasSpareLog && !mayCountTwice(facts, members)) ||
       wereAllAsked(all, signs);
+
     const [first, ...later] = this.#lists.values();
     const [firstLine] = this.#lists.keys();
+
     // A member that was removed before the first list was present at first, though that list lacks
     // it.
     const dropped = new Set<LogMember>();
-    for (const { fact, at } of besideElections(facts))
+    for (const { fact, at } of besideElections(facts)) {
       if (fact.type === "removed" && at <= (firstLine?.at ?? 0)) dropped.add(named(fact.other));
+    }
+
     const joins = (member: LogMember): boolean =>
       first?.has(member) === false &&
       !dropped.has(member) &&
       later.some((list) => list.has(member));
+
     this.present = new Set(all.filter((member) => !joins(member)));
     // A voter is hardly ever demoted, so the first list's learners had no vote before it either.
-    for (const name of firstLine?.fact.learners ?? [])
+    for (const name of firstLine?.fact.learners ?? []) {
       if (!dropped.has(named(name))) this.learners.add(named(name));
+    }
+
     // Drop the nodes that appear only in votes. They may be outsiders with a different member list.
     if (first === undefined || habits.listsMembers !== "always") return;
     const known = new Set(
       facts.flatMap(({ fact }) => (isBallot(fact) ? [] : othersIn(fact).map(named))),
     );
-    for (const member of all)
+    for (const member of all) {
       if (member.files.length === 0 && !known.has(member)) this.present.delete(member);
+    }
   }
 
   /** Updates the roster with the next fact. Facts must come in order of time. */
   add(timed: TimedFact): void {
     const { fact, term, owner } = timed;
     if (this.#forgotten.size > 0) this.#readmit(timed);
+
     if (fact.type === "role") {
       const last = this.terms.of(owner);
       for (const [member, by] of this.#removers) if (by === owner) this.#removers.delete(member);
+
       // If terms were reset, the cluster was set up again.
       if (term !== undefined && term < (last.term ?? 0)) {
         this.learners.clear();
         this.resets.push(timed);
         last.resetAt = timed.at;
       }
+
       if (term !== undefined) last.term = term;
       // A candidate or leader must be a voter. Not every system logs a learner's promotion.
       if (fact.role !== "follower") this.learners.delete(owner);
       if (fact.role === "leader") this.present.add(owner);
-    } else if (!isBallot(fact) && fact.type !== "follows") this.#addChange(timed);
+    } else if (!isBallot(fact) && fact.type !== "follows") {
+      this.#addChange(timed);
+    }
   }
 
   /** No line says that a node is added again. It is back once it is in touch with the cluster. */
@@ -122,26 +140,35 @@ export class Roster {
   #addChange(timed: TimedFact): void {
     const { fact, owner } = timed;
     const list = this.#lists.get(timed);
-    if (fact.type === "removed" && this.#addsSilently)
+    if (fact.type === "removed" && this.#addsSilently) {
       this.#forgotten.set(this.#named(fact.other), timed.at);
+    }
+
     // An observer counts as a learner at once, even if this list is immediately replaced.
-    if (fact.type === "members" && fact.isObserver)
+    if (fact.type === "members" && fact.isObserver) {
       for (const name of fact.learners ?? []) this.learners.add(this.#named(name));
+    }
+
     // After a forced start, the writer's next list replaces all present members.
-    if (fact.type === "forced") this.#configurations.set(owner, new Set(this.present));
-    else if (list !== undefined && fact.type === "members") {
-      for (const member of this.#configurations.get(owner) ?? [])
+    if (fact.type === "forced") {
+      this.#configurations.set(owner, new Set(this.present));
+    } else if (list !== undefined && fact.type === "members") {
+      for (const member of this.#configurations.get(owner) ?? []) {
         if (!list.has(member)) this.present.delete(member);
+      }
+
       // Logs that ended long ago, and share no member with this list, are of an earlier cluster.
       const isPast = (one: LogMember): boolean =>
         !list.has(one) && (this.#ends.get(one) ?? -Infinity) < timed.at - QUIET_MS;
       if (!this.#configurations.has(owner) && [...this.present].every(isPast)) this.present.clear();
       this.#configurations.set(owner, list);
+
       for (const member of list) {
         if (this.#staysRemoved(member, timed)) continue;
         this.present.add(member);
         this.learners.delete(member);
       }
+
       for (const name of fact.learners ?? []) this.learners.add(this.#named(name));
     } else if (fact.type === "members" && fact.areVoters === true) {
       for (const name of fact.names) this.learners.delete(this.#named(name));
@@ -158,9 +185,13 @@ export class Roster {
         this.present.delete(member);
         this.#removers.set(member, owner);
       }
-    } else if (this.#lists.size > 0) return;
-    else if (fact.type === "removed") this.present.delete(this.#named(fact.other));
-    else if (fact.type === "added") this.present.add(this.#named(fact.other));
+    } else if (this.#lists.size > 0) {
+      return;
+    } else if (fact.type === "removed") {
+      this.present.delete(this.#named(fact.other));
+    } else if (fact.type === "added") {
+      this.present.add(this.#named(fact.other));
+    }
   }
 
   /**
@@ -264,5 +295,6 @@ function settledLists(
     latest.set(owner, timed);
     lists.set(timed, new Set(fact.names.map(named)));
   }
+
   return lists;
 }

@@ -71,11 +71,13 @@ export function statusesOf(
   const reader = new StatusReader(leaders, sources);
   const instants = instantsOf(leaders, sources);
   let next = 0;
+
   facts.forEach((timed, index) => {
     reader.add(timed);
     let { at } = timed;
     const until = facts[index + 1]?.at ?? Infinity;
     if (until === at) return;
+
     if (at > 0) reader.recordChanges(at);
     for (; next < instants.length && (instants[next] as number) < until; next += 1) {
       if ((instants[next] as number) > at) {
@@ -84,8 +86,10 @@ export function statusesOf(
       }
     }
   });
+
   const { statuses, voters, known } = reader;
   const views = [...known.all.values()].flatMap(({ views }) => views.all);
+
   return {
     statuses,
     voters,
@@ -102,6 +106,7 @@ function instantsOf(leaders: readonly LogLeadership[], sources: LeadershipSource
   const instants: number[] = [];
   const add = (at: number): unknown => at <= lives.end && at > 0 && instants.push(at);
   const begins = new PerMember((member) => sources.index.next(member, -Infinity)?.at ?? Infinity);
+
   facts.forEach(({ fact, owner, at }) => {
     if (fact.type === "started") add(lives.lastLine(owner, at - 1) + lives.freshMs);
     if (fact.type === "trouble" && fact.other !== undefined) add(at + REPEAT_MS);
@@ -113,12 +118,14 @@ function instantsOf(leaders: readonly LogLeadership[], sources: LeadershipSource
     // While a member's own log goes on, it does not matter who has heard from it.
     if (begins.of(heard) >= at || lives.lastLine(heard, stale) <= stale) add(stale);
   });
+
   for (const member of members.all) {
     const last = lives.lastLine(member, lives.end);
     add(last + lives.freshMs);
     if (lives.isUnfetched(member, last)) add(last);
     add(lives.downtimes(member).at(-1)?.until ?? Infinity);
   }
+
   for (const { until = Infinity } of leaders) for (const at of [until, until + NOTICED_MS]) add(at);
   return new Float64Array(instants).toSorted();
 }
@@ -148,9 +155,12 @@ class StatusReader {
     own.views.add(timed, this.#sources);
     own.hasWritten = true;
     if (own.lost !== undefined && !this.#leads(own.lost.by)) own.lost = undefined;
-    if (startsUp(fact)) own.become("follower");
-    else if (fact.type === "role") own.become(fact.role, timed.term);
-    else if (fact.type === "follows" && fact.leader === undefined) {
+
+    if (startsUp(fact)) {
+      own.become("follower");
+    } else if (fact.type === "role") {
+      own.become(fact.role, timed.term);
+    } else if (fact.type === "follows" && fact.leader === undefined) {
       if (own.role === "leader") own.role = "follower";
     } else if (fact.type === "follows" && fact.leader !== undefined) {
       if (named(fact.leader) !== owner) own.become("follower", timed.term);
@@ -159,21 +169,25 @@ class StatusReader {
       const other = named(fact.other ?? "");
       // If the route's owner is unknown, it may be any member that is silent.
       const isUnknown = fact.isRoute === true && !all.includes(other);
-      for (const member of isUnknown ? all : [other])
+      for (const member of isUnknown ? all : [other]) {
         if (member !== owner) this.#lose(member, timed, isUnknown);
+      }
     }
+
     const name = heardIn(fact);
     const heard = name === undefined ? own : this.known.of(named(name));
     if (heard !== own) {
       heard.heardAt = at;
       heard.lost = undefined;
     }
+
     const isRival = fact.type === "outdated" || fact.type === "pre-voted" || fact.type === "voted";
     if (isRival) {
       const rival = this.known.of(named(fact.other));
       rival.campaignedAt = at;
       if (fact.type === "voted" && fact.granted && rival !== own) rival.backedAt = at;
     }
+
     if (fact.type === "started") own.lost = undefined;
   }
 
@@ -189,8 +203,10 @@ class StatusReader {
       haveSeatsChanged ||=
         known.recorded === undefined || seatOf(known.recorded) !== seatOf(known.state);
     }
+
     if (haveSeatsChanged) this.#countVoters(at);
     const isLeaderless = this.#open.length === 0 && this.#isLeaderless(at);
+
     // Leaders come last, so that applying the changes in order never shows an extra leader.
     for (const member of members.all) this.#record(member, at, isLeaderless, false);
     for (const member of members.all) this.#record(member, at, isLeaderless, true);
@@ -203,8 +219,10 @@ class StatusReader {
     const known = this.known.of(member);
     const { state, recorded, kinds } = known;
     if ((state.role === "leader") !== ifLeader) return;
+
     if (isLeaderless && state.life === "up") state.isLeaderless = true;
     if (recorded !== undefined && recorded.term === state.term && isAlike(recorded, state)) return;
+
     known.recorded = state;
     let kind = kinds.find(({ status }) => isAlike(status, state));
     if (kind === undefined) {
@@ -212,6 +230,7 @@ class StatusReader {
       kind = { member, status };
       kinds.push(kind);
     }
+
     this.statuses.times.push(at);
     this.statuses.kinds.push(kind);
     this.statuses.terms.push(state.term ?? Number.NaN);
@@ -247,9 +266,11 @@ class StatusReader {
       const next = this.#leaders[this.#nextLeadership];
       if (next === undefined || next.from > at) break;
       if (next.isAlone === true) continue;
+
       this.#open.push(next);
       this.known.of(next.leader).isAlone = false;
       if (this.#sources.habits.namesLeader) continue;
+
       // Make the losing candidates followers, because this system may never log that.
       for (const known of this.known.all.values()) {
         if (known.views.open === undefined) continue;
@@ -257,8 +278,10 @@ class StatusReader {
         known.views.end(at);
       }
     }
+
     const isOver = ({ until = Infinity }: LogLeadership): boolean => until <= at;
     if (!this.#open.some(isOver)) return;
+
     this.#ended = this.#open.findLast(isOver);
     this.#open = this.#open.filter((leadership) => !isOver(leadership));
   }
@@ -267,51 +290,64 @@ class StatusReader {
     const leadership = this.#open.find(({ leader }) => leader === member);
     const isMember = this.#sources.roster.present.has(member) && !known.isAlone;
     if (!isMember && leadership === undefined) return stateOf("absent");
+
     const { lives, habits } = this.#sources;
     const last = known.hasWritten ? lives.lastLine(member, at) : -Infinity;
     const isUnfetched = lives.isUnfetched(member, at);
     const writes = !isUnfetched && Math.min(at, lives.end) < last + lives.freshMs;
     const isHeard = Math.min(at, lives.end) < known.heardAt + lives.freshMs;
     const why = isUnfetched ? "unfetched" : member.files.length > 0 ? "silent" : "no log";
-    if (leadership !== undefined)
+    if (leadership !== undefined) {
       return stateOf(
         writes ? "up" : "unknown",
         writes ? undefined : why,
         "leader",
         leadership.term,
       );
+    }
+
     const down = lives.downtimeAt(member, at);
     // A member whose log can't be fetched isn't known to be down: it may have restarted.
-    if (down !== undefined && !isUnfetched)
+    if (down !== undefined && !isUnfetched) {
       return stateOf("down", lives.isBooting(member, at) ? "booting" : down.how);
+    }
+
     const { lost } = known;
     const isLost = lost !== undefined && (at < lost.at + REPEAT_MS || last < lost.at + REPEAT_MS);
     if (!writes && !isHeard) return stateOf("unknown", why);
+
     if (writes && at >= (known.views.open?.lastAt ?? Infinity) + (habits.candidacyMs ?? Infinity)) {
       known.views.end(at);
       known.role = undefined;
     }
+
     const role = writes ? known.role : undefined;
     if (role === "leader") return stateOf("unknown", "abandoned");
+
     // A candidate that got a vote, and then neither wins nor tries again, may have won unseen.
     if (role === "candidate" && at > known.backedAt + NOTICE_MS) {
       known.views.end(known.backedAt);
       return stateOf("up");
     }
+
     const isCandidate = role === "candidate" || role === "pre-candidate";
     // A lost member keeps its role, because its own log would show if it had become the leader.
     if (isLost && !isCandidate) return stateOf("unknown", "lost", role);
+
     const term = role === undefined ? undefined : known.term;
     const led = this.#open[0];
     if (led === undefined) return stateOf("up", undefined, role, term);
+
     // The member has lost a leader that keeps leading, so it isn't taking part in the cluster.
     const leadsOn = (led.until ?? Infinity) > at + STARTING_MS;
     if (
       (isCandidate || habits.namesLeader) &&
       leadsOn &&
       (known.views.open?.lastAt ?? 0) > led.from + STARTING_MS
-    )
+    ) {
       return stateOf("unknown", "lost", role, term);
+    }
+
     // Don't assume that a member without a log follows this leader if it was last seen campaigning.
     const { campaignedAt, heardAt } = known;
     const isRival = campaignedAt > led.from - (campaignedAt >= heardAt ? SETTLE_MS : 0);
@@ -329,23 +365,29 @@ class StatusReader {
       const { state, views } = this.known.of(member);
       return state.life === "down" || (state.life === "up" && views.open !== undefined);
     };
+
     const ended = this.#ended;
     if (ended?.end?.latest === Infinity || lacksStarts) return false;
     if (roster.leavesNoMajority(isOut)) return true;
+
     const isJustOver =
       ended !== undefined &&
       ended.end?.latest === ended.until &&
       at < (ended.until ?? 0) + NOTICED_MS;
+
     const mayLead = (member: LogMember): boolean => {
       const { life, role } = this.known.of(member).state;
       if (role !== undefined || life === "absent" || isOut(member)) return false;
       return !(isJustOver && member === ended.leader) && !lives.hasBrokenOff(member, at);
     };
+
     const isLone = members.all.length < 3 && members.all.filter(({ files }) => files[0]).length < 2;
     if (!members.all.some(mayLead)) return roster.isWhole || (isJustOver && !isLone);
+
     // The logs that show the next leader would also have shown one in between.
     const next = this.#leaders[this.#nextLeadership];
     if (!isJustOver || next === undefined) return false;
+
     const withinMs = next.leader.files.length > 0 ? NOTICED_MS : SETTLE_MS;
     return next.from - (ended.until ?? 0) <= withinMs;
   }

@@ -61,14 +61,16 @@ function withNoticedRoles(facts: readonly TimedFact[]): readonly TimedFact[] {
     if (fact.type === "role") withRoles.add(owner);
     if (fact.role === "follower") followers.add(owner);
   }
+
   const lastRole = facts.findLast(({ fact }) => fact.type === "role");
   return mapSome(facts, (timed): TimedFact | undefined => {
     const { fact, owner, term } = timed;
     if (fact.type !== "noticed") return timed;
     // A vote count stands for the win if an excerpt ends before the role is logged.
     const isLast = fact.isTally && lastRole?.fact.role === "candidate" && lastRole.at <= timed.at;
-    if (!isLast && (fact.isTally ?? (fact.leads ? withRoles : followers).has(owner)))
+    if (!isLast && (fact.isTally ?? (fact.leads ? withRoles : followers).has(owner))) {
       return undefined;
+    }
     const role = fact.leads ? "leader" : "follower";
     return factRecord(timed, owner, { type: "role", role, ...(term !== undefined && { term }) });
   });
@@ -82,11 +84,13 @@ function withLastStepDown(facts: readonly TimedFact[]): readonly TimedFact[] {
     ({ fact }) => fact.type === "transferred" || fact.isReply || fact.trouble === "lost-majority",
   );
   if (last === undefined) return facts;
+
   const place = facts.lastIndexOf(last);
   const own = facts.findLastIndex(
     ({ fact, owner }) => fact.type === "role" && owner === last.owner,
   );
   if (own > place || facts[own]?.fact.role !== "leader") return facts;
+
   const follows = factRecord(last, last.owner, { type: "role", role: "follower" });
   return facts.toSpliced(place + 1, 0, follows);
 }
@@ -115,26 +119,38 @@ function withoutFalseLeaders(
 ): readonly TimedFact[] {
   const logs = new PerMember(() => new OwnTerm());
   const refuted = new Set<TimedFact>();
+
   facts.forEach((timed) => {
     const { fact, owner, term, at } = timed;
     if (isBallot(fact)) return;
+
     const own = logs.of(owner);
     const leader = fact.type === "follows" && fact.leader ? named(fact.leader) : undefined;
-    if (fact.type === "outdated") own.reply = fact.isReply && timed;
-    else if (fact.role === "leader" || leader === owner || fact.type === "started")
+    if (fact.type === "outdated") {
+      own.reply = fact.isReply && timed;
+    } else if (fact.role === "leader" || leader === owner || fact.type === "started") {
       own.claims = undefined;
-    else if (fact.type === "role" && term !== undefined && term !== own.term) {
+    } else if (fact.type === "role" && term !== undefined && term !== own.term) {
       for (const claim of own.claims ?? []) refuted.add(claim);
       own.claims = fact.role === "candidate" || term === own.term + 1 ? [] : undefined;
       own.term = term;
     } else if (leader !== undefined) {
       const { reply } = own;
-      if (reply && fact.lost && reply.fact.other === fact.leader && at - reply.at <= CLOCK_ERROR_MS)
+      if (
+        reply &&
+        fact.lost &&
+        reply.fact.other === fact.leader &&
+        at - reply.at <= CLOCK_ERROR_MS
+      ) {
         refuted.add(timed);
-      else if (logs.of(leader).term === term) logs.of(leader).claims?.push(timed);
+      } else if (logs.of(leader).term === term) {
+        logs.of(leader).claims?.push(timed);
+      }
     }
+
     if (fact.type === "follows") own.reply = undefined;
   });
+
   if (refuted.size === 0) return facts;
   return facts.map((timed) => {
     if (!refuted.has(timed)) return timed;
@@ -157,16 +173,20 @@ class OwnTerm {
 function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonly TimedFact[] {
   const starts = besideElections(facts).filter(({ fact }) => startsUp(fact));
   if (starts.length === 0) return facts;
+
   // The result, with room for one more fact per start. Its first `length` items are filled in.
   const all = facts.concat(starts);
   let length = 0;
+
   /** The members whose process is running while its Raft is not. */
   const waiting = new Set<LogMember>();
   const stopping = new Set<LogMember>();
   const startedAt = new Map<LogMember, number>();
+
   /** When each member's present process first logged a fatal line. */
   const crashedAt = new Map<LogMember, number>();
   const unnamed = new Set<LogMember>();
+
   facts.forEach((timed, place) => {
     const { fact, owner, at } = timed;
     // Drop a stopping leader's mentions of its followers, or they would count as part of its next
@@ -174,8 +194,13 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
     const namesPeer =
       fact.type === "members" ? !fact.learners : fact.type === "mentions" && fact.other;
     if (namesPeer && stopping.has(owner)) return;
-    if (fact.trouble === "shutdown" && habits.namesPeersOnExit) stopping.add(owner);
-    else if (startsUp(fact)) stopping.delete(owner);
+
+    if (fact.trouble === "shutdown" && habits.namesPeersOnExit) {
+      stopping.add(owner);
+    } else if (startsUp(fact)) {
+      stopping.delete(owner);
+    }
+
     const isOfNewProcess = fact.type === "raft-started" && !waiting.has(owner);
     const isLate = fact.type === "started" && fact.isLate === true;
     if (fact.type === "started") {
@@ -187,19 +212,27 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
         unnamed.has(owner) && next?.fact.type === "named" && next.line === timed.line;
       const withinMs = isNaming ? QUIET_MS : isLate ? NOTICE_MS : STARTING_MS;
       if (waiting.has(owner) && sinceMs <= withinMs) return;
+
       // A start may wait for peers for minutes and then fail. Don't count the failure as a new
       // start.
       const isSameProcess = at - (crashedAt.get(owner) ?? at) <= EXIT_MS;
       if (fact.hasFailed && isSameProcess && sinceMs <= LOOP_MS) return;
+
       startedAt.set(owner, at);
       crashedAt.delete(owner);
       unnamed.add(owner);
-    } else if (fact.type === "named" || fact.type === "role") unnamed.delete(owner);
-    if (fact.type === "raft-started" || (fact.type === "role" && fact.role !== "follower"))
+    } else if (fact.type === "named" || fact.type === "role") {
+      unnamed.delete(owner);
+    }
+
+    if (fact.type === "raft-started" || (fact.type === "role" && fact.role !== "follower")) {
       waiting.delete(owner);
+    }
+
     if (fact.type === "started" || fact.trouble === "sealed") waiting.add(owner);
     if (fact.trouble === "shutdown") startedAt.delete(owner);
     if (fact.trouble === "crashed" && !crashedAt.has(owner)) crashedAt.set(owner, at);
+
     if (fact.type === "started" || isOfNewProcess) {
       const first = firstOfStart(all, length, timed, isLate ? bootMsOf(timed, facts) : undefined);
       const started = factRecord(timed, owner, { type: "started" });
@@ -208,11 +241,13 @@ function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonl
       length += 1;
       all[first] = started;
     }
+
     if (fact.type !== "started") {
       all[length] = timed;
       length += 1;
     }
   });
+
   all.length = length;
   return all;
 }
@@ -238,20 +273,25 @@ function firstOfStart(
   const isLate = bootMs !== undefined;
   const withinMs = bootMs ?? STARTING_MS;
   let first = length;
+
   // An OVSDB server without peers elects itself before it logs its start.
   let isSole = false;
   for (let index = first - 1; at - (before[index]?.at ?? -Infinity) <= withinMs; index -= 1) {
     const { fact, owner: writer, group } = before[index] ?? {};
     if (fact === undefined || writer !== owner) continue;
+
     const isFollower = fact.role === "follower";
     isSole ||= fact.role === "leader" && fact.isSole === true;
+
     // RabbitMQ's metadata group also votes, and asks for entries, before the node announces its start.
     const isOfMetadata = isLate && group?.includes("metadata") === true && fact.type !== "joined";
     const isInRaft =
       isOfMetadata || ((isLate || isSole) && (fact.type === "role" || fact.type === "follows"));
     if (!isFollower && !isInRaft && fact.type !== "named" && fact.type !== "members") break;
+
     first = index;
   }
+
   return first;
 }
 
@@ -261,13 +301,17 @@ function withTruePeers(facts: readonly TimedFact[], members: LogMembers): readon
   const ownerOf = addressBook(
     new Map(members.all.flatMap((member) => member.names.map((name) => [name, member] as const))),
   );
+
   /** The current address of each member that gets a new one at every start. */
   const addresses = new Map<LogMember, string>();
   const connectedAt = new Map<LogMember, number>();
+
   return mapSome(facts, (timed): TimedFact | undefined => {
     const { fact, owner, at } = timed;
-    if (fact.type === "named" && fact.isSole && ADDRESS.test(fact.name))
+    if (fact.type === "named" && fact.isSole && ADDRESS.test(fact.name)) {
       addresses.set(owner, fact.name);
+    }
+
     if (!fact.isAddress || fact.other === undefined) return timed;
     const peer = ownerOf(fact.other);
     if (fact.type === "reconnected") connectedAt.set(owner, at);
@@ -276,6 +320,7 @@ function withTruePeers(facts: readonly TimedFact[], members: LogMembers): readon
       fact.isRoute === true && at - (connectedAt.get(owner) ?? -Infinity) <= SETTLE_MS;
     const isFormer = peer !== undefined && (addresses.get(peer) ?? fact.other) !== fact.other;
     if (peer === owner || isSpare || isFormer) return undefined;
+
     const named = { ...fact, other: peer?.names[0] ?? fact.other };
     return factRecord(timed, owner, named);
   });

@@ -42,10 +42,16 @@ function calmRunsIn(own: readonly TimedSign[], lookup: Lookup): readonly Run[] {
       calmUntil = -Infinity;
       continue;
     }
-    if (at < calmUntil) runs.at(-1)?.push(timed);
-    else runs.push([timed]);
+
+    if (at < calmUntil) {
+      runs.at(-1)?.push(timed);
+    } else {
+      runs.push([timed]);
+    }
+
     calmUntil = Math.min(lastAt + RETRY_MS, nextChange(by, at, lookup));
   }
+
   return runs;
 }
 
@@ -58,15 +64,18 @@ function ledPartOf(run: Run, lookup: Lookup): readonly Period[] {
     ({ sign }) => sign.detail === "disrupts" || (isUnchanged && sign.isOfLeader),
   );
   const change = nextChange(by, at, lookup);
+
   const endsWithLoss =
     isUnchanged &&
     change - (run.at(-1)?.lastAt ?? at) <= NOTICE_MS &&
     between(lookup.history.facts, change, change + CLOCK_ERROR_MS).some(
       ({ fact, owner }) => owner.name === by && fact.lost !== undefined,
     );
+
   const first = isUnchanged ? at : proofs[0]?.at;
   const last = endsWithLoss ? change : proofs.at(-1)?.lastAt;
   if (first === undefined || last === undefined) return [];
+
   // A candidate logs its request a moment before the voter logs its refusal.
   return [{ from: first - CLOCK_ERROR_MS, until: Math.min(change, last + CLOCK_ERROR_MS) }];
 }

@@ -29,9 +29,14 @@ export class OwnViews {
     const { fact, at } = timed;
     const isWord = fact.type === "role" || fact.type === "follows";
     if (!isWord && fact.type !== "started" && fact.trouble !== "lost-majority") return;
+
     const isLed = fact.role === "leader" || fact.leader !== undefined;
-    if (!isLed && fact.type !== "started" && fact.role !== "follower") this.#lose(timed, sources);
-    else if (fact.role !== "follower" || this.#mayHaveFound(timed, sources)) this.end(at);
+    if (!isLed && fact.type !== "started" && fact.role !== "follower") {
+      this.#lose(timed, sources);
+    } else if (fact.role !== "follower" || this.#mayHaveFound(timed, sources)) {
+      this.end(at);
+    }
+
     this.#hadLeader ||= isLed;
     this.#role = fact.role ?? (isStepDown(timed, sources.habits) ? "leader" : this.#role);
     this.#term = timed.term ?? this.#term;
@@ -50,6 +55,7 @@ export class OwnViews {
     const { fact, owner, at, term = 0 } = timed;
     const hasSteppedDown = isStepDown(timed, sources.habits);
     const skips = fact.type === "role" && term > this.#term + 1;
+
     // The member may have had a leader meanwhile if it skips terms, or loses a leader after
     // campaigning.
     const wasLed = skips || (fact.type === "follows" && this.#role === "candidate");
@@ -60,6 +66,7 @@ export class OwnViews {
       this.open.endsInGap = true;
       this.end(lastAt);
     }
+
     this.open ??= {
       member: owner,
       from: at,
@@ -70,10 +77,12 @@ export class OwnViews {
       lostLeader: undefined,
       hasSteppedDown,
     };
+
     const view = this.open;
     if (this.all.at(-1) !== view) this.all.push(view);
     view.lastAt = at;
     if (fact.lost === undefined || at - view.from > CLOCK_ERROR_MS) return;
+
     const lost = sources.members.named(fact.lost);
     view.isSeen = true;
     if (lost !== owner && !fact.isShutDown) view.lostLeader = lost;

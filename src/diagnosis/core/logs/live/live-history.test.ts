@@ -18,11 +18,14 @@ function workAfter(minutes: number): number {
     const file = reader.open(`${member}.log`);
     file.add(line(0, `main: Peer address: ${own}`));
     if (member === 0) file.add(line(0, "raft: Started leading for term  1"));
-    for (let minute = 1; minute <= minutes; minute += 1)
-      for (const peer of PEERS.filter((each) => each !== own))
+    for (let minute = 1; minute <= minutes; minute += 1) {
+      for (const peer of PEERS.filter((each) => each !== own)) {
         file.add(line(minute, `pnetserver: Got Ping from Node:%!(EXTRA globals.Node=${peer})`));
+      }
+    }
     return file;
   });
+
   let work = 0;
   const counted = (): ReadLogs => ({
     ...reader.result,
@@ -36,6 +39,7 @@ function workAfter(minutes: number): number {
       return new FactRecord(storeLine(logged, undefined), watched, logged.term);
     }),
   });
+
   const live = new LiveHistory(() => ({ kind: "Raft logs" }), 40);
   live.update(counted(), 0);
   work = 0;
@@ -43,6 +47,7 @@ function workAfter(minutes: number): number {
   birch!.add(line(minutes + 1, "raft: Started leading for term  3"));
   live.update(counted(), 0);
   expect(JSON.stringify(live.messages)).toContain('"state":"leader","raft":{"term":3}');
+
   return work;
 }
 

@@ -92,8 +92,10 @@ export class LiveHistory {
       const isLong = logs.facts.length > 2 * this.#kept;
       this.#facts = isLong ? new RecentFacts(evidence, logs, this.#kept) : undefined;
     }
+
     const begin = Math.min(from, this.#facts?.begin ?? from);
     const isOpen = ({ until = Infinity }: Problem): boolean => until >= from;
+
     // While a log can't be fetched, its silence means nothing, so don't let time pass.
     const now = unfetched?.size ? 0 : present;
     const whole = analyse(evidence, logs, now, unfetched);
@@ -108,6 +110,7 @@ export class LiveHistory {
     const isRecent = ({ at, until = at }: Explanation): boolean => at >= begin && until >= from;
     const explanations = replaced(this.explanations, explanationsOf(history), isRecent);
     this.explanations = explanations.all.toSorted((a, b) => a.at - b.at);
+
     // Drop old facts now, so that this work doesn't delay the next line.
     this.#facts?.forget(history.leaders, this.problems);
     return {
@@ -127,6 +130,7 @@ export class LiveHistory {
     const wrongFrom = messages[settled + same]?.at;
     messages.length = settled + same;
     for (const timed of next.slice(same)) messages.push(timed);
+
     return { unchanged: settled + same, wrongFrom };
   }
 
@@ -167,8 +171,9 @@ function foldNodes(
   for (const { message } of messages) {
     if (message.type === "event") continue;
     const action = message.type === "state" ? "update" : message.action;
-    for (const node of message.type === "state" ? message.nodes : [message.node])
+    for (const node of message.type === "state" ? message.nodes : [message.node]) {
       nodes.set(node.uuid, { type: "nodechange", action, node });
+    }
   }
   return nodes;
 }

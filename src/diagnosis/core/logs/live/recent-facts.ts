@@ -58,27 +58,32 @@ export class RecentFacts {
       this.#kinds.has(kindOf(fact)) ||
       (fact.fact.type !== "requested" && this.#writers.has(clusterWriterOf(fact)));
     if (!added.every(isSettled)) return undefined;
+
     const offsetOf = (fact: LoggedFact): number => {
       const last = this.#writers.get(clusterWriterOf(fact));
       return last === undefined ? 0 : clockOffsetAt(last, clocks);
     };
+
     const own = added.filter((fact) => this.#writers.has(clusterWriterOf(fact)));
     const isOld = (fact: LoggedFact): boolean =>
       fact.time.at - offsetOf(fact) < this.from ||
       fact.time.at < (this.#writers.get(clusterWriterOf(fact))?.time.at ?? 0) - JUMP_MS;
     if (own.some(isOld)) return undefined;
+
     // Check only the recent facts. The older ones have gaps, so one member could look like several.
     const anonymous = anonymousSources([
       ...this.#facts.filter(({ at }) => at >= this.begin),
       ...own,
     ]);
     if (anonymous.size > 0) return undefined;
+
     const fresh = own.map((fact) =>
       Object.assign(factRecord(fact, undefined), { at: fact.time.at - offsetOf(fact) }),
     );
     const members = findMembers([...this.#facts, ...fresh], { known: before.all, anonymous });
     const byName = new Map(members.all.map((member) => [member.name, member]));
     if (before.all.some(({ name }) => !byName.has(name))) return undefined;
+
     const facts = timed(members, ({ time, at }) => time.at - at);
     const sameClocks = [...clocks].map(
       ([old, clock]) => [byName.get(old.name) ?? old, clock] as const,
@@ -87,6 +92,7 @@ export class RecentFacts {
     for (const fact of facts) this.#writers.set(clusterWriterOf(fact), fact);
     const placed = { members, facts, ...signsOf(logs, members, facts, signsSince) };
     this.#evidence = { ...this.#evidence, ...placed, clocks: new Map(sameClocks) };
+
     return this.#evidence;
   }
 
@@ -100,12 +106,14 @@ export class RecentFacts {
     const { until = Infinity } = leaders.findLast((leadership) => leadership.from < from) ?? {};
     const open = problems.filter((problem) => (problem.until ?? Infinity) >= from);
     const troubleAt = Math.min(from, until, ...open.map((problem) => problem.from));
+
     // Keep some time before the trouble: a leader change there may turn out to be the first of
     // many.
     const beforeOutage = firstFrom(facts, troubleAt - QUIET_MS);
     const most = facts.length - OUTAGE_FACTOR * this.#kept;
     const first = Math.min(facts.length - this.#kept, Math.max(beforeOutage, most));
     if (first <= 0) return;
+
     const lines = new Set(lastStates(facts.slice(0, first)).map(lineKey));
     this.#facts = facts.filter((fact, index) => index >= first || lines.has(lineKey(fact)));
     this.begin = Math.max(this.begin, facts[first]?.at ?? 0);

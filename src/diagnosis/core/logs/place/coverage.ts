@@ -54,12 +54,14 @@ export function coverageOf(
     [...ends.keys()].flatMap(({ files }) => files),
     (file) => file,
   );
+
   const beginOf = (member: LogMember): number =>
     // Use a file's first line only if no other member shares the file.
     member.files.every((file) => uses.get(file)?.length === 1)
       ? Math.min(...member.files.map((file) => begins.get(file) ?? Infinity)) -
         (clocks.get(member)?.offsetMs ?? 0)
       : Infinity;
+
   const byOwner = groupBy(tidied, ({ owner }) => owner);
   return new Map(
     Array.from(ends, ([member, end]) => {
@@ -76,6 +78,7 @@ export function coverageOf(
         beginsWithStart ||= fact.type === "started";
         to = at;
       }
+
       timeRanges.push({ from, to: end, beginsWithStart });
       return [member.name, { timeRanges, lacks: lackOf(member) }];
     }),

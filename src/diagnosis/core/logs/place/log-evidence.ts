@@ -93,12 +93,15 @@ function evidenceOf(
   const runClocks = alignClocks(members, exchanges, runs, clocksByHand);
   const clocks = firstClocks(runClocks);
   const isAnyOff = [...runClocks.values()].some(({ offsetMs }) => offsetMs !== 0);
+
   const facts = timed(members, (_, index) => {
     const run = isAnyOff ? runs[index] : undefined;
     return (run && runClocks.get(run)?.offsetMs) ?? 0;
   });
+
   const clusters = new Set([members.all, ...groups.map(({ cluster }) => cluster)]);
   const usedFiles = new Set([...clusters].flat().flatMap(({ files }) => files));
+
   return {
     // Replace the unsorted facts, so that only one list stays in memory.
     members: { ...members, facts },

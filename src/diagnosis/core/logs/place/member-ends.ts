@@ -16,22 +16,30 @@ export function endsOf(
 ): ReadonlyMap<LogMember, number> {
   const writers = new Map<string, { fact: TimedFact; isSole: boolean }>();
   const lastFacts = new Map<LogMember, TimedFact>();
+
   facts.forEach((fact) => {
     const last = writers.get(writerOf(fact));
     lastFacts.set(fact.owner, fact);
-    if (last === undefined) writers.set(writerOf(fact), { fact, isSole: true });
-    else if (last.fact.owner === fact.owner) last.fact = fact;
-    else last.isSole = false;
+    if (last === undefined) {
+      writers.set(writerOf(fact), { fact, isSole: true });
+    } else if (last.fact.owner === fact.owner) {
+      last.fact = fact;
+    } else {
+      last.isSole = false;
+    }
   });
+
   const found = new Map(Array.from(lastFacts, ([member, { at }]) => [member, at]));
   for (const [writer, { fact: last, isSole }] of writers) {
     const end = logs.ends.get(writer) ?? 0;
     const own = isSole ? [] : facts.filter((fact) => writerOf(fact) === writer);
     for (const [fact, at] of isSole
       ? [[last, latestAfter(last, end, logs)] as const]
-      : joinedEnds(own, end, logs))
+      : joinedEnds(own, end, logs)) {
       found.set(fact.owner, Math.max(at - clockOffsetAt(fact, clocks), found.get(fact.owner) ?? 0));
+    }
   }
+
   return found;
 }
 
@@ -55,6 +63,7 @@ function joinedEnds(
     ({ host = "" }) => source === `${file}\n${host}`,
   );
   const parts = groupBy(facts, ({ line }) => jumps.find((jump) => !isAfterJump(line, jump)));
+
   return [...parts].flatMap(([jump, own]) => {
     const last = own.at(-1) ?? own[0];
     return own.every(({ owner }) => owner === last.owner)

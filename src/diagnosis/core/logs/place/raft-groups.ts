@@ -34,22 +34,28 @@ export function raftGroupsOf(logs: ReadLogs): readonly RaftGroup[] {
   const programs = new Set(segmentsOf(kept).map(({ program }) => program));
   const products = new Set([...Array.from(programs, productOf), ...logs.products.values()]);
   products.delete(undefined);
+
   const systems = groupSegments(kept, ({ system, program, source }) => {
     const isShared = products.size > 1 && systemNamed(system)?.sharesHosts;
     return (isShared ? (productOf(program) ?? logs.products.get(source)) : undefined) ?? system;
   });
+
   // Drop a system whose only facts are names, since any program may log such a line.
-  for (const [system, own] of systems)
+  for (const [system, own] of systems) {
     if (systems.size > 1 && own.every(({ fact }) => fact.type === "named")) systems.delete(system);
+  }
+
   const clusters = [...systems].flatMap(([system, own]) =>
     clustersOf(findMembers(own, { files, ends })).map((members) => ({ system, members })),
   );
+
   return clusters
     .flatMap(({ system, members }) => {
       const groups = groupSegments(members.facts, ({ group }) => group);
       if (groups.size > 1) groups.delete(undefined);
       const cluster = clusters.length > 1 ? `${system} of ${members.all[0]?.name}` : undefined;
       const unused = unusedStoreFacts(members.facts, members.named);
+
       return Array.from(groups, ([key, own]) => ({
         name: key ?? cluster,
         key,
@@ -95,6 +101,7 @@ function withoutObservers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   );
   const ofVoters = facts.filter(({ member = "" }) => voters.has(member));
   if (2 * new Set(ofVoters.map(({ member }) => member)).size <= voters.size) return facts;
+
   const observers = facts.filter(({ fact, member = "" }) => fact.isObserver && !voters.has(member));
   const names = new Set(observers.map(({ member }) => member));
   const sources = new Set(observers.map(({ source }) => source));
@@ -108,6 +115,7 @@ function withoutObservers(facts: readonly LoggedFact[]): readonly LoggedFact[] {
 function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   if (!segmentsOf(facts).some(({ system }) => systemNamed(system)?.namesStaleLeader)) return facts;
   const latest = new Map<string, readonly [leader: string, logged: LoggedFact]>();
+
   /**
    * Each writer's last line, if it repeats the leader that the writer already named in this term.
    */
@@ -116,13 +124,16 @@ function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[
   for (const logged of facts) {
     const { fact, system, source, group } = logged;
     if (fact.type !== "follows" || !systemNamed(system)?.namesStaleLeader) continue;
+
     const writer = `${source}\n${group}`;
     const repeat = repeats.get(writer);
     repeats.delete(writer);
+
     if (fact.leader === undefined) {
       if (repeat && logged.time.at - repeat.time.at <= CLOCK_ERROR_MS) stale.add(repeat);
       continue;
     }
+
     const key = `${writer}\n${logged.term}`;
     const [leader, before] = latest.get(key) ?? [];
     const isSoon = before !== undefined && logged.time.at - before.time.at <= NOTICE_MS;
@@ -130,6 +141,7 @@ function withoutStaleLeaders(facts: readonly LoggedFact[]): readonly LoggedFact[
     if (leader === fact.leader) repeats.set(writer, logged);
     latest.set(key, [fact.leader, logged]);
   }
+
   return stale.size === 0 ? facts : facts.filter((logged) => !stale.has(logged));
 }
 
@@ -144,12 +156,16 @@ function clustersOf(members: LogMembers): readonly LogMembers[] {
     writersAmong(some) > 1 || some.some((member) => soleVoters.has(member));
   if (writersAmong(all) + soleVoters.size < 4) return [members];
   if (segmentsOf(facts).some(({ group }) => group !== undefined)) return [members];
+
   const linked = new SameNames();
-  for (const { owner, fact } of distinctFacts(facts))
+  for (const { owner, fact } of distinctFacts(facts)) {
     for (const name of othersIn(fact)) linked.join(owner.name, named(name).name);
+  }
+
   const parts = [...groupBy(all, ({ name }) => linked.of(name)).values()];
   const [, ...others] = parts.filter(isCluster);
   if (others.length === 0) return [members];
+
   const first = all.filter((member) => !others.some((part) => part.includes(member)));
   return [first, ...others].map((part) => ({
     ...members,

@@ -34,6 +34,7 @@ export function signsOf(
 ): PlacedSigns {
   const named = members.mixed.size === 0 ? [] : facts.filter(({ fact }) => fact.type === "named");
   const namedLines = new Set(named.map(lineKey));
+
   // If members' lines are interleaved, the lines around a sign don't show who wrote it.
   const isUnowned = (each: LoggedSign): boolean =>
     members.mixed.has(each.source) && !each.sign.writer && !namedLines.has(lineKey(each));
@@ -43,10 +44,12 @@ export function signsOf(
   );
   const aheadMs =
     since === -Infinity ? 0 : facts.reduce((most, { at, time }) => Math.max(most, at - time.at), 0);
+
   const recent = only(
     logged,
     ({ sign, time, spanMs }) => time.at + spanMs + aheadMs >= since || sign.kind === "settings",
   );
+
   const written = mapSome(recent, (each) => {
     const { sign, time } = each;
     if (isUnowned(each)) return undefined;
@@ -56,6 +59,7 @@ export function signsOf(
     const by = known.get(sign.writer ?? "") ?? near.owner.name;
     return writtenBy(each, by, at);
   });
+
   const settings = new Map<string, MemberSettings>();
   for (const { sign, by } of written) {
     const name = sign.peer === undefined ? by : known.get(sign.peer);
@@ -63,32 +67,40 @@ export function signsOf(
     // Learn a peer's address from an error that says which address was dialled.
     const tried = sign.peer !== undefined &&
       sign.address !== undefined && { peerAddress: sign.address };
-    if (sign.settings || (tried && settings.get(name)?.peerAddress === undefined))
+    if (sign.settings || (tried && settings.get(name)?.peerAddress === undefined)) {
       settings.set(name, { ...tried, ...settings.get(name), ...sign.settings });
+    }
   }
+
   const memberNamed = memberFinder(known, settings);
   // Servers also call themselves. If this one is the only voter, take any unknown name as its own.
   const isSole =
     members.all.length === 1 && facts.findLast(({ fact }) => fact.isTally)?.fact.isSole;
   const memberAt = (said: string): string | undefined =>
     memberNamed(said) ?? (isSole && said && !isAddress(said) ? members.all[0]?.name : undefined);
+
   const signs = mapSome(written, (each): TimedSign | undefined => {
     const { kind, peer: said, address, needsMember } = each.sign;
     if (kind === "settings") return undefined;
+
     const peer = said === undefined ? undefined : (memberAt(said) ?? strangerAt(said, each.sign));
     const isOfLink =
       kind === "unreachable" || kind === "not-a-member" || (kind === "slow-network" && said !== "");
     const isStranger = said !== undefined && memberAt(said) === undefined;
+
     // Keep a sign that the writer is closing its connections, even if the peer is unknown.
     if (isStranger && each.sign.detail === "closes") return each;
     // Drop an unknown peer that the writer didn't dial, since it may be a client.
     if (isStranger && kind === "unreachable" && address === undefined) return undefined;
     if (isOfLink && said !== undefined && (peer ?? each.by) === each.by) return undefined;
+
     const isHint = isStranger && needsMember;
     each.peer = peer === each.by ? undefined : peer;
     if (!isHint) return each;
+
     return { ...plainSign(each), sign: { ...each.sign, basis: "hinted" } };
   });
+
   const unowned = (members.mixed.size === 0 ? [] : logged).filter(
     (each) => isUnowned(each) && each.sign.kind in KINDS && each.sign.basis !== "supporting",
   );
@@ -105,8 +117,10 @@ export function signsOfGroup(
       .filter(({ fact }) => fact.isAddress)
       .map(lineKey),
   );
-  for (const timed of besideElections(kept))
+  for (const timed of besideElections(kept)) {
     if (timed.fact.isAddress === true) dropped.delete(lineKey(timed));
+  }
+
   return only(
     signs,
     (each) => (each.sign.group ?? key) === key && !(dropped.size > 0 && dropped.has(lineKey(each))),
@@ -121,9 +135,12 @@ function neighboursAmong(
   placeOf: (place: LinePlace) => number,
 ): (sign: LoggedSign) => TimedFact | undefined {
   const writers = groupBy(facts, writerOf);
-  for (const own of writers.values())
-    if (own.some((each, index) => placeOf(each) < placeOf(own[index - 1] ?? each)))
+  for (const own of writers.values()) {
+    if (own.some((each, index) => placeOf(each) < placeOf(own[index - 1] ?? each))) {
       own.sort((a, b) => placeOf(a) - placeOf(b));
+    }
+  }
+
   let after = 0;
   return (sign) => {
     const own = writers.get(writerOf(sign)) ?? [];
@@ -140,12 +157,15 @@ function memberFinder(
   settings: ReadonlyMap<string, MemberSettings>,
 ): (said: string) => string | undefined {
   const known = new Map(names);
-  for (const [name, { peerAddress }] of settings)
+  for (const [name, { peerAddress }] of settings) {
     if (peerAddress !== undefined && !known.has(peerAddress)) known.set(peerAddress, name);
+  }
+
   const byAddress = addressBook(known);
   // `nats-1.nats.svc` is the host of the member `nats-1`.
   const byDomain = (host: string): string | undefined => known.get(host.split(".")[0] ?? "");
   const found = new Map<string, string>();
+
   return (said) =>
     entryOf(found, said, () => byAddress(said) ?? byDomain(hostOf(said)) ?? "") || undefined;
 }

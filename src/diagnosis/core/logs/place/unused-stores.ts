@@ -26,6 +26,7 @@ export function withoutUnusedStores(
 ): readonly TimedFact[] {
   const unused = unusedStoreFacts(facts, named);
   if (unused.size === 0) return facts;
+
   const latest = new Map<LogMember, TimedFact>();
   const replaced = new Map<TimedFact, readonly TimedFact[]>();
   for (const timed of facts) {
@@ -38,6 +39,7 @@ export function withoutUnusedStores(
     replaced.set(before, [factRecord(before, owner, fact)]);
     replaced.set(timed, []);
   }
+
   return facts.flatMap((timed) => replaced.get(timed) ?? timed);
 }
 
@@ -51,6 +53,7 @@ export function unusedStoreFacts(
 ): ReadonlySet<MemberFact> {
   const naming = systemNamed(facts[0]?.system)?.groups;
   if (naming?.startsAlone !== true) return new Set();
+
   const sorted = facts.toSorted((a, b) => a.time.at - b.time.at);
   const isOfStore = ({ group = "" }: MemberFact): boolean => naming.metadata.includes(group);
   const joint = sorted.find((each) => isOfStore(each) && isShared(each));
@@ -61,11 +64,13 @@ export function unusedStoreFacts(
   const leader = joint?.fact.leader === undefined ? undefined : named(joint.fact.leader);
   const lastWin = wins.findLast(({ owner }) => owner === leader);
   const stores = groupBy(sorted.filter(isOfStore), ({ owner }) => owner.name);
+
   const unused = [...servers].flatMap((name) => {
     const own = stores.get(name) ?? [];
     const firstUsed = own.findIndex((each) => each === lastWin || isShared(each));
     return firstUsed < 0 ? own : own.slice(0, firstUsed);
   });
+
   return new Set(unused);
 }
 
@@ -116,6 +121,7 @@ function serversWithOwnStores(
     const isCovered = (win: MemberFact): boolean => begin <= win.time.at && win.time.at < time.at;
     if (peer !== owner && winsBy.get(peer)?.some(isCovered)) witness = owner;
   }
+
   if (witness === undefined) return new Set();
   const servers = clusters.of(witness.name);
   return wins.every(({ owner }) => servers.has(owner.name)) ? servers : new Set();

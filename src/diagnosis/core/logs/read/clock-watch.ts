@@ -52,6 +52,7 @@ export class ClockWatch {
       // parsing.
       end = nextSample(bytes, from, from && step, line);
       const start = lineBefore(bytes, end);
+
       // Also compare the last line with the one before it: no later sample would show a jump there.
       const isLast = end === bytes.length && start > from;
       const before = isLast
@@ -61,9 +62,11 @@ export class ClockWatch {
       const { time } = line;
       const latest = this.#latest.get(clockOf(line)) ?? -Infinity;
       const near = before && clockOf(before) === clockOf(line) ? before.time?.at : undefined;
-      if (time !== undefined && Math.max(latest, near ?? latest) - time.at > JUMP_MS)
+      if (time !== undefined && Math.max(latest, near ?? latest) - time.at > JUMP_MS) {
         this.#find(block.text(from, end), first + lineEndsIn(bytes.subarray(0, from)));
-      else if (time !== undefined) this.#latest.set(clockOf(line), Math.max(latest, time.at));
+      } else if (time !== undefined) {
+        this.#latest.set(clockOf(line), Math.max(latest, time.at));
+      }
     }
   }
 
@@ -83,6 +86,7 @@ export class ClockWatch {
       if (isJump) this.jumps.push({ host, line: first + index, byMs, from: time.at + byMs });
       if (isJump || byMs < 0) this.#latest.set(clockOf(line), time.at);
     }
+
     if (this.jumps.length <= JUMPS_LIMIT) return;
     this.jumps = [];
     this.#isOver = true;

@@ -91,6 +91,7 @@ export class FactLog {
       const kept = facts.map(({ fact }) => keptOf(fact));
       Object.assign(repeat, { facts, writer: known, told, kept });
     }
+
     if (known === undefined && found?.facts !== undefined) this.#suspects.set(writer, found.system);
     const isFatal = known === undefined && told?.signs.some((sign) => sign.isFatal) === true;
     const system = known ?? told?.system ?? (isFatal ? this.#suspects.get(writer) : undefined);
@@ -101,11 +102,14 @@ export class FactLog {
       const more = factsOfSign(sign, { isNew, isFirst: known === undefined });
       if (more.length > 0) facts = facts.concat(more);
     }
+
     if (system === undefined || facts.length === 0) return told !== undefined;
     this.#noticeMachine(place, unwrapped);
+
     // The next line is usually from the same system.
     if (system !== this.likely[0]) this.likely = systemsFrom(system);
     if (system !== this.#writers.get(writer)) this.#writers.set(writer, system);
+
     for (let at = 0; at < facts.length; at += 1) {
       const { fact, member, group: said } = facts[at] as OwnedFact;
       const group = sharedName(said);
@@ -114,6 +118,7 @@ export class FactLog {
       this.#keep(new FactRecord(storeLine(logged, undefined), kept, termIn(fact)));
       this.#signs.notice(source, kept);
     }
+
     return true;
   }
 
@@ -170,20 +175,23 @@ export class FactLog {
     this.products.set(source, shown);
     if (before === shown || this.#shared.has(source)) return;
     this.#shared.add(source);
-    for (const each of [...this.facts, ...this.#signs.signs])
+    for (const each of [...this.facts, ...this.#signs.signs]) {
       if (each.source === source) each.program ??= before;
+    }
   }
 
   changeTimes(file: string, change: (time: LogTime) => LogTime): void {
-    for (const all of [this.facts, this.#signs.signs])
+    for (const all of [this.facts, this.#signs.signs]) {
       for (const each of all) if (each.file === file) each.time = change(each.time);
+    }
   }
 
   changeHost(file: string, before: string | undefined, host: string): void {
     const old = this.sourceOf(file, before);
     const source = this.sourceOf(file, host);
-    for (const all of [this.facts, this.#signs.signs])
+    for (const all of [this.facts, this.#signs.signs]) {
       for (const each of all) if (each.source === old) Object.assign(each, { source });
+    }
   }
 
   /** The key of a source, which is one host's lines in one file. All its lines share the string. */

@@ -109,9 +109,15 @@ export class FileContext {
     // Ignore times that aren't the program's, such as one that a log viewer prints on its own line.
     const isOther = line.message === "" || (this.#hasDates && line.time?.lacks === "boot");
     const lagMs = this.#lagMs ?? 0;
+
     // Also ignore a log store's delayed timestamp: it would misplace a banner among its neighbours.
-    if (isOther || (lagMs > CLOCK_ERROR_MS && !line.programTime && !line.isInside && !line.program))
+    if (
+      isOther ||
+      (lagMs > CLOCK_ERROR_MS && !line.programTime && !line.isInside && !line.program)
+    ) {
       return { ...line, time: undefined };
+    }
+
     if (lagMs > REPEAT_MS && line.programTime) return { ...line, time: line.programTime.time };
     return this.#inUsualZone(line, text);
   }
@@ -135,8 +141,9 @@ export class FileContext {
   sample(text: string): UnwrappedLine {
     const { format } = this;
     if (text.length > SAMPLES.letters) return this.unwrap(text);
-    if (sampled.format !== format || sampled.lines.size > SAMPLES.most)
+    if (sampled.format !== format || sampled.lines.size > SAMPLES.most) {
       sampled = { format, lines: new Map() };
+    }
     return entryOf(sampled.lines, text, () => this.unwrap(text));
   }
 
@@ -150,10 +157,12 @@ export class FileContext {
     const text = head.find((each) => this.unwrap(each).time) ?? "";
     const first = this.unwrap(text).time;
     if (this.hasYear || first?.lacks !== "year") return first !== undefined;
+
     const tail = block.text(Math.max(0, length - NEAR_LETTERS), length).split("\n");
     const lastText = tail.findLast((each) => this.unwrap(each).time?.lacks === "year") ?? text;
     const latest = Math.max(first.at, this.unwrapNear(lastText, first.at).time?.at ?? 0);
     if (Math.floor(latest / DAY_MS) <= Math.floor(now / DAY_MS) + 1) return true;
+
     this.year -= 1;
     this.firstYear = this.year;
     this.#beganAt = this.unwrap(text).time?.at;
@@ -179,6 +188,7 @@ export class FileContext {
   ): UnwrappedLine & { readonly borrowed?: LogTime } {
     const status = STATUS.exec(text);
     if (status !== null && (this.hasYear || status[3] !== undefined)) return this.unwrap("");
+
     const journal = JOURNAL.exec(text) ?? status;
     if (journal !== null) {
       this.firstYear = Number(journal[2]);
@@ -189,6 +199,7 @@ export class FileContext {
       this.hasYear = true;
       return this.unwrap("");
     }
+
     this.#hasDates ??= [this.unwrap(text), ...this.#linesAfter(around)].some(
       ({ time }) => time !== undefined && time.lacks !== "boot",
     );
@@ -199,6 +210,7 @@ export class FileContext {
       this.zoneMs = offsetIn(line.message);
       this.statesZone = true;
     }
+
     this.zoneMs = line.zoneMs ?? this.zoneMs;
     if (line.zoneMs !== undefined) this.#isZoneUnknown = line.time?.hasZone === false;
     const near = line.time === undefined ? this.#lineNear(line, around, isNewestFirst) : line;
@@ -206,6 +218,7 @@ export class FileContext {
     this.#last = time;
     if (time === undefined || time === line.time) return line;
     if (line.time !== undefined) return Object.assign(line, { time });
+
     const { host, program } = line.host === undefined && near?.time !== undefined ? near : line;
     return { borrowed: time, ...line, host, program };
   }
@@ -249,6 +262,7 @@ export class FileContext {
         ? this.unwrap(text, this.firstYear)
         : this.unwrapNear(text, beganAt);
     };
+
     return lines.split("\n").flatMap((text, index, { length }) => {
       const line = lineOf(text);
       return line.time === undefined
@@ -264,14 +278,17 @@ export class FileContext {
     const line = this.unwrapNear(text, near ?? beganAt);
     const { time } = line;
     if (time === undefined || (last !== undefined && time.lacks !== "year")) return line;
+
     const journalBegin = this.#journalBegin ?? 0;
     this.#journalBegin = undefined;
     const year = Number(writeLogTime(time.at).slice(0, 4));
+
     // The journal may have begun in the year before.
     const isLater = time.lacks === "year" && time.at < journalBegin - ZONE_LIMIT_MS;
     if (time.lacks !== "boot") this.year = year + Number(isLater);
     if (last === undefined && (beganAt === undefined || !time.lacks)) this.firstYear = this.year;
     this.hasYear ||= time.lacks === undefined;
+
     return isLater || time.lacks === undefined ? this.unwrap(text) : line;
   }
 
@@ -303,6 +320,7 @@ export class FileContext {
       const above = before.split(/\n+/).slice(-BANNER_LINES);
       return above.map((text) => this.unwrap(text)).findLast(({ time }) => time);
     }
+
     const earlier = this.unwrap(before.slice(before.lastIndexOf("\n") + 1));
     // A paste may begin with lines that have no time.
     const isUndated = (this.#last ?? earlier.time) === undefined;
@@ -321,6 +339,7 @@ export class FileContext {
       own = line;
       break;
     }
+
     this.hasLateBanner ||= own === undefined && /^==> (?:Starting|\w+ server conf)/.test(message);
     return own ?? first ?? earlier;
   }

@@ -51,9 +51,11 @@ export function timesOf({ file, header, edges, watch, order }: TimedSection, log
       return { writer, at, words: FAREWELL.exec(message)?.[0] };
     },
   );
+
   const small = edges.jumps.filter(({ line }) => watch.jumps.every((jump) => jump.line !== line));
   const named = (jumps: readonly TimeJump[]): readonly TimeJump[] =>
     isUnordered ? [] : jumps.map((jump) => ({ ...jump, host: jump.host ?? header }));
+
   return {
     file,
     begin: isUnordered ? Math.min(earliest, edges.begin ?? Infinity) : edges.begin,
@@ -77,6 +79,7 @@ export function fileTimesOf(sections: readonly SectionTimes[]): FileTimes {
     new Set(sections.flatMap((section) => (section[key] ? section.file : [])));
   const ends = sections.flatMap((section) => section.ends);
   const begins = listed(({ begin }) => begin ?? []).filter(([, times]) => times.length > 0);
+
   return {
     begins: new Map(begins.map(([file, times]) => [file, times.reduce((a, b) => Math.min(a, b))])),
     ends: new Map(ends.map(({ writer, at }) => [writer, at])),

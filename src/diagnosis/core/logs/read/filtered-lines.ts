@@ -53,6 +53,7 @@ export function doubtOfSearch(
   const subject = subjects.find(
     (each) => !SEARCHES[each].test(writer) && (each !== "Raft" || lacksServer),
   );
+
   return subject && `All lines mention ${subject}: those left out may show a problem`;
 }
 
@@ -105,12 +106,14 @@ export function hasOnlyComplaints(facts: readonly TimedFact[], writers: number):
     fact.type === "pinged" ||
     (fact.type === "announced" && fact.leader !== undefined && !fact.isWarning) ||
     (fact.type === "follows" && fact.leader !== undefined);
+
   // A single member's log needs no caveat: the answer covers only that member anyway.
   if (writers < 2 || facts.some(isNews)) return false;
   const end = facts.at(-1)?.at ?? 0;
   const stalled = facts.filter(
     ({ fact, at }) => end - at < SETTLE_MS && fact.trouble === "lost-majority",
   );
+
   // No caveat is needed if several members still report a lost majority at the end.
   return new Set(stalled.map(({ owner }) => owner)).size < 2;
 }

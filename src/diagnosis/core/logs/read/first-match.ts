@@ -42,23 +42,28 @@ export function firstMatch<Line extends Row>(
 ): Match<Line> | undefined {
   if (alike !== undefined) return alike.firstMatch(table, message);
   if (message.length > CACHE.letters) return search(table, message);
+
   const cache = cacheOf(table);
   const { known } = cache;
   cache.misses += 1;
   const { misses } = cache;
   const isPatient = misses < CACHE.patience;
   if (!isPatient && misses % CACHE.seldom !== 0) return search(table, message);
+
   const remembered = known.get(message) as Match<Line> | false | undefined;
   if (remembered !== undefined) {
     cache.misses = 0;
     return remembered || undefined;
   }
+
   unknown = (unknown + 1) % CACHE.oneIn;
   if (unknown !== 0) return search(table, message);
+
   if (known.size >= CACHE.most) known.clear();
   const copy = copyString(message);
   const match = search(table, copy);
   known.set(copy, match ?? false);
+
   return match;
 }
 
@@ -92,14 +97,17 @@ export class AlikeMessages {
     if (own !== undefined || match === undefined) return own as Match<Line> | undefined;
     const found = match.found.slice();
     found[0] = message;
-    for (const { group, from } of variableGroups)
+    for (const { group, from } of variableGroups) {
       found[group] = sharedName(message.slice(from, from + (found[group] as string).length));
+    }
     return { line: match.line as Line, found };
   }
 
   #knownOf(table: readonly Row[], message: string): AlikeMatch {
-    for (const known of this.#known)
+    for (const known of this.#known) {
       if (known.table === table && known.length === message.length) return known;
+    }
+
     const otherRows = table.filter(({ pattern }) => !dependsOnDigits(pattern));
     const match = search(otherRows, message);
     const before = table.slice(0, match && table.indexOf(match.line));
@@ -107,10 +115,12 @@ export class AlikeMessages {
     const { pattern } = match?.line ?? {};
     const groups = pattern && new RegExp(pattern, `${pattern.flags}d`).exec(message)?.indices;
     const digits = digitsIn(message);
+
     const variableGroups = (groups ?? []).flatMap((span: readonly number[] | undefined, group) => {
       const [from = 0, to = 0] = span ?? [];
       return group > 0 && digits.some((at) => at >= from && at < to) ? { group, from } : [];
     });
+
     const known = { table, length: message.length, digitRows, match, variableGroups };
     this.#known.push(known);
     return known;

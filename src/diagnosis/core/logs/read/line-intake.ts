@@ -45,9 +45,14 @@ export class LineIntake {
       found?.facts?.some(({ fact }) => fact.type === "role" || fact.type === "noticed") === true ||
       tellsOfProblem({ text, marks }, line, found);
     const isUsed = this.#log.facts.length === 0 && lines.some(({ candidate }) => tells(candidate));
-    for (const [at, { candidate, ...place }] of lines.entries())
-      if (isUsed) this.#take({ ...place, time: { at, precisionMs: 1, hasZone: false } }, candidate);
-      else this.#skip(place, candidate);
+    for (const [at, { candidate, ...place }] of lines.entries()) {
+      if (isUsed) {
+        this.#take({ ...place, time: { at, precisionMs: 1, hasZone: false } }, candidate);
+      } else {
+        this.#skip(place, candidate);
+      }
+    }
+
     return isUsed;
   }
 
@@ -75,12 +80,16 @@ export class LineIntake {
       this.#skip(place, candidate);
       if (candidate.found?.facts?.length || candidate.marks & MARK.sign) this.#unread.miss(file);
     } else if (time === undefined) {
-      if (this.#undated.length < UNDATED_LIMIT) this.#undated.push({ ...place, candidate });
-      else this.#skip(place, candidate);
+      if (this.#undated.length < UNDATED_LIMIT) {
+        this.#undated.push({ ...place, candidate });
+      } else {
+        this.#skip(place, candidate);
+      }
     }
     // The line has a timestamp in an unknown format, so a borrowed time could be wrong.
-    else if (isBorrowed && HAS_CLOCK.test(candidate.text)) this.#skip(place, candidate);
-    else if (this.#take(place as FactPlace, candidate)) {
+    else if (isBorrowed && HAS_CLOCK.test(candidate.text)) {
+      this.#skip(place, candidate);
+    } else if (this.#take(place as FactPlace, candidate)) {
       order.use(candidate);
       if (LONE_FIELD.test(candidate.text)) this.#unread.assume("fields", file);
       if (isBorrowed) this.#unread.miss(file);
@@ -89,8 +98,10 @@ export class LineIntake {
       if (isBorrowed || isTurned || (hasLateBanner && !isSorted)) this.#unread.assume("time", file);
       if (!time.hasZone && time.lacks !== "boot") this.#unread.assume("zone", file);
       if (time.lacks !== "year" && time.lacks) this.#unread.assume(time.lacks, file);
-      if (time.lacks === "year" && !hasYear)
+
+      if (time.lacks === "year" && !hasYear) {
         this.#unread.assume("year", file, `${Math.min(year, firstYear)}`);
+      }
     }
   }
 
@@ -101,15 +112,19 @@ export class LineIntake {
       this.#unread.add({ file: place.file, line: place.line, text }, place.time.at);
       return false;
     }
+
     const isKnown = this.#log.hasWriter(place.source, line.program);
     const isCut =
       (isKnown && hasPagerMark(line)) ||
       (isTruncatedLine(line) && (found !== undefined || hasRaftWords(line, text)));
     const isUsed = this.#log.add(place, candidate, isCut);
+
     // For a known writer, trust its system's patterns rather than the generic Raft words.
     const isRaft = found !== undefined || (!(isKnown && line.isInside) && hasRaftWords(line, text));
-    if (isCut || (!isUsed && found?.facts === undefined && (isRaft || tellsOfLeading(candidate))))
+    if (isCut || (!isUsed && found?.facts === undefined && (isRaft || tellsOfLeading(candidate)))) {
       this.#unread.add({ file: place.file, line: place.line, text }, line.time && place.time.at);
+    }
+
     return isUsed;
   }
 

@@ -66,8 +66,9 @@ export class LogEdges {
   /** Adds the next lines of the log. `last` is the line number of the last of them. */
   add(lines: Uint8Array, last: number, { hosts }: TimeSteps): void {
     this.#lastNumber = last;
-    if (this.#head.length < EDGE_BYTES)
+    if (this.#head.length < EDGE_BYTES) {
       this.#head = joinBytes([this.#head, lines.subarray(0, EDGE_BYTES)]);
+    }
     const all = lines.length < EDGE_BYTES ? joinBytes([this.#tail, lines]) : lines;
     const isCut = all.length > EDGE_BYTES;
     this.#tail = all.slice(isCut ? all.indexOf(LINE_END, -EDGE_BYTES) + 1 : 0);
@@ -79,10 +80,12 @@ export class LogEdges {
   lastLines({ isUnordered }: TimeSteps): Iterable<LastLine> {
     if (this.#unread > 0) this.#read();
     const all = new Map(isUnordered || this.#latest.hasSeveralHosts ? this.#latest.lines : []);
-    for (const [key, line] of this.#lastLines)
+    for (const [key, line] of this.#lastLines) {
       if (!isUnordered || line.at > (all.get(key)?.at ?? -Infinity)) all.set(key, line);
-    for (const [key, line] of this.#joined)
+    }
+    for (const [key, line] of this.#joined) {
       if (line.at > (all.get(key)?.at ?? 0)) all.set(key, line);
+    }
     return all.values();
   }
 
@@ -107,16 +110,19 @@ export class LogEdges {
     const head = this.#isHeadRead
       ? []
       : this.#context.timedLines(DECODER.decode(this.#head), "first");
+
     const tail = this.#context.timedLines(
       DECODER.decode(this.#tail.subarray(-this.#unread)),
       "last",
     );
+
     this.#unread = 0;
     if (head.length > 0) {
       this.#isHeadRead = true;
       this.isNewestFirst = isNewestFirst(head, ({ at }) => at);
       this.begin = (this.isNewestFirst ? tail.at(-1) : head[0])?.at;
     }
+
     const jumps: TimeJump[] = [];
     for (const line of this.isNewestFirst && head.length > 0 ? head.toReversed() : tail) {
       const key = keyOf(line);
@@ -124,9 +130,11 @@ export class LogEdges {
       const byMs = from - line.at;
       // The clock may have jumped back, so the last line counts rather than the latest time.
       if (byMs <= 0 || byMs > JUMP_MS) this.#lastLines.set(key, line);
-      if (byMs > JUMP_MS + (line.time?.precisionMs ?? 0) && !this.isNewestFirst)
+      if (byMs > JUMP_MS + (line.time?.precisionMs ?? 0) && !this.isNewestFirst) {
         jumps.push({ host: line.host, line: this.#lastNumber + 2 - line.fromEnd, byMs, from });
+      }
     }
+
     this.jumps = jumps;
   }
 }

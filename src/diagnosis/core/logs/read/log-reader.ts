@@ -117,6 +117,7 @@ export class LogReader {
     const top = section;
     let line = 0;
     let firstHeaderLine = Infinity;
+
     const turner: TurnedLog = new TurnedLog(
       (block, before) => {
         section.order.mayBeNewestFirst ||= turner.isUnclear;
@@ -125,6 +126,7 @@ export class LogReader {
       this.#year,
       isWhole,
     );
+
     const count = (lines: number): void => {
       line += lines;
       this.lineCount += lines;
@@ -132,6 +134,7 @@ export class LogReader {
       if (objectEnd !== undefined) this.#objectFiles.set(file, objectEnd);
       blocks.report((kind, detail) => this.#unread.assume(kind, file, detail));
     };
+
     const blocks: FileBlocks = new FileBlocks({
       isWhole,
       onBlock: (block) => {
@@ -150,18 +153,23 @@ export class LogReader {
       },
       heldBack: (lines) => section.context.undatedBanner(lines),
     });
+
     const end = (): void => {
       blocks.end();
       turner.end();
       const { doubtfulKey } = section.finder;
       const hasFacts = this.factsFound > factsBefore;
       if (doubtfulKey && hasFacts) this.#unread.assume("label", file, doubtfulKey);
-      if (hasFacts && [top, ...sections.values()].some(({ edges }) => edges.endsUndated))
+
+      if (hasFacts && [top, ...sections.values()].some(({ edges }) => edges.endsUndated)) {
         this.#unread.assume("undated", file);
+      }
+
       for (const doubt of blocks.doubts) this.#unread.assume(doubt, file);
       if (isWhole) this.#keepWarnings(warnings.tallies, factsBefore);
       if (isWhole && hasFacts) this.#intake.skipUndated(file);
     };
+
     return { add: (part) => blocks.add(part), end };
   }
 
@@ -224,6 +232,7 @@ export class LogReader {
     const sections = this.#sections.flatMap((each) =>
       isChosen(each.file) ? this.#summaryOf(each) : [],
     );
+
     return {
       facts,
       signs,
@@ -267,9 +276,11 @@ export class LogReader {
   /** Converts the times already read from a section to UTC, once its zone is known. */
   #moveToUtc({ file, context, edges, warnings }: Section): void {
     this.#log.changeTimes(file, (time) => context.inUtc(time));
-    if (this.#unread.has("zone", file))
-      for (const each of new Set([warnings, this.#warnings]))
+    if (this.#unread.has("zone", file)) {
+      for (const each of new Set([warnings, this.#warnings])) {
         each.move(file, -(context.zoneMs ?? 0));
+      }
+    }
     this.#unread.retract("zone", file);
     edges.forget();
   }
@@ -306,16 +317,22 @@ export class LogReader {
     const { key = "", isGuessed = false } = context.writerKey ?? {};
     if (isGuessed) this.#unread.assume("writer", file, key);
     if ((block.found.marks & MARK.cut) !== 0) this.#unread.assume("cut", file);
+
     for (const marked of block.found.marked) {
       const { index, from, to, marks } = marked;
       if ((marks & MARK.module) !== 0) this.#raftLines += 1;
       if ((marks & MARK.raft) === 0) continue;
+
       const text = block.text(from, to);
       const alike = this.#alike.find(context, block, marked, text);
       const line = Math.abs(before + index + 1);
-      if (alike === undefined) this.#unwrap(section, block, marked, text, line);
-      else this.#add(section, alike, text, marks, line);
+      if (alike === undefined) {
+        this.#unwrap(section, block, marked, text, line);
+      } else {
+        this.#add(section, alike, text, marks, line);
+      }
     }
+
     order.steps.endBlock(block);
     if (known !== undefined) this.#unread.retract(known, file);
     if (order.assumption !== undefined) this.#unread.assume(order.assumption, file);
@@ -339,6 +356,7 @@ export class LogReader {
       if (joined) this.#unread.assume("record", file, JOINED_LIMIT.lines.toLocaleString("en"));
       return this.#unread.add({ file, line, text: whole }, undefined);
     }
+
     for (const [at, text] of (joined ?? [whole]).entries()) {
       const around = aroundJoined(joined, at, edges.around(block, marked));
       const hadZone = context.zoneMs !== undefined;
@@ -346,8 +364,13 @@ export class LogReader {
       if (!hadZone && context.zoneMs !== undefined) this.#moveToUtc(section);
       if (context.statesZone) this.#unread.retract("alike", file);
       if (read.time === undefined) order.texts.lookAround(text, around);
-      if (joined === undefined) this.#alike.add(context, block, marked, text, read);
-      else edges.addJoined(read);
+
+      if (joined === undefined) {
+        this.#alike.add(context, block, marked, text, read);
+      } else {
+        edges.addJoined(read);
+      }
+
       this.#add(section, read, text, marked.marks, line);
     }
   }

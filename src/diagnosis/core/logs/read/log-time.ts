@@ -26,9 +26,10 @@ let lastDay = { number: 0, text: "1970-01-01" };
 /** Formats a time as "2026-03-10 09:14:52", in UTC. */
 export function writeLogTime(at: number): string {
   const number = Math.floor(at / DAY_MS);
-  if (number !== lastDay.number)
+  if (number !== lastDay.number) {
     // oxlint-disable-next-line no-restricted-globals -- it only computes, and reads no clock
     lastDay = { number, text: new Date(number * DAY_MS).toISOString().slice(0, -14) };
+  }
   return `${lastDay.text} ${clockTime(at - number * DAY_MS)}`;
 }
 

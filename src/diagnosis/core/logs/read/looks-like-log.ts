@@ -18,14 +18,17 @@ export function looksLikeLog(beginning: string): boolean {
     onHeader: () => undefined,
     heldBack: () => "",
   });
+
   blocks.add(beginning);
   // An export's records are buffered until its end, so flush them.
   if (blocks.isExport) blocks.end();
+
   const first = lines
     .split("\n")
     .filter((text) => text.trim() !== "")
     .slice(0, LINES)
     .map((text) => unwrap(text, YEAR));
+
   return (
     first.length > 0 && 2 * first.filter(({ time }) => time !== undefined).length > first.length
   );

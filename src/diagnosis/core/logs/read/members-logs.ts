@@ -40,8 +40,10 @@ export class MembersLogs {
       writer.isClient ||= fact.type === "client";
       writer.isBare &&= fact.type === "started" || fact.trouble === "shutdown";
     }
+
     const all = [...this.#writers.values()];
     const sure = all.filter((each) => each.isOfRaft);
+
     const isAlike = ({ file, system, program, isClient, isBare }: Writer): boolean =>
       !isClient &&
       sure.some(
@@ -50,6 +52,7 @@ export class MembersLogs {
           (program ?? each.program) === each.program &&
           (!isBare || areNearby(file, each.file)),
       );
+
     return sure.length === 0 ? all : all.filter((each) => each.isOfRaft || isAlike(each));
   }
 }
@@ -70,19 +73,25 @@ export function logProbe(year: number): (lines: Uint8Array) => boolean {
   const search = wordSearch();
   /** The fingerprints and source locations of the lines that have already been rejected. */
   const known = new Set<number | string>();
+
   return (lines) => {
     const block = new LineBlock(lines, search);
     const fingerprints = new Fingerprints(block.bytes);
+
     return block.found.marked.some((marked) => {
       const { from, to, marks } = marked;
       if ((marks & MARK.raft) === 0) return false;
+
       const fingerprint = fingerprints.of(marked);
       if (known.has(fingerprint)) return false;
+
       const text = block.text(from, to);
       if (RAFT_ONLY_WORDS.test(text)) return true;
+
       const site = KLOG_SITE.exec(text)?.[1];
       const statement = site === undefined ? fingerprint : `${marks} ${site}`;
       if (!known.has(statement) && tells(text, marks, year)) return true;
+
       if (known.size < KNOWN_LIMIT) known.add(fingerprint).add(statement);
       return false;
     });

@@ -79,11 +79,13 @@ export class MessageFinder {
     const isWorthIt = !isSmall || this.#smallBlocks < SMALL_BLOCKS;
     if (isSmall) this.#smallBlocks += 1;
     if (!isWorthIt || this.#context.writerKey || this.#sample.length > SAMPLE.most) return;
+
     const lines = only(block.found.marked, ({ marks }) => (marks & MARK.raft) !== 0);
     const step = Math.ceil(lines.length / (this.#isBegun ? SAMPLE.later : SAMPLE.first));
     const earlier = this.#sample.filter(({ hasFacts }) => hasFacts);
     const counts = new Set<number>();
     const modules = new Set<string | undefined>();
+
     const sampled = lines
       .filter((_, at) => at % step === 0)
       .flatMap(({ from, to, marks }) => {
@@ -95,17 +97,20 @@ export class MessageFinder {
       const { line, prefix, found } = this.find(this.#context.unwrap(text), text, marks, SYSTEMS);
       const labels = [...line.labels, ...labelsIn(prefix, "word")];
       const hasFacts = Boolean(found?.facts?.length);
-      if (hasFacts || (!this.#isBegun && line.time !== undefined))
+      if (hasFacts || (!this.#isBegun && line.time !== undefined)) {
         this.#sample.push({ host: line.host, program: line.program, labels, hasFacts });
+      }
       if (!hasFacts) continue;
       if (line.isInside) counts.add(line.prefixWords);
       if (line.host !== undefined) modules.add(BARRED_MODULE.exec(text)?.[1]);
     }
+
     if (!this.#isBegun && modules.size === 1) [this.#context.module] = modules;
     if (!this.#isBegun && counts.size === 1) this.#context.prefixWords = Math.max(...counts);
     this.#isBegun ||= lines.length > 0;
     const learnt = lines.length > 0 ? writerKeyIn(this.#sample) : undefined;
     if (learnt === undefined) return;
+
     this.#context.writerKey = learnt;
     const [first, second] = new Set(earlier.map(({ labels }) => writerAmong(labels, learnt.key)));
     if (first !== undefined && second === undefined) rename(earlier[0]?.host, first);
@@ -132,16 +137,20 @@ export class MessageFinder {
       repeat.systems = systems;
       repeat.found = found;
     }
+
     const whole = { line, prefix: "", found };
     if (found?.facts !== undefined) {
       if (this.#prefixed > 0 && hasRaftWords(line, text)) this.#prefixed -= 1;
       return whole;
     }
+
     // Any program may log "added member". So look behind a prefix only if the line has Raft's words
     // or logger, or if this file's Raft lines have prefixes too.
     const isRaft = hasRaftWords(line, text);
-    if (!isRaft && this.#prefixed <= 0 && !this.#namesLogger(line, text, marks, systems))
+    if (!isRaft && this.#prefixed <= 0 && !this.#namesLogger(line, text, marks, systems)) {
       return whole;
+    }
+
     const behind = behindPrefix(line, marks, systems);
     if (behind !== undefined && isRaft) this.#prefixed += 1;
     return behind ?? whole;
@@ -176,6 +185,7 @@ function behindPrefix(
     const behind = behindPrefix(line.unmasked, marks, systems);
     return behind && maskFound(behind, line);
   }
+
   let sign: FoundMessage | undefined;
   for (const place of placesIn(line.message)) {
     const message = messageAt(line.message, place);
@@ -185,6 +195,7 @@ function behindPrefix(
     if (found?.facts !== undefined) return found.facts.length > 0 ? behind : (sign ?? behind);
     if (sign === undefined && beginsSign(message, marks, systems)) sign = behind;
   }
+
   return sign;
 }
 
@@ -235,12 +246,16 @@ function hasSeveralMessages(text: string): boolean {
       .split(NEXT_LINE)
       .slice(1)
       .some((part) => RAFT_WORDS.test(part))
-  )
+  ) {
     return true;
+  }
+
   if (text.includes("\\") && differInRaftWords(text.split(NEXT_TEXT))) return true;
   if (text.length < SEVERAL.letters) return false;
+
   const parts = text.split(/:\d\d:\d\d/);
   if (parts.length < SEVERAL.messages) return false;
+
   // Compare messages without punctuation: a log store may keep copies with different quoting.
   const messages = parts.flatMap((part) => {
     const at = part.search(RAFT_WORDS);
@@ -252,6 +267,7 @@ function hasSeveralMessages(text: string): boolean {
           .replaceAll(/\W/g, "")
           .slice(0, 16);
   });
+
   return new Set(messages).size >= SEVERAL.messages;
 }
 

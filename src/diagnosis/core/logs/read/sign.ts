@@ -170,20 +170,31 @@ export function failedConnection(peer: string | undefined, error: string): Sign 
   const [, hostAndPort, host] = DIALLED.exec(error) ?? [];
   const about = { peer: peer ?? hostAndPort ?? host, address: hostAndPort ?? host };
   if (/cluster ID mismatch/i.test(error)) return { kind: "other-cluster", ...about };
+
   // The writer closed the connection itself, so this doesn't show that the peer is down.
-  if (/nats: connection closed|transport shutdown/.test(error))
+  if (/nats: connection closed|transport shutdown/.test(error)) {
     return { kind: "unreachable", ...about, fault: "closed", basis: "supporting" };
+  }
+
   // The peer answered, so the problem is one of membership rather than of the network.
-  if (error.includes("failed to find local node"))
+  if (error.includes("failed to find local node")) {
     return { kind: "not-a-member", ...about, isOwn: true, basis: "hinted" };
+  }
+
   const detail = CERTIFICATE_FAULTS.find(([, pattern]) => pattern.test(error))?.[0];
   // The other side has rejected the writer's certificate.
-  if (/remote error: (?:tls: )?[\w ]*(?:cert|unknown ca)/.test(error))
+  if (/remote error: (?:tls: )?[\w ]*(?:cert|unknown ca)/.test(error)) {
     return { kind: "certificate", ...about, detail, isOwn: true };
-  if (error.includes("x509:") || detail === "plain" || detail === "name")
+  }
+
+  if (error.includes("x509:") || detail === "plain" || detail === "name") {
     return { kind: "certificate", ...about, detail, otherAddress: WANTED_NAME.exec(error)?.[1] };
-  if (error.includes("remote error: tls: internal error"))
+  }
+
+  if (error.includes("remote error: tls: internal error")) {
     return { kind: "unreachable", ...about, fault: undefined, detail: "turned away" };
+  }
+
   const fault = FAULTS.find(([, pattern]) => pattern.test(error))?.[0];
   return { kind: "unreachable", ...about, fault };
 }

@@ -109,11 +109,13 @@ export class UnreadLines {
     const files = [...this.files].filter(([file]) => isChosen(file));
     const pairs = files.flatMap(([file, own]) => [...own.assumed].map((key) => ({ key, file })));
     const made = [...groupBy(pairs, ({ key }) => key)];
+
     const assumed = made.map(([key, all]) => {
       const names = all.slice(0, FILES_NAMED).map(({ file }) => displayText(fileName(file), 200));
       const more = all.length > FILES_NAMED ? [countOf(all.length - FILES_NAMED, "more file")] : [];
       return sentenceOf(key, listOf([...names, ...more]));
     });
+
     const missing = files.flatMap(([, own]) => own.missing ?? []);
     return {
       unread: files.flatMap(([, { lines }]) => lines).slice(0, LISTED),

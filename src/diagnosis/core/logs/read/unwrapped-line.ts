@@ -70,18 +70,26 @@ export function addLabels(state: Unwrapping, ...more: readonly (readonly Label[]
 export function setTime(state: Unwrapping, inner: LogTime | undefined): void {
   const outer = state.time;
   if (inner === undefined) return;
+
   state.time = inner;
   if (outer === undefined || outer.lacks === "boot") return;
+
   const zoneMs = nearestZone(outer.at - inner.at);
-  if (outer.hasZone && inner.lacks === undefined)
+  if (outer.hasZone && inner.lacks === undefined) {
     state.programTime = { time: inner, lagMs: outer.at - inner.at - (inner.hasZone ? 0 : zoneMs) };
+  }
+
   const isLocal = outer.lacks === "year" && !inner.lacks && Math.abs(zoneMs) <= ZONE_LIMIT_MS;
   if (!outer.hasZone && (inner.hasZone || (isLocal && zoneMs !== 0))) state.zoneMs = zoneMs;
+
   // Infer the zone only if the wrapper stamped the line promptly, which a later dump doesn't.
   const isPrompt = zoneMs === 0 || Math.abs(outer.at - inner.at - zoneMs) <= REPEAT_MS;
-  if (outer.hasZone && !inner.hasZone && Math.abs(zoneMs) <= ZONE_LIMIT_MS && isPrompt)
+  if (outer.hasZone && !inner.hasZone && Math.abs(zoneMs) <= ZONE_LIMIT_MS && isPrompt) {
     state.time = { precisionMs: inner.precisionMs, at: inner.at + zoneMs, hasZone: true };
-  else if (inner.lacks === "year" && outer.lacks === undefined) state.time = outer;
+  } else if (inner.lacks === "year" && outer.lacks === undefined) {
+    state.time = outer;
+  }
+
   const isFiner = inner.precisionMs >= 1_000 && outer.precisionMs < 1_000;
   if (isFiner && Math.abs(outer.at - state.time.at) <= JUMP_MS) state.time = outer;
 }

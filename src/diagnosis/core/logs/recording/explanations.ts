@@ -27,14 +27,18 @@ const WINNERS_TRIED = 10;
  */
 export function explanationsOf(history: LogHistory): readonly Explanation[] {
   const uncited = new Set(history.events.flatMap(({ evidence }) => evidence.map(lineKey)));
-  for (const { evidence } of history.elections)
+  for (const { evidence } of history.elections) {
     for (const place of evidence) uncited.delete(lineKey(place));
+  }
+
   const events = history.events.filter(
     ({ type, evidence }) =>
       type !== "started" && evidence.every((place) => uncited.has(lineKey(place))),
   );
+
   const leaderships = history.leaders.filter(({ isAlone }) => !isAlone);
   const unwon = history.attempts.filter(({ outcome }) => outcome !== "won" && outcome !== "lost");
+
   const all: Explanation[] = [
     ...withoutRepeats(history.elections).map((election, index, kept) => {
       const first = index === 0 ? 0 : firstFrom(unwon, election.at);
@@ -45,8 +49,10 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
     }),
     ...events.map((event) => ofEvent(event, history)),
   ].toSorted((a, b) => a.at - b.at);
-  for (const [id, same] of groupBy(all, (each) => each.id))
+  for (const [id, same] of groupBy(all, (each) => each.id)) {
     same.slice(1).forEach((each, place) => Object.assign(each, { id: `${id} ${place + 2}` }));
+  }
+
   // Add warnings to unexplained elections, except the first win in the logs, which is normal.
   const open = all.filter((each) => each.confidence === "unknown" && (!each.node || each.before));
   for (const each of open.slice(-SEARCHES)) {
@@ -56,6 +62,7 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
       .map(({ file, line, text, count }) => ({ file, line, text, count }));
     if (warnings.length > 0) Object.assign(each, { warnings });
   }
+
   return all;
 }
 
@@ -72,6 +79,7 @@ function ofElection(
     leadership.leader === winner && leadership.term === term;
   const leadership = leaderships.slice(next, next + WINNERS_TRIED).find(isWon);
   const voters = votes.filter((vote) => vote.granted && vote.for === winner);
+
   return {
     id: `election ${term ?? winner?.name ?? ""} ${Math.round(at)}`,
     type: "election",

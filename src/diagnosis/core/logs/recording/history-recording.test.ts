@@ -27,6 +27,7 @@ function markersOf(...lines: readonly (readonly [number, string])[]): readonly s
     const prefix = text.startsWith("elected") ? "raft.node: " : "";
     file.add(`2026-01-05 ${time}.000000 I | raft: ${prefix}${A} ${text}\n`);
   }
+
   file.end();
   const recording = parseRecording(recordingText(historyOf(reader.result), reader.result));
   return recording.ok ? recording.value.markers.map(({ at, text }) => `${at} ${text}`) : [];
@@ -37,6 +38,7 @@ test("consecutive failed elections share one marker, until somebody wins", () =>
     Array.from({ length: count }, (_, i) => {
       return [from + i, `became candidate at term ${from + i}`] as const;
     });
+
   const markers = markersOf(
     [0, "became follower at term 1"],
     ...failing(10, 6),
@@ -44,6 +46,7 @@ test("consecutive failed elections share one marker, until somebody wins", () =>
     [19, "became follower at term 15"],
     ...failing(20, 3),
   );
+
   expect(markers.filter((marker) => marker.includes("failed"))).toEqual([
     "10000 5 failed elections",
     "20000 2 failed elections",

@@ -43,11 +43,13 @@ export function* recordingParts(
   const name =
     (isShared || status?.headline) && history.otherGroups.length > 0 ? history.group : undefined;
   const drawn = isShared && history.allGroups ? "the metadata group" : name;
+
   const notes = [
     ...(drawn === undefined ? [] : [`The roles and elections are those of ${drawn}.`]),
     ...notesFor(logs),
     ...stepsBackNotes(history.stepsBack, false),
   ];
+
   const origin = { kind, ...(name && { name }), ...(notes.length > 0 && { notes }) };
   function* all(): Generator<TimedMessage> {
     yield* messagesOf(history, origin);
@@ -56,12 +58,14 @@ export function* recordingParts(
     const state = snapshotOf(censusAt(history, at));
     yield { at, message: { ...state, origin: { ...state.origin, ...origin, status }, ts: at } };
   }
+
   const frames = withProblems(explained(all(), explanationsOf(history)), problems);
   const start = history.facts[0]?.at ?? 0;
   const lineOf = createLineWriter();
   const markers = markersOf(history, problems).toSorted((a, b) => a.at - b.at);
   let marked = 0;
   const lines: string[] = [];
+
   const markBefore = (time: number): void => {
     for (; marked < markers.length; marked += 1) {
       const next = markers[marked];
@@ -69,6 +73,7 @@ export function* recordingParts(
       lines.push(lineOf(instant(next.at - start), LINE.marker, next.text));
     }
   };
+
   yield headerLine({ source: kind, start, status: isShared ? status : undefined });
   for (const { at, message } of frames) {
     if (lines.length >= PART_LINES) yield lines.splice(0).join("");
@@ -76,6 +81,7 @@ export function* recordingParts(
     const frame = encode(message);
     lines.push(lineOf(instant(at - start), LINE.frame, names ? renamed(frame, names) : frame));
   }
+
   markBefore(Infinity);
   yield lines.join("");
 }
@@ -96,12 +102,14 @@ function markersOf(history: LogHistory, problems: readonly Problem[]) {
     (run) => isStreak(run) && run.win === undefined && failedCount(run) > 0,
   );
   const joined = new Set(streaks.flatMap((run) => run.elections));
+
   const single = [
     ...history.elections
       .filter((election) => election.confidence !== "unknown" && !joined.has(election))
       .map(({ at, reason, brief = reason }) => ({ at, text: brief })),
     ...streaks.map((run) => ({ at: run.at, text: countOf(failedCount(run), "failed election") })),
   ];
+
   const churns = problems.filter(({ kind }) => kind === "churn");
   return [
     ...single.filter(({ at }) => !churns.some((churn) => isInChurn(at, churn))),
@@ -120,6 +128,7 @@ function withProblems(
   const byTime = [...problems.entries()].toSorted(([, a], [, b]) => a.from - b.from);
   let next = 0;
   let count = 0;
+
   return mapChanges(messages, (change, nextAt) => {
     const first = next;
     while (next < byTime.length && justAfter(byTime[next]?.[1].from ?? 0) <= nextAt) next += 1;

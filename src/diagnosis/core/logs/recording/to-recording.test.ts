@@ -47,12 +47,14 @@ test("a recording of logs keeps every reason, and lasts until the last log ends"
   const history = historyOf(logs);
   const recording = parseRecording(recordingText(history, logs));
   if (!recording.ok) throw new Error("it can be read");
+
   const { frames } = recording.value;
   const explanations = frames
     .flatMap(({ wire }) => decode(wire))
     .flatMap((read) =>
       read.ok && read.value.type !== "event" ? (read.value.explanations ?? []) : [],
     );
+
   expect(explanations.map((json) => readExplanation({ ...json }))).toEqual(explanationsOf(history));
   expect(explanations).toHaveLength(2);
   const start = history.facts[0]?.at ?? 0;

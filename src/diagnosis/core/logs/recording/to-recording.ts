@@ -29,6 +29,7 @@ export function* messagesOf(
   const start = facts[0]?.at ?? 0;
   const end = Math.max(until, historyEnd(history));
   const count = firstChangeAfter(statuses, end);
+
   const nodes = statuses.kinds
     .slice(0, firstChangeAfter(statuses, start))
     .flatMap(({ status }, index) =>
@@ -36,6 +37,7 @@ export function* messagesOf(
         ? changeOf(statuses, index).node
         : [],
     );
+
   const partial = areAllMembersKnown ? {} : { partial: true as const };
   yield { at: start, message: { type: "state", nodes, ...partial, origin, ts: start } };
   let next = 0;
@@ -60,13 +62,15 @@ export function* mapChanges(
   let change: TimedMessage | undefined;
   const events: TimedMessage[] = [];
   for (const timed of messages) {
-    if (timed.message.type === "event") events.push(timed);
-    else {
+    if (timed.message.type === "event") {
+      events.push(timed);
+    } else {
       if (change !== undefined) yield replace(change, timed.at);
       if (events.length > 0) yield* events.splice(0);
       change = timed;
     }
   }
+
   if (change !== undefined) yield replace(change, Infinity);
   yield* events;
 }
@@ -78,13 +82,16 @@ function ballotsIn(
   if (!isBallot(fact)) return [];
   const other = members.find(({ names }) => names.includes(fact.other));
   const name = other?.name ?? fact.other;
+
   const payload = {
     ...(term !== undefined && { term }),
     ...(fact.granted !== undefined && { voteGranted: fact.granted }),
   };
+
   const isOwn = fact.type === "requested" || fact.type === "voted";
   // Skip a received message if the sender's own log covers this time, since it is reported there.
   if (!isOwn && (other === undefined || (ends.get(other) ?? 0) >= at)) return [];
+
   const [source, target] = isOwn ? [owner.name, name] : [name, owner.name];
   const details = fact.type.endsWith("requested") ? "request-vote" : "request-vote-reply";
   return [{ type: "event", source, target, details, ts: at, payload }];

@@ -38,7 +38,7 @@ export const ABSENCE: IncidentKind<Absence> = {
         node,
       },
     ];
-    if (end !== undefined && !cutOff)
+    if (end !== undefined && !cutOff) {
       steps.push({
         at: end,
         status: "follower",
@@ -46,6 +46,8 @@ export const ABSENCE: IncidentKind<Absence> = {
         rank: 2,
         node,
       });
+    }
+
     return steps;
   },
 };
@@ -63,10 +65,12 @@ export function absenceTitle(all: readonly Absence[], span: string, nameOf: Name
 export function absenceSentence(all: readonly Absence[], nameOf: NameOfUuid): string {
   const away = all.filter(({ end }) => end === undefined);
   const lasts = away.length === all.length;
+
   const rest =
     lasts || away.length === 0
       ? ""
       : ` ${namesOf(away, nameOf)} ${plural(away.length, "is", "are")} not back.`;
+
   const verb = lasts ? plural(all.length, "is", "are") : plural(all.length, "was", "were");
   const how = all[0]?.how;
   const doubt = how === "unreachable" ? ": frozen, down, or cut off from the exporter" : "";

@@ -26,13 +26,16 @@ export const ELECTION: IncidentKind<ElectionIncident> = {
   },
   sentence: ({ explanations: [explanation] }) => electionSentence(explanation),
   steps({ begin, winner, explanations: [{ term, until, candidates, voters, firstSeen }] }) {
-    if (firstSeen && winner !== undefined)
+    if (firstSeen && winner !== undefined) {
       return [{ at: begin, status: "leader", text: `${winner} is seen to lead`, node: winner }];
+    }
+
     const stands = `starts an election${term === undefined ? "" : `, term ${term}`}`;
     const steps: RankedStep[] = candidates.map((node) => {
       return { at: begin, status: "candidate", text: `${node} ${stands}`, node };
     });
     if (winner === undefined || until === undefined) return steps;
+
     const votes = voters.length === 0 ? "" : `, with the votes of ${namesText(voters)}`;
     const text = `${winner} becomes leader${votes}`;
     return [...steps, { at: instant(until), status: "leader", text, node: winner }];

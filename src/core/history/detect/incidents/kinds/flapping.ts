@@ -60,6 +60,7 @@ function detector(
     const outages = outagesByNode.get(uuid) ?? { seq, begin, times: 0 };
     outagesByNode.set(uuid, { ...outages, lastAt: begin, times: outages.times + 1 });
   };
+
   const advance = (now: Instant): boolean => {
     const waiting = recent.size;
     for (const [uuid, { seq, begin }] of recent) {
@@ -67,12 +68,15 @@ function detector(
       recent.delete(uuid);
       count(uuid, seq, begin);
     }
+
     for (const [uuid, outages] of outagesByNode) {
       if (since(outages.lastAt, now) <= FLAP_MS || recent.has(uuid)) continue;
       outagesByNode.delete(uuid);
-      if (outages.times >= MIN_FLAPS)
+      if (outages.times >= MIN_FLAPS) {
         onIncident({ ...incidentOf(uuid, outages), end: outages.lastAt });
+      }
     }
+
     return recent.size < waiting;
   };
 
@@ -83,13 +87,19 @@ function detector(
         if (before !== undefined && !after?.isInactive) recent.delete(before.uuid);
         // Count only nodes that we saw go down, not those that did so while the connection was
         // lost.
-        if (before === undefined || before.isStale || before.isInactive || !after?.isInactive)
+        if (before === undefined || before.isStale || before.isInactive || !after?.isInactive) {
           continue;
+        }
+
         // A daemon that campaigns, or loses most of its peers, may be the one that is cut off.
         const { view, leaders, assessment } = members;
         if (view !== undefined && (!leaders.has(view) || assessment.majority === "no")) continue;
-        if (members.counts.exporters === 0) count(after.uuid, seq, at);
-        else recent.set(after.uuid, { seq, begin: at });
+
+        if (members.counts.exporters === 0) {
+          count(after.uuid, seq, at);
+        } else {
+          recent.set(after.uuid, { seq, begin: at });
+        }
       }
     },
     advance,

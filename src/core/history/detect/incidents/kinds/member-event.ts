@@ -59,10 +59,12 @@ function detector(onIncident: (incident: MemberIncident) => void): IncidentDetec
   let hasExporter = false;
   let wasListed = false;
   let firstAt: number | undefined;
+
   return {
     update({ seq, at, changes, members, origin }) {
       const { showsRealCalls, isSimulation, includesPeerReports } = originTraits(origin);
       firstAt ??= at;
+
       // An exporter without a `state` introduces its members with `add`. One that collects reports,
       // and a merger of several, use it also for what they have missed.
       const isFirstHand = !includesPeerReports && origin?.witnesses === undefined;
@@ -74,14 +76,17 @@ function detector(onIncident: (incident: MemberIncident) => void): IncidentDetec
           (after?.raft !== undefined && (showsRealCalls || isSimulation));
         const isAdded = isMember(after) && !isMember(before) && !mayBeLeaving(before);
         const node = after === undefined || isAdded ? (after ?? before) : undefined;
+
         // Outside a complete list, only a member's own report shows that it is one.
         const isInList = hasExporter && wasListed && (node?.isListed || node?.raft !== undefined);
         const isSaid = isAnnounced && showsRealCalls && isTimely;
         if (node === undefined || !(isInList || isSaid)) continue;
+
         const event = isAdded ? "added" : "removed";
         const who = { node: nameOf(node), uuid: node.uuid };
         onIncident({ type: "member-event", seq, begin: at, end: at, event, ...who });
       }
+
       // An update without changes marks the end of a silence. Ignore the next changes of the list,
       // because they happened at some unknown time before.
       wasListed = members.counts.listed > 0 && changes.length > 0;
@@ -111,6 +116,7 @@ export function memberIncident(event: MemberEventType, explanation: Explanation)
   // Date a restart to the end of the gap in its log. The member may have been running until then,
   // logging lines that are not about Raft.
   const begin = instant(event === "restarted" ? until : at);
+
   return {
     type: "member-event",
     begin,

@@ -47,15 +47,23 @@ export const PROBLEM: IncidentKind<ProblemIncident> = {
 function title({ problem, begin, end }: ProblemIncident, span: string, nameOf: NameOfUuid): string {
   const own = displayText(problem.title, TITLE_LENGTH);
   if (end === undefined) return own;
+
   const lasted = end > begin ? span : "";
   if (problem.effect === "split") return `${own}${lasted}`;
-  if (problem.sides !== undefined && problem.sides.length > 2)
+
+  if (problem.sides !== undefined && problem.sides.length > 2) {
     return `Split into ${problem.sides.length} sides${lasted}`;
+  }
+
   // One member's lack of a majority is not the cluster's.
-  if (problem.isObserved && problem.kind === "no-majority")
+  if (problem.isObserved && problem.kind === "no-majority") {
     return `${stopsWrites(problem) ? "Leader without a majority" : "No majority in reach"}${lasted}`;
-  if (problem.effect === "risk" && LACKS_MAJORITY.test(own))
+  }
+
+  if (problem.effect === "risk" && LACKS_MAJORITY.test(own)) {
     return `${own.replace(LACKS_MAJORITY, " lacked a majority")}${lasted}`;
+  }
+
   const label = `${displayText(problem.label, TITLE_LENGTH)}${lasted}`;
   return stopsWrites(problem) || problem.members.length === 0
     ? capital(label)

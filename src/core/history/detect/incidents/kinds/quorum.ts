@@ -95,6 +95,7 @@ function detector(
 ): IncidentDetector<QuorumIncident> {
   let open: QuorumIncident | undefined;
   let last: CountsAssessment | undefined;
+
   return {
     update({ seq, at, members, changes, origin }) {
       const before = last;
@@ -111,13 +112,16 @@ function detector(
         });
         open = undefined;
       }
+
       if (problem === undefined) return;
       const { voters, up } = members.counts;
       const { exporter } = members;
+
       // The incident keeps its worst moment.
       const worst = open !== undefined && open.active <= up ? open : votersOf(members);
       const beganUnseen =
         open === undefined ? isLate || !isKnown(problem, before) : open.beganUnseen;
+
       open = {
         voters,
         ...worst,
@@ -187,12 +191,16 @@ function sentence(incident: QuorumIncident, story: SentenceContext): string {
       `either the others ${were} down, or it ${isOver ? "was" : "is"} cut off from them.`
     );
   }
-  if (isSplitAllOver(incident))
+
+  if (isSplitAllOver(incident)) {
     return `${splitText(incident, withLeader(incident, story), isOver)}. Nothing ${could} be committed.`;
+  }
+
   const up = `${votersLeft(incident)} ${were} ${isCutOff || incident.isOwnView ? "left" : "up"}`;
   const who = lostText(incident, withLeader(incident, story), isOver);
   const first = who === "" ? `Only ${up}.` : `${who}: ${up}.`;
   if (type === "quorum-lost") return `${first} Nothing ${could} be committed.`;
+
   const failures = spare === 0 ? "no more failures" : "1 more failure";
   return `${first} The cluster ${isOver ? "tolerated" : "tolerates"} ${failures}.`;
 }
@@ -225,8 +233,10 @@ function lostText({ lost, unknown }: QuorumIncident, nameOf: NameOfUuid, isOver 
       ? []
       : [`${namesText(names)} ${names.length === 1 ? is : are} ${how}`];
   });
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     parts.push(`the state of ${namesText(unknown.map(nameOf))} ${is} not known`);
+  }
+
   return parts.join(", ");
 }
 
@@ -275,12 +285,14 @@ function quorumSteps(
       : `${who}${votersLeft(incident)} left`;
     steps.push({ at: begin, status: "inactive", text, rank: 3 });
   }
+
   if (end !== undefined && cutOff === true) {
     steps.push(unseenEndStep(end));
   } else if (end !== undefined && activeAfter > active) {
     const text = `${activeAfter} of ${voters} voters ${activeAs(incident) === "connected" ? "connected" : "up"} again${incident.endedUnseen ? " by then" : ""}`;
     steps.push({ at: end, status: "follower", text, rank: 2 });
   }
+
   return steps;
 }
 
@@ -297,6 +309,7 @@ function lostAlarm(incident: QuorumIncident, span: string, nameOf: NameOfUuid): 
       : `${active === 0 ? "" : "Only "}${activeText(incident)}`;
     return { title: `No majority${span}`, advice: `${up}: nothing can be committed. ${check}` };
   }
+
   const name = nameOf(exporter);
   return {
     title: `${name} reaches no majority`,
@@ -313,6 +326,7 @@ function atRiskAlarm(incident: QuorumIncident): AlarmText {
     ? `Only ${up}. If another one fails, nothing can be committed.`
     : `${up}. The cluster survives one more failure, not two.`;
   const nodes = activeAs(incident) === undefined ? "nodes that are down" : "other nodes";
+
   return {
     title: `Tolerates ${isTight ? "no more failures" : "1 more failure"}`,
     advice: `${risk} Check the ${nodes}: their processes, their hosts, the network to them.`,

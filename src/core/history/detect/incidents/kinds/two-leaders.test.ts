@@ -15,11 +15,13 @@ function cardsAfter(...reports: readonly RoleReport[]): readonly string[] {
     state: uuid === "a" ? "leader" : "follower",
     raft: { term: 1 },
   }));
+
   fixture.receive({ at: 0, message: { type: "state", nodes } });
   for (const [at, uuid, state, term] of reports) {
     const node = { uuid, state, raft: { term } };
     fixture.receive({ at, message: { type: "nodechange", action: "update", node } });
   }
+
   const context = { now: instant(20_000), nameOf: String };
   return read(fixture, context.now).timeline.history.episodes.map(
     (group) => `${episodeTitle(group, context)}: ${episodeSentence(group, context)}`,
@@ -34,6 +36,7 @@ it("tells of a leader that returns, unless it steps down in the same moment", ()
       [9_000, "a", "leader", 1],
       [stepsDownAt, "a", "follower", 2],
     );
+
   const crash = "No leader for 1.0 s: a went down while it was leader. b was elected.";
   expect(cards(9_000.2)).toEqual([crash]);
   expect(cards(9_040)).toEqual([
@@ -63,6 +66,7 @@ it("names no term for a step-down beside members of a still newer one", () => {
     }));
     fixture.receive({ at, message: { type: "state", nodes } });
   };
+
   state(0, ["leader", 5], ["follower", 5], ["follower", 5]);
   state(1_000, ["follower", 6], ["follower", 9], ["follower", 9]);
   state(2_000, ["follower", 9], ["leader", 9], ["follower", 9]);

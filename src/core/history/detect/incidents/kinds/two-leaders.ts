@@ -112,29 +112,35 @@ function detector(
 ): IncidentDetector<TwoLeadersIncident> {
   let open: TwoLeadersIncident | undefined;
   let transfer: Transfer | undefined;
+
   /** The newest term in which each node said that it leads. */
   const terms = new Map<string, number>();
   /** Whether it was known before this update who claims to lead, or that nobody does. */
   let wasKnown = false;
   const askedAt = new Map<string, Instant>();
+
   return {
     update(update) {
       const { seq, at, changes } = update;
       const { claimants: leaders, assessment } = update.members;
       if (transfer && hasLapsed(transfer, update)) transfer = undefined;
+
       for (const { before, after } of changes) {
         if (after?.role !== "leader") continue;
         // A leader's later reports may leave its term out.
         const goesOn = before?.role === "leader" && !before.isStale;
         terms.set(after.uuid, after.raft?.term ?? (goesOn ? terms.get(after.uuid) : 0) ?? 0);
       }
+
       const isSame =
         open?.leaders.length === leaders.size && open.leaders.every((uuid) => leaders.has(uuid));
+
       // Other leaders make another incident.
       if (open !== undefined && !isSame && leaders.size > 1) {
         onIncident({ ...open, end: at });
         open = undefined;
       }
+
       if (assessment.leadership === "several") {
         const returned = open === undefined ? returnedLeader(changes, leaders, terms) : undefined;
         const first = returned === undefined ? [] : [returned];
@@ -146,6 +152,7 @@ function detector(
           ({ before, after }) => before?.absence && after && leaders.has(after.uuid),
         );
         const winner = changes.find((change) => isWin(change, askedAt))?.after;
+
         open = {
           type: "two-leaders",
           seq,
@@ -166,6 +173,7 @@ function detector(
         if (!changesNothing(ended, update)) onIncident(asChange(ended, update) ?? ended);
         open = undefined;
       }
+
       wasKnown = leaders.size > 0 || assessment.leaderless === "yes";
     },
     vote({ at, source, isAnswer }) {
@@ -206,9 +214,12 @@ function asChange(
     sameTerm,
     transferredTo,
   } = incident;
+
   const { absence, deposedBy, flags } = update.members.get(old) ?? {};
-  if (winner === undefined || winner === old || hasReturned || sameTerm !== undefined)
+  if (winner === undefined || winner === old || hasReturned || sameTerm !== undefined) {
     return undefined;
+  }
+
   const lostAt = deposedBy?.at ?? absence?.since;
   const wasSilent =
     absence && !deposedBy && (flags?.includes("silent") || update.at - begin < EARLIEST_MISS_MS);
@@ -216,10 +227,12 @@ function asChange(
   const wasLost = lostAt !== undefined && lostAt < begin;
   const isRevision = isOneRevision(incident, update);
   if (lost === undefined || !(wasLost || wasSilent || isRevision)) return undefined;
+
   const when = wasLost ? { at: lostAt } : ({ isLate: true } as const);
   const handover =
     isRevision && transferredTo === winner && ({ how: "stepped down", transferredTo } as const);
   const votes = { candidacies: [], votesAsked: 0, votesAnswered: 0 };
+
   return {
     type: "leader-change",
     seq,
@@ -286,22 +299,28 @@ function sentence(incident: TwoLeadersIncident, story: SentenceContext): string 
     const all = `${namesText(leaders.map(nameOf))} ${end === undefined ? "claim" : "claimed"}`;
     return `${all} to lead the same term, ${sameTerm}. Raft allows one leader a term.`;
   }
+
   if (hasReturned === true) {
     const leads = end === undefined ? "leads" : "led";
     return `${nameOf(old)} came back and ${claims} to lead, though ${next} ${leads} by then.`;
   }
+
   if (incident.wasOutOfSight === true) {
     return `${next} became leader while it was unreachable, and ${nameOf(old)} ${claims} to lead.`;
   }
+
   if (transferredTo !== undefined) {
     const former = nameOf(leaders.at(-2) ?? old);
     return transferredTo === remaining
       ? `${former} handed the lead to ${nameOf(transferredTo)}.`
       : `${former} asked ${nameOf(transferredTo)} to take over.`;
   }
+
   if (isOneChange(incident)) return `${nameOf(remaining ?? "")} took over from ${nameOf(old)}.`;
-  if (incident.lost !== undefined)
+  if (incident.lost !== undefined) {
     return `${lossSentence(incident.lost, story)} The others elected ${nameOf(others.at(-1) ?? "")}.`;
+  }
+
   const outlook = end === undefined ? " Only a leader of the newest term can commit." : "";
   const cause = story.isByTest === true ? "" : ` ${CAUSE_UNKNOWN}`;
   return `${next} became leader while ${nameOf(old)} ${claims} to lead.${cause}${outlook}`;
@@ -314,6 +333,7 @@ function twoLeadersSteps(
   const [old = "", ...others] = leaders;
   const came = hasReturned === true ? [old] : elected ? [elected.uuid] : others.slice(-1);
   const does = hasReturned || wasOutOfSight ? "is back, and claims to lead" : "becomes leader";
+
   const steps: RankedStep[] = came.map((uuid) => ({
     at: begin,
     status: "leader",
@@ -329,5 +349,6 @@ function twoLeadersSteps(
     const text = `${namesText(gone.map(nameOf))} no longer ${gone.length === 1 ? "leads" : "lead"}`;
     steps.push({ at: end, status: "follower", text, rank: 3 });
   }
+
   return steps;
 }

@@ -60,6 +60,7 @@ export function causeBy(
 ): ElectionCause | undefined {
   if (evidence.length === 0) return undefined;
   const whole = `${culprit.name} ${basis === "inferred" ? "probably " : ""}${what}`;
+
   return {
     cause,
     culprit,
@@ -97,20 +98,24 @@ function transferred(loss: LossContext): ElectionCause | undefined {
   // A transfer to the leader itself began its leadership, and did not end it.
   const candidates = loss.candidates.filter((one) => one !== leader);
   if (candidates.length === 0) return undefined;
+
   const from = Math.max(loss.from, at - NOTICE_MS / 2);
   // Only a transfer to one of the candidates can have caused this election.
   const isTaken = (to?: string): boolean => !to || candidates.some((one) => one.names.includes(to));
+
   const lines = index
     .events(leader, "transfer", from, soonAfter(loss, CLOCK_ERROR_MS))
     .filter((line) => line.fact.type !== "transfer" || (isTaken(line.fact.to) && line.at <= at + 1))
     .concat(...candidates.map((one) => index.events(one, "was-handed", from, at + 1)));
   if (lines.length === 0) return undefined;
+
   const stops = index.events(leader, "shutdown", from - NOTICE_MS / 2, at);
   const basis = lines.every(({ fact }) => fact.isLikely) ? "inferred" : "stated";
   const to = candidates.map(({ name }) => name).join(" or ");
   const handed = `${basis === "stated" ? "" : "probably "}handed the lead to ${to}`;
   const cause = stops.length > 0 ? "shutdown" : "transfer";
   const what = `${leader.name} ${stops.length > 0 ? "was shut down and " : ""}${handed}`;
+
   return { cause, culprit: leader, what, basis, evidence: [...stops, ...lines] };
 }
 
@@ -161,11 +166,13 @@ function stopped({
     const detail = "it closed or refused connections";
     return causeBy(leader, "stopped", "inferred", "stopped", closed, detail);
   }
+
   // If the leader's log continues without a start, its process was still running.
   if (start === undefined || next.at < start.until - STARTING_MS) return undefined;
   // A stop explains nothing if it was over long before, or if the old process was heard afterwards.
   const later = index.about(leader, at + SETTLE_MS, start.until - NOTICED_MS);
   if (start.until < at - RETRY_MS || later.some(({ fact }) => heardIn(fact))) return undefined;
+
   const last = index.last(leader, next.at);
   const time = timeOfDay(next.at, next.time);
   const evidence = [...closed.slice(0, 2), next];
@@ -174,6 +181,7 @@ function stopped({
     const told = { what, detail: `its connections closed, and it started at ${time}`, evidence };
     return closed[0] && { cause: "stopped", culprit: leader, basis: "inferred", ...told };
   }
+
   // If the election is known only from the restarted leader's log, it may have been much earlier.
   const isLate = next.at <= at && index.own(leader, at, at + 1).some(({ fact }) => fact.leader);
   const detail = `it started again at ${time}`;
@@ -196,11 +204,14 @@ function stalled({ leader, from, at, index }: LossContext): ElectionCause | unde
     .filter(
       (line) => line.at - msOf(line) <= at && (msOf(line) === 0 || msOf(line) >= LATE_HEARTBEAT_MS),
     );
+
   const kind = STALLS.find(({ trouble }) => lines.some(({ fact }) => fact.trouble === trouble));
   if (kind === undefined) return undefined;
+
   const ms = Math.max(...lines.filter(({ fact }) => fact.trouble === kind.trouble).map(msOf));
   const how = lines.some(({ fact }) => fact.isBusy) ? "was too busy to answer" : kind.what;
   const what = ms > 0 ? `${how} for ${(ms / 1_000).toFixed(1)} s` : how;
+
   // If the stall outlasted the start of the election, the leader can't have sent heartbeats.
   const outlasts = lines.some((line) => line.at >= at && msOf(line) >= CLOCK_ERROR_MS);
   return causeBy(leader, kind.cause, outlasts ? "stated" : "hinted", what, lines);
@@ -228,6 +239,7 @@ export function candidateCutOff(
   const { leader, at, index, history } = loss;
   const near = [at - NOTICED_MS, at + NOTICED_MS] as const;
   const links = during(history.links, ...near).filter(isSilent);
+
   // A single missed heartbeat is not recorded as a failing link, so search the lines too.
   const missed = { by: index.own(candidate, ...near), peer: index.about(candidate, ...near) };
   const ends = (["by", "peer"] as const).map((end): readonly LinePlace[] => {
@@ -235,20 +247,24 @@ export function candidateCutOff(
     const own = links.filter((link) => link[end] === candidate.name);
     return (said[0] ? said : own.flatMap(({ signs }) => between(signs, ...near))).slice(0, 2);
   });
+
   // The lost contact is certain only if both ends logged it.
   const basis = ends.every(({ length }) => length > 0) ? "stated" : "inferred";
   const what = `had no contact with ${leader.name}, which stayed leader`;
+
   // A running leader would have logged the lost contact by now. A silent one may have been frozen.
   const mayBeFrozen =
     history.habits.complainsEveryMs !== undefined &&
     history.ends.has(leader) &&
     index.own(leader, at - NOTICED_MS, at + SETTLE_MS).length === 0;
+
   const cut = mayBeFrozen
     ? undefined
     : causeBy(candidate, "lost-contact", basis, what, ends.flat());
   const gaveUp =
     cut?.basis === "inferred" ? index.events(candidate, "lost-majority", at - NOTICED_MS, at) : [];
   const unaware = removed(candidate, "did not know that it had been", 0, loss);
+
   return (
     unaware ?? causeBy(candidate, "lost-majority", "hinted", `had ${STEPPED_DOWN}`, gaveUp) ?? cut
   );
@@ -267,8 +283,10 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): ElectionCa
     .filter((line) => line.at <= at || line.fact.loss !== "closed")
     // Rule 11: ignore reports from a member that is shutting down, as it loses all connections.
     .filter((line) => !index.events(line.owner, "shutdown", line.at - EXIT_MS, line.at)[0]);
+
   const [informant, second] = new Set(evidence.map(({ owner }) => owner.name));
   if (informant === undefined) return undefined;
+
   const { size } = new Set(
     evidence.flatMap((one) => (one.fact.loss === "silent" ? one.owner : [])),
   );
@@ -276,6 +294,7 @@ export function unreachable(loss: LossContext, isConfirmed: boolean): ElectionCa
   const culprit = isConfirmed || second !== undefined ? leader : undefined;
   const who = `${second === undefined ? informant : "The others"}${basis === "stated" ? "" : " probably"}`;
   const what = `${who} lost contact with ${leader.name}`;
+
   return { cause: "unreachable", culprit, what, basis, evidence };
 }
 
@@ -291,13 +310,16 @@ export function circumstance(loss: LossContext): ElectionCause | undefined {
     .events(leader, "slow-apply", from, at + REPEAT_MS)
     .filter((line) => line.at - (line.fact.forMs ?? 0) <= at);
   if (slow[0]) return causeBy(leader, "slow-apply", "hinted", "was slow to apply entries", slow);
+
   const { member, evidence = [] } =
     between(events, from, at).find(({ type }) => type === "added") ?? {};
   if (member) return causeBy(member, "added", "hinted", "was added to the cluster", evidence);
+
   const jump = clockJumps.find(
     (each) => [leader, ...candidates].includes(each.member) && each.at >= from && each.at <= at,
   );
   if (jump === undefined) return undefined;
+
   const culprit = jump.member;
   const what = `The clock on ${jump.member.name} jumped`;
   return { cause: "clock-jump", culprit, what, basis: "hinted", evidence: [jump.place] };
@@ -308,6 +330,7 @@ export function heartbeatsLost(loss: LossContext): ElectionCause | undefined {
   const { leader, from, at, index } = loss;
   // A removed member gets no heartbeats anyway, so its candidacy says nothing about them.
   const candidates = loss.candidates.filter((one) => removed(one, "was", 0, loss) === undefined);
+
   // If a candidate's log lacks its candidacy, it may also lack a transfer, which looks the same.
   const lacksCandidacy = (candidate: LogMember): boolean =>
     candidate.files.length > 0 &&
@@ -315,15 +338,18 @@ export function heartbeatsLost(loss: LossContext): ElectionCause | undefined {
       .own(candidate, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS)
       .every(({ fact }) => fact.role !== "candidate" && fact.role !== "pre-candidate");
   if (candidates.every(lacksCandidacy)) return undefined;
+
   // A leader that had already taken another role had no heartbeats to send.
   const isOtherRole = ({ fact }: TimedFact): boolean =>
     fact.type === "role" && fact.role !== "leader";
   if (index.find(leader, justAfter(from), at - CLOCK_ERROR_MS, isOtherRole)) return undefined;
+
   const evidence = index
     .own(leader, at, at + CLOCK_ERROR_MS)
     .filter(({ fact }) => ["was-requested", "outdated", "voted"].includes(fact.type))
     .filter(({ fact }) => candidates.some(({ names }) => names.includes(fact.other ?? "")));
   if (evidence.length === 0 || hadGivenUp(leader, at - AT_ONCE_MS, index)) return undefined;
+
   const what = `Heartbeats from ${leader.name} probably did not arrive`;
   const detail = "it was running and received the vote request";
   return { cause: "unreachable", culprit: leader, what, basis: "inferred", detail, evidence };

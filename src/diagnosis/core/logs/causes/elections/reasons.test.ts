@@ -37,6 +37,7 @@ test.each([
     votes(62.3, others.replace("b", ""), "b", 3),
     win(62.3, names, "b", 3),
   ]);
+
   expect(election).toMatchObject({
     term: 3,
     reason: `${away} rejoined with term 3, forcing a to step down.`,
@@ -55,6 +56,7 @@ test("a loser that tells the old leader of the new term has not caused the elect
     votes(61.2, "a", "b", 3),
     win(61.2, "abc", "b", 3).slice(1),
   ]);
+
   expect(election).toMatchObject({ term: 3, cause: "unreachable", culprit: "a" });
 });
 

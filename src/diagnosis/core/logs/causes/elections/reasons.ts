@@ -72,13 +72,16 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
     all.length > 0 ? diagnosisFrom(all, lookup).problems : [];
   const out = findings.filter(({ kind, effect }) => effect === "no-vote" && kind !== "unreachable");
   const faults = told(out);
+
   // Word a crash loop as a single crash, since the later crashes did not cause the election.
   const fatal = told(out.flatMap((finding) => (finding.isFatal ? { ...finding, count: 1 } : [])));
   const crashes = fatal.map((crash) => ({ ...crash, title: `${crash.members[0]} ${crash.label}` }));
+
   const starts = history.events.flatMap(({ type, member, at, until = at, evidence }) => {
     const from = type === "restarted" ? at : -Infinity;
     return type === "restarted" || type === "started" ? { member, from, until, evidence } : [];
   });
+
   const sources = { ...indexed, starts: starts.toSorted((a, b) => a.until - b.until) };
   // A member that led its own one-member cluster replaced nobody.
   const alone = history.leaders.filter(({ isAlone }) => isAlone);
@@ -87,11 +90,13 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
   const elections = history.elections.filter((election) => !isAlone(election));
   const lost = leadersBefore(elections, { ...history, ...indexed });
   let previous: Turn | undefined;
+
   elections.forEach((election, place) => {
     const { at, winner, candidates } = election;
     const turn: Turn = { election, before: lost[place] };
     const cause = clusterStarted(turn, sources) ?? causeOf(turn, previous, sources);
     turn.cause = cause;
+
     // Without a direct cause, look for a problem of the replaced leader or, if nobody won, of the
     // candidates.
     const reason = cause
@@ -99,16 +104,20 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
       : previous
         ? (byProblem(faults, winner ? [turn.before?.leader] : candidates, at) ?? UNKNOWN)
         : ofFirst(turn, sources);
+
     const crash = cause?.cause === "stopped" && byProblem(crashes, [cause.culprit], at);
     const found = crash ? { ...reason, ...crash, confidence: reason.confidence } : reason;
+
     // A leader's shutdown that is logged just before the news leaves no room for another cause.
     const followsShutdown = found.cause === "shutdown" && at - (found.loggedAt ?? 0) <= SETTLE_MS;
     const isUnexplained = election.firstSeen && !followsShutdown;
     Object.assign(election, isUnexplained ? { ...UNSEEN, earlierLoss: found } : found);
     previous = turn;
   });
-  for (const election of history.elections.filter(isAlone))
+
+  for (const election of history.elections.filter(isAlone)) {
     Object.assign(election, ledAlone(election, sources));
+  }
 }
 
 function ledAlone({ winner, at }: PlainElection, { index }: Sources): Reason {
@@ -145,6 +154,7 @@ function causeOf(
   const { index, history, lookup, starts } = sources;
   const { at, candidates, winner, votes } = election;
   if (before === undefined) return disconnected({ from: at - NOTICED_MS, at, candidates }, sources);
+
   const { leader, until = Infinity, end } = before;
   const [first] = candidates;
   const failed = previous?.before === before && !previous.election.winner ? previous : undefined;
@@ -160,6 +170,7 @@ function causeOf(
     if (mayHaveWon && at - failed.election.at > NOTICED_MS) return undefined;
     return failed.cause;
   }
+
   // Without a majority, the election may come long after the leader was lost.
   const from = Math.max(before.from, Math.min(at, latestEnd(before) ?? until) - NOTICED_MS);
   // With times in whole seconds, a voter's line may seem to come before the candidate's own.
@@ -173,23 +184,28 @@ function causeOf(
   const ledOn = livesOn && winner === undefined && until > at && first !== leader;
   const fate = causes.leaderFate(loss, ledOn);
   if (fate !== undefined || ledOn) return fate ?? (first && causes.candidateCutOff(first, loss));
+
   const back =
     returnedMeanwhile(election, before, loss, sources) ??
     (wasAlone && failed
       ? returned(failed.election, loss, sources)
       : deposedAfterRefusal(loss, sources));
+
   // A leader that starts the next election itself was not lost.
   if (back !== undefined || first === leader) return back ?? sawNewerTerm(before, sources);
   const wonAt = lookup.nextWin(at);
   const isReplaced =
     wonAt - at < RETRY_MS && lookup.leadershipsBefore(wonAt).at(-1)?.leader !== leader;
+
   // A voter that turns the candidate away much later still hears from the leader.
   const isStillFollowed = (): boolean =>
     between(history.signs, at + SETTLE_MS, wonAt).some(({ sign }) => sign.detail === "disrupts");
+
   const isConfirmed =
     (isReplaced && !isStillFollowed()) ||
     candidates.length > 1 ||
     votes.some((vote) => vote.granted && vote.from !== vote.for);
+
   // If others hear from the leader after its log ends, the log was just copied earlier.
   const isHeardAgain = (): boolean => lookup.next(`heard ${leader.name}`, at) < Infinity;
   return (
@@ -222,11 +238,13 @@ function returned(
   const { leader, at, index } = loss;
   const own = index.own(leader, at - NOTICED_MS, at + 1);
   const said = own.filter(({ fact }) => fact.type === "outdated" || fact.type === "was-requested");
+
   // Several members may have been cut off. The leader's own line says which one sent the term.
   const sender = said.find(({ fact }) => fact.type === "outdated")?.fact.other;
   const member = sender === undefined ? candidates[0] : members.named(sender);
   const what = rejoined(leader, term);
   if (said.length > 0) return member && causes.causeBy(member, "returned", "stated", what, said);
+
   // If the leader logged nothing about it, infer the cause only if it starts the next election.
   if (!member || !index.find(leader, at, at + 1, isCandidacy)) return undefined;
   const tries = index.own(member, at - NOTICED_MS, at).filter(isCandidacy);
@@ -269,6 +287,7 @@ function deposedAfterRefusal(
     const what = rejoined(leader);
     if (refusal) return causes.causeBy(culprit, "returned", "inferred", what, [refusal, line]);
   }
+
   return undefined;
 }
 
@@ -299,11 +318,13 @@ function disconnected(
   const said = near.filter(({ fact }) => fact.isDisconnected);
   const first = said.find(({ owner }) => owner === candidates[0]) ?? said[0];
   if (first === undefined) return undefined;
+
   const lines = said.filter(({ owner }) => owner === first.owner);
   if (!first.fact.isShutDown) {
     const what = `${first.owner.name} lost its connection to the leader`;
     return { cause: "unreachable", what, basis: "hinted", evidence: lines };
   }
+
   // A leader that shuts down closes its connections soon after, which shows who it was.
   const after = facts.slice(firstFrom(facts, first.at), firstFrom(facts, first.at + NOTICE_MS / 2));
   const closed = after.find(({ fact }) => fact.loss === "closed");
@@ -311,6 +332,7 @@ function disconnected(
   const who = leader?.name ?? (culprit ? `The leader, probably ${culprit.name},` : "The leader");
   const basis = culprit === leader ? "stated" : "inferred";
   const evidence = lines.concat(closed ?? []);
+
   return { cause: "shutdown", culprit, what: `${who} was shut down`, basis, evidence };
 }
 
@@ -321,6 +343,7 @@ function clusterStarted({ election, before }: Turn, sources: Sources): ElectionC
   const recent = during(starts, Math.max(before?.from ?? -Infinity, at - REPEAT_MS), at + 1).filter(
     ({ from, until }) => until < at + 1 && (before === undefined || from > -Infinity),
   );
+
   // With times in whole seconds, only the line order shows that a candidacy came before a restart.
   const stoodFirst = (one: LogMember): boolean => {
     const own = index.own(one, at, at + 1);
@@ -330,6 +353,7 @@ function clusterStarted({ election, before }: Turn, sources: Sources): ElectionC
     );
   };
   if (recent.length === 0 || candidates.some(stoodFirst)) return undefined;
+
   // Count only members that were down together with the leader, to rule out a rolling restart.
   const own = recent.findLast(({ member }) => member === before?.leader);
   const stopsBefore = (a: (typeof recent)[number], b: typeof a): boolean =>
@@ -340,9 +364,11 @@ function clusterStarted({ election, before }: Turn, sources: Sources): ElectionC
   const owners = new Set(down.map(({ member }) => member));
   const isPossible = before ? owners.size > 1 : (history.leaders[0]?.from ?? at) >= at;
   if (!isPossible || 2 * owners.size <= history.ends.size) return undefined;
+
   // Rule 1: members without a log can't be assumed to have started too.
   if (!before && 2 * owners.size <= history.members.length) return undefined;
   if (owners.size === 1 && !history.areAllMembersKnown && !hasWonAlone(history)) return undefined;
+
   const evidence = recent.flatMap((start) => start.evidence.slice(-1));
   const what = before ? "A majority of the members restarted" : "The cluster started";
   return { cause: "cluster-started", what, basis: "stated", evidence };
@@ -356,6 +382,7 @@ function reasonOf(found: ElectionCause, { at }: PlainElection, sources: Sources)
     : lacksLines(sources.history, at - RETRY_MS, at + RETRY_MS) && "some lines could not be read";
   const caveat = basis === "stated" && doubt ? ` (probably: ${doubt})` : "";
   const hedge = basis === "hinted" ? ", which is probably the cause" : caveat;
+
   return {
     reason: sharedText(`${what}${detail === undefined ? "" : ` (${detail})`}${hedge}.`),
     // The brief form has no room for a caveat, and would claim too much without it.
@@ -381,9 +408,11 @@ function ofFirst({ election, before }: Turn, { history, index }: Sources): Reaso
     const followsLoneWin = history.leaders.some(({ isAlone, from }) => isAlone && from < at);
     return followsLoneWin && election.term === 1 ? FOUNDED : UNKNOWN;
   }
+
   const near = candidate && index.own(candidate, at - CLOCK_ERROR_MS, at + CLOCK_ERROR_MS);
   const loss = near?.find(({ fact }) => before.leader.names.includes(fact.lost ?? ""));
   if (loss === undefined || loss.owner === before.leader) return UNKNOWN;
+
   const reason = `${loss.owner.name} heard no more from ${before.leader.name}. ${UNKNOWN.reason}`;
   return { ...UNKNOWN, reason, evidence: [loss] };
 }

@@ -70,20 +70,26 @@ function serverEventsOf(
   const { facts, members, uncovered } = lookup.history;
   const names = members.map(({ name }) => name);
   const events = [] as ServerEvent[];
-  for (const { fact, owner, at } of facts)
+  for (const { fact, owner, at } of facts) {
     if (fact.type === "started") events.push([at, "ends", owner.name]);
+  }
+
   for (const name of names) {
     for (const { at } of lookup.downtimesOf(name)) events.push([at, "ends", name]);
     // Any group may have lost its leader in a time that no log covers.
     for (const { from } of uncovered) events.push([justAfter(from), "ends", name]);
   }
+
   for (const finding of findings) {
     const { kind, effect, members: own, from, until = Infinity } = finding;
-    if (kind === "no-majority" && effect === undefined)
+    if (kind === "no-majority" && effect === undefined) {
       events.push(...eventsOfOutage(finding, lookup, replicas));
-    for (const name of effect === "no-vote" ? own : [])
+    }
+    for (const name of effect === "no-vote" ? own : []) {
       events.push([from, "leaves", name], [until, "returns", name]);
+    }
   }
+
   return events.filter(([at]) => at <= lookup.end).toSorted(([a], [b]) => a - b);
 }
 
@@ -95,18 +101,22 @@ function eventsOfOutage(
 ): readonly ServerEvent[] {
   const { from, until = Infinity } = outage;
   const { members, habits } = lookup.history;
+
   // Where no leader ever logs it, each group's own replicas decide, as far as they are known.
   const times = habits.stallsSilently ? replicas.failuresIn(outage) : [from];
   return times.flatMap((at) => {
     const majorities = habits.stallsSilently ? replicas.majoritiesAt(at) : undefined;
     const isAnyLost = [...(majorities?.values() ?? [])].includes("no");
+
     return members.flatMap(({ name }): readonly ServerEvent[] => {
       // A server doesn't log that it lost the majority if there is no metadata group, or if its log
       // has already ended.
       const wouldSay = lookup.leaderships.length > 0 && lookup.endOf(name) >= from;
       if (wouldSay && !isAnyLost) return [];
+
       const spares = (group: string): boolean =>
         wouldSay ? majorities?.get(group) !== "no" : majorities?.get(group) === "yes";
+
       return [
         [at, "leaves", name, spares],
         [until, "returns", name],
@@ -146,6 +156,7 @@ export class GroupLeaders {
       }
       this.#add(timed, known.members);
     }
+
     for (const event of events.slice(next)) this.#applyServerEvent(event);
     this.#end();
     this.changes.sort((a, b) => a.at - b.at);
@@ -161,16 +172,20 @@ export class GroupLeaders {
       server.returnedAt = at;
       server.out -= 1;
       if (server.out > 0) return;
-      for (const [group, change] of server.left)
-        if (group.last === change && change?.complaint === undefined)
+      for (const [group, change] of server.left) {
+        if (group.last === change && change?.complaint === undefined) {
           this.#set(group, { at, state: "led", leader: name });
+        }
+      }
       return server.left.clear();
     }
+
     for (const group of server.led) {
       if (spares?.(group.name)) continue;
       this.#set(group, { at, state: "unknown" });
       server.left.set(group, group.last);
     }
+
     if (type === "leaves") server.out += 1;
     if (type === "ends" || this.#lookup.statusAt(name, at)?.life === "down") server.left.clear();
   }
@@ -179,19 +194,22 @@ export class GroupLeaders {
     const { fact, owner, at, group: name = "" } = timed;
     const group = entryOf(this.#groups, name, (): GroupState => ({ name }));
     const leads = group.last?.leader === owner.name;
-    if (fact.role === "leader") this.#win(group, timed);
-    else if (fact.type === "follows" && fact.leader !== undefined)
+    if (fact.role === "leader") {
+      this.#win(group, timed);
+    } else if (fact.type === "follows" && fact.leader !== undefined) {
       this.#follow(group, timed, named(fact.leader).name);
-    else if (fact.trouble === "lost-majority") {
+    } else if (fact.trouble === "lost-majority") {
       if (!this.#leaderRemains(group, timed)) this.#complain(group, timed);
     } else if (fact.type === "role" || fact.type === "follows") {
       // A pre-vote deposes nobody.
       const isNewer = fact.role === "candidate" && (timed.term ?? 0) > (group.term ?? 0);
       const isLost = (isNewer || fact.type === "follows") && !this.#leaderRemains(group, timed);
-      if (group.last?.state === "led" && (leads || isLost))
+      if (group.last?.state === "led" && (leads || isLost)) {
         this.#set(group, { at, state: "unknown" });
+      }
       if (fact.type === "role" && fact.role !== "follower") this.#try(group, timed, fact.role);
     }
+
     if (group.deposed === owner.name) group.deposed = undefined;
     if (group.last === undefined) this.#set(group, { at, state: "unknown" });
   }
@@ -203,12 +221,14 @@ export class GroupLeaders {
   #end(): void {
     const servers = [...this.servers.values()];
     if (servers.some(({ out }) => out > 0)) return;
+
     for (const group of this.#groups.values()) {
       const at = Math.max(group.complainedAt ?? Infinity, ...servers.map((one) => one.returnedAt));
       // As in rule 2, a complaint holds until its server has not repeated it for long enough.
       const by = group.last?.complaint?.by;
-      if (by !== undefined && at + QUIET_MS <= this.#lookup.endOf(by))
+      if (by !== undefined && at + QUIET_MS <= this.#lookup.endOf(by)) {
         this.#set(group, { at: at + 1, state: "unknown" });
+      }
     }
   }
 
@@ -241,10 +261,12 @@ export class GroupLeaders {
   #leaderRemains({ last, deposed }: GroupState, { owner, at }: TimedFact): boolean {
     const { leader, at: since = at } = last ?? {};
     if (leader === undefined || leader === owner.name) return false;
+
     // A deposed leader is only reporting the end of its own leadership.
     if (deposed === owner.name) return true;
     const { out, returnedAt } = this.#server(owner.name);
     if (out > 0 || at - returnedAt <= NOTICED_MS || at - since <= NOTICED_MS / 3) return true;
+
     // If the leader's own log continues, it would have mentioned losing the lead.
     const restart = this.#lookup.next(`start ${leader}`, at);
     return restart < Infinity
@@ -266,15 +288,20 @@ export class GroupLeaders {
     const { last } = group;
     group.complainedAt = at;
     if (last?.complaint !== undefined) return;
+
     const complaint: GroupComplaint = { by: owner.name, at, file, line };
     const state = this.#isPartial ? "unknown" : "none";
+
     // If the leader became unknown only recently, date the outage from that change.
     const isSince = last?.state === "unknown" && at - last.at <= REPEAT_MS;
     const isAfterGap = this.#lookup.history.uncovered.some(
       ({ to }) => to <= at && to > (last?.at ?? at),
     );
-    if (isSince && !isAfterGap) Object.assign(last, { state, complaint });
-    else this.#set(group, { at, state, complaint });
+    if (isSince && !isAfterGap) {
+      Object.assign(last, { state, complaint });
+    } else {
+      this.#set(group, { at, state, complaint });
+    }
   }
 
   #set(group: GroupState, what: Omit<GroupChange, "group" | "former">): void {
@@ -287,6 +314,7 @@ export class GroupLeaders {
       losses.push(group.loss);
       led.delete(group);
     }
+
     if (what.leader !== undefined) {
       this.#server(what.leader).led.add(group);
       if (group.loss && what.place) group.loss.ledAt = what.at;
@@ -295,6 +323,7 @@ export class GroupLeaders {
       const hasLeft = this.#lookup.statusAt(former?.name ?? "", what.at)?.why === "shutdown";
       group.deposed = hasLeft || last?.complaint ? undefined : former?.name;
     }
+
     group.last = { group: group.name, ...what, ...(former && { former }) };
     this.changes.push(group.last);
   }

@@ -47,6 +47,7 @@ export function withGroupFindings(
     const away = found.filter(
       (each) => each.effect === "no-vote" && (until < Infinity ? meets(each) : endsAlike(each)),
     );
+
     // Rule 12: servers that had long been out don't explain why the groups stalled only then.
     const out = away.some((each) => each.from >= from - RETRY_MS) ? away : [];
     const complaints = changes.flatMap(({ complaint }) => complaint ?? []);
@@ -55,6 +56,7 @@ export function withGroupFindings(
     const isCertain = changes.some(({ state }) => state === "none");
     const names = [...new Set(changes.map(({ group }) => group))];
     const first = Math.min(from, ...same.map((each) => each.from));
+
     return {
       kind: "no-majority",
       members: [],
@@ -73,9 +75,11 @@ export function withGroupFindings(
         .flatMap(quote),
     };
   });
+
   const rest = found.flatMap((finding): readonly ProblemFinding[] => {
     const { kind, effect, members } = finding;
     if (absorbed.has(finding)) return [];
+
     if (["no-majority", "churn", "split-brain"].includes(kind)) {
       const stalled = kind === "no-majority" ? countStalled(finding) : 0;
       const about = [
@@ -85,9 +89,11 @@ export function withGroupFindings(
       if (about.length === 0) return [finding];
       return [{ ...finding, remark: `This is about ${listOf(about)}.` }];
     }
+
     const own = effect === "no-vote" ? leaders.servers.get(members[0] ?? "")?.losses : undefined;
     return [{ ...finding, wasLeader: false, remark: own && failover(finding, own, noun) }];
   });
+
   return [...rest, ...stalls];
 }
 
@@ -117,8 +123,10 @@ function stallsIn(changes: readonly GroupChange[]): readonly Stall[] {
       all = [];
     }
   }
+
   const [first] = open.values();
   if (first === undefined) return stalls;
+
   return [...stalls, { from: first.at, until: Infinity, changes: [...open.values()] }];
 }
 
@@ -142,6 +150,7 @@ export function silentServers(
   const waves = [...servers].flatMap(([server, own]) =>
     wavesIn(own.losses).map((wave) => ({ server, wave })),
   );
+
   return waves.flatMap(({ server, wave }): readonly ProblemFinding[] => {
     const { at: from = 0, led = 0 } = wave[0] ?? {};
     const until = lookup.next(`writes ${server}`, from - STARTING_MS);
@@ -153,8 +162,10 @@ export function silentServers(
     );
     const stalledAt = stalls[firstFrom(stalls, from - STARTING_MS)]?.at ?? Infinity;
     if (!logsStepDown && stalledAt > Math.min(until, from + 2 * NOTICED_MS)) return [];
+
     const isGap = lookup.history.uncovered.some((gap) => gap.from <= from && from < gap.to);
     if (!isSilent || isKnown || isGap || lost < LEAST_LOST_GROUPS || 2 * lost <= led) return [];
+
     const about = { members: [server], from, until: unlessLasting(until), began: changeBy(from) };
     const how = { confidence: "probable", detail: "stopped", effect: "no-vote" } as const;
     return [{ kind: "unreachable", ...about, ...how, count: lost, evidence: [] }];
@@ -169,14 +180,18 @@ function failover(
 ): string | undefined {
   const lost = between(losses, from - STARTING_MS, from + STARTING_MS);
   if (lost.length === 0) return undefined;
+
   const moved = lost.filter(({ ledAt }) => ledAt < Math.max(until, from + NOTICED_MS));
   const longest = moved.reduce((most, { ledAt }) => Math.max(most, ledAt - from), 1);
   const within = `within ${formatWholeSeconds(duration(Math.ceil(longest / 1_000) * 1_000))}`;
   const all = lost.length === 1 ? one : `${lost.length.toLocaleString("en")} ${many}`;
   const meanwhile = until < Infinity ? "in that time " : "";
   if (moved.length === 0) return `No new leader was logged ${meanwhile}for the ${all} it led.`;
-  if (moved.length < lost.length)
+
+  if (moved.length < lost.length) {
     return `Of the ${all} it led, ${moved.length.toLocaleString("en")} had a new leader ${within}.`;
+  }
+
   const subject = [`The ${one}`, `Both ${many}`][lost.length - 1] ?? `All ${all}`;
   return `${subject} it led had a new leader ${within}.`;
 }

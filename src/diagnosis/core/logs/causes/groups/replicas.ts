@@ -44,15 +44,23 @@ export class Replicas {
       own.add(owner.name);
       if (fact.leader !== undefined) own.add(members.named(fact.leader).name);
       const dropped = entryOf(this.#dropped, group, () => new Map<string, number>());
+
       // A server that takes part well after its removal has got a new replica.
-      if (at > (dropped.get(owner.name) ?? Infinity) + NOTICE_MS && fact.type !== "mentions")
+      if (at > (dropped.get(owner.name) ?? Infinity) + NOTICE_MS && fact.type !== "mentions") {
         dropped.delete(owner.name);
+      }
+
       if (fact.replica === undefined) continue;
       const { name } = members.named(fact.other);
       own.add(name);
-      if (fact.replica === "dropped") dropped.set(name, at);
-      else dropped.delete(name);
+
+      if (fact.replica === "dropped") {
+        dropped.set(name, at);
+      } else {
+        dropped.delete(name);
+      }
     }
+
     this.holders = new Map(
       Array.from(this.#everHolders.keys(), (group) => [group, new Set(this.#holdersAt(group))]),
     );
@@ -75,6 +83,7 @@ export class Replicas {
     const isDown = (name: string): boolean => this.#lookup.statusAt(name, at)?.life === "down";
     const works = (name: string): boolean =>
       !away.has(name) && this.#lookup.endOf(name) >= at - CLOCK_ERROR_MS;
+
     return new Map(
       Array.from(this.#everHolders, ([group, { size }]) => {
         const own = this.#holdersAt(group, at);

@@ -6,8 +6,10 @@ import type { Lookup } from "../lookup.ts";
 
 /** Assigns the blame for each line. All `lines` must be about the same kind of problem. */
 export function withBlame(lines: readonly BlamedSign[], lookup: Lookup): readonly BlamedSign[] {
-  if (isOddOneOut(lines, lookup))
+  if (isOddOneOut(lines, lookup)) {
     return lines.map((line) => extended(line, { member: line.by, other: undefined }));
+  }
+
   const opponents = new Map<string, Set<string>>();
   for (const { member, other } of lines) {
     if (member === undefined || other === undefined) continue;
@@ -16,6 +18,7 @@ export function withBlame(lines: readonly BlamedSign[], lookup: Lookup): readonl
     entryOf(opponents, member, () => new Set()).add(other);
     entryOf(opponents, other, () => new Set()).add(member);
   }
+
   const blamed = lines.map((line) => {
     const { member, other, at } = line;
     if (member === undefined || other === undefined) return line;
@@ -27,6 +30,7 @@ export function withBlame(lines: readonly BlamedSign[], lookup: Lookup): readonl
       : lookup.isWithLeader(member, late) && !lookup.isWithLeader(other, late);
     return isTurned ? { ...line, member: other, other: member, isTurned } : line;
   });
+
   return withoutAliases(withoutStrangers(blamed, lookup), lookup);
 }
 
@@ -49,13 +53,16 @@ export function withLockout(lines: readonly BlamedSign[], lookup: Lookup): reado
   const refusals = lines.filter(({ sign }) => sign.isOwn);
   const rest = lines.filter(({ sign }) => !sign.isOwn);
   const writers = [...groupBy(refusals, ({ by }) => by).values()];
+
   // If only one server's calls are refused, it may still work through the others' connections to
   // it.
-  if (writers.length < 2)
+  if (writers.length < 2) {
     return lines.filter(
       ({ sign, by, lastAt }) =>
         !sign.isOwn || lookup.leadershipAt(lastAt) === undefined || lookup.isAlone(by, lastAt),
     );
+  }
+
   const odd = writers.filter((own) => countOf(own, "other") > 1).flat();
   const member = countOf(refusals, "other") === 1 ? refusals[0]?.other : undefined;
   const turned = refusals.map((line) => extended(line, { member, other: line.by }));

@@ -15,6 +15,7 @@ import type { Lookup } from "../lookup.ts";
 export function blamedSignsOf(kind: ProblemKind, lookup: Lookup): readonly BlamedSign[] {
   const { blames } = KINDS[kind];
   if (blames === undefined) return [];
+
   const lines = [...lookup.signs(kind), ...(kind === "removed" ? unawareOfRemoval(lookup) : [])]
     .toSorted((a, b) => a.at - b.at)
     .map((timed) => dated(timed, lookup))
@@ -22,6 +23,7 @@ export function blamedSignsOf(kind: ProblemKind, lookup: Lookup): readonly Blame
     .map((timed) => extended(plainSign(timed), partiesOf(kind, timed, lookup)));
   if (blames === "odd end") return withBlame(lines, lookup);
   if (blames !== "locked out") return lines;
+
   return withLockout(lines, lookup).map((line) => withCookieBlame(line, lookup));
 }
 
@@ -32,12 +34,15 @@ function partiesOf(
 ): Pick<BlamedSign, "member" | "other"> {
   const { sign, by, peer } = timed;
   if (KINDS[kind].blames === "cluster") return { member: undefined, other: undefined };
+
   // All members log an alarm, including the affected one, so there is no other party.
-  if (kind === "quota")
+  if (kind === "quota") {
     return {
       member: lookup.history.habits.sharesAlarms ? undefined : (peer ?? by),
       other: undefined,
     };
+  }
+
   if (sign.peer === undefined || sign.isOwn) return { member: by, other: peer };
   return callsItself(timed, lookup)
     ? { member: by, other: undefined }
@@ -77,15 +82,19 @@ function isRefuted(kind: ProblemKind, timed: TimedSign, lookup: Lookup): boolean
     const isLastWord = lookup.leaderships.length === 0 && (isHint(sign) || neverRuns);
     if (sign.needsDowntime && !isDown && !isLastWord) return true;
   }
+
   if (sign.unlessAt !== undefined) return !isUnlisted(timed, lookup);
   if (sign.detail === "sole voter") return lookup.next(`alone ${by}`, at) === Infinity;
+
   // Slow requests don't suggest a slow disk while the member has no leader.
   if (kind === "slow-disk") return isProbable(sign) && lookup.isAlone(by, at);
   // Ignore a forced recovery that failed at once, since it changed nothing.
-  if (KINDS[kind].ends === "moment")
+  if (KINDS[kind].ends === "moment") {
     return lookup
       .signs(kind)
       .some((end) => end.sign.isOver && end.by === by && end.at >= at && end.at <= at + NOTICE_MS);
+  }
+
   if (KINDS[kind].fault === undefined || sign.peer === undefined || sign.isOwn) return false;
   return (
     lookup.statusAt(by, at)?.life === "down" ||
@@ -110,8 +119,10 @@ function isUnlisted({ sign, by, at }: TimedSign, lookup: Lookup): boolean {
   const later = lookup.history.facts.filter((each) => each.owner.name === by && each.at >= at);
   const named = later.find(({ fact }) => fact.type === "named" && fact.isSole);
   if (named?.fact.type !== "named" || named.at > at + NOTICE_MS) return false;
+
   const { name } = named.fact;
   const isComparable = [name, ...listed].every((each) => NUMERIC.test(each));
+
   // The address is fine if the member takes part: it may have got a newer list, or be behind NAT.
   const takesPart = later.some(
     ({ fact }) =>
@@ -119,5 +130,6 @@ function isUnlisted({ sign, by, at }: TimedSign, lookup: Lookup): boolean {
       (fact.type === "follows" && (fact.leader ?? fact.lost) !== undefined) ||
       fact.role === "leader",
   );
+
   return isComparable && !listed.includes(name) && !takesPart;
 }

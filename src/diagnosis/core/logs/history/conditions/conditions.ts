@@ -45,18 +45,22 @@ function spansOf(
     lasts ||= isLasting === true || isFatal === true;
     const nextAt = all[index + 1]?.at ?? Infinity;
     if (!isOver && nextAt <= line.at + relapseMs) continue;
+
     const shown = isOver ? line.at : overAt(kind, line, lasts, lookup);
     const until =
       shown < nextAt ? shown : Math.min(shown, cleanStartAfter(line, all[index + 1], lookup));
+
     // If the logs show no leader, a pause between complaints doesn't mean that the member rejoined.
     const isPause =
       until === line.lastAt && KINDS[kind].ends === "rejoined" && lookup.leaderships.length === 0;
     if (!isOver && nextAt < Infinity && (isPause || nextAt <= until + relapseMs)) continue;
+
     const [head, ...rest] = all.slice(first, isOver ? index : index + 1);
     if (head !== undefined) spans.push(...spanOf(kind, [head, ...rest], until, lookup));
     first = index + 1;
     lasts = false;
   }
+
   return spans;
 }
 
@@ -68,22 +72,27 @@ function spanOf(
 ): readonly Condition[] {
   const signs = lines.map(({ sign }) => sign).filter(({ basis }) => basis !== "supporting");
   if (signs.length === 0) return [];
+
   // A fatal line counts as stated even if it only hints at the cause, because the exit is certain.
   const isStated = signs.some((sign) => sign.basis === undefined || (isHint(sign) && sign.isFatal));
   const { member, by, at, sign } = lines[0];
   const last = lines.at(-1) ?? lines[0];
+
   // A slow write is logged when it ends, so subtract its duration.
   const earliest = (kind === "slow-disk" ? lines : []).reduce(
     (first, line) => Math.min(first, line.at - (line.sign.forMs ?? 0)),
     at,
   );
+
   const from = Math.max(earliest, lookup.begin);
   const log = lookup.history.coverage.get(by);
+
   // Check if this is the first occurrence. For a failed join, earlier starts may have failed too.
   const isFirst =
     !(kind === "not-joined" && (sign.needsNoLeader || sign.detail === "alone")) &&
     (timeRangeAt(log, at)?.beginsWithStart === true ||
       silenceTells(log, from - (lookup.leaderships.length > 0 ? NOTICE_MS : QUIET_MS), at));
+
   const isEvent = !KINDS[kind].repeats && (isStated || KINDS[kind].ends !== "said");
   const isExact =
     signs.some(({ isFatal }) => isFatal) || (from === earliest && (isEvent || isFirst));
@@ -92,6 +101,7 @@ function spanOf(
     : changeBy(from, isExact);
   const basis = isStated ? "stated" : signs.every(isHint) ? "hinted" : "inferred";
   const fadesAt = last.lastAt + fadingMs(kind, last);
+
   return [{ kind, member, from, began, until, lastAt: last.lastAt, fadesAt, basis, lines }];
 }
 
@@ -107,25 +117,32 @@ function overAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup: Loo
   const { member = "", other, lastAt, at, sign } = line;
   const { ends, endsWithProcess, fault } = KINDS[kind];
   if (ends === "moment") return at;
+
   const quiet = (forMs: number): number => (fallsSilent(line, forMs, lookup) ? lastAt : Infinity);
   // A removed member counts as gone once it has stopped contacting the others for a while.
   const left = lookup.end >= lastAt + QUIET_MS ? lastAt : Infinity;
+
   const gone = Math.min(
     kind === "removed" ? left : lookup.next(`absent ${member}`, lastAt),
     endsWithProcess && member ? lookup.next(`start ${member}`, lastAt) : Infinity,
   );
+
   const fading = fadingMs(kind, line);
-  if (fading < QUIET_MS || sign.detail === "unanswered")
+  if (fading < QUIET_MS || sign.detail === "unanswered") {
     return Math.min(gone, quiet(fading), lookup.next(`hears ${other} ${member}`, lastAt - 1));
+  }
+
   if (fading < Infinity || ends === "said") return Math.min(gone, quiet(fading));
   const back = Math.min(gone, rejoinedAt(kind, line, lasts, lookup));
   if (lasts) return back;
+
   // A running cluster keeps calling a member that it rejects, so a shorter silence is enough.
   const isCalled =
     fault !== undefined &&
     sign.peer !== undefined &&
     lookup.leaderships.length > 0 &&
     lookup.statusAt(member, lookup.end)?.life === "up";
+
   return Math.min(
     back,
     kind === "not-a-member" ? listedAt(line, lookup) : Infinity,
@@ -142,8 +159,9 @@ function overAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup: Loo
  */
 function cleanStartAfter(line: BlamedSign, next: BlamedSign | undefined, lookup: Lookup): number {
   const { member, by, sign } = line;
-  if (member !== by || !(sign.isFatal || sign.isLasting || sign.detail === "alone"))
+  if (member !== by || !(sign.isFatal || sign.isLasting || sign.detail === "alone")) {
     return Infinity;
+  }
   const start = lookup.nextAfterLine(`start ${by}`, line);
   const isLoop =
     next !== undefined && next.sign.detail === sign.detail && next.at < start + LOOP_MS;
@@ -169,14 +187,17 @@ function fallsSilent({ by, member, lastAt }: BlamedSign, forMs: number, lookup: 
 function rejoinedAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup: Lookup): number {
   const { member = "", other, by, lastAt, at, sign } = line;
   const { habits, members } = lookup.history;
+
   const start =
     member === by
       ? lookup.nextAfterLine(`start ${member}`, line, at)
       : lookup.next(`start ${member}`, at);
+
   // A sole voter wins without any connection, so its win doesn't show that its certificate works.
   const needsRestart = lasts || (kind === "certificate" && members.length === 1);
   // With timestamps in whole seconds, the member may join at the same time as it starts.
   const since = needsRestart && lookup.endOf(member) > -Infinity ? start - 1 : lastAt;
+
   // A connection may be accepted and then refused, so prefer a line in which the member names a
   // leader.
   const isToldByItself =
@@ -185,8 +206,10 @@ function rejoinedAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup:
     // The exception is a peer that has just started, which accepts the member a moment later.
     !(kind === "not-a-member" && sign.isOwn) &&
     lookup.end < lastAt + REPEAT_MS;
+
   const heardAfter = (time: number): number =>
     Math.min(lookup.next(`heard ${member}`, time), lookup.next(`hears ${member} ${other}`, time));
+
   return Math.min(
     lookup.next(`joins ${member}`, since),
     isToldByItself ? Infinity : heardAfter(since),
@@ -205,6 +228,7 @@ function listedAt({ member, by, lastAt, file, line }: BlamedSign, { history }: L
       (each.at - lastAt || (each.file === file ? each.line - line : 0)) > 0 &&
       each.fact.names.some((name) => names.includes(name)),
   );
+
   return list?.at ?? Infinity;
 }
 

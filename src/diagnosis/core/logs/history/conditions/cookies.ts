@@ -12,11 +12,13 @@ import { groupBy, memoizeWeak } from "../../../../../core/base/index.ts";
 export function withCookieBlame(line: BlamedSign, lookup: Lookup): BlamedSign {
   const { sign, by, peer, at } = line;
   if (sign.detail !== "cookie" || peer === undefined) return line;
+
   const nodes = nodesIn(lookup);
   const isOfCluster = (name: string): boolean =>
     (nodes.get(name) ?? Infinity) <= at + CLOCK_ERROR_MS;
   if (!isOfCluster(peer)) return line;
   if (!isOfCluster(by)) return { ...line, member: by, other: peer };
+
   const all = [...nodes.keys()].filter(isOfCluster);
   const member = culpritOf(by, peer, at, all, lookup);
   const other = member && (member === by ? peer : by);
@@ -39,20 +41,25 @@ function culpritOf(
     const last = lastBy(refusalsIn(lookup).get(`${one} ${other}`) ?? [], at + RETRY_MS);
     return last !== undefined && last.lastAt >= at - RETRY_MS;
   };
+
   const countAtOdds = (name: string): number =>
     all.filter((other) => refuses(name, other) || refuses(other, name)).length;
   const lead = countAtOdds(by) - countAtOdds(peer);
   if (lead !== 0) return lead > 0 ? by : peer;
+
   const metAt = Math.max(
     lookup.last(`hears ${by} ${peer}`, at),
     lookup.last(`hears ${peer} ${by}`, at),
   );
+
   const restarted = [by, peer].filter((name) => lookup.last(`start ${name}`, at) > metAt);
   if (metAt > -Infinity && restarted.length === 1) return restarted[0];
+
   const countLost = (name: string): number =>
     all.filter((other) => areApart(name, other, at + CLOCK_ERROR_MS, lookup)).length;
   const writerHasMost = 2 * countLost(by) < all.length;
   const isPeerOut = countLost(peer) > countLost(by) || lookup.endOf(peer) < at;
+
   return writerHasMost && isPeerOut ? peer : undefined;
 }
 

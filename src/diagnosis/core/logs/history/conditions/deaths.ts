@@ -28,6 +28,7 @@ const linesByMember = memoizeWeak(({ facts }: LogHistory): ReadonlyMap<string, O
     );
     byMember.set(name, { deaths, slowExits, running });
   }
+
   return byMember;
 });
 

@@ -12,13 +12,17 @@ import { reachedBy } from "../requests.ts";
 export function unawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
   const removals = lookup.history.events.filter(({ type }) => type === "removed");
   if (removals.length === 0) return [];
+
   const shutdowns = lookup.signs("unreachable").filter(({ sign }) => sign.detail === "shutdown");
   const shunnedFrom = new Map(removals.map(({ member }) => [member.name, shunned(member, lookup)]));
+
   return lookup.signs("no-majority").flatMap((timed) => {
     const { by, at, sign } = timed;
     if (sign.basis === "supporting" || lookup.leadershipAt(at) === undefined) return [];
+
     const started = lookup.last(`start ${by}`, at);
     const isInRun = (each: { readonly at: number }): boolean => started < each.at && each.at <= at;
+
     // A leaderless server that restarted after its removal may be a new one waiting to join. But
     // one that campaigns believes that it is a voter, whenever it started.
     const isOut =
@@ -28,6 +32,7 @@ export function unawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
           lookup.statusAt(by, at)?.life === "absent" &&
           removals.some((each) => each.member.name === by && isInRun(each));
     if (!isOut || shutdowns.some((each) => each.by === by && isInRun(each))) return [];
+
     return { ...plainSign(timed), sign: { kind: "removed", detail: "unaware" } };
   });
 }
@@ -42,11 +47,13 @@ function shunned(member: LogMember, lookup: Lookup): number {
     if (owner === member) return false;
     // Count only full member lists. A failed call after the removal also names the member.
     if (fact.type === "members") return fact.learners !== undefined && fact.names.some(isIt);
-    if (fact.type === "reconnected" && lookup.history.habits.leadersOnly?.includes(fact.type))
+    if (fact.type === "reconnected" && lookup.history.habits.leadersOnly?.includes(fact.type)) {
       return isIt(fact.other);
+    }
     return (fact.type === "added" || fact.type === "removed") && isIt(fact.other);
   });
   if (last?.fact.type !== "removed") return Infinity;
+
   // If the member has a leader later on, it was added back in a log that we don't have.
   if (lookup.next(`joins ${member.name}`, last.at) < Infinity) return Infinity;
   return reachedBy(member, lookup.history, last.at, Infinity).size > 0 ? last.at : Infinity;

@@ -37,6 +37,7 @@ export function splitAtLeaps(
 ): readonly ClockRun[] {
   const bounds = [...boundsOf(exchanges, runs).values()].flatMap((own) => [...own.values()]);
   if (bounds.every(({ from, to }) => from - to <= CLOCK_ERROR_MS)) return runs;
+
   let split = runs;
   for (let count = 0; count < LEAPS_LIMIT; count += 1) {
     const pairs = pairsOf(exchanges, split);
@@ -46,18 +47,21 @@ export function splitAtLeaps(
       2 * contradictions.filter(({ a, b }) => a === run || b === run).length;
     const clear = contradictions.find(({ a, b }) => agreements(a) !== agreements(b));
     if (clear === undefined) return split;
+
     // The clock that agrees with fewer others is the one that jumped.
     const side = agreements(clear.a) < agreements(clear.b) ? 0 : 1;
     const after = clear.agreed.place[side];
     const until = clear.other.place[side];
     split = splitRun(facts, split, [clear.a, clear.b][side], [after, until]);
   }
+
   return split;
 }
 
 function pairsOf(exchanges: Exchanges, runs: readonly ClockRun[]): readonly Pair[] {
   const numbers = new Map([...new Set(runs)].map((run, number) => [run, number]));
   const pairs = new Map<string, Pair>();
+
   eachExchange(exchanges, runs, (sender, receiver, mostMs, sent, received) => {
     const isForth = (numbers.get(sender) ?? 0) < (numbers.get(receiver) ?? 0);
     const [a, b] = isForth ? [sender, receiver] : [receiver, sender];
@@ -68,6 +72,7 @@ function pairsOf(exchanges: Exchanges, runs: readonly ClockRun[]): readonly Pair
         : { place: [received, sent], from: -mostMs, to: Infinity },
     );
   });
+
   return [...pairs.values()];
 }
 
@@ -78,10 +83,12 @@ function contradictionIn(pair: Pair): Contradiction | undefined {
   for (const message of pair.messages.toSorted((one, next) => one.place[0] - next.place[0])) {
     from = Math.max(from, message.from);
     to = Math.min(to, message.to);
-    if (agreed !== undefined && from - to > CLOCK_ERROR_MS)
+    if (agreed !== undefined && from - to > CLOCK_ERROR_MS) {
       return { ...pair, agreed, other: message };
+    }
     agreed = message;
   }
+
   return undefined;
 }
 
@@ -100,6 +107,7 @@ function splitRun(
   const pauses = between.map(({ time }, index) => time.at - (between[index - 1]?.time.at ?? begin));
   const first = between[pauses.indexOf(Math.max(...pauses))];
   if (first === undefined || run === undefined) return runs;
+
   const place = { file: first.file, line: first.line };
   const next: ClockRun = { member: run.member, jump: { before: run, byMs: 0, place, first } };
   return runs.map((each, index) =>

@@ -38,12 +38,15 @@ test("a clock that was set back: the votes after it say by how much", () => {
     "a.log": [line(0, `${A} became follower at term 3`), ...asks(200)],
     "b.log": [line(0, `${B} became leader at term 3`), line(190, "compacted"), votes(140)],
   });
+
   expect(leadersIn(history)).toEqual([
     ["b", 0],
     ["a", 200.02],
   ]);
+
   expect(history.clockJumps).toMatchObject([{ place: { file: "b.log", line: 3 } }]);
   expect(Math.round((history.clockJumps[0]?.byMs ?? 0) / 1_000)).toBe(60);
+
   const set = historyIn({
     "a.log": [line(0, `${A} became follower at term 3`), ...asks(200)],
     "b.log": [
@@ -53,6 +56,7 @@ test("a clock that was set back: the votes after it say by how much", () => {
       line(141, `raft.node: ${B} elected leader ${A} at term 4`),
     ],
   });
+
   expect(set.clockJumps).toMatchObject([
     { member: { name: "b" }, place: { file: "b.log", line: 3 } },
   ]);
@@ -81,6 +85,7 @@ test("a clock that was set ahead: the votes of two elections show it", () => {
     b: [line(at + 0.005 + ahead, `${B} [x] cast MsgVote for ${A} [x] at term ${term}`)],
     c: [line(at + 0.005, `${C} [x] cast MsgVote for ${A} [x] at term ${term}`)],
   });
+
   const parts = [election(2, 0, 0), election(3, 100, 0), election(4, 200, 300)];
   const logOf = (name: string): readonly string[] => parts.flatMap((part) => part[name] ?? []);
   const history = historyIn({ "a.log": logOf("a"), "b.log": logOf("b"), "c.log": logOf("c") });
@@ -99,6 +104,7 @@ test("without votes, time goes on where the clock was set back", () => {
       line(50, `${A} became follower at term 4`),
     ],
   });
+
   expect(facts.map(({ at }) => (at - START) / 1_000)).toEqual([0, 100, 100, 110]);
   expect(clockJumps).toMatchObject([{ at: START + 100_000, byMs: 60_000 }]);
 });
@@ -110,6 +116,7 @@ test("lines that somebody put into another order are no clock that was set", () 
     line(140, `${A} became leader at term 4`),
     line(150, `${A} became follower at term 4`),
   ];
+
   const expected = [0, 100, 140, 150];
   for (const lines of [story.toReversed(), [...story.slice(2), ...story.slice(0, 2)]]) {
     const { facts, clockJumps } = historyIn({ "a.log": lines });
@@ -149,6 +156,7 @@ test("one member's log behind another's in a file is no clock that was set", () 
       line(100, `${B} became leader at term 4`),
     ],
   });
+
   expect([...clockJumps, ...stepsBack]).toEqual([]);
 });
 
@@ -163,6 +171,7 @@ test("New Year, in a log whose times have no year, is no clock that was set", ()
       short("Jan 01 00:00:20", "compacted"),
     ],
   });
+
   const newYear = Date.UTC(2027, 0, 1);
   expect(clockJumps).toEqual([]);
   expect(facts.map(({ at }) => at - newYear)).toEqual([-10_000, 10_000]);

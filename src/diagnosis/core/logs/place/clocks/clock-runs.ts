@@ -62,16 +62,19 @@ export function clockRunsOf(
   }));
   let rests: readonly Rest[] | undefined;
   let shared: ReadonlySet<string> | undefined;
+
   return facts.map((timed, index) => {
     const { owner, time } = timed;
     const clock = clockOf(timed);
     const { jumps, part: before } = clock;
+
     // In a source with several members, a line without a name may be misattributed, so it isn't a
     // jump.
     if (before && timed.member === undefined) {
       shared ??= sharedSources(facts);
       if (shared.has(timed.source)) return before.run;
     }
+
     let part = before;
     const mayJump = before !== undefined && (before.last > time.at || jumps?.length !== 0);
     const jump = mayJump ? jumpBefore(timed, before, jumps) : undefined;
@@ -85,6 +88,7 @@ export function clockRunsOf(
       part = { run: next, first: time.at, last: time.at, line: timed.line, term: 0 };
       clock.part = part;
     }
+
     part.last = Math.max(part.last, time.at);
     part.line = timed.line;
     part.term = Math.max(part.term, termOf(timed));
@@ -108,10 +112,12 @@ function jumpBefore(
       isAfterJump(line, jump) &&
       source === `${file}\n${jump.host ?? ""}`,
   );
+
   // Don't count a jump twice: a banner borrows the next line's time, and so has already made it.
   if (before.first === before.last && Math.abs(time.at - before.last) <= JUMP_MS) return undefined;
   const byMs = found?.byMs ?? before.last - time.at;
   if (found === undefined && byMs <= JUMP_MS + time.precisionMs) return undefined;
+
   return { before, byMs, place: { file, line: Math.abs(found?.line ?? line) }, first: timed };
 }
 
@@ -161,17 +167,20 @@ function termOf({ term = 0, group }: MemberFact): number {
 function restsOf(facts: readonly MemberFact[]): readonly Rest[] {
   const rests = new Map<string, Rest>();
   const started = new Set(facts.filter(({ fact }) => fact.type === "started").map(clockKeyOf));
+
   return facts
     .toReversed()
     .map((timed) => {
       const key = clockKeyOf(timed);
       const later = rests.get(key);
+
       const rest = {
         last: Math.max(later?.last ?? -Infinity, timed.time.at),
         hasStart: started.has(key),
         term: Math.max(later?.term ?? 0, termOf(timed)),
         leastTerm: Math.min(later?.leastTerm ?? Infinity, termOf(timed) || Infinity),
       };
+
       rests.set(key, rest);
       return rest;
     })
@@ -196,19 +205,24 @@ function repeatedIn(facts: readonly LoggedFact[]): readonly LoggedFact[] {
   const goesBack = ({ time }: LoggedFact, index: number): boolean =>
     index > 0 && (facts[index - 1]?.time.at ?? 0) - time.at > JUMP_MS;
   if (!facts.some(goesBack) || isNewestFirst(facts, ({ time }) => time.at)) return [];
+
   const keyOf = (each: LoggedFact | undefined): string =>
     JSON.stringify([each?.time.at, each?.member, each?.group, each?.fact, each?.term]);
   let steps = 0;
+
   return facts.flatMap((fact, index) => {
     const { time } = fact;
     if (!goesBack(fact, index)) return [];
+
     steps += 1;
     if (steps > STEPS_LIMIT) return [];
+
     let begin = index;
     while ((facts[begin - 1]?.time.at ?? -Infinity) > time.at - JUMP_MS) begin -= 1;
     const earlier = new Set(facts.slice(begin, index).map(keyOf));
     let end = index;
     while (earlier.has(keyOf(facts[end]))) end += 1;
+
     return facts.slice(index, end);
   });
 }

@@ -45,12 +45,14 @@ export function clockSignsOf(members: LogMembers, runs: readonly ClockRun[]): re
     const logged = facts[index];
     return logged && mayTell(logged.fact) ? { logged, run, at: logged.time.at } : undefined;
   });
+
   byTime.sort((a, b) => a.at - b.at);
   const signs = new Signs();
   const groups = groupBy(byTime, ({ logged }) => logged.group);
   addSameEvents(signs, byTime, named);
   addDrifts(signs, members, runs);
   for (const own of groups.values()) addSuccessions(signs, own);
+
   return signs.all;
 }
 
@@ -74,6 +76,7 @@ class Signs {
   add(type: ClockSign["type"], firsts: readonly RunFact[], second: RunFact, ms?: number): void {
     const first = firsts[0];
     if (first === undefined || first.run.member === second.run.member) return;
+
     const differences = mapSome(firsts, ({ run, at }) =>
       run === first.run ? (ms ?? second.at - at) : undefined,
     );
@@ -81,16 +84,20 @@ class Signs {
     const tallies = entryOf(others, second.run, (): Tallies => ({}));
     tallies[type] ??= { count: 0, least: Infinity };
     const tally = tallies[type];
+
     // The smallest difference is the most informative: the tightest bound, or the closest match.
     const least = differences.reduce(
       (best, each) => Math.min(best, type === "after" ? each : Math.abs(each)),
       tally.least,
     );
+
     tally.count += 1;
     if (tally.count > ENOUGH && least === tally.least && type !== "drift") return;
+
     tally.least = least;
     const one = first.logged.time;
     const other = second.logged.time;
+
     this.all.push({
       type,
       first: first.run,
@@ -109,24 +116,30 @@ class Signs {
 function addSameEvents(signs: Signs, facts: readonly RunFact[], named: LogMembers["named"]): void {
   const keyOf = (group: string | undefined, name: string, role: string | undefined): string =>
     `${role === "leader" ? "+" : "?"}${name}\n${group ?? ""}`;
+
   const events = groupBy(
     facts.filter(({ logged: { fact } }) => fact.role === "candidate" || fact.role === "leader"),
     ({ logged: { group, owner, fact } }) => keyOf(group, owner.name, fact.role),
   );
+
   const byTerm = new Map<string, ReadonlyMap<number | undefined, readonly RunFact[]>>();
   facts.forEach((each) => {
     const { fact, term, group } = each.logged;
     const name = noticedIn(fact);
     if (name === undefined) return;
+
     const isAsked = fact.type !== "follows";
     const key = keyOf(group, named(name).name, isAsked ? "candidate" : "leader");
     let own: readonly RunFact[] = events.get(key) ?? [];
-    if (term !== undefined)
+    if (term !== undefined) {
       own = entryOf(byTerm, key, () => groupBy(own, ({ logged }) => logged.term)).get(term) ?? [];
+    }
+
     const next = firstIndexWhere(0, own.length, (at) => (own[at]?.at ?? 0) > each.at);
     // Skip a request outside the candidate's logged rounds: with many rounds, some would fit by
     // chance.
     if (isAsked && term === undefined && own.length > NEAREST && next % own.length === 0) return;
+
     signs.add("together", own.slice(Math.max(0, next - NEAREST), next + NEAREST), each);
     if (term !== undefined) signs.add("after", own.slice(0, 1), each);
   });
@@ -140,6 +153,7 @@ function addDrifts(signs: Signs, { facts, named }: LogMembers, runs: readonly Cl
     const run = runs[index];
     return logged && run && { logged, run, at: logged.time.at };
   };
+
   facts.forEach(({ fact }, index) => {
     if (fact.trouble !== "clock-drift") return;
     const member = named(fact.other ?? "");
@@ -165,10 +179,12 @@ interface Candidacy {
 function addSuccessions(signs: Signs, facts: readonly RunFact[]): void {
   const all = candidaciesIn(facts).toSorted((a, b) => a.term - b.term);
   const winners = all.filter(({ won }) => won !== undefined);
+
   winners.forEach(({ term, asked }, index) => {
     const before = winners[index - 1];
     if (before?.won !== undefined && before.term !== term) signs.add("after", [before.won], asked);
   });
+
   all.forEach(({ term, won, ended }) => {
     const least = won === undefined ? term : term + 1;
     const win =
@@ -191,6 +207,7 @@ function candidaciesIn(facts: readonly RunFact[]): readonly Candidacy[] {
     } = each;
     if (startsUp(fact)) open.delete(run);
     if (fact.type !== "role" || fact.role === "pre-candidate") continue;
+
     let candidacy = open.get(run);
     if (fact.role !== "follower" && term !== undefined && term !== candidacy?.term) {
       if (term < (terms.get(run) ?? 0)) return [];
@@ -199,9 +216,11 @@ function candidaciesIn(facts: readonly RunFact[]): readonly Candidacy[] {
       open.set(run, candidacy);
       all.push(candidacy);
     }
+
     if (candidacy === undefined) continue;
     if (fact.role === "leader") candidacy.won ??= each;
     if (fact.role === "follower") candidacy.ended ??= each;
   }
+
   return all;
 }

@@ -50,6 +50,7 @@ export function alignClocks(
     if (run.jump !== undefined || sets.some((set) => set.has(run))) continue;
     sets.push(follow(run, bounds));
   }
+
   const clocks = joinClocks(sets, sets.length > 1 ? clockSignsOf(members, runs) : []);
   const shifts = new Map<LogMember, number>();
   for (const run of all) {
@@ -63,8 +64,11 @@ export function alignClocks(
     } else if (known === undefined) {
       // No message constrains the offset, so assume that no time passed during the jump.
       clocks.set(run, { offsetMs: (clocks.get(jump.before)?.offsetMs ?? 0) - jump.byMs });
-    } else clocks.set(run, { ...known, offsetMs: known.offsetMs + (shifts.get(member) ?? 0) });
+    } else {
+      clocks.set(run, { ...known, offsetMs: known.offsetMs + (shifts.get(member) ?? 0) });
+    }
   }
+
   return clocks;
 }
 
@@ -77,8 +81,10 @@ function follow(start: ClockRun, bounds: ReturnType<typeof boundsOf>): ClockSet 
         .filter(([to, { from: low, to: high }]) => !clocks.has(to) && Number.isFinite(high - low))
         .map(([to, between]) => ({ before, to, between })),
     );
+
     const [best] = steps.toSorted((a, b) => widthOf(a.between) - widthOf(b.between));
     if (best === undefined) return clocks;
+
     const { before, to, between } = best;
     const low = before.offsetMs + between.from;
     const high = before.offsetMs + between.to;
@@ -101,11 +107,13 @@ export function boundsOf(
     const others = entryOf(bounds, a, () => new Map<ClockRun, Bounds>());
     return entryOf(others, b, () => ({ from: -Infinity, to: Infinity }));
   };
+
   eachExchange(exchanges, runs, (sender, receiver, mostMs) => {
     const there = between(sender, receiver);
     there.to = Math.min(there.to, mostMs);
     const back = between(receiver, sender);
     back.from = Math.max(back.from, -mostMs);
   });
+
   return bounds;
 }

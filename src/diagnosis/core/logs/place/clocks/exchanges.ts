@@ -37,6 +37,7 @@ export function exchangesOf(members: LogMembers): Exchanges {
   const received = new Int32Array(capacity);
   const mostMs = new Float64Array(capacity);
   let count = 0;
+
   facts.forEach((arrival, arrivalIndex) => {
     const sendingIndex = findSending(arrival);
     if (sendingIndex === undefined) return;
@@ -47,6 +48,7 @@ export function exchangesOf(members: LogMembers): Exchanges {
     mostMs[count] = arrival.time.at + vaguenessOf(arrival) - sending.time.at;
     count += 1;
   });
+
   return {
     sent: sent.subarray(0, count),
     received: received.subarray(0, count),
@@ -78,12 +80,14 @@ function sendingFinder({ facts, named }: LogMembers): (arrival: MemberFact) => n
   const links = new PerMember(() => new PerMember((): Sent => ({ requested: [], voted: [] })));
   const sentBy = (from: LogMember, to: LogMember): Sent => links.of(from).of(to);
   const roundOf = roundNumbering();
+
   facts.forEach(({ fact, term, owner, group }, index) => {
     if ((fact.type !== "requested" && fact.type !== "voted") || term === undefined) return;
     const { requested, voted } = sentBy(owner, named(fact.other));
     const byRound = fact.type === "voted" ? voted : requested;
     byRound[roundOf(term, group)] ??= index;
   });
+
   return ({ fact, term, owner, group }) => {
     if (!showsArrival(fact) || term === undefined) return undefined;
     const { requested, voted } = sentBy(named(fact.other), owner);
@@ -101,6 +105,7 @@ function roundNumbering(): (term: number, group: string | undefined) => number {
   const nextRound = (): number => rounds.size;
   let lastKey: number | string = "";
   let round = 0;
+
   return (term, group) => {
     const key = group === undefined ? term : `${term} ${group}`;
     if (key === lastKey) return round;

@@ -36,22 +36,27 @@ export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[
   const setIndexes = new Map(
     sets.flatMap((set, index) => [...set.keys()].map((run) => [run, index])),
   );
+
   let crossings = signs.flatMap((sign): Crossing | [] => {
     const a = setIndexes.get(sign.first);
     const b = setIndexes.get(sign.second);
     return a === undefined || b === undefined || a === b ? [] : { sign, a, b };
   });
+
   let remaining = sets;
   for (;;) {
     const [first = new Map<ClockRun, MemberClock>(), second] = remaining;
     if (second === undefined) return first;
+
     const join = bestJoin(sets, crossings);
     if (join === undefined) {
       // Without evidence of an offset between the remaining sets, assume that there is none.
-      for (const set of remaining.slice(1))
+      for (const set of remaining.slice(1)) {
         for (const [run, { offsetMs }] of set) first.set(run, { offsetMs });
+      }
       return first;
     }
+
     const { known, other, shift } = join;
     for (const [run, clock] of other) known.set(run, shiftedBy(clock, shift));
     remaining = remaining.filter((set) => set !== other);
@@ -61,6 +66,7 @@ export function joinClocks(sets: readonly ClockSet[], signs: readonly ClockSign[
       if (crossing.a === gone) crossing.a = kept;
       if (crossing.b === gone) crossing.b = kept;
     }
+
     crossings = crossings.filter(({ a, b }) => a !== b);
   }
 }
@@ -82,13 +88,17 @@ function bestJoin(sets: readonly ClockSet[], crossings: readonly Crossing[]): Jo
     const known = sets[Math.min(a, b)];
     const other = sets[Math.max(a, b)];
     if (known === undefined || other === undefined) continue;
+
     const shift = estimateClock(between.map(({ sign }) => offsetSignOf(sign, known, other)));
     if (shift === undefined) continue;
+
     const isSure = [shift, ...known.values()].every(({ errorMs }) => errorMs !== undefined);
     if (isSure && shift.offsetMs === 0) return { known, other, shift };
+
     if (isSure) measured ??= { known, other, shift };
     guess ??= { known, other, shift: { offsetMs: shift.offsetMs } };
   }
+
   return measured ?? guess;
 }
 
@@ -110,6 +120,7 @@ function offsetSignOf(sign: ClockSign, known: ClockSet, other: ClockSet): Offset
   const offsetOf = (run: ClockRun): number => (known.get(run) ?? other.get(run))?.offsetMs ?? 0;
   const corrected = differences.map((ms) => ms - offsetOf(second) + offsetOf(first));
   const bound = isSecond ? "at-most" : "at-least";
+
   return {
     type: type === "after" ? bound : type,
     offsets: isSecond ? corrected : corrected.map((ms) => -ms),
@@ -147,29 +158,37 @@ function estimateClock(signs: readonly OffsetSign[]): MemberClock | undefined {
     SAME_EVENT_MS + (signs.some(({ precisionMs }) => precisionMs >= 1_000) ? 1_000 : 0);
   const offsetsOf = (type: OffsetSign["type"]): readonly number[] =>
     signs.flatMap((sign) => (sign.type === type ? sign.offsets : [])).toSorted((a, b) => a - b);
+
   // Effects follow their causes, which bounds the offset from both sides.
   const low = offsetsOf("at-least").at(-1) ?? -Infinity;
   const high = offsetsOf("at-most")[0] ?? Infinity;
   const isPossible = (ms: number): boolean => ms >= low - errorMs && ms <= high + errorMs;
   const mayBeChance = isPossible(0) && offsetsOf("deposed").length < MANY_ELECTIONS;
+
   const together = signs.filter(({ type, offsets: [ms = 0] }) => {
     // Ignore a difference of some seconds if the clock may be right: an election takes that long.
     const isDelay = mayBeChance && Math.abs(ms) > errorMs && Math.abs(ms) <= NOTICE_MS;
     return type === "together" || (type === "deposed" && !isDelay);
   });
+
   // Tight bounds are the best evidence. Next come shared events, and then a logged drift.
-  if (!isPossible(0) && Math.abs(high - low) <= 2 * errorMs)
+  if (!isPossible(0) && Math.abs(high - low) <= 2 * errorMs) {
     return { offsetMs: (low + high) / 2, errorMs };
+  }
+
   // If an offset of zero is impossible, a smaller share of agreeing signs is enough.
   const agreed = agreedOffsets(together, errorMs, isPossible(0) ? 1 / 2 : 1 / 5).find(isPossible);
   if (agreed !== undefined) return { offsetMs: agreed, errorMs };
+
   const drifts = offsetsOf("drift").filter(isPossible);
   const drift = drifts[drifts.length >> 1];
   if (drift !== undefined) return { offsetMs: drift, errorMs: CLOCK_ERROR_MS };
   if (isPossible(0) || low > high) return undefined;
+
   // Use the smallest offset that puts the events into a possible order.
   const least = low > 0 ? low + errorMs : high - errorMs;
   if (Math.abs(least) > ZONE_LIMIT_MS) return undefined;
+
   const hours = Math.sign(least) * Math.ceil(Math.abs(least) / HOUR_MS) * HOUR_MS;
   const isZone = signs.some(({ mayBeLocal }) => mayBeLocal) && Math.abs(least) > HOUR_MS / 2;
   return { offsetMs: isZone && isPossible(hours) ? hours : least };
@@ -187,6 +206,7 @@ function agreedOffsets(
   const fitting = (among: readonly OffsetSign[], ms: number): readonly OffsetSign[] =>
     among.filter(({ offsets }) => offsets.some((each) => Math.abs(each - ms) <= errorMs));
   const some = signs.slice(0, SIGNS_COMPARED);
+
   const others = some.flatMap(({ offsets, mayBeLocal }) =>
     offsets.flatMap((ms) => {
       const isZone = mayBeLocal && Math.abs(nearestZone(ms) - ms) <= errorMs;
@@ -198,6 +218,7 @@ function agreedOffsets(
       return isAgreed ? [{ ms: isZone ? nearestZone(ms) : ms, count }] : [];
     }),
   );
+
   const best = others.toSorted((a, b) => b.count - a.count).map(({ ms }) => ms);
   return fitting(signs, 0).length > 0 ? [0, ...best] : best;
 }

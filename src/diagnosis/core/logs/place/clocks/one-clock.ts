@@ -21,6 +21,7 @@ export function timed(
   const all = facts as readonly (MemberFact & { at: number })[];
   const before = { at: Infinity, stage: 0 };
   const starts: number[] = [];
+
   const stages = all.map((fact, index) => {
     const raw = fact.time.at - offsetOf(fact, index);
     const clock = clockOf(fact);
@@ -34,8 +35,10 @@ export function timed(
     fact.at = at;
     before.stage = stage;
     own.stage = stage;
+
     return stage;
   });
+
   return inOrder(all, stages, starts);
 }
 
@@ -54,18 +57,25 @@ function inOrder(
     indexes.sort((a, b) => timeAt(a) - timeAt(b) || stageAt(a) - stageAt(b));
     return indexes.map((index) => facts[index] as TimedFact);
   }
+
   const runs = starts.map((next, run) => ({
     next,
     end: starts[run + 1] ?? facts.length,
     at: timeAt(next),
   }));
+
   return facts.map(() => {
     const first = runs.reduce((best, run) =>
       (run.at - best.at || stageAt(run.next) - stageAt(best.next)) < 0 ? run : best,
     );
     first.next += 1;
-    if (first.next < first.end) first.at = timeAt(first.next);
-    else runs.splice(runs.indexOf(first), 1);
+
+    if (first.next < first.end) {
+      first.at = timeAt(first.next);
+    } else {
+      runs.splice(runs.indexOf(first), 1);
+    }
+
     return facts[first.next - 1] as TimedFact;
   });
 }

@@ -22,6 +22,7 @@ export function outerStepsOf(
 ): readonly StepBack[] {
   const files = [...stepsBack].filter(([, jumps]) => jumps.length > 0);
   if (files.length === 0) return [];
+
   const sources = groupSegments(facts, ({ source }) => source);
   return files.flatMap(([file, jumps]) =>
     jumps.flatMap((jump) => {
@@ -43,12 +44,15 @@ export function outerStepsOf(
 export function stepsBackNotes(steps: readonly StepBack[], namesFile = true): readonly string[] {
   const [first] = steps;
   if (first === undefined) return [];
+
   const where = namesFile
     ? `at ${displayText(fileName(first.file), 200)}:${first.line}`
     : "in a log";
+
   // Lines are sampled, so there may be more than were found.
   const isElsewhere = steps.some(({ file, line }) => file !== first.file || line !== first.line);
   const more = isElsewhere ? " and elsewhere" : "";
+
   return [
     `The time goes back by ${(first.byMs / 1_000).toFixed(1)} s ${where}${more}, and was not ` +
       "corrected. If a clock was set back, the events after that are misplaced.",

@@ -18,9 +18,11 @@ export function withoutAmbiguousNames(
   const ambiguous = new Set([...vagueWildcards(uses), ...disputedNames(uses, facts, ends)]);
   for (const name of settled) ambiguous.delete(name);
   if (ambiguous.size === 0) return facts;
+
   const addresses = new Set(
     [...ambiguous].filter((name) => isAddress(name) || isWildcardAddress(name)),
   );
+
   return mapSome(facts, (logged, index) => {
     const { fact, term } = logged;
     if (fact.type === "named") return ambiguous.has(fact.name) ? undefined : logged;
@@ -49,15 +51,18 @@ function usesIn(facts: readonly LoggedFact[]): Uses {
     const { fact } = logged;
     if (fact.type === "named") {
       const { sources } = entryOf(uses, fact.name, unused);
-      if (!sources.has(logged.source))
+      if (!sources.has(logged.source)) {
         sources.set(logged.source, `${logged.group} ${fact.isSole} ${isAddress(fact.name)}`);
+      }
     }
+
     fact.also?.forEach((address, at) => {
       const use = entryOf(uses, address, unused);
       use.ids.add(fact.names[at] ?? address);
       use.isListed ||= fact.learners !== undefined || fact.areVoters === true;
     });
   }
+
   return uses;
 }
 
@@ -85,9 +90,11 @@ function disputedNames(
 ): readonly string[] {
   const shared = [...uses].filter(([, { sources }]) => sources.size > 1);
   if (shared.length === 0) return [];
+
   const claims = [...uses.values()].flatMap(({ sources }) => [...sources]);
   const alike = groupBy(claims, (claim) => claim.join());
   const conflict = roleConflictsIn(facts, ends);
+
   return shared.flatMap(([name, { sources }]) => {
     // Skip a source with two names of the same kind, since it may mix two members' roles.
     const single = [...sources].filter((claim) => alike.get(claim.join())?.length === 1);
@@ -109,10 +116,12 @@ function without(
     const also = fact.also.map((name, at) => (addresses.has(name) ? (fact.names[at] ?? "") : name));
     return { ...fact, also };
   }
+
   if (addresses.has(fact.leader)) {
     const leader = sameLine?.names?.find((id) => !addresses.has(id));
     return leader === undefined ? undefined : { type: "follows", leader };
   }
+
   if (addresses.has(fact.lost)) return { type: "follows" };
   return addresses.has(fact.other) ? undefined : fact;
 }

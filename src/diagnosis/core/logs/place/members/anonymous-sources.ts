@@ -38,6 +38,7 @@ export function anonymousSources(facts: readonly LoggedFact[]): ReadonlySet<stri
     changesPeers,
     hasThreeLogs,
   ];
+
   const sources = [...groupSegments(facts, ({ source }) => source)];
   return new Set(
     sources.flatMap(([source, own]) =>
@@ -74,6 +75,7 @@ function hasTwoProcesses(facts: readonly LoggedFact[]): boolean {
   for (const { fact, pid, line, time } of facts) {
     if (pid === undefined) continue;
     if (fact.type === "started") starting.add(pid);
+
     // Ignore these facts, because a duplicate process that fails to start logs them too.
     if (fact.type === "started" || fact.type === "named" || fact.trouble === "shutdown") continue;
     const { at } = time;
@@ -84,11 +86,13 @@ function hasTwoProcesses(facts: readonly LoggedFact[]): boolean {
       known.lastLine = line;
       continue;
     }
+
     const isNew = isStart || known?.isNew === true;
     const process = { pid, isNew, from: at, until: at, firstLine: line, lastLine: line };
     latest.set(pid, process);
     all.push(process);
   }
+
   return all.some((later, index) =>
     all
       .slice(Math.max(0, index - MEMBERS_LIMIT), index)
@@ -123,6 +127,7 @@ function hasTwoViews(facts: readonly LoggedFact[]): boolean {
     const view = viewOf(logged);
     return view && { view, group: logged.group, at: logged.time.at };
   });
+
   return views
     .toSorted((a, b) => a.at - b.at)
     .some(({ view: { key, excludes, withinMs }, group, at }) => {
@@ -151,14 +156,17 @@ function viewOf({ fact, term, system }: LoggedFact): View | undefined {
     if (isWin) return { key: "won", excludes: ["follows"], withinMs: ONE_EVENT_MS };
     if (follows) return { key: "follows", excludes: ["follows", "won"], withinMs: ONE_EVENT_MS };
   }
+
   const once = (key: string): View => ({ key, excludes: [key], withinMs: ONE_EVENT_MS });
   if (follows) return once(`follows ${fact.leader} ${term}`);
   if (term === undefined) return undefined;
   if (fact.role === "candidate") return once(`candidate ${term}`);
+
   // The winner of a term has voted for nobody else.
   const won = `won ${term}`;
   const voted = `voted ${term}`;
   if (isWin) return { key: won, excludes: [voted], withinMs: NOTICE_MS };
+
   return fact.type === "voted" && fact.granted
     ? { key: voted, excludes: [won], withinMs: NOTICE_MS }
     : undefined;
@@ -172,18 +180,22 @@ function hasEchoes(facts: readonly LoggedFact[]): boolean {
   const latest = new Map<string, { readonly at: number; readonly isFirst: boolean }>();
   let before = -Infinity;
   let echo = -Infinity;
+
   return facts.some(({ fact, term, group, time: { at, precisionMs } }) => {
     // Start afresh where time goes back, because another log or a repeated part begins there.
     if (at < before - JUMP_MS) latest.clear();
     before = at;
     const isCandidacy = fact.role === "candidate" && precisionMs >= 1_000;
     if (fact.type !== "pinged" && !isCandidacy) return false;
+
     const key = `${group} ${term} ${JSON.stringify(fact)}`;
     const last = latest.get(key);
     const apart = Math.abs(at - (last?.at ?? -Infinity));
+
     // Count only a pair that follows a pause, because a peer in a crash loop pings constantly.
     latest.set(key, { at, isFirst: apart > (isCandidacy ? CLOCK_ERROR_MS : NOTICE_MS) });
     if (apart > CLOCK_ERROR_MS || last?.isFirst !== true) return false;
+
     const since = at - echo;
     echo = at;
     return since > JUMP_MS && since <= PING_ROUND_MS;
@@ -212,17 +224,20 @@ function namesTwoMembers(facts: readonly LoggedFact[]): boolean {
   let own: string | undefined;
   const isNear = (at: number, other = Infinity, ms = PING_ROUND_MS): boolean =>
     Math.abs(at - other) <= ms;
+
   return facts.some(({ fact, system, time: { at } }) => {
     if (fact.type === "members") return fact.names.filter((name) => namedAt.has(name)).length > 1;
     if (fact.type === "pinged" && own !== undefined && fact.other !== own) {
       pingedAt.set(fact.other, at);
       return isNear(at, namedAt.get(fact.other));
     }
+
     if (fact.type !== "named" || !fact.isSole) return false;
     const before = own ?? fact.name;
     const isRenamed = before !== fact.name && isNear(at, namedAt.get(before), NOTICE_MS);
     own = fact.name;
     namedAt.set(own, at);
+
     // A NATS server's name is configured, so a quick change of name means a second server.
     return systemNamed(system)?.knowsMembersBy === "names"
       ? isRenamed

@@ -15,10 +15,13 @@ export function exceededLimit(logs: ReadLogs): string | undefined {
     `The logs exceed the limit of ${most.toLocaleString("en")} ${what}. ` +
     "Open fewer logs, or a shorter period.";
   if (logs.signs.length > links && linksIn(logs) > links) return sentence(links, "failing links");
+
   // Counting names is much quicker than finding out which mean the same member.
   const mayExceed = namesIn(logs) > members;
-  if (mayExceed && (raftGroupsOf(logs)[0]?.members.all.length ?? 0) > members)
+  if (mayExceed && (raftGroupsOf(logs)[0]?.members.all.length ?? 0) > members) {
     return sentence(members, "members");
+  }
+
   return undefined;
 }
 
@@ -35,9 +38,12 @@ function namesIn({ facts }: ReadLogs): number {
 
 function linksIn({ signs }: ReadLogs): number {
   const informants = new Map<string, Set<string>>();
-  for (const { sign, source } of signs)
-    if (sign.kind === "unreachable" && sign.peer !== undefined)
+  for (const { sign, source } of signs) {
+    if (sign.kind === "unreachable" && sign.peer !== undefined) {
       entryOf(informants, hostOf(sign.peer), () => new Set()).add(source);
+    }
+  }
+
   // Cap the sources per peer at the number of peers, because a member may have many rotated logs.
   return [...informants.values()].reduce(
     (sum, { size }) => sum + Math.min(size, informants.size),

@@ -43,6 +43,7 @@ export function withForgottenNodes(facts: readonly LoggedFact[]): readonly Logge
       for (const step of undone) removals.delete(step);
       attempts.delete(key);
     }
+
     if (stepIn(logged) === undefined) continue;
 
     const before = earlier.at(-1);

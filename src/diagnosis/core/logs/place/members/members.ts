@@ -72,6 +72,7 @@ interface MemberClues {
 export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {}): LogMembers {
   const { known = [] } = clues;
   const settled = known.flatMap(({ names }) => names);
+
   // These come first, because a peer that is removed or has stopped must have been a member.
   const meant = withTruePeerStops(withForgottenNodes(all));
   const logged = withoutAmbiguousNames(withoutBystanders(meant), clues.ends, settled);
@@ -82,18 +83,23 @@ export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {})
   const ownNames = new Map<string, Set<string>>();
   const files = new Map<string, Set<string>>();
   const distinct = distinctFacts(facts);
+
   distinct.forEach(({ fact, file, owner }) => {
     if (files.get(owner)?.has(file) !== true) {
       files.set(owner, (files.get(owner) ?? new Set()).add(file));
       groups.add(owner);
     }
+
     if (fact.type === "named") {
       groups.join(owner, fact.name);
       ownNames.set(owner, (ownNames.get(owner) ?? new Set()).add(fact.name));
     } else if (fact.type === "members") {
       fact.names.forEach((name, at) => groups.join(name, fact.also?.[at] ?? name));
-    } else for (const name of othersIn(fact)) groups.add(name);
+    } else {
+      for (const name of othersIn(fact)) groups.add(name);
+    }
   });
+
   const cut = joinCutIds(groups);
   const writers = groupBy(distinct, ({ source }) => source);
   const hasOneWriter = (source: string): boolean =>
@@ -121,12 +127,15 @@ export function findMembers(all: readonly LoggedFact[], clues: MemberClues = {})
     const member: LogMember = { name, names, files: [...own] };
     for (const each of names) byRoot.set(each, member);
   }
+
   giveLabels(byRoot, besideElections(facts));
   const named = finderIn(byRoot);
+
   // Replace each owner's name with its member. No other history uses these records, so change them.
   facts.forEach((fact) => {
     (fact as { owner: unknown }).owner = named(fact.owner);
   });
+
   return {
     all: [...new Set(byRoot.values())].toSorted((a, b) => (a.name < b.name ? -1 : 1)),
     facts: facts as readonly LoggedFact[] as readonly MemberFact[],
@@ -166,9 +175,13 @@ function joinUnnamed(
     joinByDomain(distinct, groups);
     joinByOwnVote(facts, groups);
   }
+
   if (distinct.some(({ owner, source }) => owner === source)) joinByTerm(facts, groups);
-  if (knowsMembersBy === "ids") joinLateLogs(facts, distinct, groups, othersIn);
-  else joinByElimination(distinct, groups);
+  if (knowsMembersBy === "ids") {
+    joinLateLogs(facts, distinct, groups, othersIn);
+  } else {
+    joinByElimination(distinct, groups);
+  }
 }
 
 /**
@@ -188,16 +201,20 @@ function giveLabels(byName: Map<string, LogMember>, facts: readonly LoggedFact[]
   const labels = new Map<string, Set<string>>();
   const addresses = new Map<string, string>();
   for (const { fact } of facts) {
-    if (fact.address !== undefined && fact.other !== undefined)
+    if (fact.address !== undefined && fact.other !== undefined) {
       addresses.set(fact.other, fact.address);
-    for (const [name, address] of fact.labels ?? [])
+    }
+    for (const [name, address] of fact.labels ?? []) {
       entryOf(labels, address, () => new Set()).add(name);
+    }
   }
+
   // Use a label only if it is the only one for the member's addresses.
   const labelOf = ({ names }: LogMember): string | undefined => {
     const own = names.flatMap((name) => [...(labels.get(addresses.get(name) ?? name) ?? [])]);
     return new Set(own).size === 1 ? own[0] : undefined;
   };
+
   const all = [...new Set(byName.values())];
   const taken = new Set(all.map(({ name }) => name));
   for (const [name, [member, rival]] of groupBy(all, labelOf)) {
@@ -223,6 +240,7 @@ function joinRestored(facts: readonly WrittenFact[], groups: SameNames): void {
     const goesOn = own.slice(place).every(({ owner }) => names.has(owner));
     return goesOn && first.time.at > last.time.at ? [[old, first.owner] as const] : [];
   });
+
   // If it happens in only one file, that may be two members' logs concatenated.
   if (successions.length > 1) for (const [old, name] of successions) groups.join(old, name);
 }
@@ -278,6 +296,7 @@ function outsideNames(
     const span = { from: time.at, to: own.at(-1)?.time.at ?? time.at };
     owners.set({ file, host: source.slice(file.length + 1), identity, ...span }, owner);
   }
+
   const names = [...namesOfSources([...owners.keys()], files)];
   return new Map(names.map(([source, name]) => [owners.get(source) ?? "", name]));
 }

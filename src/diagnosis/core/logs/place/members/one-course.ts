@@ -18,6 +18,7 @@ export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
     let term = 0;
     let stopped = Infinity;
     let stood = Infinity;
+
     return runs.some((run) => {
       if (stopped < Infinity) stopped = beginOf(run);
       return run.some(({ fact, term: own, time: { at } }) => {
@@ -26,18 +27,22 @@ export function breaksItsCourse(facts: readonly LoggedFact[]): boolean {
           term = 0;
           stopped = Infinity;
         }
+
         if (fact.trouble === "shutdown") stopped = at;
         if (fact.role === "follower") leads = false;
+
         // A deposed leader may campaign once before it logs that it has stopped leading.
         if (fact.role === "candidate" && leads) {
           if (at > stood + JUMP_MS) return true;
           stood = at;
         }
+
         if (fact.type !== "role" || own === undefined) return at > stopped + NOTICE_MS;
         const isBroken = own < term || (leads && own > term);
         leads = true;
         term = own;
         stood = Infinity;
+
         return isBroken;
       });
     });
@@ -50,10 +55,12 @@ export function changesPeers(facts: readonly LoggedFact[]): boolean {
     runs.slice(1).some((later, index) => {
       const earlier = runs[index] ?? [];
       if ([earlier, later].some((run) => endOf(run) - beginOf(run) < REPEAT_MS)) return false;
+
       // Compare hosts if they differ, because a member that restarts may get another port.
       const hosts = new Set([...earlier, ...later].flatMap(addressIn).map(hostOf));
       const peersIn = (run: Run): readonly string[] =>
         run.flatMap(addressIn).map((address) => (hosts.size > 1 ? hostOf(address) : address));
+
       const hasStranger = (run: Run, seam: number, other: Run): boolean => {
         const known = new Set(peersIn(other));
         const near = run.filter(
@@ -61,6 +68,7 @@ export function changesPeers(facts: readonly LoggedFact[]): boolean {
         );
         return peersIn(near).some((peer) => !known.has(peer));
       };
+
       return (
         hasStranger(earlier, endOf(earlier), later) && hasStranger(later, beginOf(later), earlier)
       );
@@ -89,9 +97,13 @@ export function runsOf(facts: readonly LoggedFact[], gapMs: number): readonly Ru
   for (const logged of facts) {
     const run = runs.at(-1);
     const step = logged.time.at - endOf(run ?? []);
-    if (run !== undefined && step >= -JUMP_MS && step <= gapMs) run.push(logged);
-    else runs.push([logged]);
+    if (run !== undefined && step >= -JUMP_MS && step <= gapMs) {
+      run.push(logged);
+    } else {
+      runs.push([logged]);
+    }
   }
+
   return runs;
 }
 
@@ -103,10 +115,15 @@ function coursesOf(facts: readonly LoggedFact[]): readonly (readonly Run[])[] {
   if (!facts.some(({ fact }) => fact.type === "pinged")) return [];
   const runs = runsOf(facts, PING_ROUND_MS);
   const courses: Run[][] = [];
+
   runs.forEach((run, index) => {
-    if (differ(runs[index - 1] ?? [], run)) courses.at(-1)?.push(run);
-    else courses.push([run]);
+    if (differ(runs[index - 1] ?? [], run)) {
+      courses.at(-1)?.push(run);
+    } else {
+      courses.push([run]);
+    }
   });
+
   return courses;
 }
 

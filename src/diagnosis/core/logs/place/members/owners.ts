@@ -19,8 +19,10 @@ export function ownersOf(
   const merged = sourcesOfSeveral(besideElections(facts));
   const sole = merged.size + anonymous.size === 0 ? soleWritersOf(facts) : undefined;
   const sourceAt = (index: number): string => facts[index]?.source ?? "";
-  if (sole !== undefined)
+  if (sole !== undefined) {
     return { ownerAt: (index) => sole.get(sourceAt(index)) ?? sourceAt(index), mixed: new Set() };
+  }
+
   const said = facts.map((logged, index) => {
     if (logged.member !== undefined || !merged.has(logged.source)) return logged.member;
     let at = index;
@@ -28,36 +30,46 @@ export function ownersOf(
     const next = facts[index + 1];
     return soleNameIn(facts[at]) ?? (areOfOneLine(logged, next) ? soleNameIn(next) : undefined);
   });
+
   const mixed = new Set([...mixedSources(facts, said), ...sortedSources(facts, said, merged)]);
   const last = new Map<string, string | undefined>();
+
   const owners = facts.map(({ source }, index) => {
     if (said[index] !== undefined) last.set(source, said[index]);
     return last.get(source);
   });
+
   /** The index of each source's next fact that names its writer. */
   const nextNamed = new Map<string, number>();
   for (let index = facts.length - 1; index >= 0; index -= 1) {
     const logged = facts[index];
     const name = said[index];
     if (logged === undefined) continue;
+
     if (name !== undefined) {
       nextNamed.set(logged.source, index);
       continue;
     }
+
     const { source, fact, time } = logged;
     const after = nextNamed.get(source) ?? facts.length;
     const nextName = said[after];
     const nextAt = facts[after]?.time.at ?? Infinity;
     const isFar = merged.has(source) && Math.abs(nextAt - time.at) > JUMP_MS;
     const isStart = (startsUp(fact) || fact.type === "named") && !isFar;
+
     // Don't guess who stopped: the others notice a stop at once, so the next line may be anybody's.
-    if (mixed.has(source) && (fact.type === "named" || isStop(fact))) owners[index] = undefined;
-    else if (mixed.has(source) && isAboutWriter(logged))
+    if (mixed.has(source) && (fact.type === "named" || isStop(fact))) {
+      owners[index] = undefined;
+    } else if (mixed.has(source) && isAboutWriter(logged)) {
       owners[index] = nextAt - time.at <= ONE_EVENT_MS ? nextName : undefined;
+    }
     // Startup lines come before Raft's, so they belong to the writer of the next named line.
-    else if (isStart || owners[index] === undefined)
+    else if (isStart || owners[index] === undefined) {
       owners[index] = nextName ?? owners[index] ?? source;
+    }
   }
+
   return {
     ownerAt: (index) => (anonymous.has(sourceAt(index)) ? undefined : owners[index]),
     mixed,
@@ -100,6 +112,7 @@ function sourcesOfSeveral(facts: readonly LoggedFact[]): ReadonlySet<string> {
     if (!mayChange && soleNameIn(before) !== soleNameIn(logged)) several.add(source);
     latest.set(source, logged);
   }
+
   return several;
 }
 
@@ -111,6 +124,7 @@ function mixedSources(
   const last = new Map<string, string>();
   const seen = new Set<string>();
   const mixed = new Set<string>();
+
   // Track starts, because a member that restarts with its old data gets its old id back.
   const starting = new Set<string>();
   facts.forEach(({ source, fact }, index) => {
@@ -123,6 +137,7 @@ function mixedSources(
     seen.add(`${source}\n${name}`);
     last.set(source, name);
   });
+
   return mixed;
 }
 

@@ -16,8 +16,9 @@ export class PerMember<Value> {
 
   of(member: LogMember): Value {
     const members = this.#members;
-    for (let at = 0; at < members.length; at += 1)
+    for (let at = 0; at < members.length; at += 1) {
       if (members[at] === member) return this.#values[at] as Value;
+    }
     return this.all.get(member) ?? this.#add(member);
   }
 

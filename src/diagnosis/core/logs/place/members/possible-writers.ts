@@ -25,21 +25,27 @@ function find(lines: Lines): PossibleWriters {
   const { members, facts, signs } = lines;
   const unplaced = unplacedWriters(lines);
   if (unplaced.length === 0) return new Map();
+
   const strangers = new Set(signs.map(({ peer }) => peer));
   for (const { name } of members) strangers.delete(name);
+
   const logless = [
     ...members.filter(({ files }) => files.length === 0),
     ...[...strangers].flatMap((name) => (name === undefined ? [] : { name, names: [] })),
   ];
+
   // Collect whom each writer can't be: nobody complains about itself, or connects to itself.
   const peers = new Map(unplaced.map(({ name }) => [name, new Set<string | undefined>()]));
   for (const { fact, owner } of facts) peers.get(owner.name)?.add(peerIn(fact));
+
   // A writer also isn't the leader that it follows, unless it has logged a win.
   const winners = new Set(
     facts.flatMap(({ fact, owner }) => (fact.role === "leader" ? owner : [])),
   );
-  for (const { fact, owner } of facts)
+  for (const { fact, owner } of facts) {
     if (!winners.has(owner)) peers.get(owner.name)?.add(fact.leader);
+  }
+
   for (const { sign, by, peer } of signs) if (sign.kind !== "added") peers.get(by)?.add(peer);
   return new Map(
     logless.flatMap(({ name, names }) => {
@@ -66,16 +72,19 @@ function isElsewhere(host: string, address: string): boolean {
 function unplacedWriters({ facts, members, signs }: Lines): readonly LogMember[] {
   const writers = members.filter(({ files }) => files.length > 0);
   const { knowsMembersBy, leadersOnly } = systemNamed(facts[0]?.system) ?? {};
+
   const isNamed = (name: string): boolean =>
     isAddress(name) ||
     signs.some(({ peer }) => peer === name) ||
     facts.some(
       ({ fact }) => peerIn(fact) === name || (fact.type === "follows" && fact.leader === name),
     );
+
   const isNameless = ({ names }: LogMember): boolean =>
     knowsMembersBy === "ids"
       ? !names.some((name) => ETCD_ID.test(name))
       : writers.length > 1 && !names.some(knowsMembersBy === "addresses" ? isAddress : isNamed);
+
   const open = new Set(writers.filter(isNameless));
   const placed = new Set<LogMember>();
   for (const { fact, owner, member } of facts) {
@@ -86,6 +95,7 @@ function unplacedWriters({ facts, members, signs }: Lines): readonly LogMember[]
     if (listed.length === 0) continue;
     (listed.some((name) => owner.names.includes(name)) ? placed : open).add(owner);
   }
+
   return [...open].filter((member) => !placed.has(member));
 }
 

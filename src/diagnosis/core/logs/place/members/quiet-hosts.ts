@@ -14,10 +14,12 @@ export function quietHostsIn(logs: ReadLogs, files: ReadonlySet<string>): readon
     }),
   );
   if (hosts.size < 2) return [];
+
   const sources = new Set<string>();
   for (const all of [logs.facts, logs.signs]) for (const { source } of all) sources.add(source);
   const heard = new Set(Array.from(sources, (source) => source.split("\n")[1] ?? ""));
   const some = [...heard].slice(0, COMPARED);
+
   return [...hosts].filter(
     (host) =>
       !heard.has(host) &&

@@ -24,6 +24,7 @@ export function roleConflictsIn(
     const to = ends?.get(writerOf(last)) ?? last.time.at;
     logs.set(source, { facts, from: facts[0].time.at, to });
   }
+
   const known = new Map<string, boolean>();
   return (sources) =>
     entryOf(known, sources.join("\n"), () => {
@@ -46,6 +47,7 @@ function contradicts(one: Log, other: Log): boolean {
     const theirs: readonly LoggedFact[] = rolesOf(other).get(group) ?? [];
     const countUpTo = (at: number): number =>
       firstIndexWhere(0, theirs.length, (index) => (theirs[index]?.time.at ?? 0) > at);
+
     return own.some(({ fact, member, time: { at } }) => {
       if (countUpTo(at) === 0 || other.to <= at + CLOCK_ERROR_MS) return false;
       const first = Math.max(0, countUpTo(at - CLOCK_ERROR_MS) - 1);

@@ -47,11 +47,13 @@ export function namesOfSources(
 ): ReadonlyMap<LogSource, string> {
   const names = new Map<LogSource, string>();
   const shared = sharedParts(sources, files);
+
   const choices = new Map(
     sources.map((source) => {
       const isOnly = sources.length === 1 && files.length <= 1;
       const host = partsOf(source.host);
       const path = partsOf(source.file, isOnly);
+
       // Ignore a lone source's label that ends in a program's name: it is an image with its
       // registry.
       const all =
@@ -60,10 +62,12 @@ export function namesOfSources(
           : [...(PROGRAMS.has(host[0] ?? "") ? [] : host), ...path].filter(
               (part) => !PROGRAMS.has(part),
             );
+
       const own = all.filter((part) => !shared.has(part));
       return [source, own.length > 0 ? own : all];
     }),
   );
+
   let unnamed = sources;
   for (let depth = 0; unnamed.length > 0; depth += 1) {
     const taken = new Set(names.values());
@@ -79,6 +83,7 @@ export function namesOfSources(
       },
     );
   }
+
   return names;
 }
 
@@ -89,16 +94,19 @@ function sharedParts(sources: readonly LogSource[], files: readonly string[]): R
     second !== undefined &&
     first?.identity !== undefined &&
     sources.every(({ identity }) => identity === first.identity);
+
   const hosts = sources.flatMap(({ host }) => (host === "" ? [] : host));
   const [some = [], ...others] = (files.length > 1 ? files : [...new Set(hosts)]).map((path) =>
     partsOf(path),
   );
   if (isOneMember || others.length === 0) return new Set();
+
   const shared = some.filter((part) => others.every((parts) => parts.includes(part)));
   // A host that all sources share identifies nobody: it may run all members, or be the program's
   // name.
   const isOneHost =
     new Set(hosts).size === 1 && hosts.length === sources.length && hosts.length > 1;
+
   return new Set([...shared, ...(isOneHost ? hosts : [])]);
 }
 
@@ -135,10 +143,13 @@ function stemOf(name: string): string {
 function areOfSeveral(sources: readonly LogSource[]): boolean {
   const identities = new Set(sources.map(({ identity }) => identity));
   if (identities.size === 1 && !identities.has(undefined)) return false;
+
   identities.delete(undefined);
   if (identities.size > 1) return true;
+
   const isOneHost = sources.every(({ host }) => !GENERIC.test(host) && host === sources[0]?.host);
   if (isOneHost) return false;
+
   // Logs that overlap in time are from different members, since rotated logs follow each other.
   const byTime = sources.toSorted((a, b) => a.from - b.from);
   return byTime.some(({ from, to }, index) => {

@@ -44,14 +44,16 @@ function asOfMember(report: LoggedFact): LoggedFact {
 function misleadingIn(link: Link): readonly LoggedFact[] {
   return link.flatMap((logged, place) => {
     if (!isReport(logged)) return [];
-    if (isLossBeside(logged, link[place + 1]) || isLossBeside(logged, link[place - 1]))
+    if (isLossBeside(logged, link[place + 1]) || isLossBeside(logged, link[place - 1])) {
       return logged;
+    }
 
     // With Khepri, any new connection makes a node announce all peers that it reaches. It takes
     // that back at once for those that are stopped or still booting, so nothing has changed.
     let first = place;
     while (isConnectionJustBefore(logged, link[first - 1])) first -= 1;
     if (first === place) return [];
+
     return link[first - 1]?.fact.type === "peer-down" ? link.slice(first, place) : logged;
   });
 }
@@ -89,6 +91,7 @@ function reportsOfMembers(links: readonly Link[]): ReadonlySet<LoggedFact> {
     links.flatMap((link) => link.slice(-1)),
     ({ source }) => source,
   );
+
   const aboutPeers = groupBy(open, ({ fact }) => fact.other);
   const connections = links.flat().filter(isConnection);
   const withConnections = new Set(connections.map(({ source }) => source));
@@ -100,5 +103,6 @@ function reportsOfMembers(links: readonly Link[]): ReadonlySet<LoggedFact> {
     const hasAllLogs = witnesses.size + away >= Math.max(USUAL_NODES, peers.length + 1);
     if (showsReturns && hasAllLogs) reports.add(report);
   }
+
   return reports;
 }

@@ -21,6 +21,7 @@ export function joinCutIds(names: SameNames): ReadonlySet<string> {
   const all = names.all().flat();
   const cut = new Set<string>();
   if (all.length > NAMES_LIMIT) return cut;
+
   const ids = all.filter((name) => WHOLE_ID.test(name));
   for (const part of all.filter((name) => PART_OF_ID.test(name))) {
     const [only, second] = ids.filter(
@@ -30,6 +31,7 @@ export function joinCutIds(names: SameNames): ReadonlySet<string> {
     names.join(only, part);
     cut.add(part);
   }
+
   return cut;
 }
 
@@ -60,6 +62,7 @@ export function joinByDomain(facts: readonly WrittenFact[], names: SameNames): v
 export function joinByOwnVote(facts: readonly WrittenFact[], names: SameNames): void {
   const votes = new Map<string, Set<string>>();
   const sole = new Map<string, string>();
+
   const close = (owner: string): void => {
     const [only, second] = votes.get(owner) ?? [];
     if (only !== undefined && second === undefined) sole.set(only, owner);
@@ -69,9 +72,13 @@ export function joinByOwnVote(facts: readonly WrittenFact[], names: SameNames): 
     if (fact.type !== "role") continue;
     // Skip a winner: its other votes may just be missing from the excerpt.
     if (fact.role !== "leader") close(owner);
-    if (fact.role === "candidate") votes.set(owner, new Set());
-    else votes.delete(owner);
+    if (fact.role === "candidate") {
+      votes.set(owner, new Set());
+    } else {
+      votes.delete(owner);
+    }
   }
+
   for (const owner of votes.keys()) close(owner);
   for (const [id, owner] of sole) {
     const own = names.of(owner);
@@ -120,6 +127,7 @@ export function joinByHost(hosts: ReadonlyMap<string, string>, names: SameNames)
 export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): void {
   const followed = new Map<string, WrittenFact>();
   const writers = new Set(facts.map(({ owner }) => owner));
+
   // Without terms, the same second stands for the same election.
   const keyOf = ({ term, group, time }: WrittenFact): string =>
     `${term ?? Math.round(time.at / 1_000)} ${group}`;
@@ -130,17 +138,20 @@ export function joinByTerm(facts: readonly WrittenFact[], names: SameNames): voi
     if (fact.type === "follows" && fact.leader !== undefined) followed.set(keyOf(written), written);
     if (fact.type === "joined") joinedAt.set(owner, time.at);
   }
+
   const leaders = new Set(Array.from(followed.values(), ({ fact }) => fact.leader ?? ""));
   const isAmong = (name: string, among: ReadonlySet<string>): boolean =>
     [...names.of(name)].some((each) => among.has(each));
   for (const written of facts) {
     const { fact, owner, source } = written;
     if (fact.type !== "role" || fact.role !== "leader" || owner !== source) continue;
+
     // Skip wins from before the writer joined, since those terms belong to another cluster.
     if (written.time.at <= (joinedAt.get(owner) ?? -Infinity)) continue;
     const said = followed.get(keyOf(written));
     const leader = said?.fact.leader ?? "";
     if (said === undefined || isAmong(leader, writers) || isAmong(owner, leaders)) continue;
+
     // A winner names itself at once. If it names a leader later, it has joined another cluster.
     const apartMs = said.time.at - written.time.at - written.time.precisionMs;
     if (said.owner !== owner || apartMs < SAME_EVENT_MS) names.join(owner, leader);
@@ -165,10 +176,12 @@ export function joinByElimination(facts: readonly WrittenFact[], names: SameName
     // A list with a single member counts as complete if the winner logged it.
     hasWholeList ||= fact.names.length > 1 || (fact.learners?.length === 0 && owner === winner);
   }
+
   // Leave out the writers that have already identified themselves.
   for (const writer of peers.keys()) if (listed.delete(writer)) peers.delete(writer);
   if (peers.size > listed.size) return;
   if (!hasWholeList && (peers.size < 2 || listed.size < 3)) return;
+
   for (let before = Infinity; peers.size < before;) {
     before = peers.size;
     for (const [writer, named] of peers) {
@@ -193,8 +206,10 @@ export function joinLateLogs(
   idsIn: (fact: KeptFact) => readonly string[],
 ): void {
   const ids = new Set<string>();
-  for (const { fact, member } of distinct)
+  for (const { fact, member } of distinct) {
     for (const id of [...idsIn(fact), peerIn(fact), member]) if (id !== undefined) ids.add(id);
+  }
+
   if (distinct.every(({ owner }) => ids.has(owner))) return;
   const logs = [...groupBy(facts, ({ owner }) => names.of(owner)).values()].map((own) => ({
     own,
@@ -202,12 +217,14 @@ export function joinLateLogs(
     from: own.reduce((least, { time }) => Math.min(least, time.at), Infinity),
     until: own.reduce((most, { time }) => Math.max(most, time.at), -Infinity),
   }));
+
   type Log = (typeof logs)[number];
   const meet = (a: Log, b: Log, ms = 0): boolean => a.from < b.until + ms && b.from < a.until + ms;
   const isOf = ({ owner }: Log, id: string): boolean => names.of(owner).has(id);
   const unnamed = new Set(logs.filter((log) => ![...ids].some((id) => isOf(log, id))));
   const free = [...ids].filter((id) => !logs.some((log) => isOf(log, id)));
   if (unnamed.size === 0 || unnamed.size > free.length) return;
+
   const end = Math.max(...logs.map(({ until }) => until));
   const whole = logs.filter(({ own }) => namesAll(own, end));
   for (let before = Infinity; unnamed.size < before;) {
@@ -232,6 +249,7 @@ function namesAll(own: readonly WrittenFact[], end: number): boolean {
   const list = own.findLast(({ fact }) => fact.type === "members");
   const isWhole = list?.fact.learners !== undefined && list.fact.names.length > 0;
   if (isWhole && list.time.at + CLOCK_ERROR_MS < end) return true;
+
   return own.some(({ fact }) => {
     if (fact.type === "role") stands = fact.role === "candidate";
     hasAsked ||= stands && fact.type === "requested";

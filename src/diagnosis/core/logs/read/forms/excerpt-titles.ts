@@ -47,8 +47,12 @@ export function titlesIn(lines: readonly string[]): ReadonlyMap<string, string> 
   for (const text of lines.filter(Boolean).length > TITLED_LINES ? [] : lines) {
     const name =
       text.length > 300 || TIME.test(text) ? undefined : nameIn(text.replaceAll(TAG, "").trim());
-    if (name !== undefined) title = [text, name];
-    else if (title !== undefined && TIME.test(text)) titles.set(...title);
+    if (name !== undefined) {
+      title = [text, name];
+    } else if (title !== undefined && TIME.test(text)) {
+      titles.set(...title);
+    }
   }
+
   return new Set(titles.values()).size > 1 ? titles : new Map();
 }

@@ -37,18 +37,22 @@ export function fieldLinesForm([line = "", next = ""]: readonly string[]): LineF
 function formOf(pattern: RegExp, between: string): LineForm {
   const placer = new RecordPlacer();
   let fields: Field[] = [];
+
   const finish = (): void => {
     const message = fields
       .toSorted((a, b) => b.text.length - a.text.length)
       .find(({ text }) => isProse(text));
+
     const entries = fields.map(({ key, text }) => [
       key,
       pattern === YAML_FIELD ? unquoted(text) : text,
     ]);
+
     const line = (message ?? fields[0])?.line;
     if (line !== undefined) placer.put(JSON.stringify(Object.fromEntries(entries)), line);
     fields = [];
   };
+
   return placer.form((whole) => {
     // Elasticsearch lists its records, and each begins with a key such as `_index`.
     const item = pattern === YAML_FIELD ? ITEM.exec(whole)?.[0] : undefined;
@@ -61,6 +65,7 @@ function formOf(pattern: RegExp, between: string): LineForm {
       fields.push({ key: "time", indent: 0, line, text: time });
       return;
     }
+
     const [, spaces = "", name, value = ""] = pattern.exec(text) ?? [];
     const last = fields.at(-1);
     const indent = spaces.length;
@@ -69,10 +74,12 @@ function formOf(pattern: RegExp, between: string): LineForm {
       (last !== undefined && indent > last.indent && last.text !== "" && between !== "")
     ) {
       if (last === undefined) return placer.put(text);
-      if (line - last.line < FOLDS_LIMIT && last.text.length < RECORD_LETTERS)
+      if (line - last.line < FOLDS_LIMIT && last.text.length < RECORD_LETTERS) {
         last.text = joined(last.text, text);
+      }
       return;
     }
+
     const parent = between === "" ? undefined : fields.findLast((each) => each.indent < indent);
     fields.push({ key: parent ? `${parent.key}.${name}` : name, indent, line, text: value });
   }, finish);
@@ -95,8 +102,9 @@ export function unfolded([first = "", ...rest]: readonly string[]): string {
 /** Appends a continuation line. YAML folds at spaces, and in double quotes also at a backslash. */
 function joined(text: string, more: string): string {
   const rest = more.replace(LENGTH, "").trim();
-  if (text.startsWith('"') && text.endsWith("\\"))
+  if (text.startsWith('"') && text.endsWith("\\")) {
     return text.slice(0, -1) + rest.replace(/^\\ /, " ");
+  }
   return /^(?:[|>][+-]?)?$/.test(text) ? rest : `${text} ${rest}`;
 }
 

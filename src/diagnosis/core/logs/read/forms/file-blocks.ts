@@ -94,8 +94,9 @@ export class FileBlocks {
 
   #addBytes(bytes: Uint8Array): void {
     // Pass small parts, because the cutter truncates a long line only at the end of a part.
-    for (let at = 0; at < bytes.length; at += PART_BYTES)
+    for (let at = 0; at < bytes.length; at += PART_BYTES) {
       this.#addText(this.#decoder.decode(bytes.subarray(at, at + PART_BYTES), { stream: true }));
+    }
   }
 
   #addText(part: string, isLast = false): void {
@@ -110,6 +111,7 @@ export class FileBlocks {
       }
       this.#cutter = this.#begin(text.slice(0, BEGINNING));
     }
+
     const lines = this.#waiting + this.#inForm(this.#cutter.add(text));
     this.#waiting = isLast ? lines : this.#reader.heldBack(lines);
     this.#read(lines.slice(0, lines.length - this.#waiting.length));
@@ -121,16 +123,19 @@ export class FileBlocks {
     const lines = padded.map(withoutPadding);
     const output = lines.slice(preambleOf(lines));
     const isDocument = isJsonDocument(output);
+
     this.#form = isDocument
       ? jsonDocumentForm()
       : (fieldLinesForm(output) ??
         rsyslogDebugForm(lines) ??
         reflowedJsonForm(padded) ??
         tableForm(lines));
+
     const titles = this.#form ? undefined : titlesIn(lines);
     if (titles?.size) this.#titles = titles;
     const hasBreaks = this.#form === undefined && endWithBreaks(output);
     if (!hasBreaks) this.#form ??= terminalCopyForm(padded);
+
     return new LineCutter(isDocument, hasBreaks);
   }
 
@@ -154,6 +159,7 @@ export class FileBlocks {
       this.#reader.onHeader(header.slice(1).join(""));
       from = header.index + header[0].length;
     }
+
     this.#give(new LineBlock(lines.slice(from), this.#search));
   }
 

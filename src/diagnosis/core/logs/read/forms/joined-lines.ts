@@ -32,6 +32,7 @@ export function joinedLinesIn(whole: string, year: number): readonly string[] | 
   if (!whole.includes('"')) return undefined;
   const ofErlang = erlangLinesIn(whole);
   if (ofErlang !== undefined || OWN_RECORD.test(whole)) return ofErlang;
+
   const text = whole.replace(DEBUG_FIELD, '{"log":$1}');
   const lines: string[] = [];
   let letters = 0;
@@ -43,6 +44,7 @@ export function joinedLinesIn(whole: string, year: number): readonly string[] | 
       if (lines.push(line) > JOINED_LIMIT.lines || letters > JOINED_LIMIT.letters) return [];
     }
   }
+
   if (lines[0] === text || (lines.length < 2 && text.startsWith("{"))) return undefined;
   return directionOf(lines, year) === "backward" ? lines.toReversed() : lines;
 }
@@ -55,19 +57,23 @@ function erlangLinesIn(record: string): readonly string[] | undefined {
   const pid = record.includes("\\n") ? ERLANG_PID.exec(record)?.[1] : undefined;
   const [field, ...others] = pid === undefined ? [] : record.matchAll(MESSAGE_FIELD);
   if (field === undefined || others.length > 0) return undefined;
+
   const message = parseJson(field[1] ?? "");
   if (typeof message !== "string" || !message.includes("\n")) return undefined;
+
   const lines = message.split("\n");
   const before = record.slice(0, field.index);
   const after = record.slice(field.index + field[0].length);
   const letters = lines.length * (before.length + after.length);
   if (lines.length > JOINED_LIMIT.lines || letters > JOINED_LIMIT.letters) return [];
+
   return lines.map((line) => `${before}"msg":${JSON.stringify(`${pid} ${line}`)}${after}`);
 }
 
 function recordsIn(text: string): readonly string[] {
-  if (!/[\]}]$/.test(text.trimEnd()) || (text.startsWith("{") && !mayHoldSeveral(text)))
+  if (!/[\]}]$/.test(text.trimEnd()) || (text.startsWith("{") && !mayHoldSeveral(text))) {
     return [text];
+  }
   const records: string[] = [];
   const reader = new DocumentReader((record) => records.push(record));
   reader.add(text, 1);
@@ -95,13 +101,16 @@ function messageLinesIn(
 ): readonly [lines: readonly string[], around: readonly string[]] | undefined {
   const record = text.startsWith("{") && SEVERAL.test(text) ? recordIn(text, year) : undefined;
   if (record === undefined) return undefined;
+
   const { message, fields } = record;
   // A program's own structured record has exactly one message, even if that has line breaks.
   if (fields["msg"] === message || "@level" in fields) return undefined;
+
   const texts = message.split(/\r?\n/).filter((line) => line.trim() !== "");
   const inner = texts.map((line) => joinedLinesIn(line, year) ?? [line]);
   const lines = inner.flat();
   if (lines.length < 2 || inner.some(({ length }) => length === 0)) return undefined;
+
   const written = text.match(STRING)?.find((each) => parseJson(each) === message);
   return written === undefined ? undefined : [lines, text.split(written)];
 }

@@ -81,6 +81,7 @@ export class LatestLines {
       const known = best.get(line.host) ?? this.#samples.get(line.host);
       if (line.at >= (known?.at ?? -Infinity)) best.set(line.host, { at: line.at, index });
     }
+
     for (const [host, { at, index }] of best) {
       if (!this.#samples.has(host) && this.#samples.size >= HOSTS_LIMIT) continue;
       const stepBack = lineBefore(bytes, Math.max(1, (ends[index] ?? 0) - SAMPLE_BYTES));

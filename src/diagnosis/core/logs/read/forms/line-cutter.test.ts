@@ -12,6 +12,7 @@ test("lines are the same however a file is read, and whatever ends them", () => 
   const ends = fc.constantFrom("\n", "\r\n", "\r");
   const line = fc.constantFrom("a", "long line", "", '{"a":{}}');
   const lines = fc.array(fc.tuple(line, ends), { minLength: 1 });
+
   fc.assert(
     fc.property(lines, fc.array(fc.nat(40)), (all, sizes) => {
       const text = `${all.flat().join("")}end`;
@@ -38,6 +39,7 @@ test("the pieces of a long line are one, and the next lines keep their numbers",
   const lines = ["t stderr P ab", "t stderr P cd", "t stderr F ef", "t stderr F gh"];
   const joined = ["t stderr P abcdef", "", "", "t stderr F gh"];
   const text = lines.map((line) => `${line}\n`).join("");
-  for (let at = 0; at < text.length; at += 1)
+  for (let at = 0; at < text.length; at += 1) {
     expect(cut([text.slice(0, at), text.slice(at)])).toEqual(joined);
+  }
 });

@@ -64,6 +64,7 @@ export class LineCutter {
   add(part: string): string {
     const from = this.#isSkipping ? part.search(/[\r\n]/) : 0;
     if (from < 0) return "";
+
     // A `\r` at the very end may be the first half of a line end.
     const text = this.#plain(this.#rest + part.slice(from), /\r(?:\n|(?!$))/g);
     const end = text.lastIndexOf("\n") + 1;
@@ -72,6 +73,7 @@ export class LineCutter {
     if (this.#isSkipping) this.longLines += 1;
     const lines = this.#hasBreaks ? withoutEntities(text.slice(0, end)) : text.slice(0, end);
     if (!lines.includes(" P ") || !/std(?:err|out) P /.test(lines)) return lines;
+
     const { whole, begun } = joinPieces(lines);
     this.#rest = begun + this.#rest;
     return whole;
@@ -91,14 +93,16 @@ export class LineCutter {
     if (!this.#isDocument && !plain.includes('}{"')) return plain;
     const next = this.#isDocument ? NEXT_ITEM : NEXT_OBJECT;
     const cut = plain.replaceAll(next, "\n");
-    if (cut.length > plain.length)
+    if (cut.length > plain.length) {
       this.objectEnd ??= new RegExp(String.raw`\r\n|\n|\r|${next.source}`, "g");
+    }
     return cut;
   }
 
   #breakLine(end: string): string {
-    if (!end.endsWith("\n"))
+    if (!end.endsWith("\n")) {
       this.objectEnd ??= new RegExp(String.raw`(?:${BREAK})?(?:\r\n|\n|\r)|${BREAK}`, "g");
+    }
     return "\n";
   }
 }
@@ -124,6 +128,7 @@ function joinPieces(lines: string): { readonly whole: string; readonly begun: st
     joined = "";
     pieces = 0;
   }
+
   const end = pieces === 0 ? all.length : begunAt;
   const begun = all.slice(end).map((line) => `${line}\n`);
   return { whole: whole.map((line) => `${line}\n`).join(""), begun: begun.join("") };

@@ -56,6 +56,7 @@ export class RecordPlacer {
       this.#text = "";
       return text;
     };
+
     return {
       add: (lines) => {
         for (const text of lines) {

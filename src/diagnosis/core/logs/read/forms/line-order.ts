@@ -41,15 +41,18 @@ export class LineOrder {
   get assumption(): "sorted" | "alphabetical" | "unordered" | "newest" | "unclear" | undefined {
     const { texts, steps } = this;
     if (texts.isSorted) return "sorted";
+
     const hasTies = this.#ties.count > 0;
     // A few lines are often in alphabetical order by chance, so report it only if it could matter.
     const matters = this.#ties.decideAnswer || texts.hasTiesAround || (hasTies && steps.isLong);
     const isInOrder = texts.mayRun(steps.isNewestFirst ? "down" : "up");
     if (matters && isInOrder && !this.isOfUnsortedFile) return "alphabetical";
     if (steps.isUnordered && !steps.isSlight) return "unordered";
+
     // In a newest-first export, lines with the same time may or may not have been reversed too.
     const hasUnsureTies = this.isTurned && steps.isOfStore && hasTies;
     if (this.mayBeNewestFirst) return "unclear";
+
     return hasUnsureTies || (steps.isNewestFirst && steps.isLong) ? "newest" : undefined;
   }
 
@@ -64,8 +67,9 @@ export class LineOrder {
   /** Call this for each line that gave a fact or a sign. */
   use(candidate: CandidateLine): void {
     const { line, found } = candidate;
-    if (!this.#hasLooseChange && (line.time?.precisionMs ?? Infinity) >= 1_000)
+    if (!this.#hasLooseChange && (line.time?.precisionMs ?? Infinity) >= 1_000) {
       this.#hasLooseChange = found?.facts?.some(({ fact }) => tellsState(fact)) === true;
+    }
     if (this.texts.isPossible || this.isTurned) this.#ties.add(candidate, this.isTurned);
   }
 }
@@ -167,27 +171,35 @@ export class TimeSteps {
       this.#last.set(host, { time, isInside });
       return;
     }
+
     const { at, precisionMs } = last.time;
     const hasOtherClock = isInside !== last.isInside;
     last.time = time;
     last.isInside = isInside;
+
     // A banner has only the log store's timestamp, which can't be compared with the program's.
     this.#hasTwoClocks ||= hasOtherClock;
     if (hasOtherClock && text.startsWith("{")) return;
+
     const stepMs = Math.abs(time.at - at);
     // Ignore a step below the timestamps' resolution: some logs mix whole seconds with fractions.
     if (stepMs < Math.max(precisionMs, time.precisionMs)) return;
+
     // A line that names its program is from the journal, which never reorders lines.
     this.isOfStore ||= program === undefined && (this.isExport || (!!host && text.startsWith("{")));
     const direction = time.at > at ? "up" : "down";
     this.#steps[direction] += 1;
+
     // Compare the prefixes only at a step in the wrong direction, which is rare.
-    if (this.#texts.isPossible && direction === this.#against)
+    if (this.#texts.isPossible && direction === this.#against) {
       this.#isGrouped ||= headOf(before) !== headOf(text);
+    }
+
     if (direction === "down" && this.#levels !== "mixed" && !this.isNewestFirst) {
       const levels = [levelOf(before), levelOf(text)];
       if (!levels.includes(undefined) && levels[0] !== levels[1]) this.#levels = "suspected";
     }
+
     if (stepMs > JUMP_MS + time.precisionMs) this.#leaps[direction] += 1;
   }
 

@@ -14,6 +14,7 @@ export function oldestFirst(
     const isTurned =
       turned.has(file) || isNewestFirst(own, ({ time }) => time.at) || isTurnedTie(own);
     const { forward = 0, backward = 0 } = isTurned ? stepsInTies(own) : {};
+
     // Sorted newest first, Elasticsearch still returns lines with the same time oldest first.
     const keepsTies = forward > backward;
     const lines = isTurned && !keepsTies ? own.toSorted((a, b) => b.line - a.line) : own;
@@ -21,12 +22,14 @@ export function oldestFirst(
       ? lines.toSorted((a, b) => a.time.at - b.time.at)
       : lines;
   });
+
   let next = 0;
   const isAsBefore = (own: readonly LoggedFact[]): boolean => {
     if (own !== asRead.get(own[0]?.file ?? "")) return false;
     next += own.length;
     return own.at(-1) === facts[next - 1];
   };
+
   return files.every(isAsBefore) ? facts : ([] as LoggedFact[]).concat(...files);
 }
 
@@ -45,10 +48,12 @@ function stepsInTies(facts: readonly LoggedFact[]): Record<"forward" | "backward
   for (const logged of facts) {
     const { fact, term, source, member, group, line, time } = logged;
     if (Number.isNaN(stepOf(fact, term))) continue;
+
     const key = `${source} ${member} ${group}`;
     const before = latest.get(key);
     latest.set(key, logged);
     if (before === undefined || before.line === line || before.time.at !== time.at) continue;
+
     const terms = (term ?? Number.NaN) - (before.term ?? Number.NaN);
     // A member may step down within a term, so a follower may come first or last.
     const hasFollower = [fact, before.fact].some((each) => each.role === "follower");
@@ -56,5 +61,6 @@ function stepsInTies(facts: readonly LoggedFact[]): Record<"forward" | "backward
     if (step > 0) forward += 1;
     if (step < 0) backward += 1;
   }
+
   return { forward, backward };
 }

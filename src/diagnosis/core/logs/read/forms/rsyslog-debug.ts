@@ -10,12 +10,20 @@ export function rsyslogDebugForm(first: readonly string[]): LineForm | undefined
   const placer = new RecordPlacer();
   const values = new Map<string, string>();
   let part: "properties" | "message" | "copies" = "properties";
+
   return placer.form((text) => {
-    if (text === BEGINS) part = "properties";
-    else if (COPY.test(text)) part = "copies";
-    else if (part === "properties" && text.startsWith("msg: '")) part = "message";
-    if (part === "properties")
+    if (text === BEGINS) {
+      part = "properties";
+    } else if (COPY.test(text)) {
+      part = "copies";
+    } else if (part === "properties" && text.startsWith("msg: '")) {
+      part = "message";
+    }
+
+    if (part === "properties") {
       for (const [, key = "", value = ""] of text.matchAll(PROPERTY)) values.set(key, value);
+    }
+
     if (part !== "message") return;
     const message = text.replace(/^msg: ' ?/, "").replace(/'$/, "");
     const [time, host, program] = ["TIMESTAMP", "HOSTNAME", "programname"].map((key) =>

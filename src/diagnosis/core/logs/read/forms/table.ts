@@ -11,34 +11,42 @@ const ROW_LINES = 500;
 export function tableForm(first: readonly string[]): LineForm | undefined {
   const header = headerIn(first.slice(0, ROW_LINES));
   if (header === undefined) return undefined;
+
   const { columns, separator, isPadded, lines: headerLines } = header;
   const placer = new RecordPlacer();
   const named = columns.findIndex((name) => MESSAGE.test(name));
   const message = named < 0 ? columns.length - 1 : named;
   let row: string[] = [];
+
   const giveUp = (): void => {
     const first = placer.line - row.length + 1;
     for (const [at, text] of row.splice(0).entries()) placer.put(text, first + at);
   };
+
   const form = placer.form((text) => {
     if (placer.line <= headerLines) return;
     row.push(text);
     const whole = row.length === 1 || text.includes('"') ? row.join("\n") : undefined;
     const cells = whole === undefined ? undefined : cellsIn(whole, separator, isPadded);
-    if (cells === undefined && row.length < ROW_LINES && (whole ?? "").length < RECORD_LETTERS)
+    if (cells === undefined && row.length < ROW_LINES && (whole ?? "").length < RECORD_LETTERS) {
       return;
+    }
+
     if (cells === undefined || cells.length < columns.length) return giveUp();
     // Surplus cells come from separators in an unquoted message, so join them again.
     const surplus = cells.splice(message, cells.length - columns.length + 1);
     cells.splice(message, 0, surplus.join(separator.replace("|", " | ")));
+
     // Kibana writes a dash for a field that a record doesn't have.
     const entries = columns.flatMap((name, at) => {
       const cell = cells[at]?.trim() ?? "";
       return cell === "" || cell === "-" ? [] : [[name, cell]];
     });
+
     placer.put(JSON.stringify(Object.fromEntries(entries)), placer.line - row.length + 1);
     row = [];
   }, giveUp);
+
   return { ...form, isExport: true };
 }
 
@@ -72,6 +80,7 @@ function headerIn(lines: readonly string[]): TableHeader | undefined {
     const columns = cellsIn(lines[drawn] ?? "", "|") ?? [];
     return { columns, separator: "|", isPadded: false, lines: drawn + 1 };
   }
+
   // Skip a `sep=` line, which tells Excel the separator.
   const start = lines[0]?.startsWith("sep=") ? 1 : preambleOf(lines);
   const found: TableHeader[] = [];
@@ -85,6 +94,7 @@ function headerIn(lines: readonly string[]): TableHeader | undefined {
       if (header && (below === 0 || header.columns.filter(weightOf).length > 1)) found.push(header);
     }
   }
+
   // Pick the most plausible header, because a title saved from a spreadsheet has cells too.
   return bestOf(found, ({ columns }) => columns.reduce((sum, name) => sum + weightOf(name), 0));
 }
@@ -96,22 +106,27 @@ function headerAt(
 ): TableHeader | undefined {
   const upper = namesAt(lines, at, separator);
   if (upper === undefined) return undefined;
+
   const next = namesAt(lines, upper.end, separator);
   const isSecond = next?.names.length === upper.names.length && !hasSystemWords(next.names.join());
   const { names, end } = isSecond ? next : upper;
+
   // In a two-row header, one row has only groups or units. Take the better name for each column.
   const columns = upper.names.map(
     (name, column) => bestOf([name, names[column] ?? ""].filter(Boolean), weightOf) ?? "",
   );
   const row = lines.slice(end).find((text) => /[^\s,;]/.test(text));
+
   const isPadded = [lines[at] ?? "", row ?? ""].some((text) => {
     const [first = "", second = ""] = text.replace(/^"[^"]*"/, "").split(separator, 2);
     return first.endsWith(" ") || second.startsWith(" ");
   });
+
   // With spaces after the separators and no known column name, this is probably a sentence.
   if (lines[at]?.includes(`${separator} `) && !columns.some(weightOf)) return undefined;
   const cells = row === undefined ? undefined : cellsIn(row, separator, isPadded);
   if ((cells ?? columns).length < columns.length) return undefined;
+
   return { columns, separator, isPadded, lines: end };
 }
 

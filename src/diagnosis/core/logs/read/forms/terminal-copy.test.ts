@@ -9,6 +9,7 @@ test("a line that a terminal filled with spaces does not go on in the next", () 
     "09:00:01 W | store: 12 of 30 requests (40 %) to [a, b] were dropped without an answer",
     "09:00:02 W | store: a snapshot of 4.5 GB, made at index 77, is being sent to the peer",
   ];
+
   const short = ["09:00:03 W | wal: a slow write", "a line without a time"];
   const rows = [...long, ...short].flatMap((text) =>
     [text.slice(0, WIDTH), text.slice(WIDTH)].filter(Boolean).map((row) => row.padEnd(WIDTH)),
@@ -29,5 +30,6 @@ test("a stack trace whose tabs became spaces is not wrapped text", () => {
     `        /src/${folder}/run.go:21 +0x60`,
     `${folder}.main()`,
   ];
+
   expect(terminalCopyForm(trace)).toBeUndefined();
 });

@@ -57,13 +57,16 @@ function fills(text: string, width: number): boolean {
 function formOf(lines: readonly string[]): LineForm | undefined {
   const width = lines.reduce((most, { length }) => Math.max(most, length), 0);
   if (width < WIDTH.least || width > WIDTH.most || !TIME.test(lines.join("\n"))) return undefined;
+
   const begins = beginningTest(lines, width);
   const broken = lines.filter((text, at) => {
     const next = lines[at + 1];
     return next !== undefined && !begins(next) && overflows(text, next, width);
   });
+
   const continued = lines.filter((text) => !begins(text));
   const full = broken.filter(({ length }) => length >= width - 1);
+
   // Evidence of wrapping needs different lines that break at the same width. Banners and stack
   // traces continue after lines of any length, and one repeated line proves nothing.
   const differ = (some: readonly string[]): boolean => new Set(some.map(shapeOf)).size >= 2;
@@ -71,28 +74,37 @@ function formOf(lines: readonly string[]): LineForm | undefined {
     full.length > 1 &&
     broken.every(({ length }) => length === width) &&
     new Set(full.map((text) => text.replaceAll(/[\da-f]/g, ""))).size > 1;
+
   const areAll =
     (areEven || broken.some(isOpen)) &&
     broken.length === continued.length &&
     !continued.some((text) => TIME.test(text));
-  if ((areAll || differ(full)) && 2 * full.length > broken.length)
+  if ((areAll || differ(full)) && 2 * full.length > broken.length) {
     return wrapped(width, begins, true);
-  if (areAll || (differ(broken) && 2 * broken.length > continued.length))
+  }
+
+  if (areAll || (differ(broken) && 2 * broken.length > continued.length)) {
     return wrapped(width, begins, false);
+  }
+
   const widest = lines.filter((text) => fills(text, width));
   const endings = new Set(widest.map((text) => shapeOf(text.slice(-2 * SHAPE_LETTERS))));
   const mark = widest.length >= 2 ? PAGER_MARK : LONE_MARK;
+
   const isMarked =
     (widest.every((text) => /[>$…]$/.test(text)) && widest.some((text) => mark.test(text))) ||
     // In a short paste one marked line is enough, since an uncut line may have the same width.
     widest.some((text) => LONE_MARK.test(text) && TIME.test(text) && lines.length < PASTE_LINES);
+
   const isCut = endings.size >= 4 && widest.length >= lines.length / 5;
   if (isMarked || isCut) return cutOff(width);
+
   // Only warn here: the text after a paste's longest line could also be the author's remark.
   const mayWrap = lines.length < PASTE_LINES && full.length > 0 && full.length === continued.length;
   const standsAlone = (text: string): boolean =>
     TIME.test(text) || END_OF_COPY.test(text) || EXCEPTION.test(text);
   const isDoubtful = mayWrap && !continued.map(withoutPadding).some(standsAlone);
+
   return isDoubtful ? { ...cutOff(Infinity), mayWrap } : undefined;
 }
 
@@ -118,14 +130,17 @@ function beginningTest(lines: readonly string[], width: number): (text: string) 
     shapeOf(text.slice(0, 4 * SHAPE_LETTERS))
       .replace(/a(?:-a)+/, "a-a")
       .slice(0, 5);
+
   const sure = lines.filter((text, at) => at === 0 || !overflows(lines[at - 1] ?? "", text, width));
   const first = lines[0]?.slice(0, SHAPE_LETTERS) ?? "";
   const shapes = new Set(sure.filter((text) => TIME.test(text)).map(beginning));
+
   const begins = (text: string): boolean =>
     OWN_LINE.test(text) ||
     SYSLOG.test(text) ||
     STACK_FRAME.test(text) ||
     (TIME.test(text) && (shapes.has(beginning(text)) || text.startsWith(first)));
+
   return (text) => begins(withoutPadding(text));
 }
 
@@ -144,10 +159,12 @@ function wrapped(width: number, begins: (text: string) => boolean, isAnywhere: b
   let record = "";
   let last = "";
   let line = 0;
+
   const finish = (): void => {
     if (record !== "") placer.put(record, line);
     record = "";
   };
+
   const form = placer.form((text) => {
     const isFull = isAnywhere
       ? last.length >= width - 2 && !last.endsWith(PADDING)
@@ -163,9 +180,11 @@ function wrapped(width: number, begins: (text: string) => boolean, isAnywhere: b
       record = text;
       line = placer.line;
     }
+
     last = text;
     if (isAnywhere && text.length < width - 2) finish();
   }, finish);
+
   return { ...form, wrapsAt: width };
 }
 

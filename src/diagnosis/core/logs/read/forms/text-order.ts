@@ -77,6 +77,7 @@ export class TextOrder {
     const lines = [...before.slice(1), text, ...after.slice(0, -1)].filter((each) => each.trim());
     const pairs = lines.slice(1).map((each, at) => [lines[at] ?? "", each] as const);
     for (const [one, other] of pairs) this.add(one, other);
+
     // Numbered rows are in alphabetical order without having been sorted.
     const worded = pairs.filter(([one, other]) => digitStep(one, other) === undefined);
     const ties = worded.flatMap(([one, other]) =>
@@ -84,6 +85,7 @@ export class TextOrder {
         ? shapeOf(one)
         : [],
     );
+
     this.isSorted = this.#orders.length > 0 && new Set(ties).size >= TIES;
     this.hasTiesAround ||= ties.length > 1;
   }

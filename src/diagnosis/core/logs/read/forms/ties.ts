@@ -33,12 +33,17 @@ export function tellsState(fact: LogFact): boolean {
 function mayChangeState(first: LogFact, second: LogFact): boolean {
   if (!tellsState(first) || !tellsState(second)) return false;
   if (isStop(first) || isStop(second)) return first.type === "started" || second.type === "started";
-  if (first.type === "started" || second.type === "started")
+
+  if (first.type === "started" || second.type === "started") {
     return first.type !== second.type && second.type === "started";
+  }
+
   const terms = (termIn(second) ?? Number.NaN) - (termIn(first) ?? Number.NaN);
   if (terms !== 0 && !Number.isNaN(terms)) return terms < 0;
+
   const one = rankOf(first);
   const other = rankOf(second);
+
   // Without terms, a leader that steps down looks like a follower that wins.
   const mayStepDown =
     first.type === "role" && first.role === "follower" && stepOf(second) === STEP.leader;
@@ -56,10 +61,11 @@ function rankOf(fact: LogFact): number {
 /** Whether swapping the two facts could change any part of the answer, such as a cause. */
 function mayChangeAnswer(first: LogFact, second: LogFact): boolean {
   if (mayChangeState(first, second)) return true;
-  if ("other" in first && "other" in second && first.other !== undefined)
+  if ("other" in first && "other" in second && first.other !== undefined) {
     return (
       first.other === second.other && (first.type === "trouble") !== (second.type === "trouble")
     );
+  }
   const isReason = second.type === "trouble" && second.other === undefined && !isStop(second);
   return first.type === "role" && isReason;
 }
@@ -97,23 +103,29 @@ export class TiedChanges {
       stateAt: 0,
       doubtAt: -Infinity,
     };
+
     this.#last.set(host, last);
     // Lines with a sequence number after the time aren't tied, because sorting keeps their order.
     const isTie = last.at === time.at && digitStep(last.text, text) === undefined;
     const tied = last.at === time.at ? last.tied : [];
     if (isTie && last.text !== text) {
       this.count += 1;
-      for (const { fact, member, group } of found.facts)
+      for (const { fact, member, group } of found.facts) {
         for (const first of tied.filter((each) => each.member === member && each.group === group)) {
           this.decideAnswer ||= mayChangeAnswer(first.fact, fact);
           // In a reversed file the ties may have been oldest first already, so check both orders.
           const isOpen = isTurned && mayChangeState(fact, first.fact);
-          if (isOpen || mayChangeState(first.fact, fact))
+          if (isOpen || mayChangeState(first.fact, fact)) {
             last.doubtAt = Math.max(last.doubtAt, time.at);
+          }
         }
+      }
     }
-    if (found.facts.some(({ fact }) => tellsState(fact)))
+
+    if (found.facts.some(({ fact }) => tellsState(fact))) {
       last.stateAt = Math.max(last.stateAt, time.at);
+    }
+
     last.tied = tied.length < TIED_FACTS ? [...tied, ...found.facts] : tied;
     last.at = time.at;
     last.text = text;

@@ -38,16 +38,21 @@ export class TurnedLog {
 
   add(block: LineBlock, before: number): void {
     const { length } = block.bytes;
-    if (this.#direction === undefined && this.#held === undefined && length >= SAMPLE.bytes)
+    if (this.#direction === undefined && this.#held === undefined && length >= SAMPLE.bytes) {
       this.#decide(block);
+    }
+
     if (this.#direction === "forward") return this.#take(block, before);
     this.#held ??= { texts: [], before, bytes: 0 };
     const held = this.#held;
     held.texts.push(block.text(0, length));
     held.bytes += length;
     if (held.bytes > HELD_BYTES) this.#direction = "forward";
-    if (this.#direction === undefined && held.bytes >= SAMPLE.bytes)
+
+    if (this.#direction === undefined && held.bytes >= SAMPLE.bytes) {
       this.#decide(new LineBlock(held.texts.join("")));
+    }
+
     if (this.#direction === "forward") this.end();
   }
 
@@ -67,12 +72,14 @@ export class TurnedLog {
     const isForward = this.#direction === "forward";
     this.#direction = "forward";
     if (!isForward) return this.#turn(texts.join(""), before);
+
     let line = before;
     for (const text of texts) {
       const block = new LineBlock(text);
       this.#take(block, line);
       line += block.found.count;
     }
+
     this.isUnclear = false;
   }
 
@@ -99,17 +106,24 @@ export function directionOf(
   for (const text of lines.filter((_, at) => at % step === 0)) {
     const { host, time, message } = unwrap(text, year);
     if (time === undefined || message === "") continue;
+
     timed += 1;
     const key = `${host} ${time.hasZone} ${time.lacks}`;
     const last = latest.get(key) ?? time;
     latest.set(key, time);
     if (Math.abs(time.at - last.at) < Math.max(time.precisionMs, last.precisionMs)) continue;
-    if (time.at > last.at) up += 1;
-    else down += 1;
+
+    if (time.at > last.at) {
+      up += 1;
+    } else {
+      down += 1;
+    }
   }
+
   // In a short text, a single step back may only be the boundary between two excerpts.
   const isShort = lines.length <= EXCERPT_LINES;
   if (down > Math.max(Number(isShort), STEPS_BACK_PER_STEP * up)) return "backward";
+
   // The direction matters only if some lines share a time. All others can be sorted by time.
   const hasTies = timed > latest.size + up + down;
   return isShort && down > up && hasTies ? "unclear" : "forward";

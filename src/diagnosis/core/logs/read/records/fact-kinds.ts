@@ -45,8 +45,9 @@ export function distinctFacts<Item extends LoggedFact & { readonly owner: unknow
   return all.filter((logged) => {
     const { fact, owner, source, member } = logged;
     const earlier = seen.get(fact) ?? [];
-    for (const each of earlier)
+    for (const each of earlier) {
       if (each.owner === owner && each.source === source && each.member === member) return false;
+    }
     if (earlier.unshift(logged) > SEEN.writers) earlier.pop();
     if (seen.size >= SEEN.facts) seen.clear();
     seen.set(fact, earlier);

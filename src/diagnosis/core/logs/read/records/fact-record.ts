@@ -41,8 +41,9 @@ export function factRecord<Owner>(
 
 /** Sets a fact's owner: in place if the record has none yet, and otherwise in a copy. */
 export function ownedBy(logged: LoggedFact, owner: string): FactRecord<string> {
-  if (!(logged instanceof FactRecord) || logged.owner !== undefined)
+  if (!(logged instanceof FactRecord) || logged.owner !== undefined) {
     return factRecord(logged, owner);
+  }
   logged.owner = owner;
   return logged as FactRecord<string>;
 }

@@ -57,13 +57,17 @@ function isSame(one: unknown, other: unknown): boolean {
 // oxfmt-ignore
 function blankOf(type: KeptFact["type"]): Partial<Record<keyof KeptFact, unknown>> {
   const _ = undefined;
-  if (type === "members")
+  if (type === "members") {
     return { type, names: _, also: _, learners: _, areVoters: _, isObserver: _ };
-  if (type === "trouble")
+}
+
+  if (type === "trouble") {
     return {
       type, trouble: _, other: _, loss: _, forMs: _, isBusy: _, why: _, isRoute: _, mayBeLater: _,
       isAddress: _,
     };
+}
+
   return {
     type, role: _, other: _, leader: _, lost: _, granted: _, isDisconnected: _, isShutDown: _,
     leads: _, isTally: _, isLate: _, to: _, isLikely: _, address: _, isAddress: _, labels: _,

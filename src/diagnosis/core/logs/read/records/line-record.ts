@@ -56,10 +56,12 @@ export function storeLine(logged: LoggedLine, writer: unknown): StoredLine {
   page.lines[row] = logged.line;
   page.aligned[row] = time.at;
   page.written[row] = time.at;
+
   if (group !== undefined) {
     page.groups ??= Array.from({ length: PAGE_ROWS });
     page.groups[row] = group;
   }
+
   return { origin: originOf(logged, time, page, writer), row };
 }
 
@@ -83,8 +85,9 @@ export class LineRecord implements StoredLine {
 
   protected set writer(writer: unknown) {
     const { origin } = this;
-    if (rewritten.from !== origin || rewritten.to?.writer !== writer)
+    if (rewritten.from !== origin || rewritten.to?.writer !== writer) {
       rewritten = { from: origin, to: originOf(origin, origin.form, origin.page, writer) };
+    }
     this.origin = rewritten.to as LineOrigin;
   }
 
@@ -175,6 +178,7 @@ export function originOf(
     const isSameLog = known.source === source && known.file === file && known.system === system;
     if (isSameWriter && isSameLog && isSameForm(known.form, form)) return known;
   }
+
   // Copy the fields into an object of one fixed shape, which engines access faster.
   const own = { precisionMs: form.precisionMs, hasZone: form.hasZone, lacks: form.lacks };
   const origin = { file, source, system, program, pid, member, form: own, page, writer };

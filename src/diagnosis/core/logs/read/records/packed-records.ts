@@ -87,7 +87,8 @@ function columnOf<Item, Value>(items: readonly Item[], valueOf: (item: Item) => 
 
 /** Replaces a clone's strings with this thread's shared copies, which are faster to compare. */
 function shareTexts<Clone extends object>(object: Clone): Clone {
-  for (const [key, value] of Object.entries(object))
+  for (const [key, value] of Object.entries(object)) {
     if (typeof value === "string") (object as Record<string, unknown>)[key] = sharedName(value);
+  }
   return object;
 }

@@ -38,9 +38,13 @@ export function groupSegments<Item extends Segment, Key>(
     const key = keyOf(facts[from] as Item);
     if (to < facts.length && keyOf(facts[to] as Item) === key) continue;
     const known = groups.get(key);
-    if (known !== undefined) for (let at = from; at < to; at += 1) known.push(facts[at] as Item);
-    else groups.set(key, to - from === facts.length ? (facts as Item[]) : facts.slice(from, to));
+    if (known !== undefined) {
+      for (let at = from; at < to; at += 1) known.push(facts[at] as Item);
+    } else {
+      groups.set(key, to - from === facts.length ? (facts as Item[]) : facts.slice(from, to));
+    }
     from = to;
   }
+
   return groups as Map<Key, readonly Item[]> as Map<Key, Group<Item>>;
 }

@@ -31,12 +31,15 @@ export function wordingOf(text: string, said: string, model: Model | undefined):
     model !== undefined && text.slice(model.saidFrom, model.saidFrom + said.length) === said;
   const inside = isThere ? model.saidFrom : text.lastIndexOf(said);
   const [letters, saidFrom] = inside < 0 ? [text + said, text.length] : [text, inside];
+
   const fits =
     model?.textLength === text.length &&
     model.saidFrom === saidFrom &&
     model.saidLength === said.length;
+
   const changes = fits ? changesTo(model.letters, letters) : undefined;
   if (fits && changes !== undefined) return { model, changes };
+
   const own = { letters, textLength: text.length, saidFrom, saidLength: said.length };
   return { model: own, changes: "" };
 }

@@ -56,6 +56,7 @@ export const FAILURES = [
 function allWords(): readonly MarkedWords[] {
   const signWords = ({ signs = [] }: Pick<LogSystem, "signs">): readonly string[] =>
     signs.flatMap(({ words }) => words);
+
   return [
     ...SYSTEMS.flatMap((system, place): readonly MarkedWords[] => [
       [1 << place, system.words],

@@ -27,6 +27,7 @@ export function nextSample(
   const after = (at: number): number =>
     bytes.indexOf(LINE_END, Math.min(at + step, bytes.length - 1)) + 1 || bytes.length;
   if (last?.time === undefined || last.host !== undefined) return after(end);
+
   let taken = end;
   let stamp = stampOf(bytes, end);
   while (taken < bytes.length && stamp !== undefined) {
@@ -36,6 +37,7 @@ export function nextSample(
     taken = next;
     stamp = later;
   }
+
   return taken === end ? after(end) : taken;
 }
 

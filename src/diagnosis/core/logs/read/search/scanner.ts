@@ -38,6 +38,7 @@ export function emptyAutomaton(states: number): Automaton {
 export function createScanner(automaton: Automaton): (bytes: Uint8Array, onHit: OnHit) => void {
   const { next, trap } = automaton;
   const window = new Uint8Array(WINDOW);
+
   /**
    * The matches, as pairs of offset and state. A lane's pairs begin at twice its start offset, and
    * end at `ends[lane]`.
@@ -57,6 +58,7 @@ export function createScanner(automaton: Automaton): (bytes: Uint8Array, onHit: 
       row = (row - trap) * ROW;
       ends[lane] = end + 2;
     }
+
     return row;
   };
 
@@ -75,6 +77,7 @@ export function createScanner(automaton: Automaton): (bytes: Uint8Array, onHit: 
       ends.set(starts.map((from) => 2 * from));
       rows[0] = row;
       together(shortest, starts[1], starts[2], starts[3]);
+
       for (const [lane, { from, to }] of lanes.entries()) {
         if (from < to) row = byByte(lane, rows[lane] as number, from + shortest, to);
         tell(hits.subarray(2 * from, ends[lane]), base, onHit);
@@ -125,11 +128,13 @@ function createLanes(
       c = nextC >= trap ? byByte(2, c, at + third, at + third + 4) | 0 : nextC;
       d = nextD >= trap ? byByte(3, d, at + fourth, at + fourth + 4) | 0 : nextD;
     }
+
     rows.set([a, b, c, d]);
   };
 }
 
 function tell(hits: Int32Array, base: number, onHit: OnHit): void {
-  for (let at = 0; at < hits.length; at += 2)
+  for (let at = 0; at < hits.length; at += 2) {
     onHit(base + (hits[at] as number), hits[at + 1] as number);
+  }
 }

@@ -36,16 +36,19 @@ export class Statement extends AlikeMessages {
   repeatOf(message: string): Repeat | undefined {
     const repeats = this.#repeats;
     if (repeats === undefined) return undefined;
+
     this.#lines += 1;
     let repeat = repeats.get(message);
     if (repeat === undefined) {
       repeat = new Repeat();
       repeats.set(message, repeat);
     }
+
     if (repeats.size > REPEATS_LIMIT) {
       this.#repeats = this.#lines > 3 * REPEATS_LIMIT ? new Map() : undefined;
       this.#lines = 0;
     }
+
     return repeat;
   }
 }

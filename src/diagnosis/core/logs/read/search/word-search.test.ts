@@ -11,16 +11,19 @@ const textOf = (letters: string, maxLength: number) =>
 it("marks the lines that a regular expression finds", { tags: "long" }, () => {
   const word = textOf("ab#é", 4).map((rest) => `a${rest}`);
   const lines = fc.array(textOf("aab 7.é", 12), { maxLength: 8 });
+
   fc.assert(
     fc.property(fc.array(word, { maxLength: 5 }), lines, (words, texts) => {
       const search = new WordSearch(words.map((each, at) => [1 << at, [each]]));
       const bytes = encoded(texts.map((text) => `${text}\n`).join(""));
       const { marked, count } = search.linesIn(bytes);
+
       const expected = texts.flatMap((text, index) => {
         const has = (each: string) => new RegExp(each.replaceAll(/#+/g, "[\\d.]+")).test(text);
         const marks = words.reduce((all, each, at) => all | (has(each) ? 1 << at : 0), 0);
         return marks === 0 ? [] : [{ index, marks, text }];
       });
+
       const text = (from: number, to: number) => new TextDecoder().decode(bytes.subarray(from, to));
       expect(count).toBe(texts.length);
       expect(marked.map(({ from, to, ...rest }) => ({ ...rest, text: text(from, to) }))).toEqual(
@@ -48,6 +51,7 @@ it("reads the same from bytes in any parts as from the whole text", { tags: "lon
     "2026-01-05T10:00:04Z stderr P 2026-01-05 10:00:04.000000 I | raft: b2000000000000b2 bec\n" +
       "2026-01-05T10:00:04Z stderr F ame leader at term 3\n",
   ];
+
   const read = (parts: readonly (string | Uint8Array)[]) => {
     const reader = new LogReader(2026);
     const file = reader.open("a.log", true);
@@ -56,6 +60,7 @@ it("reads the same from bytes in any parts as from the whole text", { tags: "lon
     const { facts, lines: count, warnings } = reader.result;
     return { facts: facts.map((fact) => plainFact(factRecord(fact, undefined))), count, warnings };
   };
+
   const texts = fc.array(fc.constantFrom(...lines), { maxLength: 12 });
   fc.assert(
     fc.property(texts, fc.integer({ min: 1, max: 400 }), (some, size) => {

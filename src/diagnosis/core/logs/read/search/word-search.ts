@@ -59,6 +59,7 @@ export class WordSearch {
     const { root, size } = treeOf([...all, [END_MARK, ["\n"]]]);
     const { next, trap } = emptyAutomaton(size);
     const marks = new Int32Array(size);
+
     // Fill the table breadth first. `fallback` is the row of the longest shorter prefix that this
     // prefix ends with.
     const queue = [{ prefix: root, fallback: 0, endsInNumber: false }];
@@ -66,24 +67,29 @@ export class WordSearch {
       next.copyWithin(row, fallback, fallback + ROW);
       if (endsInNumber) for (const byte of NUMBER_BYTES) next[row + byte] = row;
       if (prefix.letter === SPACE) next[row + SPACE] = row;
+
       for (const longer of prefix.next) {
         const { letter } = longer;
         const entry = next[row + letter] ?? 0;
         const shorter = entry < trap ? entry : (entry - trap) * ROW;
         const found = longer.marks | (marks[shorter / ROW] ?? 0);
         marks[queue.length] = found;
-        for (const byte of letter === NUMBER ? NUMBER_BYTES : [letter])
+        for (const byte of letter === NUMBER ? NUMBER_BYTES : [letter]) {
           next[row + byte] = found === 0 ? queue.length * ROW : trap + queue.length;
+        }
         queue.push({ prefix: longer, fallback: shorter, endsInNumber: letter === NUMBER });
       }
+
       for (const byte of SKIPPED) next[row + byte] = row;
       for (const { byte, same } of ALIKE) next[row + byte] = next[row + same] ?? 0;
     };
+
     let state = 0;
     for (const each of queue) {
       fill(each, ROW * state);
       state += 1;
     }
+
     this.#scan = createScanner({ next, trap });
     this.#marks = marks;
   }
@@ -96,6 +102,7 @@ export class WordSearch {
     let from = 0;
     let marks = 0;
     let all = 0;
+
     this.#scan(bytes, (to, state) => {
       const found = marksOf[state] as number;
       marks |= found & ~END_MARK;
@@ -106,6 +113,7 @@ export class WordSearch {
       from = to + 1;
       marks = 0;
     });
+
     return { marked, marks: all, count: index };
   }
 }
@@ -135,8 +143,10 @@ function treeOf(all: readonly MarkedWords[]): { readonly root: Prefix; readonly 
         }
         prefix = longer;
       }
+
       prefix.marks |= mark;
     }
   }
+
   return { root, size };
 }

@@ -64,17 +64,21 @@ export class SignLog {
     const goesOn = runs !== undefined && (runs.turn === turn || runs.count > EXACT_RUNS);
     if (goesOn && isSame && !isLonger) {
       runs.last.count += 1;
-      if (runs.count + runs.last.count < COMPARED)
+      if (runs.count + runs.last.count < COMPARED) {
         runs.last.isMixed ||=
           withoutNumbers(saidOf(runs.last)) !== withoutNumbers(shortened(logged.said));
+      }
+
       // In a log that begins with its newest line, a run grows backwards.
       const isEarlier = sinceMs < 0 && settings === undefined;
       runs.last.spanMs = isEarlier
         ? runs.last.spanMs - sinceMs
         : Math.max(runs.last.spanMs, sinceMs);
       if (isEarlier) runs.last.time = time;
+
       return false;
     }
+
     const text = shortened(logged.text);
     const said = shortened(logged.said);
     const { model, changes } = wordingOf(text, said, runs?.last.model);
@@ -82,6 +86,7 @@ export class SignLog {
     const last = new SignRecord(storeLine(logged, ""), { sign: kept, model, changes });
     this.signs.push(last);
     this.#runs.set(key, { last, turn, count: (runs?.count ?? 0) + 1 });
+
     return runs === undefined;
   }
 
@@ -102,8 +107,9 @@ export class SignLog {
    * Ends a source's runs of repeats if the fact is a start, a reconnection or a change of leader.
    */
   notice(source: string, { type }: KeptFact): void {
-    if (type === "started" || type === "reconnected" || type === "follows")
+    if (type === "started" || type === "reconnected" || type === "follows") {
       this.#turns.set(source, (this.#turns.get(source) ?? 0) + 1);
+    }
   }
 }
 

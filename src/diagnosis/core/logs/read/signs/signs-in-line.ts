@@ -52,6 +52,7 @@ export function signsIn(
     const found = signsIn({ text, marks }, line.unmasked, facts, known);
     return found && { ...found, signs: maskParsed(found.signs, line), said: saidIn(line) };
   }
+
   const said = saidIn(line);
   const told =
     (marks & MARK.sign) !== 0
@@ -61,6 +62,7 @@ export function signsIn(
     const kept = applyFatalLevel(told.signs, text, line);
     if (kept.length > 0) return { signs: kept, system: told.system, said };
   }
+
   // Fall back on the facts. This includes lines that only mention a word such as "fatal".
   const signs = mapSome(facts, (owned) => ownedSignOf(owned, said));
   return signs.length > 0 ? { signs, system: undefined, said } : undefined;
@@ -139,8 +141,10 @@ function matchSignPatterns(
     const signs = readBy(system.signs);
     if (signs !== undefined) return { signs, system };
   }
+
   const signs = readBy(ANY_SYSTEM);
   if (signs === undefined) return undefined;
+
   const head = withTextModules(text.slice(0, LOGGER_LETTERS));
   return { signs, system: SYSTEMS.find(({ logger }) => logger?.test(head)) };
 }
@@ -155,6 +159,7 @@ function valuesOf(said: string, fields: UnwrappedLine["fields"]): ValueOf {
     const [, , quoted, bare] = [...said.matchAll(PAIR)].find(([, name]) => name === key) ?? [];
     return quoted ?? bare;
   };
+
   return (...keys) => keys.map(valueOf).find(Boolean);
 }
 
@@ -168,17 +173,26 @@ export function factsOfSign(
 ): readonly OwnedFact[] {
   const { kind, peer, writer, isMember, isFatal, isUndated, needsDowntime } = sign;
   const facts: LogFact[] = [];
-  if (isNew && isMember && peer) facts.push({ type: "mentions", other: peer });
-  else if (isFirst && kind !== "settings" && mayStandAlone(sign)) facts.push({ type: "mentions" });
+  if (isNew && isMember && peer) {
+    facts.push({ type: "mentions", other: peer });
+  } else if (isFirst && kind !== "settings" && mayStandAlone(sign)) {
+    facts.push({ type: "mentions" });
+  }
+
   if (isNew && kind === "other-cluster") facts.push({ type: "met-stranger" });
   if (kind === "forced-cluster") facts.push({ type: "forced" });
+
   // A runtime's panic has no timestamp, and may come hours after the previous line.
-  if (isFatal && !needsDowntime)
+  if (isFatal && !needsDowntime) {
     facts.push({ type: "trouble", trouble: "crashed", ...(isUndated && { mayBeLater: true }) });
+  }
+
   const member = writer !== undefined && { member: writer };
   const owned = facts.map((fact): OwnedFact => ({ fact, ...member }));
-  if (isNew && sign.namesGroup && sign.group !== undefined)
+  if (isNew && sign.namesGroup && sign.group !== undefined) {
     owned.push({ fact: { type: "mentions" }, group: sign.group, ...member });
+  }
+
   return owned;
 }
 
@@ -192,20 +206,26 @@ function ownedSignOf({ fact, member: writer, group }: OwnedFact, said: string): 
 }
 
 function signOf(fact: LogFact, said: string): Sign | undefined {
-  if (fact.type === "added" || fact.type === "peer-down")
+  if (fact.type === "added" || fact.type === "peer-down") {
     return { kind: fact.type, peer: fact.other };
+  }
+
   if (fact.type === "role" && fact.role === "leader") return { kind: "leads" };
-  if (fact.type === "role" && fact.role !== "follower")
+  if (fact.type === "role" && fact.role !== "follower") {
     return { kind: "no-majority", detail: "votes" };
+  }
+
   if (fact.type !== "trouble") return undefined;
   const { trouble, other: peer, forMs } = fact;
   if (trouble === "lost-connection" && peer !== undefined) {
     // An id proves that the peer is a member. An address could be a client's, or a member's alias.
     const sign = failedConnection(peer, said);
     const isId = /^[0-9a-f]{12,16}$/.test(peer) || sign.detail === "turned away";
+
     // A system's pattern leaves `loss` undefined where a closed connection is harmless.
     const isIdle = sign.fault === "closed" ? fact.loss === undefined : CANCELED.test(said);
     const role = REPLICATING.test(said) && { isOfLeader: true };
+
     return Object.assign(
       sign,
       isId && { isMember: true },
@@ -213,13 +233,20 @@ function signOf(fact: LogFact, said: string): Sign | undefined {
       role,
     );
   }
+
   if (trouble === "lost-majority") return { kind: "no-majority" };
   if (trouble === "slow-disk") return { kind: "slow-disk", forMs };
-  if (trouble === "late-heartbeat")
+
+  if (trouble === "late-heartbeat") {
     return { kind: "slow-disk", detail: "heartbeat", basis: "inferred", isOfLeader: true };
-  if (trouble === "slow-apply")
+  }
+
+  if (trouble === "slow-apply") {
     return { kind: "slow-disk", detail: "request", basis: "inferred", needsNoLeader: true };
+  }
+
   if (trouble === "clock-drift") return { kind: "clock-drift", peer, forMs };
   if (trouble === "sealed") return { kind: "sealed" };
+
   return trouble === "shutdown" ? { kind: "unreachable", detail: "shutdown" } : undefined;
 }

@@ -63,9 +63,11 @@ export function factsIn(line: LineToParse, systems: readonly LogSystem[]): LineF
   for (const system of systems) {
     const match = firstMatch(system.lines, message, alike);
     if (match?.line.needsTime && line.time === undefined) continue;
-    if (match !== undefined)
+    if (match !== undefined) {
       return { system, facts: maskParsed(match.line.read(match.found, fields), line) };
+    }
   }
+
   const system = systems.find(({ looksLikeRaft }) => looksLikeRaft.test(message));
   return system && { system };
 }

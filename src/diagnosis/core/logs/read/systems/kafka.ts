@@ -90,16 +90,19 @@ function transition([state = "", values = "", from, fromTerm]: readonly string[]
   const follower = { type: "role", role: "follower", term } as const;
   const id = state === "Follower" ? LEADER.exec(values)?.[1] : undefined;
   const expected: LogFact[] = id === undefined ? [] : [{ type: "expects", leader: node(id), term }];
+
   // A transition from null means that the node has just started, and loaded its state from disk.
   if (from === "null") return [STARTED, follower, ...expected];
   const role = ROLES[state];
   if (role !== undefined) return [{ type: "role", role, term }];
   if (state === "Resigned") return [RESIGNED, follower];
+
   const isSameTerm = Number(fromTerm) === term;
   // After a failed pre-vote, the node returns to its old leader without having heard from it.
   if (from === "Prospective" && isSameTerm) return id === undefined ? [follower] : expected;
   if (id !== undefined) return [follower, { type: "follows", leader: node(id), term }];
   if (from === "Follower" && isSameTerm) return [follower, { type: "follows" }];
+
   const choice = VOTED.exec(values)?.[1];
   return choice === undefined ? [follower] : [follower, voted(node(choice), true, term)];
 }

@@ -10,6 +10,7 @@ function readingOf(line: string): string {
   file.end();
   const { facts, unreadCount } = reader.result;
   const told = facts.filter(({ fact }) => fact.type !== "named" && fact.type !== "mentions");
+
   const words = told.map(({ fact, term }) =>
     Object.values<unknown>(fact)
       .filter((value): boolean => value !== undefined)
@@ -17,6 +18,7 @@ function readingOf(line: string): string {
       .join(" ")
       .trim(),
   );
+
   return unreadCount > 0 ? "unread" : words.join("; ");
 }
 
@@ -27,6 +29,7 @@ function statements(system: string, wrap: (message: string) => string, table: st
     .trim()
     .split(/\n\s*/)
     .map((row) => row.split(/ =>\s*/) as [string, string]);
+
   describe(system, () => {
     it.each(rows)("%s", (message, reading) => {
       expect(readingOf(wrap(message))).toBe(reading);

@@ -22,6 +22,7 @@ test("Kafka's controllers: who led, who voted, and who was shut down", () => {
     `[2026-01-05 10:00:${10 + second},000] INFO [RaftManager id=${id}] ${words} ` +
     "(org.apache.kafka.raft.QuorumState)";
   const to = (state: string): string => `Completed transition to ${state} from Unattached(epoch=2)`;
+
   const history = historyIn({
     "kafka-1.log": [
       line(1, 0, to("CandidateState(localId=1, epoch=3, retries=1)")),
@@ -39,6 +40,7 @@ test("Kafka's controllers: who led, who voted, and who was shut down", () => {
       line(3, 8, to("FollowerState(epoch=4, leader=kafka-2:9093 (id: 2 rack: null))")),
     ],
   });
+
   expect(leadersIn(history)).toEqual(["node 1 3", "node 2 4"]);
   const { reason, votes } = history.elections.at(-1) ?? {};
   expect(reason).toBe("node 1 was shut down.");
@@ -50,6 +52,7 @@ test("TiKV: the votes of a region, and none of those before the vote", () => {
     `[2026/01/05 10:00:01.000 +08:00] [INFO] [raft.rs:1] ["${words}"] ${more}` +
     `[term=7] [raft_id=${peer}] [region_id=4]`;
   const cast = "[logterm: 6, index: 6, vote: 0] cast vote for 11 [logterm: 6, index: 6] at term 7";
+
   const history = historyIn({
     "tikv-1.log": [
       line(11, "became candidate at term 7"),
@@ -59,6 +62,7 @@ test("TiKV: the votes of a region, and none of those before the vote", () => {
     "tikv-2.log": [line(12, cast, '["msg type"=MsgRequestVote] ')],
     "tikv-3.log": [line(13, cast, '["msg type"=MsgRequestPreVote] ')],
   });
+
   expect(leadersIn(history)).toEqual(["tikv-1 7"]);
   const votes = history.elections[0]?.votes.map((vote) => `${vote.from.name} ${vote.for.name}`);
   expect(votes).toEqual(["tikv-2 tikv-1"]);
@@ -70,6 +74,7 @@ test("Redpanda: who led a partition, who voted, and a transfer, in old and new f
     `vote_stm.cc:74 - ${words}`;
   const orders = "kafka/orders/0";
   const main = "INFO  2026-01-05 10:00:09,000 [shard 0:main] main - application.cc:2828 - ";
+
   const history = historyIn({
     "rp-1.log": [
       `${main}Starting Redpanda with node_id 1, cluster UUID {7}`,
@@ -113,6 +118,7 @@ test("Redpanda: who led a partition, who voted, and a transfer, in old and new f
       line(21, orders, "becoming the leader term:3"),
     ],
   });
+
   expect(history.group).toBe(orders);
   expect(leadersIn(history)).toEqual(["node 1 2", "node 2 3"]);
   const { reason, votes } = history.elections.at(-1) ?? {};
@@ -125,6 +131,7 @@ test("Redpanda: who led a partition, who voted, and a transfer, in old and new f
 test("the winner is not the leader before its election, though a clock says so", () => {
   const log = (...lines: readonly (readonly [string, string])[]): readonly string[] =>
     lines.map(([second, words]) => `2026-01-05T10:00:${second}Z|00001|raft|INFO|${words}`);
+
   const { elections } = historyIn({
     "a.log": log(
       ["00.000", "local server ID is 7a1c"],
@@ -141,12 +148,14 @@ test("the winner is not the leader before its election, though a clock says so",
       ["09.001", "term 3: elected leader by 2+ of 3 servers"],
     ),
   });
+
   expect(elections.at(-1)?.reason).toBe("a handed the lead to b.");
 });
 
 test("pfsd: who led, and who was stopped", () => {
   const line = (second: number, words: string): string =>
     `2026/01/05 10:00:${10 + second} [INFO]  raft: ${words}`;
+
   const elected = (second: number, term: number): readonly string[] => [
     line(second, "Starting new election"),
     line(second, "Sending RequestVote RPCs to peers"),
@@ -156,10 +165,12 @@ test("pfsd: who led, and who was stopped", () => {
     line(second, "Node elected leader with 2  votes"),
     line(second, `Started leading for term  ${term}`),
   ];
+
   const history = historyIn({
     "one.log": [...elected(0, 1), line(9, "Exiting heartbeat loop")],
     "two.log": elected(14, 2),
   });
+
   expect(leadersIn(history)).toEqual(["one 1", "two 2"]);
   expect(history.elections.at(-1)?.reason).toBe("one was shut down.");
 });
@@ -210,11 +221,13 @@ test("the first election of a paste keeps its reason", () => {
   expect(reasonIn(ovsdb.map((words) => `2026-01-05T10:00:00.000Z|00001|raft|INFO|${words}`))).toBe(
     "7a1c handed the lead to a.",
   );
+
   const rabbit = [
     "queue 'q' in vhost '/': Leader monitor down with shutdown, setting election timeout",
     "node 'r@c' down: connection_closed",
     "queue 'q' in vhost '/': detected a new leader {'%2F_q','r@b'} in term 6",
   ];
+
   expect(
     reasonIn(rabbit.map((words, at) => `2026-01-05 10:00:0${at}.0+00:00 [info] <0.5.0> ${words}`)),
   ).toBe("The leader, probably r@c, was shut down.");
@@ -253,14 +266,17 @@ test.each([
     `2026-01-05T10:00:${10 + second}.000Z [INFO]  agent.server.raft: ${words}`;
   const enters = (second: number, name: string, state: string): string =>
     line(second, `entering ${state} state: node="Node at ${name}:8300 [${state}]"`);
+
   const restarts = (down: number, up: number): readonly string[] => [
     line(down, "Caught signal: terminated"),
     line(up, "initial configuration: index=1 servers=[]"),
   ];
+
   const { elections } = historyIn({
     "a.log": [enters(0, "a", "follower"), ...restarts(1, back)],
     "b.log": [enters(0, "b", "leader"), ...restarts(3, 6)],
     "c.log": [enters(0, "c", "follower"), enters(8, "c", "candidate"), enters(8, "c", "leader")],
   });
+
   expect(elections.at(-1)?.reason).toBe(reason);
 });

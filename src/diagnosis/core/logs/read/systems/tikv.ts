@@ -121,6 +121,7 @@ function oldLine({ pattern, read }: LinePattern): LinePattern {
     .slice(1)
     .replaceAll("MsgVoteResp", "MsgVoteResponse")
     .replaceAll(/Msg(?=(?:Pre)?Vote)/g, "MsgRequest");
+
   return {
     pattern: new RegExp(String.raw`^\[region \d+\] ${words}`),
     read: (found, fields) => {

@@ -47,6 +47,7 @@ export class Fingerprints {
     const last = this.#last;
     const end = this.#length - 4;
     if (last?.marks !== marks || end < 0 || from + end + 3 > to) return false;
+
     const view = this.#view;
     const counts = COUNTS;
     for (let next = 0; next < end + 4; next += 4) {
@@ -54,18 +55,21 @@ export class Fingerprints {
       let a = view.getInt32(from + at, true);
       let b = view.getInt32(last.from + at, true);
       while (a !== b) {
-        if ((a & 255) !== (b & 255) && (counts[a & 255] === 1 || counts[b & 255] === 1))
+        if ((a & 255) !== (b & 255) && (counts[a & 255] === 1 || counts[b & 255] === 1)) {
           return false;
+        }
         a >>= 8;
         b >>= 8;
       }
     }
+
     return true;
   }
 
   #read({ from, to, marks }: MarkedLine): void {
     const bytes = this.#bytes;
     const mayEndEarly = (marks & MARK.errorField) === 0;
+
     // Copy the constants: bundling makes them variables, which the loop would reload for each byte.
     const counts = COUNTS;
     const quote = QUOTE;
@@ -77,14 +81,17 @@ export class Fingerprints {
       if (counts[byte] === 1) hash = (Math.imul(hash, 31) + byte) | 0;
       if (byte !== quote) continue;
       if (isInMessage && bytes[at - 1] !== BACKSLASH) break;
+
       if (
         bytes[at - 3] === G &&
         bytes[at - 4] === S &&
         bytes[at - 2] === quote &&
         bytes[at - 1] === COLON
-      )
+      ) {
         isInMessage = mayEndEarly;
+      }
     }
+
     this.#hash = hash;
     this.#length = at + 1 - from;
   }

@@ -87,8 +87,9 @@ export class WarningCollector {
 
   move(file: string, byMs: number): void {
     const moved = (at?: number): number | undefined => at && at + byMs;
-    for (const tally of this.tallies.filter((each) => each.file === file))
+    for (const tally of this.tallies.filter((each) => each.file === file)) {
       tally.bursts = tally.bursts.map((b) => ({ ...b, from: moved(b.from), to: moved(b.to) }));
+    }
     this.#known.clear();
   }
 
@@ -139,11 +140,13 @@ export class WarningCollector {
       tally,
       weight: tally.isFatal ? Number.MAX_VALUE : tally.bursts.reduce((n, b) => n + b.count, 0),
     }));
+
     const rarest = weighed.toSorted((a, b) => a.weight - b.weight).slice(0, SHAPES_LIMIT / 2);
     for (const { tally } of rarest) {
       this.#byShape.delete(keyOf(tally.file, tally));
       this.#bursts -= tally.bursts.length;
     }
+
     this.#known.clear();
   }
 
@@ -161,6 +164,7 @@ export class WarningCollector {
       bursts.push(burst);
       return false;
     }
+
     last.count += burst.count;
     if (last.to !== undefined) last.to = Math.max(to, burst.to ?? to);
     return true;
@@ -198,15 +202,21 @@ function timeOf(
   let colon = from;
   while (colon + 5 < to && !isMinuteAndSecond(bytes, colon)) colon += 1;
   if (colon + 5 >= to) return parsedTime(block.text(from, to), source);
+
   const inHour = pairAt(bytes, colon + 1) * 60_000 + pairAt(bytes, colon + 4) * 1_000;
   let hour = 0;
-  for (let at = Math.max(from, colon - HOUR_BYTES); at < colon; at += 1)
+  for (let at = Math.max(from, colon - HOUR_BYTES); at < colon; at += 1) {
     hour = (Math.imul(hour, 31) + (bytes[at] as number)) | 0;
+  }
+
   if (known.hour?.hash === hour) return known.hour.at + inHour;
   const at = parsedTime(block.text(from, to), source);
+
   // Cache the hour only if these digits are the line's time, allowing for zones in 15-minute steps.
-  if (at !== undefined && (at - inHour) % (HOUR_MS / 4) === 0)
+  if (at !== undefined && (at - inHour) % (HOUR_MS / 4) === 0) {
     known.hour = { hash: hour, at: at - inHour };
+  }
+
   return at;
 }
 

@@ -96,12 +96,15 @@ export function warningIn(text: string, read: () => UnwrappedLine): WarningLine 
   const isSerious = level === undefined ? /panic|fatal/.test(text) : IS_SERIOUS.test(level);
   const isFailure = !/^(?:de?bu?g|tra?ce?|D)$/i.test(level ?? "") && FAILURE.test(text);
   if (!isSerious && !isFailure) return undefined;
+
   const line = read();
   const isCrash = CRASH.test(line.message);
   if (level === undefined && !isCrash && !isFailure) return undefined;
+
   const isFatal = isCrash || IS_FATAL.test(level ?? "");
   const message = messageOf(line);
   if (!/[a-z]/i.test(message) || (!isFatal && ROUTINE.test(message))) return undefined;
+
   const shape = message.replace(VARIABLE, "…").replace(/…(?:(?:->|[ ,:.-]+)…)+/g, "…");
   return {
     isFatal,

@@ -13,8 +13,9 @@ function read(...logs: readonly (readonly string[])[]): ReadLogs {
   const reader = new LogReader(2026);
   for (const [index, lines] of logs.entries()) {
     const file = reader.open(`${index}.log`);
-    for (let at = 0; at < lines.length; at += 1_000)
+    for (let at = 0; at < lines.length; at += 1_000) {
       file.add(`${lines.slice(at, at + 1_000).join("\n")}\n`);
+    }
     file.end();
   }
   return reader.result;
@@ -63,11 +64,13 @@ it("groups lines that differ in numbers, ids, addresses and durations", () => {
 it("tells lines in JSON apart by their errors, and not by their other fields", () => {
   const line = (error: string, key: string): string =>
     JSON.stringify({ level: "warn", ts: stamp(0), msg: "no luck", key, error });
+
   const lines = [
     line('Get "x": refused', "p"),
     line('Get "x": refused', "q"),
     line('Get "x": timeout', "p"),
   ];
+
   expect(frequentWarnings(read(lines)).map(({ text, count }) => [text, count])).toEqual([
     ['no luck … Get "x": refused', 2],
     ['no luck … Get "x": timeout', 1],
@@ -81,6 +84,7 @@ it("puts a fatal line first, then what is new, and counts only the time asked fo
     "panic: index 7 out of range",
     warn(5_000, "much later"),
   ];
+
   expect(frequentWarnings(read(lines), span(3_990, 4_010))).toMatchObject([
     { text: "panic: index 7 out of range", line: 4_004, isFatal: true, at: START + 4_002_000 },
     { text: "too many open files", line: 4_001, count: 3, isNew: true },

@@ -40,6 +40,7 @@ function read(text: string): unknown {
   file.add(text);
   file.end();
   const { facts, signs, unreadCount, assumed } = reader.result;
+
   return {
     facts: facts.map((fact) => plainFact(Object.assign(fact, { owner: "", at: 0 }))),
     signs: signs.map((each) => [each.sign, each.time, each.count, textOf(each)]),
@@ -64,28 +65,33 @@ it.each(LINES)("reads lines that differ in digits as it reads each by itself: %#
           .replaceAll("TIME", time)
           .replaceAll("#", () => String(each.next().value)),
       );
+
       find.mockReset();
       const quickly = read(lines.join("\n"));
       found += find.mock.results.filter(({ value }) => value !== undefined).length;
       find.mockReturnValue(undefined);
       expect(quickly).toEqual(read(lines.join("\n")));
     };
+
     fc.assert(fc.property(fc.noShrink(digits), times, check), { numRuns: 2, seed: 1 });
   }
+
   expect(found).toBeGreaterThan(20);
 });
 
 it("matches each sign's sample with other digits as the table does", () => {
-  for (const { signs = [] } of SYSTEMS)
+  for (const { signs = [] } of SYSTEMS) {
     for (const [, sample] of signs.map((row) => row.sample)) {
       const message = new FileContext(2026).unwrap(sample).message;
       const alike = new AlikeMessages();
       const places = new Set(digitsIn(message));
       const withDigit = (digit: string): string =>
         message.replaceAll(/\d/g, (own, at: number) => (places.has(at) ? digit : own));
-      for (const each of [message, ...["0", "5"].map((digit) => withDigit(digit))])
+      for (const each of [message, ...["0", "5"].map((digit) => withDigit(digit))]) {
         expect(firstMatch(signs, each, alike)).toEqual(firstMatch(signs, each));
+      }
     }
+  }
 });
 
 it("tries a pattern with a digit of its own for each message", () => {

@@ -52,10 +52,12 @@ export class AlikeLines {
     if (!isCacheable(text, to - from)) return undefined;
     const templates = this.#templatesOf(context);
     const before = this.#last;
+
     // Try the predicted template first, to save hashing. Statements mostly recur in the same order.
     const expected =
       before && this.#among(templates.get(before.nextHash), context, block, from, text);
     if (expected !== undefined) return expected;
+
     const hash = hashOf(block.view, from, to);
     if (before !== undefined) before.nextHash = hash;
     this.#last = undefined;
@@ -71,18 +73,23 @@ export class AlikeLines {
   ): UnwrappedLine | undefined {
     const to = from + text.length;
     for (const template of templates ?? []) {
-      if (template.length !== text.length || !hasBits(template.bits, block.view, from, to))
+      if (template.length !== text.length || !hasBits(template.bits, block.view, from, to)) {
         continue;
+      }
+
       const { line, clocks, messageAt } = template;
       const time = line.time && timeByClocks(clocks, line.time, block.bytes, from);
       if (time === undefined || !context.tryAdvanceTo(time)) continue;
+
       this.#last = template;
       template.isUsed = true;
       this.#credit = Math.min(CREDIT.most, this.#credit + 1);
       const message =
         messageAt < 0 ? line.message : text.slice(messageAt, messageAt + line.message.length);
+
       return lineLike(line, message, time);
     }
+
     return undefined;
   }
 
@@ -97,11 +104,18 @@ export class AlikeLines {
     line: UnwrappedLine,
   ): void {
     this.#credit += CREDIT.miss;
-    if (this.#credit < CREDIT.template || line.time === undefined || !isCacheable(text, to - from))
+    if (
+      this.#credit < CREDIT.template ||
+      line.time === undefined ||
+      !isCacheable(text, to - from)
+    ) {
       return;
+    }
+
     const templates = this.#templatesOf(context);
     const hash = hashOf(block.view, from, to);
     const others = templates.get(hash) ?? [];
+
     // If none of this statement's templates ever matched, one of its fields always varies. Then
     // build new ones only rarely.
     const isInVain = others.length === LIMITS.perHash && !others.some(({ isUsed }) => isUsed);
@@ -109,9 +123,11 @@ export class AlikeLines {
       this.#inVain += 1;
       if (this.#inVain % LIMITS.retry !== 0) return;
     }
+
     this.#credit -= CREDIT.template;
     const template = templateOf(text, line, block.bytes.subarray(from, to));
     if (template === undefined) return;
+
     if (templates.size >= LIMITS.hashes) templates.clear();
     templates.set(hash, [template, ...others].slice(0, LIMITS.perHash));
   }
@@ -143,6 +159,7 @@ function lineLike(
     isCut,
     alike,
   } = line;
+
   // oxfmt-ignore
   return {
     message, time, programTime, host, program, pid, zoneMs, fields, labels, isInside, prefixWords,
@@ -158,6 +175,7 @@ function isCacheable(text: string, bytes: number): boolean {
 function templateOf(text: string, line: UnwrappedLine, bytes: Uint8Array): Template | undefined {
   const clocks = clocksIn(text, line, bytes);
   if (clocks.length === 0 || /[^\0-~]/.test(text)) return undefined;
+
   const mask = new Uint8Array(bytes.length).fill(0xff);
   const free = (from: number, to: number): void => {
     for (const at of digitsIn(text.slice(from, to))) mask[from + at] = ANY_DIGIT;
@@ -165,6 +183,7 @@ function templateOf(text: string, line: UnwrappedLine, bytes: Uint8Array): Templ
   for (const { from, to } of clocks) free(from, to);
   const { message } = line;
   const messageAt = line.unmasked ? -1 : placeOfMessage(text, line);
+
   // Let the message's digits vary, except in its first word, which could turn into a timestamp.
   if (messageAt >= 0) free(messageAt + `${message} `.indexOf(" "), messageAt + message.length);
   const masks = new DataView(mask.buffer);
@@ -175,6 +194,7 @@ function templateOf(text: string, line: UnwrappedLine, bytes: Uint8Array): Templ
     const same = masks.getInt32(at, true);
     bits.set([same, same & view.getInt32(at, true)], index);
   }
+
   const known = lineLike({ ...line, alike: new Statement() }, message, line.time);
   return { bits, length: text.length, line: known, clocks, messageAt, nextHash: 0, isUsed: false };
 }
@@ -192,8 +212,9 @@ function placeOfMessage(text: string, { message, isInside, host }: UnwrappedLine
 /** A hash that is equal for lines that differ only in digits. */
 function hashOf(view: DataView, from: number, to: number): number {
   let hash = to - from;
-  for (let at = from; at + 4 <= to; at += 4)
+  for (let at = from; at + 4 <= to; at += 4) {
     hash = (Math.imul(hash, 31) + ((view.getInt32(at, true) >> 4) & 0x0f0f0f0f)) | 0;
+  }
   return hash & 0x3fffffff;
 }
 
@@ -208,5 +229,6 @@ function hasBits(bits: Int32Array, view: DataView, from: number, to: number): bo
     if ((four & same) !== bits[index + 1] || ((four ^ raised) & same) !== 0) return false;
     at = from + 2 * (index - 2);
   }
+
   return true;
 }

@@ -65,11 +65,13 @@ const ANY_PREFIX = new RegExp(
 export function cutPrefixes(state: Unwrapping, year: number): void {
   if (!ANY_PREFIX.test(state.message) && timestampAt(state.message, year) === undefined) return;
   if (openBrackets(state, year)) return;
+
   const cut = (pattern: RegExp): RegExpExecArray | null => {
     const found = pattern.exec(state.message);
     if (found !== null) state.message = state.message.slice(found[0].length).trimStart();
     return found;
   };
+
   const label = (key: string, value: string | undefined): void => {
     if (value !== undefined) addLabels(state, [[key, value]]);
   };
@@ -83,13 +85,16 @@ export function cutPrefixes(state: Unwrapping, year: number): void {
     label("host", host);
     state.program ??= program;
   }
+
   cut(PREFIX);
   const process = cut(PROCESS);
   if (process !== null) state.pid = Number(process[1]);
   const [, seconds, fraction] = cut(SINCE_BOOT) ?? [];
   const found = timestampAt(state.message, year);
-  if (seconds !== undefined)
+  if (seconds !== undefined) {
     state.time ??= { ...logTimeOf(Number(seconds) * 1_000, fraction, false), lacks: "boot" };
+  }
+
   if (found !== undefined || seconds !== undefined) {
     setTime(state, found?.time);
     // Drop a wrapper's fields, so that its `id` or `error` isn't mistaken for the program's.
@@ -97,15 +102,18 @@ export function cutPrefixes(state: Unwrapping, year: number): void {
     state.message = state.message.slice(found?.length).trimStart();
     const isProgram = cut(AFTER_TIME) !== null;
     cut(RUNTIME);
+
     if (!isProgram && ![LEVEL, MODULE, TWO_WORDS].some((each) => each.test(state.message))) {
       const [, machine, name, sole] = cut(PROGRAM) ?? [];
       label("host", machine);
       state.program ??= name ?? sole;
     }
+
     addLabels(state, pairsIn(cut(LABELS)?.[1] ?? ""));
     if (cut(CONSOLE) !== null) cutFields(state);
     state.isInside ||= isProgram;
   }
+
   cut(RUNTIME);
   if (cut(LEVEL) !== null) state.isInside = true;
   cut(MODULE);
@@ -114,13 +122,17 @@ export function cutPrefixes(state: Unwrapping, year: number): void {
 function openBrackets(state: Unwrapping, year: number): boolean {
   const [, stamp = "", message, rest = ""] = BRACKETS.exec(state.message) ?? [];
   if (message === undefined) return false;
+
   const fields: Record<string, string> = {};
-  for (let pair = BRACKETED_PAIR.exec(rest); pair !== null; pair = BRACKETED_PAIR.exec(rest))
+  for (let pair = BRACKETED_PAIR.exec(rest); pair !== null; pair = BRACKETED_PAIR.exec(rest)) {
     fields[pair[1] ?? ""] = withoutEscapes(pair[2] ?? "");
+  }
+
   state.time = timestampAt(stamp, year)?.time;
   state.fields = fields;
   state.message = withoutEscapes(message);
   state.isInside = true;
+
   return true;
 }
 

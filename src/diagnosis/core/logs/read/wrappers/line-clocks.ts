@@ -41,6 +41,7 @@ export function clocksIn(
     const precisionMs = Math.max(0.001, 1_000 / 10 ** Math.max(0, clock.length - WHOLE - 1));
     clocks.push({ from, to, midnight, isExact: apartMs === 0 && precisionMs === time.precisionMs });
   }
+
   return clocks.some(({ isExact }) => isExact) ? clocks : [];
 }
 
@@ -68,6 +69,7 @@ export function timeByClocks(
     least = Math.min(least, shown);
     most = Math.max(most, shown);
   }
+
   if (most - least > CLOCK_ERROR_MS) return undefined;
   const { precisionMs, hasZone, lacks } = like;
   return lacks === undefined ? { at, precisionMs, hasZone } : { lacks, at, precisionMs, hasZone };

@@ -71,6 +71,7 @@ export function recordIn(text: string, year: number): LogRecord | undefined {
 function usualRecordOf(json: JsonObject, year: number): LogRecord | undefined {
   const message = json["msg"];
   if (typeof message !== "string" || message === "") return undefined;
+
   const labels: Label[] = [];
   let count = 0;
   for (const key in json) {
@@ -79,6 +80,7 @@ function usualRecordOf(json: JsonObject, year: number): LogRecord | undefined {
     if (typeof value === "object" || count > LEAVES_LIMIT || !isPlainKey(key)) return undefined;
     if (key !== "msg" && isLabel(value)) labels.push([key, value, true]);
   }
+
   const time = knownTimeIn(json, year);
   return time && { message, fields: json, time, labels };
 }
@@ -103,17 +105,24 @@ function objectOf(text: string): JsonObject | undefined {
     const json = parseJson(text.slice(0, text.lastIndexOf("}") + 1));
     return isObject(json) ? json : undefined;
   }
+
   const fluent = text.endsWith("}]") ? FLUENT_BIT.exec(text) : null;
-  if (fluent !== null)
+  if (fluent !== null) {
     return { tag: fluent[1], date: fluent[2], ...fluentFieldsIn(fluent[3] ?? "") };
+  }
+
   const pairs = pairsIn(text);
   if (pairs.length > 1) return Object.fromEntries(pairs);
+
   const quote = text.indexOf('"');
   if (quote < 0 || quote > 201 || !",;".includes(text[quote - 1] ?? "")) return undefined;
+
   const string = text.startsWith('"') ? parseJson(text.replace(/,$/, "")) : undefined;
   if (typeof string === "string") return { log: string };
+
   const cells = [...text.matchAll(CELL)];
   if (cells.reduce((length, [whole]) => length + whole.length, 0) < text.length) return undefined;
+
   return Object.fromEntries(
     cells.map(([, quoted, bare], at) => [
       `column ${at + 1}`,
@@ -147,14 +156,18 @@ export function recordOf(json: JsonObject, year: number): LogRecord | undefined 
   const leaves = leavesOf(json);
   const message = messageAmong(leaves);
   if (message === undefined) return undefined;
+
   const others = leaves.filter((leaf) => leaf !== message);
   const labels: Label[] = [];
   const own = isOwnRecord(message.parent) && message.path.slice(0, -message.key.length);
-  for (const { path, value } of others)
+  for (const { path, value } of others) {
     if (isLabel(value)) labels.push([path, value, own !== false && path.startsWith(own)]);
+  }
+
   labels.push(...keysAbove(message));
   const isFlat = leaves.every(({ parent, path, key }) => parent === json && path === key);
   const all = isFlat ? [] : others.map(({ key, value }) => [key.replace(/^@/, ""), value] as const);
+
   return {
     message: String(message.value),
     fields: isFlat ? json : { ...Object.fromEntries(all), ...message.parent },
@@ -168,8 +181,9 @@ export function recordOf(json: JsonObject, year: number): LogRecord | undefined 
  */
 function keysAbove(message: Leaf): readonly Label[] {
   const names: string[] = [];
-  for (let leaf: Leaf | undefined = message; leaf !== undefined; leaf = leaf.above)
+  for (let leaf: Leaf | undefined = message; leaf !== undefined; leaf = leaf.above) {
     names.unshift(leaf.path.slice((leaf.above?.path.length ?? -1) + 1));
+  }
   return names
     .filter((name) => !MESSAGE_KEYS.includes(name) && !/^(?:record|\d+)$/.test(name))
     .map((name, at) => [`key ${at + 1}`, name]);
@@ -202,6 +216,7 @@ function innerOf(value: unknown, key: string): JsonObject | undefined {
     const pairs = [...value.matchAll(/([\w.]{1,100})"?[=:] ?"?([^\s",}]+)/g)];
     return Object.fromEntries(pairs.map(([, name = "", text]) => [name, text]));
   }
+
   if (!Array.isArray(value)) return isObject(value) ? value : undefined;
   return Object.fromEntries(
     value.slice(0, LEAVES_LIMIT).map((each: unknown, at): readonly [string, unknown] => {
@@ -235,10 +250,12 @@ function messageAmong(leaves: readonly Leaf[]): Leaf | undefined {
   // Prefer Graylog's `full_message`, because its `message` may be truncated.
   const full = texts.find(({ key }) => key === "full_message");
   if (full && String(full.value).startsWith(String(full.parent["message"]))) return full;
+
   for (const known of MESSAGE_KEYS) {
     const leaf = texts.find(({ key, path }) => key === known && !/error\./.test(path));
     if (leaf !== undefined && isMessage(known, leaf.value)) return leaf;
   }
+
   return bestOf(
     texts.filter(({ value }) => isProse(value)),
     ({ value, key }) => {
@@ -297,6 +314,7 @@ function timeAmong(leaves: readonly Leaf[], year: number): LogTime | undefined {
     const fit = Number(isSure) + Number(time.hasZone) / 2 + Number(time.precisionMs < 1_000) / 4;
     return { time, rank: byKey + fit };
   });
+
   return bestOf(times, ({ rank }) => rank)?.time;
 }
 

@@ -21,6 +21,7 @@ it("finds in a usual record what the search for any record finds", () => {
   const text = fc.constantFrom("", "became leader", "pod=a", "x".repeat(300));
   const value = fc.oneof(time, text, fc.constantFrom(null, true, [104, 105], { pod: "b" }));
   const others = fc.dictionary(key, value, { maxKeys: 3 });
+
   fc.assert(
     fc.property(others, time, text, (more, ts, msg) => {
       const json = { ...more, ts, msg };

@@ -66,8 +66,10 @@ export function timestampAt(text: string, year: number): Timestamp | undefined {
     const found = shape.exec(text);
     if (found !== null) return timestampOf(found, text, year);
   }
+
   const unix = UNIX.exec(text);
   if (unix === null) return undefined;
+
   const [whole, seconds, decimals, parts] = unix;
   return {
     time: logTimeOf(Number(seconds) * 1_000, decimals ?? parts, true),
@@ -82,6 +84,7 @@ function usualAt(text: string): Timestamp {
   const month = numberIn(text, 5, 7);
   const day = numberIn(text, 8, 10);
   const digits = year * 10_000 + month * 100 + day;
+
   // oxlint-disable-next-line no-restricted-globals -- it only computes, and reads no clock
   if (digits !== lastDay.digits) lastDay = { digits, at: Date.UTC(year, month - 1, day) };
   const minutes = numberIn(text, 11, 13) * 60 + numberIn(text, 14, 16);
@@ -90,6 +93,7 @@ function usualAt(text: string): Timestamp {
   const parts = PARTS_OF_SECOND[Math.max(0, end - 20)] as number;
   const at = seconds + (numberIn(text, 20, end) / parts) * 1_000;
   const precisionMs = Math.max(0.001, 1_000 / parts);
+
   return { time: { at, precisionMs, hasZone: true }, length: end + 1 };
 }
 
@@ -105,20 +109,24 @@ function timestampOf(found: RegExpExecArray, text: string, usual: number): Times
   const isDayFirst = Number(first) > 12;
   const month = monthOf((isDayFirst ? parts["day"] : first) ?? parts["month"] ?? "");
   if (month === undefined || month > 11) return undefined;
+
   const day = Number(isDayFirst ? first : parts["day"]);
   const written = Number(parts["hour"]);
   const hour = half === undefined ? written : (written % 12) + (/^p/i.test(half) ? 12 : 0);
   const fullYear = year === undefined ? usual : Number(year.padStart(4, "20"));
+
   // oxlint-disable-next-line no-restricted-globals -- it only computes, and reads no clock
   const at = Date.UTC(fullYear, month, day, hour, Number(parts["minute"]), Number(parts["second"]));
   const [zone = "", sign, hours = "0", minutes = "0", name = "Z"] =
     ZONE.exec(text.slice(found[0].length)) ?? [];
   const ahead = (sign === "-" ? -1 : 1) * (Number(hours) * 60 + Number(minutes));
+
   const time = logTimeOf(
     at - (ahead + (ZONES.get(name) ?? 0) * 60) * 60_000,
     fraction,
     zone !== "",
   );
+
   const lacks = year === undefined ? "year" : first !== undefined && day <= 12 && "order";
   return { time: lacks ? { lacks, ...time } : time, length: found[0].length + zone.length };
 }

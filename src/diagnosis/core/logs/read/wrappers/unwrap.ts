@@ -75,8 +75,9 @@ export function plainText(text: string): string {
 
 /** Undoes JSON or HTML escaping, if the line has no unescaped quotation mark. */
 function unescaped(text: string): string {
-  if (text.includes('"'))
+  if (text.includes('"')) {
     return ALL_ESCAPED.test(text) ? text.replaceAll(/\\(["\\/])/g, "$1") : text;
+  }
   return text.includes("&") ? withoutEntities(text) : text;
 }
 
@@ -96,20 +97,31 @@ export function unwrap(line: string, year: number, format: LineFormat = {}): Unw
   const text = copied.includes("](http") ? copied.replaceAll(LINK, "$1") : copied;
   const [grepped = "", file] = GREP.exec(text) ?? [];
   const state = cutWrappers(startUnwrapping(text.slice(grepped.length)), year);
-  if (state.isInside) cutHarness(state, year);
-  else cutUnknownPrefix(state, year);
-  if (!state.isInside && state.prefixWords < prefixWords)
+  if (state.isInside) {
+    cutHarness(state, year);
+  } else {
+    cutUnknownPrefix(state, year);
+  }
+
+  if (!state.isInside && state.prefixWords < prefixWords) {
     cutWords(state, prefixWords - state.prefixWords, year);
+  }
+
   // Mask before shortening the message, which could separate a secret from its name.
   const masked = maskMessage(state.message, text);
-  if (masked !== state.message)
+  if (masked !== state.message) {
     state.unmasked = setMessage({ ...state }, maskForms(state.message), year);
+  }
+
   setMessage(state, masked, year);
   if (state.fields !== NO_FIELDS && mayHoldSecret(text)) maskFields(state);
   if (state.host === format.module) state.host = undefined;
+
   // Keep the prefix's host as a label. It may name a container, where the record names the machine.
-  if (state.host !== undefined && state.labels.length > 0)
+  if (state.host !== undefined && state.labels.length > 0) {
     addLabels(state, [["prefix.source", state.host]]);
+  }
+
   const labels = writerKey ? [...state.labels, ...labelsIn(state.message, "word")] : state.labels;
   state.host =
     (writerKey === TAG_KEY ? state.program : writerAmong(labels, writerKey)) ?? state.host ?? file;
@@ -159,10 +171,14 @@ function cutWrappers(state: Unwrapping, year: number): Unwrapping {
   for (let depth = 0; depth < DEPTH_LIMIT; depth += 1) {
     const before = state.message;
     const record = recordIn(before, year);
-    if (record === undefined) cutPrefixes(state, year);
-    else openRecord(state, record);
+    if (record === undefined) {
+      cutPrefixes(state, year);
+    } else {
+      openRecord(state, record);
+    }
     if (state.message === before) break;
   }
+
   return state;
 }
 
@@ -173,12 +189,14 @@ function cutUnknownPrefix(state: Unwrapping, year: number, kind = "prefix"): voi
     const [after = ""] =
       (/["']/.test(text[place - 1] ?? "") && AFTER_QUOTES.exec(text.slice(place))) || [];
     const inner = cutWrappers(startUnwrapping(text.slice(place, text.length - after.length)), year);
+
     // In `key=name | `, the name belongs to the prefix.
     if (inner.time === undefined || (inner.host !== undefined && text[place - 1] === "=")) continue;
     // The message may only be mentioning a time. Require one near the wrapper's, with text after
     // it.
     const isNear = Math.abs(inner.time.at - (state.time ?? inner.time).at) < ZONE_LIMIT_MS;
     if (!inner.isInside && (!isNear || inner.message.length < 10)) return;
+
     if (!inner.isInside && kind === "prefix") cutUnknownPrefix(inner, year, "second prefix");
     const prefix = text.slice(0, place);
     addLabels(state, labelsIn(prefix, kind), labelsIn(after, "suffix"), inner.labels);
@@ -189,6 +207,7 @@ function cutUnknownPrefix(state: Unwrapping, year: number, kind = "prefix"): voi
     const { message, fields, pid, isInside } = inner;
     const prefixWords = prefix.trim().split(/\s+/).length + inner.prefixWords;
     Object.assign(state, { message, fields, pid, isInside, prefixWords });
+
     return;
   }
 }
@@ -200,6 +219,7 @@ function cutUnknownPrefix(state: Unwrapping, year: number, kind = "prefix"): voi
 function cutHarness(state: Unwrapping, year: number): void {
   const text = state.message;
   if (!CLOCK.test(text)) return;
+
   for (const place of placesIn(text)) {
     const prefix = text.slice(0, place);
     if (PROSE_OR_FIELDS.test(prefix)) return;
@@ -236,6 +256,7 @@ function openCutJson(state: Unwrapping, year: number): void {
   const record = hasMessage ? recordOf(json, year) : undefined;
   state.isCut = !/\}\W*$/.test(state.message);
   if (record === undefined) return;
+
   openRecord(state, record);
   cutWrappers(state, year);
 }

@@ -94,6 +94,7 @@ export function machineAmong(labels: readonly Label[], writer: string): string |
   const label =
     others.find(([key, value]) => rankOfKey(key) === HOST_RANK && !/^[^:]*:\d+$/.test(value)) ??
     (pod && others.find(([key]) => NODE.test(key)));
+
   return label && writerAmong([label], label[0]);
 }
 
@@ -118,9 +119,11 @@ export interface WriterKey {
 export function writerKeyIn(lines: readonly LabelledLine[]): WriterKey | undefined {
   const ofRaft = lines.filter(({ hasFacts }) => hasFacts);
   if (haveHosts(ofRaft)) return undefined;
+
   const repeated = columnsIn(ofRaft).filter(
     ({ key, count }) => rankOfKey(key) > 0 || count <= (ofRaft.length + 1) / 2,
   );
+
   return (
     bestKeyOf(repeated) ??
     tagKeyIn(ofRaft) ??
@@ -154,6 +157,7 @@ function columnsIn(lines: readonly LabelledLine[]): readonly Column[] {
     lines.some(({ labels }) => writerAmong(labels, undefined) !== undefined);
   const first = new Map(lines[0]?.labels.map(([key, , isOwn = false]) => [key, isOwn]));
   const hasPod = [...first.keys()].some((key) => rankOfKey(key) === KNOWN.length);
+
   return [...first].flatMap(([key, isOwn]): Column | [] => {
     if (isOwn && OF_ERLANG.test(key)) return [];
     const isKnown = rankOfKey(key) > 0;
@@ -161,17 +165,20 @@ function columnsIn(lines: readonly LabelledLine[]): readonly Column[] {
     const lastPart = key.replace(/.*\./, "");
     const mayName = isKnown || (!isOwn && ASKED.test(lastPart));
     if (!mayName && OTHER.test(isMember ? lastPart.replace(/id$/i, "") : lastPart)) return [];
+
     const values: string[] = [];
     for (const { labels } of lines) {
       const value = labels.findLast(([each]) => each === key)?.[1];
       if (value === undefined || NO_NAME.test(value) || (!isKnown && !NAME.test(value))) return [];
       values.push(value);
     }
+
     const count = new Set(values).size;
     // A member label may override a host that never varies, which could be a collector or run them
     // all.
     const fits = count > 1 && (isKnown || (isMember ? !hasPod : !hasKnown()));
     const rank = isKnown ? rankOfKey(key) + 1 : isMember ? 1 : -Number(PLACE.test(key));
+
     return fits ? { key, values, count, rank, isOwn } : [];
   });
 }

@@ -15,35 +15,45 @@ export function rowsIn(
 ): JsonContainer | undefined {
   const { key, kind } = table;
   if (table.parts.length < 2 || table.parts.length > COLUMNS_LIMIT) return undefined;
+
   const areFields = kind === "list" && key === "fields";
   const columns = areFields ? table.parts.map(valuesOf) : table.parts;
-  if ((kind === "list" && !/^(?:values|columns|fields)$/.test(key)) || !columns.every(isColumn))
+  if ((kind === "list" && !/^(?:values|columns|fields)$/.test(key)) || !columns.every(isColumn)) {
     return undefined;
+  }
+
   const lines = columns
     .filter(({ parts }) => parts?.every((cell) => cell.kind === "plain"))
     .toSorted((a, b) => b.message.rank - a.message.rank)[0]?.parts;
   const worded = columns.filter(({ message }) => message.rank > RANK.prose);
+
   // If most of the lists hold messages, they aren't columns, but rows or several hosts' logs.
   const isOfHosts =
     2 * worded.length > columns.length || columns.every(({ message }) => message.rank > RANK.none);
   if (lines === undefined || isOfHosts) return undefined;
+
   const cells = columns.map((column): readonly unknown[] =>
     Object.values(parseJson(jsonOf(column)) as object),
   );
+
   // All columns must be equally long, except the last one, which may be cut off.
   const whole = kind === "list" && cells.length > 2 ? cells.slice(0, -1) : cells;
   if (whole.some(({ length }) => length !== lines.length)) return undefined;
+
   const given =
     kind === "list" && !areFields ? namesIn(around) : columns.map((column) => column.key);
+
   const names = columns.map((_, at) => {
     const name = given.length === columns.length && given[at];
     return typeof name === "string" ? name.slice(0, NAME_LETTERS) : `column ${at + 1}`;
   });
+
   const parts = lines.map((cell, row): JsonPart => {
     const entries = names.map((name, at): readonly [string, unknown] => [name, cells[at]?.[row]]);
     const json = JSON.stringify(Object.fromEntries(entries));
     return { key: "", kind: "object", json, message: cell.message, isSeveral: false };
   });
+
   return { key, kind: "list", parts };
 }
 

@@ -79,9 +79,11 @@ export class DocumentReader {
     const text = this.#head + piece;
     this.#head = (piece.endsWith("\\n") && LONG_ITEM.exec(text)?.[0]) || "";
     if (this.#head !== "") return true;
+
     const [prefix = "", played, host = played, source] =
       (!this.#isInText && TASK_RESULT.exec(text)) || [];
     if (host !== undefined) this.end();
+
     if (this.#stack.length === 0) {
       if (host === undefined && (!OPENING.test(text) || QUOTED_PREFIX.test(text))) return false;
       this.#documents += 1;
@@ -89,16 +91,22 @@ export class DocumentReader {
       const names = `,${JSON.stringify({ host, source }).slice(1, -1)}`;
       this.#task = host ? [[{ isList: false, hasIds: false, names, times: "" }, "result"]] : [];
     }
+
     const [whole, isInText] = asList(text.slice(prefix.length), this.#isInText);
     this.#isInText = isInText;
     const isCut = endsInText(whole);
+
     // This line isn't JSON: it is the rest of a wrapped line, or a log after an unfinished
     // document.
     if (isCut ? !/^\s*["[{]/.test(whole) : LOG_LINE.test(whole)) {
-      if (isCut || this.#stack.some(holdsRecords)) this.#flushBeyond(0);
-      else this.end();
+      if (isCut || this.#stack.some(holdsRecords)) {
+        this.#flushBeyond(0);
+      } else {
+        this.end();
+      }
       return false;
     }
+
     if (isCut) this.#cutDepth = this.#stack.length;
     const json = isCut ? withCutMark(whole) : whole;
     for (const token of json.match(TOKEN) ?? []) this.#read(token);
@@ -128,6 +136,7 @@ export class DocumentReader {
     const open = this.#stack.at(-1);
     const key = open?.nextKey ?? "";
     if (token === "}" || token === "]") return this.#close();
+
     if (token === "{" || token === "[") {
       // A bracket in place of a key means that the open object was truncated, so close it.
       if (open?.kind === "object" && open.nextKey === undefined) this.#close();
@@ -136,36 +145,48 @@ export class DocumentReader {
       this.#stack.push({ key, kind, parts: [], nextKey: undefined, letters: 0 });
       return;
     }
+
     const value = valueOf(token);
     const isKey = open?.kind === "object" && open.nextKey === undefined;
     const part = isKey ? undefined : plainPart(key, value, this.#line);
     const isAside = !part?.message.rank || open?.key === "cmd";
     if (isAside && token.includes(" ") && RAFT_WORDS.test(token)) this.doubts.add("aside");
+
     if (isKey) {
       open.nextKey = typeof value === "string" ? value : token;
       return;
     }
+
     if (value && /^(?:next|after$|recordsM)/i.test(key)) {
       const path = [...this.#stack.map((each) => each.key), key].join(".");
       if (NEXT_PAGE.test(path)) this.doubts.add("page");
       if (path === ".statistics.recordsMatched") this.#total = Number(token);
     }
+
     if (part !== undefined) this.#add(part, token.length);
   }
 
   #add(part: JsonPart, letters: number): void {
     const open = this.#stack.at(-1);
     if (open === undefined) return writePart(part, this.#task, this.#take);
+
     open.nextKey = undefined;
     if (open.kind === "list" && (open.key === "hits" || open.key === "results")) this.#hits += 1;
-    if (open.key === "hits" && part.key === "total")
+
+    if (open.key === "hits" && part.key === "total") {
       this.#total = Number(/\d+/.exec(part.json)?.[0]);
+    }
+
     open.parts.push(part);
     open.letters += letters + (part.message.rank > 0 ? WAITING.line : WAITING.other);
+
     // Emit the records of a top-level list at once, because the file may be followed as it grows.
     const isItem = this.#stack.length === 1 && open.kind === "list" && part.kind === "object";
-    if (isItem && part.message.rank > 0 && (open.level || open.parts.length > 2)) this.#release(0);
-    else this.#flushBeyond(WAITING.most);
+    if (isItem && part.message.rank > 0 && (open.level || open.parts.length > 2)) {
+      this.#release(0);
+    } else {
+      this.#flushBeyond(WAITING.most);
+    }
   }
 
   #close(): void {
@@ -184,8 +205,9 @@ export class DocumentReader {
     let letters = this.#stack.reduce((sum, open) => sum + open.letters, 0);
     if (letters <= most) return;
     for (const [depth, open] of this.#stack.entries()) {
-      if (letters <= most / 2 || (most === 0 && !this.#stack.slice(depth).some(holdsRecords)))
+      if (letters <= most / 2 || (most === 0 && !this.#stack.slice(depth).some(holdsRecords))) {
         return;
+      }
       letters -= open.letters;
       this.#release(depth);
     }
@@ -195,15 +217,22 @@ export class DocumentReader {
   #release(depth: number): void {
     const [outer, open, inner] = [-1, 0, 1].map((at) => this.#stack[depth + at]);
     if (open === undefined) return;
-    if (open.level !== undefined && outer?.kind === "list" && levelOf(open, inner).names !== "")
+
+    if (open.level !== undefined && outer?.kind === "list" && levelOf(open, inner).names !== "") {
       this.doubts.add("late");
-    if (open.parts.some(({ kind, json }) => kind === "list" && json.length > COLUMN_LETTERS))
+    }
+
+    if (open.parts.some(({ kind, json }) => kind === "list" && json.length > COLUMN_LETTERS)) {
       this.doubts.add("late");
+    }
+
     open.level ??= levelOf(open, inner);
     // If a Loki stream's labels haven't arrived yet, name the stream after its first timestamp.
     const time = firstTimeIn(inner);
-    if (open.level.names === "" && outer?.kind === "list" && time !== undefined)
+    if (open.level.names === "" && outer?.kind === "list" && time !== undefined) {
       open.level = { ...open.level, names: `,"pod":"stream-${time}"` };
+    }
+
     const above = this.#stack
       .slice(0, depth)
       .flatMap(({ level, nextKey = "" }): JsonPath => (level ? [[level, nextKey]] : []));

@@ -42,6 +42,7 @@ export type JsonPath = readonly (readonly [JsonLevel, key: string])[];
 export function levelOf(container: JsonContainer, open?: Pick<JsonPart, "kind">): JsonLevel {
   const isList = container.kind === "list";
   const logs = logsIn(container);
+
   // Labels may contain prose too, so a nested object counts as a log only with a clear message.
   const taken = new Set(
     logs.filter(
@@ -49,16 +50,19 @@ export function levelOf(container: JsonContainer, open?: Pick<JsonPart, "kind">)
         isList || kind !== "object" || message.isNamed || message.rank === RANK.raft,
     ),
   );
+
   const itemKind = hasItems(container) ? (logs[0] ?? open)?.kind : undefined;
   const others = container.parts
     .filter((part) => !taken.has(part) && (part.kind === "plain" || part.kind !== itemKind))
     .slice(0, LABELS.parts);
+
   // When labels are numbered by position, all log lines of a list together take one position.
   const first = container.parts.findIndex((part) => taken.has(part));
   const entries = others.map((part, at): readonly [string, unknown] => [
     isList ? `${first >= 0 && at >= first ? at + 1 : at}` : part.key,
     parseJson(jsonOf(part)),
   ]);
+
   const leaves = leavesOf(Object.fromEntries(entries));
   let names = "";
   let times = "";
@@ -69,9 +73,13 @@ export function levelOf(container: JsonContainer, open?: Pick<JsonPart, "kind">)
     const text = `${value}`;
     const field = `,${JSON.stringify(path)}:${JSON.stringify(value)}`;
     if (names.length + times.length + field.length > LABELS.letters) continue;
-    if (isTime(text)) times += field;
-    else if (/[^\d.]|\..*\./.test(text) && !isProse(text) && !isMessage(key, text)) names += field;
+    if (isTime(text)) {
+      times += field;
+    } else if (/[^\d.]|\..*\./.test(text) && !isProse(text) && !isMessage(key, text)) {
+      names += field;
+    }
   }
+
   return { isList, hasIds: logs.length > HOSTS_LIMIT, names, times };
 }
 
@@ -99,10 +107,13 @@ function byLines(items: readonly JsonPart[]): readonly JsonPart[] {
   for (const item of items) {
     const last = all.at(-1);
     const areTexts = last?.kind === "plain" && item.kind === "plain";
-    if (areTexts && last.message.line === item.message.line && last.json.length < SHARED_LETTERS)
+    if (areTexts && last.message.line === item.message.line && last.json.length < SHARED_LETTERS) {
       all[all.length - 1] = { ...last, json: `${last.json.slice(0, -1)}\\n${item.json.slice(1)}` };
-    else all.push(item);
+    } else {
+      all.push(item);
+    }
   }
+
   return all;
 }
 
@@ -113,8 +124,10 @@ export function writePart(
   needsTime = false,
 ): void {
   const { key, kind, parts, message } = part;
-  if (parts !== undefined)
+  if (parts !== undefined) {
     return writeRecords({ key, kind, parts }, path, levelOf({ key, kind, parts }), take);
+  }
+
   if (message.rank === RANK.none) return;
   let record = kind === "plain" ? `{"log":${part.json}}` : part.json;
   let isList = kind === "list";
@@ -123,14 +136,20 @@ export function writePart(
     const labels = level.names + (needsTime ? level.times : "");
     if (level.isList && labels === "") continue;
     if (record.length + own.length + labels.length > most) break;
+
     const name = JSON.stringify(own);
     // Nest under a fixed key if the real one may vary, because labels are compared by their full
     // paths.
-    if (level.isList || isMessage(own, "a message")) record = `{"record":${record}${labels}}`;
-    else if (level.hasIds || !NAME.test(own))
+    if (level.isList || isMessage(own, "a message")) {
+      record = `{"record":${record}${labels}}`;
+    } else if (level.hasIds || !NAME.test(own)) {
       record = `{"record":${record},"key":${name}${labels}}`;
-    else record = `{${name}:${record}${labels}}`;
+    } else {
+      record = `{${name}:${record}${labels}}`;
+    }
+
     isList = level.isList;
   }
+
   take(isList ? `{"record":${record}}` : record, message.line);
 }

@@ -28,6 +28,7 @@ export function isJsonDocument(beginning: readonly string[]): boolean {
   if (QUOTED_PREFIX.test(first)) return false;
   if (BEGINNING.test(first) || HOLDER.test(first)) return true;
   if (second === "" && NO_RECORD.test(first)) return true;
+
   return lines.some((text) => BATCH.test(text)) || isOfPlaybook(lines);
 }
 

@@ -67,11 +67,13 @@ export function plainPart(key: string, value: unknown, line: number): JsonPart {
     ? RANK.none
     : rankOfText(text) || (isMessage(key, text) && hasSystemWords(text) ? RANK.prose : RANK.none);
   const isNamed = rank > RANK.none && isMessage(key, text);
+
   // Don't split a log store's message field here, so that it stays with its record's time.
   const isSeveral =
     (OUTPUT_KEY.test(key) && value === text) ||
     ((!isNamed || key === "msg") && rank > RANK.prose && hasLines(text));
   const message = under(key, { text, line, rank, isNamed, path: "" });
+
   return { key, kind: "plain", json: JSON.stringify(value), message, isSeveral };
 }
 
@@ -82,8 +84,9 @@ export function rankOfText(text: string): number {
   const rank = ranks.get(text) ?? rankOf(text);
   // Cache plain prose, which a log store repeats in every record. Copy the key, because a substring
   // would keep its whole block in memory.
-  if (rank === RANK.prose && ranks.size < KNOWN.most && text.length < KNOWN.letters)
+  if (rank === RANK.prose && ranks.size < KNOWN.most && text.length < KNOWN.letters) {
     if (!ranks.has(text)) ranks.set(text.split("").join(""), rank);
+  }
   return rank;
 }
 
@@ -117,19 +120,23 @@ export function closedPart(container: JsonContainer, line: number): JsonPart {
   const isSeveral = !isQuery && isCollection(container);
   const worth = ({ message: { rank, isNamed } }: JsonPart): number =>
     rank + (isNamed ? (isSeveral ? 0.5 : RANK.raft) : 0);
+
   const best = parts.reduce(
     (one, other) => (worth(other) > worth(one) ? other : one),
     parts[0] ?? plainPart("", "", line),
   );
+
   const { text, path } = best.message;
   // journald writes a message with colours as a list of its bytes.
   const rank = best.message.rank || (key === "MESSAGE" ? RANK.prose : RANK.none);
+
   // Elasticsearch wraps each value of `fields` in a list, so the list's key counts too.
   const isNamed = best.message.isNamed || (kind === "list" && rank > 0 && isMessage(key, text));
   const message = isQuery
     ? { ...best.message, rank: Math.min(rank, RANK.prose), isNamed: false }
     : under(key, { ...best.message, rank, isNamed, path: `${best.key}.${path}` });
   if (isSeveral) return { key, kind, json: "", message, isSeveral, parts };
+
   return { key, kind, json: joined(kind, parts), message, isSeveral };
 }
 
@@ -147,10 +154,13 @@ function isCollection(container: JsonContainer): boolean {
     const items = logsIn(container);
     return items.length > 1 || items.some(({ kind, isSeveral }) => isSeveral || kind !== "plain");
   }
+
   const told = container.parts.filter(tells);
   const named = told.find(({ message, isSeveral }) => message.isNamed && !isSeveral);
-  if (named === undefined)
+  if (named === undefined) {
     return told.some(({ isSeveral }) => isSeveral) || logsIn(container).length > 1;
+  }
+
   // A program's own record may quote anything in its fields, so only a whole log line counts there.
   const isOwn = named.kind === "plain" && container.parts.some(({ key }) => OWN_KEY.test(key));
   return told.some((other) => {
@@ -219,15 +229,19 @@ function isCopy(copy: JsonPart, original: JsonPart): boolean {
   if (original.key === `${copy.key}_lines`) return textOf(copy).includes(original.message.text);
   if (copy.key === `${original.key}_lines` || arePeers(copy, original)) return false;
   if (copy.parts?.some(({ kind }) => kind !== "plain")) return false;
+
   const text = textOf(copy);
-  if (copy.isSeveral || original.isSeveral)
+  if (copy.isSeveral || original.isSeveral) {
     return wordsOf(textOf(original)).includes(wordsOf(text));
+  }
+
   const whole = original.message;
   const head = text.slice(0, HEAD_LETTERS);
   const areFields = [copy, original].every(({ key, message }) =>
     CONTENT_KEY.test(key + message.path),
   );
   if (areFields && DATED.test(head) && whole.text.startsWith(head)) return true;
+
   const words = new Set(wordsOf(whole.text).split(" "));
   return wordsOf(text.replaceAll(LEFT_OUT, " "))
     .split(" ")

@@ -50,10 +50,12 @@ export function reflowedJsonForm(padded: readonly string[]): LineForm | undefine
   let gap = " ";
   let record = "";
   let line = 0;
+
   const finish = (): void => {
     if (record !== "") placer.put(record, line);
     record = "";
   };
+
   const form = placer.form((text) => {
     for (const piece of text.split(BETWEEN)) {
       if (piece.startsWith('{"')) finish();
@@ -64,6 +66,7 @@ export function reflowedJsonForm(padded: readonly string[]): LineForm | undefine
     }
     gap = text.length === wordLimit ? "" : " ";
   }, finish);
+
   const widths = first.map((text) => (text.includes(" ") ? text.length : 0));
   return { ...form, wrapsAt: widths.reduce((most, width) => Math.max(most, width)) };
 }

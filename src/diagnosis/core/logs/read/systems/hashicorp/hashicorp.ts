@@ -51,6 +51,7 @@ function line(
         }
         return "";
       };
+
       return owned(factsOf(words, valueOf));
     },
   };
@@ -59,8 +60,9 @@ function line(
 function pairsIn(message: string): ReadonlyMap<string, string> {
   const pairs = new Map<string, string>();
   // Loop with `exec`, because `matchAll` would copy the pattern at each call.
-  for (let pair = PAIR.exec(message); pair !== null; pair = PAIR.exec(message))
+  for (let pair = PAIR.exec(message); pair !== null; pair = PAIR.exec(message)) {
     pairs.set(pair[1] ?? "", pair[2] ?? pair[3] ?? "");
+  }
   return pairs;
 }
 
@@ -75,8 +77,9 @@ function sameMember(id: string, address: string): readonly LogFact[] {
 function about(server: string, factOf: (other: string) => LogFact): readonly LogFact[] {
   const [, id = server, address = ""] = SERVER.exec(server) ?? [];
   if (id === "") return [];
-  if (address === "" || !server.startsWith("{Voter "))
+  if (address === "" || !server.startsWith("{Voter ")) {
     return [...sameMember(id, address), factOf(id)];
+  }
   return [{ type: "members", names: [id], also: [address], areVoters: true }, factOf(id)];
 }
 

@@ -8,8 +8,9 @@ export function fieldText(value: unknown): string {
   if (typeof value === "string" || typeof value === "number") return String(value);
   if (!isObject(value)) return "";
   const { ID: id, Address: address, Suffrage: suffrage, IP: host, Port: port } = value;
-  if (typeof host === "string" && typeof port === "number")
+  if (typeof host === "string" && typeof port === "number") {
     return host.includes(":") ? `[${host}]:${port}` : `${host}:${port}`;
+  }
   const kind = (typeof suffrage === "number" && SUFFRAGES[suffrage]) || "Server";
   return typeof id === "string" && typeof address === "string" ? `{${kind} ${id} ${address}}` : "";
 }
