@@ -107,7 +107,7 @@ export class ViewMerger {
     const views = this.#views.filter(({ own }) => roles.has(own));
     const leaders = members
       .filter((uuid) => roles.get(uuid) === "leader")
-      .map((uuid) => leaderOf(uuid, views));
+      .map((uuid) => describeLeader(uuid, views));
     const reach = this.#leaderReach.reachAt(at, leaders, views, members);
 
     // A member that is apart from the leader hears those on its own side, who don't take part either.
@@ -130,61 +130,45 @@ export class ViewMerger {
 
   /** The state of a member whose exporter was lost at `lostAt`, or has never been connected. */
   #stateWithoutExporter(uuid: string, lostAt: number | undefined): MergedState {
-    const at = this.#at;
-    const views = this.#views.filter(({ peers }) => peers.has(uuid));
-    const leaders = views.filter(({ role }) => role === "leader");
-    const after = (lostAt ?? -Infinity) + IN_FLIGHT_MS;
-    const isHeard = views.some((each) => each.hears(uuid, at) && each.heardAt(uuid) > after);
+    const evidence = gatherEvidence(uuid, lostAt, this.#views, this.#at);
+    const { leaders, isHeard } = evidence;
     const wasPresumedDown = this.#presumedDown.delete(uuid);
 
     // It leads if a daemon still follows it, and its messages arrive.
-    const follower = views.find(
-      (each) => stillFollows(each, uuid, at, views) && !namesRestartedLeader(each, uuid, lostAt),
-    );
+    const follower = findFollower(evidence);
     if (follower !== undefined && isHeard) return follower;
 
-    // Is it reported as down? Leaders decide. Without a leader's view, prefer the daemons that hear
-    // a leader, since the others may be the ones that are cut off.
-    const led = views.filter((each) => each.hears(each.followed ?? "", at));
-    const trusted = led.length > 0 && lostAt === undefined ? led : views;
-
-    const isInactive =
-      leaders.length > 0
-        ? leaders.every((each) => each.reportsInactive(uuid))
-        : !isHeard && trusted.some((each) => each.reportsInactive(uuid));
+    const isInactive = isReportedDown(evidence);
     if (isInactive && lostAt !== undefined) return "inactive";
+    // Being followed is enough, unless its exporter was lost and another member leads.
     if (follower !== undefined && (lostAt === undefined || leaders.length === 0)) return follower;
+    if (isInactive) return this.#presumeDown(uuid);
 
-    const isBack = leaders.some((each) => hasRegained(each, uuid, after, at));
-    const knowsLeader = leaders.length > 0 || views.some(({ followed }) => followed !== undefined);
-
-    // A withdrawn `inactive` is not enough if a real return would have shown: the member's exporter
-    // would answer, or it would take part in the ongoing election.
-    const wouldShow = (): boolean =>
-      this.#haveUnconnectedFailed() || (!knowsLeader && views.every((each) => each.hasArrivals));
-    if (isInactive || (wasPresumedDown && !isHeard && !isBack && wouldShow())) {
-      this.#presumedDown.add(uuid);
-      return this.#mayRunUnseen() ? "unreachable" : "inactive";
+    if (!isHeard && !isRegainedByLeader(evidence)) {
+      if (wasPresumedDown && this.#wouldShowReturn(evidence)) return this.#presumeDown(uuid);
+      if (lostAt !== undefined) return stateWithoutSignOfLife(evidence, lostAt);
+      if (this.#haveUnconnectedFailed()) return "unreachable";
     }
 
-    // Its exporter is gone, and there has been no sign of life since.
-    if (!isHeard && !isBack && lostAt !== undefined) {
-      if (views.some((each) => each.returnedAt(uuid) > after)) return "inactive";
-      const hasElection = views.some(({ roleSince }) => roleSince >= lostAt);
-      return at - lostAt < SIGN_OF_LIFE_MS && !hasElection ? undefined : "unreachable";
-    }
-
-    if (!isHeard && !isBack && this.#haveUnconnectedFailed()) return "unreachable";
     // A minority without a leader can't tell whether one of the others leads.
-    if (!isHeard && !knowsLeader && this.#areUnconnectedMajority()) return "unasked";
+    if (!isHeard && !knowsLeader(evidence) && this.#areUnconnectedMajority()) return "unasked";
 
-    // Nothing says that it is down or leads, so show an ordinary report of it, preferably a leader's.
-    return (
-      [...leaders, ...views].find(({ peers }) => {
-        const { role, isInactive: isOut } = peers.get(uuid)?.state ?? {};
-        return role !== "leader" && !isOut;
-      }) ?? "follower"
-    );
+    return findOrdinaryReport(evidence) ?? "follower";
+  }
+
+  /** Remembers that the member seems to be down, and returns the state to show for it. */
+  #presumeDown(uuid: string): MergedState {
+    this.#presumedDown.add(uuid);
+    return this.#mayRunUnseen() ? "unreachable" : "inactive";
+  }
+
+  /**
+   * A withdrawn `inactive` is not enough if a real return would have shown: the member's exporter
+   * would answer, or it would take part in the ongoing election.
+   */
+  #wouldShowReturn(evidence: Evidence): boolean {
+    if (this.#haveUnconnectedFailed()) return true;
+    return !knowsLeader(evidence) && evidence.views.every((each) => each.hasArrivals);
   }
 
   /** How many of the exporters that have never answered refuse connections, and how many hang. */
@@ -247,7 +231,80 @@ export class ViewMerger {
   }
 }
 
-function leaderOf(uuid: string, views: readonly LocalView[]): Leader {
+/** What the other daemons know of a member that has no connected exporter. */
+interface Evidence {
+  readonly uuid: string;
+  readonly at: number;
+  /** When its exporter was lost. Undefined if that has never been connected. */
+  readonly lostAt: number | undefined;
+  /** Only a sign of life after this instant counts. An earlier one may have been in flight. */
+  readonly after: number;
+  /** The views that list the member, and those of them whose daemons lead. */
+  readonly views: readonly LocalView[];
+  readonly leaders: readonly LocalView[];
+  /** Its messages still arrive at some daemon. */
+  readonly isHeard: boolean;
+}
+
+function gatherEvidence(
+  uuid: string,
+  lostAt: number | undefined,
+  all: readonly LocalView[],
+  at: number,
+): Evidence {
+  const views = all.filter(({ peers }) => peers.has(uuid));
+  const leaders = views.filter(({ role }) => role === "leader");
+  const after = (lostAt ?? -Infinity) + IN_FLIGHT_MS;
+  const isHeard = views.some((each) => each.hears(uuid, at) && each.heardAt(uuid) > after);
+  return { uuid, at, lostAt, after, views, leaders, isHeard };
+}
+
+/** Finds a daemon that still follows the member. */
+function findFollower({ uuid, at, lostAt, views }: Evidence): LocalView | undefined {
+  return views.find(
+    (each) => stillFollows(each, uuid, at, views) && !namesRestartedLeader(each, uuid, lostAt),
+  );
+}
+
+/**
+ * Leaders decide whether a member is down. Without a leader's view, prefer the daemons that hear a
+ * leader, since the others may be the ones that are cut off.
+ */
+function isReportedDown({ uuid, at, lostAt, views, leaders, isHeard }: Evidence): boolean {
+  if (leaders.length > 0) return leaders.every((each) => each.reportsInactive(uuid));
+  if (isHeard) return false;
+
+  const hearingLeader = views.filter((each) => each.hears(each.followed ?? "", at));
+  const trusted = hearingLeader.length > 0 && lostAt === undefined ? hearingLeader : views;
+  return trusted.some((each) => each.reportsInactive(uuid));
+}
+
+function isRegainedByLeader({ uuid, at, after, leaders }: Evidence): boolean {
+  return leaders.some((each) => hasRegained(each, uuid, after, at));
+}
+
+function knowsLeader({ views, leaders }: Evidence): boolean {
+  return leaders.length > 0 || views.some(({ followed }) => followed !== undefined);
+}
+
+/** The member's exporter is gone, and there has been no sign of life since. */
+function stateWithoutSignOfLife({ uuid, at, after, views }: Evidence, lostAt: number): MergedState {
+  // A daemon has called it inactive, and may only have forgotten that.
+  if (views.some((each) => each.returnedAt(uuid) > after)) return "inactive";
+
+  const hasElection = views.some(({ roleSince }) => roleSince >= lostAt);
+  return at - lostAt < SIGN_OF_LIFE_MS && !hasElection ? undefined : "unreachable";
+}
+
+/** Finds a view that calls the member neither down nor leader, preferably a leader's. */
+function findOrdinaryReport({ uuid, views, leaders }: Evidence): LocalView | undefined {
+  return [...leaders, ...views].find(({ peers }) => {
+    const { role, isInactive } = peers.get(uuid)?.state ?? {};
+    return role !== "leader" && !isInactive;
+  });
+}
+
+function describeLeader(uuid: string, views: readonly LocalView[]): Leader {
   const view = views.find(({ own }) => own === uuid);
   const namedAt = views.flatMap(({ followed, peers }) =>
     followed === uuid ? (peers.get(uuid)?.changedAt ?? []) : [],
