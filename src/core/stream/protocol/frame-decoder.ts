@@ -1,5 +1,6 @@
 /** Decodes the frames of one source. Most exporters repeat a few texts, which are decoded once. */
-import { type DecodeResult, decode } from "./decode.ts";
+import { decode } from "./decode.ts";
+import type { DecodeResult } from "./decode-message.ts";
 import { type Instant, copyString } from "../../base/index.ts";
 
 export class FrameDecoder {

@@ -1,6 +1,7 @@
 /** Strings are untrusted. Nothing that arrives may throw, hang or reach a prototype. */
 import { describe, expect, it, test } from "vitest";
-import { FRAME_LIMIT, UUID_LIMIT, decode } from "./decode.ts";
+import { FRAME_LIMIT, decode } from "./decode.ts";
+import { UUID_LIMIT } from "./decode-message.ts";
 import { EXCERPT_LENGTH } from "./refusal.ts";
 
 describe("names that are traps", () => {
