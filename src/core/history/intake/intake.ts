@@ -101,6 +101,8 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
 
       if (decoded.hasLowNumber) this.#noteLowNumber(at, receipt);
       const message = this.observer.complete(this.#withoutOddTime(decoded.value, at, receipt));
+
+      // Only the frame's first valid message can end a silence.
       if (!receipt.isUnderstood) this.#noteSilenceBefore(message, at);
       receipt.isUnderstood = true;
 
@@ -130,19 +132,21 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
    */
   #withoutOddTime(message: Message, at: Instant, receipt: Receipt): Message {
     if (message.ts === undefined || isPlausibleTime(message.ts)) return message;
-    const origin = (message.type === "state" && message.origin) || this.observer.known.origin;
 
     // Keep an odd `ts` in two cases: logs may really be dated 1970, and a source's own problems are
     // dated relative to `ts`.
+    const origin = (message.type === "state" && message.origin) || this.observer.known.origin;
     const isNeeded = message.type !== "event" && (message.problems ?? message.explanations);
     if (isNeeded || !originTraits(origin).showsRealCalls) return message;
 
     if (!this.hasOddTimes) this.#tellObserver(fail(ODD_TIME), at, receipt);
     this.hasOddTimes = true;
+
     const { ts: _, ...undated } = message;
     return undated;
   }
 
+  /** Warns of a number below -1 in `raft`, once for the stream. */
   #noteLowNumber(at: Instant, receipt: Receipt): void {
     if (this.hasLowNumbers) return;
     this.hasLowNumbers = true;
@@ -163,6 +167,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   #apply(message: Message, at: Instant, receipt: Receipt): void {
     const { observer } = this;
     const messages = this.#options.isLiteral ? [message] : observer.interpret(message, at);
+
     for (const each of messages) {
       // Nearly all of a stream is events between known nodes. These are only counted.
       if (each.type === "event" && observer.saysNothingNew(each, at)) {

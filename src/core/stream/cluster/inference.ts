@@ -18,7 +18,7 @@ import type { ClusterDraft } from "./draft.ts";
 import type { InterpretedMessage } from "./interpreted-message.ts";
 import { type OnNodeChange, addGhost, removeNode, storeNodes } from "./node-edits.ts";
 
-/** What was so before a message. */
+/** What was true before a message. */
 interface FactsBefore {
   /** The number of voters, if all were known. */
   readonly votersBefore: number | undefined;
@@ -37,12 +37,14 @@ export function applyInferences(
   { votersBefore, lastLeader, leaders }: FactsBefore,
 ): void {
   if (message.type === "event") inferFromEvent(draft, message, at, onChange);
+
   if (votersBefore !== undefined && draft.counts.voters !== votersBefore) {
     draft.voterChange = voterChangeBy(message, draft, at);
   }
 
   // A removed member is drawn only for as long as it keeps sending.
   for (const { uuid } of fallenSilent(draft, at)) removeNode(draft, uuid, onChange);
+
   // A leader that was reported as `unknown` loses its role once another node leads.
   if (draft.counts.leaders > draft.counts.doubted) {
     storeNodes(draft, deposedLeaders(draft, at), onChange);
@@ -50,18 +52,30 @@ export function applyInferences(
 
   // A peer that followed only by its replies has no known role once its leader is gone.
   storeNodes(draft, followersLeftBy(leaders, draft.nodes, at), onChange);
+
   // The others' reports may rule out that an unreachable member leads.
   if (message.type !== "event" && originTraits(draft.origin).hasMemberReports) {
     storeNodes(draft, reviewAbsences(draft, at), onChange);
   }
 
-  // Last, note since when leader or majority are lacking. This waits for the end of the message,
-  // because a half-applied `state` never existed in the cluster.
+  updateOutageTimes(draft, message, at, lastLeader);
+}
+
+/**
+ * Notes since when the cluster has lacked a leader, or a majority. This must come last, because a
+ * half-applied `state` never existed in the cluster.
+ */
+function updateOutageTimes(
+  draft: ClusterDraft,
+  message: InterpretedMessage,
+  at: Instant,
+  lastLeader: ClusterNode | undefined,
+): void {
   if (isLeaderless(draft.counts) !== "yes") {
     draft.leaderlessSince = undefined;
-  } else {
-    draft.leaderlessSince ??=
-      (lastLeader ?? lastLeaderOf(draft))?.absence?.since ?? lostAt(message, at);
+  } else if (draft.leaderlessSince === undefined) {
+    const absentLeader = lastLeader ?? lastLeaderOf(draft);
+    draft.leaderlessSince = absentLeader?.absence?.since ?? dateLossOfLeader(message, at);
   }
 
   if (hasMajority(draft.counts) !== "no") {
@@ -72,10 +86,10 @@ export function applyInferences(
 }
 
 /** When the leader was lost: when a reply deposed it, when it fell silent, or else now. */
-function lostAt(message: InterpretedMessage, at: Instant): Instant {
-  if (message.type === "nodechange" && message.deposedBy) return message.deposedBy.at;
-  const isSilent = message.type === "nodechange" && message.hearsay === "silent";
-  return isSilent ? instant(at - (message.quietMs ?? 0)) : at;
+function dateLossOfLeader(message: InterpretedMessage, at: Instant): Instant {
+  if (message.type !== "nodechange") return at;
+  if (message.deposedBy) return message.deposedBy.at;
+  return message.hearsay === "silent" ? instant(at - (message.quietMs ?? 0)) : at;
 }
 
 /**
@@ -89,6 +103,9 @@ function inferFromEvent(
   onChange: OnNodeChange,
 ): void {
   storeNodes(draft, nodesChangedBy(draft, message, at), onChange);
+
+  // An unknown sender becomes a *ghost*: a node that events name, but no message describes. A
+  // removed member comes back as one only if it keeps sending.
   const { source, target } = message;
   const former = removedMember(draft, source);
   if (!former || keepsSending(former, message, at)) addGhost(draft, source, at, onChange);
@@ -99,5 +116,6 @@ function inferFromEvent(
     );
   }
 
+  // An unknown receiver becomes a ghost too, but a message to a removed member proves nothing.
   if (!removedMember(draft, target)) addGhost(draft, target, at, onChange);
 }

@@ -1,3 +1,8 @@
+/**
+ * The event log: a ring buffer of the messages between nodes, with notes of what changed among
+ * them. The intake appends to it, and the graph, the lists and the detectors read it. Begin at
+ * event-log.ts.
+ */
 export { type EventLogColumns, OUTCOME, VOTE, RECORD, isLostAt } from "./columns.ts";
 export {
   type ClusterSnapshot,

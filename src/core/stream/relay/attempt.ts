@@ -1,7 +1,10 @@
 /**
- * One attempt to get an exporter's stream, for the page and the commands. It asks for the past by a
- * query that the Export API doesn't know. If that brings no message, it connects without the query.
- * Its owner sees one connection.
+ * One attempt to get an exporter's stream, for the page and the commands. It asks for the *past*
+ * (the last elections) by adding a query to the URL. The Export API doesn't know that query, so a
+ * server may refuse or ignore it. Then the attempt falls back to the plain URL.
+ *
+ * For example, a server accepts the URL with the query, but sends nothing. After 5 s we close that
+ * socket and open the plain URL, which brings a `state`. The attempt's owner sees one connection.
  */
 import { decode } from "../protocol/index.ts";
 import { looksLikePast } from "./past.ts";
@@ -15,19 +18,19 @@ export const PATIENCE_MS = 5_000;
 type Stop = () => void;
 
 /** A URL with our query, or without it. */
-type Way = "query" | "plain";
+type UrlForm = "query" | "plain";
 
 /** What earlier attempts have learnt about an exporter. */
 export interface AttemptMemory {
   /** It has answered the query, so its silence is no refusal. */
   acceptsQuery: boolean;
-  /** The last attempt was accepted, and closed at once without a stream. */
+  /** In the last attempt the handshake succeeded, but the server closed before any message. */
   wasTurnedAway: boolean;
 }
 
 /** What a socket reports to its attempt. */
 export interface SocketEvents<Opening, End> {
-  /** `isAnswer`: the opening is itself an answer to our request, as a relay's is. */
+  /** `isAnswer`: the opening counts as a first message, as a relay's greeting does. */
   onOpen(opening: Opening, isAnswer?: boolean): void;
   /** Reports a frame, with its text if it has any. Returns whether to pass the frame on. */
   onFrame(text?: string): boolean;
@@ -36,7 +39,7 @@ export interface SocketEvents<Opening, End> {
 
 /** All that differs between the page and the commands. Functions that wait return their `Stop`. */
 export interface AttemptOwner<Opening, End> {
-  open(way: Way, events: SocketEvents<Opening, End>): Stop;
+  open(form: UrlForm, events: SocketEvents<Opening, End>): Stop;
   after(milliseconds: number, call: () => void): Stop;
   /** After this silence, a plain socket is opened beside the one with the query. */
   readonly secondSocketMs?: number;
@@ -45,7 +48,7 @@ export interface AttemptOwner<Opening, End> {
   /** The handshake with the query hangs. Calls `drop` if the query may be the cause. */
   checkHang?(drop: () => void): Stop;
   /** The last socket has failed. Answers whether another plain one is worth trying. */
-  findWay?(failed: Way, wasAccepted: boolean, answer: (isFound: boolean) => void): Stop;
+  findWay?(failed: UrlForm, wasAccepted: boolean, answer: (isFound: boolean) => void): Stop;
   onOpen(opening: Opening): void;
   /** `refusal`: if the attempt has failed, how the last socket that was accepted ended. */
   onClose(end: End, refusal?: End): void;
@@ -61,13 +64,13 @@ type AttemptPhase =
   | "over";
 
 interface Socket<Opening> {
-  readonly way: Way;
+  readonly form: UrlForm;
   /** Set once the handshake has succeeded. */
   accepted?: { readonly opening: Opening };
   close: Stop;
 }
 
-const nothing: Stop = () => undefined;
+const noop: Stop = () => undefined;
 
 export class Attempt<Opening, End> {
   readonly #owner: AttemptOwner<Opening, End>;
@@ -76,17 +79,19 @@ export class Attempt<Opening, End> {
   /** The oldest first. */
   #sockets: readonly Socket<Opening>[] = [];
   #isReportedOpen = false;
+  /** How the last socket ended that the server accepted, and closed before any message. */
   #refusal: End | undefined;
-  #stopWaiting = nothing;
-  readonly #cancelSecondSocket = nothing;
+  #stopWaiting = noop;
+  readonly #cancelSecondSocket = noop;
 
   /** Throws if `owner.open` does. */
-  constructor(way: Way, owner: AttemptOwner<Opening, End>, memory: AttemptMemory) {
+  constructor(form: UrlForm, owner: AttemptOwner<Opening, End>, memory: AttemptMemory) {
     this.#owner = owner;
     this.#memory = memory;
-    this.#open(way);
+    this.#open(form);
+
     const { secondSocketMs } = owner;
-    if (way === "query" && !memory.acceptsQuery && secondSocketMs !== undefined) {
+    if (form === "query" && !memory.acceptsQuery && secondSocketMs !== undefined) {
       this.#cancelSecondSocket = owner.after(secondSocketMs, () => this.#open("plain"));
     }
   }
@@ -97,12 +102,12 @@ export class Attempt<Opening, End> {
     this.#keepOnly([]);
   };
 
-  #open(way: Way): void {
-    const socket: Socket<Opening> = { way, close: nothing };
-    if (way === "plain") this.#phase = "plain";
+  #open(form: UrlForm): void {
+    const socket: Socket<Opening> = { form, close: noop };
+    if (form === "plain") this.#phase = "plain";
     this.#sockets = [...this.#sockets, socket];
 
-    socket.close = this.#owner.open(way, {
+    socket.close = this.#owner.open(form, {
       onOpen: (opening, isAnswer) => this.#onOpen(socket, opening, isAnswer),
       // Called tens of thousands of times a second: do nothing else once it is settled.
       onFrame: (text) => this.#phase === "settled" || this.#onEarlyFrame(socket, text),
@@ -154,21 +159,23 @@ export class Attempt<Opening, End> {
 
   /** A frame that is no message may be a server's words for refusing the query. */
   #onEarlyFrame(socket: Socket<Opening>, text: string | undefined): boolean {
-    if (socket.way === "plain" || isMessage(text)) {
+    if (socket.form === "plain" || isMessage(text)) {
       this.#onMessage(socket);
     } else {
       this.#cancelSecondSocket();
       this.#reportOpen(socket);
     }
+
     // The owner may have closed the attempt when it opened.
     return this.#phase !== "over";
   }
 
   #onMessage(socket: Socket<Opening>): void {
-    this.#memory.acceptsQuery = socket.way === "query";
+    this.#memory.acceptsQuery = socket.form === "query";
     this.#settle(socket);
   }
 
+  /** Makes this socket the connection, and closes any other. */
   #settle(socket: Socket<Opening>): void {
     this.#phase = "settled";
     this.#memory.wasTurnedAway = false;
@@ -179,25 +186,31 @@ export class Attempt<Opening, End> {
   /** A server may ignore a URL that it doesn't know, before or after the handshake. */
   #onSilence(socket: Socket<Opening>): void {
     const mayBeIgnored = this.#phase === "asking" && !this.#memory.acceptsQuery;
-    // A silent exporter may only be slow, so two sockets stay open until one has a message.
+
     if (this.#sockets.length > 1) {
+      // A silent exporter may only be slow, so two sockets stay open until one has a message.
       this.#reportOpen(socket);
     } else if (socket.accepted === undefined) {
+      // The handshake hangs.
       if (mayBeIgnored) {
-        this.#stopWaiting = this.#owner.checkHang?.(() => this.#dropQuery()) ?? nothing;
+        this.#stopWaiting = this.#owner.checkHang?.(() => this.#dropQuery()) ?? noop;
       }
     } else if (mayBeIgnored) {
       this.#reportOpen(socket);
       if (this.#phase !== "over") this.#dropQuery();
     } else {
+      // The query can't be the cause, so this is just a quiet exporter.
       this.#settle(socket);
     }
   }
 
   #onClose(socket: Socket<Opening>, end: End): void {
     if (this.#phase === "settled") return this.#owner.onClose(end);
+
     if (socket.accepted !== undefined) this.#refusal = end;
     const wasAccepted = this.#refusal !== undefined;
+
+    // If a second socket is still open, wait for that one.
     this.#keepOnly(this.#sockets.filter((other) => other !== socket));
     const [other] = this.#sockets;
     if (other !== undefined) return this.#awaitMessage(other);
@@ -206,8 +219,9 @@ export class Attempt<Opening, End> {
       return this.#dropQuery();
     }
 
+    // The owner may know another route, such as a proxy.
     if (this.#owner.findWay === undefined) return this.#fail(end);
-    this.#stopWaiting = this.#owner.findWay(socket.way, wasAccepted, (isFound) => {
+    this.#stopWaiting = this.#owner.findWay(socket.form, wasAccepted, (isFound) => {
       if (isFound) {
         this.#open("plain");
       } else {
