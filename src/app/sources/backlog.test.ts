@@ -21,7 +21,7 @@ function page({ isMerging = true } = {}) {
       onCut() {},
     };
 
-    const front = backlog.before(sink, ({ wire }) => Number(wire) || undefined);
+    const front = backlog.wrap(sink, ({ wire }) => Number(wire) || undefined);
     return {
       send: (...dueAts: readonly (number | "undated")[]) => {
         for (const dueAt of dueAts) front.onFrame({ at: now(), wire: String(dueAt) });

@@ -20,8 +20,8 @@ import {
 import type { Close } from "./source.ts";
 import { RelayedSocket } from "./relayed-socket.ts";
 
-/** Creates the real environment. `mayRest` says whether a hidden page may stop reconnecting. */
-export function browserEnvironment(mayRest = (): boolean => true): BrowserEnvironment {
+/** Creates the real environment. `mayPause` says whether a hidden page may stop reconnecting. */
+export function browserEnvironment(mayPause = (): boolean => true): BrowserEnvironment {
   const page: PageLocation = { protocol: location.protocol, hostname: location.hostname };
   return {
     page,
@@ -33,9 +33,9 @@ export function browserEnvironment(mayRest = (): boolean => true): BrowserEnviro
     delay,
     measureDelay,
     openSocket,
-    passThrough,
+    passThrough: findProxy,
     isOnline: () => navigator.onLine,
-    isHidden: () => document.visibilityState === "hidden" && mayRest(),
+    isHidden: () => document.visibilityState === "hidden" && mayPause(),
     on,
     probe,
     localNetworkPermission,
@@ -46,17 +46,19 @@ export function browserEnvironment(mayRest = (): boolean => true): BrowserEnviro
 const SLEEP_MS = 5_000;
 const sleeps: Sleep[] = [];
 let sleptMs = 0;
-let lastLead = Infinity;
+/** The time of day minus the page's own clock, when `now` was last called. */
+let lastOffset = Infinity;
 
 /**
  * Returns monotonic time that includes the machine's sleep. On some systems `performance.now`
- * stands still during sleep, while the cluster goes on.
+ * stands still during sleep, while the cluster goes on. For example, if it has advanced by 1 s and
+ * the time of day by 61 s, the machine slept for 60 s.
  */
 function now(): number {
   const awake = performance.now();
-  const lead = Date.now() - awake;
-  const jump = lead - lastLead;
-  lastLead = lead;
+  const offset = Date.now() - awake;
+  const jump = offset - lastOffset;
+  lastOffset = offset;
 
   if (jump > SLEEP_MS) {
     const from = awake + sleptMs;
@@ -69,6 +71,7 @@ function now(): number {
 
 const delay = new OwnDelay(now);
 
+/** Measures how late the page's timers fire, which shows for how long the page was stalled. */
 function measureDelay(): Close {
   const id = setInterval(() => {
     if (document.visibilityState === "visible") delay.tick();
@@ -119,24 +122,29 @@ const RELAY_FAILURES_LIMIT = 2;
 
 /** Opens a socket. If a relay answers, switches to the relay's sub-protocol. */
 function openSocket(address: string, handlers: SocketHandlers, memory: RelayMemory): Close {
-  const url =
-    memory.asksPast === true && memory.position === undefined ? withPast(address) : address;
+  // A relay resends what was missed since a position, so then no past is needed.
+  const needsPast = memory.asksPast === true && memory.position === undefined;
+  const url = needsPast ? withPast(address) : address;
   let end: Close = () => {};
 
   const openRelayed = (): void => {
     const deps = { open: openWebSocket, now, delay, timer: delay.timeout.bind(delay, timer) };
     end = new RelayedSocket(deps, url, handlers, memory).close;
   };
+
   if (memory.isRelay === true) {
     openRelayed();
   } else {
     end = openWebSocket(url, {
       ...handlers,
       onText(wire) {
-        if (!wire.startsWith(RELAY_GREETING) || (memory.failures ?? 0) >= RELAY_FAILURES_LIMIT) {
+        const switchesToRelay =
+          wire.startsWith(RELAY_GREETING) && (memory.failures ?? 0) < RELAY_FAILURES_LIMIT;
+        if (!switchesToRelay) {
           handlers.onText(wire);
           return;
         }
+
         memory.isRelay = true;
         end();
         openRelayed();
@@ -153,9 +161,10 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
   socket.binaryType = "arraybuffer";
   const listening = new AbortController();
   const { signal } = listening;
+  let isOpen = false;
 
   // Called tens of thousands of times a second: do nothing else here.
-  const message = ({ data }: MessageEvent<unknown>): void => {
+  const onMessage = ({ data }: MessageEvent<unknown>): void => {
     if (typeof data === "string") {
       handlers.onText(data);
     } else if (data instanceof ArrayBuffer) {
@@ -168,29 +177,25 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
     }
   };
 
-  socket.addEventListener("message", message, { signal });
-  let isOpen = false;
-
-  const open = (): void => {
+  const onOpen = (): void => {
     isOpen = true;
     handlers.onOpen();
   };
 
-  socket.addEventListener("open", open, { signal });
   // When WebKit blocks an address, no `close` follows the `error`.
-  const error = (): void => {
+  const onError = (): void => {
     if (isOpen) return;
     listening.abort();
     handlers.onClose(BROKEN);
   };
 
-  socket.addEventListener("error", error, { signal });
-  socket.addEventListener(
-    "close",
-    ({ code, wasClean, reason }) =>
-      handlers.onClose({ code, isClean: wasClean, closeText: reason }),
-    { signal },
-  );
+  const onClose = ({ code, wasClean, reason }: CloseEvent): void =>
+    handlers.onClose({ code, isClean: wasClean, closeText: reason });
+
+  socket.addEventListener("message", onMessage, { signal });
+  socket.addEventListener("open", onOpen, { signal });
+  socket.addEventListener("error", onError, { signal });
+  socket.addEventListener("close", onClose, { signal });
 
   return () => {
     listening.abort();
@@ -199,8 +204,11 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
   };
 }
 
-/** Finds the path at which the page's server can pass on this exporter's stream. */
-function passThrough(url: string): PassThrough | undefined {
+/**
+ * The page's server is a proxy for the exporters on its command line. Two meta tags list those, and
+ * their paths on the server, in the same order.
+ */
+function findProxy(url: string): PassThrough | undefined {
   const served = splitAddresses(readMetaTag("raftglass-exporter") ?? "");
   const index = served.findIndex((address) => validExporters([address]).includes(url));
   const path = readMetaTag("raftglass-through")?.split(" ")[index];
@@ -216,7 +224,7 @@ function passThrough(url: string): PassThrough | undefined {
   };
 
   return {
-    ask: (answer) => request(ask, "none", answer),
+    ask: (answer) => askWithTimeout(ask, "none", answer),
     open: (handlers, asksPast) =>
       openWebSocket(asksPast ? withPast(socketUrl) : socketUrl, handlers),
   };
@@ -236,22 +244,22 @@ function probe(url: string, answer: (answered: boolean) => void): Close {
     return true;
   };
 
-  return request(ask, false, answer);
+  return askWithTimeout(ask, false, answer);
 }
 
 /** Answers with the result of `ask`, or with `failed` if it throws or takes over `PROBE_MS`. */
-function request<T>(
+function askWithTimeout<T>(
   ask: (signal: AbortSignal) => Promise<T>,
   failed: T,
   answer: (result: T) => void,
 ): Close {
   const control = new AbortController();
-  const end = timer(PROBE_MS, () => control.abort());
+  const cancelTimeout = timer(PROBE_MS, () => control.abort());
   let isWaiting = true;
 
   const stop = (): void => {
     isWaiting = false;
-    end();
+    cancelTimeout();
     // This also discards a body that was not read.
     control.abort();
   };
@@ -271,11 +279,12 @@ function request<T>(
  * `local-network-access`; later versions have one for this machine and one for the local network. A
  * browser rejects a name that it does not know.
  */
-async function permissionFor(target: AddressSpace): Promise<LocalNetworkPermission> {
+async function queryPermission(target: AddressSpace): Promise<LocalNetworkPermission> {
   // In an insecure context every permission reads "denied", although the user was never asked.
   if (!isSecureContext) return "insecure";
-  const today = target === "loopback" ? "loopback-network" : "local-network";
-  for (const name of [today, "local-network-access"]) {
+
+  const newName = target === "loopback" ? "loopback-network" : "local-network";
+  for (const name of [newName, "local-network-access"]) {
     try {
       // TypeScript's DOM types don't have these permission names yet.
       const descriptor = { name } as unknown as PermissionDescriptor;
@@ -294,10 +303,11 @@ function localNetworkPermission(
 ): Close {
   let isWaiting = true;
   const ask = async (): Promise<void> => {
-    const state = await permissionFor(target);
+    const state = await queryPermission(target);
     if (isWaiting) answer(state);
   };
   void ask();
+
   return () => {
     isWaiting = false;
   };

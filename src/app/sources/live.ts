@@ -35,11 +35,11 @@ export function liveSource(
   };
 }
 
-const nothing: Close = () => undefined;
+const noop: Close = () => undefined;
 
 /**
  * Carries out the phases that reconnection.ts decides on, and passes each frame to the sink. It
- * holds at most one socket, one timer and one diagnosis.
+ * holds at most one socket, one timer and one check, such as a probe of the server.
  */
 class LiveConnection {
   readonly #limits: ConnectionLimits;
@@ -52,15 +52,16 @@ class LiveConnection {
   #hasOpened = false;
   #lastFrameAt: Instant | undefined;
   #lastStatus: SourceStatus | undefined;
-  #closeSocket = nothing;
-  #cancelTimer = nothing;
-  #cancelInquiry = nothing;
+  #closeSocket = noop;
+  #cancelTimer = noop;
+  #cancelCheck = noop;
   #stopListening: readonly Close[] = [];
 
   constructor(url: string, environment: BrowserEnvironment, sink: Sink, options: LiveOptions) {
     const { start = environment.now(), asksPast = false } = options;
-    const passThrough = environment.passThrough?.(url);
-    this.#limits = connectionLimitsOf(environment.page, url, passThrough !== undefined);
+    // The page's own server may be a proxy for an exporter that the browser can't reach.
+    const proxy = environment.passThrough?.(url);
+    this.#limits = connectionLimitsOf(environment.page, url, proxy !== undefined);
     this.#environment = environment;
     this.#sink = sink;
     this.#start = start;
@@ -68,7 +69,7 @@ class LiveConnection {
     this.#route = {
       url,
       asksPast,
-      passThrough,
+      passThrough: proxy,
       relay: new URL(url).searchParams.has(RELAY_PARAMETER) ? { isRelay: true } : {},
       isThrough: false,
       acceptsQuery: false,
@@ -82,7 +83,7 @@ class LiveConnection {
     this.#stopListening = (["online", "offline", "visible", "hidden"] as const).map((type) =>
       this.#environment.on(type, () => this.#handle({ type })),
     );
-    this.#enter(this.#phase, undefined);
+    this.#enterPhase(this.#phase, undefined);
     return this;
   }
 
@@ -94,7 +95,7 @@ class LiveConnection {
     if (this.#isClosed) return;
     this.#isClosed = true;
     for (const stop of this.#stopListening) stop();
-    this.#release(false);
+    this.#leavePhase(false);
   };
 
   #context(): ConnectionContext {
@@ -115,33 +116,36 @@ class LiveConnection {
     if (this.#isClosed) return;
     const before = this.#phase;
     this.#phase = nextPhase(before, event, this.#context());
-    if (this.#phase !== before) this.#enter(this.#phase, before, status);
+    if (this.#phase !== before) this.#enterPhase(this.#phase, before, status);
   }
 
-  #enter(
+  #enterPhase(
     phase: ConnectionPhase,
     before: ConnectionPhase | undefined,
     status = sourceStatusOf(phase),
   ): void {
-    const keepsOpen = before !== undefined && keepsSocket(before, phase);
-    this.#release(keepsOpen);
+    const reusesSocket = before !== undefined && keepsSocket(before, phase);
+    this.#leavePhase(reusesSocket);
+
     // Don't repeat "open": a relay that lost its exporter must stay reported as offline.
     if (!isStillOpen(before, phase)) this.#report(status);
     // The sink may have closed the source or asked for a retry.
     if (this.#isClosed || this.#phase !== phase) return;
+
     this.#startTimer(phase);
-    this.#inquire(phase);
-    if (phase.type === "connecting" && !keepsOpen) this.#connect(phase);
+    this.#startCheck(phase);
+    if (phase.type === "connecting" && !reusesSocket) this.#connect(phase);
   }
 
-  #release(keepSocket: boolean): void {
+  #leavePhase(keepSocket: boolean): void {
     this.#cancelTimer();
-    this.#cancelTimer = nothing;
-    this.#cancelInquiry();
-    this.#cancelInquiry = nothing;
+    this.#cancelTimer = noop;
+    this.#cancelCheck();
+    this.#cancelCheck = noop;
+
     if (keepSocket) return;
     this.#closeSocket();
-    this.#closeSocket = nothing;
+    this.#closeSocket = noop;
   }
 
   #report(status: SourceStatus | undefined): void {
@@ -151,20 +155,22 @@ class LiveConnection {
     this.#sink.onStatus(status);
   }
 
-  #opened(link: ExporterLink | undefined): void {
+  #onOpen(link: ExporterLink | undefined): void {
     // Reconnecting to a relay that still has no exporter does not end the outage.
     const isStillLost = this.#hasOpened && link?.connected === false;
     this.#hasOpened = true;
-    this.#handle({ type: "opened" }, isStillLost ? exporterLost(this.now()) : undefined);
+    this.#handle({ type: "opened" }, isStillLost ? exporterLostStatus(this.now()) : undefined);
+
     // The greeting comes from the relay, so the exporter has not been heard from yet.
-    const { relay, isThrough } = this.#route;
-    if (relay.isRelay === true && !isThrough && !isStillLost) this.#reportRelayed({});
+    const isRelayed = this.#route.relay.isRelay === true && !this.#route.isThrough;
+    if (isRelayed && !isStillLost) this.#reportRelayed({});
   }
 
   /** Reports the state of the relay's connection to its exporter as our own status. */
   #reportLink(link: ExporterLink): void {
     const { connected, quietMs: _, ...pace } = link;
     const at = this.now();
+
     if (this.#lastStatus?.type === "offline") {
       if (!connected) return;
       this.#report({ type: "open", at });
@@ -174,7 +180,7 @@ class LiveConnection {
     }
 
     this.#reportRelayed(link);
-    if (!connected) this.#report(exporterLost(at));
+    if (!connected) this.#report(exporterLostStatus(at));
   }
 
   #reportRelayed({ quietMs, usualPauseMs, hasEvents }: Omit<ExporterLink, "connected">): void {
@@ -189,40 +195,47 @@ class LiveConnection {
 
   #startTimer(phase: ConnectionPhase): void {
     if (!("timeoutAt" in phase) || phase.timeoutAt === undefined) return;
+
     const environment = this.#environment;
     const timer = environment.timer.bind(environment);
     const left = phase.timeoutAt - this.now();
     const fire = (): void => this.#handle({ type: "timeout" });
+
+    // Time in which the page itself was stalled doesn't count against a handshake.
     this.#cancelTimer =
       phase.type === "connecting"
         ? environment.delay.timeout(timer, left, fire)
         : timer(left, fire);
   }
 
-  #inquire(phase: ConnectionPhase): void {
+  /**
+   * Starts finding out what the phase waits to know: why the attempt failed, whether an exporter
+   * that ended has restarted, or whether the browser lets the page reach the local network.
+   */
+  #startCheck(phase: ConnectionPhase): void {
     if (phase.type === "diagnosing") {
       const probe = (answer: (hasAnswered: boolean) => void): Close => this.#probe(answer);
-      this.#cancelInquiry = diagnose(probe, this.#limits, this.#environment, (diagnosis) =>
+      this.#cancelCheck = diagnose(probe, this.#limits, this.#environment, (diagnosis) =>
         this.#handle({ type: "diagnosed", ...diagnosis }),
       );
     } else if (phase.type === "ended") {
-      this.#cancelInquiry = watchForRestart(this.#route, this.#environment, this.retry);
+      this.#cancelCheck = watchForRestart(this.#route, this.#environment, this.retry);
     } else if (phase.type === "connecting" && phase.isCheckingPermission) {
-      this.#cancelInquiry = this.#environment.localNetworkPermission(
+      this.#cancelCheck = this.#environment.localNetworkPermission(
         this.#limits.target,
         (permission) => this.#handle({ type: "permission", permission }),
       );
     }
   }
 
-  /** Whether a server is there. The command also finds a lost exporter that answers no HTTP. */
+  /** Finds out whether a server is there. The proxy also finds a lost one that answers no HTTP. */
   #probe(answer: (hasAnswered: boolean) => void): Close {
-    const { url, passThrough } = this.#route;
-    let stop = this.#environment.probe(url, (hasAnswered) => {
-      if (hasAnswered || !this.#hasOpened || passThrough === undefined) {
+    const proxy = this.#route.passThrough;
+    let stop = this.#environment.probe(this.#route.url, (hasAnswered) => {
+      if (hasAnswered || !this.#hasOpened || proxy === undefined) {
         answer(hasAnswered);
       } else {
-        stop = passThrough.ask((access) => answer(access !== "none"));
+        stop = proxy.ask((access) => answer(access !== "none"));
       }
     });
     return () => stop();
@@ -232,7 +245,7 @@ class LiveConnection {
     const sink = this.#sink;
     try {
       const handlers: AttemptHandlers = {
-        onOpen: (link) => this.#opened(link),
+        onOpen: (link) => this.#onOpen(link),
         // Called tens of thousands of times a second: do nothing else here.
         onText: (wire) => {
           const at = this.now();
@@ -251,12 +264,13 @@ class LiveConnection {
 
       this.#closeSocket = attemptRoute(this.#route, this.#environment, handlers, phase);
     } catch {
+      // The browser has blocked the URL.
       this.#handle({ type: "thrown" });
     }
   }
 }
 
-function exporterLost(at: Instant): SourceStatus {
+function exporterLostStatus(at: Instant): SourceStatus {
   return { type: "offline", at, reason: "exporter-lost", attempt: 1 };
 }
 

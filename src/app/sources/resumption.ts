@@ -7,6 +7,8 @@
  * - After every gap the stream must be of the same cluster, and the exporter's past may fill the gap.
  *
  * All methods take instants of the connection's clock, which starts when the source is opened.
+ * For example, if a past of 30 s arrives at second 1 of that clock, the page's timeline begins with
+ * it, and a frame of second 2 is shown at about second 31.
  */
 import { type Instant, START, instant } from "../../core/base/index.ts";
 import { SHORT_GAP_MS } from "../../core/history/detect/tracks/gaps.ts";
@@ -56,8 +58,9 @@ export class Resumption {
   #lastTs: number | undefined;
   #hasFrames = false;
   /** The cluster before a gap, until a message has shown whether it is still the same. */
-  #before: Cluster | undefined;
+  #clusterBeforeGap: Cluster | undefined;
   #reload: Reload | undefined;
+  /** Masks the stream's uuids and addresses as they were masked in the saved past. */
   #names = new SavedNames();
   #stopReplay: Close | undefined;
   #isClosed = false;
@@ -71,7 +74,7 @@ export class Resumption {
   /** The newest instant on the page's timeline. During a replay, time is as far as that has come. */
   now(): Instant {
     if (this.isReplaying) return this.#sink.knownUntil?.() ?? START;
-    return this.#moved(this.#deps.connectionTime());
+    return this.#toPageTime(this.#deps.connectionTime());
   }
 
   /** How far the page's timeline is ahead of the connection's clock. */
@@ -108,17 +111,19 @@ export class Resumption {
   onFrame(frame: Frame, received: readonly DecodeResult[], isVerbatim: boolean): void {
     const { at } = frame;
     const { wire, messages } = this.#names.asSaved({ wire: frame.wire, messages: received });
-    if (!this.#admits(messages)) return;
+    if (!this.#checkCluster(messages)) return;
 
     const last = messages.at(-1);
     if (last?.ok === true) this.#lastTs = last.value.ts;
     this.#hasFrames = true;
+
+    // The first live frame ends a reload.
     const { relayed, lastStamp, hasFailed, askedAt = START } = this.#reload ?? {};
     this.#reload = undefined;
     if (relayed !== undefined) this.onStatus(relayed);
 
     // A loading page reads its first frame late, and the inbox dates the next ones by that one.
-    const readAt = this.#inOrder(at);
+    const readAt = this.#advanceTo(at);
     const sentAt = hasFailed ? readAt : sendingTime(this.#lastTs, lastStamp, askedAt, readAt);
     const dated = { at: this.#filler.resume(sentAt, readAt), wire };
     this.#sink.onFrame(dated, messages, isVerbatim && wire === frame.wire);
@@ -126,28 +131,37 @@ export class Resumption {
 
   readonly onRefusal: Sink["onRefusal"] = (at, ...refused) => {
     this.#filler.endGap();
-    this.#sink.onRefusal(this.#inOrder(at), ...refused);
+    this.#sink.onRefusal(this.#advanceTo(at), ...refused);
   };
 
   onSwitch(at: Instant): void {
-    this.#sink.onSwitch?.(this.#inOrder(at));
+    this.#sink.onSwitch?.(this.#advanceTo(at));
   }
 
   onStatus(status: SourceStatus): void {
     if (this.#isClosed) return;
-    const reload = this.#reload;
-    if (reload !== undefined) {
-      reload.relayed = status.type === "open" && status.relayed ? status : undefined;
-      if (reload.relayed !== undefined) return;
-      if (status.type === "offline") reload.hasFailed = true;
-      // One dead host is no failure to connect, while the others are still being tried.
-      if (status.type === "offline" && !this.isOpen && this.#deps.hasStandby()) return;
-    }
+    if (this.#reload !== undefined && this.#holdBack(status, this.#reload)) return;
 
     this.isOpen = status.type === "open";
-    if (!this.isOpen && this.#hasFrames) this.#before ??= this.#sink.knownCluster?.();
-    const moved = { ...movedStatus(status, (at) => this.#moved(at)), at: this.#inOrder(status.at) };
-    this.#filler.onStatus(moved, this.#deps.canFillGaps() ? this.#sink.knownUntil?.() : undefined);
+    if (!this.isOpen && this.#hasFrames) this.#clusterBeforeGap ??= this.#sink.knownCluster?.();
+
+    const moved = {
+      ...movedStatus(status, (at) => this.#toPageTime(at)),
+      at: this.#advanceTo(status.at),
+    };
+    const fillsFrom = this.#deps.canFillGaps() ? this.#sink.knownUntil?.() : undefined;
+    this.#filler.onStatus(moved, fillsFrom);
+  }
+
+  /** Notes a status that comes during a reload. Returns true if it must not be shown now. */
+  #holdBack(status: SourceStatus, reload: Reload): boolean {
+    reload.relayed = status.type === "open" && status.relayed ? status : undefined;
+    if (reload.relayed !== undefined) return true;
+    if (status.type !== "offline") return false;
+
+    reload.hasFailed = true;
+    // One dead host is no failure to connect, while the others are still being tried.
+    return !this.isOpen && this.#deps.hasStandby();
   }
 
   /**
@@ -155,58 +169,66 @@ export class Resumption {
    * page's history, and a later one fills the gap before it.
    */
   onPast(received: Past, at: Instant, present: readonly DecodeResult[]): void {
-    if (!this.#admits(this.#names.messagesAsSaved(present))) return;
+    if (!this.#checkCluster(this.#names.messagesAsSaved(present))) return;
+
     const past = this.#names.pastAsSaved(received);
     const { lastStamp, askedAt = START, leftAt = Infinity } = this.#reload ?? {};
-    const end = endOfPast(past, lastStamp, askedAt, this.#inOrder(at));
+    const end = endOfPast(past, lastStamp, askedAt, this.#advanceTo(at));
 
     // A slow reload would cut the incidents in two, so even a past without news is of use then.
     const evenIfQuiet = this.#lastAt - leftAt > SHORT_GAP_MS;
     this.#filler.fill(past, end, { lastTs: this.#lastTs, evenIfQuiet });
-    const { frames, now } = past;
-    const [first] = frames;
-    if (this.#hasFrames || first === undefined) return;
+    if (!this.#hasFrames) this.#beginWithPast(past, at);
+  }
 
-    this.#pastMs = Math.max(0, this.#lastAt - (at - now + first.at));
-    for (const frame of frames) {
-      this.#sink.onFrame({ at: this.#inOrder(instant(at - now + frame.at)), wire: frame.wire });
+  /** Begins the page's history with a past that ends at `at`, and shifts the timeline for it. */
+  #beginWithPast(past: Past, at: Instant): void {
+    const [first] = past.frames;
+    if (first === undefined) return;
+
+    // The past's own times count from this instant, which may be negative.
+    const start = at - past.now;
+    this.#pastMs = Math.max(0, this.#lastAt - (start + first.at));
+    for (const frame of past.frames) {
+      this.#sink.onFrame({ at: this.#advanceTo(instant(start + frame.at)), wire: frame.wire });
     }
 
     this.onSwitch(at);
   }
 
+  /** The saved past has been shown. The time until the first live frame is a gap. */
   #beginReloadGap({ until, lastLineAt, lastStamp }: ReplayEnd): void {
     this.#hasFrames = true;
     this.#lastTs = lastStamp?.ts;
-    this.#before = this.#sink.knownCluster?.();
-    this.#names = new SavedNames(this.#before);
+    this.#clusterBeforeGap = this.#sink.knownCluster?.();
+    this.#names = new SavedNames(this.#clusterBeforeGap);
 
     // An exporter that sends all the time is known only up to its last frame. Later ones may have
-    // been waiting to be read when the page went.
-    const { includesPeerReports, isDemo } = originTraits(this.#before?.origin);
+    // been waiting to be read when the page was unloaded.
+    const { includesPeerReports, isDemo } = originTraits(this.#clusterBeforeGap?.origin);
     const leftAt = includesPeerReports || isDemo ? lastLineAt : until;
     this.#reload = { leftAt, lastStamp, askedAt: this.now() };
     this.#filler.onStatus({ type: "connecting", at: leftAt, attempt: 1, isReload: true }, leftAt);
   }
 
-  /** False if the first messages after a gap were of another cluster. */
-  #admits(messages: readonly DecodeResult[]): boolean {
+  /** Returns false if the first messages after a gap were of another cluster, which closes us. */
+  #checkCluster(messages: readonly DecodeResult[]): boolean {
     for (const each of messages) {
-      if (this.#before === undefined) break;
-      const isSame = each.ok ? isSameCluster(this.#before, each.value) : undefined;
-      if (isSame !== undefined) this.#before = undefined;
+      if (this.#clusterBeforeGap === undefined) break;
+      const isSame = each.ok ? isSameCluster(this.#clusterBeforeGap, each.value) : undefined;
+      if (isSame !== undefined) this.#clusterBeforeGap = undefined;
       if (isSame === false) this.#deps.onOtherCluster();
     }
     return !this.#isClosed;
   }
 
   /** Converts an instant to the page's timeline, never earlier than the last one passed on. */
-  #inOrder(at: Instant): Instant {
-    this.#lastAt = instant(Math.max(this.#lastAt, this.#moved(at)));
+  #advanceTo(at: Instant): Instant {
+    this.#lastAt = instant(Math.max(this.#lastAt, this.#toPageTime(at)));
     return this.#lastAt;
   }
 
-  #moved(at: Instant): Instant {
+  #toPageTime(at: Instant): Instant {
     return instant(at + this.#pastMs);
   }
 }
