@@ -3,7 +3,7 @@ import { FactRecord, termIn } from "./records/fact-record.ts";
 import { storeLine } from "./records/line-record.ts";
 import { sharedName } from "./records/shared-names.ts";
 import { packFacts, packSigns, unpackFacts, unpackSigns } from "./records/packed-records.ts";
-import type { LogSystem, LoggedFact, OwnedFact } from "./log-fact.ts";
+import type { LineSigns, LogSystem, LoggedFact, OwnedFact } from "./log-fact.ts";
 import type { LogTime } from "./log-time.ts";
 import type { CandidateLine } from "./message-finder.ts";
 import { productIn } from "./products.ts";
@@ -77,49 +77,82 @@ export class FactLog {
    * the line is missing.
    */
   add(place: FactPlace, candidate: CandidateLine, isCut: boolean): boolean {
-    const { file, line, source, time } = place;
-    const { text, found, line: unwrapped } = candidate;
-    const program = sharedName(unwrapped.program) ?? this.#productOf(source, candidate);
+    const { source } = place;
+    const { text, found, line } = candidate;
+    const program = sharedName(line.program) ?? this.#productOf(source, candidate);
     const writer = writerOf({ source, program });
+
     const known = found?.facts?.length ? found.system : this.#writers.get(writer);
     let facts = found?.facts ?? NO_FACTS;
     if (isCut) facts = survivorsOfCut(facts);
-    const { pid, alike, repeat } = unwrapped;
-    const isRepeated = repeat?.facts === facts && repeat.writer === known;
-    const told = isRepeated ? repeat.told : signsIn(candidate, unwrapped, facts, known);
-    if (repeat && !isRepeated) {
-      const kept = facts.map(({ fact }) => keptOf(fact));
-      Object.assign(repeat, { facts, writer: known, told, kept });
-    }
+    const told = findSigns(candidate, facts, known);
+    const system = known ?? this.#guessSystem(writer, found, told);
 
-    if (known === undefined && found?.facts !== undefined) this.#suspects.set(writer, found.system);
-    const isFatal = known === undefined && told?.signs.some((sign) => sign.isFatal) === true;
-    const system = known ?? told?.system ?? (isFatal ? this.#suspects.get(writer) : undefined);
-    for (const sign of told?.signs ?? []) {
-      if (isCut && CUT_NAME.test(sign.peer ?? "")) continue;
-      const said = told?.said ?? "";
-      const isNew = this.#signs.add({ file, line, time, source, program, sign, text, said });
-      const more = factsOfSign(sign, { isNew, isFirst: known === undefined });
-      if (more.length > 0) facts = facts.concat(more);
+    if (told !== undefined) {
+      const trusted = isCut ? withoutCutPeers(told) : told;
+      const implied = this.#addSigns(place, program, text, trusted, known === undefined);
+      if (implied.length > 0) facts = facts.concat(implied);
     }
 
     if (system === undefined || facts.length === 0) return told !== undefined;
-    this.#noticeMachine(place, unwrapped);
 
-    // The next line is usually from the same system.
-    if (system !== this.likely[0]) this.likely = systemsFrom(system);
-    if (system !== this.#writers.get(writer)) this.#writers.set(writer, system);
+    this.#noticeMachine(place, line);
+    this.#noticeSystem(writer, system);
+    this.#addFacts(place, program, line, facts, system);
+    return true;
+  }
 
+  /**
+   * Guesses the system of a writer that has logged no fact yet, from the line's signs. A crash that
+   * fits any system goes to the one whose routine lines the writer has logged, which is noted here.
+   */
+  #guessSystem(
+    writer: string,
+    found: CandidateLine["found"],
+    told: LineSigns | undefined,
+  ): LogSystem | undefined {
+    if (found?.facts !== undefined) this.#suspects.set(writer, found.system);
+    if (told === undefined) return undefined;
+
+    const isFatal = told.signs.some((sign) => sign.isFatal);
+    return told.system ?? (isFatal ? this.#suspects.get(writer) : undefined);
+  }
+
+  /**
+   * Stores a line's signs, and returns the facts that they imply. `isFirst` says that the writer
+   * has logged nothing about Raft before.
+   */
+  #addSigns(
+    { file, line, source, time }: FactPlace,
+    program: string | undefined,
+    text: string,
+    { signs, said }: LineSigns,
+    isFirst: boolean,
+  ): readonly OwnedFact[] {
+    let implied = NO_FACTS;
+    for (const sign of signs) {
+      const isNew = this.#signs.add({ file, line, time, source, program, sign, text, said });
+      const more = factsOfSign(sign, { isNew, isFirst });
+      if (more.length > 0) implied = implied.concat(more);
+    }
+    return implied;
+  }
+
+  #addFacts(
+    { file, line, source, time }: FactPlace,
+    program: string | undefined,
+    { pid, alike, repeat }: CandidateLine["line"],
+    facts: readonly OwnedFact[],
+    { name: system }: LogSystem,
+  ): void {
     for (let at = 0; at < facts.length; at += 1) {
       const { fact, member, group: said } = facts[at] as OwnedFact;
       const group = sharedName(said);
-      const logged = { file, line, time, source, system: system.name, program, pid, member, group };
+      const logged = { file, line, time, source, system, program, pid, member, group };
       const kept = repeat?.kept[at] ?? keptOf(fact, alike?.lastFacts, at);
       this.#keep(new FactRecord(storeLine(logged, undefined), kept, termIn(fact)));
       this.#signs.notice(source, kept);
     }
-
-    return true;
   }
 
   pack() {
@@ -145,12 +178,22 @@ export class FactLog {
     if (name !== undefined) this.machines.set(source, { name, at });
   }
 
+  #noticeSystem(writer: string, system: LogSystem): void {
+    // The next line is usually from the same system.
+    if (system !== this.likely[0]) this.likely = systemsFrom(system);
+    if (system !== this.#writers.get(writer)) this.#writers.set(writer, system);
+  }
+
+  /** Stores a fact, and counts its group and its election for `weight`. */
   #keep(record: FactRecord<unknown>): void {
     const { fact, term, group } = record;
     this.facts.push(record);
     if (group !== undefined) this.#groups.add(group);
     if (term === this.#lastElection) return;
-    if (fact.type === "role" ? fact.role !== "follower" : fact.type === "follows" && fact.leader) {
+
+    const showsElection =
+      fact.type === "role" ? fact.role !== "follower" : fact.type === "follows" && fact.leader;
+    if (showsElection) {
       this.#lastElection = term ?? -this.facts.length;
       this.#elections.add(this.#lastElection);
     }
@@ -202,6 +245,33 @@ export class FactLog {
     this.#lastSource = { file, host, source };
     return source;
   }
+}
+
+/**
+ * Finds a line's signs. A message that repeats exactly has them cached, along with its facts in the
+ * form in which they are stored. `known` is the system of the writer, if any.
+ */
+function findSigns(
+  candidate: CandidateLine,
+  facts: readonly OwnedFact[],
+  known: LogSystem | undefined,
+): LineSigns | undefined {
+  const { line } = candidate;
+  const { repeat } = line;
+  if (repeat?.facts === facts && repeat.writer === known) return repeat.told;
+
+  const told = signsIn(candidate, line, facts, known);
+  if (repeat !== undefined) {
+    const kept = facts.map(({ fact }) => keptOf(fact));
+    Object.assign(repeat, { facts, writer: known, told, kept });
+  }
+
+  return told;
+}
+
+/** Drops the signs whose peer's name was damaged when the line was cut off. */
+function withoutCutPeers(told: LineSigns): LineSigns {
+  return { ...told, signs: told.signs.filter(({ peer }) => !CUT_NAME.test(peer ?? "")) };
 }
 
 /**

@@ -23,6 +23,7 @@ const TEXT_LIMIT = 2_000;
 const COMPARED = 50;
 const RECENT_KEYS = 24;
 
+/** The runs of one sign so far: the record of the last one, and how many there are. */
 interface Runs {
   last: LoggedSign;
   count: number;
@@ -50,43 +51,22 @@ export class SignLog {
   /** Stores a sign, or counts it as a repeat. Returns true if its writer never logged it before. */
   add(logged: SignLine): boolean {
     const { sign, source, time } = logged;
-    const { settings } = sign;
     const key = this.#keyOf(sign, source);
     const runs = this.#runs.get(key);
     const turn = this.#turns.get(source) ?? 0;
     this.count += 1;
-    const sinceMs = time.at - (runs?.last.time.at ?? -Infinity);
-    const runMs = CLOCK_ERROR_MS * Math.max(1, ((runs?.count ?? 0) / EXACT_RUNS) ** 2);
-    const isSame =
-      settings !== undefined || (sinceMs < runMs && (runs?.last.spanMs ?? 0) - sinceMs < runMs);
-    const isLonger =
-      (sign.forMs ?? 0) > (runs?.last.sign.forMs ?? 0) && (runs?.count ?? 0) < EXACT_RUNS;
-    const goesOn = runs !== undefined && (runs.turn === turn || runs.count > EXACT_RUNS);
-    if (goesOn && isSame && !isLonger) {
-      runs.last.count += 1;
-      if (runs.count + runs.last.count < COMPARED) {
-        runs.last.isMixed ||=
-          withoutNumbers(saidOf(runs.last)) !== withoutNumbers(shortened(logged.said));
+
+    if (runs !== undefined) {
+      const sinceMs = time.at - runs.last.time.at;
+      if (continuesRun(runs, sign, sinceMs, turn)) {
+        extendRun(runs, logged, sinceMs);
+        return false;
       }
-
-      // In a log that begins with its newest line, a run grows backwards.
-      const isEarlier = sinceMs < 0 && settings === undefined;
-      runs.last.spanMs = isEarlier
-        ? runs.last.spanMs - sinceMs
-        : Math.max(runs.last.spanMs, sinceMs);
-      if (isEarlier) runs.last.time = time;
-
-      return false;
     }
 
-    const text = shortened(logged.text);
-    const said = shortened(logged.said);
-    const { model, changes } = wordingOf(text, said, runs?.last.model);
-    const kept = runs !== undefined && hasSameFields(runs.last.sign, sign) ? runs.last.sign : sign;
-    const last = new SignRecord(storeLine(logged, ""), { sign: kept, model, changes });
+    const last = createRecord(logged, runs?.last);
     this.signs.push(last);
     this.#runs.set(key, { last, turn, count: (runs?.count ?? 0) + 1 });
-
     return runs === undefined;
   }
 
@@ -111,6 +91,51 @@ export class SignLog {
       this.#turns.set(source, (this.#turns.get(source) ?? 0) + 1);
     }
   }
+}
+
+/**
+ * Whether a repeat belongs to the last run, which began `sinceMs` earlier. A run may last 1 s at
+ * first, 4 s after 400 runs, and 100 s after 2,000, so that a flood needs few records.
+ */
+function continuesRun(runs: Runs, sign: Sign, sinceMs: number, turn: number): boolean {
+  const { last, count } = runs;
+
+  // Until there is a flood, a new turn begins a new run, and so does a longer reported duration.
+  if (runs.turn !== turn && count <= EXACT_RUNS) return false;
+  if ((sign.forMs ?? 0) > (last.sign.forMs ?? 0) && count < EXACT_RUNS) return false;
+
+  // Equal settings are no news, however much later they are logged.
+  if (sign.settings !== undefined) return true;
+
+  const runMs = CLOCK_ERROR_MS * Math.max(1, (count / EXACT_RUNS) ** 2);
+  return sinceMs < runMs && last.spanMs - sinceMs < runMs;
+}
+
+/** Counts a repeat in the last run, which began `sinceMs` earlier. */
+function extendRun({ last, count }: Runs, { sign, said, time }: SignLine, sinceMs: number): void {
+  last.count += 1;
+  if (count + last.count < COMPARED) {
+    last.isMixed ||= withoutNumbers(saidOf(last)) !== withoutNumbers(shortened(said));
+  }
+
+  // In a log that begins with its newest line, a run grows backwards.
+  if (sinceMs < 0 && sign.settings === undefined) {
+    last.spanMs -= sinceMs;
+    last.time = time;
+  } else {
+    last.spanMs = Math.max(last.spanMs, sinceMs);
+  }
+}
+
+/** Creates the record of a new run. It shares what it can with that of the `previous` run. */
+function createRecord(logged: SignLine, previous: LoggedSign | undefined): SignRecord {
+  const text = shortened(logged.text);
+  const said = shortened(logged.said);
+  const { model, changes } = wordingOf(text, said, previous?.model);
+
+  const isSameSign = previous !== undefined && hasSameFields(previous.sign, logged.sign);
+  const sign = isSameSign ? previous.sign : logged.sign;
+  return new SignRecord(storeLine(logged, ""), { sign, model, changes });
 }
 
 /** A key that is equal for a sign and its repeats. */

@@ -62,63 +62,103 @@ const ANY_PREFIX = new RegExp(
     .join("|")})`,
 );
 
+/**
+ * Cuts the known prefixes off `state.message`, outermost first, and keeps what they say in `state`.
+ * For example, `etcd-1 | 2026-01-05 10:00:01 I | raft: hello` has a source, a time, a level and a
+ * module before its message, `hello`.
+ */
 export function cutPrefixes(state: Unwrapping, year: number): void {
   if (!ANY_PREFIX.test(state.message) && timestampAt(state.message, year) === undefined) return;
   if (openBrackets(state, year)) return;
 
-  const cut = (pattern: RegExp): RegExpExecArray | null => {
-    const found = pattern.exec(state.message);
-    if (found !== null) state.message = state.message.slice(found[0].length).trimStart();
-    return found;
-  };
+  cutSource(state);
+  cutSyslogHeader(state, year);
+  cut(state, PREFIX);
+  cutProcessId(state);
+  if (cutTime(state, year)) cutAfterTime(state);
 
-  const label = (key: string, value: string | undefined): void => {
-    if (value !== undefined) addLabels(state, [[key, value]]);
-  };
-  const source = cut(SOURCE);
-  label("pod", source?.[1]);
-  label("service", source?.[2]);
-  state.host ??= source?.[2];
-  const [, stamp, host, program] = cut(SYSLOG) ?? [];
-  if (stamp !== undefined) {
-    setTime(state, timestampAt(stamp, year)?.time);
-    label("host", host);
-    state.program ??= program;
-  }
+  cut(state, RUNTIME);
+  if (cut(state, LEVEL) !== null) state.isInside = true;
+  cut(state, MODULE);
+}
 
-  cut(PREFIX);
-  const process = cut(PROCESS);
-  if (process !== null) state.pid = Number(process[1]);
-  const [, seconds, fraction] = cut(SINCE_BOOT) ?? [];
-  const found = timestampAt(state.message, year);
-  if (seconds !== undefined) {
+/** Cuts a pattern off the start of the message if it is there, and returns the match. */
+function cut(state: Unwrapping, pattern: RegExp): RegExpExecArray | null {
+  const found = pattern.exec(state.message);
+  if (found !== null) state.message = state.message.slice(found[0].length).trimStart();
+  return found;
+}
+
+function addLabel(state: Unwrapping, key: string, value: string | undefined): void {
+  if (value !== undefined) addLabels(state, [[key, value]]);
+}
+
+function cutSource(state: Unwrapping): void {
+  const found = cut(state, SOURCE);
+  if (found === null) return;
+
+  const [, pod, service] = found;
+  addLabel(state, "pod", pod);
+  addLabel(state, "service", service);
+  state.host ??= service;
+}
+
+function cutSyslogHeader(state: Unwrapping, year: number): void {
+  const found = cut(state, SYSLOG);
+  if (found === null) return;
+
+  const [, stamp = "", host, program] = found;
+  setTime(state, timestampAt(stamp, year)?.time);
+  addLabel(state, "host", host);
+  state.program ??= program;
+}
+
+function cutProcessId(state: Unwrapping): void {
+  const found = cut(state, PROCESS);
+  if (found !== null) state.pid = Number(found[1]);
+}
+
+/** Cuts the seconds since boot, a timestamp, or both. Returns whether there was either. */
+function cutTime(state: Unwrapping, year: number): boolean {
+  const sinceBoot = cut(state, SINCE_BOOT);
+  if (sinceBoot !== null) {
+    const [, seconds, fraction] = sinceBoot;
     state.time ??= { ...logTimeOf(Number(seconds) * 1_000, fraction, false), lacks: "boot" };
   }
 
-  if (found !== undefined || seconds !== undefined) {
-    setTime(state, found?.time);
-    // Drop a wrapper's fields, so that its `id` or `error` isn't mistaken for the program's.
-    if (!state.isInside) state.fields = {};
-    state.message = state.message.slice(found?.length).trimStart();
-    const isProgram = cut(AFTER_TIME) !== null;
-    cut(RUNTIME);
+  const stamp = timestampAt(state.message, year);
+  if (stamp === undefined && sinceBoot === null) return false;
 
-    if (!isProgram && ![LEVEL, MODULE, TWO_WORDS].some((each) => each.test(state.message))) {
-      const [, machine, name, sole] = cut(PROGRAM) ?? [];
-      label("host", machine);
-      state.program ??= name ?? sole;
-    }
-
-    addLabels(state, pairsIn(cut(LABELS)?.[1] ?? ""));
-    if (cut(CONSOLE) !== null) cutFields(state);
-    state.isInside ||= isProgram;
-  }
-
-  cut(RUNTIME);
-  if (cut(LEVEL) !== null) state.isInside = true;
-  cut(MODULE);
+  setTime(state, stamp?.time);
+  state.message = state.message.slice(stamp?.length).trimStart();
+  return true;
 }
 
+/** Cuts the prefixes that count only after a time. */
+function cutAfterTime(state: Unwrapping): void {
+  // Drop a wrapper's fields, so that its `id` or `error` isn't mistaken for the program's.
+  if (!state.isInside) state.fields = {};
+
+  const isProgramsOwnTime = cut(state, AFTER_TIME) !== null;
+  cut(state, RUNTIME);
+  if (!isProgramsOwnTime) cutHostAndProgram(state);
+
+  addLabels(state, pairsIn(cut(state, LABELS)?.[1] ?? ""));
+  if (cut(state, CONSOLE) !== null) cutFields(state);
+  state.isInside ||= isProgramsOwnTime;
+}
+
+/** Cuts `HOST PROGRAM: `, unless those words are a level, a module or part of the message. */
+function cutHostAndProgram(state: Unwrapping): void {
+  const { message } = state;
+  if (LEVEL.test(message) || MODULE.test(message) || TWO_WORDS.test(message)) return;
+
+  const [, host, program, programWithoutHost] = cut(state, PROGRAM) ?? [];
+  addLabel(state, "host", host);
+  state.program ??= program ?? programWithoutHost;
+}
+
+/** Unwraps a whole line in the format of TiKV and PD. Returns false if it has another format. */
 function openBrackets(state: Unwrapping, year: number): boolean {
   const [, stamp = "", message, rest = ""] = BRACKETS.exec(state.message) ?? [];
   if (message === undefined) return false;
@@ -141,10 +181,12 @@ function withoutEscapes(text: string): string {
   return text.includes("\\") ? text.replaceAll(/\\(["\\])/g, "$1") : text;
 }
 
+/** Cuts the JSON fields off the end of a message in etcd's console format. */
 function cutFields(state: Unwrapping): void {
   state.isInside = true;
   const begin = state.message.search(/\s\{"/);
   if (begin < 0) return;
+
   const fields = parseJson(state.message.slice(begin));
   state.fields = isObject(fields) ? fields : {};
   state.message = state.message.slice(0, begin).trimEnd();
