@@ -68,7 +68,7 @@ export class Lives {
     }));
 
     facts.forEach((timed) => this.#add(timed));
-    for (const [member, at] of ends) this.#logsAgain(member, at);
+    for (const [member, at] of ends) this.#noticeLine(member, at);
   }
 
   /** The time of the last line from the process that was running, or had last run, at that time. */
@@ -123,52 +123,86 @@ export class Lives {
     return all.length === 0 ? undefined : all[firstFrom(all, from)];
   }
 
+  /** When the member's process next starts after that time, or Infinity if it never does. */
+  nextStart(member: LogMember, after: number): number {
+    return timeAfter(this.#lives.of(member).starts, after);
+  }
+
+  /** Takes the next fact. It may begin or end a downtime of its writer, or of a member it names. */
   #add(timed: TimedFact): void {
     const { fact, owner, at } = timed;
     if (isBallot(fact)) return;
 
-    this.#logsAgain(owner, at);
+    this.#noticeLine(owner, at);
     const down = this.#lasting(owner);
     if (startsUp(fact) && down !== undefined) down.until = at;
     if (fact.type === "peer-down" && fact.isMember) return this.#addReport(timed, fact.other);
 
-    if (fact.type === "follows" && fact.leader !== undefined) this.#leads(fact.leader, at);
-    if (fact.type === "role" || fact.type === "follows") return this.#runs(owner, at);
+    if (fact.type === "follows" && fact.leader !== undefined) this.#noticeLeader(fact.leader, at);
+    if (fact.type === "role" || fact.type === "follows") return this.#noticeRunning(owner, at);
 
-    // A sealed server that acts as the leader must have been unsealed in missing lines (rule 10).
-    const works = down?.how === "sealed" && this.#sources.habits.leadersOnly?.includes(fact.type);
-    if (works && at > down.at + SETTLE_MS) down.until = at;
-    const name = fact.other;
-    const other = name === undefined ? undefined : this.#sources.members.named(name);
-    if (fact.type !== "trouble") {
-      const isSign = fact.type === "reconnected" || fact.type === "pinged";
-      if (other !== undefined && isSign) this.#connects(other, timed);
-      if (other !== undefined && fact.type === "removed") this.#removed.add(other);
-      if (other !== undefined && fact.type === "added") this.#removed.delete(other);
-    } else if (fact.trouble === "shutdown" || fact.trouble === "sealed") {
-      if (down === undefined) {
-        this.#begin(owner, at, fact.trouble);
-      }
-      // Correct the reason: a member's ports may close just before it logs its shutdown.
-      else if (isHearsay(down) && at - down.at <= CLOCK_ERROR_MS / 2) {
-        down.how = fact.trouble;
-      }
+    if (down?.how === "sealed" && this.#provesUnsealed(timed, down)) down.until = at;
+
+    if (fact.trouble === "shutdown" || fact.trouble === "sealed") {
+      this.#addStop(timed, fact.trouble, down);
     } else if (fact.trouble === "crashed") {
-      // A crash without a timestamp can be dated only if all logs end there.
-      const isPlaced = fact.mayBeLater !== true || this.end <= at + CLOCK_ERROR_MS / 2;
-      if (down === undefined && isPlaced && !this.livesOn(owner, at + STARTING_MS)) {
-        this.#begin(owner, at, "stopped");
-      }
-    } else if (fact.trouble === "lost-connection" && other !== undefined) {
-      const ending = this.#lasting(other);
-      if (ending !== undefined && fact.loss === "closed") this.#exits.add(ending);
-      const boot = this.#lives.of(other).boots.at(-1);
-      if (boot?.until === Infinity && down === undefined) boot.until = at;
-      // Don't blame the peer if the writer is leaving, since it then loses all its connections.
-      const leaves = down !== undefined || this.#removed.has(owner);
-      if (!leaves && other !== owner && this.#hasStopped(other, timed)) {
-        this.#begin(other, at, "stopped");
-      }
+      if (down === undefined) this.#addCrash(timed);
+    } else if (fact.other !== undefined) {
+      this.#addNewsOfPeer(this.#sources.members.named(fact.other), timed, down !== undefined);
+    }
+  }
+
+  /** A sealed server that acts as the leader must have been unsealed in missing lines (rule 10). */
+  #provesUnsealed({ fact, at }: TimedFact, sealed: Downtime): boolean {
+    const actsAsLeader = this.#sources.habits.leadersOnly?.includes(fact.type) === true;
+    return actsAsLeader && at > sealed.at + SETTLE_MS;
+  }
+
+  /** Handles a stop that the writer itself logs. `down` is its current downtime, if it has one. */
+  #addStop({ owner, at }: TimedFact, how: HowDown, down: Downtime | undefined): void {
+    if (down === undefined) {
+      this.#beginDowntime(owner, at, how);
+    } else if (isHearsay(down) && at - down.at <= CLOCK_ERROR_MS / 2) {
+      // Correct the reason: a member's ports may close just before it logs its shutdown.
+      down.how = how;
+    }
+  }
+
+  /** Believes a fatal line, unless the same process goes on logging. */
+  #addCrash({ fact, owner, at }: TimedFact): void {
+    // A crash without a timestamp can be dated only if all logs end there.
+    const isDated = fact.mayBeLater !== true || this.end <= at + CLOCK_ERROR_MS / 2;
+    if (isDated && !this.livesOn(owner, at + STARTING_MS)) {
+      this.#beginDowntime(owner, at, "stopped");
+    }
+  }
+
+  #addNewsOfPeer(peer: LogMember, timed: TimedFact, isWriterDown: boolean): void {
+    const { type, trouble } = timed.fact;
+    if (type === "reconnected" || type === "pinged") {
+      this.#addConnection(peer, timed);
+    } else if (type === "removed") {
+      this.#removed.add(peer);
+    } else if (type === "added") {
+      this.#removed.delete(peer);
+    } else if (trouble === "lost-connection") {
+      this.#addLostConnection(peer, timed, isWriterDown);
+    }
+  }
+
+  /** A lost connection may confirm a peer's exit, end its boot, or show that it has stopped. */
+  #addLostConnection(peer: LogMember, timed: TimedFact, isWriterDown: boolean): void {
+    const { fact, owner, at } = timed;
+    const down = this.#lasting(peer);
+    if (down !== undefined && fact.loss === "closed") this.#exits.add(down);
+
+    const boot = this.#lives.of(peer).boots.at(-1);
+    if (boot?.until === Infinity && !isWriterDown) boot.until = at;
+
+    // Don't blame the peer if the writer is leaving, since it then loses all its connections.
+    const isWriterLeaving = isWriterDown || this.#removed.has(owner);
+    if (!isWriterLeaving && peer !== owner && this.#hasStopped(peer, timed)) {
+      this.#beginDowntime(peer, at, "stopped");
     }
   }
 
@@ -178,14 +212,14 @@ export class Lives {
     const isKnown = this.#lasting(member) !== undefined || this.livesOn(member, at);
     // A server that is stopping no longer watches its peers.
     if (isKnown || this.#lasting(owner) !== undefined) return;
-    this.#begin(member, at, "down");
+    this.#beginDowntime(member, at, "down");
   }
 
   /** Ends a reported downtime when the member has a follower, in case its return wasn't logged. */
-  #leads(name: string, at: number): void {
+  #noticeLeader(name: string, at: number): void {
     if (!this.#sources.habits.connectsNodes) return;
     const member = this.#sources.members.named(name);
-    if (this.#lasting(member)?.how === "down") this.#runs(member, at);
+    if (this.#lasting(member)?.how === "down") this.#noticeRunning(member, at);
   }
 
   /**
@@ -212,13 +246,13 @@ export class Lives {
     return isOverdue || fact.loss === "closed";
   }
 
-  #connects(member: LogMember, timed: TimedFact): void {
+  #addConnection(member: LogMember, timed: TimedFact): void {
     const { at } = timed;
     const { boots } = this.#lives.of(member);
     if (this.#mayBeBooting(member, timed)) {
       boots.push({ at, until: Infinity });
     } else {
-      this.#runs(member, at, true);
+      this.#noticeRunning(member, at, true);
     }
   }
 
@@ -249,25 +283,30 @@ export class Lives {
     );
   }
 
-  #logsAgain(member: LogMember, at: number): void {
+  /** In logs that lack starts, any line well after a shutdown shows that the member is back. */
+  #noticeLine(member: LogMember, at: number): void {
     const down = this.#sources.lacksStarts ? this.#lasting(member) : undefined;
     if (down?.how === "shutdown" && at > down.at + NOTICE_MS) down.until = at;
   }
 
-  #runs(member: LogMember, at: number, isConnected = false): void {
+  /**
+   * Handles a sign that the member runs, which ends its downtime unless it comes too soon.
+   * `isConnected` says that the sign is a peer's new connection to it.
+   */
+  #noticeRunning(member: LogMember, at: number, isConnected = false): void {
     const down = this.#lasting(member);
     if (down === undefined) return;
+
+    // A process that is connected again at once has never stopped.
     const isSameProcess = this.nextStart(member, down.at) > at + RETRY_MS;
     if (down.how === "stopped" && isConnected && isSameProcess && at - down.at <= SETTLE_MS) {
       this.#lives.of(member).downtimes.pop();
       return;
     }
+
+    // A process that is shutting down may still show signs of life for a while.
     const hasExited = isHearsay(down) || (isConnected && this.#exits.has(down));
     if (at - down.at > (hasExited ? CLOCK_ERROR_MS / 2 : RETRY_MS)) down.until = at;
-  }
-
-  nextStart(member: LogMember, after: number): number {
-    return timeAfter(this.#lives.of(member).starts, after);
   }
 
   #lasting(member: LogMember): Downtime | undefined {
@@ -275,7 +314,7 @@ export class Lives {
     return last?.until === Infinity ? last : undefined;
   }
 
-  #begin(member: LogMember, at: number, how: HowDown): void {
+  #beginDowntime(member: LogMember, at: number, how: HowDown): void {
     this.#lives.of(member).downtimes.push({ at, until: Infinity, how });
   }
 }

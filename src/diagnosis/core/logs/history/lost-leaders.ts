@@ -14,63 +14,111 @@ interface LeaderSources extends Pick<LogHistory, "facts" | "leaders" | "habits" 
 
 const LEADERS_ONLY = new Set(["late-heartbeat", "resigned"]);
 
-/** The previous leader for each election. Undefined if there was none, or one may be unlogged. */
+/**
+ * The previous leader for each election. Undefined if there was none, or one may be unlogged.
+ *
+ * For example, a leads term 2 until 10:00, and b campaigns for term 5 at 10:20. Somebody else may
+ * have led in between, so a doesn't count. If b logs that it has just lost its leader c, c counts.
+ */
 export function leadersBefore(
   elections: readonly PlainElection[],
   sources: LeaderSources,
 ): readonly (LogLeadership | undefined)[] {
-  const { index, members } = sources;
   const leaderships = [
-    ...earlierLeadership(sources),
+    ...findInitialLeadership(sources),
     ...sources.leaders.filter(({ isAlone }) => !isAlone),
   ];
 
-  const haveNoVoterInCommon = (then: number, now: number): boolean => {
-    const old = votersAt(sources, then).names;
-    const { names } = votersAt(sources, now);
-    return old !== names && old.length > 0 && !old.some((name) => names.includes(name));
-  };
-
   let next = 0;
-  let seen: LogLeadership | undefined;
+  /** The last known leadership before the election. */
+  let latest: LogLeadership | undefined;
+  /** The result for the election. It carries over to the next one until somebody wins. */
   let before: LogLeadership | undefined;
 
-  return elections.map(({ at, term = 0, candidates: [candidate] }, place) => {
-    // By another member's clock, the leadership that this election began may seem to precede it.
-    const isEarlier = (leadership: LogLeadership | undefined): boolean =>
-      leadership !== undefined &&
-      leadership.from < at &&
-      !(
-        leadership.term === term &&
-        leadership.leader === candidate &&
-        at - leadership.from < RETRY_MS
-      );
-    while (isEarlier(leaderships[next])) next += 1;
-    const latest = leaderships[next - 1];
-    const failed = latest === seen ? elections[place - 1] : undefined;
-    if (latest !== seen) {
-      seen = latest;
+  return elections.map((election, place) => {
+    while (beganBefore(leaderships[next], election)) next += 1;
+
+    const hasNewLeader = leaderships[next - 1] !== latest;
+    if (hasNewLeader) {
+      latest = leaderships[next - 1];
       before = latest;
     }
 
-    const { until = Infinity } = before ?? { until: -Infinity };
-    const isSkipped = term > ((failed ?? before)?.term ?? Infinity) + 1;
-    const isLate =
-      at - Math.max((before && latestEnd(before)) ?? until, failed?.at ?? 0) > RETRY_MS;
-    const since = Math.max(at - AT_ONCE_MS, justAfter(latest?.from ?? -Infinity));
-    const name = candidate && index.find(candidate, since, at + AT_ONCE_MS, isLoss)?.fact.lost;
-    const lost = name === undefined ? undefined : members.named(name);
-    const isOver = until < at && (failed === undefined ? isSkipped && isLate : isSkipped || isLate);
-
-    // Believe the candidate only if no known leader still leads: it may have been cut off for long.
-    if (lost !== undefined && (isOver || (lost !== before?.leader && until < at))) {
-      before = { leader: lost, from: failed?.at ?? until, until: at };
-    } else if (isOver || (before && haveNoVoterInCommon(Math.min(until, at - RETRY_MS), at))) {
-      before = undefined;
-    }
-
+    const failed = hasNewLeader ? undefined : elections[place - 1];
+    const lost = findLostLeader(election, latest, sources);
+    before = reviseLeader(before, election, failed, lost, sources);
     return before;
   });
+}
+
+function beganBefore(
+  leadership: LogLeadership | undefined,
+  { at, term = 0, candidates }: PlainElection,
+): boolean {
+  if (leadership === undefined || leadership.from >= at) return false;
+
+  // By another member's clock, the leadership that this election began may seem to precede it.
+  const isItsResult = leadership.term === term && leadership.leader === candidates[0];
+  return !(isItsResult && at - leadership.from < RETRY_MS);
+}
+
+/** The leader whose loss the first candidate logs as it campaigns, and after `latest` began. */
+function findLostLeader(
+  { at, candidates: [candidate] }: PlainElection,
+  latest: LogLeadership | undefined,
+  { index, members }: LeaderSources,
+): LogMember | undefined {
+  const since = Math.max(at - AT_ONCE_MS, justAfter(latest?.from ?? -Infinity));
+  const name = candidate && index.find(candidate, since, at + AT_ONCE_MS, isLoss)?.fact.lost;
+  return name === undefined ? undefined : members.named(name);
+}
+
+/**
+ * Decides whether `before` is still the leader that the election replaces. `failed` is the previous
+ * election if nobody has led since, and `lost` is the leader that the candidate says it has lost.
+ */
+function reviseLeader(
+  before: LogLeadership | undefined,
+  election: PlainElection,
+  failed: PlainElection | undefined,
+  lost: LogMember | undefined,
+  sources: LeaderSources,
+): LogLeadership | undefined {
+  const { at } = election;
+  const until = before === undefined ? -Infinity : (before.until ?? Infinity);
+  const hasEnded = until < at;
+  const isOutdated = hasEnded && mayHaveMissedLeader(election, failed, before, until);
+
+  // Believe the candidate only if no known leader still leads: it may have been cut off for long.
+  if (lost !== undefined && hasEnded && (isOutdated || lost !== before?.leader)) {
+    return { leader: lost, from: failed?.at ?? until, until: at };
+  }
+
+  if (isOutdated || before === undefined) return undefined;
+  return haveNoVoterInCommon(Math.min(until, at - RETRY_MS), at, sources) ? undefined : before;
+}
+
+/**
+ * Whether somebody may have led unlogged since `before` ended at `until`. The signs are a skipped
+ * term and a long pause. After a failed election either is enough, and otherwise it takes both.
+ */
+function mayHaveMissedLeader(
+  { at, term = 0 }: PlainElection,
+  failed: PlainElection | undefined,
+  before: LogLeadership | undefined,
+  until: number,
+): boolean {
+  const skipsTerm = term > ((failed ?? before)?.term ?? Infinity) + 1;
+  const lastKnownAt = Math.max((before && latestEnd(before)) ?? until, failed?.at ?? 0);
+  const isLate = at - lastKnownAt > RETRY_MS;
+  return failed === undefined ? skipsTerm && isLate : skipsTerm || isLate;
+}
+
+/** Whether all voters were replaced between two times, which makes it another cluster. */
+function haveNoVoterInCommon(then: number, now: number, sources: LeaderSources): boolean {
+  const old = votersAt(sources, then).names;
+  const { names } = votersAt(sources, now);
+  return old !== names && old.length > 0 && !old.some((name) => names.includes(name));
 }
 
 /** Whether a leader steps down for lack of a majority. In NATS, followers log the same line. */
@@ -116,13 +164,14 @@ export function formerLeaderIn(
 /**
  * The leadership that was already in force when the logs began. It shows when a member loses it.
  */
-function earlierLeadership(sources: LeaderSources): readonly LogLeadership[] {
+function findInitialLeadership(sources: LeaderSources): readonly LogLeadership[] {
   const [first] = sources.leaders;
   for (const timed of sources.facts) {
     const { at } = timed;
     if (first !== undefined && at > first.from + STARTING_MS) break;
     const leader = isDeposal(timed, sources) ? timed.owner : formerLeaderIn(timed, sources);
     if (leader === undefined || (leader === first?.leader && at >= first.from)) continue;
+
     // If the first known leader's election wasn't seen, there may have been others in between.
     const endsHere = first === undefined || first.isHearsay || isStepDown(timed, sources.habits);
     const until = endsHere ? at : first.from;

@@ -3,10 +3,14 @@ import { groupBy, only } from "../../../../core/base/index.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
 import { type LogMember, type LogMembers, othersIn } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
+import type { KeptFact } from "../read/log-fact.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
 import type { LogHistory, TimedFact, TimedSign } from "./log-history.ts";
 import { majorityAmong } from "./majority.ts";
+
+/** Full member lists in order of time, each with the fact that states it. */
+type MemberLists = ReadonlyMap<TimedFact, ReadonlySet<LogMember>>;
 
 export class Roster {
   /** True if all members are known, and none is counted twice under different names. */
@@ -16,7 +20,8 @@ export class Roster {
   readonly #named: LogMembers["named"];
   readonly #ends: LogHistory["ends"];
   /** The full member lists that were not replaced immediately. */
-  readonly #lists: ReadonlyMap<TimedFact, ReadonlySet<LogMember>>;
+  readonly #lists: MemberLists;
+  /** Each member's latest full list. */
   readonly #configurations = new Map<LogMember, ReadonlySet<LogMember>>();
   /**
    * Maps each removed member to the member that logged its removal, until that one's role changes.
@@ -37,39 +42,14 @@ export class Roster {
   readonly resets: TimedFact[] = [];
 
   constructor(facts: readonly TimedFact[], evidence: LogEvidence, ends: LogHistory["ends"]) {
-    const { members, signs, habits } = evidence;
-    const { all, named } = members;
+    const { members, habits } = evidence;
+    const { named } = members;
     this.#named = named;
     this.#ends = ends;
     this.#leaderRemoves = habits.leadersOnly?.includes("removed") === true;
     this.#addsSilently = habits.connectsNodes === true;
-    this.#lists = settledLists(besideElections(facts), named);
-
-    // A list with a single voter isn't complete if other members keep logging after it (rule 6).
-    const isOutlived = ({ owner, at }: TimedFact): boolean =>
-      [...ends].some(([member, end]) => member !== owner && end > at);
-
-    const namesAll =
-      [...this.#lists].some(
-        ([list, { size }]) =>
-          (size > 1 || !isOutlived(list)) &&
-          (habits.listsMembers !== "one by one" || isFinal(list, facts)),
-      ) || hasWholeRound(facts);
-
-    const isSingle =
-      all.length === 1 && facts.some(({ fact }) => fact.type === "mentions" && fact.isSole);
-
-    // If every known member has a log, a further log that fits none may be another member's.
-    const hasSpareLog =
-      all.every(({ files }) => files.length > 0) &&
-      members.unowned.some(
-        ({ fact, file }) => fact.type === "role" && all.every(({ files }) => !files.includes(file)),
-      );
-
-    this.isWhole =
-      isSingle ||
-      (namesAll && !hasSpareLog && !mayCountTwice(facts, members)) ||
-      wereAllAsked(all, signs);
+    this.#lists = findSettledLists(besideElections(facts), named);
+    this.isWhole = areAllMembersKnown(facts, this.#lists, evidence, ends);
 
     const [first, ...later] = this.#lists.values();
     const [firstLine] = this.#lists.keys();
@@ -81,19 +61,24 @@ export class Roster {
       if (fact.type === "removed" && at <= (firstLine?.at ?? 0)) dropped.add(named(fact.other));
     }
 
-    const joins = (member: LogMember): boolean =>
+    const joinsLater = (member: LogMember): boolean =>
       first?.has(member) === false &&
       !dropped.has(member) &&
       later.some((list) => list.has(member));
+    this.present = new Set(members.all.filter((member) => !joinsLater(member)));
 
-    this.present = new Set(all.filter((member) => !joins(member)));
     // A voter is hardly ever demoted, so the first list's learners had no vote before it either.
     for (const name of firstLine?.fact.learners ?? []) {
       if (!dropped.has(named(name))) this.learners.add(named(name));
     }
 
-    // Drop the nodes that appear only in votes. They may be outsiders with a different member list.
-    if (first === undefined || habits.listsMembers !== "always") return;
+    if (first !== undefined && habits.listsMembers === "always") {
+      this.#dropOutsiders(facts, members);
+    }
+  }
+
+  /** Drops the nodes that appear only in votes. They may have a different member list. */
+  #dropOutsiders(facts: readonly TimedFact[], { all, named }: LogMembers): void {
     const known = new Set(
       facts.flatMap(({ fact }) => (isBallot(fact) ? [] : othersIn(fact).map(named))),
     );
@@ -137,61 +122,83 @@ export class Roster {
     }
   }
 
+  /** Applies a fact that may change who is a member, or who has a vote. */
   #addChange(timed: TimedFact): void {
     const { fact, owner } = timed;
-    const list = this.#lists.get(timed);
-    if (fact.type === "removed" && this.#addsSilently) {
-      this.#forgotten.set(this.#named(fact.other), timed.at);
-    }
-
-    // An observer counts as a learner at once, even if this list is immediately replaced.
-    if (fact.type === "members" && fact.isObserver) {
-      for (const name of fact.learners ?? []) this.learners.add(this.#named(name));
-    }
-
-    // After a forced start, the writer's next list replaces all present members.
     if (fact.type === "forced") {
+      // After a forced start, the writer's next list replaces all present members.
       this.#configurations.set(owner, new Set(this.present));
-    } else if (list !== undefined && fact.type === "members") {
-      for (const member of this.#configurations.get(owner) ?? []) {
-        if (!list.has(member)) this.present.delete(member);
-      }
-
-      // Logs that ended long ago, and share no member with this list, are of an earlier cluster.
-      const isPast = (one: LogMember): boolean =>
-        !list.has(one) && (this.#ends.get(one) ?? -Infinity) < timed.at - QUIET_MS;
-      if (!this.#configurations.has(owner) && [...this.present].every(isPast)) this.present.clear();
-      this.#configurations.set(owner, list);
-
-      for (const member of list) {
-        if (this.#staysRemoved(member, timed)) continue;
-        this.present.add(member);
-        this.learners.delete(member);
-      }
-
-      for (const name of fact.learners ?? []) this.learners.add(this.#named(name));
-    } else if (fact.type === "members" && fact.areVoters === true) {
-      for (const name of fact.names) this.learners.delete(this.#named(name));
-    } else if (fact.type === "removed" && this.#leaderRemoves) {
-      this.present.delete(this.#named(fact.other));
-      this.#removers.set(this.#named(fact.other), owner);
-    } else if (fact.type === "removed" && this.#lists.size > 0) {
-      // Remove the member here too, because the list without it may be the first in this log.
-      const member = this.#named(fact.other);
-      // A member that forces a cluster of one doesn't speak for those that carry on without it.
-      const carriesOn =
-        this.isSoleVoter(owner) && (this.#ends.get(member) ?? 0) > timed.at + NOTICE_MS;
-      if (!carriesOn && this.#configurations.get(owner)?.has(member) === false) {
-        this.present.delete(member);
-        this.#removers.set(member, owner);
-      }
-    } else if (this.#lists.size > 0) {
-      return;
+    } else if (fact.type === "members") {
+      this.#addList(fact, timed);
     } else if (fact.type === "removed") {
-      this.present.delete(this.#named(fact.other));
-    } else if (fact.type === "added") {
+      this.#addRemoval(this.#named(fact.other), timed);
+    } else if (fact.type === "added" && this.#lists.size === 0) {
+      // If the logs have full lists, the next one shows the addition.
       this.present.add(this.#named(fact.other));
     }
+  }
+
+  /** Applies a line that lists members. Only a settled, full list changes who is present. */
+  #addList(fact: Extract<KeptFact, { type: "members" }>, timed: TimedFact): void {
+    const list = this.#lists.get(timed);
+    // An observer counts as a learner at once, even if this list is immediately replaced.
+    if (fact.isObserver) this.#addLearners(fact.learners);
+
+    if (list !== undefined) {
+      this.#adoptList(list, timed);
+      this.#addLearners(fact.learners);
+    } else if (fact.areVoters) {
+      for (const name of fact.names) this.learners.delete(this.#named(name));
+    }
+  }
+
+  #addLearners(names: readonly string[] = []): void {
+    for (const name of names) this.learners.add(this.#named(name));
+  }
+
+  /** Replaces the members of the writer's previous list with those of its new one, as voters. */
+  #adoptList(list: ReadonlySet<LogMember>, timed: TimedFact): void {
+    const { owner, at } = timed;
+    const previous = this.#configurations.get(owner);
+    this.#configurations.set(owner, list);
+
+    for (const member of previous ?? []) {
+      if (!list.has(member)) this.present.delete(member);
+    }
+
+    // Logs that ended long ago, and share no member with this list, are of an earlier cluster.
+    const isPast = (member: LogMember): boolean =>
+      !list.has(member) && (this.#ends.get(member) ?? -Infinity) < at - QUIET_MS;
+    if (previous === undefined && [...this.present].every(isPast)) this.present.clear();
+
+    for (const member of list) {
+      if (this.#staysRemoved(member, timed)) continue;
+      this.present.add(member);
+      this.learners.delete(member);
+    }
+  }
+
+  #addRemoval(member: LogMember, timed: TimedFact): void {
+    if (this.#addsSilently) this.#forgotten.set(member, timed.at);
+
+    if (this.#leaderRemoves || this.#listConfirmsRemoval(member, timed)) {
+      this.present.delete(member);
+      this.#removers.set(member, timed.owner);
+    } else if (this.#lists.size === 0) {
+      this.present.delete(member);
+    }
+  }
+
+  /**
+   * Whether the writer's latest list already lacks a member that it removes. That list may be the
+   * first in its log, and has then removed nobody.
+   */
+  #listConfirmsRemoval(member: LogMember, { owner, at }: TimedFact): boolean {
+    if (this.#lists.size === 0) return false;
+
+    // A member that forces a cluster of one doesn't speak for those that carry on without it.
+    const carriesOn = this.isSoleVoter(owner) && (this.#ends.get(member) ?? 0) > at + NOTICE_MS;
+    return !carriesOn && this.#configurations.get(owner)?.has(member) === false;
   }
 
   /**
@@ -229,6 +236,44 @@ export class Roster {
     // Check both with and without learners, because a promotion may be missing from the logs.
     return lacks(all) && lacks(only(all, (member) => !this.isLearner(member)));
   }
+}
+
+/** Whether the logs name all members, and none is counted twice under different names. */
+function areAllMembersKnown(
+  facts: readonly TimedFact[],
+  lists: MemberLists,
+  { members, signs, habits }: LogEvidence,
+  ends: LogHistory["ends"],
+): boolean {
+  const { all } = members;
+
+  // A list with a single voter isn't complete if other members keep logging after it (rule 6).
+  const isOutlived = ({ owner, at }: TimedFact): boolean =>
+    [...ends].some(([member, end]) => member !== owner && end > at);
+  const hasCompleteList = [...lists].some(
+    ([list, { size }]) =>
+      (size > 1 || !isOutlived(list)) &&
+      (habits.listsMembers !== "one by one" || isFinal(list, facts)),
+  );
+  const namesAll = hasCompleteList || hasWholeRound(facts);
+
+  const isSingle =
+    all.length === 1 && facts.some(({ fact }) => fact.type === "mentions" && fact.isSole);
+
+  return (
+    isSingle ||
+    (namesAll && !hasSpareLog(members) && !mayCountTwice(facts, members)) ||
+    wereAllAsked(all, signs)
+  );
+}
+
+/** If every known member has a log, a further log that fits none may be another member's. */
+function hasSpareLog({ all, unowned }: LogMembers): boolean {
+  const fitsNone = (file: string): boolean => all.every(({ files }) => !files.includes(file));
+  return (
+    all.every(({ files }) => files.length > 0) &&
+    unowned.some(({ fact, file }) => fact.type === "role" && fitsNone(file))
+  );
 }
 
 /**
@@ -281,10 +326,7 @@ function mayCountTwice(facts: readonly TimedFact[], { all, named }: LogMembers):
 /**
  * The full member lists that weren't replaced at once. A starting member replays all its old lists.
  */
-function settledLists(
-  facts: readonly TimedFact[],
-  named: LogMembers["named"],
-): ReadonlyMap<TimedFact, ReadonlySet<LogMember>> {
+function findSettledLists(facts: readonly TimedFact[], named: LogMembers["named"]): MemberLists {
   const lists = new Map<TimedFact, ReadonlySet<LogMember>>();
   const latest = new Map<LogMember, TimedFact>();
   for (const timed of facts) {

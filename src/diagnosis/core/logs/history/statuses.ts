@@ -25,7 +25,12 @@ type State = { -readonly [Key in keyof MemberStatus]: MemberStatus[Key] } & {
 };
 
 /** Creates a state with every field set, because objects of one shape are faster to access. */
-function stateOf(life: State["life"], why?: State["why"], role?: LogRole, term?: number): State {
+function createState(
+  life: State["life"],
+  why?: State["why"],
+  role?: LogRole,
+  term?: number,
+): State {
   return { life, why, role, term, isLearner: undefined, isLeaderless: undefined };
 }
 
@@ -37,7 +42,7 @@ function isAlike(a: MemberStatus, b: MemberStatus): boolean {
 /** What the lines so far say of a member. */
 class MemberTracker {
   readonly views = new OwnViews();
-  state = stateOf("absent");
+  state = createState("absent");
   /** The last recorded state. `kinds` has each distinct status so far, for reuse. */
   recorded: State | undefined;
   readonly kinds: StatusKind[] = [];
@@ -61,6 +66,38 @@ class MemberTracker {
     this.role = role;
     this.backedAt = Infinity;
   }
+
+  /** Forgets a candidacy that isn't repeated within `candidacyMs`, as a leader was then found. */
+  expireCandidacy(at: number, candidacyMs = Infinity): void {
+    if (at >= (this.views.open?.lastAt ?? Infinity) + candidacyMs) {
+      this.views.end(at);
+      this.role = undefined;
+    }
+  }
+
+  /**
+   * Whether a peer's report that it lost this member still holds. It expires if the member's own
+   * log goes on for so long that the peer would have repeated it.
+   */
+  isLost(at: number, lastLineAt: number): boolean {
+    const { lost } = this;
+    return lost !== undefined && Math.min(at, lastLineAt) < lost.at + REPEAT_MS;
+  }
+
+  /** Whether the member has lost a leader that keeps leading, and so isn't taking part. */
+  isCutOffFrom({ from, until = Infinity }: LogLeadership, at: number): boolean {
+    const leaderlessAt = this.views.open?.lastAt ?? 0;
+    return until > at + STARTING_MS && leaderlessAt > from + STARTING_MS;
+  }
+
+  /**
+   * Whether the member was seen campaigning during this leadership, or shortly before it if nobody
+   * has heard from the member since.
+   */
+  isRivalOf({ from }: LogLeadership): boolean {
+    const { campaignedAt, heardAt } = this;
+    return campaignedAt > from - (campaignedAt >= heardAt ? SETTLE_MS : 0);
+  }
 }
 
 export function statusesOf(
@@ -69,7 +106,7 @@ export function statusesOf(
 ): Pick<LogHistory, "statuses" | "voters" | "views"> {
   const { facts } = sources;
   const reader = new StatusReader(leaders, sources);
-  const instants = instantsOf(leaders, sources);
+  const instants = findExpiryTimes(leaders, sources);
   let next = 0;
 
   facts.forEach((timed, index) => {
@@ -101,7 +138,10 @@ export function statusesOf(
  * The times at which a status may change without a log line, as when a sign of life expires. Signs
  * of life expire only while some log continues.
  */
-function instantsOf(leaders: readonly LogLeadership[], sources: LeadershipSources): Float64Array {
+function findExpiryTimes(
+  leaders: readonly LogLeadership[],
+  sources: LeadershipSources,
+): Float64Array {
   const { facts, members, lives, habits } = sources;
   const instants: number[] = [];
   const add = (at: number): unknown => at <= lives.end && at > 0 && instants.push(at);
@@ -148,32 +188,48 @@ class StatusReader {
   }
 
   add(timed: TimedFact): void {
-    const { fact, owner, at } = timed;
-    const { named, all } = this.#sources.members;
+    const { fact, owner } = timed;
     const own = this.known.of(owner);
     this.#sources.roster.add(timed);
     own.views.add(timed, this.#sources);
     own.hasWritten = true;
     if (own.lost !== undefined && !this.#leads(own.lost.by)) own.lost = undefined;
 
+    this.#updateRole(own, timed);
+    if (fact.trouble === "lost-connection") this.#addLostConnection(timed);
+    this.#updatePeer(own, timed);
+    if (fact.type === "started") own.lost = undefined;
+  }
+
+  /** Applies what a fact says about its writer's role. */
+  #updateRole(own: MemberTracker, { fact, owner, term }: TimedFact): void {
     if (startsUp(fact)) {
       own.become("follower");
     } else if (fact.type === "role") {
-      own.become(fact.role, timed.term);
+      own.become(fact.role, term);
     } else if (fact.type === "follows" && fact.leader === undefined) {
       if (own.role === "leader") own.role = "follower";
     } else if (fact.type === "follows" && fact.leader !== undefined) {
-      if (named(fact.leader) !== owner) own.become("follower", timed.term);
+      if (this.#sources.members.named(fact.leader) !== owner) own.become("follower", term);
       own.isAlone = false;
-    } else if (fact.trouble === "lost-connection") {
-      const other = named(fact.other ?? "");
-      // If the route's owner is unknown, it may be any member that is silent.
-      const isUnknown = fact.isRoute === true && !all.includes(other);
-      for (const member of isUnknown ? all : [other]) {
-        if (member !== owner) this.#lose(member, timed, isUnknown);
-      }
     }
+  }
 
+  #addLostConnection(timed: TimedFact): void {
+    const { fact, owner } = timed;
+    const { named, all } = this.#sources.members;
+    const other = named(fact.other ?? "");
+
+    // If the route's owner is unknown, it may be any member that is silent.
+    const isUnknown = fact.isRoute === true && !all.includes(other);
+    for (const member of isUnknown ? all : [other]) {
+      if (member !== owner) this.#lose(member, timed, isUnknown);
+    }
+  }
+
+  /** Notes that a fact's writer has heard from another member, or has seen it campaign. */
+  #updatePeer(own: MemberTracker, { fact, at }: TimedFact): void {
+    const { named } = this.#sources.members;
     const name = heardIn(fact);
     const heard = name === undefined ? own : this.known.of(named(name));
     if (heard !== own) {
@@ -187,8 +243,6 @@ class StatusReader {
       rival.campaignedAt = at;
       if (fact.type === "voted" && fact.granted && rival !== own) rival.backedAt = at;
     }
-
-    if (fact.type === "started") own.lost = undefined;
   }
 
   /** Computes every member's status at `at`, and records the ones that have changed. */
@@ -198,7 +252,7 @@ class StatusReader {
     let haveSeatsChanged = false;
     for (const member of members.all) {
       const known = this.known.of(member);
-      known.state = this.#stateOf(member, known, at);
+      known.state = this.#decideState(member, known, at);
       known.state.isLearner = roster.isLearner(member) || undefined;
       haveSeatsChanged ||=
         known.recorded === undefined || seatOf(known.recorded) !== seatOf(known.state);
@@ -261,6 +315,7 @@ class StatusReader {
     return this.#open.some(({ leader }) => leader === member);
   }
 
+  /** Updates the open leaderships to those that are in force at `at`. */
   #advance(at: number): void {
     for (; this.#nextLeadership < this.#leaders.length; this.#nextLeadership++) {
       const next = this.#leaders[this.#nextLeadership];
@@ -286,73 +341,78 @@ class StatusReader {
     this.#open = this.#open.filter((leadership) => !isOver(leadership));
   }
 
-  #stateOf(member: LogMember, known: MemberTracker, at: number): State {
+  /** Decides a member's state. The first of these holds: absent, leading, down, silent, running. */
+  #decideState(member: LogMember, known: MemberTracker, at: number): State {
     const leadership = this.#open.find(({ leader }) => leader === member);
     const isMember = this.#sources.roster.present.has(member) && !known.isAlone;
-    if (!isMember && leadership === undefined) return stateOf("absent");
+    if (!isMember && leadership === undefined) return createState("absent");
 
-    const { lives, habits } = this.#sources;
-    const last = known.hasWritten ? lives.lastLine(member, at) : -Infinity;
+    const { lives } = this.#sources;
+    const lastLineAt = known.hasWritten ? lives.lastLine(member, at) : -Infinity;
     const isUnfetched = lives.isUnfetched(member, at);
-    const writes = !isUnfetched && Math.min(at, lives.end) < last + lives.freshMs;
-    const isHeard = Math.min(at, lives.end) < known.heardAt + lives.freshMs;
-    const why = isUnfetched ? "unfetched" : member.files.length > 0 ? "silent" : "no log";
+    const isLogging = !isUnfetched && this.#isFresh(lastLineAt, at);
+
     if (leadership !== undefined) {
-      return stateOf(
-        writes ? "up" : "unknown",
-        writes ? undefined : why,
-        "leader",
-        leadership.term,
-      );
+      return isLogging
+        ? createState("up", undefined, "leader", leadership.term)
+        : createState("unknown", explainSilence(member, isUnfetched), "leader", leadership.term);
     }
 
-    const down = lives.downtimeAt(member, at);
     // A member whose log can't be fetched isn't known to be down: it may have restarted.
+    const down = lives.downtimeAt(member, at);
     if (down !== undefined && !isUnfetched) {
-      return stateOf("down", lives.isBooting(member, at) ? "booting" : down.how);
+      return createState("down", lives.isBooting(member, at) ? "booting" : down.how);
     }
 
-    const { lost } = known;
-    const isLost = lost !== undefined && (at < lost.at + REPEAT_MS || last < lost.at + REPEAT_MS);
-    if (!writes && !isHeard) return stateOf("unknown", why);
-
-    if (writes && at >= (known.views.open?.lastAt ?? Infinity) + (habits.candidacyMs ?? Infinity)) {
-      known.views.end(at);
-      known.role = undefined;
+    if (!isLogging && !this.#isFresh(known.heardAt, at)) {
+      return createState("unknown", explainSilence(member, isUnfetched));
     }
 
-    const role = writes ? known.role : undefined;
-    if (role === "leader") return stateOf("unknown", "abandoned");
+    if (isLogging) known.expireCandidacy(at, this.#sources.habits.candidacyMs);
+    const role = isLogging ? known.role : undefined;
+    return this.#decideRunningState(member, known, role, lastLineAt, at);
+  }
+
+  /** Whether a sign of life still holds at `at`. None expires after the last log has ended. */
+  #isFresh(signAt: number, at: number): boolean {
+    const { end, freshMs } = this.#sources.lives;
+    return Math.min(at, end) < signAt + freshMs;
+  }
+
+  /** The state of a member that runs and doesn't lead. `role` is from its own log, if fresh. */
+  #decideRunningState(
+    member: LogMember,
+    known: MemberTracker,
+    role: LogRole | undefined,
+    lastLineAt: number,
+    at: number,
+  ): State {
+    // Its leadership has ended, although its own log doesn't say so.
+    if (role === "leader") return createState("unknown", "abandoned");
 
     // A candidate that got a vote, and then neither wins nor tries again, may have won unseen.
     if (role === "candidate" && at > known.backedAt + NOTICE_MS) {
       known.views.end(known.backedAt);
-      return stateOf("up");
+      return createState("up");
     }
 
-    const isCandidate = role === "candidate" || role === "pre-candidate";
     // A lost member keeps its role, because its own log would show if it had become the leader.
-    if (isLost && !isCandidate) return stateOf("unknown", "lost", role);
+    if (known.isLost(at, lastLineAt) && !isCandidate(role)) {
+      return createState("unknown", "lost", role);
+    }
 
     const term = role === undefined ? undefined : known.term;
-    const led = this.#open[0];
-    if (led === undefined) return stateOf("up", undefined, role, term);
+    const leadership = this.#open[0];
+    if (leadership === undefined) return createState("up", undefined, role, term);
 
-    // The member has lost a leader that keeps leading, so it isn't taking part in the cluster.
-    const leadsOn = (led.until ?? Infinity) > at + STARTING_MS;
-    if (
-      (isCandidate || habits.namesLeader) &&
-      leadsOn &&
-      (known.views.open?.lastAt ?? 0) > led.from + STARTING_MS
-    ) {
-      return stateOf("unknown", "lost", role, term);
+    const logsLeaderLoss = isCandidate(role) || this.#sources.habits.namesLeader;
+    if (logsLeaderLoss && known.isCutOffFrom(leadership, at)) {
+      return createState("unknown", "lost", role, term);
     }
 
     // Don't assume that a member without a log follows this leader if it was last seen campaigning.
-    const { campaignedAt, heardAt } = known;
-    const isRival = campaignedAt > led.from - (campaignedAt >= heardAt ? SETTLE_MS : 0);
-    const mayFollow = !isRival || member.files.length > 0;
-    return stateOf("up", undefined, role ?? (mayFollow ? "follower" : undefined), term);
+    const mayFollow = member.files.length > 0 || !known.isRivalOf(leadership);
+    return createState("up", undefined, role ?? (mayFollow ? "follower" : undefined), term);
   }
 
   /**
@@ -391,6 +451,16 @@ class StatusReader {
     const withinMs = next.leader.files.length > 0 ? NOTICED_MS : SETTLE_MS;
     return next.from - (ended.until ?? 0) <= withinMs;
   }
+}
+
+/** Why no recent line of the member is known. */
+function explainSilence({ files }: LogMember, isUnfetched: boolean): State["why"] {
+  if (isUnfetched) return "unfetched";
+  return files.length > 0 ? "silent" : "no log";
+}
+
+function isCandidate(role: LogRole | undefined): boolean {
+  return role === "candidate" || role === "pre-candidate";
 }
 
 function seatOf({ life, isLearner }: MemberStatus): "voter" | "learner" | "none" {

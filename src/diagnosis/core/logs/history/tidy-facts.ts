@@ -3,19 +3,12 @@ import { mapSome } from "../../../../core/base/index.ts";
 import { addressBook } from "../place/members/addresses.ts";
 import type { LogMember, LogMembers } from "../place/members/members.ts";
 import { PerMember } from "../place/members/per-member.ts";
-import { type Habits, startsUp } from "../read/log-fact.ts";
+import type { Habits, LogRole } from "../read/log-fact.ts";
 import { besideElections, isBallot } from "../read/records/fact-kinds.ts";
 import { factRecord } from "../read/records/fact-record.ts";
-import {
-  CLOCK_ERROR_MS,
-  EXIT_MS,
-  LOOP_MS,
-  NOTICE_MS,
-  QUIET_MS,
-  SETTLE_MS,
-  STARTING_MS,
-} from "../read/times.ts";
+import { CLOCK_ERROR_MS, SETTLE_MS } from "../read/times.ts";
 import type { TimedFact } from "./log-history.ts";
+import { withProcessStarts } from "./process-starts.ts";
 
 const ADDRESS = /^(.+):\d+$/;
 
@@ -121,7 +114,7 @@ function withoutFalseLeaders(
   const refuted = new Set<TimedFact>();
 
   facts.forEach((timed) => {
-    const { fact, owner, term, at } = timed;
+    const { fact, owner, term } = timed;
     if (isBallot(fact)) return;
 
     const own = logs.of(owner);
@@ -132,16 +125,9 @@ function withoutFalseLeaders(
       own.claims = undefined;
     } else if (fact.type === "role" && term !== undefined && term !== own.term) {
       for (const claim of own.claims ?? []) refuted.add(claim);
-      own.claims = fact.role === "candidate" || term === own.term + 1 ? [] : undefined;
-      own.term = term;
+      own.enter(term, fact.role);
     } else if (leader !== undefined) {
-      const { reply } = own;
-      if (
-        reply &&
-        fact.lost &&
-        reply.fact.other === fact.leader &&
-        at - reply.at <= CLOCK_ERROR_MS
-      ) {
+      if (own.hasMistakenReply(timed)) {
         refuted.add(timed);
       } else if (logs.of(leader).term === term) {
         logs.of(leader).claims?.push(timed);
@@ -160,139 +146,28 @@ function withoutFalseLeaders(
   });
 }
 
+/** What a member's own log says about its latest term. */
 class OwnTerm {
   term = Number.NaN;
   /**
    * Other members' claims that this one leads `term`. Undefined if it won the term, or may have.
    */
   claims: TimedFact[] | undefined;
+  /** The line in which the member got a reply with a higher term, until it next names a leader. */
   reply: TimedFact | undefined;
-}
 
-/** Gives each process start exactly one `started` fact, before the other facts of that process. */
-function withProcessStarts(facts: readonly TimedFact[], habits: Habits): readonly TimedFact[] {
-  const starts = besideElections(facts).filter(({ fact }) => startsUp(fact));
-  if (starts.length === 0) return facts;
-
-  // The result, with room for one more fact per start. Its first `length` items are filled in.
-  const all = facts.concat(starts);
-  let length = 0;
-
-  /** The members whose process is running while its Raft is not. */
-  const waiting = new Set<LogMember>();
-  const stopping = new Set<LogMember>();
-  const startedAt = new Map<LogMember, number>();
-
-  /** When each member's present process first logged a fatal line. */
-  const crashedAt = new Map<LogMember, number>();
-  const unnamed = new Set<LogMember>();
-
-  facts.forEach((timed, place) => {
-    const { fact, owner, at } = timed;
-    // Drop a stopping leader's mentions of its followers, or they would count as part of its next
-    // start.
-    const namesPeer =
-      fact.type === "members" ? !fact.learners : fact.type === "mentions" && fact.other;
-    if (namesPeer && stopping.has(owner)) return;
-
-    if (fact.trouble === "shutdown" && habits.namesPeersOnExit) {
-      stopping.add(owner);
-    } else if (startsUp(fact)) {
-      stopping.delete(owner);
-    }
-
-    const isOfNewProcess = fact.type === "raft-started" && !waiting.has(owner);
-    const isLate = fact.type === "started" && fact.isLate === true;
-    if (fact.type === "started") {
-      // Skip further announcements of the same start. The one with the name may wait for DNS or
-      // peers.
-      const sinceMs = at - (startedAt.get(owner) ?? -Infinity);
-      const next = facts[place + 1];
-      const isNaming =
-        unnamed.has(owner) && next?.fact.type === "named" && next.line === timed.line;
-      const withinMs = isNaming ? QUIET_MS : isLate ? NOTICE_MS : STARTING_MS;
-      if (waiting.has(owner) && sinceMs <= withinMs) return;
-
-      // A start may wait for peers for minutes and then fail. Don't count the failure as a new
-      // start.
-      const isSameProcess = at - (crashedAt.get(owner) ?? at) <= EXIT_MS;
-      if (fact.hasFailed && isSameProcess && sinceMs <= LOOP_MS) return;
-
-      startedAt.set(owner, at);
-      crashedAt.delete(owner);
-      unnamed.add(owner);
-    } else if (fact.type === "named" || fact.type === "role") {
-      unnamed.delete(owner);
-    }
-
-    if (fact.type === "raft-started" || (fact.type === "role" && fact.role !== "follower")) {
-      waiting.delete(owner);
-    }
-
-    if (fact.type === "started" || fact.trouble === "sealed") waiting.add(owner);
-    if (fact.trouble === "shutdown") startedAt.delete(owner);
-    if (fact.trouble === "crashed" && !crashedAt.has(owner)) crashedAt.set(owner, at);
-
-    if (fact.type === "started" || isOfNewProcess) {
-      const first = firstOfStart(all, length, timed, isLate ? bootMsOf(timed, facts) : undefined);
-      const started = factRecord(timed, owner, { type: "started" });
-      if (first < length) started.at = (all[first] as TimedFact).at;
-      all.copyWithin(first + 1, first, length);
-      length += 1;
-      all[first] = started;
-    }
-
-    if (fact.type !== "started") {
-      all[length] = timed;
-      length += 1;
-    }
-  });
-
-  all.length = length;
-  return all;
-}
-
-/**
- * How long a RabbitMQ node may log before it announces its start. A new node takes longer: it
- * elects itself for its metadata, and may then search for peers.
- */
-function bootMsOf(start: TimedFact, facts: readonly TimedFact[]): number {
-  const isOfFounding = ({ group, term = 0, fact }: TimedFact): boolean =>
-    term <= 1 && fact.type !== "started" && (group === undefined || group.includes("metadata"));
-  const next = facts.find((each) => each.owner === start.owner && !isOfFounding(each));
-  return next === start ? QUIET_MS : NOTICE_MS;
-}
-
-/** The index of the first fact that a new process logged before announcing its start. */
-function firstOfStart(
-  before: readonly TimedFact[],
-  length: number,
-  { owner, at }: TimedFact,
-  bootMs: number | undefined,
-): number {
-  const isLate = bootMs !== undefined;
-  const withinMs = bootMs ?? STARTING_MS;
-  let first = length;
-
-  // An OVSDB server without peers elects itself before it logs its start.
-  let isSole = false;
-  for (let index = first - 1; at - (before[index]?.at ?? -Infinity) <= withinMs; index -= 1) {
-    const { fact, owner: writer, group } = before[index] ?? {};
-    if (fact === undefined || writer !== owner) continue;
-
-    const isFollower = fact.role === "follower";
-    isSole ||= fact.role === "leader" && fact.isSole === true;
-
-    // RabbitMQ's metadata group also votes, and asks for entries, before the node announces its start.
-    const isOfMetadata = isLate && group?.includes("metadata") === true && fact.type !== "joined";
-    const isInRaft =
-      isOfMetadata || ((isLate || isSole) && (fact.type === "role" || fact.type === "follows"));
-    if (!isFollower && !isInRaft && fact.type !== "named" && fact.type !== "members") break;
-
-    first = index;
+  /** Begins a new term. Claims can be refuted only if the log shows the term from its beginning. */
+  enter(term: number, role: LogRole): void {
+    this.claims = role === "candidate" || term === this.term + 1 ? [] : undefined;
+    this.term = term;
   }
 
-  return first;
+  /** Whether the member's new leader is merely the sender of a recent reply with a higher term. */
+  hasMistakenReply({ fact, at }: TimedFact): boolean {
+    const { reply } = this;
+    if (!reply || !fact.lost) return false;
+    return reply.fact.other === fact.leader && at - reply.at <= CLOCK_ERROR_MS;
+  }
 }
 
 /** Resolves addresses to members, and drops failures that say nothing about a member. */
