@@ -3,7 +3,7 @@ import { groupBy } from "../../../../core/base/index.ts";
 import type { Habits } from "../read/log-fact.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { logHabitsOf } from "../read/systems/index.ts";
-import { splitAtLeaps } from "./clocks/clock-leaps.ts";
+import { splitAtLeaps } from "./clocks/forward-jumps.ts";
 import { clockRunsOf, withoutRepeatedLines } from "./clocks/clock-runs.ts";
 import { type Clocks, type RunClocks, alignClocks } from "./clocks/clocks.ts";
 import { exchangesOf } from "./clocks/exchanges.ts";

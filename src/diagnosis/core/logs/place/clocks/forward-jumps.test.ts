@@ -4,7 +4,7 @@ import {
   createSources,
   secondOf,
 } from "../../../../../../tests/support/core/log-facts-fixture.ts";
-import { splitAtLeaps } from "./clock-leaps.ts";
+import { splitAtLeaps } from "./forward-jumps.ts";
 import { clockRunsOf } from "./clock-runs.ts";
 import { exchangesOf } from "./exchanges.ts";
 
