@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { instant } from "../../core/base/index.ts";
-import { EMPTY_CLUSTER, reduce } from "../../core/stream/cluster/index.ts";
+import { type Cluster, EMPTY_CLUSTER, reduce } from "../../core/stream/cluster/index.ts";
+import type { ClientRequest } from "../../core/stream/protocol/index.ts";
 import { withRequestNews } from "./request-news.ts";
+import type { SummarySentence } from "./summary.text.ts";
 
 const TOLD = "The write x = 7 got no answer.";
 
@@ -108,4 +110,56 @@ test("a link that was cut is named until it is mended, or another leader comes",
   expect(restOf([["a", "b"]], [])).toBe("The link is cut.");
   expect(restOf([["a", "b"]], [9_000])).toBe("");
   expect(restOf([], [])).toBe("");
+});
+
+const ELECTED = {
+  lead: "b was elected",
+  rest: "just now.",
+  election: "first",
+  claims: { election: { winner: "b", at: instant(4_000), wasElected: true, wasSeen: true } },
+} as const;
+
+/** A write times out at 1 s, and `later` says what has become of it at `laterAt`. */
+function sentenceAfter(usual: SummarySentence, later: Partial<ClientRequest>, laterAt = 5_000) {
+  const write = { id: 1, kind: "write", key: "x", value: "7", answer: "none" } as const;
+  const nodes = [{ uuid: "a", state: "leader" }];
+  const origin = { kind: "simulation" };
+
+  const report = (cluster: Cluster, request: ClientRequest, at: number): Cluster => {
+    const node = { uuid: "a", requests: [request] };
+    return reduce(cluster, { type: "nodechange", action: "update", node }, instant(at));
+  };
+
+  const first = reduce(EMPTY_CLUSTER, { type: "state", nodes, origin }, instant(0));
+  const cluster = report(report(first, write, 1_000), { ...write, ...later }, laterAt);
+
+  return withRequestNews(
+    usual,
+    { cluster, demo: undefined },
+    instant(laterAt),
+    { isCalm: true, isUnconfirmed: false },
+    () => ({ wins: [], losses: [], members: [] }),
+  );
+}
+
+const LOST = { index: 8, term: 2, outcome: "lost" } as const;
+
+test("a request without an entry keeps the button of the election that it replaces", () => {
+  expect(sentenceAfter(ELECTED, {})).toMatchObject({ lead: TOLD, election: "later" });
+});
+
+test("a write with an entry offers that entry", () => {
+  expect(sentenceAfter({ lead: "usual", rest: "" }, LOST)).toMatchObject({
+    lead: "The write x = 7 was lost.",
+    entry: { index: 8, term: 2 },
+    isAboutEntry: true,
+  });
+});
+
+test("a write names the election that has just settled it", () => {
+  expect(sentenceAfter(ELECTED, LOST).rest).toMatch(/ b was elected\.$/);
+});
+
+test("a write doesn't name an election that was 5 s before it was settled", () => {
+  expect(sentenceAfter(ELECTED, LOST, 9_000).rest).not.toContain("was elected");
 });

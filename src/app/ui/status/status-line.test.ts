@@ -270,3 +270,11 @@ test("a retry changes nothing in the header of a page that has never connected",
   const failure = connectionOf(failed, now);
   expect(statusLineOf(retrying, now, failure)).toEqual(statusLineOf(failed, now, failure));
 });
+
+test("a fault that a test has caused is named as the cause, and raises no alarm", () => {
+  const testFaults = [{ at: instant(1_500), cause: "The test has crashed node-1." }];
+  const session = { ...fakeSession(() => instant(5_900)), testFaults };
+  const line = lineAt(5_900, { session, cluster: clusterOf(DOWN, "candidate", "", "", "") });
+  expect(written(line)).toBe("Live | No leader for 3 s | The test has crashed node-1.");
+  expect(line).toMatchObject({ isBad: false, isCalm: false, isAlarm: false, outlook: "" });
+});
