@@ -9,7 +9,8 @@ import { listHosts, restoreTokens } from "../header/host-list.ts";
 import type { AppState } from "../store/index.ts";
 import { latestElection } from "../slow-motion/WatchButton.tsx";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
-import { hasLastingProblem, summarize } from "./summarize.ts";
+import { hasLastingProblem } from "./panel-trigger.ts";
+import { summarize } from "./summarize.ts";
 import type { SummarySentence } from "./summary.text.ts";
 import { connectionOf, statusLineOf } from "../ui/status/index.ts";
 
