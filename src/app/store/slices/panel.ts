@@ -1,4 +1,14 @@
-/** The side panel: whether it is unfolded, and what it shows. */
+/**
+ * The side panel: whether it is open, and what it shows.
+ *
+ * Both the viewer and the page open and close it, and the viewer's choice comes first. That choice
+ * is remembered separately for files and for all other sources. Until the viewer has chosen:
+ *
+ * - The panel is open for files, and closed otherwise (`fitPanelTo`).
+ * - A problem that lasts opens it (`suggestPanel`).
+ * - If the page opened it, the page closes it when the replicated log needs the room
+ *   (`holdPanelBack`).
+ */
 import type { Instant } from "../../../core/base/index.ts";
 import type { LogLinePlace } from "../session-logs.ts";
 import type { SourceName } from "../session.ts";
@@ -24,19 +34,19 @@ export interface PanelState {
 }
 
 export interface PanelActions {
-  /** Switches to a tab and unfolds the panel. */
+  /** Switches to a tab and opens the panel. */
   setTab: (tab: PanelTab) => void;
   /** Shows the selected node's details. */
   showInspector: () => void;
-  /** Folds the panel again if it was unfolded only to show a node's details. */
+  /** Closes the panel again if it was opened only to show a node's details. */
   leaveInspector: () => void;
-  /** Folds or unfolds the panel, and remembers that for this kind of source. */
+  /** Opens or closes the panel as the viewer asks, and remembers that for this kind of source. */
   setPanelOpen: (isOpen: boolean) => void;
-  /** Unfolds the panel, unless the viewer has folded it. */
+  /** Opens the panel, unless the viewer has closed it. */
   suggestPanel: () => void;
-  /** Keeps the panel from unfolding by itself, while the replicated log needs the room. */
+  /** Keeps the panel from opening by itself, while the replicated log needs the room. */
   holdPanelBack: (isHeld: boolean) => void;
-  /** Unfolds the panel for files and folds it otherwise, unless the viewer chose differently. */
+  /** Opens the panel for files and closes it otherwise, unless the viewer chose differently. */
   fitPanelTo: (source: SourceName) => void;
   /** Opens the card with that id, or else the one at that instant; `undefined` closes it. */
   openIncident: (at: Instant | undefined, cardId?: string) => void;
@@ -45,20 +55,30 @@ export interface PanelActions {
   setWholeSentence: (sentence: string | undefined) => void;
 }
 
+/** What opening another source resets. */
 export const PANEL_RESET = { incidentAt: undefined, cardId: undefined, isSharing: false };
 
+/** The viewer's choice is remembered for each of these. A simulation counts as live. */
+type SourceKind = "live" | "files";
+
+/** What this slice reads of the others. */
 type Used = Pick<ScreenState, "exercise">;
 
 export function createPanelSlice(
   storage?: PreferenceStorage,
 ): Slice<PanelState & PanelActions, Used> {
   // The viewer's choices are kept here too, because the browser may refuse to store them.
-  const chosen = { live: storage?.loadPanelOpen("live"), files: storage?.loadPanelOpen("files") };
-  let kind: keyof typeof chosen | undefined;
-  let isHeldBack = false;
-
-  // The page, not the viewer, decided to unfold the panel, so the page may fold it again.
-  let isUnasked = false;
+  const wantsOpen = {
+    live: storage?.loadPanelOpen("live"),
+    files: storage?.loadPanelOpen("files"),
+  };
+  /** Undefined until the first source is open. */
+  let sourceKind: SourceKind | undefined;
+  /** The replicated log needs the panel's room. */
+  let isRoomNeeded = false;
+  /** The page, not the viewer, decided to open the panel, so the page may close it again. */
+  let isOpenedByPage = false;
+  /** The panel was closed until a node's details were shown. */
   let isOnlyForInspector = false;
 
   return (set, get) => ({
@@ -68,12 +88,12 @@ export function createPanelSlice(
     logLine: undefined,
     wholeSentence: undefined,
     setTab(tab) {
-      isUnasked = false;
+      isOpenedByPage = false;
       isOnlyForInspector = false;
       set({ tab, panelOpen: true });
     },
     showInspector() {
-      isUnasked = false;
+      isOpenedByPage = false;
       isOnlyForInspector ||= !get().panelOpen;
       set({ tab: "inspector", panelOpen: true });
     },
@@ -84,30 +104,37 @@ export function createPanelSlice(
       isOnlyForInspector = false;
     },
     setPanelOpen(panelOpen) {
-      isUnasked = false;
+      isOpenedByPage = false;
       isOnlyForInspector = false;
-      chosen[kind ?? "live"] = panelOpen;
-      storage?.savePanelOpen(kind ?? "live", panelOpen);
+
+      wantsOpen[sourceKind ?? "live"] = panelOpen;
+      storage?.savePanelOpen(sourceKind ?? "live", panelOpen);
       set({ panelOpen });
     },
     suggestPanel() {
-      if (get().panelOpen || chosen[kind ?? "live"] === false) return;
+      if (get().panelOpen || wantsOpen[sourceKind ?? "live"] === false) return;
+
       // An exercise's task is in the panel, so opening an exercise counts as asking for the panel.
-      isUnasked = get().exercise === undefined;
-      if (!isUnasked || !isHeldBack) set({ tab: "incidents", panelOpen: true });
+      isOpenedByPage = get().exercise === undefined;
+      const isHeldBack = isOpenedByPage && isRoomNeeded;
+      if (!isHeldBack) set({ tab: "incidents", panelOpen: true });
     },
     holdPanelBack(isHeld) {
-      isHeldBack = isHeld;
-      if (isHeld && isUnasked && get().incidentAt === undefined) set({ panelOpen: false });
+      isRoomNeeded = isHeld;
+      const isCardOpen = get().incidentAt !== undefined;
+      if (isHeld && isOpenedByPage && !isCardOpen) set({ panelOpen: false });
     },
     fitPanelTo(source) {
-      const next = source.type === "recording" ? "files" : "live";
-      if (next === kind) return;
+      const kind = source.type === "recording" ? "files" : "live";
+      if (kind === sourceKind) return;
+
       // A link can ask for a tab before its source is open.
-      const isRequested = kind === undefined && get().panelOpen;
-      kind = next;
-      isUnasked = !isRequested && chosen[kind] === undefined;
-      set({ panelOpen: isRequested || (chosen[kind] ?? kind === "files") });
+      const isOpenedByLink = sourceKind === undefined && get().panelOpen;
+      sourceKind = kind;
+      isOpenedByPage = !isOpenedByLink && wantsOpen[kind] === undefined;
+
+      const isOpenByDefault = kind === "files";
+      set({ panelOpen: isOpenedByLink || (wantsOpen[kind] ?? isOpenByDefault) });
     },
     openIncident(incidentAt, cardId) {
       if (incidentAt === undefined) {
