@@ -16,6 +16,7 @@ import { lazyPart } from "../app/ui/lazy-part.tsx";
 import { DropTarget } from "../app/files/DropTarget.tsx";
 import { OpeningNotice } from "../app/files/LoadingBar.tsx";
 
+// These parts are loaded only when they are first shown.
 const ClassroomShare = lazyPart(
   async () => (await import("../classroom/app/class-share/index.ts")).ClassroomShare,
 );
@@ -61,15 +62,18 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
   const hasLesson = useAppStore((state) => state.lesson !== undefined);
   const { isEmbedded } = readAddress();
   const screen = useAppStore((state) => selectScreen(state, isEmbedded));
-  const isOpen = useAppStore((state) => state.session !== undefined);
+  const hasSource = useAppStore((state) => state.session !== undefined);
   const isSharing = useAppStore((state) => state.isSharing);
   const isListingLessons = useAppStore((state) => state.isListingLessons);
   const panes = useAppStore((state) => state.sideBySide?.panes);
+
   const [isHelpOpen, setHelpOpen] = useState(false);
   const helpScreen = useHelpScreen(screen);
+  const openHelp = (): void => setHelpOpen(true);
+
   useTheme();
-  usePageKey("openHelp", () => setHelpOpen(true));
-  usePageKey("toggleStageOnly", isOpen ? () => actions.setStageOnly(!stageOnly) : undefined);
+  usePageKey("openHelp", openHelp);
+  usePageKey("toggleStageOnly", hasSource ? () => actions.setStageOnly(!stageOnly) : undefined);
   usePageKey("leaveStageOnly", stageOnly ? () => actions.setStageOnly(false) : undefined);
 
   return (
@@ -80,10 +84,8 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
         onDragOver={preventDefault}
         onDrop={preventDefault}
       >
-        {screen === "start" && <StartPage onHelp={() => setHelpOpen(true)} />}
-        {screen === "cluster" && (
-          <Workbench mountStage={mountStage} onHelp={() => setHelpOpen(true)} />
-        )}
+        {screen === "start" && <StartPage onHelp={openHelp} />}
+        {screen === "cluster" && <Workbench mountStage={mountStage} onHelp={openHelp} />}
         {screen === "lesson" && <LessonPage />}
         {screen === "playground" && <Playground />}
         {screen === "test" && <OwnRaft />}
@@ -118,11 +120,14 @@ function useHelpScreen(screen: ScreenName): HelpScreen {
     if (screen === "start") return "page";
     if (screen === "test") return "ownRaft";
     if (screen !== "cluster") return screen;
+
     if (slowMotion !== undefined) return "slowMotion";
-    return isSequence ? "sequence" : simulation === undefined ? "graph" : "simulation";
+    if (isSequence) return "sequence";
+    return simulation === undefined ? "graph" : "simulation";
   });
 }
 
+/** Puts the chosen theme on the root element, where the style sheets look for it. */
 function useTheme(): void {
   const theme = useAppStore((state) => state.theme);
   useEffect(() => {
@@ -136,10 +141,12 @@ function useTheme(): void {
 
 /** Shows the error message, unless the start page or the time bar already does. */
 function PageError({ screen }: { screen: ScreenName }) {
-  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
-  const hasTimeBar = !isSlow && !document.documentElement.matches(".embedded:not(.embedded-time)");
-  const isShown = screen === "start" || (screen === "cluster" && hasTimeBar);
-  return isShown ? null : <ErrorMessage returnFocus={passFocusOn} />;
+  const isSlowMotion = useAppStore((state) => state.slowMotion !== undefined);
+  const isEmbeddedWithoutTime = document.documentElement.matches(".embedded:not(.embedded-time)");
+  const hasTimeBar = screen === "cluster" && !isSlowMotion && !isEmbeddedWithoutTime;
+
+  const isShownElsewhere = screen === "start" || hasTimeBar;
+  return isShownElsewhere ? null : <ErrorMessage returnFocus={passFocusOn} />;
 }
 
 function preventDefault(event: { preventDefault(): void }): void {

@@ -13,7 +13,7 @@ import type { Observation, Tables } from "./slices/cluster.ts";
 const TABLE_UPDATE_MS = 200;
 /**
  * The interval between updates of tables while a live cluster is unchanged. It is longer, since
- * each update costs a frame.
+ * each update costs an animation frame.
  */
 const LIVE_UPDATE_MS = 1_000;
 
@@ -28,6 +28,7 @@ export class Publisher {
   #isDirty = false;
   /** One of those frames changed the cluster, so the tables are updated sooner. */
   #hasChange = false;
+  /** When the tables were last updated, in real time. */
   #publishedAt = -Infinity;
 
   constructor(intake: Intake<SourceStatus>, store: AppStore, isLive: boolean) {
@@ -53,56 +54,59 @@ export class Publisher {
   }
 
   /**
-   * Updates the store; returns the milliseconds until it needs another update. `wall`: real time,
-   * where the source's clock runs slower or faster; `isPaused`: the source's clock is stopped.
+   * Updates the store, and returns the milliseconds until it needs another update. `now` is the
+   * source's time, which may run slower or faster than the real time, `wall`, or be paused.
    */
   publish(now: Instant, wall: number = now, isPaused = false): number {
-    const hasChanged = this.#isDirty && this.#differsFromStore();
+    const isUrgent = this.#isDirty && this.#differsFromStore();
     const { version } = this.#intake.findings;
-    this.#hasChange ||= hasChanged || version !== this.#findingsVersion;
+    this.#hasChange ||= isUrgent || version !== this.#findingsVersion;
     this.#findingsVersion = version;
-    const everyMs = this.#hasChange ? TABLE_UPDATE_MS : this.#usualUpdateMs;
-    const isDue = wall - this.#publishedAt >= everyMs;
+
+    const intervalMs = this.#hasChange ? TABLE_UPDATE_MS : this.#usualUpdateMs;
+    const areTablesDue = wall - this.#publishedAt >= intervalMs;
+
     const announcement = this.announcer.due(wall);
     if (announcement.text !== undefined) this.#store.getState().announce(announcement.text);
 
-    if (hasChanged || (this.#isDirty && isDue)) {
-      this.#store.getState().publishObservation(this.#snapshot(now, isDue));
-      if (isDue) {
+    if (isUrgent || (this.#isDirty && areTablesDue)) {
+      this.#store.getState().publishObservation(this.#snapshot(now, areTablesDue));
+      if (areTablesDue) {
         this.#isDirty = false;
         this.#hasChange = false;
         this.#publishedAt = wall;
       }
-    } else if (isDue && !isPaused && this.#isCounting()) {
+    } else if (areTablesDue && !isPaused && this.#showsRate()) {
       // No frame has come, but the message rate is still falling to 0, so update the counts.
       this.#publishedAt = wall;
       const { messageCounts, cluster } = this.#intake.observer;
       this.#store.getState().publishCounts(messageCounts.snapshot(now, cluster.nodes.values()));
     }
 
-    const left = everyMs - (wall - this.#publishedAt);
-    const isWaiting = this.#isDirty || (!isPaused && this.#isCounting());
-    return Math.min(isWaiting ? left : Infinity, announcement.nextMs);
+    const untilTablesMs = intervalMs - (wall - this.#publishedAt);
+    const needsUpdate = this.#isDirty || (!isPaused && this.#showsRate());
+    return Math.min(needsUpdate ? untilTablesMs : Infinity, announcement.nextMs);
   }
 
   /** Whether something has changed that the graph or the header must show at once. */
   #differsFromStore(): boolean {
     const { cluster, status, lastMessageAt } = this.#intake.observer;
     const state = this.#store.getState();
-    const isFirst = lastMessageAt !== undefined && state.lastMessageAt === undefined;
-    return isFirst || cluster !== state.cluster || status !== state.status;
+    const isFirstMessage = lastMessageAt !== undefined && state.lastMessageAt === undefined;
+    return isFirstMessage || cluster !== state.cluster || status !== state.status;
   }
 
-  #isCounting(): boolean {
+  /** Whether the page shows a message rate above 0, which falls even if nothing arrives. */
+  #showsRate(): boolean {
     return this.#store.getState().counts.rate > 0;
   }
 
-  #snapshot(now: Instant, isDue: boolean): Observation & Partial<Tables> {
+  #snapshot(now: Instant, withTables: boolean): Observation & Partial<Tables> {
     const { cluster, messageCounts, status, lastFrameAt, openedAt, lastMessageAt, pace } =
       this.#intake.observer;
 
     return {
-      ...(isDue && {
+      ...(withTables && {
         counts: messageCounts.snapshot(now, cluster.nodes.values()),
         version: this.#intake.eventLog.next,
         tableCluster: cluster,

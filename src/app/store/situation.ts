@@ -14,7 +14,8 @@ import {
   type TimedOutage,
   situationOf,
 } from "../../core/stream/analysis/index.ts";
-import { lastKnownCluster } from "../../core/stream/cluster/index.ts";
+import { type Cluster, lastKnownCluster } from "../../core/stream/cluster/index.ts";
+import type { ReportedProblem } from "../../core/stream/protocol/index.ts";
 import type { AppState } from "./app-store.ts";
 import { confirmedTime, lastConfirmation } from "./confirmation.ts";
 import { isPictureStale } from "./connection-phase.ts";
@@ -28,26 +29,35 @@ import { splitInView } from "./split-in-view.ts";
 export function situationInView(state: AppState, now: Instant): Situation {
   const { session, usualPause } = state;
   const lasting = lastingProblems(state, now);
-
-  const status = session?.logs?.overview?.statusAt(
-    { cluster: state.cluster, problems: lasting, formatInstant: instantFormat(state) },
-    now,
-  );
-
-  const { origin } = state.cluster;
-  const cluster =
-    status && origin ? { ...state.cluster, origin: { ...origin, status } } : state.cluster;
+  const cluster = withGroupsStatus(state, lasting, now);
   const grace = silenceLimits(usualPause).quiet;
-  const at = lastConfirmation(state, now);
-  const readClock = clockReader(session, at ?? now);
-  if (at !== undefined) {
+
+  const lastConfirmedAt = lastConfirmation(state, now);
+  const readClock = createClockReader(session, lastConfirmedAt ?? now);
+  if (lastConfirmedAt !== undefined) {
     const known = isPictureStale(state, now) ? lastKnownCluster(cluster) : cluster;
-    return situationOf(known, { at, grace, lasting, readClock });
+    return situationOf(known, { at: lastConfirmedAt, grace, lasting, readClock });
   }
 
   const doubt = lastingDoubt(session, problemsTime(state, now));
   const split = splitInView({ ...state, slowMotion: undefined });
   return situationOf(cluster, { at: now, grace, lasting, doubt, split, readClock });
+}
+
+/** The cluster, with the verdict on all Raft groups at `now` if the open logs have many of them. */
+function withGroupsStatus(
+  state: AppState,
+  problems: readonly ReportedProblem[],
+  now: Instant,
+): Cluster {
+  const { session, cluster } = state;
+  const status = session?.logs?.overview?.statusAt(
+    { cluster, problems, formatInstant: instantFormat(state) },
+    now,
+  );
+
+  const { origin } = cluster;
+  return status && origin ? { ...cluster, origin: { ...origin, status } } : cluster;
 }
 
 /** The newest situation that messages confirm, wherever the playhead is. */
@@ -59,11 +69,12 @@ export function newestSituation(session: Session): Situation {
     grace: silenceLimits(pace.usualPause).quiet,
     lasting: sessionProblems(session)?.lastingAt(at),
     doubt: lastingDoubt(session, at),
-    readClock: clockReader(session, at),
+    readClock: createClockReader(session, at),
   });
 }
 
-function clockReader(
+/** Returns a function that looks up when an outage began, so that only an outage reads the history. */
+function createClockReader(
   session: Session | undefined,
   at: Instant,
 ): (type: TimedOutage) => OutageClock | undefined {

@@ -1,4 +1,7 @@
-/** All that the summary reads of the past, as data: the last election, and what else is news. */
+/**
+ * All that the summary reads of the past, as data: the last election, and what else is news. Where a
+ * function takes `after` and `now`, “this time” is from just after the one up to the other.
+ */
 import { type Instant, groupBy } from "../../core/base/index.ts";
 import type { Election } from "../../core/history/explain/index.ts";
 import {
@@ -35,19 +38,24 @@ export interface LastElection {
   };
 }
 
+/** How the present leader came to lead. It is undefined if the last winner no longer leads. */
 export function lastElection(state: AppState, now: Instant): LastElection | undefined {
   const { session, cluster } = state;
   if (session === undefined) return undefined;
+
   const leaders = leadersOf(cluster).map(({ uuid }) => uuid);
-  const last = lastWin(session, leaders, now);
+  const last = findLastWin(session, leaders, now);
   if (last === undefined || !leaders.includes(last.winner)) return undefined;
   if (sessionHistory(session).silences.before(last.at) === undefined) return last;
-  // A thawed leader reports that it steps down, and only then who was elected long before.
+
+  // The win came right after a silence, so leave out how the old leader was lost. A leader that was
+  // frozen first reports that it steps down, and only then who was elected long before.
   const { winner, at, wasElected, wasSeen } = last;
   return { winner, at, wasElected, wasSeen, isHeardLate: true };
 }
 
-function lastWin(
+/** The last election that was won by `now`, or a later sighting of a new leader. */
+function findLastWin(
   session: Session,
   leaders: readonly string[],
   now: Instant,
@@ -57,43 +65,48 @@ function lastWin(
     ({ winner, to = Infinity }) => winner !== undefined && to <= now,
   );
   const { winner = "", to: at } = election ?? {};
+
+  // While two members lead, only an election that began this overlap, or came during it, counts.
   const overlap = leaders.length > 1 && incidentAt(session, "two-leaders", now);
   if (overlap) {
     if (at === undefined || at < overlap.begin - LATE_ROLE_MS) return undefined;
     return { winner, at, wasElected: true, wasSeen: true };
   }
 
-  // A leader that has only come into sight since then has no election in the account.
-  const sighting = lastSighting(incidents, now);
+  // A leader that has only come into sight since then has no election in the history.
+  const sighting = findLastSighting(incidents, now);
   if (sighting !== undefined && sighting.at > (at ?? -Infinity)) return sighting;
   if (election === undefined || at === undefined) return undefined;
 
   const { beganUnseen, hasReturned } = election.leadership ?? {};
-  return winIn(election.incident, winner, at, !beganUnseen && !hasReturned);
+  return describeWin(election.incident, winner, at, !beganUnseen && !hasReturned);
 }
 
 /** The last leader that ended a time without one, or outlasted an older one. */
-function lastSighting(incidents: readonly Incident[], now: Instant): LastElection | undefined {
+function findLastSighting(incidents: readonly Incident[], now: Instant): LastElection | undefined {
   for (let index = incidents.length - 1; index >= 0; index -= 1) {
     const incident = incidents[index];
     if (incident?.end === undefined || incident.end > now) continue;
 
     if (incident.type === "leaderless" && incident.winner !== undefined) {
-      return winIn(incident, incident.winner, incident.end, false);
+      return describeWin(incident, incident.winner, incident.end, false);
     }
 
     if (incident.type !== "two-leaders" || incident.hasReturned) continue;
     const { remaining, leaders, begin } = incident;
     if (remaining !== undefined && remaining !== leaders[0]) {
-      return winIn(incident, remaining, begin, false);
+      return describeWin(incident, remaining, begin, false);
     }
   }
 
   return undefined;
 }
 
-/** `wasInSight`: the winner was seen before it led. A source that polls often misses the votes. */
-function winIn(
+/**
+ * Describes a win, with what the incident says of the old leader. `wasInSight` says that the winner
+ * was seen before it led, which counts because a source that polls often misses the votes.
+ */
+function describeWin(
   incident: Election["incident"],
   winner: string,
   at: Instant,
@@ -119,17 +132,16 @@ function winIn(
   if (lost === undefined || lost.how === "went out of sight") return win;
 
   // The daemon that reports to us may itself have been away.
-  if (incident.type === "leaderless" && incident.isOwnView && lost.uuid === winner && !wasElected) {
-    return win;
-  }
-
-  return { ...win, lost };
+  const mayHaveBeenAway =
+    incident.type === "leaderless" && incident.isOwnView && lost.uuid === winner && !wasElected;
+  return mayHaveBeenAway ? win : { ...win, lost };
 }
 
 /** How many rounds of voting have failed in this outage. One has failed once the next has begun. */
 export function failedRounds(session: Session, now: Instant): number {
   const incident = incidentAt(session, "leaderless", now);
   if (incident?.type !== "leaderless" || incident.rounds < 2) return 0;
+
   // With the past in view, the count may include rounds that are yet to come.
   const { candidacies, terms = [] } = incident;
   return [...candidacies, ...terms].every(({ at }) => at <= now) ? incident.rounds - 1 : 0;
@@ -224,13 +236,13 @@ export function returnedMembers(
   const returns = (session ? sessionHistory(session).absences : []).flatMap(
     ({ uuid, end, cutOff }) => (end === undefined || end > now || cutOff ? [] : { uuid, end }),
   );
+
   const lastAt = returns.reduce((latest, { end }) => Math.max(latest, end), -Infinity);
   if (lastAt <= after) return [];
 
   const uuids = returns
     .filter(({ end }) => lastAt - end < SHORTEST_READING_MS)
     .map(({ uuid }) => uuid);
-
   return [...new Set(uuids)].filter((uuid) => {
     const node = cluster.nodes.get(uuid);
     return node !== undefined && isTakingPart(node) === "yes";
@@ -248,11 +260,12 @@ export function isUneventful(session: Session): boolean {
   return from === 0 && incidents.length === 0;
 }
 
-/** Whether something is still wrong after `ms`. */
+/** Whether something has been wrong for `ms`, and still is. */
 export function hasTroubleLasted(session: Session, ms: number, now: Instant): boolean {
   const confirmedAt = confirmedTime(session, now);
   return sessionHistory(session).incidents.some((incident) => {
     const { severity } = kindOf(incident);
+    // Trouble in the cluster is known to last only up to the last message; a lack of data goes on.
     const lasted = (severity === "blind" ? now : confirmedAt) - incident.begin;
     return incident.end === undefined && severity !== "news" && lasted >= ms;
   });

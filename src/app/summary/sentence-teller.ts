@@ -3,7 +3,7 @@ import type { Instant } from "../../core/base/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState, Connection } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
-import { turningPoints } from "./recent-past.ts";
+import { type TurningPoints, turningPoints } from "./recent-past.ts";
 import { withRequestNews } from "./request-news.ts";
 import { summarize } from "./summarize.ts";
 import type { SummarySentence } from "./summary.text.ts";
@@ -11,6 +11,10 @@ import type { SummarySentence } from "./summary.text.ts";
 export class SentenceTeller {
   #shown: ShownSentence | undefined;
 
+  /**
+   * Returns the sentence for `now`. The newest one may have to wait until the one on screen has been
+   * read, and a client's request or a press of a demo's button may replace either.
+   */
   tell(
     state: AppState,
     now: Instant,
@@ -19,8 +23,8 @@ export class SentenceTeller {
   ): SummarySentence {
     const next = summarize(state, now, line, connection);
     this.#shown = holdSentence(this.#shown, next, state, now, line);
-    return withRequestNews(this.#shown.sentence, state, now, line, () =>
-      turningPoints(state.session),
-    );
+
+    const readTurningPoints = (): TurningPoints => turningPoints(state.session);
+    return withRequestNews(this.#shown.sentence, state, now, line, readTurningPoints);
   }
 }

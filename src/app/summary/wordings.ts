@@ -14,6 +14,9 @@ const BOUNDARY = /“[^”]*”|\([^)]*\)|(?<end>[.?!](?= |$))/g;
  * The ways to say a sentence, in the order in which they are tried: whole, with brief caveats,
  * without its last sentences, as its gist, and as the header says it. The lead is never divided,
  * and every wording that claims anything keeps the caveats. `names` are those of the members.
+ *
+ * For example, “c is down. The cluster tolerates no more failures.” becomes “c is down.”, then
+ * “a leads. See Incidents for more.”, and at last “See Incidents for more.”
  */
 export function wordingsOf(
   { lead, rest, gist, caveats = [] }: SummarySentence,
@@ -22,15 +25,18 @@ export function wordingsOf(
 ): readonly Wording[] {
   const details = caveats.reduce((left, { full }) => left.replace(full, "").trim(), rest);
   const briefs = caveats.map(({ full, brief }) => (brief.length < full.length ? brief : full));
-  const isLeadWhole = /(?:^|[.?!…])$/.test(lead);
-  const ends = [...(isLeadWhole ? [0] : []), ...sentenceEnds(details, names)];
-  const pointer = problem ? text.seeProblem : text.seeMore;
 
+  // A lead such as “b was elected” needs the first sentence of the details to be complete.
+  const isLeadWhole = /(?:^|[.?!…])$/.test(lead);
+  const ends = [...(isLeadWhole ? [0] : []), ...findSentenceEnds(details, names)];
+  const shortened = ends
+    .toReversed()
+    .map((end) => ({ lead, rest: sentences(details.slice(0, end), ...briefs) }));
+
+  const pointer = problem ? text.seeProblem : text.seeMore;
   return [
     { lead, rest },
-    ...ends
-      .toReversed()
-      .map((end) => ({ lead, rest: sentences(details.slice(0, end), ...briefs) })),
+    ...shortened,
     ...(gist === undefined ? [] : [{ lead: gist, rest: sentences(...briefs) }]),
     { lead: text.headline(headline, remark), rest: sentences(...briefs, pointer) },
     { lead: pointer, rest: "" },
@@ -38,10 +44,11 @@ export function wordingsOf(
 }
 
 /** The offsets at which sentences end. A full stop in a name, such as “St. Paul”, ends none. */
-function sentenceEnds(words: string, names: ReadonlySet<string>): readonly number[] {
+function findSentenceEnds(words: string, names: ReadonlySet<string>): readonly number[] {
   const masked = [...names]
     .filter((name) => /[.?!]/.test(name))
     .reduce((all, name) => all.replaceAll(name, "_".repeat(name.length)), words);
+
   return [...masked.matchAll(BOUNDARY)]
     .filter(({ groups }) => groups?.["end"] !== undefined)
     .slice(0, SENTENCES_LIMIT)
