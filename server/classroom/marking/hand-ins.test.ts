@@ -102,6 +102,16 @@ test("an empty name is not replaced by another column", () => {
   expect(read(`Name,Link,Note\n,${URL},late`)).toEqual([""]);
 });
 
+test("a row above the first link is skipped if it doesn't reach the link's column", () => {
+  const table = `Spring,2027\nAnn,Lee,${URL}`;
+  expect(read(table)).toEqual(["Ann Lee"]);
+  expect(readHandIns(Buffer.from(table)).skipped).toEqual([1]);
+});
+
+test("a table is read if its first link is in a cell that goes on in the next line", () => {
+  expect(read(`Name,Link\nAnn,"${URL}\nThank you!"\nAbe,`)).toEqual(["Ann", `Abe: ${NONE}`]);
+});
+
 test("in mail the sender is the student", () => {
   const mails = [
     "From: =?utf-8?Q?Zo=C3=AB_Roy?= <zoe@example.org>",
