@@ -15,8 +15,10 @@ import type { NextStep } from "../../stream/protocol/index.ts";
 import { riskyStep, status, statusOfOthers, step, replicaList } from "../commands.ts";
 import type { Case, KindOfProblem, AffectedGroups, ProblemWords } from "../finding.ts";
 
+/** The most groups that a sentence names. */
 const NAMED = 3;
 const isAsking = (detail?: string): boolean => detail === "votes" || detail === "refused";
+/** The details that say that `others` run, but get too few answers. */
 const UNANSWERED = new Set([
   "votes",
   "no leader",
@@ -33,78 +35,7 @@ export const NO_MAJORITY: KindOfProblem = {
 
   words(found) {
     if (found.groups !== undefined) return groupWords(found, found.groups);
-    const { them, others = [], setup, tense, probably, when, count, detail, amount } = found;
-    const { voters = setup.voters, isLowerBound = false } = found;
-
-    const needs =
-      voters === undefined
-        ? "a majority of the voters"
-        : `${majorityOf({ voters })} of the ${countOf(voters, "voter")}`;
-    if (detail === "out of sight") {
-      const brief = `${them} reaches only a minority`;
-      const reached = tense(brief, `${them} reached only a minority ${when}`);
-      const sentence = `${reached}, so writes on its side ${tense("fail", "failed")}: a leader needs ${needs}.`;
-      return { brief, label: "no majority in reach", sentence };
-    }
-
-    // If the logs begin in the middle of the outage, they show only some of the elections.
-    const least = found.began?.earliest === -Infinity ? " at least" : "";
-    const times = count > 1 ? `${least} ${count.toLocaleString("en")} times` : "";
-    const has = tense(others.length === 1 ? "has" : "have", "");
-    const asked = `${them} ${tense(`${has} asked`, "asked")} for votes${times}`;
-
-    const lack = new Map([
-      ["votes", `${asked}, but no line shows a winner`],
-      ["refused", `${asked}, but others refused`],
-      ["stepped down", `${them} stepped down as leader ${found.at} because too few answered`],
-      ["behind", `too few ${tense("are", "were")} ${probably}both running and up to date`],
-      [
-        "out of reach",
-        `${them} ${tense("reaches", "reached")} too few, so writes on its side ${tense("fail", "failed")}`,
-      ],
-      ["unanswered", `too few ${tense("answer", "answered")} ${them}`],
-      ["stalls", `requests of ${them} ${tense("time", "timed")} out before they are committed`],
-      ["no leader", `${them} ${tense(`${has} had`, "had")} no leader ${tense(when, "then")}`],
-    ]).get(detail ?? "");
-
-    // Name `others` only while the outage lasts: afterwards, they may have been down for most of
-    // it.
-    const reach =
-      others.length === 0
-        ? `too few ${tense("are", "were")} ${probably}running`
-        : tense(`${them} ${probably}can't reach enough of the others`, "");
-
-    const shown = (them !== "" && lack) || reach;
-    const mayLack = isLowerBound || least !== "" || setup.members.some(setup.lacksLog);
-    const failed = `${mayLack ? "At least " : ""}${count.toLocaleString("en")} elections failed`;
-    const tries = count > 1 && !isAsking(detail) ? ` ${failed}.` : "";
-
-    const before =
-      amount === undefined
-        ? ""
-        : ` The last entry is ${amount.toLocaleString("en")} terms old, so this probably ` +
-          `began long before the logs do.`;
-
-    const isQuoted = detail !== undefined && lack === undefined;
-    const why = isQuoted
-      ? displayText(detail, 300)
-      : `a leader needs ${needs}${shown && `, and ${shown}`}`;
-    const lost = beginningOf(found);
-
-    // Sometimes only `others` are known to lack a majority: members without a log may have one.
-    const isOwn =
-      (found.effect === "risk" || detail === "unanswered" || detail === "out of reach") &&
-      them !== "";
-    const had = isOwn ? `${them} ${probably}lacked a` : `there was ${probably}no`;
-    const past = tense("", `${had} majority ${when}: `);
-    const own = `${them} ${probably}${others.length === 1 ? "lacks" : "lack"} a majority`;
-
-    return {
-      brief: isOwn ? own : `there is ${probably}no majority`,
-      title: isOwn ? own : `${probably}no majority`,
-      label: `${probably}no majority`,
-      sentence: `${past}${why}.${tries}${lost}${before}`,
-    };
+    return found.detail === "out of sight" ? minorityViewWords(found) : outageWords(found);
   },
   next(found) {
     if (found.groups !== undefined) return groupStep(found, found.groups);
@@ -132,7 +63,107 @@ export const NO_MAJORITY: KindOfProblem = {
   },
 };
 
-function beginningOf({ lostLeader, steppedDown, detail, setup: { nameOf } }: Case): string {
+/** Words the view of an exporter that doesn't lead. The members out of its sight may be fine. */
+function minorityViewWords(found: Case): ProblemWords {
+  const { them, tense, when } = found;
+  const brief = `${them} reaches only a minority`;
+  const reached = tense(brief, `${them} reached only a minority ${when}`);
+  const fail = tense("fail", "failed");
+  const sentence = `${reached}, so writes on its side ${fail}: ${needText(found)}.`;
+  return { brief, label: "no majority in reach", sentence };
+}
+
+/** Words the usual case: who lacks a majority, what shows that, and how it began. */
+function outageWords(found: Case): ProblemWords {
+  const { them, others = [], tense, probably, when, detail, effect } = found;
+
+  // Sometimes only `others` are known to lack a majority: members without a log may have one.
+  const isOfOneSide =
+    (effect === "risk" || detail === "unanswered" || detail === "out of reach") && them !== "";
+  const sideLacks = `${them} ${probably}${others.length === 1 ? "lacks" : "lack"} a majority`;
+  const had = isOfOneSide ? `${them} ${probably}lacked a` : `there was ${probably}no`;
+
+  const past = tense("", `${had} majority ${when}: `);
+  const more = `${electionsText(found)}${beginningText(found)}${lastEntryText(found)}`;
+
+  return {
+    brief: isOfOneSide ? sideLacks : `there is ${probably}no majority`,
+    title: isOfOneSide ? sideLacks : `${probably}no majority`,
+    label: `${probably}no majority`,
+    sentence: `${past}${reasonText(found)}.${more}`,
+  };
+}
+
+/** Such as “a leader needs 2 of the 3 voters, and too few answer n1”. */
+function reasonText(found: Case): string {
+  const { them, detail } = found;
+  const symptom = symptomText(found);
+  // A detail that is none of the keywords is a whole sentence.
+  if (detail !== undefined && symptom === undefined) return displayText(detail, 300);
+
+  // Nearly every symptom names `others`, so none is used without them.
+  const shown = symptom !== undefined && them !== "" ? symptom : reachText(found);
+  return shown === "" ? needText(found) : `${needText(found)}, and ${shown}`;
+}
+
+function needText({ setup, voters = setup.voters }: Case): string {
+  if (voters === undefined) return "a leader needs a majority of the voters";
+  return `a leader needs ${majorityOf({ voters })} of the ${countOf(voters, "voter")}`;
+}
+
+/** A clause on what the source shows. Undefined unless `detail` is one of the keywords. */
+function symptomText(found: Case): string | undefined {
+  const { them, others = [], tense, probably, at, when, count, detail } = found;
+  const least = beganBeforeLogs(found) ? " at least" : "";
+  const times = count > 1 ? `${least} ${count.toLocaleString("en")} times` : "";
+  const has = others.length === 1 ? "has" : "have";
+  const asked = `${them} ${tense(`${has} asked`, "asked")} for votes${times}`;
+
+  return new Map([
+    ["votes", `${asked}, but no line shows a winner`],
+    ["refused", `${asked}, but others refused`],
+    ["stepped down", `${them} stepped down as leader ${at} because too few answered`],
+    ["behind", `too few ${tense("are", "were")} ${probably}both running and up to date`],
+    [
+      "out of reach",
+      `${them} ${tense("reaches", "reached")} too few, so writes on its side ${tense("fail", "failed")}`,
+    ],
+    ["unanswered", `too few ${tense("answer", "answered")} ${them}`],
+    ["stalls", `requests of ${them} ${tense("time", "timed")} out before they are committed`],
+    ["no leader", `${them} ${tense(`${has} had`, "had")} no leader ${tense(when, "then")}`],
+  ]).get(detail ?? "");
+}
+
+/** The clause to use if no symptom is known. It may be empty. */
+function reachText({ them, others = [], tense, probably }: Case): string {
+  if (others.length === 0) return `too few ${tense("are", "were")} ${probably}running`;
+  // Name `others` only while the outage lasts: afterwards, they may have been down for most of it.
+  return tense(`${them} ${probably}can't reach enough of the others`, "");
+}
+
+/** If the logs begin in the middle of the outage, they show only some of the elections. */
+function beganBeforeLogs({ began }: Case): boolean {
+  return began?.earliest === -Infinity;
+}
+
+/** A sentence that counts the failed elections if there were several, unless the symptom does. */
+function electionsText(found: Case): string {
+  const { count, detail, isLowerBound = false, setup } = found;
+  if (count <= 1 || isAsking(detail)) return "";
+
+  const mayBeMore = isLowerBound || beganBeforeLogs(found) || setup.members.some(setup.lacksLog);
+  return ` ${mayBeMore ? "At least " : ""}${count.toLocaleString("en")} elections failed.`;
+}
+
+function lastEntryText({ amount }: Case): string {
+  if (amount === undefined) return "";
+  return (
+    ` The last entry is ${amount.toLocaleString("en")} terms old, so this probably ` +
+    `began long before the logs do.`
+  );
+}
+
+function beginningText({ lostLeader, steppedDown, detail, setup: { nameOf } }: Case): string {
   if (steppedDown !== undefined && detail !== "stepped down") {
     return ` It began when ${nameOf(steppedDown)} stepped down as leader: too few answered it.`;
   }
