@@ -30,7 +30,7 @@ import type { HistoryForms } from "../diagnosis/answer/history-forms.ts";
 import { jsonParts, logsJson, recordingJson } from "../diagnosis/answer/history-json.ts";
 import { type ListenFailure, listenToExporters } from "../diagnosis/sources/listen.ts";
 import { openPods } from "../diagnosis/sources/open-pods.ts";
-import type { FilesFailure } from "../diagnosis/sources/opened-files.ts";
+import type { FilesFailure, OpenedFiles } from "../diagnosis/sources/opened-files.ts";
 import { addressesAmong, exporterUrls, isBareName } from "../http/address.ts";
 import { reasonOf } from "../recording/log-files.ts";
 import type { OpenedBytes } from "../recording/input-files.ts";
@@ -78,24 +78,16 @@ export function history(
   });
 }
 
+/** Opens the input, works out its history, saves that for `--output`, and hands it to `use`. */
 export async function withHistory(
   targets: readonly string[],
   flags: HistoryFlags,
   io: Io,
   use: HistoryUse,
 ): Promise<ExitCode> {
-  const { output, force = false, group, kubectl: selector, namespace, context } = flags;
-  if (targets.length === 0 && selector === undefined) {
-    return exitWith(io, "Name logs, a recording, an exporter, or --kubectl SELECTOR.", EXIT.usage);
-  }
-
-  if (flags.json === true && flags.markdown === true) {
-    return exitWith(io, "Choose --json or --markdown, not both.", EXIT.usage);
-  }
-
-  if (output !== undefined && !force && existsSync(output)) {
-    return exitWith(io, `${output} is there already. Add --force to replace it.`);
-  }
+  const { group } = flags;
+  const refused = refuseBadFlags(targets, flags, io);
+  if (refused !== undefined) return refused;
 
   const addresses = use.ask ? undefined : addressesAmong(targets);
   const urls = addresses && exporterUrls(addresses);
@@ -105,52 +97,97 @@ export async function withHistory(
       : exitWith(io, urls.error, EXIT.usage);
   }
 
-  const noting = use.onNote ? { ...io, err: use.onNote, isMerged: false } : io;
-  const announce = use.onNote && ((text: string) => io.progress?.(text));
+  // A running cluster is recorded first, by listening to its exporters or in the caller's own way.
+  const notesIo = use.onNote ? { ...io, err: use.onNote, isMerged: false } : io;
+  const ask = urls ? () => listen(urls.value, targets, flags, notesIo, use) : use.ask;
+  const isLive = ask !== undefined;
+  if (isLive && group !== undefined) return exitWith(io, ONLY_LOGS);
 
-  const ask: HistoryUse["ask"] = urls
-    ? async () => {
-        const heard = await listenToExporters(urls.value, flags.for, noting, announce);
-        return heard.ok ? heard : fail({ sentence: noExporterText(heard.error, targets, use) });
-      }
-    : use.ask;
-  if (ask !== undefined && group !== undefined) return exitWith(io, ONLY_LOGS);
-
-  // The output may replace the input, which must then be copied first.
-  const readsInPlace = output === undefined;
-  const opened = await (selector === undefined
-    ? (ask?.() ?? openFiles(targets, { ...io, readsInPlace }))
-    : openPods({ selector, namespace, context }, noting));
+  const opened = await openInput(targets, flags, ask, io, notesIo);
   if (!opened.ok) return use.refuse(opened.error);
 
-  // The answer repeats these notes, so omit them on stderr if it goes to the same place as stdout.
-  const twice = "logs" in opened.value ? (opened.value.logs.skipped ?? []) : opened.value.notes;
-  for (const note of opened.value.notes) {
-    if (noting.isMerged !== true || !twice.includes(note)) noting.err(note);
-  }
-
+  const input = opened.value;
+  printNotes(input, notesIo);
   io.progress?.("Working out the history");
+
   const finish = async (found: Result<HistoryForms, string>): Promise<ExitCode> => {
     if (!found.ok) return use.refuse({ sentence: found.error });
-    const failure = await save(found.value, flags, noting);
-    return failure === undefined
-      ? use.print(found.value, ask !== undefined)
-      : exitWith(io, failure);
+    const failure = await save(found.value, flags, notesIo);
+    return failure === undefined ? use.print(found.value, isLive) : exitWith(io, failure);
   };
-  if ("logs" in opened.value) {
+
+  if ("logs" in input) {
     io.stopAtOnce?.();
     io.saveMemory?.();
-    return finish(ofLogs(opened.value.logs, group, opened.value.isPartial));
+    return finish(analyseLogs(input.logs, group, input.isPartial));
   }
 
   try {
     if (group !== undefined) return exitWith(io, ONLY_LOGS);
     // Ctrl-C ends the listening, and the history is still printed.
-    const stop = ask === undefined ? io.stop : undefined;
-    return await finish(await ofRecording(targets[0] ?? "", opened.value, stop, noting));
+    const stop = isLive ? undefined : io.stop;
+    return await finish(await analyseRecording(targets[0] ?? "", input, stop, notesIo));
   } finally {
-    opened.value.recording.close();
+    input.recording.close();
   }
+}
+
+/** Prints why the command can't run with these flags, and returns its exit code, or undefined. */
+function refuseBadFlags(
+  targets: readonly string[],
+  { kubectl, json, markdown, output, force = false }: HistoryFlags,
+  io: Io,
+): ExitCode | undefined {
+  if (targets.length === 0 && kubectl === undefined) {
+    return exitWith(io, "Name logs, a recording, an exporter, or --kubectl SELECTOR.", EXIT.usage);
+  }
+
+  if (json === true && markdown === true) {
+    return exitWith(io, "Choose --json or --markdown, not both.", EXIT.usage);
+  }
+
+  if (output !== undefined && !force && existsSync(output)) {
+    return exitWith(io, `${output} is there already. Add --force to replace it.`);
+  }
+
+  return undefined;
+}
+
+/** Opens the pods' logs, a recording of the running cluster, or the files, in that preference. */
+function openInput(
+  targets: readonly string[],
+  { kubectl: selector, namespace, context, output }: HistoryFlags,
+  ask: HistoryUse["ask"],
+  io: Io,
+  notesIo: Io,
+): Promise<Result<OpenedFiles, FilesFailure>> {
+  if (selector !== undefined) return openPods({ selector, namespace, context }, notesIo);
+  if (ask !== undefined) return ask();
+
+  // The output may replace the input, which must then be copied first.
+  return openFiles(targets, { ...io, readsInPlace: output === undefined });
+}
+
+function printNotes(input: OpenedFiles, io: Io): void {
+  // The answer repeats these notes, so omit them on stderr if it goes to the same place as stdout.
+  const repeated = "logs" in input ? (input.logs.skipped ?? []) : input.notes;
+  for (const note of input.notes) {
+    if (io.isMerged !== true || !repeated.includes(note)) io.err(note);
+  }
+}
+
+/** Records the exporters at `urls`, which the user wrote as `targets`. */
+async function listen(
+  urls: readonly string[],
+  targets: readonly string[],
+  flags: HistoryFlags,
+  io: Io,
+  use: HistoryUse,
+): Promise<Result<OpenedBytes, FilesFailure>> {
+  // If the caller collects the notes, “Listening to …” must not be one, so show it as progress.
+  const announce = use.onNote && ((text: string) => io.progress?.(text));
+  const heard = await listenToExporters(urls, flags.for, io, announce);
+  return heard.ok ? heard : fail({ sentence: noExporterText(heard.error, targets, use) });
 }
 
 function noExporterText(
@@ -160,6 +197,8 @@ function noExporterText(
 ): string {
   if (problems.length === 0 || problems.some(({ mayBeExporter }) => mayBeExporter)) return sentence;
   if (!targets.every(isBareName)) return notFound ?? sentence;
+
+  // A bare name may be a mistyped file name.
   const names = displayText(targets.join(", "), 200);
   return problems.every(({ isUnknownHost }) => isUnknownHost)
     ? `${names}: there is no such file, and no such host name. Check the spelling.`
@@ -184,7 +223,7 @@ function refuse({ sentence, logs }: FilesFailure, flags: HistoryFlags, io: Io): 
   return EXIT.failed;
 }
 
-function ofLogs(
+function analyseLogs(
   logs: ReadLogs,
   group: string | undefined,
   isPartial = false,
@@ -220,7 +259,7 @@ function noSuchGroup(wanted: string, groups: readonly string[]): string {
   return `These logs have no group ${quoted(wanted)}. They have ${listed}${rest}.`;
 }
 
-async function ofRecording(
+async function analyseRecording(
   name: string,
   {
     recording: stored,

@@ -33,6 +33,13 @@ export type OpenLocalExporter = (
   place: ListenOptions,
 ) => Promise<Result<LocalExporter, string>>;
 
+interface ShownExporter {
+  /** Its WebSocket URL, or a list of several. */
+  readonly address: string;
+  /** The exporter itself, if it runs in this process. */
+  readonly own: LocalExporter | undefined;
+}
+
 /** `folder` holds the built page. `openOwn` starts an exporter if no other is named. */
 export async function servePage(
   flags: PageFlags,
@@ -40,7 +47,7 @@ export async function servePage(
   io: Io,
   openOwn: OpenLocalExporter,
 ): Promise<ExitCode> {
-  const { host, exporter } = flags;
+  const { exporter } = flags;
   if (exporter === undefined && flags.port === flags.exportPort && flags.port !== 0) {
     io.err("The page and the exporter can't share a port. Choose another --port or --export-port.");
     return EXIT.usage;
@@ -54,69 +61,105 @@ export async function servePage(
     exporter === undefined ? await openOwn(guard, exporterListenOptions(flags)) : undefined;
   if (opened?.ok === false) return exitWith(io, opened.error);
 
+  // The page shows either our own exporter, or a named one whose stream we may have to pass on.
   const own = opened?.value;
-  const address = own?.address ?? exporter ?? "";
-
-  const passed =
-    exporter !== undefined && flags.publicExporter === undefined
-      ? new PassThrough(splitAddresses(exporter), guard, (sentence) => io.err(sentence))
-      : undefined;
-
-  const close = async (): Promise<void> => {
+  const passed = createPassThrough(flags, guard, io);
+  const closeStreams = async (): Promise<void> => {
     passed?.close();
     await own?.close(GOING_AWAY, "the exporter was stopped");
   };
 
-  // On loopback without a token, every browser uses the same address. Otherwise the exporter's
-  // address needs the host name by which the browser reached the page, so that its cookie is sent.
-  const hasOneAddress = isLoopbackHost(host) && guard.token === undefined;
-  const exporterFor = (name: string): string => {
-    if (own === undefined) return address;
-    const { query = "" } = own;
-    return `${hasOneAddress ? address : `ws://${hostInUrl(name)}:${own.port}`}${query}`;
-  };
-
   // If our port was taken, the page offers it as a possible exporter. We don't probe it, because
   // some exporters drop their viewer when another connects.
-  const isTaken = own !== undefined && hasMoved(flags.exportPort, own.port);
+  const isExportPortTaken = own !== undefined && hasMoved(flags.exportPort, own.port);
+  const shown: ShownExporter = { address: own?.address ?? exporter ?? "", own };
   const page = await openPage(flags, io, {
-    ...(isTaken && { offeredPort: flags.exportPort }),
+    ...(isExportPortTaken && { offeredPort: flags.exportPort }),
+    ...(own && pickPageOptions(own, flags)),
     guard,
     folder,
-    ...(own?.log !== undefined && { log: own.log }),
-    ...(own?.files && { files: own.files }),
-    // No buttons behind a proxy, where every viewer would seem to be on this machine.
-    demo: flags.publicExporter === undefined ? own?.demo : undefined,
     passed,
-    audience: own?.audience,
-    exporterFor: (name) => flags.publicExporter ?? exporterFor(name),
+    exporterFor: (name) => flags.publicExporter ?? chooseAddressForPage(name, shown, flags, guard),
   });
   if (!page.ok) {
     io.err(page.error);
-    await close();
+    await closeStreams();
     return EXIT.failed;
   }
 
-  if (isTaken) io.err(offerText(flags));
-  for (const complaint of own?.complaints ?? []) io.err(complaint);
-  const url = `http://${reachableHost(host)}:${page.value.port}/`;
-  reportAccess(host, guard, url, io);
-  const title = own?.title === undefined ? "" : ` (${own.title})`;
+  if (isExportPortTaken) io.err(offerText(flags));
+  announcePage(page.value.port, shown, flags, guard, io);
+
+  await untilStopped(io.stop);
+  await Promise.all([page.value.close(), closeStreams()]);
+  return EXIT.done;
+}
+
+/** Lets the page get a named exporter's stream through this server, unless a proxy is named. */
+function createPassThrough(
+  { exporter, publicExporter }: PageFlags,
+  guard: AccessGuard,
+  io: Io,
+): PassThrough | undefined {
+  if (exporter === undefined || publicExporter !== undefined) return undefined;
+  return new PassThrough(splitAddresses(exporter), guard, (sentence) => io.err(sentence));
+}
+
+/** What our own exporter adds to the page. */
+function pickPageOptions(
+  { log, files, demo, audience }: LocalExporter,
+  { publicExporter }: PageFlags,
+): Pick<PageServerOptions, "log" | "files" | "demo" | "audience"> {
+  return {
+    ...(log !== undefined && { log }),
+    ...(files && { files }),
+    // No buttons behind a proxy, where every viewer would seem to be on this machine.
+    demo: publicExporter === undefined ? demo : undefined,
+    audience,
+  };
+}
+
+/** The exporter's address for a browser that reached the page under the host name `name`. */
+function chooseAddressForPage(
+  name: string,
+  { address, own }: ShownExporter,
+  { host }: PageFlags,
+  guard: AccessGuard,
+): string {
+  if (own === undefined) return address;
+
+  // On loopback without a token, every browser uses the same address. Otherwise the exporter's
+  // address needs the host name by which the browser reached the page, so that its cookie is sent.
+  const hasOneAddress = isLoopbackHost(host) && guard.token === undefined;
+  const base = hasOneAddress ? address : `ws://${hostInUrl(name)}:${own.port}`;
+  return `${base}${own.query ?? ""}`;
+}
+
+/** Prints any warnings, then where the page is and what it shows, then how to use the cluster. */
+function announcePage(
+  pagePort: number,
+  { address, own }: ShownExporter,
+  flags: PageFlags,
+  guard: AccessGuard,
+  io: Io,
+): void {
+  const { complaints = [], title, usage } = own ?? {};
+  const url = `http://${reachableHost(flags.host)}:${pagePort}/`;
+  for (const complaint of complaints) io.err(complaint);
+  reportAccess(flags.host, guard, url, io);
 
   const listening = {
     page: guard.linkTo(url),
     exporter: own === undefined ? hideSecrets(address) : guard.linkTo(address),
-    ...(own?.title !== undefined && { title: own.title }),
-    ...(own?.usage && { more: own.usage.fields }),
+    ...(title !== undefined && { title }),
+    ...(usage && { more: usage.fields }),
   };
-
-  const sentence = `Raftglass shows ${hideSecrets(address)}${title} at ${listening.page}`;
+  const about = title === undefined ? "" : ` (${title})`;
+  const sentence = `Raftglass shows ${hideSecrets(address)}${about} at ${listening.page}`;
   announce(io, flags, listening, sentence);
-  if (flags.json !== true) for (const line of own?.usage?.lines ?? []) io.out(line);
-  await untilStopped(io.stop);
-  await Promise.all([page.value.close(), close()]);
 
-  return EXIT.done;
+  if (flags.json === true) return;
+  for (const line of usage?.lines ?? []) io.out(line);
 }
 
 /** Opens the page's port, and says so if it had to take another. */
