@@ -3,6 +3,7 @@ import { isUtf8 } from "node:buffer";
 import { cellsIn } from "../../../src/core/base/index.ts";
 import { decodeText, encodingOf } from "../../../src/core/inputs/index.ts";
 import { type ExerciseLink, LINK, type LinkedLine, linkedLines } from "./links-in-text.ts";
+import { findSetOffLines, readsLikeHeading } from "./list-headings.ts";
 
 export interface HandIn {
   readonly line: number;
@@ -20,13 +21,13 @@ interface HandIns {
 }
 
 export function readHandIns(bytes: Uint8Array): HandIns {
-  const text = textOf(bytes);
+  const text = decode(bytes);
   const isMail = /^(?:> ?)*From: .*@/m.test(text);
-  return isMail ? fromMail(text) : fromList(linkedLines(text));
+  return isMail ? readMail(text) : readList(linkedLines(text));
 }
 
 /** Decodes a file as Unicode, or else as Windows-1252, in which Excel saves CSV. */
-function textOf(bytes: Uint8Array): string {
+function decode(bytes: Uint8Array): string {
   const isUnicode = encodingOf(bytes.subarray(0, 256)) !== "utf-8" || isUtf8(bytes);
   return isUnicode ? decodeText(bytes) : new TextDecoder("windows-1252").decode(bytes);
 }
@@ -65,7 +66,7 @@ const withoutColon = (label: string): string => label.replace(/:$/, "").trim();
 const NAME =
   /^(?:[\p{Lu}\p{Lo}][\p{L}\p{M}'’.-]*,? (?:\S+ ){0,3})?[\p{Lu}\p{Lo}][\p{L}\p{M}'’-]*$/u;
 
-function fromMail(text: string): HandIns {
+function readMail(text: string): HandIns {
   const isEscaped = /^Content-Transfer-Encoding: quoted-printable/im.test(text);
   const mails: LinkedLine[][] = [[]];
 
@@ -78,7 +79,7 @@ function fromMail(text: string): HandIns {
   }
 
   const [before = [], ...others] = mails;
-  return { handIns: [...fromList(before).handIns, ...others.flatMap(handInsOfMail)], skipped: [] };
+  return { handIns: [...readList(before).handIns, ...others.flatMap(handInsOfMail)], skipped: [] };
 }
 
 function handInsOfMail(lines: readonly LinkedLine[]): readonly HandIn[] {
@@ -87,7 +88,7 @@ function handInsOfMail(lines: readonly LinkedLine[]): readonly HandIn[] {
   const names = linked.map(labelOf).filter((label) => NAME.test(withoutColon(label)));
   const from = lines[0];
   const body = lines.slice(lines.findIndex(({ text }) => text === ""));
-  if (new Set(names).size > 1) return fromList(body).handIns;
+  if (new Set(names).size > 1) return readList(body).handIns;
 
   const whole = {
     number: (linked[0] ?? from)?.number ?? 1,
@@ -97,15 +98,18 @@ function handInsOfMail(lines: readonly LinkedLine[]): readonly HandIn[] {
 
   // Prefer links with a run, because a reply also quotes the teacher's link to the task.
   const runs = whole.links.filter(({ runText }) => runText !== "");
-  return handInsOf(runs.length > 0 ? { ...whole, links: runs } : whole, senderIn(from?.text ?? ""));
+  return handInsOf(
+    runs.length > 0 ? { ...whole, links: runs } : whole,
+    readSender(from?.text ?? ""),
+  );
 }
 
 /** The sender's name or address in a `From:` header. Decodes non-ASCII names (RFC 2047). */
-function senderIn(header: string): string {
+function readSender(header: string): string {
   const [name = "", address = ""] = header.slice(header.indexOf(":") + 1).split(/[<>]/);
   const decoded = name.replace(/=\?[\w-]+\?([bq])\?([^?]*)\?=(?: (?==\?))?/gi, (_, kind, word) =>
     /b/i.test(String(kind))
-      ? textOf(Buffer.from(String(word), "base64"))
+      ? decode(Buffer.from(String(word), "base64"))
       : unquoted(String(word).replaceAll("_", " ")),
   );
   return decoded.replaceAll('"', "").trim() || address;
@@ -113,7 +117,7 @@ function senderIn(header: string): string {
 
 function unquoted(text: string): string {
   return text.replace(/(?:=[\dA-F]{2})+/g, (run) =>
-    textOf(Buffer.from(run.replaceAll("=", ""), "hex")),
+    decode(Buffer.from(run.replaceAll("=", ""), "hex")),
   );
 }
 
@@ -124,13 +128,13 @@ const NAME_COLUMN = /^(?!.*(?:user|file|group|course)).*name\b|^(?:student|nom|p
 const OTHER_COLUMN = /\b(?:links?|url|e-?mail|submission|answer)\b/i;
 
 /** Guesses a table's separator: the one that puts this line's link into a cell of its own. */
-function separatorIn({ text }: LinkedLine): string | undefined {
+function guessSeparator({ text }: LinkedLine): string | undefined {
   const isLink = (cell: string): boolean => cell.replace(/[<>\s]/g, "") === LINK;
   return SEPARATORS.find((sign) => text.includes(sign) && cellsIn(text, sign)?.some(isLink));
 }
 
 /** The separator and the columns with names, if the line is the header of a table. */
-function headerIn({ text, links }: LinkedLine): [string, number[]] | undefined {
+function readHeader({ text, links }: LinkedLine): [string, number[]] | undefined {
   for (const sign of links.length > 0 || text.includes("://") ? [] : SEPARATORS) {
     const cells = (cellsIn(text, sign) ?? []).map((cell) => cell.trim());
     const matching = (column: RegExp): number[] =>
@@ -145,7 +149,7 @@ function headerIn({ text, links }: LinkedLine): [string, number[]] | undefined {
 }
 
 /** Reads the row that begins at line `first`. Its quoted cells may span several lines. */
-function rowAt(lines: readonly LinkedLine[], first: number, separator: string) {
+function readRow(lines: readonly LinkedLine[], first: number, separator: string) {
   for (let count = 1; count <= CELL_LINES; count++) {
     const parts = lines.slice(first, first + count);
     const text = parts.map((part) => part.text).join(" ");
@@ -159,7 +163,11 @@ function rowAt(lines: readonly LinkedLine[], first: number, separator: string) {
  * The student's name in a row, from the name `columns`. A table without a header has none, so the
  * cells before the link are used, or else the first cell with text.
  */
-function nameIn(cells: readonly string[], columns: readonly number[], linkColumn: number): string {
+function findName(
+  cells: readonly string[],
+  columns: readonly number[],
+  linkColumn: number,
+): string {
   const chosen = columns.length > 0 ? columns.map((at) => cells[at]) : cells.slice(0, linkColumn);
   const isText = (cell = ""): boolean => cell !== "" && !cell.includes(LINK);
   const name = chosen.filter(isText).join(" ");
@@ -170,65 +178,120 @@ function nameIn(cells: readonly string[], columns: readonly number[], linkColumn
  * Reads a list or table. A line without a link counts as a student who handed in nothing if it has
  * the same form as the lines with links.
  */
-function fromList(all: readonly LinkedLine[]): HandIns {
+function readList(all: readonly LinkedLine[]): HandIns {
+  // Leave out blank lines, rules, empty rows, comments, and Excel's `sep=;`.
   const lines = all.filter(({ text }) => /[^\s,;"|-]/.test(text) && !/^#|^sep=.$/.test(text));
-  const firstLinked = lines.findIndex(({ links }) => links.length > 0);
-  const sample = lines[firstLinked];
-  if (sample === undefined) return { handIns: [], skipped: [] };
+  const list = guessLayout(lines);
+  if (list === undefined) return { handIns: [], skipped: [] };
 
-  const headerAt = lines.slice(0, firstLinked).findIndex((line) => headerIn(line));
-  const header = lines[headerAt];
-  const [usual, columns] = (header && headerIn(header)) ?? [separatorIn(sample), []];
-  const linkColumn = (cellsIn(sample.text, usual ?? ",") ?? []).findIndex((c) => c.includes(LINK));
   const handIns: HandIn[] = [];
   const skipped: number[] = [];
-  for (let at = headerAt + 1; at < lines.length; at++) {
-    const line = lines[at] ?? sample;
-    const next = lines[at + 1];
-    const isLinked = line.links.length > 0;
-    const separator = header || !isLinked ? usual : separatorIn(line);
-    const row = separator === undefined ? undefined : rowAt(lines, at, separator);
-    const isInList = header !== undefined || at > firstLinked;
-    const words = line.text.trim();
-    const [before = "", after] = words.split(/:(?:\s|$)|\s(?=\S+:\/\/)/);
-    if (row !== undefined && row.cells.length > 1) {
-      const own = row.cells.findIndex((cell) => cell.includes(LINK));
-      const name = nameIn(row.cells, columns, own >= 0 ? own : Math.max(0, linkColumn));
-
-      // A row above the first link, with words in the link column, is a header in another language.
-      const isStudent = isLinked || isInList || /^$|:\/\//.test(row.cells[linkColumn] ?? "-");
-      // Skip a repeated header, and a row that has only a heading but no name or link.
-      const isEntry =
-        (name !== "" || row.links.length > 0 || !readsLikeHeading(row.text, [])) &&
-        line.text !== header?.text;
-      if (isStudent && isEntry) {
-        handIns.push(...handInsOf({ ...line, ...row }, name));
-      } else {
-        skipped.push(line.number);
-      }
-
-      at += row.count - 1;
-    } else if (isLinked) {
-      handIns.push(...handInsOf(line, withoutColon(labelOf(line)), labelOf(line)));
-    } else if (!after && NAME.test(before) && next?.links.length && labelOf(next) === "") {
-      handIns.push(...handInsOf(next, before));
-      at++;
-    } else if (after === undefined ? isInList && NAME.test(before) : isStudentsLine(line, before)) {
-      handIns.push(...handInsOf(line, before));
-    } else {
-      skipped.push(line.number);
-    }
+  let at = list.headerAt + 1;
+  for (let line = lines[at]; line !== undefined; line = lines[at]) {
+    const entry = readTableEntry(line, at, list) ?? readPlainEntry(line, at, list);
+    if (entry.handIns.length === 0) skipped.push(line.number);
+    handIns.push(...entry.handIns);
+    at += entry.lineCount;
   }
 
-  return withoutHeadings({ handIns, skipped }, all, usual !== undefined);
+  return withoutHeadings({ handIns, skipped }, all, list.separator !== undefined);
 }
 
+/** The lines of a list or table, and how they are laid out. */
+interface ListLayout {
+  readonly lines: readonly LinkedLine[];
+  /** The index of the first line with a link. */
+  readonly firstLinked: number;
+  readonly header: LinkedLine | undefined;
+  /** The index of the header; -1 without one. */
+  readonly headerAt: number;
+  /** What separates the cells of the header, or else of the first link's line, if anything does. */
+  readonly separator: string | undefined;
+  /** Empty without a header. */
+  readonly nameColumns: readonly number[];
+  /** The column of the first link; -1 if its line can't be cut into cells. */
+  readonly linkColumn: number;
+}
+
+/** What one student's line or lines give. A line that gives no hand-in is skipped. */
+interface Entry {
+  readonly handIns: readonly HandIn[];
+  readonly lineCount: number;
+}
+
+/** Goes by the first line with a link, and a header above it. Undefined if no line has a link. */
+function guessLayout(lines: readonly LinkedLine[]): ListLayout | undefined {
+  const firstLinked = lines.findIndex(({ links }) => links.length > 0);
+  const sample = lines[firstLinked];
+  if (sample === undefined) return undefined;
+
+  const headerAt = lines.slice(0, firstLinked).findIndex((line) => readHeader(line));
+  const header = lines[headerAt];
+  const [separator, nameColumns] = (header && readHeader(header)) ?? [guessSeparator(sample), []];
+
+  const cells = cellsIn(sample.text, separator ?? ",") ?? [];
+  const linkColumn = cells.findIndex((cell) => cell.includes(LINK));
+  return { lines, firstLinked, header, headerAt, separator, nameColumns, linkColumn };
+}
+
+/** Whether the students have begun at this index: below a header, or else below the first link. */
+function isAmongStudents(at: number, { header, firstLinked }: ListLayout): boolean {
+  return header !== undefined || at > firstLinked;
+}
+
+/** Reads a row such as `Ann,Lee,https://…`. Undefined if the line doesn't have several cells. */
+function readTableEntry(line: LinkedLine, at: number, list: ListLayout): Entry | undefined {
+  const { lines, header, nameColumns, linkColumn } = list;
+  const isLinked = line.links.length > 0;
+  // Without a header, each line with a link may have a separator of its own.
+  const separator = header === undefined && isLinked ? guessSeparator(line) : list.separator;
+  const row = separator === undefined ? undefined : readRow(lines, at, separator);
+  if (row === undefined || row.cells.length <= 1) return undefined;
+
+  const ownLinkColumn = row.cells.findIndex((cell) => cell.includes(LINK));
+  const nameEnd = ownLinkColumn >= 0 ? ownLinkColumn : Math.max(0, linkColumn);
+  const name = findName(row.cells, nameColumns, nameEnd);
+
+  // A row above the first link, with words in the link column, is a header in another language.
+  const isStudent =
+    isLinked || isAmongStudents(at, list) || /^$|:\/\//.test(row.cells[linkColumn] ?? "-");
+  const isOnlyHeading = name === "" && row.links.length === 0 && readsLikeHeading(row.text, []);
+  const isRepeatedHeader = line.text === header?.text;
+  const isSkipped = !isStudent || isOnlyHeading || isRepeatedHeader;
+
+  return { handIns: isSkipped ? [] : handInsOf({ ...line, ...row }, name), lineCount: row.count };
+}
+
+/** Reads a line such as `Ann: https://…`, `Abe: later` or `Dia Roy`. */
+function readPlainEntry(line: LinkedLine, at: number, list: ListLayout): Entry {
+  if (line.links.length > 0) {
+    const label = labelOf(line);
+    return { handIns: handInsOf(line, withoutColon(label), label), lineCount: 1 };
+  }
+
+  // A name ends at a colon, or before a URL that is no exercise's link.
+  const [before = "", after] = line.text.trim().split(/:(?:\s|$)|\s(?=\S+:\/\/)/);
+
+  // A name that stands alone may have its link on the next line.
+  const next = list.lines[at + 1];
+  if (!after && NAME.test(before) && next?.links.length && labelOf(next) === "") {
+    return { handIns: handInsOf(next, before), lineCount: 2 };
+  }
+
+  const isStudent =
+    after === undefined
+      ? isAmongStudents(at, list) && NAME.test(before)
+      : isStudentsLine(line, before);
+  return { handIns: isStudent ? handInsOf(line, before) : [], lineCount: 1 };
+}
+
+/** Skips the headings, such as `Group B`, that were read as students without a link. */
 function withoutHeadings(
   { handIns, skipped }: HandIns,
   lines: readonly LinkedLine[],
   isTable: boolean,
 ): HandIns {
-  const setOff = setOffLines(isTable ? [] : lines);
+  const setOff = findSetOffLines(isTable ? [] : lines);
   const listed = new Set(lines.flatMap(({ number, text }) => (HAS_NONE.test(text) ? number : [])));
   const names = handIns.filter(({ link }) => link !== NO_LINK).map(({ name }) => name);
   const isHeading = ({ line, name, link }: HandIn): boolean =>
@@ -251,75 +314,4 @@ const FIELD_LABEL =
 function isStudentsLine({ text }: LinkedLine, before: string): boolean {
   const isName = NAME.test(before) || /^[\p{L}\d._@-]+$/u.test(before);
   return (isName || text.includes("#run=")) && !FIELD_LABEL.test(before);
-}
-
-// The rest of this file tells a list's headings from the names of students who handed in nothing.
-
-/**
- * Words that mark a heading. Some count only at the start, as they may be surnames, and none counts
- * before a digit, as in the login `student7`.
- */
-const HEADING_WORD = new RegExp(
-  String.raw`(?<!\p{L})(?:groupe?|gruppe|grupp?o|groep|team|section|^class|cohort|course|lab|` +
-    String.raw`tutorial|seminar|session|^room|^batch|(?:re)?submission|hand-in|student|exercise|` +
-    String.raw`assignment|homework|morning|afternoon|evening|retake|resit|^late)s?(?![\p{L}\d])`,
-  "iu",
-);
-/**
- * Words that mark a heading only alone or with a number or letter, as they may be part of a name.
- */
-const WHOLE_HEADING = new RegExp(
-  String.raw`^(?:(?:mon|tues|wednes|thurs|fri)day|week|part|task|year|missing|others?|total)` +
-    String.raw`(?: (?:\d.*|\w|[ap]m|[ivx]+|one|two|three))?$`,
-  "i",
-);
-const FULL_NAME = /^\p{Lu}\S+ .*\p{Lu}\p{Ll}+$/u;
-const UNDERLINE = /^\s*(?:-{3,}|={3,})\s*$/;
-
-const firstWord = (text: string): string => /\p{L}+/u.exec(text)?.[0].toLowerCase() ?? "";
-const indentOf = (text: string): number => text.search(/[^\s*•-]/);
-
-/**
- * Whether the text has a word that is typical of headings. `names` are the students with links. If
- * most of them have that word too, as in "Team 1", the text is a name.
- */
-function readsLikeHeading(text: string, names: readonly string[]): boolean {
-  if (text.includes("@")) return false;
-  const word = (HEADING_WORD.exec(text) ?? WHOLE_HEADING.exec(text))?.[0];
-  if (word === undefined) return false;
-  const same = new RegExp(String.raw`\b${firstWord(word)}(?![a-z])`, "i");
-  return 2 * names.filter((name) => same.test(name)).length <= names.length;
-}
-
-/**
- * The numbers of the lines that are laid out as headings, such as by underlining, indentation or
- * blank lines. `lines` must include the blank ones.
- */
-function setOffLines(lines: readonly LinkedLine[]): ReadonlySet<number> {
-  const isBlank = (at: number): boolean => (lines[at]?.text ?? "").trim() === "";
-  const isLinked = (at: number): boolean => (lines[at]?.links.length ?? 0) > 0;
-  const isDense = lines.some((_, at) => isLinked(at) && isLinked(at + 1));
-  const first = lines.findIndex((_, at) => isLinked(at));
-  const hasNameAbove = lines[first]?.text.trim() === LINK;
-  const stemOf = (text: string): string | undefined => /^(.+) \w:?$/.exec(text.trim())?.[1];
-  const above = lines.slice(0, Math.max(0, first - Number(hasNameAbove)));
-  const isUntitled = above.every((_, at) => isBlank(at));
-  const titles = new Set(above.flatMap(({ text }) => stemOf(text) ?? []));
-
-  const headings = lines.filter(({ text }, at) => {
-    const next = lines[at + 1]?.text ?? "";
-    if (/:\s*\S/.test(text)) return false;
-    if (titles.has(stemOf(text) ?? "")) return true;
-    if (UNDERLINE.test(next) && !UNDERLINE.test(lines[at - 1]?.text ?? "")) return true;
-    if (isLinked(at + 1) && indentOf(next) > indentOf(text)) return true;
-
-    // What remains is a heading only after a blank line, and without the colon of a student's line.
-    if (text.includes(":") || !isBlank(at - 1)) return false;
-    // If the list doesn't begin with a heading, a full name after a blank line is still a student.
-    if (isUntitled && FULL_NAME.test(text.trim())) return false;
-
-    return isLinked(at + 1) || (isDense && isBlank(at + 1) && isLinked(at + 2));
-  });
-
-  return new Set(headings.map(({ number }) => number));
 }
