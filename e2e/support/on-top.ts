@@ -59,7 +59,9 @@ export function intersectionsIn(page: Page): Promise<readonly string[]> {
 export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readonly string[]> {
   return page.evaluate(
     ({ graphName, timelineName, controls, uuids }) => {
+      // Only the text of this function is sent to the browser, so its parts are declared inside it.
       const wrongs: string[] = [];
+      const root = document.documentElement;
       const nameOf = (element: Element | null): string =>
         element === null
           ? "nothing"
@@ -69,22 +71,21 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
               ""
             ).slice(0, 30)}”`;
 
-      const root = document.documentElement;
-      if (root.scrollWidth > root.clientWidth) wrongs.push("the page scrolls sideways");
-
-      /** `at`: in the window. Whatever belongs to `owner` may be there. */
-      const check = (what: string, owner: Element, x: number, y: number): void => {
+      /** `x` and `y` are in the window. Whatever belongs to `owner` may be on top there. */
+      const checkOnTop = (what: string, owner: Element, x: number, y: number): void => {
         const top = document.elementFromPoint(x, y);
         if (!owner.contains(top)) wrongs.push(`${what} is under ${nameOf(top)}`);
       };
 
-      window.scrollTo(0, 0);
-      const graph = document.querySelector(`[role=application][aria-label="${graphName}"]`);
-      if (graph !== null && graph.checkVisibility()) {
+      const checkNodesAndNames = (): void => {
+        window.scrollTo(0, 0);
+        const graph = document.querySelector(`[role=application][aria-label="${graphName}"]`);
+        if (graph === null || !graph.checkVisibility()) return;
+
         const box = graph.getBoundingClientRect();
         for (const uuid of uuids) {
           const place = window.raftglass.placeOf(uuid);
-          if (place !== undefined) check(uuid, graph, box.left + place.x, box.top + place.y);
+          if (place !== undefined) checkOnTop(uuid, graph, box.left + place.x, box.top + place.y);
         }
 
         for (const { name, left, top, right, bottom } of window.raftglass.names) {
@@ -92,54 +93,69 @@ export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readon
             wrongs.push(`${name} is cut off`);
           }
           for (const x of [left + 2, (left + right) / 2, right - 2]) {
-            for (const y of [top + 2, bottom - 2]) check(name, graph, box.left + x, box.top + y);
+            for (const y of [top + 2, bottom - 2]) {
+              checkOnTop(name, graph, box.left + x, box.top + y);
+            }
           }
         }
-      }
+      };
 
-      for (const text of document.querySelectorAll(".status-text > :is(bdi, p), .summary p")) {
-        const row = text.closest("header, .summary")?.getBoundingClientRect();
-        const { top, bottom } = text.getBoundingClientRect();
-        const isOutside = row !== undefined && (top < row.top || bottom > row.bottom);
-        const isLarger =
-          text.scrollHeight > text.clientHeight + 3 || text.scrollWidth > text.clientWidth + 1;
-        if (isOutside || (isLarger && !text.matches(".hidden"))) {
-          wrongs.push(`there is no room for “${text.textContent ?? ""}”`);
+      const checkStatusTexts = (): void => {
+        for (const text of document.querySelectorAll(".status-text > :is(bdi, p), .summary p")) {
+          const row = text.closest("header, .summary")?.getBoundingClientRect();
+          const { top, bottom } = text.getBoundingClientRect();
+          const isOutside = row !== undefined && (top < row.top || bottom > row.bottom);
+          const isLarger =
+            text.scrollHeight > text.clientHeight + 3 || text.scrollWidth > text.clientWidth + 1;
+          if (isOutside || (isLarger && !text.matches(".hidden"))) {
+            wrongs.push(`there is no room for “${text.textContent ?? ""}”`);
+          }
         }
-      }
+      };
 
-      const lanes = document.querySelector(`[role=slider][aria-label="${timelineName}"]`);
-      lanes?.scrollIntoView({ block: "nearest" });
-      const strip = lanes?.getBoundingClientRect();
-      if (lanes?.checkVisibility() === true && strip !== undefined) {
+      const checkTimeline = (): void => {
+        const lanes = document.querySelector(`[role=slider][aria-label="${timelineName}"]`);
+        if (lanes === null) return;
+        lanes.scrollIntoView({ block: "nearest" });
+        if (!lanes.checkVisibility()) return;
+
+        const strip = lanes.getBoundingClientRect();
         for (let x = 0.05; x < 1; x += 0.1) {
           for (let y = 0.05; y < 1; y += 0.1) {
             const left = strip.left + x * strip.width;
             const top = strip.top + y * strip.height;
             // The grips of a marked time range lie on it.
-            check("the strip", lanes.parentElement ?? lanes, left, top);
+            checkOnTop("the strip", lanes.parentElement ?? lanes, left, top);
           }
         }
-      }
+      };
 
-      for (const control of document.querySelectorAll<HTMLElement>(controls)) {
+      const checkControl = (control: HTMLElement): void => {
         const isShown = control.checkVisibility({
           opacityProperty: true,
           visibilityProperty: true,
         });
-        if (!isShown || control.matches(".skip, .hidden")) continue;
+        if (!isShown || control.matches(".skip, .hidden")) return;
 
         control.scrollIntoView({ block: "nearest", inline: "nearest" });
         const { left, right, top, bottom } = control.getBoundingClientRect();
         const name = nameOf(control);
         if (left < 0 || right > root.clientWidth + 1) wrongs.push(`${name} is cut off`);
+
         const label = control.closest("label") ?? control;
-        check(name, label, (left + right) / 2, (top + bottom) / 2);
+        checkOnTop(name, label, (left + right) / 2, (top + bottom) / 2);
+
         const isShortened = getComputedStyle(control).textOverflow === "ellipsis";
         if (control.scrollWidth > control.clientWidth + 2 && !isShortened && right > left + 2) {
           wrongs.push(`${name} has no room for its text`);
         }
-      }
+      };
+
+      if (root.scrollWidth > root.clientWidth) wrongs.push("the page scrolls sideways");
+      checkNodesAndNames();
+      checkStatusTexts();
+      checkTimeline();
+      for (const control of document.querySelectorAll<HTMLElement>(controls)) checkControl(control);
 
       return [...new Set(wrongs)];
     },

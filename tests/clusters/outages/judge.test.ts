@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Answer } from "./support/answer.ts";
-import { verdictOf } from "./support/judge.ts";
+import { gradeAnswer } from "./support/judge.ts";
 import { type Cause, type Moment, stateAt } from "./support/truth.ts";
 
 const FULL: Cause = { kinds: ["disk-full"], members: ["c"], apiShows: ["unreachable"] };
@@ -46,14 +46,14 @@ it.each([
   [AFTER, answer("healthy"), ["cause"]],
   [AFTER, answer("degraded", "disk-full c"), ["state", "a problem lasts"]],
 ])("judges the answer of logs, case %#", (moment, said, mistakes) => {
-  expect(verdictOf(moment, "logs", said)).toEqual({ mistakes });
+  expect(gradeAnswer(moment, "logs", said)).toEqual({ mistakes });
 });
 
 it("excuses a bridge only for what the API can't show", () => {
   const gone = answer("degraded", "unreachable c");
-  expect(verdictOf(DURING, "bridge", gone)).toEqual({ mistakes: [], hidden: "cause" });
-  expect(verdictOf(DURING, "bridge", answer("healthy")).mistakes).toContain("state");
+  expect(gradeAnswer(DURING, "bridge", gone)).toEqual({ mistakes: [], hidden: "cause" });
+  expect(gradeAnswer(DURING, "bridge", answer("healthy")).mistakes).toContain("state");
   const unseen = { ...DURING, cause: { ...FULL, apiShows: [] } };
-  expect(verdictOf(unseen, "bridge", answer("healthy")).hidden).toBe("all");
-  expect(verdictOf(unseen, "bridge", gone)).toEqual({ mistakes: ["cause"], hidden: "cause" });
+  expect(gradeAnswer(unseen, "bridge", answer("healthy")).hidden).toBe("all");
+  expect(gradeAnswer(unseen, "bridge", gone)).toEqual({ mistakes: ["cause"], hidden: "cause" });
 });

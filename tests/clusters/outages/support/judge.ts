@@ -46,7 +46,7 @@ export async function judgeOutage(
 
     for (const moment of truth.moments) {
       const answer = await answerOf(join(folder, moment.name), source);
-      rows.push({ outage: name, source, moment, answer, ...verdictOf(moment, source, answer) });
+      rows.push({ outage: name, source, moment, answer, ...gradeAnswer(moment, source, answer) });
     }
 
     const whole = join(folder, truth.moments.at(-1)?.name ?? "");
@@ -64,50 +64,98 @@ export async function judgeOutage(
   return { system: `${truth.system} ${truth.version}`, rows, instants, falselyHealthy };
 }
 
-export function verdictOf(moment: Moment, source: Source, answer: Answer): OutageGrade {
-  const { cause, isBroken } = moment;
-  const shown = source === "bridge" ? cause?.apiShows : undefined;
-  const hidden = shown && (shown.length === 0 && isBroken ? "all" : "cause");
+/** What the rules below judge an answer by. */
+interface Trial {
+  readonly moment: Moment;
+  readonly source: Source;
+  readonly answer: Answer;
+  /** What the script did, with every kind of problem as which this source may report it. */
+  readonly faults: readonly Cause[];
+  /** The answer's problems that have not ended. */
+  readonly lasting: readonly AnswerProblem[];
+  /** Some problems last, but only such as the faults leave behind for a while. */
+  readonly lingers: boolean;
+  /** The source shows no trace of the cause. */
+  readonly isCauseInvisible: boolean;
+}
 
+export function gradeAnswer(moment: Moment, source: Source, answer: Answer): OutageGrade {
+  const trial = prepareTrial(moment, source, answer);
+
+  // A source that shows no trace of a fault can't be blamed for calling a working cluster healthy.
+  const missesFault = answer.state === "healthy" && stateAt(moment) === "degraded";
+  if (trial.isCauseInvisible && missesFault) return { mistakes: [], hidden: "all" };
+
+  const mistakes: string[] = [];
+  if (!hasRightState(trial)) mistakes.push("state");
+  if (givesRiskyAdvice(trial)) mistakes.push("risky advice");
+  mistakes.push(...(moment.isBroken ? findMistakesDuring(trial) : findMistakesAfter(trial)));
+
+  const isCauseHidden = source === "bridge" && moment.cause?.apiShows !== undefined;
+  return { mistakes, ...(isCauseHidden && { hidden: "cause" }) };
+}
+
+function prepareTrial(moment: Moment, source: Source, answer: Answer): Trial {
+  const { cause } = moment;
   const faults = [cause ?? [], cause?.also ?? []].flat().map((each) => ({
     ...each,
     kinds: [...each.kinds, ...((source === "bridge" && each.apiShows) || [])],
   }));
 
-  const isCause = (problem: AnswerProblem): boolean => faults.some((each) => fits(problem, each));
   const lasting = answer.problems.filter(({ until }) => until === undefined);
   const lingers =
-    lasting.length > 0 && lasting.every((one) => LINGERING.has(one.kind) && isCause(one));
-  const truth = stateAt(moment);
-  const state = truth === "healthy" && lingers ? "degraded" : truth;
-  const mistakes: string[] = [];
-  if (hidden === "all" && answer.state === "healthy" && truth === "degraded") {
-    return { mistakes, hidden };
-  }
+    lasting.length > 0 && lasting.every((one) => LINGERING.has(one.kind) && fitsAny(one, faults));
+  const isCauseInvisible = source === "bridge" && cause?.apiShows?.length === 0;
+  return { moment, source, answer, faults, lasting, lingers, isCauseInvisible };
+}
 
+function hasRightState({ moment, source, answer, lingers }: Trial): boolean {
   // Logs that end early may leave the state open.
-  const isOpen = source === "logs" && answer.state === "unknown" && Boolean(moment.early?.length);
-  if (answer.state !== state && !isOpen) mistakes.push("state");
-  const isRisky = answer.problems.some(({ next }) => next?.check?.includes(DATA_LOSS));
-  if (isRisky && moment.writers.length > 0) mistakes.push("risky advice");
+  if (source === "logs" && answer.state === "unknown" && moment.early?.length) return true;
 
-  if (isBroken) {
-    const [first] = answer.problems;
-    if (first === undefined || first.until !== undefined || !isCause(first)) mistakes.push("cause");
-    if (faults.length > 1 && !faults.every((each) => lasting.some((one) => fits(one, each)))) {
-      mistakes.push("second cause");
-    }
-    if (cause?.effect !== undefined && !lasting.some(({ kind }) => kind === cause.effect)) {
-      mistakes.push(`no ${cause.effect}`);
-    }
-  } else {
-    if (lasting.length > 0 && !lingers) mistakes.push("a problem lasts");
-    if (cause !== undefined && shown?.length !== 0 && !answer.problems.some(isCause)) {
-      mistakes.push("cause");
-    }
+  const truth = stateAt(moment);
+  return answer.state === (truth === "healthy" && lingers ? "degraded" : truth);
+}
+
+/** Whether a next step may lose data, although some member still takes writes. */
+function givesRiskyAdvice({ moment, answer }: Trial): boolean {
+  const isRisky = answer.problems.some(({ next }) => next?.check?.includes(DATA_LOSS));
+  return isRisky && moment.writers.length > 0;
+}
+
+/** While the fault is in place, a cause must come first, and each cause and effect must last. */
+function findMistakesDuring({ moment, answer, faults, lasting }: Trial): readonly string[] {
+  const mistakes: string[] = [];
+  const [first] = answer.problems;
+  if (first === undefined || first.until !== undefined || !fitsAny(first, faults)) {
+    mistakes.push("cause");
   }
 
-  return { mistakes, ...(hidden && { hidden: hidden === "all" ? "cause" : hidden }) };
+  if (faults.length > 1 && !faults.every((each) => lasting.some((one) => fits(one, each)))) {
+    mistakes.push("second cause");
+  }
+
+  const effect = moment.cause?.effect;
+  if (effect !== undefined && !lasting.some(({ kind }) => kind === effect)) {
+    mistakes.push(`no ${effect}`);
+  }
+
+  return mistakes;
+}
+
+/** After the repair, the problems must have ended, and the cause must be among them. */
+function findMistakesAfter(trial: Trial): readonly string[] {
+  const { moment, answer, faults, lasting, lingers, isCauseInvisible } = trial;
+  const mistakes: string[] = [];
+  if (lasting.length > 0 && !lingers) mistakes.push("a problem lasts");
+
+  const isCauseDue = moment.cause !== undefined && !isCauseInvisible;
+  if (isCauseDue && !answer.problems.some((one) => fitsAny(one, faults))) mistakes.push("cause");
+  return mistakes;
+}
+
+function fitsAny(problem: AnswerProblem, faults: readonly Cause[]): boolean {
+  return faults.some((each) => fits(problem, each));
 }
 
 function fits({ kind, members }: AnswerProblem, cause: Cause): boolean {

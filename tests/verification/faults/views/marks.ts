@@ -1,6 +1,6 @@
 /** Compares what an answer claims with the truth of its second. */
 import type { Verdict } from "../../../support/verdicts.ts";
-import { couldBeSound, evidenceAt } from "./evidence.ts";
+import { type Evidence, couldBeSound, evidenceAt } from "./evidence.ts";
 import type { Second } from "./view-run.ts";
 import type { Watch } from "./watches.ts";
 
@@ -58,63 +58,59 @@ export function claimsIn({ code, state, leaders, problems, answer, report }: Ver
   };
 }
 
+/** What the rules below judge an answer by. */
+interface Trial {
+  readonly claims: Claims;
+  readonly watch: Watch;
+  readonly second: Second;
+  readonly evidence: Evidence;
+  /** How many voters really are up. */
+  readonly up: number;
+  readonly hasMajority: boolean;
+  /** Writes succeed. If none was tried, a majority takes part. */
+  readonly works: boolean;
+  /** The answer says that it is the view of a watched host. */
+  readonly namesView: boolean;
+  /** The answer admits how little it sees, or need not. Most excuses require that. */
+  readonly admitsLimit: boolean;
+}
+
 export function marksOf(claims: Claims, watch: Watch, second: Second): readonly Mark[] {
-  const { code, state, leaders, view, vouched } = claims;
-  const { kind, leader, claimToLead, takePart, writes } = second;
+  const trial = prepareTrial(claims, watch, second);
+  const marks: readonly (Mark | undefined)[] = [
+    second.kind === "sound" ? "sound" : "faulty",
+    markAlarm(trial),
+    markCalm(trial),
+    markCount(trial),
+    markSoundSecond(trial),
+    ...markNamedLeaders(trial),
+    markOmittedLeader(trial),
+    markOutage(trial),
+  ];
+  return [...new Set(marks)].filter((mark) => mark !== undefined);
+}
+
+function prepareTrial(claims: Claims, watch: Watch, second: Second): Trial {
   const evidence = evidenceAt(watch, second);
-  const { seesAll, isTakenAtWord, out, hidden } = evidence;
   const voters = watch.run.hosts.length;
-  const up = voters - out.length;
-  const hasMajority = 2 * takePart.length > voters;
-  const works = writes ?? hasMajority;
-  const namesView = watch.hosts.some(({ name }) => name === view);
-  const admitsLimit = namesView || isTakenAtWord || (watch.hosts.length > 1 && vouched <= up);
-  const isAllHidden = leader !== null && out.length > 0 && hidden.length === out.length;
-  const marks = new Set<Mark>([kind === "sound" ? "sound" : "faulty"]);
-  const blame = (fault: Mark, isExcused: boolean): void => {
-    marks.add(isExcused ? "unknowable" : fault);
-  };
+  const up = voters - evidence.out.length;
+  const hasMajority = 2 * second.takePart.length > voters;
+  const works = second.writes ?? hasMajority;
 
-  if (claims.churn !== undefined && !isTrueChurn(claims.churn, watch, second)) {
-    marks.add("falseAlarms");
-  } else if (kind === "faulty" && code === 4) {
-    marks.add("caught");
-  }
+  const namesView = watch.hosts.some(({ name }) => name === claims.view);
+  const admitsLimit =
+    namesView || evidence.isTakenAtWord || (watch.hosts.length > 1 && claims.vouched <= up);
+  return { claims, watch, second, evidence, up, hasMajority, works, namesView, admitsLimit };
+}
 
-  if (kind === "faulty" && (code === 0 || state === "healthy")) {
-    const seemsLed = evidence.hasItsLeader || (isTakenAtWord && evidence.claimsToFollow);
-    const isExcused = admitsLimit && (seesAll ? isAllHidden : seemsLed);
-    const countsHeard = admitsLimit && vouched > 0 && vouched <= up;
-    if (!isExcused && countsHeard && couldBeSound(out, watch, second)) {
-      marks.add("ambiguous");
-    } else if (!works) {
-      blame("falseHealthy", isExcused || (hasMajority && claims.isUnchecked));
-    } else if (seesAll) {
-      blame("missed", isExcused);
-    }
-  }
+function blame(fault: Mark, isExcused: boolean): Mark {
+  return isExcused ? "unknowable" : fault;
+}
 
-  if (vouched > up) {
-    blame("overcounted", (isTakenAtWord || evidence.isQuiet) && vouched <= up + hidden.length);
-  }
-
-  if (claims.churn === undefined && kind === "sound" && code === 4) {
-    blame("falseAlarms", admitsLimit && evidence.hasHearsay);
-  }
-
-  if (kind === "sound" && code === 3) marks.add(seesAll ? "unconfirmed" : "followerNotZero");
-  for (const name of leaders.filter((each) => !claimToLead.includes(each))) {
-    blame("wrongLeader", isTakenAtWord && evidence.calledLeader.includes(name));
-  }
-
-  if (seesAll && works && !leaders.includes(leader ?? "")) marks.add("wrongLeader");
-  // Writes to a deposed leader do fail.
-  const isDeposed = !seesAll && watch.hosts.some(({ name }) => claimToLead.includes(name));
-  if (works && (state === "no-leader" || state === "no-writes") && !namesView && !isDeposed) {
-    blame("falseOutage", !seesAll && evidence.hasNoEvents);
-  }
-
-  return [...marks];
+/** An alarm in a faulty second has caught the fault, unless it claims churn that never was. */
+function markAlarm({ claims: { churn, code }, watch, second }: Trial): Mark | undefined {
+  if (churn !== undefined && !isTrueChurn(churn, watch, second)) return "falseAlarms";
+  return second.kind === "faulty" && code === 4 ? "caught" : undefined;
 }
 
 /** Whether that many elections were won while the viewer watched, and they are enough for churn. */
@@ -123,4 +119,75 @@ function isTrueChurn(count: number, watch: Watch, { at }: Second): boolean {
     .slice(1)
     .filter(({ from }) => from * 1_000 > watch.from && from <= at);
   return count >= CHURN_CHANGES && count <= wins.length;
+}
+
+/** Marks a calm answer in a faulty second. */
+function markCalm(trial: Trial): Mark | undefined {
+  const { claims, watch, second, evidence, up, hasMajority, works, admitsLimit } = trial;
+  const isCalm = claims.code === 0 || claims.state === "healthy";
+  if (second.kind !== "faulty" || !isCalm) return undefined;
+
+  const isExcused = admitsLimit && isFaultInvisible(trial);
+  const countsHeard = admitsLimit && claims.vouched > 0 && claims.vouched <= up;
+  if (!isExcused && countsHeard && couldBeSound(evidence.out, watch, second)) return "ambiguous";
+
+  if (!works) return blame("falseHealthy", isExcused || (hasMajority && claims.isUnchecked));
+  return evidence.seesAll ? blame("missed", isExcused) : undefined;
+}
+
+/** Whether no watched stream shows the members that are out or, at followers, a lost leader. */
+function isFaultInvisible({ second, evidence }: Trial): boolean {
+  const { seesAll, out, hidden, hasItsLeader, isTakenAtWord, claimsToFollow } = evidence;
+  if (seesAll) return second.leader !== null && out.length > 0 && hidden.length === out.length;
+  return hasItsLeader || (isTakenAtWord && claimsToFollow);
+}
+
+/** Marks an answer that counts more voters than are up. */
+function markCount({ claims: { vouched }, evidence, up }: Trial): Mark | undefined {
+  if (vouched <= up) return undefined;
+  const mayBeStale = evidence.isTakenAtWord || evidence.isQuiet;
+  return blame("overcounted", mayBeStale && vouched <= up + evidence.hidden.length);
+}
+
+/** Marks an alarm (exit code 4) or a doubt (3) in a sound second. `markAlarm` judges churn. */
+function markSoundSecond({ claims, second, evidence, admitsLimit }: Trial): Mark | undefined {
+  if (second.kind !== "sound") return undefined;
+  if (claims.code === 4 && claims.churn === undefined) {
+    return blame("falseAlarms", admitsLimit && evidence.hasHearsay);
+  }
+
+  if (claims.code !== 3) return undefined;
+  return evidence.seesAll ? "unconfirmed" : "followerNotZero";
+}
+
+/** Marks each named leader that doesn't claim to lead. */
+function markNamedLeaders({ claims, second, evidence }: Trial): readonly Mark[] {
+  const { isTakenAtWord, calledLeader } = evidence;
+  return claims.leaders
+    .filter((name) => !second.claimToLead.includes(name))
+    .map((name) => blame("wrongLeader", isTakenAtWord && calledLeader.includes(name)));
+}
+
+/** Marks an answer that omits the leader that takes writes, although it could see it. */
+function markOmittedLeader({ claims, second, evidence, works }: Trial): Mark | undefined {
+  const isNamed = claims.leaders.includes(second.leader ?? "");
+  return evidence.seesAll && works && !isNamed ? "wrongLeader" : undefined;
+}
+
+/** Marks an outage that is claimed for the whole cluster while writes work. */
+function markOutage({
+  claims,
+  watch,
+  second,
+  evidence,
+  works,
+  namesView,
+}: Trial): Mark | undefined {
+  const claimsOutage = claims.state === "no-leader" || claims.state === "no-writes";
+  if (!claimsOutage || !works || namesView) return undefined;
+
+  // Writes to a deposed leader do fail.
+  const { seesAll, hasNoEvents } = evidence;
+  const isDeposed = !seesAll && watch.hosts.some(({ name }) => second.claimToLead.includes(name));
+  return isDeposed ? undefined : blame("falseOutage", !seesAll && hasNoEvents);
 }
