@@ -1,6 +1,13 @@
 /**
- * Finds out from the members' logs and stores what became of one attempt to write, even if the
- * client got no answer.
+ * Finds out what became of one attempt to write, even if the client got no answer. There are two
+ * kinds of evidence:
+ * - The attempt's *receipt*, a key that its transaction stores (see `serial-numbers.ts`). It proves
+ *   that the attempt was committed, and tells whether it was applied or skipped.
+ * - Until a receipt is found, the members' Raft logs, as far as their messages have shown them.
+ *
+ * For example, a leader appends the write as entry 8 of term 2, and is then cut off. The write is
+ * `uncommitted`. The others commit another entry 8, in term 3. Once the old leader has rejoined and
+ * overwritten its copy, the write is `lost`.
  */
 import type {
   ClientRequest,
@@ -13,13 +20,14 @@ import { SeenReceipts, type Verdict, type WriteAttempt, receiptsPrefix } from ".
 
 export class WriteOutcome {
   readonly attempt: WriteAttempt;
-  /** The position of the write's entry, once a message has carried it. */
+  /** The position of the attempt's log entry. The client sets it once a message has carried it. */
   entry: LogPosition | undefined;
+
   readonly #cluster: EtcdCluster;
   /** Shared by all attempts at the write. */
   readonly #receipts: SeenReceipts;
   /** The outcome once it can no longer change: the receipt was found, or the entry is lost. */
-  #final: Verdict | undefined;
+  #finalVerdict: Verdict | undefined;
   /** The store's revision at the last search for the write's receipt. */
   #searchedRevision = 0;
   #isSearching = false;
@@ -28,63 +36,90 @@ export class WriteOutcome {
 
   /** `earlier` is the attempt that this one retries. */
   constructor(attempt: WriteAttempt, cluster: EtcdCluster, earlier?: WriteOutcome) {
-    this.#receipts = earlier ? earlier.#receipts : new SeenReceipts();
     this.attempt = attempt;
     this.#cluster = cluster;
+    this.#receipts = earlier ? earlier.#receipts : new SeenReceipts();
     this.#absentUpTo = cluster.entries.committed.index;
   }
 
+  /** Takes the receipts that a response or a search has found. */
   onReceipts(receipts: readonly StoredPair[]): void {
     this.#receipts.add(receipts);
-    this.#final ??= this.#receipts.verdictOn(this.attempt);
+    this.#finalVerdict ??= this.#receipts.verdictOn(this.attempt);
   }
 
   /** Looks for the write's receipt, if a member's store has changed since the last search. */
   async search(): Promise<void> {
-    if (this.#final !== undefined || this.#isSearching) return;
-    const upToDate = this.#cluster.members.find(
+    if (this.#finalVerdict !== undefined || this.#isSearching) return;
+
+    const member = this.#cluster.members.find(
       ({ condition, isServing, stored }) =>
         condition === "up" && isServing && (stored.last?.revision ?? 0) > this.#searchedRevision,
     );
-    if (upToDate?.client === undefined) return;
+    if (member?.client === undefined) return;
 
     this.#isSearching = true;
-    const range = await upToDate.client.peek({ key: receiptsPrefix(this.attempt), isPrefix: true });
+    const range = await member.client.peek({ key: receiptsPrefix(this.attempt), isPrefix: true });
     this.#isSearching = false;
-    this.#searchedRevision = range?.revision ?? upToDate.stored.last?.revision ?? 0;
+
+    this.#searchedRevision = range?.revision ?? member.stored.last?.revision ?? 0;
     this.onReceipts(range?.pairs ?? []);
   }
 
+  /**
+   * Works out the fields to add to the attempt's `ClientRequest`: its outcome, and the index and
+   * term of its entry. What is unknown is left out. `answer` is what the client was told.
+   */
   facts(answer: ClientRequest["answer"]): Verdict & Partial<LogPosition> {
-    if (this.#final !== undefined) return { ...this.#final, ...this.entry };
-    const outcome = this.#outcomeInLogs(answer);
-    if (outcome === "lost") this.#final = { outcome };
+    if (this.#finalVerdict !== undefined) return { ...this.#finalVerdict, ...this.entry };
+
+    const outcome = this.#inferFromLogs(answer);
+    // A lost attempt will never get a receipt, so the search can end.
+    if (outcome === "lost") this.#finalVerdict = { outcome };
     return { ...(outcome && { outcome }), ...this.entry };
   }
 
-  #outcomeInLogs(answer: ClientRequest["answer"]): RequestOutcome | undefined {
-    const { entries, members, seesAllMessages } = this.#cluster;
-    const { entry, attempt } = this;
-    if (!seesAllMessages || answer === "refused") return undefined;
-    if (entry === undefined) return answer === "none" && this.#isInNoLog() ? "unlogged" : undefined;
+  /** The outcome by the members' logs alone. Undefined if they don't tell. */
+  #inferFromLogs(answer: ClientRequest["answer"]): RequestOutcome | undefined {
+    // A refused write had no effect, so it has no outcome.
+    if (!this.#cluster.seesAllMessages || answer === "refused") return undefined;
+    if (this.entry !== undefined) return this.#inferFromEntry(this.entry);
 
+    // No message has carried the write. That is worth reporting only once the client has given up.
+    const hasGivenUp = answer === "none";
+    return hasGivenUp && this.#isInNoLog() ? "unlogged" : undefined;
+  }
+
+  #inferFromEntry(entry: LogPosition): RequestOutcome | undefined {
+    const { entries, members } = this.#cluster;
     const fate = entries.fateOf(entry);
-    const isHeld = members.some(({ state }) => entries.isInLog(entry, state.end));
 
     // Report the loss only when viewers can see it: once the entry's last copy is overwritten.
-    if (fate === "lost" && isHeld) return "uncommitted";
+    const isInSomeLog = members.some(({ state }) => entries.isInLog(entry, state.end));
+    if (fate === "lost" && isInSomeLog) return "uncommitted";
+
     // A committed retry may have been skipped or applied twice, so wait for its receipt.
-    return fate === "committed" && attempt.id !== attempt.first ? undefined : fate;
+    const isRetry = this.attempt.id !== this.attempt.first;
+    if (fate === "committed" && isRetry) return undefined;
+
+    return fate;
   }
 
   /**
-   * Whether the write is certainly in no member's log. That requires having seen all new entries,
-   * because a leader may hold some that it has sent to nobody.
+   * Whether the write is certainly in no member's log, given that no message has carried it. That
+   * requires having seen all new entries, because a leader may hold some that it hasn't sent yet.
+   *
+   * For example, entry 10 was the last committed one when the write was sent, and a member's log
+   * now ends at 13. If messages have shown only 11 and 12, the write may be entry 13.
    */
   #isInNoLog(): boolean {
     const { entries, members } = this.#cluster;
+
+    // Committed entries never change, so each needs to be checked only once.
     if (!entries.hasSeenAll(this.#absentUpTo, entries.committed)) return false;
     this.#absentUpTo = entries.committed.index;
+
+    // Beyond those, each member's log may have entries of its own.
     return members.every(({ state }) => entries.hasSeenAll(this.#absentUpTo, state.end));
   }
 }
