@@ -71,3 +71,54 @@ test("only a member that was cut off is said to have rejoined", () => {
   expect(election?.term).toBe(3);
   expect(election?.reason).not.toContain("rejoined");
 });
+
+test.each([
+  ["another member's vote confirms that a silent leader was lost", "b", "a"],
+  ["its own vote doesn't", "c", undefined],
+])("if a candidate wins only much later, %s", (_, voter, culprit) => {
+  const election = lastElection("abc", [
+    ...led("abc"),
+    say(50, "a"),
+    stands(60, "c", 3),
+    votes(60.1, voter, "c", 3),
+    win(95, "bc", "c", 3).slice(1),
+  ]);
+
+  expect(election?.term).toBe(3);
+  expect(election?.culprit).toBe(culprit);
+});
+
+test.each([
+  ["a prompt retry has the cause of the failed election", 65, "unreachable"],
+  ["a long pause may hide a win by a member without a log", 80, undefined],
+])("where followers don't name their leader, %s", (_, retryAt, cause) => {
+  const candidacy = (at: number, term: number) =>
+    say(
+      at,
+      "c",
+      `[INFO] raft: Node at c:8300 [Candidate] entering Candidate state in term ${term}`,
+    );
+  const election = lastElection("c", [
+    say(
+      0,
+      "c",
+      '[INFO] raft: Node at c:8300 [Follower] entering Follower state (Leader: "a:8300")',
+    ),
+    say(60, "c", '[WARN] raft: Heartbeat timeout from "a:8300" reached, starting election'),
+    candidacy(60, 3),
+    say(
+      60.1,
+      "c",
+      "[ERR] raft: Failed to make RequestVote RPC to {Voter a:8300 a:8300}: dial tcp a:8300: i/o timeout",
+    ),
+    say(
+      60.1,
+      "c",
+      "[ERR] raft: Failed to make RequestVote RPC to {Voter b:8300 b:8300}: dial tcp b:8300: i/o timeout",
+    ),
+    candidacy(retryAt, 4),
+  ]);
+
+  expect(election?.term).toBe(4);
+  expect(election?.cause).toBe(cause);
+});
