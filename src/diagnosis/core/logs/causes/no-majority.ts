@@ -3,7 +3,7 @@ import { during } from "../../../../core/base/index.ts";
 import { type ProblemFinding, changeBetween, changeBy } from "../../../../core/problems/index.ts";
 import { failedAmong } from "../history/attempts.ts";
 import { firstFrom, justAfter, between } from "../history/fact-index.ts";
-import type { TimedSign, Attempt, Period } from "../history/log-history.ts";
+import type { TimedSign, Attempt, LeaderlessView, Period, Voters } from "../history/log-history.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { periodsUnderUnseenLeader } from "../history/unseen-leaders.ts";
 import { viewsAt } from "../history/views.ts";
@@ -34,8 +34,8 @@ export function findNoMajority(
   causes: readonly ProblemFinding[],
 ): readonly ProblemFinding[] {
   // Filtered logs may not show members coming back, so counting the voters would be unreliable.
-  const counted = lookup.history.isInconclusive ? [] : tooFewVoters(lookup, causes);
-  const all = [...counted, ...reportedOutages(lookup, causes)];
+  const counted = lookup.history.isInconclusive ? [] : findCountedOutages(lookup, causes);
+  const all = [...counted, ...findReportedOutages(lookup, causes)];
 
   return overlapping(all, ({ until }) => until - 1).map((parts) => {
     const until = lastEnd(parts);
@@ -43,7 +43,7 @@ export function findNoMajority(
     const isCounted = parts.some(
       (one) => one.isCounted && (until < Infinity || one.until === until),
     );
-    return findingOf({ ...parts[0], until, isCounted }, causes, lookup);
+    return buildFinding({ ...parts[0], until, isCounted }, causes, lookup);
   });
 }
 
@@ -67,7 +67,8 @@ function leavesTooFew(names: readonly string[], at: number, lookup: Lookup): boo
   return out > 0 && majorityAmong(voters, { out }) === "no";
 }
 
-function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly Outage[] {
+/** Finds outages by counting: the problems of single members leave too few voters. */
+function findCountedOutages(lookup: Lookup, all: readonly ProblemFinding[]): readonly Outage[] {
   const causes = all
     .filter(({ effect }) => effect === "no-vote")
     .toSorted((a, b) => a.from - b.from);
@@ -81,35 +82,75 @@ function tooFewVoters(lookup: Lookup, all: readonly ProblemFinding[]): readonly 
     const ends = during(causes, from, elected).flatMap(({ until }) => until ?? []);
     const back = ends.toSorted((a, b) => a - b).find((at) => !isTooFew(at));
     const until = Math.min(elected, back ?? Infinity);
+    const outage = { from, until, isCounted: true };
+
     const late = lookup.lastMoment(until);
-    const { count, isWhole } = votersAt(lookup.history, from);
-
-    // If the leader keeps leading, it must have a majority with members that these logs don't name.
-    const mustStepDown =
-      lookup.history.habits.stepsDown && open.every(({ kind }) => kind !== "behind");
     const isSilent = stallsSilently(from, late, lookup);
-    const limitMs = mustStepDown ? NOTICE_MS : isWhole || isSilent ? Infinity : REPEAT_MS;
-    const leader = lookup.leadershipAt(late)?.leader.name;
-    if (late - from > limitMs && leader && !outAt(open, from, lookup).includes(leader)) continue;
+    if (leadsOnRegardless(outage, open, isSilent, lookup)) continue;
+    if (isLeaderDropped(outage, all, lookup)) continue;
 
-    // A member that forces a new cluster drops the others, but they carry on under their leader.
-    const isDropped = ({ kind, others }: ProblemFinding): boolean =>
-      kind === "forced-cluster" && others?.includes(leader ?? "") === true;
-    if (during(all, lookup.leadershipAt(late)?.from ?? from, late).some(isDropped)) continue;
-
-    // Shutting down or restarting the whole cluster is no outage: some member must keep running.
-    const settled = from + EXIT_MS;
-    const isShutDown = open.every(({ detail }) => detail === "shutdown" || detail === "down");
-    const ranOn = count > 1 && runningAt(settled, settled, lookup).length > 0;
-    const isFelt = isShutDown
-      ? ranOn && runningAt(late, from, lookup).length > 0
-      : ranOn || until === Infinity;
-    const strands =
-      until === Infinity && (isSilent || (isShutDown && leavesLeaderBehind(from, lookup)));
-    if (strands || (isFelt && late >= settled)) outages.push({ from, until, isCounted: true });
+    if (isNoticeable(outage, open, isSilent, lookup)) outages.push(outage);
   }
 
   return outages;
+}
+
+/**
+ * If the leader keeps leading, it must have a majority with members that these logs don't name.
+ * `open` are the problems at the outage's beginning.
+ */
+function leadsOnRegardless(
+  { from, until }: Period,
+  open: readonly ProblemFinding[],
+  isSilent: boolean,
+  lookup: Lookup,
+): boolean {
+  const late = lookup.lastMoment(until);
+  const leader = lookup.leadershipAt(late)?.leader.name;
+  if (!leader) return false;
+
+  const { isWhole } = votersAt(lookup.history, from);
+  const mustStepDown =
+    lookup.history.habits.stepsDown && open.every(({ kind }) => kind !== "behind");
+  const limitMs = mustStepDown ? NOTICE_MS : isWhole || isSilent ? Infinity : REPEAT_MS;
+
+  return late - from > limitMs && !outAt(open, from, lookup).includes(leader);
+}
+
+/** A member that forces a new cluster drops the others, but they carry on under their leader. */
+function isLeaderDropped(
+  { from, until }: Period,
+  findings: readonly ProblemFinding[],
+  lookup: Lookup,
+): boolean {
+  const late = lookup.lastMoment(until);
+  const leadership = lookup.leadershipAt(late);
+  const leader = leadership?.leader.name ?? "";
+
+  return during(findings, leadership?.from ?? from, late).some(
+    ({ kind, others }) => kind === "forced-cluster" && others?.includes(leader),
+  );
+}
+
+/** Shutting down or restarting the whole cluster is no outage: some member must keep running. */
+function isNoticeable(
+  { from, until }: Period,
+  open: readonly ProblemFinding[],
+  isSilent: boolean,
+  lookup: Lookup,
+): boolean {
+  const isOngoing = until === Infinity;
+  const isShutDown = open.every(({ detail }) => detail === "shutdown" || detail === "down");
+  const strands = isOngoing && (isSilent || (isShutDown && leavesLeaderBehind(from, lookup)));
+  if (strands) return true;
+
+  const late = lookup.lastMoment(until);
+  const settled = from + EXIT_MS;
+  if (late < settled) return false;
+
+  const { count } = votersAt(lookup.history, from);
+  const ranOn = count > 1 && runningAt(settled, settled, lookup).length > 0;
+  return isShutDown ? ranOn && runningAt(late, from, lookup).length > 0 : ranOn || isOngoing;
 }
 
 /**
@@ -164,28 +205,10 @@ function runningAt(at: number, since: number, lookup: Lookup): readonly string[]
  * Finds outages from complaints: no leader is known, and members without a problem of their own
  * keep logging that they have none.
  */
-function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): readonly Outage[] {
-  const { views, habits, leaders } = lookup.history;
-  const own = causes.filter(({ kind, effect }) => kind !== "unreachable" && effect === "no-vote");
-  const isSlow = lastingAt(causes, lookup.end).some(({ kind }) => STALLING.has(kind));
-  const lastWinsAlone = new Map(
-    leaders.filter((it) => it.isAlone).map((it) => [it.leader.name, it.from]),
-  );
+function findReportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): readonly Outage[] {
+  const { views, habits } = lookup.history;
   const led = periodsUnderUnseenLeader(lookup);
-
-  const signs = lookup.signs("no-majority").filter(
-    ({ at, by, sign }) =>
-      sign.basis !== "supporting" &&
-      !mayHaveWon(by, at, lookup) &&
-      !(isSlow && sign.detail === "stalls") &&
-      lookup.leadershipAt(at) === undefined &&
-      during(led, at).every(({ until }) => until === at) &&
-      // Ignore elections that a member held alone, before it joined the cluster.
-      at > (lastWinsAlone.get(by) ?? -Infinity) &&
-      // Ignore a member that is shutting down, since it no longer hears from the leader.
-      lookup.statusAt(by, at)?.why !== "shutdown" &&
-      !lastingAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),
-  );
+  const signs = findComplaints(led, causes, lookup);
 
   // Signs that imply a leader without naming it. For example, a member learns that it is behind
   // only from a leader's entries.
@@ -221,17 +244,50 @@ function reportedOutages(lookup: Lookup, causes: readonly ProblemFinding[]): rea
     const until = Math.min(elected, found, isOver ? lastAt : Infinity);
     if (isOrdinary({ from, until }, run, causes, lookup)) continue;
 
-    // A member loses its leader a while before it first complains.
-    const lost = viewsAt(lookup.history, from)[0]?.from ?? from;
-    const before = lookup.leadershipsBefore(from).at(-1);
-    const followsUnseenLeader = led.some(
-      (it) => it.until <= from && it.until > (before?.from ?? -Infinity),
-    );
-    const ended = followsUnseenLeader ? from : (before?.end?.latest ?? from);
-    outages.push({ from: Math.min(from, Math.max(lost, ended)), until, followsUnseenLeader });
+    outages.push(backdate({ from, until }, led, lookup));
   }
 
   return outages;
+}
+
+/** The complaints that may show an outage. `led` are the periods under an unseen leader. */
+function findComplaints(
+  led: readonly Period[],
+  causes: readonly ProblemFinding[],
+  lookup: Lookup,
+): readonly TimedSign[] {
+  const { leaders } = lookup.history;
+  const own = causes.filter(({ kind, effect }) => kind !== "unreachable" && effect === "no-vote");
+  const isSlow = lastingAt(causes, lookup.end).some(({ kind }) => STALLING.has(kind));
+  const lastWinsAlone = new Map(
+    leaders.filter((it) => it.isAlone).map((it) => [it.leader.name, it.from]),
+  );
+
+  return lookup.signs("no-majority").filter(
+    ({ at, by, sign }) =>
+      sign.basis !== "supporting" &&
+      !mayHaveWon(by, at, lookup) &&
+      !(isSlow && sign.detail === "stalls") &&
+      lookup.leadershipAt(at) === undefined &&
+      during(led, at).every(({ until }) => until === at) &&
+      // Ignore elections that a member held alone, before it joined the cluster.
+      at > (lastWinsAlone.get(by) ?? -Infinity) &&
+      // Ignore a member that is shutting down, since it no longer hears from the leader.
+      lookup.statusAt(by, at)?.why !== "shutdown" &&
+      !lastingAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),
+  );
+}
+
+/** Moves an outage's beginning back: a member loses its leader a while before it complains. */
+function backdate({ from, until }: Period, led: readonly Period[], lookup: Lookup): Outage {
+  const lost = viewsAt(lookup.history, from)[0]?.from ?? from;
+  const before = lookup.leadershipsBefore(from).at(-1);
+  const followsUnseenLeader = led.some(
+    (it) => it.until <= from && it.until > (before?.from ?? -Infinity),
+  );
+
+  const ended = followsUnseenLeader ? from : (before?.end?.latest ?? from);
+  return { from: Math.min(from, Math.max(lost, ended)), until, followsUnseenLeader };
 }
 
 /** Whether the member's last candidacy began by `at`, and has lapsed without a logged outcome. */
@@ -282,13 +338,13 @@ function isOrdinary(
     return false;
   }
 
-  if (until < Infinity || staleTerms(outage, lookup) !== undefined) return until < Infinity;
+  if (until < Infinity || countStaleTerms(outage, lookup) !== undefined) return until < Infinity;
   const gone = lastingAt(causes, lookup.end).filter(({ kind }) => kind === "unreachable").length;
   const isLossSeen = viewsAt(lookup.history, lookup.end).some(({ lostLeader }) => lostLeader);
   if (gone === 1 && isLossSeen && lookup.end - from < CLOCK_ERROR_MS) return true;
 
   const isStated = run.some(({ sign }) => sign.detail === undefined && !isProbable(sign));
-  const isVain = attemptsIn(outage, lookup).length >= (gone > 0 && !wasLed ? 2 : ATTEMPTS);
+  const isVain = findAttempts(outage, lookup).length >= (gone > 0 && !wasLed ? 2 : ATTEMPTS);
   return !isStated && !isVain && (wasLed || started > -Infinity);
 }
 
@@ -296,7 +352,7 @@ function isOrdinary(
  * The failed and open election attempts of an outage. The search starts a little early, because the
  * attempt that reveals the outage begins before it.
  */
-function attemptsIn({ from, until }: Outage, lookup: Lookup): readonly Attempt[] {
+function findAttempts({ from, until }: Outage, lookup: Lookup): readonly Attempt[] {
   const first = Math.max(
     from - NOTICE_MS,
     lookup.leadershipsBefore(from).at(-1)?.from ?? -Infinity,
@@ -306,14 +362,14 @@ function attemptsIn({ from, until }: Outage, lookup: Lookup): readonly Attempt[]
 }
 
 /** By how many terms the first candidate's last entry is old. Undefined below `STALE_TERMS`. */
-function staleTerms({ from, until }: Outage, lookup: Lookup): number | undefined {
+function countStaleTerms({ from, until }: Outage, lookup: Lookup): number | undefined {
   const signs = between(lookup.signs("no-majority"), from, until);
   const amount = signs.find(({ sign }) => sign.amount)?.sign.amount ?? 0;
   return amount >= STALE_TERMS ? amount : undefined;
 }
 
 /** The findings about unreachable members that may explain why `writers` have no majority. */
-function blocking(
+function findBlockers(
   lasting: readonly ProblemFinding[],
   writers: readonly string[],
 ): readonly ProblemFinding[] {
@@ -328,80 +384,172 @@ function blocking(
  * Names the most that the lines prove about an outage. Requests that time out ("stalls") don't
  * prove that the member has no leader.
  */
-function shownBy(signs: readonly TimedSign[], attempts: number, hasSteppedDown: boolean): string {
+function nameSymptom(
+  signs: readonly TimedSign[],
+  attempts: number,
+  hasSteppedDown: boolean,
+): string {
   if (signs.some(({ sign }) => sign.detail === "refused")) return "refused";
   if (attempts > 0 || hasSteppedDown) return attempts > 0 ? "votes" : "stepped down";
   return signs.every(({ sign }) => sign.detail === "stalls") ? "stalls" : "no leader";
 }
 
-function findingOf(
+function buildFinding(
   outage: Outage,
   causes: readonly ProblemFinding[],
   lookup: Lookup,
 ): ProblemFinding {
   const { from, until, isCounted } = outage;
-  const { history } = lookup;
-  const signs = between(lookup.signs("no-majority"), from, until);
-  const late = lookup.lastMoment(until);
-  const lasting = lastingAt(causes, late);
-  const out = outAt(causes, late, lookup);
-  const writers = [...new Set(signs.map(({ by }) => by))];
-  const voters = votersAt(history, from);
-
-  // List only members that complain: the others may have a leader, or may not hold this group.
-  const mustSay = (!isCounted || history.groups.length > 1) && signs.length > 0;
-  const running = runningAt(late, from, lookup).filter(
-    (name) => writers.includes(name) || !(mustSay || out.includes(name)),
-  );
-  const blocked = blocking(lasting, writers).flatMap(({ members }) => members).length;
-  const isBlocked = isCounted || blocked > 0;
-  const attempts = attemptsIn(outage, lookup);
-  const own = attempts.filter(({ candidate }) => writers.includes(candidate));
-  const askers = writers.filter((name) => own.some(({ candidate }) => candidate === name));
-  const view = viewsAt(history, from).find(({ member }) => writers.includes(member.name));
-  const asked = isBlocked ? failedAmong(own) : own.length;
-  const shown = shownBy(signs, asked, !!view?.hasSteppedDown && !!history.habits.groups);
-
-  // Blame unreachable peers only if they break the majority. Stalled requests need at least two.
-  const isCutOff =
-    isCounted ||
-    (blocked > (shown === "stalls" ? 1 : 0) && majorityAmong(voters, { out: blocked }) === "no");
-
-  // Candidates retry at once, so long pauses between attempts mean that lines are missing.
-  const hasGaps = !isBlocked && own.length > 0 && (late - from) / own.length > NOTICE_MS;
-  const isOfAll = isCounted || (!hasGaps && leavesTooFew([...writers, ...out], from, lookup));
-  const isProven = isCounted && voters.isWhole && !lacksLines(history, from, until);
-  const lags =
-    isCounted && lasting.some(({ kind, effect }) => kind === "behind" && effect === "no-vote");
-  const refusing = new Set(
-    lasting.flatMap(({ detail, members }) => (detail === "refused" ? members : [])),
-  );
-  const down = out.filter(
-    (name) => lookup.statusAt(name, late)?.life === "down" || refusing.has(name),
-  );
-  const evidence = evidenceOf(signs, lookup);
+  const facts = gatherFacts(outage, causes, lookup);
+  const { signs, writers, voters, isBlocked, view } = facts;
+  const { count, detail } = describeAttempts(facts, lookup);
+  const isProven = isCounted && voters.isWhole && !lacksLines(lookup.history, from, until);
 
   return {
     kind: "no-majority",
     members: [],
-    others: isBlocked
-      ? running
-      : ([askers, running].find(({ length }) => length > 0) ?? writers).toSorted(),
+    others: listAffected(facts, lookup),
     from,
     until: unlessLasting(until),
     began: changeBy(from, !outage.followsUnseenLeader && isBeginningSeen(from, signs[0], lookup)),
     ended: endsInGap(outage, writers, lookup) ? changeBetween(until, Infinity) : undefined,
-    count: isCutOff || asked === 0 ? failedAmong(attempts) : own.length,
+    count,
     confidence: isProven ? "proven" : "probable",
-    isMajorityGone: isProven && leavesTooFew(down, from, lookup),
-    detail: lags ? "behind" : isCutOff ? undefined : shown,
-    amount: staleTerms(outage, lookup),
+    isMajorityGone: isProven && leavesTooFew(listDown(facts, lookup), from, lookup),
+    detail: countsLaggingVoter(facts) ? "behind" : detail,
+    amount: countStaleTerms(outage, lookup),
     lostLeader: isBlocked ? undefined : view?.lostLeader?.name,
     steppedDown: !isBlocked && view?.hasSteppedDown ? view.member.name : undefined,
-    effect: isOfAll ? undefined : "risk",
-    evidence:
-      evidence.length > 0 ? evidence : lasting.flatMap((cause) => cause.evidence.slice(0, 1)),
+    effect: affectsWholeCluster(facts, lookup) ? undefined : "risk",
+    evidence: quoteEvidence(facts, lookup),
   };
+}
+
+/** What the rules below judge an outage by. */
+interface OutageFacts {
+  readonly outage: Outage;
+  /** The outage's last instant within the logs. */
+  readonly late: number;
+  /** The problems of single members at `late`. */
+  readonly lasting: readonly ProblemFinding[];
+  readonly voters: Voters;
+  /** The members that can't vote at `late`. */
+  readonly out: readonly string[];
+  /** The complaints about a missing leader or majority. */
+  readonly signs: readonly TimedSign[];
+  /** The members that logged these complaints. */
+  readonly writers: readonly string[];
+  /** How many unreachable members may explain the complaints. */
+  readonly blocked: number;
+  /** Missing members explain the outage, or may do so. */
+  readonly isBlocked: boolean;
+  /** The failed and open attempts to get elected. */
+  readonly attempts: readonly Attempt[];
+  readonly writersAttempts: readonly Attempt[];
+  /** How one of the writers came to be without a leader. */
+  readonly view: LeaderlessView | undefined;
+}
+
+function gatherFacts(
+  outage: Outage,
+  causes: readonly ProblemFinding[],
+  lookup: Lookup,
+): OutageFacts {
+  const { from, until, isCounted } = outage;
+  const late = lookup.lastMoment(until);
+  const lasting = lastingAt(causes, late);
+  const signs = between(lookup.signs("no-majority"), from, until);
+  const writers = [...new Set(signs.map(({ by }) => by))];
+  const blocked = findBlockers(lasting, writers).flatMap(({ members }) => members).length;
+  const attempts = findAttempts(outage, lookup);
+
+  return {
+    outage,
+    late,
+    lasting,
+    voters: votersAt(lookup.history, from),
+    out: outAt(causes, late, lookup),
+    signs,
+    writers,
+    blocked,
+    isBlocked: isCounted || blocked > 0,
+    attempts,
+    writersAttempts: attempts.filter(({ candidate }) => writers.includes(candidate)),
+    view: viewsAt(lookup.history, from).find(({ member }) => writers.includes(member.name)),
+  };
+}
+
+/** Counts the attempts to get elected. There is no `detail` if missing members explain them. */
+function describeAttempts(
+  { outage, voters, signs, blocked, isBlocked, attempts, writersAttempts, view }: OutageFacts,
+  { history }: Lookup,
+): Pick<ProblemFinding, "count" | "detail"> {
+  const asked = isBlocked ? failedAmong(writersAttempts) : writersAttempts.length;
+  const shown = nameSymptom(signs, asked, !!view?.hasSteppedDown && !!history.habits.groups);
+
+  // Blame unreachable peers only if they break the majority. Stalled requests need at least two.
+  const isCutOff =
+    outage.isCounted ||
+    (blocked > (shown === "stalls" ? 1 : 0) && majorityAmong(voters, { out: blocked }) === "no");
+
+  return {
+    count: isCutOff || asked === 0 ? failedAmong(attempts) : writersAttempts.length,
+    detail: isCutOff ? undefined : shown,
+  };
+}
+
+/** The members that were left without a majority. */
+function listAffected(
+  { outage, late, out, signs, writers, isBlocked, writersAttempts }: OutageFacts,
+  lookup: Lookup,
+): readonly string[] {
+  // List only members that complain: the others may have a leader, or may not hold this group.
+  const mustComplain = (!outage.isCounted || lookup.history.groups.length > 1) && signs.length > 0;
+  const running = runningAt(late, outage.from, lookup).filter(
+    (name) => writers.includes(name) || !(mustComplain || out.includes(name)),
+  );
+  if (isBlocked) return running;
+
+  const candidates = writers.filter((name) =>
+    writersAttempts.some(({ candidate }) => candidate === name),
+  );
+  return ([candidates, running].find(({ length }) => length > 0) ?? writers).toSorted();
+}
+
+/** The members that can't vote because they are down or refuse connections. */
+function listDown({ late, lasting, out }: OutageFacts, lookup: Lookup): readonly string[] {
+  const refusing = new Set(
+    lasting.flatMap(({ detail, members }) => (detail === "refused" ? members : [])),
+  );
+  return out.filter((name) => lookup.statusAt(name, late)?.life === "down" || refusing.has(name));
+}
+
+/** Whether one of the voters that were counted as lost is merely too far behind. */
+function countsLaggingVoter({ outage, lasting }: OutageFacts): boolean {
+  if (!outage.isCounted) return false;
+  return lasting.some(({ kind, effect }) => kind === "behind" && effect === "no-vote");
+}
+
+/** Whether the members that neither complain nor are out are too few to have a leader. */
+function affectsWholeCluster(
+  { outage, late, out, writers, isBlocked, writersAttempts: { length: attempts } }: OutageFacts,
+  lookup: Lookup,
+): boolean {
+  const { from, isCounted } = outage;
+  if (isCounted) return true;
+
+  // Candidates retry at once, so long pauses between attempts mean that lines are missing.
+  const hasGaps = !isBlocked && attempts > 0 && (late - from) / attempts > NOTICE_MS;
+  return !hasGaps && leavesTooFew([...writers, ...out], from, lookup);
+}
+
+/** Quotes the complaints or, if there are none, one line for each problem of a single member. */
+function quoteEvidence(
+  { signs, lasting }: OutageFacts,
+  lookup: Lookup,
+): ProblemFinding["evidence"] {
+  const evidence = evidenceOf(signs, lookup);
+  return evidence.length > 0 ? evidence : lasting.flatMap((cause) => cause.evidence.slice(0, 1));
 }
 
 /**

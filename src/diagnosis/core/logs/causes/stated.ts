@@ -20,7 +20,7 @@ export function findStated(lookup: Lookup): readonly ProblemFinding[] {
     .map((each) => (hasFaded(each) ? { ...each, until: each.lastAt } : each))
     .filter((each) => !isRoutine(each, lookup) && !isReplayed(each, lookup))
     .filter((each) => !isOfStoppedMember(each, lookup))
-    .map((each) => findingOf(each, lookup));
+    .map((each) => buildFinding(each, lookup));
 }
 
 /**
@@ -46,65 +46,91 @@ function isOfStoppedMember({ kind, member, lines }: Condition, lookup: Lookup): 
 
 /** Whether healthy clusters log this condition too, when a member starts, catches up or leaves. */
 function isRoutine(condition: Condition, lookup: Lookup): boolean {
-  const { kind, member = "", from, until, lastAt, basis, lines } = condition;
-  const { leaders, coverage } = lookup.history;
+  const { kind, from, until, began, basis, lines } = condition;
   if (kind === "removed") return isOrderlyRemoval(condition, lookup);
   if (lines.some(({ sign }) => sign.isFatal || sign.isLasting)) return false;
 
-  const telling = lines.filter(({ sign }) => sign.basis !== "supporting");
-  // A rejected append is how a new leader finds the end of a follower's log. Both sides may log it.
-  if (kind === "behind" && basis === "hinted") {
-    const isOnce = countIn(telling) <= 2 && telling.every(({ sign }) => sign.basis === "symptom");
-    const isNew =
-      leaders.length > 0 ||
-      lookup.history.facts.some(({ fact }) => fact.type === "role" || fact.type === "started");
-    return until - from < NOTICE_MS || (isOnce && isNew);
-  }
+  const mainLines = lines.filter(({ sign }) => sign.basis !== "supporting");
+  if (kind === "behind" && basis === "hinted") return isLogProbe(condition, mainLines, lookup);
+  if (isCatchUpRequest(condition, mainLines, lookup)) return true;
 
-  // A follower that has just found its leader asks once for the entries that it missed.
-  const asksOnce = telling[0]?.sign.detail === "resend" && isOncePerStart(telling, lookup);
-  const foundAt = asksOnce ? lookup.next(`joins ${member}`, lastAt - CLOCK_ERROR_MS) : Infinity;
-  if (foundAt <= lastAt + CLOCK_ERROR_MS) return true;
-
-  if (KINDS[kind].ends === "quiet" && basis !== "stated") {
-    // Rule 2: a leader's late heartbeats end with its leadership.
-    const isReplaced =
-      telling.every(({ sign }) => sign.detail === "heartbeat") &&
-      (lookup.leadershipAt(lookup.end)?.leader.name ?? member) !== member;
-    const hasPassed = isReplaced || lookup.end > lastAt + NOTICE_MS || wouldStateTrouble(coverage);
-    const isFew = telling.length < SUGGESTIONS && leaders.length > 0 && hasPassed;
-
-    // A failing link delays heartbeats too, and is the stronger evidence.
-    const isEffect = ({ sign, at }: BlamedSign): boolean =>
-      sign.detail === "heartbeat" &&
-      during(lookup.history.links, at - NOTICE_MS, at + NOTICE_MS).length > 0;
-
-    return (
-      isFew ||
-      (leaders.length > 0 && telling.every(isEffect)) ||
-      lastAt - lookup.last("start", lastAt) < NOTICE_MS
-    );
-  }
-
-  if (kind === "not-a-member") {
-    // Members that start, stop or catch up don't know each other for a moment.
-    if (lines.every(({ isTurned }) => isTurned) || lookup.statusAt(member, from)?.isLearner) {
-      return true;
-    }
-    if (lastAt - from < NOTICE_MS / 2 && lookup.isWithLeader(member, Math.min(until, lookup.end))) {
-      return true;
-    }
-  }
+  const isSuggestedSlowness = KINDS[kind].ends === "quiet" && basis !== "stated";
+  if (isSuggestedSlowness) return isHarmlessDelay(condition, mainLines, lookup);
+  if (kind === "not-a-member" && isBrieflyUnknown(condition, lookup)) return true;
 
   // A certificate may have been rejected since long before the log begins.
-  if (kind === "certificate" && condition.began.earliest === -Infinity) return false;
+  if (kind === "certificate" && began.earliest === -Infinity) return false;
   if (KINDS[kind].fault !== undefined) return until <= from + NOTICE_MS;
 
+  return KINDS[kind].mayPass === true && endsSoonAfterStart(condition, lookup);
+}
+
+/** A new leader finds the end of a follower's log by a rejected append. Both sides may log it. */
+function isLogProbe(
+  { from, until }: Condition,
+  mainLines: readonly BlamedSign[],
+  { history }: Lookup,
+): boolean {
+  const isOnce = countIn(mainLines) <= 2 && mainLines.every(({ sign }) => sign.basis === "symptom");
+  const mayHaveNewLeader =
+    history.leaders.length > 0 ||
+    history.facts.some(({ fact }) => fact.type === "role" || fact.type === "started");
+
+  return until - from < NOTICE_MS || (isOnce && mayHaveNewLeader);
+}
+
+/** A follower that has just found its leader asks once for the entries that it missed. */
+function isCatchUpRequest(
+  { member = "", lastAt }: Condition,
+  mainLines: readonly BlamedSign[],
+  lookup: Lookup,
+): boolean {
+  const asksOnce = mainLines[0]?.sign.detail === "resend" && isOncePerStart(mainLines, lookup);
+  if (!asksOnce) return false;
+
+  const foundLeaderAt = lookup.next(`joins ${member}`, lastAt - CLOCK_ERROR_MS);
+  return foundLeaderAt <= lastAt + CLOCK_ERROR_MS;
+}
+
+/** Whether hints of slowness are few and over, or are due to a failing link or a start. */
+function isHarmlessDelay(
+  { member = "", lastAt }: Condition,
+  mainLines: readonly BlamedSign[],
+  lookup: Lookup,
+): boolean {
+  const { leaders, coverage, links } = lookup.history;
+
+  // Rule 2: a leader's late heartbeats end with its leadership.
+  const isReplaced =
+    mainLines.every(({ sign }) => sign.detail === "heartbeat") &&
+    (lookup.leadershipAt(lookup.end)?.leader.name ?? member) !== member;
+  const hasPassed = isReplaced || lookup.end > lastAt + NOTICE_MS || wouldStateTrouble(coverage);
+  if (mainLines.length < SUGGESTIONS && leaders.length > 0 && hasPassed) return true;
+
+  // A failing link delays heartbeats too, and is the stronger evidence.
+  const isDueToLink = ({ sign, at }: BlamedSign): boolean =>
+    sign.detail === "heartbeat" && during(links, at - NOTICE_MS, at + NOTICE_MS).length > 0;
+  if (leaders.length > 0 && mainLines.every(isDueToLink)) return true;
+
+  return lastAt - lookup.last("start", lastAt) < NOTICE_MS;
+}
+
+/** Members that start, stop or catch up don't know each other for a moment. */
+function isBrieflyUnknown(
+  { member = "", from, until, lastAt, lines }: Condition,
+  lookup: Lookup,
+): boolean {
+  if (lines.every(({ isTurned }) => isTurned)) return true;
+  if (lookup.statusAt(member, from)?.isLearner) return true;
+
+  return lastAt - from < NOTICE_MS / 2 && lookup.isWithLeader(member, Math.min(until, lookup.end));
+}
+
+/** Whether the condition's end and all its lines come soon after it began, or after a start. */
+function endsSoonAfterStart({ from, until, lines }: Condition, lookup: Lookup): boolean {
   const isEarly = (at: number): boolean =>
     at <= Math.max(from, lookup.last("start", at)) + NOTICE_MS;
-  return (
-    KINDS[kind].mayPass === true && isEarly(until) && lines.every((line) => isEarly(line.lastAt))
-  );
+  return isEarly(until) && lines.every((line) => isEarly(line.lastAt));
 }
 
 /** Whether this is an orderly removal: the others removed the member, and it exited for good. */
@@ -144,43 +170,20 @@ function isReplayed({ kind, from, until, lines }: Condition, lookup: Lookup): bo
     );
 }
 
-function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
+function buildFinding(condition: Condition, lookup: Lookup): ProblemFinding {
   const { kind, member, from, began, until, basis, lines } = condition;
   const stated = lines.filter(({ sign }) => sign.basis === undefined);
   const best = stated.length > 0 ? stated : lines.filter(({ sign }) => sign.basis !== "supporting");
-
-  // Prefer the error itself to the summary that often follows it, or that doesn't say which of a
-  // certificate's dates is wrong.
-  const told =
-    best.findLast(({ sign }) => sign.detail && !sign.isSummary && sign.detail !== "dates") ??
-    best.findLast(({ sign }) => sign.detail) ??
-    best.at(-1) ??
-    lines[0];
-
+  const told = pickMostSpecific(best) ?? lines[0];
   const { detail, address, otherAddress, sender, isLearner } = told.sign;
-  const crashes = lines
-    .filter(({ sign }) => sign.isFatal)
-    .filter((line, index, all) => {
-      const before = all[index - 1];
-      if (before === undefined || !isSameExit(before, line, lookup)) return true;
-      return lookup.last(`start ${member}`, line.at) > before.at;
-    });
 
+  const crashes = findCrashes(condition, lookup);
   // In a long crash loop, one record stands for several crashes.
   const isLowerBound = lines.some(({ sign, at, lastAt }) => sign.isFatal && lastAt - at > EXIT_MS);
-  const { sign: source } = crashes[0] ?? told;
-  const isDistrust = kind === "certificate" && lines.every(({ isTurned }) => isTurned);
-  const measured: readonly BlamedSign[] = stated.length > 0 ? stated : lines;
-  const dropped = kind === "forced-cluster" ? droppedBy(lines[0], lookup) : [];
-  const isAlarm = detail === "alarm";
 
-  // A rejection may not cost a vote: the rejected members may have a majority among themselves, and
-  // a sole voter needs no peers.
-  const mayWork =
-    KINDS[kind].fault !== undefined &&
-    (lookup.leaderships.length === 0
-      ? lookup.endOf(member ?? "") === -Infinity && mayOutvote(lookup)
-      : lookup.history.members.length === 1 && crashes.length === 0);
+  const { sign: source } = crashes[0] ?? told;
+  const measured: readonly BlamedSign[] = stated.length > 0 ? stated : lines;
+  const dropped = kind === "forced-cluster" ? findDropped(lines[0], lookup) : [];
 
   return {
     kind,
@@ -190,11 +193,11 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
     began,
     until: KINDS[kind].ends === "moment" ? from : unlessLasting(until),
     count:
-      Math.max(crashes.length, isLowerBound ? crashedRuns(condition, lookup) : 0) ||
+      Math.max(crashes.length, isLowerBound ? countCrashedRuns(condition, lookup) : 0) ||
       countIn(best.filter(({ sign }) => detail !== "failing" || sign.detail === detail)),
     isLowerBound,
     confidence: basis === "stated" ? "proven" : "probable",
-    detail: isDistrust ? "distrusts" : isAlarm ? "differs" : (crashes[0]?.sign.detail ?? detail),
+    detail: chooseDetail(condition, detail, crashes),
     address,
     otherAddress,
     sender,
@@ -203,8 +206,7 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
     isFatal: crashes.length > 0,
     crashedAt: crashes[0]?.at,
     wasLeader: member !== undefined && lookup.leads(member, lines[0].at - 1),
-    // A mere hint is not enough to count a voter as lost.
-    effect: isAlarm ? "no-writes" : basis === "hinted" || mayWork ? "risk" : undefined,
+    effect: chooseEffect(condition, detail, crashes, lookup),
     evidence: evidenceOf(
       lines,
       lookup,
@@ -213,12 +215,66 @@ function findingOf(condition: Condition, lookup: Lookup): ProblemFinding {
         sign.detail === source.detail &&
         sign.isFatal === source.isFatal,
     ),
-    links: linksOf(condition),
+    links: findFailingLinks(condition),
   };
 }
 
+/**
+ * Prefers the error itself to the summary that often follows it, or that doesn't say which of a
+ * certificate's dates is wrong.
+ */
+function pickMostSpecific(lines: readonly BlamedSign[]): BlamedSign | undefined {
+  return (
+    lines.findLast(({ sign }) => sign.detail && !sign.isSummary && sign.detail !== "dates") ??
+    lines.findLast(({ sign }) => sign.detail) ??
+    lines.at(-1)
+  );
+}
+
+/** The first fatal line of each crash. */
+function findCrashes({ member, lines }: Condition, lookup: Lookup): readonly BlamedSign[] {
+  return lines
+    .filter(({ sign }) => sign.isFatal)
+    .filter((line, index, all) => {
+      const before = all[index - 1];
+      if (before === undefined || !isSameExit(before, line, lookup)) return true;
+      return lookup.last(`start ${member}`, line.at) > before.at;
+    });
+}
+
+function chooseDetail(
+  { kind, lines }: Condition,
+  loggedDetail: string | undefined,
+  crashes: readonly BlamedSign[],
+): string | undefined {
+  if (kind === "certificate" && lines.every(({ isTurned }) => isTurned)) return "distrusts";
+  if (loggedDetail === "alarm") return "differs";
+  return crashes[0]?.sign.detail ?? loggedDetail;
+}
+
+/** The condition's effect, if that differs from the usual one of its kind. */
+function chooseEffect(
+  { kind, member = "", basis }: Condition,
+  loggedDetail: string | undefined,
+  crashes: readonly BlamedSign[],
+  lookup: Lookup,
+): ProblemFinding["effect"] {
+  if (loggedDetail === "alarm") return "no-writes";
+  // A mere hint is not enough to count a voter as lost.
+  if (basis === "hinted") return "risk";
+  if (KINDS[kind].fault === undefined) return undefined;
+
+  // A rejection may not cost a vote: the rejected members may have a majority among themselves, and
+  // a sole voter needs no peers.
+  const mayWork =
+    lookup.leaderships.length === 0
+      ? lookup.endOf(member) === -Infinity && mayOutvote(lookup)
+      : lookup.history.members.length === 1 && crashes.length === 0;
+  return mayWork ? "risk" : undefined;
+}
+
 /** How many runs of the member have ended with a fatal line. */
-function crashedRuns({ member, from, lastAt, lines }: Condition, { history }: Lookup): number {
+function countCrashedRuns({ member, from, lastAt, lines }: Condition, { history }: Lookup): number {
   const restarts = history.events.filter(
     ({ type, member: { name }, until = from }) =>
       type === "restarted" && name === member && until > from && until <= lastAt,
@@ -227,7 +283,7 @@ function crashedRuns({ member, from, lastAt, lines }: Condition, { history }: Lo
 }
 
 /** The members that were dropped from the member list when a new cluster was forced. */
-function droppedBy({ by, at }: BlamedSign, lookup: Lookup): readonly string[] {
+function findDropped({ by, at }: BlamedSign, lookup: Lookup): readonly string[] {
   const { facts, members } = lookup.history;
   const kept = facts.findLast(
     (each) =>
@@ -243,7 +299,7 @@ function droppedBy({ by, at }: BlamedSign, lookup: Lookup): readonly string[] {
 }
 
 /** The failing links of a condition. Each goes from the refused member to the refusing one. */
-function linksOf({ kind, lines }: Condition): readonly FailingLink[] {
+function findFailingLinks({ kind, lines }: Condition): readonly FailingLink[] {
   const { fault } = KINDS[kind];
   const links = new Map<string, FailingLink>();
   for (const { member, other, isTurned } of lines) {

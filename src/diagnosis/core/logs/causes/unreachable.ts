@@ -16,17 +16,17 @@ export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
   const partitions = partitionsIn(lookup);
   const across = new Set(partitions.flatMap(({ absences }) => absences.map(({ link }) => link)));
   const rest = lookup.history.links.filter((link) => !across.has(link));
-  const all = [...downtimes(lookup), ...blamedFor(rest, lookup)];
+  const all = [...findDowntimes(lookup), ...blamedFor(rest, lookup)];
 
   const single = [
     ...groupBy(all, ({ member, signs }) => `${member} ${isAnswer(signs[0])}`).values(),
   ]
     .flatMap((own) => overlapping(own))
-    .flatMap((spell) => splitAtDowntime(spell, lookup))
-    .flatMap((spell) => findingOf(spell, lookup));
+    .flatMap((absences) => splitAtDowntime(absences, lookup))
+    .flatMap((absences) => judgeAbsences(absences, lookup));
 
   const split = partitions.flatMap(({ sides, absences }) =>
-    findingOf(absences, lookup, true).map((finding): ProblemFinding => {
+    judgeAbsences(absences, lookup, true).map((finding): ProblemFinding => {
       const members = sides.slice(0, -1).flat();
       const others = sides.at(-1) ?? [];
       const detail = absences[0]?.signs.find(({ sign }) => sign.fault !== "closed")?.sign.fault;
@@ -37,7 +37,7 @@ export function findUnreachable(lookup: Lookup): readonly ProblemFinding[] {
   return [...single, ...split];
 }
 
-function downtimes(lookup: Lookup): readonly UnreachablePeriod[] {
+function findDowntimes(lookup: Lookup): readonly UnreachablePeriod[] {
   const shutdownSigns = [...lookup.signs("sealed"), ...lookup.signs("unreachable")]
     .filter(({ peer }) => peer === undefined)
     .toSorted((a, b) => a.at - b.at);
@@ -100,97 +100,224 @@ function splitAtDowntime(
   return [part(-Infinity, at), part(at, Infinity)];
 }
 
-function findingOf(
+/** Turns overlapping absences into one finding, or into none if they are too brief to matter. */
+function judgeAbsences(
   absences: readonly UnreachablePeriod[],
   lookup: Lookup,
   isSplit = false,
 ): readonly ProblemFinding[] {
-  const { member = "", from = 0 } = absences[0] ?? {};
-  const until = lastEnd(absences);
-  const current = absences.filter((absence) => until < Infinity || absence.until === until);
-  const downs = current.filter((absence) => absence.how !== undefined);
-  const how = (
-    until < Infinity ? downs.toSorted((a, b) => a.until - a.from - (b.until - b.from)) : downs
-  ).at(-1)?.how;
+  const merged = mergeAbsences(absences, isSplit);
+  const background = findBackground(merged, lookup);
+  if (isTooBrief(merged, background, lookup)) return [];
 
+  const finding = buildFinding(merged, background, lookup);
+  const { addedAt } = background;
+  return [addedAt === undefined ? finding : recastAsNotJoined(finding, addedAt, lookup)];
+}
+
+/** Overlapping absences, taken as one. `member` is that of the first. */
+interface MergedAbsence extends Pick<UnreachablePeriod, "member" | "from" | "until" | "how"> {
+  readonly parts: readonly UnreachablePeriod[];
+  /** The parts that are still ongoing, or all parts if none is. */
+  readonly current: readonly UnreachablePeriod[];
+  /** The parts are the failing links of a network partition. */
+  readonly isSplit: boolean;
+}
+
+function mergeAbsences(parts: readonly UnreachablePeriod[], isSplit: boolean): MergedAbsence {
+  const { member = "", from = 0 } = parts[0] ?? {};
+  const until = lastEnd(parts);
+  const isOver = until < Infinity;
+  const current = parts.filter((part) => isOver || part.until === until);
+
+  // A past absence is named after its longest downtime, and an ongoing one after its last.
+  const downs = current.filter((part) => part.how !== undefined);
+  const ranked = isOver ? downs.toSorted((a, b) => a.until - a.from - (b.until - b.from)) : downs;
+
+  return { member, from, until, how: ranked.at(-1)?.how, parts, current, isSplit };
+}
+
+/** What the member was before its absence, and how it came back. */
+interface Background {
+  /** When it was added to the cluster, if it has not been heard from since. */
+  readonly addedAt: number | undefined;
+  readonly wasLeader: boolean;
+  /** Only a follower's line says that it led. The history doesn't have it as the leader then. */
+  readonly isFormerLeader: boolean;
+  /** When its process started, if that was during an absence that is over. */
+  readonly startedAt: number | undefined;
+}
+
+function findBackground(
+  { member, from, until, how, parts }: MergedAbsence,
+  lookup: Lookup,
+): Background {
   // A member that is down from the moment it is added has not stopped: it has yet to start.
-  const isNew = how === undefined || lookup.statusAt(member, from - 1)?.life === "absent";
-  const addedAt = isNew ? additionOf(member, from, lookup) : undefined;
+  const mayBeNew = how === undefined || lookup.statusAt(member, from - 1)?.life === "absent";
+  const addedAt = mayBeNew ? findAddition(member, from, lookup) : undefined;
+
   const leads = lookup.leads(member, from - CLOCK_ERROR_MS);
-  const wasLeader = leads || isLostLeader(absences[0], lookup);
+  const wasLeader = leads || isLostLeader(parts[0], lookup);
+
   const start = lookup.next(`start ${member}`, from);
   const startedAt = start <= until && until < Infinity ? start : undefined;
-  const isRestart = startedAt !== undefined && (wasLeader || !mayBeUnstarted(member, from, lookup));
 
-  const isFirstStart =
-    (!isRestart && lookup.last(`writes ${member}`, from) === -Infinity) ||
-    (how === "sealed" &&
-      lookup.last(`heard ${member}`, from) <= lookup.last(`start ${member}`, from));
+  return { addedAt, wasLeader, isFormerLeader: wasLeader && !leads, startedAt };
+}
 
-  const since = addedAt ?? Math.max(from, isFirstStart ? lookup.last("start", until) : from);
-  // If the logs show no earlier leader or start, they may hold only the end of a longer absence.
-  const isTail =
-    lookup.leadershipsBefore(until).length === 0 && lookup.last("start", until) === -Infinity;
-  const settled = since + (isTail ? NOTICE_MS / 2 : NOTICE_MS);
+/**
+ * Whether the absence ended too soon to be a problem. For example, a link that fails for 8 s is
+ * ignored, but a crash that takes 8 s is not, because it is grave.
+ */
+function isTooBrief(absence: MergedAbsence, background: Background, lookup: Lookup): boolean {
+  const { from, until, how, isSplit } = absence;
+  const { addedAt } = background;
+
   const deposes = isSplit && lookup.leadershipAt(from) !== lookup.leadershipAt(until + NOTICE_MS);
   const isGrave = deposes || (how === "stopped" && addedAt === undefined);
-  if (until <= (isGrave ? from + CLOCK_ERROR_MS : settled)) return [];
+  if (isGrave) return until <= from + CLOCK_ERROR_MS;
 
-  const signs = absences.flatMap((absence) => absence.signs).toSorted((a, b) => a.at - b.at);
-  const ends = current.flatMap(({ link }) => (link ? [link.by, link.peer] : []));
-  const others = [...new Set(ends)].filter((name) => name !== member);
-  const own = signs.filter(({ peer }) => peer === member);
-  const told = own.findLast(({ sign }) => (sign.fault ?? "closed") !== "closed") ?? own.at(-1);
-  const isSeen = absences.some(
-    ({ link }) => link !== undefined && Math.abs(link.began.earliest - from) < CLOCK_ERROR_MS,
+  // While a cluster comes up, the wait counts only from the last start of any member.
+  const lastStart = lookup.last("start", until);
+  const since =
+    addedAt ?? (isFirstStart(absence, background, lookup) ? Math.max(from, lastStart) : from);
+
+  // If the logs show no earlier leader or start, they may hold only the end of a longer absence.
+  const isTail = lookup.leadershipsBefore(until).length === 0 && lastStart === -Infinity;
+  return until <= since + (isTail ? NOTICE_MS / 2 : NOTICE_MS);
+}
+
+/** Whether the member has yet to take part: it never ran before, or is sealed since its start. */
+function isFirstStart(
+  { member, from, how }: MergedAbsence,
+  { startedAt, wasLeader }: Background,
+  lookup: Lookup,
+): boolean {
+  const isRestart = startedAt !== undefined && (wasLeader || !mayBeUnstarted(member, from, lookup));
+  if (!isRestart && lookup.last(`writes ${member}`, from) === -Infinity) return true;
+
+  return (
+    how === "sealed" && lookup.last(`heard ${member}`, from) <= lookup.last(`start ${member}`, from)
   );
-  const unsure = lookup.history.isInconclusive ? changeBetween(from, until) : undefined;
-  const last = absences.findLast(({ link }) => link?.until === until)?.link;
+}
 
+function buildFinding(
+  absence: MergedAbsence,
+  { startedAt, wasLeader, isFormerLeader }: Background,
+  lookup: Lookup,
+): ProblemFinding {
+  const { member, from, until, how, current } = absence;
+  const reports = gatherReports(absence);
+  const { signs, complaints, peers, informants } = reports;
+  const isOut = how !== undefined || losesVote({ member, from, until, signs }, peers, lookup);
+  const isOngoing = until === Infinity;
+
+  return {
+    kind: how === "sealed" ? "sealed" : "unreachable",
+    members: [member],
+    others: isOut || informants.length === 0 ? [...new Set([...informants, ...peers])] : informants,
+    from,
+    until: unlessLasting(until),
+    began: dateBeginning(absence, signs),
+    ended: dateEnd(absence, lookup),
+    count: countIn(signs),
+    confidence: isOnlyProbable(absence, signs) ? "probable" : "proven",
+    detail: how ?? nameFault(reports),
+    address: complaints.findLast(({ sign }) => sign.address)?.sign.address,
+    hasLeft: !isOngoing && lookup.statusAt(member, until)?.life === "absent",
+    forMs: isOngoing ? findSilenceMs(member, from, lookup) : undefined,
+    startedAt,
+    isBooting: isOngoing && lookup.statusAt(member, lookup.end)?.why === "booting",
+    wasLeader,
+    isFormerLeader,
+    effect: isOut ? "no-vote" : "risk",
+    evidence: quoteReports(absence, reports, lookup),
+    links: current.flatMap((part) => findReportedLink(part, lookup)),
+  };
+}
+
+/** What was logged about an absence, and by whom. */
+interface Reports {
+  /** The signs from both ends of the links, oldest first. */
+  readonly signs: readonly TimedSign[];
+  /** The signs that others logged about the absent member. */
+  readonly complaints: readonly TimedSign[];
+  /** The last complaint that says more than that a connection closed, or else the last of all. */
+  readonly bestComplaint: TimedSign | undefined;
+  /** The finding rests on the complaints, rather than on the signs from both ends. */
+  readonly isMissed: boolean;
+  /** The members at the other end of the current failing links. */
+  readonly peers: readonly string[];
+  /** The peers that complained if `isMissed`, and otherwise all peers. */
+  readonly informants: readonly string[];
+}
+
+function gatherReports({ member, parts, current, isSplit }: MergedAbsence): Reports {
+  const signs = parts.flatMap((part) => part.signs).toSorted((a, b) => a.at - b.at);
+  const complaints = signs.filter(({ peer }) => peer === member);
+  const bestComplaint =
+    complaints.findLast(({ sign }) => (sign.fault ?? "closed") !== "closed") ?? complaints.at(-1);
+  const isMissed = bestComplaint !== undefined && !isSplit;
+
+  const ends = current.flatMap(({ link }) => (link ? [link.by, link.peer] : []));
+  const peers = [...new Set(ends)].filter((name) => name !== member);
+  const informants = peers.filter((name) => !isMissed || complaints.some(({ by }) => by === name));
+
+  return { signs, complaints, bestComplaint, isMissed, peers, informants };
+}
+
+function dateBeginning(
+  { from, how, parts }: MergedAbsence,
+  signs: readonly TimedSign[],
+): ProblemFinding["began"] {
   // Rule 3: a shutdown begins when the signal is logged.
   const signal = signs.find(
     ({ sign, at }) => sign.detail === "shutdown" && at < from - CLOCK_ERROR_MS,
   );
-  const isOut = how !== undefined || losesVote({ member, from, until, signs }, others, lookup);
 
-  // Quote what others logged about the member, not what it logged about them.
-  const isMissed = told !== undefined && !isSplit;
-  const quotable = isMissed ? signs.filter(({ peer = member }) => peer === member) : signs;
-  const informants = others.filter((name) => !isMissed || own.some(({ by }) => by === name));
+  const isFailureSeen = parts.some(
+    ({ link }) => link !== undefined && Math.abs(link.began.earliest - from) < CLOCK_ERROR_MS,
+  );
+  const isStopLogged = how !== undefined && how !== "stopped";
 
+  return changeBy(signal?.at ?? from, isFailureSeen || isStopLogged);
+}
+
+/** A failing link knows when it recovered. A downtime's end is in doubt only in filtered logs. */
+function dateEnd(
+  { from, until, how, parts }: MergedAbsence,
+  lookup: Lookup,
+): ProblemFinding["ended"] {
+  if (how === undefined) return parts.findLast(({ link }) => link?.until === until)?.link?.ended;
+  return lookup.history.isInconclusive ? changeBetween(from, until) : undefined;
+}
+
+/** Whether the absence is inferred from a silent log, or from signs that prove nothing. */
+function isOnlyProbable({ how }: MergedAbsence, signs: readonly TimedSign[]): boolean {
+  return how === "stopped" || (signs.length > 0 && signs.every(({ sign }) => isProbable(sign)));
+}
+
+/** How the links to the member failed. If only the member itself complains, it is “cut off”. */
+function nameFault({ bestComplaint }: Reports): string | undefined {
+  if (bestComplaint === undefined) return "cut off";
+  return bestComplaint.sign.fault ?? bestComplaint.sign.detail;
+}
+
+/** Quotes what others logged about the member, not what it logged about them. */
+function quoteReports(
+  { member, how }: MergedAbsence,
+  { signs, bestComplaint, isMissed, informants }: Reports,
+  lookup: Lookup,
+): ProblemFinding["evidence"] {
+  if (!isMissed) return evidenceOf(signs, lookup);
+
+  const aboutMember = signs.filter(({ peer = member }) => peer === member);
   const isSource = ({ sign, by, peer }: TimedSign): boolean =>
     how === undefined
-      ? sign.fault === told?.sign.fault && informants.includes(by)
+      ? sign.fault === bestComplaint?.sign.fault && informants.includes(by)
       : peer === undefined;
 
-  const finding: ProblemFinding = {
-    kind: how === "sealed" ? "sealed" : "unreachable",
-    members: [member],
-    others:
-      isOut || informants.length === 0 ? [...new Set([...informants, ...others])] : informants,
-    from,
-    until: unlessLasting(until),
-    began: changeBy(signal?.at ?? from, isSeen || (how !== undefined && how !== "stopped")),
-    ended: how === undefined ? last?.ended : unsure,
-    count: countIn(signs),
-    confidence:
-      how === "stopped" || (signs.length > 0 && signs.every(({ sign }) => isProbable(sign)))
-        ? "probable"
-        : "proven",
-    detail: how ?? (told === undefined ? "cut off" : (told.sign.fault ?? told.sign.detail)),
-    address: own.findLast(({ sign }) => sign.address)?.sign.address,
-    hasLeft: until < Infinity && lookup.statusAt(member, until)?.life === "absent",
-    forMs: until === Infinity ? silenceOf(member, from, lookup) : undefined,
-    startedAt,
-    isBooting: until === Infinity && lookup.statusAt(member, lookup.end)?.why === "booting",
-    wasLeader,
-    isFormerLeader: wasLeader && !leads,
-    effect: isOut ? "no-vote" : "risk",
-    evidence: evidenceOf(quotable, lookup, isMissed ? isSource : undefined),
-    links: current.flatMap((absence) => linkOf(absence, lookup)),
-  };
-
-  return [addedAt === undefined ? finding : notJoined(finding, addedAt, lookup)];
+  return evidenceOf(aboutMember, lookup, isSource);
 }
 
 /**
@@ -221,7 +348,7 @@ function isLostLeader(absence: UnreachablePeriod | undefined, lookup: Lookup): b
 }
 
 /** How long the member has not answered, if a leader logged that. */
-function silenceOf(member: string, from: number, lookup: Lookup): number | undefined {
+function findSilenceMs(member: string, from: number, lookup: Lookup): number | undefined {
   const tells = ({ sign, at }: TimedSign): boolean =>
     sign.kind === "unreachable" && sign.amount !== undefined && at >= from;
   return lookup.signsAbout(member).findLast(tells)?.sign.amount;
@@ -266,7 +393,7 @@ function keepsMajority(member: string, at: number, lookup: Lookup): boolean {
 }
 
 /** When the member was added to the cluster, if nobody heard from it between then and `from`. */
-function additionOf(member: string, from: number, lookup: Lookup): number | undefined {
+function findAddition(member: string, from: number, lookup: Lookup): number | undefined {
   const added = lookup.history.events.find(
     ({ type, member: { name }, at }) =>
       type === "added" && name === member && Math.abs(from - at) <= REPEAT_MS,
@@ -274,7 +401,7 @@ function additionOf(member: string, from: number, lookup: Lookup): number | unde
   return added && lookup.next(`heard ${member}`, added.at) > from ? added.at : undefined;
 }
 
-function notJoined(finding: ProblemFinding, from: number, lookup: Lookup): ProblemFinding {
+function recastAsNotJoined(finding: ProblemFinding, from: number, lookup: Lookup): ProblemFinding {
   const lines = lookup
     .signs("added")
     .filter(({ peer, at }) => peer === finding.members[0] && at >= from - CLOCK_ERROR_MS);
@@ -283,7 +410,10 @@ function notJoined(finding: ProblemFinding, from: number, lookup: Lookup): Probl
 }
 
 /** The failing link of an absence, but only if a running member reports it outright. */
-function linkOf({ link, signs, until }: UnreachablePeriod, lookup: Lookup): readonly FailingLink[] {
+function findReportedLink(
+  { link, signs, until }: UnreachablePeriod,
+  lookup: Lookup,
+): readonly FailingLink[] {
   if (link === undefined || signs.every(({ sign }) => isProbable(sign))) return [];
   const late = lookup.lastMoment(until);
   if (lookup.statusAt(link.by, late)?.life === "down") return [];

@@ -94,18 +94,18 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
   elections.forEach((election, place) => {
     const { at, winner, candidates } = election;
     const turn: Turn = { election, before: lost[place] };
-    const cause = clusterStarted(turn, sources) ?? causeOf(turn, previous, sources);
+    const cause = detectClusterStart(turn, sources) ?? findCause(turn, previous, sources);
     turn.cause = cause;
 
     // Without a direct cause, look for a problem of the replaced leader or, if nobody won, of the
     // candidates.
     const reason = cause
-      ? reasonOf(cause, election, sources)
+      ? describeCause(cause, election, sources)
       : previous
-        ? (byProblem(faults, winner ? [turn.before?.leader] : candidates, at) ?? UNKNOWN)
-        : ofFirst(turn, sources);
+        ? (explainByProblem(faults, winner ? [turn.before?.leader] : candidates, at) ?? UNKNOWN)
+        : explainFirst(turn, sources);
 
-    const crash = cause?.cause === "stopped" && byProblem(crashes, [cause.culprit], at);
+    const crash = cause?.cause === "stopped" && explainByProblem(crashes, [cause.culprit], at);
     const found = crash ? { ...reason, ...crash, confidence: reason.confidence } : reason;
 
     // A leader's shutdown that is logged just before the news leaves no room for another cause.
@@ -116,11 +116,11 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
   });
 
   for (const election of history.elections.filter(isAlone)) {
-    Object.assign(election, ledAlone(election, sources));
+    Object.assign(election, explainLoneWin(election, sources));
   }
 }
 
-function ledAlone({ winner, at }: PlainElection, { index }: Sources): Reason {
+function explainLoneWin({ winner, at }: PlainElection, { index }: Sources): Reason {
   const win = winner && index.find(winner, at, at + RETRY_MS, ({ fact }) => fact.role === "leader");
   return {
     reason: "A new member probably led its own one-member cluster before it joined the others.",
@@ -130,7 +130,7 @@ function ledAlone({ winner, at }: PlainElection, { index }: Sources): Reason {
   };
 }
 
-function byProblem(
+function explainByProblem(
   problems: readonly Problem[],
   concerned: readonly (LogMember | undefined)[],
   at: number,
@@ -145,54 +145,136 @@ function byProblem(
   return { reason: problem.sentence, brief: problem.title, confidence: "probable", evidence };
 }
 
-function causeOf(
-  turn: Turn,
+/** Finds what caused an election. The rules are tried in order, and the first that applies wins. */
+function findCause(
+  { election, before }: Turn,
   previous: Turn | undefined,
   sources: Sources,
 ): ElectionCause | undefined {
-  const { election, before } = turn;
-  const { index, history, lookup, starts } = sources;
-  const { at, candidates, winner, votes } = election;
-  if (before === undefined) return disconnected({ from: at - NOTICED_MS, at, candidates }, sources);
-
-  const { leader, until = Infinity, end } = before;
-  const [first] = candidates;
-  const failed = previous?.before === before && !previous.election.winner ? previous : undefined;
-  const { cause, culprit } = failed?.cause ?? {};
-  const wasAlone = culprit !== leader && (cause === "lost-contact" || cause === "lost-majority");
-  if (failed?.cause && !wasAlone && at - failed.election.at < RETRY_MS) {
-    // If the leader has stepped down since the failed election, that is a new cause.
-    const hasEndedSince = failed.election.at < until && until <= at;
-    const deposed = culprit !== leader && hasEndedSince && sawNewerTerm(before, sources);
-    if (deposed) return deposed;
-    // A candidate retries at once, so a long pause may hide a win by a member whose log we lack.
-    const mayHaveWon = !history.habits.namesLeader && history.ends.size < history.members.length;
-    if (mayHaveWon && at - failed.election.at > NOTICED_MS) return undefined;
-    return failed.cause;
+  const { at, candidates } = election;
+  if (before === undefined) {
+    return detectDisconnect({ from: at - NOTICED_MS, at, candidates }, sources);
   }
+
+  // The previous election, if it failed to replace the same leader.
+  const failed = previous?.before === before && !previous.election.winner ? previous : undefined;
+  if (failed && isRetry(election, failed, before)) {
+    return findCauseOfRetry(election, failed, before, sources);
+  }
+
+  const [first] = candidates;
+  const loss = buildLossContext(election, before, sources);
+  const ledOn = stayedLeader(election, before, sources);
+  const fate = causes.leaderFate(loss, ledOn);
+  if (fate !== undefined) return fate;
+  if (ledOn) return first && causes.candidateCutOff(first, loss);
+
+  const rejoin =
+    detectRejoinMeanwhile(election, before, loss, sources) ??
+    (failed && wasCandidateCutOff(failed, before)
+      ? detectRejoin(failed.election, loss, sources)
+      : detectRejoinAfterRefusal(loss, sources));
+  if (rejoin !== undefined) return rejoin;
+
+  // A leader that starts the next election itself was not lost.
+  if (first === before.leader) return detectNewerTerm(before, sources);
+
+  return findCauseOfLoss(election, before, loss, sources);
+}
+
+/** Whether an election began because a member other than the leader lost contact. */
+function wasCandidateCutOff(turn: Turn, { leader }: LogLeadership): boolean {
+  const { cause, culprit } = turn.cause ?? {};
+  return culprit !== leader && (cause === "lost-contact" || cause === "lost-majority");
+}
+
+/** Whether the election merely repeats one that has just failed, and whose cause is known. */
+function isRetry({ at }: PlainElection, failed: Turn, before: LogLeadership): boolean {
+  if (failed.cause === undefined || wasCandidateCutOff(failed, before)) return false;
+  return at - failed.election.at < RETRY_MS;
+}
+
+/** A retry has the cause of the failed election, unless something may have changed in between. */
+function findCauseOfRetry(
+  { at }: PlainElection,
+  failed: Turn,
+  before: LogLeadership,
+  sources: Sources,
+): ElectionCause | undefined {
+  const { leader, until = Infinity } = before;
+  const { habits, ends, members } = sources.history;
+
+  // If the leader has stepped down since the failed election, that is a new cause.
+  const hasEndedSince = failed.election.at < until && until <= at;
+  const deposed =
+    failed.cause?.culprit !== leader && hasEndedSince && detectNewerTerm(before, sources);
+  if (deposed) return deposed;
+
+  // A candidate retries at once, so a long pause may hide a win by a member whose log we lack.
+  const mayHaveWon = !habits.namesLeader && ends.size < members.length;
+  if (mayHaveWon && at - failed.election.at > NOTICED_MS) return undefined;
+
+  return failed.cause;
+}
+
+function buildLossContext(
+  { at, candidates }: PlainElection,
+  before: LogLeadership,
+  { index, history, starts }: Sources,
+): LossContext {
+  const { leader, until = Infinity } = before;
 
   // Without a majority, the election may come long after the leader was lost.
   const from = Math.max(before.from, Math.min(at, latestEnd(before) ?? until) - NOTICED_MS);
+
   // With times in whole seconds, a voter's line may seem to come before the candidate's own.
-  const own = candidates.flatMap(
+  const candidacies = candidates.flatMap(
     (one) => index.find(one, at, at + CLOCK_ERROR_MS - 1, isCandidacy)?.at ?? [],
   );
-  const stoodAt = own.length > 0 ? Math.min(...own) : at;
-  const loss: LossContext = { leader, from, at: stoodAt, candidates, index, history, starts };
+  const stoodAt = candidacies.length > 0 ? Math.min(...candidacies) : at;
+
+  return { leader, from, at: stoodAt, candidates, index, history, starts };
+}
+
+/** Whether another member's election failed, and the leader kept running and leading after it. */
+function stayedLeader(
+  { at, candidates, winner }: PlainElection,
+  { leader, until = Infinity, end }: LogLeadership,
+  { index }: Sources,
+): boolean {
   const next = index.next(leader, at);
   const livesOn = next ? next.at <= until && next.at < (end?.latest ?? until) : until === Infinity;
-  const ledOn = livesOn && winner === undefined && until > at && first !== leader;
-  const fate = causes.leaderFate(loss, ledOn);
-  if (fate !== undefined || ledOn) return fate ?? (first && causes.candidateCutOff(first, loss));
+  return livesOn && winner === undefined && until > at && candidates[0] !== leader;
+}
 
-  const back =
-    returnedMeanwhile(election, before, loss, sources) ??
-    (wasAlone && failed
-      ? returned(failed.election, loss, sources)
-      : deposedAfterRefusal(loss, sources));
+/** Finds why the others lost a leader, if the logs don't show what happened to it. */
+function findCauseOfLoss(
+  election: PlainElection,
+  before: LogLeadership,
+  loss: LossContext,
+  sources: Sources,
+): ElectionCause | undefined {
+  const { leader } = before;
+  const isConfirmed = isLossConfirmed(election, leader, sources);
+  const cause =
+    causes.unreachable(loss, isConfirmed) ??
+    causes.circumstance(loss) ??
+    causes.heartbeatsLost(loss) ??
+    detectDisconnect(loss, sources) ??
+    detectNewerTerm(before, sources);
+  if (cause !== undefined || !isConfirmed) return cause;
 
-  // A leader that starts the next election itself was not lost.
-  if (back !== undefined || first === leader) return back ?? sawNewerTerm(before, sources);
+  // If others hear from the leader after its log ends, the log was just copied earlier.
+  const isHeardAgain = sources.lookup.next(`heard ${leader.name}`, election.at) < Infinity;
+  return isHeardAgain ? undefined : causes.fellSilent(loss);
+}
+
+/** Whether others gave up on the leader too: it was soon replaced, or they stood or voted. */
+function isLossConfirmed(
+  { at, candidates, votes }: PlainElection,
+  leader: LogMember,
+  { history, lookup }: Sources,
+): boolean {
   const wonAt = lookup.nextWin(at);
   const isReplaced =
     wonAt - at < RETRY_MS && lookup.leadershipsBefore(wonAt).at(-1)?.leader !== leader;
@@ -201,20 +283,10 @@ function causeOf(
   const isStillFollowed = (): boolean =>
     between(history.signs, at + SETTLE_MS, wonAt).some(({ sign }) => sign.detail === "disrupts");
 
-  const isConfirmed =
+  return (
     (isReplaced && !isStillFollowed()) ||
     candidates.length > 1 ||
-    votes.some((vote) => vote.granted && vote.from !== vote.for);
-
-  // If others hear from the leader after its log ends, the log was just copied earlier.
-  const isHeardAgain = (): boolean => lookup.next(`heard ${leader.name}`, at) < Infinity;
-  return (
-    causes.unreachable(loss, isConfirmed) ??
-    causes.circumstance(loss) ??
-    causes.heartbeatsLost(loss) ??
-    disconnected(loss, sources) ??
-    sawNewerTerm(before, sources) ??
-    (isConfirmed && !isHeardAgain() ? causes.fellSilent(loss) : undefined)
+    votes.some((vote) => vote.granted && vote.from !== vote.for)
   );
 }
 
@@ -222,7 +294,7 @@ function isCandidacy({ fact }: TimedFact): boolean {
   return fact.role === "candidate" || fact.role === "pre-candidate";
 }
 
-function rejoined(leader: LogMember, term?: number): string {
+function describeRejoin(leader: LogMember, term?: number): string {
   const withTerm = term === undefined ? "a higher term" : `term ${term}`;
   return `rejoined with ${withTerm}, forcing ${leader.name} to step down`;
 }
@@ -230,7 +302,7 @@ function rejoined(leader: LogMember, term?: number): string {
 /**
  * Detects that a member that was cut off rejoined with a higher term, and so deposed the leader.
  */
-function returned(
+function detectRejoin(
   { candidates, term }: PlainElection,
   loss: LossContext,
   { members }: Sources,
@@ -242,7 +314,7 @@ function returned(
   // Several members may have been cut off. The leader's own line says which one sent the term.
   const sender = said.find(({ fact }) => fact.type === "outdated")?.fact.other;
   const member = sender === undefined ? candidates[0] : members.named(sender);
-  const what = rejoined(leader, term);
+  const what = describeRejoin(leader, term);
   if (said.length > 0) return member && causes.causeBy(member, "returned", "stated", what, said);
 
   // If the leader logged nothing about it, infer the cause only if it starts the next election.
@@ -255,7 +327,7 @@ function returned(
  * Detects that a member rejoined during the election that it began while it was cut off. Its higher
  * term deposes the leader. Another member then becomes a candidate in that term, and wins.
  */
-function returnedMeanwhile(
+function detectRejoinMeanwhile(
   { candidates: [first], winner, term, at }: PlainElection,
   before: LogLeadership,
   loss: LossContext,
@@ -269,11 +341,11 @@ function returnedMeanwhile(
   const winnerStoodAt = index.find(winner, at, wonAt, isCandidacy)?.at ?? wonAt;
   if (winnerStoodAt - line.at <= AT_ONCE_MS) return undefined;
   if (causes.candidateCutOff(first, loss)?.cause !== "lost-contact") return undefined;
-  return causes.causeBy(first, "returned", "stated", rejoined(loss.leader, term), [line]);
+  return causes.causeBy(first, "returned", "stated", describeRejoin(loss.leader, term), [line]);
 }
 
 /** Detects that the leader refused a member its vote, and then learned of its higher term. */
-function deposedAfterRefusal(
+function detectRejoinAfterRefusal(
   { leader, from, at, index }: LossContext,
   { members }: Sources,
 ): ElectionCause | undefined {
@@ -284,7 +356,7 @@ function deposedAfterRefusal(
     if (fact.type !== "outdated" || line.at === at) continue;
     const culprit = members.named(fact.other);
     const refusal = refusals.get(culprit);
-    const what = rejoined(leader);
+    const what = describeRejoin(leader);
     if (refusal) return causes.causeBy(culprit, "returned", "inferred", what, [refusal, line]);
   }
 
@@ -295,7 +367,7 @@ function deposedAfterRefusal(
  * Detects that the leader stepped down on seeing a newer term. Nobody is blamed, because the sender
  * of that term may only have been following another leader.
  */
-function sawNewerTerm(before: LogLeadership, { history }: Sources): ElectionCause | undefined {
+function detectNewerTerm(before: LogLeadership, { history }: Sources): ElectionCause | undefined {
   const said = newerTermOf(before, history);
   if (said === undefined) return undefined;
   // The election that this explains may come a whole timeout later.
@@ -304,7 +376,7 @@ function sawNewerTerm(before: LogLeadership, { history }: Sources): ElectionCaus
 }
 
 /** Detects that a member logged the loss of its leader, in a line that doesn't name the leader. */
-function disconnected(
+function detectDisconnect(
   {
     leader,
     from,
@@ -337,7 +409,10 @@ function disconnected(
 }
 
 /** Detects that the cluster started, or that a majority including the leader restarted. */
-function clusterStarted({ election, before }: Turn, sources: Sources): ElectionCause | undefined {
+function detectClusterStart(
+  { election, before }: Turn,
+  sources: Sources,
+): ElectionCause | undefined {
   const { at, candidates } = election;
   const { starts, index, history } = sources;
   const recent = during(starts, Math.max(before?.from ?? -Infinity, at - REPEAT_MS), at + 1).filter(
@@ -374,7 +449,7 @@ function clusterStarted({ election, before }: Turn, sources: Sources): ElectionC
   return { cause: "cluster-started", what, basis: "stated", evidence };
 }
 
-function reasonOf(found: ElectionCause, { at }: PlainElection, sources: Sources): Reason {
+function describeCause(found: ElectionCause, { at }: PlainElection, sources: Sources): Reason {
   const { cause, culprit, what, detail, basis, evidence } = found;
   // A cause is proven only if no other one can hide in lines that were not read.
   const doubt = sources.isTimeGuessed
@@ -399,7 +474,7 @@ function reasonOf(found: ElectionCause, { at }: PlainElection, sources: Sources)
  * The reason for the first election in the logs, if no cause was found. It names the leader that
  * the candidate lost, because no other line may do so.
  */
-function ofFirst({ election, before }: Turn, { history, index }: Sources): Reason {
+function explainFirst({ election, before }: Turn, { history, index }: Sources): Reason {
   const { at } = election;
   const [candidate] = election.candidates;
   if (!before) {
