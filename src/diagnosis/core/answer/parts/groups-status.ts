@@ -19,6 +19,8 @@ const METADATA_TROUBLES: Partial<Record<ClusterState, string>> = {
 
 const DOUBTS = { "ends soon": ENDS_TOO_SOON, "one server": "these lines are from only one server" };
 
+type Words = Record<"headline" | "sentence", string>;
+
 /** Words the status of all groups. `lasting` has the ongoing problems, causes first. */
 export function groupsStatusOf(
   standing: GroupsStanding,
@@ -26,71 +28,130 @@ export function groupsStatusOf(
   lasting: readonly Problem[],
   time: (at: number) => string,
 ): Record<"headline" | "sentence" | "trouble", string> {
-  const { groups, tally, state, since = 0, metadata, doubt, stranded } = standing;
   const warning = displayText(cluster.origin?.warning ?? "", 400);
   if (cluster.origin?.inconclusive) {
     const sentence = `${knownFirst(cluster, lasting)}Leaders not known. ${warning}`;
     return { headline: "Leaders not known", sentence, trouble: "" };
   }
 
-  const { total, none, unknown } = tally;
-  const led = total - none.length - unknown.length;
-  const caveat = warning.replace(/^./, (first) => first.toLowerCase()).replace(/\.$/, "");
+  const { none, unknown } = standing.tally;
+  const { trouble, sharedTrouble } = describeTroubles(standing, cluster, lasting, warning);
+  if (none.length === 0 && standing.stranded.length > 0) {
+    return { ...describeStranded(standing), trouble };
+  }
+  if (none.length === 0 && unknown.length === 0) {
+    return { ...describeAllLed(standing, trouble), trouble };
+  }
 
-  const ofMetadata =
-    metadata?.state === "unknown" && metadata.leaders.length > 0
-      ? caveat || "it is not known if the metadata group has a majority"
-      : metadata && METADATA_TROUBLES[metadata.state];
+  return { ...describeLeaderless(standing, sharedTrouble, time), trouble };
+}
+
+/** What is wrong, apart from groups without a leader. Each is a clause, and may be empty. */
+interface Troubles {
+  /** The first two problems and the metadata group's trouble, or else why health is in doubt. */
+  readonly trouble: string;
+  /** What affects all groups: the metadata group's trouble, or else a lost majority. */
+  readonly sharedTrouble: string;
+}
+
+function describeTroubles(
+  { tally, metadata, doubt }: GroupsStanding,
+  cluster: Cluster,
+  lasting: readonly Problem[],
+  warning: string,
+): Troubles {
+  const caveat = warning.replace(/^./, (first) => first.toLowerCase()).replace(/\.$/, "");
+  const ofMetadata = metadata && describeMetadataTrouble(metadata, caveat);
 
   // Leave out a lost majority if the status already reports it for some group.
-  const told = lasting.filter(
-    ({ kind }) => kind !== "no-majority" || (none.length === 0 && ofMetadata === undefined),
-  );
-  const clauses = [...clausesOf(told, cluster).slice(0, 2), ofMetadata ?? []].flat();
+  const isMajorityNews = tally.none.length === 0 && ofMetadata === undefined;
+  const problems = lasting.filter(({ kind }) => kind !== "no-majority" || isMajorityNews);
+  const clauses = [...clausesOf(problems, cluster).slice(0, 2), ofMetadata ?? []].flat();
 
   // With one server's lines, a caveat says more exactly what they leave open.
   const doubts = { ...DOUBTS, ...(caveat && { "one server": caveat }) };
-  const trouble = listOf(clauses) || (doubt ? doubts[doubt] : "");
-  if (none.length === 0 && stranded.length > 0) return { ...strandedWords(standing), trouble };
 
-  const worst = none.length > 0 ? none : unknown;
-  const leader = none.length > 0 ? "leader" : "known leader";
-  const subject = partText(worst.length || total, total, groups);
-  const have = plural(worst.length || total, "has", "have");
-  if (worst.length === 0) {
-    const all = total === 0 ? `no ${groups.noun.one} is known yet` : `${subject} ${have} a leader`;
-    const but = trouble === "" ? "" : `, but ${trouble}`;
-    const sentence = state === "healthy" ? `Healthy: ${all}.` : `${capital(all)}${but}.`;
-    return { headline: capital(all), sentence, trouble };
+  return {
+    trouble: listOf(clauses) || (doubt ? doubts[doubt] : ""),
+    sharedTrouble: ofMetadata ?? problems.find(({ kind }) => kind === "no-majority")?.brief ?? "",
+  };
+}
+
+function describeMetadataTrouble(
+  { state, leaders }: NonNullable<GroupsStanding["metadata"]>,
+  caveat: string,
+): string | undefined {
+  if (state === "unknown" && leaders.length > 0) {
+    return caveat || "it is not known if the metadata group has a majority";
   }
+  return METADATA_TROUBLES[state];
+}
 
-  const { one, many } = groups.noun;
-  const noneOf =
-    total === 2 ? `Neither ${one}` : `None of the ${total.toLocaleString("en")} ${many}`;
+/** Words the case in which every group has a leader, or no group is known. */
+function describeAllLed({ groups, tally, state }: GroupsStanding, trouble: string): Words {
+  const { total } = tally;
+  const all =
+    total === 0
+      ? `no ${groups.noun.one} is known yet`
+      : `${partText(total, total, groups)} ${plural(total, "has", "have")} a leader`;
 
-  const lack = (had: string): string =>
-    worst.length === total && total > 1
-      ? `${noneOf} has ${had}a ${leader}`
-      : capital(`${subject} ${have} ${had}no ${leader}`);
+  const but = trouble === "" ? "" : `, but ${trouble}`;
+  const sentence = state === "healthy" ? `Healthy: ${all}.` : `${capital(all)}${but}.`;
+  return { headline: capital(all), sentence };
+}
 
-  const headline = lack("");
+/**
+ * Words the case in which some groups have no leader, or no known one. For example: “2 of 60
+ * streams have had no leader since 10:00:05. 1 more has no known leader. The other 57 have one.”
+ */
+function describeLeaderless(
+  standing: GroupsStanding,
+  sharedTrouble: string,
+  time: (at: number) => string,
+): Words {
+  const { since = 0, tally } = standing;
+  const { total, none, unknown } = tally;
+  const isCertain = none.length > 0;
+  const worst = isCertain ? none : unknown;
+  const headline = describeLack(standing, worst.length, isCertain ? "leader" : "known leader");
+
   const isSeen = worst.some(({ at, former }) => at === since && former?.until === at);
   const when = `since ${time(since)}${isSeen ? "" : " or earlier"}`;
-  const more = none.length > 0 ? unknown.length : 0;
+  const more = isCertain ? unknown.length : 0;
+  const led = total - none.length - unknown.length;
 
   const sentences = [
-    none.length > 0 ? `${lack("had ")} ${when}` : headline,
+    isCertain ? `${describeLack(standing, none.length, "leader", "had ")} ${when}` : headline,
     more > 0 && `${more} more ${plural(more, "has", "have")} no known leader`,
     led > 0 &&
       (led === 1 ? "The other one has a leader" : `The other ${led.toLocaleString("en")} have one`),
-    capital(ofMetadata ?? told.find(({ kind }) => kind === "no-majority")?.brief ?? ""),
+    capital(sharedTrouble),
   ];
 
-  return { headline, sentence: `${sentences.filter(Boolean).join(". ")}.`, trouble };
+  return { headline, sentence: `${sentences.filter(Boolean).join(". ")}.` };
+}
+
+/** “2 of 60 streams have no leader”, or “None of the 60 streams has had a leader”. */
+function describeLack(
+  { groups, tally: { total } }: GroupsStanding,
+  count: number,
+  leader: "leader" | "known leader",
+  had: "had " | "" = "",
+): string {
+  const isAllOfSeveral = count === total && total > 1;
+  if (!isAllOfSeveral) {
+    const have = plural(count, "has", "have");
+    return capital(`${partText(count, total, groups)} ${have} ${had}no ${leader}`);
+  }
+
+  const { one, many } = groups.noun;
+  const subject =
+    total === 2 ? `Neither ${one}` : `None of the ${total.toLocaleString("en")} ${many}`;
+  return `${subject} has ${had}a ${leader}`;
 }
 
 /** Words the case in which no group has logged a lost majority, but too many servers are down. */
-function strandedWords(standing: GroupsStanding): Record<"headline" | "sentence", string> {
+function describeStranded(standing: GroupsStanding): Words {
   const { groups, tally, metadata, stranded } = standing;
   const { length } = stranded;
   const lost = `${plural(length, "has", "have")} probably lost ${plural(length, "its", "their")}`;

@@ -39,11 +39,11 @@ export interface AnswerHistory {
 }
 
 export function answerHistoryIn(report: Report): AnswerHistory {
-  const elections = withoutRepeatedReasons(report);
+  const elections = dropRepeatedReasons(report);
   const churns = report.problems.filter(({ kind }) => kind === "churn");
   const counted = report.leaderChanges && new Set(report.leaderChanges.map(({ begin }) => begin));
 
-  const churnOf = (at: number): Problem | undefined => {
+  const findChurn = (at: number): Problem | undefined => {
     const won = leadershipFrom(report.leaders, at)?.from ?? Number.NaN;
     // A leader change that a crash or a handover explains is not part of the churn.
     if (counted?.has(won) === false) return undefined;
@@ -62,26 +62,28 @@ export function answerHistoryIn(report: Report): AnswerHistory {
         : win;
     });
 
-  const runs = all.filter(({ at }) => at < (churnOf(at)?.from ?? Infinity));
+  const runs = all.filter(({ at }) => at < (findChurn(at)?.from ?? Infinity));
   const failures = runs
     .flatMap(byFirstAttempt)
-    .map((run) => ofFailures(run, report))
+    .map((run) => describeFailures(run, report))
     .toSorted((a, b) => a.at - b.at);
 
   const paragraphs = [
-    ...[...groupBy(wins, ({ at }) => churnOf(at))].flatMap(([churn, own]) =>
-      churn === undefined ? own.map((win) => ofWin(win, report)) : ofChurn(churn, own, report),
+    ...[...groupBy(wins, ({ at }) => findChurn(at))].flatMap(([churn, own]) =>
+      churn === undefined
+        ? own.map((win) => describeWin(win, report))
+        : describeChurn(churn, own, report),
     ),
     ...failures,
-    ...ofNamedLeaders(report, failures),
-    ...report.events.flatMap((event) => ofEvent(event, report)),
-    ...report.problems.filter(isNewBeginning).map(ofProblem),
+    ...describeNamedLeaders(report, failures),
+    ...report.events.flatMap((event) => describeEvent(event, report)),
+    ...report.problems.filter(isNewBeginning).map(describeProblem),
   ].toSorted((a, b) => a.at - b.at);
 
   const failed = failedCount({ ...report, elections });
   const more = failed > 0 ? `, ${countOf(failed, "failed election")}` : "";
   const summary = countOf(report.leaders.length, "leader") + more;
-  return { paragraphs: withRestartsJoined(paragraphs, report), summary };
+  return { paragraphs: joinRestarts(paragraphs, report), summary };
 }
 
 export function citedPlaces(all: readonly { place?: Place | undefined }[], { logs }: Report) {
@@ -93,7 +95,7 @@ export function citedPlaces(all: readonly { place?: Place | undefined }[], { log
  * Paragraphs for leaders known only from an announcement or a step-down. One is left out if
  * the preceding paragraph of failed elections already mentions it.
  */
-function ofNamedLeaders(
+function describeNamedLeaders(
   report: Report,
   failures: readonly AnswerParagraph[],
 ): readonly AnswerParagraph[] {
@@ -119,7 +121,7 @@ function isNewBeginning({ kind }: Problem): boolean {
 /**
  * The elections, without the reasons that a problem or the preceding failed attempt already gives.
  */
-function withoutRepeatedReasons(report: Report): readonly ReportElection[] {
+function dropRepeatedReasons(report: Report): readonly ReportElection[] {
   const { problems, elections } = report;
   const beginnings = problems.filter(isNewBeginning);
 
@@ -160,14 +162,14 @@ function startText({ candidates }: ReportElection): string {
   return `${candidates[0]} started an election.`;
 }
 
-function ofProblem({ from, sentence, evidence: [first] }: Problem): AnswerParagraph {
+function describeProblem({ from, sentence, evidence: [first] }: Problem): AnswerParagraph {
   const { file, line } = first ?? {};
   const places = file === undefined || line === undefined ? [] : [{ ...first, file, line }];
   return { at: from, sentences: [sentence], places };
 }
 
 /** Merges consecutive restarts of one member, so that a crash loop doesn't fill the history. */
-function withRestartsJoined(
+function joinRestarts(
   paragraphs: readonly AnswerParagraph[],
   { clock }: Report,
 ): readonly AnswerParagraph[] {
@@ -192,9 +194,9 @@ function withRestartsJoined(
 }
 
 /** The paragraph for a win. A winner that was only heard of may have been elected long before. */
-function ofWin(election: ReportElection, report: Report): AnswerParagraph {
+function describeWin(election: ReportElection, report: Report): AnswerParagraph {
   const { at, term, winner, firstSeen, evidence } = election;
-  if (!firstSeen) return ofElection(election, report);
+  if (!firstSeen) return describeElection(election, report);
   const inTerm = term === undefined ? "" : ` in term ${term}`;
   const sentence = `${winner} was leader${inTerm}, since this time or earlier.`;
   return { at, sentences: [sentence, reasonText(election, at, report)], places: evidence };
@@ -212,7 +214,11 @@ function reasonText(election: ReportElection, at: number, { clock }: Report): st
 /**
  * The paragraph for one election. `news` replaces "No winner was logged" if a leader was announced.
  */
-function ofElection(election: ReportElection, report: Report, news?: string): AnswerParagraph {
+function describeElection(
+  election: ReportElection,
+  report: Report,
+  news?: string,
+): AnswerParagraph {
   const { at, term, candidates, votes, winner, reason, evidence } = election;
   const inTerm = term === undefined ? "" : ` in term ${term}`;
   const voters = votes
@@ -242,8 +248,11 @@ function ofElection(election: ReportElection, report: Report, news?: string): An
   return { at: resultAt, sentences, places: evidence };
 }
 
-function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParagraph {
-  const { clock, end, isOfLogs, problems } = report;
+/**
+ * The paragraph for failed elections in a row, such as “b and c tried to get elected 7 times, in
+ * terms 3 to 9, until 10:01:12. No winner was logged.”
+ */
+function describeFailures(run: FailedRun<ReportElection>, report: Report): AnswerParagraph {
   const { at, lastAt, elections, attempts } = run;
   const [first = run.win?.election] = elections;
   const tried = new Set(attempts.map((each) => each.candidate));
@@ -254,13 +263,39 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
     tried.size === 0 || tried.has(name) || report.missing.includes(name);
   const stood = elections.flatMap((each) => each.candidates).filter(hasTried);
   const names = [...new Set([...stood, ...tried])];
+
   const next = report.attempts[firstFrom(report.attempts, lastAt + 1)]?.at;
   const news = leaderNamed(report, "announced", at, next);
+
   const count = attempts.length || elections.reduce((sum, it) => sum + (it.tries?.all ?? 1), 0);
   const isOne = !isStreak(run) && count <= Math.max(1, names.length);
   if (first !== undefined && elections.length > 0 && isOne) {
-    return ofElection({ ...first, candidates: first.candidates.filter(hasTried) }, report, news);
+    return describeElection(
+      { ...first, candidates: first.candidates.filter(hasTried) },
+      report,
+      news,
+    );
   }
+
+  const summary = summarizeAttempts(run, names, count, report);
+  const outcome = describeOutcome(run, count, news);
+  const why = first !== undefined && first.confidence !== "unknown" ? first : undefined;
+
+  return {
+    at,
+    sentences: [`${summary} ${outcome}`, ...(why ? [reasonText(why, at, report)] : [])],
+    places: [...(why?.evidence ?? []), ...placeRanges(citedPlaces(attempts, report))],
+  };
+}
+
+/** Says who tried to get elected, how often, in which terms and until when. */
+function summarizeAttempts(
+  run: FailedRun<ReportElection>,
+  names: readonly string[],
+  count: number,
+  report: Report,
+): string {
+  const { elections, attempts } = run;
 
   // Include the attempts' terms too, because a late candidacy belongs to no election.
   const votes = attempts.filter(({ stage }) => stage === "vote");
@@ -272,37 +307,52 @@ function ofFailures(run: FailedRun<ReportElection>, report: Report): AnswerParag
   const inTerm = count === 1 && lowest !== undefined ? `, in term ${lowest}` : "";
   const inTerms = lowest === highest ? inTerm : `, in terms ${lowest} to ${highest}`;
 
-  // If the next leader's term is far higher, the lines of later tries may have been cut out.
-  const nextLeadership = leadershipFrom(report.leaders, lastAt);
-  const mayGoOn = isOfLogs && (nextLeadership?.term ?? 0) > (highest ?? Infinity) + SKIPPED_TERMS;
-
   // Without the candidates' own lines, or where terms are skipped, some tries may be missing.
   const mayLack =
     attempts.every(({ stage }) => stage === "hearsay") ||
     (highest ?? 0) - (lowest ?? 0) >= 2 * count;
   const often = `${mayLack ? "at least " : ""}${timesText(count)}`;
+
+  const until = run.lastAt === run.at ? "" : `, until ${describeEnd(run, count, highest, report)}`;
+  return `${listOf(names) || "Members"} tried to get elected ${often}${inTerms}${until}.`;
+}
+
+/** The words after “until”: the time of the last attempt, or “the logs end”. */
+function describeEnd(
+  { at, lastAt }: FailedRun<ReportElection>,
+  count: number,
+  highestTerm: number | undefined,
+  { clock, end, isOfLogs, leaders, problems }: Report,
+): string {
+  if (!isOfLogs) return clock.time(lastAt);
+
+  const nextLeadership = leadershipFrom(leaders, lastAt);
   const isOver =
     nextLeadership !== undefined ||
     during(problems, lastAt).some(({ until = Infinity }) => lastAt < until && until <= end);
-  const isLast =
-    isOfLogs && !isOver && end - lastAt <= Math.max(1_000, (2 * (lastAt - at)) / count);
-  const lastTime = `${clock.time(lastAt)}${mayGoOn ? " or later" : ""}`;
-  const until = lastAt === at ? "" : `, until ${isLast ? "the logs end" : lastTime}`;
-  const summary = `${listOf(names) || "Members"} tried to get elected ${often}${inTerms}${until}.`;
-  const outcome = news ?? "No winner was logged.";
-  const lost = attempts.filter((attempt) => attempt.outcome === "lost").length;
-  const open = count - failedCount(run) - lost;
-  const undecided = open === 0 || news ? "" : ` ${countOf(open, "attempt")} had no result yet.`;
-  const why = first !== undefined && first.confidence !== "unknown" ? first : undefined;
 
-  return {
-    at,
-    sentences: [`${summary} ${outcome}${undecided}`, ...(why ? [reasonText(why, at, report)] : [])],
-    places: [...(why?.evidence ?? []), ...placeRanges(citedPlaces(attempts, report))],
-  };
+  // After 10 attempts in 20 s, they count as ongoing if the logs end within another 4 s.
+  const longestPauseMs = Math.max(1_000, (2 * (lastAt - at)) / count);
+  if (!isOver && end - lastAt <= longestPauseMs) return "the logs end";
+
+  // If the next leader's term is far higher, the lines of later tries may have been cut out.
+  const mayGoOn = (nextLeadership?.term ?? 0) > (highestTerm ?? Infinity) + SKIPPED_TERMS;
+  return `${clock.time(lastAt)}${mayGoOn ? " or later" : ""}`;
 }
 
-function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report): AnswerParagraph {
+/** Says how the attempts ended. `news` is the sentence about a leader that was announced. */
+function describeOutcome(run: FailedRun<ReportElection>, count: number, news?: string): string {
+  const lost = run.attempts.filter(({ outcome }) => outcome === "lost").length;
+  const open = count - failedCount(run) - lost;
+  const undecided = open === 0 || news ? "" : ` ${countOf(open, "attempt")} had no result yet.`;
+  return `${news ?? "No winner was logged."}${undecided}`;
+}
+
+function describeChurn(
+  churn: Problem,
+  wins: readonly ReportElection[],
+  report: Report,
+): AnswerParagraph {
   const counted: readonly Pick<ReportElection, "at" | "winner">[] =
     report.leaderChanges
       ?.map(({ begin, uuid }) => ({ at: begin, winner: report.nameOf(uuid) }))
@@ -324,7 +374,7 @@ function ofChurn(churn: Problem, wins: readonly ReportElection[], report: Report
   return { at, sentences, places: placeRanges(wins.flatMap(({ evidence }) => evidence)) };
 }
 
-function ofEvent(event: ReportEvent, { clock }: Report): AnswerParagraph | [] {
+function describeEvent(event: ReportEvent, { clock }: Report): AnswerParagraph | [] {
   const { type, name, at, until = at, wasShutDown, evidence: places } = event;
   const told = (what: string): AnswerParagraph => ({ at, sentences: [`${name} ${what}.`], places });
   if (event.sentence !== undefined) return { at, sentences: [event.sentence], places };

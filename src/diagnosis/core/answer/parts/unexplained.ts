@@ -4,6 +4,7 @@
 import { displayText, listOf, plural } from "../../../../core/base/index.ts";
 import {
   type FrequentWarning,
+  type LogHistory,
   type ReadLogs,
   NOTICE_MS,
   aroundTrouble,
@@ -14,7 +15,7 @@ import {
   unexplainedLoss,
   fileName,
 } from "../../logs/index.ts";
-import type { Report, Place } from "../report.ts";
+import type { Report, ReportProblem, Place } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
 import { timesText } from "./places.ts";
 import type { AnswerStatus } from "./status.ts";
@@ -58,8 +59,9 @@ const IS_STARTING = "If no leader was elected after this start, add the lines th
 
 const ASK_AGAIN = "Ask again in a few seconds. If the answer stays the same, try a write.";
 
+/** The part of an answer for what no problem explains. Undefined if there is nothing to add. */
 export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained | undefined {
-  const { logs, clock, begin, end, problems, missing } = report;
+  const { logs, clock } = report;
   if (logs === undefined) {
     return report.standing.doubt && { heading: "", warnings: [], check: ASK_AGAIN };
   }
@@ -68,44 +70,64 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
     return {
       heading: "",
       warnings: [],
-      ...ofAll(frequentWarnings(logs), clock),
+      ...listWarnings(frequentWarnings(logs), clock),
       check: IS_STARTING,
       isStarting: true,
     };
   }
 
-  const trouble = troubleIn(report, status);
-  if (trouble === undefined) {
-    const isExplained =
-      problems.length > 0 ||
-      logs.elections.some(
-        ({ earlierLoss, cause = earlierLoss?.cause }) =>
-          cause !== undefined && cause !== "cluster-started",
-      );
+  const trouble = findTrouble(report, status);
+  if (trouble === undefined) return describeWithoutTrouble(logs, report, status);
+  return describeTrouble(trouble, logs, report, status);
+}
 
-    const isGuess =
-      status.state === "unknown" &&
-      problems.length > 0 &&
-      problems.every(({ kind, confidence, label }) =>
-        kind === "behind" ? confidence === "probable" : label === "shut down",
-      );
-    if (isExplained && !isGuess) return undefined;
+/** Lists the warnings of the whole logs, unless a recognised cause makes them needless. */
+function describeWithoutTrouble(
+  logs: LogHistory,
+  { problems, clock }: Report,
+  { state, leaders }: AnswerStatus,
+): Unexplained | undefined {
+  const isExplained = problems.length > 0 || hasExplainedElection(logs);
+  const isGuess = state === "unknown" && problems.length > 0 && problems.every(explainsLittle);
+  if (isExplained && !isGuess) return undefined;
 
-    const warnings = frequentWarnings(logs);
-    const found = ofAll(warnings, clock);
+  const warnings = frequentWarnings(logs);
+  const found = listWarnings(warnings, clock);
 
-    // With a leader and no visible trouble, only a fatal warning is worth a next step.
-    const isCalm = status.leaders.length > 0 && !warnings[0]?.isFatal;
-    if (status.state === "healthy" || isCalm) return found && { ...found, check: "" };
-    if (status.state !== "unknown" || status.leaders.length > 0 || isGuess) return found;
+  // With a leader and no visible trouble, only a fatal warning is worth a next step.
+  const isCalm = leaders.length > 0 && !warnings[0]?.isFatal;
+  if (state === "healthy" || isCalm) return found && { ...found, check: "" };
+  if (state !== "unknown" || leaders.length > 0 || isGuess) return found;
 
-    const check = [found?.check, NO_PROBLEM].filter(Boolean).join(" ");
-    return { heading: "", warnings: [], ...found, check };
-  }
+  const check = [found?.check, NO_PROBLEM].filter(Boolean).join(" ");
+  return { heading: "", warnings: [], ...found, check };
+}
 
-  const { sentence, at, until, place } = trouble;
+/** Whether some election has a known cause, other than the cluster's start. */
+function hasExplainedElection({ elections }: LogHistory): boolean {
+  return elections.some(
+    ({ earlierLoss, cause = earlierLoss?.cause }) =>
+      cause !== undefined && cause !== "cluster-started",
+  );
+}
+
+/** A lag that is only probable, or a shutdown, may itself have a cause that a warning shows. */
+function explainsLittle({ kind, confidence, label }: ReportProblem): boolean {
+  return kind === "behind" ? confidence === "probable" : label === "shut down";
+}
+
+/** Lists the warnings around the trouble, and says what to check if it is ongoing. */
+function describeTrouble(
+  trouble: UnexplainedTrouble,
+  logs: LogHistory,
+  report: Report,
+  status: AnswerStatus,
+): Unexplained {
+  const { clock, begin, end, problems } = report;
+  const { sentence, at, until } = trouble;
   const span = aroundTrouble(at, until ?? end);
   const found = frequentWarnings(logs, span);
+
   const from = Math.max(span.from, Math.min(begin, ...found.map((each) => each.at ?? begin)));
   const first = clock.time(from);
   const last = clock.time(Math.min(end, span.to));
@@ -114,39 +136,59 @@ export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained
   const when = lacksTime ? "in these lines" : dated;
 
   // We can tell new warnings from old ones only if the logs begin before the time span.
-  const before = begin < span.from ? `also before ${first}` : undefined;
+  const knowsNew = begin < span.from;
+  const before = knowsNew ? `also before ${first}` : undefined;
+
   // Don't claim that there are no warnings if a problem is shown, since it may quote some.
   const none = problems.length > 0 ? "" : `Raftglass found no unusual warnings or errors ${when}.`;
-  const add = `Add the ${plural(missing.length, "log")} of ${listOf(missing)}, if you can.`;
-
-  const checks = [
-    place
-      ? `Read ${fileName(place.file)} from line ${place.line}.`
-      : readOn(found, before !== undefined),
-    end - at < NOTICE_MS / 3 && !isUndated(end) && ENDS_EARLY,
-    // If the state is unknown, the headline already asks for the missing logs.
-    missing.length > 0 && (status.state !== "unknown" || report.groups) && add,
-  ];
+  const lasts = until === undefined;
 
   return {
     sentence,
-    lasts: until === undefined,
+    lasts,
     heading: found.length === 0 ? none : `Most frequent warnings and errors ${when}:`,
-    warnings: found.map((warning) => worded(warning, clock, before)),
-    check: until === undefined ? checks.filter(Boolean).join(" ") : "",
+    warnings: found.map((warning) => describeWarning(warning, clock, before)),
+    check: lasts ? suggestChecks(trouble, suggestReading(found, knowsNew), report, status) : "",
   };
+}
+
+/** What to read and which logs to add. `readWarning` is for trouble that no line states. */
+function suggestChecks(
+  { at, place }: UnexplainedTrouble,
+  readWarning: string,
+  { end, missing, groups }: Report,
+  { state }: AnswerStatus,
+): string {
+  const endsEarly = end - at < NOTICE_MS / 3 && !isUndated(end);
+  // If the state is unknown, the headline already asks for the missing logs.
+  const asksForLogs = missing.length > 0 && (state !== "unknown" || groups !== undefined);
+
+  const checks = [
+    place ? `Read ${fileName(place.file)} from line ${place.line}.` : readWarning,
+    endsEarly && ENDS_EARLY,
+    asksForLogs && `Add the ${plural(missing.length, "log")} of ${listOf(missing)}, if you can.`,
+  ];
+
+  return checks.filter(Boolean).join(" ");
 }
 
 /** The warnings of logs in which no line is about Raft. */
 export function warningsOf(logs: ReadLogs): Unexplained | undefined {
   const times = [...logs.begins.values(), ...logs.ends.values()].toSorted((a, b) => a - b);
-  return ofAll(frequentWarnings(logs), clockOf(0, times[0] ?? 0, times.at(-1) ?? 0));
+  return listWarnings(frequentWarnings(logs), clockOf(0, times[0] ?? 0, times.at(-1) ?? 0));
 }
 
-function ofAll(found: readonly FrequentWarning[], clock: AnswerClock): Unexplained | undefined {
+function listWarnings(
+  found: readonly FrequentWarning[],
+  clock: AnswerClock,
+): Unexplained | undefined {
   if (found.length === 0) return undefined;
-  const warnings = found.map((warning) => worded(warning, clock));
-  return { heading: "Most frequent warnings and errors:", warnings, check: readOn(found, false) };
+  const warnings = found.map((warning) => describeWarning(warning, clock));
+  return {
+    heading: "Most frequent warnings and errors:",
+    warnings,
+    check: suggestReading(found, false),
+  };
 }
 
 interface UnexplainedTrouble {
@@ -159,20 +201,20 @@ interface UnexplainedTrouble {
 }
 
 /** Finds unexplained trouble at the end of the logs, or else the last unexplained leader change. */
-function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | undefined {
+function findTrouble(report: Report, status: AnswerStatus): UnexplainedTrouble | undefined {
   const { problems, elections, leaders, clock, groups } = report;
   const lasting = problems.filter(({ until }) => until === undefined);
   if (hasCauseNear(lasting, report.end, Infinity)) return undefined;
 
   const isLeaderless = status.leaders.length === 0 && lasting.length === 0;
-  const resignation = isLeaderless ? lastResignation(report) : undefined;
+  const resignation = isLeaderless ? findLastResignation(report) : undefined;
   if (resignation !== undefined) return resignation;
 
   // A leaderless group that nobody complains about may have been deleted, which needs no cause.
   const isQuiet = groups?.state === "unknown" && !groups.tally.unknown.some((it) => it.complaint);
   const since = (isQuiet ? undefined : status.since) ?? lasting[0]?.from;
   if (status.state !== "healthy" && since !== undefined) {
-    return { sentence: lastStepDown(report) ?? NO_CAUSE, at: since };
+    return { sentence: describeLastStepDown(report) ?? NO_CAUSE, at: since };
   }
 
   const last = status.leaders.length === 0 ? elections.at(-1) : undefined;
@@ -190,7 +232,12 @@ function troubleIn(report: Report, status: AnswerStatus): UnexplainedTrouble | u
 }
 
 /** The resignation that ended the last leadership, if its line gives a reason. */
-function lastResignation({ logs, groups, leaders, clock }: Report): UnexplainedTrouble | undefined {
+function findLastResignation({
+  logs,
+  groups,
+  leaders,
+  clock,
+}: Report): UnexplainedTrouble | undefined {
   const facts = groups === undefined ? logs?.facts : undefined;
   const said = facts?.findLast(({ fact }) => fact.trouble === "resigned" && fact.why !== undefined);
   if (said === undefined || said.at < (leaders.at(-1)?.from ?? -Infinity)) return undefined;
@@ -207,7 +254,7 @@ function lastResignation({ logs, groups, leaders, clock }: Report): UnexplainedT
 }
 
 /** Why the last leader stepped down, if its own line says so. */
-function lastStepDown({ logs, groups }: Report): string | undefined {
+function describeLastStepDown({ logs, groups }: Report): string | undefined {
   const last = groups === undefined ? logs?.leaders.at(-1) : undefined;
   const said = logs && last && newerTermOf(last, logs);
   return said && `${said.clause}. Raftglass doesn't recognise what began that term.`;
@@ -217,7 +264,11 @@ function lastStepDown({ logs, groups }: Report): string | undefined {
  * Words one warning. `before` is the note for a warning that also occurred before the trouble, and
  * is undefined if the logs don't go back that far.
  */
-function worded(warning: FrequentWarning, clock: AnswerClock, before?: string): AnswerWarning {
+function describeWarning(
+  warning: FrequentWarning,
+  clock: AnswerClock,
+  before?: string,
+): AnswerWarning {
   const { file, line, text, count, isRough, isFatal, isNew, isOver, files, at } = warning;
   const first = before !== undefined ? "new at" : count === 1 ? "at" : "first at";
   const later = warning.isUndated ? " or later" : "";
@@ -238,7 +289,7 @@ function worded(warning: FrequentWarning, clock: AnswerClock, before?: string): 
   return { often, place: { file, line }, at, note, text, isOver, ...(outsider && { outsider }) };
 }
 
-function readOn(all: readonly FrequentWarning[], knowsNew: boolean): string {
+function suggestReading(all: readonly FrequentWarning[], knowsNew: boolean): string {
   const found = all.filter(({ outsider }) => outsider === undefined);
   const [top] = found;
   if (top === undefined || top.isOver) return "";
