@@ -25,7 +25,7 @@ import { CIRCLE_LIMIT, type Layout } from "../layout/index.ts";
 import { NODE_STATUSES, STATUS_STYLES, statusText } from "../theme/index.ts";
 import type { Camera } from "./camera.ts";
 import { fullRadius, hasLearnerRing, setFlag, shortNamesOf } from "./compose-nodes.ts";
-import { NODE_FLAG, type Scene } from "./scene.ts";
+import { NODE_FLAG, type Scene, type SceneNodes } from "./scene.ts";
 
 /** Nodes that are at least this many pixels apart have room for their role under the name. */
 const DETAIL_SPACING = 64;
@@ -47,6 +47,7 @@ const NAME_SHARE = 0.22;
 /** A longer value is left out of a label. */
 const VALUE_LETTERS = 10;
 const LEADER = NODE_STATUSES.indexOf("leader");
+const PICKED = NODE_FLAG.selected | NODE_FLAG.hovered;
 
 /** The line under a member's name that says what is wrong with it. */
 export interface ProblemLine {
@@ -55,33 +56,6 @@ export interface ProblemLine {
   readonly explainsDown: boolean;
   /** The text gives a cause, not just that the member doesn't answer. */
   readonly hasCause: boolean;
-}
-
-/**
- * Whether the node is down, a candidate or cut off, and so matters to somebody investigating an
- * outage.
- */
-function isInTrouble(node: ClusterNode): boolean {
-  return node.isInactive || isCandidate(node) || isUnreachable(node) || isIsolated(node);
-}
-
-/**
- * The priority of a node's label; the lowest is placed first. Ranks 0 and 1 are taken by leaders
- * and by selected or hovered nodes.
- */
-function rankOf(node: ClusterNode, isSingled: boolean): number {
-  if (isSingled) return isCandidate(node) ? 2 : 3;
-  return isLearner(node) ? 5 : 4;
-}
-
-function replacesRole(problem: ProblemLine, node: ClusterNode): boolean {
-  return statusOf(node) === "unknown" || (node.isInactive && problem.explainsDown);
-}
-
-/** A problem has a line of its own, so “leader, cut off” below “cut off” becomes “leader”. */
-function withoutProblem(status: string, problem: ProblemLine | undefined): string {
-  const [role = "", remark] = status.split(", ");
-  return remark === problem?.text ? role : status;
 }
 
 /** The word that marks the node whose exporter we are connected to. */
@@ -102,47 +76,24 @@ interface LabelInput {
   readonly problems?: { readonly lines: ReadonlyMap<string, ProblemLine> } | undefined;
 }
 
-/**
- * Returns “current” for the exporting node's label if the word can't be shown inside the node, and
- * otherwise "". This also hides its eye icon for as long as a value or a vote count is drawn inside
- * the node.
- */
-function currentWord({ nodes, values, rings }: Scene, i: number, node: ClusterNode): string {
-  if (!node.isExporter) return "";
-  const radius = nodes.radii[i] ?? 0;
-  const isTaken = rings.has(i) || values.has(i);
-  if (isTaken) {
-    nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
-  } else {
-    nodes.flags[i] = (nodes.flags[i] ?? 0) | NODE_FLAG.current;
-  }
-
-  // Beside a value, the word would seem to say that the value is up to date.
-  if (values.has(i)) return "";
-  return !isTaken && saysCurrentInside(statusOf(node), radius) ? "" : CURRENT;
+/** What all labels of one scene have in common. */
+interface LabelContext {
+  readonly scene: Scene;
+  readonly input: LabelInput;
+  /** No recent message confirms the roles. */
+  readonly isLastKnown: boolean;
+  /** The cluster is small and forms a circle, where each name has room on the outside. */
+  readonly isCircle: boolean;
+  readonly showsAllRoles: boolean;
+  /** The font size of all names in a circle. */
+  readonly circleNameSize: number;
+  /** The labels keep a line for the term, because some node of the circle reports one. */
+  readonly hasTerms: boolean;
 }
 
-/**
- * The value of a cut-off candidate, whose shape shows its votes. It stands again and again, and
- * meanwhile its value grows old, which is what a local read returns.
- */
-function displacedValue(hasVotes: boolean, node: ClusterNode, { step }: LabelInput): string {
-  const value = hasVotes && isIsolated(node) && !step ? storedValueOf(node) : undefined;
-  return value !== undefined && value.length <= VALUE_LETTERS ? value : "";
-}
-
-/** The font size that all names of a small cluster share. Long names reduce it by up to a third. */
-function sharedNameSize({ nodes, size }: Scene): number {
-  const largest = nameSizeFor(nodes.radius);
-  const widest = Math.max(...nodes.name.map((name) => textWidth(name, 1, true)));
-  return Math.round(clamp((size.width * NAME_SHARE) / widest, largest * 0.68, largest));
-}
-
-/** Gives every node the room of a leader, so that its label stays in place when its role changes. */
-function steadyReach({ nodes }: Scene, input: LabelInput): Float32Array {
-  return nodes.reach
-    .subarray(0, nodes.count)
-    .map((_, i) => fullRadius(input, i) * STATUS_STYLES.leader.reach + 1);
+interface RankedRequest extends LabelRequest {
+  /** The label's priority; the lowest is placed first. */
+  readonly rank: number;
 }
 
 /**
@@ -151,67 +102,222 @@ function steadyReach({ nodes }: Scene, input: LabelInput): Float32Array {
  */
 export function composeLabels(scene: Scene, input: LabelInput, middle: Point): Instant {
   const { cluster, layout, at, step } = input;
-  const { scale } = input.camera;
-  const { nodes, size } = scene;
-  const isLastKnown = scene.greyed || input.isLastKnown === true;
-  const requests: (LabelRequest & { readonly rank: number })[] = [];
+  const { nodes } = scene;
+  const context = createContext(scene, input);
+  const requests: RankedRequest[] = [];
+  let nextAt = Infinity;
 
-  // A small cluster stands in a circle, where each name has room on the outside.
-  const isCircle = nodes.count <= CIRCLE_LIMIT;
-  const showsAllRoles = nodes.count <= FEW && scale >= 1;
-  const nameSize = isCircle ? sharedNameSize(scene) : 0;
-  const hasTerms =
-    isCircle && [...cluster.nodes.values()].some(({ raft }) => raft?.term !== undefined);
-  let next = Infinity;
   for (let i = 0; i < nodes.count; i++) {
-    const flags = nodes.flags[i] ?? 0;
-    const isPicked = (flags & (NODE_FLAG.selected | NODE_FLAG.hovered)) !== 0;
     const node = cluster.nodes.get(layout.uuids[i] ?? "");
     if (node === undefined) continue;
 
-    const isLeader = nodes.status[i] === LEADER;
     const problem = input.problems?.lines.get(node.uuid);
-    const isSingled = isPicked || isLeader || problem !== undefined || isInTrouble(node);
-    const spacing = (layout.spacing[i] ?? 0) * scale;
-    if (!isSingled && spacing < LEAST_SPACING && !(isCircle && scale >= 1)) continue;
+    const isImportant = problem !== undefined || standsOut(nodes, i, node);
+    if (!isImportant && isTooCrowded(context, i)) continue;
 
-    const isLarge = (nodes.radii[i] ?? 0) >= LARGE_RADIUS;
-    const hasRoom = showsAllRoles || ((isLarge || isCircle) && spacing >= DETAIL_SPACING);
-    const isReplaced = problem !== undefined && !isLastKnown && replacesRole(problem, node);
-    if (isReplaced && problem.hasCause && !node.isInactive) setFlag(nodes, i, NODE_FLAG.explained);
-    const hasDetail = !isReplaced && ((flags & NODE_FLAG.hindered) !== 0 || isSingled || hasRoom);
-    if (hasDetail && step === undefined) next = Math.min(next, at + nextDetailIn(node, at));
-    const isOld = isLastKnown || node.isStale;
-    const status = hasDetail ? detailOf(node, cluster, step ? undefined : at, isOld) : "";
-    const role = withoutProblem(status, problem);
+    const isRoleReplaced = problem !== undefined && replacesRole(context, problem, node);
+    if (isRoleReplaced && problem.hasCause && !node.isInactive) {
+      setFlag(nodes, i, NODE_FLAG.explained);
+    }
 
-    // A shorter second line for tight places. It leaves out the duration, and the word “current”,
-    // which the eye icon shows too.
-    const shortRole = hasDetail && node.isInactive && !isOld ? inactiveWord(node) : role;
-    const keptRole = showsAllRoles ? shortRole : "";
-    const hasTerm = !isOld && !node.isInactive && statusOf(node) !== "unknown";
-
-    requests.push({
-      node: i,
-      name: nodes.name[i] ?? "",
-      problem: problem?.text ?? "",
-      detail: [role, displacedValue(scene.rings.has(i), node, input), currentWord(scene, i, node)]
-        .filter((text) => text !== "" && text !== problem?.text)
-        .join(" · "),
-      shortDetail: shortRole === "" || shortRole === problem?.text ? undefined : shortRole,
-      leastDetail: isLeader ? statusText("leader", isOld) : keptRole,
-      term: hasDetail && hasTerm ? node.raft?.term : undefined,
-      hasTermLine: hasTerms && hasDetail,
-      size: isCircle ? nameSize : isLarge ? 14 : 12,
-      side: layout.nameSides[i],
-      isPicked,
-      isRequired: isSingled || isCircle,
-      mayStepAside: hasLearnerRing(cluster) && !isLearner(node),
-      rank: isLeader ? 0 : isPicked ? 1 : rankOf(node, isSingled),
-    });
+    const showsRole =
+      !isRoleReplaced &&
+      (isImportant || hasFlag(nodes, i, NODE_FLAG.hindered) || hasRoomForRole(context, i));
+    if (showsRole && step === undefined) nextAt = Math.min(nextAt, at + nextDetailIn(node, at));
+    requests.push(createRequest(context, i, node, problem, isImportant, showsRole));
   }
 
   scene.termsDiffer = new Set(requests.flatMap(({ term }) => term ?? [])).size > 1;
+  placeByRank(context, requests, middle);
+  return instant(nextAt);
+}
+
+function createContext(scene: Scene, input: LabelInput): LabelContext {
+  const { cluster, camera } = input;
+  const { count } = scene.nodes;
+  const isCircle = count <= CIRCLE_LIMIT;
+
+  return {
+    scene,
+    input,
+    isLastKnown: scene.greyed || input.isLastKnown === true,
+    isCircle,
+    showsAllRoles: count <= FEW && camera.scale >= 1,
+    circleNameSize: isCircle ? chooseSharedNameSize(scene) : 0,
+    hasTerms: isCircle && [...cluster.nodes.values()].some(({ raft }) => raft?.term !== undefined),
+  };
+}
+
+/** The font size that all names of a small cluster share. Long names reduce it by up to a third. */
+function chooseSharedNameSize({ nodes, size }: Scene): number {
+  const largest = nameSizeFor(nodes.radius);
+  const widest = Math.max(...nodes.name.map((name) => textWidth(name, 1, true)));
+  return Math.round(clamp((size.width * NAME_SHARE) / widest, largest * 0.68, largest));
+}
+
+function hasFlag(nodes: SceneNodes, i: number, anyOf: number): boolean {
+  return ((nodes.flags[i] ?? 0) & anyOf) !== 0;
+}
+
+/** Whether the node is selected or hovered, leads, or is in trouble. */
+function standsOut(nodes: SceneNodes, i: number, node: ClusterNode): boolean {
+  return hasFlag(nodes, i, PICKED) || nodes.status[i] === LEADER || isInTrouble(node);
+}
+
+/**
+ * Whether the node is down, a candidate or cut off, and so matters to somebody investigating an
+ * outage.
+ */
+function isInTrouble(node: ClusterNode): boolean {
+  return node.isInactive || isCandidate(node) || isUnreachable(node) || isIsolated(node);
+}
+
+/** The distance between a node and its neighbour, in pixels on the screen. */
+function spacingOf({ layout, camera }: LabelInput, i: number): number {
+  return (layout.spacing[i] ?? 0) * camera.scale;
+}
+
+/** Whether a node lacks the room for a label. In a circle it does so only when zoomed out. */
+function isTooCrowded({ input, isCircle }: LabelContext, i: number): boolean {
+  return spacingOf(input, i) < LEAST_SPACING && !(isCircle && input.camera.scale >= 1);
+}
+
+function isLarge(nodes: SceneNodes, i: number): boolean {
+  return (nodes.radii[i] ?? 0) >= LARGE_RADIUS;
+}
+
+function hasRoomForRole(context: LabelContext, i: number): boolean {
+  const { scene, input, isCircle, showsAllRoles } = context;
+  if (showsAllRoles) return true;
+  return (isCircle || isLarge(scene.nodes, i)) && spacingOf(input, i) >= DETAIL_SPACING;
+}
+
+/** Whether a problem's line says more than “unknown” or “inactive”, and takes that word's place. */
+function replacesRole(context: LabelContext, problem: ProblemLine, node: ClusterNode): boolean {
+  if (context.isLastKnown) return false;
+  return statusOf(node) === "unknown" || (node.isInactive && problem.explainsDown);
+}
+
+/** Writes the label of the node with index `i`, with the shorter texts for a tight place. */
+function createRequest(
+  context: LabelContext,
+  i: number,
+  node: ClusterNode,
+  problem: ProblemLine | undefined,
+  isImportant: boolean,
+  showsRole: boolean,
+): RankedRequest {
+  const { scene, input, isCircle } = context;
+  const { nodes } = scene;
+  const problemText = problem?.text;
+  const isOld = context.isLastKnown || node.isStale;
+  const role = showsRole ? describeRole(input, node, problemText, isOld) : "";
+
+  // A shorter second line for tight places. It leaves out the duration, and the word “current”,
+  // which the eye icon shows too.
+  const shortRole = showsRole && node.isInactive && !isOld ? inactiveWord(node) : role;
+  const keptRole = context.showsAllRoles ? shortRole : "";
+
+  return {
+    node: i,
+    name: nodes.name[i] ?? "",
+    problem: problemText ?? "",
+    detail: writeDetail(context, i, node, role, problemText),
+    shortDetail: shortRole === "" || shortRole === problemText ? undefined : shortRole,
+    leastDetail: nodes.status[i] === LEADER ? statusText("leader", isOld) : keptRole,
+    term: showsRole ? knownTermOf(node, isOld) : undefined,
+    hasTermLine: context.hasTerms && showsRole,
+    size: chooseNameSize(context, i),
+    side: input.layout.nameSides[i],
+    isPicked: hasFlag(nodes, i, PICKED),
+    isRequired: isImportant || isCircle,
+    mayStepAside: hasLearnerRing(input.cluster) && !isLearner(node),
+    rank: rankLabel(nodes, i, node, isImportant),
+  };
+}
+
+/**
+ * Puts the node's role into words. A problem has a line of its own, so “leader, cut off” below “cut
+ * off” becomes “leader”.
+ */
+function describeRole(
+  { cluster, at, step }: LabelInput,
+  node: ClusterNode,
+  problemText: string | undefined,
+  isOld: boolean,
+): string {
+  const status = detailOf(node, cluster, step ? undefined : at, isOld);
+  const [role = "", remark] = status.split(", ");
+  return remark === problemText ? role : status;
+}
+
+/** Writes the whole line under the name, such as “follower · current”. */
+function writeDetail(
+  { scene, input }: LabelContext,
+  i: number,
+  node: ClusterNode,
+  role: string,
+  problemText: string | undefined,
+): string {
+  return [role, findHiddenValue(scene.rings.has(i), node, input), markCurrent(scene, i, node)]
+    .filter((text) => text !== "" && text !== problemText)
+    .join(" · ");
+}
+
+/**
+ * The value of a cut-off candidate, whose shape shows its votes instead. It starts one election
+ * after another, and meanwhile its value grows old, which is what a local read returns.
+ */
+function findHiddenValue(hasVotes: boolean, node: ClusterNode, { step }: LabelInput): string {
+  const value = hasVotes && isIsolated(node) && !step ? storedValueOf(node) : undefined;
+  return value !== undefined && value.length <= VALUE_LETTERS ? value : "";
+}
+
+/**
+ * Marks the exporting node with the eye icon, unless a value or a vote count is drawn inside it.
+ * Returns “current” for its label if the word can't be shown inside the node, and otherwise "".
+ */
+function markCurrent({ nodes, values, rings }: Scene, i: number, node: ClusterNode): string {
+  if (!node.isExporter) return "";
+
+  const isInsideTaken = rings.has(i) || values.has(i);
+  if (isInsideTaken) {
+    nodes.flags[i] = (nodes.flags[i] ?? 0) & ~NODE_FLAG.current;
+  } else {
+    setFlag(nodes, i, NODE_FLAG.current);
+  }
+
+  // Beside a value, the word would seem to say that the value is up to date.
+  if (values.has(i)) return "";
+  return !isInsideTaken && saysCurrentInside(statusOf(node), nodes.radii[i] ?? 0) ? "" : CURRENT;
+}
+
+/** The node's term, unless it may be out of date. */
+function knownTermOf(node: ClusterNode, isOld: boolean): number | undefined {
+  return isOld || node.isInactive || statusOf(node) === "unknown" ? undefined : node.raft?.term;
+}
+
+function chooseNameSize({ scene, isCircle, circleNameSize }: LabelContext, i: number): number {
+  if (isCircle) return circleNameSize;
+  return isLarge(scene.nodes, i) ? 14 : 12;
+}
+
+/** The priority of a node's label; the lowest is placed first. */
+function rankLabel(nodes: SceneNodes, i: number, node: ClusterNode, isImportant: boolean): number {
+  if (nodes.status[i] === LEADER) return 0;
+  if (hasFlag(nodes, i, PICKED)) return 1;
+  if (isImportant) return isCandidate(node) ? 2 : 3;
+  return isLearner(node) ? 5 : 4;
+}
+
+/** Places the most important labels, as `scene.labels`, and flags the nodes that have one above. */
+function placeByRank(
+  { scene, input, isCircle }: LabelContext,
+  requests: readonly RankedRequest[],
+  middle: Point,
+): void {
+  const { cluster, layout } = input;
+  const { nodes, size } = scene;
   const byRank = requests.toSorted((a, b) => a.rank - b.rank);
 
   scene.labels = placeLabels(byRank.slice(0, MOST), {
@@ -219,7 +325,7 @@ export function composeLabels(scene: Scene, input: LabelInput, middle: Point): I
     free: { ...layout.bounds, tools: scene.divide?.boxes ?? [] },
     x: nodes.x,
     y: nodes.y,
-    reach: isCircle ? steadyReach(scene, input) : nodes.reach,
+    reach: isCircle ? computeSteadyReach(scene, input) : nodes.reach,
     count: nodes.count,
     middle,
     hasNamesBeside: layout.hasNamesBeside,
@@ -229,6 +335,11 @@ export function composeLabels(scene: Scene, input: LabelInput, middle: Point): I
   for (const { node, isAbove } of scene.labels) {
     if (isAbove) setFlag(nodes, node, NODE_FLAG.labelAbove);
   }
+}
 
-  return instant(next);
+/** Gives every node the room of a leader, so that its label stays in place when its role changes. */
+function computeSteadyReach({ nodes }: Scene, input: LabelInput): Float32Array {
+  return nodes.reach
+    .subarray(0, nodes.count)
+    .map((_, i) => fullRadius(input, i) * STATUS_STYLES.leader.reach + 1);
 }
