@@ -91,16 +91,23 @@ const FEWEST_LETTERS = 5;
 /** If at most this share of the names find no place, they try again, also inside the ring. */
 const GAPS_SHARE = 0.2;
 
+/** What a label must keep clear of. */
 interface Neighbours {
+  /** The nodes that are in view. */
   readonly near: readonly number[];
+  /** The nodes whose names are required. */
   readonly required: ReadonlySet<number>;
   readonly placed: readonly SceneLabel[];
 }
 
+/** One choice of what to write under a name. */
+type Details = Required<Pick<LabelTexts, "problem" | "detail" | "term" | "hasTermLine">>;
+
+/** Places the labels one after another. `requests` begin with the most important. */
 export function placeLabels(requests: readonly LabelRequest[], area: LabelArea): SceneLabel[] {
   const placed: SceneLabel[] = [];
   const unplaced: LabelRequest[] = [];
-  const near = nodesInView(area);
+  const near = findNodesInView(area);
   const required = new Set(requests.filter(({ isRequired }) => isRequired).map(({ node }) => node));
 
   // The label beside the top node can't give way, so it goes first whatever the roles are.
@@ -108,7 +115,7 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
     Number(side === "right" && isTip(node, area));
   for (const request of requests.toSorted((a, b) => isFirst(b) - isFirst(a))) {
     const { side, shortDetail = request.detail } = request;
-    const sides = sidesFor(request, area);
+    const sides = orderSides(request, area);
     const place = (on: readonly Side[], variants: readonly Variant[], asked = request) =>
       placeLabel(asked, area, { near, required, placed }, on, variants);
 
@@ -120,7 +127,8 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
       (side && place([side], ON_KEPT_SIDE, { ...request, detail: shortDetail })) ??
       place(sides, VARIANTS) ??
       (request.leastDetail ? place(sides, VARIANTS, { ...request, leastDetail: "" }) : undefined) ??
-      (request.isPicked ? labelAt(request, area, sides[0] ?? "below") : undefined);
+      (request.isPicked ? createLabel(request, area, sides[0] ?? "below") : undefined);
+
     if (label === undefined) {
       unplaced.push(request);
     } else {
@@ -130,8 +138,9 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
 
   // A few gaps among the names look like a fault. In a crowd, more names would only hide the wires.
   if (unplaced.length > GAPS_SHARE * requests.length) return placed;
+
   for (const request of unplaced) {
-    const sides = sidesFor(request, area);
+    const sides = orderSides(request, area);
     const neighbours = { near, required, placed };
     const label =
       placeLabel(request, area, neighbours, sides, IN_GAPS) ??
@@ -142,68 +151,120 @@ export function placeLabels(requests: readonly LabelRequest[], area: LabelArea):
   return placed;
 }
 
+/** Places a label in the first of the `variants` for which one of the `sides` has room. */
 function placeLabel(
   request: LabelRequest,
   area: LabelArea,
-  { near, required, placed }: Neighbours,
+  neighbours: Neighbours,
   sides: readonly Side[],
   variants: readonly Variant[],
 ): SceneLabel | undefined {
-  const { node, problem, detail, term, leastDetail = "" } = request;
-  const least = [{ problem: "", detail: leastDetail, term: undefined }];
+  const { problem, detail, leastDetail = "" } = request;
+  const full = listDetails(request);
+  const withoutTerm = [...full, { problem, detail, term: undefined, hasTermLine: false }];
+  const least = [{ problem: "", detail: leastDetail, term: undefined, hasTermLine: false }];
 
-  // The lines to try under the name. A problem first shares its line with the role, because in a
-  // split the terms explain the two leaders. Then the term and the role are dropped, before the
-  // label moves to another side. The node's shape shows the role anyway.
-  const details = [{ problem, detail, term }];
-  if (problem !== "" && term !== undefined && !["", problem].includes(leastDetail)) {
-    details.push({ problem: `${leastDetail}, ${problem}`, detail: "", term });
-  }
-
-  if (problem !== "") {
-    details.push(
-      { problem, detail, term: undefined },
-      { problem, detail: leastDetail, term: undefined },
-    );
-  }
-
-  const withoutTerm = [...details, { problem, detail, term: undefined }];
-  const staysWhole = !request.isRequired && request.name.length <= LEAST_LETTERS;
-  for (const { width, hasDetail, isWhole, isRequired, covers, lines, aside, font } of variants) {
+  for (const variant of variants) {
+    const { hasDetail, isWhole, font } = variant;
     const size = Math.max(DETAIL_SIZE, Math.round(request.size * (font ?? SMALLEST_FONT)));
+
+    // The smallest font size gets its turn further down in `VARIANTS`.
     if (font !== undefined && size === DETAIL_SIZE && variants === VARIANTS) continue;
-    if (aside !== undefined && request.mayStepAside !== true && !request.isRequired) continue;
-    if (staysWhole && isWhole !== true && aside === undefined) continue;
-    if (hasDetail === true && font === undefined && problem + detail === "") continue;
-    if (isRequired === true && !request.isRequired) continue;
+    if (!appliesTo(request, variant)) continue;
 
-    const isObstacle = (node: number): boolean =>
-      required.has(node) || (covers === "small" && (area.reach[node] ?? 0) > SMALL_REACH);
-    const obstacles = covers === undefined ? near : near.filter(isObstacle);
+    const details = hasDetail ? (isWhole || font ? full : withoutTerm) : least;
+    const label = placeVariant(request, area, neighbours, sides, variant, size, details);
+    if (label !== undefined) return label;
+  }
 
-    // Try the two outer sides first. Only a required name that may be cut also tries the inner
-    // ones, where the wires run.
-    for (const side of isWhole === true || !request.isRequired ? sides.slice(0, 2) : sides) {
-      const name = cutToFit(request, size, area, side, width);
-      if (name === undefined || (isWhole === true && name !== request.name)) continue;
+  return undefined;
+}
 
-      for (const below of hasDetail ? (isWhole || font ? details : withoutTerm) : least) {
-        // Copy the fields by name, because spreading is slow and a moving picture places every
-        // name in each frame.
-        const { problem, detail, term } = below;
-        const hasTermLine = below === details[0] && request.hasTermLine === true;
-        const texts = { node, size, name, problem, detail, term, hasTermLine };
-        const label = labelAt(texts, area, side, lines, aside);
-        if (!isFree(label.box, area, obstacles, placed, node)) continue;
-        // In a small cluster, only the last resorts may stand nearer to another node.
-        if (request.side === undefined || covers || isNearestToOwn(label, area, near)) return label;
-      }
+/**
+ * Lists the lines to try under the name, from the most complete. A problem first shares its line
+ * with the role, because in a split the terms explain the two leaders. Then the term and the role
+ * are dropped, before the label moves to another side. The node's shape shows the role anyway.
+ *
+ * For example, “cut off / leader / term 7” becomes “leader, cut off / term 7”, and then “cut off /
+ * leader”.
+ */
+function listDetails(request: LabelRequest): readonly Details[] {
+  const { problem, detail, term, leastDetail = "" } = request;
+  const details = [{ problem, detail, term, hasTermLine: request.hasTermLine === true }];
+  if (problem === "") return details;
+
+  if (term !== undefined && leastDetail !== "" && leastDetail !== problem) {
+    details.push({ problem: `${leastDetail}, ${problem}`, detail: "", term, hasTermLine: false });
+  }
+
+  details.push(
+    { problem, detail, term: undefined, hasTermLine: false },
+    { problem, detail: leastDetail, term: undefined, hasTermLine: false },
+  );
+  return details;
+}
+
+/** Whether a variant is worth trying for this label. */
+function appliesTo(request: LabelRequest, variant: Variant): boolean {
+  // Without lines under the name, this variant would only repeat one that has no details.
+  const hasOnlyName = request.problem === "" && request.detail === "";
+  if (hasOnlyName && variant.hasDetail === true && variant.font === undefined) return false;
+
+  if (request.isRequired) return true;
+  if (variant.isRequired === true) return false;
+  if (variant.aside !== undefined) return request.mayStepAside === true;
+
+  // A short name is left out rather than cut.
+  return variant.isWhole === true || request.name.length > LEAST_LETTERS;
+}
+
+/** Tries one variant on each side in turn, and there with each of the `details`. */
+function placeVariant(
+  request: LabelRequest,
+  area: LabelArea,
+  neighbours: Neighbours,
+  sides: readonly Side[],
+  { width, isWhole, covers, lines, aside }: Variant,
+  size: number,
+  details: readonly Details[],
+): SceneLabel | undefined {
+  const { node } = request;
+  const { near, placed } = neighbours;
+  const obstacles = covers === undefined ? near : findObstacles(neighbours, area, covers);
+  // In a small cluster, only the last resorts may stand nearer to another node.
+  const mayStray = request.side === undefined || covers !== undefined;
+
+  // Try the two outer sides first. Only a required name that may be cut also tries the inner ones,
+  // where the wires run.
+  for (const side of isWhole === true || !request.isRequired ? sides.slice(0, 2) : sides) {
+    const name = cutToFit(request, size, area, side, width);
+    if (name === undefined || (isWhole === true && name !== request.name)) continue;
+
+    for (const { problem, detail, term, hasTermLine } of details) {
+      // Copy the fields by name, because spreading is slow and a moving picture places every name
+      // in each frame.
+      const texts = { node, size, name, problem, detail, term, hasTermLine };
+      const label = createLabel(texts, area, side, lines, aside);
+      if (!isFree(label.box, area, obstacles, placed, node)) continue;
+      if (mayStray || isNearestToOwn(label, area, near)) return label;
     }
   }
 
   return undefined;
 }
 
+/** The nodes that a label must avoid, although it may cover the small ones, or all. */
+function findObstacles(
+  { near, required }: Neighbours,
+  { reach }: LabelArea,
+  covers: Variant["covers"],
+): readonly number[] {
+  return near.filter(
+    (node) => required.has(node) || (covers === "small" && (reach[node] ?? 0) > SMALL_REACH),
+  );
+}
+
+/** Whether a label is nearer to its own node than to any other. */
 function isNearestToOwn(
   { node, box }: SceneLabel,
   area: LabelArea,
@@ -231,7 +292,7 @@ function isTip(node: number, { x, y, middle }: LabelArea): boolean {
  * Returns the sides of a node in the order in which its label tries them: the reserved side, and
  * then those that face away from the centre.
  */
-function sidesFor(
+function orderSides(
   { node, side: kept }: LabelRequest,
   { x, y, middle, hasNamesBeside }: LabelArea,
 ): readonly Side[] {
@@ -286,7 +347,11 @@ const ANCHORS: Readonly<Record<Side, LabelAnchor>> = {
   right: "start",
 };
 
-function labelAt(
+/**
+ * Computes a label's position on one side of its node, whether or not that place is free. `lines`
+ * and `aside` shift it, as in a `Variant`.
+ */
+function createLabel(
   request: Omit<LabelRequest, "isPicked" | "isRequired">,
   area: LabelArea,
   side: Side,
@@ -300,17 +365,18 @@ function labelAt(
   const anchor = ANCHORS[side];
   const at = xs[node] ?? 0;
 
-  // One extra pixel allows for rounding.
+  // Above or below its node, a label shifts sideways to stay on the stage. One extra pixel allows
+  // for rounding.
   const half = width / 2 + PAD + 1;
   const inside = clamp(at + aside * MOST_SHIFT, half, Math.max(half, picture.width - half));
   const mostShift = Math.max(MOST_SHIFT, away);
   const upright = clamp(inside, at - mostShift, at + mostShift);
   const x = Math.round({ left: at - away, right: at + away, above: upright, below: upright }[side]);
-  const middle = ys[node] ?? 0;
-  const shift = lines * LINE;
 
   // At the top or bottom of a ring, arrows leave a node sideways. So a name beside such a node is
   // moved outwards.
+  const middle = ys[node] ?? 0;
+  const shift = lines * LINE;
   const outwards = isTip(node, area)
     ? Math.sign(middle - center.y) * Math.max(0, (reach[node] ?? 0) + OVERHANG - height / 2)
     : 0;
@@ -357,7 +423,7 @@ export function overlap(a: Box, b: Box): boolean {
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }
 
-function nodesInView({ x, y, reach, count, size }: LabelArea): readonly number[] {
+function findNodesInView({ x, y, reach, count, size }: LabelArea): readonly number[] {
   const near: number[] = [];
   for (let i = 0; i < count; i++) {
     const atX = x[i] ?? 0;
