@@ -12,10 +12,5 @@ export {
   flightMsOf,
   longestFlightMs,
 } from "./timetable.ts";
-export {
-  type EdgeLook,
-  type IsLossOver,
-  edgeLooksAt,
-  isSameLook,
-  labelTraffic,
-} from "./traffic-arrows.ts";
+export { type EdgeLook, type IsLossOver, decideEdgeLooks, isSameLook } from "./traffic-arrows.ts";
+export { labelTraffic } from "./traffic-labels.ts";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
 import { instant } from "../../base/index.ts";
 import { RecentTraffic } from "./recent-traffic.ts";
-import { edgeLooksAt } from "./traffic-arrows.ts";
+import { decideEdgeLooks } from "./traffic-arrows.ts";
 
 /** Running nodes that have never changed their roles. */
 function cluster(capacity?: number) {
@@ -12,7 +12,7 @@ function cluster(capacity?: number) {
 
   const looksAt = (at: number, isVisible = true) => {
     traffic.update(instant(at), nothingHidden, "all");
-    return edgeLooksAt(traffic, instant(at), {
+    return decideEdgeLooks(traffic, instant(at), {
       isVisible: () => isVisible,
       downSince: () => -Infinity,
       changedAt: () => -Infinity,
