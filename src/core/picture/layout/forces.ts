@@ -38,14 +38,17 @@ const TICKS = 300;
 const AT_REST = 0.01;
 /** The friction. During a drag it is d3's default, with which the nodes swing a little. */
 const VELOCITY_DECAY = { settling: 0.6, dragging: 0.4 };
+/** An animation frame at 60 Hz. A drag gets one tick for each. */
 export const FRAME_MS = 17;
+/** How strongly a node is pulled towards its anchor, and along a link. */
 export const STRENGTH = { anchor: 0.1, link: 0.05 };
 
+/** A body with the fields that d3 reads and writes, such as its velocity. */
 type Datum = Body & SimulationNodeDatum;
 
 /**
  * The one simulation that all layouts share, because d3 starts a timer for each new one. It is
- * stopped, and only `run` ticks it.
+ * stopped, and only `tickUntilRest` ticks it.
  */
 const simulation = forceSimulation<Datum>()
   .stop()
@@ -61,10 +64,13 @@ export function settle(
   charge: number,
   springs: readonly Spring[] = [],
 ): readonly Point[] {
-  const data = bodies.map((body) => datumOf(body));
+  const data = bodies.map((body) => createDatum(body));
+
+  // `alpha` is d3's temperature: it scales the forces, and cools towards `alphaTarget`.
   simulation.alpha(1).alphaTarget(0).velocityDecay(VELOCITY_DECAY.settling);
   setForces(data, charge, springs);
-  run(data, TICKS);
+  tickUntilRest(data, TICKS);
+
   return data.map(({ x, y }) => ({ x, y }));
 }
 
@@ -72,6 +78,7 @@ export function settle(
 function setForces(data: Datum[], charge: number, springs: readonly Spring[]): void {
   // d3 replaces the indexes in a link by nodes, so it gets copies.
   const links = forceLink<Datum, Spring>(springs.map((spring) => ({ ...spring })));
+
   simulation
     // Drop the last layout's links and collisions, which `nodes` would set up for the new nodes.
     .force("link", null)
@@ -89,7 +96,7 @@ function setForces(data: Datum[], charge: number, springs: readonly Spring[]): v
 }
 
 /** Ticks until the nodes are at rest, at most `ticks` times. Returns whether they came to rest. */
-function run(data: readonly Datum[], ticks: number): boolean {
+function tickUntilRest(data: readonly Datum[], ticks: number): boolean {
   for (let tick = 0; tick < ticks; tick++) {
     simulation.tick();
     if (data.every(({ vx = 0, vy = 0 }) => Math.abs(vx) + Math.abs(vy) < AT_REST)) return true;
@@ -98,7 +105,10 @@ function run(data: readonly Datum[], ticks: number): boolean {
 }
 
 /** Makes a d3 node of a body. The second argument gives it another position and velocity. */
-function datumOf(body: Body, { x, y, vx = 0, vy = 0 }: Point & SimulationNodeDatum = body): Datum {
+function createDatum(
+  body: Body,
+  { x, y, vx = 0, vy = 0 }: Point & SimulationNodeDatum = body,
+): Datum {
   const { anchor, radius, isFixed } = body;
   return { x, y, vx, vy, anchor, radius, fx: isFixed ? x : null, fy: isFixed ? y : null };
 }
@@ -109,11 +119,14 @@ export interface NamedBody extends Body {
 
 /** The simulation of one drag. It stays warm while the node is held, and cools afterwards. */
 export class Drag {
+  /** The pointer still holds the node. */
   isHeld = true;
   /** Whether another frame would move a node. */
   isMoving = true;
+  /** The temperature after the last frame. A layout may have used the simulation since. */
   #alpha = 1;
   #ticks = 1;
+  /** The nodes' positions and velocities after the last frame, by uuid. */
   #data: ReadonlyMap<string, Datum> = new Map();
   /** Where a node is drawn now, in pixels. */
   readonly positionOf: (uuid: string) => Point | undefined;
@@ -124,7 +137,7 @@ export class Drag {
 
   /**
    * Sets how many ticks this frame gets. A late frame gets several, so that the nodes move as fast
-   * on a slow machine.
+   * on a slow machine: after 50 ms, it gets 3.
    */
   beginFrame(elapsedMs: number): void {
     this.#ticks = clamp(Math.round(elapsedMs / FRAME_MS), 1, TICKS);
@@ -133,7 +146,8 @@ export class Drag {
 
   /**
    * Continues the simulation from the last frame, and returns the new positions. A body that was
-   * not in the last frame starts where it is drawn.
+   * not in the last frame starts where it is drawn, which `toUnits` converts from pixels to the
+   * bodies' coordinates.
    */
   advance(
     bodies: readonly NamedBody[],
@@ -145,7 +159,7 @@ export class Drag {
       bodies.map((body) => {
         const drawn = this.positionOf(body.uuid);
         const last = this.#data.get(body.uuid) ?? (drawn && toUnits(drawn));
-        return [body.uuid, datumOf(body, body.isFixed ? body : last)];
+        return [body.uuid, createDatum(body, body.isFixed ? body : last)];
       }),
     );
 
@@ -153,10 +167,10 @@ export class Drag {
     simulation.alpha(this.#alpha).alphaTarget(this.isHeld ? 1 : 0);
     simulation.velocityDecay(VELOCITY_DECAY.dragging);
     setForces(data, charge, springs);
-    const isAtRest = run(data, this.#ticks);
+    const isAtRest = tickUntilRest(data, this.#ticks);
+
     this.#alpha = simulation.alpha();
     this.isMoving = !isAtRest && this.#alpha > simulation.alphaMin();
-
     return data.map(({ x, y }) => ({ x, y }));
   }
 }

@@ -13,6 +13,7 @@ import { CIRCLE_LIMIT } from "./shape.ts";
 
 export type Layout = Readonly<GlidingLayout>;
 
+/** A node on its way `from` one place `to` another. `at` is where it is now. */
 interface Glider {
   at: NodePlace;
   from: NodePlace;
@@ -60,16 +61,21 @@ class GlidingLayout {
   pins: ReadonlySet<string> = new Set();
   /** Grows whenever a node moves, joins or leaves. */
   version = 0;
+
   #planner = new Planner();
   /** All pins, oldest first, including those of nodes that are not in the cluster now. */
   readonly #pins = new Map<string, Point>();
+  /** The springs along which a pinned node pulls the others. */
   #links: readonly NodePair[] = [];
+  /** The last positions of nodes that have left, where they fade out. */
   readonly #departed = new Map<string, Point>();
   readonly #gliders = new Map<string, Glider>();
+  /** Each node's index in the parallel arrays. */
   #indexes = new Map<string, number>();
   #nodes: Cluster["nodes"] = new Map();
   #sides = NO_SIDES;
   #plan: Plan | undefined;
+  /** The progress of the glide, which all nodes share. */
   #glide = { totalMs: 0, leftMs: 0 };
   #drag: Drag | undefined;
 
@@ -97,11 +103,13 @@ class GlidingLayout {
     // Pins restored from an earlier visit come without the links for d3-force, so use those between
     // the members.
     if (this.#links.length === 0 && this.#pins.size > 0) this.#links = memberLinks(nodes, sides);
+
     const hasNewPlan = this.#planner.update(nodes, sides) || this.#plan === undefined;
     if (hasNewPlan) this.#plan = this.#planner.planIn(this.bounds);
-    const isSame = nodes.size === this.count && this.uuids.every((uuid) => nodes.has(uuid));
-    if (!isSame) this.#setMembers(hasNewPlan);
-    if (hasNewPlan || !isSame) this.#aim();
+
+    const hasSameMembers = nodes.size === this.count && this.uuids.every((uuid) => nodes.has(uuid));
+    if (!hasSameMembers) this.#updateMembers(hasNewPlan);
+    if (hasNewPlan || !hasSameMembers) this.#startGlide();
   }
 
   /**
@@ -111,7 +119,7 @@ class GlidingLayout {
     if (width === this.bounds.width && height === this.bounds.height) return;
     this.bounds = { width, height, tools: [] };
     this.#plan &&= this.#planner.planIn(this.bounds);
-    this.#aim();
+    this.#startGlide();
     this.tick(Infinity);
   }
 
@@ -125,16 +133,17 @@ class GlidingLayout {
     const glide = this.#glide;
     if (glide.leftMs === 0) return false;
 
+    // Ease out: after half of the time, only a quarter of the way is left.
     glide.leftMs = Math.max(0, glide.leftMs - elapsedMs);
-    const rest = (glide.leftMs / glide.totalMs) ** 2;
+    const left = (glide.leftMs / glide.totalMs) ** 2;
     for (const glider of this.#gliders.values()) {
       const { from, to } = glider;
       if (from === to) continue;
-      const now = (key: "x" | "y" | "radius"): number => to[key] + (from[key] - to[key]) * rest;
+      const now = (key: "x" | "y" | "radius"): number => to[key] + (from[key] - to[key]) * left;
       glider.at = { ...to, x: now("x"), y: now("y"), radius: now("radius") };
     }
 
-    this.#copyOut();
+    this.#updateArrays();
     return true;
   }
 
@@ -143,7 +152,7 @@ class GlidingLayout {
    * with the first pin apply until no node is pinned.
    */
   pin(uuid: string, at: Point, links: readonly NodePair[] = []): void {
-    if (this.#setPin(uuid, at, links)) this.#aim(uuid);
+    if (this.#setPin(uuid, at, links)) this.#startGlide(uuid);
   }
 
   /**
@@ -152,6 +161,7 @@ class GlidingLayout {
    */
   hold(uuid: string, at: Point, links: readonly NodePair[] = []): void {
     if (!this.#setPin(uuid, at, links)) return;
+
     if (!this.#drag?.isHeld) this.#drag = new Drag((each) => this.positionOf(each));
     this.#drag.isMoving = true;
     this.#glide.leftMs = 0;
@@ -166,12 +176,12 @@ class GlidingLayout {
   }
 
   unpin(uuid: string): void {
-    if (this.#pins.delete(uuid) && this.pins.has(uuid)) this.#aim();
+    if (this.#pins.delete(uuid) && this.pins.has(uuid)) this.#startGlide();
   }
 
   unpinAll(): void {
     this.#pins.clear();
-    this.#aim();
+    this.#startGlide();
   }
 
   /**
@@ -179,11 +189,13 @@ class GlidingLayout {
    */
   closeUp(): void {
     if (this.count <= CIRCLE_LIMIT || this.#plan?.places.size === this.count) return;
+
     this.#planner.slots.assign(this.#nodes);
     this.#plan = this.#planner.planIn(this.bounds);
-    this.#aim();
+    this.#startGlide();
   }
 
+  /** Where a node is now, or where it was when it left the cluster. */
   positionOf(uuid: string): Point | undefined {
     return this.#gliders.get(uuid)?.at ?? this.#departed.get(uuid);
   }
@@ -213,54 +225,56 @@ class GlidingLayout {
     const copy = new GlidingLayout();
     copy.bounds = { ...size, tools: [] };
     copy.#planner = this.#planner.copy();
+    copy.#links = this.#links;
+
+    // A pin keeps its place relative to the cluster's shape.
     const plan = this.#planner.planIn(size);
     for (const [uuid, at] of this.#pins) {
       copy.#pins.set(uuid, this.#plan ? plan.toPixels(this.#plan.toUnits(at)) : at);
     }
-    copy.#links = this.#links;
+
     return copy;
   }
 
   /** Records a pin. Returns false, and does nothing, if the node is not in the cluster. */
   #setPin(uuid: string, { x, y }: Point, links: readonly NodePair[]): boolean {
     if (!this.#indexes.has(uuid)) return false;
+
     if (this.pins.size === 0 || this.#links.length === 0) this.#links = links;
     remember(this.#pins, uuid, { x, y });
     this.pins = new Set(this.pins).add(uuid);
     return true;
   }
 
-  #pinsOfMembers(): ReadonlyMap<string, Point> {
+  #findPinsOfMembers(): ReadonlyMap<string, Point> {
     return new Map([...this.#pins].filter(([uuid]) => this.#nodes.has(uuid)));
   }
 
+  /** Moves the nodes by one frame of the force simulation. */
   #simulate(drag: Drag, elapsedMs: number): void {
     drag.beginFrame(elapsedMs);
-    const places = this.#plan?.placesWith(this.#pinsOfMembers(), this.#links, drag);
+    const places = this.#plan?.placesWith(this.#findPinsOfMembers(), this.#links, drag);
     for (const [uuid, glider] of this.#gliders) glider.at = places?.get(uuid) ?? glider.at;
 
     // When the drag's simulation has come to rest, glide the last pixels to the planned places. A
     // reload or a saved image then shows the same positions.
     if (drag.isHeld || drag.isMoving) {
-      this.#copyOut();
+      this.#updateArrays();
     } else {
-      this.#aim();
+      this.#startGlide();
     }
   }
 
-  #setMembers(hasNewPlan: boolean): void {
+  /** Removes the nodes that have left, and makes room in the parallel arrays for the new ones. */
+  #updateMembers(hasNewPlan: boolean): void {
     for (const [uuid, { at }] of this.#gliders) {
       if (this.#nodes.has(uuid)) continue;
       this.#gliders.delete(uuid);
       remember(this.#departed, uuid, at);
     }
 
-    const comeIn = hasNewPlan && this.#gliders.size > 0;
-    for (const [uuid, place] of comeIn ? (this.#plan?.places ?? []) : []) {
-      if (this.#gliders.has(uuid) || this.#pins.has(uuid) || !this.#nodes.has(uuid)) continue;
-      const at = { ...place, x: place.x * ENTRANCE, y: place.y * ENTRANCE };
-      this.#gliders.set(uuid, { at, from: at, to: at });
-    }
+    // The nodes of the first picture simply appear in their places.
+    if (hasNewPlan && this.#gliders.size > 0) this.#placeNewcomersOutside();
 
     this.uuids = [...this.#nodes.keys()];
     this.#indexes = new Map(this.uuids.map((uuid, index) => [uuid, index]));
@@ -270,18 +284,27 @@ class GlidingLayout {
     this.spacing = new Float32Array(this.count);
   }
 
+  /** Puts each new node a little outside its place, from where it will glide in. */
+  #placeNewcomersOutside(): void {
+    for (const [uuid, place] of this.#plan?.places ?? []) {
+      if (this.#gliders.has(uuid) || this.#pins.has(uuid) || !this.#nodes.has(uuid)) continue;
+      const at = { ...place, x: place.x * ENTRANCE, y: place.y * ENTRANCE };
+      this.#gliders.set(uuid, { at, from: at, to: at });
+    }
+  }
+
   /** Starts moving every node to its target. The newly `pinned` node jumps there. */
-  #aim(pinned?: string): void {
+  #startGlide(pinned?: string): void {
     const plan = this.#plan;
     if (plan === undefined) return;
 
     const isQuick = pinned !== undefined || this.isDragging || this.count > CIRCLE_LIMIT;
-    this.#drag = undefined;
-    const pins = this.#pinsOfMembers();
-    const places = pins.size === 0 ? plan.places : plan.placesWith(pins, this.#links);
     const totalMs = GLIDE_MS[isQuick ? "quick" : "usual"];
     this.#glide = { totalMs, leftMs: 0 };
+    this.#drag = undefined;
 
+    const pins = this.#findPinsOfMembers();
+    const places = pins.size === 0 ? plan.places : plan.placesWith(pins, this.#links);
     for (const uuid of this.uuids) {
       const to = places.get(uuid) ?? { x: 0, y: 0, radius: 1, spacing: 0 };
       const was = this.#gliders.get(uuid)?.at ?? to;
@@ -296,10 +319,11 @@ class GlidingLayout {
     this.orbits = plan.orbits;
     this.dividers = plan.dividers;
     this.hasNamesBeside = plan.hasNamesBeside;
-    this.#copyOut();
+    this.#updateArrays();
   }
 
-  #copyOut(): void {
+  /** Copies the nodes' present places into the parallel arrays. */
+  #updateArrays(): void {
     for (const [uuid, { at }] of this.#gliders) {
       const index = this.#indexes.get(uuid) ?? 0;
       this.x[index] = at.x;
@@ -311,6 +335,7 @@ class GlidingLayout {
   }
 }
 
+/** Stores a position as the newest, and drops the oldest if there are too many. */
 function remember(positions: Map<string, Point>, uuid: string, at: Point): void {
   positions.delete(uuid);
   positions.set(uuid, at);
