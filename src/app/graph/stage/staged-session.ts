@@ -20,11 +20,13 @@ import { type Session, type AppState, lastingProblems } from "../../store/index.
 import { layOutMoment } from "./moment.ts";
 import type { Viewport } from "./viewport.ts";
 
+/** The inputs of the picture that come from the page rather than from the store. */
 type StageSurroundings = Pick<
   PictureInput,
   "size" | "theme" | "reducedMotion" | "hovered" | "animatesSweeps"
 >;
 
+/** A session with what the stage needs to draw it: a layout, a camera and a scene composer. */
 export interface StagedSession {
   readonly session: Session;
   readonly layout: Layout;
@@ -32,20 +34,24 @@ export interface StagedSession {
   /** Advances the layout and the camera by `elapsedMs`, then composes the scene. */
   compose(state: AppState, surroundings: StageSurroundings, elapsedMs: number): StagedFrame;
   /** Whether the ongoing problems have changed since the last frame. */
-  hasOtherProblems(state: AppState): boolean;
+  haveProblemsChanged(state: AppState): boolean;
   /** Fits the camera to the cluster and closes gaps in the layout. */
   fit(): void;
   /** Pins a node. In a small cluster it pulls along the nodes that it is linked to. */
   pin(uuid: string, at: Point): void;
   /** Pins a node that is being dragged, and keeps the forces running until `layout.release`. */
   hold(uuid: string, at: Point): void;
+  /** Whether the user has pinned a node or moved the camera. */
   isRearranged(): boolean;
+  /** The uuid of the node at a point of the stage. */
   nodeUnder(at: Point): string | undefined;
+  /** The ends of the link at a point of the stage. */
   linkUnder(at: Point): NodePair | undefined;
   /** The next node in a direction; the first one if none is selected. */
   nodeTowards(uuid: string | undefined, dx: number, dy: number): string | undefined;
   /** The first or the last node by name. */
   nodeAtEnd(state: AppState, last: boolean): string | undefined;
+  /** Converts a point of the stage to the layout's coordinates, undoing pan and zoom. */
   worldOf(at: Point, size: Size): Point;
 }
 
@@ -62,9 +68,11 @@ export function stageSession(
   { layout, viewport }: Pick<StagedSession, "layout" | "viewport">,
 ): StagedSession {
   const compose = createSceneComposer(session.eventLog);
+  // The scene and the problems of the last frame.
   let scene: Scene | undefined;
   let lasting: ReturnType<typeof lastingProblems> | undefined;
-  const links = (): readonly NodePair[] =>
+
+  const findSprings = (): readonly NodePair[] =>
     scene === undefined || layout.count > CIRCLE_LIMIT ? [] : springsOf(scene, layout);
 
   return {
@@ -74,12 +82,15 @@ export function stageSession(
     compose(state, surroundings, elapsedMs) {
       const { size, reducedMotion } = surroundings;
       const isPaused = session.isPaused?.() ?? false;
+
+      // Move the nodes and the camera.
       layout.resize(size);
       const moment = layOutMoment(layout, state);
-      const isSpreading = layout.tick(reducedMotion ? Infinity : elapsedMs);
-      const isGliding = viewport.advance(layout, size, elapsedMs);
-      lasting = lastingProblems(state, moment.at);
+      const areNodesMoving = layout.tick(reducedMotion ? Infinity : elapsedMs);
+      const isCameraMoving = viewport.advance(layout, size, elapsedMs);
 
+      // Gather all that the picture depends on.
+      lasting = lastingProblems(state, moment.at);
       const picture: PictureInput = {
         ...surroundings,
         ...moment,
@@ -88,7 +99,7 @@ export function stageSession(
         camera: viewport.camera,
         selected: state.selected,
         selectedLink: state.demo && !moment.step ? state.selectedLink?.ends : undefined,
-        isAiming: state.demo !== undefined,
+        isDemo: state.demo !== undefined,
         hiddenKinds: state.hiddenKinds,
         isPaused,
         standsStill: isPaused || moment.step !== undefined,
@@ -97,15 +108,15 @@ export function stageSession(
 
       const composed = compose(picture);
       scene = composed.scene;
-      return { ...composed, picture, isSettling: isSpreading || isGliding };
+      return { ...composed, picture, isSettling: areNodesMoving || isCameraMoving };
     },
-    hasOtherProblems: (state) => lastingProblems(state) !== lasting,
+    haveProblemsChanged: (state) => lastingProblems(state) !== lasting,
     fit() {
       viewport.fit();
       layout.closeUp();
     },
-    pin: (uuid, at) => layout.pin(uuid, at, links()),
-    hold: (uuid, at) => layout.hold(uuid, at, links()),
+    pin: (uuid, at) => layout.pin(uuid, at, findSprings()),
+    hold: (uuid, at) => layout.hold(uuid, at, findSprings()),
     isRearranged: () => layout.pins.size > 0 || viewport.isMoved,
     nodeUnder(at) {
       const index = scene && nodeUnder(scene.nodes, at);
@@ -132,7 +143,7 @@ export function stageSession(
 }
 
 /** The fields of the store that affect the graph. */
-const PICTURED = [
+const DRAWN_FIELDS = [
   "session",
   "cluster",
   "slowMotion",
@@ -147,14 +158,14 @@ const PICTURED = [
   "stageOnly",
 ] as const satisfies readonly (keyof AppState)[];
 
-/** Whether a store update needs a new frame. `drawnAt` is the instant that was last drawn. */
-export function looksDifferent(
+/** Whether a store update changes the picture. `drawnAt` is the instant that was last drawn. */
+export function changesPicture(
   state: AppState,
   before: AppState,
   drawnAt: Instant | undefined,
 ): boolean {
   return (
-    PICTURED.some((key) => state[key] !== before[key]) ||
+    DRAWN_FIELDS.some((key) => state[key] !== before[key]) ||
     state.time?.playing !== before.time?.playing ||
     // The playhead was moved.
     (state.time !== undefined && state.session?.playheadTime() !== drawnAt)

@@ -337,7 +337,7 @@ function placeByRank(
   }
 }
 
-/** Gives every node the room of a leader, so that its label stays in place when its role changes. */
+/** Gives every node the room of a leader, so that its label stays put when its role changes. */
 function computeSteadyReach({ nodes }: Scene, input: LabelInput): Float32Array {
   return nodes.reach
     .subarray(0, nodes.count)
