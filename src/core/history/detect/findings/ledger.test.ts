@@ -78,3 +78,17 @@ it("lets entries wait only once the leader has one of its own term", () => {
   report("n1", "leader", { term: 2, commitIndex: 5, lastLogIndex: 7, lastLogTerm: 2 });
   expect(ledger.oldestWaiting()).toMatchObject({ index: 7, time: { at: 3_000 } });
 });
+
+it("counts the commits that it had set aside once their member leads, with their age", () => {
+  const { ledger, report } = watch();
+  report("n2", "follower", { term: 2, commitIndex: 500, lastLogIndex: 500 });
+  for (let second = 0; second < 3; second++) {
+    report("n1", "leader", { term: 2, commitIndex: 5, lastLogIndex: 5 });
+  }
+  const setAsideAt = ledger.lastReset?.time;
+  expect(ledger.commits.newest?.index).toBe(5);
+
+  report("n2", "leader", { term: 3, commitIndex: 500, lastLogIndex: 500 });
+  expect(ledger.commits.newest).toMatchObject({ index: 500, time: setAsideAt });
+  expect(ledger.logOf("n2").ahead).toBeUndefined();
+});

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { watchLog } from "../../../../../tests/support/app/watched-log.ts";
 import { instant } from "../../../base/index.ts";
 import type { Message } from "../../../stream/protocol/index.ts";
-import type { ReplayStep } from "./replay.ts";
+import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import { replayElection } from "./replay-election.ts";
 import { EventLogHistory } from "../../intake/index.ts";
 
@@ -24,11 +24,11 @@ function vote(source: string, target: string, voteGranted = true): Message {
 }
 
 /** a leads the others in term 1, and goes down. The messages follow, 10 ms apart. */
-function stepsOf(
+function replayOf(
   others: Record<string, string>,
   messages: readonly Message[],
   winner?: string,
-): readonly ReplayStep[] {
+): ElectionReplay | undefined {
   const { inbox, eventLog, send } = watchLog();
   const members = Object.entries({ a: "leader", ...others });
   const nodes = members.map(([uuid, state]) => ({ uuid, state, raft: { term: 1 } }));
@@ -43,7 +43,11 @@ function stepsOf(
   }).elections;
 
   const span = { ...election!, splits: [], after: 0, from: instant(2_000), to, winner };
-  return replayElection(eventLog, inbox.journal.observer.cluster, span, String)?.steps ?? [];
+  return replayElection(eventLog, inbox.journal.observer.cluster, span, String);
+}
+
+function stepsOf(...election: Parameters<typeof replayOf>): readonly ReplayStep[] {
+  return replayOf(...election)?.steps ?? [];
 }
 
 it("puts a candidacy before its request, and the deciding vote before the win", () => {
@@ -114,4 +118,30 @@ it.each([
 
 it("only quotes a “vote” that may be a reply", () => {
   expect(labelsWith("election", "vote")).toContain("c sends “vote”");
+});
+
+it("gives a pre-vote a section of its own, without an outcome", () => {
+  const preVote: Message = {
+    type: "event",
+    source: "b",
+    target: "c",
+    details: "pre-vote",
+    payload: { term: 2 },
+  };
+  const election = [role("b", "candidate"), ask("b", "c"), vote("c", "b"), role("b", "leader")];
+  expect(replayOf(THREE, [preVote, ...election], "b")?.sections).toMatchObject([
+    { title: "Term 1", outcome: "a led", reason: "" },
+    { title: "Pre-vote for term 2", outcome: "", reason: "" },
+    { title: "Term 2", outcome: "won in 30 ms" },
+  ]);
+});
+
+it("says of a term that is still open that it has no winner yet", () => {
+  const { sections } = replayOf(THREE, [role("b", "candidate"), ask("b", "c")])!;
+  expect(sections.at(-1)).toEqual({
+    first: 1,
+    title: "Term 2",
+    outcome: "no winner yet",
+    reason: "",
+  });
 });

@@ -111,3 +111,15 @@ it.each([
   cluster.become(10_000 + laterMs, "a", "unreachable");
   expect(cluster.incidentsUntil(20_000).some(({ type }) => type === "two-leaders")).toBe(wereTwo);
 });
+
+it.each([
+  ["b", "b"],
+  ["c", undefined],
+])("if a asks %s to take over and b then leads, the lead was handed to %s", (target, successor) => {
+  const cluster = createClusterFixture();
+  cluster.state(0, { a: "leader", b: "follower", c: "follower" });
+  cluster.receive(9_000, { type: "event", source: "a", target, details: "timeout-now" });
+  cluster.become(10_000, "b", "leader");
+  const rivalries = cluster.incidentsUntil(15_000).filter((each) => each.type === "two-leaders");
+  expect(rivalries.map(({ transferredTo }) => transferredTo)).toEqual([successor]);
+});
