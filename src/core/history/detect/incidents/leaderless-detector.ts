@@ -104,16 +104,19 @@ export function createLeaderlessDetector(
    * that the other nodes no longer follow that leader.
    */
   let suspected: OngoingElection | undefined;
-
   /** Collects candidacies and votes while we can't tell whether some node leads. */
   let unproved: OngoingElection | undefined;
+  /** The last incident, whose winner's votes may still be reported. */
   let ended: LeaderlessIncident | LeaderChangeIncident | undefined;
-  let awaited: Doubt | undefined;
-  let leaders: readonly string[] = [];
-  let ledTerm = 0;
+  let doubt: Doubt | undefined;
 
+  /** Who led after the last update. */
+  let leaders: readonly string[] = [];
+  /** The highest term that has had a leader. */
+  let ledTerm = 0;
   /** The term of the last leader. It is below `ledTerm` in a cluster that was made anew. */
   let lastTerm = 0;
+
   const loss = new LastLoss(lossRule);
   const replaced = new ReplacedLeaders();
   const candidates: Candidates = new Map();
@@ -122,60 +125,80 @@ export function createLeaderlessDetector(
     ended = open && extended(incidentOf(open), end);
     if (ended !== undefined) onIncident(ended);
     open = undefined;
-    awaited = undefined;
+    doubt = undefined;
   };
 
   const advance = (now: Instant): void => {
-    if (awaited !== undefined && now > awaited.until) close(awaited.ending);
+    if (doubt !== undefined && now > doubt.until) close(doubt.ending);
+  };
+
+  /** Suspects an election when the only leader becomes absent, and opens it once that is proved. */
+  const followSuspicion = (update: ClusterUpdate): void => {
+    if (leaders.length === 1) suspected = suspectElection(leaders[0], update, lastTerm);
+    if (suspected === undefined) return;
+
+    const verdict = judgeSuspicion(suspected, update);
+    if (verdict === "yes") {
+      open = suspected;
+      loss.take(update.at);
+    }
+    if (verdict !== "unknown") suspected = undefined;
+  };
+
+  /** A new leader ends the time without one. If none was seen, this may be a change of leader. */
+  const noteWinner = (winner: string, update: ClusterUpdate): void => {
+    if (doubt && mayHaveLedIn(doubt, winner, update)) close(doubt.ending);
+
+    if (open === undefined) {
+      ended = leaderChange(loss.take(update.at), winner, update, unproved);
+      if (ended !== undefined) onIncident(ended);
+    } else {
+      open.rounds.win(winner, update.members);
+      close(endingWith(winner, update, Math.max(open.rounds.lastTerm, ledTerm)));
+    }
+  };
+
+  /** Opens an incident when nobody leads, and puts it in doubt while somebody may. */
+  const openOrDoubt = (update: ClusterUpdate): void => {
+    const { at, members } = update;
+    const leaderless = lacksLeader(update, replaced.size);
+
+    if (leaderless === "yes" && open === undefined) {
+      const began = loss.takeBeginning(update);
+      const silentSince = members.get(began.lost?.uuid ?? "")?.hearsay?.since;
+      open = beginElection(update, silentSince ?? at, began, lastTerm);
+      if (replaced.size > 0) open = { ...open, hadCutOffLeader: true };
+    } else if (leaderless === "unknown" && open !== undefined) {
+      doubt = updateDoubt(doubt, open, update);
+      if (doubt.until === at) close(doubt.ending);
+    } else {
+      doubt = undefined;
+    }
+  };
+
+  const rememberLeaders = (current: readonly string[], { members }: ClusterUpdate): void => {
+    leaders = current;
+    for (const uuid of current) ledTerm = Math.max(ledTerm, members.get(uuid)?.raft?.term ?? 0);
+    if (current.length > 0) lastTerm = members.get(current.at(-1) ?? "")?.raft?.term ?? lastTerm;
   };
 
   return {
-    update(clusterUpdate) {
-      const { at, members } = clusterUpdate;
-      advance(at);
-      replaced.update(clusterUpdate);
-      const now = replaced.others(members.leaders);
-      const winner = now.find((uuid) => !leaders.includes(uuid));
-      loss.update(leaderToFollow(replaced.others(leaders), clusterUpdate), clusterUpdate);
-      const isKnown = lacksLeader(clusterUpdate, replaced.size);
-      if (leaders.length === 1) suspected = afterAbsence(leaders[0], clusterUpdate, lastTerm);
-      const verdict = suspected && judgeSuspicion(suspected, clusterUpdate);
-      if (verdict === "yes") {
-        open = suspected;
-        loss.take(at);
-      }
+    update(update) {
+      advance(update.at);
+      replaced.update(update);
+      const current = replaced.others(update.members.leaders);
+      const winner = current.find((uuid) => !leaders.includes(uuid));
+      loss.update(leaderToFollow(replaced.others(leaders), update), update);
 
-      if (verdict !== "unknown") suspected = undefined;
-      if (awaited && mayHaveLedIn(awaited, winner, clusterUpdate)) close(awaited.ending);
+      followSuspicion(update);
+      if (winner !== undefined) noteWinner(winner, update);
+      openOrDoubt(update);
+      unproved = updateUnproved(update, suspected ?? unproved);
+      rememberLeaders(current, update);
 
-      if (open !== undefined && winner !== undefined) {
-        open.rounds.win(winner, members);
-        close(endingWith(winner, clusterUpdate, Math.max(open.rounds.lastTerm, ledTerm)));
-      } else if (winner !== undefined) {
-        ended = leaderChange(loss.take(at), winner, clusterUpdate, unproved);
-        if (ended !== undefined) onIncident(ended);
-      }
-
-      if (isKnown === "yes" && open === undefined) {
-        const began = loss.takeBeginning(clusterUpdate);
-        const silentSince = members.get(began.lost?.uuid ?? "")?.hearsay?.since;
-        open = beginElection(clusterUpdate, silentSince ?? at, began, lastTerm);
-        if (replaced.size > 0) open = { ...open, hadCutOffLeader: true };
-      } else if (isKnown === "unknown" && open !== undefined) {
-        awaited = doubtAfter(awaited, open, clusterUpdate);
-        if (awaited.until === at) close(awaited.ending);
-      } else {
-        awaited = undefined;
-      }
-
-      unproved = unprovedAfter(clusterUpdate, suspected ?? unproved);
-      leaders = now;
-      for (const uuid of now) ledTerm = Math.max(ledTerm, members.get(uuid)?.raft?.term ?? 0);
-      if (now.length > 0) lastTerm = members.get(now.at(-1) ?? "")?.raft?.term ?? lastTerm;
-
-      // Who stood before a win is no candidate of the next election.
+      // The candidates from before a win don't belong to the next election.
       if (winner !== undefined) candidates.clear();
-      followCandidates(clusterUpdate, candidates, (open ?? unproved)?.rounds);
+      followCandidates(update, candidates, (open ?? unproved)?.rounds);
     },
     vote(vote) {
       const election = open ?? unproved;
@@ -190,14 +213,14 @@ export function createLeaderlessDetector(
       loss.transfer = next;
     },
     get ongoing() {
-      return open === undefined ? [] : [{ ...incidentOf(open), ...awaited?.ending }];
+      return open === undefined ? [] : [{ ...incidentOf(open), ...doubt?.ending }];
     },
     reset() {
       open = undefined;
       suspected = undefined;
       unproved = undefined;
       ended = undefined;
-      awaited = undefined;
+      doubt = undefined;
       leaders = [];
       ledTerm = 0;
       lastTerm = 0;
@@ -226,16 +249,16 @@ function lacksLeader({ members }: ClusterUpdate, replaced: number): YesNoUnknown
 }
 
 /** While too few voters are left, nobody leads a majority, so a doubt does not run out. */
-function doubtAfter(last: Doubt | undefined, open: OngoingElection, update: ClusterUpdate): Doubt {
+function updateDoubt(last: Doubt | undefined, open: OngoingElection, update: ClusterUpdate): Doubt {
   const { members, origin } = update;
   const isPartial = members.exporter !== undefined || originTraits(origin).isLogs;
   if (!isPartial && members.assessment.majority === "no") {
-    return { ...(last ?? doubtIn(open, update)), until: Infinity };
+    return { ...(last ?? beginDoubt(open, update)), until: Infinity };
   }
-  return last !== undefined && last.until < Infinity ? last : doubtIn(open, update);
+  return last !== undefined && last.until < Infinity ? last : beginDoubt(open, update);
 }
 
-function doubtIn({ begin }: OngoingElection, update: ClusterUpdate): Doubt {
+function beginDoubt({ begin }: OngoingElection, update: ClusterUpdate): Doubt {
   const { at, confirmedAt, changes, origin } = update;
   const ending: Ending = { end: instant(Math.max(begin, confirmedAt)), cutOff: true };
   if (changes.some(awaitsRole)) return { until: at + LATE_ROLE_MS, ending, expectsWinner: true };
@@ -245,8 +268,8 @@ function doubtIn({ begin }: OngoingElection, update: ClusterUpdate): Doubt {
 }
 
 /** A leader that merely comes into sight may have led throughout the doubt. */
-function mayHaveLedIn(doubt: Doubt, leader: string | undefined, update: ClusterUpdate): boolean {
-  return leader !== undefined && !doubt.expectsWinner && !isSeenToWin(leader, update);
+function mayHaveLedIn(doubt: Doubt, leader: string, update: ClusterUpdate): boolean {
+  return !doubt.expectsWinner && !isSeenToWin(leader, update);
 }
 
 function isSeenToWin(winner: string, { changes }: ClusterUpdate): boolean {
@@ -282,7 +305,7 @@ function beginElection(
 }
 
 /** The election that may follow, if the only leader has just become absent. */
-function afterAbsence(
+function suspectElection(
   leader: string | undefined,
   update: ClusterUpdate,
   ledTerm: number,
@@ -328,7 +351,7 @@ function judgeSuspicion(
  * Returns the election in which to collect votes while it is unclear whether a node leads. Returns
  * undefined once it is known who leads, or that nobody does.
  */
-function unprovedAfter(
+function updateUnproved(
   update: ClusterUpdate,
   before: OngoingElection | undefined,
 ): OngoingElection | undefined {

@@ -1,7 +1,8 @@
 /** Records who led from when to when. A leader that is cut off or has no majority doesn't count. */
 import { type Instant, instant, extended } from "../../../base/index.ts";
-import { type ClusterUpdate, LATE_ROLE_MS, awaitsRole } from "./incident-detector.ts";
+import { type ClusterUpdate, LATE_ROLE_MS, awaitsRole, uuidOfChange } from "./incident-detector.ts";
 import {
+  type ClusterChange,
   type ClusterNode,
   type HigherTerm,
   isUnreachable,
@@ -54,6 +55,7 @@ export class Leaderships {
   readonly #foundClaiming = new Set<string>();
   /** The last follower that sent a leader's messages before it reported that role, and when. */
   #awaited: { readonly uuid: string | undefined; readonly at: Instant } | undefined;
+  /** Whether the source was lost or silent just before this update. */
   #wasBlind = false;
 
   /** All leaderships, sorted by `end`. Ongoing ones come last. */
@@ -71,26 +73,15 @@ export class Leaderships {
 
   update(update: ClusterUpdate): void {
     const { members, changes } = update;
-    for (const { before, after } of changes) {
-      if (after?.role !== "leader" && after?.role !== "unknown" && !mayLeadOn(after, members)) {
-        this.#unresigned.delete(before?.uuid ?? "");
-      }
-      if (after?.role !== "leader") {
-        this.#foundClaiming.delete(before?.uuid ?? "");
-      } else if ((before?.role ?? "unknown") === "unknown") {
-        this.#foundClaiming.add(after.uuid);
-      }
-    }
-
+    for (const change of changes) this.#noteRole(change, members);
     const awaited = changes.find(awaitsRole);
     if (awaited !== undefined) this.#awaited = { uuid: awaited.after?.uuid, at: awaited.at };
+
     const hasMajority = members.assessment.majority !== "no" && !seesOnlyMinority(members.counts);
     const canLead = hasMajority || members.isFollowersView;
     for (const leadership of this.#open.values()) this.#review(leadership, update, canLead);
-
-    for (const { before, after } of changes) {
-      const wasLast = before?.absence?.isLastLeader === true || before?.isDoubted === true;
-      if (wasLast && after?.absence?.isLeftBehind === true) this.#confirmEnd(after.uuid);
+    for (const change of changes) {
+      if (leavesLastLeaderBehind(change)) this.#confirmEnd(uuidOfChange(change));
     }
 
     for (const uuid of canLead ? members.leaders : []) {
@@ -118,6 +109,19 @@ export class Leaderships {
     this.#wasBlind = true;
   }
 
+  /** Notes a node that is seen to step down, or that claims to lead when it is first seen. */
+  #noteRole({ before, after }: ClusterChange, members: ClusterUpdate["members"]): void {
+    if (after?.role === "leader") {
+      if ((before?.role ?? "unknown") === "unknown") this.#foundClaiming.add(after.uuid);
+      return;
+    }
+
+    const uuid = before?.uuid ?? "";
+    this.#foundClaiming.delete(uuid);
+    if (after?.role !== "unknown" && !mayLeadOn(after, members)) this.#unresigned.delete(uuid);
+  }
+
+  /** Ends an ongoing leadership if it is over, and fills in its term once that is reported. */
   #review(leadership: Leadership, { at: end, members }: ClusterUpdate, canLead: boolean): void {
     const { uuid } = leadership;
     const node = members.get(uuid);
@@ -164,56 +168,20 @@ export class Leaderships {
     }
   }
 
-  #begin(uuid: string, { at, members, changes, origin }: ClusterUpdate): void {
-    const said = members.get(uuid)?.raft?.term;
-    const last = this.#unresigned.get(uuid);
-    const hasReturned = this.#unresigned.has(uuid) && (said ?? last) === (last ?? said);
-    const term = hasReturned ? (said ?? last) : said;
-    const change = changes.findLast(
-      ({ before, after }) => after?.uuid === uuid && before?.role !== "leader",
-    );
-    const before = (change ?? changes.find(({ after }) => after?.uuid === uuid))?.before;
-
-    // A deposed leader has no known role, but goes on reporting.
-    const isDeposed = before?.deposedBy !== undefined && !isUnreachable(before);
-    const wasInSight =
-      isDeposed || (this.#awaited?.uuid === uuid && at - this.#awaited.at <= LATE_ROLE_MS);
-
-    const isNew =
-      change !== undefined &&
-      !wasInSight &&
-      (before === undefined || before.role === "unknown" || change.after?.isFirstSight === true);
-
-    // A node that claimed to lead when first seen, and only now has a majority, wasn't elected now.
-    const isOldLeader = change === undefined && !hasReturned && this.#foundClaiming.has(uuid);
-    this.#foundClaiming.delete(uuid);
-
-    const isFromLocalViews =
-      members.view !== undefined ||
-      members.exporter === uuid ||
-      members.get(uuid)?.view !== undefined;
-
-    const previous = this.#ended.at(-1);
-    // Nobody is elected twice in a term, so its own report of the same term proves one reign.
-    // A bridge asks the members, and passes their reports on.
-    const { hasMemberReports, isBridge } = originTraits(origin);
-    const reportsSameTerm = said !== undefined && said === last && (hasMemberReports || isBridge);
-    const wasOutOfSight =
-      !this.#wasBlind && (previous?.cutOff === true || before?.absence !== undefined);
-
-    const continues =
-      hasReturned &&
-      previous?.uuid === uuid &&
-      (isFromLocalViews || (reportsSameTerm && wasOutOfSight));
+  #begin(uuid: string, update: ClusterUpdate): void {
+    const { at, members } = update;
+    const lastTerm = this.#unresigned.get(uuid);
+    const term = members.get(uuid)?.raft?.term ?? lastTerm;
+    const hasReturned = this.#unresigned.has(uuid) && term === (lastTerm ?? term);
+    const continues = hasReturned && this.#continuesLast(uuid, update);
+    const beganUnseen = this.#mayHaveLedEarlier(uuid, hasReturned, update);
 
     this.#open.set(uuid, {
       uuid,
       ...(continues && { continues }),
       ...(term !== undefined && { term }),
       begin: at,
-      ...((isNew || isOldLeader || before?.isStale === true || (hasReturned && this.#wasBlind)) && {
-        beganUnseen: true,
-      }),
+      ...(beganUnseen && { beganUnseen }),
       ...(hasReturned && { hasReturned }),
     });
 
@@ -223,7 +191,50 @@ export class Leaderships {
     }
 
     this.#unresigned.set(uuid, term);
+    this.#foundClaiming.delete(uuid);
     if (!hasReturned) this.elected += 1;
+  }
+
+  /** Whether a leader that has returned led all along, and the source had only lost sight of it. */
+  #continuesLast(uuid: string, { members, changes, origin }: ClusterUpdate): boolean {
+    const previous = this.#ended.at(-1);
+    if (previous?.uuid !== uuid) return false;
+
+    const node = members.get(uuid);
+    const isFromLocalViews =
+      members.view !== undefined || members.exporter === uuid || node?.view !== undefined;
+    if (isFromLocalViews) return true;
+
+    // Nobody is elected twice in a term, so its own report of the same term proves one reign.
+    // A bridge asks the members, and passes their reports on.
+    const { hasMemberReports, isBridge } = originTraits(origin);
+    const term = node?.raft?.term;
+    const isSameTerm = term !== undefined && term === this.#unresigned.get(uuid);
+    if (!isSameTerm || !(hasMemberReports || isBridge) || this.#wasBlind) return false;
+
+    return previous.cutOff === true || findNodeBefore(uuid, changes)?.absence !== undefined;
+  }
+
+  /** Whether a new leader may have led before this update, without being seen to. */
+  #mayHaveLedEarlier(uuid: string, hasReturned: boolean, { at, changes }: ClusterUpdate): boolean {
+    if (hasReturned && this.#wasBlind) return true;
+    if (findNodeBefore(uuid, changes)?.isStale === true) return true;
+
+    // A node that claimed to lead when first seen, and only now has a majority, wasn't elected now.
+    const promotion = findPromotion(uuid, changes);
+    if (promotion === undefined) return !hasReturned && this.#foundClaiming.has(uuid);
+
+    const { before, after } = promotion;
+    const wasUnknown =
+      before === undefined || before.role === "unknown" || after?.isFirstSight === true;
+    return wasUnknown && !this.#wasInSight(uuid, before, at);
+  }
+
+  /** Whether we would have seen this node lead, although its role was unknown. */
+  #wasInSight(uuid: string, before: ClusterNode | undefined, at: Instant): boolean {
+    // A deposed leader has no known role, but goes on reporting.
+    if (before?.deposedBy !== undefined && !isUnreachable(before)) return true;
+    return this.#awaited?.uuid === uuid && at - this.#awaited.at <= LATE_ROLE_MS;
   }
 
   /**
@@ -254,4 +265,21 @@ export class Leaderships {
     this.#ended.push(leadership);
     if (this.#ended.length > LEADERSHIPS_LIMIT) this.#ended.shift();
   }
+}
+
+/** Whether this change shows that the majority has gone on without the last leader. */
+function leavesLastLeaderBehind({ before, after }: ClusterChange): boolean {
+  const wasLast = before?.absence?.isLastLeader === true || before?.isDoubted === true;
+  return wasLast && after?.absence?.isLeftBehind === true;
+}
+
+/** Finds the change in which a leader got its role. There is none if it had the role already. */
+function findPromotion(uuid: string, changes: readonly ClusterChange[]): ClusterChange | undefined {
+  return changes.findLast(({ before, after }) => after?.uuid === uuid && before?.role !== "leader");
+}
+
+/** Finds a leader as it was before it got its role, or else before its first change. */
+function findNodeBefore(uuid: string, changes: readonly ClusterChange[]): ClusterNode | undefined {
+  const change = findPromotion(uuid, changes) ?? changes.find(({ after }) => after?.uuid === uuid);
+  return change?.before;
 }

@@ -117,64 +117,64 @@ function detector(
   const terms = new Map<string, number>();
   /** Whether it was known before this update who claims to lead, or that nobody does. */
   let wasKnown = false;
+  /** When each node last asked for a vote. */
   const askedAt = new Map<string, Instant>();
+
+  /** Begins the incident, or adds what this update shows to it. */
+  const beginOrExtend = ({ seq, at, changes, members }: ClusterUpdate): TwoLeadersIncident => {
+    const { claimants } = members;
+    const returned = open === undefined ? findReturnedLeader(changes, claimants, terms) : undefined;
+    const first = returned === undefined ? [] : [returned];
+    const leaders = new Set([...(open?.leaders ?? first), ...claimants]);
+
+    const transferredTo = open?.transferredTo ?? findSuccessor(leaders, transfer, at);
+    const winner = changes.find((change) => isWin(change, askedAt))?.after;
+    const wasOutOfSight = changes.some(
+      ({ before, after }) => before?.absence && after && claimants.has(after.uuid),
+    );
+
+    return {
+      type: "two-leaders",
+      seq,
+      begin: at,
+      ...(!wasKnown && { beganUnseen: true }),
+      ...(wasOutOfSight && { wasOutOfSight, beganUnseen: true }),
+      ...open,
+      leaders: [...leaders],
+      ...(winner && { elected: { uuid: winner.uuid, at } }),
+      ...compareTerms(claimants, terms),
+      ...(returned !== undefined && { hasReturned: true }),
+      ...(transferredTo !== undefined && { transferredTo }),
+    };
+  };
+
+  /** Reports the incident as what it has turned out to be, now that at most one node leads. */
+  const close = (incident: TwoLeadersIncident, update: ClusterUpdate): void => {
+    const [remaining] = update.members.claimants;
+    const ended = { ...incident, end: update.at, ...(remaining !== undefined && { remaining }) };
+    if (!changesNothing(ended, update)) onIncident(asChange(ended, update) ?? ended);
+  };
 
   return {
     update(update) {
-      const { seq, at, changes } = update;
-      const { claimants: leaders, assessment } = update.members;
+      const { claimants, assessment } = update.members;
       if (transfer && hasLapsed(transfer, update)) transfer = undefined;
-
-      for (const { before, after } of changes) {
-        if (after?.role !== "leader") continue;
-        // A leader's later reports may leave its term out.
-        const goesOn = before?.role === "leader" && !before.isStale;
-        terms.set(after.uuid, after.raft?.term ?? (goesOn ? terms.get(after.uuid) : 0) ?? 0);
-      }
-
-      const isSame =
-        open?.leaders.length === leaders.size && open.leaders.every((uuid) => leaders.has(uuid));
+      noteTerms(update.changes, terms);
 
       // Other leaders make another incident.
-      if (open !== undefined && !isSame && leaders.size > 1) {
-        onIncident({ ...open, end: at });
+      if (open !== undefined && claimants.size > 1 && !hasSameLeaders(open, claimants)) {
+        onIncident({ ...open, end: update.at });
         open = undefined;
       }
 
       if (assessment.leadership === "several") {
-        const returned = open === undefined ? returnedLeader(changes, leaders, terms) : undefined;
-        const first = returned === undefined ? [] : [returned];
-        const all = new Set([...(open?.leaders ?? first), ...leaders]);
-        const transferredTo = open?.transferredTo ?? successorAmong(all, transfer, at);
-        const claimed = new Set([...leaders].map((uuid) => terms.get(uuid) ?? 0));
-        const [term = 0, other] = claimed;
-        const wasOutOfSight = changes.some(
-          ({ before, after }) => before?.absence && after && leaders.has(after.uuid),
-        );
-        const winner = changes.find((change) => isWin(change, askedAt))?.after;
-
-        open = {
-          type: "two-leaders",
-          seq,
-          begin: at,
-          ...(!wasKnown && { beganUnseen: true }),
-          ...(wasOutOfSight && { wasOutOfSight, beganUnseen: true }),
-          ...open,
-          leaders: [...all],
-          ...(winner && { elected: { uuid: winner.uuid, at } }),
-          ...(term > 0 && other === undefined && { sameTerm: term }),
-          ...(claimed.size === leaders.size && !claimed.has(0) && { inDifferentTerms: true }),
-          ...(returned !== undefined && { hasReturned: true }),
-          ...(transferredTo !== undefined && { transferredTo }),
-        };
+        open = beginOrExtend(update);
       } else if (open !== undefined) {
-        const [remaining] = leaders;
-        const ended = { ...open, end: at, ...(remaining !== undefined && { remaining }) };
-        if (!changesNothing(ended, update)) onIncident(asChange(ended, update) ?? ended);
+        close(open, update);
         open = undefined;
       }
 
-      wasKnown = leaders.size > 0 || assessment.leaderless === "yes";
+      wasKnown = claimants.size > 0 || assessment.leaderless === "yes";
     },
     vote({ at, source, isAnswer }) {
       if (!isAnswer) askedAt.set(source, at);
@@ -191,6 +191,31 @@ function detector(
       wasKnown = false;
     },
   };
+}
+
+/** Notes in `terms` which term each leader among these changes claims, or 0 if that is unknown. */
+function noteTerms(changes: readonly ClusterChange[], terms: Map<string, number>): void {
+  for (const { before, after } of changes) {
+    if (after?.role !== "leader") continue;
+    // A leader's later reports may leave its term out.
+    const goesOn = before?.role === "leader" && !before.isStale;
+    terms.set(after.uuid, after.raft?.term ?? (goesOn ? terms.get(after.uuid) : 0) ?? 0);
+  }
+}
+
+function hasSameLeaders({ leaders }: TwoLeadersIncident, claimants: ReadonlySet<string>): boolean {
+  return leaders.length === claimants.size && leaders.every((uuid) => claimants.has(uuid));
+}
+
+/** Says whether all claim the same term, or each another one. An unknown term proves neither. */
+function compareTerms(
+  claimants: ReadonlySet<string>,
+  terms: ReadonlyMap<string, number>,
+): Pick<TwoLeadersIncident, "sameTerm" | "inDifferentTerms"> {
+  const claimed = new Set([...claimants].map((uuid) => terms.get(uuid) ?? 0));
+  const [term = 0] = claimed;
+  if (claimed.size === 1 && term > 0) return { sameTerm: term };
+  return claimed.size === claimants.size && !claimed.has(0) ? { inDifferentTerms: true } : {};
 }
 
 /** A source needs at least this long to miss a member. */
@@ -244,7 +269,8 @@ function asChange(
   };
 }
 
-function successorAmong(leaders: ReadonlySet<string>, transfer: Transfer | undefined, at: Instant) {
+/** Returns the newest leader, if the one before it has just asked it to take over. */
+function findSuccessor(leaders: ReadonlySet<string>, transfer: Transfer | undefined, at: Instant) {
   if (transfer === undefined || since(transfer.at, at) > TRANSFER_MS) return undefined;
   const [old, successor] = [...leaders].slice(-2);
   return old === transfer.source && successor === transfer.target ? transfer.target : undefined;
@@ -274,7 +300,7 @@ function changesNothing(incident: TwoLeadersIncident, update: ClusterUpdate): bo
  * Returns the former leader among these changes that has come back and still claims to lead. It is
  * recognised by its older term or, without terms, by the role that it kept while it was down.
  */
-function returnedLeader(
+function findReturnedLeader(
   changes: readonly ClusterChange[],
   leaders: ReadonlySet<string>,
   terms: ReadonlyMap<string, number>,
