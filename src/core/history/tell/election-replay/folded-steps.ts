@@ -1,11 +1,18 @@
-/** Sums up each phase of an election in one folded step, from what was known at the phase's end. */
+/**
+ * Sums up each phase of an election in one *folded step*, from what was known at the phase's end.
+ *
+ * For example, the single steps "b is a candidate", "b asks c" and "b asks d" are the phase of the
+ * request, and fold into "b asks for votes in term 2". All steps of a round that failed fold into
+ * "Term 2: nobody wins". A folded step keeps its single steps as `parts`.
+ */
 import { groupBy, plural } from "../../../base/index.ts";
 import { isTakingPart, isUnreachable } from "../../../stream/cluster/index.ts";
 import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
+import type { Campaign } from "./campaigns.ts";
 import type { StepDraft } from "./causal-order.ts";
 import { quoteExchange } from "./own-words.ts";
 import { type Phase, isAnswerTo, isReturn } from "./phases.ts";
-import type { ReplayStep, Spoiler, StepMessage } from "./replay.ts";
+import type { ReplayStep } from "./replay.ts";
 import {
   type StepWording,
   type WordingContext,
@@ -26,10 +33,12 @@ export interface FoldedPhase {
   readonly hasReturn?: boolean;
 }
 
-interface Failure {
+/** How a round ended in which no winner was seen. */
+export interface Failure {
   readonly term: number | undefined;
   /** Whether it is certain that nobody won the round. */
   readonly isLost: boolean;
+  /** Why nobody won, as a sentence; empty if the stream doesn't show it. */
   readonly reason: string;
   /** Whether the reason says which term it is about. */
   readonly namesTerm: boolean;
@@ -37,10 +46,10 @@ interface Failure {
   readonly behind: readonly string[];
 }
 
-/** This many failed rounds in a row, or more, share one step. */
-const RUN = 3;
+type Steps = readonly [ReplayStep, ...ReplayStep[]];
+
 /** The most sentences after a step's headline. */
-const SENTENCES = 3;
+const SENTENCES_LIMIT = 3;
 
 /**
  * Sums up a phase in one step. `parts` are its single steps, and `isOpen` says that the election is
@@ -48,13 +57,14 @@ const SENTENCES = 3;
  */
 export function foldPhase(
   phase: Phase,
-  parts: readonly [ReplayStep, ...ReplayStep[]],
+  parts: Steps,
   isOpen: boolean,
   context: WordingContext,
 ): FoldedPhase {
   const inReachAgain = phase.drafts
     .filter((draft) => isInReachAgain(draft, context))
     .flatMap(({ changes }) => changes.slice(0, 1));
+
   if (phase.kind === "round") {
     const round = foldRound(phase, parts, isOpen, context);
     const hasReturn = inReachAgain.length > 0 || phase.drafts.some(isReturn);
@@ -62,24 +72,41 @@ export function foldPhase(
   }
 
   if (parts.length === 1) return { step: parts[0] };
-  // The first step is named for the loss of the leader, whatever was reported just before.
-  const { lost } = context.span;
-  const isCause =
-    phase.kind === "cause" && lost !== undefined && !lost.transferredTo && parts[0].kind !== "gap";
 
-  const main =
-    parts.find(
-      ({ changes, at }) =>
-        isCause && at - parts[0].at < LATE_REPORT_MS && changes[0]?.node === lost.uuid,
-    ) ?? parts[0];
+  // Unless the phase has words of its own, it takes those of one step and lists the others.
+  const main = chooseMainStep(phase, parts, context);
+  const otherHeadlines = parts.filter((part) => part !== main).map((part) => part.headline);
 
-  const { label, headline, explanation } = main;
-  const rest = parts.filter((part) => part !== main).map((part) => part.headline);
-  const inOrder = { label, headline, explanation: sentences([explanation, ...rest]) };
-  const messages = messagesOf(phase.drafts);
-  const wording = { ...inOrder, messages, ...describePhase(phase, context) };
+  return {
+    step: {
+      ...joinSteps(parts),
+      label: main.label,
+      headline: main.headline,
+      explanation: joinSentences([main.explanation, ...otherHeadlines]),
+      messages: messagesOf(phase.drafts),
+      ...describePhase(phase, context),
+      inReachAgain,
+    },
+  };
+}
 
-  return { step: { ...join(parts), ...wording, inReachAgain } };
+/**
+ * Chooses the step after which a phase is named, which is usually its first. An election's cause is
+ * named for the loss of the leader, whatever was reported just before.
+ */
+function chooseMainStep(
+  { kind }: Phase,
+  parts: Steps,
+  { span: { lost } }: WordingContext,
+): ReplayStep {
+  const [first] = parts;
+  const isAboutLoss = kind === "cause" && lost !== undefined && !lost.transferredTo;
+  if (!isAboutLoss || first.kind === "gap") return first;
+
+  const loss = parts.find(
+    ({ changes, at }) => changes[0]?.node === lost.uuid && at - first.at < LATE_REPORT_MS,
+  );
+  return loss ?? first;
 }
 
 function describePhase(phase: Phase, context: WordingContext): Partial<ReplayStep> {
@@ -91,15 +118,15 @@ function describePhase(phase: Phase, context: WordingContext): Partial<ReplaySte
 /**
  * Joins steps into one, which has the time of the first and the members and tallies of the last.
  */
-function join(steps: readonly [ReplayStep, ...ReplayStep[]]): ReplayStep {
+export function joinSteps(steps: Steps): ReplayStep {
   const { waited: _, ...first } = steps[0];
   const { cluster, tallies, at, picturedAt = at } = steps.at(-1) ?? first;
   const parts = steps.flatMap((step) => step.parts ?? step);
   const changes = parts.flatMap((part) => part.changes);
 
-  // A candidate may stand a moment before its term deposes the leader.
   return {
     ...first,
+    // A candidacy may begin a moment before its term deposes the leader, which is offset 0.
     offset: Math.max(0, first.offset),
     cluster,
     tallies,
@@ -110,11 +137,12 @@ function join(steps: readonly [ReplayStep, ...ReplayStep[]]): ReplayStep {
   };
 }
 
-function sentences(all: readonly string[]): string {
-  return [...new Set(all)].filter(Boolean).slice(0, SENTENCES).join(" ");
+/** Joins the first few sentences, without empty or repeated ones. */
+export function joinSentences(all: readonly string[]): string {
+  return [...new Set(all)].filter(Boolean).slice(0, SENTENCES_LIMIT).join(" ");
 }
 
-function messagesOf(drafts: readonly StepDraft[]): readonly StepMessage[] {
+function messagesOf(drafts: readonly StepDraft[]): StepDraft["messages"] {
   return drafts.flatMap(({ messages }) => messages);
 }
 
@@ -122,7 +150,7 @@ function messagesOf(drafts: readonly StepDraft[]): readonly StepMessage[] {
  * Chooses the messages that a folded step draws. It leaves out the requests if there are answers:
  * two candidates ask each other, and an arrow has room for only one message.
  */
-function exchangeOf(drafts: readonly StepDraft[]): Pick<ReplayStep, "kind" | "messages"> {
+function chooseMessages(drafts: readonly StepDraft[]): Pick<ReplayStep, "kind" | "messages"> {
   return drafts.some(({ kind }) => kind === "answer")
     ? { kind: "answer", messages: messagesOf(drafts.filter(({ kind }) => kind !== "requests")) }
     : { kind: "role", messages: messagesOf(drafts) };
@@ -136,18 +164,21 @@ function candidatesOf(drafts: readonly StepDraft[]): readonly string[] {
  * The headlines of the steps in which a member goes down or comes back, or the leader changes its
  * role. A folded step must still mention these.
  */
-function newsIn(drafts: readonly StepDraft[], context: WordingContext): readonly string[] {
+function listNews(drafts: readonly StepDraft[], context: WordingContext): readonly string[] {
   return drafts.flatMap((draft) => {
     const { node = "", before, after } = draft.changes[0] ?? {};
     if (isInReachAgain(draft, context)) return `${context.nameOf(node)} is in reach again.`;
-    // A restarted member may first be seen when it stands or votes.
+    // A restarted member may first be seen when it campaigns or votes.
     if (draft.kind !== "role") return isReturn(draft) ? `${context.nameOf(node)} is back.` : [];
     const isNews = before?.role === "leader" || before?.isInactive !== after?.isInactive;
     return isNews ? describeStep(draft, context).headline : [];
   });
 }
 
-/** Whether a member thaws in this step. During a split, we may only have found its exporter. */
+/**
+ * Whether an unreachable member takes part again in this step, as when a frozen process resumes.
+ * That doesn't count during a split: we may only have reached its exporter.
+ */
 function isInReachAgain({ kind, changes: [change] }: StepDraft, { span }: WordingContext): boolean {
   if (kind === "gap" || !change?.before || !change.after) return false;
   const { before, after, at } = change;
@@ -155,77 +186,83 @@ function isInReachAgain({ kind, changes: [change] }: StepDraft, { span }: Wordin
   return isUnreachable(before) && !isUnreachable(after) && isTakingPart(after) === "yes";
 }
 
+/** Folds a round of voting that is not the winner's: it has failed, or is still going on. */
 function foldRound(
   { campaign, drafts }: Phase,
-  parts: readonly [ReplayStep, ...ReplayStep[]],
+  parts: Steps,
   isOpen: boolean,
   context: WordingContext,
 ): FoldedPhase {
   const { state, nameOf } = context;
   const term = campaign?.term;
-  const own = drafts.filter(
+  // Leave out pre-votes, and campaigns for other terms that happened at the same time.
+  const ofRound = drafts.filter(
     ({ campaign: each }) => !each || (!each.isPreVote && each.term === term),
   );
-  const step = { ...join(parts), ...exchangeOf(own) };
-  const candidates = candidatesOf(own);
-  const news = newsIn(drafts, context);
-  const stand = plural(candidates.length, "is a candidate", "are candidates");
-  const headline = `${listNames(candidates, nameOf)} ${stand}${termText(" in", term)}.`;
-  const lone = candidates.length === 1 ? candidates[0] : undefined;
+  const step = { ...joinSteps(parts), ...chooseMessages(ofRound) };
+  const news = listNews(drafts, context);
 
-  const words =
-    lone === undefined
-      ? ""
-      : quoteExchange(
-          lone,
-          own.flatMap(({ messages }) => messages),
-          nameOf,
-        );
+  const candidates = candidatesOf(ofRound);
+  const areCandidates = plural(candidates.length, "is a candidate", "are candidates");
+  const headline = `${listNames(candidates, nameOf)} ${areCandidates}${termText(" in", term)}.`;
+  const lone = candidates.length === 1 ? candidates[0] : undefined;
+  const quoted = lone === undefined ? "" : quoteExchange(lone, messagesOf(ofRound), nameOf);
 
   // Don't call the round a failure if it is still going on, or if its term is the winner's or
   // later.
-  if (isOpen || (term ?? 0) >= (state.records.win?.after?.raft?.term ?? Infinity)) {
-    const label = `${briefNames(candidates, nameOf)} ${stand}`;
-    const explanation = sentences([words, "No winner is seen yet.", ...news]);
+  const wonTerm = state.records.win?.after?.raft?.term ?? Infinity;
+  if (isOpen || (term ?? 0) >= wonTerm) {
+    const label = `${briefNames(candidates, nameOf)} ${areCandidates}`;
+    const explanation = joinSentences([quoted, "No winner is seen yet.", ...news]);
     return { step: { ...step, label, headline, explanation } };
   }
 
+  const { failure, isStranded } = judgeFailure(term, ofRound, context);
+
+  // Without a term, all that is known is that the attempt was not seen to succeed.
+  if (term === undefined && lone !== undefined) {
+    const wording = {
+      label: `${nameOf(lone)} tries, no win seen`,
+      headline: `${nameOf(lone)} became a candidate, but was not seen to win this time.`,
+      explanation: joinSentences([quoted, ...news]),
+    };
+    return { step: { ...step, ...wording }, failure };
+  }
+
+  const explanation = joinSentences([failure.reason || headline, ...news]);
+  const campaigns = state.byTerm.get(term) ?? [];
+  const stranded = isStranded && {
+    stranded: campaigns.map(({ node, first }) => ({ node, at: first.at })),
+  };
+
+  return { step: { ...step, ...describeFailures([failure]), explanation, ...stranded }, failure };
+}
+
+/** Works out why a round failed. `isStranded` says that no candidate could reach a majority. */
+function judgeFailure(
+  term: number | undefined,
+  drafts: readonly StepDraft[],
+  context: WordingContext,
+): { readonly failure: Failure; readonly isStranded: boolean } {
+  const { state } = context;
   const {
     reason = "",
     namesTerm = false,
     isStranded = false,
   } = term === undefined ? {} : explainFailure(term, context);
 
-  const refused = own.filter((draft) => draft.campaign && state.ahead.has(draft.campaign));
-  const behind = candidatesOf(refused);
-
-  const failure = {
-    term,
-    reason,
-    namesTerm,
-    behind,
-    isLost: term !== undefined && state.isLost(term),
-  };
-  if (term === undefined && lone !== undefined) {
-    const wording = {
-      label: `${nameOf(lone)} tries, no win seen`,
-      headline: `${nameOf(lone)} became a candidate, but was not seen to win this time.`,
-      explanation: sentences([words, ...news]),
-    };
-    return { step: { ...step, ...wording }, failure };
-  }
-
-  const explanation = sentences([reason || headline, ...news]);
-  const candidacies = (state.byTerm.get(term) ?? []).map(({ node, first }) => ({
-    node,
-    at: first.at,
-  }));
-
-  const stranded = isStranded && { stranded: candidacies };
-  return { step: { ...step, ...describeFailures([failure]), explanation, ...stranded }, failure };
+  const behind = candidatesOf(
+    drafts.filter(({ campaign }) => campaign && state.ahead.has(campaign)),
+  );
+  const isLost = term !== undefined && state.isLost(term);
+  return { failure: { term, reason, namesTerm, behind, isLost }, isStranded };
 }
 
-function describeFailures(run: readonly Failure[]): Omit<StepWording, "explanation"> {
+/**
+ * Names one or more failed rounds. It says "nobody wins" only if that is certain for every term
+ * from the first to the last: a term that was skipped may have had a winner.
+ */
+export function describeFailures(run: readonly Failure[]): Omit<StepWording, "explanation"> {
   const first = run[0]?.term;
   const last = run.at(-1)?.term;
   const isNumbered = first !== undefined && last !== undefined;
@@ -233,7 +270,8 @@ function describeFailures(run: readonly Failure[]): Omit<StepWording, "explanati
   const many = isNumbered ? `Terms ${first} to ${last}` : `${run.length} rounds`;
   const which = run.length === 1 ? one : many;
 
-  return run.every(({ isLost, term }, n) => isLost && term === (first ?? 0) + n)
+  const areAllLost = run.every(({ isLost, term }, n) => isLost && term === (first ?? 0) + n);
+  return areAllLost
     ? { label: `${which}: nobody wins`, headline: `Nobody wins ${which.toLowerCase()}.` }
     : {
         label: `${which}: no winner seen`,
@@ -241,92 +279,23 @@ function describeFailures(run: readonly Failure[]): Omit<StepWording, "explanati
       };
 }
 
-/** Gives a long run of failed rounds one step, with the commonest reason. */
-export function joinFailures(
-  phases: readonly FoldedPhase[],
-  nameOf: WordingContext["nameOf"],
-): readonly ReplayStep[] {
-  const runs: [FoldedPhase, ...FoldedPhase[]][] = [];
-  for (const phase of phases) {
-    const run = runs.at(-1);
-    if (run && [run[0], phase].every(({ failure, hasReturn }) => failure && !hasReturn)) {
-      run.push(phase);
-    } else {
-      runs.push([phase]);
-    }
-  }
-
-  return runs.flatMap((run) => {
-    const steps = run.map(({ step }) => step);
-    if (run.length < RUN) return steps;
-
-    const failures = run.flatMap(({ failure }) => failure ?? []);
-    const explained = run.filter(({ failure }) => failure?.reason);
-    const byReason = [...groupBy(explained, ({ failure }) => failure?.reason).values()].toSorted(
-      (a, b) => b.length - a.length,
-    );
-    const [most = []] = byReason;
-
-    // That nobody could win for several rounds matters more than the commonest reason.
-    const first = byReason.find((rounds) => rounds.length > 1 && rounds[0]?.step.stranded) ?? most;
-    const tell = (rounds: readonly FoldedPhase[]): string => {
-      const { term, reason = "", namesTerm = false } = rounds[0]?.failure ?? {};
-      const more = rounds.length > 1 ? ` and ${rounds.length - 1} more` : "";
-      const isPlain = [0, run.length].includes(rounds.length) || namesTerm;
-      return isPlain ? reason : `Term ${term}${more}: ${reason}`;
-    };
-
-    const spoiler = most.length === run.length ? undefined : spoilerOf(failures);
-    const spoiled = spoiler
-      ? `${nameOf(spoiler.node)} stood at least ${spoiler.terms.length} times with a log that was behind.`
-      : "";
-    const explanation = sentences([tell(first), spoiled || tell(most)]);
-
-    // The picture is that of the round which the sentence explains.
-    const { step } = first[0] ?? run[0];
-    const { kind, messages, cluster, tallies, picturedAt = step.at } = step;
-    const joined = join([run[0].step, ...steps.slice(1)]);
-
-    return {
-      ...joined,
-      kind,
-      messages,
-      cluster,
-      tallies,
-      picturedAt,
-      ...describeFailures(failures),
-      ...(spoiler && { spoiler }),
-      stranded: first.flatMap((round) => round.step.stranded ?? []),
-      explanation,
-    };
-  });
-}
-
-/** The member that stood most often with a log that was behind, if it did so more than once. */
-function spoilerOf(failures: readonly Failure[]): Spoiler | undefined {
-  const candidates = [...new Set(failures.flatMap(({ behind }) => behind))].map((node) => ({
-    node,
-    terms: failures.filter(({ behind }) => behind.includes(node)).flatMap(({ term }) => term ?? []),
-  }));
-  const [first] = candidates.toSorted((a, b) => b.terms.length - a.terms.length);
-  return first !== undefined && first.terms.length > 1 ? first : undefined;
-}
-
 function describePreVotes({ drafts }: Phase, context: WordingContext): Partial<ReplayStep> {
   const candidates = candidatesOf(drafts);
   const ask = `${plural(candidates.length, "asks whether it", "ask whether they")} could win`;
+
+  // Of the pre-votes that were granted, mention only those of the last campaign.
   const granted = drafts.filter(
     ({ messages: [first] }) => first?.vote === "granted" && !first.isLost,
   );
-  const last = granted.filter(({ campaign }) => campaign === granted.at(-1)?.campaign);
+  const lastGranted = granted.filter(({ campaign }) => campaign === granted.at(-1)?.campaign);
 
   return {
-    ...exchangeOf(drafts),
+    ...chooseMessages(drafts),
     label: `${briefNames(candidates, context.nameOf)} ${ask}`,
     headline: `${listNames(candidates, context.nameOf)} ${ask}.`,
-    explanation: sentences([
-      describeEqual(last, context)?.headline ?? "",
-      ...newsIn(drafts, context),
+    explanation: joinSentences([
+      describeEqual(lastGranted, context)?.headline ?? "",
+      ...listNews(drafts, context),
     ]),
   };
 }
@@ -336,77 +305,98 @@ function describeEqual(
   drafts: readonly StepDraft[],
   context: WordingContext,
 ): StepWording | undefined {
-  const messages = drafts.flatMap((draft) => draft.messages);
+  const messages = messagesOf(drafts);
   const answers = drafts.flatMap((draft) => draft.answers);
   return drafts[0] && describeStep({ ...drafts[0], messages, answers }, context);
 }
 
+/** Describes how the winner became a candidate, and asked for votes. */
 function describeRequest(
   { campaign, drafts }: Phase,
   context: WordingContext,
 ): Partial<ReplayStep> {
   if (campaign === undefined) return {};
   const { node, term } = campaign;
-  const { nameOf } = context;
-  const requests = drafts.filter((each) => each.kind === "requests" && each.campaign === campaign);
-  const stands = drafts.findIndex((each) => each.campaign === campaign);
-  const words = drafts
-    .slice(stands)
-    .filter(({ kind, messages }) => kind === "message" && messages[0]?.source === node);
-  const rivals = candidatesOf(
-    drafts.filter((each) => each.campaign?.isPreVote === false && each.campaign.term === term),
-  ).filter((uuid) => uuid !== node);
 
-  const isOver = rivals.some((uuid) => {
-    const rival = context.state.cluster.nodes.get(uuid);
-    return rival?.role === "follower" || rival?.isInactive === true;
-  });
+  const requests = drafts.filter((each) => each.kind === "requests" && each.campaign === campaign);
+  // A candidate's messages of an unknown kind may be its requests, so they are quoted.
+  const begin = drafts.findIndex((each) => each.campaign === campaign);
+  const unknown = drafts
+    .slice(begin)
+    .filter(({ kind, messages }) => kind === "message" && messages[0]?.source === node);
 
   const does = requests.length > 0 ? "asks for votes" : "is a candidate";
-  const label = `${nameOf(node)} ${does}${termText(" in", term)}`;
-  const stand = isOver
-    ? plural(rivals.length, "was a candidate", "were candidates")
-    : plural(rivals.length, "is a candidate", "are candidates");
+  const label = `${context.nameOf(node)} ${does}${termText(" in", term)}`;
 
   return {
     label,
     headline: `${label}.`,
-    messages: messagesOf([...words, ...requests]),
-    explanation: sentences([
-      ...words.map((draft) => describeStep(draft, context).headline),
+    messages: messagesOf([...unknown, ...requests]),
+    explanation: joinSentences([
+      ...unknown.map((draft) => describeStep(draft, context).headline),
       describeOwnVote(campaign),
-      rivals.length > 0 ? `${listNames(rivals, nameOf)} ${stand}, too.` : "",
-      ...newsIn(drafts, context),
+      describeRivals(campaign, drafts, context),
+      ...listNews(drafts, context),
       describeEqual(requests.slice(-1), context)?.explanation ?? "",
     ]),
   };
 }
 
+/** Names the other candidates of a campaign's term. Empty if there are none. */
+function describeRivals(
+  { node, term }: Campaign,
+  drafts: readonly StepDraft[],
+  { state, nameOf }: WordingContext,
+): string {
+  const ofTerm = drafts.filter(
+    ({ campaign }) => campaign?.isPreVote === false && campaign.term === term,
+  );
+  const rivals = candidatesOf(ofTerm).filter((uuid) => uuid !== node);
+  if (rivals.length === 0) return "";
+
+  const hasOneDroppedOut = rivals.some((uuid) => {
+    const rival = state.cluster.nodes.get(uuid);
+    return rival?.role === "follower" || rival?.isInactive === true;
+  });
+  const areCandidates = hasOneDroppedOut
+    ? plural(rivals.length, "was a candidate", "were candidates")
+    : plural(rivals.length, "is a candidate", "are candidates");
+
+  return `${listNames(rivals, nameOf)} ${areCandidates}, too.`;
+}
+
+/**
+ * Describes the answers to the winner, with one sentence for each group of equal answers. The first
+ * group, which is usually that of the granted votes, gives the step its headline.
+ */
 function describeAnswers(
   { campaign, drafts }: Phase,
   context: WordingContext,
 ): Partial<ReplayStep> {
-  const own = drafts.filter((each) => isAnswerTo(each, context.state.records.win?.node, campaign));
-  const rank = ({ messages: [first] }: StepDraft): number =>
-    first?.isLost === true ? 3 : ["granted", undefined, "refused"].indexOf(first?.vote);
-  const sorted = own.toSorted((a, b) => rank(a) - rank(b));
+  const winner = context.state.records.win?.node;
+  const answers = drafts.filter((each) => isAnswerTo(each, winner, campaign));
+  const sorted = answers.toSorted((a, b) => rankAnswer(a) - rankAnswer(b));
 
-  const equal = groupBy(
+  const groups = groupBy(
     sorted,
     ({ messages: [first] }) =>
       `${first?.vote ?? quote(first?.label ?? first?.details ?? "")} ${first?.isLost}`,
   );
-
-  const [main, ...others] = [...equal.values()].flatMap(
+  const [main, ...others] = [...groups.values()].flatMap(
     (group) => describeEqual(group, context) ?? [],
   );
   const rest = others.map(({ headline, explanation }) => `${headline} ${explanation}`.trim());
 
   return {
     ...main,
-    kind: own.some(({ kind }) => kind === "answer") ? "answer" : "message",
-    explanation: sentences([main?.explanation ?? "", ...rest, ...newsIn(drafts, context)]),
+    kind: answers.some(({ kind }) => kind === "answer") ? "answer" : "message",
+    explanation: joinSentences([main?.explanation ?? "", ...rest, ...listNews(drafts, context)]),
     messages: messagesOf(sorted),
-    requests: own.flatMap(({ answers }) => answers.flatMap(({ request }) => request ?? [])),
+    requests: answers.flatMap((draft) => draft.answers.flatMap(({ request }) => request ?? [])),
   };
+}
+
+/** Granted votes come first, then answers that state no vote, refusals, and lost answers. */
+function rankAnswer({ messages: [first] }: StepDraft): number {
+  return first?.isLost === true ? 3 : ["granted", undefined, "refused"].indexOf(first?.vote);
 }

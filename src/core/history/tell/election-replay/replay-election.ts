@@ -12,26 +12,29 @@
  * 3. Drafts: steps in causal order, not yet in words (`causal-order.ts`).
  * 4. Single steps: each draft in words (`step-text.ts`), with the roles and votes that are known
  *    after it (`election-state.ts`).
- * 5. Folded steps: one for each phase, such as a failed round (`phases.ts`, `folded-steps.ts`).
+ * 5. Folded steps: one for each phase, such as a failed round (`phases.ts`, `folded-steps.ts`). A
+ *    long run of failed rounds shares one (`joined-failures.ts`).
  *
  * For example, a leads three voters and goes down. The stream then shows b's vote request to c, b
  * as a candidate in term 2, b as leader, and only then c's vote. The steps are: "a goes down", "b
  * is a candidate", "b asks c", "c votes yes", "b leads". The candidacy has moved before its
  * request, and the vote before the win that needed it.
  */
-import { countOf, duration, formatDuration } from "../../../base/index.ts";
+import { countOf } from "../../../base/index.ts";
 import { type Cluster, countVoters } from "../../../stream/cluster/index.ts";
 import type { EventLog } from "../../../stream/event-log/index.ts";
 import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid } from "../../detect/incidents/index.ts";
 import { findCampaigns } from "./campaigns.ts";
 import { type StepDraft, orderSteps } from "./causal-order.ts";
-import type { ElectionReplay, ReplayStep, ReplaySection } from "./replay.ts";
+import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import type { Election } from "../../explain/index.ts";
-import { type FoldedPhase, foldPhase, joinFailures } from "./folded-steps.ts";
+import { type FoldedPhase, foldPhase } from "./folded-steps.ts";
+import { joinFailures } from "./joined-failures.ts";
 import { findPhases } from "./phases.ts";
 import { ElectionState } from "./election-state.ts";
 import { type ElectionRecords, EARLY_MS, type TimedRecord, readElection } from "./read-election.ts";
+import { createSections } from "./sections.ts";
 import { type WordingContext, describeCause, describeChange, describeStep } from "./step-text.ts";
 
 /** A long election shows only this many steps from its beginning and its end. */
@@ -205,49 +208,6 @@ function createStep(draft: StepDraft, offsetOf: TimeOfRecord, context: WordingCo
     tallies: context.state.tallies,
     ...describeStep(draft, context),
   };
-}
-
-/** Divides the steps into sections, one for each term. A stream without terms gets none. */
-function createSections(
-  drafts: readonly StepDraft[],
-  steps: readonly ReplayStep[],
-  phases: readonly FoldedPhase[],
-  { state, span, nameOf }: WordingContext,
-): readonly ReplaySection[] {
-  const { leader, win } = state.records;
-  const wonTerm = win && (win.after?.raft?.term ?? drafts.at(-1)?.campaign?.term);
-  const sections: ReplaySection[] = [];
-  for (const [first, { kind, campaign }] of drafts.entries()) {
-    const isCause = first === 0 && campaign === undefined && kind !== "win";
-    const term = isCause ? leader?.raft?.term : kind === "win" ? wonTerm : campaign?.term;
-    const title = `${campaign?.isPreVote === true ? "Pre-vote for term" : "Term"} ${term}`;
-    if (term === undefined || title === sections.at(-1)?.title) continue;
-
-    const add = (outcome: string, reason = ""): void => {
-      sections.push({ first, title, outcome, reason });
-    };
-    if (campaign?.isPreVote === true || sections.some((each) => each.title === title)) {
-      add("");
-    } else if (leader !== undefined && term === leader.raft?.term) {
-      add(`${nameOf(leader.uuid)} led`);
-    } else if (term === wonTerm) {
-      const took = (steps.at(-1)?.offset ?? 0) - (steps[first]?.offset ?? 0);
-      const outcome = took >= 1 ? `won in ${formatDuration(duration(took))}` : "won";
-      add(outcome, `${steps.at(-1)?.headline} ${steps.at(-1)?.explanation}`);
-    } else if (span.to === undefined && !state.byTerm.has(term + 1)) {
-      add("no winner yet");
-    } else {
-      const { step, failure } = phases.find((each) => each.failure?.term === term) ?? {};
-      const { reason = "", isLost = false, namesTerm = false } = failure ?? {};
-      const isWhole = reason === "" || namesTerm;
-      add(
-        isLost ? "nobody won" : "no winner seen",
-        isWhole ? reason : `${step?.headline} ${reason}`,
-      );
-    }
-  }
-
-  return sections;
 }
 
 /**
