@@ -1,4 +1,11 @@
-/** Tells an episode in a few sentences: its cause, its outages, and what became of the members. */
+/**
+ * Writes the text of an episode's card. It has up to three parts:
+ *
+ * 1. The cause: "c was cut off from a and b for 9.0 s." This is left out if part 2 names it.
+ * 2. The outages: "a went down while it was leader. b was elected."
+ * 3. The aftermath, which is what became of the members that were away: "a woke up, and stepped
+ *    down for the higher term 5."
+ */
 import { compareNames, plural } from "../../../base/index.ts";
 import { STAGGER_MS } from "../../../stream/protocol/index.ts";
 import {
@@ -34,150 +41,200 @@ import {
   subjectsOf,
 } from "../../explain/subjects.ts";
 
-const SEQUELS_LIMIT = 3;
+/** The most sentences about the aftermath. The newest are kept. */
+const AFTERMATH_LIMIT = 3;
 
-/** If the source explains the election itself, its reason is preferred to what we infer. */
 export function episodeSentence(episode: Episode, context: GroupContext): string {
   const gaps = repeatedGapsOf(episode);
   if (gaps.length > 0) return gapsSentence(gaps);
 
-  const { cause, incidents, elections } = episode;
+  // If the source explains the election itself, its reason is preferred to what we infer.
   const explanations = episodeExplanations(episode);
   const [first] = explanations;
   const main = mainIncident(episode, context.now);
   if (first?.type === "election" && main.type !== "problem") {
-    return electionSentence(first, explanations.at(-1), incidents[0]?.type !== "election");
+    return electionSentence(first, explanations.at(-1), episode.incidents[0]?.type !== "election");
   }
 
-  const tell = (incident: Incident): string =>
-    incident.type === "absence"
-      ? absenceText(incident, episode, context)
-      : kindOf(incident).sentence(incident, { ...context, group: episode });
-  if (episode.isFirstCard || (isProblem(main) && !main.problem.isObserved)) return tell(main);
+  const isReportedProblem = isProblem(main) && !main.problem.isObserved;
+  if (episode.isFirstCard || isReportedProblem) return describeIncident(main, episode, context);
 
-  const won = new Set<Incident>(
-    elections.flatMap(({ incident, winner }) => (winner ? incident : [])),
-  );
-  const wins = incidents.filter((each) =>
-    won.size > 0 ? won.has(each) : isOutageIncident(each) && "winner" in each,
-  );
-  const outages = outagesToTell(main, wins, episode);
-  const isCauseTold = outages.includes(cause) || isNamedBy(outages[0], episode);
-  const between =
-    wins.length > 2 ? `The leader was lost ${wins.length - 1} more times. Finally: ` : "";
-
-  // In a split, a leader that was out of sight was not away.
-  const sequels = incidents.filter((each) =>
-    each.type === "absence" ? !isSplit(cause) : each !== cause,
-  );
+  const wins = findWins(episode);
+  const outages = chooseOutages(main, wins, episode);
+  const isCauseNamed = outages.includes(episode.cause) || isNamedBy(outages[0], episode);
 
   return [
-    ...(isCauseTold
-      ? []
-      : [
-          isSplit(cause)
-            ? splitText(cause, context)
-            : (silencesText(episode, context) ?? tell(cause)),
-        ]),
-    ...outages.map((each) => `${each === wins.at(-1) ? between : ""}${tell(each)}`),
-    ...sequels.flatMap((each) => sequelText(each, context) || []).slice(-SEQUELS_LIMIT),
+    ...(isCauseNamed ? [] : [describeCause(episode, context)]),
+    ...describeOutages(outages, wins, episode, context),
+    ...listAftermath(episode, context),
   ].join(" ");
 }
 
-/** Chooses what the title names, the first election, and the last one, which is the outcome. */
-function outagesToTell(
+function describeIncident(incident: Incident, episode: Episode, context: GroupContext): string {
+  return incident.type === "absence"
+    ? describeAbsences(incident, episode, context)
+    : kindOf(incident).sentence(incident, { ...context, group: episode });
+}
+
+/** Finds the incidents that ended with a new leader, in order of time. */
+function findWins({ incidents, elections }: Episode): readonly Incident[] {
+  const won = new Set<Incident>(
+    elections.flatMap(({ incident, winner }) => (winner ? incident : [])),
+  );
+  return incidents.filter((each) =>
+    won.size > 0 ? won.has(each) : isOutageIncident(each) && "winner" in each,
+  );
+}
+
+/**
+ * Chooses the outages that get a sentence, sorted by their end: the first and the last of the
+ * `wins`, the `main` incident that gives the card its title, and an outage that followed the wins.
+ */
+function chooseOutages(
   main: Incident,
   wins: readonly Incident[],
-  { cause, incidents }: Episode,
+  episode: Episode,
 ): readonly Incident[] {
-  const [first] = wins;
-  const told = new Set([...wins.slice(0, 1), ...wins.slice(-1)]);
-  const isOneStory =
-    main.type === "two-leaders" && first?.type === "leaderless" && first.end === main.begin;
-  if (isOneStory && first.lost !== undefined) {
-    told.delete(first);
-    told.add({ ...main, lost: first.lost });
-  } else if (first === undefined || addsTo(first, main, cause)) {
-    told.add(main);
+  const [firstWin] = wins;
+  const chosen = new Set([...wins.slice(0, 1), ...wins.slice(-1)]);
+
+  // If two leaders began with that win, their sentence also says how the old leader was lost.
+  const beganWithWin =
+    main.type === "two-leaders" && firstWin?.type === "leaderless" && firstWin.end === main.begin;
+  if (beganWithWin && firstWin.lost !== undefined) {
+    chosen.delete(firstWin);
+    chosen.add({ ...main, lost: firstWin.lost });
+  } else if (firstWin === undefined || saysMore(main, firstWin, episode.cause)) {
+    chosen.add(main);
   }
 
-  const last = incidents.findLast(isOutageIncident);
-  const hasSequel = incidents.some((each) => "followed" in each);
-  const isOpen = last?.type === "leaderless" && last.end === undefined && first !== undefined;
-  if (
-    isOpen ||
-    (last?.type === "two-leaders" && last.hasReturned && !hasSequel && !isSplit(cause))
-  ) {
-    told.add(last);
-  }
+  const last = episode.incidents.findLast(isOutageIncident);
+  const isLeaderlessAgain =
+    firstWin !== undefined && last?.type === "leaderless" && last.end === undefined;
+  if (last !== undefined && (isLeaderlessAgain || isUntoldReturn(last, episode))) chosen.add(last);
 
-  return [...told].toSorted((a, b) => (a.end ?? Infinity) - (b.end ?? Infinity));
+  return [...chosen].toSorted((a, b) => (a.end ?? Infinity) - (b.end ?? Infinity));
 }
 
-/** Whether the incident in the title says more than the first election and the cause do. */
-function addsTo(first: Incident, main: Incident, cause: Incident): boolean {
-  if (isProblem(main)) return !isSplit(cause) && !(first.type === "two-leaders" && "lost" in first);
-  return main.type === "quorum-lost" || main.type === "two-leaders";
+/** Whether the incident in the title says more than the first win and the cause do. */
+function saysMore(main: Incident, firstWin: Incident, cause: Incident): boolean {
+  if (!isProblem(main)) return main.type === "quorum-lost" || main.type === "two-leaders";
+
+  const winNamesLoss = firstWin.type === "two-leaders" && "lost" in firstWin;
+  return !isSplit(cause) && !winNamesLoss;
 }
 
-/** Tells a split as a cause. The card has the time of its beginning, so this gives its length. */
-function splitText(split: SplitSubject, { now, nameOf }: GroupContext): string {
+/** Whether an old leader came back claiming to lead, and no other sentence accounts for that. */
+function isUntoldReturn(outage: Incident, { cause, incidents }: Episode): boolean {
+  if (outage.type !== "two-leaders" || !outage.hasReturned) return false;
+  const isInAftermath = incidents.some((each) => "followed" in each);
+  return !isInAftermath && !isSplit(cause);
+}
+
+/** Gives each outage its sentence. The wins between the first and the last are only counted. */
+function describeOutages(
+  outages: readonly Incident[],
+  wins: readonly Incident[],
+  episode: Episode,
+  context: GroupContext,
+): readonly string[] {
+  const skipped =
+    wins.length > 2 ? `The leader was lost ${wins.length - 1} more times. Finally: ` : "";
+
+  return outages.map((outage) => {
+    const sentence = describeIncident(outage, episode, context);
+    return outage === wins.at(-1) ? `${skipped}${sentence}` : sentence;
+  });
+}
+
+function describeCause(episode: Episode, context: GroupContext): string {
+  const { cause } = episode;
+  if (isSplit(cause)) return describeSplit(cause, context);
+  return describeSilentMembers(episode, context) ?? describeIncident(cause, episode, context);
+}
+
+/** Describes a partition. The card has the time of its beginning, so this gives its length. */
+function describeSplit(split: SplitSubject, { now, nameOf }: GroupContext): string {
   const { sides, members, confidence } = split.problem;
   const names = sides.map((side) => namesText(side.map(nameOf)));
+  const probably = confidence === "proven" ? "" : "probably ";
   const length =
     split.end === undefined ? "" : lengthText(incidentDuration(split, now), boundOf([split]));
-  const span = length && ` for ${length}`;
-  const probably = confidence === "proven" ? "" : "probably ";
+  const forLength = length && ` for ${length}`;
+
   if (sides.length > 2) {
-    return `The cluster was ${probably}split into ${sides.length} sides${span}: ${names.join("; ")}.`;
+    return `The cluster was ${probably}split into ${sides.length} sides${forLength}: ${names.join("; ")}.`;
   }
 
-  return `${names[0]} ${plural(members.length, "was", "were")} ${probably}cut off from ${names[1]}${span}.`;
+  const was = plural(members.length, "was", "were");
+  return `${names[0]} ${was} ${probably}cut off from ${names[1]}${forLength}.`;
 }
 
-/** Names all members that stopped answering together, if there are several. */
-function silencesText({ cause, incidents }: Episode, { nameOf }: GroupContext): string | undefined {
-  if (!isProblem(cause) || isSplit(cause)) return undefined;
-  const silent = incidents.filter(
+/** Names all members that stopped answering as the episode began, if there are several. */
+function describeSilentMembers(
+  { cause, incidents }: Episode,
+  { nameOf }: GroupContext,
+): string | undefined {
+  if (!isProblem(cause)) return undefined;
+
+  const silences = incidents.filter(
     (each) =>
       isFinding(each, "unreachable") &&
       each.problem.effect === "no-vote" &&
       beginTogether(each, cause, STAGGER_MS),
   );
+  if (silences.length < 2) return undefined;
 
-  return silent.length > 1
-    ? `${namesText(silent.flatMap(subjectsOf).map(nameOf).toSorted(compareNames))} stopped answering the leader.`
-    : undefined;
+  const names = silences.flatMap(subjectsOf).map(nameOf).toSorted(compareNames);
+  return `${namesText(names)} stopped answering the leader.`;
 }
 
-/** Says who was away, and how many voters that left. */
-function absenceText(first: Absence, episode: Episode, context: GroupContext): string {
-  const all = absentWith(first, episode);
+/** Says who went away together with `first`, and how many voters that left, if that is clear. */
+function describeAbsences(first: Absence, episode: Episode, context: GroupContext): string {
+  const absences = absentWith(first, episode);
+  const sentence = absenceSentence(absences, context.nameOf);
+
+  const last = absences.at(-1) ?? first;
   const risk = episode.incidents.findLast(
-    (each) =>
-      each.type === "quorum-at-risk" && beginTogether(each, all.at(-1) ?? first, TOGETHER_MS),
+    (each) => each.type === "quorum-at-risk" && beginTogether(each, last, TOGETHER_MS),
   );
+  if (risk?.type !== "quorum-at-risk") return sentence;
 
-  const who = absenceSentence(all, context.nameOf);
-  // How many more may fail also depends on cuts and lags, so it only says how many were up.
-  const areDown =
-    risk?.type === "quorum-at-risk" &&
-    all.every(({ begin, end = Infinity }) => begin <= risk.begin && risk.begin < end) &&
-    risk.lost.every(({ how }) => how === "went inactive");
+  // The count fits only if it was taken while all of them were away, and all or none are back.
+  const wereAllAway = absences.every(
+    ({ begin, end = Infinity }) => begin <= risk.begin && risk.begin < end,
+  );
+  const areAllOrNoneBack = absences.every(
+    ({ end }) => (end === undefined) === (first.end === undefined),
+  );
+  const wereAllDown = risk.lost.every(({ how }) => how === "went inactive");
 
-  return areDown && all.every(({ end }) => (end === undefined) === (first.end === undefined))
-    ? `${who} That left ${risk.active} of ${risk.voters} voters up.`
-    : who;
+  // How many more may fail also depends on cuts and lags, so this only says how many were up.
+  return wereAllAway && areAllOrNoneBack && wereAllDown
+    ? `${sentence} That left ${risk.active} of ${risk.voters} voters up.`
+    : sentence;
 }
 
-/** Tells what became of a member that was away: it got a snapshot, or gave up the lead. Else empty. */
+function listAftermath({ cause, incidents }: Episode, context: GroupContext): readonly string[] {
+  // In a split, a leader that was out of sight was not away.
+  return incidents
+    .filter((each) => (each.type === "absence" ? !isSplit(cause) : each !== cause))
+    .map((each) => sequelText(each, context))
+    .filter((sentence) => sentence !== "")
+    .slice(-AFTERMATH_LIMIT);
+}
+
+/**
+ * Says what became of a member that was away: it got a snapshot, or gave up the lead. Empty for any
+ * other incident.
+ */
 export function sequelText(incident: Incident, context: GroupContext): string {
   if (incident.type === "snapshot") return incidentRow(incident, context).sentence;
   if (incident.type !== "absence" || incident.followed === undefined) return "";
-  const { uuid, how, followed } = incident;
-  const did =
-    how === "frozen"
-      ? " woke up, and stepped down for"
-      : ", the old leader, came back, and followed in";
-  return `${context.nameOf(uuid)}${did} the higher term ${followed.term}.`;
+
+  const name = context.nameOf(incident.uuid);
+  const { term } = incident.followed;
+  return incident.how === "frozen"
+    ? `${name} woke up, and stepped down for the higher term ${term}.`
+    : `${name}, the old leader, came back, and followed in the higher term ${term}.`;
 }
