@@ -5,7 +5,7 @@ import { axeFinds } from "../support/axe.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { intersectionsIn, wrongsIn } from "../support/on-top.ts";
+import { findIntersections, findLayoutFaults } from "../support/on-top.ts";
 import { STATES } from "../support/page-states.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { UUIDS, node, nodechange, state } from "../support/wire.ts";
@@ -149,8 +149,8 @@ async function expectWhole({ page, graph }: Raftglass, state: string): Promise<v
 
       const wrongs = async () => [
         ...(await overflowsIn(page)),
-        ...(await intersectionsIn(page)),
-        ...(await wrongsIn(page, [])),
+        ...(await findIntersections(page)),
+        ...(await findLayoutFaults(page, [])),
       ];
 
       await expect.poll(wrongs, { message, intervals: [100] }).toEqual([]);

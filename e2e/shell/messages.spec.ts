@@ -2,7 +2,7 @@
 import { axeFinds } from "../support/axe.ts";
 import { Exporter } from "../support/exporter.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { intersectionsIn, wrongsIn } from "../support/on-top.ts";
+import { findIntersections, findLayoutFaults } from "../support/on-top.ts";
 import { FIVE, UUIDS, event, heartbeats, node, state } from "../support/wire.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
@@ -58,7 +58,10 @@ test("nothing is covered at any size, and a phone has the button", async ({
   exporter.greeting = GREETING;
   await raftglass.open(exporter.address);
   await expect(page.getByRole("region", { name: "Latest messages" })).toBeVisible();
-  const wrongs = async () => [...(await intersectionsIn(page)), ...(await wrongsIn(page, FIVE))];
+  const wrongs = async () => [
+    ...(await findIntersections(page)),
+    ...(await findLayoutFaults(page, FIVE)),
+  ];
   for (const [width, height] of [
     [1_280, 720],
     [768, 1_024],

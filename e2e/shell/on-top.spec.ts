@@ -1,6 +1,6 @@
 /** Nothing covers a node, a name, a lane or a control, in any state or under a finger. */
 import { expect, test } from "../support/fixtures.ts";
-import { intersectionsIn, testOnTop, wrongsIn } from "../support/on-top.ts";
+import { findIntersections, testOnTop, findLayoutFaults } from "../support/on-top.ts";
 import { STATES, nodesOf } from "../support/page-states.ts";
 import { event } from "../support/wire.ts";
 import { timelineText, timeText } from "../../src/app/timeline/time.text.ts";
@@ -35,8 +35,8 @@ test.describe("on a touch screen", () => {
     const kinds = ["append-entries", "read-index", "install-snapshot"];
     exporter.beat(500, () => kinds.map((kind) => event("node-1", "node-2", kind)));
     await expect(page.locator(".legend-row")).toContainText("install-snapshot");
-    expect(await intersectionsIn(page)).toEqual([]);
-    await expect.poll(() => wrongsIn(page, nodes)).toEqual([]);
+    expect(await findIntersections(page)).toEqual([]);
+    await expect.poll(() => findLayoutFaults(page, nodes)).toEqual([]);
 
     await expect(page.getByText(timelineText.fingerHint)).toBeVisible();
     await page.getByRole("slider", { name: timelineText.label }).tap();

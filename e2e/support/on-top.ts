@@ -21,7 +21,7 @@ const SIZES = [
 ] as const;
 
 /** Controls that intersect, each with its text, which may reach beyond it. */
-export function intersectionsIn(page: Page): Promise<readonly string[]> {
+export function findIntersections(page: Page): Promise<readonly string[]> {
   return page.evaluate((selector) => {
     const boxes = [...document.querySelectorAll(selector)]
       .filter((control) =>
@@ -56,7 +56,10 @@ export function intersectionsIn(page: Page): Promise<readonly string[]> {
 }
 
 /** Says what is wrong, in words: an empty list is what we want. */
-export function wrongsIn(page: Page, nodes: readonly WireNode[]): Promise<readonly string[]> {
+export function findLayoutFaults(
+  page: Page,
+  nodes: readonly WireNode[],
+): Promise<readonly string[]> {
   return page.evaluate(
     ({ graphName, timelineName, controls, uuids }) => {
       // Only the text of this function is sent to the browser, so its parts are declared inside it.
@@ -188,10 +191,16 @@ export function testOnTop(
       await page.setViewportSize({ width, height });
       // The picture finds its new place first.
       await expect
-        .poll(async () => [...(await intersectionsIn(page)), ...(await wrongsIn(page, nodes))], {
-          message: `${width}x${height}`,
-          intervals: [100],
-        })
+        .poll(
+          async () => [
+            ...(await findIntersections(page)),
+            ...(await findLayoutFaults(page, nodes)),
+          ],
+          {
+            message: `${width}x${height}`,
+            intervals: [100],
+          },
+        )
         .toEqual([]);
     }
   });

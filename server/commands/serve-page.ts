@@ -6,7 +6,7 @@ import { type AccessGuard } from "../http/access-guard.ts";
 import { hostInUrl, isLoopbackHost, reachableHost, hideSecrets } from "../http/address.ts";
 import type { ListenOptions } from "../http/listen.ts";
 import { type PageServerOptions, openPageServer } from "../http/page-server.ts";
-import { PassThrough } from "../relay/pass-through.ts";
+import { StreamProxy } from "../relay/stream-proxy.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import {
   type ListenFlags,
@@ -63,7 +63,7 @@ export async function servePage(
 
   // The page shows either our own exporter, or a named one whose stream we may have to pass on.
   const own = opened?.value;
-  const passed = createPassThrough(flags, guard, io);
+  const passed = createStreamProxy(flags, guard, io);
   const closeStreams = async (): Promise<void> => {
     passed?.close();
     await own?.close(GOING_AWAY, "the exporter was stopped");
@@ -96,13 +96,13 @@ export async function servePage(
 }
 
 /** Lets the page get a named exporter's stream through this server, unless a proxy is named. */
-function createPassThrough(
+function createStreamProxy(
   { exporter, publicExporter }: PageFlags,
   guard: AccessGuard,
   io: Io,
-): PassThrough | undefined {
+): StreamProxy | undefined {
   if (exporter === undefined || publicExporter !== undefined) return undefined;
-  return new PassThrough(splitAddresses(exporter), guard, (sentence) => io.err(sentence));
+  return new StreamProxy(splitAddresses(exporter), guard, (sentence) => io.err(sentence));
 }
 
 /** What our own exporter adds to the page. */

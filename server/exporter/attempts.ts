@@ -17,7 +17,7 @@ export function attemptsWith(
   clock: ProcessClock,
   asksPast: boolean,
 ): ConnectExporter {
-  const memory: AttemptMemory = { acceptsQuery: false, wasTurnedAway: false };
+  const memory: AttemptMemory = { acceptsQuery: false, wasClosedAtOnce: false };
   return (url, handlers) => {
     const owner: AttemptOwner<boolean, ConnectionEnd> = {
       open: (way, socket) =>

@@ -140,7 +140,7 @@ export class ClusterClient {
   readonly close = (): void => {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#offers = this.#merger.offers();
+    this.#offers = this.#merger.findOffers();
     this.#outsiders = outsidersAmong(this.#merger.sources());
 
     for (const [url, state] of this.#merger.others()) {
@@ -233,7 +233,7 @@ export class ClusterClient {
 
   #endIfLost(): void {
     const end = this.#ends.get(this.#merger.watched);
-    if (end === undefined || this.#isClosed || this.#merger.isBridging) return;
+    if (end === undefined || this.#isClosed || this.#merger.isAwaitingFailover) return;
     if (!this.#hasBegun && this.#ends.size < this.#urls.length) return;
     if (!this.#hasBegun && this.#look !== undefined) return this.#giveUp();
     this.close();

@@ -1,6 +1,6 @@
 /** Stays connected to one exporter, for the relay, the recorder and `status`. */
 import { backoffDelay } from "../../src/core/base/index.ts";
-import { PATIENCE_MS } from "../../src/core/stream/relay/index.ts";
+import { FIRST_MESSAGE_TIMEOUT_MS } from "../../src/core/stream/relay/index.ts";
 import type { ProcessClock } from "../shared/clock.ts";
 import { attemptsWith } from "./attempts.ts";
 import type { ConnectExporter, ConnectionEnd, ExporterHandlers } from "./exporter-client.ts";
@@ -67,7 +67,8 @@ export class ReconnectingClient {
 
   #hasLasted(): boolean {
     return (
-      this.#openedAt !== undefined && this.#options.clock.now() - this.#openedAt >= PATIENCE_MS
+      this.#openedAt !== undefined &&
+      this.#options.clock.now() - this.#openedAt >= FIRST_MESSAGE_TIMEOUT_MS
     );
   }
 

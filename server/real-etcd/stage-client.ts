@@ -159,7 +159,7 @@ export class StageClient {
 
   #tick(): void {
     for (const { write, request } of this.#calls) {
-      if (request.answer === "none") void write?.search();
+      if (request.answer === "none") void write?.searchForReceipt();
     }
     this.#publish();
   }
@@ -168,7 +168,7 @@ export class StageClient {
     for (const member of this.#cluster.members) {
       const requests = this.#calls
         .filter((call) => call.member === member)
-        .map(({ request, write }) => ({ ...request, ...write?.facts(request.answer) }));
+        .map(({ request, write }) => ({ ...request, ...write?.workOutFacts(request.answer) }));
       if (JSON.stringify(requests) !== JSON.stringify(member.requests)) {
         this.#cluster.setRequests(member, requests);
       }

@@ -49,7 +49,7 @@ export class WriteOutcome {
   }
 
   /** Looks for the write's receipt, if a member's store has changed since the last search. */
-  async search(): Promise<void> {
+  async searchForReceipt(): Promise<void> {
     if (this.#finalVerdict !== undefined || this.#isSearching) return;
 
     const member = this.#cluster.members.find(
@@ -70,7 +70,7 @@ export class WriteOutcome {
    * Works out the fields to add to the attempt's `ClientRequest`: its outcome, and the index and
    * term of its entry. What is unknown is left out. `answer` is what the client was told.
    */
-  facts(answer: ClientRequest["answer"]): Verdict & Partial<LogPosition> {
+  workOutFacts(answer: ClientRequest["answer"]): Verdict & Partial<LogPosition> {
     if (this.#finalVerdict !== undefined) return { ...this.#finalVerdict, ...this.entry };
 
     const outcome = this.#inferFromLogs(answer);

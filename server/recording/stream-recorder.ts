@@ -20,7 +20,7 @@ import {
   readRecordingLine,
   redactRecording,
 } from "../../src/core/stream/recording/index.ts";
-import { PATIENCE_MS } from "../../src/core/stream/relay/index.ts";
+import { FIRST_MESSAGE_TIMEOUT_MS } from "../../src/core/stream/relay/index.ts";
 import { NORMAL_CLOSURE } from "../exporter/close-codes.ts";
 import type { ConnectionEnd, RecorderHandlers } from "../exporter/exporter-client.ts";
 import type { ProcessClock } from "../shared/clock.ts";
@@ -170,7 +170,7 @@ export class StreamRecorder implements RecorderHandlers {
 
   onClose({ code, isGoodbye, problem }: ConnectionEnd): void {
     // After a quick normal closure the exporter may have nothing more to send: keep backing off.
-    const hasLasted = this.#options.clock.now() - this.#openedAt >= PATIENCE_MS;
+    const hasLasted = this.#options.clock.now() - this.#openedAt >= FIRST_MESSAGE_TIMEOUT_MS;
     if (this.#hasSpoken && (hasLasted || code !== NORMAL_CLOSURE)) {
       this.#retryDelayMs = MIN_RETRY_MS;
     }

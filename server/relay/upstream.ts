@@ -263,7 +263,7 @@ export class Upstreams implements RelaySource {
 
     const onLost = (): void => {
       events.onLost();
-      if (isWatched() && !this.#merger.isBridging) this.#setOpen(false);
+      if (isWatched() && !this.#merger.isAwaitingFailover) this.#setOpen(false);
     };
 
     const upstream = new Upstream({
@@ -281,7 +281,7 @@ export class Upstreams implements RelaySource {
         if (!isWatched()) return;
         // If the exporter returns before another has taken over, report the loss first: frames are
         // missing.
-        if (this.#merger.isBridging) this.#setOpen(false);
+        if (this.#merger.isAwaitingFailover) this.#setOpen(false);
         this.#setOpen(true);
       },
       onLost,

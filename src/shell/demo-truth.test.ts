@@ -5,7 +5,7 @@ import { requireValue } from "../core/base/index.ts";
 import { isCut, leaderOf } from "../classroom/core/simulation/index.ts";
 import { summarize } from "../app/summary/summarize.ts";
 import { splitInView } from "../app/store/index.ts";
-import { connectionOf, statusLineOf } from "../app/ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../app/ui/status/index.ts";
 
 const numbersIn = (text = "") => [...text.matchAll(/node-(\d+)/g)].map(([, id]) => Number(id));
 
@@ -28,7 +28,7 @@ it.each([
     environment.pass(500);
     const now = requireValue(state().session, "the demo is open").liveTime();
     const connection = connectionOf(state(), now);
-    const line = { ...statusLineOf(state(), now, connection), alarm: undefined };
+    const line = { ...buildStatusLine(state(), now, connection), alarm: undefined };
     const { lead, rest } = summarize(state(), now, line, connection);
     const hold = (isTrue: boolean) => isTrue || wrong.push(`${second} s: ${lead} ${rest}`);
     hold(line.pill === "Live" && !line.isUnconfirmed && !lead.includes("reported as leader"));

@@ -6,7 +6,7 @@ import { describeElection } from "../app/summary/election-summary.ts";
 import { sessionHistory, situationInView } from "../app/store/index.ts";
 import { listedProblems } from "../app/ui/session-history.ts";
 import { requireValue } from "../core/base/index.ts";
-import { healthOf } from "../core/stream/analysis/index.ts";
+import { describeSituation } from "../core/stream/analysis/index.ts";
 import { type Message, encode } from "../core/stream/protocol/index.ts";
 
 const FOLLOWERS = ["b", "c"];
@@ -57,7 +57,7 @@ function watch({ hasTimestamps = false, hasEvents = true, stateOfA = "leader" } 
     const election = describeElection(state(), session.liveTime());
 
     return {
-      headline: healthOf(situationInView(state(), session.liveTime())).headline,
+      headline: describeSituation(situationInView(state(), session.liveTime())).headline,
       when: election?.rest,
       secondsSince: election && Math.floor((session.liveTime() - election.at) / 1_000),
       row: notes.findLast((note) => note?.type === "change")?.sentence,

@@ -8,7 +8,7 @@ import { type Message, encode } from "../core/stream/protocol/index.ts";
 import { type ExporterLink, writePast } from "../core/stream/relay/index.ts";
 import { startAfresh } from "../app/afresh/start-afresh.ts";
 import { sessionHistory } from "../app/store/index.ts";
-import { connectionOf, statusLineOf } from "../app/ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../app/ui/status/index.ts";
 
 const HOSTS = ["a", "b", "c"];
 const urlOf = (host: string): string => `ws://${host}:10100/`;
@@ -224,7 +224,7 @@ describe("after Start afresh", () => {
       }
       expect(told().join()).not.toContain("leaderless");
       const now = requireValue(state().session, "a session").liveTime();
-      const line = statusLineOf(state(), now, connectionOf(state(), now));
+      const line = buildStatusLine(state(), now, connectionOf(state(), now));
       expect(line.state).toBe("degraded");
       expect(state().cluster.nodes.get("a")?.flags).toContain("unreachable");
     };

@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { startApp } from "../../tests/support/app/app-fixture.ts";
 import { replayOf, sessionElections } from "../app/slow-motion/index.ts";
 import { instant } from "../core/base/index.ts";
-import { connectionOf, statusLineOf } from "../app/ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../app/ui/status/index.ts";
 
 async function open(name: string) {
   const { app, environment, state } = startApp();
@@ -22,7 +22,7 @@ async function open(name: string) {
     const at = instant(seconds * 1_000);
     app.actions.seek(at);
     environment.pass(500);
-    const { headline, facts } = statusLineOf(state(), at, connectionOf(state(), at));
+    const { headline, facts } = buildStatusLine(state(), at, connectionOf(state(), at));
     return `${headline} | ${facts.join(" · ")}`;
   };
 

@@ -12,7 +12,7 @@ import {
   writeStored,
 } from "../app/browser/index.ts";
 import { addressOfRecording } from "../app/browser/links.ts";
-import { browserEnvironment } from "../app/sources/index.ts";
+import { createBrowserEnvironment } from "../app/sources/index.ts";
 
 const TOO_MANY_RECORDINGS =
   "The link names more than two recordings, and no more than two can be side by side: " +
@@ -96,7 +96,7 @@ function warnAboutThird({ store }: RunningApp): void {
  */
 function createPaneApp(recording: string | undefined): RunningApp {
   const app = createApp({
-    environment: browserEnvironment(),
+    environment: createBrowserEnvironment(),
     preferences: createPreferences({}),
     visit: {
       requestedExporter: undefined,

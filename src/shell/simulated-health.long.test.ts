@@ -11,7 +11,7 @@ import {
   seconds,
   setupOf,
 } from "../classroom/core/simulation/index.ts";
-import { healthOf, situationOf } from "../core/stream/analysis/index.ts";
+import { describeSituation, assessSituation } from "../core/stream/analysis/index.ts";
 import { EMPTY_CLUSTER, apply, closeDraft, openDraft } from "../core/stream/cluster/index.ts";
 
 const partition = (...groups: number[][]): Action => ({ type: "partition", groups });
@@ -43,6 +43,8 @@ describe.each(["paper", "etcd"] as const)("five voters, by the rules of %s", (ru
       for (const message of reporter.takeMessages(world)) apply(cluster, message, now());
     }
 
-    expect(healthOf(situationOf(closeDraft(cluster), { at: now() })).tolerance).toBe(tolerance);
+    expect(describeSituation(assessSituation(closeDraft(cluster), { at: now() })).tolerance).toBe(
+      tolerance,
+    );
   });
 });

@@ -1,7 +1,7 @@
 /** Creates the app in the browser, from the page's address and what its server wrote into it. */
 import { type RunningApp, createApp } from "./create-app.ts";
 import { captureOf, hasCapture } from "../app/capture/capture.ts";
-import { browserEnvironment } from "../app/sources/index.ts";
+import { createBrowserEnvironment } from "../app/sources/index.ts";
 import {
   SAMPLE_ELECTION,
   SAMPLE_PARTITION,
@@ -59,7 +59,7 @@ export function startApp(): RunningApp {
   const namesSample = address.election === SAMPLE_ELECTION || address.sample === SAMPLE_PARTITION;
 
   const app = createApp({
-    environment: browserEnvironment(() => !announcesAlarms()),
+    environment: createBrowserEnvironment(() => !announcesAlarms()),
     preferences: createPreferences(),
     visit: {
       requestedExporter: address.exporter,

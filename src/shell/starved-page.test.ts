@@ -3,7 +3,7 @@ import { startApp } from "../../tests/support/app/app-fixture.ts";
 import { requireValue } from "../core/base/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
 import { sessionHistory } from "../app/store/index.ts";
-import { connectionOf, statusLineOf } from "../app/ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../app/ui/status/index.ts";
 
 const STATE = encode({
   type: "state",
@@ -51,7 +51,7 @@ function watch(hasTimestamps = true) {
     const now = session.liveTime();
 
     return {
-      ...statusLineOf(state(), now, connectionOf(state(), now)),
+      ...buildStatusLine(state(), now, connectionOf(state(), now)),
       silences: Array.from({ length: session.eventLog.next }, (_, seq) =>
         session.eventLog.noteAt(seq),
       ).flatMap((note) =>

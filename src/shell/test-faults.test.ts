@@ -5,7 +5,7 @@ import { PrintedLineReader } from "../classroom/core/printed/index.ts";
 import { ORIGIN_FRAME } from "../core/stream/protocol/index.ts";
 import { cardSentence, incidentCards } from "../app/incidents/cards/incident-cards.ts";
 import { AlarmMonitor } from "../app/incidents/alarms/alarm-monitor.ts";
-import { connectionOf, statusLineOf } from "../app/ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../app/ui/status/index.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -31,7 +31,7 @@ it("raises no alarm while a live test has crashed a majority, but does afterward
     print({ step: "wait" });
     environment.pass(300);
     const now = state().session?.liveTime();
-    const line = now && statusLineOf(state(), now, connectionOf(state(), now));
+    const line = now && buildStatusLine(state(), now, connectionOf(state(), now));
 
     return { ...line, alarms: monitor.get().active.map(({ type }) => type) };
   };

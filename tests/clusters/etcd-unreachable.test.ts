@@ -1,7 +1,7 @@
 /** Members of a real etcd that run, but can't be reached by us or by each other. */
 import { describe, expect, it } from "vitest";
 import { requireValue } from "../../src/core/base/index.ts";
-import { healthOf, situationOf } from "../../src/core/stream/analysis/index.ts";
+import { describeSituation, assessSituation } from "../../src/core/stream/analysis/index.ts";
 import { leadersOf } from "../../src/core/stream/cluster/index.ts";
 import { EtcdCluster, type EtcdNode } from "./support/etcd.ts";
 import { type Holds, type Picture, watchThroughBridge } from "./support/picture.ts";
@@ -38,7 +38,7 @@ function reads({ id }: EtcdNode, words: RegExp): Holds {
 
 /** What the page's line of health says now. */
 function healthIn(picture: Picture): string {
-  const { headline, quorum } = healthOf(situationOf(picture.now()));
+  const { headline, quorum } = describeSituation(assessSituation(picture.now()));
   return `${headline}, ${quorum}`;
 }
 

@@ -1,7 +1,7 @@
 /** The header and `status` word the same situation. */
 import { expect, it } from "vitest";
 import { instant } from "../../src/core/base/index.ts";
-import { healthOf, situationOf } from "../../src/core/stream/analysis/index.ts";
+import { describeSituation, assessSituation } from "../../src/core/stream/analysis/index.ts";
 import { EMPTY_CLUSTER, reduce } from "../../src/core/stream/cluster/index.ts";
 import { type StateMessage, encode } from "../../src/core/stream/protocol/index.ts";
 import { watchRun } from "../support/app/exporter-runs.ts";
@@ -40,7 +40,7 @@ it.each([
     stateOf("inactive:2 candidate:2 candidate:3", kind),
     instant(0),
   );
-  expect(healthOf(situationOf(cluster)).outlook).toBe(outlook);
+  expect(describeSituation(assessSituation(cluster)).outlook).toBe(outlook);
 });
 
 it("names both claimants, and the same one as the leader", () => {
@@ -79,8 +79,11 @@ it("takes back health and tolerance for a split that no problem tells yet", () =
     beganUnseen: false,
   } as const;
 
-  expect(situationOf(cluster)).toMatchObject({ state: "healthy", spare: 1 });
-  expect(situationOf(cluster, { split })).toMatchObject({ state: "degraded", spare: undefined });
+  expect(assessSituation(cluster)).toMatchObject({ state: "healthy", spare: 1 });
+  expect(assessSituation(cluster, { split })).toMatchObject({
+    state: "degraded",
+    spare: undefined,
+  });
 });
 
 it("gives one state to a daemon that reaches no majority", () => {

@@ -18,7 +18,7 @@ import {
   recordingText,
   wholeHistoryOf,
 } from "../../../src/diagnosis/core/logs/index.ts";
-import { situationOf } from "../../../src/core/stream/analysis/index.ts";
+import { assessSituation } from "../../../src/core/stream/analysis/index.ts";
 import {
   LINE,
   createLineWriter,
@@ -98,7 +98,7 @@ it("every surface gives the same answer, wherever the logs are cut", () => {
     ]) {
       expect(said(other)).toEqual(expected);
       const lasting = other.problems.filter(({ until }) => until === undefined);
-      expect(situationOf(other.cluster, { lasting }).state).toBe(state);
+      expect(assessSituation(other.cluster, { lasting }).state).toBe(state);
     }
   });
 

@@ -34,7 +34,7 @@ interface LogNews {
 }
 
 /** The sentence about a recent lost write, late commit or snapshot, whichever is newest. */
-export function logNews(session: Session, now: Instant): LogNews | undefined {
+export function findLogNews(session: Session, now: Instant): LogNews | undefined {
   // Only an incident loses or delays a write, so a calm cluster's logs needn't be worked out.
   const hadTrouble = session.journal.logTape.hasIndexes && sessionHistory(session).cards.length > 0;
   const ofWrites = hadTrouble ? [findLostWrite(session, now), findLateCommit(session, now)] : [];

@@ -29,7 +29,7 @@ export interface ConnectionLimits {
 export function connectionLimitsOf(
   page: PageLocation,
   url: string,
-  hasPassThrough = false,
+  hasProxy = false,
 ): ConnectionLimits {
   const { protocol, hostname } = new URL(url);
   const target = addressSpaceOf(hostname);
@@ -42,7 +42,7 @@ export function connectionLimitsOf(
       hostname !== page.hostname &&
       mayNeedPermission(isFilePage ? "loopback" : addressSpaceOf(page.hostname), target),
     isFilePage,
-    isBlockedPort: !hasPassThrough && hasBlockedPort(url),
+    isBlockedPort: !hasProxy && hasBlockedPort(url),
   };
 }
 

@@ -1,5 +1,5 @@
 import { afterEach, expect, test, vi } from "vitest";
-import { browserEnvironment } from "./browser-environment.ts";
+import { createBrowserEnvironment } from "./browser-environment.ts";
 
 afterEach(() => {
   vi.useRealTimers();
@@ -11,7 +11,7 @@ function permission(isSecure: boolean, state: PermissionState): Promise<string> 
   vi.stubGlobal("location", { protocol: "http:", hostname: "build-host" });
   vi.stubGlobal("isSecureContext", isSecure);
   vi.stubGlobal("navigator", { permissions: { query: () => Promise.resolve({ state }) } });
-  const environment = browserEnvironment();
+  const environment = createBrowserEnvironment();
   return new Promise((resolve) => void environment.localNetworkPermission("local", resolve));
 }
 
@@ -31,7 +31,7 @@ test.each([
   vi.stubGlobal("location", { protocol: "http:", hostname: "127.0.0.1" });
   vi.stubGlobal("document", page);
   vi.stubGlobal("performance", { now: () => time });
-  const environment = browserEnvironment(() => false);
+  const environment = createBrowserEnvironment(() => false);
   const stop = environment.measureDelay();
   vi.advanceTimersToNextTimer();
   Object.assign(page, { visibilityState }).dispatchEvent(new Event("visibilitychange"));
@@ -44,15 +44,15 @@ test.each([
 test("a hidden page rests, unless it has something to do", () => {
   vi.stubGlobal("location", { protocol: "http:", hostname: "127.0.0.1" });
   vi.stubGlobal("document", { visibilityState: "hidden" });
-  expect(browserEnvironment().isHidden()).toBe(true);
-  expect(browserEnvironment(() => false).isHidden()).toBe(false);
+  expect(createBrowserEnvironment().isHidden()).toBe(true);
+  expect(createBrowserEnvironment(() => false).isHidden()).toBe(false);
 });
 
 test("time in which only the time of day went on counts as sleep, and is never taken back", () => {
   vi.useFakeTimers({ toFake: ["Date"] });
   vi.stubGlobal("location", { protocol: "http:", hostname: "127.0.0.1" });
   vi.stubGlobal("performance", { now: () => 60_000 });
-  const environment = browserEnvironment();
+  const environment = createBrowserEnvironment();
   const start = environment.now();
   const earlier = environment.sleeps.length;
 
@@ -72,7 +72,7 @@ test("the time for which a hidden page was suspended is a delay", () => {
   vi.stubGlobal("location", { protocol: "http:", hostname: "127.0.0.1" });
   vi.stubGlobal("document", page);
   vi.stubGlobal("performance", { now: () => time });
-  const environment = browserEnvironment();
+  const environment = createBrowserEnvironment();
   const stop = environment.measureDelay();
   for (const type of ["freeze", "resume"]) {
     page.dispatchEvent(new Event(type));
@@ -95,7 +95,7 @@ test.each([[["error"]], [["error", "close"]]])("a socket that fails with %j ends
   );
 
   const codes: number[] = [];
-  browserEnvironment().openSocket(
+  createBrowserEnvironment().openSocket(
     "ws://127.0.0.1:10100/",
     { onOpen() {}, onText() {}, onRefusal() {}, onClose: ({ code }) => codes.push(code) },
     {},

@@ -11,7 +11,7 @@ import {
   type EnvironmentChange,
   type LocalNetworkPermission,
   PROBE_MS,
-  type PassThrough,
+  type StreamProxy,
   type RelayMemory,
   type Sleep,
   type SocketHandlers,
@@ -21,7 +21,7 @@ import type { Close } from "./source.ts";
 import { RelayedSocket } from "./relayed-socket.ts";
 
 /** Creates the real environment. `mayPause` says whether a hidden page may stop reconnecting. */
-export function browserEnvironment(mayPause = (): boolean => true): BrowserEnvironment {
+export function createBrowserEnvironment(mayPause = (): boolean => true): BrowserEnvironment {
   const page: PageLocation = { protocol: location.protocol, hostname: location.hostname };
   return {
     page,
@@ -33,7 +33,7 @@ export function browserEnvironment(mayPause = (): boolean => true): BrowserEnvir
     delay,
     measureDelay,
     openSocket,
-    passThrough: findProxy,
+    findProxy,
     isOnline: () => navigator.onLine,
     isHidden: () => document.visibilityState === "hidden" && mayPause(),
     on,
@@ -208,7 +208,7 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
  * The page's server is a proxy for the exporters on its command line. Two meta tags list those, and
  * their paths on the server, in the same order.
  */
-function findProxy(url: string): PassThrough | undefined {
+function findProxy(url: string): StreamProxy | undefined {
   const served = splitAddresses(readMetaTag("raftglass-exporter") ?? "");
   const index = served.findIndex((address) => validExporters([address]).includes(url));
   const path = readMetaTag("raftglass-through")?.split(" ")[index];

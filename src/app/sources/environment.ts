@@ -54,7 +54,7 @@ export type LocalNetworkPermission = "granted" | "denied" | "prompt" | "unknown"
 export type EnvironmentChange = "online" | "offline" | "visible" | "hidden";
 
 /** The way to one exporter through the command that serves the page. */
-export interface PassThrough {
+export interface StreamProxy {
   /** Asks the command to test the exporter. Answers within `PROBE_MS`. */
   ask(answer: (access: PageAccess) => void): Close;
   open(handlers: SocketHandlers, asksPast: boolean): Close;
@@ -84,7 +84,7 @@ export interface BrowserEnvironment {
   /** Opens a WebSocket, and returns the function that closes it. Throws if the URL is blocked. */
   openSocket(url: string, handlers: SocketHandlers, memory: RelayMemory): Close;
   /** Undefined unless the exporter is on the command line of the page's server. */
-  passThrough?(url: string): PassThrough | undefined;
+  findProxy?(url: string): StreamProxy | undefined;
   isOnline(): boolean;
   /** The page is hidden and has no background work. */
   isHidden(): boolean;

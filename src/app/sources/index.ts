@@ -8,7 +8,7 @@ export {
   withoutToken,
   isUrl,
 } from "./address.ts";
-export { browserEnvironment } from "./browser-environment.ts";
+export { createBrowserEnvironment } from "./browser-environment.ts";
 export type { BrowserEnvironment } from "./environment.ts";
 export { ClusterConnection } from "./cluster-source.ts";
 export { liveSource } from "./live.ts";

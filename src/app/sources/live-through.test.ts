@@ -4,7 +4,7 @@ import { FakeEnvironment, FakeSocket } from "../../../tests/support/app/fake-env
 import { createFakeSink } from "../../../tests/support/app/fake-sink.ts";
 import { LOOPBACK, retryDelay } from "../../../tests/support/app/live-fixture.ts";
 import type { PageAccess } from "../../core/stream/relay/index.ts";
-import type { PassThrough } from "./environment.ts";
+import type { StreamProxy } from "./environment.ts";
 import { liveSource } from "./live.ts";
 
 const COMMAND = "ws://127.0.0.1:10101/";
@@ -13,7 +13,7 @@ class ServedPage extends FakeEnvironment {
   /** What the command finds when it tests the exporter. */
   access: PageAccess = "through";
 
-  passThrough(): PassThrough {
+  findProxy(): StreamProxy {
     return {
       ask: (answer) => this.timer(1, () => answer(this.access)),
       open: (handlers) => {

@@ -60,7 +60,7 @@ class LiveConnection {
   constructor(url: string, environment: BrowserEnvironment, sink: Sink, options: LiveOptions) {
     const { start = environment.now(), asksPast = false } = options;
     // The page's own server may be a proxy for an exporter that the browser can't reach.
-    const proxy = environment.passThrough?.(url);
+    const proxy = environment.findProxy?.(url);
     this.#limits = connectionLimitsOf(environment.page, url, proxy !== undefined);
     this.#environment = environment;
     this.#sink = sink;
@@ -69,11 +69,11 @@ class LiveConnection {
     this.#route = {
       url,
       asksPast,
-      passThrough: proxy,
+      proxy,
       relay: new URL(url).searchParams.has(RELAY_PARAMETER) ? { isRelay: true } : {},
-      isThrough: false,
+      isProxied: false,
       acceptsQuery: false,
-      wasTurnedAway: false,
+      wasClosedAtOnce: false,
     };
 
     this.#phase = firstPhase(this.#context());
@@ -162,7 +162,7 @@ class LiveConnection {
     this.#handle({ type: "opened" }, isStillLost ? exporterLostStatus(this.now()) : undefined);
 
     // The greeting comes from the relay, so the exporter has not been heard from yet.
-    const isRelayed = this.#route.relay.isRelay === true && !this.#route.isThrough;
+    const isRelayed = this.#route.relay.isRelay === true && !this.#route.isProxied;
     if (isRelayed && !isStillLost) this.#reportRelayed({});
   }
 
@@ -230,7 +230,7 @@ class LiveConnection {
 
   /** Finds out whether a server is there. The proxy also finds a lost one that answers no HTTP. */
   #probe(answer: (hasAnswered: boolean) => void): Close {
-    const proxy = this.#route.passThrough;
+    const proxy = this.#route.proxy;
     let stop = this.#environment.probe(this.#route.url, (hasAnswered) => {
       if (hasAnswered || !this.#hasOpened || proxy === undefined) {
         answer(hasAnswered);

@@ -70,13 +70,13 @@ test("never two sockets, nor an attempt while hidden, nor rest without a stated 
       const environment = Object.assign(new FakeEnvironment(), prepared);
       const sink = createFakeSink();
       const open = liveSource(url, environment).open(sink);
-      let wasTurnedAway = false;
+      let wasClosedAtOnce = false;
       let spoken: unknown;
       for (const act of acts) {
         const socket = environment.alive.find(({ state }) => state === "open");
         ACTS[act]?.(environment, open);
         if (act === "say") spoken = socket;
-        if (socket?.state === "closed") wasTurnedAway = socket !== spoken;
+        if (socket?.state === "closed") wasClosedAtOnce = socket !== spoken;
         expect(environment.alive.length).toBeLessThanOrEqual(1);
         const busy = environment.alive.length + environment.timers.size > 0;
         expect(busy || explains(sink.lastStatus, environment.isHidden())).toBe(true);
@@ -84,7 +84,7 @@ test("never two sockets, nor an attempt while hidden, nor rest without a stated 
         // The state is true: "open" means that a socket is open, and the other way round.
         // After one that was closed without a frame, a socket must first bring one or last.
         const isOpen = environment.alive[0]?.state === "open";
-        const isProven = environment.alive[0] === spoken || !wasTurnedAway;
+        const isProven = environment.alive[0] === spoken || !wasClosedAtOnce;
         if (!isOpen || isProven) expect(sink.lastStatus?.type === "open").toBe(isOpen);
 
         // A countdown is shown only while it runs.

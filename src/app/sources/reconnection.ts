@@ -3,7 +3,7 @@
  * `backoff.ts` in core/base says how long to wait.
  */
 import { type Instant, backoffDelay, duration, later, since } from "../../core/base/index.ts";
-import { PATIENCE_MS } from "../../core/stream/relay/index.ts";
+import { FIRST_MESSAGE_TIMEOUT_MS } from "../../core/stream/relay/index.ts";
 import type { ConnectionLimits } from "./address-space.ts";
 import type { LocalNetworkPermission, SocketClosed } from "./environment.ts";
 import type { BlockedReason, OfflineReason, SourceStatus } from "./source.ts";
@@ -304,7 +304,7 @@ function afterClose(
     return { type: "ended", since: context.now, attempt, closeText };
   }
 
-  const failures = since(openedAt, context.now) >= PATIENCE_MS ? 1 : attempt;
+  const failures = since(openedAt, context.now) >= FIRST_MESSAGE_TIMEOUT_MS ? 1 : attempt;
   if (!isClean) return offline("lost", failures, context);
 
   const details: CloseDetails = code === NO_CODE ? {} : { code };

@@ -85,11 +85,11 @@ export function watchForRestart(
 
 /** Finds out whether the exporter accepts a WebSocket. */
 function trySocket(
-  { url, passThrough, isThrough }: Route,
+  { url, proxy, isProxied }: Route,
   environment: BrowserEnvironment,
   answer: (hasOpened: boolean) => void,
 ): Close {
-  if (isThrough && passThrough) return passThrough.ask((access) => answer(access !== "none"));
+  if (isProxied && proxy) return proxy.ask((access) => answer(access !== "none"));
   let closeSocket: Close = nothing;
 
   const stop = (): void => {

@@ -8,13 +8,13 @@ import {
   type AttemptMemory,
   type AttemptOwner,
   type ExporterLink,
-  PATIENCE_MS,
+  FIRST_MESSAGE_TIMEOUT_MS,
   type SocketEvents,
 } from "../../core/stream/relay/index.ts";
 import {
   BROKEN,
   type BrowserEnvironment,
-  type PassThrough,
+  type StreamProxy,
   type RelayMemory,
   type SocketClosed,
   type SocketHandlers,
@@ -25,10 +25,10 @@ import type { Close } from "./source.ts";
 export interface Route extends AttemptMemory {
   readonly url: string;
   readonly asksPast: boolean;
-  readonly passThrough: PassThrough | undefined;
+  readonly proxy: StreamProxy | undefined;
   readonly relay: RelayMemory;
   /** The stream comes through the command. */
-  isThrough: boolean;
+  isProxied: boolean;
 }
 
 export interface AttemptHandlers extends SocketHandlers {
@@ -55,7 +55,7 @@ export function attemptRoute(
   handlers: AttemptHandlers,
   { attempt, isSecondTry }: AttemptFacts,
 ): Close {
-  const { url, asksPast, passThrough, relay } = route;
+  const { url, asksPast, proxy, relay } = route;
   let isOpen = false;
   let hasAskedCommand = false;
   const after = (milliseconds: number, fire: () => void): Close =>
@@ -69,13 +69,15 @@ export function attemptRoute(
   const owner: AttemptOwner<Link, SocketClosed> = {
     open(way, socket) {
       // Once the connection counts as open, nothing else limits a handshake.
-      const limit = isOpen ? after(PATIENCE_MS, () => socket.onClose(BROKEN)) : undefined;
+      const limit = isOpen
+        ? after(FIRST_MESSAGE_TIMEOUT_MS, () => socket.onClose(BROKEN))
+        : undefined;
       const own = socketHandlers(route, handlers, socket, limit);
       relay.asksPast = way === "query";
 
       const close =
-        route.isThrough && passThrough
-          ? passThrough.open(own, asksPast)
+        route.isProxied && proxy
+          ? proxy.open(own, asksPast)
           : environment.openSocket(url, own, relay);
 
       return () => {
@@ -91,14 +93,14 @@ export function attemptRoute(
         drop();
         handlers.onNewHandshake();
       }),
-    findWay(failed, wasAccepted, answer) {
-      if (passThrough === undefined || hasAskedCommand || isDown(wasAccepted)) {
+    findFallback(failed, wasAccepted, answer) {
+      if (proxy === undefined || hasAskedCommand || isDown(wasAccepted)) {
         answer(false);
         return () => undefined;
       }
       hasAskedCommand = true;
-      return passThrough.ask((access) => {
-        if (access !== "none") route.isThrough = access === "through";
+      return proxy.ask((access) => {
+        if (access !== "none") route.isProxied = access === "through";
         answer(access === "through" || (access === "direct" && failed === "query"));
       });
     },
@@ -110,7 +112,7 @@ export function attemptRoute(
   };
 
   // The command drops a refused query by itself.
-  const hasQuery = asksPast && !route.isThrough && (route.acceptsQuery || !isSecondTry);
+  const hasQuery = asksPast && !route.isProxied && (route.acceptsQuery || !isSecondTry);
   return new Attempt(hasQuery ? "query" : "plain", owner, route).close;
 }
 
@@ -125,7 +127,7 @@ function socketHandlers(
     onOpen(link) {
       cancelLimit?.();
       // A relay's socket opens with its first packet.
-      socket.onOpen(link, link !== undefined || (route.relay.isRelay === true && !route.isThrough));
+      socket.onOpen(link, link !== undefined || (route.relay.isRelay === true && !route.isProxied));
     },
     onText(wire) {
       if (socket.onFrame(wire)) handlers.onText(wire);

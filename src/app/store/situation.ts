@@ -12,7 +12,7 @@ import {
   type OutageClock,
   type Situation,
   type TimedOutage,
-  situationOf,
+  assessSituation,
 } from "../../core/stream/analysis/index.ts";
 import { type Cluster, lastKnownCluster } from "../../core/stream/cluster/index.ts";
 import type { ReportedProblem } from "../../core/stream/protocol/index.ts";
@@ -36,12 +36,12 @@ export function situationInView(state: AppState, now: Instant): Situation {
   const readClock = createClockReader(session, lastConfirmedAt ?? now);
   if (lastConfirmedAt !== undefined) {
     const known = isPictureStale(state, now) ? lastKnownCluster(cluster) : cluster;
-    return situationOf(known, { at: lastConfirmedAt, grace, lasting, readClock });
+    return assessSituation(known, { at: lastConfirmedAt, grace, lasting, readClock });
   }
 
   const doubt = lastingDoubt(session, problemsTime(state, now));
   const split = splitInView({ ...state, slowMotion: undefined });
-  return situationOf(cluster, { at: now, grace, lasting, doubt, split, readClock });
+  return assessSituation(cluster, { at: now, grace, lasting, doubt, split, readClock });
 }
 
 /** The cluster, with the verdict on all Raft groups at `now` if the open logs have many of them. */
@@ -64,7 +64,7 @@ function withGroupsStatus(
 export function newestSituation(session: Session): Situation {
   const { cluster, pace } = session.journal.observer;
   const at = confirmedTime(session);
-  return situationOf(cluster, {
+  return assessSituation(cluster, {
     at,
     grace: silenceLimits(pace.usualPause).quiet,
     lasting: sessionProblems(session)?.lastingAt(at),

@@ -7,7 +7,7 @@ import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import { WholeNames, writtenNames } from "../ui/controls/index.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 import { type SummarySentence, summaryText } from "./summary.text.ts";
-import { wordingsOf, wordsOf } from "./wordings.ts";
+import { listWordings, wordsOf } from "./wordings.ts";
 
 /** Matches what changes as time passes: an age, or any other number. */
 const TICKING = new RegExp(
@@ -28,7 +28,7 @@ export function FittedSentence(props: { sentence: SummarySentence; line: Explain
   const [tried, setTried] = useState({ occasion, step: 0 });
   if (tried.occasion !== occasion) setTried({ occasion, step: 0 });
   const { step } = tried;
-  const shorter = step === 0 ? undefined : wordingsOf(sentence, line, names);
+  const shorter = step === 0 ? undefined : listWordings(sentence, line, names);
   const shown = shorter?.[step] ?? shorter?.at(-1) ?? sentence;
   const isShortest = shorter !== undefined && step >= shorter.length - 1;
   const layout = [occasion, step, wordsOf(shown).length, height].join();

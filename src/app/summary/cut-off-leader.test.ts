@@ -4,7 +4,7 @@ import { change, pageOfThree } from "../../../tests/support/app/three-members.ts
 import { instant, requireValue } from "../../core/base/index.ts";
 import { incidentCards } from "../incidents/cards/incident-cards.ts";
 import { summarize } from "./summarize.ts";
-import { connectionOf, statusLineOf } from "../ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 
 function afterCut() {
   const page = pageOfThree();
@@ -18,7 +18,7 @@ function afterCut() {
   const state = page.store.getState();
   const now = instant(8_500);
   const connection = connectionOf(state, now);
-  const line = statusLineOf(state, now, connection);
+  const line = buildStatusLine(state, now, connection);
   const cards = incidentCards(requireValue(state.session, "a session"), String);
 
   return { line, cards, sentence: summarize(state, now, line, connection) };

@@ -7,11 +7,11 @@ import { formatColumnAge } from "../store/format.text.ts";
 import { type AppState, instantFormat } from "../store/index.ts";
 import { type SummarySentence, summaryText as text } from "./summary.text.ts";
 import {
-  failedRounds,
+  countFailedRounds,
   hasMemberNews,
   hasProblemEnded,
-  lastElection,
-  returnedMembers,
+  findLastElection,
+  findReturnedMembers,
   type LastElection,
 } from "./recent-past.ts";
 import { FRESH_MS } from "./reading-time.ts";
@@ -33,7 +33,7 @@ export interface ElectionSentence {
 
 export function describeElection(state: AppState, now: Instant): ElectionSentence | undefined {
   const { session, cluster } = state;
-  const election = lastElection(state, now);
+  const election = findLastElection(state, now);
   if (session === undefined || election === undefined) return undefined;
 
   const { winner, at, wasElected, stillClaimed, lost } = election;
@@ -78,7 +78,7 @@ export function isOldNews(state: AppState, told: ElectionSentence, now: Instant)
     told.election.stillClaimed !== undefined ||
     hasMemberNews(session, told.at, now) ||
     hasProblemEnded(session, told.at + FRESH_MS, now) ||
-    returnedMembers(state, told.at + FRESH_MS, now).length > 0
+    findReturnedMembers(state, told.at + FRESH_MS, now).length > 0
   );
 }
 
@@ -97,7 +97,7 @@ function describeWhen(state: AppState, { at, isHeardLate }: LastElection, now: I
  * next has begun, so the text is empty during the first.
  */
 export function describeFailedRounds({ session }: AppState, now: Instant): string {
-  const count = session && failedRounds(session, now);
+  const count = session && countFailedRounds(session, now);
   return count ? text.failedRounds(count) : "";
 }
 

@@ -4,7 +4,7 @@ import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { instant } from "../../core/base/index.ts";
 import { encode } from "../../core/stream/protocol/index.ts";
 import { sessionHistory } from "../store/index.ts";
-import { lastElection } from "./recent-past.ts";
+import { findLastElection } from "./recent-past.ts";
 
 /** b takes over from c. With `current`, the stream is a's own view. */
 function handover(stateOfA: string, gapMs: number) {
@@ -26,7 +26,7 @@ function handover(stateOfA: string, gapMs: number) {
   update(3_000, "b", "leader");
   update(3_000 + gapMs, "c", "follower");
   advance(6_000);
-  const { winner, stillClaimed } = lastElection(store.getState(), instant(6_000)) ?? {};
+  const { winner, stillClaimed } = findLastElection(store.getState(), instant(6_000)) ?? {};
 
   return {
     winner,

@@ -4,7 +4,7 @@ import { replaysIn, watchRun } from "../../../tests/support/app/exporter-runs.ts
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { instant } from "../../core/base/index.ts";
 import { votesInView } from "../store/votes-in-view.ts";
-import { connectionOf, statusLineOf } from "../ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 import { summarize } from "./summarize.ts";
 
 function read({ store, live }: ReturnType<typeof fakePage>) {
@@ -15,7 +15,7 @@ function read({ store, live }: ReturnType<typeof fakePage>) {
   const { lead, rest, election } = summarize(
     state,
     now,
-    statusLineOf(state, now, connection),
+    buildStatusLine(state, now, connection),
     connection,
   );
 

@@ -3,7 +3,7 @@ import type { Instant } from "../../core/base/index.ts";
 import type { Situation } from "../../core/stream/analysis/index.ts";
 import { requestsOf } from "../../core/stream/clients/index.ts";
 import { originTraits } from "../../core/stream/protocol/index.ts";
-import { logNews } from "../slow-motion/index.ts";
+import { findLogNews } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
 import { FRESH_MS, SHORTEST_READING_MS } from "./reading-time.ts";
 import { absentSince, hasElectionBegun, hasMemberNews } from "./recent-past.ts";
@@ -26,7 +26,7 @@ export function describeLogs(
   { session, cluster }: AppState,
   { missing, at: now }: Situation,
 ): LogSentence | undefined {
-  const found = session && logNews(session, now);
+  const found = session && findLogNews(session, now);
   if (!found) return undefined;
 
   const { at: newsAt, ...news } = found;

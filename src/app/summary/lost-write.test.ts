@@ -8,12 +8,12 @@ import type { AppState } from "../store/index.ts";
 import { wordsOf } from "./wordings.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { summarize } from "./summarize.ts";
-import { connectionOf, statusLineOf } from "../ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 
 function sentenceIn(state: AppState) {
   const now = requireValue(state.session, "a source is open").liveTime();
   const connection = connectionOf(state, now);
-  return summarize(state, now, statusLineOf(state, now, connection), connection);
+  return summarize(state, now, buildStatusLine(state, now, connection), connection);
 }
 
 it("tells of a lost write at once, without the older election", { tags: "long" }, () => {
@@ -26,7 +26,7 @@ it("tells of a lost write at once, without the older election", { tags: "long" }
     environment.pass(100);
     const now = requireValue(state().session, "the demo is open").liveTime();
     const connection = connectionOf(state(), now);
-    const line = statusLineOf(state(), now, connection);
+    const line = buildStatusLine(state(), now, connection);
     const next = summarize(state(), now, line, connection);
     shown = holdSentence(shown, next, state(), now, line);
     const { lead, rest, entry } = shown.sentence;
@@ -44,7 +44,7 @@ it("tells from real etcd's log alone of a write that commits late", { tags: "lon
   const state = store.getState();
   const now = live.liveTime();
   const connection = connectionOf(state, now);
-  const sentence = summarize(state, now, statusLineOf(state, now, connection), connection);
+  const sentence = summarize(state, now, buildStatusLine(state, now, connection), connection);
   expect(sentence.lead).toBe("A write was committed after all:");
   expect(sentence.rest).toMatch(
     /^x = 8 \(entry 43 of term 10\) waited at least 2\d s for a majority/,
@@ -144,6 +144,6 @@ it("leaves a user's write to its request's sentence, in a demo", { tags: "long" 
   const state = { ...watched, cluster: { ...watched.cluster, nodes } };
   const now = live.liveTime();
   const connection = connectionOf(state, now);
-  const { lead } = summarize(state, now, statusLineOf(state, now, connection), connection);
+  const { lead } = summarize(state, now, buildStatusLine(state, now, connection), connection);
   expect(lead).not.toContain("after all");
 });

@@ -5,7 +5,7 @@ import { isFromLogs, majorityOf } from "../../core/stream/cluster/index.ts";
 import type { AppState } from "../store/index.ts";
 import { memberNames } from "../ui/session-history.ts";
 import { FRESH_MS, SHORTEST_READING_MS } from "./reading-time.ts";
-import { memberChanges, presentLoss, turningPoints } from "./recent-past.ts";
+import { findMemberChanges, findPresentLoss, findTurningPoints } from "./recent-past.ts";
 import { type SummarySentence, sentences, summaryText as text } from "./summary.text.ts";
 
 /** More members than this are counted instead of named. */
@@ -32,7 +32,8 @@ export function withMembership(
   news: SummarySentence | undefined,
   newsAt: number,
 ): SummarySentence | undefined {
-  const lost = trouble === "leaderless" ? presentLoss(state, now) : news?.claims?.election?.lost;
+  const lost =
+    trouble === "leaderless" ? findPresentLoss(state, now) : news?.claims?.election?.lost;
   const hasLeft = lost?.how === "left" && lost.transferredTo === undefined;
   const told = describeMembership(state, now, hasLeft ? lost.uuid : undefined);
   if (told === undefined) return news;
@@ -60,12 +61,12 @@ function describeMembership(
   toldLeaver: string | undefined,
 ): MembershipNews | undefined {
   if (session === undefined || isFromLogs(cluster)) return undefined;
-  const at = memberChanges(session, now - FRESH_MS, now).at(-1)?.begin;
+  const at = findMemberChanges(session, now - FRESH_MS, now).at(-1)?.begin;
   if (at === undefined) return undefined;
 
-  const { wins, losses, members } = turningPoints(session);
+  const { wins, losses, members } = findTurningPoints(session);
   const isOvertaken = [...wins, ...losses, ...members].some((turn) => turn > at && turn <= now);
-  const recent = memberChanges(session, at - SHORTEST_READING_MS, now);
+  const recent = findMemberChanges(session, at - SHORTEST_READING_MS, now);
 
   // Only a member's last change says whether it is there.
   const lastOf = new Map(recent.map((change) => [change.uuid ?? change.node, change]));

@@ -5,7 +5,7 @@ import { plainExporter } from "../../../tests/support/app/told-sentences.ts";
 import { instant, requireValue } from "../../core/base/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState } from "../store/index.ts";
-import { connectionOf, statusLineOf } from "../ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 import { summarize } from "./summarize.ts";
 import { wordsOf } from "./wordings.ts";
 
@@ -14,7 +14,7 @@ type Exporter = ReturnType<typeof plainExporter>;
 function sentenceIn(state: AppState, more: Partial<ExplainedLine> = {}) {
   const now = requireValue(state.session, "a source is open").liveTime();
   const connection = connectionOf(state, now);
-  return summarize(state, now, { ...statusLineOf(state, now, connection), ...more }, connection);
+  return summarize(state, now, { ...buildStatusLine(state, now, connection), ...more }, connection);
 }
 
 function read({ page }: Exporter, more?: Partial<ExplainedLine>): string {
@@ -93,7 +93,7 @@ it("says that nothing is known of an instant in a silence, even of a source that
     usualPause: undefined,
   };
   const connection = connectionOf(then, now);
-  const sentence = summarize(then, now, statusLineOf(then, now, connection), connection);
+  const sentence = summarize(then, now, buildStatusLine(then, now, connection), connection);
   expect(wordsOf(sentence)).toBe("No data for this moment. This is the last known state.");
 });
 

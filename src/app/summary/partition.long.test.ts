@@ -6,7 +6,7 @@ import { mergeRun } from "../../../tests/support/pfsd-runs.ts";
 import { lastingProblems } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { summarize } from "./summarize.ts";
-import { connectionOf, statusLineOf } from "../ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 
 function watch(run: string, first: number, options?: Parameters<typeof mergeRun>[1]) {
   const hosts = [first, ...[1, 2, 3, 4, 5].filter((host) => host !== first)];
@@ -21,7 +21,7 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
     page.advance(frame.at);
     const state = page.store.getState();
     const connection = connectionOf(state, frame.at);
-    const line = statusLineOf(state, frame.at, connection);
+    const line = buildStatusLine(state, frame.at, connection);
 
     shown = holdSentence(
       shown,

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { instant } from "../../core/base/index.ts";
 import { sessionHistory } from "../store/index.ts";
-import { turningPoints } from "./recent-past.ts";
+import { findTurningPoints } from "./recent-past.ts";
 
 test.each([
   ["is no new leader in the same term", 2, [0]],
@@ -21,5 +21,5 @@ test.each([
   page.advance(2_000, "lost");
   connect(9_000, laterTerm);
   expect(sessionHistory(page.live).leaderships).toHaveLength(2);
-  expect(turningPoints(page.live).wins).toEqual(wins);
+  expect(findTurningPoints(page.live).wins).toEqual(wins);
 });

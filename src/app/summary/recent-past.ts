@@ -39,7 +39,7 @@ export interface LastElection {
 }
 
 /** How the present leader came to lead. It is undefined if the last winner no longer leads. */
-export function lastElection(state: AppState, now: Instant): LastElection | undefined {
+export function findLastElection(state: AppState, now: Instant): LastElection | undefined {
   const { session, cluster } = state;
   if (session === undefined) return undefined;
 
@@ -138,7 +138,7 @@ function describeWin(
 }
 
 /** How many rounds of voting have failed in this outage. One has failed once the next has begun. */
-export function failedRounds(session: Session, now: Instant): number {
+export function countFailedRounds(session: Session, now: Instant): number {
   const incident = incidentAt(session, "leaderless", now);
   if (incident?.type !== "leaderless" || incident.rounds < 2) return 0;
 
@@ -148,7 +148,7 @@ export function failedRounds(session: Session, now: Instant): number {
 }
 
 /** How the leader was lost, while nobody leads. */
-export function presentLoss({ session }: AppState, now: Instant): LastElection["lost"] {
+export function findPresentLoss({ session }: AppState, now: Instant): LastElection["lost"] {
   const incident = session && incidentAt(session, "leaderless", now);
   return incident?.type === "leaderless" ? incident.lost : undefined;
 }
@@ -166,7 +166,7 @@ interface MemberChange {
 }
 
 /** The members that were `added` or `removed` in this time, oldest first. */
-export function memberChanges(
+export function findMemberChanges(
   session: Session,
   after: number,
   now: Instant,
@@ -187,7 +187,7 @@ export interface TurningPoints {
   readonly members: readonly number[];
 }
 
-export function turningPoints(session: Session | undefined): TurningPoints {
+export function findTurningPoints(session: Session | undefined): TurningPoints {
   const { incidents = [], leaderships = [] } = session ? sessionHistory(session) : {};
   // After a gap, such as a reload, a leader is seen anew in the term that it had already won.
   const byWin = groupBy(leaderships, ({ uuid, term, begin }) => `${uuid} ${term ?? `at ${begin}`}`);
@@ -202,7 +202,7 @@ export function turningPoints(session: Session | undefined): TurningPoints {
 }
 
 /** The term of the last member that began to lead, or 0. */
-export function lastWonTerm(session: Session | undefined, now: Instant): number {
+export function findLastWonTerm(session: Session | undefined, now: Instant): number {
   const leaderships = session ? sessionHistory(session).leaderships : [];
   return leaderships.findLast(({ begin }) => begin <= now)?.term ?? 0;
 }
@@ -228,7 +228,7 @@ export function hasProblemEnded(session: Session, after: number, now: Instant): 
 }
 
 /** The uuids of the last member to come back, if that was in this time, and of those just before it. */
-export function returnedMembers(
+export function findReturnedMembers(
   { session, cluster }: AppState,
   after: number,
   now: Instant,

@@ -3,7 +3,7 @@ import type { Instant } from "../../core/base/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState, Connection } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
-import { type TurningPoints, turningPoints } from "./recent-past.ts";
+import { type TurningPoints, findTurningPoints } from "./recent-past.ts";
 import { withRequestNews } from "./request-news.ts";
 import { summarize } from "./summarize.ts";
 import type { SummarySentence } from "./summary.text.ts";
@@ -24,7 +24,7 @@ export class SentenceTeller {
     const next = summarize(state, now, line, connection);
     this.#shown = holdSentence(this.#shown, next, state, now, line);
 
-    const readTurningPoints = (): TurningPoints => turningPoints(state.session);
+    const readTurningPoints = (): TurningPoints => findTurningPoints(state.session);
     return withRequestNews(this.#shown.sentence, state, now, line, readTurningPoints);
   }
 }

@@ -4,14 +4,14 @@ import { watchRun } from "../../../tests/support/app/exporter-runs.ts";
 import { cellAt } from "../../core/stream/replicated-log/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { summarize } from "./summarize.ts";
-import { connectionOf, statusLineOf } from "../ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 
 function shown(run: string, until?: string) {
   const { store, live } = watchRun(run, until);
   const state = store.getState();
   const now = live.liveTime();
   const connection = connectionOf(state, now);
-  const { lead, rest } = summarize(state, now, statusLineOf(state, now, connection), connection);
+  const { lead, rest } = summarize(state, now, buildStatusLine(state, now, connection), connection);
   const { members, committed } = replicatedLogOf(live).logsAt(now);
 
   const cell = (name: string, index: number): string | undefined => {

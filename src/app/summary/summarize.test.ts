@@ -12,14 +12,14 @@ import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { hasLastingProblem } from "./panel-trigger.ts";
 import { summarize } from "./summarize.ts";
 import type { SummarySentence } from "./summary.text.ts";
-import { connectionOf, statusLineOf } from "../ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 
 const nowIn = ({ session }: AppState) => session?.liveTime() ?? START;
 
 function sentenceOf(state: AppState, alarm?: string) {
   const now = nowIn(state);
   const connection = connectionOf(state, now);
-  const line = { ...statusLineOf(state, now, connection), alarm };
+  const line = { ...buildStatusLine(state, now, connection), alarm };
   return summarize(state, now, line, connection);
 }
 
@@ -381,7 +381,7 @@ it("holds an election of 19 words for 4.75 s against other news, but not against
   const { state, report } = watchSecondCrash();
   const hold = (shown: ShownSentence | undefined, next: SummarySentence) => {
     const now = nowIn(state());
-    const line = statusLineOf(state(), now, connectionOf(state(), now));
+    const line = buildStatusLine(state(), now, connectionOf(state(), now));
     return holdSentence(shown, next, state(), now, line);
   };
 
@@ -399,7 +399,7 @@ it("holds an election of 19 words for 4.75 s against other news, but not against
 it("holds no election against another verdict on the same members", () => {
   const { state } = watchSecondCrash();
   const now = nowIn(state());
-  const line = statusLineOf(state(), now, connectionOf(state(), now));
+  const line = buildStatusLine(state(), now, connectionOf(state(), now));
   const shown = holdSentence(undefined, sentenceOf(state()), state(), now, line);
   const next = { lead: "n1 leads, but writes fail.", rest: "" };
   expect(holdSentence(shown, next, state(), now, line)).toBe(shown);
@@ -426,7 +426,7 @@ it("gives an election its 3 s anew when its sentence says something else, but no
   const showAfter = (seconds: number, next: SummarySentence): string => {
     for (let i = 0; i < 2 * seconds; i++) report("inactive leader follower follower inactive");
     const now = nowIn(state());
-    const line = statusLineOf(state(), now, connectionOf(state(), now));
+    const line = buildStatusLine(state(), now, connectionOf(state(), now));
     shown = holdSentence(shown, next, state(), now, line);
     return `${shown.sentence.lead} ${shown.sentence.rest}`.trim();
   };
@@ -443,7 +443,7 @@ it("gives an election its 3 s anew when its sentence says something else, but no
 it("holds no words about one write or election against another", () => {
   const { state } = watchSecondCrash();
   const now = nowIn(state());
-  const line = statusLineOf(state(), now, connectionOf(state(), now));
+  const line = buildStatusLine(state(), now, connectionOf(state(), now));
   const lost = (index: number, term: number) =>
     ({ lead: "A write was lost.", rest: "", entry: { index, term }, isAboutEntry: true }) as const;
   const elected = sentenceOf(state());
@@ -478,7 +478,7 @@ it("tells and offers a fresh election beside a doubt", () => {
 it("holds no words about one write or election against another", () => {
   const { state } = watchSecondCrash();
   const now = nowIn(state());
-  const line = statusLineOf(state(), now, connectionOf(state(), now));
+  const line = buildStatusLine(state(), now, connectionOf(state(), now));
   const lost = (index: number, term: number) =>
     ({ lead: "A write was lost.", rest: "", entry: { index, term }, isAboutEntry: true }) as const;
   const elected = sentenceOf(state());

@@ -17,7 +17,7 @@ import type { AppState } from "../store/index.ts";
 import { failureInView, votesInView } from "../store/votes-in-view.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { describeCandidate } from "./election-summary.ts";
-import { failedRounds, lastWonTerm, turningPoints } from "./recent-past.ts";
+import { countFailedRounds, findLastWonTerm, findTurningPoints } from "./recent-past.ts";
 import { type SummarySentence, type ToldVote, summaryText as text } from "./summary.text.ts";
 
 /** The first round may begin this long before the source shows the trouble. */
@@ -52,7 +52,7 @@ export function describeVote(
   // Where the source has words of its own for votes, the picture can't count them.
   if (candidates.length === 0 || describeCandidate(state, situation)) return undefined;
   const told = standing(state, candidates);
-  const hasFailed = state.session !== undefined && failedRounds(state.session, at) > 0;
+  const hasFailed = state.session !== undefined && countFailedRounds(state.session, at) > 0;
   if (hasFailed) {
     return {
       ...aboutVotes(obstacle || text.noWinner, text.votingGoesOn(told.needed), told),
@@ -190,12 +190,16 @@ function explainTooFew({ cluster: { counts }, missing }: Situation): Reason | un
 /** Rounds from before the present trouble, or the last change among the members, explain nothing. */
 function explainFailure(state: AppState, situation: Situation): Reason | undefined {
   const { cluster, split, outageClock, at } = situation;
-  const { wins, members } = turningPoints(state.session);
+  const { wins, members } = findTurningPoints(state.session);
   const troubleAt = Math.max(split?.since ?? -Infinity, outageClock?.begin ?? -Infinity);
   const since = [...wins, ...members]
     .filter((turn) => turn <= at)
     .reduce((latest, turn) => Math.max(latest, turn), troubleAt - NOTICE_MS);
-  const scope = { since, wonTerm: lastWonTerm(state.session, at), apart: membersApart(situation) };
+  const scope = {
+    since,
+    wonTerm: findLastWonTerm(state.session, at),
+    apart: membersApart(situation),
+  };
   const failure = failureInView(state, scope);
   if (failure === undefined) return undefined;
 

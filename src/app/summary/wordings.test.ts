@@ -3,12 +3,12 @@ import { plainExporter } from "../../../tests/support/app/told-sentences.ts";
 import { instant } from "../../core/base/index.ts";
 import { describeLoss } from "../../core/stream/replicated-log/index.ts";
 import { type SummarySentence, summaryText, withCaveat } from "./summary.text.ts";
-import { wordingsOf, wordsOf } from "./wordings.ts";
+import { listWordings, wordsOf } from "./wordings.ts";
 
 const LINE = { headline: "a leads", remark: "", problem: "" };
 
 function wordings(sentence: SummarySentence, line = LINE): readonly string[] {
-  return [...new Set(wordingsOf(sentence, line, new Set(["a", "St. Paul"])).map(wordsOf))];
+  return [...new Set(listWordings(sentence, line, new Set(["a", "St. Paul"])).map(wordsOf))];
 }
 
 test("a sentence loses its details from the end, and then becomes its gist", () => {

@@ -18,7 +18,7 @@ const BOUNDARY = /“[^”]*”|\([^)]*\)|(?<end>[.?!](?= |$))/g;
  * For example, “c is down. The cluster tolerates no more failures.” becomes “c is down.”, then
  * “a leads. See Incidents for more.”, and at last “See Incidents for more.”
  */
-export function wordingsOf(
+export function listWordings(
   { lead, rest, gist, caveats = [] }: SummarySentence,
   { headline, remark, problem }: Pick<ExplainedLine, "headline" | "remark" | "problem">,
   names: ReadonlySet<string>,

@@ -11,7 +11,7 @@ import { shortLabel } from "../ui/controls/index.ts";
 import { type ElectionSentence, isFresh, isOldNews } from "./election-summary.ts";
 import type { LogSentence } from "./log-summary.ts";
 import { FRESH_MS } from "./reading-time.ts";
-import { absentSince, returnedMembers } from "./recent-past.ts";
+import { absentSince, findReturnedMembers } from "./recent-past.ts";
 import { type SummarySentence, sentences, summaryText as text } from "./summary.text.ts";
 import { withElection } from "./trouble-summary.ts";
 
@@ -129,7 +129,7 @@ function findReturns(
 ): readonly string[] {
   const absences = missing.map(({ node }) => absentSince(node));
   const after = Math.max(now - FRESH_MS, election?.at ?? -Infinity, ...absences);
-  return returnedMembers(state, after, now);
+  return findReturnedMembers(state, after, now);
 }
 
 /** “a is back”, or nothing. An election that is told `before` it may say so of the old leader. */

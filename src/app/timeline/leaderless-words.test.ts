@@ -7,7 +7,7 @@ import { AlarmMonitor } from "../incidents/alarms/alarm-monitor.ts";
 import { instantFormat } from "../store/index.ts";
 import { createTimelineState } from "./canvas/timeline-state.ts";
 import { timelineSourceOf } from "./timeline-source.ts";
-import { connectionOf, statusLineOf } from "../ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -23,7 +23,7 @@ function wordsAfter(firstState: string, frames: readonly string[]) {
   state.catchUp(source);
   const monitor = new AlarmMonitor(store);
   monitor.check();
-  const { headline } = statusLineOf(store.getState(), now, connectionOf(store.getState(), now));
+  const { headline } = buildStatusLine(store.getState(), now, connectionOf(store.getState(), now));
   const hover = instantText(state.timeline, state.incidents, now, { liveTime: now });
 
   return {

@@ -4,7 +4,7 @@ import type { Instant } from "../../core/base/index.ts";
 import type { Connection, Session, AppState } from "../store/index.ts";
 import { withShortNames } from "./controls/index.ts";
 import { useConnection, useSampled, useAppStore } from "./page/index.ts";
-import { type StatusLine, connectionOf, statusLineOf } from "./status/index.ts";
+import { type StatusLine, connectionOf, buildStatusLine } from "./status/index.ts";
 
 /** The header's sentence about the instant in view. Renders only when that changes. */
 export function useStatusLine(): StatusLine {
@@ -22,7 +22,7 @@ export function lineWithShortNames(
   now: Instant,
   connection: Connection,
 ): StatusLine {
-  return statusLineOf({ ...state, cluster: withShortNames(state.cluster) }, now, connection);
+  return buildStatusLine({ ...state, cluster: withShortNames(state.cluster) }, now, connection);
 }
 
 function isSameLine(a: StatusLine, b: StatusLine): boolean {

@@ -6,7 +6,7 @@ import {
 } from "../../../src/app/incidents/cards/incident-cards.ts";
 import { connectionOf } from "../../../src/app/ui/status/connection.ts";
 import type { Session } from "../../../src/app/store/index.ts";
-import { statusLineOf } from "../../../src/app/ui/status/status-line.ts";
+import { buildStatusLine } from "../../../src/app/ui/status/status-line.ts";
 import { instant } from "../../../src/core/base/index.ts";
 import { replayOf, sessionElections } from "../../../src/app/slow-motion/index.ts";
 import { fakePage } from "./fake-session.ts";
@@ -39,7 +39,7 @@ export function shownIn({ store, live }: ReturnType<typeof fakePage>) {
   const now = live.liveTime();
   const nameOf = (uuid: string): string => state.cluster.nodes.get(uuid)?.commonName || uuid;
 
-  const { pill, age, headline, since, cause, sentence } = statusLineOf(
+  const { pill, age, headline, since, cause, sentence } = buildStatusLine(
     state,
     now,
     connectionOf(state, now),

@@ -2,7 +2,7 @@
 import { lineWithCause } from "../../../src/app/incidents/alarms/use-explained-line.ts";
 import { votesInView } from "../../../src/app/store/votes-in-view.ts";
 import { SentenceTeller } from "../../../src/app/summary/sentence-teller.ts";
-import { wordingsOf, wordsOf } from "../../../src/app/summary/wordings.ts";
+import { listWordings, wordsOf } from "../../../src/app/summary/wordings.ts";
 import { writtenNames } from "../../../src/app/ui/controls/index.ts";
 import { connectionOf } from "../../../src/app/ui/status/index.ts";
 import { instant } from "../../../src/core/base/index.ts";
@@ -44,7 +44,7 @@ function readPage() {
     if (last) last.until = now;
     if (last?.text === text) return;
 
-    const wordings = wordingsOf(sentence, explained, writtenNames(state.cluster)).map(wordsOf);
+    const wordings = listWordings(sentence, explained, writtenNames(state.cluster)).map(wordsOf);
     told.push({ text, wordings, isAboutVotes: !!sentence.votes, from: now, until: now });
   };
 

@@ -3,7 +3,7 @@ import { type AppState, newestSituation, sessionHistory } from "../../../src/app
 import { replicatedLogOf } from "../../../src/app/store/replicated-log.ts";
 import { summarize } from "../../../src/app/summary/summarize.ts";
 import { listedProblems } from "../../../src/app/ui/session-history.ts";
-import { connectionOf, describeHealth, statusLineOf } from "../../../src/app/ui/status/index.ts";
+import { connectionOf, describeHealth, buildStatusLine } from "../../../src/app/ui/status/index.ts";
 import { requireValue } from "../../../src/core/base/index.ts";
 import { LEADERS } from "../../../src/core/history/detect/tracks/index.ts";
 import type { ClusterState } from "../../../src/core/stream/analysis/index.ts";
@@ -46,7 +46,7 @@ export function pageViewOf(state: AppState): PageView {
   const live = requireValue(state.session, "a source is open");
   const at = live.liveTime();
   const connection = connectionOf(state, at);
-  const line = statusLineOf(state, at, connection);
+  const line = buildStatusLine(state, at, connection);
   const { situation } = describeHealth(state, at);
   const { kind, subjects = [], committer, spare = -1, outlook, trouble, causes } = situation;
   const { lead, rest, claims = {} } = summarize(state, at, line, connection);

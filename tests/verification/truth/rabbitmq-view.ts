@@ -1,5 +1,5 @@
 /** Shows the page what the RabbitMQ bridge makes of the answers of some nodes. */
-import { rabbitMemberFacts } from "../../../server/diagnosis/bridge/rabbitmq/member-facts.ts";
+import { buildRabbitMemberFacts } from "../../../server/diagnosis/bridge/rabbitmq/member-facts.ts";
 import type { QueueView } from "../../../server/diagnosis/bridge/rabbitmq/queue-client.ts";
 import { compareViews } from "../../../server/diagnosis/bridge/rabbitmq/cluster-view.ts";
 import type { NodeId } from "../../../src/classroom/core/raft/index.ts";
@@ -46,13 +46,13 @@ export class RabbitmqView implements ClusterObserver {
 
     const cluster = compareViews([first, ...others], () => false);
     const members = cluster.view.members.map((node) =>
-      rabbitMemberFacts({
+      buildRabbitMemberFacts({
         node,
         cluster,
         queueFailure: undefined,
         metrics: { figures: nothing, failure: nothing, answeredAt: nothing },
         leaderTerm: undefined,
-        isOld: false,
+        isLeaderRecordStale: false,
         isPartitioned: false,
         address: undefined,
         hasStatisticsOff: true,

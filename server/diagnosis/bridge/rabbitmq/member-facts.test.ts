@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { nodeOf } from "../bridge-messages.ts";
 import type { MemberFacts } from "../cluster-facts.ts";
 import { firstLeaderTerm, nextLeaderTerm } from "./leadership.ts";
-import { type MemberSources, rabbitMemberFacts } from "./member-facts.ts";
+import { type MemberSources, buildRabbitMemberFacts } from "./member-facts.ts";
 import type { ReadFigures } from "./node-metrics.ts";
 import type { QueueView } from "./queue-client.ts";
 import type { ClusterView } from "./cluster-view.ts";
@@ -43,13 +43,13 @@ function facts(speech: Speech = {}, more: Partial<MemberSources> = {}): MemberFa
   const silence =
     silentSince === undefined ? undefined : { why: { text: "refused" }, since: silentSince };
 
-  return rabbitMemberFacts({
+  return buildRabbitMemberFacts({
     node: "b",
     cluster: viewed(),
     queueFailure: undefined,
     metrics: { figures: () => word, failure: () => silence, answeredAt: () => spokeAt },
     leaderTerm: firstLeaderTerm("a", 0),
-    isOld: false,
+    isLeaderRecordStale: false,
     isPartitioned: false,
     address: { clients: "amqp://b:5672" },
     hasStatisticsOff: false,
@@ -79,7 +79,7 @@ describe("a member's role", () => {
       facts({}, { cluster: { ...viewed(), view: leaderless } }),
       facts({ spokeAt: NOW }, { queueFailure: "refused" }),
       facts({ word: figuresAt(1, NOW + 1), spokeAt: NOW + 1 }, { cluster: ONLY_A }),
-      facts({}, { isOld: true }),
+      facts({}, { isLeaderRecordStale: true }),
       facts({}, { isPartitioned: true }),
       facts({}, { cluster: viewed({}, { isDisputed: true }) }),
       facts({}, { cluster: alone }),

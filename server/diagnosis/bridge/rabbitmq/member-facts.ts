@@ -24,7 +24,7 @@ export interface MemberSources {
   /** The leader that RabbitMQ names, and what is needed to recognise its term. */
   readonly leaderTerm: QueueLeadership | undefined;
   /** RabbitMQ's record of the leader is outdated. */
-  readonly isOld: boolean;
+  readonly isLeaderRecordStale: boolean;
   /** The cluster was partitioned, so each node may name another leader. */
   readonly isPartitioned: boolean;
   readonly address: NodeAddress | undefined;
@@ -43,7 +43,7 @@ const FIGURES_VALID_MS = 10_000;
 
 const CUT_OFF = "it is running, but cut off from the others";
 
-export function rabbitMemberFacts(sources: MemberSources): MemberFacts {
+export function buildRabbitMemberFacts(sources: MemberSources): MemberFacts {
   const { node, address, metrics } = sources;
   const identity = { id: node, name: node, addr: address?.clients ?? "", learner: false };
 
@@ -103,7 +103,7 @@ function judgeOfflineMember({ cluster, metrics }: MemberSources, offlineSince: n
 
 /** The member's role according to the status, or a remark that says why it is unknown. */
 function judgeRole(sources: MemberSources): Pick<MemberFacts, "role" | "remark" | "leaderless"> {
-  const { node, queueFailure, isOld, isPartitioned, cluster } = sources;
+  const { node, queueFailure, isLeaderRecordStale, isPartitioned, cluster } = sources;
   const { view, hasMajority, isDisputed } = cluster;
   const { leader, online, members } = view;
 
@@ -117,7 +117,7 @@ function judgeRole(sources: MemberSources): Pick<MemberFacts, "role" | "remark" 
   }
 
   if (leader === undefined) return { remark: "no leader reported by the cluster" };
-  if (isOld) return { remark: "the cluster's record of the leader is stale" };
+  if (isLeaderRecordStale) return { remark: "the cluster's record of the leader is stale" };
 
   const role = leader === node ? "leader" : "follower";
   const remark = "role reported by the cluster";

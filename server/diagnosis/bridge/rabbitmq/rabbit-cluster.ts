@@ -5,7 +5,7 @@ import type { PolledCluster } from "../polled-cluster.ts";
 import { createQueueLeadership } from "./leadership.ts";
 import type { ManagementApi } from "./management-api.ts";
 import type { Overview } from "./management-responses.ts";
-import { rabbitMemberFacts } from "./member-facts.ts";
+import { buildRabbitMemberFacts } from "./member-facts.ts";
 import {
   type NodeMetricsClient,
   type NodeMetricsOptions,
@@ -94,7 +94,7 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
         cluster,
         queueFailure: queueClient.failure()?.text,
         leaderTerm: leadership.leaderTerm(),
-        isOld: leadership.isOld(),
+        isLeaderRecordStale: leadership.isOld(),
         isPartitioned: partitionWatch.isPartitioned(),
         hasStatisticsOff: options.hasStatisticsOff && addresses.isEmpty(),
         now: clock.now(),
@@ -102,7 +102,7 @@ export function createRabbitCluster(options: RabbitClusterOptions): PolledCluste
 
       const members = cluster.view.members.map((node) => {
         const metrics = clients.get(node) ?? NOT_ASKED_YET;
-        return rabbitMemberFacts({ ...sources, node, metrics, address: addresses.of(node) });
+        return buildRabbitMemberFacts({ ...sources, node, metrics, address: addresses.of(node) });
       });
 
       const leader = members.find(isLeader)?.id;

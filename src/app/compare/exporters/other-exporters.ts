@@ -4,7 +4,7 @@ import {
   type OpenSource,
   type Sink,
   type SourceStatus,
-  browserEnvironment,
+  createBrowserEnvironment,
   liveSource,
 } from "../../sources/index.ts";
 import { type Instant, fail } from "../../../core/base/index.ts";
@@ -65,7 +65,7 @@ export class OtherExporter implements Sink {
     this.url = url;
     this.#source =
       shared === undefined
-        ? liveSource(url, browserEnvironment()).open(this)
+        ? liveSource(url, createBrowserEnvironment()).open(this)
         : { now: () => shared.connectionTime(), close: shared.listen(url, this) };
   }
 

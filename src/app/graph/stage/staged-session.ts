@@ -44,15 +44,15 @@ export interface StagedSession {
   /** Whether the user has pinned a node or moved the camera. */
   isRearranged(): boolean;
   /** The uuid of the node at a point of the stage. */
-  nodeUnder(at: Point): string | undefined;
+  findNodeAt(at: Point): string | undefined;
   /** The ends of the link at a point of the stage. */
-  linkUnder(at: Point): NodePair | undefined;
+  findLinkAt(at: Point): NodePair | undefined;
   /** The next node in a direction; the first one if none is selected. */
-  nodeTowards(uuid: string | undefined, dx: number, dy: number): string | undefined;
+  findNodeTowards(uuid: string | undefined, dx: number, dy: number): string | undefined;
   /** The first or the last node by name. */
-  nodeAtEnd(state: AppState, last: boolean): string | undefined;
+  findNodeAtEnd(state: AppState, last: boolean): string | undefined;
   /** Converts a point of the stage to the layout's coordinates, undoing pan and zoom. */
-  worldOf(at: Point, size: Size): Point;
+  toWorld(at: Point, size: Size): Point;
 }
 
 export interface StagedFrame extends ComposedScene {
@@ -113,32 +113,32 @@ export function stageSession(
     haveProblemsChanged: (state) => lastingProblems(state) !== lasting,
     fit() {
       viewport.fit();
-      layout.closeUp();
+      layout.closeGaps();
     },
     pin: (uuid, at) => layout.pin(uuid, at, findSprings()),
     hold: (uuid, at) => layout.hold(uuid, at, findSprings()),
     isRearranged: () => layout.pins.size > 0 || viewport.isMoved,
-    nodeUnder(at) {
+    findNodeAt(at) {
       const index = scene && nodeUnder(scene.nodes, at);
       return index === undefined ? undefined : layout.uuids[index];
     },
-    linkUnder(at) {
+    findLinkAt(at) {
       const link = scene && linkUnder(scene, at);
       return link && [layout.uuids[link.from] ?? "", layout.uuids[link.to] ?? ""];
     },
-    nodeTowards(uuid, dx, dy) {
+    findNodeTowards(uuid, dx, dy) {
       const from = uuid === undefined ? undefined : layout.indexOf(uuid);
       if (from === undefined || scene === undefined) return layout.uuids[0];
       const next = nodeTowards(scene.nodes, from, dx, dy);
       return next === undefined ? uuid : layout.uuids[next];
     },
-    nodeAtEnd(state, last) {
+    findNodeAtEnd(state, last) {
       const sorted = [...state.cluster.nodes.values()].toSorted((a, b) =>
         compareNames(a.commonName, b.commonName),
       );
       return sorted.at(last ? -1 : 0)?.uuid;
     },
-    worldOf: (at, size) => toWorld(viewport.camera, size, at),
+    toWorld: (at, size) => toWorld(viewport.camera, size, at),
   };
 }
 

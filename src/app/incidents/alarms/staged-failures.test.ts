@@ -3,7 +3,7 @@ import { watchDemo } from "../../../../tests/support/app/demo-fixture.ts";
 import { requireValue } from "../../../core/base/index.ts";
 import { cardSentence, incidentCards } from "../cards/incident-cards.ts";
 import { AlarmMonitor } from "./alarm-monitor.ts";
-import { connectionOf, statusLineOf } from "../../ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../../ui/status/index.ts";
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -19,7 +19,7 @@ function watchFor(seconds: number, nodes: number, seed: number) {
       environment.pass(1_000);
       monitor.check();
       const now = session.liveTime();
-      troubles.add(statusLineOf(state(), now, connectionOf(state(), now)).trouble);
+      troubles.add(buildStatusLine(state(), now, connectionOf(state(), now)).trouble);
     }
   };
 

@@ -11,7 +11,7 @@ import { fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { summaryOf } from "../../../core/history/tell/figures/index.ts";
 import { cardSentence, cardSteps, incidentCards } from "./incident-cards.ts";
 import { keepAlive } from "../../../../tests/support/core/messages.ts";
-import { connectionOf, statusLineOf } from "../../ui/status/index.ts";
+import { connectionOf, buildStatusLine } from "../../ui/status/index.ts";
 
 const statusesOf = (history: EventLogHistory, uuid: string) => {
   const { track } = history.tracks.nodes.get(uuid)!;
@@ -61,7 +61,7 @@ function shown(steps: readonly Step[], name?: SourceName) {
   // Looking back shows the same.
   expect(new PastObserver(live.journal).at(at).cluster).toEqual(appState.cluster);
   const connection = connectionOf(appState, at);
-  const { headline, sentence } = statusLineOf(appState, at, connection);
+  const { headline, sentence } = buildStatusLine(appState, at, connection);
   const cards = incidentCards(live, String);
   const timeline = new Timeline(new EventLogHistory(eventLog));
   timeline.catchUp({ cluster: appState.cluster, until: eventLog.next }, undefined, at);

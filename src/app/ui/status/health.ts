@@ -1,6 +1,10 @@
 /** Describes the cluster's health for the header, for exported files and for embedding pages. */
 import { type Duration, type Instant, since, formatDuration } from "../../../core/base/index.ts";
-import { type Health, healthOf, type Situation } from "../../../core/stream/analysis/index.ts";
+import {
+  type Health,
+  describeSituation,
+  type Situation,
+} from "../../../core/stream/analysis/index.ts";
 import { statusLineText } from "./status-line.text.ts";
 import { lastConfirmation, type AppState, situationInView } from "../../store/index.ts";
 
@@ -37,7 +41,7 @@ export function describeHealth(
   write: (span: Duration) => string = formatDuration,
 ): DescribedHealth {
   const situation = situationInView(state, now);
-  const health = { ...healthOf(situation, write), situation };
+  const health = { ...describeSituation(situation, write), situation };
   if (lastConfirmation(state, now) === undefined) return { ...health, isLastKnown: false, age: "" };
   return { ...health, ...UNCONFIRMED, age: formatDuration(since(situation.at, now)) };
 }

@@ -10,7 +10,7 @@ import {
 import type { SourceStatus } from "../../sources/index.ts";
 import { connectionOf } from "./connection.ts";
 import { LIVE, fakeSession } from "../../../../tests/support/app/fake-session.ts";
-import { type StatusLine, statusLineOf } from "./status-line.ts";
+import { type StatusLine, buildStatusLine } from "./status-line.ts";
 import type { TimeView, AppState, SourceName } from "../../store/index.ts";
 
 const DOWN = "inactive";
@@ -43,7 +43,7 @@ function lineAt(now: number, appState: Partial<AppState>, name: SourceName = LIV
     ...appState,
   };
 
-  return statusLineOf(state, instant(now), connectionOf(state, instant(now)));
+  return buildStatusLine(state, instant(now), connectionOf(state, instant(now)));
 }
 
 /** What stands in the header, from left to right. */
@@ -268,7 +268,7 @@ test("a retry changes nothing in the header of a page that has never connected",
   };
   const retrying: AppState = { ...failed, status: { type: "connecting", at: now, attempt: 2 } };
   const failure = connectionOf(failed, now);
-  expect(statusLineOf(retrying, now, failure)).toEqual(statusLineOf(failed, now, failure));
+  expect(buildStatusLine(retrying, now, failure)).toEqual(buildStatusLine(failed, now, failure));
 });
 
 test("a fault that a test has caused is named as the cause, and raises no alarm", () => {

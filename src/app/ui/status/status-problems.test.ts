@@ -4,7 +4,7 @@ import { LIVE, fakePage } from "../../../../tests/support/app/fake-session.ts";
 import { problem, stateWith } from "../../../../tests/support/core/problem-fixture.ts";
 import { instant } from "../../../core/base/index.ts";
 import { connectionOf } from "./connection.ts";
-import { statusLineOf } from "./status-line.ts";
+import { buildStatusLine } from "./status-line.ts";
 import type { SourceName } from "../../store/index.ts";
 
 const UP = "leader follower follower";
@@ -21,7 +21,7 @@ function page(name: SourceName = LIVE) {
   const header = (at: number): string => {
     const state = store.getState();
     const now = instant(at);
-    const line = statusLineOf(state, now, connectionOf(state, now));
+    const line = buildStatusLine(state, now, connectionOf(state, now));
     const bold = line.problem && `*${line.problem}*`;
     const parts = [line.headline, bold, line.cause, line.sentence, line.warning];
     return `${line.isAlarm ? "! " : ""}${parts.filter(Boolean).join(" | ")}`;

@@ -121,7 +121,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   /** The caller could not listen from `since` until the next frame, which comes at `at`. */
   noteStall(since: Instant, at: Instant): void {
     // A pause that is a gap by the source's own pace is noted with that frame.
-    if (this.observer.silentSince(at) !== undefined) return;
+    if (this.observer.findGapStart(at) !== undefined) return;
     this.observer.resumedAt = at;
     this.#listener.onSilence?.(since, at);
   }
@@ -155,7 +155,7 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
   }
 
   #noteSilenceBefore(message: Message, at: Instant): void {
-    const since = this.observer.silentSince(at, message);
+    const since = this.observer.findGapStart(at, message);
     if (since !== undefined) this.#listener.onSilence?.(since, at);
   }
 

@@ -210,22 +210,24 @@ describe("saved positions", () => {
     layout.sync(clusterOf(...names(5)));
     expect(layout.tick()).toBe(false);
     expect(layout.positionOf("node-1")).toMatchObject({ x: 12.5, y: 300 });
-    expect([...layout.positions()]).toEqual([["node-1", { x: 12.5, y: 300, pinned: true }]]);
+    expect([...layout.listPinnedPositions()]).toEqual([
+      ["node-1", { x: 12.5, y: 300, pinned: true }],
+    ]);
     layout.unpin("node-1");
     settle(layout);
     expect(places(layout)).toEqual(places(settled(clusterOf(...names(5)))));
-    expect(layout.positions().size).toBe(0);
+    expect(layout.listPinnedPositions().size).toBe(0);
   });
 
   it("of nodes that left are bounded, and the oldest go first", () => {
     const layout = createLayout();
     const all = Array.from({ length: 6_000 }, (_, n) => `gone-${n}`);
     layout.restore(new Map(all.map((uuid) => [uuid, { x: 0, y: 0, pinned: true }])));
-    expect(layout.positions().size).toBe(5_000);
-    expect([layout.positions().has("gone-5999"), layout.positions().has("gone-1")]).toEqual([
-      true,
-      false,
-    ]);
+    expect(layout.listPinnedPositions().size).toBe(5_000);
+    expect([
+      layout.listPinnedPositions().has("gone-5999"),
+      layout.listPinnedPositions().has("gone-1"),
+    ]).toEqual([true, false]);
   });
 });
 
@@ -242,7 +244,7 @@ describe("after members have left", () => {
     const { layout, cluster } = shrunk(30);
     const even = places(settled(cluster));
     expect(places(layout)).not.toEqual(even);
-    layout.closeUp();
+    layout.closeGaps();
     settle(layout);
     expect(places(layout)).toEqual(even);
   });
@@ -254,7 +256,7 @@ describe("after members have left", () => {
     const copy = layout.copyTo(layout.bounds);
     copy.sync(cluster);
     settle(copy);
-    expect([...copy.positions().keys()]).toEqual(["node-2"]);
+    expect([...copy.listPinnedPositions().keys()]).toEqual(["node-2"]);
 
     for (const uuid of layout.uuids) {
       expect(distance(at(copy, uuid), at(layout, uuid))).toBeLessThan(1);

@@ -187,7 +187,7 @@ class GlidingLayout {
   /**
    * Spreads a large cluster's nodes evenly again, closing the gaps that departed nodes have left.
    */
-  closeUp(): void {
+  closeGaps(): void {
     if (this.count <= CIRCLE_LIMIT || this.#plan?.places.size === this.count) return;
 
     this.#planner.slots.assign(this.#nodes);
@@ -201,7 +201,7 @@ class GlidingLayout {
   }
 
   /** The positions of pinned nodes, to be saved. */
-  positions(): ReadonlyMap<string, NodePosition> {
+  listPinnedPositions(): ReadonlyMap<string, NodePosition> {
     // Put the pins of present members last, because a list that is too long loses its first
     // entries.
     const rank = (uuid: string): number => Number(this.pins.has(uuid));

@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from "vitest";
 import { duration, instant } from "../../base/index.ts";
 import { type Cluster, EMPTY_CLUSTER, markStale, reduce } from "../cluster/index.ts";
-import { healthOf } from "./health.ts";
-import { situationOf } from "./situation.ts";
+import { describeSituation } from "./health.ts";
+import { assessSituation } from "./situation.ts";
 
 function clusterOf(...states: readonly string[]): Cluster {
   const nodes = states.map((state, index) => {
@@ -84,7 +84,9 @@ test.each([
     "2 of 3 voters connected · tolerates no more failures",
   ],
 ] as const)("%j is %s: “%s”, “%s”", (states, level, headline, quorum) => {
-  expect(healthOf(situationOf(clusterOf(...states), { at: instant(5_200) }))).toMatchObject({
+  expect(
+    describeSituation(assessSituation(clusterOf(...states), { at: instant(5_200) })),
+  ).toMatchObject({
     level,
     headline,
     quorum,
@@ -108,7 +110,10 @@ test.each([
   const first = clusterOf("leader", ...states.slice(1).map(() => ""));
   const nodes = states.map((state, index) => ({ uuid: `${index}`, state }));
   const cluster = reduce(first, { type: "state", nodes }, instant(2_000));
-  expect(healthOf(situationOf(cluster, { at: instant(5_200) }))).toMatchObject({ cause, outlook });
+  expect(describeSituation(assessSituation(cluster, { at: instant(5_200) }))).toMatchObject({
+    cause,
+    outlook,
+  });
 });
 
 it.each([
@@ -120,12 +125,12 @@ it.each([
     return { uuid: `${index}`, commonName: `node-${index + 1}`, state, raft: { term } };
   });
   const cluster = reduce(EMPTY_CLUSTER, { type: "state", nodes }, instant(0));
-  expect(healthOf(situationOf(cluster)).cause).toBe(cause);
+  expect(describeSituation(assessSituation(cluster)).cause).toBe(cause);
 });
 
 it("of nobody says so", () => {
   for (const cluster of [EMPTY_CLUSTER, clusterOf()]) {
-    const { level, headline, quorum } = healthOf(situationOf(cluster));
+    const { level, headline, quorum } = describeSituation(assessSituation(cluster));
     expect([level, headline, quorum]).toEqual(["unknown", "No node known yet", ""]);
   }
 });
@@ -133,18 +138,22 @@ it("of nobody says so", () => {
 it("does not count a ghost as a member", () => {
   const event = { type: "event", source: "0", target: "ghost", details: "" } as const;
   const cluster = reduce(clusterOf("leader", "", ""), event, instant(2_000));
-  expect(healthOf(situationOf(cluster, { at: instant(2_000) })).voters).toEqual([
+  expect(describeSituation(assessSituation(cluster, { at: instant(2_000) })).voters).toEqual([
     "3 of 3 voters up",
   ]);
 });
 
 it("names two of many leaders", () => {
-  const { headline } = healthOf(situationOf(clusterOf(..."leader ".repeat(7).trim().split(" "))));
+  const { headline } = describeSituation(
+    assessSituation(clusterOf(..."leader ".repeat(7).trim().split(" "))),
+  );
   expect(headline).toBe("7 leaders: node-1, node-2 and 5 more");
 });
 
 it("does not call a leader from before the connection was lost a leader", () => {
-  const { level, headline } = healthOf(situationOf(markStale(clusterOf("leader", "", ""))));
+  const { level, headline } = describeSituation(
+    assessSituation(markStale(clusterOf("leader", "", ""))),
+  );
   expect([level, headline]).toEqual(["unknown", "Leader not known"]);
 });
 
@@ -152,7 +161,7 @@ it("claims no missing leader before all members were named", () => {
   const node = { uuid: "a", commonName: "a", state: "follower" };
   const report = { type: "nodechange", action: "add", node } as const;
   const cluster = reduce(EMPTY_CLUSTER, report, instant(1_000));
-  expect(healthOf(situationOf(cluster, { at: instant(9_000) })).headline).toBe(
+  expect(describeSituation(assessSituation(cluster, { at: instant(9_000) })).headline).toBe(
     "None of 1 known nodes leads",
   );
 });
@@ -161,7 +170,7 @@ it("leaves out how many may fail while a member is stale", () => {
   const node = { uuid: "0", state: "leader" };
   const report = { type: "nodechange", action: "update", node } as const;
   const cluster = reduce(markStale(clusterOf("leader", "", "")), report, instant(2_000));
-  expect(healthOf(situationOf(cluster, { at: instant(2_000) }))).toMatchObject({
+  expect(describeSituation(assessSituation(cluster, { at: instant(2_000) }))).toMatchObject({
     level: "unknown",
     headline: "node-1 leads",
     quorum: "1 of 3 known nodes reachable, 2 not known",
@@ -176,15 +185,19 @@ describe("since when a node leads", () => {
 
   it("is known once somebody saw it begin", () => {
     const cluster = clusterOf("follower", "", "");
-    expect(situationOf(clusterOf("leader", "", ""), { at: instant(9_000) }).begin).toBeUndefined();
-    expect(situationOf(change(cluster, "leader", 3_000), { at: instant(9_000) }).begin).toBe(3_000);
+    expect(
+      assessSituation(clusterOf("leader", "", ""), { at: instant(9_000) }).begin,
+    ).toBeUndefined();
+    expect(assessSituation(change(cluster, "leader", 3_000), { at: instant(9_000) }).begin).toBe(
+      3_000,
+    );
   });
 
   it("does not change when the source can't reach it for a while", () => {
     let cluster = change(clusterOf("follower", "", ""), "leader", 3_000);
     cluster = change(cluster, "leader|unreachable", 4_000);
     cluster = change(cluster, "leader", 5_000);
-    expect(situationOf(cluster, { at: instant(9_000) }).begin).toBe(3_000);
+    expect(assessSituation(cluster, { at: instant(9_000) }).begin).toBe(3_000);
   });
 });
 
@@ -196,7 +209,8 @@ test.each([
   "%j without a leader for %i ms, of 3,000 that are usual, is %s",
   (states, ms, level) => {
     expect(
-      situationOf(clusterOf(...states), { at: instant(1_000 + ms), grace: duration(3_000) }).level,
+      assessSituation(clusterOf(...states), { at: instant(1_000 + ms), grace: duration(3_000) })
+        .level,
     ).toBe(level);
   },
 );

@@ -5,12 +5,12 @@ export {
   type SituationKind,
   type WorstTrouble,
   isFailing,
-  situationOf,
+  assessSituation,
 } from "./situation.ts";
 export { causesOf, saysAllUnreachable } from "./causes.ts";
 export { isOfAbsentMember } from "./main-problem.ts";
 export type { MissingMember } from "./members.ts";
-export { type Health, healthOf } from "./health.ts";
+export { type Health, describeSituation } from "./health.ts";
 export {
   type ClusterState,
   STATES,

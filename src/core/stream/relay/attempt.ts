@@ -13,7 +13,7 @@ import { looksLikePast } from "./past.ts";
  * An exporter sends its state at once. This leaves time for a long one on a slow network. A
  * connection that closes sooner counts as a failure, so that the back-off keeps growing.
  */
-export const PATIENCE_MS = 5_000;
+export const FIRST_MESSAGE_TIMEOUT_MS = 5_000;
 
 type Stop = () => void;
 
@@ -25,7 +25,7 @@ export interface AttemptMemory {
   /** It has answered the query, so its silence is no refusal. */
   acceptsQuery: boolean;
   /** In the last attempt the handshake succeeded, but the server closed before any message. */
-  wasTurnedAway: boolean;
+  wasClosedAtOnce: boolean;
 }
 
 /** What a socket reports to its attempt. */
@@ -48,7 +48,7 @@ export interface AttemptOwner<Opening, End> {
   /** The handshake with the query hangs. Calls `drop` if the query may be the cause. */
   checkHang?(drop: () => void): Stop;
   /** The last socket has failed. Answers whether another plain one is worth trying. */
-  findWay?(failed: UrlForm, wasAccepted: boolean, answer: (isFound: boolean) => void): Stop;
+  findFallback?(failed: UrlForm, wasAccepted: boolean, answer: (isFound: boolean) => void): Stop;
   onOpen(opening: Opening): void;
   /** `refusal`: if the attempt has failed, how the last socket that was accepted ended. */
   onClose(end: End, refusal?: End): void;
@@ -134,7 +134,7 @@ export class Attempt<Opening, End> {
 
   #awaitMessage(socket: Socket<Opening>): void {
     this.#stopWaiting();
-    this.#stopWaiting = this.#owner.after(PATIENCE_MS, () => this.#onSilence(socket));
+    this.#stopWaiting = this.#owner.after(FIRST_MESSAGE_TIMEOUT_MS, () => this.#onSilence(socket));
   }
 
   #onOpen(socket: Socket<Opening>, opening: Opening, isAnswer = false): void {
@@ -148,7 +148,7 @@ export class Attempt<Opening, End> {
 
     this.#awaitMessage(socket);
     // An exporter that accepts and closes again and again is one outage, not one each time.
-    if (!this.#memory.wasTurnedAway) this.#reportOpen(socket);
+    if (!this.#memory.wasClosedAtOnce) this.#reportOpen(socket);
   }
 
   #reportOpen({ accepted }: Socket<Opening>): void {
@@ -178,7 +178,7 @@ export class Attempt<Opening, End> {
   /** Makes this socket the connection, and closes any other. */
   #settle(socket: Socket<Opening>): void {
     this.#phase = "settled";
-    this.#memory.wasTurnedAway = false;
+    this.#memory.wasClosedAtOnce = false;
     this.#keepOnly([socket]);
     this.#reportOpen(socket);
   }
@@ -220,8 +220,8 @@ export class Attempt<Opening, End> {
     }
 
     // The owner may know another route, such as a proxy.
-    if (this.#owner.findWay === undefined) return this.#fail(end);
-    this.#stopWaiting = this.#owner.findWay(socket.form, wasAccepted, (isFound) => {
+    if (this.#owner.findFallback === undefined) return this.#fail(end);
+    this.#stopWaiting = this.#owner.findFallback(socket.form, wasAccepted, (isFound) => {
       if (isFound) {
         this.#open("plain");
       } else {
@@ -232,7 +232,7 @@ export class Attempt<Opening, End> {
 
   #fail(end: End): void {
     this.close();
-    this.#memory.wasTurnedAway = this.#refusal !== undefined;
+    this.#memory.wasClosedAtOnce = this.#refusal !== undefined;
     this.#owner.onClose(end, this.#refusal);
   }
 }

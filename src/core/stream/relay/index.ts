@@ -30,6 +30,6 @@ export {
   Attempt,
   type AttemptMemory,
   type AttemptOwner,
-  PATIENCE_MS,
+  FIRST_MESSAGE_TIMEOUT_MS,
   type SocketEvents,
 } from "./attempt.ts";

@@ -1,7 +1,7 @@
 /**
  * Sums up all Raft groups for the header and the timeline, instead of showing one group's leader.
  */
-import { groupsStatusOf } from "../../core/answer/index.ts";
+import { describeGroupsStatus } from "../../core/answer/index.ts";
 import { displayText, memoizeWeak } from "../../../core/base/index.ts";
 import {
   type AllGroups,
@@ -24,7 +24,7 @@ export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOvervi
       const tally = cachedGroupTally(groups, changesUpTo(groups, timeIn(history, now)));
       const standing = groupsStandingOf(groups, tally, cluster, lasting);
       const time = (at: number): string => formatInstant(instantIn(history, at));
-      const words = groupsStatusOf(standing, cluster, lasting, time);
+      const words = describeGroupsStatus(standing, cluster, lasting, time);
       const trouble = displayText(words.trouble, 300);
       return { ...words, trouble, state: standing.state, lastSigns: [] };
     },

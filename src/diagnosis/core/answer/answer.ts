@@ -13,9 +13,9 @@ import {
 import { type AnswerHistory, answerHistoryIn } from "./parts/paragraphs.ts";
 import { leaderLines } from "./parts/leaders.ts";
 import { type AnswerMember, membersIn } from "./parts/members.ts";
-import { endingOf } from "./parts/ending.ts";
+import { describeEnding } from "./parts/ending.ts";
 import { type AnswerStatus, statusIn } from "./parts/status.ts";
-import { type Unexplained, unexplainedIn } from "./parts/unexplained.ts";
+import { type Unexplained, describeUnexplained } from "./parts/unexplained.ts";
 
 /** Any text here may come from a log or an exporter, so each output format must make it safe. */
 export interface Answer {
@@ -69,14 +69,14 @@ export function answerOf(report: Report): Answer {
   return {
     status,
     about: about === "" ? "" : `${about}.`,
-    ending: endingOf(report, status, true),
-    plainEnding: endingOf(report, status, false),
+    ending: describeEnding(report, status, true),
+    plainEnding: describeEnding(report, status, false),
     problems: problems.map((problem) => ({
       ...problem,
       members: problem.members.map(nameOf),
       ...(problem.sides && { sides: problem.sides.map((side) => side.map(nameOf)) }),
     })),
-    unexplained: unexplainedIn(report, status),
+    unexplained: describeUnexplained(report, status),
     members: membersIn(report, lasting),
     groups: groups && groupsLed(groups, report.end),
     history: all ? groupsHistoryIn(report, all) : answerHistoryIn(report),

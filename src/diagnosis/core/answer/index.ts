@@ -8,7 +8,7 @@ export {
   withoutFoldersOf,
 } from "./forms/markdown.ts";
 export { answerLines, checkLines, warningLines } from "./forms/terminal.ts";
-export { groupsStatusOf } from "./parts/groups-status.ts";
+export { describeGroupsStatus } from "./parts/groups-status.ts";
 export { placeText } from "./parts/places.ts";
 export { type Unexplained, warningsOf } from "./parts/unexplained.ts";
 export { reportOfLogs } from "./sources/log-report.ts";

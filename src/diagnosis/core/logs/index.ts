@@ -58,7 +58,7 @@ export {
   statusAt,
 } from "./causes/status.ts";
 export { NOTICE_MS } from "./read/times.ts";
-export { newerTermOf } from "./history/lost-leaders.ts";
+export { findNewerTerm } from "./history/lost-leaders.ts";
 export { hasCauseNear, unexplainedLoss } from "./causes/unexplained.ts";
 export { ReadAhead, type ThreadEvent, type Threads, transferListOf } from "./files/read-ahead.ts";
 export {

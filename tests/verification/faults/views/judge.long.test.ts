@@ -4,7 +4,7 @@ import { folderOf } from "../../../support/server/temporary.ts";
 import { CHOICES, type Habits, drawHabits } from "./habits.ts";
 import { recordOf } from "./host-record.ts";
 import { madeFalse } from "./laws.ts";
-import { type Claims, type Mark, marksOf } from "./marks.ts";
+import { type Claims, type Mark, markClaims } from "./marks.ts";
 import { scoreReigns } from "./score.ts";
 import { simulatedViews } from "./simulated-views.ts";
 import { type ViewRun, readViewRun, saveViewRun } from "./view-run.ts";
@@ -40,7 +40,7 @@ it.each<[string, string, number, Partial<Claims>, Mark]>([
   ["a cut-off host", "py-2", 150, { code: 3, state: "no-leader", leaders: [] }, "falseOutage"],
 ])("marks %s", (_, host, at, claims, mark) => {
   const second = REAL.seconds[at]!;
-  expect(marksOf({ ...HEALTHY, ...claims }, watchAt(REAL, host), second)).toEqual([
+  expect(markClaims({ ...HEALTHY, ...claims }, watchAt(REAL, host), second)).toEqual([
     second.kind,
     mark,
   ]);
@@ -52,7 +52,7 @@ it("finds no fault with the truth", () => {
       const isSound = second.kind === "sound";
       const verdict = isSound ? HEALTHY : { ...HEALTHY, code: 4, state: "degraded" as const };
       const claims = { ...verdict, leaders: second.claimToLead, vouched: second.takePart.length };
-      expect(marksOf(claims, watch, second)).toEqual(isSound ? ["sound"] : ["faulty", "caught"]);
+      expect(markClaims(claims, watch, second)).toEqual(isSound ? ["sound"] : ["faulty", "caught"]);
     }
   }
 });
@@ -68,7 +68,7 @@ it.each<[Partial<Habits>, Mark]>([
   )!;
   const leader = second.leader!;
   const claims = { ...HEALTHY, leaders: [leader], view: leader };
-  expect(marksOf(claims, watchAt(run, leader), second)).toEqual(["faulty", mark]);
+  expect(markClaims(claims, watchAt(run, leader), second)).toEqual(["faulty", mark]);
 });
 
 /** At second 92, n1 has taken over from the frozen n3, and hears only n2. */
@@ -83,7 +83,7 @@ it.each<[Partial<Habits>, number, readonly Mark[]]>([
 ])("with %o, a calm count of %i voters is %j", (habits, vouched, marks) => {
   const run = TAKEN_OVER.withHabits!({ ...TAKEN_OVER.habits!, ...habits });
   const claims = { ...HEALTHY, leaders: ["n1"], view: "n1", vouched };
-  expect(marksOf(claims, watchAt(run, "n1"), run.seconds[92]!)).toEqual(["faulty", ...marks]);
+  expect(markClaims(claims, watchAt(run, "n1"), run.seconds[92]!)).toEqual(["faulty", ...marks]);
 });
 
 it("accepts no calm count once a member has answered and stopped", () => {
@@ -94,7 +94,7 @@ it("accepts no calm count once a member has answered and stopped", () => {
   )!;
   const leader = second.leader!;
   const claims = { ...HEALTHY, leaders: [leader], view: leader, vouched: 2 };
-  expect(marksOf(claims, watchAt(run, leader), second)).toEqual(["faulty", "missed"]);
+  expect(markClaims(claims, watchAt(run, leader), second)).toEqual(["faulty", "missed"]);
 });
 
 it.each<[number, number, readonly Mark[]]>([
@@ -106,7 +106,7 @@ it.each<[number, number, readonly Mark[]]>([
   const reigns = [0, 3, 6, 9, 20].map((at) => ({ name: "py-3", from: at, until: at + 2 }));
   const watch = { ...watchAt({ ...REAL, reigns }, "py-3"), from };
   const claims = { ...HEALTHY, code: 4, leaders: ["py-3"], churn };
-  expect(marksOf(claims, watch, REAL.seconds[12]!)).toEqual(["sound", ...marks]);
+  expect(markClaims(claims, watch, REAL.seconds[12]!)).toEqual(["sound", ...marks]);
 });
 
 it("notices one reign that is told as two, also in a law", () => {

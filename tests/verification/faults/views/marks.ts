@@ -75,7 +75,7 @@ interface Trial {
   readonly admitsLimit: boolean;
 }
 
-export function marksOf(claims: Claims, watch: Watch, second: Second): readonly Mark[] {
+export function markClaims(claims: Claims, watch: Watch, second: Second): readonly Mark[] {
   const trial = prepareTrial(claims, watch, second);
   const marks: readonly (Mark | undefined)[] = [
     second.kind === "sound" ? "sound" : "faulty",

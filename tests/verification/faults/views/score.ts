@@ -2,7 +2,7 @@
 import type { Report } from "../../../../src/diagnosis/core/answer/index.ts";
 import { verdictsOf } from "../../../support/verdicts.ts";
 import { entriesOf } from "../../laws/stream.ts";
-import { type Mark, claimsIn, marksOf } from "./marks.ts";
+import { type Mark, claimsIn, markClaims } from "./marks.ts";
 import type { Second } from "./view-run.ts";
 import { type Watch, streamOf } from "./watches.ts";
 
@@ -31,7 +31,7 @@ export function scoreWatch(watch: Watch): readonly Judged[] {
     if (verdict === undefined) return { ...moment, marks: ["errors"], said: "nothing" };
     const claims = claimsIn(verdict);
     const said = `${verdict.sentence} (exit ${claims.code}, ${claims.vouched} up, leaders: ${claims.leaders.join() || "none"})`;
-    return { ...moment, marks: marksOf(claims, watch, second), said };
+    return { ...moment, marks: markClaims(claims, watch, second), said };
   });
 
   return [...answers, ...scoreReigns(verdicts.at(-1)?.report.leaders ?? [], watch, stream[0]?.at)];

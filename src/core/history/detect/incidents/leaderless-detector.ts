@@ -242,9 +242,9 @@ function leaderToFollow(
 
 /** Whether nobody leads. `replaced` is how many of the leaders don't count. */
 function lacksLeader({ members }: ClusterUpdate, replaced: number): YesNoUnknown {
-  const { view, leaders, counts } = members;
+  const { viewingMember, leaders, counts } = members;
   // A daemon always knows whether it has a leader itself.
-  if (view !== undefined && leaders.size === 0 && counts.mayLead === 0) return "yes";
+  if (viewingMember !== undefined && leaders.size === 0 && counts.mayLead === 0) return "yes";
   return isLeaderless(replaced === 0 ? counts : { ...counts, leaders: counts.leaders - replaced });
 }
 
@@ -277,7 +277,7 @@ function isSeenToWin(winner: string, { changes }: ClusterUpdate): boolean {
 }
 
 function beginElection(
-  { seq, origin, members: { exporter, view, claimants, leaders, counts } }: ClusterUpdate,
+  { seq, origin, members: { exporter, viewingMember, claimants, leaders, counts } }: ClusterUpdate,
   seenAt: Instant,
   began: Beginning,
   ledTerm = 0,
@@ -292,7 +292,7 @@ function beginElection(
     begin,
     ...began,
     ...(claimants.size > leaders.size && { hadCutOffLeader: true }),
-    ...(view !== undefined && { isOwnView: true }),
+    ...(viewingMember !== undefined && { isOwnView: true }),
     ...(exporter !== undefined && needsEveryMember(counts) && { needsExporter: true }),
     exporter,
     rounds: new ElectionRounds(
@@ -443,7 +443,7 @@ function endingWith(winner: string, update: ClusterUpdate, newestTerm: number): 
   const hasWon = isSeenToWin(winner, update);
   if (!hasWon && (members.get(winner)?.raft?.term ?? Infinity) < newestTerm) return { end };
 
-  const isLate = members.view !== undefined && members.get(winner)?.isFirstSight === true;
+  const isLate = members.viewingMember !== undefined && members.get(winner)?.isFirstSight === true;
   const wasAway =
     isLate ||
     changes.some(({ before }) => before?.uuid === winner && isTakingPart(before) === "no");

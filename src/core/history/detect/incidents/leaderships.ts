@@ -36,9 +36,12 @@ export interface Leadership {
 export const LEADERSHIPS_LIMIT = 10_000;
 
 /** Whether a node's role is hearsay from a member that may only have lost sight of it. */
-function mayLeadOn(node: ClusterNode | undefined, { view }: ClusterUpdate["members"]): boolean {
+function mayLeadOn(
+  node: ClusterNode | undefined,
+  { viewingMember }: ClusterUpdate["members"],
+): boolean {
   if (node?.hearsay !== undefined) return node.hearsay.kind !== "heard";
-  return node !== undefined && view !== undefined && view !== node.uuid;
+  return node !== undefined && viewingMember !== undefined && viewingMember !== node.uuid;
 }
 
 export class Leaderships {
@@ -202,7 +205,7 @@ export class Leaderships {
 
     const node = members.get(uuid);
     const isFromLocalViews =
-      members.view !== undefined || members.exporter === uuid || node?.view !== undefined;
+      members.viewingMember !== undefined || members.exporter === uuid || node?.view !== undefined;
     if (isFromLocalViews) return true;
 
     // Nobody is elected twice in a term, so its own report of the same term proves one reign.

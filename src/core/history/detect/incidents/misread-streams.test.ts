@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { instant } from "../../../base/index.ts";
-import { healthOf, situationOf } from "../../../stream/analysis/index.ts";
+import { describeSituation, assessSituation } from "../../../stream/analysis/index.ts";
 import { type Cluster, EMPTY_CLUSTER, reduce } from "../../../stream/cluster/index.ts";
 import { decode } from "../../../stream/protocol/index.ts";
 import { createClusterFixture } from "../../../../../tests/support/core/index.ts";
@@ -28,7 +28,7 @@ function healthLines(name: string): readonly string[] {
   let cluster: Cluster = EMPTY_CLUSTER;
   for (const { at, message } of messagesOf(name)) {
     cluster = reduce(cluster, message, at);
-    const { headline, quorum } = healthOf(situationOf(cluster, { at }));
+    const { headline, quorum } = describeSituation(assessSituation(cluster, { at }));
     const line = `${headline.replace(/ for [\d.]+ m?s/, "")}; ${quorum}`;
     if (line !== lines.at(-1)) lines.push(line);
   }

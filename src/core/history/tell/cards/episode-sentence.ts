@@ -219,7 +219,7 @@ function listAftermath({ cause, incidents }: Episode, context: GroupContext): re
   // In a split, a leader that was out of sight was not away.
   return incidents
     .filter((each) => (each.type === "absence" ? !isSplit(cause) : each !== cause))
-    .map((each) => sequelText(each, context))
+    .map((each) => describeAftermath(each, context))
     .filter((sentence) => sentence !== "")
     .slice(-AFTERMATH_LIMIT);
 }
@@ -228,7 +228,7 @@ function listAftermath({ cause, incidents }: Episode, context: GroupContext): re
  * Says what became of a member that was away: it got a snapshot, or gave up the lead. Empty for any
  * other incident.
  */
-export function sequelText(incident: Incident, context: GroupContext): string {
+export function describeAftermath(incident: Incident, context: GroupContext): string {
   if (incident.type === "snapshot") return incidentRow(incident, context).sentence;
   if (incident.type !== "absence" || incident.followed === undefined) return "";
 

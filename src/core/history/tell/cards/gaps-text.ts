@@ -1,6 +1,6 @@
 /** The words of the card that repeated short gaps share. */
 import { duration, formatDuration, median, sumOf } from "../../../base/index.ts";
-import { PATIENCE_MS } from "../../../stream/relay/index.ts";
+import { FIRST_MESSAGE_TIMEOUT_MS } from "../../../stream/relay/index.ts";
 import type { Gap } from "../../detect/tracks/gaps.ts";
 
 /** The first retry comes within half a second. A longer gap may mean that the server was away. */
@@ -42,5 +42,5 @@ function equalTimes(gaps: readonly Gap[], measure: "connectedMs" | "silentMs") {
   const times = gaps.flatMap((gap) => (lengthOf(gap) <= FIRST_RETRY_MS && gap[measure]) || []);
   const usualMs = median(times) ?? 0;
   const equal = times.filter((time) => Math.abs(time - usualMs) <= TOLERANCE * usualMs);
-  return { count: usualMs < PATIENCE_MS ? 0 : equal.length, usualMs };
+  return { count: usualMs < FIRST_MESSAGE_TIMEOUT_MS ? 0 : equal.length, usualMs };
 }

@@ -9,7 +9,11 @@ import type { AnswerStatus } from "./status.ts";
  * The second line of an answer: when its source ends, so that old logs don't sound live. For
  * example: “The logs end 5 s later, at 10:00:07 UTC on 2026-03-09.”
  */
-export function endingOf(report: Report, status: AnswerStatus, followsHeadline: boolean): string {
+export function describeEnding(
+  report: Report,
+  status: AnswerStatus,
+  followsHeadline: boolean,
+): string {
   if (status.at === undefined) return "";
 
   const { end, clock, isOfLogs, logs } = report;

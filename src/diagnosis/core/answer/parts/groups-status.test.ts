@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { etcdLines, historyOfStory } from "../../../../../tests/support/core/etcd-story.ts";
 import type { Cluster } from "../../../../core/stream/cluster/index.ts";
 import { type GroupChange, type GroupsStanding, statusAt } from "../../logs/index.ts";
-import { groupsStatusOf } from "./groups-status.ts";
+import { describeGroupsStatus } from "./groups-status.ts";
 
 const { cluster: SERVERS } = statusAt(historyOfStory("abc", [etcdLines.start(0, "abc")]), [], 0);
 
@@ -35,7 +35,7 @@ function wordStatus(total: number, none: number, unknown: number, cluster: Clust
     doubt: undefined,
   };
 
-  return groupsStatusOf(standing, cluster, [], (at) => `10:00:0${at}`);
+  return describeGroupsStatus(standing, cluster, [], (at) => `10:00:0${at}`);
 }
 
 test("before any group is known, the status says so", () => {

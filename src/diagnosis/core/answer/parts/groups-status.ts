@@ -22,7 +22,7 @@ const DOUBTS = { "ends soon": ENDS_TOO_SOON, "one server": "these lines are from
 type Words = Record<"headline" | "sentence", string>;
 
 /** Words the status of all groups. `lasting` has the ongoing problems, causes first. */
-export function groupsStatusOf(
+export function describeGroupsStatus(
   standing: GroupsStanding,
   cluster: Cluster,
   lasting: readonly Problem[],

@@ -4,7 +4,7 @@ import type { ClusterState } from "../../../../core/stream/analysis/index.ts";
 import type { ReportedHealth } from "../../../../core/stream/protocol/index.ts";
 import { type FinalSituation, finalSituationOf } from "../final-situation.ts";
 import type { Report } from "../report.ts";
-import { groupsStatusOf } from "./groups-status.ts";
+import { describeGroupsStatus } from "./groups-status.ts";
 import { leaderlessText } from "./status-leaderless.ts";
 import { degradedText, healthyText, noWritesText, splitText } from "./status-led.ts";
 import { begun } from "./status-phrases.ts";
@@ -33,7 +33,7 @@ export function statusIn(report: Report): AnswerStatus {
       leaders,
       since,
       at,
-      ...groupsStatusOf(groups, cluster, situation.lasting, clock.time),
+      ...describeGroupsStatus(groups, cluster, situation.lasting, clock.time),
     };
   }
 

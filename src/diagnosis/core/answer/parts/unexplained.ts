@@ -11,7 +11,7 @@ import {
   frequentWarnings,
   hasCauseNear,
   isUndated,
-  newerTermOf,
+  findNewerTerm,
   unexplainedLoss,
   fileName,
 } from "../../logs/index.ts";
@@ -60,7 +60,7 @@ const IS_STARTING = "If no leader was elected after this start, add the lines th
 const ASK_AGAIN = "Ask again in a few seconds. If the answer stays the same, try a write.";
 
 /** The part of an answer for what no problem explains. Undefined if there is nothing to add. */
-export function unexplainedIn(report: Report, status: AnswerStatus): Unexplained | undefined {
+export function describeUnexplained(report: Report, status: AnswerStatus): Unexplained | undefined {
   const { logs, clock } = report;
   if (logs === undefined) {
     return report.standing.doubt && { heading: "", warnings: [], check: ASK_AGAIN };
@@ -256,7 +256,7 @@ function findLastResignation({
 /** Why the last leader stepped down, if its own line says so. */
 function describeLastStepDown({ logs, groups }: Report): string | undefined {
   const last = groups === undefined ? logs?.leaders.at(-1) : undefined;
-  const said = logs && last && newerTermOf(last, logs);
+  const said = logs && last && findNewerTerm(last, logs);
   return said && `${said.clause}. Raftglass doesn't recognise what began that term.`;
 }
 

@@ -1,6 +1,6 @@
 /** Lists what happened to a recording's members, besides elections and problems. */
 import type { Account } from "../../../../core/history/explain/index.ts";
-import { sequelText } from "../../../../core/history/tell/cards/index.ts";
+import { describeAftermath } from "../../../../core/history/tell/cards/index.ts";
 import type { Incident } from "../../../../core/history/detect/incidents/index.ts";
 import type { ReportEvent } from "../report.ts";
 import type { RecordingHistory } from "./recording-history.ts";
@@ -56,7 +56,7 @@ function sequelOf(
   if (incident.type !== "snapshot" && incident.type !== "absence") return [];
   const told = {
     name: nameOf(incident.uuid),
-    sentence: sequelText(incident, { now, nameOf }),
+    sentence: describeAftermath(incident, { now, nameOf }),
     evidence: [],
   };
   if (incident.type === "snapshot") {

@@ -1,7 +1,7 @@
 /** A recording without problems, with the figures of a real etcd that sent a snapshot. */
 import { expect, it } from "vitest";
 import { instant } from "../../../../core/base/index.ts";
-import { healthOf, situationOf } from "../../../../core/stream/analysis/index.ts";
+import { describeSituation, assessSituation } from "../../../../core/stream/analysis/index.ts";
 import { type Message, type NodeReport, encode } from "../../../../core/stream/protocol/index.ts";
 import { answerOf } from "../answer.ts";
 import { reportOfRecording } from "./recording-report.ts";
@@ -18,8 +18,8 @@ it("says who is far behind, and tolerates no failure until it has caught up", ()
   const after = (at: number, message: Message) => {
     recording.add({ type: "frame", at: instant(at), text: encode(message) });
     const report = reportOfRecording(recording);
-    const { headline, quorum } = healthOf(
-      situationOf(report.cluster, { at: instant(at), lasting: report.problems }),
+    const { headline, quorum } = describeSituation(
+      assessSituation(report.cluster, { at: instant(at), lasting: report.problems }),
     );
     return { ...answerOf(report), header: `${headline} · ${quorum}` };
   };

@@ -5,7 +5,7 @@ import {
   type Standing,
   standingOfGroup,
   type Situation,
-  situationOf,
+  assessSituation,
 } from "../../../../core/stream/analysis/index.ts";
 import { type Cluster, lacksLog, isTakingPart } from "../../../../core/stream/cluster/index.ts";
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
@@ -45,7 +45,7 @@ export function statusAt(history: LogHistory, problems: readonly Problem[], at: 
   const cluster = censusAt(history, at);
   const { allGroups } = history;
   const lasting = problems.filter(({ until }) => until === undefined);
-  const standing = situationOf(cluster, { lasting });
+  const standing = assessSituation(cluster, { lasting });
   const present = history.members.filter(({ name }) => cluster.nodes.has(name));
   const writers = present.flatMap(({ name, files }) => (files.length > 0 ? name : []));
 

@@ -28,7 +28,7 @@ import { Lookup } from "./lookup.ts";
 import { namedLeadersIn } from "./named-leaders.ts";
 import { leadershipsOf } from "./leaderships.ts";
 import { Roster } from "./roster.ts";
-import { statusesOf } from "./statuses.ts";
+import { traceStatuses } from "./statuses.ts";
 import { tidyFacts } from "./tidy-facts.ts";
 
 /** A history whose elections have no reasons yet, with the indexes needed to find those reasons. */
@@ -118,7 +118,7 @@ export function historyIn(
     signs,
     leaders,
     attempts: attemptsOf({ facts, signs, leaders }, members.named),
-    ...statusesOf(leaders, { ...sources, roster: new Roster(facts, evidence, ends) }),
+    ...traceStatuses(leaders, { ...sources, roster: new Roster(facts, evidence, ends) }),
     elections: findElections(leaders, sources).map((election) => extended(election, NO_REASON)),
     ...covered,
     endUndated,

@@ -20,7 +20,7 @@ const LEADERS_ONLY = new Set(["late-heartbeat", "resigned"]);
  * For example, a leads term 2 until 10:00, and b campaigns for term 5 at 10:20. Somebody else may
  * have led in between, so a doesn't count. If b logs that it has just lost its leader c, c counts.
  */
-export function leadersBefore(
+export function findLeadersBefore(
   elections: readonly PlainElection[],
   sources: LeaderSources,
 ): readonly (LogLeadership | undefined)[] {
@@ -128,7 +128,7 @@ export function isStepDown({ fact }: TimedFact, { groups }: Habits): boolean {
 }
 
 /** Finds the line in which a leader saw the newer term that ended its leadership (rule 3). */
-export function newerTermOf(
+export function findNewerTerm(
   { leader, from, until }: LogLeadership,
   { facts, members }: Pick<LogHistory, "facts" | "members">,
 ): { readonly line: TimedFact; readonly clause: string } | undefined {

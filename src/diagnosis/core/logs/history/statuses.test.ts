@@ -5,13 +5,13 @@ import {
   secondOf,
 } from "../../../../../tests/support/core/log-facts-fixture.ts";
 import type { Habits } from "../read/log-fact.ts";
-import { statusesOf } from "./statuses.ts";
+import { traceStatuses } from "./statuses.ts";
 
 const CAMPAIGNS: Step = [0, "a", { type: "role", role: "candidate", term: 2 }];
 const MENTIONS = { type: "mentions" } as const;
 
 function statusesOfA(steps: readonly Step[], habits?: Habits): readonly unknown[] {
-  const { times, kinds } = statusesOf([], createSources(steps, habits)).statuses;
+  const { times, kinds } = traceStatuses([], createSources(steps, habits)).statuses;
   return kinds.flatMap(({ member, status: { life, role } }, index) =>
     member.name === "a" ? [[secondOf(times[index] ?? 0), life, role]] : [],
   );

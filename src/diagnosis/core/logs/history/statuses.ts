@@ -100,7 +100,7 @@ class MemberTracker {
   }
 }
 
-export function statusesOf(
+export function traceStatuses(
   leaders: readonly LogLeadership[],
   sources: LeadershipSources,
 ): Pick<LogHistory, "statuses" | "voters" | "views"> {

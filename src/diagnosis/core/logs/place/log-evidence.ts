@@ -3,7 +3,7 @@ import { groupBy } from "../../../../core/base/index.ts";
 import type { Habits } from "../read/log-fact.ts";
 import type { LinePlace, LoggedFact, ReadLogs } from "../read/log-reader.ts";
 import { logHabitsOf } from "../read/systems/index.ts";
-import { splitAtLeaps } from "./clocks/forward-jumps.ts";
+import { splitAtForwardJumps } from "./clocks/forward-jumps.ts";
 import { clockRunsOf, withoutRepeatedLines } from "./clocks/clock-runs.ts";
 import { type Clocks, type RunClocks, alignClocks } from "./clocks/clocks.ts";
 import { exchangesOf } from "./clocks/exchanges.ts";
@@ -89,7 +89,7 @@ function evidenceOf(
   const stepsBack: StepBack[] = [];
   const written = clockRunsOf(members.facts, logs, (step) => stepsBack.push(step));
   stepsBack.push(...outerStepsOf(members.facts, logs));
-  const runs = splitAtLeaps(members, exchanges, written);
+  const runs = splitAtForwardJumps(members, exchanges, written);
   const runClocks = alignClocks(members, exchanges, runs, clocksByHand);
   const clocks = firstClocks(runClocks);
   const isAnyOff = [...runClocks.values()].some(({ offsetMs }) => offsetMs !== 0);

@@ -92,8 +92,12 @@ function detector(
         }
 
         // A daemon that campaigns, or loses most of its peers, may be the one that is cut off.
-        const { view, leaders, assessment } = members;
-        if (view !== undefined && (!leaders.has(view) || assessment.majority === "no")) continue;
+        const { viewingMember, leaders, assessment } = members;
+        if (
+          viewingMember !== undefined &&
+          (!leaders.has(viewingMember) || assessment.majority === "no")
+        )
+          continue;
 
         if (members.counts.exporters === 0) {
           count(after.uuid, seq, at);

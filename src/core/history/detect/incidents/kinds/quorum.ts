@@ -130,7 +130,7 @@ function detector(
         begin: open?.begin ?? at,
         ...(beganUnseen === true && { beganUnseen }),
         ...(exporter && { exporter }),
-        ...(members.view !== undefined && { isOwnView: true }),
+        ...(members.viewingMember !== undefined && { isOwnView: true }),
       };
     },
     get ongoing() {
@@ -155,12 +155,13 @@ function isSeenLate({ before, after, isPast }: ClusterChange): boolean {
 
 /** Returns whether the majority is lost or at risk. As in the header, learners don't count. */
 function problemOf(
-  { counts, view, leaders, isFollowersView }: MemberRoles,
+  { counts, viewingMember, leaders, isFollowersView }: MemberRoles,
   { majority, spare }: CountsAssessment,
 ): QuorumProblem | undefined {
   if (isFollowersView) return undefined;
   if (majority === "no") return { type: "quorum-lost", spare: 0 };
-  if (spare === undefined || (view !== undefined && !leaders.has(view))) return undefined;
+  if (spare === undefined || (viewingMember !== undefined && !leaders.has(viewingMember)))
+    return undefined;
   // Report a risk only if the cluster tolerates fewer failures than usual. One or two nodes never
   // tolerate any, and three healthy nodes tolerate just one.
   const isLess = spare === 0 ? counts.voters > 2 : spare === 1 && counts.down > 0;
@@ -168,8 +169,8 @@ function problemOf(
 }
 
 function votersOf(members: MemberRoles): Pick<QuorumIncident, "active" | "lost" | "unknown"> {
-  const lost = members.lostVoters(LOST_LIMIT);
-  const unknown = members.unknownVoters(LOST_LIMIT);
+  const lost = members.findLostVoters(LOST_LIMIT);
+  const unknown = members.findUnknownVoters(LOST_LIMIT);
   return { active: members.counts.up, lost, ...(unknown.length > 0 && { unknown }) };
 }
 

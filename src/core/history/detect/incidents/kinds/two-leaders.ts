@@ -103,7 +103,8 @@ function isOneRevision(
   { begin, sameTerm, beganUnseen }: TwoLeadersIncident,
   { at, members }: ClusterUpdate,
 ): boolean {
-  if (members.view === undefined || sameTerm !== undefined || beganUnseen === true) return false;
+  if (members.viewingMember === undefined || sameTerm !== undefined || beganUnseen === true)
+    return false;
   return since(begin, at) < LATE_ROLE_MS;
 }
 

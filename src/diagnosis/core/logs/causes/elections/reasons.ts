@@ -27,7 +27,7 @@ import {
   latestEnd,
 } from "../../history/log-history.ts";
 import type { LogMember } from "../../place/members/members.ts";
-import { leadersBefore, newerTermOf } from "../../history/lost-leaders.ts";
+import { findLeadersBefore, findNewerTerm } from "../../history/lost-leaders.ts";
 import { hasWonAlone } from "../../history/majority.ts";
 import * as causes from "./causes.ts";
 
@@ -88,7 +88,7 @@ export function addReasons(indexed: IndexedHistory, findings: readonly ProblemFi
   const isAlone = ({ winner, at }: PlainElection): boolean =>
     alone.some(({ leader, from }) => leader === winner && from >= at && from - at < RETRY_MS);
   const elections = history.elections.filter((election) => !isAlone(election));
-  const lost = leadersBefore(elections, { ...history, ...indexed });
+  const lost = findLeadersBefore(elections, { ...history, ...indexed });
   let previous: Turn | undefined;
 
   elections.forEach((election, place) => {
@@ -334,7 +334,7 @@ function detectRejoinMeanwhile(
   { history, index, lookup, members }: Sources,
 ): ElectionCause | undefined {
   if (first === undefined || winner === undefined || winner === first) return undefined;
-  const line = newerTermOf(before, history)?.line;
+  const line = findNewerTerm(before, history)?.line;
   if (line === undefined || line.at < at) return undefined;
   if (members.named(line.fact.other ?? "") !== first) return undefined;
   const wonAt = lookup.nextWin(at);
@@ -368,7 +368,7 @@ function detectRejoinAfterRefusal(
  * of that term may only have been following another leader.
  */
 function detectNewerTerm(before: LogLeadership, { history }: Sources): ElectionCause | undefined {
-  const said = newerTermOf(before, history);
+  const said = findNewerTerm(before, history);
   if (said === undefined) return undefined;
   // The election that this explains may come a whole timeout later.
   const detail = `at ${timeOfDay(said.line.at, said.line.time)}`;

@@ -4,7 +4,7 @@ import {
   createSources,
   secondOf,
 } from "../../../../../../tests/support/core/log-facts-fixture.ts";
-import { splitAtLeaps } from "./forward-jumps.ts";
+import { splitAtForwardJumps } from "./forward-jumps.ts";
 import { clockRunsOf } from "./clock-runs.ts";
 import { exchangesOf } from "./exchanges.ts";
 
@@ -37,7 +37,7 @@ const vote = (voter: Name, other: Name): readonly Step[] => [
 function findJumps(...logs: readonly (readonly Step[])[]): readonly string[] {
   const { members } = createSources(logs.flat());
   const runs = clockRunsOf(members.facts, { timeJumps: new Map() }, () => {});
-  return [...new Set(splitAtLeaps(members, exchangesOf(members), runs))].flatMap(
+  return [...new Set(splitAtForwardJumps(members, exchangesOf(members), runs))].flatMap(
     ({ member, jump }) => (jump ? `${member.name} at ${secondOf(jump.first.time.at)}` : []),
   );
 }

@@ -54,7 +54,7 @@ interface Jump {
  * Begins a new clock run at each forward jump. `runs` has the run of each fact, as does the result.
  * If it is unclear which of two clocks jumped, neither is split.
  */
-export function splitAtLeaps(
+export function splitAtForwardJumps(
   { facts }: LogMembers,
   exchanges: Exchanges,
   runs: readonly ClockRun[],

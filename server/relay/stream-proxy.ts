@@ -33,7 +33,7 @@ interface Target {
 const NOT_PASSED_ON: PlainResponse = { status: 404, sentence: "No stream is passed on here." };
 const NOT_REACHED: PlainResponse = { status: 502, sentence: "The exporter can't be reached." };
 
-export class PassThrough implements PassedStreams {
+export class StreamProxy implements PassedStreams {
   readonly #targets = new Map<string, Target>();
   readonly #gate: ViewerGate;
   readonly #say: (sentence: string) => void;
