@@ -184,8 +184,8 @@ const PATH_LIMIT = 40;
 /** Shortens an answer. If `isLive`, the input ends at the present, so its end is not mentioned. */
 export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   const { status, problems, unexplained, members } = answer;
-  const lasting = problems.filter(({ until }) => until === undefined);
-  const verdict = verdictOf(answer, lasting);
+  const ongoing = problems.filter(({ until }) => until === undefined);
+  const verdict = verdictOf(answer, ongoing);
   const unlogged = members.flatMap(({ name, files }) => (files?.length === 0 ? name : []));
 
   const limits = [
@@ -200,19 +200,19 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
   const isOwnView = status.state === "unknown" && answer.files.length === 0;
 
   const first =
-    lasting.find(
+    ongoing.find(
       ({ kind, effect, evidence }) =>
         isOwnView && kind === "no-majority" && effect === "risk" && evidence.length === 0,
     ) ??
-    lasting.find((each) => isCause(each) && mentions(status.sentence, each)) ??
-    lasting[0];
+    ongoing.find((each) => isCause(each) && mentions(status.sentence, each)) ??
+    ongoing[0];
   if (first === undefined) {
     const lead = verdict === "healthy" ? {} : leadIn(unexplained);
     const others = open === "" ? `${earlierText(problems)} ${removalText(answer)}`.trim() : "";
     return { verdict, headline: status.sentence, cause: open, ...lead, others, limits };
   }
 
-  const rest = lasting.filter((each) => each !== first);
+  const rest = ongoing.filter((each) => each !== first);
   const addLog = addLogText(first.members.filter((name) => unlogged.includes(name)));
   const next = { ...first.next, check: first.next.check.replace(addLog, "") };
   const evidence = first.evidence[0] ?? rest.find((each) => !isCause(each))?.evidence[0];
@@ -220,7 +220,7 @@ export function shortAnswerOf(answer: Answer, isLive: boolean): ShortAnswer {
 
   // Also mention a problem that ended just as an ongoing one began, as at a shutdown: it may
   // return.
-  const cut = problems.filter(({ until }) => lasting.some(({ from }) => from === until));
+  const cut = problems.filter(({ until }) => ongoing.some(({ from }) => from === until));
   const besides = (told: string) => `${alsoText(rest, told)} ${earlierText(cut.slice(-1))}`.trim();
   if (status.state === "unknown" && isCause(first)) {
     // The cause becomes the headline. The other sentences of the status say what is unknown, and
@@ -262,12 +262,12 @@ function unloggedText(names: readonly string[]): string {
  */
 function verdictOf(
   { status, members, files, unexplained }: Answer,
-  lasting: readonly Problem[],
+  ongoing: readonly Problem[],
 ): StatusVerdict {
   if (unexplained?.isStarting) return "unknown";
   if (status.state !== "unknown") return status.state === "healthy" ? "healthy" : "wrong";
 
-  const isBlind = lasting.some(
+  const isBlind = ongoing.some(
     ({ kind, members: lost, evidence }) =>
       kind === "unreachable" &&
       lost.length === members.length &&
@@ -275,7 +275,7 @@ function verdictOf(
       evidence.every(({ file }) => file === undefined),
   );
 
-  return lasting.length > 0 && !isBlind ? "wrong" : "unknown";
+  return ongoing.length > 0 && !isBlind ? "wrong" : "unknown";
 }
 
 /** If no problem was recognised, picks the most relevant warning, and advice on what to check. */

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { watchRun } from "../../tests/support/app/exporter-runs.ts";
 import { PastObserver } from "../core/history/playhead/index.ts";
 import { nodeStatusText } from "../core/picture/labels/index.ts";
-import { allProblems, lastingProblems } from "../app/store/problems.ts";
+import { allProblems, ongoingProblems } from "../app/store/problems.ts";
 
 it.each([
   ["idle", "08:40:40", /^Live . node-1 leads .* no change for 40 s$/],
@@ -71,10 +71,10 @@ it("counts votes that are reported after the win, and tells why a cut-off leader
 it.each([
   ["08:42:40", 1],
   ["08:43:24", 0],
-])("counts all fourteen elections at %s, when %i problem lasts", (until, lasting) => {
+])("counts all fourteen elections at %s, when %i problem lasts", (until, ongoing) => {
   const state = watchRun("fourteen-elections", until).store.getState();
   expect(allProblems(state)).toMatchObject([{ kind: "churn", count: 14 }]);
-  expect(lastingProblems(state)).toHaveLength(lasting);
+  expect(ongoingProblems(state)).toHaveLength(ongoing);
 });
 
 it("does not date an election to the moment when a cut heals", () => {

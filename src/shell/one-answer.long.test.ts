@@ -6,7 +6,7 @@ import { readRun } from "../../tests/support/server/exporter-runs.ts";
 import { RecordingHistory, answerOf, reportOfRecording } from "../diagnosis/core/answer/index.ts";
 import { readRecording } from "../core/stream/recording/index.ts";
 import { describeHealth } from "../app/ui/status/health.ts";
-import { lastingProblems } from "../app/store/index.ts";
+import { ongoingProblems } from "../app/store/index.ts";
 import { encode } from "../core/stream/protocol/index.ts";
 import { fakePage } from "../../tests/support/app/fake-session.ts";
 import { listedProblems } from "../app/ui/session-history.ts";
@@ -101,7 +101,7 @@ it("ends a split with the report that ends it, though nothing follows", () => {
   const send = (at: number, last: string) => {
     const nodes = ["leader", "follower", last].map((state, place) => ({ uuid: `${place}`, state }));
     advance(at, encode({ type: "state", nodes }));
-    return kindsOf(lastingProblems(store.getState()));
+    return kindsOf(ongoingProblems(store.getState()));
   };
 
   send(0, "follower");

@@ -69,9 +69,9 @@ function watch(setup: Setup = {}) {
       for (const uuid of answering) call(uuid, "heartbeat", {}, { success: true });
     }
     const { status, problems, notes } = answerOf(reportOfRecording(recording));
-    const lasting = problems.filter(({ until }) => until === undefined).map(({ kind }) => kind);
+    const ongoing = problems.filter(({ until }) => until === undefined).map(({ kind }) => kind);
     const told = problems.map(({ sentence }) => sentence).join(" ");
-    return { ...status, notes, problems, lasting, told };
+    return { ...status, notes, problems, ongoing, told };
   };
 
   /** `a` and `b` have committed up to that index. */
@@ -104,42 +104,42 @@ describe("a member that lacks entries", () => {
       problems: [],
       notes: ["c is catching up, and still lacks 300 entries."],
     });
-    expect(run(7).lasting).toEqual(["behind"]);
+    expect(run(7).ongoing).toEqual(["behind"]);
   });
 
   it("is behind if it gains more slowly", () => {
     const { run, report, commit } = watch();
     commit(500);
-    expect(run(20, (second) => report("c", "follower", log(second + 2))).lasting).toEqual([
+    expect(run(20, (second) => report("c", "follower", log(second + 2))).ongoing).toEqual([
       "behind",
     ]);
   });
 
-  it("has one lasting problem if its gap shrinks only between bursts", () => {
+  it("has one ongoing problem if its gap shrinks only between bursts", () => {
     const { run, report, commit } = watch();
-    const { problems, lasting } = run(100, (second) => {
+    const { problems, ongoing } = run(100, (second) => {
       commit(1_000 * Math.floor(second / 20) + 200 * Math.min(5, (second % 20) + 1));
       report("c", "follower", log(10 * second + 1));
     });
     expect(problems).toHaveLength(1);
-    expect(lasting).toEqual(["behind"]);
+    expect(ongoing).toEqual(["behind"]);
   });
 
   it.each([20, 60])(
-    "has one lasting problem if it is a steady %i s late, as writes vary",
+    "has one ongoing problem if it is a steady %i s late, as writes vary",
     (late) => {
       // Between 50 and 150 writes a second.
       const written = (second: number) =>
         Math.round(10_000 + 100 * second + 318 * Math.sin(second / 6.4));
       const { run, report, commit } = watch({ raft: log(written(-late)) });
 
-      const { problems, lasting } = run(120, (second) => {
+      const { problems, ongoing } = run(120, (second) => {
         commit(written(second));
         report("c", "follower", log(written(second - late)));
       });
 
       expect(problems).toHaveLength(1);
-      expect(lasting).toEqual(["behind"]);
+      expect(ongoing).toEqual(["behind"]);
     },
   );
 
@@ -183,19 +183,19 @@ describe("a member that lacks entries", () => {
       report("a", "leader", { term: 1, commitIndex: second + 1 });
       for (const uuid of ["b", "c"]) report(uuid, "follower", log(second + 1));
     };
-    expect(run(10, write)).toMatchObject({ state: "healthy", lasting: [] });
+    expect(run(10, write)).toMatchObject({ state: "healthy", ongoing: [] });
   });
 });
 
 describe("a member that has committed more than the leader holds", () => {
   it("doesn't hide that nothing is committed", () => {
     const { run, report } = watch({ raft: log(10) });
-    const { state, lasting } = run(20, (second) => {
+    const { state, ongoing } = run(20, (second) => {
       report("a", "leader", { ...log(10), lastLogIndex: 11 + second });
       report("c", "follower", log(1_000));
     });
     expect(state).toBe("no-writes");
-    expect(lasting.toSorted()).toEqual(["behind", "no-commit"]);
+    expect(ongoing.toSorted()).toEqual(["behind", "no-commit"]);
   });
 
   it("doesn't make an outage healthy for a moment when it turns up", () => {
@@ -256,14 +256,14 @@ describe("a member that has committed more than the leader holds", () => {
 it.each([900, 4_000, 30_000])("keeps an outage when the clock steps back by %i ms", (step) => {
   const { run, report } = watch({ tsOf: (at) => 1.8e12 + at - (at > 7_000 ? step : 0) });
   report("a", "leader", { ...log(1), lastLogIndex: 2 });
-  expect(run(50)).toMatchObject({ lasting: ["no-commit"], problems: { length: 1 } });
+  expect(run(50)).toMatchObject({ ongoing: ["no-commit"], problems: { length: 1 } });
 });
 
 describe("a member that has come back", () => {
   it("is neither healthy nor blamed while the leader has yet to resume", () => {
     const { run, report, call } = afterRestart();
     expect(run(10)).toMatchObject({
-      lasting: [],
+      ongoing: [],
       sentence:
         "Health not confirmed: a leads, but c lacks 499 entries, and the leader has yet to " +
         "resume sending them.",
@@ -278,8 +278,8 @@ describe("a member that has come back", () => {
     const { run, call } = afterRestart();
     const offer = () => call("c", "append-entries", { prevLogIndex: 1, entryCount: 9 });
     expect(run(3, offer).sentence).toContain("c lacks 499 entries, and has yet to catch up");
-    expect(run(4, offer).lasting).toEqual(["behind"]);
-    expect(afterRestart().run(19).lasting).toEqual(["behind"]);
+    expect(run(4, offer).ongoing).toEqual(["behind"]);
+    expect(afterRestart().run(19).ongoing).toEqual(["behind"]);
   });
 
   it("is still behind if it was when it left", () => {
@@ -288,7 +288,7 @@ describe("a member that has come back", () => {
     report("c", "inactive");
     run(1, undefined, ["b"]);
     report("c", "follower", log(1));
-    expect(run(1).lasting).toEqual(["behind"]);
+    expect(run(1).ongoing).toEqual(["behind"]);
   });
 
   it("is not healthy before it has answered, and not blamed before it is called", () => {
@@ -299,7 +299,7 @@ describe("a member that has come back", () => {
     report("c", "follower", log(1));
     expect(run(8, undefined, ["b"]).sentence).toContain("the leader has yet to call it");
     expect(run(2, () => call("c", "heartbeat"), ["b"]).sentence).toContain("no reply from c");
-    expect(run(5, () => call("c", "heartbeat"), ["b"]).lasting).toEqual(["unreachable"]);
+    expect(run(5, () => call("c", "heartbeat"), ["b"]).ongoing).toEqual(["unreachable"]);
   });
 });
 
@@ -308,7 +308,7 @@ describe("a member that is sent a snapshot", () => {
     const { run, call } = afterRestart();
     call("c", "install-snapshot");
     expect(run(30)).toMatchObject({
-      lasting: [],
+      ongoing: [],
       sentence:
         "Health not confirmed: a leads, but c is being sent a snapshot, and still lacks 499 entries.",
     });
@@ -322,15 +322,15 @@ describe("a member that is sent a snapshot", () => {
       call("c", "append-entries", { prevLogIndex: 499, entryCount: 1 }, { success: false });
       call("c", "install-snapshot");
     };
-    expect(run(50, retry)).toMatchObject({ state: "unknown", lasting: [] });
-    expect(run(20, retry).lasting).toEqual(["behind"]);
+    expect(run(50, retry)).toMatchObject({ state: "unknown", ongoing: [] });
+    expect(run(20, retry).ongoing).toEqual(["behind"]);
   });
 
   it("stays behind if it was, until it has the entries", () => {
     const { run, call, report } = afterRestart();
     run(19);
     call("c", "install-snapshot");
-    expect(run(10)).toMatchObject({ lasting: ["behind"], problems: { length: 2 } });
+    expect(run(10)).toMatchObject({ ongoing: ["behind"], problems: { length: 2 } });
     report("c", "follower", log(500));
     expect(run(1).state).toBe("healthy");
   });
@@ -369,7 +369,7 @@ describe("the majority", () => {
     const reach = [{ from: "a", hears: ["a", "b", "c"], misses: ["d"] }];
     const nodes = [{ uuid: "d", state: "unreachable" }];
     send({ type: "state", partial: true, nodes, origin: { ...OURS, reach } });
-    expect(run(8, undefined, ["b", "c"]).lasting).not.toContain("no-majority");
+    expect(run(8, undefined, ["b", "c"]).ongoing).not.toContain("no-majority");
     expect(run(8, undefined, ["b"]).told).toContain("too few answer");
   });
 
@@ -441,8 +441,8 @@ describe("entries that wait", () => {
       for (const uuid of ["b", "c"]) report(uuid, "follower", log(second + 2));
       report("a", "leader", { ...log(second + 2), lastLogIndex: 100 * second + 100 });
     };
-    expect(run(8, creep)).toMatchObject({ state: "degraded", lasting: ["no-commit"] });
-    expect(run(6)).toMatchObject({ state: "no-writes", lasting: ["no-commit"] });
+    expect(run(8, creep)).toMatchObject({ state: "degraded", ongoing: ["no-commit"] });
+    expect(run(6)).toMatchObject({ state: "no-writes", ongoing: ["no-commit"] });
   });
 
   it("go on waiting through an election, for which the new leader isn't blamed at once", () => {
@@ -451,7 +451,7 @@ describe("entries that wait", () => {
     run(4);
     report("a", "leader", { ...log(1, 2), lastLogIndex: 3 });
     expect(run(2)).toMatchObject({
-      lasting: [],
+      ongoing: [],
       sentence: "Health not confirmed: a leads, but older entries still wait to be committed.",
     });
   });
@@ -481,7 +481,7 @@ describe("entries that wait", () => {
   it("show in the calls of a leader that reports no indexes", () => {
     const { run, call } = watch({ origin: undefined, raft: undefined });
     const said = { prevLogIndex: 7, prevLogTerm: 1, entryCount: 1, leaderCommit: 7 };
-    expect(run(8, () => call("b", "append-entries", said)).lasting).toContain("no-commit");
+    expect(run(8, () => call("b", "append-entries", said)).ongoing).toContain("no-commit");
   });
 });
 
@@ -508,7 +508,7 @@ describe("“Healthy”", () => {
     ["microseconds", (at: number) => 1.8e15 + at * 1_000],
   ])("is not kept by a ts in %s, which is ignored with a note", (_, tsOf) => {
     expect(watch({ tsOf }).run(8, undefined, ["b"])).toMatchObject({
-      lasting: ["unreachable"],
+      ongoing: ["unreachable"],
       notes: [expect.stringContaining("no time in milliseconds")],
     });
   });
@@ -544,13 +544,13 @@ it("takes no success of pfsd for proof while refusals keep withdrawing it", () =
     call("c", "append-entries", { prevLogIndex: 1, entryCount: 1 }, { success: true });
   };
 
-  expect(run(30, fail, ["b"]).lasting).toEqual(["behind"]);
+  expect(run(30, fail, ["b"]).ongoing).toEqual(["behind"]);
   const store = (): void => {
     report("c", "follower", log(2));
     call("c", "heartbeat", { prevLogIndex: 2 }, { success: true });
   };
 
-  expect(run(10, store, ["b"]).lasting).toEqual([]);
+  expect(run(10, store, ["b"]).ongoing).toEqual([]);
 });
 
 describe("the demo's real etcd", () => {
@@ -560,7 +560,7 @@ describe("the demo's real etcd", () => {
     const { run, send } = watch({ origin });
     const nodes = [{ uuid: "a" }];
     send({ type: "state", partial: true, nodes, origin: { ...origin, overQuota: true } });
-    expect(run(2)).toMatchObject({ state: "no-writes", lasting: ["quota"] });
+    expect(run(2)).toMatchObject({ state: "no-writes", ongoing: ["quota"] });
     send({ type: "state", partial: true, nodes, origin });
     expect(run(2)).toMatchObject({ state: "healthy", problems: [{ kind: "quota" }] });
   });

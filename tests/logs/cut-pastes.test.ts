@@ -135,9 +135,9 @@ test("a member that is listed a moment later is a member", () => {
   });
 
   const listed = zap(`${A} switched to configuration voters=(${BigInt(`0x${B}`)})`);
-  const lasting = (...lines: string[]) => answerTo(...lines).problems.filter((each) => !each.until);
-  expect(lasting(listed, unknown)).toHaveLength(1);
-  expect(lasting(unknown, listed)).toEqual([]);
+  const ongoing = (...lines: string[]) => answerTo(...lines).problems.filter((each) => !each.until);
+  expect(ongoing(listed, unknown)).toHaveLength(1);
+  expect(ongoing(unknown, listed)).toEqual([]);
 });
 
 test("an error without a time may be later than the line before it", () => {

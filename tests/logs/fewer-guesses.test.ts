@@ -27,7 +27,7 @@ const changes = (second: number, command: string, ...hosts: number[]): string =>
 const fails = (second: number, peer = address(3)): string =>
   raft(second, `failed to heartbeat to: peer="${peer}" error="connect: connection refused"`);
 const textOf = (logs: LogLines): string => terminalTextOf(readLines(logs)).replaceAll(/\s+/g, " ");
-const lastingIn = (logs: LogLines): readonly string[] =>
+const ongoingIn = (logs: LogLines): readonly string[] =>
   historyOfLines(logs).diagnosis.problems.flatMap(({ until, brief }) => (until ? [] : brief));
 
 describe("an address that the leader has dropped", () => {
@@ -35,7 +35,7 @@ describe("an address that the leader has dropped", () => {
 
   test.each([[[]], [[21]], [[22, 50, 80]]])("is no problem, with late calls at %j", (late) => {
     const logs = { "s1.log": [...DROPS, ...late.map((second) => fails(second))] };
-    expect(lastingIn(logs)).toEqual([]);
+    expect(ongoingIn(logs)).toEqual([]);
     expect(textOf(logs)).toContain("s3 was removed.");
   });
 
@@ -51,12 +51,12 @@ describe("an address that the leader has dropped", () => {
 
   test("is one again once it is added", () => {
     const lines = [...DROPS, changes(30, "AddVoter", 1, 2, 3), fails(31), fails(45)];
-    expect(lastingIn({ "s1.log": lines }).join()).toContain("s3");
+    expect(ongoingIn({ "s1.log": lines }).join()).toContain("s3");
   });
 
   test("doesn't excuse one that stays listed", () => {
     const lines = [...DROPS, fails(22, address(2)), fails(25, address(2))];
-    expect(lastingIn({ "s1.log": lines })).toContain("s2 is unreachable");
+    expect(ongoingIn({ "s1.log": lines })).toContain("s2 is unreachable");
   });
 });
 
@@ -81,7 +81,7 @@ test.each([3, 23])(
       ],
     };
 
-    expect(lastingIn(logs)).toEqual(["s3 was removed"]);
+    expect(ongoingIn(logs)).toEqual(["s3 was removed"]);
   },
 );
 

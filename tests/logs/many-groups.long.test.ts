@@ -127,9 +127,9 @@ describe("streams with two replicas, when a server is killed", () => {
   it("share one problem with the metadata group when two servers are", () => {
     const { status, problems } = answerFor(TWO_REPLICAS);
     expect(status.sentence).toMatch(/^17 of 24 .* The metadata group has no leader\.$/);
-    const lasting = problems.filter((each) => each.until === undefined);
-    expect(lasting.map(({ kind }) => kind)).toEqual(["unreachable", "unreachable", "no-majority"]);
-    expect(lasting[2]?.sentence).toMatch(/^The metadata group and 17 .* without n2 and n3: /);
+    const ongoing = problems.filter((each) => each.until === undefined);
+    expect(ongoing.map(({ kind }) => kind)).toEqual(["unreachable", "unreachable", "no-majority"]);
+    expect(ongoing[2]?.sentence).toMatch(/^The metadata group and 17 .* without n2 and n3: /);
   });
 
   it("may have a leader on the servers whose logs are missing", () => {

@@ -504,8 +504,8 @@ describe("real servers", () => {
       .filter(([file]) => nodes.includes(file.charAt(1)))
       .map(([file, lines]) => [file, lines.filter((line) => line.slice(11, 19) < time)] as const);
     const answer = answerIn(Object.fromEntries(logs));
-    const lasting = answer.problems.filter(({ until }) => until === undefined);
-    return { ...answer, lasting, blamed: lasting.flatMap(({ members }) => members) };
+    const ongoing = answer.problems.filter(({ until }) => until === undefined);
+    return { ...answer, ongoing, blamed: ongoing.flatMap(({ members }) => members) };
   }
 
   test.each(Object.values(KILLED))("one node's return doesn't bring another back: %s", (folder) => {
@@ -518,7 +518,7 @@ describe("real servers", () => {
   });
 
   test.each(Object.values(KILLED))("a booting node is not called down: %s", (folder) => {
-    const [dead, booting] = answerAt(folder, "14:52:00").lasting;
+    const [dead, booting] = answerAt(folder, "14:52:00").ongoing;
     expect(dead?.sentence).toMatch(/^r1@localhost.* its log ends/);
     expect(booting?.sentence).toMatch(/^r2@localhost.* may still be starting/);
   });
@@ -543,7 +543,7 @@ describe("real servers", () => {
     for (const nodes of ["123", "13", "23", "3"]) {
       const answer = answerAt(`rabbitmq-changes/${version}-shrunk`, "24", nodes);
       expect(answer.headline).toBe(LED);
-      expect(answer.lasting).toEqual([]);
+      expect(answer.ongoing).toEqual([]);
       expect(answer.servers).toContain("r3@localhost");
     }
   });
@@ -561,19 +561,19 @@ describe("real servers", () => {
   });
 
   test("a node that doesn't log a removal doesn't miss the node that was stopped for it", () => {
-    expect(answerAt(STOP_APP, "24", "2").lasting).toEqual([]);
+    expect(answerAt(STOP_APP, "24", "2").ongoing).toEqual([]);
   });
 
   test.each(["123", "12", "13", "23", "1", "2", "3"])("a wrong cookie in logs %s", (nodes) => {
     const answer = answerAt(COOKIE, "14:53:55", nodes);
     expect(answer.blamed).toEqual(["r3@localhost"]);
-    expect(answer.lasting[0]?.sentence).toContain("cookie differs");
-    expect(JSON.stringify(answer.lasting)).not.toContain("hasn't joined");
+    expect(answer.ongoing[0]?.sentence).toContain("cookie differs");
+    expect(JSON.stringify(answer.ongoing)).not.toContain("hasn't joined");
   });
 
   test("a refusal ends with the next connection, and hides no later outage", () => {
     expect(answerAt(COOKIE, "14:54:09").state).toBe("healthy");
-    const { lasting } = answerAt(COOKIE, "24");
-    expect(lasting.map(({ kind }) => kind)).toEqual(["unreachable", "unreachable", "no-majority"]);
+    const { ongoing } = answerAt(COOKIE, "24");
+    expect(ongoing.map(({ kind }) => kind)).toEqual(["unreachable", "unreachable", "no-majority"]);
   });
 });

@@ -91,8 +91,8 @@ it("a follower that has yet to miss a dead leader hides no outage", () => {
 
 it("a campaign that lasts to the end is still a problem of that member", () => {
   const logs = { "s1.log": REFUSALS, "s2.log": REFUSALS, "s3.log": CAMPAIGN.slice(0, -1) };
-  const lasting = historyOfLines(logs).diagnosis.problems.filter(
+  const ongoing = historyOfLines(logs).diagnosis.problems.filter(
     ({ until }) => until === undefined,
   );
-  expect(lasting.map(({ sentence }) => sentence)).toContainEqual(expect.stringContaining("s3"));
+  expect(ongoing.map(({ sentence }) => sentence)).toContainEqual(expect.stringContaining("s3"));
 });

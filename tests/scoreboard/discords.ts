@@ -38,20 +38,20 @@ function* ofLeaders({ status, members, leaders }: Answer): Generator<string> {
     yield `the table's leaders are [${namesOf(rows)}]`;
   }
 
-  const lasting = [...leaders]
+  const ongoing = [...leaders]
     .filter((line) => line.includes("to the end of the logs") && !line.includes("its own one-"))
     .map((line) => line.split(/, term |: /)[0]!);
-  const listed = namesOf(lasting.filter((name) => name !== "nobody"));
+  const listed = namesOf(ongoing.filter((name) => name !== "nobody"));
   if (listed !== named) yield `the list's last leaders are [${listed}]`;
-  if (lasting.includes("nobody") && status.state !== "no-leader") yield "the list ends with nobody";
+  if (ongoing.includes("nobody") && status.state !== "no-leader") yield "the list ends with nobody";
   if (new Set(members.map(({ name }) => name)).size < members.length) yield "a name has two rows";
   const unwell = members.find(({ state }) => /^down|^asking for votes|no leader/.test(state));
   if (status.state === "healthy" && unwell) yield `${unwell.name} is "${unwell.state}"`;
 }
 
 function* ofVoters({ status, about, members, problems }: Answer): Generator<string> {
-  const lasting = problems.filter(({ until }) => until === undefined);
-  const text = [status, ...lasting].map(({ sentence }) => sentence).join(" ");
+  const ongoing = problems.filter(({ until }) => until === undefined);
+  const text = [status, ...ongoing].map(({ sentence }) => sentence).join(" ");
   const counts = new Set([...numbersIn(text, VOTERS), ...numbersIn(about, /(\d+) voters?/g)]);
   if (counts.size > 1) yield `there are ${[...counts].join(" and ")} voters`;
   const [voters] = counts;

@@ -19,7 +19,7 @@ export interface CaseTruth {
   /** Some of the problems. */
   readonly problems?: readonly string[];
   /** All problems that last, and all that have ended, but for those that `may` be told too. */
-  readonly lasting?: readonly string[];
+  readonly ongoing?: readonly string[];
   readonly ended?: readonly string[];
   readonly may?: readonly string[];
   readonly members?: number;
@@ -115,7 +115,7 @@ function* ofCause(truth: CaseTruth, { problems, elections }: Said): Generator<Ma
 function* ofProblems(truth: CaseTruth, { problems }: Said): Generator<Mark> {
   const lists = [
     ["problems", problems],
-    ["lasting", problems.filter(lasts)],
+    ["ongoing", problems.filter(lasts)],
     ["ended", problems.filter((each) => !lasts(each))],
   ] as const;
   for (const [list, told] of lists) {

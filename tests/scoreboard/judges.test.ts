@@ -46,7 +46,7 @@ test.each([
   ["a hedge", saying({}, { from: at(3), sentence: "or earlier" }), "rrrru--", "r-rr--r"],
   ["five voters", saying({}, { sentence: "3 of the 5 voters" }), "rrrruf-", "r-rr--r"],
 ])("an answer that says %s", (_, said, ofTimeline, ofCase) => {
-  const truth = { state: "degraded", first: "unreachable:c", lasting: ["unreachable:c"] };
+  const truth = { state: "degraded", first: "unreachable:c", ongoing: ["unreachable:c"] };
   expect(scoreOf([...judgeTimeline(CUT, said)])).toBe(ofTimeline);
   expect(scoreOf([...judgeCase(truth, { said, text: "", markdown: "" })])).toBe(ofCase);
 });

@@ -33,7 +33,7 @@ export function lookAt(bridge: Bridge, { clock, stop, forMs, onText }: LookOptio
   const reporter = createFactsReporter(facts, origin, true);
   const doubtIn = createDoubtWatch();
   const send = (message: Message): void => onText(encode(message));
-  const lasting = () => reporter.problems().filter(({ until }) => until === undefined);
+  const ongoing = () => reporter.problems().filter(({ until }) => until === undefined);
   let doubt = doubtIn(facts);
   send(stateMessageOf(facts, origin, reporter.problems()));
 
@@ -43,7 +43,7 @@ export function lookAt(bridge: Bridge, { clock, stop, forMs, onText }: LookOptio
       stop.removeEventListener("abort", end);
       bridge.close();
       reporter.messagesFor(facts, true).forEach(send);
-      if (doubt !== undefined && lasting().length === 0 && facts.members.some(isLeader)) {
+      if (doubt !== undefined && ongoing().length === 0 && facts.members.some(isLeader)) {
         send(stateMessageOf(facts, { ...origin, doubt }, reporter.problems()));
       }
       resolve();
@@ -56,7 +56,7 @@ export function lookAt(bridge: Bridge, { clock, stop, forMs, onText }: LookOptio
       facts = now;
       doubt = doubtIn(facts);
       reporter.messagesFor(facts).forEach(send);
-      const isProven = lasting().some(({ confidence }) => confidence === "proven");
+      const isProven = ongoing().some(({ confidence }) => confidence === "proven");
       const neededMs = doubt === undefined ? LEAST_MS : isProven ? TROUBLE_MS : MOST_MS;
       if (clock.now() - began >= (forMs ?? neededMs)) end();
     });

@@ -50,13 +50,13 @@ function played(text: string): Report {
 function said(report: Report) {
   const { status, problems, clock } = answerOf(report);
   const { state, leaders, sentence, since } = status;
-  const lasting = problems.filter(({ until }) => until === undefined).map((each) => each.sentence);
+  const ongoing = problems.filter(({ until }) => until === undefined).map((each) => each.sentence);
 
   return {
     state,
     leaders,
     sentence,
-    lasting,
+    ongoing,
     since: since === undefined ? "" : clock.dated(since),
   };
 }
@@ -97,8 +97,8 @@ it("every surface gives the same answer, wherever the logs are cut", () => {
       played(header + createLineWriter()(START, LINE.frame, followed.state())),
     ]) {
       expect(said(other)).toEqual(expected);
-      const lasting = other.problems.filter(({ until }) => until === undefined);
-      expect(assessSituation(other.cluster, { lasting }).state).toBe(state);
+      const ongoing = other.problems.filter(({ until }) => until === undefined);
+      expect(assessSituation(other.cluster, { ongoing }).state).toBe(state);
     }
   });
 

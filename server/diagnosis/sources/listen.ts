@@ -60,11 +60,11 @@ export async function listenToExporters(
   const { merged = [], notes = [], viewNote = "" } = client ?? {};
 
   // The problems are in the order of the URLs. An exporter that failed at first may have come back.
-  const lasting = problems.filter((_, index) => !merged.includes(urls[index] ?? ""));
+  const ongoing = problems.filter((_, index) => !merged.includes(urls[index] ?? ""));
   if (sentence === undefined && frames > 0) {
     return ok({
       recording,
-      notes: urls.length > 1 ? [...new Set([viewNote, ...findingsOf(lasting), ...notes])] : notes,
+      notes: urls.length > 1 ? [...new Set([viewNote, ...findingsOf(ongoing), ...notes])] : notes,
       stoppedAt: recorder.age,
       isPartial: recorder.lacksFrames,
       isBrokenOff: recorder.isBrokenOff,

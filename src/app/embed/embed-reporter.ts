@@ -158,9 +158,9 @@ export class EmbedReporter {
 }
 
 function problemsOf(
-  lasting: readonly Problem[],
+  ongoing: readonly Problem[],
 ): Extract<EmbedUpdate, { type: "state" }>["problems"] {
-  return causesFirst(lasting)
+  return causesFirst(ongoing)
     .slice(0, PROBLEMS_MOST)
     .map(({ kind, members, from, sentence }) => ({
       kind: displayText(kind, TEXT),

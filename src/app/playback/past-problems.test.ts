@@ -3,7 +3,7 @@ import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { problem, stateWith } from "../../../tests/support/core/problem-fixture.ts";
 import { instant } from "../../core/base/index.ts";
 import { appStateAt } from "./playhead-state.ts";
-import { allProblems, lastingProblems } from "../store/index.ts";
+import { allProblems, ongoingProblems } from "../store/index.ts";
 
 const UP = "leader follower follower";
 
@@ -12,7 +12,7 @@ function page() {
   const kinds = (at?: number): string[] => {
     const state = store.getState();
     const shown = at === undefined ? state : appStateAt(state, instant(at));
-    return lastingProblems(shown).map(({ kind }) => kind);
+    return ongoingProblems(shown).map(({ kind }) => kind);
   };
   return { ...rest, store, kinds };
 }
@@ -31,7 +31,7 @@ it("a repeated problem keeps its beginning, and the same problems are the same l
   advance(1_003, stateWith(1_000, UP, problem("quota", "", 500)));
   advance(2_040, stateWith(2_000, UP, problem("quota", "", 500)));
   expect(allProblems(store.getState())).toMatchObject([{ from: 503 }]);
-  expect(lastingProblems(store.getState())).toBe(lastingProblems(store.getState()));
+  expect(ongoingProblems(store.getState())).toBe(ongoingProblems(store.getState()));
 });
 
 it("without a connection problems are last known, and a new one must repeat them", () => {

@@ -7,7 +7,7 @@ import {
 } from "../../core/stream/replicated-log/index.ts";
 import { requestsOf } from "../../core/stream/clients/index.ts";
 import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
-import { type AppState, lastingProblems, splitInView } from "../store/index.ts";
+import { type AppState, ongoingProblems, splitInView } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
 import { reportsInView } from "../store/reports-in-view.ts";
 import { type BarsPicture, barsPicture } from "./bars-picture.ts";
@@ -35,7 +35,7 @@ export function logInView(state: AppState): LogInView | undefined {
   if (view.type === "none") return undefined;
   if (view.type === "cells") return cellsPicture(view, context);
 
-  return barsPicture(view, context, step ? [] : lastingProblems(state), at);
+  return barsPicture(view, context, step ? [] : ongoingProblems(state), at);
 }
 
 /**

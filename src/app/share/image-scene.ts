@@ -15,7 +15,7 @@ import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { layOutMoment } from "../graph/stage/index.ts";
 import { wantsLog } from "../replicated-log/log-visibility.ts";
 import { LOG_WIDTH } from "../replicated-log/paint-log.ts";
-import { type Session, type AppState, lastingProblems } from "../store/index.ts";
+import { type Session, type AppState, ongoingProblems } from "../store/index.ts";
 
 /** The image's size, which is that of the graph in a window of 1280x720. */
 const SIZE: Size = { width: 1_280, height: 500 };
@@ -81,7 +81,7 @@ export function createImageComposer(
         layout,
         size,
         camera,
-        problems: moment.step ? undefined : picturedProblems(lastingProblems(state)),
+        problems: moment.step ? undefined : picturedProblems(ongoingProblems(state)),
         theme,
         selected: undefined,
         hovered: undefined,

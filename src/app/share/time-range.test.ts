@@ -27,8 +27,8 @@ describe("what is shared", () => {
   });
 
   test("up to now, while the incident lasts", () => {
-    const lasting = { begin: instant(59_000), end: undefined };
-    expect(timeRangesOf({ ...MINUTE, incident: lasting }).incident).toEqual(span(57_000, 60_000));
+    const ongoing = { begin: instant(59_000), end: undefined };
+    expect(timeRangesOf({ ...MINUTE, incident: ongoing }).incident).toEqual(span(57_000, 60_000));
   });
 
   test("else the last ten seconds before what is shown", () => {
@@ -75,14 +75,14 @@ describe("the image of an incident", () => {
   });
 
   test("is of now while it lasts", () => {
-    const { end: _, ...lasting } = main;
+    const { end: _, ...ongoing } = main;
     const open = {
       begin: outage.begin,
       end: undefined,
-      cause: lasting,
+      cause: ongoing,
       id: "gap",
       elections: [],
-      incidents: [lasting],
+      incidents: [ongoing],
     };
 
     expect(instantInIncident(open, instant(18_000), MINUTE.last)).toBe(60_000);

@@ -62,7 +62,7 @@ describe("a connection that ends", () => {
     expect(waits).toEqual(expected);
   });
 
-  test("after lasting starts the back-off anew", () => {
+  test("after a long connection starts the back-off anew", () => {
     const { environment, sink } = connectLiveSource();
     environment.pass(5_000);
     environment.socket.close();

@@ -20,7 +20,7 @@ import type { AppState } from "./app-store.ts";
 import { confirmedTime, lastConfirmation } from "./confirmation.ts";
 import { isPictureStale } from "./connection-phase.ts";
 import { instantFormat } from "./instant-format.ts";
-import { lastingDoubt, lastingProblems, sessionProblems } from "./problems.ts";
+import { ongoingDoubt, ongoingProblems, sessionProblems } from "./problems.ts";
 import { type Session, problemsTime } from "./session.ts";
 import { sessionHistory } from "./shared-history.ts";
 import { splitInView } from "./split-in-view.ts";
@@ -28,20 +28,20 @@ import { splitInView } from "./split-in-view.ts";
 /** The situation at `now`, or the last known one if no message confirms it any more. */
 export function situationInView(state: AppState, now: Instant): Situation {
   const { session, usualPause } = state;
-  const lasting = lastingProblems(state, now);
-  const cluster = withGroupsStatus(state, lasting, now);
+  const ongoing = ongoingProblems(state, now);
+  const cluster = withGroupsStatus(state, ongoing, now);
   const grace = silenceLimits(usualPause).quiet;
 
   const lastConfirmedAt = lastConfirmation(state, now);
   const readClock = createClockReader(session, lastConfirmedAt ?? now);
   if (lastConfirmedAt !== undefined) {
     const known = isPictureStale(state, now) ? lastKnownCluster(cluster) : cluster;
-    return assessSituation(known, { at: lastConfirmedAt, grace, lasting, readClock });
+    return assessSituation(known, { at: lastConfirmedAt, grace, ongoing, readClock });
   }
 
-  const doubt = lastingDoubt(session, problemsTime(state, now));
+  const doubt = ongoingDoubt(session, problemsTime(state, now));
   const split = splitInView({ ...state, slowMotion: undefined });
-  return assessSituation(cluster, { at: now, grace, lasting, doubt, split, readClock });
+  return assessSituation(cluster, { at: now, grace, ongoing, doubt, split, readClock });
 }
 
 /** The cluster, with the verdict on all Raft groups at `now` if the open logs have many of them. */
@@ -67,8 +67,8 @@ export function newestSituation(session: Session): Situation {
   return assessSituation(cluster, {
     at,
     grace: silenceLimits(pace.usualPause).quiet,
-    lasting: sessionProblems(session)?.lastingAt(at),
-    doubt: lastingDoubt(session, at),
+    ongoing: sessionProblems(session)?.ongoingAt(at),
+    doubt: ongoingDoubt(session, at),
     readClock: createClockReader(session, at),
   });
 }

@@ -46,7 +46,7 @@ export function splitInView(state: AppState): Split | undefined {
   const at = state.greyed || state.isLastKnown ? eventLog.lastAt : session.playheadTime();
   const cache = cacheOf(session);
   const { last } = cache;
-  const problems = session.problems?.lastingAt(problemsTime(state));
+  const problems = session.problems?.ongoingAt(problemsTime(state));
   if (
     last &&
     last.problems === problems &&

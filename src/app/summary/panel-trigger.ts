@@ -4,13 +4,13 @@ import type { AppState } from "../store/index.ts";
 import { isDemo } from "../store/session-title.ts";
 import { hasTroubleLasted } from "./recent-past.ts";
 
-const LASTING_MS = 10_000;
+const PERSISTENT_MS = 10_000;
 
 /**
  * Whether a live problem has lasted long enough to open the panel automatically. A demo's problems
  * don't count, because they are caused on purpose.
  */
-export function hasLastingProblem(state: AppState, now: Instant): boolean {
+export function hasPersistentProblem(state: AppState, now: Instant): boolean {
   const { session, time, slowMotion, cluster } = state;
   if (session?.name.type !== "live" || time !== undefined || slowMotion !== undefined) return false;
   if (cluster.nodes.size === 0 || isDemo(state)) return false;
@@ -18,7 +18,7 @@ export function hasLastingProblem(state: AppState, now: Instant): boolean {
   // Silence counts only while the socket is open. After a disconnect, an idle exporter's last
   // message may be much older than the disconnect itself.
   const isSilent = state.greyed && state.status?.type === "open";
-  if (isSilent && now - (state.lastMessageAt ?? now) >= LASTING_MS) return true;
+  if (isSilent && now - (state.lastMessageAt ?? now) >= PERSISTENT_MS) return true;
 
-  return hasTroubleLasted(session, LASTING_MS, now);
+  return hasTroubleLasted(session, PERSISTENT_MS, now);
 }

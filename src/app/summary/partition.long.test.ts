@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { shownIn } from "../../../tests/support/app/exporter-runs.ts";
 import { fakePage } from "../../../tests/support/app/fake-session.ts";
 import { mergeRun } from "../../../tests/support/pfsd-runs.ts";
-import { lastingProblems } from "../store/index.ts";
+import { ongoingProblems } from "../store/index.ts";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
 import { summarize } from "./summarize.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
@@ -35,7 +35,7 @@ function watch(run: string, first: number, options?: Parameters<typeof mergeRun>
     return {
       time: new Date(start + frame.at).toISOString().slice(14, 21),
       text: `${line.state} | ${line.headline} | ${lead} ${rest}`.trim(),
-      links: lastingProblems(state).flatMap(({ links }) => links).length,
+      links: ongoingProblems(state).flatMap(({ links }) => links).length,
     };
   });
 

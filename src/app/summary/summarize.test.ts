@@ -9,7 +9,7 @@ import { listHosts, restoreTokens } from "../header/host-list.ts";
 import type { AppState } from "../store/index.ts";
 import { latestElection } from "../slow-motion/WatchButton.tsx";
 import { type ShownSentence, holdSentence } from "./hold-sentence.ts";
-import { hasLastingProblem } from "./panel-trigger.ts";
+import { hasPersistentProblem } from "./panel-trigger.ts";
 import { summarize } from "./summarize.ts";
 import type { SummarySentence } from "./summary.text.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
@@ -47,7 +47,7 @@ it.each([
 it("stays calm about an idle exporter", () => {
   const state = watchRun("idle", "08:40:40").store.getState();
   expect(read(state)).toBe("Connected. No change for 40 s.");
-  expect(hasLastingProblem(state, nowIn(state))).toBe(false);
+  expect(hasPersistentProblem(state, nowIn(state))).toBe(false);
 });
 
 const stateOf = (states: readonly string[], kind?: string): string =>
@@ -174,13 +174,13 @@ it.each([
   ["pfsd", 9, false],
   ["pfsd", 11, true],
   ["simulation", 11, false],
-])("no leader in a %s for %i s is a lasting problem: %s", (kind, seconds, isLasting) => {
+])("no leader in a %s for %i s is a persistent problem: %s", (kind, seconds, isPersistent) => {
   const { state, send } = watch("host0");
   send(0, stateOf(["leader", "follower", "follower"], kind));
   for (let i = 0; i < 2 * seconds; i++) {
     send(0, stateOf(["follower", "follower", "follower"], kind));
   }
-  expect(hasLastingProblem(state(), nowIn(state()))).toBe(isLasting);
+  expect(hasPersistentProblem(state(), nowIn(state()))).toBe(isPersistent);
 });
 
 it("remembers only the viewer's own folding of the panel, which wins", () => {

@@ -85,9 +85,9 @@ export function describeTrouble(
  * Whether the only current problem is churn (frequent elections) that Raftglass detected. Churn
  * lasts for minutes, so its sentence must not hide the elections of that time.
  */
-function isOnlyChurn({ lasting }: Situation): boolean {
+function isOnlyChurn({ ongoing }: Situation): boolean {
   return (
-    lasting.length > 0 && lasting.every(({ kind, isObserved }) => kind === "churn" && isObserved)
+    ongoing.length > 0 && ongoing.every(({ kind, isObserved }) => kind === "churn" && isObserved)
   );
 }
 
@@ -120,7 +120,7 @@ export function withFreshElection(
   trouble: SummarySentence,
   election: ElectionSentence | undefined,
 ): SummarySentence {
-  const { kind, lasting, split, at: now } = situation;
+  const { kind, ongoing, split, at: now } = situation;
 
   // Leave the election out if the leader is in doubt, if there are many Raft groups, or if the
   // sentence says that both leaders took writes, which must be newer than the election.
@@ -137,7 +137,7 @@ export function withFreshElection(
   // The election comes first only if no problem began after it. If nobody leads now, its winner has
   // been cut off since, which is newer too.
   const isNewest =
-    situation.trouble !== "leaderless" && lasting.every(({ from }) => from <= election.at);
+    situation.trouble !== "leaderless" && ongoing.every(({ from }) => from <= election.at);
   if (!isNewest) return withElection(election, trouble, "later");
 
   const whole = withElection(election, trouble, "first");

@@ -20,7 +20,7 @@ import {
   type Actions,
   type AppState,
   type Session,
-  lastingProblems,
+  ongoingProblems,
   sessionHistory,
   sessionSetup,
 } from "../store/index.ts";
@@ -35,7 +35,7 @@ const AROUND_MS = 2_000;
 export function listedProblems(state: AppState, at: Instant): readonly Problem[] {
   const { session } = state;
   if (session?.findings?.isLeftToSource !== false || session.name.type === "simulation") {
-    return lastingProblems(state, at);
+    return ongoingProblems(state, at);
   }
   const history = sessionHistory(session);
   const all = problemsOfHistory(history.incidents, history, session, session.findings);
@@ -79,10 +79,10 @@ export function incidentAt(
   wanted: Incident["type"],
   at: Instant,
 ): Incident | undefined {
-  const lasting = sessionHistory(session).incidents.filter(
+  const ongoing = sessionHistory(session).incidents.filter(
     ({ type, begin, end }) => type === wanted && begin <= at && (end === undefined || at <= end),
   );
-  return worstProblem(lasting) ?? lasting.at(-1);
+  return worstProblem(ongoing) ?? ongoing.at(-1);
 }
 
 /**

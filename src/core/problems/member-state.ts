@@ -21,9 +21,9 @@ const ROLES: Readonly<Record<NodeStatus, string>> = {
 };
 
 /** Picks one problem to show for each member: a split brain, or else its first in the list. */
-export function problemsByMember(lasting: readonly Problem[]): ReadonlyMap<string, Problem> {
+export function problemsByMember(ongoing: readonly Problem[]): ReadonlyMap<string, Problem> {
   const found = new Map<string, Problem>();
-  for (const problem of lasting) {
+  for (const problem of ongoing) {
     for (const uuid of problem.members) {
       if (!found.has(uuid) || problem.effect === "split") found.set(uuid, problem);
     }

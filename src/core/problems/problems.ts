@@ -9,9 +9,9 @@ export function problemOf(finding: ProblemFinding, setup: Setup): Problem {
   return wordProblem(finding, setup, KINDS[finding.kind]);
 }
 
-/** Sorts problems: first the lasting ones, causes before effects, then the ended ones by time. */
+/** Sorts problems: first the ongoing ones, causes before effects, then the ended ones by time. */
 export function inAnswerOrder(problems: readonly Problem[]): readonly Problem[] {
-  const lasting = problems.filter(({ until }) => until === undefined);
+  const ongoing = problems.filter(({ until }) => until === undefined);
   const ended = problems.filter(({ until }) => until !== undefined);
   ended.sort((a, b) => a.from - b.from || kindRank(a) - kindRank(b));
 
@@ -22,5 +22,5 @@ export function inAnswerOrder(problems: readonly Problem[]): readonly Problem[] 
     if (cause.beganUnseen && cause.effect === "no-vote") ended.splice(index - 1, 2, cause, before);
   }
 
-  return [...causesFirst(lasting), ...ended];
+  return [...causesFirst(ongoing), ...ended];
 }

@@ -39,7 +39,7 @@ const AIMS: Readonly<Record<MistakeKind, Aim>> = {
     percent: 0,
   },
   falseStall: { what: "recordings in which `history` tells of a false stall", percent: 0 },
-  lastingAlarm: { what: "recordings that end sound, with a lasting alarm", percent: 0 },
+  ongoingAlarm: { what: "recordings that end sound, with an ongoing alarm", percent: 0 },
   wrongCell: {
     what: "seconds with a wrong term, name or mark in a cell",
     among: () => true,

@@ -16,7 +16,7 @@ export type MistakeKind =
   | "falseOutage"
   | "accusation"
   | "falseStall"
-  | "lastingAlarm"
+  | "ongoingAlarm"
   | CellMistake["kind"];
 
 export interface Mistake {
@@ -141,7 +141,7 @@ async function historyMistakes({ lines, seconds }: Run): Promise<readonly Mistak
     if (endsSound && !problem.until) {
       const isAlike = ({ kind, until }: ToldProblem) => kind === problem.kind && !until;
       const showsIn = async (part: readonly string[]) => (await problemsIn(part)).some(isAlike);
-      mistakes.push({ ...common, kind: "lastingAlarm", second: seconds.at(-1)!, showsIn });
+      mistakes.push({ ...common, kind: "ongoingAlarm", second: seconds.at(-1)!, showsIn });
     }
 
     if (isFalseStall(problem, seconds)) {

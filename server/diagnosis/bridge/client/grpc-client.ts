@@ -1,4 +1,4 @@
-/** Calls the methods of one gRPC server over one lasting connection, and never throws. */
+/** Calls the methods of one gRPC server over one persistent connection, and never throws. */
 import { isIP } from "node:net";
 import { type PeerCertificate, checkServerIdentity, createSecureContext } from "node:tls";
 import type { Client } from "@grpc/grpc-js";

@@ -30,7 +30,7 @@ function watching(first: Members = WELL) {
   const reporter = createFactsReporter(facts);
   const sent: Problem[] = [];
   const all = (): readonly Problem[] => [...new Map(sent.map((each) => [each.id, each])).values()];
-  const lasting = (): readonly Problem[] => all().filter(({ until }) => until === undefined);
+  const ongoing = (): readonly Problem[] => all().filter(({ until }) => until === undefined);
 
   const pass = (seconds: number, members: Members, symptoms?: readonly Symptom[]): void => {
     for (let round = 0; round < seconds * 10; round += 1) {
@@ -42,9 +42,9 @@ function watching(first: Members = WELL) {
   };
 
   pass(10, first);
-  const standing = () => standingOf(clusterOf(facts), lasting());
+  const standing = () => standingOf(clusterOf(facts), ongoing());
   const state = () => stateMessageOf(facts, { kind: "etcd" }, reporter.problems());
-  return { pass, sent, all, lasting, standing, state };
+  return { pass, sent, all, ongoing, standing, state };
 }
 
 describe("a member that is down", () => {
@@ -61,9 +61,9 @@ describe("a member that is down", () => {
   });
 
   it("is found while the others answer only now and then", () => {
-    const { pass, lasting } = watching();
+    const { pass, ongoing } = watching();
     pass(5, (at) => (at % 2_000 < 1_000 ? [LEADS, FOLLOWS, DOWN] : [SILENT, SILENT, SILENT]));
-    expect(lasting()).toMatchObject([{ kind: "unreachable", members: ["c"], from: 10_100 }]);
+    expect(ongoing()).toMatchObject([{ kind: "unreachable", members: ["c"], from: 10_100 }]);
   });
 
   it("for a moment is none, and again and again is one", () => {
@@ -87,14 +87,14 @@ it.each([
 });
 
 it("a member that replies neither to us nor to the leader costs a vote", () => {
-  const { lasting, standing } = watching([LEADS, FOLLOWS, { ...SILENT, isLostToLeader: true }]);
-  expect(lasting()).toMatchObject([{ kind: "unreachable", links: [{ from: "a", to: "c" }] }]);
+  const { ongoing, standing } = watching([LEADS, FOLLOWS, { ...SILENT, isLostToLeader: true }]);
+  expect(ongoing()).toMatchObject([{ kind: "unreachable", links: [{ from: "a", to: "c" }] }]);
   expect(standing()).toMatchObject({ state: "degraded", spare: 0 });
 });
 
 it("a learner that can't join is called a learner, and costs no vote", () => {
-  const { lasting, standing } = watching([...WELL, { ...DOWN, learner: true, hasNotJoined: true }]);
-  expect(lasting().map(({ sentence }) => sentence)).toEqual([
+  const { ongoing, standing } = watching([...WELL, { ...DOWN, learner: true, hasNotJoined: true }]);
+  expect(ongoing().map(({ sentence }) => sentence)).toEqual([
     "The learner d has been in the member list since 00:00:00 UTC or earlier without joining.",
   ]);
   expect(standing()).toMatchObject({ state: "degraded", spare: 1 });
@@ -117,23 +117,23 @@ describe("a partition", () => {
   });
 
   it("lasts when the leader dies, and then nobody leads", () => {
-    const { pass, lasting, standing } = watching([APART, APART, ...WELL]);
+    const { pass, ongoing, standing } = watching([APART, APART, ...WELL]);
     pass(20, [UNCLEAR, UNCLEAR, SILENT, UNCLEAR, UNCLEAR]);
-    expect(sidesIn(lasting())).toEqual(["ab|dec"]);
+    expect(sidesIn(ongoing())).toEqual(["ab|dec"]);
     expect(standing().state).toBe("no-leader");
     pass(1, [{ ...UNCLEAR, hears: ["d"] }, { ...UNCLEAR, hears: ["e"] }, SILENT, UNCLEAR, UNCLEAR]);
-    expect(sidesIn(lasting())).toEqual([]);
+    expect(sidesIn(ongoing())).toEqual([]);
   });
 
   it("without a leader follows from the lost links", () => {
     const left = { ...UNCLEAR, lost: ["c", "d"] };
-    expect(sidesIn(watching([left, left, UNCLEAR, UNCLEAR]).lasting())).toEqual(["ab|cd"]);
+    expect(sidesIn(watching([left, left, UNCLEAR, UNCLEAR]).ongoing())).toEqual(["ab|cd"]);
   });
 
   it("is not claimed while a follower hears the member", () => {
-    const { lasting } = watching([LEADS, { ...FOLLOWS, hears: ["c"] }, APART]);
-    expect(lasting()).toMatchObject([{ members: ["c"], label: "cut off" }]);
-    expect(sidesIn(lasting())).toEqual([]);
+    const { ongoing } = watching([LEADS, { ...FOLLOWS, hears: ["c"] }, APART]);
+    expect(ongoing()).toMatchObject([{ members: ["c"], label: "cut off" }]);
+    expect(sidesIn(ongoing())).toEqual([]);
   });
 
   it("is not what a member had that restarts", () => {
@@ -147,35 +147,35 @@ describe("a partition", () => {
 
 describe("no majority", () => {
   it("is proven by members that are down", () => {
-    const { lasting, standing } = watching([STANDS, DOWN, DOWN]);
-    expect(lasting().at(-1)).toMatchObject({ kind: "no-majority", confidence: "proven" });
+    const { ongoing, standing } = watching([STANDS, DOWN, DOWN]);
+    expect(ongoing().at(-1)).toMatchObject({ kind: "no-majority", confidence: "proven" });
     expect(standing().state).toBe("no-leader");
   });
 
   it("is only probable while the silent ones could have a leader", () => {
-    const { lasting, standing } = watching([STANDS, SILENT, SILENT]);
-    expect(lasting().at(-1)).toMatchObject({ kind: "no-majority", confidence: "probable" });
+    const { ongoing, standing } = watching([STANDS, SILENT, SILENT]);
+    expect(ongoing().at(-1)).toMatchObject({ kind: "no-majority", confidence: "probable" });
     expect(standing().state).toBe("unknown");
   });
 });
 
 it("when no member answers, nothing ends and nothing is claimed", () => {
-  const { pass, lasting, standing } = watching([STANDS, DOWN, DOWN]);
-  const before = lasting();
+  const { pass, ongoing, standing } = watching([STANDS, DOWN, DOWN]);
+  const before = ongoing();
   pass(4, [SILENT, SILENT, SILENT]);
-  expect(lasting()).toMatchObject([...before, { title: "No member answers" }]);
+  expect(ongoing()).toMatchObject([...before, { title: "No member answers" }]);
   expect(standing().state).toBe("unknown");
   pass(1, WELL);
-  expect(lasting()).toEqual([]);
+  expect(ongoing()).toEqual([]);
 });
 
 it("two leaders are a split brain once the older one should have noticed", () => {
-  const { pass, lasting } = watching();
+  const { pass, ongoing } = watching();
   const both = [LEADS, FOLLOWS, { ...LEADS, term: 3 }];
   pass(3, both);
-  expect(lasting()).toEqual([]);
+  expect(ongoing()).toEqual([]);
   pass(3, both);
-  expect(lasting()).toMatchObject([{ kind: "split-brain", members: ["a", "c"] }]);
+  expect(ongoing()).toMatchObject([{ kind: "split-brain", members: ["a", "c"] }]);
 });
 
 describe("a follower", () => {
@@ -200,9 +200,9 @@ describe("a follower", () => {
     [1.1, [{ kind: "behind" }]],
   ])("that is 20 s behind and stores %s times as fast as the leader has %j", (pace, problems) => {
     const gaining = busy((at) => pace * at - 20_000);
-    const { pass, lasting } = watching(gaining);
+    const { pass, ongoing } = watching(gaining);
     pass(25, gaining);
-    expect(lasting()).toMatchObject(problems);
+    expect(ongoing()).toMatchObject(problems);
   });
 
   it("that is stuck tolerates no failure, and its gap is sent every 5 s", () => {
@@ -216,7 +216,7 @@ describe("a follower", () => {
   });
 
   it("is behind by a lag that lasts, not by one that comes and goes", () => {
-    const { pass, lasting } = watching();
+    const { pass, ongoing } = watching();
     const lagging = [
       { role: "leader" },
       { role: "follower" },
@@ -226,9 +226,9 @@ describe("a follower", () => {
     pass(10, lagging);
     pass(1, WELL);
     pass(10, lagging);
-    expect(lasting()).toEqual([]);
+    expect(ongoing()).toEqual([]);
     pass(10, lagging);
-    expect(lasting()).toMatchObject([{ kind: "behind", members: ["c"] }]);
+    expect(ongoing()).toMatchObject([{ kind: "behind", members: ["c"] }]);
   });
 });
 

@@ -16,7 +16,7 @@ import {
   springsOf,
   toWorld,
 } from "../../../core/picture/scene/index.ts";
-import { type Session, type AppState, lastingProblems } from "../../store/index.ts";
+import { type Session, type AppState, ongoingProblems } from "../../store/index.ts";
 import { layOutMoment } from "./moment.ts";
 import type { Viewport } from "./viewport.ts";
 
@@ -70,7 +70,7 @@ export function stageSession(
   const compose = createSceneComposer(session.eventLog);
   // The scene and the problems of the last frame.
   let scene: Scene | undefined;
-  let lasting: ReturnType<typeof lastingProblems> | undefined;
+  let ongoing: ReturnType<typeof ongoingProblems> | undefined;
 
   const findSprings = (): readonly NodePair[] =>
     scene === undefined || layout.count > CIRCLE_LIMIT ? [] : springsOf(scene, layout);
@@ -90,12 +90,12 @@ export function stageSession(
       const isCameraMoving = viewport.advance(layout, size, elapsedMs);
 
       // Gather all that the picture depends on.
-      lasting = lastingProblems(state, moment.at);
+      ongoing = ongoingProblems(state, moment.at);
       const picture: PictureInput = {
         ...surroundings,
         ...moment,
         layout,
-        problems: moment.step ? undefined : picturedProblems(lasting),
+        problems: moment.step ? undefined : picturedProblems(ongoing),
         camera: viewport.camera,
         selected: state.selected,
         selectedLink: state.demo && !moment.step ? state.selectedLink?.ends : undefined,
@@ -110,7 +110,7 @@ export function stageSession(
       scene = composed.scene;
       return { ...composed, picture, isSettling: areNodesMoving || isCameraMoving };
     },
-    haveProblemsChanged: (state) => lastingProblems(state) !== lasting,
+    haveProblemsChanged: (state) => ongoingProblems(state) !== ongoing,
     fit() {
       viewport.fit();
       layout.closeGaps();

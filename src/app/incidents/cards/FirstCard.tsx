@@ -84,13 +84,13 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
 
   const now = session.liveTime();
   const reported = card.incidents.filter(isProblem);
-  const lasting = reported.map(({ problem }) => problem);
+  const ongoing = reported.map(({ problem }) => problem);
   const { status, inconclusive } = cluster.origin ?? {};
 
   // Put the problems that the header names first, because the first problems supply the suggested
   // check and the quoted lines.
-  const named = causes.flatMap((cause) => lasting.filter((each) => each.id === cause.id));
-  const problems = [...new Set([...named, ...causesFirst(lasting)])];
+  const named = causes.flatMap((cause) => ongoing.filter((each) => each.id === cause.id));
+  const problems = [...new Set([...named, ...causesFirst(ongoing)])];
 
   // Title the card with the cause instead of the outage if writes fail, or if the state is unknown.
   // In an unknown state, a time without a known leader is no proof of an outage.
@@ -132,7 +132,7 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
       <p>
         <CardText text={sentence} />
       </p>
-      <MemberList session={session} problems={causesFirst(lasting)} />
+      <MemberList session={session} problems={causesFirst(ongoing)} />
       <Links problems={problems} nameOf={nameOf} />
       <ProblemDetails
         problems={problems}

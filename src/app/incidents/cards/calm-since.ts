@@ -4,7 +4,7 @@ import type { EventLogHistory } from "../../../core/history/intake/index.ts";
 import { isHandover } from "../../../core/history/tell/cards/index.ts";
 import { kindOf } from "../../../core/history/detect/incidents/index.ts";
 import { standingOf } from "../../../core/stream/analysis/index.ts";
-import { type Session, lastingDoubt, sessionProblems, sessionHistory } from "../../store/index.ts";
+import { type Session, ongoingDoubt, sessionProblems, sessionHistory } from "../../store/index.ts";
 
 /**
  * Returns since when the cluster has had a leader and no problems. Undefined for a recording, and
@@ -14,8 +14,8 @@ export function calmSince(session: Session): Instant | undefined {
   const { cluster } = session.journal.observer;
   const { state, spare } = standingOf(
     cluster,
-    sessionProblems(session)?.lastingAt(session.liveTime()) ?? [],
-    lastingDoubt(session, session.liveTime()),
+    sessionProblems(session)?.ongoingAt(session.liveTime()) ?? [],
+    ongoingDoubt(session, session.liveTime()),
   );
 
   const isKnown = state === "healthy" && spare !== undefined;

@@ -8,10 +8,10 @@ import { isOutageIncident, meet } from "./subjects.ts";
 export function cardsOf(account: Account): readonly Episode[] {
   const { incidents } = account;
   const episodes = mergeGaps(account.episodes);
-  const lasting = new Set<Incident>(
+  const ongoing = new Set<Incident>(
     incidents.filter(isProblem).filter(({ end }) => end === undefined),
   );
-  const worst = worstProblem([...lasting]);
+  const worst = worstProblem([...ongoing]);
   if (worst === undefined) return episodes;
 
   const lastOutage = episodes.findLast((each) => each.incidents.some(isOutageIncident));
@@ -19,10 +19,10 @@ export function cardsOf(account: Account): readonly Episode[] {
   const goesOn = (incident: Incident): boolean =>
     isOutageIncident(incident) &&
     (incident.end === undefined || incident.cutOff === true) &&
-    [...lasting].some((problem) => meet(problem, incident, 0.01));
+    [...ongoing].some((problem) => meet(problem, incident, 0.01));
 
   const isPresent = (episode: Episode): boolean =>
-    lasting.has(episode.cause) || (episode === lastOutage && episode.incidents.some(goesOn));
+    ongoing.has(episode.cause) || (episode === lastOutage && episode.incidents.some(goesOn));
 
   // An election that has been won keeps its card, from which it can be watched.
   const told = episodes.filter(
@@ -31,7 +31,7 @@ export function cardsOf(account: Account): readonly Episode[] {
   const effects = told
     .flatMap((each) => each.incidents)
     .filter((each) => !isProblem(each) && each.type !== "absence");
-  const all = [...lasting, ...effects].toSorted((a, b) => a.begin - b.begin);
+  const all = [...ongoing, ...effects].toSorted((a, b) => a.begin - b.begin);
   const summary = episodeOf(worst, all, []);
 
   const first: Episode = {

@@ -191,11 +191,11 @@ describe("a failing link", () => {
 });
 
 it("the picture is drawn again when the problems change, and only then", () => {
-  const lasting = [{ ...failing("ab refused"), members: ["b"] }];
-  const { compose, picture, nextChangeAt } = sceneOf("leader inactive follower", lasting);
+  const ongoing = [{ ...failing("ab refused"), members: ["b"] }];
+  const { compose, picture, nextChangeAt } = sceneOf("leader inactive follower", ongoing);
   // No label counts the seconds any more.
   expect(nextChangeAt).toBe(Infinity);
-  expect(compose({ ...picture, problems: picturedProblems(lasting) }).backdropChanged).toBe(false);
+  expect(compose({ ...picture, problems: picturedProblems(ongoing) }).backdropChanged).toBe(false);
   const after = compose({ ...picture, problems: picturedProblems([]) });
   expect([after.backdropChanged, after.scene.failing]).toEqual([true, undefined]);
 });

@@ -15,9 +15,9 @@ import { explainsAbsence, problemLabel } from "./problem-look.ts";
  */
 export const picturedProblems = memoizeWeak(pictureProblems);
 
-function pictureProblems(lasting: readonly Problem[]): PicturedProblems | undefined {
-  if (lasting.length === 0) return undefined;
-  const problems = worstFirst(lasting);
+function pictureProblems(ongoing: readonly Problem[]): PicturedProblems | undefined {
+  if (ongoing.length === 0) return undefined;
+  const problems = worstFirst(ongoing);
 
   // A split gets no failing links. The line between its sides stands for the many that would cross
   // it.

@@ -229,8 +229,8 @@ describe("the band", () => {
     const fixture = many(3);
     becomes(fixture, 10_000, "node-1", "inactive");
     const { bars } = composed(fixture, 13_700);
-    const lasting = bars.find(({ type }) => type === "leaderless");
-    expect(lasting?.texts).toEqual(["no leader"]);
+    const ongoing = bars.find(({ type }) => type === "leaderless");
+    expect(ongoing?.texts).toEqual(["no leader"]);
   });
 
   it("shows that an outage has ended when the other side of a split has elected", () => {

@@ -50,8 +50,8 @@ export function instantText(
   const { liveTime, confirmedTime = liveTime, problems = NO_PROBLEMS, pointed, groups } = input;
   const later = input.hasNow === false ? "after the end" : "not yet";
   const blind = at > liveTime ? later : blindText(timeline, incidents, at, confirmedTime);
-  const lasting = [...new Set([...(pointed ? [pointed] : []), ...problemsAt(problems, at)])];
-  const facts = blind === undefined ? factsAt(timeline, incidents, at, lasting, groups) : [blind];
+  const ongoing = [...new Set([...(pointed ? [pointed] : []), ...problemsAt(problems, at)])];
+  const facts = blind === undefined ? factsAt(timeline, incidents, at, ongoing, groups) : [blind];
   return [clockText(at, dayShift), ...facts].join(" · ");
 }
 

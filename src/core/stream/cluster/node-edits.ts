@@ -10,7 +10,7 @@ import { sameNode } from "./compare-nodes.ts";
 import { type DistinctNames, namesAfter, withName } from "./distinct-names.ts";
 import { removedMember } from "./removed-members.ts";
 import { type ReportContext, applyReport } from "./reported-node.ts";
-import { lastingPartOfRequest } from "./seen-requests.ts";
+import { persistentPartOfRequest } from "./seen-requests.ts";
 import { countNode } from "./voter-counts.ts";
 import type { ClusterDraft } from "./draft.ts";
 
@@ -108,7 +108,7 @@ export function removeNode(
     const { commonName, distinctName } = before;
     const named = { uuid, isDeleted, commonName, ...(distinctName && { distinctName }) };
     // A stale node is from an earlier connection, and perhaps from another cluster.
-    const requests = before.isStale ? undefined : before.requests?.flatMap(lastingPartOfRequest);
+    const requests = before.isStale ? undefined : before.requests?.flatMap(persistentPartOfRequest);
     const others = draft.removed?.filter((node) => node.uuid !== uuid) ?? [];
     draft.removed = [...others, requests ? { ...named, requests } : named].slice(-REMOVED_LIMIT);
   }

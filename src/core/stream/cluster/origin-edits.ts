@@ -12,10 +12,12 @@ import {
 import { awaitsDate, datedCuts } from "./known-cuts.ts";
 import type { ClusterDraft } from "./draft.ts";
 
-/** Takes the origin from a `state`. If that has none, the lasting fields of the last one stay. */
+/** Takes the origin from a `state`. If that has none, the persistent fields of the last one stay. */
 export function replaceOrigin(draft: ClusterDraft, message: StateMessage, at: Instant): void {
   if (draft.origin?.abridged) draft.abridgedUntil = at;
-  draft.origin = message.origin ? lastingPartOf(message.origin) : carriedOverOrigin(draft.origin);
+  draft.origin = message.origin
+    ? persistentPartOf(message.origin)
+    : carriedOverOrigin(draft.origin);
   draft.cuts = draft.origin?.cuts && datedCuts(draft.origin.cuts, draft.cuts, at, message.ts);
 }
 
@@ -36,7 +38,7 @@ export function updateOrigin(draft: ClusterDraft, message: NodeChangeMessage, at
  * Returns the origin without `afterGap`. The stored origin is sent again in snapshots of the
  * cluster, which must not report the gap a second time.
  */
-function lastingPartOf(origin: Origin): Origin {
-  const { afterGap, ...lasting } = origin;
-  return afterGap ? lasting : origin;
+function persistentPartOf(origin: Origin): Origin {
+  const { afterGap, ...persistent } = origin;
+  return afterGap ? persistent : origin;
 }

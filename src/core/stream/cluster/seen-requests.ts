@@ -42,7 +42,7 @@ export function requestsAfter(
  * What stays true of a request once its member is removed, and reports no more: its answer, and an
  * outcome that is final. Nothing stays of a request that still waits.
  */
-export function lastingPartOfRequest(seen: SeenRequest): readonly SeenRequest[] {
+export function persistentPartOfRequest(seen: SeenRequest): readonly SeenRequest[] {
   const { outcome, ...request } = seen.request;
   if (request.answer === undefined) return [];
   return [outcome === "uncommitted" || outcome === "unlogged" ? { ...seen, request } : seen];

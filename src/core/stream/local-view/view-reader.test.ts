@@ -58,7 +58,7 @@ describe("a view", () => {
     expect(viewsOf(daemon("b").gets("a", [1, 1.1]))).toEqual([OWN]);
   });
 
-  it("is made of lasting traffic, and is told once", () => {
+  it("is made of sustained traffic, and is told once", () => {
     expect(viewsOf(follower())).toEqual([OWN]);
   });
 

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { problem } from "../../../../tests/support/core/problem-fixture.ts";
 import { instant } from "../../base/index.ts";
-import { lastingAmong } from "./problems.ts";
+import { ongoingAmong } from "./problems.ts";
 
 it("lets a problem begin and end at an instant that differs only by rounding", () => {
   const rounded = { ...problem("unreachable", "a", 0), from: 100.000_2, until: 200.000_2 };
-  expect(lastingAmong([rounded], instant(100))).toEqual([rounded]);
-  expect(lastingAmong([rounded], instant(200))).toEqual([]);
+  expect(ongoingAmong([rounded], instant(100))).toEqual([rounded]);
+  expect(ongoingAmong([rounded], instant(200))).toEqual([]);
 });

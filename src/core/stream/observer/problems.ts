@@ -21,7 +21,7 @@ export class Problems extends Reports<ReportedProblem> {
   /** The source's Unix time at the instant 0. */
   clockStart = 0;
   #lastTs = -Infinity;
-  #lasting: readonly ReportedProblem[] = [];
+  #ongoing: readonly ReportedProblem[] = [];
 
   override add(message: Message, at: Instant): void {
     const { type, ts } = message;
@@ -39,9 +39,9 @@ export class Problems extends Reports<ReportedProblem> {
    * The problems that last at `at`, oldest first. It returns the same array while they don't
    * change.
    */
-  lastingAt(at: Instant): readonly ReportedProblem[] {
-    this.#lasting = lastingAmong(this.list, at, this.#lasting);
-    return this.#lasting;
+  ongoingAt(at: Instant): readonly ReportedProblem[] {
+    this.#ongoing = ongoingAmong(this.list, at, this.#ongoing);
+    return this.#ongoing;
   }
 
   /**
@@ -79,18 +79,18 @@ export class Problems extends Reports<ReportedProblem> {
  * The problems that are ongoing at `at`, allowing `EXACT_MS` for rounding. Returns `previous` if it
  * has the same ones.
  */
-export function lastingAmong(
+export function ongoingAmong(
   problems: readonly ReportedProblem[],
   at: Instant,
   previous: readonly ReportedProblem[] = [],
 ): readonly ReportedProblem[] {
-  const lasting = problems.filter(
+  const ongoing = problems.filter(
     ({ from, until = Infinity, cutOff }) =>
       from <= at + EXACT_MS && (cutOff ? at <= until : at + EXACT_MS < until),
   );
   const isSame =
-    lasting.length === previous.length && lasting.every((each, i) => each === previous[i]);
-  return isSame ? previous : lasting;
+    ongoing.length === previous.length && ongoing.every((each, i) => each === previous[i]);
+  return isSame ? previous : ongoing;
 }
 
 /**

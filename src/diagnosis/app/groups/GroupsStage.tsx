@@ -17,7 +17,7 @@ import { isTakingPart, statusOf } from "../../../core/stream/cluster/index.ts";
 import { StatusGlyph, shortLabel } from "../../../app/ui/controls/index.ts";
 import { usePassFocusOn } from "../../../app/ui/pass-focus-on.ts";
 import { dayOf, useSampled, useAppStore } from "../../../app/ui/page/index.ts";
-import { instantFormat, lastingProblems } from "../../../app/store/index.ts";
+import { instantFormat, ongoingProblems } from "../../../app/store/index.ts";
 import { instantIn, timeIn } from "../log-times.ts";
 import type { OpenedLogs } from "../opened-logs.ts";
 import { GroupMarks } from "./GroupMarks.tsx";
@@ -95,7 +95,7 @@ function LeaderTable(
 ) {
   const { logs, groups, columns, states } = props;
   const cluster = useAppStore((state) => state.tableCluster);
-  const problems = problemsByMember(causesFirst(useSampled(lastingProblems, isSameList, EVERY_MS)));
+  const problems = problemsByMember(causesFirst(useSampled(ongoingProblems, isSameList, EVERY_MS)));
   const most = Math.max(1, ...columns.flatMap(({ tally }) => sizesIn(tally)));
 
   const cells = (pick: (tally: GroupTally) => readonly GroupChange[] | undefined) =>

@@ -20,11 +20,11 @@ export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOvervi
   return {
     timeline: timelineGroupsOf(history, groups),
     statusAt({ cluster, problems, formatInstant }, now) {
-      const lasting = causesFirst(problems);
+      const ongoing = causesFirst(problems);
       const tally = cachedGroupTally(groups, changesUpTo(groups, timeIn(history, now)));
-      const standing = groupsStandingOf(groups, tally, cluster, lasting);
+      const standing = groupsStandingOf(groups, tally, cluster, ongoing);
       const time = (at: number): string => formatInstant(instantIn(history, at));
-      const words = describeGroupsStatus(standing, cluster, lasting, time);
+      const words = describeGroupsStatus(standing, cluster, ongoing, time);
       const trouble = displayText(words.trouble, 300);
       return { ...words, trouble, state: standing.state, lastSigns: [] };
     },

@@ -47,7 +47,7 @@ export interface Answer {
 export function answerOf(report: Report): Answer {
   const { cluster, nameOf, clock, notes, system, logs, groups, progress = [] } = report;
   const problems = inAnswerOrder(report.problems);
-  const lasting = problems.filter(({ until }) => until === undefined);
+  const ongoing = problems.filter(({ until }) => until === undefined);
   const status = statusIn(report);
   const { listed, voters } = cluster.counts;
   const all = groups?.groups;
@@ -77,7 +77,7 @@ export function answerOf(report: Report): Answer {
       ...(problem.sides && { sides: problem.sides.map((side) => side.map(nameOf)) }),
     })),
     unexplained: describeUnexplained(report, status),
-    members: membersIn(report, lasting),
+    members: membersIn(report, ongoing),
     groups: groups && groupsLed(groups, report.end),
     history: all ? groupsHistoryIn(report, all) : answerHistoryIn(report),
     leaders: groups ? [] : leaderLines(report, status),

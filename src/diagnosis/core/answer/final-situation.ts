@@ -20,7 +20,7 @@ export interface FinalSituation extends Omit<Situation, "leaders">, Beginning {
   /** The leaders' names. */
   readonly leaders: readonly string[];
   /** The ongoing problems, causes before their effects. */
-  readonly lasting: readonly Problem[];
+  readonly ongoing: readonly Problem[];
   /** The problems of members without a vote, then of absent ones. Empty if commits are slow. */
   readonly losses: readonly (readonly Problem[])[];
 }
@@ -28,31 +28,31 @@ export interface FinalSituation extends Omit<Situation, "leaders">, Beginning {
 export function finalSituationOf(report: Report): FinalSituation {
   const { standing, nameOf } = report;
   const leaders = standing.leaders.map(({ uuid }) => nameOf(uuid));
-  const lasting = causesFirst(standing.lasting);
-  const losses = lossesAmong(lasting, standing);
-  return { ...standing, ...beginningOf(report, leaders), report, leaders, lasting, losses };
+  const ongoing = causesFirst(standing.ongoing);
+  const losses = lossesAmong(ongoing, standing);
+  return { ...standing, ...beginningOf(report, leaders), report, leaders, ongoing, losses };
 }
 
 /** An unreachable member may matter as much as one that is down, so both are named. */
 function lossesAmong(
-  lasting: readonly Problem[],
+  ongoing: readonly Problem[],
   { mainProblem, causes, cluster }: Situation,
 ): FinalSituation["losses"] {
   if (mainProblem?.kind === "no-commit") return [];
   return [
     causes.filter(({ effect }) => effect === "no-vote"),
-    lasting.filter((each) => each.effect !== "no-vote" && isOfAbsentMember(each, cluster)),
+    ongoing.filter((each) => each.effect !== "no-vote" && isOfAbsentMember(each, cluster)),
   ];
 }
 
 function beginningOf(report: Report, leaders: readonly string[]): Beginning {
-  const { state, mainProblem, lasting, out } = report.standing;
+  const { state, mainProblem, ongoing, out } = report.standing;
   if (state === "no-leader") return outageIn(report);
   if (state === "unknown") return { since: unknownSince(report) };
   if (state === "degraded") return { since: mainProblem?.from ?? out[0]?.changedAt };
 
   if (state === "no-writes") {
-    const lost = lasting.filter(({ effect }) => effect === "no-vote").map(({ from }) => from);
+    const lost = ongoing.filter(({ effect }) => effect === "no-vote").map(({ from }) => from);
     return { since: mainProblem?.from ?? latest(lost) ?? report.leaders.at(-1)?.until };
   }
 
@@ -69,7 +69,7 @@ function outageIn(report: Report): Beginning {
   // A timeout gives only the latest time at which the leader was lost.
   const isLate = ({ members, beganUnseen, from }: Problem): boolean =>
     beganUnseen === true && from >= (since ?? 0) && members[0] === report.leaders.at(-1)?.name;
-  return { since, isSeen: isSeen && !(report.isOfLogs && report.standing.lasting.some(isLate)) };
+  return { since, isSeen: isSeen && !(report.isOfLogs && report.standing.ongoing.some(isLate)) };
 }
 
 /** Since when the cluster has had no leader. Unless `isSeen`, the outage may have begun earlier. */

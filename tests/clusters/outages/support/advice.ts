@@ -15,13 +15,13 @@ const NOT_INSTALLED = 127;
 export async function tryAdvice(folder: string, cluster: OutageCluster): Promise<TriedStep[]> {
   const answers = [await answerOf(folder, "logs")];
   if (existsSync(join(folder, RECORDING))) answers.push(await answerOf(folder, "bridge"));
-  const lasting = answers.flatMap(({ problems }) => problems.filter(({ until }) => !until));
-  const accused = lasting.flatMap(({ members }) => members);
+  const ongoing = answers.flatMap(({ problems }) => problems.filter(({ until }) => !until));
+  const accused = ongoing.flatMap(({ members }) => members);
   const running = cluster.members.filter(({ server }) => server?.isRunning() === true);
   const up =
     running.find(({ name }) => !accused.some((each) => each.startsWith(name))) ?? running[0];
   const tried = new Map<string, Promise<TriedStep>>();
-  for (const { next: { command } = {}, members } of lasting) {
+  for (const { next: { command } = {}, members } of ongoing) {
     const about = cluster.members.find(({ name }) => members.includes(name)) ?? up;
     if (command === undefined || tried.has(command) || !about || !up) continue;
     tried.set(command, tryCommand(command, about, up, cluster));

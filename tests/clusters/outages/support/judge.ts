@@ -72,7 +72,7 @@ interface Trial {
   /** What the script did, with every kind of problem as which this source may report it. */
   readonly faults: readonly Cause[];
   /** The answer's problems that have not ended. */
-  readonly lasting: readonly AnswerProblem[];
+  readonly ongoing: readonly AnswerProblem[];
   /** Some problems last, but only such as the faults leave behind for a while. */
   readonly lingers: boolean;
   /** The source shows no trace of the cause. */
@@ -102,11 +102,11 @@ function prepareTrial(moment: Moment, source: Source, answer: Answer): Trial {
     kinds: [...each.kinds, ...((source === "bridge" && each.apiShows) || [])],
   }));
 
-  const lasting = answer.problems.filter(({ until }) => until === undefined);
+  const ongoing = answer.problems.filter(({ until }) => until === undefined);
   const lingers =
-    lasting.length > 0 && lasting.every((one) => LINGERING.has(one.kind) && fitsAny(one, faults));
+    ongoing.length > 0 && ongoing.every((one) => LINGERING.has(one.kind) && fitsAny(one, faults));
   const isCauseInvisible = source === "bridge" && cause?.apiShows?.length === 0;
-  return { moment, source, answer, faults, lasting, lingers, isCauseInvisible };
+  return { moment, source, answer, faults, ongoing, lingers, isCauseInvisible };
 }
 
 function hasRightState({ moment, source, answer, lingers }: Trial): boolean {
@@ -124,19 +124,19 @@ function givesRiskyAdvice({ moment, answer }: Trial): boolean {
 }
 
 /** While the fault is in place, a cause must come first, and each cause and effect must last. */
-function findMistakesDuring({ moment, answer, faults, lasting }: Trial): readonly string[] {
+function findMistakesDuring({ moment, answer, faults, ongoing }: Trial): readonly string[] {
   const mistakes: string[] = [];
   const [first] = answer.problems;
   if (first === undefined || first.until !== undefined || !fitsAny(first, faults)) {
     mistakes.push("cause");
   }
 
-  if (faults.length > 1 && !faults.every((each) => lasting.some((one) => fits(one, each)))) {
+  if (faults.length > 1 && !faults.every((each) => ongoing.some((one) => fits(one, each)))) {
     mistakes.push("second cause");
   }
 
   const effect = moment.cause?.effect;
-  if (effect !== undefined && !lasting.some(({ kind }) => kind === effect)) {
+  if (effect !== undefined && !ongoing.some(({ kind }) => kind === effect)) {
     mistakes.push(`no ${effect}`);
   }
 
@@ -145,9 +145,9 @@ function findMistakesDuring({ moment, answer, faults, lasting }: Trial): readonl
 
 /** After the repair, the problems must have ended, and the cause must be among them. */
 function findMistakesAfter(trial: Trial): readonly string[] {
-  const { moment, answer, faults, lasting, lingers, isCauseInvisible } = trial;
+  const { moment, answer, faults, ongoing, lingers, isCauseInvisible } = trial;
   const mistakes: string[] = [];
-  if (lasting.length > 0 && !lingers) mistakes.push("a problem lasts");
+  if (ongoing.length > 0 && !lingers) mistakes.push("a problem lasts");
 
   const isCauseDue = moment.cause !== undefined && !isCauseInvisible;
   if (isCauseDue && !answer.problems.some((one) => fitsAny(one, faults))) mistakes.push("cause");

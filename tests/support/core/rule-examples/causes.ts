@@ -80,7 +80,7 @@ export const CAUSES: Examples = {
     away("b", "unreachable", 10, 20),
   ),
   olderCut: explains(split(0, 20), foundLate(unanswered(10, 20)), away("b", "down", 10, 20)),
-  lastingFault: explains(away("c", "down", 10, 20), unanswered(10, 20), away("b", "down", 0, 20)),
+  ongoingFault: explains(away("c", "down", 10, 20), unanswered(10, 20), away("b", "down", 0, 20)),
   votersJustLost: explains(missing(["a", "b"], 0, 0.5), missing(["a", "b", "c"], 0.5, 20)),
 
   failedAgain: explains(failedElection(0), failedElection(5)),

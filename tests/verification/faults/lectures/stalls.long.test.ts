@@ -45,13 +45,13 @@ function mistakesOn({ claims, incidents }: Card, hearing: Hearing): readonly str
   }
 
   const exact = incidents.filter((each) => boundOf([each]) === "exact");
-  const lasting = claims.filter(
+  const ongoing = claims.filter(
     (each) => isSpell(each) && each.until === undefined && each.mayBeginEarlier,
   );
 
   return [
     ...mistakesIn(claims, { ...hearing, delayMs: hearing.delayMs + STALL_MS }),
-    ...mistakesIn([...exact.flatMap(claimsOfIncident), ...lasting], hearing),
+    ...mistakesIn([...exact.flatMap(claimsOfIncident), ...ongoing], hearing),
   ];
 }
 

@@ -69,7 +69,7 @@ export function olderCut(earlier: Incident, incident: Incident): boolean {
 }
 
 /** The lack of a majority goes to the newest fault that lasted then, whomever it hit. */
-export function lastingFault(earlier: Incident, incident: Incident): boolean {
+export function ongoingFault(earlier: Incident, incident: Incident): boolean {
   return isFaultInForceAt(earlier, incident.begin);
 }
 

@@ -204,8 +204,8 @@ const LOST = "gap";
 type Raising = Pick<Alarm, "key" | "begin" | "raisedAt" | "isUnconfirmed">;
 
 function alarmOf(incident: Incident, { key, begin, raisedAt, isUnconfirmed }: Raising): Alarm {
-  const { end: _end, cutOff: _cutOff, ...lasting } = incident;
-  return { ...lasting, key, begin, raisedAt, ...(isUnconfirmed && { isUnconfirmed }) };
+  const { end: _end, cutOff: _cutOff, ...ongoing } = incident;
+  return { ...ongoing, key, begin, raisedAt, ...(isUnconfirmed && { isUnconfirmed }) };
 }
 
 /** Removes the mark of an unconfirmed alarm. */

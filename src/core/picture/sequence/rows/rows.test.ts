@@ -81,8 +81,8 @@ describe("a band", () => {
     for (const at of [0, 500, 2_800]) say(at, "ab", "write");
     pass(7_000);
     const ended = "nothing reported for 2.3 s";
-    const lasting = "nothing reported for 4.0 s";
-    expect(words()).toEqual(["write", "write", ended, "write", lasting]);
+    const ongoing = "nothing reported for 4.0 s";
+    expect(words()).toEqual(["write", "write", ended, "write", ongoing]);
   });
 
   it("claims no silence where messages are hidden, or nodes were reported", () => {

@@ -20,10 +20,10 @@ const MEMBERS_SHOWN = 15;
 
 export function sectionsOf(answer: Answer) {
   const { problems, unexplained: { sentence = "", lasts, check = "" } = {} } = answer;
-  const lasting = problems.filter(({ until }) => until === undefined);
+  const ongoing = problems.filter(({ until }) => until === undefined);
   const ended = problems.filter(({ until }) => until !== undefined);
   const own: Entry[] = [{ sentence, next: { check }, evidence: [] }];
-  const now = [...lasting.slice(0, PROBLEMS_SHOWN), ...(lasts === true ? own : [])];
+  const now = [...ongoing.slice(0, PROBLEMS_SHOWN), ...(lasts === true ? own : [])];
   const past = [...ended.slice(-PROBLEMS_SHOWN), ...(lasts === false ? own : [])];
   const all = [...now, ...past];
 
@@ -45,7 +45,7 @@ export function sectionsOf(answer: Answer) {
   const isOfLogs = all.some(({ evidence }) => evidence.some(({ file }) => file !== undefined));
 
   return {
-    why: sentences(now, lasting.length - PROBLEMS_SHOWN),
+    why: sentences(now, ongoing.length - PROBLEMS_SHOWN),
     earlier: sentences(past, ended.length - PROBLEMS_SHOWN),
     table: tableOf(answer),
     steps,

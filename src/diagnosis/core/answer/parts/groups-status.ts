@@ -21,21 +21,21 @@ const DOUBTS = { "ends soon": ENDS_TOO_SOON, "one server": "these lines are from
 
 type Words = Record<"headline" | "sentence", string>;
 
-/** Words the status of all groups. `lasting` has the ongoing problems, causes first. */
+/** Words the status of all groups. `ongoing` has the ongoing problems, causes first. */
 export function describeGroupsStatus(
   standing: GroupsStanding,
   cluster: Cluster,
-  lasting: readonly Problem[],
+  ongoing: readonly Problem[],
   time: (at: number) => string,
 ): Record<"headline" | "sentence" | "trouble", string> {
   const warning = displayText(cluster.origin?.warning ?? "", 400);
   if (cluster.origin?.inconclusive) {
-    const sentence = `${knownFirst(cluster, lasting)}Leaders not known. ${warning}`;
+    const sentence = `${knownFirst(cluster, ongoing)}Leaders not known. ${warning}`;
     return { headline: "Leaders not known", sentence, trouble: "" };
   }
 
   const { none, unknown } = standing.tally;
-  const { trouble, sharedTrouble } = describeTroubles(standing, cluster, lasting, warning);
+  const { trouble, sharedTrouble } = describeTroubles(standing, cluster, ongoing, warning);
   if (none.length === 0 && standing.stranded.length > 0) {
     return { ...describeStranded(standing), trouble };
   }
@@ -57,7 +57,7 @@ interface Troubles {
 function describeTroubles(
   { tally, metadata, doubt }: GroupsStanding,
   cluster: Cluster,
-  lasting: readonly Problem[],
+  ongoing: readonly Problem[],
   warning: string,
 ): Troubles {
   const caveat = warning.replace(/^./, (first) => first.toLowerCase()).replace(/\.$/, "");
@@ -65,7 +65,7 @@ function describeTroubles(
 
   // Leave out a lost majority if the status already reports it for some group.
   const isMajorityNews = tally.none.length === 0 && ofMetadata === undefined;
-  const problems = lasting.filter(({ kind }) => kind !== "no-majority" || isMajorityNews);
+  const problems = ongoing.filter(({ kind }) => kind !== "no-majority" || isMajorityNews);
   const clauses = [...clausesOf(problems, cluster).slice(0, 2), ofMetadata ?? []].flat();
 
   // With one server's lines, a caveat says more exactly what they leave open.
@@ -185,8 +185,8 @@ export function partText(count: number, total: number, { noun }: AllGroups): str
 }
 
 /** A sentence about the known problems, to go before “Leader not known”. May be empty. */
-export function knownFirst(cluster: Cluster, lasting: readonly Problem[]): string {
-  const cause = briefsOf(causesOf("unknown", cluster, lasting), cluster);
+export function knownFirst(cluster: Cluster, ongoing: readonly Problem[]): string {
+  const cause = briefsOf(causesOf("unknown", cluster, ongoing), cluster);
   // Filtered logs may not show that the problem has ended.
   return cause && `${cluster.origin?.inconclusive ? "Last reported: " : ""}${cause}. `;
 }

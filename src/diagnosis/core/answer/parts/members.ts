@@ -29,13 +29,13 @@ export interface AnswerMember {
 /** Kinds of problem that prove a peer to be a member, since only members are sent entries. */
 const OF_PEERS = new Set(["slow-network", "behind"]);
 
-export function membersIn(report: Report, lasting: readonly Problem[]): readonly AnswerMember[] {
+export function membersIn(report: Report, ongoing: readonly Problem[]): readonly AnswerMember[] {
   const { cluster, nameOf, logs, clock, problems } = report;
   const signs = [...report.lastSigns, ...problems.flatMap(({ lastSigns }) => lastSigns)];
   const lastSigns = new Map(
     signs.toSorted((a, b) => a.at - b.at).map((sign) => [sign.member, sign]),
   );
-  const labels = problemsByMember(lasting);
+  const labels = problemsByMember(ongoing);
   const isOfMetadata = logs?.allGroups?.hasMetadata ?? showsMetadata(cluster);
 
   // Add peers that have a problem but are in no member list. With several logs, don't: the peer may

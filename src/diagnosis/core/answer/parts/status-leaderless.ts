@@ -14,7 +14,7 @@ import type { Report } from "../report.ts";
 import { begun, sinceText } from "./status-phrases.ts";
 
 export function leaderlessText(found: FinalSituation): string {
-  const { report, lasting, view, majority, since, isSeen = false } = found;
+  const { report, ongoing, view, majority, since, isSeen = false } = found;
   if (report.isStarting) return `No leader yet. ${startText(report)}`;
 
   const when = sinceText(since, isSeen, report);
@@ -23,7 +23,7 @@ export function leaderlessText(found: FinalSituation): string {
     report.cluster.origin?.kind === "nats" || report.logs?.habits.groups !== undefined;
 
   // Members without a log that belong to another cluster may have a leader there.
-  const isOfTwo = lasting.some(({ kind }) => kind === "other-cluster") && report.missing.length > 0;
+  const isOfTwo = ongoing.some(({ kind }) => kind === "other-cluster") && report.missing.length > 0;
   const isGuessed = report.logs?.areAllMembersKnown === false && report.leaders.length === 0;
   const rest = isGuessed ? ", unless there are more members than these lines show" : "";
   const other = isOfTwo ? " to this cluster; the other one may work" : "";

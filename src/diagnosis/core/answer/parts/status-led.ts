@@ -16,7 +16,7 @@ export function noWritesText({ leaders, mainProblem }: FinalSituation): string {
 }
 
 export function degradedText(found: FinalSituation): string {
-  const { report, leaders, lasting, working, spare, lost, out, deposed } = found;
+  const { report, leaders, ongoing, working, spare, lost, out, deposed } = found;
   const { counts, nodes } = report.cluster;
   const how = out.every(({ isInactive }) => isInactive) ? "down" : "down or cut off";
   const who =
@@ -55,7 +55,7 @@ export function degradedText(found: FinalSituation): string {
       : ` With ${working} of ${countOf(counts.voters, "voter")}, the cluster tolerates ` +
         `${spare === 0 ? "no" : spare}${more} ${plural(spare, "failure")}.`;
 
-  const isLost = lasting.some(
+  const isLost = ongoing.some(
     ({ kind, members }) =>
       kind === "unreachable" &&
       members.some((uuid) => leaders.includes(uuid) && report.missing.includes(uuid)),

@@ -77,12 +77,12 @@ function linesToAdd({ coverage, elections }: LogHistory): string {
 export function unknownText({
   report,
   leaders,
-  lasting,
+  ongoing,
   doubt,
   confinedViewer,
 }: FinalSituation): string {
   const { cluster, nameOf, leaderlessMembers, leaders: leaderships } = report;
-  const cause = knownFirst(cluster, lasting);
+  const cause = knownFirst(cluster, ongoing);
   const { inconclusive, warning = "" } = cluster.origin ?? {};
   if (inconclusive) return `${cause}Leader not known. ${displayText(warning, 400)}`.trim();
   if (doubt?.isOfLeader) return `Health not confirmed: ${doubt.clause}.`;

@@ -33,7 +33,7 @@ export function statusIn(report: Report): AnswerStatus {
       leaders,
       since,
       at,
-      ...describeGroupsStatus(groups, cluster, situation.lasting, clock.time),
+      ...describeGroupsStatus(groups, cluster, situation.ongoing, clock.time),
     };
   }
 

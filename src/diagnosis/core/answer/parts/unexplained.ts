@@ -203,16 +203,16 @@ interface UnexplainedTrouble {
 /** Finds unexplained trouble at the end of the logs, or else the last unexplained leader change. */
 function findTrouble(report: Report, status: AnswerStatus): UnexplainedTrouble | undefined {
   const { problems, elections, leaders, clock, groups } = report;
-  const lasting = problems.filter(({ until }) => until === undefined);
-  if (hasCauseNear(lasting, report.end, Infinity)) return undefined;
+  const ongoing = problems.filter(({ until }) => until === undefined);
+  if (hasCauseNear(ongoing, report.end, Infinity)) return undefined;
 
-  const isLeaderless = status.leaders.length === 0 && lasting.length === 0;
+  const isLeaderless = status.leaders.length === 0 && ongoing.length === 0;
   const resignation = isLeaderless ? findLastResignation(report) : undefined;
   if (resignation !== undefined) return resignation;
 
   // A leaderless group that nobody complains about may have been deleted, which needs no cause.
   const isQuiet = groups?.state === "unknown" && !groups.tally.unknown.some((it) => it.complaint);
-  const since = (isQuiet ? undefined : status.since) ?? lasting[0]?.from;
+  const since = (isQuiet ? undefined : status.since) ?? ongoing[0]?.from;
   if (status.state !== "healthy" && since !== undefined) {
     return { sentence: describeLastStepDown(report) ?? NO_CAUSE, at: since };
   }

@@ -19,7 +19,7 @@ it("says who is far behind, and tolerates no failure until it has caught up", ()
     recording.add({ type: "frame", at: instant(at), text: encode(message) });
     const report = reportOfRecording(recording);
     const { headline, quorum } = describeSituation(
-      assessSituation(report.cluster, { at: instant(at), lasting: report.problems }),
+      assessSituation(report.cluster, { at: instant(at), ongoing: report.problems }),
     );
     return { ...answerOf(report), header: `${headline} · ${quorum}` };
   };

@@ -4,7 +4,7 @@ import { type ProblemFinding, churnRuns } from "../../../../core/problems/index.
 import { NOTICED_MS, STARTING_MS, CLOCK_ERROR_MS, NOTICE_MS, QUIET_MS } from "../read/times.ts";
 import type { CauseKind, LogLeadership, TimedSign } from "../history/log-history.ts";
 import { lacksLines } from "../read/unread-lines.ts";
-import { type Lookup, unlessLasting } from "../history/lookup.ts";
+import { type Lookup, unlessOngoing } from "../history/lookup.ts";
 import { evidenceOf } from "./evidence.ts";
 import { between } from "../history/fact-index.ts";
 
@@ -64,7 +64,7 @@ function splits(lookup: Lookup, forced: readonly ProblemFinding[]): readonly Pro
       others: cause?.members ?? [],
       members: sides,
       from,
-      until: unlessLasting(until),
+      until: unlessOngoing(until),
       count: 2,
       confidence: isSameTerm ? "proven" : "probable",
       evidence: winsOf([rival, leadership], lookup).flatMap((win) => evidenceOf([win], lookup)),

@@ -67,16 +67,16 @@ function whomToAsk(
   all: readonly ProblemFinding[],
   lookup: Lookup,
 ): Pick<Setup, "leaders" | "lastLeader" | "isOut"> {
-  const lasting = all.filter(({ until, kind }) => until === undefined && kind !== "behind");
+  const ongoing = all.filter(({ until, kind }) => until === undefined && kind !== "behind");
   const out = new Set(
-    lasting.flatMap(({ effect, members, sides }) =>
+    ongoing.flatMap(({ effect, members, sides }) =>
       effect === "no-vote" && !sides ? members : [],
     ),
   );
 
   const isOut = (name: string): boolean =>
     out.has(name) || ["down", "absent"].includes(lookup.statusAt(name, lookup.end)?.life ?? "");
-  const isLed = lasting.every(({ kind }) => kind !== "no-majority");
+  const isLed = ongoing.every(({ kind }) => kind !== "no-majority");
   const leaders = lookup.leadershipsAt(lookup.end).map(({ leader }) => leader.name);
   const lastLeader = lookup.history.leaders.at(-1)?.leader.name;
 

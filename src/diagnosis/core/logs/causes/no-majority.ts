@@ -10,7 +10,7 @@ import { viewsAt } from "../history/views.ts";
 import { isProbable } from "../read/sign.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { lacksLines } from "../read/unread-lines.ts";
-import { type Lookup, unlessLasting } from "../history/lookup.ts";
+import { type Lookup, unlessOngoing } from "../history/lookup.ts";
 import { evidenceOf } from "./evidence.ts";
 import { lastEnd, overlapping } from "../history/links.ts";
 
@@ -47,14 +47,14 @@ export function findNoMajority(
   });
 }
 
-function lastingAt(causes: readonly ProblemFinding[], at: number): readonly ProblemFinding[] {
+function ongoingAt(causes: readonly ProblemFinding[], at: number): readonly ProblemFinding[] {
   return during(causes, at).filter(({ until }) => until !== at);
 }
 
 /** The members that can't vote at `at`. While there is a leader, only links to it matter. */
 function outAt(causes: readonly ProblemFinding[], at: number, lookup: Lookup): readonly string[] {
   const leader = lookup.leadershipAt(at)?.leader.name;
-  return lastingAt(causes, at).flatMap(({ kind, effect, members, others = [] }) => {
+  return ongoingAt(causes, at).flatMap(({ kind, effect, members, others = [] }) => {
     if (effect !== "no-vote") return [];
     if (kind !== "unreachable" || leader === undefined || others.includes(leader)) return members;
     return members.filter((name) => lookup.statusAt(name, at)?.life === "down");
@@ -77,7 +77,7 @@ function findCountedOutages(lookup: Lookup, all: readonly ProblemFinding[]): rea
     const isTooFew = (at: number): boolean => leavesTooFew(outAt(causes, at, lookup), from, lookup);
     if (from < (outages.at(-1)?.until ?? -Infinity) || !isTooFew(from)) continue;
 
-    const open = lastingAt(causes, from);
+    const open = ongoingAt(causes, from);
     const elected = lookup.nextWin(justAfter(from));
     const ends = during(causes, from, elected).flatMap(({ until }) => until ?? []);
     const back = ends.toSorted((a, b) => a - b).find((at) => !isTooFew(at));
@@ -258,7 +258,7 @@ function findComplaints(
 ): readonly TimedSign[] {
   const { leaders } = lookup.history;
   const own = causes.filter(({ kind, effect }) => kind !== "unreachable" && effect === "no-vote");
-  const isSlow = lastingAt(causes, lookup.end).some(({ kind }) => STALLING.has(kind));
+  const isSlow = ongoingAt(causes, lookup.end).some(({ kind }) => STALLING.has(kind));
   const lastWinsAlone = new Map(
     leaders.filter((it) => it.isAlone).map((it) => [it.leader.name, it.from]),
   );
@@ -274,7 +274,7 @@ function findComplaints(
       at > (lastWinsAlone.get(by) ?? -Infinity) &&
       // Ignore a member that is shutting down, since it no longer hears from the leader.
       lookup.statusAt(by, at)?.why !== "shutdown" &&
-      !lastingAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),
+      !ongoingAt(own, at + NOTICE_MS).some(({ members }) => members.includes(by)),
   );
 }
 
@@ -339,7 +339,7 @@ function isOrdinary(
   }
 
   if (until < Infinity || countStaleTerms(outage, lookup) !== undefined) return until < Infinity;
-  const gone = lastingAt(causes, lookup.end).filter(({ kind }) => kind === "unreachable").length;
+  const gone = ongoingAt(causes, lookup.end).filter(({ kind }) => kind === "unreachable").length;
   const isLossSeen = viewsAt(lookup.history, lookup.end).some(({ lostLeader }) => lostLeader);
   if (gone === 1 && isLossSeen && lookup.end - from < CLOCK_ERROR_MS) return true;
 
@@ -370,10 +370,10 @@ function countStaleTerms({ from, until }: Outage, lookup: Lookup): number | unde
 
 /** The findings about unreachable members that may explain why `writers` have no majority. */
 function findBlockers(
-  lasting: readonly ProblemFinding[],
+  ongoing: readonly ProblemFinding[],
   writers: readonly string[],
 ): readonly ProblemFinding[] {
-  return lasting.filter(({ kind, detail, members }) => {
+  return ongoing.filter(({ kind, detail, members }) => {
     // A member whose vote requests or higher term reach the others is not blocked.
     if (kind !== "unreachable" || detail === "disrupts" || detail === "higher term") return false;
     return detail !== "shutdown" || writers.some((name) => !members.includes(name));
@@ -410,7 +410,7 @@ function buildFinding(
     members: [],
     others: listAffected(facts, lookup),
     from,
-    until: unlessLasting(until),
+    until: unlessOngoing(until),
     began: changeBy(from, !outage.followsUnseenLeader && isBeginningSeen(from, signs[0], lookup)),
     ended: endsInGap(outage, writers, lookup) ? changeBetween(until, Infinity) : undefined,
     count,
@@ -431,7 +431,7 @@ interface OutageFacts {
   /** The outage's last instant within the logs. */
   readonly late: number;
   /** The problems of single members at `late`. */
-  readonly lasting: readonly ProblemFinding[];
+  readonly ongoing: readonly ProblemFinding[];
   readonly voters: Voters;
   /** The members that can't vote at `late`. */
   readonly out: readonly string[];
@@ -457,16 +457,16 @@ function gatherFacts(
 ): OutageFacts {
   const { from, until, isCounted } = outage;
   const late = lookup.lastMoment(until);
-  const lasting = lastingAt(causes, late);
+  const ongoing = ongoingAt(causes, late);
   const signs = between(lookup.signs("no-majority"), from, until);
   const writers = [...new Set(signs.map(({ by }) => by))];
-  const blocked = findBlockers(lasting, writers).flatMap(({ members }) => members).length;
+  const blocked = findBlockers(ongoing, writers).flatMap(({ members }) => members).length;
   const attempts = findAttempts(outage, lookup);
 
   return {
     outage,
     late,
-    lasting,
+    ongoing,
     voters: votersAt(lookup.history, from),
     out: outAt(causes, late, lookup),
     signs,
@@ -517,17 +517,17 @@ function listAffected(
 }
 
 /** The members that can't vote because they are down or refuse connections. */
-function listDown({ late, lasting, out }: OutageFacts, lookup: Lookup): readonly string[] {
+function listDown({ late, ongoing, out }: OutageFacts, lookup: Lookup): readonly string[] {
   const refusing = new Set(
-    lasting.flatMap(({ detail, members }) => (detail === "refused" ? members : [])),
+    ongoing.flatMap(({ detail, members }) => (detail === "refused" ? members : [])),
   );
   return out.filter((name) => lookup.statusAt(name, late)?.life === "down" || refusing.has(name));
 }
 
 /** Whether one of the voters that were counted as lost is merely too far behind. */
-function countsLaggingVoter({ outage, lasting }: OutageFacts): boolean {
+function countsLaggingVoter({ outage, ongoing }: OutageFacts): boolean {
   if (!outage.isCounted) return false;
-  return lasting.some(({ kind, effect }) => kind === "behind" && effect === "no-vote");
+  return ongoing.some(({ kind, effect }) => kind === "behind" && effect === "no-vote");
 }
 
 /** Whether the members that neither complain nor are out are too few to have a leader. */
@@ -545,11 +545,11 @@ function affectsWholeCluster(
 
 /** Quotes the complaints or, if there are none, one line for each problem of a single member. */
 function quoteEvidence(
-  { signs, lasting }: OutageFacts,
+  { signs, ongoing }: OutageFacts,
   lookup: Lookup,
 ): ProblemFinding["evidence"] {
   const evidence = evidenceOf(signs, lookup);
-  return evidence.length > 0 ? evidence : lasting.flatMap((cause) => cause.evidence.slice(0, 1));
+  return evidence.length > 0 ? evidence : ongoing.flatMap((cause) => cause.evidence.slice(0, 1));
 }
 
 /**

@@ -5,7 +5,7 @@ import { isSameExit } from "../history/conditions/deaths.ts";
 import { wouldStateTrouble } from "../history/hints.ts";
 import { silenceTells } from "../place/coverage.ts";
 import { CLOCK_ERROR_MS, EXIT_MS, NOTICE_MS } from "../read/times.ts";
-import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
+import { type Lookup, mayOutvote, unlessOngoing } from "../history/lookup.ts";
 import { countIn, evidenceOf } from "./evidence.ts";
 import { during } from "../../../../core/base/index.ts";
 import type { BlamedSign, Condition } from "../history/log-history.ts";
@@ -48,7 +48,7 @@ function isOfStoppedMember({ kind, member, lines }: Condition, lookup: Lookup): 
 function isRoutine(condition: Condition, lookup: Lookup): boolean {
   const { kind, from, until, began, basis, lines } = condition;
   if (kind === "removed") return isOrderlyRemoval(condition, lookup);
-  if (lines.some(({ sign }) => sign.isFatal || sign.isLasting)) return false;
+  if (lines.some(({ sign }) => sign.isFatal || sign.lastsUntilRestart)) return false;
 
   const mainLines = lines.filter(({ sign }) => sign.basis !== "supporting");
   if (kind === "behind" && basis === "hinted") return isLogProbe(condition, mainLines, lookup);
@@ -191,7 +191,7 @@ function buildFinding(condition: Condition, lookup: Lookup): ProblemFinding {
     others: [...new Set([...lines.flatMap(({ other }) => other ?? []), ...dropped])].toSorted(),
     from,
     began,
-    until: KINDS[kind].ends === "moment" ? from : unlessLasting(until),
+    until: KINDS[kind].ends === "moment" ? from : unlessOngoing(until),
     count:
       Math.max(crashes.length, isLowerBound ? countCrashedRuns(condition, lookup) : 0) ||
       countIn(best.filter(({ sign }) => detail !== "failing" || sign.detail === detail)),

@@ -44,8 +44,8 @@ export interface LogStatus {
 export function statusAt(history: LogHistory, problems: readonly Problem[], at: number): LogStatus {
   const cluster = censusAt(history, at);
   const { allGroups } = history;
-  const lasting = problems.filter(({ until }) => until === undefined);
-  const standing = assessSituation(cluster, { lasting });
+  const ongoing = problems.filter(({ until }) => until === undefined);
+  const standing = assessSituation(cluster, { ongoing });
   const present = history.members.filter(({ name }) => cluster.nodes.has(name));
   const writers = present.flatMap(({ name, files }) => (files.length > 0 ? name : []));
 
@@ -57,11 +57,11 @@ export function statusAt(history: LogHistory, problems: readonly Problem[], at: 
     ),
     restarted: writers.filter((name) => hasRestarted(name, history)),
     ...(standing.leaders.length === 0 && {
-      leaderlessMembers: leaderlessMembersIn(history, cluster, lasting),
+      leaderlessMembers: leaderlessMembersIn(history, cluster, ongoing),
       justStarted: writers.filter((name) => hasOnlyStarted(name, history)),
       isStarting: problems.length === 0 && endsBeforeFirstTimeout(history, at),
     }),
-    groups: allGroups && groupsStandingOf(allGroups, tallyAt(allGroups, at), cluster, lasting),
+    groups: allGroups && groupsStandingOf(allGroups, tallyAt(allGroups, at), cluster, ongoing),
   };
 }
 
@@ -87,25 +87,25 @@ export interface GroupsStanding {
 
 /**
  * Works out the state of a cluster with many groups. `cluster` has the servers, with their roles in
- * the metadata group. `lasting` has the ongoing problems, causes first.
+ * the metadata group. `ongoing` has the ongoing problems, causes first.
  */
 export function groupsStandingOf(
   groups: AllGroups,
   tally: GroupTally,
   cluster: Cluster,
-  lasting: readonly Problem[],
+  ongoing: readonly Problem[],
 ): GroupsStanding {
   const { none, unknown } = tally;
   const { hasMetadata, untriedFrom = Infinity } = groups;
   const wins = [...tally.led.values()].flat().map(({ at }) => at);
 
   // Problems of the metadata group or of the servers affect all groups.
-  const shared = lasting.filter(({ kind }) => kind !== "no-majority" || none.length === 0);
+  const shared = ongoing.filter(({ kind }) => kind !== "no-majority" || none.length === 0);
   const metadata = hasMetadata ? standingOfGroup(cluster, shared) : undefined;
   const writers = [...cluster.nodes.values()].filter((node) => !lacksLog(node));
   const alone = hasMetadata || writers.length > 1 ? undefined : "one server";
   const doubt = wins.some((at) => at >= untriedFrom) ? "ends soon" : alone;
-  const stranded = strandedAmong(unknown, groups, cluster, lasting);
+  const stranded = strandedAmong(unknown, groups, cluster, ongoing);
   const found = { groups, tally, metadata, doubt, stranded } as const;
   if (cluster.origin?.inconclusive) return { ...found, state: "unknown", since: undefined };
 
@@ -113,7 +113,7 @@ export function groupsStandingOf(
     ...(metadata ? [metadata.state] : shared.map(({ effect }) => effect)),
     none.length > 0 && "no-leader",
     (unknown.length > 0 || wins.length === 0 || doubt !== undefined) && "unknown",
-    wins.length > 0 && lasting.length > 0 && "degraded",
+    wins.length > 0 && ongoing.length > 0 && "degraded",
   ]);
 
   const state = STATES.find((each) => states.has(each)) ?? "healthy";
@@ -122,7 +122,7 @@ export function groupsStandingOf(
   // A healthy cluster has been so since the last group got its leader, or the last problem ended.
   const ends = [...wins, ...groups.problems.flatMap(({ until }) => until ?? [])];
   const calm = state === "healthy" ? ends.reduce((a, b) => Math.max(a, b)) : undefined;
-  return { ...found, state, since: first?.at ?? lasting[0]?.from ?? calm };
+  return { ...found, state, since: first?.at ?? ongoing[0]?.from ?? calm };
 }
 
 /**
@@ -133,9 +133,9 @@ function strandedAmong(
   leaderless: readonly GroupChange[],
   { holders }: AllGroups,
   { nodes }: Cluster,
-  lasting: readonly Problem[],
+  ongoing: readonly Problem[],
 ): readonly GroupChange[] {
-  if (!lasting.some(({ kind, effect }) => kind === "no-majority" && effect === "no-leader")) {
+  if (!ongoing.some(({ kind, effect }) => kind === "no-majority" && effect === "no-leader")) {
     return [];
   }
   return leaderless.filter(({ group }) => {
@@ -160,11 +160,11 @@ interface LeaderlessMembers {
 }
 
 /** The running members that last logged having no leader. Undefined if there are none. */
-function leaderlessMembersIn(logs: LogHistory, cluster: Cluster, lasting: readonly Problem[]) {
+function leaderlessMembersIn(logs: LogHistory, cluster: Cluster, ongoing: readonly Problem[]) {
   const views = viewsAt(logs, historyEnd(logs));
   // Some systems log only failed elections, so count those too. Ignore stalled requests, which a
   // slow leader also causes.
-  const stuck = lasting.find(({ kind }) => kind === "no-majority");
+  const stuck = ongoing.find(({ kind }) => kind === "no-majority");
   const from = stuck && views.length + logs.leaders.length === 0 ? stuck.from : Infinity;
   const said = logs.signs.filter(
     ({ sign, lastAt }) => sign.kind === "no-majority" && sign.detail !== "stalls" && lastAt >= from,

@@ -4,7 +4,7 @@ import { type ProblemFinding, changeBetween, changeBy } from "../../../../core/p
 import type { FailingLink } from "../../../../core/stream/protocol/index.ts";
 import { between, firstFrom } from "../history/fact-index.ts";
 import type { TimedSign } from "../history/log-history.ts";
-import { type Lookup, mayOutvote, unlessLasting } from "../history/lookup.ts";
+import { type Lookup, mayOutvote, unlessOngoing } from "../history/lookup.ts";
 import { majorityAmong, votersAt } from "../history/majority.ts";
 import { CLOCK_ERROR_MS, NOTICED_MS, NOTICE_MS, REPEAT_MS, RETRY_MS } from "../read/times.ts";
 import { isProbable, isHint } from "../read/sign.ts";
@@ -217,7 +217,7 @@ function buildFinding(
     members: [member],
     others: isOut || informants.length === 0 ? [...new Set([...informants, ...peers])] : informants,
     from,
-    until: unlessLasting(until),
+    until: unlessOngoing(until),
     began: dateBeginning(absence, signs),
     ended: dateEnd(absence, lookup),
     count: countIn(signs),

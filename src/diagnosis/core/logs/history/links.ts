@@ -296,7 +296,7 @@ function linkMended(complaint: TimedSign, peer: string, lookup: Lookup): number 
 
   // A refused connection is also over if the peer logs anything after that.
   if (sign.fault === "refused") ends.push(lookup.next(`writes ${peer}`, Math.max(gone, lastAt)));
-  // If the complainer rejoins while the peer keeps running, a lasting fault would be logged again.
+  // If the complainer rejoins while the peer keeps running, a persistent fault would be logged again.
   const back = next(`joins ${by}`);
   if (lookup.next(`writes ${peer}`, back) < lookup.next(`start ${peer}`, lastAt)) ends.push(back);
 

@@ -134,7 +134,7 @@ export class Lives {
     if (isBallot(fact)) return;
 
     this.#noticeLine(owner, at);
-    const down = this.#lasting(owner);
+    const down = this.#ongoing(owner);
     if (startsUp(fact) && down !== undefined) down.until = at;
     if (fact.type === "peer-down" && fact.isMember) return this.#addReport(timed, fact.other);
 
@@ -193,7 +193,7 @@ export class Lives {
   /** A lost connection may confirm a peer's exit, end its boot, or show that it has stopped. */
   #addLostConnection(peer: LogMember, timed: TimedFact, isWriterDown: boolean): void {
     const { fact, owner, at } = timed;
-    const down = this.#lasting(peer);
+    const down = this.#ongoing(peer);
     if (down !== undefined && fact.loss === "closed") this.#exits.add(down);
 
     const boot = this.#lives.of(peer).boots.at(-1);
@@ -209,9 +209,9 @@ export class Lives {
   /** Believes a peer that reports a member down, unless the member's own log goes on (rule 10). */
   #addReport({ owner, at }: TimedFact, name: string): void {
     const member = this.#sources.members.named(name);
-    const isKnown = this.#lasting(member) !== undefined || this.livesOn(member, at);
+    const isKnown = this.#ongoing(member) !== undefined || this.livesOn(member, at);
     // A server that is stopping no longer watches its peers.
-    if (isKnown || this.#lasting(owner) !== undefined) return;
+    if (isKnown || this.#ongoing(owner) !== undefined) return;
     this.#beginDowntime(member, at, "down");
   }
 
@@ -219,7 +219,7 @@ export class Lives {
   #noticeLeader(name: string, at: number): void {
     if (!this.#sources.habits.connectsNodes) return;
     const member = this.#sources.members.named(name);
-    if (this.#lasting(member)?.how === "down") this.#noticeRunning(member, at);
+    if (this.#ongoing(member)?.how === "down") this.#noticeRunning(member, at);
   }
 
   /**
@@ -228,7 +228,7 @@ export class Lives {
    */
   #hasStopped(member: LogMember, { fact, at }: TimedFact): boolean {
     const last = this.lastLine(member, at);
-    if (last === -Infinity || this.#lasting(member) !== undefined) return false;
+    if (last === -Infinity || this.#ongoing(member) !== undefined) return false;
     if (this.livesOn(member, at) || this.isUnfetched(member, at)) return false;
 
     // A log that continues with unreadable timestamps isn't silent (rule 1).
@@ -264,7 +264,7 @@ export class Lives {
   #mayBeBooting(member: LogMember, timed: TimedFact): boolean {
     const { habits, facts } = this.#sources;
     const { at } = timed;
-    const down = habits.connectsNodes ? this.#lasting(member) : undefined;
+    const down = habits.connectsNodes ? this.#ongoing(member) : undefined;
     if (down === undefined || at - down.at <= SETTLE_MS) return false;
     if (this.#announces(member, timed)) return false;
     return (
@@ -285,7 +285,7 @@ export class Lives {
 
   /** In logs that lack starts, any line well after a shutdown shows that the member is back. */
   #noticeLine(member: LogMember, at: number): void {
-    const down = this.#sources.lacksStarts ? this.#lasting(member) : undefined;
+    const down = this.#sources.lacksStarts ? this.#ongoing(member) : undefined;
     if (down?.how === "shutdown" && at > down.at + NOTICE_MS) down.until = at;
   }
 
@@ -294,7 +294,7 @@ export class Lives {
    * `isConnected` says that the sign is a peer's new connection to it.
    */
   #noticeRunning(member: LogMember, at: number, isConnected = false): void {
-    const down = this.#lasting(member);
+    const down = this.#ongoing(member);
     if (down === undefined) return;
 
     // A process that is connected again at once has never stopped.
@@ -309,7 +309,7 @@ export class Lives {
     if (at - down.at > (hasExited ? CLOCK_ERROR_MS / 2 : RETRY_MS)) down.until = at;
   }
 
-  #lasting(member: LogMember): Downtime | undefined {
+  #ongoing(member: LogMember): Downtime | undefined {
     const last = this.downtimes(member).at(-1);
     return last?.until === Infinity ? last : undefined;
   }

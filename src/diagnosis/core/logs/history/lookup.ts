@@ -288,7 +288,7 @@ export function mayOutvote(lookup: Lookup, at = -Infinity): boolean {
 }
 
 /** Converts an infinite end time to undefined, which is how a finding says that it still lasts. */
-export function unlessLasting(until: number): number | undefined {
+export function unlessOngoing(until: number): number | undefined {
   return until === Infinity ? undefined : until;
 }
 

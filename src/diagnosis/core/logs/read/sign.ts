@@ -52,7 +52,7 @@ export interface Sign extends Particulars {
   /** The line has no time of its own, and got that of the line before. */
   readonly isUndated?: boolean;
   /** The problem lasts until the member restarts, even if it is never logged again. */
-  readonly isLasting?: true;
+  readonly lastsUntilRestart?: true;
   /** The problem ends when it hasn't been logged for a while, whatever the rule for its kind. */
   readonly fades?: true;
   readonly fault?: LinkFault | undefined;

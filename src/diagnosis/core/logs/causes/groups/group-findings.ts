@@ -5,7 +5,7 @@ import {
   type GroupNoun,
 } from "../../../../../core/problems/index.ts";
 import type { Evidence } from "../../../../../core/stream/protocol/index.ts";
-import { unlessLasting, type Lookup } from "../../history/lookup.ts";
+import { unlessOngoing, type Lookup } from "../../history/lookup.ts";
 import { NOTICE_MS, NOTICED_MS, STARTING_MS, RETRY_MS } from "../../read/times.ts";
 import {
   type AllGroups,
@@ -62,7 +62,7 @@ export function withGroupFindings(
       members: [],
       others: (isCertain ? gone : holders).toSorted(),
       from: first,
-      until: unlessLasting(Math.max(until, ...same.map((each) => each.until ?? Infinity))),
+      until: unlessOngoing(Math.max(until, ...same.map((each) => each.until ?? Infinity))),
       began: changeBy(first, changes[0]?.former?.until === from),
       count: names.length,
       isMajorityGone: out.length > 0 && out.every(isDown),
@@ -166,7 +166,7 @@ export function silentServers(
     const isGap = lookup.history.uncovered.some((gap) => gap.from <= from && from < gap.to);
     if (!isSilent || isKnown || isGap || lost < LEAST_LOST_GROUPS || 2 * lost <= led) return [];
 
-    const about = { members: [server], from, until: unlessLasting(until), began: changeBy(from) };
+    const about = { members: [server], from, until: unlessOngoing(until), began: changeBy(from) };
     const how = { confidence: "probable", detail: "stopped", effect: "no-vote" } as const;
     return [{ kind: "unreachable", ...about, ...how, count: lost, evidence: [] }];
   });

@@ -41,8 +41,8 @@ function spansOf(
   let first = 0;
   let lasts = false;
   for (const [index, line] of all.entries()) {
-    const { isOver, isLasting, isFatal } = line.sign;
-    lasts ||= isLasting === true || isFatal === true;
+    const { isOver, lastsUntilRestart, isFatal } = line.sign;
+    lasts ||= lastsUntilRestart === true || isFatal === true;
     const nextAt = all[index + 1]?.at ?? Infinity;
     if (!isOver && nextAt <= line.at + relapseMs) continue;
 
@@ -159,7 +159,7 @@ function overAt(kind: ProblemKind, line: BlamedSign, lasts: boolean, lookup: Loo
  */
 function cleanStartAfter(line: BlamedSign, next: BlamedSign | undefined, lookup: Lookup): number {
   const { member, by, sign } = line;
-  if (member !== by || !(sign.isFatal || sign.isLasting || sign.detail === "alone")) {
+  if (member !== by || !(sign.isFatal || sign.lastsUntilRestart || sign.detail === "alone")) {
     return Infinity;
   }
   const start = lookup.nextAfterLine(`start ${by}`, line);

@@ -77,7 +77,7 @@ function saidIn(line: UnwrappedLine): string {
 }
 
 /**
- * Marks the signs of a fatal line as fatal. In other lines, drops crashes unless they are lasting.
+ * Marks the signs of a fatal line as fatal. In other lines, drops crashes unless they last until a restart.
  */
 function applyFatalLevel(
   told: readonly Sign[],
@@ -88,7 +88,8 @@ function applyFatalLevel(
   const known: Partial<Statement> = line.alike ?? {};
   known.isFatal ??= FATAL.test(text) || DYING.test(line.message);
   const isFatal = known.isFatal || signs.some((sign) => sign.isFatal);
-  if (!isFatal) return signs.filter(({ kind, isLasting }) => kind !== "crash" || isLasting);
+  if (!isFatal)
+    return signs.filter(({ kind, lastsUntilRestart }) => kind !== "crash" || lastsUntilRestart);
   const isUndated = !TIME.test(text);
   return signs.map((sign) => (sign.kind === "settings" ? sign : { ...sign, isFatal, isUndated }));
 }

@@ -29,14 +29,14 @@ export const KAFKA_SIGNS: readonly SignPattern[] = [
     sample: "org.apache.kafka.common.KafkaException: No `meta.properties` found in /data",
     words: ["meta.properties"],
     pattern: /No (?:readable )?`?meta\.properties`? (?:files )?found/,
-    read: () => ({ detail: "unformatted", isLasting: true }),
+    read: () => ({ detail: "unformatted", lastsUntilRestart: true }),
   }),
   tellsOf("not-a-member", {
     sample:
       "java.lang.IllegalStateException: Cannot transition to Follower with leaderId=4 and " +
       "epoch=48 since it is not one of the voters [0, 1, 2]",
     pattern: /with leaderId=\d+ .* it is not one of the voters/,
-    read: () => ({ detail: "voters", isLasting: true }),
+    read: () => ({ detail: "voters", lastsUntilRestart: true }),
   }),
   tellsOf("crash", {
     sample:
@@ -98,13 +98,13 @@ export const KAFKA_SIGNS: readonly SignPattern[] = [
       "Configured voter set: [1, 2, 3] is different from the voter set read from the state " +
       "file: [1]",
     pattern: /Configured voter set: .* is different from the voter set/,
-    read: () => ({ detail: "voters", isLasting: true }),
+    read: () => ({ detail: "voters", lastsUntilRestart: true }),
   }),
   tellsOf("not-a-member", {
     sample: "Stored node id 1 doesn't match previous node id 2 in /data",
     words: ["match stored node.id", "match previous node id"],
     pattern: /doesn't match (?:stored node\.id|previous node id)/,
-    read: () => ({ detail: "id", isLasting: true }),
+    read: () => ({ detail: "id", lastsUntilRestart: true }),
   }),
   tellsOf("not-joined", {
     // A healthy node that joins a dynamic quorum also starts with no voters, then finds the leader.
@@ -117,7 +117,7 @@ export const KAFKA_SIGNS: readonly SignPattern[] = [
       "org.apache.kafka.common.errors.CorruptRecordException: Found record size 0 in file " +
       "/data/__cluster_metadata-0/0.log",
     pattern: /CorruptRecordException.*__cluster_metadata/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("certificate", {
     sample: "javax.net.ssl.SSLHandshakeException: No subject alternative DNS name matching b found",
@@ -139,7 +139,7 @@ export const KAFKA_SIGNS: readonly SignPattern[] = [
     read: () => [
       { kind: "no-majority", basis: "inferred", needsNoLeader: true },
       // The fatal line that follows gives no reason, so this one is quoted beside it.
-      { kind: "crash", basis: "supporting", isLasting: true },
+      { kind: "crash", basis: "supporting", lastsUntilRestart: true },
     ],
   }),
   tellsOf("no-majority", {
@@ -230,7 +230,7 @@ export const KAFKA_SIGNS: readonly SignPattern[] = [
       "java.lang.IllegalArgumentException: requirement failed: If process.roles contains the " +
       "'controller' role, the node id 4 must be included in the set of voters",
     pattern: /node id \d+ must be included in the set of voters/,
-    read: () => ({ isLasting: true, needsNoLeader: true }),
+    read: () => ({ lastsUntilRestart: true, needsNoLeader: true }),
   }),
   tellsOf("slow-disk", {
     sample:

@@ -112,15 +112,15 @@ export const NATS_SIGNS: readonly SignPattern[] = [
   tellsOf("removed", {
     sample: "[ERR] JetStream being DISABLED, our server was removed from the cluster",
     pattern: /our server was removed from the cluster/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("crash", {
     // Any write error disables JetStream, so this line alone doesn't prove that the disk is full.
     sample: "[ERR] JetStream out of File resources, will be DISABLED",
     pattern: /^JetStream out of .*DISABLED|^File system permission denied.*/,
     read: ([detail]) => [
-      { kind: "crash", detail, isLasting: true },
-      { kind: "disk-full", isLasting: true, basis: "supporting" },
+      { kind: "crash", detail, lastsUntilRestart: true },
+      { kind: "disk-full", lastsUntilRestart: true, basis: "supporting" },
     ],
   }),
   tellsOf("corrupt", {
@@ -128,7 +128,7 @@ export const NATS_SIGNS: readonly SignPattern[] = [
     words: ["orrupt"],
     pattern: /^RAFT \[.*(?:Critical write error: .*corrupt|(Corrupt WAL|Snapshot corrupt))/,
     // The server tries to repair a corrupt WAL or snapshot from the leader, so that may pass.
-    read: ([, mends]) => (mends ? { fades: true } : { isLasting: true }),
+    read: ([, mends]) => (mends ? { fades: true } : { lastsUntilRestart: true }),
   }),
   tellsOf("crash", {
     // Outside the metadata group, this error may stop only one stream's Raft.
@@ -137,7 +137,7 @@ export const NATS_SIGNS: readonly SignPattern[] = [
     pattern: /^RAFT \[\S+ - (\S+)\] (Critical write error: (?!.*no space left).*)/,
     read: ([, group, detail]) => ({
       detail,
-      isLasting: true,
+      lastsUntilRestart: true,
       ...(group !== META && { needsNoLeader: true }),
     }),
   }),

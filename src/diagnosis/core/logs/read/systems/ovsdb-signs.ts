@@ -15,7 +15,7 @@ export const OVSDB_SIGNS: readonly SignPattern[] = [
   tellsOf("removed", {
     sample: "nb.db: record 7 shows that the server left the cluster",
     pattern: /record \d+ .*server (?:has )?left the cluster|server does not belong to cluster/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("overloaded", {
     sample: "Unreasonably long 4200ms poll interval (4100ms user, 20ms system)",
@@ -72,7 +72,7 @@ export const OVSDB_SIGNS: readonly SignPattern[] = [
       "advances commit index to 9 but last log index is 8",
     words: ["record # from", "record # att", "SHA-1 hash", "parse error at"],
     pattern: /record \d+ (?:from \S+ log|attempts to truncate)|have SHA-1 hash|db: parse error at/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("other-cluster", {
     sample: "Parsing raft hello_request RPC failed: wrong cluster 7c1d (expected ef37)",
@@ -82,7 +82,7 @@ export const OVSDB_SIGNS: readonly SignPattern[] = [
   tellsOf("crash", {
     sample: "OVN_Southbound: entering failure mode due to I/O error (write failed)",
     pattern: /entering failure mode due to I\/O error(?!.*o space left).*/,
-    read: ([detail]) => ({ detail, isLasting: true }),
+    read: ([detail]) => ({ detail, lastsUntilRestart: true }),
   }),
   tellsOf("unreachable", {
     sample: "tcp:10.0.0.3:6644: connection attempt failed (Connection refused)",
@@ -108,6 +108,6 @@ export const OVSDB_SIGNS: readonly SignPattern[] = [
     sample: "ovsdb-server: ovsdb error: /etc/ovn/nb.db: cannot identify file type",
     words: ["identify file type", "not valid JSON", "unexpected file f"],
     pattern: /ovsdb.*(?:cannot identify file type|offset \d+ are not valid JSON|ted file format)/,
-    read: () => ({ isLasting: true, needsNoLeader: true }),
+    read: () => ({ lastsUntilRestart: true, needsNoLeader: true }),
   }),
 ];

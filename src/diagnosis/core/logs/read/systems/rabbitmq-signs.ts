@@ -47,7 +47,7 @@ export const RABBITMQ_SIGNS: readonly SignPattern[] = [
     words: ["wal_checksum_v", "crc_check_f", "CRC check d", "unknown_wal_f", "not_a_dets_f"],
     pattern:
       /wal_checksum_valid|segment_crc_check_f|Unable to recover WAL|unknown_wal_f|not_a_dets/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("disk-full", {
     sample: "[error] <0.9.0> exception exit: {badmatch,{error,enospc}}",
@@ -58,7 +58,7 @@ export const RABBITMQ_SIGNS: readonly SignPattern[] = [
     sample: "[error] <0.9.0> {{case_clause,{ok,<<0>>}},[{ra_log_wal,open_existing,1",
     words: ["ra_log_wal,open_ex"],
     pattern: /(?:case_clause|badmatch),(?!\{error,e).*ra_log_wal,open_existing/,
-    read: () => ({ basis: "inferred", isLasting: true }),
+    read: () => ({ basis: "inferred", lastsUntilRestart: true }),
   }),
   tellsOf("quota", {
     sample: "[warning] <0.9.0> disk resource limit alarm set on node 'rabbit@b'.",
@@ -97,7 +97,7 @@ export const RABBITMQ_SIGNS: readonly SignPattern[] = [
       "[error] <0.9.0> Node 'rabbit@a' thinks it's clustered with node 'rabbit@b', but " +
       "'rabbit@b' disagrees",
     pattern: new RegExp(String.raw`thinks it\\?'s clustered with node ${NODE}`),
-    read: ([, peer]) => ({ peer, isOwn: true, isLasting: true }),
+    read: ([, peer]) => ({ peer, isOwn: true, lastsUntilRestart: true }),
   }),
   tellsOf("not-joined", {
     sample:
@@ -132,7 +132,7 @@ export const RABBITMQ_SIGNS: readonly SignPattern[] = [
     pattern: /State machine '%2F\S+ terminating/,
     read: ([whole = ""]) => ({
       detail: whole.slice(whole.indexOf("State")),
-      isLasting: true,
+      lastsUntilRestart: true,
       needsNoLeader: true,
     }),
   }),

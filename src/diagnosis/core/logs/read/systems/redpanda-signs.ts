@@ -20,12 +20,12 @@ export const REDPANDA_SIGNS: readonly SignPattern[] = [
   tellsOf("lost-data", {
     sample: `${MAIN}Cluster UUID mismatch. Controller log value: {a}`,
     pattern: after("Cluster UUID mismatch"),
-    read: () => ({ detail: "mixed", isLasting: true, basis: "inferred" }),
+    read: () => ({ detail: "mixed", lastsUntilRestart: true, basis: "inferred" }),
   }),
   tellsOf("not-a-member", {
     sample: `${MAIN}Configured node ID 2 doesn't match stored node ID 1`,
     pattern: after("doesn't match stored node ID"),
-    read: () => ({ detail: "id", isLasting: true }),
+    read: () => ({ detail: "id", lastsUntilRestart: true }),
   }),
   tellsOf("lost-data", {
     sample: `${GROUP}Inconsistency detected between KVStore last_applied offset(9)`,

@@ -20,39 +20,39 @@ export const TIKV_SIGNS: readonly SignPattern[] = [
     sample: sample("cluster ID mismatch, local 7 != remote 8, you are trying"),
     words: ["!= remote #"],
     pattern: /cluster ID mismatch, local \d+ != remote/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("lost-data", {
     // A store without data takes a new id, and PD still has the old one at its address.
     sample: sample("failed to start node: duplicated store address: id:9"),
     pattern: /duplicated store address/,
-    read: () => ({ basis: "inferred", isLasting: true }),
+    read: () => ({ basis: "inferred", lastsUntilRestart: true }),
   }),
   tellsOf("lost-data", {
     sample: sample("to_commit 9 is out of range [last_index 5]"),
     words: ["to_commit #"],
     pattern: /to_commit \d+ is out of range/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("corrupt", {
     // The end of the store's Raft log is missing, for example after a power failure.
     sample: sample("unexpected raft log index: last_index 7 < applied_index 9"),
     words: ["< applied_index", "may lose data", "> last index, "],
     pattern: /< applied_index \d|exist, may lose data|index\) > last index/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("removed", {
     sample: sample("failed to start node: StoreTombstone(store is tombstone)"),
     words: ["StoreTombstone"],
     pattern: /^failed to start .*StoreTombstone/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("corrupt", {
     sample: sample("failed to create kv engine: Corruption: block checksum mismatch"),
     words: ["Corruption: ", "panic_mark_file", "not correct, want"],
     pattern:
       /(?:engine|rocksdb).*Corruption: |^panic_mark_file \S+ exists|(hash at \d+ not correct)/i,
-    read: ([, differs]) => ({ isLasting: true, detail: differs && "differs" }),
+    read: ([, differs]) => ({ lastsUntilRestart: true, detail: differs && "differs" }),
   }),
   tellsOf("quota", {
     sample: sample("disk usage Normal->AlmostFull (raft engine usage: Normal)"),

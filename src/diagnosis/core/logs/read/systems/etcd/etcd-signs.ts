@@ -235,7 +235,7 @@ const STORAGE: readonly SignPattern[] = [
       if (alarm !== "CORRUPT") return [];
       // etcd 3.4 raises this alarm for member 0, which doesn't say who is corrupt.
       const peer = (by ?? valueOf("from"))?.replace(/^0$/, "");
-      return { kind: "corrupt", detail: "alarm", peer, isLasting: true, ...over };
+      return { kind: "corrupt", detail: "alarm", peer, lastsUntilRestart: true, ...over };
     },
   }),
   tellsOf("quota", {
@@ -547,7 +547,7 @@ const STARTING: readonly SignPattern[] = [
   tellsOf("other-cluster", {
     sample: "run server failed: Etcd cluster ID mismatch, expect 1, got 2",
     pattern: /Etcd cluster ID mismatch, expect/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("forced-cluster", {
     sample: "Managed etcd cluster membership has been reset",

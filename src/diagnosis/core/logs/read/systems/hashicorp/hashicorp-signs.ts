@@ -550,7 +550,7 @@ export const HASHICORP_SIGNS: readonly SignPattern[] = [
   tellsOf("removed", {
     sample: '[ERROR] core: shutting down core: error="node has been removed from the HA cluster"',
     pattern: /shutting down core.*node has been removed from the HA cluster/,
-    read: () => ({ isLasting: true }),
+    read: () => ({ lastsUntilRestart: true }),
   }),
   tellsOf("slow-network", {
     sample: "[WARN]  agent.server.raft: failed to contact: server-id=b time=502.1ms",
