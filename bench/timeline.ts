@@ -57,6 +57,6 @@ export async function benchTimeline(pages: string): Promise<void> {
   const head = ["window", "ours ms", "p99 ms", "each change ms"];
   const title =
     `Timeline: composed and painted, 50 nodes, ${whole(records)} records over an hour, ` +
-    `${whole(changes)} changes of standing; first read in ${readMs.toFixed(0)} ms`;
+    `${whole(changes)} changes of state; first read in ${readMs.toFixed(0)} ms`;
   console.log(table(title, head, rows));
 }

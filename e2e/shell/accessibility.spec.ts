@@ -14,7 +14,7 @@ import { sequenceText } from "../../src/app/sequence/sequence.text.ts";
 
 const [FIRST = ""] = UUIDS;
 
-/** Every standing, and something in every panel. */
+/** Every state, and something in every panel. */
 function busy(exporter: Exporter): void {
   exporter.greeting = [
     state(...FIVE.slice(0, 4), node(5, "unknown")),

@@ -54,7 +54,7 @@ it("cuts nobody else off when a member crashes during a split", () => {
   ).toBe("follower|isolated follower|isolated follower follower inactive");
 });
 
-it("says that it has missed a message, and vouches for no log", () => {
+it("says that it has missed a message, and confirms no log", () => {
   const { members, reporter } = watch();
   reporter.link(members[0]!.uuid, members[1]!.uuid)?.onUndecodable();
   expect(reporter.state().origin?.warning).toContain("incomplete");

@@ -98,8 +98,8 @@ it("keeps a log's tail until an entry conflicts with it", () => {
   const entries = new KnownEntries(3);
   entries.addStart(2, { index: 3, term: 1 });
   entries.addStart(3, { index: 6, term: 2 });
-  const stranded = { index: 8, term: 2 };
-  expect(entries.endWith(stranded, { index: 6, term: 2 })).toEqual(stranded);
-  expect(entries.endWith(stranded, { index: 7, term: 3 })).toEqual({ index: 7, term: 3 });
+  const uncommitted = { index: 8, term: 2 };
+  expect(entries.endWith(uncommitted, { index: 6, term: 2 })).toEqual(uncommitted);
+  expect(entries.endWith(uncommitted, { index: 7, term: 3 })).toEqual({ index: 7, term: 3 });
   expect(entries.termsUpTo({ index: 7, term: 3 })).toBe("1:1 4:2 7:3");
 });

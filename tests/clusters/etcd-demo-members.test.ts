@@ -73,7 +73,7 @@ it("tells etcd's quota alarm, and a removed leader, as what they are", async () 
   expect(JSON.stringify(messages)).not.toMatch(/inactive|warning|dropped/);
 });
 
-it("vouches for no cluster with a member that it can't see, until that is removed", async () => {
+it("calls no cluster healthy with a member that it can't see, until that is removed", async () => {
   const cluster = await openCluster();
   const endpoints = `--endpoints=${cluster.members[0]!.place.clientUrl}`;
   const env = { ...process.env, ETCDCTL_API: "3" };

@@ -67,8 +67,8 @@ it("tolerates no failures while a split in three comes to light", () => {
 it("takes back health and tolerance for a split that no problem tells yet", () => {
   const cluster = reduce(EMPTY_CLUSTER, stateOf("leader:2 follower:2 follower:2"), instant(0));
   const sides = [
-    { members: ["a", "b"], voters: 2, standing: "majority" },
-    { members: ["c"], voters: 1, standing: "minority" },
+    { members: ["a", "b"], voters: 2, share: "majority" },
+    { members: ["c"], voters: 1, share: "minority" },
   ] as const;
 
   const split = {

@@ -498,7 +498,7 @@ describe("“Healthy”", () => {
     expect(run(8).sentence).toMatch(/not checked in full: the stream doesn't show the log of c\.$/);
   });
 
-  it("doesn't vouch for logs whose last terms are unknown, since they may differ", () => {
+  it("doesn't confirm logs whose last terms are unknown, since they may differ", () => {
     const { run } = watch({ raft: { term: 1, commitIndex: 1, lastLogIndex: 1 } });
     expect(run(8).sentence).toContain("doesn't show the logs of the followers");
   });

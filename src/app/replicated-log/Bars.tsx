@@ -26,7 +26,7 @@ export function Bars({ picture }: { picture: BarsPicture }) {
           label: [
             row.label,
             `${text.index} ${row.index}`,
-            row.standing,
+            row.progress,
             row.lack?.lead,
             row.lack?.rest,
           ]
@@ -48,7 +48,7 @@ function Bar({ row, zero, isStale }: { row: BarRow; zero: number; isStale: boole
       <i className="log-extent" style={between(0, tail)} />
       {end > tail && <i className="log-tail" style={between(tail, end)} />}
       {commit !== undefined && <i className="key-commit" style={{ left: percent(commit) }} />}
-      <span className="log-standing">{row.standing}</span>
+      <span className="log-progress">{row.progress}</span>
       {lack && (
         <>
           <i className={`log-lack${tone}`} style={between(end, zero)} />

@@ -20,7 +20,7 @@ export interface BarRow {
   /**
    * The text inside the bar, such as “up to date”. It is empty if `lack` labels the gap instead.
    */
-  readonly standing: string;
+  readonly progress: string;
   readonly end: number;
   /** The position at which the uncommitted end of the log begins. */
   readonly tail: number;
@@ -72,7 +72,7 @@ export function barsPicture(
 
     return {
       index: formatNumber(bar.end),
-      standing: isWorded ? "" : standingOf(bar, view, isStale),
+      progress: isWorded ? "" : describeProgress(bar, view, isStale),
       end: place(bar.end),
       tail: place(Math.min(bar.end, commitIndex ?? Infinity)),
       commit: own === undefined || own < head - span ? undefined : place(own),
@@ -109,7 +109,7 @@ export function barsPicture(
  * The text inside a member's bar. A member that is down or not reporting is only “up to date when
  * last seen”, because its present state is unknown.
  */
-function standingOf(
+function describeProgress(
   { end, behind, endsInOlderTerm }: LogBar,
   { isHeadCurrent }: LogBars,
   isStale: boolean,

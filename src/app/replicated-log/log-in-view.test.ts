@@ -16,7 +16,7 @@ function rowsAfter(roles: readonly string[], ...facts: readonly RaftFacts[]) {
   }
 
   const picture = logInView(store.getState());
-  if (picture?.type === "bars") return picture.rows.map(({ standing }) => standing);
+  if (picture?.type === "bars") return picture.rows.map(({ progress }) => progress);
 
   return picture?.rows.map(
     ({ cells, behind }) => behind ?? cells.map(({ state }) => state[0]).join(""),

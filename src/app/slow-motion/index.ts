@@ -3,6 +3,6 @@ export { SlowMotionBadge, StepSentence } from "./StepSentence.tsx";
 export { SampleButtons, SlowMotionButton, WatchButton } from "./WatchButton.tsx";
 export { replayParameters, followReplayLinks } from "./replay-links.ts";
 export { findLogNews } from "./log-news.ts";
-export { strandedWrite } from "./uncommitted-write.ts";
+export { findUncommittedWrite } from "./uncommitted-write.ts";
 export { replayOf, sessionElections, watchElection, watchWrite } from "./slow-motion.ts";
 export { useFocusAfterReplay } from "./use-focus-after-replay.ts";

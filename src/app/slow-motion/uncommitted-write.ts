@@ -13,12 +13,12 @@ interface UncommittedWrite {
 }
 
 /** Finds the first uncommitted write of the leader on the side without a majority. */
-export function strandedWrite(
+export function findUncommittedWrite(
   session: Session,
   now: Instant,
-  { stranded, working }: SplitLeaders,
+  { minorityLeader, working }: SplitLeaders,
 ): UncommittedWrite | undefined {
-  if (stranded === undefined || !session.journal.logTape.hasIndexes) return undefined;
+  if (minorityLeader === undefined || !session.journal.logTape.hasIndexes) return undefined;
 
   const history = replicatedLogOf(session);
   const { members, committed } = history.logsAt(now);
@@ -43,9 +43,10 @@ export function strandedWrite(
   };
 
   // The logs may show a commit that the leader has not reported, or the other way round.
-  const committedInTerm = committed.findLast(({ term }) => term === stranded.raft?.term)?.last ?? 0;
-  const commitIndex = Math.max(committedInTerm, stranded.raft?.commitIndex ?? 0);
-  const entry = findFirstWrite(stranded, commitIndex + 1);
+  const committedInTerm =
+    committed.findLast(({ term }) => term === minorityLeader.raft?.term)?.last ?? 0;
+  const commitIndex = Math.max(committedInTerm, minorityLeader.raft?.commitIndex ?? 0);
+  const entry = findFirstWrite(minorityLeader, commitIndex + 1);
   if (entry === undefined) return undefined;
 
   return { entry, hasRival: working !== undefined && findFirstWrite(working, 1) !== undefined };

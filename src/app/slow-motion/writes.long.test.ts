@@ -114,7 +114,7 @@ test.each([
   expect(replays).toHaveLength(commits + lost.length);
 });
 
-test("follows the demo's writes, and never has a stranded leader commit their rival", () => {
+test("follows the demo's writes, and never has a minority's leader commit their rival", () => {
   const { environment, state } = watchDemo(5, 1);
   environment.pass(120_000);
   const replays = allWrites(requireValue(state().session, "the demo is open"), 2);

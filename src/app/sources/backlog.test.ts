@@ -110,7 +110,7 @@ describe("after a stall, the backlog", () => {
     expect(ran).toEqual(["b 2100", "a 4900"]);
   });
 
-  it("doesn't starve a page that stalls again, or vouch for the silence of unread sockets", () => {
+  it("doesn't starve a page that stalls again, or confirm the silence of unread sockets", () => {
     const { backlog, ran, a, stall } = page();
     stall(3_000);
     a.send(2_100);
@@ -120,7 +120,7 @@ describe("after a stall, the backlog", () => {
     expect(backlog.sortedUntil).toBe(0);
   });
 
-  it("no longer vouches for a silence once a frame of the stall comes after the hold", () => {
+  it("no longer confirms a silence once a frame of the stall comes after the hold", () => {
     const { environment, backlog, a, stall } = page();
     a.send(2_000);
     backlog.timer(100, () => {});

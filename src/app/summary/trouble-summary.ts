@@ -2,7 +2,7 @@
 import { type Situation, sentenceAfter } from "../../core/stream/analysis/index.ts";
 import { splitSentence } from "../../core/stream/splits/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
-import { strandedWrite } from "../slow-motion/index.ts";
+import { findUncommittedWrite } from "../slow-motion/index.ts";
 import type { AppState } from "../store/index.ts";
 import { shortLabel } from "../ui/controls/index.ts";
 import { type ElectionSentence, describeCandidate, isFresh } from "./election-summary.ts";
@@ -30,7 +30,7 @@ export function describeSplit(
   if (isReported || split === undefined || session === undefined) return undefined;
 
   const claims = { split };
-  const { entry, hasRival } = strandedWrite(session, at, split) ?? {};
+  const { entry, hasRival } = findUncommittedWrite(session, at, split) ?? {};
   if (entry && hasRival && split.working) {
     const rest = text.bothTookWrites(shortLabel(cluster, split.working.uuid));
     return { lead: text.hasSplit, rest, entry, isAboutEntry: true, claims };

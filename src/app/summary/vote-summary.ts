@@ -40,8 +40,8 @@ export function describeVote(
   const { cluster, kind, split, outlook, at } = situation;
   if (!originTraits(cluster.origin).isDirect || split?.working) return undefined;
   if (kind === "no-majority") return describeHopeless(state, situation, line);
-  if (split?.sides.every(({ standing }) => standing === "minority")) return undefined;
-  if (kind !== "leaderless" && outlook !== "election" && !split?.stranded) return undefined;
+  if (split?.sides.every(({ share }) => share === "minority")) return undefined;
+  if (kind !== "leaderless" && outlook !== "election" && !split?.minorityLeader) return undefined;
 
   const candidates = contenders(state, situation);
   const obstacle = describeObstacle(situation, line);
@@ -51,7 +51,7 @@ export function describeVote(
 
   // Where the source has words of its own for votes, the picture can't count them.
   if (candidates.length === 0 || describeCandidate(state, situation)) return undefined;
-  const told = standing(state, candidates);
+  const told = listCandidacies(state, candidates);
   const hasFailed = state.session !== undefined && countFailedRounds(state.session, at) > 0;
   if (hasFailed) {
     return {
@@ -92,7 +92,7 @@ export function describeChallenge(
   );
   if (candidates.length === 0) return undefined;
 
-  const told = standing(state, candidates);
+  const told = listCandidacies(state, candidates);
   const reason = explainFailure(state, situation);
   if (reason === undefined) return aboutVotes(describeAsking(state, told), "", told);
 
@@ -153,19 +153,19 @@ function contenders(state: AppState, situation: Situation): readonly ClusterNode
 
 /** The members that are cut off from any majority. */
 function membersApart({ cluster, split }: Situation): readonly string[] {
-  const minorities = split?.sides.filter(({ standing }) => standing === "minority") ?? [];
+  const minorities = split?.sides.filter(({ share }) => share === "minority") ?? [];
   const isolated = [...cluster.nodes.values()].filter(isIsolated).map(({ uuid }) => uuid);
   return [...isolated, ...minorities.flatMap(({ members }) => members)];
 }
 
-type Standing = Pick<ToldVote, "candidates" | "needed">;
+type Candidacies = Pick<ToldVote, "candidates" | "needed">;
 
-function standing(state: AppState, nodes: readonly ClusterNode[]): Standing {
+function listCandidacies(state: AppState, nodes: readonly ClusterNode[]): Candidacies {
   const candidates = nodes.map(({ uuid }) => uuid);
   return { candidates, needed: neededVotes(state, candidates) };
 }
 
-function describeAsking({ cluster }: AppState, { candidates, needed }: Standing): string {
+function describeAsking({ cluster }: AppState, { candidates, needed }: Candidacies): string {
   const names = candidates.map((uuid) => shortLabel(cluster, uuid));
   const clause = absenceClause(names, text.asking);
   return needed === undefined ? `${clause}.` : text.needs(clause, candidates.length, needed);

@@ -21,9 +21,9 @@ function watchingPage() {
 
   const sides = () =>
     (splitInView(page.store.getState())?.sides ?? [])
-      .map(({ members, voters, standing = "" }) => {
+      .map(({ members, voters, share = "" }) => {
         const numbers = members.map(numberOf).toSorted((a, b) => a - b);
-        return { numbers, text: `${numbers.join(" ")}: ${voters} ${standing}`.trim() };
+        return { numbers, text: `${numbers.join(" ")}: ${voters} ${share}`.trim() };
       })
       .toSorted((a, b) => Math.min(...a.numbers) - Math.min(...b.numbers));
 

@@ -21,7 +21,7 @@ interface Report {
   readonly unused: readonly Acceptance[];
 }
 
-/** All streams. Only for a correction, which the truth vouches for. */
+/** All streams. Only for a correction, which the truth confirms. */
 const ANY_STREAM = "* | *";
 
 export function reportOf(

@@ -115,7 +115,7 @@ function concluded({ problems, report }: Verdict): readonly Problem[] {
  * still be given time. The lag is true in both, but only one of them has seen what led to it.
  */
 function explainsLag({ problems, report }: Verdict, name: string): boolean {
-  const words = report.standing.doubt?.clause.split(/[ ,]/) ?? [];
+  const words = report.situation.doubt?.clause.split(/[ ,]/) ?? [];
   return words.includes(name) || problems.some(({ members }) => members.includes(name));
 }
 
@@ -160,7 +160,7 @@ export function noFaultCalledHealthy(
       .map(({ at }) => violationAt(at, "a fault is called healthy", original, changed));
 }
 
-/** An exporter's past has only votes and roles, so it vouches for no member's log. */
+/** An exporter's past has only votes and roles, so it confirms no member's log. */
 function isAbridged({ report }: Verdict): boolean {
   return report.cluster.origin?.abridged === true;
 }

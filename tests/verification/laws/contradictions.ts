@@ -173,7 +173,7 @@ function againstStatus(
     near.some((view) => view.claims?.includes(claim) ?? true);
 
   // A healthy page waits a second before it shows a doubt.
-  const isInDoubt = (each: Verdict): boolean => each.report.standing.doubt !== undefined;
+  const isInDoubt = (each: Verdict): boolean => each.report.situation.doubt !== undefined;
   const wasInDoubt = verdicts.some((each) => each.at === at - 1_000 && isInDoubt(each));
   const isShared = isInDoubt(verdict) && !wasInDoubt ? /^problem / : /^(state|problem) /;
   const shared = claimsOf(verdict).filter((claim) => isShared.test(claim));
@@ -186,7 +186,7 @@ function againstStatus(
     found.push("the header names a leader that status doesn't");
   }
 
-  // The band draws a reported role even while `status` won't vouch for any leader.
+  // The band draws a reported role even while `status` won't confirm any leader.
   const fitsBand = ({ leaders }: Verdict): boolean =>
     leaders.length === 0 || leaders.includes(bandLeader ?? "");
   if (bandLeader !== undefined && !statusHas(fitsBand)) {
@@ -197,7 +197,7 @@ function againstStatus(
     statusHas(
       ({ leaders, report }) =>
         leaders.includes(name) ||
-        report.standing.claimants.some(({ uuid }) => report.nameOf(uuid) === name),
+        report.situation.claimants.some(({ uuid }) => report.nameOf(uuid) === name),
     );
   if (!header.rivals.every(isClaimant)) found.push("the header has a rival that status doesn't");
 

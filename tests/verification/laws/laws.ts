@@ -206,7 +206,7 @@ function addingExporter({ streams, start }: Run, random: SeededRandom): Trial {
 
 /** The only fault is that members are down, and this exporter has since seen each of them send. */
 function showsReturn(exporter: Stream, { at, state, problems, report }: Verdict): boolean {
-  const { out } = report.standing;
+  const { out } = report.situation;
   const isBack = ({ uuid, isInactive, changedAt }: ClusterNode): boolean =>
     isInactive &&
     exporter.some(

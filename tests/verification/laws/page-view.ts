@@ -67,7 +67,7 @@ export function pageViewOf(state: AppState): PageView {
     kind === "writes-fail" ||
     outlook === "no-commits" ||
     (trouble === "problem" && causes.some(isStall)) ||
-    split?.sides.every(({ standing }) => standing === "minority") === true;
+    split?.sides.every(({ share }) => share === "minority") === true;
 
   return {
     at,

@@ -14,7 +14,7 @@ import {
   watching,
 } from "../../../../tests/support/bridge/nats-group-fixture.ts";
 import { clusterOf } from "../../../../tests/support/bridge/viewed-cluster.ts";
-import { standingOf } from "../../../../src/core/stream/analysis/index.ts";
+import { assessHealth } from "../../../../src/core/stream/analysis/index.ts";
 import { peerOf } from "./nats-responses.ts";
 
 const JSZ = "/jsz?raft=1";
@@ -38,7 +38,7 @@ it("two of five servers that answer are up, and the three that refuse are down",
   await Promise.all(servers.slice(2).map(({ close }) => close()));
   const { facts } = await opened(servers);
 
-  expect(standingOf(clusterOf(facts), [])).toMatchObject({
+  expect(assessHealth(clusterOf(facts), [])).toMatchObject({
     state: "no-leader",
     working: 2,
     lost: 3,

@@ -1,6 +1,6 @@
 /** What a viewer of a bridge learns about problems, from facts as any bridge gives them. */
 import { describe, expect, it } from "vitest";
-import { standingOf } from "../../../../src/core/stream/analysis/index.ts";
+import { assessHealth } from "../../../../src/core/stream/analysis/index.ts";
 import type { Problem } from "../../../../src/core/stream/protocol/index.ts";
 import { clusterOf } from "../../../../tests/support/bridge/viewed-cluster.ts";
 import { createFactsReporter, stateMessageOf } from "../bridge-messages.ts";
@@ -42,9 +42,9 @@ function watching(first: Members = WELL) {
   };
 
   pass(10, first);
-  const standing = () => standingOf(clusterOf(facts), ongoing());
+  const health = () => assessHealth(clusterOf(facts), ongoing());
   const state = () => stateMessageOf(facts, { kind: "etcd" }, reporter.problems());
-  return { pass, sent, all, ongoing, standing, state };
+  return { pass, sent, all, ongoing, health, state };
 }
 
 describe("a member that is down", () => {
@@ -87,17 +87,17 @@ it.each([
 });
 
 it("a member that replies neither to us nor to the leader costs a vote", () => {
-  const { ongoing, standing } = watching([LEADS, FOLLOWS, { ...SILENT, isLostToLeader: true }]);
+  const { ongoing, health } = watching([LEADS, FOLLOWS, { ...SILENT, isLostToLeader: true }]);
   expect(ongoing()).toMatchObject([{ kind: "unreachable", links: [{ from: "a", to: "c" }] }]);
-  expect(standing()).toMatchObject({ state: "degraded", spare: 0 });
+  expect(health()).toMatchObject({ state: "degraded", spare: 0 });
 });
 
 it("a learner that can't join is called a learner, and costs no vote", () => {
-  const { ongoing, standing } = watching([...WELL, { ...DOWN, learner: true, hasNotJoined: true }]);
+  const { ongoing, health } = watching([...WELL, { ...DOWN, learner: true, hasNotJoined: true }]);
   expect(ongoing().map(({ sentence }) => sentence)).toEqual([
     "The learner d has been in the member list since 00:00:00 UTC or earlier without joining.",
   ]);
-  expect(standing()).toMatchObject({ state: "degraded", spare: 1 });
+  expect(health()).toMatchObject({ state: "degraded", spare: 1 });
 });
 
 describe("a partition", () => {
@@ -117,10 +117,10 @@ describe("a partition", () => {
   });
 
   it("lasts when the leader dies, and then nobody leads", () => {
-    const { pass, ongoing, standing } = watching([APART, APART, ...WELL]);
+    const { pass, ongoing, health } = watching([APART, APART, ...WELL]);
     pass(20, [UNCLEAR, UNCLEAR, SILENT, UNCLEAR, UNCLEAR]);
     expect(sidesIn(ongoing())).toEqual(["ab|dec"]);
-    expect(standing().state).toBe("no-leader");
+    expect(health().state).toBe("no-leader");
     pass(1, [{ ...UNCLEAR, hears: ["d"] }, { ...UNCLEAR, hears: ["e"] }, SILENT, UNCLEAR, UNCLEAR]);
     expect(sidesIn(ongoing())).toEqual([]);
   });
@@ -147,24 +147,24 @@ describe("a partition", () => {
 
 describe("no majority", () => {
   it("is proven by members that are down", () => {
-    const { ongoing, standing } = watching([STANDS, DOWN, DOWN]);
+    const { ongoing, health } = watching([STANDS, DOWN, DOWN]);
     expect(ongoing().at(-1)).toMatchObject({ kind: "no-majority", confidence: "proven" });
-    expect(standing().state).toBe("no-leader");
+    expect(health().state).toBe("no-leader");
   });
 
   it("is only probable while the silent ones could have a leader", () => {
-    const { ongoing, standing } = watching([STANDS, SILENT, SILENT]);
+    const { ongoing, health } = watching([STANDS, SILENT, SILENT]);
     expect(ongoing().at(-1)).toMatchObject({ kind: "no-majority", confidence: "probable" });
-    expect(standing().state).toBe("unknown");
+    expect(health().state).toBe("unknown");
   });
 });
 
 it("when no member answers, nothing ends and nothing is claimed", () => {
-  const { pass, ongoing, standing } = watching([STANDS, DOWN, DOWN]);
+  const { pass, ongoing, health } = watching([STANDS, DOWN, DOWN]);
   const before = ongoing();
   pass(4, [SILENT, SILENT, SILENT]);
   expect(ongoing()).toMatchObject([...before, { title: "No member answers" }]);
-  expect(standing().state).toBe("unknown");
+  expect(health().state).toBe("unknown");
   pass(1, WELL);
   expect(ongoing()).toEqual([]);
 });
@@ -206,13 +206,13 @@ describe("a follower", () => {
   });
 
   it("that is stuck tolerates no failure, and its gap is sent every 5 s", () => {
-    const { pass, sent, standing } = watching(busy((at) => at));
+    const { pass, sent, health } = watching(busy((at) => at));
     pass(
       30,
       busy(() => 10_000),
     );
     expect(sent.map(({ kind }) => kind)).toEqual(Array.from({ length: 5 }, () => "behind"));
-    expect(standing()).toMatchObject({ state: "degraded", working: 2, spare: 0 });
+    expect(health()).toMatchObject({ state: "degraded", working: 2, spare: 0 });
   });
 
   it("is behind by a lag that lasts, not by one that comes and goes", () => {

@@ -66,7 +66,7 @@ export function memberEvidence(member: MemberFacts): Evidence[] {
 }
 
 /**
- * The symptom when no member answers. We may be cut off ourselves, so `standingOf` draws no
+ * The symptom when no member answers. We may be cut off ourselves, so `assessHealth` draws no
  * conclusion from it.
  */
 function noAnswer(members: readonly MemberFacts[]): Symptom {

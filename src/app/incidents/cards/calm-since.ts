@@ -3,7 +3,7 @@ import { type Instant, instant } from "../../../core/base/index.ts";
 import type { EventLogHistory } from "../../../core/history/intake/index.ts";
 import { isHandover } from "../../../core/history/tell/cards/index.ts";
 import { kindOf } from "../../../core/history/detect/incidents/index.ts";
-import { standingOf } from "../../../core/stream/analysis/index.ts";
+import { assessHealth } from "../../../core/stream/analysis/index.ts";
 import { type Session, ongoingDoubt, sessionProblems, sessionHistory } from "../../store/index.ts";
 
 /**
@@ -12,7 +12,7 @@ import { type Session, ongoingDoubt, sessionProblems, sessionHistory } from "../
  */
 export function calmSince(session: Session): Instant | undefined {
   const { cluster } = session.journal.observer;
-  const { state, spare } = standingOf(
+  const { state, spare } = assessHealth(
     cluster,
     sessionProblems(session)?.ongoingAt(session.liveTime()) ?? [],
     ongoingDoubt(session, session.liveTime()),

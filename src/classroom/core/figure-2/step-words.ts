@@ -54,12 +54,12 @@ export function resultOf({ before, input, output }: Step, name: NameOf): string 
     return `The log ends at ${lastIndex(log)}; ${commit}`;
   }
 
-  const standing = `${name(id)} is ${role === "leader" ? "the" : "a"} ${role} in term ${term}.`;
-  if (role !== before.role || term !== before.term) return standing;
+  const roleSentence = `${name(id)} is ${role === "leader" ? "the" : "a"} ${role} in term ${term}.`;
+  if (role !== before.role || term !== before.term) return roleSentence;
   if (sent === undefined && !type.endsWith("-reply")) return "No reply.";
 
   const isAboutLog = role === "leader" ? !type.includes("vote") : type === "heartbeat";
-  return isAboutLog ? commit : standing;
+  return isAboutLog ? commit : roleSentence;
 }
 
 export function sideEffectsOf(step: Step): string {

@@ -18,7 +18,7 @@ function splitOf(uuids: readonly string[], minority: number): Split {
   const sides = [uuids.slice(0, minority), uuids.slice(minority)].map((members) => ({
     members,
     voters: members.length,
-    standing: undefined,
+    share: undefined,
   }));
 
   return {

@@ -57,14 +57,14 @@ export function composeDivide(scene: Scene, picture: DivideInput): Divide | unde
   const areDown = layout.uuids.every((uuid, i) => sideOf[i] ?? cluster.nodes.get(uuid)?.isInactive);
 
   const heads = columns.map((side, n) => {
-    const isMinority = side?.standing === "minority";
+    const isMinority = side?.share === "minority";
     const texts: readonly TextLine[] = side
       ? [
           [
             `${side.voters} of ${split.voters}`,
             { size: large, weight: 700, color: isMinority ? alarm : ink },
           ],
-          [side.standing ?? "seen", { size: small, color: isMinority ? alarm : muted }],
+          [side.share ?? "seen", { size: small, color: isMinority ? alarm : muted }],
         ]
       : [[areDown ? "down" : "side unknown", { size: small, color: muted }]];
 

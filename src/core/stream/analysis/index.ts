@@ -14,12 +14,12 @@ export { type Health, describeSituation } from "./health.ts";
 export {
   type ClusterState,
   STATES,
-  type Standing,
+  type ClusterHealth,
   isOutageState,
   type MissingEvidence,
-  standingOf,
-  standingOfGroup,
-} from "./standing.ts";
+  assessHealth,
+  assessGroupHealth,
+} from "./cluster-health.ts";
 export {
   type OrderedKind,
   causesFirst,

@@ -85,7 +85,7 @@ function leadershipOf(
 }
 
 /** Whether the source's word that a member runs is a sign of life, and not one daemon's guess. */
-export function isVouchedFor(
+export function isConfirmedRunning(
   { uuid, view }: ClusterNode,
   { nodes, counts, origin }: KnownNodes,
 ): boolean {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { FollowerTracker } from "./follower-tracker.ts";
 
-it("lets no reply to an old write vouch for a follower that misses the heartbeats", () => {
+it("lets no reply to an old write confirm a follower that misses the heartbeats", () => {
   const tracker = new FollowerTracker(["b", "c", "d"]);
   // As with pfsd, a call is reported only where it arrives.
   const exchange = (followers: readonly string[], call: string, at: number): void => {

@@ -326,7 +326,7 @@ function hasRegained(view: LocalView, uuid: string, after: number, at: number): 
   );
 }
 
-/** Whether a member's own stream still vouches for it. Some streams are quiet when all is well. */
+/** Whether a member's own stream still shows it alive. Some streams are quiet when all is well. */
 function isFresh(view: LocalView, all: readonly LocalView[], at: number): boolean {
   const { lastActiveAt, showsArrivals, role } = view;
   const timeoutMs = role === "follower" ? EVIDENCE_MS : CANDIDATE_PAUSE_MS;

@@ -24,7 +24,7 @@ function whoIsApart({ sides, evidence, isInferred }: Split, cluster: Cluster): s
       .toSorted(compareNames);
     return listOf(names.length > 3 ? [...names.slice(0, 2), `${names.length - 2} more`] : names);
   };
-  if (sides.every(({ standing }) => standing === "minority")) {
+  if (sides.every(({ share }) => share === "minority")) {
     return sides.length === 2
       ? "neither side has a majority"
       : `none of its ${sides.length} sides has a majority`;
@@ -43,9 +43,9 @@ function whoIsApart({ sides, evidence, isInferred }: Split, cluster: Cluster): s
     return `${namesOf(apart)} ${plural(apart.length, "gets", "get")} ${evidence} from ${rest}`;
   }
 
-  for (const { members, standing } of isPartial ? [] : smaller) {
+  for (const { members, share } of isPartial ? [] : smaller) {
     const leader = members.find((uuid) => nodes.get(uuid)?.role === "leader");
-    if (leader === undefined || standing !== "minority" || evidence === "reported") continue;
+    if (leader === undefined || share !== "minority" || evidence === "reported") continue;
     const others = members.filter((uuid) => uuid !== leader && !isLinkCut(cluster, leader, uuid));
     const reached = others.length === 0 ? "nobody" : `only ${namesOf(others)}`;
     return `${namesOf([leader])} reaches ${reached}, and a majority takes ${majorityOf(counts)}`;

@@ -8,7 +8,7 @@ import {
   type GroupTally,
   type LogHistory,
   changesUpTo,
-  groupsStandingOf,
+  assessAllGroups,
   tallyAfter,
 } from "../../core/logs/index.ts";
 import { causesFirst } from "../../../core/stream/analysis/index.ts";
@@ -22,11 +22,11 @@ export function overviewOf(history: LogHistory, groups: AllGroups): GroupsOvervi
     statusAt({ cluster, problems, formatInstant }, now) {
       const ongoing = causesFirst(problems);
       const tally = cachedGroupTally(groups, changesUpTo(groups, timeIn(history, now)));
-      const standing = groupsStandingOf(groups, tally, cluster, ongoing);
+      const health = assessAllGroups(groups, tally, cluster, ongoing);
       const time = (at: number): string => formatInstant(instantIn(history, at));
-      const words = describeGroupsStatus(standing, cluster, ongoing, time);
+      const words = describeGroupsStatus(health, cluster, ongoing, time);
       const trouble = displayText(words.trouble, 300);
-      return { ...words, trouble, state: standing.state, lastSigns: [] };
+      return { ...words, trouble, state: health.state, lastSigns: [] };
     },
   };
 }

@@ -63,7 +63,7 @@ export function answerOf(report: Report): Answer {
   const files = logs?.members.flatMap((member) => member.files) ?? [];
 
   // Missing logs need a note only if the cluster is healthy: otherwise the member table shows them.
-  const missing = report.standing.state === "healthy" ? report.missing.join(", ") : "";
+  const missing = report.situation.state === "healthy" ? report.missing.join(", ") : "";
   const unseen = missing === "" ? [] : [`No log from ${missing}; using what the others logged.`];
 
   return {

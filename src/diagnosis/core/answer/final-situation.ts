@@ -26,11 +26,11 @@ export interface FinalSituation extends Omit<Situation, "leaders">, Beginning {
 }
 
 export function finalSituationOf(report: Report): FinalSituation {
-  const { standing, nameOf } = report;
-  const leaders = standing.leaders.map(({ uuid }) => nameOf(uuid));
-  const ongoing = causesFirst(standing.ongoing);
-  const losses = lossesAmong(ongoing, standing);
-  return { ...standing, ...beginningOf(report, leaders), report, leaders, ongoing, losses };
+  const { situation, nameOf } = report;
+  const leaders = situation.leaders.map(({ uuid }) => nameOf(uuid));
+  const ongoing = causesFirst(situation.ongoing);
+  const losses = lossesAmong(ongoing, situation);
+  return { ...situation, ...beginningOf(report, leaders), report, leaders, ongoing, losses };
 }
 
 /** An unreachable member may matter as much as one that is down, so both are named. */
@@ -46,7 +46,7 @@ function lossesAmong(
 }
 
 function beginningOf(report: Report, leaders: readonly string[]): Beginning {
-  const { state, mainProblem, ongoing, out } = report.standing;
+  const { state, mainProblem, ongoing, out } = report.situation;
   if (state === "no-leader") return outageIn(report);
   if (state === "unknown") return { since: unknownSince(report) };
   if (state === "degraded") return { since: mainProblem?.from ?? out[0]?.changedAt };
@@ -69,12 +69,12 @@ function outageIn(report: Report): Beginning {
   // A timeout gives only the latest time at which the leader was lost.
   const isLate = ({ members, beganUnseen, from }: Problem): boolean =>
     beganUnseen === true && from >= (since ?? 0) && members[0] === report.leaders.at(-1)?.name;
-  return { since, isSeen: isSeen && !(report.isOfLogs && report.standing.ongoing.some(isLate)) };
+  return { since, isSeen: isSeen && !(report.isOfLogs && report.situation.ongoing.some(isLate)) };
 }
 
 /** Since when the cluster has had no leader. Unless `isSeen`, the outage may have begun earlier. */
-function leaderLossIn({ leaders, cluster, elections, standing, logs }: Report): Beginning {
-  const { outageClock } = standing;
+function leaderLossIn({ leaders, cluster, elections, situation, logs }: Report): Beginning {
+  const { outageClock } = situation;
   if (outageClock) return { since: outageClock.begin, isSeen: outageClock.isExact };
 
   const last = leaders.toSorted((a, b) => (a.until ?? Infinity) - (b.until ?? Infinity)).at(-1);
@@ -95,16 +95,16 @@ function leaderLossIn({ leaders, cluster, elections, standing, logs }: Report): 
 /** Since when no leader has been known. A mere doubt has no beginning. */
 function unknownSince({
   cluster,
-  standing,
+  situation,
   leaderlessMembers,
   leaders,
 }: Report): number | undefined {
-  if (cluster.origin?.inconclusive || standing.doubt?.isOfLeader || standing.leaders.length > 0) {
+  if (cluster.origin?.inconclusive || situation.doubt?.isOfLeader || situation.leaders.length > 0) {
     return undefined;
   }
   if (leaderlessMembers !== undefined) return leaderlessMembers.since;
   const last = leaders.at(-1);
-  return standing.confinedViewer || last?.mayHaveLedOn ? undefined : last?.until;
+  return situation.confinedViewer || last?.mayHaveLedOn ? undefined : last?.until;
 }
 
 /** The newest ongoing leadership of the current leaders. */

@@ -51,12 +51,7 @@ export { possibleWriters } from "./place/members/possible-writers.ts";
 export { isAddress, isWildcardAddress } from "./place/members/addresses.ts";
 export { ENDS_TOO_SOON } from "./history/health-doubts.ts";
 export { between, firstFrom, lastBy, leadershipFrom } from "./history/fact-index.ts";
-export {
-  type GroupsStanding,
-  type LogStatus,
-  groupsStandingOf,
-  statusAt,
-} from "./causes/status.ts";
+export { type GroupsHealth, type LogStatus, assessAllGroups, statusAt } from "./causes/status.ts";
 export { NOTICE_MS } from "./read/times.ts";
 export { findNewerTerm } from "./history/lost-leaders.ts";
 export { hasCauseNear, unexplainedLoss } from "./causes/unexplained.ts";

@@ -6,9 +6,9 @@ import { type TrueMoment, isLinked, reaches, reachesMajority } from "./true-past
 export function* roundFaults(
   {
     inReachAgain = [],
-    stranded = [],
+    withoutMajority = [],
     spoiler,
-  }: Pick<ReplayStep, "inReachAgain" | "stranded" | "spoiler">,
+  }: Pick<ReplayStep, "inReachAgain" | "withoutMajority" | "spoiler">,
   { truth, delayMs }: Pick<Hearing, "truth" | "delayMs">,
 ): Generator<string> {
   for (const { node, at } of inReachAgain) {
@@ -19,7 +19,7 @@ export function* roundFaults(
     if (!wasAway || !isBack) yield `${node} is not in reach again at ${(at / 1_000).toFixed(1)}`;
   }
 
-  for (const { node, at } of stranded) {
+  for (const { node, at } of withoutMajority) {
     if (momentsIn(truth, at - delayMs, at + delayMs).every((each) => reachesMajority(each, node))) {
       yield `${node} could reach a majority at ${(at / 1_000).toFixed(1)}`;
     }

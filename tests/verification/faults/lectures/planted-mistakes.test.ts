@@ -141,9 +141,9 @@ it.each([
 ])(
   "holds the claim that %s had no majority in reach at %i ms against the cut",
   (node, at, count) => {
-    expect([...roundFaults({ stranded: [{ node, at: instant(at) }] }, hearing)]).toHaveLength(
-      count,
-    );
+    expect([
+      ...roundFaults({ withoutMajority: [{ node, at: instant(at) }] }, hearing),
+    ]).toHaveLength(count);
   },
 );
 

@@ -17,7 +17,7 @@ const HEALTHY: Claims = {
   state: "healthy",
   leaders: ["py-1"],
   view: undefined,
-  vouched: 0,
+  confirmed: 0,
   isUnchecked: true,
   churn: undefined,
 };
@@ -31,11 +31,11 @@ it.each<[string, string, number, Partial<Claims>, Mark]>([
   ["a follower that speaks for all", "py-4", 88, {}, "falseHealthy"],
   ["a follower that names its view", "py-4", 88, { view: "py-4" }, "unknowable"],
   ["a frozen follower", "py-1", 57, { view: "py-1" }, "missed"],
-  ["voters that are not heard", "py-4", 57, { view: "py-4", vouched: 5 }, "overcounted"],
+  ["voters that are not heard", "py-4", 57, { view: "py-4", confirmed: 5 }, "overcounted"],
   ["another leader", "py-4", 12, {}, "wrongLeader"],
   ["an alarm", "py-3", 12, { code: 4, leaders: ["py-3"] }, "falseAlarms"],
   ["churn without changes", "py-3", 12, { code: 4, leaders: ["py-3"], churn: 3 }, "falseAlarms"],
-  ["a count of those that still answer", "py-1", 57, { view: "py-1", vouched: 4 }, "missed"],
+  ["a count of those that still answer", "py-1", 57, { view: "py-1", confirmed: 4 }, "missed"],
   ["a doubt", "py-3", 12, { code: 3, leaders: ["py-3"] }, "unconfirmed"],
   ["a cut-off host", "py-2", 150, { code: 3, state: "no-leader", leaders: [] }, "falseOutage"],
 ])("marks %s", (_, host, at, claims, mark) => {
@@ -51,7 +51,7 @@ it("finds no fault with the truth", () => {
     for (const second of watch.seconds) {
       const isSound = second.kind === "sound";
       const verdict = isSound ? HEALTHY : { ...HEALTHY, code: 4, state: "degraded" as const };
-      const claims = { ...verdict, leaders: second.claimToLead, vouched: second.takePart.length };
+      const claims = { ...verdict, leaders: second.claimToLead, confirmed: second.takePart.length };
       expect(markClaims(claims, watch, second)).toEqual(isSound ? ["sound"] : ["faulty", "caught"]);
     }
   }
@@ -80,9 +80,9 @@ it.each<[Partial<Habits>, number, readonly Mark[]]>([
   [{ events: "received" }, 0, ["missed"]],
   [{ events: "received", inactive: "failed" }, 2, ["missed"]],
   [{ events: "both", sample: "all" }, 2, ["missed"]],
-])("with %o, a calm count of %i voters is %j", (habits, vouched, marks) => {
+])("with %o, a calm count of %i voters is %j", (habits, confirmed, marks) => {
   const run = TAKEN_OVER.withHabits!({ ...TAKEN_OVER.habits!, ...habits });
-  const claims = { ...HEALTHY, leaders: ["n1"], view: "n1", vouched };
+  const claims = { ...HEALTHY, leaders: ["n1"], view: "n1", confirmed };
   expect(markClaims(claims, watchAt(run, "n1"), run.seconds[92]!)).toEqual(["faulty", ...marks]);
 });
 
@@ -93,7 +93,7 @@ it("accepts no calm count once a member has answered and stopped", () => {
     ({ kind, fault }) => kind === "faulty" && fault?.endsWith("follower"),
   )!;
   const leader = second.leader!;
-  const claims = { ...HEALTHY, leaders: [leader], view: leader, vouched: 2 };
+  const claims = { ...HEALTHY, leaders: [leader], view: leader, confirmed: 2 };
   expect(markClaims(claims, watchAt(run, leader), second)).toEqual(["faulty", "missed"]);
 });
 

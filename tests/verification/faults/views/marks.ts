@@ -39,7 +39,7 @@ export interface Claims extends Pick<Verdict, "code" | "state" | "leaders"> {
   /** The member whose view this is said to be. */
   readonly view: string | undefined;
   /** How many voters are said to be up. */
-  readonly vouched: number;
+  readonly confirmed: number;
   /** Replication is said not to have been checked. */
   readonly isUnchecked: boolean;
   /** How many changes of leader are called churn, if that is the only problem. */
@@ -52,7 +52,7 @@ export function claimsIn({ code, state, leaders, problems, answer, report }: Ver
     state,
     leaders,
     view: answer.status.view,
-    vouched: report.standing.vouched ?? 0,
+    confirmed: report.situation.confirmed ?? 0,
     isUnchecked: report.unchecked !== undefined,
     churn: problems.every(({ kind }) => kind === "churn") ? problems[0]?.count : undefined,
   };
@@ -99,7 +99,7 @@ function prepareTrial(claims: Claims, watch: Watch, second: Second): Trial {
 
   const namesView = watch.hosts.some(({ name }) => name === claims.view);
   const admitsLimit =
-    namesView || evidence.isTakenAtWord || (watch.hosts.length > 1 && claims.vouched <= up);
+    namesView || evidence.isTakenAtWord || (watch.hosts.length > 1 && claims.confirmed <= up);
   return { claims, watch, second, evidence, up, hasMajority, works, namesView, admitsLimit };
 }
 
@@ -128,7 +128,7 @@ function markCalm(trial: Trial): Mark | undefined {
   if (second.kind !== "faulty" || !isCalm) return undefined;
 
   const isExcused = admitsLimit && isFaultInvisible(trial);
-  const countsHeard = admitsLimit && claims.vouched > 0 && claims.vouched <= up;
+  const countsHeard = admitsLimit && claims.confirmed > 0 && claims.confirmed <= up;
   if (!isExcused && countsHeard && couldBeSound(evidence.out, watch, second)) return "ambiguous";
 
   if (!works) return blame("falseHealthy", isExcused || (hasMajority && claims.isUnchecked));
@@ -143,10 +143,10 @@ function isFaultInvisible({ second, evidence }: Trial): boolean {
 }
 
 /** Marks an answer that counts more voters than are up. */
-function markCount({ claims: { vouched }, evidence, up }: Trial): Mark | undefined {
-  if (vouched <= up) return undefined;
+function markCount({ claims: { confirmed }, evidence, up }: Trial): Mark | undefined {
+  if (confirmed <= up) return undefined;
   const mayBeStale = evidence.isTakenAtWord || evidence.isQuiet;
-  return blame("overcounted", mayBeStale && vouched <= up + evidence.hidden.length);
+  return blame("overcounted", mayBeStale && confirmed <= up + evidence.hidden.length);
 }
 
 /** Marks an alarm (exit code 4) or a doubt (3) in a sound second. `markAlarm` judges churn. */

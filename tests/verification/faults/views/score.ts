@@ -30,7 +30,7 @@ export function scoreWatch(watch: Watch): readonly Judged[] {
     const verdict = verdicts.findLast(({ at }) => from + at <= second.at * 1_000);
     if (verdict === undefined) return { ...moment, marks: ["errors"], said: "nothing" };
     const claims = claimsIn(verdict);
-    const said = `${verdict.sentence} (exit ${claims.code}, ${claims.vouched} up, leaders: ${claims.leaders.join() || "none"})`;
+    const said = `${verdict.sentence} (exit ${claims.code}, ${claims.confirmed} up, leaders: ${claims.leaders.join() || "none"})`;
     return { ...moment, marks: markClaims(claims, watch, second), said };
   });
 

@@ -36,7 +36,7 @@ function after(until: number, ...done: readonly (readonly [number, Action])[]) {
 
 const newest = ({ state, explanations }: ReturnType<typeof played>): string =>
   wordsOf(explanations.at(-1), state).join(" ");
-const standing = ({ state }: ReturnType<typeof played>): string =>
+const stateSentence = ({ state }: ReturnType<typeof played>): string =>
   wordsOf(undefined, state).join(" ");
 const crash = (node: number) => [0, { type: "crash", node }] as const;
 const CUT = [0, { type: "partition", groups: [[1, 2]] }] as const;
@@ -53,7 +53,7 @@ test("the reason after an action follows the state", () => {
     "S1 crashed: the others wait until an election timer runs out.",
   );
   expect(newest(after(0, crash(2)))).toBe("S2 crashed: S1 leads term 1 and reaches a majority.");
-  expect(standing(after(9_000, crash(1), crash(2), crash(4)))).toMatch(
+  expect(stateSentence(after(9_000, crash(1), crash(2), crash(4)))).toMatch(
     /^S[35] cannot win: only two of five servers are running\.$/,
   );
 });
@@ -65,7 +65,9 @@ test("a leader that is cut off still leads, until it hears of a later term", () 
   expect(newest(after(200, CUT, WRITE))).toBe(
     "S1 added entry 4 but cannot commit it: it reaches only S2, and a majority takes three.",
   );
-  expect(standing(after(9_000, CUT))).toMatch(/^S1 and S. both lead: S1 has not heard of term 2/);
+  expect(stateSentence(after(9_000, CUT))).toMatch(
+    /^S1 and S. both lead: S1 has not heard of term 2/,
+  );
   const { state, explanations } = after(12_000, CUT, WRITE, [9_000, { type: "heal" }]);
   const told = explanations.map((each) => wordsOf(each, state).join(" "));
   expect(told).toContain("S1 stepped down: it heard of term 2.");
@@ -98,7 +100,7 @@ test("a link is told with its direction, and with what stays cut", () => {
 
 test("a leader whose messages still arrive is not said to reach nobody", () => {
   const cuts = [2, 3, 4, 5].map((from) => [0, { type: "cut", from, to: 1 }] as const);
-  expect(standing(after(0, ...cuts))).toContain("cannot commit: it gets replies from nobody,");
+  expect(stateSentence(after(0, ...cuts))).toContain("cannot commit: it gets replies from nobody,");
 });
 
 test("an added server continues the names of the others", () => {
@@ -108,7 +110,7 @@ test("an added server continues the names of the others", () => {
 
 test("a leader among servers of a later term is not called sound", () => {
   const overtaken = after(50, [0, { type: "time-out-now", node: 2 }]);
-  expect(standing(overtaken)).toBe("S1 still leads term 1: it has not heard of term 2.");
+  expect(stateSentence(overtaken)).toBe("S1 still leads term 1: it has not heard of term 2.");
 });
 
 test("no sentence of random runs has more than 20 words", { tags: "long" }, () => {
@@ -232,7 +234,7 @@ test("an entry that was or may have been committed is never called not committed
     [20, { type: "time-out-now", node: 1 }],
   );
   for (const run of [given(800, [1], [1], [1]), restarted]) {
-    expect(standing(run)).toMatch(/^S1 cannot tell whether entry 1 is committed:/);
+    expect(stateSentence(run)).toMatch(/^S1 cannot tell whether entry 1 is committed:/);
   }
 });
 
@@ -313,7 +315,7 @@ test("a new majority is told at once, and stays in place of the invitation", () 
   expect(newest(after(0, add))).toMatch(/a majority (now takes|then took) four of six/);
   const later = after(20_000, add);
   expect(invitationOf(later.state)).toBeUndefined();
-  expect(standing(later)).toContain("a majority now takes four of six");
+  expect(stateSentence(later)).toContain("a majority now takes four of six");
   expect(later.state.nodes[0]?.log.at(-1)?.changeSign).toBe("+S6");
 });
 

@@ -60,11 +60,11 @@ export class Suspension {
   }
 
   #isAsBefore(uuid: string): boolean {
-    return standingOf(this.#before.get(uuid)) === standingOf(this.#members.get(uuid));
+    return stateKeyOf(this.#before.get(uuid)) === stateKeyOf(this.#members.get(uuid));
   }
 }
 
-function standingOf(node: ClusterNode | undefined): string {
+function stateKeyOf(node: ClusterNode | undefined): string {
   if (node?.isDescribed !== true) return "no member";
   return `${isTakingPart(node)} ${isLeading(node) && node.raft?.term}`;
 }

@@ -217,7 +217,7 @@ function foldRound(
     return { step: { ...step, label, headline, explanation } };
   }
 
-  const { failure, isStranded } = judgeFailure(term, ofRound, context);
+  const { failure, lacksMajority } = judgeFailure(term, ofRound, context);
 
   // Without a term, all that is known is that the attempt was not seen to succeed.
   if (term === undefined && lone !== undefined) {
@@ -231,31 +231,34 @@ function foldRound(
 
   const explanation = joinSentences([failure.reason || headline, ...news]);
   const campaigns = state.byTerm.get(term) ?? [];
-  const stranded = isStranded && {
-    stranded: campaigns.map(({ node, first }) => ({ node, at: first.at })),
+  const withoutMajority = lacksMajority && {
+    withoutMajority: campaigns.map(({ node, first }) => ({ node, at: first.at })),
   };
 
-  return { step: { ...step, ...describeFailures([failure]), explanation, ...stranded }, failure };
+  return {
+    step: { ...step, ...describeFailures([failure]), explanation, ...withoutMajority },
+    failure,
+  };
 }
 
-/** Works out why a round failed. `isStranded` says that no candidate could reach a majority. */
+/** Works out why a round failed. `lacksMajority` says that no candidate could reach a majority. */
 function judgeFailure(
   term: number | undefined,
   drafts: readonly StepDraft[],
   context: WordingContext,
-): { readonly failure: Failure; readonly isStranded: boolean } {
+): { readonly failure: Failure; readonly lacksMajority: boolean } {
   const { state } = context;
   const {
     reason = "",
     namesTerm = false,
-    isStranded = false,
+    lacksMajority = false,
   } = term === undefined ? {} : explainFailure(term, context);
 
   const behind = candidatesOf(
     drafts.filter(({ campaign }) => campaign && state.ahead.has(campaign)),
   );
   const isLost = term !== undefined && state.isLost(term);
-  return { failure: { term, reason, namesTerm, behind, isLost }, isStranded };
+  return { failure: { term, reason, namesTerm, behind, isLost }, lacksMajority };
 }
 
 /**

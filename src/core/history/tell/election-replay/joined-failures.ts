@@ -58,7 +58,7 @@ function joinRun(run: Run, nameOf: NameOfUuid): ReplayStep {
   const [commonest = []] = byReason;
   // That nobody could win for several rounds matters more than the commonest reason.
   const main =
-    byReason.find((rounds) => rounds.length > 1 && rounds[0]?.step.stranded) ?? commonest;
+    byReason.find((rounds) => rounds.length > 1 && rounds[0]?.step.withoutMajority) ?? commonest;
 
   // Unless one reason explains all rounds, a second sentence names a spoiler or the commonest one.
   const failures = run.flatMap(({ failure }) => failure ?? []);
@@ -82,7 +82,7 @@ function joinRun(run: Run, nameOf: NameOfUuid): ReplayStep {
     picturedAt,
     ...describeFailures(failures),
     ...(spoiler && { spoiler }),
-    stranded: main.flatMap(({ step }) => step.stranded ?? []),
+    withoutMajority: main.flatMap(({ step }) => step.withoutMajority ?? []),
     explanation,
   };
 }

@@ -118,7 +118,7 @@ export interface ReplayStep {
   /** For several failed rounds, the member that kept standing with a log that was behind. */
   readonly spoiler?: Spoiler;
   /** For failed rounds, the candidacies that are said to have had no majority in reach. */
-  readonly stranded?: readonly { readonly node: string; readonly at: Instant }[];
+  readonly withoutMajority?: readonly { readonly node: string; readonly at: Instant }[];
   /** What is sent in this step. */
   readonly messages: readonly StepMessage[];
   /** The requests of an earlier step that these messages answer. */

@@ -197,19 +197,19 @@ function hasStood(campaign: Campaign, { begun }: ElectionState): boolean {
 }
 
 /**
- * Why the candidates of a term did not win; empty if the steps so far don't show it. `isStranded`
+ * Why the candidates of a term did not win; empty if the steps so far don't show it. `lacksMajority`
  * means that they could not have won, whatever the voters had answered.
  */
 export function explainFailure(
   term: number,
   context: WordingContext,
-): { readonly reason: string; readonly namesTerm: boolean; readonly isStranded: boolean } {
+): { readonly reason: string; readonly namesTerm: boolean; readonly lacksMajority: boolean } {
   const shortage = explainShortage(term, context);
   const obstacle = shortage ?? explainObstacle(term, context);
   return {
     reason: obstacle ?? explainTallies(term, context),
     namesTerm: obstacle === undefined,
-    isStranded: shortage !== undefined,
+    lacksMajority: shortage !== undefined,
   };
 }
 
@@ -226,7 +226,7 @@ function explainShortage(term: number, { state, span }: WordingContext): string 
   if (campaigns.length === 0) return undefined;
   const inReachOf = (campaign: Campaign): string[] => [...(state.inReach.get(campaign) ?? [])];
 
-  const isStranded = (split: Election["splits"][number], campaign: Campaign): boolean => {
+  const lacksMajority = (split: Election["splits"][number], campaign: Campaign): boolean => {
     const { node, first } = campaign;
     if (first.at < split.begin || first.at >= (split.end ?? Infinity)) return false;
     // The larger side has no majority either, once too many of its members are away.
@@ -237,7 +237,7 @@ function explainShortage(term: number, { state, span }: WordingContext): string 
     return isInMinority(split, node) || (counts.listed > 0 && isOnSide && left.length < needed);
   };
 
-  const split = span.splits.find((each) => campaigns.every((one) => isStranded(each, one)));
+  const split = span.splits.find((each) => campaigns.every((one) => lacksMajority(each, one)));
   if (split?.problem.confidence === "proven") {
     return `The cluster had split into ${split.problem.sides.length} sides, and no candidate could reach a majority.`;
   }

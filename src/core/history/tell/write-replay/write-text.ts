@@ -71,7 +71,7 @@ export class WriteWording implements Record<
   constructor(state: WriteState, nameOf: NameOfUuid, isSkipped = false, split?: Split) {
     const side = split?.sides.find(({ members }) => members.includes(state.facts.leader ?? ""));
     const cutOff = split?.isInferred ? "probably cut off" : "cut off";
-    this.#cutOff = side?.standing === "minority" ? cutOff : undefined;
+    this.#cutOff = side?.share === "minority" ? cutOff : undefined;
     this.#isSkipped = isSkipped;
     this.#state = state;
     this.#facts = state.facts;

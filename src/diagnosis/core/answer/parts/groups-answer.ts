@@ -4,7 +4,7 @@ import {
   type AllGroups,
   type GroupChange,
   type GroupTally,
-  type GroupsStanding,
+  type GroupsHealth,
   beforeProblem,
   tallyAt,
   wavesIn,
@@ -35,13 +35,13 @@ const SERVERS_NAMED = 5;
 
 export const ledBy = (name: string, { led }: GroupTally): number => led.get(name)?.length ?? 0;
 
-export function groupsLed({ groups, tally: after }: GroupsStanding, end: number): AnswerGroups {
+export function groupsLed({ groups, tally: after }: GroupsHealth, end: number): AnswerGroups {
   const beforeAt = beforeProblem(groups, end);
   const before = beforeAt === undefined ? undefined : tallyAt(groups, beforeAt);
   return { title: `${capital(groups.noun.many)} led`, beforeAt, before, after };
 }
 
-export function groupsNotes({ tally, groups }: GroupsStanding): readonly string[] {
+export function groupsNotes({ tally, groups }: GroupsHealth): readonly string[] {
   const { none, unknown } = tally;
   const { noun, changes } = groups;
   const { group = "" } = none[0] ?? unknown[0] ?? changes.at(-1) ?? {};

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { etcdLines, historyOfStory } from "../../../../../tests/support/core/etcd-story.ts";
 import type { Cluster } from "../../../../core/stream/cluster/index.ts";
-import { type GroupChange, type GroupsStanding, statusAt } from "../../logs/index.ts";
+import { type GroupChange, type GroupsHealth, statusAt } from "../../logs/index.ts";
 import { describeGroupsStatus } from "./groups-status.ts";
 
 const { cluster: SERVERS } = statusAt(historyOfStory("abc", [etcdLines.start(0, "abc")]), [], 0);
@@ -11,7 +11,7 @@ const changes = (count: number, state: GroupChange["state"]): readonly GroupChan
 
 /** The status of `total` streams, of which `none` have no leader and `unknown` no known one. */
 function wordStatus(total: number, none: number, unknown: number, cluster: Cluster = SERVERS) {
-  const standing: GroupsStanding = {
+  const health: GroupsHealth = {
     groups: {
       noun: { one: "stream", many: "streams" },
       count: total,
@@ -31,11 +31,11 @@ function wordStatus(total: number, none: number, unknown: number, cluster: Clust
     state: none > 0 ? "no-leader" : "unknown",
     since: 5,
     metadata: undefined,
-    stranded: [],
+    withoutMajority: [],
     doubt: undefined,
   };
 
-  return describeGroupsStatus(standing, cluster, [], (at) => `10:00:0${at}`);
+  return describeGroupsStatus(health, cluster, [], (at) => `10:00:0${at}`);
 }
 
 test("before any group is known, the status says so", () => {

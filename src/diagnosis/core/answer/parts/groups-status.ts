@@ -1,6 +1,6 @@
 /** The status of a cluster with many Raft groups, in words. */
 import { capital, displayText, listOf, plural } from "../../../../core/base/index.ts";
-import { type AllGroups, type GroupsStanding, ENDS_TOO_SOON } from "../../logs/index.ts";
+import { type AllGroups, type GroupsHealth, ENDS_TOO_SOON } from "../../logs/index.ts";
 import {
   type ClusterState,
   clausesOf,
@@ -21,9 +21,9 @@ const DOUBTS = { "ends soon": ENDS_TOO_SOON, "one server": "these lines are from
 
 type Words = Record<"headline" | "sentence", string>;
 
-/** Words the status of all groups. `ongoing` has the ongoing problems, causes first. */
+/** Words the status of all groups. The `ongoing` problems have their causes first. */
 export function describeGroupsStatus(
-  standing: GroupsStanding,
+  health: GroupsHealth,
   cluster: Cluster,
   ongoing: readonly Problem[],
   time: (at: number) => string,
@@ -34,16 +34,16 @@ export function describeGroupsStatus(
     return { headline: "Leaders not known", sentence, trouble: "" };
   }
 
-  const { none, unknown } = standing.tally;
-  const { trouble, sharedTrouble } = describeTroubles(standing, cluster, ongoing, warning);
-  if (none.length === 0 && standing.stranded.length > 0) {
-    return { ...describeStranded(standing), trouble };
+  const { none, unknown } = health.tally;
+  const { trouble, sharedTrouble } = describeTroubles(health, cluster, ongoing, warning);
+  if (none.length === 0 && health.withoutMajority.length > 0) {
+    return { ...describeLostMajorities(health), trouble };
   }
   if (none.length === 0 && unknown.length === 0) {
-    return { ...describeAllLed(standing, trouble), trouble };
+    return { ...describeAllLed(health, trouble), trouble };
   }
 
-  return { ...describeLeaderless(standing, sharedTrouble, time), trouble };
+  return { ...describeLeaderless(health, sharedTrouble, time), trouble };
 }
 
 /** What is wrong, apart from groups without a leader. Each is a clause, and may be empty. */
@@ -55,7 +55,7 @@ interface Troubles {
 }
 
 function describeTroubles(
-  { tally, metadata, doubt }: GroupsStanding,
+  { tally, metadata, doubt }: GroupsHealth,
   cluster: Cluster,
   ongoing: readonly Problem[],
   warning: string,
@@ -78,7 +78,7 @@ function describeTroubles(
 }
 
 function describeMetadataTrouble(
-  { state, leaders }: NonNullable<GroupsStanding["metadata"]>,
+  { state, leaders }: NonNullable<GroupsHealth["metadata"]>,
   caveat: string,
 ): string | undefined {
   if (state === "unknown" && leaders.length > 0) {
@@ -88,7 +88,7 @@ function describeMetadataTrouble(
 }
 
 /** Words the case in which every group has a leader, or no group is known. */
-function describeAllLed({ groups, tally, state }: GroupsStanding, trouble: string): Words {
+function describeAllLed({ groups, tally, state }: GroupsHealth, trouble: string): Words {
   const { total } = tally;
   const all =
     total === 0
@@ -105,15 +105,15 @@ function describeAllLed({ groups, tally, state }: GroupsStanding, trouble: strin
  * streams have had no leader since 10:00:05. 1 more has no known leader. The other 57 have one.”
  */
 function describeLeaderless(
-  standing: GroupsStanding,
+  health: GroupsHealth,
   sharedTrouble: string,
   time: (at: number) => string,
 ): Words {
-  const { since = 0, tally } = standing;
+  const { since = 0, tally } = health;
   const { total, none, unknown } = tally;
   const isCertain = none.length > 0;
   const worst = isCertain ? none : unknown;
-  const headline = describeLack(standing, worst.length, isCertain ? "leader" : "known leader");
+  const headline = describeLack(health, worst.length, isCertain ? "leader" : "known leader");
 
   const isSeen = worst.some(({ at, former }) => at === since && former?.until === at);
   const when = `since ${time(since)}${isSeen ? "" : " or earlier"}`;
@@ -121,7 +121,7 @@ function describeLeaderless(
   const led = total - none.length - unknown.length;
 
   const sentences = [
-    isCertain ? `${describeLack(standing, none.length, "leader", "had ")} ${when}` : headline,
+    isCertain ? `${describeLack(health, none.length, "leader", "had ")} ${when}` : headline,
     more > 0 && `${more} more ${plural(more, "has", "have")} no known leader`,
     led > 0 &&
       (led === 1 ? "The other one has a leader" : `The other ${led.toLocaleString("en")} have one`),
@@ -133,7 +133,7 @@ function describeLeaderless(
 
 /** “2 of 60 streams have no leader”, or “None of the 60 streams has had a leader”. */
 function describeLack(
-  { groups, tally: { total } }: GroupsStanding,
+  { groups, tally: { total } }: GroupsHealth,
   count: number,
   leader: "leader" | "known leader",
   had: "had " | "" = "",
@@ -151,9 +151,9 @@ function describeLack(
 }
 
 /** Words the case in which no group has logged a lost majority, but too many servers are down. */
-function describeStranded(standing: GroupsStanding): Words {
-  const { groups, tally, metadata, stranded } = standing;
-  const { length } = stranded;
+function describeLostMajorities(health: GroupsHealth): Words {
+  const { groups, tally, metadata, withoutMajority } = health;
+  const { length } = withoutMajority;
   const lost = `${plural(length, "has", "have")} probably lost ${plural(length, "its", "their")}`;
   const part = partText(length, tally.total, groups);
 

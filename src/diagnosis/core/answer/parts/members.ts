@@ -91,7 +91,7 @@ export function membersIn(report: Report, ongoing: readonly Problem[]): readonly
 }
 
 /** Whether the node last logged that it leads, although the status doesn't name it as leader. */
-function isFormerLeader(node: ClusterNode, { logs, groups, standing }: Report): boolean {
+function isFormerLeader(node: ClusterNode, { logs, groups, situation }: Report): boolean {
   if (logs === undefined || groups !== undefined || statusOf(node) !== "leader") return false;
-  return !standing.leaders.some(({ uuid }) => uuid === node.uuid);
+  return !situation.leaders.some(({ uuid }) => uuid === node.uuid);
 }

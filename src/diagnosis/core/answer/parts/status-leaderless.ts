@@ -28,7 +28,7 @@ export function leaderlessText(found: FinalSituation): string {
   const rest = isGuessed ? ", unless there are more members than these lines show" : "";
   const other = isOfTwo ? " to this cluster; the other one may work" : "";
   const where = isOfGroup ? ` to this Raft group${rest}` : other || rest;
-  const why = whyNoLeader(report.standing);
+  const why = whyNoLeader(report.situation);
   const { counts } = report.cluster;
   if (view && majority === "no") {
     const others = mayHaveUnseenMajority(counts) ? " The others may have a leader." : "";

@@ -68,7 +68,7 @@ export function degradedText(found: FinalSituation): string {
 }
 
 export function healthyText(found: FinalSituation): string {
-  const { report, leaders, working, lost, view, vouched } = found;
+  const { report, leaders, working, lost, view, confirmed } = found;
   const { voters, listed } = report.cluster.counts;
   const leadership = leadershipOf(report, leaders);
 
@@ -95,9 +95,9 @@ export function healthyText(found: FinalSituation): string {
   const unseen = beginsLate ? " Logs may not show an older alarm." : "";
   const unchecked = report.unchecked === undefined ? "" : ` ${report.unchecked}`;
   const whose = view ? `, seen from ${report.nameOf(view.uuid)}` : "";
-  const isPartial = vouched === undefined ? view !== undefined : vouched < working;
+  const isPartial = confirmed === undefined ? view !== undefined : confirmed < working;
   const verdict = isPartial
-    ? `${listOf(leaders)} ${leads}. ${unheardText(vouched, voters)}`
+    ? `${listOf(leaders)} ${leads}. ${unheardText(confirmed, voters)}`
     : `Healthy: ${listOf(leaders)} ${leads}${count}${whose}.`;
 
   return `${verdict}${but}${unseen}${unchecked}`;

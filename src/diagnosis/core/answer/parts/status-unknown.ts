@@ -10,9 +10,9 @@ import { begun, sinceText, timeOf, warningSentence } from "./status-phrases.ts";
 
 /** The headline for a cluster that has a leader, but too little evidence to be called healthy. */
 function unconfirmed(leader: string, report: Report): string {
-  const { cluster, isOfLogs, standing } = report;
+  const { cluster, isOfLogs, situation } = report;
   const { origin, nodes } = cluster;
-  const doubt = displayText(standing.doubt?.clause ?? "", 400);
+  const doubt = displayText(situation.doubt?.clause ?? "", 400);
 
   // A source may give a whole sentence in place of a clause.
   if (doubt.endsWith(".")) {

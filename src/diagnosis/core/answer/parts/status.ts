@@ -22,8 +22,8 @@ export interface AnswerStatus extends Pick<ReportedHealth, "state" | "headline" 
 }
 
 export function statusIn(report: Report): AnswerStatus {
-  const { standing, groups, cluster, keptStatus, clock } = report;
-  const situation = finalSituationOf(report);
+  const { situation, groups, cluster, keptStatus, clock } = report;
+  const final = finalSituationOf(report);
   const at = report.isOfLogs && report.system === undefined ? undefined : report.end;
   if (groups !== undefined) {
     const { state, since, tally } = groups;
@@ -33,22 +33,22 @@ export function statusIn(report: Report): AnswerStatus {
       leaders,
       since,
       at,
-      ...describeGroupsStatus(groups, cluster, situation.ongoing, clock.time),
+      ...describeGroupsStatus(groups, cluster, final.ongoing, clock.time),
     };
   }
 
-  const { state, leaders } = situation;
+  const { state, leaders } = final;
   if (keptStatus?.state === state) {
     const { lastSigns: _, since, ...kept } = keptStatus;
     return { ...kept, leaders: kept.leaders ?? leaders, since, at };
   }
 
-  const { since } = situation;
-  const sentence = WORDS[state](situation);
-  if (standing.view === undefined) return { state, leaders, since, at, sentence: begun(sentence) };
+  const { since } = final;
+  const sentence = WORDS[state](final);
+  if (situation.view === undefined) return { state, leaders, since, at, sentence: begun(sentence) };
 
-  const view = report.nameOf(standing.view.uuid);
-  const isNamed = state === "healthy" && standing.vouched === standing.working;
+  const view = report.nameOf(situation.view.uuid);
+  const isNamed = state === "healthy" && situation.confirmed === situation.working;
 
   return {
     state,

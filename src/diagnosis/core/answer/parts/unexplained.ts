@@ -63,7 +63,7 @@ const ASK_AGAIN = "Ask again in a few seconds. If the answer stays the same, try
 export function describeUnexplained(report: Report, status: AnswerStatus): Unexplained | undefined {
   const { logs, clock } = report;
   if (logs === undefined) {
-    return report.standing.doubt && { heading: "", warnings: [], check: ASK_AGAIN };
+    return report.situation.doubt && { heading: "", warnings: [], check: ASK_AGAIN };
   }
 
   if (report.isStarting) {

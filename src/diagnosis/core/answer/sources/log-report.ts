@@ -77,14 +77,14 @@ export function reportOfLogs(
  * status doesn't name gets an uncertain end.
  */
 function leadershipsBy(
-  { standing, groups }: LogStatus,
+  { situation, groups }: LogStatus,
   history: LogHistory,
   problems: Report["problems"],
 ): readonly LogLeadership[] {
   if (groups !== undefined) return history.leaders;
   return history.leaders.map((leadership) => {
     const { name } = leadership.leader;
-    const isNamed = standing.leaders.some(({ uuid }) => uuid === name);
+    const isNamed = situation.leaders.some(({ uuid }) => uuid === name);
     if (leadership.until !== undefined || leadership.isAlone || isNamed) return leadership;
     const failure = problems.find(
       ({ effect, members, until }) =>

@@ -141,8 +141,9 @@ function isNoticeable(
 ): boolean {
   const isOngoing = until === Infinity;
   const isShutDown = open.every(({ detail }) => detail === "shutdown" || detail === "down");
-  const strands = isOngoing && (isSilent || (isShutDown && leavesLeaderBehind(from, lookup)));
-  if (strands) return true;
+  const othersLackLeader =
+    isOngoing && (isSilent || (isShutDown && leavesLeaderBehind(from, lookup)));
+  if (othersLackLeader) return true;
 
   const late = lookup.lastMoment(until);
   const settled = from + EXIT_MS;

@@ -2,8 +2,8 @@
 import {
   type ClusterState,
   STATES,
-  type Standing,
-  standingOfGroup,
+  type ClusterHealth,
+  assessGroupHealth,
   type Situation,
   assessSituation,
 } from "../../../../core/stream/analysis/index.ts";
@@ -28,8 +28,8 @@ import { diagnosisOf } from "./log-problems.ts";
 export interface LogStatus {
   readonly cluster: Cluster;
   /** Who leads and what is wrong. With many groups, this describes the metadata group. */
-  readonly standing: Situation;
-  readonly groups?: GroupsStanding | undefined;
+  readonly situation: Situation;
+  readonly groups?: GroupsHealth | undefined;
   /** The current members whose logs are certainly missing. */
   readonly missing: readonly string[];
   /** The members that report having no leader. Like `justStarted`, set only if nobody leads. */
@@ -45,68 +45,68 @@ export function statusAt(history: LogHistory, problems: readonly Problem[], at: 
   const cluster = censusAt(history, at);
   const { allGroups } = history;
   const ongoing = problems.filter(({ until }) => until === undefined);
-  const standing = assessSituation(cluster, { ongoing });
+  const situation = assessSituation(cluster, { ongoing });
   const present = history.members.filter(({ name }) => cluster.nodes.has(name));
   const writers = present.flatMap(({ name, files }) => (files.length > 0 ? name : []));
 
   return {
     cluster,
-    standing,
+    situation,
     missing: present.flatMap(({ name, files }) =>
       files.length > 0 || possibleWriters(history).has(name) ? [] : name,
     ),
     restarted: writers.filter((name) => hasRestarted(name, history)),
-    ...(standing.leaders.length === 0 && {
+    ...(situation.leaders.length === 0 && {
       leaderlessMembers: leaderlessMembersIn(history, cluster, ongoing),
       justStarted: writers.filter((name) => hasOnlyStarted(name, history)),
       isStarting: problems.length === 0 && endsBeforeFirstTimeout(history, at),
     }),
-    groups: allGroups && groupsStandingOf(allGroups, tallyAt(allGroups, at), cluster, ongoing),
+    groups: allGroups && assessAllGroups(allGroups, tallyAt(allGroups, at), cluster, ongoing),
   };
 }
 
 /** Ranks a cluster by its final state, then by whether a problem lasts. Lower is worse. */
 export function healthRankOf(history: LogHistory): number {
   const { problems } = diagnosisOf(history);
-  const { groups, standing } = statusAt(history, problems, historyEnd(history));
+  const { groups, situation } = statusAt(history, problems, historyEnd(history));
   const isCalm = problems.every(({ until }) => until !== undefined);
-  return 2 * STATES.indexOf((groups ?? standing).state) + Number(isCalm);
+  return 2 * STATES.indexOf((groups ?? situation).state) + Number(isCalm);
 }
 
-export interface GroupsStanding {
+export interface GroupsHealth {
   readonly groups: AllGroups;
   readonly tally: GroupTally;
   readonly state: ClusterState;
   readonly since: number | undefined;
-  readonly metadata: Standing | undefined;
+  readonly metadata: ClusterHealth | undefined;
   /** The groups that have no known leader and have probably lost their majority. */
-  readonly stranded: readonly GroupChange[];
+  readonly withoutMajority: readonly GroupChange[];
   /** Why the cluster can't be called healthy even if every group has a leader. */
   readonly doubt: "ends soon" | "one server" | undefined;
 }
 
 /**
  * Works out the state of a cluster with many groups. `cluster` has the servers, with their roles in
- * the metadata group. `ongoing` has the ongoing problems, causes first.
+ * the metadata group. The `ongoing` problems have their causes first.
  */
-export function groupsStandingOf(
+export function assessAllGroups(
   groups: AllGroups,
   tally: GroupTally,
   cluster: Cluster,
   ongoing: readonly Problem[],
-): GroupsStanding {
+): GroupsHealth {
   const { none, unknown } = tally;
   const { hasMetadata, untriedFrom = Infinity } = groups;
   const wins = [...tally.led.values()].flat().map(({ at }) => at);
 
   // Problems of the metadata group or of the servers affect all groups.
   const shared = ongoing.filter(({ kind }) => kind !== "no-majority" || none.length === 0);
-  const metadata = hasMetadata ? standingOfGroup(cluster, shared) : undefined;
+  const metadata = hasMetadata ? assessGroupHealth(cluster, shared) : undefined;
   const writers = [...cluster.nodes.values()].filter((node) => !lacksLog(node));
   const alone = hasMetadata || writers.length > 1 ? undefined : "one server";
   const doubt = wins.some((at) => at >= untriedFrom) ? "ends soon" : alone;
-  const stranded = strandedAmong(unknown, groups, cluster, ongoing);
-  const found = { groups, tally, metadata, doubt, stranded } as const;
+  const withoutMajority = findWithoutMajority(unknown, groups, cluster, ongoing);
+  const found = { groups, tally, metadata, doubt, withoutMajority } as const;
   if (cluster.origin?.inconclusive) return { ...found, state: "unknown", since: undefined };
 
   const states = new Set([
@@ -129,7 +129,7 @@ export function groupsStandingOf(
  * Rule 6: picks the groups that have too many of their servers down for a majority. A replica may
  * have moved without a log line, so this applies only while the servers lack a majority too.
  */
-function strandedAmong(
+function findWithoutMajority(
   leaderless: readonly GroupChange[],
   { holders }: AllGroups,
   { nodes }: Cluster,

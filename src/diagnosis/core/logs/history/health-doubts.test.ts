@@ -32,7 +32,7 @@ test.each([
   }
 
   const history = historyOf(reader.result);
-  expect(statusAt(history, [], historyEnd(history)).standing.state).toBe(state);
+  expect(statusAt(history, [], historyEnd(history)).situation.state).toBe(state);
   expect(history.caveat?.split('"')[1]).toBe(words);
 });
 
@@ -71,7 +71,7 @@ test.each([
   }
 
   const history = historyOf(reader.result);
-  const { state } = statusAt(history, [], historyEnd(history)).standing;
+  const { state } = statusAt(history, [], historyEnd(history)).situation;
   expect(history.caveat).toBe(caveat);
   expect(state).toBe(caveat === undefined ? "healthy" : "unknown");
 });

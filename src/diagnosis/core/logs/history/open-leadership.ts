@@ -190,7 +190,7 @@ export class OpenLeadership {
     if (last < at - (isSole ? UNWATCHED_MS : 0)) this.end(Math.min(last, this.doubts.first()), at);
   }
 
-  /** Handles a watcher's restart. It can't vouch for the time during which it was down. */
+  /** Handles a watcher's restart. It can confirm nothing of the time during which it was down. */
   loseWatcher(member: LogMember, at: number): void {
     const { index, lives, habits } = this.#sources;
     if (!this.#watchers.has(member)) return;

@@ -96,8 +96,9 @@ function detector(
         if (
           viewingMember !== undefined &&
           (!leaders.has(viewingMember) || assessment.majority === "no")
-        )
+        ) {
           continue;
+        }
 
         if (members.counts.exporters === 0) {
           count(after.uuid, seq, at);

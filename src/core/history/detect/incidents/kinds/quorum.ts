@@ -160,8 +160,9 @@ function problemOf(
 ): QuorumProblem | undefined {
   if (isFollowersView) return undefined;
   if (majority === "no") return { type: "quorum-lost", spare: 0 };
-  if (spare === undefined || (viewingMember !== undefined && !leaders.has(viewingMember)))
+  if (spare === undefined || (viewingMember !== undefined && !leaders.has(viewingMember))) {
     return undefined;
+  }
   // Report a risk only if the cluster tolerates fewer failures than usual. One or two nodes never
   // tolerate any, and three healthy nodes tolerate just one.
   const isLess = spare === 0 ? counts.voters > 2 : spare === 1 && counts.down > 0;

@@ -103,8 +103,9 @@ function isOneRevision(
   { begin, sameTerm, beganUnseen }: TwoLeadersIncident,
   { at, members }: ClusterUpdate,
 ): boolean {
-  if (members.viewingMember === undefined || sameTerm !== undefined || beganUnseen === true)
+  if (members.viewingMember === undefined || sameTerm !== undefined || beganUnseen === true) {
     return false;
+  }
   return since(begin, at) < LATE_ROLE_MS;
 }
 

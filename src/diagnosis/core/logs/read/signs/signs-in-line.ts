@@ -88,8 +88,9 @@ function applyFatalLevel(
   const known: Partial<Statement> = line.alike ?? {};
   known.isFatal ??= FATAL.test(text) || DYING.test(line.message);
   const isFatal = known.isFatal || signs.some((sign) => sign.isFatal);
-  if (!isFatal)
+  if (!isFatal) {
     return signs.filter(({ kind, lastsUntilRestart }) => kind !== "crash" || lastsUntilRestart);
+  }
   const isUndated = !TIME.test(text);
   return signs.map((sign) => (sign.kind === "settings" ? sign : { ...sign, isFatal, isUndated }));
 }

@@ -1,5 +1,5 @@
 /**
- * Works out a cluster's *standing*, which is whether it works, from the roles of its nodes and its
+ * Works out a cluster's health, which is whether it works, from the roles of its nodes and its
  * current problems. It is the first part of the situation.
  *
  * For example, five voters are up and a leads, but a problem says that e has lost its vote. The
@@ -49,7 +49,7 @@ export interface MissingEvidence {
   readonly isOfVoter?: true;
 }
 
-export interface Standing {
+export interface ClusterHealth {
   readonly state: ClusterState;
   readonly leaders: readonly ClusterNode[];
   /** The voters that are known to work: up, joined and caught up. */
@@ -63,41 +63,45 @@ export interface Standing {
   /** The member whose own view all this is. */
   readonly view?: ClusterNode;
   /** How many of the working voters are confirmed first-hand. Absent in a follower's own view. */
-  readonly vouched?: number | undefined;
+  readonly confirmed?: number | undefined;
 }
 
 /**
  * Works out whether the cluster works. Only its members, counts and origin are read. `ongoing` are
  * the problems at that instant, and `doubt` is the evidence for “healthy” that is missing then.
  */
-export function standingOf(
+export function assessHealth(
   cluster: Cluster,
   ongoing: readonly Problem[],
   doubt?: MissingEvidence,
-): Standing {
-  const standing = limitedToView(standingOfGroup(cluster, ongoing, doubt), cluster, doubt);
+): ClusterHealth {
+  const health = limitedToView(assessGroupHealth(cluster, ongoing, doubt), cluster, doubt);
   const reported = cluster.origin?.status;
   // For a cluster of many Raft groups, use the source's own verdict: the nodes' roles show only one
   // group.
-  return reported?.headline === undefined ? standing : { ...standing, state: reported.state };
+  return reported?.headline === undefined ? health : { ...health, state: reported.state };
 }
 
 /** Withdraws what local views can't show: a daemon can confirm only the members that it hears. */
-function limitedToView(standing: Standing, cluster: Cluster, doubt?: MissingEvidence): Standing {
+function limitedToView(
+  health: ClusterHealth,
+  cluster: Cluster,
+  doubt?: MissingEvidence,
+): ClusterHealth {
   const view = findViewingMember(cluster);
   if (view !== undefined && view.role !== "leader") {
-    return limitToFollowerView({ ...standing, view, spare: undefined }, cluster, doubt);
+    return limitToFollowerView({ ...health, view, spare: undefined }, cluster, doubt);
   }
 
-  if (view === undefined && doubt?.isOfVoter) return { ...standing, spare: undefined };
+  if (view === undefined && doubt?.isOfVoter) return { ...health, spare: undefined };
 
   // `spare` holds only if all working voters are confirmed, or if too few work anyway.
-  const { working, spare } = standing;
-  const heard = view?.view?.heard ?? countWitnessedVoters(standing, cluster) ?? working;
-  const vouched = Math.min(working, heard);
-  const isCounted = vouched === working || (spare ?? 0) < 0;
+  const { working, spare } = health;
+  const heard = view?.view?.heard ?? countWitnessedVoters(health, cluster) ?? working;
+  const confirmed = Math.min(working, heard);
+  const isCounted = confirmed === working || (spare ?? 0) < 0;
 
-  return { ...standing, ...(view && { view }), vouched, spare: isCounted ? spare : undefined };
+  return { ...health, ...(view && { view }), confirmed, spare: isCounted ? spare : undefined };
 }
 
 /** The member whose own view the stream is, if there is only one exporter. */
@@ -108,28 +112,28 @@ function findViewingMember({ nodes, counts }: Cluster): ClusterNode | undefined 
 
 /** Corrects the state for the view of a member that doesn't lead, and so hears few others. */
 function limitToFollowerView(
-  standing: Standing,
+  health: ClusterHealth,
   { counts }: Cluster,
   doubt?: MissingEvidence,
-): Standing {
-  const { state, leaders } = standing;
+): ClusterHealth {
+  const { state, leaders } = health;
   const knowsLeader = leaders.length > 0;
   if (knowsLeader && doubt?.isOfLeader) {
-    return { ...standing, state: "unknown", leaders: [], doubt };
+    return { ...health, state: "unknown", leaders: [], doubt };
   }
 
-  if (hasMajority(counts) !== "no") return standing;
+  if (hasMajority(counts) !== "no") return health;
 
   // In its own view, a member without a majority and without a known leader has none.
-  if (state === "unknown" && !knowsLeader) return { ...standing, state: "no-leader" };
+  if (state === "unknown" && !knowsLeader) return { ...health, state: "no-leader" };
   // The leader may well reach the members that a follower doesn't.
-  if (state === "no-writes") return { ...standing, state: "degraded" };
+  if (state === "no-writes") return { ...health, state: "degraded" };
 
-  return standing;
+  return health;
 }
 
 /** Counts the voters that the exporters hear, except those that the leader misses. */
-function countWitnessedVoters({ leaders }: Standing, cluster: Cluster): number | undefined {
+function countWitnessedVoters({ leaders }: ClusterHealth, cluster: Cluster): number | undefined {
   const witnesses = cluster.origin?.witnesses;
   if (witnesses === undefined) return undefined;
 
@@ -139,14 +143,14 @@ function countWitnessedVoters({ leaders }: Standing, cluster: Cluster): number |
 }
 
 /**
- * The standing of the one Raft group whose roles are shown. The states are tried from the worst to
+ * The health of the one Raft group whose roles are shown. The states are tried from the worst to
  * the best: several leaders, no leader, failing writes, degraded, and healthy.
  */
-export function standingOfGroup(
+export function assessGroupHealth(
   cluster: Cluster,
   ongoing: readonly Problem[],
   ownDoubt?: MissingEvidence,
-): Standing {
+): ClusterHealth {
   const evidence = gatherEvidence(cluster, ongoing);
   const { voters, nonVoting } = evidence;
   if (cluster.origin?.inconclusive || bridgeReachesNobody(evidence)) {
@@ -187,7 +191,7 @@ interface Evidence extends Pick<Assessment, "leadership" | "claimants" | "majori
   readonly ongoing: readonly Problem[];
   /** The members that a problem keeps from voting. */
   readonly nonVoting: ReadonlySet<string>;
-  readonly voters: Pick<Standing, "working" | "lost" | "spare">;
+  readonly voters: Pick<ClusterHealth, "working" | "lost" | "spare">;
 }
 
 function gatherEvidence(cluster: Cluster, ongoing: readonly Problem[]): Evidence {
@@ -256,7 +260,7 @@ function confirmHealth(
   { cluster, majority, voters }: Evidence,
   leaders: readonly ClusterNode[],
   ownDoubt?: MissingEvidence,
-): Standing {
+): ClusterHealth {
   const clause = cluster.origin?.doubt;
   const doubt: MissingEvidence | undefined =
     clause === undefined ? (findMissingStates(cluster) ?? ownDoubt) : { clause };
@@ -304,7 +308,7 @@ function countWorking(
   cluster: Cluster,
   out: ReadonlySet<string>,
   tolerated: number | undefined,
-): Pick<Standing, "working" | "lost" | "spare"> {
+): Pick<ClusterHealth, "working" | "lost" | "spare"> {
   const { counts } = cluster;
   const participation = [...out].flatMap((uuid) => {
     const node = cluster.nodes.get(uuid);
