@@ -48,7 +48,7 @@ function Bar({ row, zero, isStale }: { row: BarRow; zero: number; isStale: boole
       <i className="log-extent" style={between(0, tail)} />
       {end > tail && <i className="log-tail" style={between(tail, end)} />}
       {commit !== undefined && <i className="key-commit" style={{ left: percent(commit) }} />}
-      <span className="log-progress">{row.progress}</span>
+      <span className="log-bar-text">{row.progress}</span>
       {lack && (
         <>
           <i className={`log-lack${tone}`} style={between(end, zero)} />
