@@ -42,23 +42,27 @@ const keyOf = ({ source, step, layers }: ScreenPlace): string =>
 
 export class ScreenNavigator {
   readonly #app: RunningApp;
+  /** The id of each source that has been open. History entries name their source by it. */
   readonly #ids = new WeakMap<object, string>();
+  /** For each source's id, the function that opens it again. The newest comes last. */
   readonly #openers = new Map<string, () => unknown>();
   /**
-   * The source that is being reopened. It gets its old id, which other history entries refer to.
+   * The source that a reload, Back or Forward is reopening. If the next source that needs an id is
+   * of its type, it gets this old id, which other history entries refer to. The field is cleared
+   * once an id has been assigned, or when the viewer follows a link instead.
    */
-  #expected: ScreenPlace["source"];
+  #reopening: ScreenPlace["source"];
   #home: Screen["home"];
 
   constructor(app: RunningApp) {
     this.#app = app;
     const reloaded = window.history.state as Screen | null;
-    this.#expected = reloaded?.source;
+    this.#reopening = reloaded?.source;
     this.#home = reloaded?.home;
 
     const onChange = trackScreenHistory<Screen>(
       {
-        current: () => this.#current(),
+        current: () => this.#recordScreen(),
         isSame: (one, other) => keyOf(one) === keyOf(other),
         show: (screen) => void (screen === undefined ? this.#followLink() : this.#show(screen)),
       },
@@ -85,19 +89,23 @@ export class ScreenNavigator {
     return true;
   }
 
-  #current(): Screen {
+  /**
+   * Returns the screen in view, and records what is needed to come back to it: its source's id, the
+   * way to reopen that source, and whether it is the new home.
+   */
+  #recordScreen(): Screen {
     const state = this.#app.store.getState();
     const { session, lesson, reopen } = state;
-    const source = session && { type: session.name.type, id: this.#idOf(session) };
+    const source = session && { type: session.name.type, id: this.#identify(session) };
 
     const place = {
       source,
       step: lesson && `${lesson.id}/${lesson.step}`,
       layers: layersOf(state),
     };
-    if (source !== undefined && reopen !== undefined) this.#remember(source.id, reopen);
-    const { href, hash } = window.location;
+    if (source !== undefined && reopen !== undefined) this.#rememberOpener(source.id, reopen);
 
+    const { href, hash } = window.location;
     // While the simulation in a link is loading, nothing is open yet.
     const isLoading = source === undefined && hash !== "";
     if (lesson === undefined && source?.type !== "simulation" && !isLoading) {
@@ -107,19 +115,21 @@ export class ScreenNavigator {
     return { ...place, home: this.#home };
   }
 
-  #idOf({ name, logs }: Session): string {
+  /** Returns the id of a session's source, and assigns one if it has none yet. */
+  #identify({ name, logs }: Session): string {
     if (name.type === "live") return name.url;
     // Logs keep their id when they are reopened for another Raft group or clock.
     const opened = logs?.identity ?? name;
     const known = this.#ids.get(opened);
     if (known !== undefined) return known;
-    const id = this.#expected?.type === name.type ? this.#expected.id : `${Math.random()}`;
-    this.#expected = undefined;
+
+    const id = this.#reopening?.type === name.type ? this.#reopening.id : `${Math.random()}`;
+    this.#reopening = undefined;
     this.#ids.set(opened, id);
     return id;
   }
 
-  #remember(id: string, reopen: () => unknown): void {
+  #rememberOpener(id: string, reopen: () => unknown): void {
     if (this.#openers.get(id) === reopen) return;
     this.#openers.delete(id);
     this.#openers.set(id, reopen);
@@ -134,27 +144,31 @@ export class ScreenNavigator {
     const { exercise, isListingLessons } = layers;
     const { href } = window.location;
 
-    const openId = (): string | undefined => {
+    const isSourceOpen = (): boolean => {
       const { session } = store.getState();
-      return session && this.#idOf(session);
+      return source?.id === (session && this.#identify(session));
     };
 
     this.#home = home;
     store.getState().setListingLessons(isListingLessons);
     if (step !== undefined) return this.#openLink();
 
+    // Leaving a lesson removes the address's `#` part (see the constructor), so put it back.
     actions.setLesson(undefined);
     showAddress(href);
-    if (source?.id !== openId()) await this.#open(source, exercise);
-    if (source?.id !== openId()) return;
+
+    if (!isSourceOpen()) await this.#open(source, exercise);
+    // Opening may have failed, or the viewer may have opened something else meanwhile.
+    if (!isSourceOpen()) return;
 
     store.getState().restoreScreen(layers);
   }
 
+  /** Replaces the source in view with `source`, or with the start page if that is undefined. */
   async #open(source: ScreenPlace["source"], exercise: string | undefined): Promise<unknown> {
     const { actions } = this.#app;
     const { href } = window.location;
-    this.#expected = source;
+    this.#reopening = source;
 
     if (source?.type === "simulation") {
       // Stop the open run first, or it would write itself into the address of the next screen.
@@ -166,11 +180,15 @@ export class ScreenNavigator {
     }
 
     if (source === undefined) return actions.closeSource();
+
+    // Stop the source in view and reset the store. Unlike `closeSource`, this keeps a live session
+    // running in the background, and that may be the one to reopen.
     this.#app.leave();
     this.#app.store.getState().clearSession();
+    // The reset ends an open replay, which removes the replay parameters from the address.
     showAddress(href);
-    const reopen = this.#openers.get(source.id);
 
+    const reopen = this.#openers.get(source.id);
     // After a reload the way to reopen the source is lost, so load the page from its address.
     return reopen === undefined ? window.setTimeout(() => window.location.reload()) : reopen();
   }
@@ -178,11 +196,16 @@ export class ScreenNavigator {
   /** Handles a click on a link within the page, or an edit of the address after `#`. */
   #followLink(): void {
     const { store } = this.#app;
-    this.#expected = undefined;
+    this.#reopening = undefined;
     store.getState().setListingLessons(false);
     const { lesson, simulation } = store.getState();
-    if (this.#openLink() !== undefined || window.location.hash !== "") return;
-    if ((lesson ?? simulation) !== undefined) this.#app.actions.leaveClassroom();
+    const wasInClassroom = (lesson ?? simulation) !== undefined;
+
+    const opening = this.#openLink();
+    if (opening !== undefined) return;
+
+    // An address without a `#` part leads out of the lesson or the playground.
+    if (wasInClassroom && window.location.hash === "") this.#app.actions.leaveClassroom();
   }
 
   /** Opens the lesson, run or recording that the address holds; undefined if it has none. */
@@ -192,9 +215,11 @@ export class ScreenNavigator {
     if (exercise !== undefined) return actions.openExercise(exercise.id, exercise.run);
     if (run !== undefined) return actions.openRun(run);
     if (compressedRecording !== undefined) return actions.openAddress(window.location.href);
-    const place = window.location.hash === "" ? lecture[0] : lesson;
-    if (place === undefined) return undefined;
-    actions.setLesson(place);
+
+    // A lecture is a list of lesson steps in the query. Without a `#` part, it opens at its first.
+    const lessonStep = window.location.hash === "" ? lecture[0] : lesson;
+    if (lessonStep === undefined) return undefined;
+    actions.setLesson(lessonStep);
     return Promise.resolve();
   }
 }

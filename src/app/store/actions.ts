@@ -54,6 +54,7 @@ export interface AppActions {
   restartSimulation(): Promise<void>;
   /** Simulates the cluster in view, with its nodes' names and leader, but empty logs. */
   continueInPlayground(): Promise<void>;
+  /** Closes all sources, also a live one in the background, and removes them from the address. */
   closeSource(): void;
   /** Closes a lesson or the playground, and returns to what was watched before. */
   leaveClassroom(): void;
