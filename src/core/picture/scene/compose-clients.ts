@@ -23,11 +23,24 @@ interface ClientInput extends ValueInput {
   readonly at: Instant;
 }
 
-/** Sets `scene.clients`, and returns the next instant at which one of them changes by itself. */
+/**
+ * What the picture shows of a request:
+ * - `waiting`: an arrow to the member. There is no answer yet, or the request is still on its way.
+ * - `replied`: an arrow back to the client.
+ * - `gave-up`: a grey arrow to the member. The client has stopped waiting; its answer is "none".
+ */
+type Phase = "waiting" | "replied" | "gave-up";
+
+/**
+ * Sets `scene.clients`, and returns the next instant at which one of them changes by itself. In a
+ * replay, `input.step` is set, and clients change only with the step.
+ */
 export function composeClients(scene: Scene, input: ClientInput): number {
   const { at, layout, step } = input;
+  const isReplay = step !== undefined;
   const before = scene.clients;
   scene.clients = [];
+  // Like stored values, clients are drawn only in a cluster small enough to stand in a circle.
   if (layout.count > CIRCLE_LIMIT) return Infinity;
 
   let nextAt = Infinity;
@@ -36,22 +49,23 @@ export function composeClients(scene: Scene, input: ClientInput): number {
     if (node === undefined) continue;
 
     const { answer, ...open } = seen.request;
-    const isAnswered = answer !== undefined && (step !== undefined || at >= answerShownAt(seen));
-    if (answer && !step) {
-      nextAt = Math.min(nextAt, isAnswered ? leavesAt(seen) : answerShownAt(seen));
+    const phase = decidePhase(seen, at, isReplay);
+    if (answer !== undefined && !isReplay) {
+      nextAt = Math.min(nextAt, phase === "waiting" ? answerShownAt(seen) : leavesAt(seen));
     }
 
     const size = detailSizeOf(nameSizeFor(scene.nodes.radius));
-    const boxes = clientBoxes(isAnswered ? seen.request : open, size);
+    const boxes = clientBoxes(phase === "waiting" ? open : seen.request, size);
     const plates = boxes.map((box) => clientPlate(box, PALETTES[scene.theme]));
     const last = before.find((client) => client.node === node);
     const place = placeClient(scene, layout, node, plates, last);
     if (place === undefined) continue;
 
     const { plate, x, y, toMember } = place;
-    const isReply = isAnswered && answer !== "none";
-    const state = isAnswered && !isReply ? "unused" : "used";
+    const isReply = phase === "replied";
+    const state = phase === "gave-up" ? "unused" : "used";
     const curve = isReply ? reversed(toMember) : toMember;
+    const sentAt = isReply ? answerShownAt(seen) : seen.askedAt;
 
     const client: SceneClient = {
       ...plate,
@@ -60,7 +74,7 @@ export function composeClients(scene: Scene, input: ClientInput): number {
       box: boxAround(plate, place, 1),
       node,
       arrow: { curve, isReply, state, width: 2.5 },
-      sentAt: step ? undefined : isReply ? answerShownAt(seen) : seen.askedAt,
+      sentAt: isReplay ? undefined : sentAt,
     };
 
     scene.clients = [...scene.clients, client];
@@ -69,11 +83,20 @@ export function composeClients(scene: Scene, input: ClientInput): number {
   return nextAt;
 }
 
+function decidePhase(seen: MemberRequest, at: Instant, isReplay: boolean): Phase {
+  const { answer } = seen.request;
+  const showsAnswer = answer !== undefined && (isReplay || at >= answerShownAt(seen));
+  if (!showsAnswer) return "waiting";
+  return answer === "none" ? "gave-up" : "replied";
+}
+
 /** The requests and answers that are on their way. */
 export function clientFlights({ clients }: Scene, at: Instant): readonly Flight[] {
   return clients.flatMap(({ arrow: { curve }, sentAt, node }) => {
     if (sentAt === undefined || at >= sentAt + TRAVEL_MS) return [];
-    // No event stands behind this flight, so its time and its member tell it from others.
+
+    // A flight's id is usually its number in the event log. This one is not in the log, which a
+    // negative id says. As `node` is below `CIRCLE_LIMIT`, each pair of time and node gets its own.
     const seq = -1 - node - Math.round(sentAt) * CIRCLE_LIMIT;
     const direction = firstDirection(curve);
 

@@ -1,4 +1,10 @@
-/** Puts a ring around each member that has a tally: of votes, or of the copies of an entry. */
+/**
+ * Puts a ring around each member that has a tally: of votes, or of the copies of an entry.
+ *
+ * A ring has one segment for each voter, and a wedge across it, the notch, marks the majority. With
+ * 2 of 5 votes, two segments are filled and the notch is at the end of the third. The reach of a
+ * ring or a node is the distance from its centre to its outer edge; arrows end outside it.
+ */
 import type { ReplayStep, VoteTally } from "../../history/tell/election-replay/index.ts";
 import { type PlacedPlate, boxAround } from "../arrows/index.ts";
 import type { Layout } from "../layout/index.ts";
@@ -22,13 +28,15 @@ import type { Scene, SceneRing } from "./scene.ts";
 interface RingInput {
   readonly layout: Layout;
   readonly camera: Camera;
+  /** During a replay, the step in view. Its tallies are shown instead of `votes`. */
   readonly step?: ReplayStep | undefined;
+  /** Outside a replay, the votes at the instant in view. */
   readonly votes?: { readonly tallies: readonly VoteTally[] };
 }
 
-/** A smaller node grows to this radius while it has a ring. In a crowd it covers its neighbours. */
+/** A smaller node grows to this radius while it has a ring, even if it covers its neighbours. */
 const LEAST_RADIUS = 14;
-/** Outside a crowd, arrows end this much earlier, so that their heads aren't taken for the notch. */
+/** Arrows end this far before a ring, so that their heads aren't taken for the notch. */
 const CLEARANCE = 4;
 
 /** Returns the rings by the index of their node, and fits those nodes into them. */
@@ -36,7 +44,9 @@ export function composeRings({ nodes }: Scene, picture: RingInput): Scene["rings
   const { layout, step, votes } = picture;
   const rings = new Map<number, SceneRing>();
   const isOfEntry = step?.write !== undefined;
-  for (const tally of (step ?? votes)?.tallies ?? []) {
+  const tallies = (step ?? votes)?.tallies ?? [];
+
+  for (const tally of tallies) {
     const node = layout.indexOf(tally.candidate);
     if (node === undefined) continue;
 
@@ -44,9 +54,12 @@ export function composeRings({ nodes }: Scene, picture: RingInput): Scene["rings
     const radius = Math.round(fullRadius(picture, node));
     const ring = voteRing(Math.max(LEAST_RADIUS, radius));
     nodes.radii[node] = radiusInRing(ring, NODE_STATUSES[nodes.status[node] ?? 0] ?? "unknown");
+
     const ringVotes = votesOf(tally, isOfEntry);
     const clearance = CLEARANCE + notchOverhang(ring, ringVotes);
-    nodes.reach[node] = ring.reach + (radius > LEAST_RADIUS ? clearance : 0);
+    // Small nodes mean a crowded graph, and a ring of the minimum size gets no extra room.
+    const hasRoomToSpare = radius > LEAST_RADIUS;
+    nodes.reach[node] = ring.reach + (hasRoomToSpare ? clearance : 0);
     rings.set(node, { ...ring, votes: ringVotes, text: tally.text, isOfEntry });
   }
 
@@ -54,14 +67,21 @@ export function composeRings({ nodes }: Scene, picture: RingInput): Scene["rings
 }
 
 function votesOf({ ballots, granted, fraction }: VoteTally, isOfEntry: boolean): RingVotes {
+  // An election's tally has no `fraction` if its voters are in doubt or votes were missed. An
+  // entry's tally never has one, but it always lists every voter.
+  const showsTotal = isOfEntry || fraction !== undefined;
+
   return {
     granted,
     refused: ballots.filter(({ vote }) => vote === "refused").length,
-    voters: isOfEntry || fraction !== undefined ? ballots.length : undefined,
+    voters: showsTotal ? ballots.length : undefined,
   };
 }
 
-/** Returns the drawing of a node's ring, with the count unless something else is in the middle. */
+/**
+ * Returns a node's ring as a plate: a small drawing with a size and a cache key. It shows the
+ * count, such as "2/5", unless something else is in the middle of the node.
+ */
 export function ringPlate(
   { nodes, values, theme }: Scene,
   node: number,
