@@ -1,22 +1,37 @@
-/** The demo's keys work wherever the focus is, unless a field, a menu or a dialog has it. */
+/** The demo's keyboard shortcuts: one for each action, and Escape to clear the selection. */
 import type { DemoAction } from "../../core/stream/protocol/index.ts";
 import { DEMO_KEYS } from "../keys/keys.ts";
 import { TEXT_FIELDS, useActions, useKeyDown, useKeys } from "../ui/page/index.ts";
+
+/** The bar of buttons while it acts on a selected member or link, and the table of requests. */
+const DESELECTING_CONTROLS = ".demo-actions.is-aimed, .request-table";
 
 /** Key repeats are ignored: a key that is held down would crash one leader after the other. */
 function isInScope(event: KeyboardEvent, target: Element): boolean {
   return !event.repeat && !target.matches(TEXT_FIELDS);
 }
 
-export function useDemoKeys(press: (action: DemoAction) => void): void {
+/**
+ * The graph clears the selection on Escape only while it has the focus. This does the same from the
+ * demo's controls, and moves the focus to the graph, since the focused button may disappear.
+ */
+function useEscapeToDeselect(): void {
   const actions = useActions();
+  // "last": the focused element and the page's other listeners get the key first.
   useKeyDown("last", ({ key }) => {
     if (key !== "Escape") return;
-    if (!document.activeElement?.closest(".demo-actions.is-aimed, .request-table")) return;
+    if (!document.activeElement?.closest(DESELECTING_CONTROLS)) return;
     actions.select(undefined);
     document.getElementById("graph")?.focus({ preventScroll: true });
   });
+}
 
+/**
+ * Calls `press` for an action's key, wherever the focus is, except in a text field. `useKeys` also
+ * ignores all keys while a menu or a dialog is open.
+ */
+export function useDemoKeys(press: (action: DemoAction) => void): void {
+  useEscapeToDeselect();
   useKeys(DEMO_KEYS, isInScope, (action) => {
     if (action === undefined) return false;
     press(action);

@@ -1,3 +1,8 @@
+/**
+ * Decides when the graph is drawn: a ticker runs frames on request, and a flood filter skips some
+ * of them under heavy traffic.
+ */
+
 /** A `requestAnimationFrame` loop that sleeps until a frame is requested. */
 export interface Ticker {
   /** Requests a frame. Several calls before it runs result in a single frame. */

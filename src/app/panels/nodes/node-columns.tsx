@@ -11,6 +11,8 @@ import { DataSourceMark, StatusGlyph } from "../../ui/controls/index.ts";
 import type { NodeRow } from "./node-rows.ts";
 
 const ADDRESS_LENGTH = 120;
+/** An address can be of any length, so sorting compares only this many characters. */
+const SORTED_LENGTH = 200;
 
 /** What a row's cells need to know besides the node's own data. */
 export interface NodeRowState {
@@ -74,6 +76,7 @@ const COLUMNS = {
     compare: (a, b) => NODE_STATUSES.indexOf(a.status) - NODE_STATUSES.indexOf(b.status),
     content({ status, obstacle, changedAt }, { isOld, age }) {
       if (isOld) return statusText(status, true);
+      // What keeps a running node from its role, "cut off" or "no majority", is shown in its place.
       if (obstacle !== undefined) return <span className="cell-bad cell-words">{obstacle}</span>;
       if (status !== "inactive") return statusText(status);
       const since = changedAt === undefined ? "" : ` ${keepUnits(age)}`;
@@ -85,7 +88,8 @@ const COLUMNS = {
   address: {
     title: "Address",
     width: "minmax(0, 1.1fr)",
-    compare: (a, b) => compareNames(a.node.addr.slice(0, 200), b.node.addr.slice(0, 200)),
+    compare: (a, b) =>
+      compareNames(a.node.addr.slice(0, SORTED_LENGTH), b.node.addr.slice(0, SORTED_LENGTH)),
     content: ({ node }, { fittedAddress }) =>
       node.addr === "" ? (
         <span className="hidden">{nodesText.noAddress}</span>

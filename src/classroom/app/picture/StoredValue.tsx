@@ -1,4 +1,4 @@
-/** The value that a server's state machine holds, on its disc. */
+/** Writes the value that a server's state machine holds inside the server's circle. */
 import { displayText } from "../../../core/base/index.ts";
 import { SHOWN_KEY, type SimulatedNode } from "../simulation-view.ts";
 
@@ -11,10 +11,12 @@ export function shownValueOf({ status, keys }: SimulatedNode): string | undefine
   return status === "running" ? keys.find(({ key }) => key === SHOWN_KEY)?.value : undefined;
 }
 
-/** Shows "x = A". On a small disc it is shortened to "x=A", or just "A". */
+/** Shows "x = A". In a small circle it is shortened to "x=A", or just "A". */
 export function StoredValue(props: { value: string; radius: number; isLeader: boolean }) {
   const value = displayText(props.value, MOST_LETTERS);
   const room = (2 * props.radius) / LETTER;
+
+  // "x = " adds four characters. "x=" adds two, and is used only if there is room for one more.
   let text = value;
   if (value.length + 4 <= room) {
     text = `${SHOWN_KEY} = ${value}`;
