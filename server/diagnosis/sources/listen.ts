@@ -60,11 +60,11 @@ export async function listenToExporters(
   const { merged = [], notes = [], viewNote = "" } = client ?? {};
 
   // The problems are in the order of the URLs. An exporter that failed at first may have come back.
-  const ongoing = problems.filter((_, index) => !merged.includes(urls[index] ?? ""));
+  const unmerged = problems.filter((_, index) => !merged.includes(urls[index] ?? ""));
   if (sentence === undefined && frames > 0) {
     return ok({
       recording,
-      notes: urls.length > 1 ? [...new Set([viewNote, ...findingsOf(ongoing), ...notes])] : notes,
+      notes: urls.length > 1 ? [...new Set([viewNote, ...findingsOf(unmerged), ...notes])] : notes,
       stoppedAt: recorder.age,
       isPartial: recorder.lacksFrames,
       isBrokenOff: recorder.isBrokenOff,

@@ -73,8 +73,8 @@ export class Greeter {
     const { origin, ...state } = this.#known.state();
     const stamp = offset === undefined ? {} : { ts: at - offset };
     if (origin === undefined) return { ...state, ...stamp };
-    const { afterGap: _, ...ongoing } = origin;
-    return { ...state, origin: ongoing, ...stamp };
+    const { afterGap: _, ...withoutGap } = origin;
+    return { ...state, origin: withoutGap, ...stamp };
   }
 }
 

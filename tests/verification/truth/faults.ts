@@ -57,11 +57,11 @@ export function randomFaults(
   const faults: TimedFault[] = [];
   let atMs = between(8_000, 20_000);
   while (atMs < untilMs) {
-    const ongoing = between(2_000, 40_000);
+    const durationMs = between(2_000, 40_000);
     const { begin, end } = nextFault();
     faults.push({ atMs, actions: begin });
-    if (end !== undefined) faults.push({ atMs: atMs + ongoing, actions: [end] });
-    atMs += between(1, 2) === 1 ? ongoing + between(0, 15_000) : ongoing / 2;
+    if (end !== undefined) faults.push({ atMs: atMs + durationMs, actions: [end] });
+    atMs += between(1, 2) === 1 ? durationMs + between(0, 15_000) : durationMs / 2;
   }
 
   return faults.toSorted((a, b) => a.atMs - b.atMs);

@@ -155,8 +155,8 @@ function summaryOf({ columns, nodes: compared, differences, now }: ExporterCompa
     ...compared.nodes.map(({ uuid }) => differences.onNode(uuid, now)),
   ].filter((difference) => difference !== undefined);
 
-  const ongoing = found.filter(({ isSettling }) => !isSettling).length;
-  if (ongoing > 0) return summary.disagree(liveCount, ongoing);
+  const persistent = found.filter(({ isSettling }) => !isSettling).length;
+  if (persistent > 0) return summary.disagree(liveCount, persistent);
 
   return found.length > 0 ? summary.settling(liveCount) : summary.agree(liveCount);
 }

@@ -11,7 +11,7 @@ import {
   nobodyLeads,
   runs,
 } from "./clusters.ts";
-import { type Exercise, type WorldCheck, ongoing, met, reached, toDo } from "./exercise.ts";
+import { type Exercise, type WorldCheck, heldFor, met, reached, toDo } from "./exercise.ts";
 
 /** An election that a chosen server wins. */
 export const ANOTHER_LEADER: Exercise = {
@@ -45,7 +45,7 @@ export const NO_LEADER: Exercise = {
   setup: briskCluster(2),
   start: ledByS1(),
   alsoAllows: ["check-quorum", "latency"],
-  goal: ongoing(10, "No leader", (world) => [nobodyLeads(world)]),
+  goal: heldFor(10, "No leader", (world) => [nobodyLeads(world)]),
   hints: [
     "A candidate needs votes from a majority: three of five.",
     "Crash S1 and two other servers.",
@@ -62,7 +62,7 @@ export const TWO_LEADERS_AT_ONCE: Exercise = {
   setup: briskCluster(3),
   start: ledByS1(),
   alsoAllows: [],
-  goal: ongoing(5, "Two leaders", (world) => {
+  goal: heldFor(5, "Two leaders", (world) => {
     const { length } = leadingHosts(world);
     if (length > 1) return [met(`${leadingText(world)}, in different terms.`)];
     const missing = length === 0 ? "No server leads." : `Only ${leadingText(world)}.`;
@@ -177,7 +177,7 @@ export const NOBODY_WINS: Exercise = {
   setup: briskCluster(7),
   start: ledByS1(),
   alsoAllows: ["check-quorum", "latency"],
-  goal: ongoing(10, "No leader", (world) => {
+  goal: heldFor(10, "No leader", (world) => {
     // A server that was added and removed again is not one of the five.
     const servers = world.hosts.filter(({ id, status }) => id <= 5 || status !== "removed");
     const down = servers.filter((server) => !runs(server));

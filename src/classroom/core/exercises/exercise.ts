@@ -81,7 +81,7 @@ export function reached(begin: () => WorldCheck): Goal {
 }
 
 /** A goal that is reached when all its conditions have held for `count` seconds without a break. */
-export function ongoing(count: number, what: string, check: WorldCheck): Goal {
+export function heldFor(count: number, what: string, check: WorldCheck): Goal {
   const task = `keep it that way for ${count}\u{a0}s`;
   return () => {
     let since: Microseconds | undefined;

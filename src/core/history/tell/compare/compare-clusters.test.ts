@@ -92,8 +92,8 @@ describe("a difference", () => {
     differences.update(compareClusters([A, other], 10), instant(100));
     expect(differences.onNode("n2", instant(100))).toEqual({ lastedMs: 0, isSettling: true });
     differences.update(compareClusters([A, other], 10), instant(100 + SETTLING_MS));
-    const ongoing = { lastedMs: SETTLING_MS, isSettling: false };
-    expect(differences.onNode("n2", instant(100 + SETTLING_MS))).toEqual(ongoing);
+    const persistent = { lastedMs: SETTLING_MS, isSettling: false };
+    expect(differences.onNode("n2", instant(100 + SETTLING_MS))).toEqual(persistent);
     expect(differences.onNode("n1", instant(100 + SETTLING_MS))).toBeUndefined();
     expect(differences.onLeaders(instant(100 + SETTLING_MS))).toBeUndefined();
     differences.update(compareClusters([A, A], 10), instant(900));

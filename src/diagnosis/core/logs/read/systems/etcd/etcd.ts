@@ -25,7 +25,7 @@ const lostConnection = (peer: unknown, error: unknown): Facts => {
 };
 const change = (type: "removed" | "reconnected", member: unknown): Facts =>
   text(member) === "" ? [] : { type, other: text(member) };
-const ongoing = (trouble: Trouble, time: unknown, peer?: unknown): LogFact => {
+const troubleWithDuration = (trouble: Trouble, time: unknown, peer?: unknown): LogFact => {
   return { type: "trouble", trouble, forMs: readDuration(time), ...other(peer) };
 };
 
@@ -64,10 +64,11 @@ const SERVER: readonly LinePattern[] = [
   serverLine(String.raw`name = (\S+)$`, ([, name = ""]) => [STARTED, { type: "named", name }]),
   serverLine(
     "(?:leader )?failed to send out heartbeat on time(?:.* for TIME)?",
-    ([, late], fields) => ongoing("late-heartbeat", late ?? fields["exceeded-duration"]),
+    ([, late], fields) =>
+      troubleWithDuration("late-heartbeat", late ?? fields["exceeded-duration"]),
   ),
   serverLine("(?:slow fdatasync|sync duration of TIME, expected less than)", ([, took], fields) =>
-    ongoing("slow-disk", took ?? fields["took"]),
+    troubleWithDuration("slow-disk", took ?? fields["took"]),
   ),
   // Ignore slow reads. They happen whenever there is no leader, so they don't show a slow member.
   serverLine(
@@ -75,7 +76,7 @@ const SERVER: readonly LinePattern[] = [
     ([whole = "", took], fields) =>
       text(fields["prefix"]).startsWith("read-only") || whole.startsWith('request "key:')
         ? []
-        : ongoing("slow-apply", took ?? fields["took"]),
+        : troubleWithDuration("slow-apply", took ?? fields["took"]),
   ),
   serverLine("(?:peer|the connection with) (?:ID )?became inactive", ([whole, peer], fields) =>
     lostConnection(peer ?? fields["peer-id"], fields["error"] ?? whole),
@@ -121,11 +122,11 @@ const SERVER: readonly LinePattern[] = [
   ),
   serverLine("(?:received .*signal[;,]? shutting down|closing etcd server$)", () => SHUTDOWN),
   serverLine("prober found high clock drift", (_, fields) =>
-    ongoing("clock-drift", fields["clock-drift"], fields["remote-peer-id"]),
+    troubleWithDuration("clock-drift", fields["clock-drift"], fields["remote-peer-id"]),
   ),
   serverLine(
     String.raw`the clock difference against peer ID is too high \[TIME`,
-    ([, peer, drift]) => ongoing("clock-drift", drift, peer),
+    ([, peer, drift]) => troubleWithDuration("clock-drift", drift, peer),
   ),
 ];
 
