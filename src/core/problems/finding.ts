@@ -1,7 +1,8 @@
 /**
- * The types from which a problem is made. Logs, a bridge or a detector find an `Occurrence`.
- * `Setup` adds what is known of the cluster, and the two make a `Case`. The `KindOfProblem` turns
- * that case into sentences and a next step.
+ * The types from which a problem is made. A *finding* is a problem before it has words, as logs, a
+ * bridge or a detector found it: a kind and an `Occurrence`. `Setup` adds what is known of the
+ * cluster, and the two make a `Case`. The `KindOfProblem` turns that case into sentences and a next
+ * step.
  */
 import type { YesNoUnknown } from "../stream/cluster/index.ts";
 import type {
@@ -16,7 +17,7 @@ import type {
 } from "../stream/protocol/index.ts";
 import type { When } from "./when.ts";
 
-/** Optional details of one occurrence. The file of each kind explains those that it reads. */
+/** Optional details of a finding. The file of each kind explains those that it reads. */
 export interface Particulars {
   /** A keyword from the kind's own list, or a few words quoted from the source. */
   readonly detail?: string | undefined;
@@ -50,14 +51,32 @@ export interface AffectedGroups {
   readonly hasMetadata: boolean;
 }
 
-/** One occurrence of a problem: who, when and on what evidence. Members are given by uuid. */
+/**
+ * All of a finding but its kind: who had the problem, when and on what evidence. It covers one
+ * period, within which the fault may repeat. Members are given by uuid.
+ */
 export interface Occurrence extends Particulars {
+  // Any kind: who has the problem.
+
   /**
    * The members that have the problem. Empty if the whole cluster has it, or if they are unknown.
    */
   readonly members: readonly string[];
   /** The other members involved, such as those that reject or can't reach the `members`. */
   readonly others?: readonly string[];
+  /** The affected groups, in a cluster with many Raft groups. */
+  readonly groups?: AffectedGroups;
+  /** Whether the member was the leader when the problem began. */
+  readonly wasLeader?: boolean;
+  /**
+   * Whether `wasLeader` rests only on a follower's line. For example, a logs "lost leader b", but
+   * nothing else shows b leading at that time. The sentence then says “b, then the leader,” and not
+   * “b, the leader,” even if no successor is known.
+   */
+  readonly isFormerLeader?: boolean;
+
+  // Any kind: when and how often.
+
   readonly from: number;
   /** When the problem ended; absent while it lasts. */
   readonly until?: number | undefined;
@@ -66,55 +85,78 @@ export interface Occurrence extends Particulars {
   readonly ended?: When | undefined;
   /** The time of the first crash, which may come well after the problem began. */
   readonly crashedAt?: number | undefined;
+  /**
+   * How often it happened in this period. What is counted depends on the kind: log lines, crashes
+   * or elections, for example. A finder that counts nothing gives 1.
+   */
+  readonly count: number;
+  /** Whether the real `count` may be higher. */
+  readonly isLowerBound?: boolean | undefined;
+
+  // Any kind: the evidence, and what follows from it.
+
+  readonly confidence: "proven" | "probable";
+  readonly evidence: readonly Evidence[];
+  /** The links between members that fail because of the problem. */
+  readonly links?: readonly FailingLink[];
+  /** When the members that have fallen silent last showed that they ran. */
+  readonly lastSigns?: readonly LastSign[];
+  /** The effect on the cluster, if it is not the usual one for this kind of problem. */
+  readonly effect?: Effect | undefined;
+  /** An extra sentence, which is appended to the problem's own. */
+  readonly remark?: string | undefined;
+
+  // `unreachable`: a member is down or out of reach, or a link is cut.
+
   /** When a member that was out of reach logged its start. */
   readonly startedAt?: number | undefined;
   /** The address that a silent member had until its silence began. */
   readonly formerAddress?: string;
   /** Whether a member that was down is connected again, but no line shows that it serves. */
   readonly isBooting?: boolean;
-  /** Whether the problem ended because the member was dropped from the member list. */
-  readonly hasLeft?: boolean;
-  readonly count: number;
-  /** Whether the real `count` may be higher. */
-  readonly isLowerBound?: boolean | undefined;
-  /** The term of the leader that lacks a majority. */
-  readonly term?: number | undefined;
-  /** That leader had lacked one already when it was replaced, and its successor is gone. */
-  readonly isResumed?: true;
-  /** The source lists this link in `origin.cuts`. */
-  readonly isReportedCut?: true;
-  /** How many voters the cluster had at that time. */
-  readonly voters?: number | undefined;
-  readonly confidence: "proven" | "probable";
   /**
-   * Whether so many voters are known to be down, not just out of reach, that no majority is left.
+   * Whether the problem ended because the member was dropped from the member list. `not-joined`
+   * reads this too.
    */
-  readonly isMajorityGone?: boolean | undefined;
-  /** The leader that a candidate had stopped hearing from. */
-  readonly lostLeader?: string | undefined;
-  /** The leader that had stepped down because too few answered it. */
-  readonly steppedDown?: string | undefined;
-  /** Whether the member was the leader when the problem began. */
-  readonly wasLeader?: boolean;
-  /** Only the loss of the member shows that it led, so it is not called the leader now. */
-  readonly isFormerLeader?: boolean;
-  /** The effect on the cluster, if it is not the usual one for this kind of problem. */
-  readonly effect?: Effect | undefined;
-  /** The affected groups, in a cluster with many Raft groups. */
-  readonly groups?: AffectedGroups;
-  /** An extra sentence, which is appended to the problem's own. */
-  readonly remark?: string | undefined;
-  readonly evidence: readonly Evidence[];
-  readonly links?: readonly FailingLink[];
+  readonly hasLeft?: boolean;
+  /**
+   * The finding is about one link, and was not inferred from silence: the stream's source cut that
+   * link itself, and lists it in its `Origin.cuts`.
+   */
+  readonly isReportedCut?: true;
   /** The sides of a partition. `members` are then those of all sides but the last. */
   readonly sides?: Sides | undefined;
-  /** Each occurrence of a short fault that keeps coming back. */
+  /** For a short cut that keeps coming back: who was cut off each time, and for how long. */
   readonly times?: readonly {
     readonly member: string;
     readonly from: number;
     readonly until: number;
   }[];
-  readonly lastSigns?: readonly LastSign[];
+
+  // `no-majority`: too few voters are left to elect a leader or to commit.
+
+  /** How many voters the cluster had at that time. */
+  readonly voters?: number | undefined;
+  /**
+   * Whether so many voters are known to be down, not just out of reach, that no majority is left.
+   */
+  readonly isMajorityGone?: boolean | undefined;
+  /** The term of the leader that lacks a majority. */
+  readonly term?: number | undefined;
+  /**
+   * The finding continues an earlier one of the same `term`. For example, a leads term 3 without a
+   * majority. That finding ends when b wins term 4, because only the newest leader is judged. Then b
+   * goes down while a still claims term 3, so a gets a second finding, which has this mark.
+   * `resumedLack` joins the two.
+   */
+  readonly isResumed?: true;
+  /**
+   * The leader that a candidate had stopped hearing from. In `churn`, the leader that had to be
+   * re-elected again and again.
+   */
+  readonly lostLeader?: string | undefined;
+  /** The leader that had stepped down because too few answered it. */
+  readonly steppedDown?: string | undefined;
 }
 
 /** The programs whose commands and manuals we know. */
