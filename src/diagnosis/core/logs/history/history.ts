@@ -4,12 +4,8 @@ import { coverageOf } from "../place/coverage.ts";
 import { type LogEvidence, isOfGroup } from "../place/log-evidence.ts";
 import { endsOf } from "../place/member-ends.ts";
 import { signsOfGroup } from "../place/timed-signs.ts";
-import {
-  doubtOfComplaints,
-  doubtOfControllerLog,
-  leaderSourceOf,
-  hasOnlyComplaints,
-} from "../read/filtered-lines.ts";
+import { doubtOfComplaints, hasOnlyComplaints } from "../read/filtered-lines.ts";
+import { doubtOfControllerLog, findLeaderSource } from "../read/leader-source.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import { plainFact } from "../read/records/fact-record.ts";
 import { plainSign } from "../read/records/sign-record.ts";
@@ -130,7 +126,7 @@ export function historyIn(
     namedLeaders: namedLeadersIn({ facts, signs, leaders, members: members.all }, evidence.facts),
     ...pick(logs, "objectFiles", "newestFirst", "turned", "warnings", "isYearAssumed"),
     isInconclusive: lack !== undefined,
-    leadersFrom: leaderSourceOf(ofGroup),
+    leadersFrom: findLeaderSource(ofGroup),
     missing,
     conditions: [],
     links: [],

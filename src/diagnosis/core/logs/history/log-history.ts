@@ -5,7 +5,7 @@ import type { Coverage } from "../place/coverage.ts";
 import type { LogEvidence } from "../place/log-evidence.ts";
 import type { LogMember, TimedFact } from "../place/members/members.ts";
 import type { LogRole } from "../read/log-fact.ts";
-import type { LeaderSource } from "../read/filtered-lines.ts";
+import type { LeaderSource } from "../read/leader-source.ts";
 import type { LinePlace, ReadLogs } from "../read/log-reader.ts";
 import type { TimedSign } from "../read/records/sign-record.ts";
 import type { LastSign, LinkFault, Problem } from "../../../../core/stream/protocol/index.ts";

@@ -2,7 +2,7 @@
 import { ClockWatch } from "./clock-watch.ts";
 import { FactLog } from "./fact-log.ts";
 import { FileContext } from "./file-context.ts";
-import { SUBJECTS, type Subject, subjectsOfAll } from "./filtered-lines.ts";
+import { SUBJECTS, type Subject, narrowSubjects } from "./filtered-lines.ts";
 import {
   type FileTimes,
   type SectionTimes,
@@ -313,7 +313,7 @@ export class LogReader {
     order.isTurned ||= before < 0;
     finder.learnFrom(block, (old, host) => this.#log.changeHost(file, old ?? section.header, host));
     section.isYearChecked ||= context.keepInPast(block, this.#now());
-    section.subjects = subjectsOfAll(block, section.subjects, context.year);
+    section.subjects = narrowSubjects(block, section.subjects, context.year);
     const { key = "", isGuessed = false } = context.writerKey ?? {};
     if (isGuessed) this.#unread.assume("writer", file, key);
     if ((block.found.marks & MARK.cut) !== 0) this.#unread.assume("cut", file);

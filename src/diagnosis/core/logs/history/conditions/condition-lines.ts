@@ -7,7 +7,7 @@ import { EXIT_MS, NOTICE_MS } from "../../read/times.ts";
 import { withBlame, withLockout } from "./blame.ts";
 import { withCookieBlame } from "./cookies.ts";
 import { lifeAfter } from "./deaths.ts";
-import { unawareOfRemoval } from "./removals.ts";
+import { findUnawareOfRemoval } from "./removals.ts";
 import { around } from "../fact-index.ts";
 import type { BlamedSign } from "../log-history.ts";
 import type { Lookup } from "../lookup.ts";
@@ -16,7 +16,7 @@ export function blamedSignsOf(kind: ProblemKind, lookup: Lookup): readonly Blame
   const { blames } = KINDS[kind];
   if (blames === undefined) return [];
 
-  const lines = [...lookup.signs(kind), ...(kind === "removed" ? unawareOfRemoval(lookup) : [])]
+  const lines = [...lookup.signs(kind), ...(kind === "removed" ? findUnawareOfRemoval(lookup) : [])]
     .toSorted((a, b) => a.at - b.at)
     .map((timed) => dated(timed, lookup))
     .filter((timed) => !isRefuted(kind, timed, lookup))

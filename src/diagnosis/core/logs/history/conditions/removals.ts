@@ -9,29 +9,37 @@ import { reachedBy } from "../requests.ts";
  * Finds the signs of a removed server that reports no leader, or campaigns, while the others have
  * one.
  */
-export function unawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
+export function findUnawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
   const removals = lookup.history.events.filter(({ type }) => type === "removed");
   if (removals.length === 0) return [];
 
   const shutdowns = lookup.signs("unreachable").filter(({ sign }) => sign.detail === "shutdown");
-  const shunnedFrom = new Map(removals.map(({ member }) => [member.name, shunned(member, lookup)]));
+  const removedAt = new Map(
+    removals.map(({ member }) => [member.name, findFinalRemovalTime(member, lookup)]),
+  );
 
   return lookup.signs("no-majority").flatMap((timed) => {
     const { by, at, sign } = timed;
+    // A `supporting` line is only quoted beside other evidence, and shows no problem by itself.
     if (sign.basis === "supporting" || lookup.leadershipAt(at) === undefined) return [];
 
     const started = lookup.last(`start ${by}`, at);
-    const isInRun = (each: { readonly at: number }): boolean => started < each.at && each.at <= at;
+    const isSinceStart = (each: { readonly at: number }): boolean =>
+      started < each.at && each.at <= at;
 
-    // A leaderless server that restarted after its removal may be a new one waiting to join. But
-    // one that campaigns believes that it is a voter, whenever it started.
-    const isOut =
-      sign.detail === "votes"
-        ? at > (shunnedFrom.get(by) ?? Infinity)
-        : sign.detail === undefined &&
-          lookup.statusAt(by, at)?.life === "absent" &&
-          removals.some((each) => each.member.name === by && isInRun(each));
-    if (!isOut || shutdowns.some((each) => each.by === by && isInRun(each))) return [];
+    // The writer became a candidate, so it believes that it is a voter, whenever it started.
+    const campaignsAfterRemoval = sign.detail === "votes" && at > (removedAt.get(by) ?? Infinity);
+
+    // A sign without a detail says only that the writer has no leader, and `absent` that it is not
+    // in the cluster. If it restarted after its removal, it may be a new server waiting to join.
+    const isLeaderlessAfterRemoval =
+      sign.detail === undefined &&
+      lookup.statusAt(by, at)?.life === "absent" &&
+      removals.some((each) => each.member.name === by && isSinceStart(each));
+    if (!campaignsAfterRemoval && !isLeaderlessAfterRemoval) return [];
+
+    // A server that has been told to shut down is on its way out, as in a planned removal.
+    if (shutdowns.some((each) => each.by === by && isSinceStart(each))) return [];
 
     return { ...plainSign(timed), sign: { kind: "removed", detail: "unaware" } };
   });
@@ -41,15 +49,23 @@ export function unawareOfRemoval(lookup: Lookup): readonly TimedSign[] {
  * When the others removed the member for good, provided that they have received its vote requests
  * since; otherwise Infinity. Its own member list may be stale, and is ignored.
  */
-function shunned(member: LogMember, lookup: Lookup): number {
+function findFinalRemovalTime(member: LogMember, lookup: Lookup): number {
   const isIt = (name: string): boolean => member.names.includes(name);
+
+  // Find the others' last word on whether it is a member.
   const last = besideElections(lookup.history.facts).findLast(({ fact, owner }) => {
     if (owner === member) return false;
-    // Count only full member lists. A failed call after the removal also names the member.
+
+    // A failed call after the removal also gives a `members` fact with its name, so count only full
+    // lists. Only those have `learners`, which is empty if all members vote.
     if (fact.type === "members") return fact.learners !== undefined && fact.names.some(isIt);
+
+    // Where only a leader logs this fact (HashiCorp's "pipelining replication"), it means that the
+    // member accepts the leader's entries, and so is in the cluster.
     if (fact.type === "reconnected" && lookup.history.habits.leadersOnly?.includes(fact.type)) {
       return isIt(fact.other);
     }
+
     return (fact.type === "added" || fact.type === "removed") && isIt(fact.other);
   });
   if (last?.fact.type !== "removed") return Infinity;

@@ -1,4 +1,9 @@
-/** Cuts what kubectl, container runtimes, journald, syslog and loggers put before a message. */
+/**
+ * Cuts what kubectl, container runtimes, journald, syslog and loggers put before a message.
+ *
+ * A line has wrappers around what the program itself logged. `state.isInside` becomes true once we
+ * are inside them all, which a log level or the program's own format shows.
+ */
 import { isObject, parseJson } from "../../../../../core/base/index.ts";
 import { pairsIn } from "./records.ts";
 import { logTimeOf, timestampAt } from "./timestamps.ts";
@@ -12,7 +17,13 @@ const RUNTIME = /^(?:stdout|stderr) [FP] /;
  * The `HOST PROGRAM[PID]: ` after a journald or syslog timestamp. An unknown zone may come first.
  */
 const PROGRAM = /^(?:(?:[A-Z]{2,3}T )?([\w.:@-]*\w) ([\w./@-]+)(?:\[\d+\])?|([\w./@-]+)\[\d+\]): /;
-/** Messages that could be mistaken for `HOST PROGRAM: `, such as `vote granted: from=a`. */
+/**
+ * Messages whose first two words could be mistaken for `HOST PROGRAM: `:
+ * - Two words and a pair, as in `vote granted: from=a`. The keys `time`, `level`, `t` and `ts` don't
+ *   count, because they begin a program's whole record: `alpha dockerd: time=…`.
+ * - Two words and one last word, as in `Build Time: 2019-01-01T00:00:00Z`.
+ * - Any word before something that is no program: `a panic: …`, `a SIGSEGV: …` or `a raft.node: …`.
+ */
 const TWO_WORDS =
   /^[a-z]+ [a-z]+: (?:(?!time=|level=|ts?=)[\w-]+=|\S+$)|^\S+ (?:panic|SIG\w+|raft\.node): /i;
 /** An RFC 5424 syslog header: time, host, program, process, message id and structured data. */
@@ -27,6 +38,10 @@ const LEVEL = new RegExp(
   String.raw`^(?:\[?(?:${LEVELS})\]?:?|\[(?:debug|info|notice|warning|error)\]|[A-Z] \||` +
     String.raw`(?:\d+ )?[\w.-]+\.go:\d+[\]:]|Warning:|Info:)\s+`,
 );
+/**
+ * The process id that NATS puts before its time or level: the `[11] ` of
+ * `[11] 2026/01/05 10:00:00.500000 [INF] …` or `[11] [INF] …`.
+ */
 const PROCESS = /^\[(\d+)\] (?=\d{4}\/|\[[A-Z]{3}\])/;
 /**
  * A logger's name before the message, such as `raft: `, `etcdserver: ` or `agent.server.raft: `.
@@ -54,7 +69,9 @@ const AFTER_TIME = /^(?:\|\d+\|[\w()-]+\|\w+\||\]\s+)/;
 /** The level, logger and caller in etcd's console format, where JSON fields follow the message. */
 const CONSOLE = /^(?:debug|info|warn|error|d?panic|fatal)\s+(?:[\w.-]+\s+)?\S+\.go:\d+\s+/i;
 /**
- * Matches any prefix other than a timestamp, so that `cutPrefixes` can return early for most texts.
+ * Matches the prefixes, other than a timestamp, that can begin a text, so that `cutPrefixes` can
+ * return early for most texts. `AFTER_TIME`, `PROGRAM`, `LABELS` and `CONSOLE` are left out, because
+ * they are cut only after a time. Each pattern in the list must begin with `^`, which `slice` drops.
  */
 const ANY_PREFIX = new RegExp(
   `^(?:${[BRACKETS, SOURCE, SYSLOG, PREFIX, PROCESS, SINCE_BOOT, RUNTIME, LEVEL, MODULE]
