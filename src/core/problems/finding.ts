@@ -145,8 +145,8 @@ export interface Occurrence extends Particulars {
   readonly term?: number | undefined;
   /**
    * The finding continues an earlier one of the same `term`. For example, a leads term 3 without a
-   * majority. That finding ends when b wins term 4, because only the newest leader is judged. Then b
-   * goes down while a still claims term 3, so a gets a second finding, which has this mark.
+   * majority. That finding ends when b wins term 4, because only the newest leader is judged. Then
+   * b goes down while a still claims term 3, so a gets a second finding, which has this mark.
    * `resumedLack` joins the two.
    */
   readonly isResumed?: true;

@@ -19,8 +19,8 @@ const RUNTIME = /^(?:stdout|stderr) [FP] /;
 const PROGRAM = /^(?:(?:[A-Z]{2,3}T )?([\w.:@-]*\w) ([\w./@-]+)(?:\[\d+\])?|([\w./@-]+)\[\d+\]): /;
 /**
  * Messages whose first two words could be mistaken for `HOST PROGRAM: `:
- * - Two words and a pair, as in `vote granted: from=a`. The keys `time`, `level`, `t` and `ts` don't
- *   count, because they begin a program's whole record: `alpha dockerd: time=…`.
+ * - Two words and a pair, as in `vote granted: from=a`. The keys `time`, `level`, `t` and `ts`
+ *   don't count, because they begin a program's whole record: `alpha dockerd: time=…`.
  * - Two words and one last word, as in `Build Time: 2019-01-01T00:00:00Z`.
  * - Any word before something that is no program: `a panic: …`, `a SIGSEGV: …` or `a raft.node: …`.
  */
@@ -70,8 +70,10 @@ const AFTER_TIME = /^(?:\|\d+\|[\w()-]+\|\w+\||\]\s+)/;
 const CONSOLE = /^(?:debug|info|warn|error|d?panic|fatal)\s+(?:[\w.-]+\s+)?\S+\.go:\d+\s+/i;
 /**
  * Matches the prefixes, other than a timestamp, that can begin a text, so that `cutPrefixes` can
- * return early for most texts. `AFTER_TIME`, `PROGRAM`, `LABELS` and `CONSOLE` are left out, because
- * they are cut only after a time. Each pattern in the list must begin with `^`, which `slice` drops.
+ * return early for most texts. `AFTER_TIME`, `PROGRAM`, `LABELS` and `CONSOLE` are left out,
+ * because they are cut only after a time.
+ *
+ * Each pattern in the list must begin with `^`, which `slice` drops.
  */
 const ANY_PREFIX = new RegExp(
   `^(?:${[BRACKETS, SOURCE, SYSLOG, PREFIX, PROCESS, SINCE_BOOT, RUNTIME, LEVEL, MODULE]
