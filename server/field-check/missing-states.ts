@@ -1,4 +1,11 @@
-/** Notices an exporter that may be leaving out the blank state of followers, if that is in doubt. */
+/**
+ * Remarks on a node that is sent with its name and address, but without a `state`. That may mean a
+ * follower, whose blank state the encoder has left out, or that the exporter has no news of its role.
+ *
+ * There is no remark once the stream has settled which it is. An exporter that spells out a follower
+ * doesn't leave out blanks. One that lists only some nodes with a state, and gives a peer one, does;
+ * see `omitted-blanks.ts`.
+ */
 import {
   type BlankHabit,
   lacksOnlyState,
@@ -27,13 +34,17 @@ export class MissingStates {
     return typeof this.#habit.omitsBlanks === "boolean";
   }
 
-  /** Whether the frame has a whole node without a state, which may or may not mean a follower. */
+  /** Whether the frame has a node with a name and an address, whose missing state is ambiguous. */
   #leavesDoubt(wire: string): boolean {
     if (this.#isSettled) return false;
+
     return decode(wire).some((decoded) => {
       if (!decoded.ok) return false;
+
+      // This also updates `#habit`, so the message itself may settle the question.
       const message = withBlanks(this.#habit, decoded.value);
       if (message.type === "event" || this.#isSettled) return false;
+
       if (message.type === "state") return message.nodes.some(lacksOnlyState);
       return message.action !== "delete" && lacksOnlyState(message.node);
     });
