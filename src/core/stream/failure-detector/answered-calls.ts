@@ -18,7 +18,7 @@ export class AnsweredCalls {
   readonly #last = new Map<string, { readonly kind: string; isAnswered: boolean }>();
 
   /** Returns a call under its plain name if the one before it was answered, and else the event. */
-  read(event: EventMessage): EventMessage {
+  amend(event: EventMessage): EventMessage {
     const { source, target, details } = event;
     if (!details.endsWith(UNREAD)) {
       const call = this.#last.size === 0 ? undefined : this.#last.get(linkOf(target, source));

@@ -34,7 +34,7 @@ export class UsualCalls {
   }
 
   /** Returns such a call under its plain name while nobody leads, and else the event. */
-  read(event: EventMessage, { nodes, counts }: KnownNodes): EventMessage {
+  amend(event: EventMessage, { nodes, counts }: KnownNodes): EventMessage {
     const { source, target, details, outcome = "delivered" } = event;
     if (!details.endsWith(UNREAD)) {
       if (isLeaderKind(details)) this.#count(details, UNDERSTOOD);

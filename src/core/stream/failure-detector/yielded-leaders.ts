@@ -35,7 +35,7 @@ export class YieldedLeaders {
   }
 
   /** Returns the change of role that comes before this message, if any. */
-  changeBy(
+  findRoleChange(
     message: Message,
     at: number,
     cluster: KnownNodes,

@@ -80,7 +80,7 @@ export class LeaderReach {
 
     const other = views.find((each) => each.own === uuid);
     if (other?.reportsInactive(own)) return false;
-    if (!views.some(({ showsArrivals }) => showsArrivals)) return true;
+    if (!views.some(({ hasRegularArrivals }) => hasRegularArrivals)) return true;
 
     const contactAt = Math.max(view.heardAt(uuid), other?.heardAt(own) ?? -Infinity);
     const since = (this.#apartSince.get(own) ?? 0) - STAGGER_MS;
@@ -116,7 +116,7 @@ function follows(uuid: string, leader: Leader, views: readonly LocalView[], at: 
   const member = views.find(({ own }) => own === uuid);
   if (
     member?.peers.get(leader.uuid)?.exchanges.hasStopped(at, STAGGER_MS) &&
-    member.showsArrivals
+    member.hasRegularArrivals
   ) {
     return false;
   }

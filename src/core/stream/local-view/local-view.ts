@@ -81,7 +81,7 @@ export class LocalView {
   /** Whether the daemon has reported sending any message to a peer. */
   hasSent = false;
   /** Stronger than `hasArrivals`: some peer's messages have arrived at regular intervals. */
-  showsArrivals = false;
+  hasRegularArrivals = false;
   /** Who answers each leader. It is kept whether or not the stream is one daemon's view. */
   readonly failureDetector = new FailureDetector();
   /** The daemon has said that it stops. */
@@ -212,7 +212,7 @@ export class LocalView {
     arrivals.add(at);
     exchanges.add(at);
     this.hasArrivals = true;
-    this.showsArrivals ||= arrivals.usualPause !== undefined;
+    this.hasRegularArrivals ||= arrivals.usualPause !== undefined;
   }
 
   #readState({ nodes, partial, origin }: StateMessage, at: number): void {

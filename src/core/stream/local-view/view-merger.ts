@@ -328,10 +328,10 @@ function hasRegained(view: LocalView, uuid: string, after: number, at: number): 
 
 /** Whether a member's own stream still shows it alive. Some streams are quiet when all is well. */
 function isFresh(view: LocalView, all: readonly LocalView[], at: number): boolean {
-  const { lastActiveAt, showsArrivals, role } = view;
+  const { lastActiveAt, hasRegularArrivals, role } = view;
   const timeoutMs = role === "follower" ? EVIDENCE_MS : CANDIDATE_PAUSE_MS;
   if (role === "leader" || at - lastActiveAt < timeoutMs) return true;
-  if (showsArrivals) return false;
+  if (hasRegularArrivals) return false;
   return all.some((each) => each.role === "leader") || !isSuspected(view, all);
 }
 

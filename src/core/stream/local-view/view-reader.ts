@@ -1,166 +1,122 @@
 /**
- * Adds to the stream what follows from a `LocalView`, so that the reducer can store it. The roles
- * stay as they were sent.
- * - `read` makes a `nodechange` with a `View`: whose view this is, and how many voters it hears.
- * - `interpret` marks the end of a leadership as `hearsay` if only another member reports it.
+ * Some exporters know only what their own daemon knows: its role, and the messages that it sends and
+ * gets. The roles that they report for its peers are second-hand. Such a stream is a *local view*,
+ * and the class `LocalView` collects its evidence.
  *
- * For example, b's stream stops naming a as leader, 2 s after the last of a's frequent heartbeats.
- * That report gets `hearsay: "silent"` and `quietMs: 2000`. So the page says that a fell silent,
- * and not that it stepped down, which b can't know.
+ * This reader adds what follows from that evidence to the stream, so that the reducer can store it.
+ * The roles stay as they were sent.
+ * - `read` announces a `View`, the summary that is stored on the daemon's node: that the stream is
+ *   its view, and how many voters it hears.
+ * - `interpret` has `LeaderChanges` mark the reports in which a leadership begins or ends.
  */
-import { entryOf } from "../../base/index.ts";
-import {
-  type InterpretedChange,
-  type InterpretedMessage,
-  type KnownNodes,
-  type View,
-  isLeading,
-} from "../cluster/index.ts";
-import { type Message, type NodeReport, parseNodeState, STEADY_MS } from "../protocol/index.ts";
-import { EVIDENCE_MS, IntervalEstimator, type FailureDetector } from "../failure-detector/index.ts";
-import { LEADER_SILENCE_MS, LocalView } from "./local-view.ts";
+import type { InterpretedChange, InterpretedMessage, KnownNodes, View } from "../cluster/index.ts";
+import { type Message, STEADY_MS } from "../protocol/index.ts";
+import { EVIDENCE_MS, type FailureDetector } from "../failure-detector/index.ts";
+import { LeaderChanges, inferredUpdate } from "./leader-changes.ts";
+import { LocalView } from "./local-view.ts";
 
 /**
  * How often the view is worked out while only events arrive. Events must also have gone on for this
  * long before they make a view, since a central exporter's first ones may all be of its own node.
  */
 const REVIEW_MS = 250;
-const NONE: readonly Message[] = [];
 
 export class ViewReader {
-  #localView = new LocalView();
-  #view: View | undefined;
+  /** It is collected for every stream, since any may turn out to be a local view. */
+  #evidence = new LocalView();
+  /** The view as it was last worked out; undefined while the stream doesn't count as one. */
+  #announced: View | undefined;
   #reviewAt = -Infinity;
-  /** In a merged stream: the messages of each member that leads. */
-  readonly #leaders = new Map<string, IntervalEstimator>();
+  readonly #leaderChanges = new LeaderChanges();
 
-  /** The local view, if the stream has shown that it is one daemon's view. */
+  /** The evidence, but only if the stream has shown that it is a local view. */
   get localView(): LocalView | undefined {
-    return this.#view && this.#localView;
+    return this.#announced && this.#evidence;
   }
 
   get failureDetector(): FailureDetector {
-    return this.#localView.failureDetector;
+    return this.#evidence.failureDetector;
   }
 
   /** Call this for a new connection. */
   reset(): void {
-    this.#localView = new LocalView();
-    this.#view = undefined;
-    this.#leaders.clear();
+    this.#evidence = new LocalView();
+    this.#announced = undefined;
+    this.#leaderChanges.reset();
   }
 
   /** Reads a message. Returns the change of the view that follows from it, if any. */
   read(message: Message, at: number, { nodes }: KnownNodes): InterpretedChange | undefined {
-    const localView = this.#localView;
+    const evidence = this.#evidence;
     // A peer that is heard again changes the count, and the next event may be seconds away.
-    if (message.type === "event" && message.target === localView.own) {
-      const heardAt = localView.peers.get(message.source)?.heardAt ?? at;
+    if (message.type === "event" && message.target === evidence.own) {
+      const heardAt = evidence.peers.get(message.source)?.heardAt ?? at;
       if (at - heardAt >= EVIDENCE_MS) this.#reviewAt = at;
     }
 
-    localView.read(message, at);
-    const before = this.#view;
-    if (
-      localView.isOwnView ? message.type === "event" && at < this.#reviewAt : before === undefined
-    ) {
-      return undefined;
-    }
+    evidence.read(message, at);
+    if (!this.#needsReview(message, at)) return undefined;
 
     this.#reviewAt = at + REVIEW_MS;
-    const view = this.#viewAt(at, before !== undefined || hasOwnFacts(message, localView.own));
-    if (JSON.stringify(view) === JSON.stringify(before)) return undefined;
+    const view = this.#buildView(message, at);
+    if (JSON.stringify(view) === JSON.stringify(this.#announced)) return undefined;
+    this.#announced = view;
 
-    this.#view = view;
-    if (!localView.peers.has(localView.own) || (view === undefined && !nodes.has(localView.own))) {
-      return undefined;
-    }
+    // An update creates its node if that is missing. It must not bring back a daemon that was
+    // removed, or add one only to say that it has no view.
+    const { own } = evidence;
+    if (!evidence.peers.has(own)) return undefined;
+    if (view === undefined && !nodes.has(own)) return undefined;
 
-    return { ...inferred({ uuid: localView.own }), view: view ?? false };
+    // `false` withdraws the view, whereas a change without one would leave it as it is.
+    return { ...inferredUpdate({ uuid: own }), view: view ?? false };
   }
 
   /** Returns the messages to apply for one that comes from a local view, or from merged ones. */
   interpret(message: Message, at: number, cluster: KnownNodes): readonly InterpretedMessage[] {
-    if (message.type === "event") {
-      if (cluster.origin?.witnesses && cluster.nodes.get(message.source)?.role === "leader") {
-        entryOf(this.#leaders, message.source, () => new IntervalEstimator()).add(at);
-      }
-      return [message];
-    }
-
-    if (message.type === "nodechange") {
-      if (message.action === "delete") this.#leaders.delete(message.node.uuid);
-      const end =
-        this.#endOfLeader(message.node, at, cluster) ?? this.#lateLeader(message.node, at);
-      return [end ? { ...message, ...end } : message];
-    }
-
-    const ends = message.nodes.flatMap((report) => {
-      const end = this.#endOfLeader(report, at, cluster);
-      return end ? { ...inferred(report), ...end } : NONE;
-    });
-
-    return [...ends, message];
+    return this.#leaderChanges.mark(message, at, cluster, this.localView);
   }
 
-  /** If this report takes the lead from a member: whose word that is, and since when it was quiet. */
-  #endOfLeader(
-    { uuid, state }: NodeReport,
-    at: number,
-    { nodes, origin }: KnownNodes,
-  ): Pick<InterpretedChange, "quietMs" | "hearsay"> | undefined {
-    const node = nodes.get(uuid);
-    if (state === undefined || node === undefined || !isLeading(node)) return undefined;
-
-    const { role, isInactive } = parseNodeState(state);
-    if (role === "leader" && !isInactive) return undefined;
-
-    const { localView } = this;
-    const interval = localView ? localView.peers.get(uuid)?.arrivals : this.#leaders.get(uuid);
-    this.#leaders.delete(uuid);
-    const isRegular = interval?.usualPause !== undefined;
-    const quietMs = isRegular ? at - interval.lastAt : 0;
-
-    // In a merged stream, a report without a role was inferred by `ViewMerger`.
-    const isFirstHand = localView
-      ? uuid === localView.own
-      : role === undefined || origin?.witnesses?.own.includes(uuid);
-    if (isFirstHand) return { quietMs };
-    if (interval?.hasStopped(at, LEADER_SILENCE_MS)) return { quietMs, hearsay: "silent" };
-
-    const isHeard = quietMs < (interval?.usualPause ?? 0) + REVIEW_MS && isRegular && !isInactive;
-    return { hearsay: isHeard ? "heard" : "unknown" };
+  #needsReview(message: Message, at: number): boolean {
+    // If the stream doesn't fit one daemon, all that can be left to do is to withdraw the view.
+    if (!this.#evidence.isOwnView) return this.#announced !== undefined;
+    const canWait = message.type === "event" && at < this.#reviewAt;
+    return !canWait;
   }
 
-  /** A leader that has only just come into the daemon's reach may have been elected long ago. */
-  #lateLeader({ uuid }: NodeReport, at: number): Pick<InterpretedChange, "isLate"> | undefined {
-    const peer = this.localView?.peers.get(uuid);
-    return peer?.isNamedLeader && at - peer.returnedAt < EVIDENCE_MS ? { isLate: true } : undefined;
-  }
-
-  /** A list of roles alone, as a mock sends it, is taken at its word, and makes no view. */
-  #viewAt(at: number, isKnown: boolean): View | undefined {
-    const localView = this.#localView;
-    const { isOwnView, own, role, traffic, firstEventAt, showsArrivals } = localView;
-
-    // An exporter may report arrivals only in short bursts, so the quiet before one counts too.
-    const since = localView.hasArrivals ? localView.firstAt : firstEventAt;
-    const hasTraffic = traffic.lastAt - since >= REVIEW_MS;
-    if (!isOwnView || !(isKnown || hasTraffic || role === "candidate")) return undefined;
+  /** Returns the view after this message, or undefined if the stream doesn't count as one. */
+  #buildView(message: Message, at: number): View | undefined {
+    const evidence = this.#evidence;
+    if (!evidence.isOwnView || !this.#showsRealDaemon(message)) return undefined;
 
     // A stream that shows only one direction may fall quiet when the cluster is idle.
+    const { own, role, traffic } = evidence;
+    const showsBothDirections = evidence.hasRegularArrivals && evidence.hasSent;
     const isSteady =
-      this.#view?.isSteady ||
-      (showsArrivals && localView.hasSent && traffic.lastAt - traffic.steadySince >= STEADY_MS);
-    const heard = localView.voters.filter(
-      (uuid) => uuid === own || localView.hears(uuid, at),
-    ).length;
+      this.#announced?.isSteady ||
+      (showsBothDirections && traffic.lastAt - traffic.steadySince >= STEADY_MS);
 
-    return {
-      isOwn: true,
-      ...(role === "leader" && localView.hasArrivals && { heard }),
-      ...(isSteady && { isSteady }),
-    };
+    // If the exporter reports no incoming messages at all, the count would mean nothing.
+    const hasCount = role === "leader" && evidence.hasArrivals;
+    const heard = evidence.voters.filter((uuid) => uuid === own || evidence.hears(uuid, at)).length;
+
+    return { isOwn: true, ...(hasCount && { heard }), ...(isSteady && { isSteady }) };
+  }
+
+  /**
+   * Whether the stream has shown more than a list of roles. Such a list, as a mock sends it, fits one
+   * daemon too, but is taken at its word.
+   */
+  #showsRealDaemon(message: Message): boolean {
+    const { own, role, traffic, hasArrivals, firstAt, firstEventAt } = this.#evidence;
+    if (this.#announced !== undefined || hasOwnFacts(message, own)) return true;
+
+    // A candidate follows nobody, whomever it still names, so its list can't be taken at its word.
+    if (role === "candidate") return true;
+
+    // An exporter may report arrivals only in short bursts, so the quiet before one counts too.
+    const since = hasArrivals ? firstAt : firstEventAt;
+    return traffic.lastAt - since >= REVIEW_MS;
   }
 }
 
@@ -169,8 +125,4 @@ function hasOwnFacts(message: Message, own: string): boolean {
   if (message.type === "event") return false;
   const reports = message.type === "state" ? message.nodes : [message.node];
   return reports.some(({ uuid, raft }) => uuid === own && raft !== undefined);
-}
-
-function inferred(node: NodeReport): InterpretedChange {
-  return { type: "nodechange", action: "update", node, isInferred: true };
 }
