@@ -43,6 +43,7 @@ it.each([
   ["http:\\\\\\/\\\\\\/a:hunter2@b", "http:\\\\\\/\\\\\\/a:***@b"],
   ["http:&#x2F;&#x2F;a&#58;hunter2&#64;b", "http:&#x2F;&#x2F;a&#58;***&#64;b"],
   ["amqp:\\/\\/a:p:\\/\\/w@b", "amqp:\\/\\/a:***@b"],
+  ["amqp:\\/\\/a:p:\\/\\/q:\\/\\/r:\\/\\/s@b", "amqp:\\/\\/a:***@b"],
   ["nats:\\/\\/a:p@b:1,nats:\\/\\/c:2", "nats:\\/\\/a:***@b:1,nats:\\/\\/c:2"],
   ["redis://:12345@a", "redis://:***@a"],
   ["Cookie: a=1; b=2 failed", "Cookie: *** failed"],
