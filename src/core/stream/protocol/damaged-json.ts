@@ -55,6 +55,7 @@ function secretsOfPairs(text: string): ReadonlySet<Field> {
     const start = PAIR_PART.lastIndex;
     const end = endOfString(text, start);
     PAIR_PART.lastIndex = end;
+    if (depth <= 0 && !followsComma(text, part.index)) open.pop();
     if (!isPairField(name)) continue;
 
     const pair = pairAt(open, depth);
@@ -63,6 +64,13 @@ function secretsOfPairs(text: string): ReadonlySet<Field> {
   }
 
   return secrets;
+}
+
+/** Where no brace is left to hold an object's fields together, only the commas between them do. */
+function followsComma(text: string, position: number): boolean {
+  let before = position - 1;
+  while (/\s/.test(text.charAt(before))) before -= 1;
+  return text[before] === ",";
 }
 
 function isPairField(name: string): name is Exclude<keyof Pair, "depth"> {
@@ -122,7 +130,15 @@ function maskLineEnds(text: string): string {
   const masked = new EditedText(text);
   for (const { 0: word, index } of text.matchAll(LAST_WORD)) {
     const end = index + word.length;
-    if (isBeforeJsonLine(text, end)) masked.replace(index, end, maskForms(word));
+    const isCutOff = isBeforeJsonLine(text, end) && endsInString(text, end);
+    if (isCutOff) masked.replace(index, end, maskForms(word));
   }
   return masked.toString();
+}
+
+/** Whether the line that ends here leaves a quote open. */
+function endsInString(text: string, lineEnd: number): boolean {
+  const line = text.slice(text.lastIndexOf("\n", lineEnd - 1) + 1, lineEnd);
+  const quotes = line.match(/(?<!\\)"/g) ?? [];
+  return quotes.length % 2 === 1;
 }

@@ -91,6 +91,7 @@ it.each([
   '[12:00] pulling "web" from docker://nginx:latest\n[12:01] done',
   String.raw`msg="pull \"web\" docker://nginx:latest\x1b[0m"`,
   'msg="pull \\"web\\" docker://nginx:latest\ndone"',
+  '{"image":"a"} "pulled" docker://nginx:latest\n{"a":1}',
 ])("takes no image's tag for a cut-off password in %j", (text) => {
   expect(redactFrame(event(text))).toBe(event(text));
 });
@@ -106,6 +107,14 @@ it.each([
 ])("finds the name of each secret in the damaged %j", (form) => {
   const details = (secret: string): string => event(form.replaceAll("§", secret));
   expect(redactFrame(details("MADEUP1"))).toBe(details("***"));
+});
+
+it("pairs fields outside braces only if commas join them", () => {
+  const apart = event('"name":"token"\n"id":7\n\n"value":"harmless"');
+  expect(redactFrame(apart)).toBe(apart);
+
+  const joined = (secret: string): string => event(`"name":"token",\n"value":"${secret}"}`);
+  expect(redactFrame(joined("MADEUP1"))).toBe(joined("***"));
 });
 
 it("masks all lines of a pair's value", () => {
