@@ -51,11 +51,15 @@ describe("an exporter that leaves out blank states", () => {
 });
 
 describe("an exporter that gives only its own node a state", () => {
+  function withoutFollowers(recording: string): string {
+    return recording.replaceAll(String.raw`,\"state\":\"follower\"`, "");
+  }
+
   function verdictAfter(seed: number, script: (mock: Mock) => void) {
     const mock = new Mock(seed);
     mock.current = 0;
     script(mock);
-    return verdictAt(mock.recording.replaceAll(String.raw`,\"state\":\"follower\"`, ""));
+    return verdictAt(withoutFollowers(mock.recording));
   }
 
   it.each(SEEDS)("is not healthy if one peer has never answered (seed %i)", (seed) => {
@@ -68,6 +72,27 @@ describe("an exporter that gives only its own node a state", () => {
     const verdict = verdictAfter(seed, (mock) => {
       mock.beats(everybody, TURN_MS - 200);
       mock.every(1_000, (at) => mock.update(at, 0, "follower", 2), END_MS, TURN_MS);
+    });
+    expect(verdict).toMatchObject({ code: 3, state: "unknown", leaders: [] });
+  });
+
+  it.each(SEEDS)("has no leader in its own view while it asks for votes (seed %i)", (seed) => {
+    const mock = new Mock(seed);
+    mock.current = 0;
+    mock.beats(everybody, TURN_MS - 200);
+    mock.every(1_000, (at) => mock.update(at, 0, "candidate"), END_MS, TURN_MS);
+
+    // A stream with the peers' terms is more than one node's view.
+    const verdict = verdictAt(withoutFollowers(withoutTerms(mock)));
+    expect(verdict).toMatchObject({ code: 4, leaders: [] });
+    expect(verdict?.sentence).toMatch(/^Seen from n0: no leader .* The others may have one/);
+  });
+
+  it.each(SEEDS)("is in doubt again once it has lost that election (seed %i)", (seed) => {
+    const verdict = verdictAfter(seed, (mock) => {
+      mock.beats(everybody, TURN_MS - 200);
+      mock.update(TURN_MS, 0, "candidate", 2);
+      mock.every(1_000, (at) => mock.update(at, 0, "follower", 2), END_MS, TURN_MS + 500);
     });
     expect(verdict).toMatchObject({ code: 3, state: "unknown", leaders: [] });
   });
