@@ -104,3 +104,12 @@ test.each([90, 140])("JSON may be folded after spaces, and in words longer than 
   const folded = changeLines(logs, (line) => line.match(piece) ?? "");
   expect(factsOf(folded)).toEqual(factsOf(logs));
 });
+
+test.each([76, 120])("JSON that is wrapped between words at %d may end in a prompt", (width) => {
+  const piece = new RegExp(`\\S.{0,${width - 1}}(?= |$)|\\S+`, "g");
+  const wrapped = changeLines(sampleLogs("etcd-3.4-json"), (line) => line.match(piece) ?? "");
+  const prompted = Object.fromEntries(
+    Object.entries(wrapped).map(([name, lines]) => [name, [...lines, "user@host:~$ "]]),
+  );
+  expect(factsOf(prompted)).toEqual(factsOf(wrapped));
+});

@@ -26,12 +26,13 @@ function areFolded(padded: readonly string[]): boolean {
 
 /**
  * The width at which `fold -s` has split words that were too long. Unlike `fmt`, it leaves a space
- * at each other break.
+ * at each other break. A space at the end of another line, such as a prompt, shows nothing.
  */
 function wordLimitOf(padded: readonly string[]): number | undefined {
   const width = padded.reduce((most, { length }) => Math.max(most, length), 0);
-  const keepsSpaces = padded.some((text) => text.length < width && text.endsWith(" "));
-  return keepsSpaces ? width : undefined;
+  const broken = padded.filter((text) => isOpen(text) && text.length < width);
+  const spaced = broken.filter((text) => text.endsWith(" "));
+  return 2 * spaced.length > broken.length ? width : undefined;
 }
 
 /** `padded` are the file's first lines, with the spaces at their ends. */
