@@ -92,12 +92,24 @@ test("a leader that is only remembered from disk doesn't outrank server.log", ()
   expect(both.sentence).not.toContain("server.log");
 });
 
+/** The answer's problems if the lead goes from 1 to 2, 3 and 1, with these seconds in between. */
+function problemsOfRound(seconds: number): readonly string[] {
+  const changes = [2, 3, 4].flatMap((epoch) => {
+    const at = 60 + seconds * epoch;
+    return [
+      epoch === 3 ? replacedBy(at, epoch, "(none)") : hears(at, epoch, "(none)"),
+      epoch === 2 ? wins(at + 1, epoch) : hears(at + 1, epoch, epoch === 3 ? 3 : 1),
+    ];
+  });
+  return answerTo(hears(0, 1, 1), ...changes).problems;
+}
+
 test("a rolling restart is no instability", () => {
-  const changes = [2, 3, 4].flatMap((epoch) => [
-    epoch === 3 ? replacedBy(60 * epoch, epoch, "(none)") : hears(60 * epoch, epoch, "(none)"),
-    epoch === 2 ? wins(60 * epoch + 1, epoch) : hears(60 * epoch + 1, epoch, epoch === 3 ? 3 : 1),
-  ]);
-  expect(answerTo(hears(0, 1, 1), ...changes).problems).toEqual([]);
+  expect(problemsOfRound(60)).toEqual([]);
+});
+
+test("changes that are too quick for a rolling restart are instability", () => {
+  expect(problemsOfRound(6).join()).toContain("3 times");
 });
 
 test.each([

@@ -17,6 +17,9 @@ const HANDOVERS: ReadonlySet<CauseKind | undefined> = new Set([
   "removed",
 ]);
 
+/** The least time in which several servers are restarted, one after the other. */
+const ROLLING_RESTART_MS = 30_000;
+
 /** `causes` are the problems of single members, and `outages` the times without a majority. */
 export function findInLeaderships(
   lookup: Lookup,
@@ -129,10 +132,14 @@ function reelectedIn(run: readonly LogLeadership[], lookup: Lookup): string | un
 
 /**
  * Rule 11: whether a rolling restart fits these changes, in logs that wouldn't show one. It costs
- * each member the lead at most once.
+ * each member the lead at most once, and restarting several servers takes a while.
  */
 function mayBePlanned(run: readonly LogLeadership[], lookup: Lookup): boolean {
   if (lookup.history.leadersFrom !== "announcements") return false;
+
+  const lastedMs = (run.at(-1)?.from ?? 0) - (run[0]?.from ?? 0);
+  if (lastedMs < ROLLING_RESTART_MS) return false;
+
   const losers = new Set(run.map(({ from }) => lookup.leadershipsBefore(from)[0]?.leader));
   return losers.size === run.length;
 }
