@@ -344,6 +344,11 @@ describe("removing a node", () => {
     expect(outcomeOf(lines)).toEqual({ isRemoved: true, isMissed: false });
   });
 
+  test("is read if the node died while the forgetting one was down", () => {
+    const lines = [...cluster, ...boots(150, "a"), ...steps(200, CLUSTER, QUEUES, REPLICA)];
+    expect(outcomeOf(lines).isRemoved).toBe(true);
+  });
+
   test("is not what both kinds of shrinking do to a running node", () => {
     const lines = [...cluster, ...steps(200, QUEUES, REPLICA, STREAMS)];
     expect(outcomeOf(lines)).toEqual({ isRemoved: false, isMissed: false });

@@ -3,6 +3,7 @@
  * `forget_cluster_node` logs up to three steps, but each alone proves nothing: the first is only an
  * attempt, and `rabbitmq-queues shrink` and `rabbitmq-streams shrink` log the other two.
  */
+import { entryOf } from "../../../../../core/base/index.ts";
 import type { LoggedFact, RemovalStep } from "../../read/log-fact.ts";
 import { besideElections } from "../../read/records/fact-kinds.ts";
 import { factRecord } from "../../read/records/fact-record.ts";
@@ -24,19 +25,23 @@ export function withForgottenNodes(facts: readonly LoggedFact[]): readonly Logge
   const events = besideElections(facts);
   if (!events.some(({ fact }) => fact.leaving !== undefined)) return facts;
 
-  /** Both are keyed by the log and the node. An attempt is the steps that it has logged so far. */
+  /** An attempt is the steps that a log has shown so far. The key is the log and the node. */
   const attempts = new Map<string, LoggedFact[]>();
-  const running = new Set<string>();
+  const runningPeers = new Map<LoggedFact["source"], Set<string>>();
   const removals = new Map<LoggedFact, LoggedFact>();
   for (const logged of events) {
     const { fact, source } = logged;
+    // A node that starts knows nothing of its peers, and announces those that run once more.
+    if (fact.type === "started") runningPeers.delete(source);
+
     const node = fact.leaving ?? fact.other;
     if (node === undefined) continue;
 
-    const key = `${source}\n${node}`;
-    if (fact.isClustered) running.add(key);
-    if (fact.type === "peer-down" || fact.trouble === "lost-connection") running.delete(key);
+    const running = entryOf(runningPeers, source, () => new Set());
+    if (fact.isClustered) running.add(node);
+    if (fact.type === "peer-down" || fact.trouble === "lost-connection") running.delete(node);
 
+    const key = `${source}\n${node}`;
     const earlier = attempts.get(key) ?? [];
     if (fact.type === "not-removed") {
       const undone = earlier.filter(({ time }) => logged.time.at - time.at <= QUIET_MS);
@@ -50,7 +55,7 @@ export function withForgottenNodes(facts: readonly LoggedFact[]): readonly Logge
     const attempt = repeatsStep(logged, earlier) ? [] : earlier;
     attempt.push(logged);
     attempts.set(key, attempt);
-    if (before === undefined || running.has(key) || !continues(logged, before)) continue;
+    if (before === undefined || running.has(node) || !continues(logged, before)) continue;
 
     // A queue's own line is still needed, to tell which replicas are left.
     const proof = fact.leaving === undefined ? before : logged;
