@@ -465,6 +465,16 @@ describe("one node's log", () => {
     expect(hasMetadata(waits)).toBe(false);
   });
 
+  test.each([
+    ["no queue", []],
+    ["a queue", declare(60, "a")],
+  ])("says that writes fail during an alarm, with %s", (_, queue) => {
+    const alarm: Line = [100, "a", "disk resource limit alarm set on node rabbit@a."];
+    const { state, sentence } = answerIn(logsOf("a", [...start("a"), waits, ...queue, alarm]));
+    expect(state).toBe("no-writes");
+    expect(sentence).toContain("writes fail");
+  });
+
   test("has one if the node only waited for Mnesia in order to move to Khepri", () => {
     expect(hasMetadata(migrates, waits)).toBe(true);
   });

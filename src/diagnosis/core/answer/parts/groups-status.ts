@@ -55,13 +55,14 @@ interface Troubles {
 }
 
 function describeTroubles(
-  { tally, metadata, doubt }: GroupsHealth,
+  { tally, metadata, doubt, state }: GroupsHealth,
   cluster: Cluster,
   ongoing: readonly Problem[],
   warning: string,
 ): Troubles {
   const caveat = warning.replace(/^./, (first) => first.toLowerCase()).replace(/\.$/, "");
-  const ofMetadata = metadata && describeMetadataTrouble(metadata, caveat);
+  const failingWrites = state === "no-writes" ? METADATA_TROUBLES[state] : undefined;
+  const ofMetadata = metadata ? describeMetadataTrouble(metadata, caveat) : failingWrites;
 
   // Leave out a lost majority if the status already reports it for some group.
   const isMajorityNews = tally.none.length === 0 && ofMetadata === undefined;

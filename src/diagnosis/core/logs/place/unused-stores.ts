@@ -59,7 +59,11 @@ export function unusedStoreFacts(
   const joint = sorted.find((each) => isOfStore(each) && isShared(each));
   const before = joint === undefined ? sorted : sorted.slice(0, sorted.indexOf(joint));
   const wins = before.filter((each) => isOfStore(each) && each.fact.role === "leader");
-  const lone = joint === undefined ? loneWinnerOnMnesia(sorted, wins) : undefined;
+
+  // A lone store stays if it is the only Raft group: without a leader, no state could be told.
+  const hasOtherGroup = sorted.some((each) => Boolean(each.group) && !isOfStore(each));
+  const lone = joint === undefined && hasOtherGroup ? loneWinnerOnMnesia(sorted, wins) : undefined;
+
   const servers = lone === undefined ? serversWithOwnStores(before, wins, named) : [lone.name];
   const leader = joint?.fact.leader === undefined ? undefined : named(joint.fact.leader);
   const lastWin = wins.findLast(({ owner }) => owner === leader);
