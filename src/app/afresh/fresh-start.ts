@@ -26,7 +26,8 @@ export function freshStartOf(urls: readonly string[]): number {
 
 /**
  * Removes what the viewer has cleared from a frame that replays past elections. Other frames are
- * returned unchanged. `urls` are the exporters of the frame's cluster.
+ * returned unchanged. `urls` are the exporters of the frame's cluster. An exporter whose clock is
+ * 5 s ahead of the watched one's can bring back the last 5 s.
  */
 export function withoutClearedPast(frame: Frame, urls: readonly string[]): Frame {
   const past = readPast(frame.wire);

@@ -52,7 +52,8 @@ let lastOffset = Infinity;
 /**
  * Returns monotonic time that includes the machine's sleep. On some systems `performance.now`
  * stands still during sleep, while the cluster goes on. For example, if it has advanced by 1 s and
- * the time of day by 61 s, the machine slept for 60 s.
+ * the time of day by 61 s, the machine slept for 60 s. Where that clock runs on during sleep, no
+ * sleep is noticed.
  */
 function now(): number {
   const awake = performance.now();
@@ -78,7 +79,8 @@ function measureDelay(): Close {
   }, DELAY_TICK_MS);
   const stopListening = on("hidden", () => delay.pause());
 
-  // A hidden page's timers say nothing, but the browser may tell when it suspends the page.
+  // A hidden page's timers say nothing, but the browser may tell when it suspends the page. If it
+  // doesn't, the stall goes unnoticed, and only a long silence counts as a gap.
   const onFreeze = (): void => delay.tick();
   const onResume = (): void => {
     delay.tick();

@@ -102,7 +102,7 @@ function receivingPhase(
 
   const waited = session?.waited?.(from, now) ?? age;
   // The page is behind if its own stalls explain most of the silence, and the rest is a usual
-  // pause.
+  // pause. A stall of only the browser's network process looks like a broken network instead.
   const isBehind = waited < age / 2 && freshnessOf(waited, usualPause) === "live";
 
   return { type: isBehind ? "behind" : "receiving", freshness, from };

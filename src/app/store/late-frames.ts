@@ -9,7 +9,10 @@ import type { DecodeResult, Frame } from "../../core/stream/protocol/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
 import type { SourceClock } from "./source-clock.ts";
 
-/** A shorter delay is the ordinary slowness of a busy machine. */
+/**
+ * A shorter delay is the ordinary slowness of a busy machine. It is no gap, although durations
+ * within it are wrong if frames are dated by their arrival.
+ */
 const BEHIND_MS = 5_000;
 /** Adding up the stalls is too slow for every frame. */
 const REVIEW_MS = 250;

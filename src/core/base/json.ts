@@ -78,6 +78,7 @@ function visitFields(object: JsonObject, rewrite: JsonRewrite, depth: number): J
   return copy ?? object;
 }
 
+/** Names that become equal are numbered, as in `*** (2)`, so that no field is lost. */
 function renameFields(object: JsonObject, rename: (name: string) => string): JsonObject {
   const names = Object.keys(object);
   // Rename each only once: a name may hold JSON with such names, and the work would multiply.

@@ -176,7 +176,10 @@ export class RotatingLog {
     }
   }
 
-  /** Continues the segment that the file holds, or begins one. False if the files moved. */
+  /**
+   * Continues the segment that the file holds, or begins one. False if the files moved. Segments
+   * are matched by content, so a new file that repeats an earlier one counts as that file.
+   */
   async #read(file: LogFile, listed: readonly LogFile[]): Promise<boolean> {
     const { files, stop, segments } = this.#around;
     const { head, read } = await contentOf(files, file.path);

@@ -26,6 +26,9 @@ export function withQuotaEffects<Found extends Occurrence>(
     if (found.detail === "account") {
       return alike(found)[0] === found ? { ...found, members: [], effect: "risk" } : [];
     }
+
+    // A region refuses writes only if its leader or most of its replicas are low on space, so a
+    // minority of such stores is only a risk.
     const isMinority = found.detail === "replica" && 2 * alike(found).length < Math.max(3, size);
     return isMinority ? { ...found, effect: "risk" } : found;
   });

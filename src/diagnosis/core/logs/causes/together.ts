@@ -93,6 +93,10 @@ function hadWorked({ kind, from }: ProblemFinding, lookup: Lookup): boolean {
   return kind === "slow-network" || [REPEAT_MS, RETRY_MS, NOTICE_MS, 1].some(wasLed);
 }
 
+/**
+ * Joins short losses of contact into one problem, "keeps losing contact". That takes `REPEATS` cuts
+ * of up to a minute each, at most five minutes apart.
+ */
 function repeatedCuts(findings: readonly ProblemFinding[], lookup: Lookup): readonly Joined[] {
   const sorted = findings.toSorted((a, b) => a.from - b.from);
   const isSymptom = ({ kind, confidence, detail }: ProblemFinding): boolean =>

@@ -342,6 +342,7 @@ const CONNECTIONS: readonly SignPattern[] = [
     pattern: /^fail(?:ed)? to find (?:(?:remote peer|member (\w+)) in cluster|sender (\w+))/,
     read: ([, peer, sender], valueOf) => ({
       peer: peer ?? sender ?? valueOf("remote-peer-id-from"),
+      // The writer may just be behind, and not have applied the peer's addition yet.
       detail: "or behind",
       basis: "inferred",
     }),
