@@ -51,7 +51,7 @@ export function applyInferences(
   }
 
   // A peer that followed only by its replies has no known role once its leader is gone.
-  storeNodes(draft, followersLeftBy(leaders, draft.nodes, at), onChange);
+  storeNodes(draft, followersLeftBy(leaders, draft, at), onChange);
 
   // The others' reports may rule out that an unreachable member leads.
   if (message.type !== "event" && originTraits(draft.origin).hasMemberReports) {

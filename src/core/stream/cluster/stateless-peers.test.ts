@@ -43,8 +43,13 @@ it.each<[string, readonly Message[], string]>([
   ["a reply, and the same list", [B_ANSWERS, LIST], "leader follower unknown"],
   ["a reply, and an update without a state", [B_ANSWERS, update("a")], "leader follower unknown"],
   [
-    "a reply, and the leader's end",
+    "a reply, and the own leader's end",
     [B_ANSWERS, update("a", "current")],
+    "follower follower unknown",
+  ],
+  [
+    "a reply, and its end with the follower spelled out",
+    [B_ANSWERS, update("a", "current|follower")],
     "follower unknown unknown",
   ],
   [

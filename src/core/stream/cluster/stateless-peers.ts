@@ -43,14 +43,20 @@ export function leadersAffectedBy(message: Message, nodes: Nodes): readonly Clus
   return node !== undefined && isLeading(node) ? [node] : NONE;
 }
 
-/** If one of `formerLeaders` no longer leads, returns the stateless followers without their role. */
+/**
+ * If one of `formerLeaders` no longer leads, returns the stateless followers without their role.
+ *
+ * They keep it if the exporter's own node has stepped down, and blank states may be left out. That
+ * exporter has reported what its peers send it, so it will report a new leader's calls too.
+ */
 export function followersLeftBy(
   formerLeaders: readonly ClusterNode[],
-  nodes: Nodes,
+  { nodes, omitsBlanks }: Pick<Cluster, "nodes" | "omitsBlanks">,
   at: Instant,
 ): readonly ClusterNode[] {
   const hasGone = formerLeaders.some(({ uuid }) => {
     const node = nodes.get(uuid);
+    if (node?.isExporter === true && omitsBlanks === "maybe") return false;
     return node === undefined || !isLeading(node);
   });
   if (!hasGone) return NONE;

@@ -35,8 +35,6 @@ export interface VoterCounts {
   readonly unasked: number;
   /** Voters whose role is unknown: one of them may lead. */
   readonly mayLead: number;
-  /** Those of them that were listed without a state, and have not acted as a leader. */
-  readonly stateless: number;
   /** Voters with an `absence`. The next two count those with `isLeftBehind` and `isLastLeader`. */
   readonly absent: number;
   readonly leftBehind: number;
@@ -52,8 +50,6 @@ export interface VoterCounts {
    * leader" means that it knows of none.
    */
   readonly exporters: number;
-  /** 1 if that node is a candidate. */
-  readonly candidateExporters: number;
 }
 
 export const NO_VOTERS: VoterCounts = {
@@ -67,7 +63,6 @@ export const NO_VOTERS: VoterCounts = {
   doubted: 0,
   unasked: 0,
   mayLead: 0,
-  stateless: 0,
   absent: 0,
   leftBehind: 0,
   lastLeaders: 0,
@@ -75,7 +70,6 @@ export const NO_VOTERS: VoterCounts = {
   ghosts: 0,
   listed: 0,
   exporters: 0,
-  candidateExporters: 0,
 };
 
 type MutableCounts = { -readonly [K in keyof VoterCounts]: VoterCounts[K] };
@@ -93,12 +87,8 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
   counts.members += by;
   if (takesPart === "yes") counts.membersUp += by;
   if (takesPart === "no") counts.membersDown += by;
+  if (isSingleExporter(node)) counts.exporters += by;
   if (takesPart === "yes" && saysLeaderless(node)) counts.leaderless += by;
-
-  if (isSingleExporter(node)) {
-    counts.exporters += by;
-    if (takesPart === "yes" && node.role === "candidate") counts.candidateExporters += by;
-  }
 
   // Count leaders before skipping learners: a leader that removes itself has no vote, but leads
   // until that is committed.
@@ -115,7 +105,6 @@ export function countNode(counts: MutableCounts, node: ClusterNode, by: 1 | -1):
     counts.down += by;
   } else if ((node.role === "unknown" && !node.hasRestarted) || node.isStale) {
     counts.mayLead += by;
-    if (node.isStateless && !node.isStale && !node.actsAsLeader) counts.stateless += by;
   }
 
   countAbsence(counts, node, by);
@@ -200,18 +189,9 @@ export function tolerableFailures(counts: VoterCounts): number | undefined {
  */
 export function isLeaderless(counts: VoterCounts): YesNoUnknown {
   if (counts.leaders > 0) return "no";
-  if (counts.leaderless > 0 || isCandidateAmongStateless(counts)) return "yes";
+  if (counts.leaderless > 0) return "yes";
   if (counts.listed === 0 || counts.mayLead > counts.leftBehind || counts.voters === 0) {
     return "unknown";
   }
   return counts.exporters > 0 && hasMajority(counts) !== "yes" ? "unknown" : "yes";
-}
-
-/**
- * A candidate knows of no leader. So its own view has none, though it gives its peers no state. A
- * follower's view may have one that its exporter doesn't name.
- */
-function isCandidateAmongStateless(counts: VoterCounts): boolean {
-  const { candidateExporters, stateless, mayLead } = counts;
-  return candidateExporters > 0 && stateless > 0 && stateless === mayLead;
 }
