@@ -65,7 +65,7 @@ describe("an exporter that gives only its own node a state", () => {
   it.each(SEEDS)("is not healthy if one peer has never answered (seed %i)", (seed) => {
     const verdict = verdictAfter(seed, (mock) => mock.beats((member) => member !== 2));
     expect(verdict?.code).toBe(3);
-    expect(verdict?.sentence).toContain('sends no "state" for n2,');
+    expect(verdict?.sentence).toContain("no answer is heard from n2");
   });
 
   it.each(SEEDS)("knows nothing of its peers once it has stepped down (seed %i)", (seed) => {
@@ -76,25 +76,38 @@ describe("an exporter that gives only its own node a state", () => {
     expect(verdict).toMatchObject({ code: 3, state: "unknown", leaders: [] });
   });
 
-  it.each(SEEDS)("has no leader in its own view while it asks for votes (seed %i)", (seed) => {
-    const mock = new Mock(seed);
+  /** The exporter writes a bare `current` for a follower, so it may be leaving out blanks. */
+  function verdictWithBlanks(seed: number, script: (mock: Mock) => void) {
+    const mock = new Mock(seed, { usualNames: true });
     mock.current = 0;
-    mock.beats(everybody, TURN_MS - 200);
-    mock.every(1_000, (at) => mock.update(at, 0, "candidate"), END_MS, TURN_MS);
+    script(mock);
+    const recording = withoutTerms(mock).replaceAll("current|follower", "current");
+    return verdictAt(withoutFollowers(recording));
+  }
 
-    // A stream with the peers' terms is more than one node's view.
-    const verdict = verdictAt(withoutFollowers(withoutTerms(mock)));
+  function stepDown(mock: Mock): void {
+    mock.beats(everybody, TURN_MS - 200);
+    mock.every(1_000, (at) => mock.update(at, 0, "follower"), END_MS, TURN_MS);
+  }
+
+  it.each(SEEDS)("may omit blanks: it has no leader once it steps down (seed %i)", (seed) => {
+    const verdict = verdictWithBlanks(seed, stepDown);
     expect(verdict).toMatchObject({ code: 4, leaders: [] });
     expect(verdict?.sentence).toMatch(/^Seen from n0: no leader .* The others may have one/);
   });
 
-  it.each(SEEDS)("is in doubt again once it has lost that election (seed %i)", (seed) => {
-    const verdict = verdictAfter(seed, (mock) => {
-      mock.beats(everybody, TURN_MS - 200);
-      mock.update(TURN_MS, 0, "candidate", 2);
-      mock.every(1_000, (at) => mock.update(at, 0, "follower", 2), END_MS, TURN_MS + 500);
+  it.each(SEEDS)("may omit blanks: a peer's calls end that outage (seed %i)", (seed) => {
+    const verdict = verdictWithBlanks(seed, (mock) => {
+      stepDown(mock);
+      mock.leader = 1;
+      mock.beats(everybody, END_MS, TURN_MS + 2_000);
     });
     expect(verdict).toMatchObject({ code: 3, state: "unknown", leaders: [] });
+  });
+
+  it.each(SEEDS)("is healthy after three answers of any name (seed %i)", (seed) => {
+    const verdict = verdictAfter(seed, (mock) => mock.beats(everybody, 3.5 * mock.beatMs));
+    expect(verdict?.code).toBe(0);
   });
 });
 

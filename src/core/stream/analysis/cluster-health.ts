@@ -286,17 +286,14 @@ function logsProveHealth(
   return counts.listed > 0 || hasAllLogs;
 }
 
-/**
- * Names the peers that have neither a state nor a reply, if they matter: it takes them to make
- * a majority, or the exporter may know nothing about any peer.
- */
-function findMissingStates({ nodes, counts, omitsBlanks }: Cluster): MissingEvidence | undefined {
-  const mayMatter = omitsBlanks === "maybe" || hasMajority(counts) !== "yes";
+/** Names the peers that have neither a state nor a reply, if it takes them to make a majority. */
+function findMissingStates({ nodes, counts }: Cluster): MissingEvidence | undefined {
+  const mayMatter = hasMajority(counts) !== "yes";
   const peers = counts.mayLead > 0 && mayMatter ? unheardStatelessPeers(nodes) : [];
   if (peers.length === 0) return undefined;
 
   const names = peers.length > 3 ? countOf(peers.length, "peer") : listOf(peers.map(nameOf));
-  const noReply = counts.leaders > 0 ? ", and no reply has been seen" : "";
+  const noReply = counts.leaders > 0 ? ", and no reply has been recognised" : "";
   return { clause: `the exporter sends no "state" for ${names}${noReply}` };
 }
 

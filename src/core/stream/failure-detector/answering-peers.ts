@@ -31,7 +31,8 @@ export function findAnsweringPeer(
 
   // The detector doesn't follow large clusters, in which only the protocol's own replies count.
   const answers = detector.isTracking
-    ? detector.statusOf(source, target).kind === "responding"
+    ? detector.statusOf(source, target).kind === "responding" ||
+      detector.hasAnswered(source, target)
     : isReplyToLeader(event);
   if (!answers) return undefined;
 

@@ -501,3 +501,20 @@ describe("where calls show only as they arrive, a member's second silence", () =
     expect(secondSilence("unreachable")).toBe("unresponsive");
   });
 });
+
+describe("a node that is added without a state", () => {
+  function watchAddition() {
+    const watched = watch("b");
+    watched.failureDetector.read({ type: "nodechange", action: "add", node: { uuid: "c" } }, 0);
+    return watched;
+  }
+
+  it("owes no answer while nobody calls it", () => {
+    expect(watchAddition().run(20, "ab heartbeat, ba heartbeat-reply")).toBe("unknown");
+  });
+
+  it("is tracked from the first call", () => {
+    expect(watchAddition().run(20, BOTH)).toBe("responding");
+    expect(watchAddition().run(20, ONLY_B)).toBe("suspected");
+  });
+});
