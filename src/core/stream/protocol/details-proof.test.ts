@@ -73,6 +73,25 @@ it.each<[unknown, string]>([
   expect(kindOf(sent)).toBe(kind);
 });
 
+it.each(["droplet-2", "failover-1", "denis", "errol", "no-1", "raft-drop"])(
+  "takes the member %s for no denial",
+  (member) => {
+    expect(kindOf(`vote-granted term=2 candidate=${member}`)).toBe("vote-granted");
+    expect(kindOf(`vote-denied term=2 candidate=${member}`)).toBe("vote-denied");
+    expect(kindOf({ type: "VoteGranted", term: 3, candidateId: member })).toBe("VoteGranted");
+  },
+);
+
+it.each([
+  "vote-granted candidate=droplet-2 result=denied",
+  "vote-granted to denis: failed",
+  "vote-granted candidate= error=EOF",
+  "vote-granted valid=false",
+  "vote-granted valid=no",
+])("finds the denial beside what looks like a member in %j", (sent) => {
+  expect(kindOf(sent)).toBe("vote-granted …");
+});
+
 it("never changes the name, whatever follows it", () => {
   const name = fc.constantFrom("heartbeat", "RequestVote", "vote-granted");
   fc.assert(
