@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { familyOf, isReplyTo, kindOfDetails } from "./details-kind.ts";
+import { familyOf, isReplyTo, kindOfDetails, withoutMembers } from "./details-kind.ts";
 import { isHeartbeat } from "./kinds.ts";
 
 it.each<[string, unknown[]]>([
@@ -128,4 +128,18 @@ it.each([
   ["copy", "copy", false],
 ])("says whether %j answers %j", (reply, call, isAnswer) => {
   expect(isReplyTo(reply, call)).toBe(isAnswer);
+});
+
+it.each([
+  ["became a candidate", ["a", "b"], "became a candidate"],
+  ["send a heartbeat to b", ["a", "b"], "send a heartbeat"],
+  ["no leader", ["n1", "leader"], "no leader"],
+  ["is a leader", ["a", "leader"], "is a leader"],
+  ["notify client", ["n1", "client"], "notify client"],
+  ["ping a", ["a", "b"], "ping"],
+  ["ping a-reply", ["a", "b"], "ping-reply"],
+  ["ping a b", ["a", "b"], "ping"],
+  ["send the log from a to b", ["a", "b"], "send the log"],
+])("tells ordinary words in %j from the members %j", (kind, members, expected) => {
+  expect(withoutMembers(kind, members)).toBe(expected);
 });
