@@ -54,6 +54,20 @@ test("the graph keeps its room until a problem lasts", async ({
   await expect(panel.getByRole("tab", { name: "Incidents" })).toBeFocused();
 });
 
+test("on a phone, the legend's button has its whole label inside the row", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.open(exporter.address);
+  const button = page.getByRole("button", { name: "Full legend" });
+
+  for (const width of [320, 360, 390]) {
+    await page.setViewportSize({ width, height: 664 });
+    await expect(button).toBeInViewport({ ratio: 1 });
+  }
+});
+
 test("a recording has the panel, and the host field leads on to live", async ({
   page,
   plain,
