@@ -2,7 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { expect, test } from "../support/fixtures.ts";
 import { saved, share, sharePanel } from "../support/saving.ts";
-import { UUIDS, event, takeover, heartbeats } from "../support/wire.ts";
+import { UUIDS, event, node, nodechange, takeover, heartbeats } from "../support/wire.ts";
 import { changeSource, source } from "../support/find.ts";
 import { later, PageClock } from "../support/page-clock.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
@@ -131,6 +131,37 @@ test("the last seconds stay until they are chosen again", async ({
   await expect(range).not.toHaveText(opened);
 });
 
+test("the last seconds take in a later election, and then stay", async ({
+  page,
+  clock,
+  raftglass,
+  exporter,
+}) => {
+  await raftglass.open(exporter.address);
+  await expect(raftglass.badge).toHaveText("live");
+  await clock.pass(12_000);
+  const panel = await share(page);
+  const title = panel.getByRole("textbox", { name: shareText.name });
+  const range = panel.getByText(/^\d\d:\d\d:\d\d to /);
+
+  exporter.send(...calm(), nodechange("update", node(1, "inactive")));
+  await expect(raftglass.health).toContainText("No leader");
+  await clock.pass(2_000);
+  await expect(title).toHaveValue(/^node-1 went down/);
+
+  exporter.send(
+    nodechange("update", node(2, "candidate")),
+    nodechange("update", node(2, "leader")),
+  );
+  await expect(raftglass.health).toContainText("node-2 leads");
+  await clock.pass(4_000);
+  const withElection = (await range.textContent()) ?? "";
+
+  await clock.pass(12_000);
+  await expect(title).toHaveValue(/^node-1 went down: no leader for/);
+  await expect(range).toHaveText(withElection);
+});
+
 test("an image shows the present, though the last seconds stay", async ({
   page,
   clock,
@@ -145,7 +176,9 @@ test("an image shows the present, though the last seconds stay", async ({
   await raftglass.open(exporter.address);
   await expect(raftglass.badge).toHaveText("live");
   await clock.pass(12_000);
-  const title = (await share(page)).getByRole("textbox", { name: shareText.name });
+  const panel = await share(page);
+  const title = panel.getByRole("textbox", { name: shareText.name });
+  const range = panel.getByText(/^\d\d:\d\d:\d\d to /);
   const ofRange = await title.inputValue();
   expect(await caption()).toContain(ofRange);
 
@@ -155,10 +188,21 @@ test("an image shows the present, though the last seconds stay", async ({
   const present = await caption();
   expect(present).toContain("node-2 leads");
   expect(present).not.toContain(ofRange);
-  await expect(title).toHaveValue(ofRange);
 
+  await clock.pass(4_000);
   await title.fill("What I see");
   expect(await caption()).toMatch(/What I see.*node-2 leads/s);
+
+  await test.step("a range with a typed title stays even at an election", async () => {
+    const titled = (await range.textContent()) ?? "";
+    const election = [node(2, "inactive"), node(3, "candidate"), node(3, "leader")];
+    exporter.send(...election.map((changed) => nodechange("update", changed)));
+    await expect(raftglass.health).toContainText("node-3 leads");
+    await clock.pass(4_000);
+
+    expect(await caption()).toMatch(/What I see.*node-3 leads/s);
+    await expect(range).toHaveText(titled);
+  });
 });
 
 test("the first seconds grow with the live view, until they have a title", async ({

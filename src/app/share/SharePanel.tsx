@@ -119,8 +119,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         maxLength={TITLE_LENGTH}
         onChange={({ currentTarget }) => {
           setTyped(currentTarget.value);
-          // Freeze the time range, so that it doesn't move on while the viewer types its title.
-          if (timeRange.goesOn) timeRange.hold();
+          timeRange.keepForTitle();
         }}
       />
       <TimeRangeSwitch shared={timeRange} begins={link.type === "ready" ? link.from : undefined} />

@@ -51,6 +51,30 @@ export function timeRangesOf({ first, last, at, loop, incident }: TimeRangeInput
   };
 }
 
+/** An election, or a time without a leader. It has no end while it goes on. */
+export interface Interregnum {
+  readonly begin: Instant;
+  readonly end: Instant | undefined;
+}
+
+/**
+ * Returns where the last 10 s end, if they were chosen at `chosenAt`. They move only to take in an
+ * interregnum that wasn't over by then. While one goes on, they stop before its beginning slides out.
+ */
+export function endOfRecent(chosenAt: Instant, interregnums: readonly Interregnum[]): Instant {
+  let until: number = chosenAt;
+
+  for (const { begin, end } of interregnums) {
+    if (end === undefined) {
+      until = Math.max(until, begin - AROUND_INCIDENT_MS + RECENT_MS);
+    } else if (end > chosenAt) {
+      until = Math.max(until, end + AROUND_INCIDENT_MS);
+    }
+  }
+
+  return instant(until);
+}
+
 export function proposedTimeRange(timeRanges: TimeRanges): TimeRangeName {
   return TIME_RANGE_NAMES.find((name) => timeRanges[name] !== undefined) ?? "recent";
 }

@@ -2,19 +2,22 @@
  * Tracks the time range that is shared. While the share panel is open, the range is marked on the
  * timeline, where its ends can be dragged. A range that has no end yet, such as "All", grows with
  * the live view. The last 10 s stay as they were when chosen, so that nothing slides out of them.
+ * Only a newer election or loss of the leader moves them, and only until they have a title.
  */
 import { useCallback, useLayoutEffect, useState } from "react";
 import { type Instant, instant } from "../../core/base/index.ts";
 import {
+  type Interregnum,
   TIME_RANGE_NAMES,
   type TimeRange,
   type TimeRangeName,
   type TimeRanges,
+  endOfRecent,
   isSameTimeRange,
   proposedTimeRange,
   timeRangesOf,
 } from "./time-range.ts";
-import type { Session, AppState } from "../store/index.ts";
+import { type Session, type AppState, sessionHistory } from "../store/index.ts";
 import { type IncidentCard, chosenCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
@@ -34,6 +37,8 @@ export interface SharedTimeRange extends ChosenTimeRange {
   readonly choose: (name: TimeRangeName) => void;
   /** Marks a time range that depends on the live view, so that it stays as it is now. */
   readonly hold: () => void;
+  /** Keeps the time range from moving away from a title that the viewer types for it. */
+  readonly keepForTitle: () => void;
 }
 
 export function useTimeRange(session: Session): SharedTimeRange {
@@ -76,14 +81,24 @@ export function useTimeRange(session: Session): SharedTimeRange {
     };
   }, [store, timeRange, name, before, mark]);
 
+  const isRecentOfLive = (): boolean => name === "recent" && isLiveView(store.getState(), session);
+
+  const keepForTitle = (): void => {
+    if (goesOn) {
+      mark(timeRange);
+    } else if (isRecentOfLive()) {
+      setChoice({ ...choice, madeAt: timeRange.to, hasTitle: true });
+    }
+  };
+
   return {
     ...chosen,
     ofImage,
     choose: (next) => setChoice({ ...choice, name: next, madeAt: session.liveTime() }),
     hold: () => {
-      const isRecentOfLive = name === "recent" && isLiveView(store.getState(), session);
-      if (goesOn || isRecentOfLive) mark(timeRange);
+      if (goesOn || isRecentOfLive()) mark(timeRange);
     },
+    keepForTitle,
   };
 }
 
@@ -95,6 +110,8 @@ interface Choice {
    * it at the present.
    */
   readonly madeAt: Instant | undefined;
+  /** The viewer has typed a title for the last 10 s, so not even an election moves them. */
+  readonly hasTitle?: boolean;
 }
 
 function firstChoice(state: AppState, session: Session): Choice {
@@ -139,7 +156,7 @@ export function openedCard(
 function currentTimeRanges(
   state: AppState,
   session: Session,
-  { marked, madeAt }: Omit<Choice, "name">,
+  choice: Omit<Choice, "name">,
 ): TimeRanges {
   const times = state.slowMotion?.replay.steps.map(({ at }) => at);
   const replayed = times && {
@@ -147,14 +164,36 @@ function currentTimeRanges(
     end: instant(Math.max(...times)),
   };
 
-  const heldAt = isLiveView(state, session) ? madeAt : undefined;
+  const heldAt = isLiveView(state, session) ? heldEnd(session, choice) : undefined;
   return timeRangesOf({
     first: state.time?.from ?? session.fullEventLog.from,
     last: session.liveTime(),
     at: heldAt ?? session.playheadTime(),
-    loop: marked,
+    loop: choice.marked,
     incident: replayed ?? openedCard(state, session),
   });
+}
+
+/** Where the last 10 s of the live view end. Undefined if they follow it. */
+function heldEnd(
+  session: Session,
+  { madeAt, hasTitle }: Omit<Choice, "name">,
+): Instant | undefined {
+  if (madeAt === undefined || hasTitle === true) return madeAt;
+
+  const end = endOfRecent(madeAt, interregnumsOf(session));
+  return instant(Math.min(end, session.liveTime()));
+}
+
+function interregnumsOf(session: Session): readonly Interregnum[] {
+  const { cards, elections } = sessionHistory(session);
+  const incidents = cards.flatMap((card) => card.incidents);
+  const leaderless = incidents.filter(({ type }) => type === "leaderless");
+
+  return [
+    ...leaderless.map(({ begin, end }) => ({ begin, end })),
+    ...elections.map(({ from, to }) => ({ begin: from, end: to })),
+  ];
 }
 
 const nothing = (): undefined => undefined;
