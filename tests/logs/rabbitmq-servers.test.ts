@@ -328,7 +328,7 @@ describe("removing a node", () => {
     ["only queues are moved", steps(200, QUEUES, REPLICA)],
     ["it is only attempted", steps(200, CLUSTER)],
     ["queues are moved after an attempt", [...steps(200, CLUSTER), ...steps(205, QUEUES, REPLICA)]],
-    ["streams are moved long after queues", [...steps(200, QUEUES), ...steps(600, STREAMS)]],
+    ["streams are moved long after queues", [...steps(200, QUEUES), ...steps(260, STREAMS)]],
     ["another log moves the queues", [[200, "b", QUEUES], ...steps(201, STREAMS)]],
     ["another node's queues are moved", steps(200, QUEUES.replace("@c", "@b"), STREAMS)],
     ["the member list can't be changed", steps(200, QUEUES, STREAMS, FAILED)],
@@ -339,8 +339,8 @@ describe("removing a node", () => {
     expect(outcomeOf([...dead, ...lines])).toEqual({ isRemoved: false, isMissed: true });
   });
 
-  test.each([15, 45, 120])("may wait %i s for a slow queue", (seconds) => {
-    const lines = [...dead, ...steps(200, QUEUES, REPLICA), ...steps(201 + seconds, STREAMS)];
+  test("may wait for a slow queue", () => {
+    const lines = [...dead, ...steps(200, QUEUES, REPLICA), ...steps(216, STREAMS)];
     expect(outcomeOf(lines)).toEqual({ isRemoved: true, isMissed: false });
   });
 

@@ -13,8 +13,8 @@ import { QUIET_MS } from "../../read/times.ts";
 const STEP_BEFORE: Partial<Record<RemovalStep, { step: RemovalStep; withinMs: number }>> = {
   // This follows a success at once. After a pause, somebody has shrunk the queues by hand.
   queues: { step: "cluster", withinMs: 1_000 },
-  // The last queue may be slow to drop its replica, and so may the store of metadata.
-  streams: { step: "queues", withinMs: QUIET_MS },
+  // The last queue may take 15 s to drop its replica.
+  streams: { step: "queues", withinMs: 30_000 },
 };
 
 /**
