@@ -139,6 +139,6 @@ function maskLineEnds(text: string): string {
 /** Whether the line that ends here leaves a quote open. */
 function endsInString(text: string, lineEnd: number): boolean {
   const line = text.slice(text.lastIndexOf("\n", lineEnd - 1) + 1, lineEnd);
-  const quotes = line.match(/(?<!\\)"/g) ?? [];
+  const quotes = line.replaceAll(/\\./g, "").match(/"/g) ?? [];
   return quotes.length % 2 === 1;
 }

@@ -71,6 +71,7 @@ it.each([
   '[{"value":"§","name":"API_TOKEN"',
   '{"key":"db/password","value":"§\n{"key":"a","value":"b"}',
   '{"peer":"nats://user:§\n{"peer":"nats://host"}',
+  '{"path":"C:\\\\","peer":"nats://user:§\n{"b":1}',
   '{"image":"a"} "pulled" docker://nginx:latest\nwith password=§',
 ])("masks only the secret in the damaged %j", (form) => {
   expect(redactFrame(event(form.replace("§", "MADEUP1")))).toBe(event(form.replace("§", "***")));
