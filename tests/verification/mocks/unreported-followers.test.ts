@@ -78,7 +78,7 @@ describe("an exporter that gives only its own node a state", () => {
 
   /** The exporter writes a bare `current` for a follower, so it may be leaving out blanks. */
   function verdictWithBlanks(seed: number, script: (mock: Mock) => void) {
-    const mock = new Mock(seed, { usualNames: true });
+    const mock = new Mock(seed);
     mock.current = 0;
     script(mock);
     const recording = withoutTerms(mock).replaceAll("current|follower", "current");
@@ -108,6 +108,17 @@ describe("an exporter that gives only its own node a state", () => {
   it.each(SEEDS)("is healthy after three answers of any name (seed %i)", (seed) => {
     const verdict = verdictAfter(seed, (mock) => mock.beats(everybody, 3.5 * mock.beatMs));
     expect(verdict?.code).toBe(0);
+  });
+
+  it.each(SEEDS)("takes three complaints for no answers (seed %i)", (seed) => {
+    const verdict = verdictAfter(seed, (mock) => {
+      const complain = (at: number): void => {
+        mock.callAll(at, "beat", () => false);
+        for (const peer of mock.followers) mock.event(at + 2, peer, 0, "connection refused");
+      };
+      mock.every(mock.beatMs, complain, 3.5 * mock.beatMs);
+    });
+    expect(verdict?.code).toBe(3);
   });
 });
 

@@ -9,6 +9,7 @@ import {
   isLeaderKind,
   isReply,
   knownKindOf,
+  namesFailure,
   originTraits,
   requestKindOf,
 } from "../protocol/index.ts";
@@ -30,14 +31,20 @@ export function findAnsweringPeer(
   if (!originTraits(origin).showsRealCalls) return undefined;
 
   // The detector doesn't follow large clusters, in which only the protocol's own replies count.
-  const answers = detector.isTracking
-    ? detector.statusOf(source, target).kind === "responding" ||
-      detector.hasAnswered(source, target)
-    : isReplyToLeader(event);
+  const answers = detector.isTracking ? isTrackedAnswer(event, detector) : isReplyToLeader(event);
   if (!answers) return undefined;
 
   const node = { uuid: source, state: "follower" };
   return { type: "nodechange", action: "update", node, isInferred: true };
+}
+
+/** A complaint about a failed call follows it just as an answer does, so the first few don't count. */
+function isTrackedAnswer(
+  { source, target, details }: EventMessage,
+  detector: FailureDetector,
+): boolean {
+  if (detector.statusOf(source, target).kind === "responding") return true;
+  return detector.hasAnswered(source, target) && !namesFailure(details);
 }
 
 function isReplyToLeader({ details, outcome = "delivered" }: EventMessage): boolean {

@@ -69,6 +69,8 @@ it.each<[unknown, string]>([
   ["vote-granted status=unreachable", "vote-granted …"],
   ["vote-granted outcome=undelivered", "vote-granted …"],
   ["vote-granted result=abstain", "vote-granted …"],
+  ["vote-granted valid=0", "vote-granted …"],
+  ["vote-granted valid=stale", "vote-granted …"],
   ["vote-granted granted=no term=2", "vote-granted …"],
   [{ type: "vote-granted", error: "connection refused" }, "vote-granted …"],
   [{ type: "vote-granted", delivered: false }, "vote-granted …"],
