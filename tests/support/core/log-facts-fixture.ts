@@ -21,7 +21,7 @@ const MEMBERS = ["a", "b", "c"].map((name): LogMember => ({
   files: [`${name}.log`],
 }));
 
-export const timeAt = (second: number): number => START + second * 1_000;
+const timeAt = (second: number): number => START + second * 1_000;
 export const secondOf = (at: number): number => (at - START) / 1_000;
 
 export function named(name: string): LogMember {
