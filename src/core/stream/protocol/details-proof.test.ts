@@ -31,6 +31,8 @@ it.each<[unknown, string]>([
   ["vote-denied reason=stale-log term=2", "vote-denied"],
   [{ type: "vote-denied", reason: "no newer log" }, "vote-denied"],
   ["vote-granted reject=false err=<nil>", "vote-granted"],
+  ["vote-granted leader=false", "vote-granted"],
+  [{ type: "vote-granted", term: 2, isLeader: false }, "vote-granted"],
   [{ type: "vote-granted", reason: "log up to date", error: "" }, "vote-granted"],
   // These names prove no role and no vote anyway.
   ["heartbeat-reply busy compacting 3 files", "heartbeat-reply"],
