@@ -18,7 +18,7 @@ const BARE_VALUE =
 const STRING_ESCAPE = /\\(?:["\\/bfnrt]|u[\da-fA-F]{4})/y;
 /** Matches a line break and the start of an object or a list, but not `[INFO]` or `[12:00]`. */
 const JSON_LINE = /\r?\n[[{]\s*(?:["[\]{}]|-?[\d.]+\s*(?:,|\]$)|$)/my;
-/** Stands for a position: nothing was found, or no bracket is open. */
+/** Stands for the position of a bracket while none is open. */
 const NONE = -1;
 
 /**
@@ -27,10 +27,10 @@ const NONE = -1;
  */
 export function* jsonSpans(text: string): Generator<Span> {
   const reader = new ValueReader(text);
-  for (let start = nextStart(text, 0); start !== NONE;) {
+  for (let start = nextJsonStart(text, 0); start !== undefined;) {
     const span = reader.spanAt(start);
     if (span !== undefined) yield span;
-    start = nextStart(text, span?.end ?? start + 1);
+    start = nextJsonStart(text, span?.end ?? start + 1);
   }
 }
 
@@ -40,9 +40,10 @@ export function isBeforeJsonLine(text: string, position: number): boolean {
   return JSON_LINE.test(text);
 }
 
-function nextStart(text: string, from: number): number {
+/** Finds the next place where a value may begin. */
+export function nextJsonStart(text: string, from: number): number | undefined {
   START.lastIndex = from;
-  return START.exec(text)?.index ?? NONE;
+  return START.exec(text)?.index;
 }
 
 /**

@@ -171,11 +171,29 @@ it("a long number in a text is masked if it is the secret", () => {
   expect(redactFrame(event(details))).not.toMatch(/\d{16}/);
 });
 
+describe("a long list of shortened JSON", () => {
+  const entries = '{"key":"k","values":["a",… '.repeat(500);
+
+  it("stays whole", () => {
+    const wire = event(`apply ${entries} term=3`);
+    expect(redactFrame(wire)).toBe(wire);
+  });
+
+  it.each(['{"value":"MADEUP2","ke', '{"url":"amqp://MADEUP2', String.raw`:MADEUP2@broker\"}`])(
+    "loses its end if it has a secret, since another may be left of %j",
+    (remnant) => {
+      const masked = redactFrame(event(`apply ${PAIR} ${entries}${remnant}`));
+      expect(masked).not.toContain("MADEUP");
+      expect(masked).toContain(JSON.stringify(`apply ${MASKED_PAIR} {"key":"k",`).slice(0, -1));
+      expect(redactFrame(masked)).toBe(masked);
+    },
+  );
+});
+
 describe.each([
   ["Go's %q", (n: number) => `["SET" "key${n}" "v"]`],
   ["Go's %+v", (n: number) => `{Key:"k${n}" Values:["a" "b"]}`],
   ["Python's sets", (n: number) => `{"key${n}", "b"}`],
-  ["shortened JSON", (n: number) => `{"key":"k${n}","values":["a",…`],
 ])("a long list in the form of %s", (_, entry) => {
   const entries = Array.from({ length: 500 }, (__, n) => entry(n)).join(" ");
 
@@ -252,8 +270,8 @@ describe("hostile input", { tags: "long" }, () => {
   });
 
   it.each(['{"a":', '["a",', '\\"', '["[",'])("hides no pair behind many times %s", (part) => {
-    const details = (pair: string) => event(`${part.repeat(300_000)}\n${pair}`);
-    expect(redactFrame(details(PAIR)) === details(MASKED_PAIR)).toBe(true);
+    const wire = event(`${part.repeat(300_000)}\n${PAIR}`);
+    expect(redactFrame(wire).includes("MADEUP")).toBe(false);
   });
 
   it("with a long name for a long list is masked", () => {

@@ -13,6 +13,7 @@ import { maskDamagedJson } from "./damaged-json.ts";
 import { frameParts } from "./frame-parts.ts";
 import { rewriteJsonInText, rewriteLooseStrings } from "./json-in-text.ts";
 import { ownEvidence } from "./own-line.ts";
+import { maskUnreadableRest } from "./unreadable-json.ts";
 import { withExactUuids } from "./uuid.ts";
 
 export interface Redaction extends JsonRewrite {
@@ -37,8 +38,12 @@ function createMasking(depth: number): Masking {
 
     const { text: masked, hasStrayQuotes } = rewriteJsonInText(value, inner);
     const sound = maskField(key, masked);
+    if (!hasStrayQuotes) return sound;
+
     // This comes last: masking up to a break would hide that a secret goes on beyond it.
-    return hasStrayQuotes ? maskDamagedJson(rewriteLooseStrings(sound, inner)) : sound;
+    const damaged = maskDamagedJson(rewriteLooseStrings(sound, inner));
+    // Only a text that has shown one secret is suspected of hiding more.
+    return damaged === value ? value : maskUnreadableRest(damaged);
   };
 
   return {
