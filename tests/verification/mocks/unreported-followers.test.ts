@@ -78,7 +78,7 @@ describe("an exporter that gives only its own node a state", () => {
 
   /** The exporter writes a bare `current` for a follower, so it may be leaving out blanks. */
   function verdictWithBlanks(seed: number, script: (mock: Mock) => void) {
-    const mock = new Mock(seed);
+    const mock = new Mock(seed, { usualNames: true });
     mock.current = 0;
     script(mock);
     const recording = withoutTerms(mock).replaceAll("current|follower", "current");
@@ -95,6 +95,17 @@ describe("an exporter that gives only its own node a state", () => {
     expect(verdict).toMatchObject({ code: 4, leaders: [] });
     expect(verdict?.sentence).toMatch(/^Seen from n0: no leader .* The others may have one/);
   });
+
+  it.each(["election timeout", "connection refused", "read-request", "MsgAppResp"])(
+    "may omit blanks: a peer's %j doesn't end that outage",
+    (details) => {
+      const verdict = verdictWithBlanks(1, (mock) => {
+        stepDown(mock);
+        mock.event(TURN_MS + 4_000, 1, 0, details);
+      });
+      expect(verdict).toMatchObject({ code: 4, leaders: [] });
+    },
+  );
 
   it.each(SEEDS)("may omit blanks: a peer's calls end that outage (seed %i)", (seed) => {
     const verdict = verdictWithBlanks(seed, (mock) => {

@@ -8,13 +8,7 @@
  * and another node's end its role. A *ghost* is a node that only events have named.
  */
 import { type Instant, since } from "../../base/index.ts";
-import {
-  type EventMessage,
-  originTraits,
-  requestKindOf,
-  isLeaderKind,
-  isReply,
-} from "../protocol/index.ts";
+import { type EventMessage, originTraits, requestKindOf, isLeaderKind } from "../protocol/index.ts";
 import { type ClusterNode, isDeposed } from "./cluster-node.ts";
 import type { Cluster } from "./cluster.ts";
 import { fallenSilent, isNewSignOfLife, keepsSending, removedMember } from "./removed-members.ts";
@@ -61,10 +55,7 @@ export function nodesChangedBy(
 
   // In merged local views, the members report their own roles.
   if (node.view?.isOwn === false) return NONE;
-  if (node.isInactive) return NONE;
-  if (!isLeaderKind(event.details)) {
-    return mayCallByOwnName(cluster, node, event, at) ? [withoutRole(node, at)] : NONE;
-  }
+  if (node.isInactive || !isLeaderKind(event.details)) return NONE;
 
   // From here on, the sender acts as a leader.
   const mayPassForBlank = cluster.omitsBlanks === "maybe" && node.isStateless && !node.actsAsLeader;
@@ -85,22 +76,6 @@ export function nodesChangedBy(
   const isHidden =
     node.role === "follower" && (deposed.length > 0 || isUnreportedLeader(cluster, node, at));
   return isHidden ? [...deposed, withoutRole(node, at)] : deposed;
-}
-
-/**
- * Whether a peer that only its replies made a follower may lead now. An exporter can name its calls
- * anything, such as `MsgApp`, so all but votes and replies may be calls while nobody is known to lead.
- */
-function mayCallByOwnName(
-  cluster: EventContext,
-  node: ClusterNode,
-  { details }: EventMessage,
-  at: Instant,
-): boolean {
-  if (!node.isStateless || node.role !== "follower" || cluster.counts.leaders > 0) return false;
-
-  const isOtherMessage = isReply(details) || details === "write-request" || /vote/i.test(details);
-  return !isOtherMessage && isUnreportedLeader(cluster, node, at);
 }
 
 /**
