@@ -71,6 +71,7 @@ it.each<[unknown, string]>([
   ["vote-granted status=unreachable", "vote-granted …"],
   ["vote-granted outcome=undelivered", "vote-granted …"],
   ["vote-granted result=abstain", "vote-granted …"],
+  ["vote-granted voted_for_candidate=false", "vote-granted …"],
   ["vote-granted valid=0", "vote-granted …"],
   ["vote-granted valid=stale", "vote-granted …"],
   ["vote-granted granted=no term=2", "vote-granted …"],
