@@ -125,6 +125,8 @@ it("masks all lines of a pair's value", () => {
 describe("a URL that was cut off after its @", () => {
   it.each([
     "amqp://§@",
+    '{"url":"amqp://user:§@…',
+    '{"url":"amqp://§@...',
     '["nats://user:§@",',
     "peer=https%3A%2F%2Froot%3A§%40\nretrying",
     String.raw`nats://user:§@\nretrying`,
@@ -188,6 +190,15 @@ describe("a long list of shortened JSON", () => {
       expect(redactFrame(masked)).toBe(masked);
     },
   );
+
+  it("is masked only once, wherever it loses its end", () => {
+    const line = JSON.stringify({ cmd: PAIR }).split("MADEUP")[0];
+    for (let before = 0; before < 16; before += 1) {
+      const text = `${PAIR}${'{"a":… '.repeat(before)}\n${`${line}\n`.repeat(20)}`;
+      const masked = redactFrame(event(text));
+      expect(redactFrame(masked)).toBe(masked);
+    }
+  });
 });
 
 describe.each([

@@ -41,9 +41,12 @@ function createMasking(depth: number): Masking {
     if (!hasStrayQuotes) return sound;
 
     // This comes last: masking up to a break would hide that a secret goes on beyond it.
-    const damaged = maskDamagedJson(rewriteLooseStrings(sound, inner));
+    const damaged = maskBreaks(sound, inner);
+
     // Only a text that has shown one secret is suspected of hiding more.
-    return damaged === value ? value : maskUnreadableRest(damaged);
+    const shortened = damaged === value ? value : maskUnreadableRest(damaged);
+    // A new end is one more break.
+    return shortened === damaged ? damaged : maskBreaks(shortened, inner);
   };
 
   return {
@@ -51,6 +54,11 @@ function createMasking(depth: number): Masking {
     name: (name) => (PLAIN_NAME.test(name) ? name : text("", name)),
     object: (_, object) => maskTogether(object),
   };
+}
+
+/** Masks the secrets where the JSON in a text breaks off. */
+function maskBreaks(text: string, masking: Masking): string {
+  return maskDamagedJson(rewriteLooseStrings(text, masking));
 }
 
 const MASKING = createMasking(TEXT_DEPTH);
