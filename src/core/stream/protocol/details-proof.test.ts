@@ -32,6 +32,7 @@ it.each<[unknown, string]>([
   [{ type: "vote-denied", reason: "no newer log" }, "vote-denied"],
   ["vote-granted reject=false err=<nil>", "vote-granted"],
   ["vote-granted leader=false", "vote-granted"],
+  ["vote-granted term=3 is_voter=false raft_is_leader=no", "vote-granted"],
   [{ type: "vote-granted", term: 2, isLeader: false }, "vote-granted"],
   [{ type: "vote-granted", reason: "log up to date", error: "" }, "vote-granted"],
   // These names prove no role and no vote anyway.
@@ -72,6 +73,7 @@ it.each<[unknown, string]>([
   ["vote-granted outcome=undelivered", "vote-granted …"],
   ["vote-granted result=abstain", "vote-granted …"],
   ["vote-granted voted_for_candidate=false", "vote-granted …"],
+  ["vote-granted term=3 for candidate: no", "vote-granted …"],
   ["vote-granted valid=0", "vote-granted …"],
   ["vote-granted valid=stale", "vote-granted …"],
   ["vote-granted granted=no term=2", "vote-granted …"],
