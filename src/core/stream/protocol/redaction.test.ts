@@ -127,6 +127,7 @@ describe("a URL that was cut off after its @", () => {
     "amqp://§@",
     '{"url":"amqp://user:§@…',
     '{"url":"amqp://§@...',
+    "amqp://user:§@broker:5672?node=rabbit@... down",
     '["nats://user:§@",',
     "peer=https%3A%2F%2Froot%3A§%40\nretrying",
     String.raw`nats://user:§@\nretrying`,
