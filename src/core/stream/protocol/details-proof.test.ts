@@ -74,6 +74,7 @@ it.each<[unknown, string]>([
   ["vote-granted result=abstain", "vote-granted …"],
   ["vote-granted voted_for_candidate=false", "vote-granted …"],
   ["vote-granted term=3 for candidate: no", "vote-granted …"],
+  ["vote-granted term=3 error: peer: no leader", "vote-granted …"],
   ["vote-granted valid=0", "vote-granted …"],
   ["vote-granted valid=stale", "vote-granted …"],
   ["vote-granted granted=no term=2", "vote-granted …"],

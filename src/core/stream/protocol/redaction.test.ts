@@ -128,6 +128,7 @@ describe("a URL that was cut off after its @", () => {
     '{"url":"amqp://user:§@…',
     '{"url":"amqp://§@...',
     "amqp://user:§@broker:5672?node=rabbit@... down",
+    "jdbc:sqlserver://db:1433;password=§ peers=http://n1:2380,rabbit@...",
     '["nats://user:§@",',
     "peer=https%3A%2F%2Froot%3A§%40\nretrying",
     String.raw`nats://user:§@\nretrying`,
