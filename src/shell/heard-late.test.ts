@@ -98,13 +98,23 @@ it.each([
   expect(seen().story).toMatch(/heard after \d+ s without data/);
 });
 
-it.each([
-  ["No leader", [], ["a"]],
-  ["No majority", [], ["b", "c"]],
-  ["No majority", ["b", "c"], []],
-])("bounds “%s” as its card does: %j died before a stall, %j in it", (title, before, during) => {
+it("keeps the card of a majority that was lost before a stall, and times it from the stall's end", () => {
   const { environment, stall, update, seen } = watch({ hasEvents: false });
-  for (const uuid of before) update(uuid, "inactive");
+  for (const uuid of ["b", "c"]) update(uuid, "inactive");
+  stall(8_000);
+  update("a", "leader");
+  environment.pass(2_000);
+  expect(seen()).toMatchObject({
+    headline: "No majority for 2.0 s or longer",
+    titles: ["No majority"],
+  });
+});
+
+it.each([
+  ["No leader", ["a"]],
+  ["No majority", ["b", "c"]],
+])("bounds “%s” as its card does: %j died in a stall", (title, during) => {
+  const { environment, stall, update, seen } = watch({ hasEvents: false });
   stall(8_000);
   update("a", "leader");
   for (const uuid of during) update(uuid, "inactive");

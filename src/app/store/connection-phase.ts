@@ -7,10 +7,9 @@ import {
   freshnessOf,
   isPauseAGap,
   mayBeIdle,
-  promisesMessages,
   sourceFreshness,
 } from "../../core/stream/failure-detector/index.ts";
-import { isFromLogs, isLeaderless } from "../../core/stream/cluster/index.ts";
+import { type Cluster, isFromLogs } from "../../core/stream/cluster/index.ts";
 import { type Instant, since } from "../../core/base/index.ts";
 import type { SourceStatus } from "../sources/index.ts";
 import type { AppState } from "./app-store.ts";
@@ -109,22 +108,16 @@ function receivingPhase(
 }
 
 /**
- * If the source is only quiet because its cluster waits for an election, returns since when it has
- * reported no leader. Without a leader there are no heartbeats, so an exporter that sends nothing
- * else has nothing to say until a timeout ends. The state is still only last known, because some
- * exporters end with their leader.
+ * The cluster, if its own trouble may be why the source is quiet. Without a leader there are no
+ * heartbeats, so an exporter that sends nothing else has nothing to say until a timeout ends. The
+ * state is still only last known, because some exporters end with their leader.
  */
-export function electionPauseSince(facts: ConnectionFacts, phase: OpenPhase): Instant | undefined {
+export function findQuietCluster(facts: ConnectionFacts, phase: OpenPhase): Cluster | undefined {
   const { cluster, session, lastFrameAt } = facts;
-  const isQuiet = phase.type === "receiving" && phase.freshness === "quiet";
+  const isQuiet = phase.type === "receiving" && phase.freshness !== "live";
   // A later frame that could not be read may have named a leader.
   if (!isQuiet || lastFrameAt !== phase.from || cluster === undefined) return undefined;
-
-  const { counts, origin, leaderlessSince = phase.from } = cluster;
-  const needsLeaderToSend =
-    session?.journal?.observer.pace.sendsKeepAlives === false && !promisesMessages(origin);
-  const mayElect = isLeaderless(counts) === "yes" && counts.down < counts.voters;
-  return needsLeaderToSend && mayElect ? leaderlessSince : undefined;
+  return session?.journal?.observer.pace.comesFromLeader(cluster.origin) ? cluster : undefined;
 }
 
 /** Whether only a relay's greeting has come on this connection, with the state of no node in it. */

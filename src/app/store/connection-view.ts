@@ -23,7 +23,7 @@ export interface Connection {
   readonly state: ConnectionState;
   readonly badge: string;
   /** The likely reason why nothing arrives on an open connection, if one is known. */
-  readonly silence?: "election" | "sleep";
+  readonly silence?: "election" | "heartbeats" | "majority" | "sleep";
   /** What happened. Safe to display. */
   readonly sentence: string;
   /** Possible reasons and what to do; may be empty. */

@@ -19,11 +19,11 @@ function handover(stateOfA: string, gapMs: number) {
   ];
 
   advance(0, encode({ type: "state", nodes }));
-  for (let at = 100; at < 3_000; at += 100) {
+  for (let at = 100; at < 3_000 + gapMs; at += 100) {
     advance(at, encode({ type: "event", source: "c", target: "a", details: "heartbeat" }));
+    if (at === 3_000) update(at, "b", "leader");
   }
 
-  update(3_000, "b", "leader");
   update(3_000 + gapMs, "c", "follower");
   advance(6_000);
   const { winner, stillClaimed } = findLastElection(store.getState(), instant(6_000)) ?? {};

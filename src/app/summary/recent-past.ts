@@ -10,6 +10,7 @@ import {
   LATE_ROLE_MS,
   isOneChange,
   kindOf,
+  type GapChanges,
 } from "../../core/history/detect/incidents/index.ts";
 import { type ClusterNode, isTakingPart, leadersOf } from "../../core/stream/cluster/index.ts";
 import { isGapPassing } from "../incidents/cards/incident-cards.ts";
@@ -117,7 +118,7 @@ function describeWin(
   );
   const wasElected = logged !== undefined || kindOf(incident).wasElected?.(incident) === true;
   const win = { winner, at, wasElected, wasSeen: wasElected || wasInSight };
-  if (logged?.firstSeen) return { ...win, isHeardLate: true };
+  if (logged?.firstSeen || incident.unwatched) return { ...win, isHeardLate: true };
 
   if (incident.type === "two-leaders") {
     const { leaders, transferredTo } = incident;
@@ -175,6 +176,21 @@ export function findMemberChanges(
     .incidents.filter((incident) => incident.type === "member-event")
     .filter(({ event }) => event === "added" || event === "removed")
     .filter(({ begin }) => begin > after && begin <= now);
+}
+
+/** What had changed in a gap that ended in this time, unless a later election or join is news. */
+export function findGapChanges(
+  session: Session,
+  after: number,
+  now: Instant,
+): GapChanges | undefined {
+  const { incidents, elections } = sessionHistory(session);
+  const gap = incidents.findLast(({ type, end = Infinity }) => type === "gap" && end <= now);
+  if (gap?.type !== "gap" || gap.end === undefined || gap.end <= after) return undefined;
+
+  const { end, changes } = gap;
+  const hasElection = elections.some(({ to = Infinity }) => to > end && to <= now);
+  return hasElection || findMemberChanges(session, end, now).length > 0 ? undefined : changes;
 }
 
 /** When the cluster changed in a way that makes earlier news old. */

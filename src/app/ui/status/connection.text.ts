@@ -39,6 +39,11 @@ export const connectionText = {
   mayElect: "Still connected. A cluster that is electing a leader may send nothing.",
   noLeaderReported: (age: Duration) => `No leader has been reported for ${inSeconds(age)}.`,
   timeoutsRun: "Timeouts may still be running.",
+  noHeartbeat: (leader: string, age: Duration) =>
+    `No heartbeat from ${leader} has been reported for ${inSeconds(age)}.`,
+  mayBeDown: "It may be down or frozen.",
+  nothingMore: (age: Duration) => `Nothing more has been reported for ${inSeconds(age)}.`,
+  mayHangToo: "The exporter has sent nothing since. It may hang, or serve another viewer.",
   // A page can't tell a sleep from a clock that was set forward.
   nothingSinceSleep: "This device seems to have slept, and nothing has arrived since.",
   mayBeDead: "The connection may be dead.",

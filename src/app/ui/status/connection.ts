@@ -4,13 +4,15 @@ import { hostAndPort } from "../../sources/index.ts";
 import {
   type ConnectionFacts,
   type OpenPhase,
-  electionPauseSince,
+  findQuietCluster,
   isRelayed,
   isStaleAt,
   openPhaseOf,
 } from "../../store/connection-phase.ts";
 import { connectionText as text, blockedText, endedText, offlineText } from "./connection.text.ts";
 import { type Connection, type AppState, watchedUrl } from "../../store/index.ts";
+import { assessSituation, describeSituation } from "../../../core/stream/analysis/index.ts";
+import { type Cluster, isOutOfOrder, nameOf } from "../../../core/stream/cluster/index.ts";
 
 type Words = Omit<Connection, "isStale">;
 
@@ -128,17 +130,46 @@ function explainedSilence(
 ): Words | undefined {
   if (facts.session?.unansweredSleep?.() !== undefined) return afterSleep(phase);
 
-  const leaderlessSince = electionPauseSince(facts, phase);
-  if (leaderlessSince === undefined) return undefined;
+  const cluster = findQuietCluster(facts, phase);
+  const reason = cluster && explainQuietCluster(cluster, facts, phase.from, now);
+  if (reason === undefined) return undefined;
+  if (phase.freshness === "quiet") {
+    return { ...NO_RETRY, ...reason, state: "quiet", badge: "waiting" };
+  }
 
-  return {
-    ...NO_RETRY,
-    state: "quiet",
-    silence: "election",
-    badge: "waiting",
-    sentence: text.noLeaderReported(since(leaderlessSince, now)),
-    advice: text.timeoutsRun,
-  };
+  // An election that takes this long speaks against the exporter. A relay reconnects by itself.
+  if (reason.silence === "election" || isRelayed(facts.status)) return undefined;
+  return { ...RETRY, ...reason, state: "silent", badge: "silent", advice: text.mayHangToo };
+}
+
+/** Says what was last reported of a cluster whose exporter has sent nothing since `from`. */
+function explainQuietCluster(
+  cluster: Cluster,
+  { session }: ConnectionFacts,
+  from: Instant,
+  now: Instant,
+): Pick<Words, "silence" | "sentence" | "advice"> | undefined {
+  const situation = assessSituation(cluster);
+  const { kind, claimants } = situation;
+  if (kind === "no-majority" && isOutOfOrder(cluster.counts)) {
+    const { headline, outlook } = describeSituation(situation, () => "");
+    const advice = text.nothingMore(since(from, now));
+    return { silence: "majority", sentence: `${headline}. ${outlook}.`, advice };
+  }
+
+  if (kind === "leaderless") {
+    const sentence = text.noLeaderReported(since(cluster.leaderlessSince ?? from, now));
+    return { silence: "election", sentence, advice: text.timeoutsRun };
+  }
+
+  // An exporter that runs in the leader hangs with it, so its silence says nothing of heartbeats.
+  const [leader] = claimants;
+  if (kind !== "led" || leader === undefined || leader.isExporter) return undefined;
+  const lastCallAt = session?.journal?.observer.contacts.of(leader.uuid)?.calls?.until;
+  if (lastCallAt === undefined) return undefined;
+
+  const sentence = text.noHeartbeat(nameOf(leader), since(lastCallAt, now));
+  return { silence: "heartbeats", sentence, advice: text.mayBeDown };
 }
 
 /**

@@ -3,7 +3,7 @@ import { type Incident, isProblem, worstProblem } from "../detect/incidents/inde
 import type { Account } from "./account.ts";
 import { type Episode, episodeOf, oldestFirst } from "./episode.ts";
 import { mergeGaps } from "./repeated-gaps.ts";
-import { isOutageIncident, meet } from "./subjects.ts";
+import { isOutageIncident, meet, isAbout, isFinding, isSplit } from "./subjects.ts";
 
 export function cardsOf(account: Account): readonly Episode[] {
   const { incidents } = account;
@@ -12,7 +12,9 @@ export function cardsOf(account: Account): readonly Episode[] {
     incidents.filter(isProblem).filter(({ end }) => end === undefined),
   );
   const worst = worstProblem([...ongoing]);
-  if (worst === undefined) return episodes;
+  if (worst === undefined || [...ongoing].every((each) => isToldSilence(each, episodes))) {
+    return episodes;
+  }
 
   const lastOutage = episodes.findLast((each) => each.incidents.some(isOutageIncident));
   // The end of a stream cuts an outage off, whereas its problems go on.
@@ -43,4 +45,14 @@ export function cardsOf(account: Account): readonly Episode[] {
 
   const hidden = new Set(told);
   return oldestFirst([first, ...episodes.filter((each) => !hidden.has(each))]);
+}
+
+/** A silent leader doesn't answer its successor, and the card of their election says so already. */
+function isToldSilence(problem: Incident, episodes: readonly Episode[]): boolean {
+  if (!isFinding(problem, "unreachable") || isSplit(problem)) return false;
+
+  const { cause, elections = [] } =
+    episodes.findLast(({ incidents }) => incidents.includes(problem)) ?? {};
+  const isSilence = cause?.type === "absence" && cause.how === "silent";
+  return isSilence && isAbout(problem, cause.uuid) && elections.some(({ winner }) => winner);
 }

@@ -12,8 +12,8 @@ export function outageClockAt(
   if (outage === undefined || (outage.end ?? Infinity) < at) return undefined;
   const lost = outage.type === "leaderless" ? outage.lost : undefined;
   return {
-    begin: outage.begin,
-    isExact: hasExactBeginning(outage),
+    begin: outage.unwatched?.end ?? outage.begin,
+    isExact: hasExactBeginning(outage) && outage.unwatched === undefined,
     crashed: lost?.how === "went inactive" && !lost.isFrozen ? lost.uuid : undefined,
     hadClaimant: outage.type === "leaderless" && beganWithClaimant(outage),
   };

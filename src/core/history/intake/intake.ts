@@ -14,7 +14,7 @@
  */
 import { type Instant, fail, ok } from "../../base/index.ts";
 import type { ClusterChange } from "../../stream/cluster/index.ts";
-import type { EventLog } from "../../stream/event-log/index.ts";
+import type { EventLog, PauseKind } from "../../stream/event-log/index.ts";
 import {
   type ConnectionStatus,
   Explanations,
@@ -34,8 +34,8 @@ import { StreamFindings } from "./stream-findings.ts";
 
 /** Lets the caller follow each message through the intake. The methods are called in this order. */
 export interface IntakeListener {
-  /** The source was silent from `since` until this frame, so nothing is known of that time. */
-  onSilence?(since: Instant, at: Instant): void;
+  /** The source was silent from `since` until this frame. */
+  onSilence?(since: Instant, at: Instant, pause: PauseKind): void;
   /** Is called while the cluster is still as it was before the message. */
   beforeMessage?(message: Message, at: Instant): void;
   /** The message has added, changed or removed a node. */
@@ -120,10 +120,12 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
 
   /** The caller could not listen from `since` until the next frame, which comes at `at`. */
   noteStall(since: Instant, at: Instant): void {
+    this.observer.isWaiting = false;
     // A pause that is a gap by the source's own pace is noted with that frame.
     if (this.observer.findGapStart(at) !== undefined) return;
     this.observer.resumedAt = at;
-    this.#listener.onSilence?.(since, at);
+    this.observer.noteGap(at);
+    this.#listener.onSilence?.(since, at, "gap");
   }
 
   /**
@@ -156,7 +158,10 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
 
   #noteSilenceBefore(message: Message, at: Instant): void {
     const since = this.observer.findGapStart(at, message);
-    if (since !== undefined) this.#listener.onSilence?.(since, at);
+    if (since === undefined) return;
+
+    this.observer.noteGap(at);
+    this.#listener.onSilence?.(since, at, this.observer.endsWait(message) ? "wait" : "gap");
   }
 
   /**

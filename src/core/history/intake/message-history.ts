@@ -39,8 +39,8 @@ export class MessageHistory {
 
   constructor(onIncident?: (incident: Incident) => void, options: Options = AS_REPORTED) {
     const steps: IntakeListener = {
-      onSilence: (silentSince, at) =>
-        this.#addNote({ type: "connection", at, state: "open", silentSince, sentence: "" }),
+      onSilence: (silentSince, at, pause) =>
+        this.#addNote({ type: "connection", at, state: "open", silentSince, pause, sentence: "" }),
       onChange: (change) => this.#addChange(change),
       afterMessage: (message, at) => this.#addMessage(message, at),
     };

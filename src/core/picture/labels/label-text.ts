@@ -8,6 +8,7 @@ import {
   isLearner,
   obstacleOf,
   statusOf,
+  isSilentLeader,
 } from "../../stream/cluster/index.ts";
 import { statusText } from "../theme/index.ts";
 
@@ -62,11 +63,12 @@ export function nodeStatusText(node: ClusterNode, cluster: Cluster, isLastKnown:
 
 /**
  * Returns the word for a node's status. If the source has said why the role is unknown, the word is
- * “removed” or “unreachable”.
+ * “removed”, “silent” or “unreachable”.
  */
 function statusWord(node: ClusterNode): string {
   const status = statusOf(node);
   if (isDeposed(node)) return "deposed";
+  if (isSilentLeader(node)) return "silent";
   // Only a former member has a name without being described.
   if (status === "ghost" && node.commonName !== "") return "removed";
   const isAbsent = status === "unknown" && node.absence && node.flags.includes("unreachable");

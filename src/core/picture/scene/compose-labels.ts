@@ -9,6 +9,7 @@ import {
   isLearner,
   isUnreachable,
   statusOf,
+  isSilentLeader,
 } from "../../stream/cluster/index.ts";
 import { storedValueOf } from "../../stream/clients/index.ts";
 import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
@@ -169,7 +170,8 @@ function standsOut(nodes: SceneNodes, i: number, node: ClusterNode): boolean {
  * outage.
  */
 function isInTrouble(node: ClusterNode): boolean {
-  return node.isInactive || isCandidate(node) || isUnreachable(node) || isIsolated(node);
+  const isAway = node.isInactive || isUnreachable(node) || isSilentLeader(node);
+  return isAway || isCandidate(node) || isIsolated(node);
 }
 
 /** The distance between a node and its neighbour, in pixels on the screen. */

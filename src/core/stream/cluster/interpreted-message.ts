@@ -14,6 +14,10 @@ export interface InterpretedChange extends NodeChangeMessage {
   readonly isInferred?: true;
   /** For how long the node had been silent when the change was noticed. */
   readonly quietMs?: number;
+  /** The last of a lost leader's regular calls, which had stopped before its loss became known. */
+  readonly lastCallAt?: Instant;
+  /** The leader was taken for silent at this instant, but only its calls had ended. */
+  readonly ledUntil?: Instant;
   /** The reply after which the node stopped leading. */
   readonly deposedBy?: HigherTerm | undefined;
   /** The stream is this node's view. `false` takes that back. */

@@ -5,9 +5,10 @@
 import type { Instant } from "../../base/index.ts";
 import type { Message, NodeReport } from "../protocol/index.ts";
 import { CLUSTER_LIMIT, type ClusterChange, GHOST_LIMIT, REMOVED_LIMIT } from "./cluster.ts";
-import type { ClusterNode } from "./cluster-node.ts";
+import { type ClusterNode, isLeading } from "./cluster-node.ts";
 import { sameNode } from "./compare-nodes.ts";
 import { type DistinctNames, namesAfter, withName } from "./distinct-names.ts";
+import type { InterpretedChange, InterpretedMessage } from "./interpreted-message.ts";
 import { removedMember } from "./removed-members.ts";
 import { type ReportContext, applyReport } from "./reported-node.ts";
 import { persistentPartOfRequest } from "./seen-requests.ts";
@@ -23,7 +24,7 @@ export type OnNodeChange = (
 /** Returns the function that updates the draft's counts for a changed node, and reports it. */
 export function changeReporter(
   draft: ClusterDraft,
-  message: Message,
+  message: InterpretedMessage,
   at: Instant,
   onClusterChange: (change: ClusterChange) => void,
 ): OnNodeChange {
@@ -35,9 +36,18 @@ export function changeReporter(
         ? { at, before, after }
         : { at, ...(before && { before }), ...(after && { after }) };
     if (announces(message, change)) change = { ...change, isAnnounced: true };
+    if (message.type === "nodechange") change = withDates(change, message);
     const isPast = draft.origin?.abridged === true || at === draft.abridgedUntil;
     onClusterChange(isPast ? { ...change, isPast } : change);
   };
+}
+
+/** Passes on what was inferred about the time at which the message's node ceased to lead. */
+function withDates(change: ClusterChange, message: InterpretedChange): ClusterChange {
+  const { node, lastCallAt, ledUntil } = message;
+  if (change.before?.uuid !== node.uuid) return change;
+  if (lastCallAt !== undefined && isLeading(change.before)) return { ...change, lastCallAt };
+  return ledUntil === undefined ? change : { ...change, ledUntil };
 }
 
 /** Whether the message is the `add` or the `delete` by which this node joins or leaves. */

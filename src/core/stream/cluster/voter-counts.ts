@@ -183,6 +183,12 @@ export function tolerableFailures(counts: VoterCounts): number | undefined {
   return spare > 0 && counts.unasked > 0 ? undefined : spare;
 }
 
+/** Whether the cluster is known to lack a leader or a majority, although some voter may still run. */
+export function isOutOfOrder(counts: VoterCounts): boolean {
+  const isLacking = isLeaderless(counts) === "yes" || hasMajority(counts) === "no";
+  return isLacking && counts.down < counts.voters;
+}
+
 /**
  * Whether nobody leads. A single node that reaches no majority can't tell: the others may have
  * elected a leader.

@@ -11,7 +11,7 @@ export {
   type EventLogListener,
   instantOfRecord,
 } from "./event-log-cursor.ts";
-export type { Note, RequestNote } from "./notes.ts";
+export type { Note, PauseKind, RequestNote } from "./notes.ts";
 export {
   DEFAULT_CAPACITY,
   MEMORY_PER_RECORD,

@@ -7,6 +7,7 @@
  * - `"heard"` below 750 ms: a's messages were still arriving.
  * - `"silent"` from 2 s on: they had stopped. So the page says that a fell silent, and not that it
  *   stepped down, which b can't know.
+ *   If the report has a `lastCallAt`, one overdue heartbeat is enough.
  * - `"unknown"` in between, or if a's messages were never regular. It also replaces `"heard"` if the
  *   report calls a inactive.
  */
@@ -35,7 +36,7 @@ export class LeaderChanges {
 
   /** Returns the messages to apply for this one. A merged stream has no `localView`. */
   mark(
-    message: Message,
+    message: InterpretedMessage,
     at: number,
     cluster: KnownNodes,
     localView: LocalView | undefined,
@@ -48,10 +49,11 @@ export class LeaderChanges {
     }
 
     if (message.type === "nodechange") {
-      const { action, node } = message;
+      const { action, node, lastCallAt } = message;
       if (action === "delete") this.#leaders.delete(node.uuid);
       const marks =
-        this.#describeEnd(node, at, cluster, localView) ?? describeLateWin(node, at, localView);
+        this.#describeEnd(node, at, cluster, localView, lastCallAt) ??
+        describeLateWin(node, at, localView);
       return [marks ? { ...message, ...marks } : message];
     }
 
@@ -70,6 +72,7 @@ export class LeaderChanges {
     at: number,
     { nodes, origin }: KnownNodes,
     localView: LocalView | undefined,
+    lastCallAt?: number,
   ): Pick<InterpretedChange, "quietMs" | "hearsay"> | undefined {
     const node = nodes.get(uuid);
     if (state === undefined || node === undefined || !isLeading(node)) return undefined;
@@ -92,6 +95,10 @@ export class LeaderChanges {
     if (interval?.hasStopped(at, LEADER_SILENCE_MS)) return { quietMs, hearsay: "silent" };
 
     const isOnTime = isRegular && quietMs < (interval.usualPause ?? 0) + OVERDUE_MS;
+    if (lastCallAt !== undefined) {
+      return { quietMs: at - lastCallAt, hearsay: isOnTime ? "unknown" : "silent" };
+    }
+
     return { hearsay: isOnTime && !isInactive ? "heard" : "unknown" };
   }
 }

@@ -8,7 +8,13 @@ export {
   splitAt,
   splitDuring,
 } from "./split.ts";
-export { type SplitLeaders, commitText, cutText, splitLeaders } from "./split-text.ts";
+export {
+  type SplitLeaders,
+  commitText,
+  findCommitter,
+  cutText,
+  splitLeaders,
+} from "./split-text.ts";
 export { cutNetworkOf, isLinkCut } from "./cut-network.ts";
 export { splitSentence } from "./split-sentence.ts";
 export { areOnOtherSides, isOutOfReach, isReachFinal, sidesByReach } from "./reach.ts";

@@ -139,6 +139,25 @@ export const ACCOUNTS: Examples = {
       account(rules, [memberEvent("c", "removed", 5), memberEvent("c", "added", 5.1)]).incidents,
     expected: [],
   },
+  withSharedPauses: {
+    resultWith: (rules) => {
+      const outage = leaderless(20, 45, { unwatched: span(21, 44), endedUnseen: true });
+      const { incidents } = account(rules, [missing(["a", "c", "d"], 20, 44), outage]);
+      return incidents.map(({ endedUnseen }) => endedUnseen);
+    },
+    expected: [true, true],
+  },
+  withoutRest: {
+    resultWith: (rules) => {
+      const outage = leaderless(20, 25, { lost: { uuid: "a", how: "fell silent" }, winner: "b" });
+      const leaderships = [{ ...A_LEADS, end: second(25), hadRested: true as const }, B_LEADS];
+      return account(rules, [outage], { leaderships }).incidents.map(({ type, begin }) => [
+        type,
+        begin,
+      ]);
+    },
+    expected: [["leader-change", second(25)]],
+  },
   withWinner: {
     resultWith: (rules) => account(rules, [leaderless(20, 25, { lost: STEPPED_DOWN })]).incidents,
     expected: [B_WINS],

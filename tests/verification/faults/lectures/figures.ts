@@ -11,7 +11,9 @@ export interface JudgedLecture extends LectureScore {
 
 type Share = Pick<Figure, "part" | "whole">;
 
-export function figuresOf(all: readonly JudgedLecture[]): readonly Figure[] {
+export function figuresOf(lectures: readonly JudgedLecture[]): readonly Figure[] {
+  const plain = lectures.filter(({ source }) => source === "plain");
+  const all = lectures.filter(({ source }) => source !== "plain");
   const apart = all.filter(({ isApart }) => isApart);
   const overlapping = all.filter(({ isApart }) => !isApart);
   const demo = overlapping.filter(({ source }) => source === "demo");
@@ -76,6 +78,12 @@ export function figuresOf(all: readonly JudgedLecture[]): readonly Figure[] {
       aim: NONE,
     },
     cardsPerFault(all),
+    {
+      what: "without terms: lectures with a wrong length or cause",
+      ...withMistake(plain, "losses"),
+      limit: atMost(10),
+      aim: NONE,
+    },
   ];
 }
 

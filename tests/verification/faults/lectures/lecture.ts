@@ -4,7 +4,7 @@ import { type FaultKind, type PlannedFault, type Schedule, deckOf } from "../sch
 import { hashOf } from "../views/habits.ts";
 
 const SOURCES = ["demo", "pfsd", "witnesses"] as const;
-export type SourceName = (typeof SOURCES)[number];
+export type SourceName = (typeof SOURCES)[number] | "plain";
 
 export interface Lecture extends Schedule {
   readonly seed: number;
@@ -36,14 +36,14 @@ interface Plan {
   readonly possible?: readonly FaultKind[];
   /** Whether each fault comes 10 s after the repair of the one before. */
   readonly isApart?: boolean;
+  /** By default the seeds take turns with the sources that have terms. */
+  readonly source?: SourceName;
 }
 
-export function drawLecture(
-  seed: number,
-  { count = FAULTS, possible = LECTURE_KINDS, isApart = false }: Plan = {},
-): Lecture {
+export function drawLecture(seed: number, plan: Plan = {}): Lecture {
+  const { count = FAULTS, possible = LECTURE_KINDS, isApart = false } = plan;
+  const { source = SOURCES[seed % SOURCES.length]! } = plan;
   const pick = picker(hashOf(`lecture ${seed}`));
-  const source = SOURCES[seed % SOURCES.length]!;
 
   // The simulated witnesses have a fixed list of members.
   const kinds = possible.filter((kind) => kind !== "remove" || source !== "witnesses");
@@ -85,6 +85,12 @@ export function drawLecture(
     lateAt: lateAt!,
     reloadAt: reloadAt!,
   };
+}
+
+/** A lecture on an exporter without terms. Its members crash, freeze and hand over, one fault at a time. */
+export function drawPlainLecture(seed: number, count: number): Lecture {
+  const possible = ["kill", "kill", "freeze", "freeze", "handover"] as const;
+  return drawLecture(seed, { count, possible, isApart: true, source: "plain" });
 }
 
 function lengthOf(faults: readonly PlannedFault[]): number {

@@ -16,6 +16,7 @@ import {
   momentOf,
   voteCollector,
 } from "./true-past.ts";
+import { type TrueLoss, lossesIn } from "../lost-leaders.ts";
 
 export interface Viewer {
   readonly name: "first" | "late" | "reloaded";
@@ -29,6 +30,8 @@ export interface PlayedLecture {
   readonly truth: TruePast;
   /** Only the simulator knows the story of each entry. */
   readonly writes?: WriteTruth;
+  /** The leaders that died or froze, if the source shows enough to hold it to their true times. */
+  readonly losses?: readonly TrueLoss[];
   readonly delayMs: number;
   readonly viewers: readonly Viewer[];
 }
@@ -88,7 +91,8 @@ export function play(lecture: Lecture): PlayedLecture {
 
   const messages = trace.steps.flatMap(({ passages }) => passages.map(messageOf));
   const truth = { moments, events, faults, votes, messages };
-  return { truth, writes, delayMs: source.delayMs, viewers };
+  const losses = lecture.source === "plain" ? lossesIn(trace) : [];
+  return { truth, writes, losses, delayMs: source.delayMs, viewers };
 }
 
 function messageOf({ at, message: { from, to, type } }: Passage): TrueMessage {

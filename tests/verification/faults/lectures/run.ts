@@ -10,18 +10,26 @@ import { settleScore } from "../score-file.ts";
 import { scoreClients } from "./client-lecture.ts";
 import { COMMITTED_SCORE, tallyOf } from "./committed-score.ts";
 import { type JudgedLecture, cardsPerFault, figuresOf, flawless } from "./figures.ts";
-import { FAULTS, LECTURE_KINDS, type Lecture, drawLecture, shortestLecture } from "./lecture.ts";
+import {
+  FAULTS,
+  LECTURE_KINDS,
+  type Lecture,
+  drawLecture,
+  shortestLecture,
+  drawPlainLecture,
+} from "./lecture.ts";
 import { type PlayedLecture, play } from "./play.ts";
 import { lectureOf } from "./real-lecture.ts";
 import { type LectureScore, MISTAKES, type Mistake, scoreLecture } from "./score.ts";
 import type { TrueFault } from "./true-past.ts";
 
-const WHOLE = ["--runs", "200", "--apart", "30"];
+const WHOLE = ["--runs", "200", "--apart", "30", "--plain", "24"];
 const USAGE = `Usage: npm run verify -- lectures [OPTIONS]
 
   --seed N     the first seed; each further lecture takes the next (default: random)
   --runs N     how many lectures with faults that overlap (default: 30)
   --apart N    how many more, with faults 10 s apart (default: 0)
+  --plain N    how many more, on exporters without terms; their seeds begin anew (default: 0)
   --faults N   how many faults each has (default: ${FAULTS})
   --shrink N   for how many failures the shortest lecture is searched (default: 3)
   --compare    judge by the committed score of these seeds, in place of the limits
@@ -30,12 +38,13 @@ const USAGE = `Usage: npm run verify -- lectures [OPTIONS]
   --etcd PATH  the cluster of demo --etcd, in place of the simulator; needs a build
 
 Without any option, it runs the whole check: ${WHOLE.join(" ")}.
---compare and --update are for simulated lectures of ${FAULTS} faults that overlap, and shrink none.`;
+--compare and --update are for simulated lectures of ${FAULTS} faults without --apart, and shrink none.`;
 
 const OPTIONS = {
   seed: { type: "string", default: `${randomInt(1, 1e9)}` },
   runs: { type: "string", default: "30" },
   apart: { type: "string", default: "0" },
+  plain: { type: "string", default: "0" },
   faults: { type: "string", default: `${FAULTS}` },
   shrink: { type: "string", default: "3" },
   compare: { type: "boolean", default: false },
@@ -58,15 +67,15 @@ export async function judgeLectures(args: readonly string[], bundle: string): Pr
   const { etcd, hashicorp, compare, update, help } = values;
   const isReal = hashicorp || etcd !== undefined;
   const usesScore = compare || update;
-  const numbers = [values.seed, values.runs, values.apart, values.faults, values.shrink].map(
-    Number,
-  );
-  const [first = 0, runs = 0, apart = 0, faults = 0, shrinks = 0] = numbers;
+  const names = ["seed", "runs", "apart", "plain", "faults", "shrink"] as const;
+  const numbers = names.map((name) => Number(values[name]));
+  const [first = 0, runs = 0, apart = 0, plain = 0, faults = 0, shrinks = 0] = numbers;
   if (
     help ||
     (usesScore && (isReal || apart > 0 || faults !== FAULTS)) ||
     !numbers.every((each) => Number.isInteger(each) && each >= 0) ||
-    (runs + apart) * faults === 0
+    (isReal && plain > 0) ||
+    (runs + apart + plain) * faults === 0
   ) {
     console.log(USAGE);
     return help ? 0 : 2;
@@ -77,9 +86,12 @@ export async function judgeLectures(args: readonly string[], bundle: string): Pr
   );
   const isApart = (seed: number): boolean => seed >= first + runs;
   const seeds = Array.from({ length: runs + apart }, (_, index) => first + index);
-  const lectures = seeds.map((seed) =>
-    drawLecture(seed, { count: faults, possible: kinds, isApart: isApart(seed) }),
-  );
+  const lectures = [
+    ...seeds.map((seed) =>
+      drawLecture(seed, { count: faults, possible: kinds, isApart: isApart(seed) }),
+    ),
+    ...Array.from({ length: plain }, (_, index) => drawPlainLecture(first + index, faults)),
+  ];
   const scores: JudgedLecture[] = [];
   let failures = 0;
 
@@ -90,7 +102,8 @@ export async function judgeLectures(args: readonly string[], bundle: string): Pr
     scores.push({ ...score, source, isApart: isApart(seed) });
     if (score.mistakes[0] === undefined) return;
     failures += 1;
-    const size = isApart(seed) ? "--runs 0 --apart 1" : "--runs 1";
+    const other = source === "plain" ? "plain" : isApart(seed) && "apart";
+    const size = other ? `--runs 0 --${other} 1` : "--runs 1";
     describe(`--seed ${seed} ${size} (${source})`, outcome);
     if (!isReal && !usesScore && failures <= shrinks) describeShortest(lecture, score.mistakes[0]);
   };
@@ -100,23 +113,32 @@ export async function judgeLectures(args: readonly string[], bundle: string): Pr
     await WORKERS.run(bundle, lectures, take);
   }
 
-  console.log(`\nSeeds ${first} to ${first + scores.length - 1}`);
+  console.log(`\nSeeds ${first} to ${first + Math.max(seeds.length, plain) - 1}`);
   printTable(scores);
   const figures = figuresOf(scores);
   printFigures(figures);
   if (!usesScore) return figures.some(breaksLimit) ? 1 : 0;
 
   const hasFewCards = !breaksLimit(cardsPerFault(scores));
-  const found = Object.fromEntries(scores.map((score, index) => [first + index, tallyOf(score)]));
+  const found = Object.fromEntries(
+    scores.map((score, index) => [keyOf(lectures[index]!), tallyOf(score)]),
+  );
   const isAccepted = settleScore(COMMITTED_SCORE, found, update);
   if (!hasFewCards) console.log("There are too many cards for each fault.");
 
   return isAccepted && hasFewCards ? 0 : 1;
 }
 
+function keyOf({ source, seed }: Lecture): string {
+  return source === "plain" ? `plain-${seed}` : `${seed}`;
+}
+
 function giveSimulated(lecture: Lecture): Outcome {
   const played = play(lecture);
   const past = scoreLecture(played);
+  // The check of clients always uses the demo's stream, so a plain lecture would add nothing to it.
+  if (lecture.source === "plain") return { faults: played.truth.faults, score: past };
+
   const { claims, mistakes } = scoreClients(lecture);
   const score = { ...past, clientClaims: claims.length, mistakes: [...past.mistakes, ...mistakes] };
   return { faults: played.truth.faults, score };

@@ -24,6 +24,7 @@ import { TallyJudge } from "./judge-tallies.ts";
 import type { PlayedLecture, Viewer } from "./play.ts";
 import { ViewedPage } from "./surfaces.ts";
 import { type TrueFault, type TrueMoment, isLinked } from "./true-past.ts";
+import { lossFaults } from "./judge-losses.ts";
 
 export const MISTAKES = {
   winners: "claims with a wrong winner or term",
@@ -32,6 +33,7 @@ export const MISTAKES = {
   replaced: "members that are called the leader after they were replaced",
   causes: "causes that follow their effect",
   outages: "outages that are told as two",
+  losses: "lost leaders without terms that get a wrong length or cause, or two cards",
   pictures: "replays with a wrong arrow, or a wrong or missing cut",
   disordered: "steps that come before their cause, or show what a member didn't yet have",
   differing: "facts on which two surfaces differ",
@@ -152,6 +154,10 @@ function scoreViewer(viewer: Viewer, lecture: PlayedLecture): Omit<LectureScore,
   for (const text of untold(claims, viewer.from + delayMs, end - delayMs, lecture)) {
     add("untold", text);
   }
+
+  // A viewer must have watched some heartbeats to miss them.
+  const losses = lecture.losses?.filter(({ at }) => at > viewer.from + VISIBLE_MS) ?? [];
+  for (const text of lossFaults(losses, cards)) add("losses", text);
 
   for (const text of disorders(cards, page)) add("disordered", text);
   for (const replay of viewer.name === "late" ? [] : writeReplays(page, lecture)) {

@@ -1,4 +1,4 @@
-/** The three sources of a simulated lecture, and what each of its viewers gets from them. */
+/** The sources of a simulated lecture, and what each of its viewers gets from them. */
 import type { NodeId, RaftNode } from "../../../../src/classroom/core/raft/index.ts";
 import {
   ClusterReporter,
@@ -16,6 +16,7 @@ import { drawHabits } from "../views/habits.ts";
 import { ownViewOf } from "../views/own-view.ts";
 import { type Step, type Trace, WARM_UP_MS } from "../views/trace.ts";
 import type { Lecture, SourceName } from "./lecture.ts";
+import { DEATH_REPORTS_MS, type PlainHabits, plainStreamOf } from "../plain-exporter.ts";
 
 export interface Source {
   /** How long this source may take to show a change. */
@@ -32,6 +33,7 @@ export const CREATE_SOURCE: Readonly<Record<SourceName, (lecture: Lecture) => So
   demo: createDemo,
   pfsd: createPfsd,
   witnesses: createWitnesses,
+  plain: createPlain,
 };
 
 /** An exporter notices a silence after 2 s, polls for roles, and is merged with the others. */
@@ -160,6 +162,21 @@ function createWitnesses({ seed, lengthMs }: Lecture): Source {
       const isFrozen = (index: number, at: number): boolean =>
         rotated(trace.steps[Math.floor(at / STEP_MS)]!.hosts, host)[index]!.status === "paused";
       return merged(rotated(views, host), { from, until: lengthMs }, isFrozen);
+    },
+  };
+}
+
+/** The seeds take turns with its habits. A death that is never reported shows in missing replies. */
+function createPlain({ seed }: Lecture): Source {
+  const deaths = Object.keys(DEATH_REPORTS_MS) as readonly PlainHabits["death"][];
+  const death = deaths[seed % deaths.length]!;
+  const habits = { death, namesHeartbeats: Math.floor(seed / deaths.length) % 2 === 0 };
+
+  return {
+    delayMs: Math.min(DEATH_REPORTS_MS[death], 6_000) + 1_500,
+    streamOf(trace, from) {
+      const stream = plainStreamOf(trace, habits);
+      return from === 0 ? stream : startingAt(stream, from);
     },
   };
 }

@@ -4,13 +4,14 @@ import { type Figure, NONE, atMost } from "../../limits.ts";
 import type { Total } from "../score-file.ts";
 import { VIEW_LAWS } from "./laws.ts";
 import { FAULTS, type Mark } from "./marks.ts";
+import type { LOSS_MARKS } from "./plain-losses.ts";
 
-export type Counted = Mark | (typeof VIEW_LAWS)[number];
+export type Counted = Mark | (typeof VIEW_LAWS)[number] | (typeof LOSS_MARKS)[number];
 
 /** How often one run got each mark, and broke each law. */
 export type MarkCounts = Partial<Record<Counted, number>>;
 
-const WRONG = [...FAULTS, ...VIEW_LAWS];
+const WRONG = [...FAULTS, ...VIEW_LAWS, "wrongLength", "wrongCause"] as const;
 
 export const COMMITTED_SCORE = {
   file: new URL("score.json", import.meta.url),
@@ -41,6 +42,13 @@ export function figuresOf(runs: readonly MarkCounts[]): readonly Figure[] {
       part: countIn(runs, ["falseHealthy"]),
       whole: countIn(runs, ["faulty"]),
       limit: atMost(0.1),
+      aim: NONE,
+    },
+    {
+      what: "lost leaders without terms: wrong lengths and causes",
+      part: countIn(runs, ["wrongLength", "wrongCause"]),
+      whole: countIn(runs, ["losses"]),
+      limit: atMost(2),
       aim: NONE,
     },
     {

@@ -15,6 +15,8 @@ import { scoreWatch } from "./score.ts";
 import { simulatedViews } from "./simulated-views.ts";
 import { type ViewRun, readViewRun, saveViewRun } from "./view-run.ts";
 import { type Watch, isLate, watchesOf } from "./watches.ts";
+import { judgeLosses } from "./plain-losses.ts";
+import { type Trace, traceOf } from "./trace.ts";
 
 const STORED = "tests/verification/faults/views/runs";
 
@@ -89,7 +91,7 @@ export function judgeViews(words: readonly string[]): number {
   const table = new Table();
   const hasLaws = !options["no-laws"];
   const scored: (readonly [string, MarkCounts])[] = [];
-  for (const { run, key, args } of runsOf(options)) {
+  for (const { run, trace, key, args } of runsOf(options)) {
     const folder = options.out && join(options.out, basename(run.name));
     if (folder !== undefined) saveViewRun(folder, run);
     const counts: MarkCounts = {};
@@ -99,11 +101,19 @@ export function judgeViews(words: readonly string[]): number {
       counts[row] = (counts[row] ?? 0) + 1;
     });
 
-    scored.push([key, counts]);
-    if (failures.length === 0) continue;
+    const losses = trace ? judgeLosses(trace) : [];
+    for (const mark of losses.flatMap(({ marks }) => marks)) counts[mark] = (counts[mark] ?? 0) + 1;
+    const wrongLosses = losses
+      .filter(({ marks }) => marks.length > 1)
+      .map(({ text }) => `  ${text}`);
 
-    console.log(`WRONG (${failures.length}): npm run verify -- views ${args} --out dist/views`);
-    if (!options.table) console.log(`${failureLines(failures, options.all, folder).join("\n")}\n`);
+    scored.push([key, counts]);
+    const wrong = failures.length + wrongLosses.length;
+    if (wrong === 0) continue;
+
+    console.log(`WRONG (${wrong}): npm run verify -- views ${args} --out dist/views`);
+    const lines = [...failureLines(failures, options.all, folder), ...wrongLosses];
+    if (!options.table) console.log(`${lines.join("\n")}\n`);
   }
 
   console.log(table.text([...MARKS, ...(hasLaws ? VIEW_LAWS : [])]));
@@ -122,14 +132,16 @@ function* runsOf({
   runs,
   habits,
   fixed,
-}: Options): Generator<{ run: ViewRun; key: string; args: string }> {
+}: Options): Generator<{ run: ViewRun; trace?: Trace; key: string; args: string }> {
   for (const folder of saved) {
     yield { run: readViewRun(folder), key: basename(folder), args: folder };
   }
 
   for (let next = seed; next < seed + runs; next++) {
+    const trace = traceOf(next);
     yield {
-      run: simulatedViews(next, fixed),
+      run: simulatedViews(next, fixed, trace),
+      trace,
       key: `${next}`,
       args: `--seed ${next}${habits && ` --habits ${habits}`}`,
     };

@@ -11,8 +11,11 @@ const AFTER_SCHEDULED_S = 7;
 const AFTER_OTHER_S = 3;
 const WRITE_MS = 2_500;
 
-export function simulatedViews(seed: number, fixed: Partial<Habits> = {}): ViewRun {
-  const trace = traceOf(seed);
+export function simulatedViews(
+  seed: number,
+  fixed: Partial<Habits> = {},
+  trace = traceOf(seed),
+): ViewRun {
   const truth = { schedule: trace.schedule, reigns: trace.reigns, seconds: secondsIn(trace) };
 
   const withHabits = (habits: Habits): ViewRun => {

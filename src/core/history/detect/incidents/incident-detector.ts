@@ -48,6 +48,19 @@ export function hasLapsed({ source }: Transfer, { changes }: ClusterUpdate): boo
   );
 }
 
+export interface TimeSpan {
+  readonly begin: Instant;
+  readonly end: Instant;
+}
+
+/** A long pause on one connection, through which an outage goes on. */
+export interface Pause extends TimeSpan {
+  /** The source had nothing to send. Otherwise it, or the page, may have been frozen. */
+  readonly wasWaiting: boolean;
+  /** The newest term that any member had reported before it. */
+  readonly term: number;
+}
+
 export interface IncidentDetector<Found> {
   update(moment: ClusterUpdate): void;
   vote?(vote: SeenVote): void;
@@ -57,6 +70,8 @@ export interface IncidentDetector<Found> {
    * have begun or changed an ongoing incident.
    */
   advance?(now: Instant): boolean | void;
+  /** Carries the ongoing incidents through a pause. A detector without this method is reset. */
+  pause?(pause: Pause): void;
   /** The incidents that are not final yet. One that has an end is waiting for a late report. */
   readonly ongoing: readonly Found[];
   /** Forgets the ongoing incidents. Called when their end can no longer be seen. */
@@ -74,6 +89,11 @@ export const LATE_ROLE_MS = 1_000;
 export function awaitsRole({ before, after }: ClusterChange): boolean {
   if (before?.role !== "follower" || before.isStale || after?.role !== "unknown") return false;
   return after.absence === undefined && !after.isInactive && !isUnreachable(after);
+}
+
+/** The last call of a leader that is lost in this update, if its calls had stopped before. */
+export function lastCallOf(uuid: string, { changes }: ClusterUpdate): Instant | undefined {
+  return changes.find((each) => each.lastCallAt && uuidOfChange(each) === uuid)?.lastCallAt;
 }
 
 export function uuidOfChange({ before, after }: ClusterChange): string {

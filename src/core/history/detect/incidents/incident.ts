@@ -2,7 +2,7 @@
 import type { Duration, Instant } from "../../../base/index.ts";
 import type { Cluster, NodeStatus } from "../../../stream/cluster/index.ts";
 import type { Explanation } from "../../../stream/protocol/index.ts";
-import type { IncidentDetector } from "./incident-detector.ts";
+import type { IncidentDetector, TimeSpan } from "./incident-detector.ts";
 import type { LossRule } from "./role-end.ts";
 
 export interface IncidentBase {
@@ -17,6 +17,8 @@ export interface IncidentBase {
   readonly beganUnseen?: true;
   /** Set if the end was noticed late, so the incident may have ended before `end`. */
   readonly endedUnseen?: true;
+  /** A long pause, in which the incident may have ceased for a while, or for good. */
+  readonly unwatched?: TimeSpan;
   /** Set if `begin` is only when we heard of it: the length of the silence before that. */
   readonly heardAfter?: Duration;
   /** The source's own explanations, such as reasons from logs, timed on the same clock. */
@@ -143,6 +145,15 @@ export interface RankedStep extends IncidentStep {
 
 export function incidentDuration({ begin, end }: IncidentBase, now: Instant): Duration {
   return Math.max(0, (end ?? now) - begin) as Duration;
+}
+
+/** Marks an incident that lasts through a pause in which anything may have happened. */
+export function withUnwatched<Own extends Partial<IncidentBase>>(
+  incident: Own,
+  pause: TimeSpan,
+): Own {
+  const { begin } = incident.unwatched ?? pause;
+  return { ...incident, endedUnseen: true, unwatched: { begin, end: pause.end } };
 }
 
 /** Whether `begin` is when it began, and not only when we heard of it. */

@@ -9,17 +9,22 @@ export {
   type NameOfUuid,
   hasExactBeginning,
   incidentDuration,
+  type IncidentBase,
+  withUnwatched,
 } from "./incident.ts";
 export {
   type ClusterUpdate,
   type IncidentDetector,
   LATE_ROLE_MS,
   uuidOfChange,
+  type Pause,
+  type TimeSpan,
 } from "./incident-detector.ts";
 export { Absences } from "./absences.ts";
 export { INCIDENT_KINDS, WORST_FIRST, kindOf } from "./kinds.ts";
 export { type Absence, absenceSentence, absenceTitle } from "./kinds/absence.ts";
 export { electionIncident, electionSentence } from "./kinds/election.ts";
+export { type GapChanges, gapMembersText } from "./kinds/gap.ts";
 export { memberIncident } from "./kinds/member-event.ts";
 export { type ProblemIncident, isProblem, problemIncident, worstProblem } from "./kinds/problem.ts";
 export type { SnapshotIncident } from "./kinds/snapshot.ts";

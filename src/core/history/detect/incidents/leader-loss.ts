@@ -15,9 +15,16 @@ import {
   originTraits,
   LATE_REPORT_MS,
   REACTION_MS,
+  STAGGER_MS,
 } from "../../../stream/protocol/index.ts";
 import type { NameOfUuid, RankedStep, SentenceContext } from "./incident.ts";
-import { type ClusterUpdate, TRANSFER_MS, type Transfer, hasLapsed } from "./incident-detector.ts";
+import {
+  type ClusterUpdate,
+  TRANSFER_MS,
+  type Transfer,
+  hasLapsed,
+  lastCallOf,
+} from "./incident-detector.ts";
 import type { NodeLoss } from "./members.ts";
 import { CAUSE_UNKNOWN, lossText } from "./phrases.ts";
 import type { LeaderLoss, LossRule } from "./role-end.ts";
@@ -92,18 +99,22 @@ export class LastLoss {
     const last = this.#last;
     this.#last = undefined;
     if (last === undefined || since(last.at, at) > EXPLAINS_MS) return undefined;
-    return last.at === at ? last.lost : { at: last.at, ...last.lost };
+    return last.at === at ? last.lost : { at: last.lost.lastCallAt ?? last.at, ...last.lost };
   }
 
   /** Returns how the time without a leader began that this update reveals. Uses up the loss. */
   takeBeginning({ at, confirmedAt, changes, members, origin }: ClusterUpdate): Beginning {
     const lost = this.take(at);
     // A leader's silence is noticed only after a timeout, so the real beginning was earlier.
-    if (lost?.how === "stopped answering") return { lost: { at, ...lost }, beganUnseen: true };
+    const isDated = lost?.lastCallAt !== undefined;
+    if (lost?.how === "stopped answering" && !isDated) {
+      return { lost: { at, ...lost }, beganUnseen: true };
+    }
 
     // A leader that merely went out of sight may still have led, so that doesn't count as a loss.
     if (lost !== undefined && lost.how !== "went out of sight") {
-      const wasFrozen = members.exporter !== undefined && since(confirmedAt, at) > REACTION_MS;
+      const wasFrozen =
+        !isDated && members.exporter !== undefined && since(confirmedAt, at) > REACTION_MS;
       // An exporter's past lacks the reply that may have deposed the leader seconds before.
       const mayBeDeposed =
         lost.how === "stepped down" &&
@@ -140,11 +151,26 @@ function isOvertaken(leader: string, { changes, members }: ClusterUpdate): boole
   });
 }
 
+/** How a leader was lost. Its calls may date that, unless it handed over or was deposed. */
 export function lossOf(
+  uuid: string,
+  update: ClusterUpdate,
+  transfer: Transfer | undefined,
+): LeaderLoss {
+  const lost = lossByState(uuid, update, transfer);
+  const lastCallAt = lastCallOf(uuid, update);
+  if (lastCallAt === undefined || lost.transferredTo || lost.deposedBy) return lost;
+
+  // A step-down may be reported a little late. After a longer silence, it is only the consequence.
+  const wasSilent = lost.how === "stepped down" && update.at - lastCallAt > STAGGER_MS;
+  return wasSilent ? { uuid, how: "fell silent", lastCallAt } : { ...lost, lastCallAt };
+}
+
+function lossByState(
   uuid: string,
   { at, members, changes }: ClusterUpdate,
   transfer: Transfer | undefined,
-): LeaderLoss | undefined {
+): LeaderLoss {
   const node = members.get(uuid);
   if (node === undefined) return { uuid, how: "left" };
 

@@ -1,6 +1,12 @@
 /** Records who led from when to when. A leader that is cut off or has no majority doesn't count. */
 import { type Instant, instant, extended } from "../../../base/index.ts";
-import { type ClusterUpdate, LATE_ROLE_MS, awaitsRole, uuidOfChange } from "./incident-detector.ts";
+import {
+  type ClusterUpdate,
+  LATE_ROLE_MS,
+  awaitsRole,
+  lastCallOf,
+  uuidOfChange,
+} from "./incident-detector.ts";
 import {
   type ClusterChange,
   type ClusterNode,
@@ -28,6 +34,8 @@ export interface Leadership {
   readonly continues?: true;
   /** The node was reported as down at its end, and nothing was missed before the next leader. */
   readonly wentDown?: true;
+  /** The node was taken for silent before the end, but only its calls had ended. */
+  readonly hadRested?: true;
   /** The reply with a higher term that ended it. */
   readonly deposedBy?: HigherTerm;
 }
@@ -85,6 +93,7 @@ export class Leaderships {
     for (const leadership of this.#open.values()) this.#review(leadership, update, canLead);
     for (const change of changes) {
       if (leavesLastLeaderBehind(change)) this.#confirmEnd(uuidOfChange(change));
+      if (change.ledUntil !== undefined) this.#prolong(uuidOfChange(change), change.ledUntil);
     }
 
     for (const uuid of canLead ? members.leaders : []) {
@@ -125,8 +134,10 @@ export class Leaderships {
   }
 
   /** Ends an ongoing leadership if it is over, and fills in its term once that is reported. */
-  #review(leadership: Leadership, { at: end, members }: ClusterUpdate, canLead: boolean): void {
+  #review(leadership: Leadership, update: ClusterUpdate, canLead: boolean): void {
     const { uuid } = leadership;
+    const { members } = update;
+    const end = instant(Math.max(leadership.begin, lastCallOf(uuid, update) ?? update.at));
     const node = members.get(uuid);
     const term = node?.raft?.term;
     if (node?.hearsay !== undefined) {
@@ -154,7 +165,7 @@ export class Leaderships {
         ...leadership,
         end: instant(Math.max(leadership.begin, node.absence.since)),
         cutOff: true,
-        ...(node.absence.since === end && { endedUnseen: true }),
+        ...(node.absence.since === update.at && { endedUnseen: true }),
       });
     } else if (!members.leaders.has(uuid)) {
       this.#end(extended(leadership, node?.role === "unknown" ? { end, cutOff: true } : { end }));
@@ -261,6 +272,15 @@ export class Leaderships {
     if (last?.uuid !== uuid) return;
     const { cutOff: _, ...rest } = last;
     this.#ended[this.#ended.length - 1] = rest;
+  }
+
+  /** Takes back the early end of a leadership whose leader only seemed silent. */
+  #prolong(uuid: string, end: Instant): void {
+    const index = this.#ended.findLastIndex((each) => each.uuid === uuid);
+    const last = this.#ended[index];
+    if (last === undefined) return;
+    const { cutOff: _cutOff, endedUnseen: _unseen, ...rest } = last;
+    this.#ended[index] = { ...rest, end, hadRested: true };
   }
 
   #end(leadership: Leadership): void {

@@ -1,6 +1,6 @@
 /** The times without a connection. */
 import type { Instant } from "../../../base/index.ts";
-import type { ClusterUpdate, Incident } from "../incidents/index.ts";
+import type { ClusterUpdate, GapChanges, Incident } from "../incidents/index.ts";
 
 /** Incidents go on through a gap up to this long, if the cluster is the same on both sides. */
 export const SHORT_GAP_MS = 10_000;
@@ -14,6 +14,7 @@ export type Gap = Extract<Incident, { type: "gap" }>;
 /** Compares the cluster after a gap with the one before it. */
 interface Comparison {
   readonly isUnchanged: boolean;
+  readonly changes: GapChanges | undefined;
   add(update: ClusterUpdate): void;
   isUndecided(now: Instant): boolean;
 }
@@ -37,15 +38,26 @@ export class Gaps {
     this.#hasNews = true;
   }
 
-  /** Marks the last gap, once the new connection has shown the cluster as it was. */
+  /** Notes in the last gap whether the new connection shows the cluster as it was, or what differs. */
   compare(update: ClusterUpdate): void {
     const comparison = this.#comparison;
     if (comparison === undefined || this.#open !== undefined) return;
     comparison.add(update);
+
+    // A change of a member that has been reported since is no longer the gap's.
+    const isFirstReport = update.changes.some(({ before }) => before?.isStale);
+    const changes = isFirstReport ? comparison.changes : undefined;
+    if (changes !== undefined) this.#amendLast({ changes });
+
     if (comparison.isUndecided(update.at)) return;
-    this.#comparison = undefined;
-    const gap = comparison.isUnchanged ? this.#ended.pop() : undefined;
-    if (gap !== undefined) this.#ended.push({ ...gap, isUnchanged: true });
+    const { isUnchanged } = comparison;
+    if (isUnchanged) this.#amendLast({ isUnchanged });
+    if (isUnchanged || !isFirstReport) this.#comparison = undefined;
+  }
+
+  #amendLast(fields: Pick<Gap, "changes" | "isUnchanged">): void {
+    const gap = this.#ended.pop();
+    if (gap !== undefined) this.#ended.push({ ...gap, ...fields });
   }
 
   noteStreamEnd(seq: number, at: Instant): void {

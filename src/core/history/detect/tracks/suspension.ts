@@ -11,7 +11,8 @@ import {
   isTakingPart,
 } from "../../../stream/cluster/index.ts";
 import { CATCH_UP_MS } from "../../../stream/observer/index.ts";
-import type { ClusterUpdate, MemberRoles } from "../incidents/index.ts";
+import type { ClusterUpdate, GapChanges, MemberRoles } from "../incidents/index.ts";
+import { findGapChanges } from "./gap-changes.ts";
 import { SHORT_GAP_MS } from "./gaps.ts";
 
 export class Suspension {
@@ -46,6 +47,11 @@ export class Suspension {
   /** Whether the members are as they were before the gap. */
   get isUnchanged(): boolean {
     return !this.#differs && [...this.#before.keys()].every((uuid) => this.#isAsBefore(uuid));
+  }
+
+  /** Who leads, has joined or has left since the gap began. Undefined if nobody is known to. */
+  get changes(): GapChanges | undefined {
+    return findGapChanges(this.#before, this.#members);
   }
 
   /** Whether the first news came in time. If there was none yet, it comes `now`. */

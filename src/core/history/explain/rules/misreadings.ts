@@ -5,6 +5,8 @@ import {
   LATE_ROLE_MS,
   type LeaderlessIncident,
   type Leadership,
+  type TimeSpan,
+  withUnwatched,
 } from "../../detect/incidents/index.ts";
 import { TOGETHER_MS, countBefore } from "../subjects.ts";
 
@@ -22,6 +24,41 @@ export function withoutFlicker(incidents: readonly Incident[]): readonly Inciden
   }
 
   return incidents.filter((each) => !withdrawn.has(each));
+}
+
+/** If a pause may have hidden a whole reign, it may have hidden the return of the majority too. */
+export function withSharedPauses(incidents: readonly Incident[]): readonly Incident[] {
+  const pauses = incidents.flatMap(({ type, unwatched }) =>
+    type === "leaderless" ? (unwatched ?? []) : [],
+  );
+  if (pauses.length === 0) return incidents;
+
+  return incidents.map((each) => {
+    const { type, begin, end = Infinity } = each;
+    const isWithin = (pause: TimeSpan): boolean => begin <= pause.begin && pause.end <= end;
+    const pause = type === "quorum-lost" ? pauses.find(isWithin) : undefined;
+    return pause === undefined ? each : withUnwatched(each, pause);
+  });
+}
+
+/** A leader whose calls had only rested was not lost with the last of them, but as it was replaced. */
+export function withoutRest(incident: Incident, leaderships: readonly Leadership[]): Incident {
+  if (incident.type !== "leaderless" && incident.type !== "leader-change") return incident;
+  const { lost, begin, end, winner } = incident;
+  if (lost?.how !== "fell silent") return incident;
+
+  const before = leaderships[countBefore(leaderships, begin) - 1];
+  if (before?.uuid !== lost.uuid || !before.hadRested || before.end === undefined) return incident;
+
+  const steppedDown = {
+    lost: { uuid: lost.uuid, how: "stepped down" },
+    begin: before.end,
+  } as const;
+  if (winner === undefined || end !== before.end) return { ...incident, ...steppedDown };
+
+  const { seq = 0, candidacies, votesAsked, votesAnswered } = incident;
+  const votes = { candidacies, votesAsked, votesAnswered };
+  return { type: "leader-change", seq, ...steppedDown, end, winner, ...votes };
 }
 
 /**

@@ -39,6 +39,8 @@ import {
   isOutageIncident,
   isSplit,
   subjectsOf,
+  isAbout,
+  isCrash,
 } from "../../explain/subjects.ts";
 
 /** The most sentences about the aftermath. The newest are kept. */
@@ -219,9 +221,29 @@ function listAftermath({ cause, incidents }: Episode, context: GroupContext): re
   // In a split, a leader that was out of sight was not away.
   return incidents
     .filter((each) => (each.type === "absence" ? !isSplit(cause) : each !== cause))
-    .map((each) => describeAftermath(each, context))
+    .map((each) => describeAftermath(each, context) || describeSilence(each, incidents, context))
     .filter((sentence) => sentence !== "")
     .slice(-AFTERMATH_LIMIT);
+}
+
+/** Says how the silence of a listed leader went on. Empty for any other incident. */
+function describeSilence(
+  silence: Incident,
+  incidents: readonly Incident[],
+  { nameOf, now }: GroupContext,
+): string {
+  if (silence.type !== "absence" || silence.how !== "silent") return "";
+  const { uuid, begin, end, cutOff } = silence;
+  const name = nameOf(uuid);
+  if (end === undefined) return `${name} is still silent, although it is listed as leader.`;
+
+  const length = lengthText(incidentDuration(silence, now), boundOf([silence]));
+  if (!cutOff) return `${name} was heard again${length && ` after ${length}`}.`;
+
+  const isDown = incidents.some(
+    (each) => isCrash(each) && isAbout(each, uuid) && each.begin > begin,
+  );
+  return isDown ? `${name} was later reported as down.` : "";
 }
 
 /**

@@ -10,7 +10,7 @@ import {
 } from "../../../base/index.ts";
 import type { Leadership } from "../../detect/tracks/index.ts";
 import type { EventLogHistory } from "../../intake/index.ts";
-import type { Incident } from "../../detect/incidents/index.ts";
+import type { Incident, IncidentBase } from "../../detect/incidents/index.ts";
 
 export interface SummaryFigures {
   readonly incidents: IncidentFigures;
@@ -46,7 +46,7 @@ export function summaryOf(
 
   const led = coveredDuration(leaderships, from, now);
   // An outage may go on through a gap, but a reign never does, so gaps count for neither.
-  const gaps = list.filter(({ type }) => type === "gap");
+  const gaps = list.flatMap((each) => (each.type === "gap" ? each : (each.unwatched ?? [])));
   const unledMs =
     coveredDuration([...unled, ...gaps], from, now) - coveredDuration(gaps, from, now);
   const known = led + unledMs;
@@ -105,15 +105,18 @@ export function incidentFigures(
   from: Instant,
   now: Instant,
 ): IncidentFigures {
-  const lengthOf = ({ begin, end = now }: Incident): Duration =>
-    duration(Math.max(0, end - Math.max(begin, from)));
+  // A pause that may have hidden a leader is no time without one.
+  const lengthOf = ({ begin, end = now, unwatched }: IncidentBase): Duration =>
+    duration(Math.max(0, end - Math.max(begin, from) - (unwatched ? lengthOf(unwatched) : 0)));
   const gaps = incidents.filter(({ type }) => type === "gap");
   const without = sumOf(gaps.map(lengthOf));
   const watched = duration(Math.max(0, since(from, now) - without));
   const leaderless = incidents.filter(({ type }) => type === "leaderless");
   const spans = leaderless.map(lengthOf);
   const elections = incidents.filter((incident) => "winner" in incident);
-  const complete = leaderless.filter(({ end, cutOff }) => end !== undefined && !cutOff);
+  const complete = leaderless.filter(
+    ({ end, cutOff, unwatched }) => end !== undefined && !cutOff && !unwatched,
+  );
   const usual = median(complete.map(lengthOf));
 
   return {

@@ -4,8 +4,15 @@ import { clausesOf, leadersText } from "../../../../core/stream/analysis/index.t
 import { originTraits } from "../../../../core/stream/protocol/index.ts";
 import { type FinalSituation, leadershipOf } from "../final-situation.ts";
 import { timeOf, warningSentence } from "./status-phrases.ts";
+import { findCommitter } from "../../../../core/stream/splits/index.ts";
 
-export function splitText({ leaders }: FinalSituation): string {
+export function splitText({ leaders, report }: FinalSituation): string {
+  const { cluster, ongoing } = report.situation;
+  const committer = findCommitter(ongoing, cluster);
+  if (committer !== undefined) {
+    return `${leadersText(leaders)}, but only ${report.nameOf(committer.uuid)} can commit.`;
+  }
+
   const who = leaders.length > 2 ? "All" : "Both";
   return `${leadersText(leaders)}. ${who} may be taking writes.`;
 }

@@ -6,8 +6,11 @@ import { namesText } from "../phrases.ts";
 export interface Absence extends IncidentBase {
   readonly type: "absence";
   readonly uuid: string;
-  /** `out of reach` is `inactive` in one member's view. `unreachable` is the source's own word. */
-  readonly how: "down" | "frozen" | "cut off" | "out of reach" | "unreachable";
+  /**
+   * `out of reach` is `inactive` in one member's view. `unreachable` is the source's own word, and
+   * `silent` our verdict on a member that the source still lists as leader.
+   */
+  readonly how: "down" | "frozen" | "cut off" | "out of reach" | "unreachable" | "silent";
   readonly wasLeader: boolean;
   /** Only a follower's list says so, which may be out of date. */
   readonly isHearsay: boolean;

@@ -4,13 +4,14 @@ import {
   type CountsAssessment,
   withIndirectVotes,
 } from "../../../../stream/cluster/index.ts";
-import type {
-  AlarmText,
-  IncidentBase,
-  IncidentKind,
-  NameOfUuid,
-  RankedStep,
-  SentenceContext,
+import {
+  type AlarmText,
+  type IncidentBase,
+  type IncidentKind,
+  type NameOfUuid,
+  type RankedStep,
+  type SentenceContext,
+  withUnwatched,
 } from "../incident.ts";
 import type { IncidentDetector } from "../incident-detector.ts";
 import type { MemberRoles, NodeLoss } from "../members.ts";
@@ -129,9 +130,13 @@ function detector(
         seq: open?.seq ?? seq,
         begin: open?.begin ?? at,
         ...(beganUnseen === true && { beganUnseen }),
+        ...(open?.unwatched && withUnwatched({}, open.unwatched)),
         ...(exporter && { exporter }),
         ...(members.viewingMember !== undefined && { isOwnView: true }),
       };
+    },
+    pause(pause) {
+      if (open !== undefined && !pause.wasWaiting) open = withUnwatched(open, pause);
     },
     get ongoing() {
       return open === undefined ? [] : [open];

@@ -1,0 +1,86 @@
+/**
+ * The calls of one member in one leadership. A *call* is a message that it sends as a leader.
+ *
+ * Heartbeats put a bound on the pauses between calls, whatever writes come in between. So calls are
+ * *regular* once they have gone on for several times their longest pause. For example, 20 calls
+ * within 2 s are regular if they began with the leadership, but not after an idle minute.
+ */
+import type { Instant } from "../../base/index.ts";
+import { isHeartbeat } from "../protocol/index.ts";
+import { BURST_MS } from "./freshness.ts";
+
+/** Calls are regular after so many of their longest pauses, and at least `minMs`. */
+const REGULAR = { heartbeats: 3, others: 8, minMs: 1_000 };
+/** Only the recent pauses decide that, so that one stall doesn't delay all later verdicts. */
+const RECENT = { ms: 15_000, pauses: 8 };
+const KEPT_PAUSES = 128;
+/** Reports of denser calls are often sent together, so no shorter pause is expected. */
+const SHORTEST_PAUSE_MS = 100;
+
+interface Pause {
+  readonly ms: number;
+  readonly until: Instant;
+}
+
+export class Calls {
+  readonly from: Instant;
+  until: Instant;
+  /** Some were named as heartbeats. Others may only carry writes, which can end at any time. */
+  hasHeartbeats = false;
+  /** The caller's last sign of life as a leader, and the last reply to one of its calls. */
+  aliveAt: Instant;
+  answeredAt: Instant;
+  /** When another member first stood for election after the last call. */
+  challengedAt: Instant | undefined;
+  readonly #pauses: Pause[];
+  #lastDetails = "";
+
+  /** `idleMs` is for how long it had been seen to lead before this first call. */
+  constructor(from: Instant, idleMs: number) {
+    this.from = from;
+    this.until = from;
+    this.aliveAt = from;
+    this.answeredAt = from;
+    this.#pauses = [{ ms: idleMs, until: from }];
+  }
+
+  get areRegular(): boolean {
+    const recent = this.#recentPauses();
+    const [{ ms, until } = { ms: 0, until: this.from }] = recent;
+    const pauses = this.hasHeartbeats ? REGULAR.heartbeats : REGULAR.others;
+    return this.until - (until - ms) >= Math.max(REGULAR.minMs, pauses * longestOf(recent));
+  }
+
+  /** The longest pause to expect. Of regular calls it is the second longest, to forgive a hiccup. */
+  get expectedPauseMs(): number {
+    if (!this.areRegular) return longestOf(this.#pauses);
+    const [longest, second = longest] = this.#recentPauses().toSorted((a, b) => b.ms - a.ms);
+    return Math.max(SHORTEST_PAUSE_MS, second?.ms ?? 0);
+  }
+
+  /** A pause that began before `usualSince` doesn't count, as when somebody has won in it. */
+  add(details: string, at: Instant, usualSince: number): void {
+    const pauseMs = this.until < usualSince ? 0 : at - this.until;
+    this.until = at;
+    this.challengedAt = undefined;
+    if (pauseMs >= BURST_MS) this.#pauses.push({ ms: pauseMs, until: at });
+    if (this.#pauses.length > KEPT_PAUSES) this.#pauses.shift();
+
+    if (this.hasHeartbeats || details === this.#lastDetails) return;
+    this.#lastDetails = details;
+    // `append-entries` may be either.
+    this.hasHeartbeats = isHeartbeat(details) && !/append/i.test(details);
+  }
+
+  #recentPauses(): readonly Pause[] {
+    const pauses = this.#pauses;
+    return pauses.filter(
+      ({ until }, index) =>
+        until > this.until - RECENT.ms || index >= pauses.length - RECENT.pauses,
+    );
+  }
+}
+
+function longestOf(pauses: readonly Pause[]): number {
+  return Math.max(...pauses.map(({ ms }) => ms));
+}
