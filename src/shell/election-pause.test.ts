@@ -1,6 +1,7 @@
 /** While its cluster has no leader, a plain exporter has nothing to send. The connection is fine. */
 import { describe, expect, it } from "vitest";
 import { watchExporter } from "../../tests/support/app/watched-exporter.ts";
+import { AlarmMonitor } from "../app/incidents/alarms/alarm-monitor.ts";
 
 const WAITING = { pill: "Waiting", offersReconnect: false };
 const NO_DATA = { pill: "No data", offersReconnect: true };
@@ -77,9 +78,53 @@ it("waits after the leader has stepped down", () => {
   expect(seen().sentence).toContain("No leader has been reported for 4 s.");
 });
 
-describe("no election explains the silence", () => {
-  it("while a node leads", () => {
-    const { environment, seen } = watchCalm();
+describe("when only the heartbeats have stopped", () => {
+  it("the page says so, and offers to reconnect only from the second limit on", () => {
+    const { environment, state, seen } = watchCalm(["leader", "current|follower", "follower"]);
+    environment.pass(4_000);
+    expect(seen()).toMatchObject({
+      ...WAITING,
+      headline: "Last known: a led",
+      sentence: "No heartbeat from a has been reported for 4 s. It may be down or frozen.",
+    });
+    expect(state()).toMatchObject({ isLastKnown: true, greyed: false });
+
+    environment.pass(11_000);
+    expect(seen()).toMatchObject(NO_DATA);
+    expect(seen().sentence).toMatch(/^No heartbeat from a has been reported for 15 s\./);
+  });
+
+  it("a lost majority stays the news, and its alarm stays", () => {
+    const { app, environment, change, seen } = watchCalm();
+    const monitor = new AlarmMonitor(app.store);
+    for (const name of "bc") change(name, "inactive");
+    environment.pass(4_000);
+    monitor.check();
+
+    expect(seen()).toMatchObject({ ...WAITING, line: { isAlarm: true } });
+    expect(seen().sentence).toMatch(/^No majority\. Nothing can be committed\./);
+    expect(monitor.get().active.map(({ type, isUnconfirmed }) => [type, isUnconfirmed])).toEqual([
+      ["quorum-lost", undefined],
+    ]);
+
+    environment.pass(11_000);
+    expect(seen()).toMatchObject(NO_DATA);
+    expect(seen().sentence).toMatch(/^No majority\./);
+  });
+
+  it("a stream with keep-alives has stopped as a whole", () => {
+    const { environment, send, seen } = watchCalm();
+    send("nodechange", { action: "update", node: { uuid: "id-a" } });
+    environment.pass(3_000);
+
+    expect(seen()).toMatchObject(NO_DATA);
+    expect(seen().sentence).toMatch(/^Nothing has arrived for 3 s\./);
+  });
+});
+
+describe("the cluster doesn't explain the silence", () => {
+  it("if the exporter runs in the leader", () => {
+    const { environment, seen } = watchCalm(["current|leader", "follower", "follower"]);
     environment.pass(3_000);
 
     expect(seen()).toMatchObject(NO_DATA);

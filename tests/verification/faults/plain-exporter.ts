@@ -48,6 +48,8 @@ export function plainStreamOf({ steps }: Trace, habits: PlainHabits): Stream {
   });
 
   for (const { at, hosts, passages } of steps) {
+    if (hosts.some(({ id, status }) => id === habits.own && status !== "running")) continue;
+
     const isFirst = lines.length === 0;
     for (const passage of isFirst ? [] : passages) {
       const event = eventOf(passage, habits);

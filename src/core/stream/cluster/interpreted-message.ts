@@ -14,7 +14,7 @@ export interface InterpretedChange extends NodeChangeMessage {
   readonly isInferred?: true;
   /** For how long the node had been silent when the change was noticed. */
   readonly quietMs?: number;
-  /** The last of a lost leader's regular calls, which had stopped before its loss became known. */
+  /** Until when a lost leader's regular calls went on: up to the last one if they had stopped, else now. */
   readonly lastCallAt?: Instant;
   /** The leader was taken for silent at this instant, but only its calls had ended. */
   readonly ledUntil?: Instant;

@@ -10,7 +10,7 @@ import { isHeartbeat } from "../protocol/index.ts";
 import { BURST_MS } from "./freshness.ts";
 
 /** Calls are regular after so many of their longest pauses, and at least `minMs`. */
-const REGULAR = { heartbeats: 3, others: 8, minMs: 1_000 };
+const REGULAR = { likely: 3, others: 8, minMs: 1_000 };
 /** Only the recent pauses decide that, so that one stall doesn't delay all later verdicts. */
 const RECENT = { ms: 15_000, pauses: 8 };
 const KEPT_PAUSES = 128;
@@ -32,11 +32,14 @@ export class Calls {
   answeredAt: Instant;
   /** When another member first stood for election after the last call. */
   challengedAt: Instant | undefined;
+  /** The calls of an earlier leader were regular, so these are likely to be. */
+  readonly #wereRegular: boolean;
   readonly #pauses: Pause[];
   #lastDetails = "";
 
   /** `idleMs` is for how long it had been seen to lead before this first call. */
-  constructor(from: Instant, idleMs: number) {
+  constructor(from: Instant, idleMs: number, wereRegular: boolean) {
+    this.#wereRegular = wereRegular;
     this.from = from;
     this.until = from;
     this.aliveAt = from;
@@ -47,7 +50,7 @@ export class Calls {
   get areRegular(): boolean {
     const recent = this.#recentPauses();
     const [{ ms, until } = { ms: 0, until: this.from }] = recent;
-    const pauses = this.hasHeartbeats ? REGULAR.heartbeats : REGULAR.others;
+    const pauses = this.hasHeartbeats || this.#wereRegular ? REGULAR.likely : REGULAR.others;
     return this.until - (until - ms) >= Math.max(REGULAR.minMs, pauses * longestOf(recent));
   }
 

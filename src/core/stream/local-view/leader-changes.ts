@@ -96,7 +96,7 @@ export class LeaderChanges {
 
     const isOnTime = isRegular && quietMs < (interval.usualPause ?? 0) + OVERDUE_MS;
     if (lastCallAt !== undefined) {
-      return { quietMs: at - lastCallAt, hearsay: isOnTime ? "unknown" : "silent" };
+      return { quietMs: at - lastCallAt, hearsay: lastCallAt < at ? "silent" : "unknown" };
     }
 
     return { hearsay: isOnTime && !isInactive ? "heard" : "unknown" };

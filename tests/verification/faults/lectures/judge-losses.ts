@@ -11,8 +11,13 @@ export function* lossFaults(
     const told = findTold(loss, cards);
     if (judgeLoss(loss, told).length > 0) yield `${lossText(loss)}; told: ${toldText(told)}`;
 
-    const own = cards.filter(({ begin }) => begin > loss.at - 1_000 && begin < loss.repairedAt);
-    if (own.length > 1 && loss.victims.length === 1) yield `${lossText(loss)}; ${own.length} cards`;
+    // A member that keeps going down gets one more card, for all those times.
+    const own = cards
+      .filter(({ cause }) => cause.type !== "flapping")
+      .filter(({ begin }) => begin > loss.at - 1_000 && begin < loss.repairedAt);
+    if (own.length > 1 && loss.victims.length === 1) {
+      yield `${lossText(loss)}; cards: ${own.map(({ id }) => id).join(", ")}`;
+    }
   }
 }
 

@@ -49,7 +49,8 @@ function askHistory(trace: Trace, loss: TrueLoss, habits: PlainHabits): ToldLoss
 
   // The reign must end when the cause is said to have happened.
   const { causedAt, isCauseOlder, confidence } = election;
-  const [before, after] = leaders.slice(-2);
+  const before = leaders.findLast(({ until }) => until === causedAt) ?? leaders.at(-2);
+  const after = leaders.at(-1);
   const isDated = !isCauseOlder && causedAt === before?.until;
 
   return {

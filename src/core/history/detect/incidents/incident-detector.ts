@@ -91,7 +91,7 @@ export function awaitsRole({ before, after }: ClusterChange): boolean {
   return after.absence === undefined && !after.isInactive && !isUnreachable(after);
 }
 
-/** The last call of a leader that is lost in this update, if its calls had stopped before. */
+/** Until when the regular calls of a leader went on, if it is lost in this update. */
 export function lastCallOf(uuid: string, { changes }: ClusterUpdate): Instant | undefined {
   return changes.find((each) => each.lastCallAt && uuidOfChange(each) === uuid)?.lastCallAt;
 }

@@ -161,11 +161,16 @@ export class Leaderships {
         deposedBy: node.deposedBy,
       });
     } else if (node?.absence !== undefined) {
+      // A silence that nothing dates is counted from now, or from the rival's win.
+      const { since } = node.absence;
+      const rivals = [...this.#open.values()].filter((each) => each !== leadership);
+      const isUndated = since === update.at || rivals.some(({ begin }) => begin === since);
+
       this.#end({
         ...leadership,
-        end: instant(Math.max(leadership.begin, node.absence.since)),
+        end: instant(Math.max(leadership.begin, since)),
         cutOff: true,
-        ...(node.absence.since === update.at && { endedUnseen: true }),
+        ...(isUndated && { endedUnseen: true }),
       });
     } else if (!members.leaders.has(uuid)) {
       this.#end(extended(leadership, node?.role === "unknown" ? { end, cutOff: true } : { end }));

@@ -7,7 +7,7 @@ import type { NodeLoss } from "./members.ts";
 export interface LeaderLoss extends NodeLoss {
   /** When the leader was lost; set only if that was before the incident began. */
   readonly at?: Instant;
-  /** Its last call, if its regular calls had stopped before the loss was reported. */
+  /** Until when its regular calls went on, which dates a loss that may have been reported late. */
   readonly lastCallAt?: Instant;
   /** The node that the leader asked to take over, at `askedAt`. */
   readonly transferredTo?: string;

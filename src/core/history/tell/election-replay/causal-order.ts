@@ -8,7 +8,13 @@ import { hasSameStatus, isIsolated } from "../../../stream/cluster/index.ts";
 import { LATE_REPORT_MS } from "../../../stream/protocol/index.ts";
 import type { Campaign, VoteAnswer } from "./campaigns.ts";
 import type { Election } from "../../explain/index.ts";
-import type { ChangeRecord, ElectionRecords, MessageRecord, TimedRecord } from "./read-election.ts";
+import {
+  type ChangeRecord,
+  type ElectionRecords,
+  type MessageRecord,
+  type TimedRecord,
+  goneSince,
+} from "./read-election.ts";
 
 /** The records of a step, not yet in words. A `silent` one only keeps the members up to date. */
 export interface StepDraft {
@@ -65,7 +71,7 @@ export function orderSteps(
   );
 
   // Leave out the campaigns from when the old leader still worked: they are not of this election.
-  const ledUntil = span.isFromCause ? span.from : (loss?.after?.absence?.since ?? -Infinity);
+  const ledUntil = span.isFromCause ? span.from : ((loss && goneSince(loss)) ?? -Infinity);
   const campaigns = all.filter(
     (each) =>
       each === winning ||
@@ -111,15 +117,10 @@ export function orderSteps(
  * Whether this change is the old leader's absence, which the source noticed only some time after
  * the leader's last message.
  */
-function isLossReportedLate(
-  { node, before, after, at }: ChangeRecord,
-  { leader }: ElectionRecords,
-): boolean {
-  return (
-    node === leader?.uuid &&
-    before?.role === "leader" &&
-    (after?.deposedBy?.at ?? after?.absence?.since ?? at) < at
-  );
+function isLossReportedLate(change: ChangeRecord, { leader }: ElectionRecords): boolean {
+  const { node, before, after, at } = change;
+  const lostAt = after?.deposedBy?.at ?? goneSince(change) ?? at;
+  return node === leader?.uuid && before?.role === "leader" && lostAt < at;
 }
 
 function isAfterCause(

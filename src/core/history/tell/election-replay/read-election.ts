@@ -24,6 +24,8 @@ export interface ChangeRecord extends TimedRecord {
   readonly node: string;
   readonly before?: ClusterNode;
   readonly after?: ClusterNode;
+  /** Until when a lost leader's regular calls went on. */
+  readonly lastCallAt?: Instant;
 }
 
 export interface MessageRecord extends TimedRecord, StepMessage, VoteFacts {
@@ -62,7 +64,7 @@ const MESSAGES_LIMIT = 50_000;
 export function readElection(
   eventLog: EventLog,
   cluster: Cluster,
-  { after, from, to = eventLog.lastAt, winner }: Election,
+  { after, from, to = eventLog.lastAt, winner, lost }: Election,
 ): ElectionRecords {
   const first = eventLog.seqAt(instant(Math.max(after, from - EARLY_MS)));
   const end = eventLog.seqAt(instant(to + LATE_REPORT_MS));
@@ -87,7 +89,8 @@ export function readElection(
     }
 
     const note = eventLog.noteAt(record);
-    if (note?.type === "connection" && note.state === "open" && note.at <= to && nodes.size > 0) {
+    const endsGap = note?.type === "connection" && note.state === "open" && note.pause !== "wait";
+    if (endsGap && note.at <= to && nodes.size > 0) {
       gaps.unshift({ record, at: note.at });
     }
 
@@ -112,9 +115,11 @@ export function readElection(
     if (record < end) changes.push(change);
   }
 
+  // Without terms, only the account knows which of two claimants was the leader.
+  const rankOf = ({ uuid, raft }: ClusterNode): number => raft?.term ?? Number(uuid === lost?.uuid);
   const leader = [...nodes.values()]
     .filter(isLeading)
-    .toSorted((a, b) => (a.raft?.term ?? 0) - (b.raft?.term ?? 0))
+    .toSorted((a, b) => rankOf(a) - rankOf(b))
     .at(-1);
 
   const inOrder = {
@@ -174,6 +179,12 @@ export function withLossReportsMerged(reports: readonly MessageRecord[]): readon
   }
 
   return messages;
+}
+
+/** Since when a member has been gone, if that is earlier than this change shows. */
+export function goneSince({ after, lastCallAt }: ChangeRecord): Instant | undefined {
+  const isDown = after === undefined || after.isInactive;
+  return after?.absence?.since ?? (isDown ? lastCallAt : undefined);
 }
 
 export function isWin({ before, after }: ChangeRecord): boolean {

@@ -33,7 +33,13 @@ import { type FoldedPhase, foldPhase } from "./folded-steps.ts";
 import { joinFailures } from "./joined-failures.ts";
 import { findPhases } from "./phases.ts";
 import { ElectionState } from "./election-state.ts";
-import { type ElectionRecords, EARLY_MS, type TimedRecord, readElection } from "./read-election.ts";
+import {
+  type ElectionRecords,
+  EARLY_MS,
+  type TimedRecord,
+  readElection,
+  goneSince,
+} from "./read-election.ts";
 import { createSections } from "./sections.ts";
 import { type WordingContext, describeCause, describeChange, describeStep } from "./step-text.ts";
 
@@ -177,9 +183,8 @@ function firstRecord(draft: StepDraft | undefined): TimedRecord | undefined {
   const [change] = draft?.changes ?? [];
   if (draft?.kind === "gap") return change ?? draft.end;
 
-  const { deposedBy, absence } = change?.after ?? {};
-  const deposedAt = change?.before?.role === "leader" ? deposedBy?.at : undefined;
-  const since = change?.before?.absence ? undefined : (deposedAt ?? absence?.since);
+  const deposedAt = change?.before?.role === "leader" ? change.after?.deposedBy?.at : undefined;
+  const since = change && !change.before?.absence ? (deposedAt ?? goneSince(change)) : undefined;
   if (change === undefined || since === undefined) return draft?.messages[0] ?? change;
 
   return { record: change.record, at: since, ts: change.ts && change.ts - (change.at - since) };

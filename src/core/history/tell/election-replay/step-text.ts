@@ -7,6 +7,7 @@ import {
   majorityOf,
   statusOf,
   isFrozen,
+  isSilentLeader,
 } from "../../../stream/cluster/index.ts";
 import { habitsOf, originTraits } from "../../../stream/protocol/index.ts";
 import {
@@ -143,6 +144,7 @@ function verbOf({ before, after }: ChangeRecord): string {
     return isUnreachable(was) ? "is heard from" : "does not answer";
   }
 
+  if (isSilentLeader(after)) return "falls silent";
   if (after.role === "unknown") return "is out of sight";
   if (after.role === "leader") return "claims to lead";
   if (isCandidate(after)) return `is a ${after.role}`;
