@@ -46,6 +46,18 @@ describe("an outage begins with the leader's last call", () => {
     expect([leaders[0]?.until, elections[0]?.causedAt]).toEqual([29_900, 29_900]);
   });
 
+  it("after a reign that was never reported, once that leader answers the next", () => {
+    const script = calmStream()
+      .says(30_000, "ash", "follower")
+      .leads("cedar", 33_000, 33_100)
+      .wins(35_000, "birch")
+      .leads("birch", 35_100, 45_000)
+      .says(46_000, "birch", "inactive")
+      .wins(47_900, "elm");
+    expect(script.status().report.elections.at(-1)).toMatchObject({ causedAt: 44_900 });
+    expect(script.cards()).toContainEqual(expect.stringMatching(/^No leader for 3\.0 s: birch/));
+  });
+
   it("of any kind", () => {
     const script = calmStream().sends(30_050, "ash", "elm", "install-snapshot");
     expect(titleOf(script.says(32_000, "ash", "inactive").wins(35_050, "birch"))).toBe(

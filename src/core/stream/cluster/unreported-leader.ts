@@ -75,7 +75,7 @@ export function nodesChangedBy(
   const deposed = deposedLeaders(cluster, at);
   const isHidden =
     node.role === "follower" && (deposed.length > 0 || isUnreportedLeader(cluster, node, at));
-  return isHidden ? [...deposed, withoutRole(node, at)] : deposed;
+  return isHidden ? [...deposed, { ...withoutRole(node, at), actsAsLeader: true }] : deposed;
 }
 
 /**

@@ -1,7 +1,7 @@
 /**
- * Finds the followers among the peers that their exporter has listed without a state. Such a peer
- * follows the leader whose calls it answers. That says nothing about the exporter's other peers,
- * which may be down.
+ * Finds the followers among the peers that their exporter has listed without a state, or that have
+ * lost their role by acting as leaders. Such a peer follows the leader whose calls it answers. That
+ * says nothing about the exporter's other peers, which may be down.
  */
 import { type InterpretedChange, type KnownNodes, isLeading } from "../cluster/index.ts";
 import {
@@ -26,7 +26,8 @@ export function findAnsweringPeer(
   const { source, target } = event;
   const peer = nodes.get(source);
   const leader = nodes.get(target);
-  const lacksRole = peer?.isStateless && peer.role === "unknown" && !peer.isStale;
+  const mayFollow = peer?.isStateless ?? peer?.actsAsLeader;
+  const lacksRole = mayFollow && peer?.role === "unknown" && !peer.isStale;
   if (!lacksRole || leader === undefined || !isLeading(leader)) return undefined;
   if (!originTraits(origin).showsRealCalls) return undefined;
 
