@@ -104,6 +104,20 @@ describe("an outage begins with the report", () => {
     expect(script.status().report.elections[0]?.causedAt).toBe(33_000);
   });
 
+  it("if the leader steps down just after a late heartbeat", () => {
+    const script = calmStream().says(30_300, "ash", "follower").wins(30_400, "birch");
+    expect(script.status().report.leaders[0]?.until).toBe(30_300);
+  });
+
+  it.each(["inactive", "follower|isolated"])("of a cut, if the leader is later %s", (state) => {
+    const script = calmStream({ hasTerms: true })
+      .says(30_000, "ash", "leader|isolated", 1)
+      .leads("ash", 30_100, 33_000, [])
+      .wins(35_000, "birch")
+      .says(35_200, "ash", state, 1);
+    expect(script.status().report.elections[0]?.causedAt).toBe(30_000);
+  });
+
   it("if it came after a gap", () => {
     const script = calmStream().says(45_000, "ash", "inactive").wins(47_000, "birch");
     expect(titleOf(script)).toBe("No leader for 2.0 s or longer");

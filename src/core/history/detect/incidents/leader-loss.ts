@@ -31,7 +31,8 @@ import type { LeaderLoss, LossRule } from "./role-end.ts";
 
 /**
  * Whether this loss is what began the election, so that no earlier candidacy belongs to it. That
- * takes a source which reports at once, or calls that date the loss. A leader that merely steps down may have been failing for long.
+ * takes a source which reports at once, or calls that date the loss. A leader that merely steps down
+ * may have been failing for long.
  */
 export function beginsElection(lost: LeaderLoss, origin: Origin | undefined): boolean {
   if (lost.deposedBy !== undefined) return true;
