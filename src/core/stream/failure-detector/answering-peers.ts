@@ -6,12 +6,10 @@
 import { type InterpretedChange, type KnownNodes, isLeading } from "../cluster/index.ts";
 import {
   type EventMessage,
-  isLeaderKind,
-  isReply,
+  isLeaderReply,
   knownKindOf,
   namesFailure,
   originTraits,
-  requestKindOf,
 } from "../protocol/index.ts";
 import type { FailureDetector } from "./failure-detector.ts";
 
@@ -49,6 +47,5 @@ function isTrackedAnswer(
 }
 
 function isReplyToLeader({ details, outcome = "delivered" }: EventMessage): boolean {
-  const kind = knownKindOf(details) ?? "";
-  return outcome === "delivered" && isReply(kind) && isLeaderKind(requestKindOf(kind));
+  return outcome === "delivered" && isLeaderReply(knownKindOf(details) ?? "");
 }
