@@ -113,6 +113,10 @@ export function memberFlags(
     `--data-dir=${member.dataFolder}`,
     `--listen-client-urls=${member.clientUrl}`,
     `--advertise-client-urls=${member.clientUrl}`,
+    // Keep web pages out. The gateway takes any page's writes, whatever `--cors` says.
+    "--enable-grpc-gateway=false",
+    `--cors=${member.clientUrl}`,
+    `--host-whitelist=${new URL(member.clientUrl).hostname}`,
     `--listen-peer-urls=${member.peerUrl}`,
     `--initial-advertise-peer-urls=${member.advertisedUrl}`,
     `--initial-cluster=${peers.join(",")}`,

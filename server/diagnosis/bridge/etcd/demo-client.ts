@@ -1,48 +1,49 @@
 /** The client for a member of the cluster that `demo --etcd` has started itself. */
-import { type Result, displayText, fail, ok, parseJson } from "../../../../src/core/base/index.ts";
+import { type Result, displayText, fail, ok } from "../../../../src/core/base/index.ts";
 import type { CallFailure, MemberClient, StoredRange } from "../../../real-etcd/member-client.ts";
-import { MAX_TEXT_LENGTH, statusFailure } from "../client/failure.ts";
-import { type HttpClient, createHttpClient } from "../client/http-client.ts";
-import { TEXT, objectWith, validate } from "../../../../src/core/base/schemas.ts";
+import { MAX_TEXT_LENGTH } from "../client/failure.ts";
+import { type GrpcClient, type GrpcReply, createGrpcClient } from "../client/grpc-client.ts";
+import { REQUEST_TIMEOUT_MS, createHttpClient } from "../client/http-client.ts";
+import { validate } from "../../../../src/core/base/schemas.ts";
 import { rangeRequest, readRange, readTransaction, transactionRequest } from "./demo-store.ts";
+import { decodeMessage, encodeMessage } from "./etcd-messages.ts";
+import { grpcRefusal } from "./etcd-refusal.ts";
 import { readMembers, readVars } from "./etcd-responses.ts";
 import { STATUS, alarmsIn } from "./problems/alarms.ts";
 
-const GATEWAY_ERROR = objectWith({ message: TEXT });
-/** The gateway's statuses for a request that is invalid, not permitted or over a limit. */
-const REFUSALS: ReadonlySet<number> = new Set([400, 401, 403, 404, 429]);
+/** Each method's service. */
+const SERVICES = {
+  MemberList: "Cluster",
+  Status: "Maintenance",
+  MoveLeader: "Maintenance",
+  Range: "KV",
+  Txn: "KV",
+} as const;
+
+type Method = keyof typeof SERVICES;
+type Answer = Result<unknown, CallFailure>;
+
+/** gRPC's statuses for a request that is invalid, not permitted or over a limit. */
+const REFUSALS: ReadonlySet<number> = new Set([3, 5, 7, 8, 9, 11, 16]);
+/** The statuses that the gRPC library itself gives: cancelled, timed out, and no connection. */
+const OF_LIBRARY: ReadonlySet<number> = new Set([1, 4, 14]);
 /** etcd's error for a write that Raft did not accept, such as during a leadership transfer. */
 const DROPPED = "raft proposal dropped";
 const PACKAGE_NAMES = /^(?:(?:etcdserver|mvcc): )+/;
-const RANGE_PATH = "/v3/kv/range";
 
 export function createDemoClient(url: string): MemberClient {
   const polling = createHttpClient(url);
-  const peeking = createHttpClient(url);
-  const calling = new Set<HttpClient>();
+  const watching = createGrpcClient(url);
+  const calling = new Set<GrpcClient>();
 
   /** Each call has its own connection: it may wait for long, and must never be sent twice. */
-  const call = async (path: string, request: object): Promise<Result<unknown, CallFailure>> => {
-    const http = createHttpClient(url);
-    calling.add(http);
-    const answer = await http.request({ path, body: JSON.stringify(request) });
-    calling.delete(http);
-    http.close();
-
-    if (!answer.ok) {
-      const { text, kind } = answer.error;
-      return fail({ text, kind: kind === "timeout" || kind === "refused" ? kind : "unknown" });
-    }
-
-    const { status, text } = answer.value;
-    if (status === 200) return ok(parseJson(text));
-
-    const said = validate(GATEWAY_ERROR, parseJson(text))?.message;
-    const why = said ? displayText(said, MAX_TEXT_LENGTH) : statusFailure(status, text).text;
-    if (why.includes("timed out")) return fail({ text: why, kind: "timeout" });
-
-    const kind = REFUSALS.has(status) || why === DROPPED ? "refused" : "error";
-    return fail({ text: why, kind, ...(said && { reason: why.replace(PACKAGE_NAMES, "") }) });
+  const call = async (method: Method, request: object): Promise<Answer> => {
+    const rpc = createGrpcClient(url);
+    calling.add(rpc);
+    const answer = await callOver(rpc, method, request);
+    calling.delete(rpc);
+    rpc.close();
+    return answer;
   };
 
   return {
@@ -52,33 +53,59 @@ export function createDemoClient(url: string): MemberClient {
       return read.ok ? read.value : undefined;
     },
     async survey(id) {
-      const listed = await call("/v3/cluster/member/list", {});
+      const listed = await callOver(watching, "MemberList", {});
       const list = listed.ok ? readMembers(listed.value) : listed;
       // A removed member panics if it is asked for its status.
       if (!list.ok || !list.value.members.some((member) => member.id === id)) return undefined;
-      const status = await call("/v3/maintenance/status", {});
+      const status = await callOver(watching, "Status", {});
       const errors = status.ok ? validate(STATUS, status.value)?.errors : undefined;
       const alarms = errors && alarmsIn(errors, "errors", id).map(({ kind }) => kind);
       return { members: list.value.members, alarms };
     },
     async peek(range) {
-      const body = JSON.stringify(rangeRequest(range, true));
-      const answer = await peeking.request({ path: RANGE_PATH, body });
-      return answer.ok ? readRange(parseJson(answer.value.text)) : undefined;
+      const answer = await callOver(watching, "Range", rangeRequest(range, true));
+      return answer.ok ? readRange(answer.value) : undefined;
     },
     async read(key, isLocal) {
-      const answer = await call(RANGE_PATH, rangeRequest({ key }, isLocal));
+      const answer = await call("Range", rangeRequest({ key }, isLocal));
       return answer.ok ? understood(readRange(answer.value)) : answer;
     },
     async write(write) {
-      const answer = await call("/v3/kv/txn", transactionRequest(write));
+      const answer = await call("Txn", transactionRequest(write));
       return answer.ok ? understood(readTransaction(answer.value)) : answer;
     },
-    moveLeader: (id) =>
-      call("/v3/maintenance/transfer-leadership", { targetID: BigInt(`0x${id}`).toString() }),
+    moveLeader: (id) => call("MoveLeader", { targetID: BigInt(`0x${id}`).toString() }),
     close() {
-      for (const http of [polling, peeking, ...calling]) http.close();
+      for (const client of [polling, watching, ...calling]) client.close();
     },
+  };
+}
+
+async function callOver(rpc: GrpcClient, method: Method, request: object): Promise<Answer> {
+  const reply = await rpc.call({
+    path: `/etcdserverpb.${SERVICES[method]}/${method}`,
+    message: encodeMessage(`${method}Request`, request),
+    metadata: {},
+    timeoutMs: REQUEST_TIMEOUT_MS,
+  });
+  return reply.status === 0
+    ? ok(decodeMessage(`${method}Response`, reply.message))
+    : fail(failureOf(reply));
+}
+
+function failureOf(reply: GrpcReply): CallFailure {
+  const { text, kind, isFromEtcd } = grpcRefusal(reply);
+  if (isFromEtcd !== true && OF_LIBRARY.has(reply.status)) {
+    return { text, kind: kind === "timeout" || kind === "refused" ? kind : "unknown" };
+  }
+
+  const why = displayText(reply.statusText, MAX_TEXT_LENGTH);
+  if (why.includes("timed out")) return { text: why, kind: "timeout" };
+  const isRefused = REFUSALS.has(reply.status) || why === DROPPED;
+  return {
+    text: why,
+    kind: isRefused ? "refused" : "error",
+    reason: why.replace(PACKAGE_NAMES, ""),
   };
 }
 

@@ -1,4 +1,4 @@
-/** The requests and answers of etcd's key-value API that the demo uses, in its gateway's JSON. */
+/** The requests and answers of etcd's key-value API that the demo uses. Bytes are in Base64. */
 import * as v from "valibot";
 import { displayText, maskField } from "../../../../src/core/base/index.ts";
 import type {
@@ -49,7 +49,8 @@ export function transactionRequest({ guard, ifAbsent, ifPresent, prefix }: Guard
     { request_range: rangeRequest({ key: prefix, isPrefix: true }, false) },
   ];
   return {
-    compare: [{ key: base64(guard), target: "VERSION", result: "EQUAL", version: "0" }],
+    // By default, a comparison tests whether the key's version equals this.
+    compare: [{ key: base64(guard), version: "0" }],
     success: branch(ifAbsent),
     failure: branch(ifPresent),
   };
