@@ -11,15 +11,19 @@ const element = document.querySelector("#app") ?? document.body;
 surviveTranslation(element);
 const root = createRoot(element);
 
-try {
-  const { store, actions, mountStage } = startApp();
-  root.render(
-    <StrictMode>
-      <PageBoundary>
-        <App store={store} actions={actions} mountStage={mountStage} now={() => Date.now()} />
-      </PageBoundary>
-    </StrictMode>,
-  );
-} catch (error) {
-  root.render(<PageFailure cause={reportFailure(error)} />);
+async function start(): Promise<void> {
+  try {
+    const { store, actions, mountStage } = await startApp();
+    root.render(
+      <StrictMode>
+        <PageBoundary>
+          <App store={store} actions={actions} mountStage={mountStage} now={() => Date.now()} />
+        </PageBoundary>
+      </StrictMode>,
+    );
+  } catch (error) {
+    root.render(<PageFailure cause={reportFailure(error)} />);
+  }
 }
+
+void start();

@@ -22,7 +22,7 @@ export function exporterFiles(
         const load = (path: string): Promise<string> => readFile(join(dir, path), "utf8");
         const page = await (await createPage(load)).text();
 
-        // The exporter writes the beginning itself, with the addresses of its peers.
+        // The exporter writes the beginning itself, with its own `<meta>` tags.
         const rest = page.slice(page.indexOf(HEAD) + HEAD.length);
         const entries = [goEntry("", "text/html; charset=utf-8", rest)];
         for (const name of await readdir(join(dir, "recordings"))) {

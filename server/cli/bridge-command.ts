@@ -31,10 +31,16 @@ export function addBridge(program: Command, { io, installed, ended }: CommandCon
     command.action(async (urls: readonly string[], flags: BridgeFlags & PageFlags) => {
       const { servePage } = await import("../commands/serve-page.ts");
       const { openBridgeExporter } = await import("../diagnosis/bridge/bridge-exporter.ts");
-      const code = await servePage(flags, installed.pageFolder, io, async (guard, listenOn) => {
-        const opened = await openBridge(kind, urls, flags);
-        return opened.ok ? openBridgeExporter({ bridge: opened.value, guard, listenOn }) : opened;
-      });
+      const code = await servePage(
+        flags,
+        installed.pageFolder,
+        io,
+        "user",
+        async (guard, listenOn) => {
+          const opened = await openBridge(kind, urls, flags);
+          return opened.ok ? openBridgeExporter({ bridge: opened.value, guard, listenOn }) : opened;
+        },
+      );
       ended(code);
     });
   }

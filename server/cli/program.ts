@@ -168,7 +168,11 @@ function addShow(program: Command, { io, installed, ended }: CommandContext): vo
     .command("show")
     .description("show files, what comes on stdin, or an exporter (the word show may be left out)")
     .argument("[WHAT...]", "logs, recordings, folders, archives; -; host, host:port, ws://…")
-    .option("--listen <port>", "read what Raft programs write to this port, too", read.port)
+    .option(
+      "--listen <[host:]port>",
+      "read what Raft programs write to this port, too (default host: 127.0.0.1)",
+      read.hostAndPort,
+    )
     .option("-f, --follow", "show logs live: files, folders, and HOST:PATH through ssh");
 
   addKubectlOptions(command);

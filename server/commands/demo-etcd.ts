@@ -16,7 +16,7 @@ export async function demoEtcd(
   folder: string,
   io: Io,
 ): Promise<ExitCode> {
-  const code = await servePage(flags, folder, io, (guard, listenOn) =>
+  const code = await servePage(flags, folder, io, "invented", (guard, listenOn) =>
     openEtcdDemo({
       etcd,
       size: flags.nodes,

@@ -26,7 +26,7 @@ export function demo(
   io: Io,
 ): Promise<ExitCode> {
   const { nodes, seed, speed, chaos } = flags;
-  return servePage(flags, pageFolder, io, async (guard, listenOn) => {
+  return servePage(flags, pageFolder, io, "invented", async (guard, listenOn) => {
     const world = worldWithLeader(demoSetup(flags));
     const director = new DemoDirector();
     const audience = new Audience();

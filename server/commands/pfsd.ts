@@ -72,7 +72,7 @@ export async function pfsd(flags: PfsdFlags, io: Io): Promise<ExitCode> {
     return EXIT.done;
   }
 
-  const guarded = guardFromFlags(flags);
+  const guarded = guardFromFlags(flags, "invented");
   if (!guarded.ok) return exitWith(io, guarded.error, EXIT.usage);
 
   const guard = guarded.value;
@@ -89,7 +89,7 @@ export async function pfsd(flags: PfsdFlags, io: Io): Promise<ExitCode> {
   if (!opened.ok) return exitWith(io, opened.error);
 
   const { address } = opened.value;
-  reportAccess(host, guard, address, io);
+  reportAccess(flags, guard, address, io);
   const title = `${countOf(nodes, "node")}, simulated with seed ${seed}`;
   const exporter = guard.linkTo(address);
   const sentence = `pfsd exports ${title}, at ${exporter}`;

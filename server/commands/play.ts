@@ -20,7 +20,7 @@ export interface PlayFlags extends ListenFlags {
 
 export async function play(file: string, flags: PlayFlags, io: Io): Promise<ExitCode> {
   const { host, speed, loop = false, start } = flags;
-  const guarded = guardFromFlags(flags);
+  const guarded = guardFromFlags(flags, "user");
   if (!guarded.ok) return exitWith(io, guarded.error, EXIT.usage);
 
   const guard = guarded.value;
@@ -42,7 +42,7 @@ export async function play(file: string, flags: PlayFlags, io: Io): Promise<Exit
 
   const exporter = opened.value;
   for (const complaint of exporter.complaints) io.err(complaint);
-  reportAccess(host, guard, exporter.address, io);
+  reportAccess(flags, guard, exporter.address, io);
   const { title } = exporter;
   const listening = { exporter: guard.linkTo(exporter.address), title };
   const sentence = `Raftglass plays ${title} at ${listening.exporter}`;

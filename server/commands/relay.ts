@@ -24,7 +24,7 @@ export function relay(url: string, flags: RelayFlags, folder: string, io: Io): P
   }
 
   const log = createRelayLog(logFormat, (line) => io.err(line));
-  return servePage(flags, folder, io, async (guard, listenOn) => {
+  return servePage(flags, folder, io, "user", async (guard, listenOn) => {
     const opened = await openRelay({ url, guard, listenOn, log });
     const title = `a relay of ${hideSecrets(url)}`;
     return opened.ok ? ok({ ...opened.value, title, query: `/?${RELAY_PARAMETER}` }) : opened;

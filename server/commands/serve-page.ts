@@ -1,6 +1,12 @@
 /** Serves the page together with one exporter, until the user stops it. */
-import { type Result, splitAddresses } from "../../src/core/base/index.ts";
+import {
+  type Result,
+  type ServerFacts,
+  joinAddresses,
+  splitAddresses,
+} from "../../src/core/base/index.ts";
 import { GOING_AWAY } from "../exporter/close-codes.ts";
+import { withoutSecrets } from "../exporter/exporter-token.ts";
 import type { LocalExporter } from "../exporter/local-exporter.ts";
 import { type AccessGuard } from "../http/access-guard.ts";
 import { hostInUrl, isLoopbackHost, reachableHost, hideSecrets } from "../http/address.ts";
@@ -9,6 +15,7 @@ import { type PageServerOptions, openPageServer } from "../http/page-server.ts";
 import { StreamProxy } from "../relay/stream-proxy.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import {
+  type DataOwner,
   type ListenFlags,
   announce,
   guardFromFlags,
@@ -40,11 +47,15 @@ interface ShownExporter {
   readonly own: LocalExporter | undefined;
 }
 
-/** `folder` holds the built page. `openOwn` starts an exporter if no other is named. */
+/**
+ * `folder` holds the built page. `openOwn` starts an exporter if no other is named, and `ownData`
+ * says what that one serves.
+ */
 export async function servePage(
   flags: PageFlags,
   folder: string,
   io: Io,
+  ownData: DataOwner,
   openOwn: OpenLocalExporter,
 ): Promise<ExitCode> {
   const { exporter } = flags;
@@ -53,7 +64,7 @@ export async function servePage(
     return EXIT.usage;
   }
 
-  const guarded = guardFromFlags(flags);
+  const guarded = guardFromFlags(flags, exporter === undefined ? ownData : "user");
   if (!guarded.ok) return exitWith(io, guarded.error, EXIT.usage);
 
   const guard = guarded.value;
@@ -74,12 +85,16 @@ export async function servePage(
   const isExportPortTaken = own !== undefined && hasMoved(flags.exportPort, own.port);
   const shown: ShownExporter = { address: own?.address ?? exporter ?? "", own };
   const page = await openPage(flags, io, {
-    ...(isExportPortTaken && { offeredPort: flags.exportPort }),
     ...(own && pickPageOptions(own, flags)),
     guard,
     folder,
     passed,
-    exporterFor: (name) => flags.publicExporter ?? chooseAddressForPage(name, shown, flags, guard),
+    factsFor: (name): ServerFacts => ({
+      exporter: flags.publicExporter ?? chooseAddressForPage(name, shown, flags),
+      isOwn: own !== undefined,
+      log: own?.log,
+      offeredPort: isExportPortTaken ? flags.exportPort : undefined,
+    }),
   });
   if (!page.ok) {
     io.err(page.error);
@@ -107,11 +122,10 @@ function createStreamProxy(
 
 /** What our own exporter adds to the page. */
 function pickPageOptions(
-  { log, files, demo, audience }: LocalExporter,
+  { files, demo, audience }: LocalExporter,
   { publicExporter }: PageFlags,
-): Pick<PageServerOptions, "log" | "files" | "demo" | "audience"> {
+): Pick<PageServerOptions, "files" | "demo" | "audience"> {
   return {
-    ...(log !== undefined && { log }),
     ...(files && { files }),
     // No buttons behind a proxy, where every viewer would seem to be on this machine.
     demo: publicExporter === undefined ? demo : undefined,
@@ -124,14 +138,11 @@ function chooseAddressForPage(
   name: string,
   { address, own }: ShownExporter,
   { host }: PageFlags,
-  guard: AccessGuard,
 ): string {
-  if (own === undefined) return address;
+  if (own === undefined) return joinAddresses(splitAddresses(address).map(withoutSecrets));
 
-  // On loopback without a token, every browser uses the same address. Otherwise the exporter's
-  // address needs the host name by which the browser reached the page, so that its cookie is sent.
-  const hasOneAddress = isLoopbackHost(host) && guard.token === undefined;
-  const base = hasOneAddress ? address : `ws://${hostInUrl(name)}:${own.port}`;
+  // On loopback, every browser uses the same address.
+  const base = isLoopbackHost(host) ? address : `ws://${hostInUrl(name)}:${own.port}`;
   return `${base}${own.query ?? ""}`;
 }
 
@@ -146,7 +157,7 @@ function announcePage(
   const { complaints = [], title, usage } = own ?? {};
   const url = `http://${reachableHost(flags.host)}:${pagePort}/`;
   for (const complaint of complaints) io.err(complaint);
-  reportAccess(flags.host, guard, url, io);
+  reportAccess(flags, guard, url, io);
 
   const listening = {
     page: guard.linkTo(url),
@@ -155,7 +166,7 @@ function announcePage(
     ...(usage && { more: usage.fields }),
   };
   const about = title === undefined ? "" : ` (${title})`;
-  const sentence = `Raftglass shows ${hideSecrets(address)}${about} at ${listening.page}`;
+  const sentence = `Raftglass shows ${listening.exporter}${about} at ${listening.page}`;
   announce(io, flags, listening, sentence);
 
   if (flags.json === true) return;

@@ -12,7 +12,7 @@ const CAPTURE_START_S = 7;
 
 /** `folder` holds the built page. */
 export function serve(flags: PageFlags, folder: string, io: Io): Promise<ExitCode> {
-  return servePage(flags, folder, io, async (guard, listenOn) => {
+  return servePage(flags, folder, io, "invented", async (guard, listenOn) => {
     const file = join(folder, CAPTURE);
     const playing = { file, openBytes, speed: 1, loop: true, startS: CAPTURE_START_S };
     const opened = await openRecordingExporter({ ...playing, guard, listenOn });

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { Socket } from "node:net";
 import { devNull } from "node:os";
 import { basename, resolve, sep } from "node:path";
-import { displayText, ok, joinAddresses } from "../../src/core/base/index.ts";
+import { OPENED_PATH, displayText, ok, joinAddresses } from "../../src/core/base/index.ts";
 import { encodingOf, isArchive } from "../../src/core/inputs/index.ts";
 import { PAST_PARAMETER } from "../../src/core/stream/relay/index.ts";
 import {
@@ -19,6 +19,7 @@ import {
   hideSecrets,
   portIn,
   hostInUrl,
+  isLoopbackHost,
   reachableHost,
 } from "../http/address.ts";
 import { AnyLines } from "./any-lines.ts";
@@ -31,6 +32,7 @@ import { STDIN, findLogFiles, reasonOf } from "../recording/log-files.ts";
 import { EXIT, type ExitCode, type Io, exitWith, untilStopped } from "../shared/io.ts";
 import type { KubectlFlags } from "../shared/kubectl-options.ts";
 import { announce, guardFromFlags, reportAccess } from "../shared/listen-options.ts";
+import type { HostAndPort } from "../shared/option-parsers.ts";
 import { type PageFlags, openPage, servePage } from "./serve-page.ts";
 import { serve } from "./serve.ts";
 
@@ -71,11 +73,11 @@ export async function show(
 // Shows what is piped into the program, or what programs write to its port.
 
 interface ShowFlags extends PageFlags {
-  /** The port to which programs write lines. */
-  readonly listen?: number;
+  /** Where programs write lines. */
+  readonly listen?: HostAndPort;
 }
 
-const LOG_PATH = "/opened/1/stdin";
+const LOG_PATH = `${OPENED_PATH}1/stdin`;
 
 /** Input that ends quickly is shown as a file; input that keeps coming, as a live view. */
 async function showInput(flags: ShowFlags, folder: string, io: Io): Promise<ExitCode> {
@@ -114,15 +116,18 @@ async function showLines(
   lines = new AnyLines(Date.now),
   input?: Pick<PipedInput, "file" | "rest">,
 ): Promise<ExitCode> {
-  const { host, listen } = flags;
+  const { listen } = flags;
   lines.printed.onSkip = (sentence) => io.err(sentence);
   let close = (): void => {};
   if (listen !== undefined) {
-    const listenOn = { host, port: listen, portOption: "--listen" };
+    const listenOn = { ...listen, hostOption: "--listen", portOption: "--listen" };
     const opened = await openLineServer(lines.printed, listenOn);
     if (!opened.ok) return exitWith(io, opened.error);
     close = opened.value.close;
     io.err(`Programs can write lines to port ${opened.value.port}.`);
+    if (!isLoopbackHost(listen.host)) {
+      io.err(`Warning: everyone who can reach ${listen.host} can write to it, without the token.`);
+    }
   }
 
   const readOn = async (rest: AsyncIterable<Buffer>): Promise<void> => {
@@ -133,7 +138,7 @@ async function showLines(
     io.err(lines.summary());
   };
 
-  const code = await servePage(flags, folder, io, async (guard, listenOn) => {
+  const code = await servePage(flags, folder, io, "user", async (guard, listenOn) => {
     const ended = input && { ended: readOn(input.rest) };
     const opened = await openLiveExporter({ lines, guard, listenOn, ...ended });
     if (!opened.ok) return opened;
@@ -181,7 +186,7 @@ async function serveFiles(
     );
   }
 
-  const guarded = guardFromFlags(flags);
+  const guarded = guardFromFlags(flags, "user");
   if (!guarded.ok) return exitWith(io, guarded.error, EXIT.usage);
 
   const guard = guarded.value;
@@ -194,7 +199,7 @@ async function serveFiles(
   // The number keeps files of the same name apart.
   const files = new Map(
     namesOf(all).map((name, index) => [
-      `/opened/${index + 1}/${encodeURIComponent(name)}`,
+      `${OPENED_PATH}${index + 1}/${encodeURIComponent(name)}`,
       served[index] ?? "",
     ]),
   );
@@ -206,15 +211,17 @@ async function serveFiles(
     guard,
     folder,
     files,
-    query,
-    exporterFor: (name) => flags.publicExporter ?? `ws://${hostInUrl(name)}:${flags.exportPort}`,
+    factsFor: (name) => ({
+      query,
+      exporter: flags.publicExporter ?? `ws://${hostInUrl(name)}:${flags.exportPort}`,
+    }),
   });
   if (!page.ok) return exitWith(io, page.error);
 
   const url = new URL(`http://${reachableHost(host)}:${page.value.port}/${query}`);
   // Slashes are allowed in a query, and are easier to read.
   const address = guard.linkTo(url.href).replaceAll("%2F", "/");
-  reportAccess(host, guard, url.href, io);
+  reportAccess(flags, guard, url.href, io);
   const title = all.length === 1 ? displayText(basename(all[0] ?? ""), 80) : `${all.length} files`;
   announce(io, flags, { page: address, title }, `Raftglass shows ${title} at ${address}`);
   await untilStopped(io.stop);
@@ -289,7 +296,7 @@ async function showFollowed(
     const followed = await follower(sinkOf(logs, copies, io), done.signal);
     if (io.stop.aborted) return EXIT.done;
     if (!followed.ok) return exitWith(io, followed.error);
-    return await servePage(flags, folder, io, async (guard, listenOn) => {
+    return await servePage(flags, folder, io, "user", async (guard, listenOn) => {
       const opened = await openLiveExporter({ lines: logs, guard, listenOn });
       if (!opened.ok) return opened;
       const query = `/?${PAST_PARAMETER}`;

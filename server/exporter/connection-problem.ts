@@ -1,7 +1,8 @@
 /** Explains why a connection to an exporter failed, and what to do about it. */
 import type { IncomingMessage } from "node:http";
-import { displayText, maskSecrets } from "../../src/core/base/index.ts";
+import { TOKEN_PARAMETER, displayText, maskSecrets } from "../../src/core/base/index.ts";
 import { closeAdvice } from "../../src/core/stream/relay/index.ts";
+import { EXPORTER_TOKEN_VARIABLE, withExporterToken } from "./exporter-token.ts";
 
 export interface ConnectionProblem {
   /** What happened, as a sentence. */
@@ -97,10 +98,14 @@ function reasonIn(response: IncomingMessage): Promise<string> {
 
 /** The advice for HTTP 401. It shows no example of a token, which would be masked as a secret. */
 function tokenAdvice(url: string): string {
-  const step = new URL(url).searchParams.has("token")
-    ? "It refused the token in the address, or needs a login."
-    : "It needs a token or a login. Give its ws:// address the query parameter “token”.";
-  return `${step} Use the exporter's token (pfsd: PFSD_EXPORT_TOKEN), or the whole address that raftglass printed.`;
+  const remedy = "the exporter's token (pfsd: PFSD_EXPORT_TOKEN)";
+  if (new URL(url).searchParams.has(TOKEN_PARAMETER)) {
+    return `It refused the token in the address, or needs a login. Use the address that raftglass printed last, or put ${remedy} into ${EXPORTER_TOKEN_VARIABLE} instead.`;
+  }
+  if (withExporterToken(url) !== url) {
+    return `It refused the token in ${EXPORTER_TOKEN_VARIABLE}, or needs a login. Put ${remedy} there.`;
+  }
+  return `It needs a token or a login. Put ${remedy} into ${EXPORTER_TOKEN_VARIABLE}, or use the whole address that raftglass printed.`;
 }
 
 function adviceOn(status: number, url: string): string {

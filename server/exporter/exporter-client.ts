@@ -14,6 +14,7 @@ import {
   connectionProblemOf,
   handshakeRefusal,
 } from "./connection-problem.ts";
+import { withExporterToken } from "./exporter-token.ts";
 import { type FrameLimit, limitMessages } from "./frame-limit.ts";
 import { LINES_HEADER, LINES_VERSION } from "./raw-lines.ts";
 
@@ -85,8 +86,8 @@ const FRAME_BYTES_LIMIT = 67_108_864;
 const KEEP_ALIVE_MS = 15_000;
 
 /**
- * Connects to a WebSocket URL. Returns a function that disconnects, after which no handler is
- * called.
+ * Connects to a WebSocket URL, which must come from the command line, as it gets the user's token.
+ * Returns a function that disconnects, after which no handler is called.
  */
 export function connectToExporter(
   url: string,
@@ -94,7 +95,7 @@ export function connectToExporter(
   options: ExporterConnectionOptions = {},
 ): () => void {
   const where = baseUrlOf(url);
-  const socket = new WebSocket(url, {
+  const socket = new WebSocket(withExporterToken(url), {
     // The Go exporter refuses connections without an origin.
     origin: options.origin ?? pageOriginOf(url),
     ...(options.rawLines === true && { headers: { [LINES_HEADER]: LINES_VERSION } }),

@@ -7,6 +7,7 @@ import {
   connectionProblemOf,
   handshakeRefusal,
 } from "./connection-problem.ts";
+import { withExporterToken } from "./exporter-token.ts";
 
 export type ProbeResult =
   | { readonly probe: ExporterProbe }
@@ -25,7 +26,7 @@ export function openProbe(
   stop: AbortSignal,
 ): Promise<ProbeResult> {
   const began = performance.now();
-  const socket = new WebSocket(url, {
+  const socket = new WebSocket(withExporterToken(url), {
     ...(origin !== undefined && { origin }),
     handshakeTimeout: HANDSHAKE_MS,
     maxPayload: FRAME_BYTES_LIMIT,

@@ -29,6 +29,8 @@ export interface ExporterOptions extends GateOptions {
   readonly hub: ViewerHub;
   /** Handles a plain HTTP request; false if there is nothing at that path. */
   readonly onRequest?: (request: IncomingMessage, response: ServerResponse) => boolean;
+  /** The status for a health check at that path, which anybody may know; else undefined. */
+  readonly healthAt?: (path: string) => number | undefined;
   /**
    * Serves the viewers that request a recording's original lines. Absent if no recording is played.
    */
@@ -52,6 +54,12 @@ export async function openExporter(
   const gate = createViewerGate(options);
 
   const respond: RequestListener = (request, response) => {
+    const health = options.healthAt?.(request.url?.split("?", 1)[0] ?? "");
+    if (health !== undefined) {
+      response.writeHead(health, { "Cache-Control": "no-store" }).end();
+      return;
+    }
+
     const access = checkAccess(request, guard);
     if (access.ok && onRequest?.(request, response) === true) return;
     for (const [name, value] of Object.entries(CROSS_ORIGIN_READABLE)) {

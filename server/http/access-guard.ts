@@ -1,13 +1,13 @@
 /**
  * The rules for who may connect. A wrong Host header reveals DNS rebinding, where another site's
- * name points at this machine; a wrong Origin header reveals another site's page; everybody who is
- * not on this machine needs the token.
+ * name points at this machine; a wrong Origin header reveals another site's page; and the token
+ * keeps out everybody who lacks the printed link, even on this machine.
  */
 import { createHash, randomBytes, timingSafeEqual } from "node:crypto";
 import type { IncomingHttpHeaders, IncomingMessage } from "node:http";
 import { isIP } from "node:net";
 import { hostname as machineName } from "node:os";
-import { type Result, fail, ok } from "../../src/core/base/index.ts";
+import { type Result, TOKEN_PARAMETER, fail, ok } from "../../src/core/base/index.ts";
 import { hostInUrl, isLoopbackHost, isWildcard } from "./address.ts";
 import type { PlainResponse } from "./plain-response.ts";
 
@@ -18,7 +18,7 @@ interface GuardOptions {
   readonly hosts: readonly string[];
   /** Other origins whose pages may connect. */
   readonly origins: readonly string[];
-  /** The token that every request needs; absent if none is needed. */
+  /** The token that viewers need; absent if none is needed. */
   readonly token?: string;
   /** The user chose the token, so it is not printed. */
   readonly tokenIsKnown?: boolean;
@@ -29,7 +29,7 @@ export interface AccessGuard {
   hostOf(header: string | undefined): string | undefined;
   /** Whether a page of that origin may connect to a server that was reached as `host`. */
   allowsOrigin(origin: string | undefined, host: string): boolean;
-  /** The token that every request needs; undefined if none is needed. */
+  /** The token that viewers need; undefined if none is needed. */
   readonly token: string | undefined;
   /** Whether the request has the token, or needs none. */
   isAuthorized(address: string | undefined, headers: IncomingHttpHeaders): boolean;
@@ -104,14 +104,26 @@ interface AdmittedRequest {
   readonly host: string;
 }
 
-const TOKEN_SENTENCE =
-  "This needs the token in the link that raftglass printed: open that whole link.";
+export const NEEDS_TOKEN: AccessRefusal = {
+  status: 401,
+  sentence: "This needs the token in the link that raftglass printed.",
+  headers: { "WWW-Authenticate": 'Bearer realm="raftglass"' },
+};
 
 export function checkAccess(
   request: IncomingMessage,
   guard: AccessGuard,
 ): Result<AdmittedRequest, AccessRefusal> {
-  const { headers, headersDistinct, url } = request;
+  const checked = checkHostAndOrigin(request, guard);
+  if (!checked.ok || guard.isAuthorized(request.url, request.headers)) return checked;
+  return fail(NEEDS_TOKEN);
+}
+
+/** The check for the page's own files, which need no token. */
+export function checkHostAndOrigin(
+  { headers, headersDistinct }: IncomingMessage,
+  guard: AccessGuard,
+): Result<AdmittedRequest, AccessRefusal> {
   // With two Host headers, a proxy may have checked a different one than we do.
   if ((headersDistinct["host"] ?? []).length > 1) {
     return fail({ status: 400, sentence: "A request must have only one Host header." });
@@ -131,29 +143,21 @@ export function checkAccess(
     return fail({ status: 403, sentence });
   }
 
-  if (guard.isAuthorized(url, headers)) return ok({ host });
-  const challenge = { "WWW-Authenticate": 'Bearer realm="raftglass"' };
-  return fail({ status: 401, sentence: TOKEN_SENTENCE, headers: challenge });
+  return ok({ host });
 }
 
 // Creates the secret token of a link, finds it in requests, and compares it in constant time.
 
-/** The query parameter that carries the token. */
-const TOKEN_PARAMETER = "token";
 /** The environment variable with which users set a fixed token instead of a random one. */
 export const TOKEN_VARIABLE = "RAFTGLASS_TOKEN";
 
 /** The size of a random token: 128 bits, which can't be guessed. */
 const RANDOM_BYTES = 16;
 const VALID_TOKEN = /^[A-Za-z0-9_-]{16,128}$/;
-/**
- * The prefix of the cookie's name. The port follows, because all ports of a host share their
- * cookies.
- */
-const COOKIE_PREFIX = "raftglass-";
 
+/** It is hexadecimal, because terminals and chats may cut a final `-` or `_` off a link. */
 export function randomToken(): string {
-  return randomBytes(RANDOM_BYTES).toString("base64url");
+  return randomBytes(RANDOM_BYTES).toString("hex");
 }
 
 /** Checks a token that the user chose. The error never repeats it. */
@@ -165,36 +169,18 @@ export function parseToken(text: string): Result<string, string> {
   );
 }
 
-/** Whether the request has the token: in its address, as a bearer token or in the page's cookie. */
+/**
+ * Whether the request has the token, in its address or as a bearer token. A cookie won't do, since
+ * browsers send it to every port of a host, and with every other port's requests.
+ */
 function requestHasToken(
   token: string,
   address: string | undefined,
   headers: IncomingHttpHeaders,
 ): boolean {
-  const carried = [...inAddress(address), ...asBearer(headers), ...inCookies(headers)];
+  const carried = [...inAddress(address), ...asBearer(headers)];
   const wanted = hashOf(token);
   return carried.filter((text) => timingSafeEqual(hashOf(text), wanted)).length > 0;
-}
-
-/** Whether the address has a token, which is then moved to a cookie. */
-export function addressHasToken(address: string | undefined): boolean {
-  return inAddress(address).length > 0;
-}
-
-/** The address without its token, to be shown or passed on. */
-export function pathWithoutToken(address: string): string {
-  const [path = "/", query = ""] = splitAt(address, "?");
-  const parameters = new URLSearchParams(query);
-  parameters.delete(TOKEN_PARAMETER);
-  return parameters.size === 0 ? path : `${path}?${parameters}`;
-}
-
-/**
- * The `Set-Cookie` value for the token. Scripts can't read the cookie, and requests from other
- * sites carry it only when the user follows a link.
- */
-export function tokenCookie(token: string, port: number): string {
-  return `${COOKIE_PREFIX}${port}=${token}; Path=/; HttpOnly; SameSite=Lax`;
 }
 
 function hashOf(text: string): Buffer {
@@ -209,14 +195,6 @@ function inAddress(address = ""): readonly string[] {
 function asBearer({ authorization = "" }: IncomingHttpHeaders): readonly string[] {
   const bearer = /^bearer +(\S+)$/i.exec(authorization);
   return bearer?.[1] === undefined ? [] : [bearer[1]];
-}
-
-function inCookies({ cookie = "" }: IncomingHttpHeaders): readonly string[] {
-  return cookie
-    .split(";")
-    .map((pair) => splitAt(pair.trim(), "="))
-    .filter(([name]) => name?.startsWith(COOKIE_PREFIX))
-    .map(([, value = ""]) => value);
 }
 
 function splitAt(text: string, mark: string): readonly string[] {

@@ -8,6 +8,8 @@ export interface ListenOptions {
   readonly port: number;
   /** The command-line option to suggest if the port can't be used, such as `--port`. */
   readonly portOption: string;
+  /** The option that names the host, if that is not `--host`. */
+  readonly hostOption?: string;
   /** A sentence with further advice for a port that is in use. */
   readonly hintIfTaken?: string;
   /** If the port is in use or reserved, any free one will do. */
@@ -46,7 +48,7 @@ export function listen(server: Server, place: ListenOptions): Promise<Result<num
 
 function listenErrorText(
   error: NodeJS.ErrnoException,
-  { host, port, portOption, hintIfTaken }: ListenOptions,
+  { host, port, portOption, hostOption = "--host", hintIfTaken }: ListenOptions,
 ): string {
   const where = `${hostInUrl(host)}:${port}`;
   if (error.code === "EADDRINUSE") {
@@ -66,7 +68,7 @@ function listenErrorText(
   }
 
   if (error.code === "EADDRNOTAVAIL" || error.code === "ENOTFOUND" || error.code === "EAI_AGAIN") {
-    return `This machine has no address ${host}. Choose one of its own with --host.`;
+    return `This machine has no address ${host}. Choose one of its own with ${hostOption}.`;
   }
 
   return `${where} can't be opened: ${error.message}. Choose another port with ${portOption}.`;

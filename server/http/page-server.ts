@@ -1,4 +1,7 @@
-/** Serves the built page, and for `demo` the actions of its buttons. */
+/**
+ * Serves the built page to anybody. Only those with the token get the rest: what the page should
+ * show, the user's files, relayed streams and the demo's actions.
+ */
 import { createReadStream } from "node:fs";
 import { readFile, readdir, stat } from "node:fs/promises";
 import type { IncomingMessage, RequestListener, ServerResponse } from "node:http";
@@ -8,14 +11,15 @@ import { pipeline } from "node:stream/promises";
 import { promisify } from "node:util";
 import { gzip } from "node:zlib";
 import sirv from "sirv";
-import { type Result, fail, ok } from "../../src/core/base/index.ts";
 import {
-  type AccessGuard,
-  addressHasToken,
-  checkAccess,
-  tokenCookie,
-  pathWithoutToken,
-} from "./access-guard.ts";
+  FACTS_QUERY,
+  type PassedStream,
+  type Result,
+  type ServerFacts,
+  fail,
+  ok,
+} from "../../src/core/base/index.ts";
+import { type AccessGuard, NEEDS_TOKEN, checkHostAndOrigin } from "./access-guard.ts";
 import { READING_WORKER, contentSecurityPolicy } from "./content-security-policy.ts";
 import {
   DEMO_PATH,
@@ -41,8 +45,8 @@ interface PageServer {
 
 /** The streams that the page can get from this server, if it can't connect to their exporters. */
 export interface PassedStreams {
-  /** A relative path for each exporter, in the order of `exporterFor`. */
-  readonly paths: readonly string[];
+  /** One for each exporter, in the order of the page's facts. */
+  readonly streams: readonly PassedStream[];
   /** Answers a POST to one of the paths. */
   answer(request: IncomingMessage, response: ServerResponse): Promise<void>;
   /** Takes every WebSocket handshake, and checks access itself. */
@@ -54,21 +58,12 @@ export interface PageServerOptions {
   readonly guard: AccessGuard;
   /** The folder of the built page. */
   readonly folder: string;
-  /** The exporter's address for a page that was reached under that host name. */
-  readonly exporterFor: (host: string) => string;
+  /** What to show, for a page that was reached under that host name. */
+  readonly factsFor: (host: string) => ServerFacts;
   /** Origins that may embed the page in a frame; none by default. */
   readonly embedFrom?: readonly string[];
   /** Further files to serve: a map from URL path to file path. */
   readonly files?: ReadonlyMap<string, string>;
-  /** The URL path, among `files`, of the log that the live view is made from. */
-  readonly log?: string | undefined;
-  /** The query string that makes the page open `files`. */
-  readonly query?: string;
-  /**
-   * A local port that the page offers to connect to, because another exporter may be listening
-   * there.
-   */
-  readonly offeredPort?: number;
   readonly demo?: DemoControls | undefined;
   readonly audience?: PageAudience | undefined;
   readonly passed?: PassedStreams | undefined;
@@ -104,59 +99,51 @@ export async function openPageServer(
   const serveFile = sirv(folder, { dev: true, etag: true, extensions: [] });
   const sendGzipped = gzippedAssets(join(folder, HASHED));
 
-  const sendBuilt = async (path: string, request: IncomingMessage, response: ServerResponse) => {
+  const { audience, passed } = options;
+  const answerPrivate = createPrivateHandler(options);
+
+  const respond: RequestListener = (request, response) => {
+    for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
+    const access = checkHostAndOrigin(request, guard);
+    if (!access.ok) return sendPlainResponse(response, access.error);
+
+    const isAuthorized = guard.isAuthorized(request.url, request.headers);
+    if (isAuthorized && answerPrivate(request, response, access.value.host)) return undefined;
+
+    // A stranger gets the same answer for every path, so that it reveals no file's name.
+    const refuse = (refusal: PlainResponse): void =>
+      sendPlainResponse(response, isAuthorized ? refusal : NEEDS_TOKEN);
+    if (!isReading(request)) return refuse(METHOD_NOT_ALLOWED);
+    if (asksForFacts(request)) return refuse(NEEDS_TOKEN);
+
+    const path = pathOf(request);
+    if (isIndex(path)) {
+      // Browsers ask for HTML by name, unlike a program that only checks the port.
+      if (request.headers.accept?.includes("text/html") === true) audience?.onPageRequested();
+      return void sendIndex(request, response, folder, embedFrom);
+    }
+
+    if (!PLAIN_PATH.test(path)) return refuse(NOT_FOUND);
+    return void sendBuilt(request, response, () => refuse(NOT_FOUND));
+  };
+
+  const sendBuilt = async (
+    request: IncomingMessage,
+    response: ServerResponse,
+    onMissing: () => void,
+  ): Promise<void> => {
+    const path = pathOf(request);
+    response.setHeader("Cache-Control", cacheControl(path));
+    if (READING_WORKER.path.test(path)) {
+      response.setHeader("Content-Security-Policy", READING_WORKER.policy);
+    }
+    if (path.endsWith(".ndjson")) response.setHeader("Content-Type", "application/x-ndjson");
+
     const isSent =
       path.startsWith(HASHED) && (await sendGzipped(path.slice(HASHED.length), request, response));
     if (isSent || response.destroyed) return;
     protectFileServer(request, response);
-    serveFile(request, response, () => sendPlainResponse(response, NOT_FOUND));
-  };
-
-  const { audience, passed } = options;
-  const through = passed?.paths ?? [];
-  const answerDemo = options.demo && createDemoHandler(options.demo);
-
-  const respond: RequestListener = (request, response) => {
-    for (const [name, value] of Object.entries(headers)) response.setHeader(name, value);
-    const access = checkAccess(request, guard);
-    const path = (request.url ?? "").split(/[?#]/, 1)[0] ?? "";
-    if (!access.ok) {
-      sendPlainResponse(response, access.error);
-    } else if (audience && request.method === "POST" && path === `/${SHOWN_PATH}`) {
-      audience.onPageShown();
-      response.writeHead(204).end();
-    } else if (answerDemo && path.startsWith(DEMO_PATH)) {
-      answerDemo(request, response, access.value.host);
-    } else if (passed && request.method === "POST" && through.includes(path.slice(1))) {
-      void passed.answer(request, response);
-    } else if (request.method !== "GET" && request.method !== "HEAD") {
-      sendPlainResponse(response, METHOD_NOT_ALLOWED);
-    } else if (path === "/" || path === "/index.html") {
-      if (guard.token !== undefined && addressHasToken(request.url)) {
-        moveTokenToCookie(request, response, guard.token);
-      } else {
-        const exporter = options.exporterFor(access.value.host);
-        const { log, query, offeredPort } = options;
-        const mayAct = answerDemo !== undefined && isFromThisMachine(request, access.value.host);
-        // Browsers ask for HTML by name, unlike a program that only checks the port.
-        const isBrowser = request.headers.accept?.includes("text/html") === true;
-        const isAwaited = audience !== undefined && isBrowser;
-        if (isAwaited) audience.onPageRequested();
-        const facts = { exporter, through, embedFrom, log, query, offeredPort, mayAct, isAwaited };
-        void sendIndex(request, response, folder, facts);
-      }
-    } else if (options.files?.has(path) === true) {
-      void sendFile(response, options.files.get(path) ?? "");
-    } else if (PLAIN_PATH.test(path)) {
-      response.setHeader("Cache-Control", cacheControl(path));
-      if (READING_WORKER.path.test(path)) {
-        response.setHeader("Content-Security-Policy", READING_WORKER.policy);
-      }
-      if (path.endsWith(".ndjson")) response.setHeader("Content-Type", "application/x-ndjson");
-      void sendBuilt(path, request, response);
-    } else {
-      sendPlainResponse(response, NOT_FOUND);
-    }
+    serveFile(request, response, onMissing);
   };
 
   const server = createLimitedServer(limits, respond, passed?.upgrade);
@@ -171,6 +158,64 @@ export async function openPageServer(
         server.closeAllConnections();
       }),
   });
+}
+
+/** Returns false, having sent nothing, if the request is for none of its paths. */
+type PrivateHandler = (request: IncomingMessage, response: ServerResponse, host: string) => boolean;
+
+/** Answers all that needs the token. */
+function createPrivateHandler(options: PageServerOptions): PrivateHandler {
+  const { guard, audience, passed, demo, files } = options;
+  const answerDemo = demo && createDemoHandler(demo);
+
+  const factsFor = (request: IncomingMessage, host: string): ServerFacts => ({
+    ...options.factsFor(host),
+    needsToken: guard.token !== undefined,
+    through: passed?.streams,
+    demo: demo && isFromThisMachine(request, host) ? DEMO_PATH : undefined,
+    shown: audience && SHOWN_PATH,
+  });
+
+  return (request, response, host) => {
+    const path = pathOf(request);
+    const isPost = request.method === "POST";
+    const file = files?.get(path);
+
+    if (audience && isPost && path === `/${SHOWN_PATH}`) {
+      audience.onPageShown();
+      response.writeHead(204).end();
+    } else if (answerDemo && path.startsWith(DEMO_PATH)) {
+      answerDemo(request, response, host);
+    } else if (isPost && passed?.streams.some((stream) => path === `/${stream.path}`) === true) {
+      void passed.answer(request, response);
+    } else if (isReading(request) && asksForFacts(request)) {
+      response.writeHead(200, { "Content-Type": "application/json", "Cache-Control": "no-store" });
+      response.end(JSON.stringify(factsFor(request, host)));
+    } else if (isReading(request) && file !== undefined) {
+      void sendFile(response, file);
+    } else {
+      return false;
+    }
+
+    return true;
+  };
+}
+
+function pathOf({ url = "" }: IncomingMessage): string {
+  return url.split(/[?#]/, 1)[0] ?? "";
+}
+
+function isIndex(path: string): boolean {
+  return path === "/" || path === "/index.html";
+}
+
+function isReading({ method }: IncomingMessage): boolean {
+  return method === "GET" || method === "HEAD";
+}
+
+function asksForFacts(request: IncomingMessage): boolean {
+  const path = pathOf(request);
+  return isIndex(path) && request.url === path + FACTS_QUERY;
 }
 
 const METHOD_NOT_ALLOWED: PlainResponse = {
@@ -189,23 +234,6 @@ const NOT_BUILT: PlainResponse = {
 
 function cacheControl(path: string): string {
   return path.startsWith(HASHED) ? `public, max-age=${YEAR_S}, immutable` : "no-cache";
-}
-
-/**
- * Moves the token from the URL to a cookie, to keep it out of history, projectors and copied links.
- */
-function moveTokenToCookie(
-  request: IncomingMessage,
-  response: ServerResponse,
-  token: string,
-): void {
-  const { socket, url = "/" } = request;
-  response.writeHead(303, {
-    Location: pathWithoutToken(url),
-    "Set-Cookie": tokenCookie(token, socket.localPort ?? 0),
-    "Cache-Control": "no-store",
-  });
-  response.end();
 }
 
 /**
@@ -243,7 +271,7 @@ async function sendIndex(
   request: IncomingMessage,
   response: ServerResponse,
   folder: string,
-  facts: Omit<IndexPageFacts, "fetchSite">,
+  embedFrom: readonly string[],
 ): Promise<void> {
   const site = request.headers["sec-fetch-site"];
   const fetchSite = typeof site === "string" ? site : undefined;
@@ -254,49 +282,29 @@ async function sendIndex(
       "Content-Type": "text/html; charset=utf-8",
       "Cache-Control": "no-store",
     });
-    response.end(indexPage(html, { ...facts, fetchSite }));
+    response.end(indexPage(html, { embedFrom, fetchSite }));
   } catch {
     sendPlainResponse(response, NOT_BUILT);
   }
 }
 
-// Adds what only the server knows to the head of index.html.
+// Adds to the head of index.html what the page must know before it has the token.
 
 interface IndexPageFacts {
-  /** The exporter to show if the page's address names none. */
-  readonly exporter: string;
-  /** The paths at which this server can pass those exporters' streams on. */
-  readonly through?: readonly string[];
   /** The browser's `Sec-Fetch-Site` header, which tells whether another site opened the page. */
   readonly fetchSite: string | undefined;
-  /** The URL path of the log that the live view is made from. */
-  readonly log?: string | undefined;
-  /** The query to use if the page's address asks for nothing. */
-  readonly query?: string | undefined;
-  readonly offeredPort?: number | undefined;
-  /** Whether this viewer gets the demo's buttons. */
-  readonly mayAct?: boolean;
-  /** Whether the page should report that it shows the demo. */
-  readonly isAwaited?: boolean;
-  /** Origins that may embed the page and receive its messages. */
+  /** Origins that may embed the page and receive its messages. A header names them anyway. */
   readonly embedFrom?: readonly string[];
 }
 
 const SITES: ReadonlySet<string> = new Set(["none", "same-origin", "same-site", "cross-site"]);
 
-export function indexPage(html: string, facts: IndexPageFacts): string {
-  const { exporter, fetchSite, log, query, offeredPort, mayAct, embedFrom = [] } = facts;
-  const metas = [meta("raftglass-exporter", exporter)];
+export function indexPage(html: string, { fetchSite, embedFrom = [] }: IndexPageFacts): string {
+  const metas = [meta("raftglass-server", "command")];
   if (fetchSite !== undefined && SITES.has(fetchSite)) {
     metas.push(meta("raftglass-opened", fetchSite));
   }
 
-  if (facts.through?.length) metas.push(meta("raftglass-through", facts.through.join(" ")));
-  if (log !== undefined) metas.push(meta("raftglass-log", log));
-  if (query !== undefined) metas.push(meta("raftglass-query", query));
-  if (offeredPort !== undefined) metas.push(meta("raftglass-offered-port", `${offeredPort}`));
-  if (mayAct === true) metas.push(meta("raftglass-demo", DEMO_PATH));
-  if (facts.isAwaited === true) metas.push(meta("raftglass-shown", SHOWN_PATH));
   if (embedFrom.length > 0) metas.push(meta("raftglass-embed-from", embedFrom.join(" ")));
   const end = html.indexOf("</head>");
 

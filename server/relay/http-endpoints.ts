@@ -22,17 +22,12 @@ function allowOrigin({ headers: { origin } }: IncomingMessage, response: ServerR
 export function createEndpoints(state: RelayState, viewersLimit: number) {
   return (request: IncomingMessage, response: ServerResponse): boolean => {
     const path = (request.url ?? "").split("?", 1)[0] ?? "";
-    const isKnown = ["/healthz", "/readyz", "/metrics", "/events"].includes(path);
-    if (!isKnown) return false;
+    if (path !== "/metrics" && path !== "/events") return false;
 
     allowOrigin(request, response);
     if (request.method !== "GET" && request.method !== "HEAD") {
       response.setHeader("Allow", "GET, HEAD");
       say(response, 405, "Only GET and HEAD are supported.");
-    } else if (path === "/healthz") {
-      say(response, 200, "The relay is running.");
-    } else if (path === "/readyz") {
-      sayReady(state, response);
     } else if (path === "/metrics") {
       say(response, 200, metricsText(state), "text/plain; version=0.0.4; charset=utf-8");
     } else if (state.hub.viewersOf(SSE_FORMAT) >= viewersLimit) {
@@ -45,15 +40,11 @@ export function createEndpoints(state: RelayState, viewersLimit: number) {
   };
 }
 
-function sayReady({ upstream, feed }: RelayState, response: ServerResponse): void {
-  const problem = upstream.problem();
-  if (problem !== undefined) {
-    say(response, 503, problem);
-  } else if (!feed.isDescribed) {
-    say(response, 503, "The exporter has sent nothing about its cluster yet.");
-  } else {
-    say(response, 200, "The exporter is connected, and its cluster is known.");
-  }
+/** The status of `/healthz` and `/readyz`; undefined for any other path. */
+export function healthAt(path: string, { upstream, feed }: RelayState): number | undefined {
+  if (path === "/healthz") return 200;
+  if (path !== "/readyz") return undefined;
+  return upstream.isSound() && feed.isDescribed ? 200 : 503;
 }
 
 function say(

@@ -15,7 +15,7 @@ import type { ConnectExporter } from "../exporter/exporter-client.ts";
 import { SERVER_LIMITS } from "../http/limits.ts";
 import { systemClock } from "../shared/clock.ts";
 import { RelayFeed } from "./feed.ts";
-import { createEndpoints, requestedPosition } from "./http-endpoints.ts";
+import { createEndpoints, healthAt, requestedPosition } from "./http-endpoints.ts";
 import { RelayHub, type RelayViewer } from "./relay-hub.ts";
 import type { RelayLog } from "./relay-log.ts";
 import { PACKET_FORMAT, PLAIN_FORMAT } from "./stream-format.ts";
@@ -76,6 +76,7 @@ export async function openRelay(options: RelayOptions): Promise<Result<RunningEx
     subProtocol: RELAY_PROTOCOL,
     limits: { ...SERVER_LIMITS, viewers: VIEWERS_LIMIT },
     onRequest: createEndpoints({ feed, hub, upstream }, EVENTS_LIMIT),
+    healthAt: (path) => healthAt(path, { feed, hub, upstream }),
     hub: { join },
     onClose,
   });

@@ -1,5 +1,6 @@
 /**
- * Passes an exporter's stream on to a page that the exporter or the browser keeps from connecting.
+ * Passes an exporter's stream on to a page that the exporter or the browser keeps from connecting,
+ * or that must not learn the exporter's token.
  * Each exporter of the command line has a path on the page's server: a POST to it asks how the page
  * can get the stream, and a WebSocket carries it. A request only chooses among those paths, so it
  * can't make us connect anywhere else. Each viewer has its own connection, as it would without us.
@@ -8,13 +9,14 @@ import { setMaxListeners } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Duplex } from "node:stream";
 import type { WebSocket } from "ws";
-import { maskSecrets } from "../../src/core/base/index.ts";
+import { type PassedStream, maskSecrets } from "../../src/core/base/index.ts";
 import { binaryFrameText, redactFrame } from "../../src/core/stream/protocol/index.ts";
 import { PAST_PARAMETER, type PageAccess } from "../../src/core/stream/relay/index.ts";
 import { attemptsWith } from "../exporter/attempts.ts";
 import { BUFFER_LIMIT } from "../exporter/broadcast.ts";
 import { GOING_AWAY, TOO_BIG, TRY_AGAIN_LATER } from "../exporter/close-codes.ts";
 import { type ConnectionEnd, connectToExporter } from "../exporter/exporter-client.ts";
+import { needsSecret } from "../exporter/exporter-token.ts";
 import { testPageAccess } from "../exporter/page-access.ts";
 import { type ViewerGate, createViewerGate } from "../exporter/viewer-gate.ts";
 import type { AccessGuard } from "../http/access-guard.ts";
@@ -24,8 +26,11 @@ import { systemClock } from "../shared/clock.ts";
 
 interface Target {
   readonly url: string;
-  /** A test has shown that a page can't connect by itself. Until then nothing is passed on. */
+  readonly hasSecret: boolean;
+  /** A page can't connect by itself. Until that is known, nothing is passed on. */
   isPassedOn: boolean;
+  /** Why the exporter last refused the secret. Each reason is printed once. */
+  refusal?: string;
   /** The running test, which all pages that ask meanwhile share. */
   test?: Promise<PageAccess> | undefined;
 }
@@ -48,12 +53,13 @@ export class StreamProxy implements PassedStreams {
     for (const [index, url] of urls.entries()) {
       // With the host in the path, a page from an earlier run can't get another host's stream.
       const path = `through/${index + 1}/${encodeURIComponent(new URL(url).host)}`;
-      this.#targets.set(path, { url, isPassedOn: false });
+      const hasSecret = needsSecret(url);
+      this.#targets.set(path, { url, hasSecret, isPassedOn: hasSecret });
     }
   }
 
-  get paths(): readonly string[] {
-    return [...this.#targets.keys()];
+  get streams(): readonly PassedStream[] {
+    return Array.from(this.#targets, ([path, { hasSecret }]) => ({ path, isOnlyWay: hasSecret }));
   }
 
   async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
@@ -71,7 +77,7 @@ export class StreamProxy implements PassedStreams {
     const refusal = this.#gate.refusalOf(request, this.#sockets.size);
     const target = this.#targetOf(request);
     if (refusal === undefined && target?.isPassedOn) {
-      this.#pass(target.url, request, socket, head);
+      this.#pass(target, request, socket, head);
     } else {
       refuseHandshake(socket, refusal ?? NOT_PASSED_ON);
     }
@@ -91,6 +97,7 @@ export class StreamProxy implements PassedStreams {
     const stop = this.#stopping.signal;
     const test = await testPageAccess(target.url, { origin, asksPast: false, stop });
     target.test = undefined;
+    if (target.hasSecret) return test.access === "none" ? "none" : "through";
     if (test.access === "through" && !target.isPassedOn) {
       target.isPassedOn = true;
       this.#say(`${test.problem.found} Raftglass relays its stream to the page.`);
@@ -99,7 +106,7 @@ export class StreamProxy implements PassedStreams {
   }
 
   /** Accepts the viewer only once the exporter has accepted us, so that "connected" is true. */
-  #pass(url: string, request: IncomingMessage, socket: Duplex, head: Buffer): void {
+  #pass(target: Target, request: IncomingMessage, socket: Duplex, head: Buffer): void {
     const asksPast = new URLSearchParams(request.url?.split("?")[1]).has(PAST_PARAMETER);
     const connect = attemptsWith(connectToExporter, systemClock, asksPast);
     let viewer: WebSocket | undefined;
@@ -115,7 +122,7 @@ export class StreamProxy implements PassedStreams {
       }
     };
 
-    const disconnect = connect(url, {
+    const disconnect = connect(target.url, {
       onOpen: () =>
         this.#gate.admit(request, socket, head, (admitted) => {
           viewer = admitted;
@@ -127,8 +134,9 @@ export class StreamProxy implements PassedStreams {
       },
       onTooLong: (bytes) =>
         viewer?.close(TOO_BIG, `raftglass can't relay a frame of ${bytes} bytes`),
-      onClose(end) {
+      onClose: (end) => {
         if (viewer === undefined) {
+          this.#reportRefusal(target, end);
           refuseHandshake(socket, NOT_REACHED);
         } else {
           closeAlike(viewer, socket, end);
@@ -143,6 +151,14 @@ export class StreamProxy implements PassedStreams {
       this.#sockets.delete(socket);
       disconnect();
     });
+  }
+
+  /** A browser hides why a handshake failed, so the terminal says that the token is wrong. */
+  #reportRefusal(target: Target, { status, problem }: ConnectionEnd): void {
+    const refusal = `${problem.found} ${problem.advice}`;
+    if (status !== 401 || refusal === target.refusal) return;
+    target.refusal = refusal;
+    this.#say(refusal);
   }
 }
 

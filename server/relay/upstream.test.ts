@@ -100,31 +100,31 @@ describe("the connection to the exporter", () => {
     expect(attempts).toHaveLength(2);
   });
 
-  it("says why it can't be trusted: no connection, no frame, or a silence beyond its pace", () => {
+  it("is not sound without a connection or a frame, or after a silence beyond its pace", () => {
     const { clock, upstream, last } = upstreamOf();
-    expect(upstream.problem()).toContain("not connected");
+    expect(upstream.isSound()).toBe(false);
     last().onOpen(false);
-    expect(upstream.problem()).toContain("has sent nothing yet");
+    expect(upstream.isSound()).toBe(false);
     const send = (details: string): void =>
       last().onText(JSON.stringify({ type: "event", data: { source: "a", target: "b", details } }));
     send("write");
     clock.advance(40_000);
-    expect(upstream.problem()).toBeUndefined();
+    expect(upstream.isSound()).toBe(true);
 
     for (let sent = 0; sent < 12; sent += 1) {
       send("heartbeat");
       clock.advance(1_000);
     }
 
-    expect(upstream.problem()).toBeUndefined();
+    expect(upstream.isSound()).toBe(true);
     expect(upstream.link()).toEqual({ connected: true, quietMs: 1_000, usualPauseMs: 1_000 });
     clock.advance(14_000);
-    expect(upstream.problem()).toBe("The exporter is connected, but has sent nothing for 15.0 s.");
+    expect(upstream.isSound()).toBe(false);
     last().onClose(brokenEnd("gone"));
     expect(upstream.link()).toEqual({ connected: false, quietMs: 15_000, usualPauseMs: 1_000 });
     clock.advance(FIRST_RETRY_MS);
     last().onOpen(false);
-    expect(upstream.problem()).toContain("has sent nothing yet");
+    expect(upstream.isSound()).toBe(false);
   });
 
   it("passes on that a frame was too long, and stays", () => {

@@ -1,5 +1,5 @@
 /** The relay's connections to its exporters: their log events, counters and health. */
-import { duration, instant, formatDuration } from "../../src/core/base/index.ts";
+import { duration, instant } from "../../src/core/base/index.ts";
 import { HeartbeatPace, freshnessOf } from "../../src/core/stream/failure-detector/index.ts";
 import { type Handover, type LinkHandlers, Merger } from "../../src/core/stream/merge/index.ts";
 import { type DecodeResult, decode } from "../../src/core/stream/protocol/index.ts";
@@ -74,17 +74,12 @@ export class Upstream {
     };
   }
 
-  /** Why the stream can't be trusted now, in a sentence; undefined if it can. */
-  problem(): string | undefined {
-    if (!this.isOpen) return "The exporter is not connected; the relay keeps trying.";
+  /** Whether the exporter is connected, has sent something, and keeps to its pace. */
+  isSound(): boolean {
     const quietMs = this.lastFrameAge();
-    if (quietMs === undefined || this.#frames === 0) {
-      return "The exporter is connected, but has sent nothing yet.";
-    }
-    const age = duration(quietMs);
-    return this.#pace.isRegular && freshnessOf(age, this.#pace.usualPause) === "silent"
-      ? `The exporter is connected, but has sent nothing for ${formatDuration(age)}.`
-      : undefined;
+    if (!this.isOpen || quietMs === undefined || this.#frames === 0) return false;
+    const { isRegular, usualPause } = this.#pace;
+    return !isRegular || freshnessOf(duration(quietMs), usualPause) !== "silent";
   }
 
   close(): void {
@@ -247,8 +242,8 @@ export class Upstreams implements RelaySource {
     return { ...this.#watched?.link(), connected: this.isOpen };
   }
 
-  problem(): string | undefined {
-    return this.#watched?.problem();
+  isSound(): boolean {
+    return this.#watched?.isSound() ?? false;
   }
 
   close(): void {

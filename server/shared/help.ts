@@ -39,6 +39,8 @@ Examples:
   raftglass sim --seed 1 --steps 10000   check Raft in a simulation, without a page
 
 Every option is also an environment variable: RAFTGLASS_EXPORT_PORT for --export-port.
+RAFTGLASS_TOKEN fixes the token in the printed link. RAFTGLASS_EXPORTER_TOKEN is sent to the
+exporters that you name.
 
 Exit codes:
   0    done, or stopped by Ctrl-C or SIGTERM
@@ -130,6 +132,7 @@ Exit codes:
 export const STATUS_EXAMPLES = `
 It prints at most 12 lines: what is wrong, the line that shows it, one next step, and what is not
 known. A running cluster is asked through its bridge, with the same options and variables.
+An exporter that needs a token gets it from RAFTGLASS_EXPORTER_TOKEN.
 
 Examples:
   raftglass status etcd-a.log etcd-b.log etcd-c.log
@@ -183,14 +186,14 @@ Exit codes:
 
 export const RELAY_EXAMPLES = `
 The relay is the exporter's one viewer, and an exporter for all others. Beside the stream it
-answers /healthz, /readyz, /metrics and /events.
+answers /metrics and /events, and without the token /healthz and /readyz.
 
 Examples:
-  raftglass relay pfsd-1                              show a pfsd host to everybody on this machine
+  raftglass relay pfsd-1                              show a pfsd host to those with the link
   raftglass relay ws://pfsd-1:10100 --host 0.0.0.0    let others in the network watch, too
   raftglass relay pfsd-1 pfsd-2 pfsd-3                go on with another host if one fails
   raftglass relay pfsd-1 --log-format json            write the log as JSON
-  curl -N http://127.0.0.1:${EXPORT_PORT}/events            the stream, as server-sent events
+  curl -N "http://127.0.0.1:${EXPORT_PORT}/events?token=…"  the stream, as server-sent events
 ${SERVING_EXIT_CODES}`;
 
 export const DEMO_EXAMPLES = `

@@ -1,7 +1,7 @@
 /** The options of every command that listens: its address, and who may connect. */
 import { networkInterfaces } from "node:os";
 import { type Command, Option } from "commander";
-import { type Result, ok } from "../../src/core/base/index.ts";
+import { type Result, TOKEN_PARAMETER, ok } from "../../src/core/base/index.ts";
 import {
   type AccessGuard,
   TOKEN_VARIABLE,
@@ -18,12 +18,8 @@ export interface ListenFlags {
   readonly host: string;
   readonly allowHost: readonly string[];
   readonly allowOrigin: readonly string[];
-  /**
-   * Whether a server that listens beyond loopback requires the token. `--no-token` turns this off.
-   */
+  /** False with `--no-token`. */
   readonly token: boolean;
-  /** Whether a server on loopback requires the token too. */
-  readonly requireToken?: boolean;
   /** Print the addresses as JSON. */
   readonly json?: boolean;
 }
@@ -84,45 +80,54 @@ export function addListenOptions(command: Command): void {
       repeatable("--allow-origin <origin>", "another site whose pages may watch", read.origins),
     )
     .option("--no-token", "admit everyone who reaches --host, without the printed link")
-    .addOption(
-      new Option(
-        "--require-token",
-        "ask for the token on loopback too: keeps out other users",
-      ).conflicts("token"),
-    )
     .option("--json", "print the addresses as one JSON object");
 }
+
+/** Whose data a server has. `invented` is that of a demo, a simulation or the bundled capture. */
+export type DataOwner = "user" | "invented";
 
 /**
  * Creates the access guard for these options. Fails if `chosen`, the user's own token, is invalid.
  */
 export function guardFromFlags(
-  { host, allowHost, allowOrigin, token, requireToken = false }: ListenFlags,
-  chosen: string | undefined = process.env[TOKEN_VARIABLE],
+  { host, allowHost, allowOrigin, token }: ListenFlags,
+  data: DataOwner,
+  chosen: string = process.env[TOKEN_VARIABLE] ?? "",
 ): Result<AccessGuard, string> {
   const allowed = { host, hosts: allowHost, origins: allowOrigin };
-  if ((isLoopbackHost(host) && !requireToken) || !token) return ok(createAccessGuard(allowed));
-  if (chosen === undefined || chosen === "") {
-    return ok(createAccessGuard({ ...allowed, token: randomToken() }));
+  if (chosen !== "") {
+    const given = parseToken(chosen);
+    if (!given.ok) return given;
+    return ok(createAccessGuard({ ...allowed, token: given.value, tokenIsKnown: true }));
   }
-  const given = parseToken(chosen);
-  if (!given.ok) return given;
-  return ok(createAccessGuard({ ...allowed, token: given.value, tokenIsKnown: true }));
+
+  const isOpen = !token || (data === "invented" && isLoopbackHost(host));
+  return ok(createAccessGuard(isOpen ? allowed : { ...allowed, token: randomToken() }));
 }
 
 /** At most this many of the machine's addresses are printed. */
 const ADDRESSES = 4;
 
-/** Prints who can watch `address`. It prints nothing for the default: loopback without a token. */
-export function reportAccess(host: string, guard: AccessGuard, address: string, io: Io): void {
-  if (isLoopbackHost(host) && guard.token === undefined) return;
+/** Prints who can watch `address`, unless opening the printed link is all that there is to know. */
+export function reportAccess(
+  { host, token }: ListenFlags,
+  guard: AccessGuard,
+  address: string,
+  io: Io,
+): void {
   if (guard.token === undefined) {
-    io.err(`Warning: everyone who can reach ${host} can watch, because of --no-token.`);
+    if (!token) io.err(`Warning: everyone who can reach ${host} can watch, because of --no-token.`);
     return;
   }
 
-  const secret = guard.linkTo(address) === address ? TOKEN_VARIABLE : "the printed link";
-  io.err(`Only those who know the token can watch: it is in ${secret}.`);
+  if (guard.linkTo(address) === address) {
+    if (!token) io.err(`--no-token is ignored, because ${TOKEN_VARIABLE} is set.`);
+    const suffix = `${address.includes("?") ? "&" : "?"}${TOKEN_PARAMETER}=`;
+    io.err(`Append ${suffix} and the value of ${TOKEN_VARIABLE} to the link.`);
+  } else if (!isLoopbackHost(host)) {
+    io.err("Only those who know the token can watch: it is in the printed link.");
+  }
+
   if (!isWildcard(host)) return;
 
   const all = Object.values(networkInterfaces()).flatMap((found) => found ?? []);

@@ -1,7 +1,7 @@
 /** Parses the values of options. Each returns a usable value, or throws a sentence for the user. */
 import { InvalidArgumentError } from "commander";
 import { parseAddresses } from "../../src/core/base/index.ts";
-import { exporterUrl, hostInUrl } from "../http/address.ts";
+import { HOST, exporterUrl, hostInUrl } from "../http/address.ts";
 
 export function port(text: string): number {
   const number = /^[0-9]{1,5}$/.test(text) ? Number(text) : NaN;
@@ -16,6 +16,18 @@ export function host(text: string): string {
     return name;
   }
   throw new InvalidArgumentError("Write a host name or an address, without a port.");
+}
+
+export interface HostAndPort {
+  readonly host: string;
+  readonly port: number;
+}
+
+/** Parses `PORT` or `HOST:PORT`. A port alone is one on loopback. */
+export function hostAndPort(text: string): HostAndPort {
+  const colon = text.lastIndexOf(":");
+  if (colon === -1) return { host: HOST, port: port(text) };
+  return { host: host(text.slice(0, colon)), port: port(text.slice(colon + 1)) };
 }
 
 /**

@@ -13,6 +13,7 @@ import { HelpDialog, type HelpScreen } from "../app/help/HelpDialog.tsx";
 import { useSequenceSettings } from "../app/sequence/index.ts";
 import { StartPage } from "../app/start/index.ts";
 import { lazyPart } from "../app/ui/lazy-part.tsx";
+import { LinkRequest } from "../app/access/LinkRequest.tsx";
 import { DropTarget } from "../app/files/DropTarget.tsx";
 import { OpeningNotice } from "../app/files/LoadingBar.tsx";
 
@@ -94,6 +95,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
       {isListingLessons && <LessonList />}
       {isHelpOpen && <HelpDialog screen={helpScreen} onClose={() => setHelpOpen(false)} />}
       {isSharing && (screen === "lesson" || screen === "playground") && <ClassroomShare />}
+      <LinkRequest />
       <DropTarget />
       <OpeningNotice />
       {panes !== undefined && <SideBySide panes={panes} />}

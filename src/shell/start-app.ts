@@ -1,45 +1,42 @@
-/** Creates the app in the browser, from the page's address and what its server wrote into it. */
+/** Creates the app in the browser, from the page's address and what its server tells it. */
 import { type RunningApp, createApp } from "./create-app.ts";
 import { captureOf, hasCapture } from "../app/capture/capture.ts";
-import { createBrowserEnvironment } from "../app/sources/index.ts";
+import {
+  createBrowserEnvironment,
+  isServedFile,
+  meetServer,
+  serverAccess,
+  serverFacts,
+} from "../app/sources/index.ts";
 import {
   SAMPLE_ELECTION,
   SAMPLE_PARTITION,
   announcesAlarms,
   createPreferences,
   asksForRecording,
-  daemonExporters,
   readAddress,
   readMetaTag,
   readStored,
   setHash,
   showAddress,
-  updateAddress,
+  takeLinkToken,
+  tokenStorage,
   withSavedPlace,
   withSource,
   withoutAliases,
   writeStored,
 } from "../app/browser/index.ts";
+import { watchAccess } from "../app/access/watch-access.ts";
 import { publishProbe } from "./probe.ts";
 import { ScreenNavigator } from "./screens.ts";
 import { setUpPage } from "./set-up-page.ts";
-
-/** The exporters that the page's server names. */
-function readServedExporter(): string | undefined {
-  const named = readMetaTag("raftglass-exporter");
-  if (readMetaTag("raftglass-daemon") === undefined) return named;
-  const exporters = daemonExporters(named, window.location.href);
-  // The daemon has put the token into a cookie, and links to this page must not carry it.
-  updateAddress({ token: undefined });
-  return exporters;
-}
 
 /**
  * Applies what the server or a classroom file wants to open to an empty address. A redirect
  * wouldn't do, because the server can't see a lesson or a run after `#`.
  */
 function completeAddress(savedPlace: string | undefined): void {
-  const servedQuery = readMetaTag("raftglass-query");
+  const servedQuery = serverFacts().query;
   if (servedQuery !== undefined && window.location.search + window.location.hash === "") {
     showAddress(servedQuery);
   }
@@ -47,9 +44,11 @@ function completeAddress(savedPlace: string | undefined): void {
 }
 
 /** Creates the store, and opens the source that the page was asked to show. */
-export function startApp(): RunningApp {
-  const servedExporter = readServedExporter();
+export async function startApp(): Promise<RunningApp> {
   const savedPlace = readMetaTag("raftglass-classroom");
+  if (savedPlace === undefined) await meetServer(takeLinkToken(), tokenStorage());
+
+  const { exporter: servedExporter, isDirect = false } = serverFacts();
   completeAddress(savedPlace);
 
   // A classroom file lies on somebody else's site, where `?url=` or `?host=` has its own meaning.
@@ -57,6 +56,15 @@ export function startApp(): RunningApp {
 
   const address = readAddress();
   const namesSample = address.election === SAMPLE_ELECTION || address.sample === SAMPLE_PARTITION;
+  const lesson = address.lesson ?? address.lecture[0];
+
+  // Lessons, links that hold a recording, and other exporters open without the server's token.
+  const namesSource =
+    namesSample ||
+    asksForRecording(address) ||
+    (address.exporter ?? address.run ?? lesson ?? address.exercise) !== undefined;
+  const namesServedFile = address.recordings.some((url) => isServedFile(url, document.baseURI));
+  const needsLink = serverAccess.getState().isRefused && (namesServedFile || !namesSource);
 
   const app = createApp({
     environment: createBrowserEnvironment(() => !announcesAlarms()),
@@ -64,9 +72,7 @@ export function startApp(): RunningApp {
     visit: {
       requestedExporter: address.exporter,
       servedExporter,
-      isDirect:
-        readMetaTag("raftglass-direct") !== undefined &&
-        servedExporter === readMetaTag("raftglass-exporter"),
+      isDirect,
       fetchSite: readMetaTag("raftglass-opened"),
       referrer: document.referrer,
       ownOrigin: window.location.origin,
@@ -84,15 +90,15 @@ export function startApp(): RunningApp {
       return address.isEmbedded ? undefined : reopen;
     },
     capacity: Number(readStored("memory")),
-    recording: asksForRecording(address) ? window.location.href : undefined,
+    recording: asksForRecording(address) && !needsLink ? window.location.href : undefined,
     opensLater: namesSample,
     run: address.run,
-    lesson: address.lesson ?? address.lecture[0],
+    lesson,
     exercise: address.exercise,
     setRunInAddress(text) {
-      const { lesson, exercise } = app.store.getState();
+      const { lesson: open, exercise } = app.store.getState();
       // In a lesson the address names the step, which already determines the run.
-      if (lesson === undefined) setHash({ run: text, exercise });
+      if (open === undefined) setHash({ run: text, exercise });
     },
     goHome(): boolean {
       if (savedPlace === undefined) return screens.goHome();
@@ -108,6 +114,7 @@ export function startApp(): RunningApp {
     window.location.hash !== "" || address.lecture.length > 0 || namesSample || address.election;
   if (savedPlace !== undefined && !hasPlace) void app.actions.openPlayground();
 
+  watchAccess(app, needsLink);
   publishProbe(app);
   setUpPage(app);
   return app;

@@ -1,4 +1,5 @@
 // Serves the page. It is a single file, so it keeps working when the member that served it dies.
+// Anybody can get that file, so it names no member. The page asks for those with the token.
 
 package exportapi
 
@@ -7,6 +8,7 @@ import (
 	"compress/flate"
 	"encoding/base64"
 	"encoding/binary"
+	"encoding/json"
 	"fmt"
 	"hash/crc32"
 	"html"
@@ -50,15 +52,7 @@ func (e *Exporter) servePage(w http.ResponseWriter, r *http.Request) {
 	}
 	head := ""
 	if path == "/" {
-		head = `<!doctype html><html lang="en"><head>` +
-			meta("raftglass-exporter", strings.Join(e.exportersFor(r), ",")) + meta("raftglass-daemon", e.node.System)
-		if !isProxied(r) { // The page may then connect to members that join later.
-			head += meta("raftglass-direct", "true")
-		}
-		if e.token != "" {
-			w.Header().Set("Cache-Control", "no-store")
-			http.SetCookie(w, e.tokenCookie(r))
-		}
+		head = `<!doctype html><html lang="en"><head>` + meta("raftglass-server", "daemon")
 		if site := r.Header.Get("Sec-Fetch-Site"); site != "" {
 			head += meta("raftglass-opened", site)
 		}
@@ -81,14 +75,29 @@ func (e *Exporter) servePage(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
+// asksForFacts tells whether the page wants to know what it should show.
+func asksForFacts(r *http.Request) bool {
+	return strings.TrimSuffix(r.URL.Path, "index.html") == "/" && r.URL.RawQuery == "facts"
+}
+
+// serveFacts answers with the fields of ServerFacts, in Raftglass's src/core/base/server-facts.ts.
+func (e *Exporter) serveFacts(w http.ResponseWriter, r *http.Request) {
+	w.Header().Set("Content-Type", "application/json")
+	w.Header().Set("Cache-Control", "no-store")
+	w.Header().Set("X-Content-Type-Options", "nosniff")
+	json.NewEncoder(w).Encode(map[string]interface{}{
+		"exporter":   strings.Join(e.exportersFor(r), ","),
+		"isOwn":      true,
+		"isDirect":   !isProxied(r),
+		"needsToken": e.token != "",
+	})
+}
+
 // exportersFor lists this exporter, and its peers unless they would lead around a proxy.
 func (e *Exporter) exportersFor(r *http.Request) []string {
 	urls := []string{"ws" + strings.TrimPrefix(pageOrigin(r), "http") + "/"}
 	if !isProxied(r) {
 		urls = append(urls, e.awaitDirectory().exporters...)
-	}
-	for i := 0; e.token != "" && i < len(urls); i++ {
-		urls[i] += "?token=" + e.token
 	}
 	return urls
 }

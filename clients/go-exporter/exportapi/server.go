@@ -66,20 +66,23 @@ func (e *Exporter) handle(w http.ResponseWriter, r *http.Request) {
 	if !isSocket {
 		origin = pageOrigin(r)
 	}
+	isPageFile := !isSocket && !asksForFacts(r)
 	switch {
 	case r.Method != http.MethodGet && r.Method != http.MethodHead:
 		w.Header().Set("Allow", "GET, HEAD")
 		http.Error(w, "Only GET and HEAD are supported.", http.StatusMethodNotAllowed)
 	case !hostAndPort.MatchString(r.Host):
 		http.Error(w, "The Host header is not a host.", http.StatusBadRequest)
-	case !e.isAuthorized(r):
+	case !isPageFile && !e.isAuthorized(r):
 		w.Header().Set("WWW-Authenticate", `Bearer realm="raftglass"`)
-		http.Error(w, "This exporter needs its token. Add ?token=… to the address.", http.StatusUnauthorized)
+		http.Error(w, "This exporter needs its token.", http.StatusUnauthorized)
 	case origin != "" && !e.admitsOrigin(origin, r.Host):
 		http.Error(w, fmt.Sprintf("Pages from %q may not watch this cluster. Use a member's IP address, or allow "+
 			"that origin on every member (pfsd: -export-allow-origin; Go: AllowOrigins).", origin), http.StatusForbidden)
-	case !isSocket:
+	case isPageFile:
 		e.servePage(w, r)
+	case !isSocket:
+		e.serveFacts(w, r)
 	case r.URL.Path == reportsPath:
 		e.upgrade(w, r, func(ctx context.Context, send func([][]byte) error) error {
 			return e.ServeReports(ctx, func(report []byte) error {

@@ -51,11 +51,16 @@ func await(t *testing.T, socket *websocket.Conn, part string) (text string) {
 }
 
 func get(t *testing.T, e *Exporter, host string, headers http.Header) (int, string) {
-	request, _ := http.NewRequest("GET", "http://"+e.Address()+"/", nil)
+	return getPath(t, e, "/", host, headers)
+}
+
+func getPath(t *testing.T, e *Exporter, path, host string, headers http.Header) (int, string) {
+	request, _ := http.NewRequest("GET", "http://"+e.Address()+path, nil)
 	request.Host, request.Header = host, headers
 	response, err := new(http.Transport).RoundTrip(request)
 	expect(t, err, nil)
 	defer response.Body.Close()
+	expect(t, len(response.Cookies()), 0)
 	body, err := ioutil.ReadAll(response.Body)
 	expect(t, err, nil)
 	return response.StatusCode, string(body)
@@ -160,16 +165,18 @@ func TestOrigins(t *testing.T) {
 	}
 }
 
-func TestThePageNamesItsExporterAndStrangersAreRefused(t *testing.T) {
+func TestThePageLearnsItsExporterAndStrangersAreRefused(t *testing.T) {
 	e, _ := startAlone(t, func() {})
 	_, unpacked := get(t, e, "pfsd-host:10100", http.Header{})
 	_, plain := get(t, e, "pfsd-host:10100", http.Header{"Accept-Encoding": {"identity"}})
 	expect(t, unpacked == plain, true)
-	expect(t, strings.Contains(plain, `<meta name="raftglass-exporter" content="ws://pfsd-host:10100/" />`), true)
-	_, proxied := get(t, e, "pfsd-host:10100", http.Header{"X-Forwarded-For": {"127.0.0.1"}})
-	expect(t, strings.Contains(plain, `<meta name="raftglass-direct"`), true)
-	expect(t, strings.Contains(proxied, `<meta name="raftglass-direct"`), false)
+	_, facts := getPath(t, e, "/?facts", "pfsd-host:10100", http.Header{})
+	expect(t, facts, `{"exporter":"ws://pfsd-host:10100/","isDirect":true,"isOwn":true,"needsToken":false}`+"\n")
+	_, proxied := getPath(t, e, "/?facts", "pfsd-host:10100", http.Header{"X-Forwarded-For": {"127.0.0.1"}})
+	expect(t, strings.Contains(proxied, `"isDirect":false`), true)
 	status, _ := get(t, e, "rebound.example.org", http.Header{})
+	expect(t, status, http.StatusForbidden)
+	status, _ = getPath(t, e, "/?facts", "rebound.example.org", http.Header{})
 	expect(t, status, http.StatusForbidden)
 	status, _ = get(t, e, "localhost", http.Header{"Upgrade": {"websocket"}, "Origin": {"https://example.org"}})
 	expect(t, status, http.StatusForbidden)
@@ -205,7 +212,7 @@ func TestCloseFreesThePort(t *testing.T) {
 	listener.Close()
 }
 
-func TestTheTokenGuardsPageStreamAndReports(t *testing.T) {
+func TestTheTokenGuardsFactsStreamAndReports(t *testing.T) {
 	const token = "0123456789abcdef"
 	file := t.TempDir() + "/token"
 	start := func() (*Exporter, error) {
@@ -227,12 +234,21 @@ func TestTheTokenGuardsPageStreamAndReports(t *testing.T) {
 			expect(t, err == nil, opens)
 		}
 	}
-	status, _ := get(t, e, "localhost", http.Header{})
-	expect(t, status, http.StatusUnauthorized)
-	for _, headers := range []http.Header{{"Authorization": {"Bearer " + token}}, {"Cookie": {"raftglass-1=" + token}}} {
-		_, page := get(t, e, "localhost", headers)
-		expect(t, strings.Contains(page, "ws://localhost/?token="+token), true)
+	bearer, cookie := http.Header{"Authorization": {"Bearer " + token}}, "raftglass-1="+token
+	for _, headers := range []http.Header{{}, {"Cookie": {cookie}}} {
+		status, _ := getPath(t, e, "/?facts", "localhost", headers)
+		expect(t, status, http.StatusUnauthorized)
 	}
+	status, _ := get(t, e, "localhost", http.Header{"Upgrade": {"websocket"}, "Cookie": {cookie}})
+	expect(t, status, http.StatusUnauthorized)
+	_, facts := getPath(t, e, "/?facts", "localhost", bearer)
+	expect(t, facts, `{"exporter":"ws://localhost/","isDirect":true,"isOwn":true,"needsToken":true}`+"\n")
+
+	// The page is the same for everybody, so it holds neither the token nor an address.
+	status, page := get(t, e, "localhost", http.Header{})
+	expect(t, status, http.StatusOK)
+	_, ownersPage := getPath(t, e, "/?token="+token, e.Address(), bearer)
+	expect(t, page == ownersPage, true)
 }
 
 func TestATokenFileMayHaveAByteOrderMark(t *testing.T) {

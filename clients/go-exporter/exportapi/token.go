@@ -10,14 +10,11 @@ import (
 	"errors"
 	"fmt"
 	"io/ioutil"
-	"net"
 	"net/http"
 	"regexp"
 	"strings"
 	"unicode/utf16"
 )
-
-const cookiePrefix = "raftglass-"
 
 var validToken = regexp.MustCompile(`^[A-Za-z0-9_-]{16,128}$`)
 
@@ -57,6 +54,7 @@ func decodeText(data []byte) string {
 	return string(utf16.Decode(units))
 }
 
+// isAuthorized takes no cookie, which browsers would send to every other port of the host.
 func (e *Exporter) isAuthorized(r *http.Request) bool {
 	if e.token == "" {
 		return true
@@ -65,11 +63,6 @@ func (e *Exporter) isAuthorized(r *http.Request) bool {
 	if words := strings.Fields(r.Header.Get("Authorization")); len(words) == 2 && strings.EqualFold(words[0], "bearer") {
 		carried = append(carried, words[1])
 	}
-	for _, cookie := range r.Cookies() {
-		if strings.HasPrefix(cookie.Name, cookiePrefix) {
-			carried = append(carried, cookie.Value)
-		}
-	}
 	wanted := sha256.Sum256([]byte(e.token))
 	for _, text := range carried {
 		if sum := sha256.Sum256([]byte(text)); subtle.ConstantTimeCompare(sum[:], wanted[:]) == 1 {
@@ -77,12 +70,4 @@ func (e *Exporter) isAuthorized(r *http.Request) bool {
 		}
 	}
 	return false
-}
-
-// The page takes the token out of its address, so a reload needs this cookie. It names no path,
-// which confines it to a proxy's sub-path.
-func (e *Exporter) tokenCookie(r *http.Request) *http.Cookie {
-	_, port, _ := net.SplitHostPort(e.address)
-	return &http.Cookie{Name: cookiePrefix + port, Value: e.token, HttpOnly: true,
-		SameSite: http.SameSiteLaxMode, Secure: strings.HasPrefix(pageOrigin(r), "https:")}
 }

@@ -2,9 +2,10 @@
 import { appendFileSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { OPENED_PATH } from "../../../src/core/base/index.ts";
 import { STORED_BYTES } from "../../recording/piped-input.ts";
 
-export const COPIES_PATH = "/opened/1/";
+export const COPIES_PATH = `${OPENED_PATH}1/`;
 
 export class LogCopies {
   /** The path of each copy, keyed by its URL path on the page's server. */

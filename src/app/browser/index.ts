@@ -16,7 +16,7 @@ export {
 export { trackScreenHistory, showAddress } from "./screen-history.ts";
 export { type Preferences, announcesAlarms, createPreferences } from "./preferences.ts";
 export { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";
-export { daemonExporters } from "./daemon-exporters.ts";
+export { takeLinkToken, tokenStorage } from "./stored-token.ts";
 export { withoutAliases } from "./exporter-aliases.ts";
 export { readMetaTag } from "../sources/meta-tag.ts";
 export { describeFailure, reportFailure } from "./failure.ts";

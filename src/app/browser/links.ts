@@ -1,4 +1,5 @@
 /** Builds links to recordings, simulation runs and lectures. */
+import { serverFacts } from "../sources/index.ts";
 import {
   LECTURE_RUN,
   type Parameter,
@@ -91,7 +92,7 @@ export function addressOfRun(runText: string): string {
  * Undefined if the server follows no log, or if the page is connected to another exporter.
  */
 export function addressOfLogLine(file: string, line: number): string | undefined {
-  const path = document.querySelector<HTMLMetaElement>('meta[name="raftglass-log"]')?.content;
+  const path = serverFacts().log;
   if (path === undefined || readAddress().exporter !== undefined) return undefined;
   const address = new URL(".", document.baseURI);
   // A path that ends with a slash serves several logs, so the file's name is appended.

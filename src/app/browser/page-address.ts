@@ -54,6 +54,7 @@ export function readAddress(href = window.location.href) {
 
   return {
     exporter: parameter("exporter"),
+    token: parameter("token"),
     /** The URLs of the files to open together. */
     recordings: searchParams.getAll("recording" satisfies Parameter).filter((url) => url !== ""),
     /** The log line to open at, counted from 1. */
@@ -187,8 +188,7 @@ export function withSource(
   exporter: string | undefined,
   served: string | undefined,
 ): string {
-  const isServed =
-    withoutToken(joinAddresses(exportersIn(served))) === withoutToken(exporter ?? "");
+  const isServed = joinAddresses(exportersIn(served)) === withoutToken(exporter ?? "");
 
   const address = new URL(
     withParameters(href, {

@@ -32,6 +32,9 @@ const STORAGE = {
   lessons: "localStorage",
   /** The exercises that the viewer has solved. */
   exercises: "localStorage",
+  /** The tokens of the servers that have served this page; a frame's last only as long as the tab. */
+  tokens: "localStorage",
+  "tokens.frame": "sessionStorage",
   /**
    * The URL that the viewer last agreed to open in this tab, and the same for the second recording
    * of a side-by-side comparison.

@@ -1,6 +1,6 @@
 /** The buttons that only the page of `raftglass demo` has. */
-import { readAddress, readMetaTag } from "../browser/index.ts";
-import { hostAndPort } from "../sources/index.ts";
+import { readAddress } from "../browser/index.ts";
+import { hostAndPort, serverFacts } from "../sources/index.ts";
 import type { AppState } from "../store/index.ts";
 import { isDemo, sourceTitle } from "../store/session-title.ts";
 import { OverflowButton } from "../ui/OverflowButton.tsx";
@@ -10,17 +10,17 @@ import { ActionButtons } from "./ActionButtons.tsx";
 
 /**
  * Whether the page shows the demo that its own server runs. Any stream can claim to be a demo, so
- * its address must also match the one in the page's meta tag.
+ * its address must also match the one that the server has named.
  */
 function showsServedDemo(state: AppState): boolean {
   // The buttons take their room before the first message, so that the page doesn't jump.
   const mayBeDemo = isDemo(state) || state.cluster.nodes.size === 0;
-  return mayBeDemo && sourceTitle(state) === hostAndPort(readMetaTag("raftglass-exporter") ?? "");
+  return mayBeDemo && sourceTitle(state) === hostAndPort(serverFacts().exporter ?? "");
 }
 
 /** The URL path to which the demo's buttons post their actions; undefined if they are not shown. */
 function useActionsPath(): string | undefined {
-  const path = readMetaTag("raftglass-demo");
+  const path = serverFacts().demo;
   const isShown = useAppStore((state) => path !== undefined && showsServedDemo(state));
   return isShown && !readAddress().isEmbedded ? path : undefined;
 }
@@ -56,7 +56,7 @@ function focusActions(event: { preventDefault(): void }): void {
  */
 export function LocalExporterOffer() {
   const actions = useActions();
-  const port = readMetaTag("raftglass-offered-port");
+  const port = serverFacts().offeredPort;
   const address = `${window.location.hostname}:${port}`;
   const isShown = useAppStore(sourceTitle) === address;
   if (port === undefined || isShown) return null;

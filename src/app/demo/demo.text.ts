@@ -40,7 +40,7 @@ export const demoText = {
   },
   theLeader: "the leader",
   unreachable: "The demo doesn't answer. Is it still running?",
-  watch: (port: string) => `Watch port ${port}`,
+  watch: (port: number) => `Watch port ${port}`,
   taken: (address: string) =>
     `This is a demo. Another program listens on ${address}, perhaps your cluster's exporter.`,
 };

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useLayoutEffect, useRef, useState } from "react";
 import { START } from "../../core/base/index.ts";
 import type { DemoChoices, DemoCommand } from "../../core/stream/protocol/index.ts";
+import { fetchFromServer } from "../sources/index.ts";
 import type { AppState, DemoRemote } from "../store/index.ts";
 import { useAppStore, usePage, useSampled } from "../ui/page/index.ts";
 import { demoText } from "./demo.text.ts";
@@ -46,8 +47,8 @@ export function useDemoRemote(path: string): DemoRemote | undefined {
       const request = async (): Promise<void> => {
         const at = store.getState().session?.liveTime() ?? START;
         const response = await (command
-          ? fetch(path + routeOf(command), { method: "POST" })
-          : fetch(path));
+          ? fetchFromServer(path + routeOf(command), { method: "POST" })
+          : fetchFromServer(path));
         if (!response.ok && response.status !== CONFLICT) return complain(await response.text());
 
         const { sentence, ...next } = (await response.json()) as DemoChoices;

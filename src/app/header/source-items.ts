@@ -1,7 +1,6 @@
 /** The menu items of the source: choose another one, or leave it. */
 import { displayText, splitAddresses } from "../../core/base/index.ts";
-import { readMetaTag } from "../browser/index.ts";
-import { hostAndPort } from "../sources/index.ts";
+import { hostAndPort, serverFacts } from "../sources/index.ts";
 import type { Actions, AppState } from "../store/index.ts";
 import { headerText } from "./header.text.ts";
 import type { MenuGroup } from "../ui/MenuList.tsx";
@@ -35,8 +34,8 @@ export function sourceGroups(
   const { recent, session } = state;
   const open = session?.name.type === "live" ? hostAndPort(session.name.url) : undefined;
   const hostsIn = (list: string): string[] => splitAddresses(list).map(hostAndPort);
-  const demo =
-    readMetaTag("raftglass-demo") === undefined ? undefined : readMetaTag("raftglass-exporter");
+  const served = serverFacts();
+  const demo = served.demo === undefined ? undefined : served.exporter;
   const demoHost = demo && hostAndPort(demo);
 
   const demoItems =

@@ -3,13 +3,13 @@
  * too long for a link.
  */
 import { useEffect, useEffectEvent, useRef, useState } from "react";
-import { isLoopbackUrl } from "../sources/index.ts";
+import { isLoopbackUrl, serverFacts } from "../sources/index.ts";
 import { shareText } from "./export.text.ts";
 import { copyText } from "../ui/copy-text.ts";
 import { copyLater } from "./copy-later.ts";
 import { usePage, useAppStore, useSampled } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
-import { daemonExporters, readMetaTag, withParameters } from "../browser/index.ts";
+import { readMetaTag, withParameters } from "../browser/index.ts";
 import { withEachRun, withRun } from "../browser/links.ts";
 import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
 import { captureOf } from "../capture/capture.ts";
@@ -92,29 +92,27 @@ export function CopyLink(props: {
   );
 }
 
-function whoCanOpen({ href, needsToken, isDown }: LinkPage): string {
-  const { host, origin, pathname } = new URL(href);
+function whoCanOpen({ href, isDown }: LinkPage): string {
+  const { host } = new URL(href);
   if (isDown) return text.isDown(host);
-  if (needsToken) return text.needsToken(`${origin}${pathname}`);
   return isLoopbackUrl(href) ? text.isLocal : text.needsPage(host);
 }
 
 /** Returns the page that a link will open. It follows the live connection, even in the past. */
 function useLinkPage(): LinkPage {
   const href = useSampled((state) => linkPageOf(state).href);
-  const needsToken = useSampled((state) => linkPageOf(state).needsToken);
   const isDown = useSampled((state) => linkPageOf(state).isDown);
-  return { href, needsToken, isDown };
+  return { href, isDown };
 }
 
 function linkPageOf(state: AppState): LinkPage {
   const { href } = window.location;
-  const isOfDaemon = readMetaTag("raftglass-daemon") !== undefined;
+  const isOfDaemon = readMetaTag("raftglass-server") === "daemon";
   const observer = state.session?.journal.observer;
 
   return linkPage({
     href,
-    served: isOfDaemon ? daemonExporters(readMetaTag("raftglass-exporter"), href) : undefined,
+    served: isOfDaemon ? serverFacts().exporter : undefined,
     watched: watchedUrl(state),
     listed: observer?.cluster.origin?.exporters ?? [],
     isConnected: observer?.status?.type === "open",

@@ -30,9 +30,6 @@ export const shareText = {
     isLocal: "This link points to your own computer. For others, save the replay file.",
     needsPage: (host: string) =>
       `The link opens for anyone who can reach ${host}. For others, save the replay file.`,
-    needsToken: (page: string) =>
-      `The reader needs the token, which is not in the link: they open ${page}?token=… once, ` +
-      "and then the link. For others, save the replay file.",
     isDown: (host: string) =>
       `The link opens only once ${host} answers again. Until then, save the replay file.`,
     holds: "Link and replay file contain names, addresses and messages.",

@@ -2,19 +2,18 @@
  * Chooses which server's page a shared link opens. The daemon that served this page may have died,
  * so the link points to the member that is being watched now.
  */
-import { exportersIn, withoutToken } from "../sources/index.ts";
+import { exportersIn } from "../sources/index.ts";
 
 export interface LinkPage {
-  /** The page's URL. It holds a token only if this page's own URL does. */
+  /** The page's URL, which anybody can open without a token. */
   readonly href: string;
-  readonly needsToken: boolean;
   /** Whether that page is unreachable now: its daemon doesn't answer, nor does any other member. */
   readonly isDown: boolean;
 }
 
 export interface LinkFacts {
   readonly href: string;
-  /** If a daemon served the page: its exporter and those of its peers, with their token. */
+  /** If a daemon served the page: its exporter and those of its peers. */
   readonly served: string | undefined;
   /** The exporter in view, if the source is live. */
   readonly watched: string | undefined;
@@ -26,16 +25,14 @@ export interface LinkFacts {
 }
 
 export function linkPage({ href, served, watched, listed, isConnected }: LinkFacts): LinkPage {
-  const exporters = exportersIn(served);
-  const needsToken = exporters.some((url) => url !== withoutToken(url));
-  const members = exporters.map(withoutToken);
+  const members = exportersIn(served);
   const isSameCluster = listed.some((url) => members.includes(url));
   const isMember =
     watched !== undefined &&
     (members.includes(watched) || (isSameCluster && listed.includes(watched)));
 
   // Keep the current URL unless the watched exporter is a member: only members serve the page.
-  if (!isMember) return { href, needsToken, isDown: false };
+  if (!isMember) return { href, isDown: false };
   const page = watched === members[0] ? href : watched.replace(/^ws/, "http");
-  return { href: page, needsToken, isDown: !isConnected };
+  return { href: page, isDown: !isConnected };
 }

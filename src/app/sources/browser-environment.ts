@@ -2,7 +2,6 @@
 import { DELAY_TICK_MS, OwnDelay, splitAddresses } from "../../core/base/index.ts";
 import { binaryFrameText } from "../../core/stream/protocol/index.ts";
 import { type PageAccess, withPast } from "../../core/stream/relay/index.ts";
-import { readMetaTag } from "./meta-tag.ts";
 import { validExporters } from "./address.ts";
 import type { PageLocation, AddressSpace } from "./address-space.ts";
 import {
@@ -17,6 +16,13 @@ import {
   type SocketHandlers,
   binaryFrameError,
 } from "./environment.ts";
+import {
+  addPeers,
+  fetchFromServer,
+  onSocketFailed,
+  serverFacts,
+  withServerToken,
+} from "./own-server.ts";
 import type { Close } from "./source.ts";
 import { RelayedSocket } from "./relayed-socket.ts";
 
@@ -34,6 +40,7 @@ export function createBrowserEnvironment(mayPause = (): boolean => true): Browse
     measureDelay,
     openSocket,
     findProxy,
+    addPeers,
     isOnline: () => navigator.onLine,
     isHidden: () => document.visibilityState === "hidden" && mayPause(),
     on,
@@ -159,7 +166,7 @@ function openSocket(address: string, handlers: SocketHandlers, memory: RelayMemo
 
 /** Opens a WebSocket, and returns the function that closes it. Throws if the URL is blocked. */
 function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[] = []): Close {
-  const socket = new WebSocket(url, protocols);
+  const socket = new WebSocket(withServerToken(url), protocols);
   socket.binaryType = "arraybuffer";
   const listening = new AbortController();
   const { signal } = listening;
@@ -188,6 +195,7 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
   const onError = (): void => {
     if (isOpen) return;
     listening.abort();
+    onSocketFailed(url);
     handlers.onClose(BROKEN);
   };
 
@@ -206,26 +214,24 @@ function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[
   };
 }
 
-/**
- * The page's server is a proxy for the exporters on its command line. Two meta tags list those, and
- * their paths on the server, in the same order.
- */
+/** The page's server is a proxy for the exporters on its command line. */
 function findProxy(url: string): StreamProxy | undefined {
-  const served = splitAddresses(readMetaTag("raftglass-exporter") ?? "");
-  const index = served.findIndex((address) => validExporters([address]).includes(url));
-  const path = readMetaTag("raftglass-through")?.split(" ")[index];
-  if (path === undefined) return undefined;
+  const { exporter = "", through } = serverFacts();
+  const served = splitAddresses(exporter);
+  const passed = through?.[served.findIndex((address) => validExporters([address]).includes(url))];
+  if (passed === undefined) return undefined;
 
-  const { href } = new URL(path, location.href);
+  const { href } = new URL(passed.path, location.href);
   const socketUrl = href.replace(/^http/, "ws");
 
   const ask = async (signal: AbortSignal): Promise<PageAccess> => {
-    const response = await fetch(href, { method: "POST", signal });
+    const response = await fetchFromServer(href, { method: "POST", signal });
     const access = (await response.text()).trim();
     return access === "direct" || access === "through" ? access : "none";
   };
 
   return {
+    isOnlyWay: passed.isOnlyWay,
     ask: (answer) => askWithTimeout(ask, "none", answer),
     open: (handlers, asksPast) =>
       openWebSocket(asksPast ? withPast(socketUrl) : socketUrl, handlers),

@@ -55,6 +55,8 @@ export type EnvironmentChange = "online" | "offline" | "visible" | "hidden";
 
 /** The way to one exporter through the command that serves the page. */
 export interface StreamProxy {
+  /** Only the command has the exporter's token. */
+  readonly isOnlyWay?: boolean;
   /** Asks the command to test the exporter. Answers within `PROBE_MS`. */
   ask(answer: (access: PageAccess) => void): Close;
   open(handlers: SocketHandlers, asksPast: boolean): Close;
@@ -85,6 +87,8 @@ export interface BrowserEnvironment {
   openSocket(url: string, handlers: SocketHandlers, memory: RelayMemory): Close;
   /** Undefined unless the exporter is on the command line of the page's server. */
   findProxy?(url: string): StreamProxy | undefined;
+  /** Names further members of the daemon that served the page. They share its token. */
+  addPeers?(urls: readonly string[]): void;
   isOnline(): boolean;
   /** The page is hidden and has no background work. */
   isHidden(): boolean;

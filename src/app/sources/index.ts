@@ -12,6 +12,16 @@ export { createBrowserEnvironment } from "./browser-environment.ts";
 export type { BrowserEnvironment } from "./environment.ts";
 export { ClusterConnection } from "./cluster-source.ts";
 export { liveSource } from "./live.ts";
+export {
+  type TokenStorage,
+  admitToken,
+  fetchFromServer,
+  isServedFile,
+  meetServer,
+  recheckToken,
+  serverAccess,
+  serverFacts,
+} from "./own-server.ts";
 export { hasPast, sourceWithPast } from "./source-with-past.ts";
 export type {
   BlockedReason,

@@ -71,7 +71,7 @@ class LiveConnection {
       asksPast,
       proxy,
       relay: new URL(url).searchParams.has(RELAY_PARAMETER) ? { isRelay: true } : {},
-      isProxied: false,
+      isProxied: proxy?.isOnlyWay === true,
       acceptsQuery: false,
       wasClosedAtOnce: false,
     };

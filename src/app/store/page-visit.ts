@@ -1,12 +1,6 @@
 /** Decides what the page does when it is opened: connect, ask, or wait. */
 import { joinAddresses, splitAddresses } from "../../core/base/index.ts";
-import {
-  exportersIn,
-  isLoopbackUrl,
-  isUrl,
-  parseExporters,
-  withoutToken,
-} from "../sources/index.ts";
+import { exportersIn, isLoopbackUrl, isUrl, parseExporters } from "../sources/index.ts";
 
 export interface PageVisit {
   /** The address's `?exporter=`. Like every URL here, it may be a list of several. */
@@ -38,7 +32,7 @@ export function decideVisit(visit: PageVisit): VisitDecision {
 }
 
 /**
- * The exporters that a daemon has named in the page that it serves. Any other server's exporter may
+ * The exporters that a daemon has named to the page that it serves. Any other server's exporter may
  * play a stranger's recording, so the addresses in its stream are not trusted. A daemon that names
  * no peers is either alone or behind a proxy, which the page must not go around.
  */
@@ -46,7 +40,7 @@ export function trustedExporters(
   visit: Pick<PageVisit, "servedExporter" | "ownOrigin" | "isDirect">,
 ): readonly string[] {
   const served = exportersIn(visit.servedExporter);
-  const isOwn = withoutToken(served[0] ?? "") === `${visit.ownOrigin.replace(/^http/, "ws")}/`;
+  const isOwn = served[0] === `${visit.ownOrigin.replace(/^http/, "ws")}/`;
   return isOwn && (served.length > 1 || visit.isDirect) ? served : [];
 }
 

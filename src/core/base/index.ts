@@ -26,6 +26,13 @@ export {
   maskSecrets,
   mayHoldSecret,
 } from "./secrets.ts";
+export {
+  FACTS_QUERY,
+  OPENED_PATH,
+  type PassedStream,
+  type ServerFacts,
+  TOKEN_PARAMETER,
+} from "./server-facts.ts";
 export { memoizeWeak } from "./memoize-weak.ts";
 export { cellsIn } from "./table-cells.ts";
 export { formatDuration, formatWholeSeconds } from "./format-duration.ts";

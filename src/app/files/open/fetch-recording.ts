@@ -1,6 +1,6 @@
 /** Fetches a recording from a URL, and explains why that is impossible or failed. */
 import { type Result, fail, ok, displayText } from "../../../core/base/index.ts";
-import { isUrl } from "../../sources/index.ts";
+import { fetchFromServer, isServedFile, isUrl } from "../../sources/index.ts";
 
 const URL_LENGTH = 2_000;
 const STALL_MS = 20_000;
@@ -65,11 +65,12 @@ export async function fetchRecording(
   const displayUrl = displayText(url.href, 200);
   const control = new AbortController();
   signal.addEventListener("abort", () => control.abort());
+  const request = isServedFile(url.href, page) ? fetchFromServer : fetch;
 
   try {
     const answer = await withStallLimit(control, () =>
-      fetch(url, {
-        // Only this page's own server gets its cookie, and nobody gets the page's address.
+      request(url.href, {
+        // Only this page's own site gets its login, and nobody gets the page's address.
         credentials: "same-origin",
         referrerPolicy: "no-referrer",
         signal: control.signal,

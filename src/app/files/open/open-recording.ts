@@ -2,6 +2,7 @@
 import { isPlainRecording, openPlainRecording } from "../../../core/inputs/index.ts";
 import { readRecordingLine } from "../../../core/stream/recording/index.ts";
 import { readAddress } from "../../browser/index.ts";
+import { isServedFile } from "../../sources/index.ts";
 import type { OpenedFile, AppStore } from "../../store/index.ts";
 import { fetchRecording, parseRecordingUrl, titleOfUrl } from "./fetch-recording.ts";
 import { inflateLink } from "./link-encoding.ts";
@@ -195,7 +196,7 @@ async function openUrls(deps: DataOpenerDeps, urls: readonly URL[]): Promise<voi
     if (
       !read.ok &&
       urls.length > 1 &&
-      url.pathname.startsWith("/opened/") &&
+      isServedFile(url.href, document.baseURI) &&
       !loading.signal.aborted
     ) {
       files.push({ name: titles[at] ?? "", data: new Blob(), isUnreadable: true });

@@ -63,7 +63,7 @@ function frameWarning(link: string): string | undefined {
   // The first meta tag shows that Raftglass's own server sent this page. That server forbids
   // embedding unless it also sent the second tag.
   const has = (name: string): boolean => document.querySelector(`meta[name=${name}]`) !== null;
-  const isForbidden = has("raftglass-exporter") && !has("raftglass-embed-from");
+  const isForbidden = has("raftglass-server") && !has("raftglass-embed-from");
   return isForbidden ? text.embed.isForbidden : undefined;
 }
 
