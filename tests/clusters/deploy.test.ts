@@ -1,11 +1,14 @@
 /** The files in `deploy`, as far as this machine can try them: no engine builds the image here. */
 import { execFile } from "node:child_process";
-import { cpSync, existsSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, existsSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { EXPORT_PORT, PAGE_PORT } from "../../server/http/address.ts";
+import { fakeExporter } from "../support/server/fake-exporter.ts";
+import { fetchWithToken } from "../support/server/printed-link.ts";
+import { addressIn, startCommand } from "../support/server/run-command.ts";
 import { freeFolder } from "./support/servers.ts";
 
 const run = promisify(execFile);
@@ -75,4 +78,27 @@ it("systemd takes the unit, and finds it safe", async () => {
   const words = ["security", "--offline=true", "--threshold=20", "--no-pager", unit];
   const { stdout: report } = await run("systemd-analyze", words);
   expect(report).toMatch(/Overall exposure level for raftglass\.service: 1\.\d OK/);
+});
+
+it.each([
+  ["Dockerfile", /--env-file (\S+)/],
+  ["raftglass.service", /^EnvironmentFile=([^-].*)/m],
+])("%s makes a private, fixed token that the relay takes", async (name, reading) => {
+  const recipe = textOf(`deploy/${name}`);
+  const [, making = "", path = ""] = /^# +(\(umask.* > (\S+)\))$/m.exec(recipe) ?? [];
+  expect(reading.exec(recipe)?.[1]).toBe(path);
+
+  const file = join(await freeFolder(), "token");
+  await run("sh", ["-c", making.replace(path, file)]);
+  expect(statSync(file).mode & 0o777).toBe(0o600);
+  const [variable = "", token = ""] = readFileSync(file, "utf8").trim().split("=");
+  vi.stubEnv(variable, token);
+  onTestFinished(() => void vi.unstubAllEnvs());
+
+  const { url } = await fakeExporter();
+  const relay = startCommand(["relay", url, "--port=0", "--export-port=0"]);
+  const page = addressIn(await relay.firstOutput, "http");
+  expect([...relay.out, ...relay.err].join()).not.toContain(token);
+  expect((await fetchWithToken("?facts", page)).status).toBe(401);
+  expect((await fetchWithToken("?facts", `${page}?token=${token}`)).status).toBe(200);
 });

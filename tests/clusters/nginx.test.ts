@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { expect, it, onTestFinished } from "vitest";
+import { afterAll, expect, it, onTestFinished, vi } from "vitest";
 import { WebSocket } from "ws";
 import { folderOf } from "../support/server/temporary.ts";
 import { addressIn, runCommand, startCommand } from "../support/server/run-command.ts";
@@ -13,6 +13,11 @@ import { freePorts } from "./support/free-ports.ts";
 
 const CLI = fileURLToPath(new URL("../../dist/server/cli.js", import.meta.url));
 const VIEWERS = 30;
+const TOKEN = "the-token-of-the-class";
+
+vi.stubEnv("RAFTGLASS_TOKEN", TOKEN);
+vi.stubEnv("RAFTGLASS_EXPORTER_TOKEN", TOKEN);
+afterAll(() => void vi.unstubAllEnvs());
 
 interface Class {
   readonly nginx: Nginx;
@@ -54,8 +59,8 @@ interface Viewer {
   readonly failed: Promise<number>;
 }
 
-function view({ nginx, stream }: Class, origin = `https://${nginx.host}`): Viewer {
-  const socket = new WebSocket(stream, { ca: nginx.certificate, origin });
+function view({ nginx, stream }: Class, origin = `https://${nginx.host}`, token = TOKEN): Viewer {
+  const socket = new WebSocket(`${stream}?token=${token}`, { ca: nginx.certificate, origin });
   onTestFinished(() => socket.terminate());
   const texts: string[] = [];
   socket.on("message", (data: Buffer) => texts.push(data.toString("utf8")));
@@ -68,11 +73,11 @@ function view({ nginx, stream }: Class, origin = `https://${nginx.host}`): Viewe
 
 it("serves the page over https, and the same stream over wss to a whole class", async () => {
   const aClass = await startClass();
-  const { status, body } = await fetched(aClass.nginx, "/");
-  expect(status).toBe(200);
+  expect((await fetched(aClass.nginx, "/")).status).toBe(200);
+  const { body } = await fetched(aClass.nginx, "/?facts", TOKEN);
 
   // A page from https may open wss and nothing else.
-  expect(body).toContain(`content="${aClass.stream}"`);
+  expect(JSON.parse(body)).toMatchObject({ exporter: aClass.stream, isOwn: true });
 
   const viewers = Array.from({ length: VIEWERS }, () => view(aClass));
   const enough = (): boolean => viewers.every(({ texts }) => texts.length > 40);
@@ -90,6 +95,12 @@ it("serves the page over https, and the same stream over wss to a whole class", 
 it("keeps the pages of other sites out, behind the proxy too", async () => {
   const { failed } = view(await startClass(), "https://elsewhere.example");
   expect(await failed).toBe(403);
+});
+
+it("keeps out those without the token", async () => {
+  const aClass = await startClass();
+  expect(await view(aClass, undefined, "").failed).toBe(401);
+  expect((await fetched(aClass.nginx, "/?facts")).status).toBe(401);
 });
 
 it("says when the relay is not running", async () => {

@@ -90,9 +90,10 @@ export interface Fetched {
   readonly body: string;
 }
 
-export function fetched({ host, certificate }: Nginx, path: string): Promise<Fetched> {
+export function fetched({ host, certificate }: Nginx, path: string, token = ""): Promise<Fetched> {
+  const options = { ca: certificate, agent: false, headers: { authorization: `Bearer ${token}` } };
   return new Promise((resolve, reject) => {
-    const request = get(`https://${host}${path}`, { ca: certificate, agent: false }, (response) => {
+    const request = get(`https://${host}${path}`, options, (response) => {
       let body = "";
       response.setEncoding("utf8");
       response.on("data", (part: string) => {
