@@ -18,13 +18,21 @@ export async function startBare(url: string): Promise<Serving> {
   return { child, port };
 }
 
-/** The command as a user starts it. */
+/** The command as a user starts a public relay. Its viewers connect as those of a bare one do. */
 export async function startRelay(
   url: string,
   nodeOptions: readonly string[] = [],
 ): Promise<Serving> {
   const command = fileURLToPath(new URL("../../server/cli.js", import.meta.url));
-  const words = [...nodeOptions, command, "relay", url, "--port", "0", "--export-port", "0"];
+  const words = [
+    ...nodeOptions,
+    command,
+    "relay",
+    url,
+    "--port=0",
+    "--export-port=0",
+    "--no-token",
+  ];
   const child = spawn(process.execPath, words, { stdio: ["ignore", "pipe", "ignore"] });
   closeWithUs(child);
   const [line] = (await once(child.stdout, "data")) as [Buffer];

@@ -89,7 +89,7 @@ async function startPages(): Promise<string> {
 async function startSites(): Promise<Sites> {
   // A page that is measured has its own exporter in its address; this one stays silent.
   const silent = await startExporter();
-  const app = await startCommand("serve", "--exporter", silent.url);
+  const app = await startCommand("serve", "--no-token", "--exporter", silent.url);
   return { app: app.url, pages: await startPages() };
 }
 

@@ -16,6 +16,7 @@ const PATHS = [
   "/%00",
   "/%2e%2e%2f",
   "//",
+  "/?facts",
   "/?token=%zz&token&token=",
   "/?token=aaaaaaaaaaaaaaaaaaaaaa",
   `/?token=${"t".repeat(2_000)}`,

@@ -135,7 +135,10 @@ const chance = chanceFrom(SEED);
 const hostile = await hostileExporter(chance);
 const targets = [
   { server: await Server.start(["demo", ...PORTS]) },
-  { server: await Server.start(["relay", `ws://127.0.0.1:${hostile.port}`, ...PORTS]) },
+  {
+    server: await Server.start(["relay", `ws://127.0.0.1:${hostile.port}`, ...PORTS], TOKEN),
+    token: TOKEN,
+  },
   { server: await Server.start(["demo", "--host", "0.0.0.0", ...PORTS], TOKEN), token: TOKEN },
 ];
 

@@ -160,7 +160,8 @@ const page = /http:\/\/\S+/.exec(line)?.[0];
 assert.ok(exporter !== undefined && page !== undefined, `it says where it is: ${line}`);
 
 const html = await (await fetch(page)).text();
-assert.ok(html.includes(exporter), "the page knows the exporter");
+const facts = await (await fetch(`${page}?facts`)).json();
+assert.equal(facts.exporter, exporter, "the page learns the exporter");
 const files = [...html.matchAll(/(?:src|href)="\.\/([^"]+)"/g)].map(([, path]) => path);
 assert.ok(files.length >= 3, "the page has a script, a style and an icon");
 for (const path of files) assert.equal((await fetch(page + path)).status, 200, path);

@@ -219,7 +219,7 @@ test.describe(() => {
     await cp(`${LOGS}../../support/core/files/support.tar.xz`, `${folder}/support.tar.xz`);
     await symlink("nowhere", `${folder}/gone.log`);
     const ports = ["--port", "0", "--export-port", "0"];
-    const command = await Command.start(folder, "--require-token", ...ports);
+    const command = await Command.start(folder, ...ports);
     await page.goto(command.page);
 
     // A decompressor that did not load would be a third file that could not be read.

@@ -38,7 +38,7 @@ test("the installed app opens the recording that was double-clicked", async ({
   await isStored(page);
   const installer = (await context.newCDPSession(page)) as unknown as Installer;
   const { appId = "" } = await installer.send("Page.getAppId");
-  expect(appId).toBe(command.page);
+  expect(appId).toBe(command.bareAddress);
   await installer.send("PWA.install", { manifestId: appId });
   const file = testInfo.outputPath("mine.ndjson");
   await writeFile(file, await readFile(CAPTURE));

@@ -49,6 +49,10 @@ test("with the network and the server gone it opens simulator, lesson and record
   await raftglass.open();
   await expect(raftglass.badge).toHaveText("live");
   await isStored(page);
+  // The page's requests for its server's facts now pass the service worker.
+  await page.reload();
+  await expect(raftglass.badge).toHaveText("live");
+  await raftglass.complete();
   await leaveTheNetwork(context, command);
 
   await page.reload();
@@ -58,11 +62,11 @@ test("with the network and the server gone it opens simulator, lesson and record
   await expect(raftglass.badge).toContainText("recording");
   await raftglass.tab(pageText.panels.titles.nodes);
   await expect(raftglass.names).toHaveCount(5);
-  await page.goto(`${command.page}#lesson=election/votes`);
+  await page.goto(`${command.bareAddress}#lesson=election/votes`);
   await page.reload();
   await expect(page.getByRole("region", { name: lessonText.label, exact: true })).toBeVisible();
   await expect(page.getByRole("img", { name: /S2: candidate, term 1/ })).toBeVisible();
-  await page.goto(`${command.page}?x`);
+  await page.goto(`${command.bareAddress}?x`);
   await page.getByRole("button", { name: /Open the playground/ }).click();
   await toOperatorView(page);
   await expect(raftglass.badge).toBeVisible();

@@ -4,9 +4,11 @@ import { networkInterfaces } from "node:os";
 import { join } from "node:path";
 import { type Browser, type BrowserContext, type Page, test as base } from "@playwright/test";
 import { Command } from "../support/command.ts";
+import { firstMessage } from "../support/first-message.ts";
 import { expect } from "../support/fixtures.ts";
 import { Raftglass } from "../support/raftglass.ts";
 import { type Listening, httpServer, PAGE } from "../support/servers.ts";
+import { accessText } from "../../src/app/access/access.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 
 interface Fixtures {
@@ -46,19 +48,6 @@ const test = base.extend<Fixtures, { readonly misled: Browser }>({
     await site.close();
   },
 });
-
-/** What becomes of a WebSocket that the page opens: its first message, or "refused". */
-function firstMessage(page: Page, url: string): Promise<string> {
-  return page.evaluate(
-    (address) =>
-      new Promise<string>((resolve) => {
-        const socket = new WebSocket(address);
-        socket.addEventListener("message", ({ data }) => resolve(String(data)));
-        socket.addEventListener("close", () => resolve("refused"));
-      }),
-    url,
-  );
-}
 
 /** What the page's script reads there: status and text, or "blocked". */
 function read(page: Page, url: string, mode: RequestMode = "cors"): Promise<string> {
@@ -164,9 +153,8 @@ test("from another address the link opens the page, and keeps its token out of s
   const token = link.searchParams.get("token") ?? "";
 
   const stranger = await rebound.newPage();
-  const answer = await stranger.goto(link.origin);
-  expect(answer?.status()).toBe(401);
-  await expect(stranger.locator("body")).toContainText("open that whole link");
+  await stranger.goto(link.origin);
+  await expect(stranger.getByRole("dialog", { name: accessText.first.title })).toBeVisible();
   const url = `ws://${command.exporter}/`;
   expect(await firstMessage(stranger, url)).toBe("refused");
 
@@ -178,11 +166,7 @@ test("from another address the link opens the page, and keeps its token out of s
   await expect(raftglass.names).toHaveCount(5);
   await expect(page).toHaveURL(`${link.origin}/`);
 
-  // Nothing of the page can give it away: it is in a cookie that no script reads.
-  const seen = await page.evaluate(() =>
-    [document.cookie, document.documentElement.outerHTML, JSON.stringify(localStorage)].join(),
-  );
-  expect(seen).not.toContain(token);
+  expect(await page.content()).not.toContain(token);
   await page.reload();
   await expect(raftglass.badge).toHaveText("live");
 
@@ -196,7 +180,7 @@ test("from another address the link opens the page, and keeps its token out of s
   expect(await firstMessage(stranger, url)).toBe("refused");
   expect(await firstMessage(stranger, `${url}?token=${token}`)).toContain('"type":"state"');
   const { out } = await command.stop();
-  expect(out.split(token)).toHaveLength(2);
+  expect(out.split("\n").filter((line) => line.includes(token))).toEqual([command.line]);
 });
 
 test("a link in another site's page opens it, too", async ({ rebound, evil }) => {

@@ -256,7 +256,7 @@ test("raftglass can be framed by the sites that it was given, and answers them",
   const address = ["--exporter", `127.0.0.1:${exporter.port}`];
   const command = await Command.start("serve", "--port", "0", "--embed-from", origin, ...address);
   const embedding = new EmbeddingPage(page);
-  await embedding.open(`${origin}/`, `${command.page}?embed`);
+  await embedding.open(`${origin}/`, `${command.page}&embed`);
   await embedding.ready();
   await embedding.frame.getByRole("button", { name: "Connect" }).click();
   await embedding.say({ type: "ping", id: 1 });
@@ -267,7 +267,7 @@ test("raftglass can be framed by the sites that it was given, and answers them",
   const stranger = await browser.newPage();
   await new EmbeddingPage(stranger).open(
     `http://localhost:${server.port}/`,
-    `${command.page}?embed`,
+    `${command.page}&embed`,
   );
 
   await expect.poll(() => stranger.frames()[1]?.url()).toMatch(/^chrome-error:/);
@@ -306,7 +306,7 @@ test("the manual's frame shows a lesson at once, and can be controlled", async (
   const command = await Command.start("serve", ...options);
   try {
     const embedding = new EmbeddingPage(page);
-    await embedding.open(origin, `${command.page}${place}`);
+    await embedding.open(origin, `${command.bareAddress}${place}`);
 
     await page.locator("iframe").evaluate((frame) => {
       frame.setAttribute("width", "640");

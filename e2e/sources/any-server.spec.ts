@@ -19,7 +19,7 @@ test("an exporter that refuses the Origin is shown: started late, restarted and 
 }) => {
   const { port, address, stop } = await startStrictExporter({ admits: hasOwnOrigin });
   stop();
-  const command = await Command.start(address, "--port", "0", "--require-token");
+  const command = await Command.start(address, "--port", "0");
   await page.goto(command.page);
   await expect(raftglass.badge).toHaveText("unreachable");
 
@@ -47,7 +47,7 @@ test("each host of the command line is relayed, and no other", async ({ page, ra
   await expect(source(page)).toContainText(second.address);
   await expect(raftglass.badge).toHaveText("live");
 
-  await page.goto(`${command.page}?exporter=${other.address}`);
+  await page.goto(`${command.page}&exporter=${other.address}`);
   await expect(raftglass.banner).toContainText(`raftglass doctor ${other.address}`);
   expect(other.requests.filter(hasOwnOrigin)).toEqual([]);
   await command.stop();

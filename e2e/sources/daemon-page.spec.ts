@@ -81,10 +81,7 @@ test("starting afresh outlasts a reload, and hides no dead member", async ({ pag
   await expect(other.getByRole("navigation", { name: slowMotionText.steps })).toBeVisible();
 });
 
-test("a link names a living member, and says that it needs the token", async ({
-  page,
-  browser,
-}) => {
+test("a link names a living member, and opens without the token", async ({ page, browser }) => {
   await page.addInitScript(() => {
     const writeText = async (text: string) => void Reflect.set(window, "copied", text);
     Object.defineProperty(navigator, "clipboard", { value: { writeText } });
@@ -95,7 +92,6 @@ test("a link names a living member, and says that it needs the token", async ({
   await cluster.kill(first);
   await expect(health).toContainText(`${(await cluster.leader()).id} leads`);
   const panel = await share(page);
-  await expect(panel).toContainText("The reader needs the token");
   const copied = (): Promise<string> =>
     page.evaluate(() => String(Reflect.get(window, "copied") ?? ""));
 
@@ -105,12 +101,11 @@ test("a link names a living member, and says that it needs the token", async ({
   }).toPass();
 
   const link = await copied();
-  const { host, origin } = new URL(link);
+  const { host } = new URL(link);
   expect(cluster.others(first).map(({ exporter }) => exporter)).toContain(host);
   expect(link + (await panel.innerHTML())).not.toContain(token);
 
   const reader = await browser.newPage();
-  await reader.goto(`${origin}/?token=${token}`);
   await reader.goto(link);
   await expect(reader.getByRole("banner")).toContainText("recording");
   await reader.close();

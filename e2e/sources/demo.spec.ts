@@ -142,14 +142,15 @@ test("the buttons act on the demo in view, and on no other stream", async ({ pag
 });
 
 test("the simulation offers the exporter that has its port", async ({ page, exporter }) => {
-  const port = exporter.address.replace(/.*:|\/$/g, "");
-  const meta = JSON.stringify({ name: "raftglass-offered-port", content: port });
-  const insert = `document.head.append(Object.assign(document.createElement("meta"), ${meta}))`;
-  await page.addInitScript(`addEventListener("readystatechange", () => ${insert}, true)`);
+  const { port } = exporter;
+  await page.route(/\?facts$/, async (route) => {
+    const facts = (await (await route.fetch()).json()) as object;
+    await route.fulfill({ json: { ...facts, offeredPort: port } });
+  });
   const command = await Command.start("demo", "--port", "0", "--export-port", "0");
   await new Raftglass(page, command.page).open();
   await page.getByRole("button", { name: demoText.watch(port) }).click();
-  await expect(sourceMenu(page)).toHaveAccessibleName(new RegExp(port));
+  await expect(sourceMenu(page)).toHaveAccessibleName(new RegExp(`${port}`));
   await page.goBack();
   await expect(sourceMenu(page)).toHaveAccessibleName(/simulation/i);
   await command.stop();

@@ -2,6 +2,7 @@
 import { once } from "node:events";
 import { type AddressInfo, type Socket, connect, createServer } from "node:net";
 import { expect, test } from "@playwright/test";
+import { accessText } from "../../src/app/access/access.text.ts";
 import { ExportedRaft } from "../../tests/support/exporter/exported-raft.ts";
 import { Raftglass } from "../support/raftglass.ts";
 
@@ -47,9 +48,17 @@ test("the page takes its token to the peers, but never goes around a proxy", asy
     await expect.poll(() => dialled.length).toBeGreaterThan(2);
     expect([...new Set(dialled)]).toEqual([`ws://${address}`]);
 
-    expect((await context.request.get(own)).status()).toBe(401);
+    const file = await (await context.request.get(`${own}?token=${token}`)).text();
+    for (const secret of [token, ...cluster.members.map(({ exporter }) => exporter)]) {
+      expect(file.includes(secret), secret).toBe(false);
+    }
+
+    await page.goto(own);
+    await expect(page.getByRole("dialog")).toContainText(accessText.where.daemon);
     await page.goto(`${own}?token=${token}`);
+    await expect(health).toContainText("leads");
     await expect(page).toHaveURL(own);
+    expect(await context.cookies()).toEqual([]);
     await page.reload();
     await expect(health).toContainText("leads");
     await cluster.kill(first);
@@ -57,6 +66,27 @@ test("the page takes its token to the peers, but never goes around a proxy", asy
     expect(page.url() + (await page.locator("body").innerHTML())).not.toContain(token);
   } finally {
     proxy?.close();
+    cluster.remove();
+  }
+});
+
+test("a member that joins later gets the token too, and takes over", async ({ page }) => {
+  const cluster = new ExportedRaft();
+  try {
+    const first = await cluster.start({ token, size: 1 });
+    const { health } = new Raftglass(page, "");
+    await page.goto(`http://${first.exporter}/?token=${token}`);
+    await expect(health).toContainText("leads");
+
+    for (const id of ["later-1", "later-2"]) {
+      const { address } = await cluster.launch(id, { token });
+      await first.ask(`add ${id} ${address}`);
+    }
+
+    await expect(health).toContainText("3 of 3");
+    await cluster.kill(first);
+    await expect(health).toContainText(`${(await cluster.leader()).id} leads`);
+  } finally {
     cluster.remove();
   }
 });

@@ -86,7 +86,7 @@ test("two viewers at once see one exporter live, in batches that they chose", as
   exporter.beat();
   const first = new Raftglass(page, relay.page);
   await first.show("");
-  await another.show(relay.exporter);
+  await another.show(relay.stream);
 
   for (const viewer of [first, another]) {
     await expect(viewer.badge).toHaveText("live");
@@ -110,7 +110,7 @@ test("a cut is healed without a gap: what happened meanwhile is there", async ({
   const relay = await relayOf(exporter);
   const proxy = await cuttable(Number(relay.exporter.split(":")[1]));
   const headers = receivedHeaders(page);
-  await raftglass.show(`127.0.0.1:${proxy.port}`);
+  await raftglass.show(`ws://127.0.0.1:${proxy.port}/?token=${relay.token}`);
   exporter.send(event(ONE, TWO, "before the cut"));
   await raftglass.tab(pageText.panels.titles.events);
   await expect(raftglass.feed.filter({ hasText: "before the cut" })).toHaveCount(1);
@@ -181,7 +181,7 @@ test("a relay says when it has no exporter; a silent restart is one outage", asy
   await expect(raftglass.health).toContainText("Last known: node-1 led");
 
   // Nor is it live for a page that is opened meanwhile.
-  await another.show(relay.exporter);
+  await another.show(relay.stream);
   for (const viewer of [raftglass, another]) await expect(viewer.badge).toHaveText("offline");
   const next = await Exporter.open({ port: exporter.port, greeting: [] });
   await expect(raftglass.badge).toHaveText("waiting");

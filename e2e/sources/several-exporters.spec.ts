@@ -33,7 +33,7 @@ for (const [name, failure] of [
       standby.send(...ELECTION);
       await expect(raftglass.health).toContainText("node-3 leads");
       await expect(raftglass.banner).toHaveCount(0);
-      expect(page.url()).toBe(command.page);
+      expect(page.url()).toBe(command.bareAddress);
     } finally {
       await command.stop();
     }

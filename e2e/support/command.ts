@@ -1,6 +1,7 @@
 /** Runs the built program as a user does, and ends it with Ctrl-C. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
+import { text as textOf } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 
 const CLI = fileURLToPath(new URL("../../dist/server/cli.js", import.meta.url));
@@ -34,6 +35,13 @@ export class Command {
     return Command.reading(undefined, ...words);
   }
 
+  /** Runs a command that ends by itself. */
+  static async run(...words: readonly string[]): Promise<Ended> {
+    const child = spawn(process.execPath, [CLI, ...words], { stdio: ["ignore", "pipe", "ignore"] });
+    const [out] = await Promise.all([textOf(child.stdout), once(child, "close")]);
+    return { code: child.exitCode, out };
+  }
+
   /** `input`: what is on stdin, which does not end. */
   static async reading(input: string | undefined, ...words: readonly string[]): Promise<Command> {
     const child = spawn(process.execPath, [CLI, ...words], { stdio: ["pipe", "pipe", "pipe"] });
@@ -64,9 +72,23 @@ export class Command {
     return this.#out.split("\n")[0] ?? "";
   }
 
-  /** Where the page is. */
+  /** The link to the page. */
   get page(): string {
     return /http:\/\/\S+/.exec(this.line)?.[0] ?? "";
+  }
+
+  /** The page's address without the link's query, as a stranger would guess it. */
+  get bareAddress(): string {
+    return `${new URL(this.page).origin}/`;
+  }
+
+  get token(): string {
+    return new URL(this.page).searchParams.get("token") ?? "";
+  }
+
+  /** The stream's address as it was printed. */
+  get stream(): string {
+    return /ws:\/\/\S+/.exec(this.line)?.[0] ?? "";
   }
 
   /** `host:port` of the exporter that it shows or plays. */

@@ -103,7 +103,8 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
       // Whoever forgets to name an exporter gets one that never answers.
       const mute = await muteServer();
       const address = `127.0.0.1:${mute.port}`;
-      const command = await Command.start("serve", "--port", "0", "--exporter", address);
+      // Without a token, tests can append to its address. token.spec.ts has the default.
+      const command = await Command.start("serve", "--port=0", "--no-token", "--exporter", address);
       await provide(command);
       await command.stop();
       await mute.close();

@@ -98,12 +98,13 @@ export class Raftglass {
   /** Opens the page; `exporter` as it stands in a link. */
   async open(exporter?: string): Promise<void> {
     const query = exporter === undefined ? "" : `?exporter=${encodeURIComponent(exporter)}`;
-    await this.page.goto(`${this.#server}${query}`);
+    await this.visit(query);
   }
 
   /** Opens a link: `rest` is what follows the page's own address. */
   async visit(rest: string): Promise<void> {
-    await this.page.goto(`${this.#server}${rest}`);
+    const isSecondQuery = this.#server.includes("?") && rest.startsWith("?");
+    await this.page.goto(this.#server + (isSecondQuery ? `&${rest.slice(1)}` : rest));
   }
 
   /** Opens the recording that comes with the page: five nodes, whose leader fails three times. */

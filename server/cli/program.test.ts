@@ -7,6 +7,7 @@ import { folderOf } from "../../tests/support/server/temporary.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { stoppedServer } from "../../tests/support/server/stopped-server.ts";
 import { tryToWatch, watch } from "../../tests/support/server/test-viewer.ts";
+import { factsAt } from "../../tests/support/server/printed-link.ts";
 
 /** A port that is taken while the test runs. */
 async function takenPort(): Promise<number> {
@@ -146,8 +147,7 @@ describe("raftglass serve", () => {
       /^Raftglass shows ws:\/\/127\.0\.0\.1:\d+ at http:\/\/127\.0\.0\.1:\d+\/$/,
     );
     const exporter = addressIn(line, "ws");
-    const html = await (await fetch(addressIn(line, "http"))).text();
-    expect(html).toContain(`<meta name="raftglass-exporter" content="${exporter}" />`);
+    expect((await factsAt(addressIn(line, "http"))).exporter).toBe(exporter);
 
     // The capture begins where there is a leader: the greeting holds what was before.
     const viewer = await watch(exporter);
@@ -166,8 +166,7 @@ describe("raftglass serve", () => {
     const running = startCommand(["serve", "--port", "0", "--exporter", "pfsd-1"], page);
     const line = await running.firstOutput;
     expect(line).toMatch(/^Raftglass shows ws:\/\/pfsd-1:10100 at /);
-    const html = await (await fetch(addressIn(line, "http"))).text();
-    expect(html).toContain('content="ws://pfsd-1:10100"');
+    expect((await factsAt(addressIn(line, "http"))).exporter).toBe("ws://pfsd-1:10100");
     running.stop();
     expect(await running.code).toBe(0);
   });
@@ -179,8 +178,8 @@ describe("raftglass serve", () => {
       [...ports, "--public-exporter", "wss://class.example.org/stream"],
       page,
     );
-    const html = await (await fetch(addressIn(await running.firstOutput, "http"))).text();
-    expect(html).toContain('content="wss://class.example.org/stream"');
+    const { exporter } = await factsAt(addressIn(await running.firstOutput, "http"));
+    expect(exporter).toBe("wss://class.example.org/stream");
   });
 
   it("warns of a host that others reach, and names the exporter as the page", async () => {
@@ -190,35 +189,35 @@ describe("raftglass serve", () => {
     const line = await running.firstOutput;
     expect(running.err).toEqual([expect.stringContaining("everyone who can reach 0.0.0.0")]);
     const url = addressIn(line, "http").replace("127.0.0.1", "localhost");
-    const html = await (await fetch(url)).text();
-    expect(html).toContain(addressIn(line, "ws").replace("127.0.0.1", "localhost"));
+    expect((await factsAt(url)).exporter).toBe(
+      addressIn(line, "ws").replace("127.0.0.1", "localhost"),
+    );
   });
 
-  it("gives the token to its page and to its exporter, in one link and nowhere else", async () => {
+  it("gives the token to its page and to its exporter, in one line and nowhere else", async () => {
     const page = await pageFolder();
     const running = startCommand(["--host", "0.0.0.0", "--port", "0", "--export-port", "0"], page);
     const line = await running.firstOutput;
     const { searchParams, origin } = new URL(addressIn(line, "http"));
     const token = searchParams.get("token") ?? "";
-    expect(token).toMatch(/^[A-Za-z0-9_-]{22}$/);
+    expect(token).toMatch(/^[0-9a-f]{32}$/);
     expect(running.err[0]).toContain("Only those who know the token can watch");
-    expect((await fetch(origin)).status).toBe(401);
-    const headers = { authorization: `Bearer ${token}` };
-    const html = await (await fetch(origin, { headers })).text();
-    const exporter = addressIn(line, "ws");
-    expect(html).toContain(`content="${exporter}"`);
-    expect(html).not.toContain(token);
+    expect((await fetch(`${origin}/?facts`)).status).toBe(401);
+    const facts = await factsAt(addressIn(line, "http"));
+    const exporter = facts.exporter ?? "";
+    expect(addressIn(line, "ws")).toBe(`${exporter}/?token=${token}`);
+    expect(JSON.stringify(facts)).not.toContain(token);
     expect(await tryToWatch(exporter)).toMatchObject({ status: 401 });
     await (await watch(`${exporter}/?token=${token}`)).received(1);
   });
 
-  it("hides the token of another's exporter in its line", async () => {
+  it("hides the token of another's exporter in its line and from the page", async () => {
     const page = await folderOf({ "index.html": "<head></head>" });
     const exporter = "ws://pfsd-1:10100/?token=a-secret-of-theirs";
     const running = startCommand(["--port", "0", "--exporter", exporter], page);
     const line = await running.firstOutput;
     expect(line).toContain("Raftglass shows ws://pfsd-1:10100/?token=*** at ");
-    expect(await (await fetch(addressIn(line, "http"))).text()).toContain("a-secret-of-theirs");
+    expect((await factsAt(addressIn(line, "http"))).exporter).toBe("ws://pfsd-1:10100/");
   });
 
   it.each([

@@ -6,6 +6,7 @@ import { MAX_NODES_OPTION } from "../shared/option-parsers.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { watch } from "../../tests/support/server/test-viewer.ts";
+import { factsAt } from "../../tests/support/server/printed-link.ts";
 
 const pageFolder = (): Promise<string> => folderOf({ "index.html": "<html><head></head></html>" });
 
@@ -18,8 +19,7 @@ describe("raftglass demo", () => {
       /^Raftglass shows ws:\S+ \(a simulation, 3 nodes, seed 7\) at http:\/\/127\.0\.0\.1:\d+\/$/,
     );
     const exporter = addressIn(line, "ws");
-    const html = await (await fetch(addressIn(line, "http"))).text();
-    expect(html).toContain(`<meta name="raftglass-exporter" content="${exporter}" />`);
+    expect((await factsAt(addressIn(line, "http"))).exporter).toBe(exporter);
     const viewer = await watch(exporter);
     await viewer.received(2);
     expect(viewer.texts[0]).toContain('"kind":"simulation","name":"Raftglass","version":"1.2.3"');

@@ -1,16 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync, readdirSync, symlinkSync } from "node:fs";
 import { join, relative } from "node:path";
-import { Readable } from "node:stream";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { needsSymlinks } from "../../tests/support/server/platform.ts";
-import {
-  addressIn,
-  runCommand,
-  startCommand,
-  unwrapped,
-} from "../../tests/support/server/run-command.ts";
+import { runCommand, unwrapped } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 
 const LOGS = fileURLToPath(new URL("../../tests/fixtures/logs", import.meta.url));
@@ -155,19 +149,4 @@ describe("the recording that history writes", () => {
     expect(wrong.filter((kind) => kind !== "raft-rule" && kind !== "two-leaders")).toEqual([]);
     expect(wrong.length > 0).toBe(BROKEN.has(name));
   });
-});
-
-it("--require-token keeps a log on loopback from those without the link", async () => {
-  const words = ["show", "-", "--require-token", "--port", "0", "--export-port", "0"];
-  const input = Readable.from([readFileSync(join(ETCD, "etcd-a.log"))]);
-  const link = new URL(
-    addressIn(await startCommand(words, undefined, { input }).firstOutput, "http"),
-  );
-  const statusOf = async (query: string): Promise<number> =>
-    (await fetch(new URL(`/opened/1/stdin${query}`, link), { method: "HEAD" })).status;
-  expect(await statusOf("")).toBe(401);
-  expect(await statusOf(`?token=${link.searchParams.get("token")}`)).toBe(200);
-  const { out } = await runCommand(["doctor", `ws://${link.host}/`]);
-  expect([out.includes("parameter “token”"), out.includes("Origin")]).toEqual([true, false]);
-  expect((await runCommand([...words, "--no-token"])).code).toBe(2);
 });

@@ -3,6 +3,7 @@ import { fakeExporter } from "../../tests/support/server/fake-exporter.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { watch } from "../../tests/support/server/test-viewer.ts";
+import { factsAt } from "../../tests/support/server/printed-link.ts";
 
 const STATE = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
 const ANY_PORTS = ["--port", "0", "--export-port", "0"];
@@ -13,10 +14,10 @@ describe("raftglass relay", () => {
     const page = await folderOf({ "index.html": "<html><head></head></html>" });
     const running = startCommand(["relay", exporter.url, ...ANY_PORTS], page);
     const line = await running.firstOutput;
-    expect(line).toMatch(/^Raftglass shows ws:\S+ \(a relay of ws:\S+\) at http:\S+\/$/);
+    expect(line).toMatch(/^Raftglass shows ws:\S+ \(a relay of ws:\S+\) at http:\S+\/\?token=\w+$/);
     const relay = addressIn(line, "ws");
-    const html = await (await fetch(addressIn(line, "http"))).text();
-    expect(html).toContain(`<meta name="raftglass-exporter" content="${relay}/?relay" />`);
+    const { exporter: told } = await factsAt(addressIn(line, "http"));
+    expect(told).toBe(`${new URL(relay).origin}/?relay`);
     const viewer = await watch(relay);
     await viewer.received(1);
     expect(viewer.texts.at(-1)).toContain('"state":"leader"');

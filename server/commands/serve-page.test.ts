@@ -8,6 +8,7 @@ import { TOKEN_VARIABLE } from "../http/access-guard.ts";
 import { listen } from "../http/listen.ts";
 import { EXIT } from "../shared/io.ts";
 import { type OpenLocalExporter, type PageFlags, servePage } from "./serve-page.ts";
+import { factsAt, fetchWithToken } from "../../tests/support/server/printed-link.ts";
 
 const HOST = "127.0.0.1";
 const FLAGS = { host: HOST, allowHost: [], allowOrigin: [], token: true, port: 0, exportPort: 0 };
@@ -40,16 +41,14 @@ async function serve(flags: Partial<PageFlags>, openOwn = opening()) {
     stop: stopping.signal,
   };
 
-  const code = servePage({ ...FLAGS, ...flags }, folder, io, openOwn);
+  const code = servePage({ ...FLAGS, ...flags }, folder, io, "invented", openOwn);
   onTestFinished(async () => {
     stopping.abort();
     await code;
   });
 
   await Promise.race([printed, code]);
-  const get = async (path = ""): Promise<string> =>
-    (await fetch(`${addressIn(out[0] ?? "", "http")}${path}`)).text();
-  return { code, out, err, get };
+  return { code, out, err, link: addressIn(out[0] ?? "", "http") };
 }
 
 function useToken(token: string): void {
@@ -65,7 +64,7 @@ it("refuses one port for both the page and the exporter", async () => {
 
 it("refuses a token that is too short", async () => {
   useToken("short");
-  const { code, err } = await serve({ requireToken: true });
+  const { code, err } = await serve({});
   expect(await code).toBe(EXIT.usage);
   expect(err).toEqual([expect.stringContaining("must have 16 to 128")]);
 });
@@ -89,36 +88,34 @@ it("closes its exporter if the page's port is taken", async () => {
 });
 
 it("tells the page a named exporter, and a path through this server", async () => {
-  const html = await (await serve({ exporter: "ws://other.test:7" })).get();
-  expect(html).toContain('"raftglass-exporter" content="ws://other.test:7"');
-  expect(html).toContain('"raftglass-through" content="through/1/other.test%3A7"');
+  expect(await factsAt((await serve({ exporter: "ws://other.test:7" })).link)).toEqual({
+    exporter: "ws://other.test:7",
+    isOwn: false,
+    needsToken: true,
+    through: [{ path: "through/1/other.test%3A7", isOnlyWay: false }],
+  });
 });
 
-it("with a token, tells the page the exporter under the host name that it asked for", async () => {
-  const token = "0123456789abcdef";
-  useToken(token);
-  const { out } = await serve({ requireToken: true }, opening({ query: "/?past" }));
-  const headers = { Authorization: `Bearer ${token}` };
-  const html = await (await fetch(addressIn(out[0] ?? "", "http"), { headers })).text();
-  expect(html).toContain(`"raftglass-exporter" content="ws://${HOST}:7/?past"`);
+it("with --host, tells the page the exporter under the host name that it asked for", async () => {
+  const { link } = await serve({ host: "0.0.0.0" }, opening({ query: "/?past" }));
+  expect(await factsAt(link)).toMatchObject({ exporter: `ws://${HOST}:7/?past`, isOwn: true });
 });
 
 it("behind a proxy, tells the page the public exporter and gives it no buttons", async () => {
   const demo = { choices: vi.fn<() => never>(), perform: vi.fn<() => never>() };
-  const direct = await (await serve({}, opening({ demo }))).get();
-  expect(direct).toContain("raftglass-demo");
+  expect((await factsAt((await serve({}, opening({ demo }))).link)).demo).toBe("/demo/");
 
-  const html = await (await serve({ publicExporter: "wss://proxy.test" }, opening({ demo }))).get();
-  expect(html).toContain('"raftglass-exporter" content="wss://proxy.test"');
-  expect(html).not.toContain("raftglass-demo");
+  const { link } = await serve({ publicExporter: "wss://proxy.test" }, opening({ demo }));
+  const facts = await factsAt(link);
+  expect([facts.exporter, facts.demo]).toEqual(["wss://proxy.test", undefined]);
 });
 
 it("serves the log that its exporter reads", async () => {
   const folder = await folderOf({ "a.log": "a line" });
   const files = new Map([["/logs/a.log", `${folder}/a.log`]]);
-  const { get } = await serve({}, opening({ log: "/logs/a.log", files }));
-  expect(await get()).toContain('"raftglass-log" content="/logs/a.log"');
-  expect(await get("logs/a.log")).toBe("a line");
+  const { link } = await serve({}, opening({ log: "/logs/a.log", files }));
+  expect((await factsAt(link)).log).toBe("/logs/a.log");
+  expect(await (await fetchWithToken("logs/a.log", link)).text()).toBe("a line");
 });
 
 const USAGE = { lines: ["Try etcdctl."], fields: { endpoints: ["e1"] } };

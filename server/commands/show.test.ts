@@ -6,6 +6,7 @@ import { readPast } from "../../src/core/stream/relay/index.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { watch } from "../../tests/support/server/test-viewer.ts";
+import { factsAt, fetchWithToken, tokenIn } from "../../tests/support/server/printed-link.ts";
 
 const PORTS = ["--port", "0", "--export-port", "0"];
 const PAGE = { "index.html": "<head></head>" };
@@ -29,16 +30,15 @@ describe("raftglass WHAT…", () => {
     const page = new URL(addressIn(await running.firstOutput, "http"));
     const paths = page.searchParams.getAll("recording");
     expect(paths).toHaveLength(2);
-    const texts = paths.map(async (path) => (await fetch(new URL(path, page))).text());
+    const texts = paths.map(async (path) => (await fetchWithToken(path, page)).text());
     expect(await Promise.all(texts)).toEqual(["one", "two"]);
     expect(paths[1]).toBe("/opened/2/b%20%C3%A4.log");
 
     // The address without its query opens them, too.
-    const bare = await (await fetch(page.origin)).text();
-    expect(bare).toContain('name="raftglass-query" content="?recording=%2Fopened%2F1%2Fa.log&');
+    expect((await factsAt(page)).query).toContain("?recording=%2Fopened%2F1%2Fa.log&");
 
     // Nothing else of the folder is served.
-    expect((await fetch(new URL("/opened/3/index.html", page))).status).toBe(404);
+    expect((await fetchWithToken("/opened/3/index.html", page)).status).toBe(404);
   });
 
   it("names the files of a folder so that it is clear whose they are", async () => {
@@ -59,7 +59,7 @@ describe("raftglass WHAT…", () => {
       input.write(BEFORE.join(""));
       const running = startCommand(["-", ...PORTS], await folderOf(PAGE), { input });
       const page = addressIn(await running.firstOutput, "http");
-      const exporter = /content="(ws:[^"]+)"/.exec(await (await fetch(page)).text())?.[1] ?? "";
+      const exporter = `${(await factsAt(page)).exporter}&token=${tokenIn(page)}`;
       const viewer = await watch(exporter);
       await viewer.received(1);
       const past = readPast(viewer.texts[0] ?? "");
@@ -78,14 +78,13 @@ describe("raftglass WHAT…", () => {
       expect(frames[0]?.wire).toMatch(/"type":"nodechange".*candidate/);
 
       // The page can show all lines so far.
-      const path = /name="raftglass-log" content="([^"]+)"/.exec(await (await fetch(page)).text());
-      const log = await (await fetch(new URL(path?.[1] ?? "", page))).text();
+      const log = await (await fetchWithToken((await factsAt(page)).log ?? "", page)).text();
       const after =
         etcdLine(8, "a1 became follower at term 3") + etcdLine(9, "a1 became candidate at term 4");
       expect(log).toBe(BEFORE.join("") + after);
 
       // Any other viewer gets an ordinary stream.
-      const plain = await watch(exporter.replace(/\/\?.*/, ""));
+      const plain = await watch(exporter.replace("past&", ""));
       await plain.received(1);
       expect(JSON.parse(plain.texts[0] ?? "")).toMatchObject({ type: "state" });
 
@@ -98,7 +97,7 @@ describe("raftglass WHAT…", () => {
     const running = startCommand(["--listen", "0", ...PORTS], await folderOf(PAGE));
     const page = addressIn(await running.firstOutput, "http");
     const port = Number(/port (\d+)/.exec(running.err.join("\n"))?.[1]);
-    const exporter = /content="(ws:[^"]+)"/.exec(await (await fetch(page)).text())?.[1] ?? "";
+    const exporter = `${(await factsAt(page)).exporter}&token=${tokenIn(page)}`;
     const viewer = await watch(exporter);
     const line = '{"node":"S1","role":"leader","term":1}\n';
     await expect(
@@ -119,7 +118,7 @@ describe("raftglass WHAT…", () => {
     input.end(BEFORE.join(""));
     const running = startCommand(["-", ...PORTS], await folderOf(PAGE), { input });
     const page = new URL(addressIn(await running.firstOutput, "http"));
-    const file = await fetch(new URL(page.searchParams.get("recording") ?? "", page));
+    const file = await fetchWithToken(page.searchParams.get("recording") ?? "", page);
     expect(await file.text()).toBe(BEFORE.join(""));
   });
 

@@ -5,6 +5,7 @@ import { addressIn, runCommand, startCommand } from "../../tests/support/server/
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { createProgram } from "../cli/program.ts";
 import { listen } from "../http/listen.ts";
+import { factsAt } from "../../tests/support/server/printed-link.ts";
 
 const onConnection = vi.fn<() => void>();
 
@@ -33,12 +34,12 @@ it("`demo` takes free ports, and offers what it found without connecting to it",
   const running = program.parseAsync(["demo"], { from: "user" });
   await expect.poll(() => said.length, { timeout: 20_000 }).toBe(3);
   const [moved, offer, shown = ""] = said;
-  const html = await (await fetch(addressIn(shown, "http"))).text();
+  const { offeredPort } = await factsAt(addressIn(shown, "http"));
   stopping.abort();
   await running;
   expect(moved).toContain(`Port ${ports.port} is taken`);
   expect(offer).toContain(`To watch it: raftglass 127.0.0.1:${ports.exportPort}`);
-  expect(html).toContain(`"raftglass-offered-port" content="${ports.exportPort}"`);
+  expect(offeredPort).toBe(ports.exportPort);
   expect(onConnection).not.toHaveBeenCalled();
 });
 

@@ -77,7 +77,7 @@ it("dates last week's election in history", { tags: "long" }, async () => {
 it("relays the past only to those who ask", async () => {
   const relay = await relayOf(await exporterOf(PRESENT, PAST));
   const plain = await watch(relay);
-  const late = await watch(`${relay}/?past`);
+  const late = await watch(`${relay}&past`);
   await Promise.all([plain.received(1), late.received(2)]);
   const past = readPast(late.texts[0] ?? "");
   expect(past?.frames.map(({ wire }) => wire)).toContain(VOTE);

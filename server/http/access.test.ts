@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { ACCESS_ROWS, GUARDS } from "../../tests/support/server/access-fixture.ts";
-import { guardFromFlags } from "../shared/listen-options.ts";
+import { type DataOwner, guardFromFlags } from "../shared/listen-options.ts";
 import { openExporter } from "../exporter/exporter-server.ts";
 import type { AccessGuard } from "./access-guard.ts";
 import { createHub } from "../exporter/broadcast.ts";
@@ -19,8 +19,8 @@ const TOKEN = "a-token-that-is-known";
 
 async function openBoth(guard: AccessGuard): Promise<{ page: number; exporter: number }> {
   const folder = await folderOf({ "index.html": "<head></head>", "a.js": "1" });
-  const exporterFor = (): string => "ws://a";
-  const page = await opened(openPageServer({ listenOn: place, guard, folder, exporterFor }));
+  const factsFor = () => ({ exporter: "ws://a" });
+  const page = await opened(openPageServer({ listenOn: place, guard, folder, factsFor }));
   const exporter = await opened(openExporter({ listenOn: place, guard, hub: createHub() }));
   return { page: page.port, exporter: exporter.port };
 }
@@ -58,10 +58,14 @@ describe("every server", () => {
 });
 
 describe("the token", () => {
-  const guard = given({ host: "0.0.0.0" });
-  function given(flags: { host: string; token?: boolean }, chosen = TOKEN): AccessGuard {
+  const guard = given({ host: "0.0.0.0" }, "user", TOKEN);
+  function given(
+    flags: { host: string; token?: boolean },
+    data: DataOwner,
+    chosen = "",
+  ): AccessGuard {
     const options = { allowHost: [], allowOrigin: [], token: true, ...flags };
-    const guarded = guardFromFlags(options, chosen);
+    const guarded = guardFromFlags(options, data, chosen);
     if (!guarded.ok) throw new Error(guarded.error);
     return guarded.value;
   }
@@ -74,14 +78,12 @@ describe("the token", () => {
     ["one in the path", { path: `/${TOKEN}` }, 401],
     ["one under another name", { path: `/?key=${TOKEN}` }, 401],
     ["a password", { more: [`Authorization: Basic ${TOKEN}`] }, 401],
-    ["a stranger's cookie", { more: [`Cookie: session=${TOKEN}`] }, 401],
+    ["a cookie", { more: [`Cookie: raftglass-10101=${TOKEN}`] }, 401],
     ["the right one from a strange page", { path: `/?token=${TOKEN}`, origin: "http://e.x" }, 403],
     ["the right one for a strange name", { path: `/?token=${TOKEN}`, host: "evil.example" }, 403],
     ["it in the address", { path: `/?token=${TOKEN}` }, 101],
     ["it among others", { path: `/a/b?since=1&token=x&token=${TOKEN}` }, 101],
     ["it as a bearer", { more: [`authorization: bearer ${TOKEN}`] }, 101],
-    ["it in the page's cookie", { more: [`Cookie: a=b; raftglass-10101=${TOKEN}; c=d`] }, 101],
-    ["an old cookie too", { more: [`Cookie: raftglass-1=old; raftglass-2=${TOKEN}`] }, 101],
   ])("is asked for by the exporter: %s", async (_what, asking, expected) => {
     const { exporter } = await openBoth(guard);
     const whole = { host: "localhost", ...asking };
@@ -89,53 +91,54 @@ describe("the token", () => {
     expect(await ask(exporter, whole)).toBe(expected === 101 ? 426 : expected);
   });
 
-  it("is asked for by each file of the page, and taken as a cookie", async () => {
+  it("is asked for by everything on the page's port but the page's own files", async () => {
     const { page } = await openBoth(guard);
-    for (const path of ["/", "/index.html", "/a.js", "/nothing"]) {
-      expect(await ask(page, { path, host: "localhost" })).toBe(401);
+    const more = [`Authorization: Bearer ${TOKEN}`];
+    for (const [path, ofStranger, ofOwner] of [
+      ["/", 200, 200],
+      ["/index.html", 200, 200],
+      ["/a.js", 200, 200],
+      ["/?facts", 401, 200],
+      ["/index.html?facts", 401, 200],
+      ["/nothing", 401, 404],
+      ["/no%20thing", 401, 404],
+    ] as const) {
+      expect(await ask(page, { path, host: "localhost" }), path).toBe(ofStranger);
+      expect(await ask(page, { path, host: "localhost", more }), path).toBe(ofOwner);
     }
-
-    const asking = { path: `/?exporter=b:1&token=${TOKEN}`, host: "localhost" };
-    const answer = await sendRaw(page, head(asking));
-    expect(statusIn(answer)).toBe(303);
-    expect(answer).toContain("\r\nLocation: /?exporter=b%3A1\r\n");
-    expect(answer).toContain("Cache-Control: no-store");
-    const cookie = /Set-Cookie: (\S+); Path=\/; HttpOnly; SameSite=Lax\r\n/.exec(answer)?.[1];
-    expect(cookie).toBe(`raftglass-${page}=${TOKEN}`);
-    const more = [`Cookie: ${cookie}`];
-    expect(await ask(page, { path: "/", host: "localhost", more })).toBe(200);
-    expect(await ask(page, { path: "/a.js", host: "localhost", more })).toBe(200);
   });
 
   it("is not in what is answered to whoever does not know it", async () => {
     const { page, exporter } = await openBoth(guard);
     for (const port of [page, exporter]) {
-      const answer = await sendRaw(port, head({ path: "/?token=wrong", host: "localhost" }));
-      expect(answer).toContain("open that whole link");
+      const answer = await sendRaw(port, head({ path: "/a?token=wrong", host: "localhost" }));
+      expect(answer).toContain("needs the token");
       expect(answer).not.toContain(TOKEN);
       expect(answer).not.toContain("wrong");
     }
   });
 
   it.each([
-    [{ host: "127.0.0.1" }, undefined],
-    [{ host: "localhost" }, undefined],
-    [{ host: "0.0.0.0", token: false }, undefined],
-    [{ host: "0.0.0.0" }, TOKEN],
-    [{ host: "192.168.7.1" }, TOKEN],
-  ])("belongs to every address that is not this machine's alone: %j", (flags, token) => {
-    expect(given(flags).token).toBe(token);
+    [{ host: "127.0.0.1" }, "invented", false],
+    [{ host: "localhost" }, "invented", false],
+    [{ host: "0.0.0.0" }, "invented", true],
+    [{ host: "192.168.7.1" }, "invented", true],
+    [{ host: "127.0.0.1" }, "user", true],
+    [{ host: "0.0.0.0", token: false }, "user", false],
+  ] as const)("is needed with %j and %s data: %s", (flags, data, isNeeded) => {
+    expect(given(flags, data).token !== undefined).toBe(isNeeded);
+    expect(given(flags, data, TOKEN).token).toBe(TOKEN);
   });
 
   it("is long, random, and another each time", () => {
-    const tokens = Array.from({ length: 50 }, () => given({ host: "::" }, "").token);
+    const tokens = Array.from({ length: 50 }, () => given({ host: "::" }, "user").token);
     expect(new Set(tokens).size).toBe(50);
-    for (const token of tokens) expect(token).toMatch(/^[A-Za-z0-9_-]{22}$/);
+    for (const token of tokens) expect(token).toMatch(/^[0-9a-f]{32}$/);
   });
 
   it.each(["short", "x".repeat(129), "sixteen letters & more"])("can't be %j", (chosen) => {
     const options = { host: "::", allowHost: [], allowOrigin: [], token: true };
-    const guarded = guardFromFlags(options, chosen);
+    const guarded = guardFromFlags(options, "user", chosen);
     expect(!guarded.ok && guarded.error).toContain("RAFTGLASS_TOKEN must have 16 to 128");
     expect(!guarded.ok && guarded.error).not.toContain(chosen);
   });

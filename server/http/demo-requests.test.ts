@@ -4,6 +4,7 @@ import { expect, it } from "vitest";
 import { addressIn, startCommand } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { isFromThisMachine } from "./demo-requests.ts";
+import { tokenIn } from "../../tests/support/server/printed-link.ts";
 
 /** What `serve` plays. */
 const SAMPLE = "recordings/five-nodes-three-crashes.ndjson";
@@ -14,13 +15,20 @@ async function serve(...words: string[]) {
     [SAMPLE]: readFileSync(`public/${SAMPLE}`, "utf8"),
   });
 
-  const { origin } = new URL(
-    addressIn(await startCommand([...words, "--port=0"], folder).firstOutput, "http"),
-  );
+  const link = addressIn(await startCommand([...words, "--port=0"], folder).firstOutput, "http");
+  const { origin } = new URL(link);
+  const authorization = `Bearer ${tokenIn(link)}`;
   const post = async (action: string, headers: Record<string, string> = { origin }) =>
-    (await fetch(`${origin}/demo/${action}`, { method: "POST", headers })).status;
+    (
+      await fetch(`${origin}/demo/${action}`, {
+        method: "POST",
+        headers: { ...headers, authorization },
+      })
+    ).status;
   const hasButtons = async (headers = {}) =>
-    (await (await fetch(origin, { headers })).text()).includes("raftglass-demo");
+    (
+      await (await fetch(`${origin}/?facts`, { headers: { ...headers, authorization } })).text()
+    ).includes('"demo"');
 
   return { origin, post, hasButtons };
 }
@@ -112,14 +120,11 @@ it("aims at members and links, and says what it has done or why it refuses", asy
   expect(await choices()).toEqual(before);
 });
 
-it("awaits browsers only, also those that may just watch", async () => {
+it("awaits pages, also those that may just watch", async () => {
   const { origin, post } = await serve("demo", "--export-port=0");
   const proxied = { origin, "x-forwarded-for": "192.0.2.1" };
-  const isAwaited = async (accept: string): Promise<boolean> => {
-    const response = await fetch(origin, { headers: { ...proxied, accept } });
-    return (await response.text()).includes("raftglass-shown");
-  };
-  expect([await isAwaited("*/*"), await isAwaited("text/html,*/*")]).toEqual([false, true]);
+  const facts: unknown = await (await fetch(`${origin}/?facts`, { headers: proxied })).json();
+  expect(facts).toMatchObject({ shown: "demo/shown" });
   expect(await post("shown", { origin: "https://other.example" })).toBe(403);
   expect(await post("shown", proxied)).toBe(204);
 });

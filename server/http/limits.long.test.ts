@@ -28,9 +28,8 @@ async function exporter(changed: Partial<ServerLimits> = {}): Promise<number> {
 async function page(changed: Partial<ServerLimits> = {}, more: Record<string, string> = {}) {
   const folder = await folderOf({ "index.html": "<head></head>", ...more });
   const limits = { ...SERVER_LIMITS, ...changed };
-  const exporterFor = (): string => "ws://a";
-  return (await opened(openPageServer({ listenOn: place, guard, folder, exporterFor, limits })))
-    .port;
+  const factsFor = () => ({});
+  return (await opened(openPageServer({ listenOn: place, guard, folder, factsFor, limits }))).port;
 }
 
 interface Raw {

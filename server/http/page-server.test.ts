@@ -60,7 +60,7 @@ async function open(embedFrom?: readonly string[]): Promise<{ port: number; fold
       listenOn: { host: "127.0.0.1", port: 0, portOption: "--port" },
       guard: createAccessGuard({ host: "127.0.0.1", hosts: [], origins: [] }),
       folder,
-      exporterFor: (host) => `ws://${host}:10100`,
+      factsFor: (host) => ({ exporter: `ws://${host}:10100` }),
       ...(embedFrom && { embedFrom }),
     }),
   );
@@ -70,7 +70,7 @@ async function open(embedFrom?: readonly string[]): Promise<{ port: number; fold
 
 describe("the page server", () => {
   it.each(["/", "/index.html", "/?exporter=host#part"])(
-    "writes its facts into %s",
+    "says in %s that it has served the page",
     async (path) => {
       const { port } = await open();
       const headers = { host: "localhost:1", "sec-fetch-site": "none" };
@@ -78,10 +78,17 @@ describe("the page server", () => {
       expect(status).toBe(200);
       expect(said["cache-control"]).toBe("no-store");
       expect(said["content-type"]).toBe("text/html; charset=utf-8");
-      expect(body).toContain('<meta name="raftglass-exporter" content="ws://localhost:10100" />');
+      expect(body).toContain('<meta name="raftglass-server" content="command" />');
       expect(body).toContain('<meta name="raftglass-opened" content="none" />');
     },
   );
+
+  it("tells the page what to show, for the host name that it used", async () => {
+    const { port } = await open();
+    const { headers, body } = await ask(port, "/?facts", { headers: { host: "localhost:1" } });
+    expect(headers["cache-control"]).toBe("no-store");
+    expect(JSON.parse(body)).toEqual({ exporter: "ws://localhost:10100", needsToken: false });
+  });
 
   it.each([
     ["/assets/index-abc123.js", "text/javascript", "public, max-age=31536000, immutable"],
@@ -211,22 +218,22 @@ describe("the page server", () => {
 const HTML = "<!doctype html><html><head><title>T</title></head><body></body></html>";
 
 describe("the page's first document", () => {
-  it("names the exporter and where the visit came from", () => {
-    const html = indexPage(HTML, { exporter: "ws://127.0.0.1:10100", fetchSite: "cross-site" });
+  it("names its server and where the visit came from", () => {
+    const html = indexPage(HTML, { fetchSite: "cross-site" });
     expect(html).toBe(
       "<!doctype html><html><head><title>T</title>" +
-        '<meta name="raftglass-exporter" content="ws://127.0.0.1:10100" />' +
+        '<meta name="raftglass-server" content="command" />' +
         '<meta name="raftglass-opened" content="cross-site" />' +
         "</head><body></body></html>",
     );
   });
 
   it.each([undefined, "", "None", 'none"><script>'])("keeps %j out", (fetchSite) => {
-    expect(indexPage(HTML, { exporter: "ws://a", fetchSite })).not.toContain("raftglass-opened");
+    expect(indexPage(HTML, { fetchSite })).not.toContain("raftglass-opened");
   });
 
   it("names who may frame it, where somebody may", () => {
-    const facts = { exporter: "ws://a", fetchSite: undefined };
+    const facts = { fetchSite: undefined };
     const embedFrom = ["https://a.example", "http://b.example:8080"];
     expect(indexPage(HTML, { ...facts, embedFrom })).toContain(
       '<meta name="raftglass-embed-from" content="https://a.example http://b.example:8080" />',
@@ -235,7 +242,7 @@ describe("the page's first document", () => {
   });
 
   it("lets an address say nothing but itself", () => {
-    const html = indexPage(HTML, { exporter: `ws://a/"><b>'&$&`, fetchSite: undefined });
+    const html = indexPage(HTML, { embedFrom: [`ws://a/"><b>'&$&`], fetchSite: undefined });
     expect(html).toContain('content="ws://a/&#34;&#62;&#60;b&#62;&#39;&#38;$&#38;"');
   });
 });

@@ -17,7 +17,7 @@ async function show(...words: readonly string[]) {
   const command = startCommand([...words, "--port", "0"]);
   const { host, origin, search } = new URL(addressIn(await command.firstOutput, "http"));
   const urlOf = (number: number, address: string): string =>
-    `ws://${host}/through/${number}/${encodeURIComponent(address)}`;
+    `ws://${host}/through/${number}/${encodeURIComponent(address)}${search}`;
 
   const ask = async (url: string, from = origin): Promise<string | number> => {
     const response = await fetch(url.replace("ws", "http"), {
@@ -93,8 +93,8 @@ it("passes on nothing of an exporter that admits the page, or refuses the comman
 it("reaches only the command line's hosts, and only for admitted viewers", async () => {
   const named = await start({ admits: hasOwnOrigin });
   const other = await start({ admits: hasOwnOrigin });
-  const { search, urlOf, ask } = await show(named.address, "--require-token");
-  const url = urlOf(1, named.address);
+  const { search, urlOf, ask } = await show(named.address);
+  const url = urlOf(1, named.address).replace(search, "");
   const origin = "https://other.example";
   expect([await ask(url), await ask(url + search, origin)]).toEqual([401, 403]);
   expect(named.requests).toEqual([]);
@@ -104,7 +104,7 @@ it("reaches only the command line's hosts, and only for admitted viewers", async
   expect(await tryToWatch(url + search, { host: "other.example" })).toMatchObject({ status: 403 });
 
   for (const number of [1, 2]) {
-    const unnamed = urlOf(number, other.address) + search;
+    const unnamed = urlOf(number, other.address);
     expect(await ask(unnamed)).toBe(405);
     expect(await tryToWatch(unnamed)).toMatchObject({ status: 404 });
   }

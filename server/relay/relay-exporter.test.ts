@@ -219,7 +219,7 @@ describe("over plain HTTP a relay", () => {
     expect((await ask(relay, "/healthz")).status).toBe(200);
     const unready = await ask(relay, "/readyz");
     expect(unready.status).toBe(503);
-    expect(await unready.text()).toContain("keeps trying");
+    expect(await unready.text()).toBe("");
   });
 
   it("is not ready with the nodes of an earlier connection", { tags: "long" }, async () => {
@@ -227,8 +227,8 @@ describe("over plain HTTP a relay", () => {
     await (await watch(relay.address)).received(1);
     exporter.greeting = ['{"type":"state","data":{"nodes":[]}}'];
     exporter.close(1000, "");
-    const reason = async (): Promise<string> => (await ask(relay, "/readyz")).text();
-    await expect.poll(reason).toContain("nothing about its cluster");
+    const metrics = async (): Promise<string> => (await ask(relay, "/metrics")).text();
+    await expect.poll(metrics).toContain("upstream_frames_total 2");
     expect((await ask(relay, "/readyz")).status).toBe(503);
   });
 
@@ -290,20 +290,17 @@ describe("over plain HTTP a relay", () => {
     expect(events.headers.get("vary")).toBe("Origin");
     expect(events.headers.get("x-accel-buffering")).toBe("no");
     await events.body?.cancel();
-    const ready = await ask(relay, "/readyz", { Origin: origin });
-    expect(ready.headers.get("access-control-allow-origin")).toBe(origin);
-    const plain = await ask(relay, "/healthz");
+    const metrics = await ask(relay, "/metrics", { Origin: origin });
+    expect(metrics.headers.get("access-control-allow-origin")).toBe(origin);
+    const plain = await ask(relay, "/metrics");
     expect(plain.headers.get("access-control-allow-origin")).toBeNull();
   });
 
-  it.each(["/healthz", "/metrics", "/events"])(
-    "answers a stranger's page nothing at %s",
-    async (path) => {
-      const { relay } = await relayed();
-      const answer = await ask(relay, path, { Origin: "https://evil.example" });
-      expect(answer.status).toBe(403);
-    },
-  );
+  it.each(["/metrics", "/events"])("answers a stranger's page nothing at %s", async (path) => {
+    const { relay } = await relayed();
+    const answer = await ask(relay, path, { Origin: "https://evil.example" });
+    expect(answer.status).toBe(403);
+  });
 });
 
 async function readSome(answer: Response, part: string): Promise<[string]> {

@@ -2,13 +2,15 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
 import { expect, it, onTestFinished } from "vitest";
+import protobuf from "protobufjs/light.js";
+import { callEtcd } from "../support/bridge/call-etcd.ts";
 import { createDemoClient } from "../../server/diagnosis/bridge/etcd/demo-client.ts";
 import { openEtcdCluster } from "../../server/real-etcd/etcd-cluster.ts";
 import { transactionOf } from "../../server/real-etcd/serial-numbers.ts";
 import { START } from "../../src/core/base/index.ts";
 import { type Message, encode } from "../../src/core/stream/protocol/index.ts";
 import { verdictAt } from "../support/verdicts.ts";
-import { cutOff } from "./support/demo-cluster.ts";
+import { cutOff, etcdctl } from "./support/demo-cluster.ts";
 import { freePorts } from "./support/free-ports.ts";
 
 async function openCluster(onMessage: (message: Message) => void = () => {}) {
@@ -42,29 +44,25 @@ it("tells etcd's quota alarm, and a removed leader, as what they are", async () 
   const messages: Message[] = [];
   const cluster = await openCluster((message) => messages.push(message));
   const leader = cluster.leader!;
+
+  // etcdctl can't raise an alarm. This is an AlarmRequest: ACTIVATE, the member's id, NOSPACE.
   const id = BigInt(`0x${leader.uuid}`).toString();
-
-  const post = (path: string, request: object) =>
-    fetch(`${leader.place.clientUrl}/v3/${path}`, {
-      method: "POST",
-      body: JSON.stringify(request),
-    });
-
+  const alarm = new protobuf.Writer().uint32(8).int32(1).uint32(16).uint64(id).uint32(24).int32(1);
   const verdict = () => verdictAt([{ type: "frame", at: START, text: encode(cluster.state()) }]);
 
-  await post("maintenance/alarm", { action: "ACTIVATE", memberID: id, alarm: "NOSPACE" });
+  await callEtcd(leader.place.clientUrl, "Maintenance/Alarm", Buffer.from(alarm.finish()), 30_000);
   await expect.poll(() => verdict()?.sentence).toContain("the database is over its quota");
   const write = transactionOf({ id: 1, first: 1, serial: 1, key: "x", value: "1" });
   expect(await leader.client?.write(write)).toMatchObject({
     error: { kind: "refused", reason: "database space exceeded" },
   });
-  await post("maintenance/alarm", { action: "DEACTIVATE", memberID: id, alarm: "NOSPACE" });
+  await etcdctl(leader, ["alarm", "disarm"]);
   await expect.poll(() => verdict()?.state).toBe("healthy");
 
   messages.length = 0;
   const isRemoved = async (): Promise<boolean> => {
     // The member may end before it answers.
-    await post("cluster/member/remove", { ID: id }).catch(() => undefined);
+    await etcdctl(leader, ["member", "remove", leader.uuid]).catch(() => undefined);
     return !cluster.members.includes(leader);
   };
 

@@ -19,11 +19,11 @@ it.each([
   expect(withSource(page, exporter, "127.0.0.1:10100")).toBe(`${PAGE}${query}`);
 });
 
-it("the address shows no token, and leaves out an exporter that is served with one", () => {
+it("the address shows no token, and leaves out an exporter that is served", () => {
   const guarded = `${OTHER}?token=secret`;
   const expected = `${PAGE}?exporter=${encodeURIComponent(OTHER)}`;
   expect(withSource(`${PAGE}?exporter=${guarded}`, guarded, undefined)).toBe(expected);
-  expect(withSource(PAGE, guarded, guarded)).toBe(PAGE);
+  expect(withSource(PAGE, guarded, OTHER)).toBe(PAGE);
 });
 
 it("the address keeps its other parts", () => {

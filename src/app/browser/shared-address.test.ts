@@ -19,7 +19,11 @@ test("a saved classroom keeps the lecture and its step, and no token or exporter
   expect(place).not.toMatch(/token|exporter/);
   const opened = withSavedPlace("https://uni.example/f/7/raft.html?download=0", place);
   expect(opened).toContain("/f/7/raft.html?download=0&");
-  expect(readAddress(opened)).toEqual({ ...readAddress(link), exporter: undefined });
+  expect(readAddress(opened)).toEqual({
+    ...readAddress(link),
+    exporter: undefined,
+    token: undefined,
+  });
 });
 
 test.each(["file:///raft.html#lesson=votes", "file:///raft.html?lecture=election/votes"])(

@@ -17,11 +17,10 @@ it.each([
   ["itself, if a recording is open", { watched: undefined }, href],
 ])("the page links to %s", (_name, change, expected) => {
   const page = linkPage({ ...facts, ...change });
-  expect(page).toEqual({ href: expected, needsToken: false, isDown: false });
+  expect(page).toEqual({ href: expected, isDown: false });
 });
 
-it("says that the token is needed, and that no member answers", () => {
-  const served = `${A}?token=0123456789abcdef,${B}?token=0123456789abcdef`;
-  const page = linkPage({ ...facts, served, watched: B, isConnected: false });
-  expect(page).toEqual({ href: "http://b:10100/", needsToken: true, isDown: true });
+it("says that no member answers", () => {
+  const page = linkPage({ ...facts, watched: B, isConnected: false });
+  expect(page).toEqual({ href: "http://b:10100/", isDown: true });
 });

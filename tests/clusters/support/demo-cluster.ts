@@ -1,6 +1,8 @@
 /** Acts on the cluster of `demo --etcd` from outside, as a user with a shell would. */
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
+import { encodeMessage } from "../../../server/diagnosis/bridge/etcd/etcd-messages.ts";
+import { callEtcd } from "../../support/bridge/call-etcd.ts";
 import type { EtcdCluster } from "../../../server/real-etcd/etcd-cluster.ts";
 import type { Member } from "../../../server/real-etcd/member.ts";
 
@@ -17,10 +19,9 @@ export async function etcdctl(
 }
 
 /** Resolves with whether etcd has confirmed the put. */
-export async function put({ place }: Member, key: string, value: string): Promise<boolean> {
-  const body = JSON.stringify({ key: btoa(key), value: btoa(value) });
-  const asking = fetch(`${place.clientUrl}/v3/kv/put`, { method: "POST", body });
-  return asking.then(({ ok }) => ok).catch(() => false);
+export function put({ place }: Member, key: string, value: string): Promise<boolean> {
+  const request = encodeMessage("PutRequest", { key: btoa(key), value: btoa(value) });
+  return callEtcd(place.clientUrl, "KV/Put", request, 30_000);
 }
 
 export function cutOff(cluster: EtcdCluster, member: Member): void {

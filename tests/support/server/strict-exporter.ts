@@ -1,6 +1,6 @@
 /** An exporter without extensions that refuses some viewers, in one of the ways that servers do. */
 import { once } from "node:events";
-import { type IncomingMessage, createServer } from "node:http";
+import { type IncomingMessage, STATUS_CODES, createServer } from "node:http";
 import type { AddressInfo, Socket } from "node:net";
 import { WebSocketServer } from "ws";
 
@@ -8,7 +8,7 @@ export const REFUSALS = ["403", "hang up", "1008", "silence", "no answer"] as co
 
 export interface StrictOptions {
   readonly admits: (request: IncomingMessage) => boolean;
-  readonly refusal?: (typeof REFUSALS)[number];
+  readonly refusal?: (typeof REFUSALS)[number] | "401";
   readonly port?: number;
   readonly leader?: string;
 }
@@ -37,8 +37,8 @@ export async function startStrictExporter(options: StrictOptions) {
   server.on("upgrade", (request, socket, head) => {
     requests.push(request);
     const answer = admits(request) ? "state" : refusal;
-    if (answer === "403") {
-      socket.end("HTTP/1.1 403 Forbidden\r\n\r\n");
+    if (answer === "403" || answer === "401") {
+      socket.end(`HTTP/1.1 ${answer} ${STATUS_CODES[answer]}\r\n\r\n`);
     } else if (answer === "hang up") {
       socket.destroy();
     } else if (answer !== "no answer") {

@@ -1,4 +1,6 @@
 /** Asks one etcd member for its state, and writes through it, at its own port and with no code of the demo. */
+import { encodeMessage } from "../../../server/diagnosis/bridge/etcd/etcd-messages.ts";
+import { callEtcd } from "../../support/bridge/call-etcd.ts";
 import type { MemberState, WriteResult } from "./saved-run.ts";
 
 export interface RaftStatus {
@@ -32,13 +34,10 @@ export async function askStatus(url: string): Promise<RaftStatus | undefined> {
 export async function probe(url: string, value?: string): Promise<Omit<WriteResult, "member">> {
   const w = Date.now();
   const real = value !== undefined;
-  const body = JSON.stringify({ key: btoa("x"), ...(real && { value: btoa(value) }) });
-  const request = { method: "POST", body, signal: AbortSignal.timeout(WRITE_TIMEOUT_MS) };
-  try {
-    const answer = await fetch(`${url}/v3/kv/${real ? "put" : "range"}`, request);
-    await answer.arrayBuffer();
-    return { t: Date.now(), w, ok: answer.ok, real };
-  } catch {
-    return { t: Date.now(), w, ok: false, real };
-  }
+  const request = encodeMessage(real ? "PutRequest" : "RangeRequest", {
+    key: btoa("x"),
+    ...(real && { value: btoa(value) }),
+  });
+  const ok = await callEtcd(url, real ? "KV/Put" : "KV/Range", request, WRITE_TIMEOUT_MS);
+  return { t: Date.now(), w, ok, real };
 }
