@@ -294,15 +294,12 @@ test("in a page of the same origin a live exporter needs no click", async ({ pag
   await site.close();
 });
 
-test("the manual's frame shows a lesson at once, and can be controlled", async ({
-  page,
-  exporter,
-}) => {
+test("the manual's frame shows a lesson at once, and can be controlled", async ({ page }) => {
   const manual = await readFile("docs/reference/embedding.md", "utf8");
   const [, place] = /<iframe src="http:\/\/127\.0\.0\.1:10101\/([^"]+)"/.exec(manual) ?? [];
   const server = await pageServer();
   const origin = `http://127.0.0.1:${server.port}`;
-  const options = ["--port", "0", "--exporter", exporter.address, "--embed-from", origin];
+  const options = ["--port=0", "--export-port=0", "--embed-from", origin];
   const command = await Command.start("serve", ...options);
   try {
     const embedding = new EmbeddingPage(page);

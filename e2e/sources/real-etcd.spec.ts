@@ -13,7 +13,7 @@ import { sourceMenu } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 
 // The side panel would take the place of the log.
-test.use({ hasPanel: false });
+test.use({ hasPanel: false, expected: /blocked by CORS policy/ });
 
 let command: Command | undefined;
 test.afterEach(() => command?.stop());

@@ -11,9 +11,9 @@ import { pageText } from "../../src/app/ui/page.text.ts";
 
 const [ONE = "", TWO = ""] = UUIDS;
 
-function relayOf(exporter: Exporter, exportPort = 0): Promise<Command> {
+function relayOf(exporter: Exporter, exportPort = 0, ...more: readonly string[]): Promise<Command> {
   const words = ["relay", exporter.address, "--port", "0", "--export-port", `${exportPort}`];
-  return Command.start(...words);
+  return Command.start(...words, ...more);
 }
 
 interface Header {
@@ -143,7 +143,7 @@ test("a relay that is restarted is found again, and its numbers begin anew", asy
   raftglass,
   exporter,
 }) => {
-  const first = await relayOf(exporter);
+  const first = await relayOf(exporter, 0, "--no-token");
   const headers = receivedHeaders(page);
   await raftglass.show(first.exporter);
   const port = Number(first.exporter.split(":")[1]);
@@ -152,7 +152,7 @@ test("a relay that is restarted is found again, and its numbers begin anew", asy
 
   // While nobody looked, another one was elected.
   exporter.greeting = [state(...FIVE.map((_, i) => node(i + 1, i === 2 ? "leader" : "follower")))];
-  const second = await relayOf(exporter, port);
+  const second = await relayOf(exporter, port, "--no-token");
   await expect(raftglass.health).toContainText("node-3 leads");
   await expect.poll(() => new Set(headers.map(({ epoch }) => epoch)).size).toBe(2);
   expect(exporter.mostAtOnce).toBe(1);

@@ -249,6 +249,10 @@ test("a frame takes the token from its src, and not from the viewer's other tabs
   await embedding.say({ type: "load", sample: true, id: 1 });
   await expect(frame.getByRole("dialog")).toHaveCount(0);
 
+  await embedding.open(otherSite, `${command.bareAddress}?embed#lesson=election`);
+  await expect(frame.locator(".ring-server").first()).toBeVisible();
+  await expect(frame.getByRole("dialog")).toHaveCount(0);
+
   await embedding.open(otherSite, `${command.page}&embed`);
   await frame.getByRole("button", { name: "Connect" }).click();
   await expect(source(frame).getByRole("strong")).toHaveText("live");

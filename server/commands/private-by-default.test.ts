@@ -4,6 +4,7 @@ import { connect } from "node:net";
 import { join } from "node:path";
 import { PassThrough } from "node:stream";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { fakeMember, joinFakes } from "../../tests/support/bridge/fake-etcd.ts";
 import { factsAt, fetchWithToken, tokenIn } from "../../tests/support/server/printed-link.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { startStrictExporter } from "../../tests/support/server/strict-exporter.ts";
@@ -86,6 +87,12 @@ describe("on loopback", () => {
     const path = log.endsWith("/") ? log + encodeURIComponent(file) : log;
     expect(await (await fetchWithToken(path, page)).text()).toBe(LINE);
     expect(await statusOf(path, page)).toBe(401);
+  });
+
+  it("a bridge needs the token", { tags: "long" }, async () => {
+    const member = await fakeMember(1n);
+    joinFakes([member]);
+    await expectPrivate((await start("bridge", "etcd", member.url, ...PORTS)).stream);
   });
 
   it("playback needs the token", async () => {

@@ -138,7 +138,7 @@ describe("the status of an address", () => {
   it("is that of an exporter at any port", { tags: "long" }, async () => {
     const state = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
     const file = join(await folderOf({ "a.ndjson": `[0,${state}]\n[100,[]]\n` }), "a.ndjson");
-    const playing = startCommand(["play", file, "--export-port", "0", "--loop"]);
+    const playing = startCommand(["play", file, "--export-port", "0", "--loop", "--no-token"]);
     const { host } = new URL(addressIn(await playing.firstOutput, "ws"));
     expect(await runCommand(["status", host, "--for=2"])).toMatchObject({ code: 0, err: "" });
   });

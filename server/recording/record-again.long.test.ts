@@ -63,7 +63,14 @@ describe("raftglass record, after the connection was lost", () => {
     const { exporter, running, recorded, folder } = await begun();
     const { port } = exporter;
     await exporter.kill();
-    startCommand(["play", join(folder, "old.ndjson"), "--export-port", `${port}`, "--loop"]);
+    startCommand([
+      "play",
+      join(folder, "old.ndjson"),
+      "--export-port",
+      `${port}`,
+      "--loop",
+      "--no-token",
+    ]);
     expect(await running.code).toBe(1);
     expect(running.err.join("\n")).toContain("A recording is played there now");
     expect(recorded().frames.map(({ wire }) => wire)).toEqual(["one"]);

@@ -1,11 +1,11 @@
 /** Texts of the dialog that asks for the link with the server's token. */
 export const accessText = {
   first: {
-    title: "This page needs its link",
-    why: "This cluster is private. Its link has a token, which is missing here or out of date.",
+    title: "You need the full link",
+    why: "This cluster is private. The full link contains a token, which is missing here or out of date.",
   },
   again: {
-    title: "This page needs the new link",
+    title: "You need the new link",
     why: "The server has restarted with another token. Paste the new link to go on with this session.",
   },
   where: {
