@@ -104,7 +104,10 @@ describe("raftglass check", () => {
     const playing = startCommand(["play", CAPTURE, "--export-port", "0", "--start", "10"]);
     const url = addressIn(await playing.firstOutput, "ws");
     const { code, out, err } = await runCommand(["check", url, "--for", "0.5"]);
-    expect([code, err]).toEqual([0, `Listening to ${url} for 0.5 s. Ctrl-C ends it earlier.`]);
+    expect([code, err]).toEqual([
+      0,
+      `Listening to ${new URL(url).origin} for 0.5 s. Ctrl-C ends it earlier.`,
+    ]);
     expect(out).toMatch(
       /^ws:\S+: \d+ frames?, 0\.\d s, 5 nodes, 1 leader\nChecked.*\n(Not checked.*\n){3}Nothing is wrong\.$/,
     );
