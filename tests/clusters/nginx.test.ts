@@ -103,12 +103,14 @@ it("keeps out those without the token", async () => {
   expect((await fetched(aClass.nginx, "/?facts")).status).toBe(401);
 });
 
-it("says when the relay is not running", async () => {
+it("says when the relay is not running, and logs no token", async () => {
   const [page = 0, exporter = 0] = await freePorts(2);
   const nginx = await startNginx({ page, exporter });
   expect((await fetched(nginx, "/")).status).toBe(502);
   const { failed } = view({ nginx, stream: `wss://${nginx.host}/stream` });
   expect(await failed).toBe(502);
+  expect((await fetched(nginx, `/?token=${TOKEN}`)).status).toBe(502);
+  expect(nginx.logged()).not.toContain(TOKEN);
 });
 
 it("is examined by the doctor, certificate and all", async () => {

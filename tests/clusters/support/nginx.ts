@@ -17,6 +17,8 @@ export interface Nginx {
   /** The certificate, which signed itself: who trusts it names it as an authority. */
   readonly certificate: string;
   readonly certificateFile: string;
+  /** All that it has logged so far. */
+  readonly logged: () => string;
 }
 
 /** What stands behind it: ports of this machine. */
@@ -52,6 +54,10 @@ export async function startNginx({ page, exporter }: Behind): Promise<Nginx> {
     host: `localhost:${port}`,
     certificateFile,
     certificate: readFileSync(certificateFile, "utf8"),
+    logged: () =>
+      ["log", "access.log", "error.log"]
+        .map((name) => readFileSync(join(folder, name), "utf8"))
+        .join(""),
   };
 
   await eventually("an answer of nginx", () => fetched(nginx, "/").catch(() => undefined));
@@ -75,7 +81,7 @@ function around(folder: string): string {
     pid ${folder}/pid;
     error_log ${folder}/error.log;
     events {}
-    http { access_log off; ${temporary} include ${folder}/site.conf; }`;
+    http { access_log ${folder}/access.log; ${temporary} include ${folder}/site.conf; }`;
 }
 
 async function makeCertificate(certificateFile: string, keyFile: string): Promise<void> {
