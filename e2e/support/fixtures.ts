@@ -9,6 +9,7 @@ import { Exporter } from "./exporter.ts";
 import { Raftglass } from "./raftglass.ts";
 import { type Listening, SUB_FOLDER, staticServer, muteServer } from "./servers.ts";
 import { PageClock, ownClock } from "./page-clock.ts";
+import { awaitPageStarts } from "./page-start.ts";
 
 export { expect } from "@playwright/test";
 
@@ -138,6 +139,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
       });
     }
 
+    awaitPageStarts(context);
     await ownClock(context);
     const wrongs = await wrongsOf(context, expected);
     await provide(context);
@@ -155,6 +157,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
   another: async ({ browser, server }, provide) => {
     const context = await browser.newContext();
     await unfoldPanel(context);
+    awaitPageStarts(context);
     await ownClock(context);
     const wrongs = await wrongsOf(context);
     await provide(new Raftglass(await context.newPage(), server.page));
