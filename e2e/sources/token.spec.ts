@@ -229,6 +229,31 @@ for (const way of ["pasted", "opened in another tab", "pasted after a reload"] a
   });
 }
 
+test("a tab asks for the link of whatever has taken its server's place", async ({
+  page,
+  raftglass,
+}) => {
+  const secret = "the-exporters-token";
+  const guarded = await startStrictExporter({ admits: ({ url = "" }) => url.includes(secret) });
+  const address = `${guarded.address}?token=${secret}`;
+  const demo = await start("demo", "--no-chaos");
+  await page.goto(demo.page);
+  await expect(raftglass.health).toContainText("node-1 leads");
+  await raftglass.complete();
+
+  const first = await restart(demo, address);
+  await enter(page, first.page);
+  await expect(raftglass.health).toContainText("node-a leads");
+  await raftglass.complete();
+
+  // A stream that the command passes on needs the new token too.
+  const second = await restart(first, address);
+  await expect(request(page, "again")).toBeVisible();
+  await enter(page, second.page);
+  await expect(raftglass.badge).toHaveText("live");
+  guarded.stop();
+});
+
 test("a frame takes the token from its src, and not from the viewer's other tabs", async ({
   page,
   raftglass,

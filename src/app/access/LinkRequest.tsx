@@ -2,12 +2,12 @@
 import { useId, useState } from "react";
 import { useStore } from "zustand";
 import { readAddress, readMetaTag } from "../browser/index.ts";
-import { admitToken, isUrl } from "../sources/index.ts";
+import { isUrl } from "../sources/index.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 import { AddressField, Button } from "../ui/controls/index.ts";
 import { useActions } from "../ui/page/index.ts";
 import { accessText as text } from "./access.text.ts";
-import { linkRequest, putOffRequest } from "./watch-access.ts";
+import { enterToken, linkRequest, putOffRequest } from "./watch-access.ts";
 import "./link-request.css";
 
 export function LinkRequest() {
@@ -44,7 +44,7 @@ function LinkForm() {
 
   const submit = async (): Promise<void> => {
     const token = tokenIn(link.trim());
-    const admission = token === undefined ? "no-token" : await admitToken(token);
+    const admission = token === undefined ? "no-token" : await enterToken(token);
     setProblem(admission === "admitted" ? undefined : admission);
   };
 

@@ -1,7 +1,7 @@
 /** Decides when the page asks for the link with the token, and goes on once it has that. */
 import { createStore } from "zustand/vanilla";
 import { updateAddress } from "../browser/index.ts";
-import { recheckToken, serverAccess } from "../sources/index.ts";
+import { type Admission, admitToken, recheckToken, serverAccess } from "../sources/index.ts";
 import type { Actions, AppStore } from "../store/index.ts";
 import { accessText } from "./access.text.ts";
 
@@ -53,7 +53,19 @@ function askAgain(): void {
   linkRequest.setState({ asks: "again" });
 }
 
-/** The page has opened nothing yet, so it begins as if the link had been followed. */
+/** Tries a token that the viewer has entered. */
+export async function enterToken(token: string): Promise<Admission> {
+  const before = serverAccess.getState().facts;
+  const admission = await admitToken(token);
+  const { facts } = serverAccess.getState();
+
+  // If the server now shows something else, the session can't go on. It stays among the saved ones.
+  const showsOther = facts?.exporter !== before?.exporter || facts?.query !== before?.query;
+  if (admission === "admitted" && before !== undefined && showsOther) startOver(token);
+  return admission;
+}
+
+/** Begins as if the link had been followed. */
 function startOver(token: string | undefined): void {
   // The address carries the token across the reload, in case the browser's storage is blocked.
   updateAddress({ token });

@@ -13,6 +13,7 @@ export type { BrowserEnvironment } from "./environment.ts";
 export { ClusterConnection } from "./cluster-source.ts";
 export { liveSource } from "./live.ts";
 export {
+  type Admission,
   type TokenStorage,
   admitToken,
   fetchFromServer,

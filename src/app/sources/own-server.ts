@@ -26,7 +26,7 @@ interface ServerAccess {
   readonly isRefused: boolean;
 }
 
-type Admission = "admitted" | "refused" | "no-answer";
+export type Admission = "admitted" | "refused" | "no-answer";
 
 export const serverAccess = createStore<ServerAccess>(() => ({
   facts: undefined,
