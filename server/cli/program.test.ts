@@ -276,7 +276,7 @@ describe("raftglass play", () => {
     expect(await viewer.closed).toEqual({ code: 1000, words: "end of recording" });
     expect(viewer.texts.at(-1)).toBe("[]");
     expect(await running.code).toBe(0);
-    expect(running.err).toEqual(["Line 2 is no frame: rubbish"]);
+    expect(running.err).toEqual(["Line 2 is no frame: “rubbish”"]);
   });
 
   it.each([

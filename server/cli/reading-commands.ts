@@ -101,7 +101,8 @@ function addAnswerOptions(command: Command): void {
     .option("--markdown", "print a report for pasting into an issue")
     .option("--group <name>", "one Raft group of many: a stream, a queue")
     .option("-o, --output <file>", "write it as a recording, too; .gz compresses it")
-    .option("--force", "overwrite the file");
+    .option("--force", "overwrite the file")
+    .option("--verbatim", "keep log lines and messages' texts in the report and the recording");
   addKubectlOptions(command);
 }
 

@@ -43,7 +43,7 @@ describe("raftglass check", () => {
 
     expect(out.split("\n")).toEqual([
       "a.ndjson: 2 frames, 1.5 s, 3 nodes, 1 leader",
-      "wrong      0.000 s  Line 3 is no frame: rubbish",
+      "wrong      0.000 s  Line 3 is no frame: “rubbish”",
       'wrong      1.500 s  A message must be an object with "type" and "data"; this is text.',
       "Checked: messages, gaps, roles.",
       expect.stringMatching(/^Not checked: one leader in a term, .* `raft.term`\.$/),

@@ -1,17 +1,22 @@
 /** `raftglass history`: what is wrong and who led when, by logs, a recording or an exporter. */
-import { createWriteStream, existsSync } from "node:fs";
+import { createWriteStream, existsSync, openSync } from "node:fs";
 import { pipeline } from "node:stream/promises";
 import { createGzip } from "node:zlib";
 import {
+  type Answer,
   RecordingHistory,
+  type Report,
+  type Unexplained,
   answerJson,
   answerLines,
   answerMarkdown,
   answerOf,
+  answerWithoutQuotes,
   checkLines,
   reportOfLogs,
   reportOfRecording,
   statusToKeep,
+  unexplainedWithoutQuotes,
   warningLines,
   warningsMarkdown,
   warningsOf,
@@ -26,6 +31,7 @@ import {
   wholeHistoryOf,
 } from "../../src/diagnosis/core/logs/index.ts";
 import { sourceFreshness } from "../../src/core/stream/failure-detector/index.ts";
+import { shareRecording } from "../../src/core/stream/sharing/index.ts";
 import type { HistoryForms } from "../diagnosis/answer/history-forms.ts";
 import { jsonParts, logsJson, recordingJson } from "../diagnosis/answer/history-json.ts";
 import { type ListenFailure, listenToExporters } from "../diagnosis/sources/listen.ts";
@@ -34,7 +40,8 @@ import type { FilesFailure, OpenedFiles } from "../diagnosis/sources/opened-file
 import { addressesAmong, exporterUrls, isBareName } from "../http/address.ts";
 import { reasonOf } from "../recording/log-files.ts";
 import type { OpenedBytes } from "../recording/input-files.ts";
-import { readEntries, redactedParts } from "../recording/recording-reader.ts";
+import { partsOf, readEntries } from "../recording/recording-reader.ts";
+import { OWNER_ONLY, restrictToOwner } from "../recording/owner-only.ts";
 import { EXIT, type ExitCode, type Io, exitWith } from "../shared/io.ts";
 import type { KubectlFlags } from "../shared/kubectl-options.ts";
 import { openFiles } from "./open-files.ts";
@@ -47,6 +54,8 @@ export interface HistoryFlags extends KubectlFlags {
   /** The file to which the history is also written, as a recording. */
   readonly output?: string;
   readonly force?: boolean;
+  /** The report and the recording keep the texts that Raftglass does not understand. */
+  readonly verbatim?: boolean;
   /** The Raft group to show if the logs have several, such as a NATS stream or a RabbitMQ queue. */
   readonly group?: string;
 }
@@ -210,7 +219,7 @@ function noExporterText(
  */
 function refuse({ sentence, logs }: FilesFailure, flags: HistoryFlags, io: Io): ExitCode {
   io.err(sentence);
-  const found = logs && warningsOf(logs);
+  const found = logs && warningsFor(logs, flags);
   if (found === undefined) return EXIT.failed;
 
   const lines =
@@ -221,6 +230,20 @@ function refuse({ sentence, logs }: FilesFailure, flags: HistoryFlags, io: Io): 
   // With --json, stdout has JSON or nothing.
   for (const line of lines) io[flags.json === true ? "err" : "out"](line);
   return EXIT.failed;
+}
+
+/** Whether stdout is for others, and so quotes nothing. */
+export function omitsQuotes({ markdown, verbatim }: Partial<HistoryFlags>): boolean {
+  return markdown === true && verbatim !== true;
+}
+
+export function answerFor(report: Report, flags: Partial<HistoryFlags>): Answer {
+  return omitsQuotes(flags) ? answerWithoutQuotes(report) : answerOf(report);
+}
+
+export function warningsFor(logs: ReadLogs, flags: Partial<HistoryFlags>): Unexplained | undefined {
+  const found = warningsOf(logs);
+  return found && omitsQuotes(flags) ? unexplainedWithoutQuotes(found) : found;
 }
 
 function analyseLogs(
@@ -291,7 +314,7 @@ async function analyseRecording(
       reportsProblems: stream.findings.isLeftToSource,
     },
     json: () => ({ ...recordingJson(report, stream), ...(notes.length > 0 && { notes }) }),
-    recording: () => redactedParts(stored),
+    recording: () => partsOf(stored),
   });
 }
 
@@ -303,13 +326,15 @@ function hasFallenSilent({ history: { observer }, end }: RecordingHistory, stopp
 /** Writes the recording that `--output` asks for. Returns an error message if that fails. */
 async function save(
   found: HistoryForms,
-  { output, force = false }: HistoryFlags,
+  { output, force = false, verbatim = false }: HistoryFlags,
   io: Io,
 ): Promise<string | undefined> {
   if (output === undefined) return undefined;
   try {
-    const blocks = found.recording();
-    const file = createWriteStream(output, { flags: force ? "w" : "wx" });
+    const blocks = shareRecording(found.recording(), verbatim);
+    const fd = openSync(output, force ? "w" : "wx", verbatim ? OWNER_ONLY : undefined);
+    if (verbatim) restrictToOwner(fd);
+    const file = createWriteStream(output, { fd });
     await (/\.gz$/i.test(output) ? pipeline(blocks, createGzip(), file) : pipeline(blocks, file));
   } catch (error) {
     return `${output} can't be written: ${reasonOf(error)}`;
@@ -319,12 +344,9 @@ async function save(
   return undefined;
 }
 
-async function print(
-  found: HistoryForms,
-  { json = false, markdown = false }: HistoryFlags,
-  io: Io,
-): Promise<ExitCode> {
-  const answer = answerOf(found.report);
+async function print(found: HistoryForms, flags: HistoryFlags, io: Io): Promise<ExitCode> {
+  const { json = false, markdown = false } = flags;
+  const answer = answerFor(found.report, flags);
   if (json) {
     const parts = jsonParts({ ...answerJson(answer), ...found.json() });
     if (io.outInParts === undefined) {

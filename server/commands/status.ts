@@ -2,17 +2,23 @@
 import {
   type Answer,
   answerJson,
-  answerOf,
   placeJson,
   placeText,
-  warningsOf,
   withoutFolders,
   withoutFoldersOf,
 } from "../../src/diagnosis/core/answer/index.ts";
 import { capital, countOf, displayText, listOf } from "../../src/core/base/index.ts";
 import { addLogText } from "../../src/core/problems/index.ts";
 import type { Evidence, NextStep, Problem } from "../../src/core/stream/protocol/index.ts";
-import { type HistoryFlags, type HistoryUse, withHistory } from "./history.ts";
+import { withoutQuotes } from "../../src/core/stream/sharing/index.ts";
+import {
+  type HistoryFlags,
+  type HistoryUse,
+  answerFor,
+  omitsQuotes,
+  warningsFor,
+  withHistory,
+} from "./history.ts";
 import { EXPORT_PORT, addressesAmong, portIn } from "../http/address.ts";
 import { EXIT, type ExitCode, type Io } from "../shared/io.ts";
 import type { ClusterFlags } from "../diagnosis/sources/ask-cluster.ts";
@@ -41,7 +47,11 @@ export async function status(
   // Notes about the input. `history` prints them to stderr, but here they are part of the answer.
   let notes: string[] = [];
   const show = (answer: ShortAnswer, json: object, files: readonly string[] = []): ExitCode => {
-    const whole = { ...answer, limits: [...new Set([...answer.limits, ...notes])] };
+    const limits = [...new Set([...answer.limits, ...notes])];
+    // A note or a failure may quote what a file or a server said.
+    const whole = omitsQuotes(flags)
+      ? { ...answer, headline: withoutQuotes(answer.headline), limits: limits.map(withoutQuotes) }
+      : { ...answer, limits };
     print(flags.markdown === true ? forSharing(whole, files) : whole, json, flags, io);
     return CODES[answer.verdict];
   };
@@ -52,13 +62,13 @@ export async function status(
     refuse({ sentence, logs }) {
       const headline = `Can't tell: ${displayText(sentence, 2_000)}`;
       return show(
-        { verdict: "unknown", headline, ...leadIn(logs && warningsOf(logs)), limits: [] },
+        { verdict: "unknown", headline, ...leadIn(logs && warningsFor(logs, flags)), limits: [] },
         { status: { state: "unknown", leaders: [], sentence: headline }, problems: [] },
         logs?.files ?? (addressesAmong(targets) ? [] : targets),
       );
     },
     print(found, isLive) {
-      const read = answerOf(found.report);
+      const read = answerFor(found.report, flags);
       const doubt = doubtOf(found, Date.now());
       const isHealthy = read.status.state === "healthy";
       const answer = isHealthy && doubt !== undefined ? unconfirmed(read, doubt) : read;

@@ -112,7 +112,7 @@ export async function openRecording(
     frames: new StoredFrames(bytes, length, first, last),
     complaints,
     *lines() {
-      for (const part of redactedParts(bytes)) yield* linesOf(part);
+      for (const part of partsOf(bytes)) yield* linesOf(redactRecording(part));
     },
     close: () => bytes.close(),
   });
@@ -172,13 +172,8 @@ export function recordingSizeText(frames: FrameList): string {
   return `${countOf(frames.length, "frame")}, ${seconds} s`;
 }
 
-/** The recording's text in parts, with its secrets masked. */
-export function* redactedParts(bytes: StoredBytes): Generator<string> {
-  for (const part of partsOf(bytes)) yield redactRecording(part);
-}
-
 /** Decodes the bytes into parts that consist of whole lines. Only the last may lack its newline. */
-function* partsOf(bytes: StoredBytes): Generator<string> {
+export function* partsOf(bytes: StoredBytes): Generator<string> {
   const cutter = new PartCutter();
   for (const block of bytes.blocks(PART_BYTES)) {
     for (const { lines } of cutter.add(block)) yield lines;

@@ -15,6 +15,7 @@ import { format, parse } from "node:path";
 import { Deflate, Z_FINISH, Z_SYNC_FLUSH } from "pako";
 import { type Result, displayText, fail, ok } from "../../src/core/base/index.ts";
 import { codeOf } from "./log-files.ts";
+import { OWNER_ONLY, restrictToOwner } from "./owner-only.ts";
 
 export interface RecordingSink {
   /** Bytes written so far, in all files. */
@@ -95,7 +96,10 @@ class FileSink implements RecordingSink {
     const { descriptor, isNew } = this.#file;
     // Empty an existing file before the first write, unless it is a device, which can't be
     // truncated.
-    if (this.#isUntouched && !isNew && fstatSync(descriptor).isFile()) ftruncateSync(descriptor);
+    if (this.#isUntouched && !isNew && fstatSync(descriptor).isFile()) {
+      ftruncateSync(descriptor);
+      restrictToOwner(descriptor);
+    }
     this.#isUntouched = false;
 
     for (let place = 0; place < data.length;) {
@@ -152,7 +156,7 @@ interface OpenFile {
 
 function openFile(path: string, overwrite: boolean): OpenFile {
   try {
-    return { descriptor: openSync(path, "wx"), path, isNew: true };
+    return { descriptor: openSync(path, "wx", OWNER_ONLY), path, isNew: true };
   } catch (error) {
     if (!overwrite || codeOf(error) !== "EEXIST") throw error;
     return { descriptor: openSync(path, constants.O_WRONLY), path, isNew: false };

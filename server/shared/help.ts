@@ -158,7 +158,7 @@ Examples:
   raftglass history run.ndjson                            a recording; an exporter works too
   raftglass history *.log --markdown                      for pasting into an issue
   raftglass history *.log --json | jq .status             for a script
-  raftglass history *.log -o run.ndjson                   and look at it in the page
+  raftglass history *.log -o run.ndjson                   for others to open in the page
 
 Exit codes:
   0    done

@@ -72,7 +72,7 @@ function useMenu(sequence: MountedSequence): readonly MenuGroup[] {
 
   const save = async (format: SequenceFormat): Promise<void> => {
     try {
-      const saved = await sequenceSaver.getState().save?.(format);
+      const saved = await sequenceSaver.getState().save?.(format, true);
       if (saved === undefined) return;
       download(saved.name, saved.file);
       if (mayHoldBackFiles()) store.getState().showNotice(captureText.mayAsk);

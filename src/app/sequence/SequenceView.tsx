@@ -37,8 +37,8 @@ export function SequenceView() {
 
   useEffect(() => {
     if (sequence === undefined) return undefined;
-    const save: SequenceSaver = (format) =>
-      sequenceFile(sequence, store.getState().session, format);
+    const save: SequenceSaver = (format, keepsTexts) =>
+      sequenceFile(sequence, store.getState().session, format, keepsTexts);
     return offerSequenceSaver(save);
   }, [sequence, store]);
 
@@ -126,16 +126,19 @@ async function sequenceFile(
   sequence: MountedSequence,
   session: Session | undefined,
   format: SequenceFormat,
+  keepsTexts: boolean,
 ): Promise<SequenceFile | undefined> {
-  const picture = sequence.picture();
+  const picture = sequence.picture(keepsTexts);
   if (session === undefined || picture === undefined) return undefined;
 
   const { composer, input, rows, style } = picture;
   if (format === "svg") {
     const title = sequenceText.fileTitle(sessionTitle(session));
+    // On the time axis, only an arrow's title has its label.
+    const labels = !keepsTexts && { labelAt: () => undefined };
     const svg = rows
       ? rowsSvg(rows.scene, style, title)
-      : sequenceSvg(composer.compose(input), style, title);
+      : sequenceSvg({ ...composer.compose(input), ...labels }, style, title);
     return { name: "raftglass-diagram.svg", file: new Blob([svg], { type: "image/svg+xml" }) };
   }
 

@@ -11,6 +11,7 @@ import {
   composeRows,
   rowText,
 } from "../../core/picture/sequence/index.ts";
+import { labelRemoverOf, withoutLabel } from "../../core/history/tell/election-replay/index.ts";
 import { measuredWidth } from "../graph/paint/index.ts";
 import type { AppState } from "../store/index.ts";
 import { type SequenceTarget, laneTargetUnder } from "./canvas/index.ts";
@@ -23,14 +24,21 @@ export class FoldedView {
   rows: readonly SequenceRow[] = [];
   #scene: RowsScene | undefined;
 
-  compose(input: SequenceInput, { time, slowMotion, cluster }: AppState, isFollowing: boolean) {
+  /** Unless it `keepsTexts`, the scene is for an image that others see, and has no labels. */
+  compose(input: SequenceInput, state: AppState, isFollowing: boolean, keepsTexts = true) {
+    const { time, slowMotion, cluster } = state;
     const playback = { isLive: time === undefined, isPlaying: time?.playing === true };
     const view = this.window.update(input, { ...playback, isFollowing, slowMotion });
     const { nodes } = view.outlined?.step?.cluster ?? cluster;
     const exporter = input.order.find((uuid) => nodes.get(uuid)?.isExporter);
-    const scene = composeRows(input, { ...view, exporter, measure: measuredWidth });
-    this.rows = view.rows;
-    this.#scene = scene;
+    const rows = keepsTexts ? view.rows : view.rows.map((row) => rowWithoutLabels(row, state));
+    const outlined = view.outlined && rows[view.rows.indexOf(view.outlined)];
+    const scene = composeRows(input, { ...view, rows, outlined, exporter, measure: measuredWidth });
+    if (keepsTexts) {
+      this.rows = view.rows;
+      this.#scene = scene;
+    }
+
     return { scene, shown: shownIn(view.rows, slowMotion ? undefined : view.outlined, input) };
   }
 
@@ -43,6 +51,15 @@ export class FoldedView {
     if (step !== undefined && !isPause) return { type: "step", step, text };
     return messages ? { type: "arrow", seq: messages.seq, text } : laneTargetUnder(this.#scene, at);
   }
+}
+
+function rowWithoutLabels(row: SequenceRow, { slowMotion }: AppState): SequenceRow {
+  const { messages, step } = row;
+  return {
+    ...row,
+    messages: messages && { ...messages, event: withoutLabel(messages.event) },
+    ...(step && slowMotion && { step: labelRemoverOf(slowMotion.replay)(step) }),
+  };
 }
 
 function shownIn(

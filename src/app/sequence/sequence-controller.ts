@@ -176,12 +176,12 @@ export class MountedSequence implements SequenceControls {
   }
 
   /** Returns everything needed to draw the visible part again, for example into a file. */
-  picture() {
+  picture(keepsTexts = true) {
     const state = this.#store.getState();
     const { width, height } = this.#page.size;
     if (state.session === undefined || width === 0 || height === 0) return undefined;
     const input = this.#input(state, state.session);
-    const rows = this.#folded?.compose(input, state, this.window.isFollowing);
+    const rows = this.#folded?.compose(input, state, this.window.isFollowing, keepsTexts);
     const { composer } = this.#sequenceOf(state.session);
     return { composer, input, rows, style: this.#style(state) };
   }

@@ -10,9 +10,12 @@ export interface SequenceFile {
 
 /**
  * Draws the sequence as a file. It resolves to undefined while no source is open, and rejects if
- * there is not enough memory for the PNG.
+ * there is not enough memory for the PNG. Unless it `keepsTexts`, messages go by their kinds.
  */
-export type SequenceSaver = (format: SequenceFormat) => Promise<SequenceFile | undefined>;
+export type SequenceSaver = (
+  format: SequenceFormat,
+  keepsTexts: boolean,
+) => Promise<SequenceFile | undefined>;
 
 /** Holds the function that saves the sequence; undefined while no sequence is on the page. */
 export const sequenceSaver = createStore<{ readonly save: SequenceSaver | undefined }>()(() => ({

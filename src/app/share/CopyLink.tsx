@@ -13,7 +13,7 @@ import { daemonExporters, readMetaTag, withParameters } from "../browser/index.t
 import { withEachRun, withRun } from "../browser/links.ts";
 import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
 import { captureOf } from "../capture/capture.ts";
-import { type ShareInput, applyLogLineChoice } from "./save-files.ts";
+import { type ShareInput, forOthers } from "./save-files.ts";
 import { replayParameters } from "../slow-motion/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 import { type LinkPage, linkPage } from "./link-page.ts";
@@ -146,9 +146,9 @@ const PENDING: SharedLink = { type: "pending" };
  * every second.
  */
 export function useLink(
-  shared: Pick<ShareInput, "session" | "timeRange" | "title" | "goesOn" | "hasLines">,
+  shared: Pick<ShareInput, "session" | "timeRange" | "title" | "goesOn" | "keepsTexts">,
 ): SharedLink {
-  const { session, timeRange, title, goesOn, hasLines } = shared;
+  const { session, timeRange, title, goesOn, keepsTexts } = shared;
   const { store } = usePage();
   const runText = useAppStore(({ simulation }) => simulation?.runText);
 
@@ -157,7 +157,7 @@ export function useLink(
   const isRun = session.controls !== undefined;
   const [built, setBuilt] = useState<{ key: string; link: SharedLink } | undefined>(undefined);
   const page = useLinkPage().href;
-  const key = JSON.stringify([goesOn ? "" : timeRange, title, hasLines, new URL(page).host]);
+  const key = JSON.stringify([goesOn ? "" : timeRange, title, keepsTexts, new URL(page).host]);
   const { fullEventLog } = session;
 
   const build = useEffectEvent(async (): Promise<SharedLink> => {
@@ -167,7 +167,7 @@ export function useLink(
     }
     const excerpt = await captureOf(store).excerpt({ from, to, title, loops: true });
     if (excerpt === undefined) return PENDING;
-    const link = await createExcerptLink(applyLogLineChoice(excerpt, hasLines), page);
+    const link = await createExcerptLink(forOthers(excerpt, keepsTexts), page);
     return sharedLink(link, excerpt.from);
   });
 

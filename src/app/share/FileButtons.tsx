@@ -146,7 +146,7 @@ function ReportButton({ shared, jobs }: FileButtonsProps) {
       <FileText
         icon="report"
         title={report.title}
-        text={shared.hasLines ? report.text : report.withoutLines}
+        text={shared.keepsTexts ? report.text : report.withoutLines}
       />
     </button>
   );

@@ -21,14 +21,14 @@ const RATIO = 0.5;
 
 export function Preview({ shared }: { shared: ShareInput }) {
   const canvas = useRef<HTMLCanvasElement>(null);
-  const { store, imageState, composer, title, theme } = shared;
+  const { store, imageState, composer, title, theme, keepsTexts } = shared;
   const hasSequence = useStore(sequenceSaver, ({ save }) => save !== undefined);
 
   useEffect(() => {
     let drawnAt: unknown;
     const draw = (): void => {
       const kind = hasSequence ? "sequence" : "graph";
-      const image = { store, imageState, composer, title, theme };
+      const image = { store, imageState, composer, title, theme, keepsTexts };
       const { session, slowMotion } = stateOfImage(image, kind);
       const at = slowMotion ?? session?.playheadTime();
       if (canvas.current === null || at === drawnAt) return;
@@ -52,7 +52,7 @@ export function Preview({ shared }: { shared: ShareInput }) {
       window.clearTimeout(first);
       window.clearInterval(next);
     };
-  }, [store, imageState, composer, title, theme, hasSequence]);
+  }, [store, imageState, composer, title, theme, keepsTexts, hasSequence]);
 
   return (
     <div className="share-preview" role="img" aria-label={shareText.preview}>

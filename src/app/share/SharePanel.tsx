@@ -16,11 +16,11 @@ import { instant, since } from "../../core/base/index.ts";
 import { mayHoldBackFiles } from "../capture/file-output.ts";
 import { CopyLink, useLink } from "./CopyLink.tsx";
 import { FileButtons } from "./FileButtons.tsx";
-import { LogLines } from "./LogLines.tsx";
 import { Preview, useImageState } from "./Preview.tsx";
 import { Progress } from "./Progress.tsx";
 import { proposedTitle } from "./proposed-title.ts";
 import { type ShareInput, saveReplay } from "./save-files.ts";
+import { SharedTexts } from "./SharedTexts.tsx";
 import { useJobs } from "./use-job.ts";
 import { type ChosenTimeRange, type SharedTimeRange, useTimeRange } from "./use-time-range.ts";
 import "./share.css";
@@ -80,12 +80,18 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
   const theme = useTheme();
   const jobs = useJobs();
   const title = typed ?? proposed;
-  const [hasLines, setHasLines] = useState(true);
-  const link = useLink({ session, timeRange: range, title, goesOn: timeRange.goesOn, hasLines });
+  const [wantsTexts, setWantsTexts] = useState(false);
+  // A simulation has no texts but our own.
+  const isRun = session.controls !== undefined;
+  const keepsTexts = wantsTexts || isRun;
+  const link = useLink({ session, timeRange: range, title, goesOn: timeRange.goesOn, keepsTexts });
 
   // Keep the composer, because it remembers what it has read of the event log.
   const pageLayout = useCallback(() => stage?.layout, [stage]);
-  const composer = useMemo(() => createImageComposer(pageLayout), [pageLayout]);
+  const composer = useMemo(
+    () => createImageComposer(pageLayout, { keepsTexts }),
+    [pageLayout, keepsTexts],
+  );
 
   const shared = {
     store,
@@ -99,7 +105,7 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
     name,
     timeRange: range,
     goesOn: timeRange.goesOn,
-    hasLines,
+    keepsTexts,
   };
 
   const image: ShareInput = { ...shared, title: typed ?? proposedForImage };
@@ -108,7 +114,6 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
       title: shareText.replay.running,
     });
 
-  const isRun = session.controls !== undefined;
   return (
     <div className="share-body">
       <Preview shared={image} />
@@ -123,10 +128,12 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         }}
       />
       <TimeRangeSwitch shared={timeRange} begins={link.type === "ready" ? link.from : undefined} />
-      <LogLines session={session} areIncluded={hasLines} onChange={setHasLines} />
+      {!isRun && (
+        <SharedTexts session={session} areIncluded={wantsTexts} onChange={setWantsTexts} />
+      )}
       {/* The key resets the button, which may still show a link made for the other choice. */}
       <CopyLink
-        key={`${hasLines}`}
+        key={`${keepsTexts}`}
         link={link}
         isRun={isRun}
         isBusy={jobs.isBusy}
@@ -141,7 +148,9 @@ function ShareForm({ session, stage }: { session: Session; stage: Stage | undefi
         onReplay={saveReplayFile}
       />
       <Progress jobs={jobs} />
-      <p className="small muted">{isRun ? shareText.link.holdsRun : shareText.link.holds}</p>
+      <p className="small muted">
+        {isRun ? shareText.link.holdsRun : shareText.link.holds(keepsTexts)}
+      </p>
     </div>
   );
 }

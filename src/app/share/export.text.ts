@@ -35,16 +35,16 @@ export const shareText = {
       "and then the link. For others, save the replay file.",
     isDown: (host: string) =>
       `The link opens only once ${host} answers again. Until then, save the replay file.`,
-    holds: "Link and replay file contain names, addresses and messages.",
+    holds: (keepsTexts: boolean) =>
+      "Links and files contain names, addresses, the labels of entries, clients’ requests, and " +
+      (keepsTexts ? "whole messages." : "each message’s kind and Raft fields."),
     holdsRun: "The link replays this run from its beginning.",
   },
-  lines: {
-    include: (count: number) => `Include ${formatCount(count, "quoted log line")}`,
-    show: "Show the lines",
+  texts: {
+    include: "Include log lines and message texts",
+    show: (count: number) => `Show ${formatCount(count, "quoted log line")}`,
     more: "Show more",
-    masked:
-      "Links, files and the report include these lines. Recognised passwords, tokens and keys " +
-      "are masked as ***. Check for others before you share.",
+    masked: "Only recognised secrets are masked as ***. Check for others before you share.",
   },
   report: {
     title: "Copy report",
@@ -98,7 +98,7 @@ export const shareText = {
 export const classroomShareText = {
   link: {
     text: "Opens what you see now; a run with captions opens at the first.",
-    forStudents: "For students: your lesson without the editor, so it gives no answer away.",
+    forStudents: "For students: your lesson without the editor. Every link contains the answers.",
     isLocal: (beginning: string) =>
       `Students cannot open this link: it points to your own computer (${beginning}). ` +
       "Give them the HTML file instead.",

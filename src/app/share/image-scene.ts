@@ -16,6 +16,7 @@ import { layOutMoment } from "../graph/stage/index.ts";
 import { wantsLog } from "../replicated-log/log-visibility.ts";
 import { LOG_WIDTH } from "../replicated-log/paint-log.ts";
 import { type Session, type AppState, ongoingProblems } from "../store/index.ts";
+import { eventLogWithoutLabels } from "./without-labels.ts";
 
 /** The image's size, which is that of the graph in a window of 1280x720. */
 const SIZE: Size = { width: 1_280, height: 500 };
@@ -37,7 +38,7 @@ export interface ImageComposer {
  */
 export function createImageComposer(
   pageLayout: () => Layout | undefined,
-  { isFilm = false } = {},
+  { isFilm = false, keepsTexts = false } = {},
 ): ImageComposer {
   const fallback = createLayout();
   let copied: { page: Layout; version: number; layout: Layout } | undefined;
@@ -51,7 +52,8 @@ export function createImageComposer(
       if (session === undefined) return undefined;
 
       if (composer?.session !== session) {
-        composer = { session, compose: createSceneComposer(session.eventLog) };
+        const eventLog = keepsTexts ? session.eventLog : eventLogWithoutLabels(session.eventLog);
+        composer = { session, compose: createSceneComposer(eventLog) };
       }
 
       const page = pageLayout() ?? fallback;

@@ -3,7 +3,7 @@
  * to the viewer.
  */
 import { SECRETS } from "../../core/stream/protocol/index.ts";
-import { redactRecording } from "../../core/stream/recording/index.ts";
+import { shareRecording } from "../../core/stream/sharing/index.ts";
 import { START, instant, rewriteJson } from "../../core/base/index.ts";
 import { reportCsv, reportJson } from "../../core/history/tell/report/report.ts";
 import type { Layout } from "../../core/picture/layout/index.ts";
@@ -11,10 +11,10 @@ import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { captureOf } from "../capture/capture.ts";
 import { type ImageComposer, createImageComposer } from "./image-scene.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
-import { incidentExportOf } from "./session-report.ts";
+import { exportWithoutQuotes, incidentExportOf } from "./session-report.ts";
 import { filmTimeRange } from "./film.ts";
 import { filmSteps } from "./step-film.ts";
-import { LOG_LINE_REDACTION } from "./log-lines.ts";
+import { slowMotionWithoutLabels } from "./without-labels.ts";
 import { StoredRecording } from "../files/open/index.ts";
 import type { Actions, Session, PlaybackControls, AppState, AppStore } from "../store/index.ts";
 import { copyLater } from "./copy-later.ts";
@@ -39,18 +39,16 @@ export interface ShareInput {
   readonly timeRange: TimeRange;
   /** Whether the time range follows the live view, and so ends now. */
   readonly goesOn: boolean;
-  /** Quoted log lines are included. */
-  readonly hasLines: boolean;
+  /** Quoted log lines and the full texts of messages are included. */
+  readonly keepsTexts: boolean;
 }
 
-/** Returns the recording, with its quoted log lines removed unless `hasLines`. */
-export function applyLogLineChoice<Recording extends ReplayRecording>(
+/** Returns the recording as others get it. */
+export function forOthers<Recording extends ReplayRecording>(
   recording: Recording,
-  hasLines: boolean,
+  keepsTexts: boolean,
 ): Recording {
-  return hasLines
-    ? recording
-    : { ...recording, text: redactRecording(recording.text, LOG_LINE_REDACTION) };
+  return { ...recording, text: [...shareRecording([recording.text], keepsTexts)].join("") };
 }
 
 /**
@@ -62,23 +60,24 @@ function timeRangeOf({ session, timeRange, goesOn }: ShareInput): TimeRange {
 }
 
 export function saveReport(shared: ShareInput, format: "csv" | "json"): string {
-  const whole = rewriteJson(incidentExportOf(shared.session, timeRangeOf(shared)), SECRETS);
-  const report = shared.hasLines ? whole : rewriteJson(whole, LOG_LINE_REDACTION);
+  const whole = incidentExportOf(shared.session, timeRangeOf(shared));
+  const report = rewriteJson(shared.keepsTexts ? whole : exportWithoutQuotes(whole), SECRETS);
   if (format === "csv") return saveFile("raftglass-episodes.csv", reportCsv(report), "text/csv");
   return saveFile("raftglass-episodes.json", reportJson(report), "application/json");
 }
 
 export async function saveVideo(shared: ShareInput, control: JobControl): Promise<string> {
-  const { store, actions, title, theme, timeRange } = shared;
+  const { store, actions, title, theme, timeRange, keepsTexts } = shared;
   const { onProgress, signal } = control;
   const { slowMotion } = store.getState();
 
   // Give the video its own composer. It must see every change, and the preview runs meanwhile.
-  const composer = createImageComposer(shared.pageLayout, { isFilm: slowMotion === undefined });
+  const isFilm = slowMotion === undefined;
+  const composer = createImageComposer(shared.pageLayout, { isFilm, keepsTexts });
   const deps = { store, actions, title, theme, composer, onProgress };
   const film = await (slowMotion === undefined
     ? filmTimeRange(timeRange, deps, signal)
-    : filmSteps(slowMotion, deps, signal));
+    : filmSteps(keepsTexts ? slowMotion : slowMotionWithoutLabels(slowMotion), deps, signal));
 
   return saveFile(`raftglass.${film.type.replace("video/", "")}`, film, film.type);
 }
@@ -118,13 +117,16 @@ export async function copyReport(
 /** Writes the Markdown report. It covers the whole source, whichever time range is chosen. */
 async function writeReport(shared: ShareInput, control: JobControl): Promise<string | undefined> {
   const { markdownOfLogs, markdownOfRecording } = await shared.actions.loadReportWriter();
-  const { logs } = shared.session;
-  const timeRange = { from: START, to: shared.session.liveTime() };
+  const { session, keepsTexts } = shared;
+  const { logs } = session;
+  const timeRange = { from: START, to: session.liveTime() };
   const recording = logs
     ? undefined
     : await recordingOf({ ...shared, name: "all", timeRange }, control, false);
   if (control.signal.aborted) return undefined;
-  return logs ? markdownOfLogs(logs, shared.hasLines) : markdownOfRecording(recording?.text ?? "");
+  return logs
+    ? markdownOfLogs(logs, keepsTexts)
+    : markdownOfRecording(recording?.text ?? "", keepsTexts);
 }
 
 /**
@@ -136,20 +138,20 @@ async function recordingOf(
   control: JobControl,
   loops: boolean,
 ): Promise<ReplayRecording | undefined> {
-  const { store, session, title, name, hasLines } = shared;
+  const { store, session, title, name, keepsTexts } = shared;
   const timeRange = timeRangeOf(shared);
   const run = session.controls && (await storedRun(session.controls, control));
   if (control.signal.aborted) return undefined;
 
   const stored = run ?? session.recording;
   if (name === "all" && stored !== undefined) {
-    return applyLogLineChoice({ title, text: redactRecording(await stored.text()) }, hasLines);
+    return forOthers({ title, text: await stored.text() }, keepsTexts);
   }
 
   const excerpt = await captureOf(store).excerpt({ ...timeRange, title, loops }, run);
   if (excerpt === undefined) throw new Error(shareText.nothing);
 
-  return applyLogLineChoice(excerpt, hasLines);
+  return forOthers(excerpt, keepsTexts);
 }
 
 async function storedRun(

@@ -7,9 +7,13 @@ import { shareText } from "./export.text.ts";
 import { type SequenceFormat, sequenceSaver } from "../sequence/index.ts";
 import { saveFile } from "./saving.ts";
 import type { ShareInput } from "./save-files.ts";
+import { slowMotionWithoutLabels } from "./without-labels.ts";
 
 export type ImageKind = "graph" | "sequence";
-type ImageDeps = Pick<ShareInput, "store" | "imageState" | "composer" | "title" | "theme">;
+type ImageDeps = Pick<
+  ShareInput,
+  "store" | "imageState" | "composer" | "title" | "theme" | "keepsTexts"
+>;
 
 export async function saveImage(
   shared: ImageDeps,
@@ -27,8 +31,10 @@ export async function saveImage(
  * Returns the app's state that an image and its caption show. The sequence diagram is saved as it
  * is on the page, so it always gets the current state.
  */
-export function stateOfImage({ store, imageState }: ImageDeps, kind: ImageKind): AppState {
-  return kind === "sequence" ? store.getState() : imageState();
+export function stateOfImage(shared: ImageDeps, kind: ImageKind): AppState {
+  const state = kind === "sequence" ? shared.store.getState() : shared.imageState();
+  if (shared.keepsTexts || state.slowMotion === undefined) return state;
+  return { ...state, slowMotion: slowMotionWithoutLabels(state.slowMotion) };
 }
 
 /**
@@ -43,7 +49,7 @@ export async function drawImage(
   const { composer, title, theme } = shared;
   const state = stateOfImage(shared, kind);
   if (kind === "sequence") {
-    const image = await createImageBitmap(await sequenceFile("png"));
+    const image = await createImageBitmap(await sequenceFile("png", shared));
     drawCaptioned(canvas, image, captionOf(state, title), theme);
     return;
   }
@@ -62,12 +68,12 @@ async function imageSvg(shared: ImageDeps, kind: ImageKind): Promise<string> {
     if (scene === undefined) throw new Error(shareText.nothing);
     return graphSvg(scene, state, title);
   }
-  const svg = await (await sequenceFile("svg")).text();
+  const svg = await (await sequenceFile("svg", shared)).text();
   return withCaption(svg, captionOf(state, title), theme);
 }
 
-async function sequenceFile(format: SequenceFormat): Promise<Blob> {
-  const sequence = await sequenceSaver.getState().save?.(format);
+async function sequenceFile(format: SequenceFormat, { keepsTexts }: ImageDeps): Promise<Blob> {
+  const sequence = await sequenceSaver.getState().save?.(format, keepsTexts);
   if (sequence === undefined) throw new Error(shareText.nothing);
   return sequence.file;
 }

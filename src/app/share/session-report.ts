@@ -1,6 +1,8 @@
 /** Collects the incidents and leaders of a session for CSV and JSON. */
-import { type Instant, instant, displayText } from "../../core/base/index.ts";
+import { type Instant, instant, displayText, memoizeWeak } from "../../core/base/index.ts";
 import { nameOf } from "../../core/stream/cluster/index.ts";
+import { explanationWithoutQuotes, problemWithoutQuotes } from "../../core/stream/sharing/index.ts";
+import type { Incident } from "../../core/history/detect/incidents/index.ts";
 import type { IncidentExport } from "../../core/history/tell/report/report.ts";
 import { type Session, sessionHistory } from "../store/index.ts";
 import { sessionTitle } from "../store/session-title.ts";
@@ -33,6 +35,33 @@ export function incidentExportOf(session: Session, timeRange: TimeRange): Incide
       return unixTime === undefined ? undefined : new Date(unixTime).toISOString();
     },
   };
+}
+
+/** Takes the quotes out of the incidents, from which the report's sentences are then made. */
+export function exportWithoutQuotes(report: IncidentExport): IncidentExport {
+  // An episode finds its incidents by their identity, so each is copied only once.
+  const share = memoizeWeak(incidentWithoutQuotes);
+  const episodes = report.episodes?.map((episode) => ({
+    ...episode,
+    cause: share(episode.cause),
+    incidents: episode.incidents.map(share),
+  }));
+  return { ...report, incidents: report.incidents.map(share), ...(episodes && { episodes }) };
+}
+
+function incidentWithoutQuotes(incident: Incident): Incident {
+  if (incident.type === "problem") {
+    return { ...incident, problem: problemWithoutQuotes(incident.problem) };
+  }
+
+  if (incident.type === "broken-rule" && incident.violation.kind === "different-commands") {
+    // This rule's sentence quotes both commands.
+    const { violation } = incident;
+    return { ...incident, violation: { ...violation, sentence: `${violation.title}.` } };
+  }
+
+  const explanations = incident.explanations?.map(explanationWithoutQuotes);
+  return explanations === undefined ? incident : ({ ...incident, explanations } as Incident);
 }
 
 interface Span {

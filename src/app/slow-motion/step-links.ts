@@ -24,7 +24,9 @@ export function linkClock(session: Session | undefined, start = 0): LinkClock {
  */
 function actsOf({ write, messages, changes, cluster }: ReplayStep): readonly string[] {
   const acts = [
-    ...messages.map(({ source, target, details, label }) => [source, target, label ?? details]),
+    ...messages.map(({ source, target, details }) => [source, target, details]),
+    // Older links name a message by its label, which a shared recording no longer has whole.
+    ...messages.flatMap(({ source, target, label }) => (label ? [[source, target, label]] : [])),
     ...changes.map(({ node, status }) => [node, status]),
     [],
   ];

@@ -24,8 +24,8 @@ export interface PlaygroundStart {
 
 /** Writes the report of `raftglass history --markdown`. */
 interface ReportWriter {
-  readonly markdownOfLogs: (logs: SessionLogs, hasLines: boolean) => string;
-  readonly markdownOfRecording: (text: string) => string;
+  readonly markdownOfLogs: (logs: SessionLogs, keepsTexts: boolean) => string;
+  readonly markdownOfRecording: (text: string, keepsTexts: boolean) => string;
 }
 
 export interface AppActions {

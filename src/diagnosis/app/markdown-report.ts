@@ -1,34 +1,29 @@
 /** Writes the report of `raftglass history --markdown` for the open source. Loaded on demand. */
-import { LOG_LINE_REDACTION } from "../../app/share/log-lines.ts";
-import { rewriteJson } from "../../core/base/index.ts";
 import {
-  type Answer,
   RecordingHistory,
+  type Report,
   reportOfLogs,
   reportOfRecording,
   answerMarkdown,
   answerOf,
+  answerWithoutQuotes,
 } from "../core/answer/index.ts";
 import { readRecording } from "../../core/stream/recording/index.ts";
 import type { SessionLogs } from "../../app/store/session-logs.ts";
 import { asOpened } from "./opened-logs.ts";
 
-export function markdownOfLogs(shown: SessionLogs, hasLines: boolean): string {
+export function markdownOfLogs(shown: SessionLogs, keepsTexts: boolean): string {
   const logs = asOpened(shown);
-  if (hasLines) return markdownOf(answerOf(reportOfLogs(logs.history, logs)));
-  const unread = rewriteJson(logs.unread, LOG_LINE_REDACTION);
-  const answer = answerOf(reportOfLogs(logs.history, { ...logs, unread }));
-  const { status, problems, unexplained, members, history } = answer;
-  const quoting = { status, problems, unexplained, members, history };
-  return markdownOf({ ...answer, ...rewriteJson(quoting, LOG_LINE_REDACTION) });
+  return markdownOf(reportOfLogs(logs.history, logs), keepsTexts);
 }
 
-export function markdownOfRecording(text: string): string {
+export function markdownOfRecording(text: string, keepsTexts: boolean): string {
   const recording = new RecordingHistory();
   for (const entry of readRecording(text)) recording.add(entry);
-  return markdownOf(answerOf(reportOfRecording(recording)));
+  return markdownOf(reportOfRecording(recording), keepsTexts);
 }
 
-function markdownOf(answer: Answer): string {
+function markdownOf(report: Report, keepsTexts: boolean): string {
+  const answer = keepsTexts ? answerOf(report) : answerWithoutQuotes(report);
   return `${[...answerMarkdown(answer, "Raftglass")].join("\n")}\n`;
 }

@@ -63,7 +63,11 @@ export function inputsOf(
     writeFileSync(file, recording);
     return { ...inputOf(name, [file], OF_RECORDINGS), truth };
   });
-  return [...FIXTURES.flatMap(fixturesIn).filter(({ name }) => isWanted(name)), ...streams];
+  return [...fixtureInputs().filter(({ name }) => isWanted(name)), ...streams];
+}
+
+export function fixtureInputs(): readonly Input[] {
+  return FIXTURES.flatMap(fixturesIn);
 }
 
 /** Each recording is an input, and the logs of a folder are one together. */

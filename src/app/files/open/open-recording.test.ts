@@ -9,8 +9,8 @@ import { startApp } from "../../../../tests/support/app/app-fixture.ts";
 
 describe("a recording", () => {
   it.each([
-    ["[0,{}]\nnot a line\n[1,{}]\n", "1 line was skipped. Line 2 is no frame: not a line"],
-    ["[0,{}]\nx\ny\n", "2 lines were skipped. Line 2 is no frame: x. Line 3 is no frame: y"],
+    ["[0,{}]\nnot a line\n[1,{}]\n", "1 line was skipped. Line 2 is no frame: “not a line”"],
+    ["[0,{}]\nx\ny\n", "2 lines were skipped. Line 2 is no frame: “x”. Line 3 is no frame: “y”"],
     ["[0,{}]\n[1,{", "It is cut off in its last line; it plays up to there."],
   ])("tells which lines of %j were skipped", async (text, sentence) => {
     const { app, environment, state } = startApp({ visit: { servedExporter: undefined } });

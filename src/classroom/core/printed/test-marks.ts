@@ -6,6 +6,8 @@ import { type JsonObject, displayText } from "../../../core/base/index.ts";
 import {
   type EventMessage,
   type Message,
+  isHashed,
+  keysOfCommand,
   numberOf,
   ownField,
   optionalText,
@@ -26,8 +28,10 @@ export type TestMark =
       readonly type: "applied";
       readonly node: string;
       readonly index: number;
-      /** The applied command, as JSON. */
+      /** The applied command, as JSON. One that was hashed begins with what is left of it. */
       readonly command?: string;
+      /** The keys that the command was hashed with, by `keysOfCommand`. */
+      readonly keys?: string;
       readonly isSnapshot: boolean;
     }
   /** Whether the caller got the reply to its request. */
@@ -99,6 +103,12 @@ export function markIn(json: JsonObject): TestMark | undefined {
   }
 }
 
+/** Writes a command so that two are equal if their texts are: `"put token=***" #3f9a1c2e77b04d15`. */
+function commandText(command: unknown): string {
+  if (!isHashed(command)) return JSON.stringify(command);
+  return `${"masked" in command ? `${JSON.stringify(command.masked)} ` : ""}#${command.hash}`;
+}
+
 function nodeMarkIn(json: JsonObject, node: string): TestMark | undefined {
   if (ownField(json, "role") !== undefined || ownField(json, "kind") !== undefined) {
     return undefined;
@@ -110,7 +120,10 @@ function nodeMarkIn(json: JsonObject, node: string): TestMark | undefined {
   const isReceived = ownField(json, "received");
   if (index !== undefined) {
     const isSnapshot = ownField(json, "snapshot") === true;
-    const what = command === undefined ? {} : { command: JSON.stringify(command) };
+    const what = command !== undefined && {
+      command: commandText(command),
+      keys: keysOfCommand(command),
+    };
     return { type: "applied", node, index, ...what, isSnapshot };
   }
 

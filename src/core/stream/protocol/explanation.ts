@@ -27,7 +27,12 @@ export const PLACE_FIELDS = {
   isObject: IF_TRUE,
 };
 
-const WARNING = sparseObject({ ...PLACE_FIELDS, text: TEXT, count: v.fallback(FINITE, 1) });
+const WARNING = sparseObject({
+  ...PLACE_FIELDS,
+  text: TEXT,
+  level: ifValid(v.picklist(["warning", "error", "fatal"])),
+  count: v.fallback(FINITE, 1),
+});
 
 const COUNT = v.fallback(v.pipe(FINITE, v.transform(Math.floor)), 0);
 const TRIES = v.pipe(

@@ -75,6 +75,13 @@ function meaningOf(key: string): FieldName | null {
   return meaning;
 }
 
+/** Whether a payload's field is one of Raft's, or an object that may hold some. */
+export function isRaftField(key: string, value: unknown): boolean {
+  if (meaningOf(key) !== null) return true;
+  if (!isObject(value)) return false;
+  return WRAPPER.test(key) || Object.keys(value).some((inner) => meaningOf(key + inner) !== null);
+}
+
 type Fields = Partial<Record<FieldName, unknown>>;
 
 /**

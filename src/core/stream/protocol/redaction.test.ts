@@ -223,7 +223,12 @@ describe.each([
 
 it("each applied command of a batch gets one hash if it has a secret, and none otherwise", () => {
   const applied = (command: unknown) => ({ applied: 7, command });
-  const hashed = (masked: unknown) => applied({ masked, hash: expect.any(Number) as number });
+  const hashed = (masked: unknown) =>
+    applied({
+      masked,
+      hash: expect.stringMatching(/^\w{16}$/) as string,
+      hashedBy: expect.any(String) as string,
+    });
   const commands = ["put key=a", "put password=MADEUP", applied({ token: "MADEUP" })];
   expect(JSON.parse(redactFrame(JSON.stringify(commands.map(applied))))).toEqual([
     applied("put key=a"),

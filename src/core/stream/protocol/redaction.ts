@@ -3,12 +3,12 @@ import {
   type JsonObject,
   type JsonRewrite,
   MASK,
-  hashOf,
   isSecretField,
   maskField,
   mayHoldSecret,
   rewriteJson,
 } from "../../base/index.ts";
+import { CommandHasher } from "./command-hash.ts";
 import { maskDamagedJson } from "./damaged-json.ts";
 import { frameParts } from "./frame-parts.ts";
 import { rewriteJsonInText, rewriteLooseStrings } from "./json-in-text.ts";
@@ -16,7 +16,7 @@ import { ownEvidence } from "./own-line.ts";
 import { maskUnreadableRest } from "./unreadable-json.ts";
 import { withExactUuids } from "./uuid.ts";
 
-export interface Redaction extends JsonRewrite {
+interface Redaction extends JsonRewrite {
   /** A quick check: false if this JSON text, escaped or not, has nothing to redact. */
   readonly mayApply: (json: string) => boolean;
 }
@@ -124,19 +124,18 @@ function isSecretPair(name: unknown, value: unknown): boolean {
   return typeof name === "string" && typeof value === "string" && isSecretField(name, value);
 }
 
-/**
- * Masks the secrets in an applied command, and adds one byte of its hash. With that byte,
- * `raftglass check` can still tell nearly all different commands apart, but nobody can recover the
- * secret.
- */
+/** One key serves all that this process or page masks, since frames are masked one by one. */
+let hasher: CommandHasher | undefined;
+
+/** Masks the secrets in an applied command, and adds its hash for `raftglass check` to compare. */
 function withMaskedCommand(object: JsonObject): JsonObject {
   if (!("applied" in object)) return object;
   const { command } = object;
   const masked = rewriteJson(command, MASKING);
   if (masked === command) return object;
-  // `rewriteJson` limits the depth, so `JSON.stringify` can't overflow the stack.
-  const whole = JSON.stringify(rewriteJson(command, { text: (_, text) => text }));
-  return { ...object, command: { masked, hash: hashOf(whole) & 0xff } };
+
+  hasher ??= new CommandHasher();
+  return { ...object, command: { masked, ...hasher.hash(command) } };
 }
 
 /** Redacts one frame. Returns the original string if nothing needs redacting. */

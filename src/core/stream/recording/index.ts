@@ -3,6 +3,7 @@ export {
   type LineKind,
   RECORDING_LIMITS,
   type RecordingHeader,
+  type RecordingLine,
   createLineWriter,
   headerLine,
   keyframeOf,
@@ -15,4 +16,4 @@ export {
   linesOf,
   readRecording,
 } from "./recording.ts";
-export { redactRecording } from "./redact-recording.ts";
+export { DAMAGED_LINE, redactRecording } from "./redact-recording.ts";

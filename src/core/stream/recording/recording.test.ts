@@ -134,7 +134,7 @@ describe("a recording", () => {
     const { frames, complaints } = read(CAPTURE.slice(0, 1_500));
     expect(frames).toHaveLength(CAPTURE.slice(0, 1_500).split("\n").length - 1);
     expect(complaints).toHaveLength(1);
-    expect(complaints[0]).toMatch(/^Line \d+ is no frame: \[2079/);
+    expect(complaints[0]).toMatch(/^Line \d+ is no frame: “\[2079/);
   });
 
   it("never goes back in time", () => {
@@ -154,7 +154,7 @@ describe("a recording", () => {
   ])("complains about the line %s and goes on", (line) => {
     const { frames, complaints } = read(`[1,{}]\n${line}\n[2,{}]`);
     expect(frames.map((frame) => frame.at)).toEqual([1, 2]);
-    expect(complaints).toEqual([`Line 2 is no frame: ${line}`]);
+    expect(complaints).toEqual([`Line 2 is no frame: “${line}”`]);
   });
 
   it("says once that it leaves out markers and gaps beyond the limit", () => {
@@ -169,7 +169,7 @@ describe("a recording", () => {
   it("complains a bounded number of times, in words fit to be shown", () => {
     const { complaints } = read(`[1,{}]\n${`\u202e${"x".repeat(500)}\n`.repeat(100)}`);
     expect(complaints).toHaveLength(COMPLAINTS_LIMIT);
-    expect(complaints[0]).toBe(`Line 2 is no frame: �${"x".repeat(59)}…`);
+    expect(complaints[0]).toBe(`Line 2 is no frame: “�${"x".repeat(59)}…”`);
   });
 });
 
@@ -203,7 +203,7 @@ describe("what a few bytes in a link may stand for", () => {
       "complaint",
       "frame",
     ]);
-    expect(read(text).complaints).toEqual(["Line 3000002 is no frame: no line"]);
+    expect(read(text).complaints).toEqual(["Line 3000002 is no frame: “no line”"]);
   });
 
   it("is read no further after 100,000 lines that are none", { tags: "long" }, () => {
@@ -211,7 +211,7 @@ describe("what a few bytes in a link may stand for", () => {
     const { frames, complaints } = read(`[0,"f","{}"]\n${text}[0,"f","{}"]`);
     const sentence = "It is read no further: 100000 of its lines are no frames.";
     expect([frames.length, complaints.at(-1)]).toEqual([1, sentence]);
-    const error = `${sentence} Line 1 is no frame: no line`;
+    const error = `${sentence} Line 1 is no frame: “no line”`;
     expect(parseRecording(text)).toEqual({ ok: false, error });
   });
 });

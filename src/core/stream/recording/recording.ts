@@ -167,7 +167,7 @@ export class RecordingReader {
   /** Reports a line that can't be read. */
   #skip(line: string, isLast: boolean): RecordingEntry | undefined {
     if (BLANK.test(line)) return undefined;
-    const sentence = `Line ${this.#lineNumber} is no frame: ${displayText(line, 60)}`;
+    const sentence = `Line ${this.#lineNumber} is no frame: “${displayText(line, 60)}”`;
     if (this.skippedLines === 0) this.#firstComplaint = sentence;
     this.skippedLines += 1;
     this.isTruncated = isLast;

@@ -1,26 +1,30 @@
-/** Redacts a recording that is passed on. Lines with nothing to take out stay byte for byte. */
-import { type Redaction, SECRETS, redactFrame } from "../protocol/index.ts";
+/** Masks the secrets in a recording. Lines with nothing to take out stay byte for byte. */
+import { SECRETS, redactFrame } from "../protocol/index.ts";
 import { readRecordingLine, LINE } from "./recording-line.ts";
 
+/** Stands for a damaged line, whose secrets can't be found reliably. Readers skip both. */
+export const DAMAGED_LINE = "(a damaged line was left out)";
 /** Base64 hides what a line holds from the quick check. */
 const BINARY_LINE = /,\s*"b"\s*,/;
 
 /** Redacts a part of a recording, which may be any number of whole lines. */
-export function redactRecording(lines: string, redaction = SECRETS): string {
-  const mayApply = (text: string): boolean => redaction.mayApply(text) || BINARY_LINE.test(text);
+export function redactRecording(lines: string): string {
   if (!mayApply(lines)) return lines;
   return lines
     .split("\n")
-    .map((line) => (mayApply(line) ? redactLine(line, redaction) : line))
+    .map((line) => (mayApply(line) ? redactLine(line) : line))
     .join("\n");
 }
 
-function redactLine(line: string, redaction: Redaction): string {
+function mayApply(text: string): boolean {
+  return SECRETS.mayApply(text) || BINARY_LINE.test(text);
+}
+
+function redactLine(line: string): string {
   const read = readRecordingLine(line.trimStart());
-  // Leave a damaged line out: its secrets can't be found reliably, and readers skip it anyway.
-  if (read === undefined) return "(a damaged line was left out)";
+  if (read === undefined) return DAMAGED_LINE;
   if (read.type === LINE.binary) return line;
-  if (!("text" in read)) return redactFrame(line.trimStart(), redaction);
-  const text = redactFrame(read.text, redaction);
+  if (!("text" in read)) return redactFrame(line.trimStart());
+  const text = redactFrame(read.text);
   return text === read.text ? line : JSON.stringify([read.since, read.type, text]);
 }

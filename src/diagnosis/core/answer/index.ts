@@ -1,5 +1,6 @@
 export type { Report } from "./report.ts";
 export { type Answer, answerOf } from "./answer.ts";
+export { answerWithoutQuotes, unexplainedWithoutQuotes } from "./shared-answer.ts";
 export { answerJson, placeJson, timeFields } from "./forms/json.ts";
 export {
   answerMarkdown,

@@ -13,12 +13,14 @@ interface Applied extends AppliedMark {
 
 /** How many of the newest applied commands are kept for comparison. */
 const COMMANDS_LIMIT = 100_000;
+/** So many keys are told apart at one index. */
+const KEYS_LIMIT = 16;
 
 export class ApplyRules {
   readonly #report: OnViolation;
   readonly #terms: TermRecords;
-  /** The first command that any node applied at each index. */
-  readonly #commands = new Map<number, Applied>();
+  /** The first command that any node applied at each index, and the first with each other key. */
+  readonly #commands = new Map<number, Applied[]>();
   /** The last command or snapshot that each node has applied since it started. */
   readonly #last = new Map<string, Applied>();
 
@@ -83,15 +85,18 @@ export class ApplyRules {
 
   #checkCommand(applied: Applied): void {
     const { node, index, command } = applied;
-    const first = this.#commands.get(index);
-    if (first === undefined) {
-      this.#commands.set(index, applied);
+    const firsts = this.#commands.get(index);
+    if (firsts === undefined) {
+      this.#commands.set(index, [applied]);
       const [oldest = index] = this.#commands.keys();
       if (this.#commands.size > COMMANDS_LIMIT) this.#commands.delete(oldest);
       return;
     }
 
-    if (command === undefined || first.command === undefined || command === first.command) return;
+    const first = firsts.find((each) => areComparable(each, applied));
+    if (first === undefined && firsts.length < KEYS_LIMIT) firsts.push(applied);
+    if (command === undefined || first?.command === undefined || command === first.command) return;
+
     const [was, is] = [first.command, command].map((text) => displayText(text, 40));
 
     this.#report("different-commands", [first.node, node], [first.proof, applied.proof], (name) => {
@@ -100,4 +105,9 @@ export class ApplyRules {
       return `${name(first.node)} applied ${was} at index ${index}, but ${other}.${where}`;
     });
   }
+}
+
+/** Commands that were hashed with different keys differ even if they were the same. */
+function areComparable({ keys: a = "" }: Applied, { keys: b = "" }: Applied): boolean {
+  return a.startsWith(b) || b.startsWith(a);
 }

@@ -16,3 +16,4 @@ export type { RoundFailure, RoundScope } from "./failed-rounds.ts";
 export { describeFailedRound } from "./live-vote-text.ts";
 export { quoteCandidate } from "./own-words.ts";
 export { recordsLaterLost } from "./later-lost.ts";
+export { labelRemoverOf, withoutLabel } from "./without-labels.ts";

@@ -32,6 +32,7 @@ interface AnswerWarning {
   /** The part of `note` that names the writer, if that is not a member. */
   readonly outsider?: string;
   readonly text: string;
+  readonly level: FrequentWarning["level"];
   readonly isOver: boolean;
 }
 
@@ -269,7 +270,7 @@ function describeWarning(
   clock: AnswerClock,
   before?: string,
 ): AnswerWarning {
-  const { file, line, text, count, isRough, isFatal, isNew, isOver, files, at } = warning;
+  const { file, line, text, level, count, isRough, isFatal, isNew, isOver, files, at } = warning;
   const first = before !== undefined ? "new at" : count === 1 ? "at" : "first at";
   const later = warning.isUndated ? " or later" : "";
   const outsider =
@@ -286,7 +287,16 @@ function describeWarning(
 
   const often = `${isRough ? "about " : ""}${timesText(count)}`;
   const note = notes.filter(Boolean).join(", ");
-  return { often, place: { file, line }, at, note, text, isOver, ...(outsider && { outsider }) };
+  return {
+    often,
+    place: { file, line },
+    at,
+    note,
+    text,
+    level,
+    isOver,
+    ...(outsider && { outsider }),
+  };
 }
 
 function suggestReading(all: readonly FrequentWarning[], knowsNew: boolean): string {

@@ -56,9 +56,13 @@ export function notesOn(
     notes.push(`Other groups (${otherGroups.length}): ${some}. Choose one with --group.`);
   }
 
-  const [first] = logs.unread;
-  if (first !== undefined) notes.push(`${unreadSentence(logs)}: ${displayText(first.text, 200)}`);
+  if (logs.unread.length > 0) notes.push(unreadSentence(logs) + unreadQuoteOf(logs));
   return notes.concat(unusedFilesNotes(history, outline), logs.skipped ?? [], logs.assumed);
+}
+
+/** The end of the note on unread lines, which quotes the first of them. Empty if there is none. */
+export function unreadQuoteOf({ unread: [first] }: UnreadSummary): string {
+  return first === undefined ? "" : `: ${displayText(first.text, 200)}`;
 }
 
 /** Notes on logs in which no line was recognised. They may explain why a member has "no log". */

@@ -14,7 +14,7 @@ import {
 } from "../../logs/index.ts";
 import type { Report, ReportElection, ReportEvent } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
-import { type UnreadSummary, notesOn } from "./log-notes.ts";
+import { type UnreadSummary, notesOn, unreadQuoteOf } from "./log-notes.ts";
 
 type LogLeadership = LogHistory["leaders"][number];
 
@@ -54,6 +54,7 @@ export function reportOfLogs(
     elections: electionsOf(history),
     attempts: history.attempts,
     leaderships,
+    unreadQuote: unreadQuoteOf(unread),
     leaders: leaderships.map((leadership) => ({
       name: leadership.leader.name,
       term: leadership.term,

@@ -6,6 +6,7 @@ import { type LogHistory, type TimeSpan, latestEnd } from "../history/log-histor
 import { silenceTells } from "../place/coverage.ts";
 import type { LinePlace } from "../read/log-reader.ts";
 import { NOTICE_MS, QUIET_MS, REPEAT_MS } from "../read/times.ts";
+import type { WarningLine } from "../read/warnings/warning-line.ts";
 import type { Problem } from "../../../../core/stream/protocol/index.ts";
 import { type MemberLines, outsidersIn } from "./outsiders.ts";
 
@@ -14,6 +15,7 @@ export interface FrequentWarning extends LinePlace {
   /** The pattern that the lines share, or the message itself if there is only one line. */
   readonly text: string;
   readonly isFatal: boolean;
+  readonly level: WarningLine["level"];
   /** The line has no time of its own, so `at` is the time of the line before it. */
   readonly isUndated: boolean;
   readonly count: number;
@@ -120,6 +122,7 @@ export function frequentWarnings(
       line: burst.line,
       text: isKept ? tally.message : tally.shape,
       isFatal: tally.isFatal,
+      level: tally.level,
       isUndated: tally.isUndated,
       count: near.reduce((sum, each) => sum + each.burst.count, 0),
       isRough: near.some(({ from, to }) => from < span.from || to > span.to),

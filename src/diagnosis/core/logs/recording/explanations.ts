@@ -59,7 +59,7 @@ export function explanationsOf(history: LogHistory): readonly Explanation[] {
     const warnings = frequentWarnings(history, aroundTrouble(each.at, each.until ?? each.at))
       .filter(({ outsider }) => outsider === undefined)
       .slice(0, WARNINGS_ON_A_CARD)
-      .map(({ file, line, text, count }) => ({ file, line, text, count }));
+      .map(({ file, line, text, level, count }) => ({ file, line, text, level, count }));
     if (warnings.length > 0) Object.assign(each, { warnings });
   }
 

@@ -45,7 +45,10 @@ function stepDown(reason = ""): readonly LogFact[] {
   if (reason === "heartbeats_majority") return [LOST_MAJORITY];
   if (reason === "leadership_transfer") return [{ type: "transferred" }];
   if (!/^external_stepdown|not voter|reconfiguration/.test(reason)) return [];
-  return [{ type: "trouble", trouble: "resigned", why: reason.replace(/^external.*? - /, "") }];
+
+  // The reason goes into a sentence, so it ends before anything that is not a plain word.
+  const [why = ""] = /^[a-z_ -]{0,60}/.exec(reason.replace(/^external.*? - /, "")) ?? [];
+  return [{ type: "trouble", trouble: "resigned", why: why.trim() || "no reason is known" }];
 }
 
 /** Raft lines that are ignored, because nearby lines show their outcome. */

@@ -9,6 +9,8 @@ import type { UnwrappedLine } from "../unwrapped-line.ts";
 
 export interface WarningLine {
   readonly isFatal: boolean;
+  /** Undefined if the line tells of a failure, but has no level or a lower one. */
+  readonly level: "warning" | "error" | "fatal" | undefined;
   /** True if the line has no timestamp, and is counted at the previous line's time. */
   readonly isUndated: boolean;
   /** The message, followed by the error field if the line has one. */
@@ -108,12 +110,18 @@ export function warningIn(text: string, read: () => UnwrappedLine): WarningLine 
   const shape = message.replace(VARIABLE, "…").replace(/…(?:(?:->|[ ,:.-]+)…)+/g, "…");
   return {
     isFatal,
+    level: isFatal ? "fatal" : levelOf(level),
     isUndated: line.time === undefined,
     message: copyString(message),
     shape: copyString(shape),
     host: line.host && copyString(line.host),
     program: line.program && copyString(line.program),
   };
+}
+
+function levelOf(written = ""): WarningLine["level"] {
+  if (!IS_SERIOUS.test(written)) return undefined;
+  return /^w/i.test(written) ? "warning" : "error";
 }
 
 function messageOf({ message, fields }: UnwrappedLine): string {
