@@ -13,7 +13,8 @@ import { daemonExporters, readMetaTag, withParameters } from "../browser/index.t
 import { withEachRun, withRun } from "../browser/links.ts";
 import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
 import { captureOf } from "../capture/capture.ts";
-import { type ShareInput, forOthers } from "./save-files.ts";
+import { forOthers } from "./for-others.ts";
+import type { ShareInput } from "./save-files.ts";
 import { replayParameters } from "../slow-motion/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 import { type LinkPage, linkPage } from "./link-page.ts";
@@ -167,7 +168,7 @@ export function useLink(
     }
     const excerpt = await captureOf(store).excerpt({ from, to, title, loops: true });
     if (excerpt === undefined) return PENDING;
-    const link = await createExcerptLink(forOthers(excerpt, keepsTexts), page);
+    const link = await createExcerptLink(await forOthers(excerpt, keepsTexts), page);
     return sharedLink(link, excerpt.from);
   });
 

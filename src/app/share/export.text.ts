@@ -44,7 +44,7 @@ export const shareText = {
     include: "Include log lines and message texts",
     show: (count: number) => `Show ${formatCount(count, "quoted log line")}`,
     more: "Show more",
-    masked: "Only recognised secrets are masked as ***. Check for others before you share.",
+    masked: "Only recognised secrets are masked as ***.",
   },
   report: {
     title: "Copy report",

@@ -3,7 +3,6 @@
  * to the viewer.
  */
 import { SECRETS } from "../../core/stream/protocol/index.ts";
-import { shareRecording } from "../../core/stream/sharing/index.ts";
 import { START, instant, rewriteJson } from "../../core/base/index.ts";
 import { reportCsv, reportJson } from "../../core/history/tell/report/report.ts";
 import type { Layout } from "../../core/picture/layout/index.ts";
@@ -13,6 +12,7 @@ import { type ImageComposer, createImageComposer } from "./image-scene.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { exportWithoutQuotes, incidentExportOf } from "./session-report.ts";
 import { filmTimeRange } from "./film.ts";
+import { forOthers } from "./for-others.ts";
 import { filmSteps } from "./step-film.ts";
 import { slowMotionWithoutLabels } from "./without-labels.ts";
 import { StoredRecording } from "../files/open/index.ts";
@@ -41,14 +41,6 @@ export interface ShareInput {
   readonly goesOn: boolean;
   /** Quoted log lines and the full texts of messages are included. */
   readonly keepsTexts: boolean;
-}
-
-/** Returns the recording as others get it. */
-export function forOthers<Recording extends ReplayRecording>(
-  recording: Recording,
-  keepsTexts: boolean,
-): Recording {
-  return { ...recording, text: [...shareRecording([recording.text], keepsTexts)].join("") };
 }
 
 /**
@@ -145,13 +137,13 @@ async function recordingOf(
 
   const stored = run ?? session.recording;
   if (name === "all" && stored !== undefined) {
-    return forOthers({ title, text: await stored.text() }, keepsTexts);
+    return forOthers({ title, text: await stored.text() }, keepsTexts, control.signal);
   }
 
   const excerpt = await captureOf(store).excerpt({ ...timeRange, title, loops }, run);
   if (excerpt === undefined) throw new Error(shareText.nothing);
 
-  return forOthers(excerpt, keepsTexts);
+  return forOthers(excerpt, keepsTexts, control.signal);
 }
 
 async function storedRun(
