@@ -35,7 +35,7 @@ describe("of a full disk", () => {
   });
 
   it("the report has whole lines without stack traces, and files without folders", async () => {
-    const report = await printed(logs, "--markdown");
+    const report = await printed(logs, "--markdown", "--verbatim");
     expect(report).toMatch(/^### `m3` leads, but `m1`'s disk is full\. .*\n\netcd, 3 voters\. /);
     expect(report).toMatch(/\n\| `m1` \| crashed: disk full \| 02:07:21 \| `m1\.log[.a-z]*` \|\n/);
     expect(report).toMatch(/\n\{"level":"fatal".*no space left on device"\}\n/);
@@ -63,7 +63,10 @@ describe("of a full disk", () => {
 
   it("the recording of the logs has their status and problems", async () => {
     const file = `${await folderOf({})}/run.ndjson`;
-    const json = (await printed(logs, "--json", "-o", file)).replaceAll(`${logs}/`, "");
+    const json = (await printed(logs, "--json", "-o", file, "--verbatim")).replaceAll(
+      `${logs}/`,
+      "",
+    );
     const { status, problems } = JSON.parse(json) as Record<string, unknown>;
     expect(status).toMatchObject({ state: "degraded", leaders: ["m3"] });
     expect(problems).toMatchObject([

@@ -81,6 +81,8 @@ describe.each(HOSTILE)("%j", (text) => {
     const reports = [
       await printed(recordingWith(text), "--markdown"),
       await printedOfLogs(text, "--markdown"),
+      await printed(recordingWith(text), "--markdown", "--verbatim"),
+      await printedOfLogs(text, "--markdown", "--verbatim"),
     ];
     for (const report of reports) {
       expect(report).toContain("EVIL");

@@ -39,11 +39,14 @@ describe("the status of logs", () => {
     expect(out).not.toContain("fingerprint");
   });
 
-  it.each([[[]], [["--json"]], [["--markdown"]]])("has no secret or escape: %j", async (words) => {
-    const { out } = await piped(fatal("\u001b[2J https://me:hunter22@host"), ...words);
-    expect(out).toContain("crashed");
-    for (const text of ["hunter22", "\u001b"]) expect(out).not.toContain(text);
-  });
+  it.each([[[]], [["--json"]], [["--markdown", "--verbatim"]]])(
+    "has no secret or escape: %j",
+    async (words) => {
+      const { out } = await piped(fatal("\u001b[2J https://me:hunter22@host"), ...words);
+      expect(out).toContain("crashed");
+      for (const text of ["hunter22", "\u001b"]) expect(out).not.toContain(text);
+    },
+  );
 
   it("counts the problems that it has no room for, and the unrelated files", async () => {
     const logs = [1, 2, 3, 4, 5].map((n) => {

@@ -50,12 +50,12 @@ const LOGS: readonly ((error: string) => readonly string[])[] = [
   (error) => [CONSUL, hclog(2, "WARN", `the backup failed with ${error}`)],
 ];
 
-/** What `history` prints and writes, unpacked. */
+/** What `history` prints and writes with its texts, unpacked. */
 async function outputsOf(input: string): Promise<readonly string[]> {
   const file = join(await folderOf({}), "out.ndjson.gz");
   const outputs: string[] = [];
   for (const flags of [["--json"], ["--markdown"], ["--output", file]]) {
-    const { out, err, code } = await runCommand(["history", input, ...flags]);
+    const { out, err, code } = await runCommand(["history", input, "--verbatim", ...flags]);
     outputs.push(`${out}\n${err}`);
     if (code === 0 && flags.includes(file)) {
       outputs.push(gunzipSync(await readFile(file)).toString());
@@ -140,7 +140,7 @@ it.each([
   const all = [{ node: "S0", role: "leader", term: 2 }, ...lines];
   const folder = await folderOf({ run: all.map((line) => JSON.stringify(line)).join("\n") });
   const copy = join(folder, "copy.ndjson");
-  await runCommand(["history", join(folder, "run"), "--output", copy]);
+  await runCommand(["history", join(folder, "run"), "--output", copy, "--verbatim"]);
   expect(await readFile(copy, "utf8")).not.toMatch(LEAK);
   expect(await runCommand(["check", copy])).toMatchObject({ code });
 });
