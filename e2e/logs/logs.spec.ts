@@ -173,7 +173,7 @@ test("in a live view of logs, a click shows the line that says why", async ({ pa
   await command.stop();
 });
 
-test("an election without a known cause shows the warnings, and the report has them", async ({
+test("an election without a known cause shows the warnings, and the report has their places", async ({
   page,
   context,
   plain,
@@ -206,7 +206,10 @@ test("an election without a known cause shows the warnings, and the report has t
 
   await expect(page.getByRole("status").filter({ hasText: shareText.report.copied })).toBeVisible();
   const report = await page.evaluate(() => navigator.clipboard.readText());
-  expect(report).toMatch(/^### a leads.*a\.log:2, once.*too many open files.*from 1 log\.\n$/s);
+  expect(report).toMatch(
+    /^### a leads.*a\.log:2, once.*\(warning, text left out\).*from 1 log\.\n$/s,
+  );
+  expect(report).not.toContain("too many open files");
 });
 
 test.describe(() => {
