@@ -72,6 +72,7 @@ test("students get a titled lesson with its values and no editor, and Undo", asy
   await button(captionText.done).click();
   await expect(page).toHaveURL(/'Week_3'e$/);
   await button("Share").click();
+  await expect(page.getByText(/^For students.*Every link contains the answers/)).toBeVisible();
   await button("Copy link").click();
   await expect(said(page, pageText.copied)).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());
