@@ -129,7 +129,7 @@ function bearer(sent: string | undefined): Record<string, string> {
 }
 
 /** Fetches a path that the server has named, with the token. */
-export function fetchFromServer(path: string, init: RequestInit = {}): Promise<Response> {
+export function fetchFromServer(path: string | URL, init: RequestInit = {}): Promise<Response> {
   return fetch(path, { ...init, headers: bearer(currentToken()) });
 }
 

@@ -69,7 +69,7 @@ export async function fetchRecording(
 
   try {
     const answer = await withStallLimit(control, () =>
-      request(url.href, {
+      request(url, {
         // Only this page's own site gets its login, and nobody gets the page's address.
         credentials: "same-origin",
         referrerPolicy: "no-referrer",
