@@ -11,9 +11,9 @@ import { pageText } from "../../src/app/ui/page.text.ts";
 
 const [ONE = "", TWO = ""] = UUIDS;
 
-function relayOf(exporter: Exporter, exportPort = 0): Promise<Command> {
+function relayOf(exporter: Exporter, exportPort = 0, ...more: readonly string[]): Promise<Command> {
   const words = ["relay", exporter.address, "--port", "0", "--export-port", `${exportPort}`];
-  return Command.start(...words);
+  return Command.start(...words, ...more);
 }
 
 interface Header {
@@ -86,7 +86,7 @@ test("two viewers at once see one exporter live, in batches that they chose", as
   exporter.beat();
   const first = new Raftglass(page, relay.page);
   await first.show("");
-  await another.show(relay.exporter);
+  await another.show(relay.stream);
 
   for (const viewer of [first, another]) {
     await expect(viewer.badge).toHaveText("live");
@@ -110,7 +110,7 @@ test("a cut is healed without a gap: what happened meanwhile is there", async ({
   const relay = await relayOf(exporter);
   const proxy = await cuttable(Number(relay.exporter.split(":")[1]));
   const headers = receivedHeaders(page);
-  await raftglass.show(`127.0.0.1:${proxy.port}`);
+  await raftglass.show(`ws://127.0.0.1:${proxy.port}/?token=${relay.token}`);
   exporter.send(event(ONE, TWO, "before the cut"));
   await raftglass.tab(pageText.panels.titles.events);
   await expect(raftglass.feed.filter({ hasText: "before the cut" })).toHaveCount(1);
@@ -143,7 +143,7 @@ test("a relay that is restarted is found again, and its numbers begin anew", asy
   raftglass,
   exporter,
 }) => {
-  const first = await relayOf(exporter);
+  const first = await relayOf(exporter, 0, "--no-token");
   const headers = receivedHeaders(page);
   await raftglass.show(first.exporter);
   const port = Number(first.exporter.split(":")[1]);
@@ -152,7 +152,7 @@ test("a relay that is restarted is found again, and its numbers begin anew", asy
 
   // While nobody looked, another one was elected.
   exporter.greeting = [state(...FIVE.map((_, i) => node(i + 1, i === 2 ? "leader" : "follower")))];
-  const second = await relayOf(exporter, port);
+  const second = await relayOf(exporter, port, "--no-token");
   await expect(raftglass.health).toContainText("node-3 leads");
   await expect.poll(() => new Set(headers.map(({ epoch }) => epoch)).size).toBe(2);
   expect(exporter.mostAtOnce).toBe(1);
@@ -181,7 +181,7 @@ test("a relay says when it has no exporter; a silent restart is one outage", asy
   await expect(raftglass.health).toContainText("Last known: node-1 led");
 
   // Nor is it live for a page that is opened meanwhile.
-  await another.show(relay.exporter);
+  await another.show(relay.stream);
   for (const viewer of [raftglass, another]) await expect(viewer.badge).toHaveText("offline");
   const next = await Exporter.open({ port: exporter.port, greeting: [] });
   await expect(raftglass.badge).toHaveText("waiting");

@@ -9,6 +9,7 @@ import { Exporter } from "./exporter.ts";
 import { Raftglass } from "./raftglass.ts";
 import { type Listening, SUB_FOLDER, staticServer, muteServer } from "./servers.ts";
 import { PageClock, ownClock } from "./page-clock.ts";
+import { awaitPageStarts } from "./page-start.ts";
 
 export { expect } from "@playwright/test";
 
@@ -103,7 +104,8 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
       // Whoever forgets to name an exporter gets one that never answers.
       const mute = await muteServer();
       const address = `127.0.0.1:${mute.port}`;
-      const command = await Command.start("serve", "--port", "0", "--exporter", address);
+      // Without a token, tests can append to its address. token.spec.ts has the default.
+      const command = await Command.start("serve", "--port=0", "--no-token", "--exporter", address);
       await provide(command);
       await command.stop();
       await mute.close();
@@ -137,6 +139,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
       });
     }
 
+    awaitPageStarts(context);
     await ownClock(context);
     const wrongs = await wrongsOf(context, expected);
     await provide(context);
@@ -154,6 +157,7 @@ export const test = base.extend<Fixtures, WorkerFixtures>({
   another: async ({ browser, server }, provide) => {
     const context = await browser.newContext();
     await unfoldPanel(context);
+    awaitPageStarts(context);
     await ownClock(context);
     const wrongs = await wrongsOf(context);
     await provide(new Raftglass(await context.newPage(), server.page));

@@ -39,11 +39,14 @@ describe("the status of logs", () => {
     expect(out).not.toContain("fingerprint");
   });
 
-  it.each([[[]], [["--json"]], [["--markdown"]]])("has no secret or escape: %j", async (words) => {
-    const { out } = await piped(fatal("\u001b[2J https://me:hunter22@host"), ...words);
-    expect(out).toContain("crashed");
-    for (const text of ["hunter22", "\u001b"]) expect(out).not.toContain(text);
-  });
+  it.each([[[]], [["--json"]], [["--markdown", "--verbatim"]]])(
+    "has no secret or escape: %j",
+    async (words) => {
+      const { out } = await piped(fatal("\u001b[2J https://me:hunter22@host"), ...words);
+      expect(out).toContain("crashed");
+      for (const text of ["hunter22", "\u001b"]) expect(out).not.toContain(text);
+    },
+  );
 
   it("counts the problems that it has no room for, and the unrelated files", async () => {
     const logs = [1, 2, 3, 4, 5].map((n) => {
@@ -138,7 +141,7 @@ describe("the status of an address", () => {
   it("is that of an exporter at any port", { tags: "long" }, async () => {
     const state = '{"type":"state","data":{"nodes":[{"uuid":"a","state":"leader"}]}}';
     const file = join(await folderOf({ "a.ndjson": `[0,${state}]\n[100,[]]\n` }), "a.ndjson");
-    const playing = startCommand(["play", file, "--export-port", "0", "--loop"]);
+    const playing = startCommand(["play", file, "--export-port", "0", "--loop", "--no-token"]);
     const { host } = new URL(addressIn(await playing.firstOutput, "ws"));
     expect(await runCommand(["status", host, "--for=2"])).toMatchObject({ code: 0, err: "" });
   });
