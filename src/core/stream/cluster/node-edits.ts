@@ -46,7 +46,8 @@ export function changeReporter(
 function withDates(change: ClusterChange, message: InterpretedChange): ClusterChange {
   const { node, lastCallAt, ledUntil } = message;
   if (change.before?.uuid !== node.uuid) return change;
-  if (lastCallAt !== undefined && isLeading(change.before)) return { ...change, lastCallAt };
+  const hasLed = isLeading(change.before) || change.before.hearsay !== undefined;
+  if (lastCallAt !== undefined && hasLed) return { ...change, lastCallAt };
   return ledUntil === undefined ? change : { ...change, ledUntil };
 }
 

@@ -146,6 +146,12 @@ export class LocalView {
     return at - this.heardAt(uuid) < EVIDENCE_MS && !this.reportsInactive(uuid);
   }
 
+  /** Whether this is a former leader of which nothing has arrived since the daemon gave up on it. */
+  isUnheardSinceLeft(uuid: string): boolean {
+    const peer = this.peers.get(uuid);
+    return peer !== undefined && peer.heardAt < peer.leftAt;
+  }
+
   /**
    * Whether the daemon has lost touch with a member that its exporter still reports as leader. If
    * that leader's messages used to arrive regularly, it is lost once they stop.

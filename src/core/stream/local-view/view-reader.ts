@@ -51,7 +51,8 @@ export class ViewReader {
     // A peer that is heard again changes the count, and the next event may be seconds away.
     if (message.type === "event" && message.target === evidence.own) {
       const heardAt = evidence.peers.get(message.source)?.heardAt ?? at;
-      if (at - heardAt >= EVIDENCE_MS) this.#reviewAt = at;
+      const isBack = at - heardAt >= EVIDENCE_MS || evidence.isUnheardSinceLeft(message.source);
+      if (isBack) this.#reviewAt = at;
     }
 
     evidence.read(message, at);
@@ -98,7 +99,9 @@ export class ViewReader {
 
     // If the exporter reports no incoming messages at all, the count would mean nothing.
     const hasCount = role === "leader" && evidence.hasArrivals;
-    const heard = evidence.voters.filter((uuid) => uuid === own || evidence.hears(uuid, at)).length;
+    const heard = evidence.voters.filter(
+      (uuid) => uuid === own || (evidence.hears(uuid, at) && !evidence.isUnheardSinceLeft(uuid)),
+    ).length;
 
     return { isOwn: true, ...(hasCount && { heard }), ...(isSteady && { isSteady }) };
   }
