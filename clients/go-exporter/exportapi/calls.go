@@ -31,11 +31,12 @@ const (
 // is left out, so that no name or content of a file can leave.
 type Fields map[string]interface{}
 
-// Call is a request that was reported. It is nil if the request was left out.
+// Call is a request whose reply is of interest. It is nil for all others.
 type Call struct {
 	exporter   *Exporter
 	request    *message
-	isOutdated bool
+	at         time.Duration
+	isReported bool
 }
 
 // Request reports a request between two members, by their ids. Either the senders or the
@@ -45,21 +46,30 @@ func (e *Exporter) Request(from, to, kind string, fields func() Fields) *Call {
 		return nil
 	}
 	defer e.closeOnPanic()
-	isOutdated := e.isOutdated(from, to, kind, fields)
-	if isOfElection(kind) || isOutdated {
+	if isOfElection(kind) {
 		e.wake()
-	} else if !e.hasAudience() {
+	}
+	isWanted := (isOfElection(kind) || e.hasAudience()) && e.limiter.allows(laneOf(to, kind, fields), e.now())
+	if !isWanted && !e.isFromLeader(to, kind) {
 		return nil
 	}
-	if !e.limiter.allows(laneOf(to, kind, fields), e.now()) {
-		return nil
+	call := &Call{exporter: e, request: &message{Source: from, Target: to, Details: kind, Payload: fields()}, at: e.now()}
+	if isWanted {
+		call.report()
 	}
-	id := e.run + "-" + strconv.FormatUint(atomic.AddUint64(&e.calls, 1), 36)
-	request := &message{Source: from, Target: to, Details: kind, ID: id, Payload: fields()}
-	if !e.record(request, false) {
-		return nil
-	}
-	return &Call{e, request, isOutdated}
+	return call
+}
+
+// isFromLeader says whether a leader calls this member. The reply may depose it, so it is read
+// even if nobody watches.
+func (e *Exporter) isFromLeader(to, kind string) bool {
+	return to == e.node.Self.ID && (kind == Heartbeat || kind == AppendEntries)
+}
+
+func (c *Call) report() {
+	e := c.exporter
+	c.request.ID = e.run + "-" + strconv.FormatUint(atomic.AddUint64(&e.calls, 1), 36)
+	c.isReported = e.record(observation{At: c.at, Message: c.request})
 }
 
 type reign struct {
@@ -67,21 +77,10 @@ type reign struct {
 	term   uint64
 }
 
-// isOutdated says whether a leader of an older term calls this member, whose reply will depose it.
-// Of a sitting leader's calls, only the first is read.
-func (e *Exporter) isOutdated(from, to, kind string, fields func() Fields) bool {
-	if to != e.node.Self.ID || kind != Heartbeat && kind != AppendEntries {
-		return false
-	}
-	own := atomic.LoadUint64(&e.term)
-	if last, _ := e.lastReign.Load().(reign); last == (reign{from, own}) {
-		return false
-	}
-	if term := (&message{Payload: fields()}).term(); term > 0 && term < float64(own) {
-		return true
-	}
-	e.lastReign.Store(reign{from, own})
-	return false
+// leaderContact is the last call that this member took from a leader of its own term.
+type leaderContact struct {
+	reign
+	at time.Duration
 }
 
 // Reply reports the reply to the request.
@@ -89,19 +88,37 @@ func (c *Call) Reply(fields func() Fields) {
 	if c == nil {
 		return
 	}
-	defer c.exporter.closeOnPanic()
-	c.exporter.record(&message{
-		Source: c.request.Target, Target: c.request.Source, Details: c.request.Details + "-reply",
-		ID: c.request.ID + "-reply", Payload: fields(),
-	}, c.isOutdated)
+	e, request := c.exporter, c.request
+	defer e.closeOnPanic()
+	reply := &message{Source: request.Target, Target: request.Source, Details: request.Details + "-reply", Payload: fields()}
+
+	// Only the reply has this member's term for sure: a polled one is stale just after a freeze.
+	deposes := false
+	if term := request.term(); term > 0 && e.isFromLeader(request.Target, request.Details) {
+		deposes = reply.term() > term
+		if reply.term() == term {
+			e.leaderContact.Store(leaderContact{reign{request.Source, uint64(term)}, e.now()})
+		}
+	}
+	if deposes {
+		e.wake()
+	}
+	if deposes && !c.isReported && e.limiter.allows(lane{request.Target, "deposing"}, e.now()) {
+		c.report()
+	}
+
+	if c.isReported {
+		reply.ID = request.ID + "-reply"
+		e.record(observation{At: e.now(), Message: reply, Deposes: deposes})
+	}
 }
 
-func (e *Exporter) record(m *message, deposes bool) bool {
-	if !m.sanitize() {
+func (e *Exporter) record(o observation) bool {
+	if !o.Message.sanitize() {
 		return false
 	}
 	select {
-	case e.own <- observation{At: e.now(), Message: m, Deposes: deposes}:
+	case e.own <- o:
 		e.tickNow.send()
 		return true
 	default:

@@ -58,6 +58,10 @@ type Facts struct {
 	LogTerms string `json:"logTerms,omitempty"`
 	// SnapshotIndex is the last entry that its snapshot holds, or 0 if it has none.
 	SnapshotIndex uint64 `json:"snapshotIndex,omitempty"`
+	// These two are set by the exporter: for how long Node's VerifyLeader has not returned, and for
+	// how long its CallLeader has failed although that leader is heard.
+	StalledMs           int64 `json:"stalledMs,omitempty"`
+	LeaderUnreachableMs int64 `json:"leaderUnreachableMs,omitempty"`
 }
 
 // State is what a member knows of itself.
@@ -81,6 +85,11 @@ type Node struct {
 	Follow func(ctx context.Context, peer Member, receive func([]byte)) error
 	// TermAt reads an entry's term from the log, in State's goroutine. It may be nil.
 	TermAt func(index uint64) (term uint64, ok bool)
+	// VerifyLeader returns once the loop that takes a leader's writes has answered. It may be nil.
+	VerifyLeader func()
+	// CallLeader calls that member the way a forwarded write would, but changes nothing. It is nil
+	// unless followers forward writes, and it needs calls to be reported by their receivers.
+	CallLeader func(ctx context.Context, id string) error
 
 	announcesChanges bool // It wakes the exporter at each change of role, so polls can be rare.
 }
@@ -108,7 +117,6 @@ type Options struct {
 type Exporter struct {
 	calls      uint64 // first, because atomic access needs it aligned on 32-bit machines
 	awakeUntil int64  // likewise
-	term       uint64 // likewise; as last polled
 	running    int32
 	isLeaving  int32
 	token      string
@@ -135,7 +143,8 @@ type Exporter struct {
 	peers     *broadcast
 	identity  atomic.Value // of this member
 	directory atomic.Value
-	lastReign atomic.Value // of the last leader whose call was up to date
+
+	leaderContact atomic.Value
 }
 
 // New returns an exporter that can be given to Raft's hooks before the node exists.

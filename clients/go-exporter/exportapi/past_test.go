@@ -49,21 +49,52 @@ func TestThePastKeepsTheReplyThatDeposedALeader(t *testing.T) {
 	expect(t, strings.Contains(wires[2], `"term":5`), true)
 }
 
-func TestUnwatchedTheDeposingReplyIsHeldForPeersThatWakeLater(t *testing.T) {
-	e, reads := New(), 0
-	e.running, e.term, e.node.Self.ID = 1, 3, "b"
-	e.identity.Store(&identity{})
-	inTerm3 := func() Fields {
-		reads++
-		return Fields{"term": uint64(3)}
+func inTerm(term uint64) func() Fields { return func() Fields { return Fields{"term": term} } }
+
+func deposal(id string, at time.Duration) observation {
+	reply := &message{Source: "b", Target: "c", Details: "heartbeat-reply", ID: id, Payload: inTerm(2)()}
+	return observation{At: at, Message: reply, Deposes: true}
+}
+
+func TestAWatchingPeerGetsOnceTheDeposingReplyThatCameBeforeItReconnected(t *testing.T) {
+	m := newMerger()
+	reconnect := func(at time.Duration, recent ...observation) []string {
+		first := &report{Recent: recent, Observations: []observation{{At: at, State: stateIn(Candidate, 2)}}}
+		m.receive("b", peerNews{at: at, report: first, isFirst: true})
+		return m.told(at + reorderDelay)
 	}
-	expect(t, e.Request("a", "b", Heartbeat, inTerm3) == nil, true)
-	expect(t, e.Request("a", "b", AppendEntries, inTerm3) == nil, true)
-	expect(t, reads, 1)
+	expect(t, reconnect(200*ms, deposal("1", 150*ms)), []string{"heartbeat-reply", "update b candidate"})
+	expect(t, len(reconnect(350*ms, deposal("1", 150*ms))), 0)
+	expect(t, reconnect(550*ms, deposal("1", 150*ms), deposal("2", 500*ms)), []string{"heartbeat-reply"})
+}
+
+func TestAThawedMemberKeepsItsOwnDeposingReply(t *testing.T) {
+	e := New()
+	e.node.Self = three[1]
+	e.Close() // Its links end at once.
+	h := newHub(e)
+	h.state = stateIn(Candidate, 2)
+	h.cluster.apply(pendingItem{observation: observation{State: h.state}, reporter: "b"})
+	h.beginWaking(time.Second)
+	h.waking.isAfterFreeze = true
+	h.cluster.receive("b", peerNews{at: time.Second, report: &report{Observations: []observation{deposal("1", time.Second)}}})
+	leads := &report{Observations: []observation{{At: time.Second, State: stateIn(Leader, 1)}}}
+	h.waking.receive(h.cluster, "c", peerNews{at: 3 * time.Second, report: leads, isFirst: true})
+	expect(t, h.finishWaking(3*time.Second), true)
+	expect(t, strings.Count(string(h.stream.pastMessage()), "heartbeat-reply"), 1)
+}
+
+func TestUnwatchedTheDeposingReplyIsHeldForPeersThatWakeLater(t *testing.T) {
+	e := New()
+	e.running, e.node.Self.ID = 1, "b"
+	e.identity.Store(&identity{})
+	e.Request("a", "b", Heartbeat, inTerm(3)).Reply(inTerm(3))
+	e.Request("a", "b", AppendEntries, inTerm(3)).Reply(inTerm(3))
+	expect(t, len(e.own), 0)
 	expect(t, e.shouldFollow(), false)
 
-	e.term = 4
-	e.Request("a", "b", Heartbeat, inTerm3).Reply(func() Fields { return Fields{"term": uint64(4)} })
+	e.Request("a", "b", Heartbeat, inTerm(3)).Reply(inTerm(4))
+	expect(t, len(e.own), 2)
 	expect(t, e.shouldFollow(), true)
 	h := newHub(e)
 	h.reportSelf(e.now() + 6*time.Second)

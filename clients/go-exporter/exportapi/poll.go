@@ -4,7 +4,6 @@ package exportapi
 
 import (
 	"reflect"
-	"sync/atomic"
 	"time"
 )
 
@@ -19,6 +18,7 @@ const (
 func (e *Exporter) pollState() {
 	var filter stateFilter
 	var terms logTerms
+	checks := writeChecks{Exporter: e}
 	hadAudience := false
 	for {
 		state := e.node.State()
@@ -27,7 +27,6 @@ func (e *Exporter) pollState() {
 			e.Close()
 			return
 		}
-		atomic.StoreUint64(&e.term, state.Facts.Term)
 		if !haveSameStanding(state, filter.previous) {
 			e.wake()
 		}
@@ -36,6 +35,7 @@ func (e *Exporter) pollState() {
 			filter.reportedAt = now - indexInterval // A newcomer needs fresh indexes.
 		}
 		hadAudience = hasAudience
+		checks.addTo(&state, now)
 		if filter.accepts(state, now) {
 			if hasAudience && e.node.TermAt != nil && state.Role != Inactive {
 				state.Facts.LogTerms = terms.read(state.Facts, e.node.TermAt)

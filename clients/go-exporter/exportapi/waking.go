@@ -82,7 +82,7 @@ func (w *waking) receive(c *cluster, id string, news peerNews) {
 			missed = append(missed, observation{At: whileAsleep, State: o.State})
 		}
 	}
-	r.Observations = append(missed, r.Observations...)
+	r.Recent, r.Observations = nil, append(missed, r.Observations...)
 	c.receive(id, news)
 }
 
@@ -115,10 +115,25 @@ func (h *hub) finishWaking(now time.Duration) bool {
 	if w.isAfterFreeze { // Its own role during the freeze would be a false claim.
 		at, settled = now-reorderDelay, now-reorderDelay
 	}
+	deposals := c.deposalsUpTo(settled)
 	c.skipTo(settled)
 	h.stream.resume(at, c.picture(now), w.isAfterFreeze)
+	for _, reply := range deposals {
+		h.stream.sendEvent(at, reply)
+	}
 	h.waking = nil
 	return true
+}
+
+// deposalsUpTo returns the queued replies that depose a leader. They must not be skipped with the
+// rest, since a pfsd leader keeps its role, and no picture shows that it has stopped.
+func (c *cluster) deposalsUpTo(at time.Duration) (replies []*message) {
+	for _, item := range c.pending {
+		if item.Deposes && item.Message != nil && item.At <= at {
+			replies = append(replies, item.Message)
+		}
+	}
+	return replies
 }
 
 // absenceAfter says what a peer is that has not answered for so long. A sound one can take over a

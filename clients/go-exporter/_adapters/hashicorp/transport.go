@@ -46,13 +46,18 @@ func (t *Transport) Export(node *raft.Raft, options Options) error {
 	}
 	self := Member{ID: t.id, Address: string(t.LocalAddr())}
 	e := t.Exporter
-	err := e.Start(Node{System: "hashicorp/raft", Self: self, TermAt: t.termAt, announcesChanges: true, State: func() State {
+	read := func() State {
 		state := t.readState(node)
 		if state.Role == Inactive { // Raft closes its transport only if somebody waits for the shutdown.
 			e.leave()
 		}
 		return state
-	}}, options)
+	}
+	// This passes through the loop that a hung disk blocks, and appends nothing. An error is an answer too.
+	verify := func() { _ = node.VerifyLeader().Error() }
+	err := e.Start(Node{
+		System: "hashicorp/raft", Self: self, State: read, TermAt: t.termAt, VerifyLeader: verify, announcesChanges: true,
+	}, options)
 	if err != nil {
 		e.Close()
 		return err

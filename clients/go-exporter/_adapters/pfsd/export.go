@@ -53,7 +53,9 @@ func runExporter(exporter *exportapi.Exporter, flags *exportapi.Flags) {
 	options := flags.Options()
 	options.Logf = func(format string, args ...interface{}) { log.Warn(fmt.Sprintf(format, args...)) }
 	self := exportapi.Member{ID: globals.ThisNode.UUID, Address: net.JoinHostPort(globals.ThisNode.IP, globals.ThisNode.Port)}
-	node := exportapi.Node{System: "pfsd", Self: self, State: readRaftState, Follow: followReports, TermAt: readEntryTerm}
+	node := exportapi.Node{
+		System: "pfsd", Self: self, State: readRaftState, Follow: followReports, TermAt: readEntryTerm, CallLeader: callLeader,
+	}
 	if err := exporter.Start(node, options); err != nil {
 		log.Warn("The exporter can't listen, so this daemon can be watched only through its peers:", err)
 	} else {
@@ -154,6 +156,25 @@ func followReports(ctx stdcontext.Context, peer exportapi.Member, receive func([
 	}
 	if grpc.Code(err) == codes.Unimplemented {
 		return exportapi.ErrNoExporter
+	}
+	return err
+}
+
+// callLeader dials as pfsd does for a write: anew, and at the address in Raft's configuration, which
+// may be out of date. No daemon has the method, so the answer is an error and nothing changes.
+func callLeader(ctx stdcontext.Context, id string) error {
+	leader, err := globals.RaftNetworkServer.State.Configuration.GetNode(id)
+	if err != nil {
+		return nil // A daemon that is joining hears the leader before it has the list of members.
+	}
+	conn, err := globals.RaftNetworkServer.Dial(&leader, raft.HEARTBEAT_TIMEOUT)
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+	err = grpc.Invoke(ctx, "/"+raftService.ServiceName+"/ExportCheck", &rpb.EmptyMessage{}, &rpb.EmptyMessage{}, conn)
+	if grpc.Code(err) == codes.Unimplemented {
+		return nil
 	}
 	return err
 }
