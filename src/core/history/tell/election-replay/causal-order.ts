@@ -115,12 +115,12 @@ export function orderSteps(
 
 /**
  * Whether this change is the old leader's absence, which the source noticed only some time after
- * the leader's last message.
+ * the leader's last message, or its deposal, which may be reported after the campaign behind it.
  */
 function isLossReportedLate(change: ChangeRecord, { leader }: ElectionRecords): boolean {
   const { node, before, after, at } = change;
-  const lostAt = after?.deposedBy?.at ?? goneSince(change) ?? at;
-  return node === leader?.uuid && before?.role === "leader" && lostAt < at;
+  const isLate = after?.deposedBy !== undefined || (goneSince(change) ?? at) < at;
+  return node === leader?.uuid && before?.role === "leader" && isLate;
 }
 
 function isAfterCause(
