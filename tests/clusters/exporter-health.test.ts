@@ -84,6 +84,12 @@ describe.concurrent("status, judged by a real write", () => {
     await expectFault(test, cluster, 0);
   });
 
+  it("finds that the leader's store hangs", async (test) => {
+    const { cluster, leader } = await startCluster(test);
+    await leader.ask("store hangs");
+    await expectFault(test, cluster, 0);
+  });
+
   it("finds that one follower is stuck", async (test) => {
     const { cluster, followers } = await startCluster(test);
     await followers[0]!.ask("store hangs");

@@ -3,6 +3,7 @@ import type { OrderedKind } from "../stream/analysis/index.ts";
 import { BEHIND } from "./kinds/behind.ts";
 import { CLOCK_DRIFT, OVERLOADED, SLOW_DISK, SLOW_NETWORK } from "./kinds/timing.ts";
 import { CANNOT_LEAD, CRASH, SEALED } from "./kinds/process.ts";
+import { CANNOT_FORWARD } from "./kinds/cannot-forward.ts";
 import { CERTIFICATE } from "./kinds/certificate.ts";
 import { CHURN } from "./kinds/churn.ts";
 import { CORRUPT, DISK_FULL, LOST_DATA } from "./kinds/storage.ts";
@@ -38,6 +39,7 @@ export const KINDS = {
   overloaded: OVERLOADED,
   "slow-network": SLOW_NETWORK,
   unreachable: UNREACHABLE,
+  "cannot-forward": CANNOT_FORWARD,
   behind: BEHIND,
   "clock-drift": CLOCK_DRIFT,
   "no-majority": NO_MAJORITY,

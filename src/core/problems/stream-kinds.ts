@@ -5,6 +5,7 @@
 import type { Problem } from "../stream/protocol/index.ts";
 import type { KindOfProblem, Setup } from "./finding.ts";
 import type { ProblemKind } from "./kinds.ts";
+import { CANNOT_FORWARD } from "./kinds/cannot-forward.ts";
 import { CHURN } from "./kinds/churn.ts";
 import { NO_COMMIT } from "./kinds/no-commit.ts";
 import { NO_MAJORITY } from "./kinds/no-majority.ts";
@@ -17,6 +18,7 @@ import { type ProblemFinding, wordProblem } from "./word-problem.ts";
 const STREAM_KINDS = {
   "split-brain": SPLIT_BRAIN,
   unreachable: UNREACHABLE,
+  "cannot-forward": CANNOT_FORWARD,
   behind: BEHIND,
   "no-majority": NO_MAJORITY,
   "no-commit": NO_COMMIT,

@@ -119,7 +119,7 @@ export function RaftSection({ node, cluster }: { node: ClusterNode; cluster: Clu
           if (value === undefined) return null;
           return (
             <Fact key={name} title={inspectorText.raft.facts[name]}>
-              {name === "electionTimeoutMs" ? `${value} ms` : String(value)}
+              {name.endsWith("Ms") ? `${value} ms` : String(value)}
             </Fact>
           );
         })}

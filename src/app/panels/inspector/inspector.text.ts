@@ -58,6 +58,8 @@ export const inspectorText = {
       lastLogTerm: "Last log term",
       matchIndex: "Replicated up to",
       electionTimeoutMs: "Election timeout",
+      stalledMs: "Stuck for",
+      leaderUnreachableMs: "Unable to call the leader for",
       leaderChanges: "Leader changes seen",
       lateHeartbeats: "Heartbeats sent late",
       slowApplies: "Slow applies",

@@ -23,6 +23,7 @@ const KIND_ORDER = [
   "slow-network",
   "split-brain",
   "unreachable",
+  "cannot-forward",
   "behind",
   "clock-drift",
   "no-majority",

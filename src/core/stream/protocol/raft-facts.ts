@@ -18,6 +18,9 @@ export const RAFT_NUMBERS = [
   // The highest index that the leader knows to be replicated on this node.
   "matchIndex",
   "electionTimeoutMs",
+  // For how long a leader has taken no work, and a follower has heard a leader that it can't call.
+  "stalledMs",
+  "leaderUnreachableMs",
   // The remaining fields are counters since process start, which help explain leader changes.
   "leaderChanges",
   "lateHeartbeats",

@@ -12,6 +12,8 @@ const CLAUSES = {
   "lost leader": (who: string) =>
     `this member still names ${who} as leader, but has lost touch with it`,
   backlog: () => "older entries still wait to be committed",
+  stalled: (who: string) => `${who} has yet to answer its exporter's check`,
+  "cannot forward": (who: string) => `a call from ${who} to the leader has yet to get through`,
   ahead: (who: string) => `nothing shows that the leader has the entries that ${who} has committed`,
   "later term": (who: string) => `${who} is in a later term, and no longer follows it`,
   candidate: (who: string) => `${who} is asking for votes`,

@@ -8,6 +8,8 @@ export interface Doubt {
     | "hearsay"
     | "lost leader"
     | "backlog"
+    | "stalled"
+    | "cannot forward"
     | "ahead"
     | "later term"
     | "candidate"

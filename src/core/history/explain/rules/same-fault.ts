@@ -70,6 +70,25 @@ export function silenceContinuesLoss(
   return { partitions, others: all.filter((each) => !continued.has(each)) };
 }
 
+/** A follower that can't call its leader first shows it as unreachable, until its calls are heard. */
+export function oneWayContinuesLoss(
+  { partitions, others }: Faults,
+  { lossesOf }: FaultEvidence,
+): Faults {
+  const continued = new Set<StreamFinding>();
+  const all = others.map((each) => {
+    if (each.kind !== "cannot-forward") return each;
+    const loss = lossesOf
+      .get(each.others?.[0])
+      ?.findLast(({ until = Infinity }) => Math.abs(each.from - until) <= 2 * NEXT_FINDING_MS);
+    if (loss === undefined) return each;
+
+    continued.add(loss);
+    return loss.from < each.from ? { ...each, from: loss.from, began: changeBy(loss.from) } : each;
+  });
+  return { partitions, others: all.filter((each) => !continued.has(each)) };
+}
+
 /**
  * Drops the finding that a leader's link to a member is cut, if Raft's own messages show that
  * member as unreachable at the same time.
