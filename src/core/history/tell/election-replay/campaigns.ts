@@ -70,9 +70,10 @@ export function findCampaigns(
   const denied = findOtherVotes(changes, messages);
 
   return campaigns.filter(
-    ({ node, term, isPreVote, rounds, candidacy }) =>
+    ({ node, term, isPreVote, rounds, candidacy, skipsOwnVote: hasOtherVote }) =>
       isPreVote ||
-      rounds.length > 0 ||
+      // A pfsd candidate that learns of a higher term may send its last requests in that term.
+      (rounds.length > 0 && (hasOtherVote ?? !habitsOf(origin).sendsInSuccessorsTerm)) ||
       !candidacy ||
       candidacy.after?.raft?.votedFor === node ||
       !denied.has(`${term} ${node}`),
