@@ -115,3 +115,20 @@ it("tells a real follower's blocked calls as one problem, and never calls that h
     { kind: "cannot-forward", members: ["host-5"], beganUnseen: true },
   ]);
 });
+
+it("blames just the real followers whose writes failed, and tells each thaw that deposed", () => {
+  const answer = verdictAt(recording("pfsd-checked"))?.answer;
+  const blamed = answer?.problems
+    .filter(({ kind }) => kind === "cannot-forward")
+    .toSorted((a, b) => a.from - b.from);
+  expect(blamed?.flatMap(({ members }) => members)).toEqual([
+    "host-1",
+    "host-3",
+    "host-4",
+    "host-5",
+  ]);
+
+  const deposers = JSON.stringify(answer).matchAll(/(host-\d) answered it with the higher term/g);
+  const names = new Set([...deposers].map(([, name]) => name));
+  expect(names).toEqual(new Set(["host-2", "host-3", "host-4", "host-5"]));
+});
