@@ -26,7 +26,7 @@ test.beforeEach(async ({ raftglass, exporter }) => {
     state: node.uuid === OLD ? "leader" : "follower",
     raft: { term: 1, stored: "x = 2" },
   }));
-  exporter.send(frame("state", { nodes, origin: { kind: "simulation" } }));
+  exporter.send(frame("state", { nodes, origin: { madeBy: "simulation", kind: "simulation" } }));
 });
 
 test("a candidate shows its votes, and the winner keeps them for a moment", async ({

@@ -132,7 +132,7 @@ test("the buttons act on the demo in view, and on no other stream", async ({ pag
   await page.getByRole("menuitem", { name: "Timeline" }).click();
   await expect(page.getByRole("button", { name: "Timeline", expanded: true })).toBeVisible();
 
-  const origin = { kind: "simulation" };
+  const origin = { madeBy: "simulation", kind: "simulation" };
   exporter.greeting = [JSON.stringify({ type: "state", data: { nodes: FIVE, origin } })];
   await raftglass.open(exporter.address);
   await expect(raftglass.health).toContainText("node-1 leads");

@@ -36,7 +36,7 @@ function recordingWith(
 
   return JSON.stringify({
     type: "state",
-    data: { nodes, origin: { kind: text } },
+    data: { nodes, origin: { madeBy: "bridge", kind: text } },
     ts: 0,
     explanations: [election],
     problems: [{ ...problem, ...words, next, evidence }],

@@ -73,7 +73,7 @@ describe("a recording", () => {
     expect(elections).toEqual([]);
   });
 
-  it("lets status list what a healthy verdict left unchecked", async () => {
+  it("lets status list what a calm verdict left unchecked", async () => {
     const statusOf = async (messages: readonly object[]): Promise<unknown> => {
       const input = Readable.from([HEADER + linesOf(messages)]);
       return JSON.parse((await runCommand(["status", "-", "--json"], { input })).out);
@@ -84,7 +84,7 @@ describe("a recording", () => {
     const rounds = (round: readonly object[]) => [LED, ...Array.from({ length: 20 }, () => round)];
 
     expect(await statusOf(rounds(calls))).toMatchObject({
-      verdict: "healthy",
+      verdict: "unknown",
       unchecked: ["majority", "replies", "logs", "commits"],
     });
 

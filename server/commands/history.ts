@@ -304,14 +304,13 @@ async function analyseRecording(
     io.err("There is too much for one history: some elections or reasons are left out.");
   }
 
-  const report = reportOfRecording(stream);
+  const report = reportOfRecording(stream, listenedMs);
   return ok({
     report: { ...report, notes: [...report.notes, ...notes] },
     input: {
       isPartial: isPartial || stream.unread > 0 || stream.isFull,
       listenedMs,
       isLost: isBrokenOff || hasFallenSilent(stream, stoppedAt),
-      reportsProblems: stream.findings.isLeftToSource,
     },
     json: () => ({ ...recordingJson(report, stream), ...(notes.length > 0 && { notes }) }),
     recording: () => partsOf(stored),

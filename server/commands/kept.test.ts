@@ -9,14 +9,16 @@ async function answer(command: string, name: string) {
   return { code, text: unwrapped(out) };
 }
 
+const CALM = /^alpha has led .* no member as down\. Nothing shows that a majority answers it/;
+
 it.each([
   // Both followers stop, just as the calls change.
   ["calls-reworded", 3, /Health not confirmed/],
   ["index-grows", 3, /Health not confirmed/],
   // The writes end in a sound cluster, whose other calls get no replies.
-  ["control-idle-after-writes", 0, /Healthy/],
+  ["control-idle-after-writes", 3, CALM],
   ["control-idle-guessed", 3, /Health not confirmed/],
-  ["control-numbered-names", 0, /Healthy/],
+  ["control-numbered-names", 3, CALM],
   // The exporter gives only its own node a state.
   ["own-role-healthy", 3, /alpha leads, but the exporter sends no "state" for beta and gamma/],
   [
@@ -27,8 +29,8 @@ it.each([
   ["own-role-update", 0, /Healthy: alpha has led/],
   ["control-own-leader-answered", 0, /Healthy: alpha has led .* 3 of 3 voters up/],
   // The exporter leaves out blank states.
-  ["control-blank-own-led-first", 0, /Healthy: gamma has led/],
-  ["control-blank-peer-leads", 0, /Healthy: beta has led/],
+  ["control-blank-own-led-first", 3, /^gamma has led .* no member as down/],
+  ["control-blank-peer-leads", 3, /^beta has led .* no member as down/],
   ["control-blank-restart", 0, /Healthy: alpha has led/],
   // The leader is dead. In the first, its successor is not reported.
   ["hidden-leader", 4, /^alpha, the leader, has been down.* Leader not known/],

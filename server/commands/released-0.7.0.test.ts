@@ -31,7 +31,7 @@ test.each(["recorded.ndjson", "base64-frames.ndjson"])("%s has its election", as
 });
 
 test.each([
-  ["no-replies", 0, { unchecked: ["majority", "replies", "logs", "commits"] }],
+  ["no-replies", 3, { unchecked: ["majority", "replies", "logs", "commits"] }],
   ["slow-replies", 0, { unchecked: ["logs", "commits"] }],
   ["slow-replies-stop", 4, {}],
   ["object-replies-stop", 4, {}],

@@ -1,6 +1,7 @@
 /** What `status --json` says of an exporter that reports only roles, calls and replies. */
 import { join } from "node:path";
 import { expect, it } from "vitest";
+import { headerLine } from "../../src/core/stream/recording/index.ts";
 import { runCommand } from "../../tests/support/server/run-command.ts";
 import { folderOf } from "../../tests/support/server/temporary.ts";
 
@@ -13,11 +14,11 @@ function event(source: string, target: string, details: string): object {
 /** `a` calls its followers each second for 20 s, and their replies take 600 ms. */
 async function statusIf(
   replies: (uuid: string, second: number) => boolean,
-  isListed = true,
+  { isListed = true, extensions = {} } = {},
 ): Promise<object> {
   const followers = FOLLOWERS.map((uuid) => ({ uuid, state: "follower" }));
   const nodes = [{ uuid: "a", state: "current|leader" }, ...followers];
-  const lines: unknown[] = [{ format: "raftglass-recording", version: 1 }];
+  const lines: unknown[] = [JSON.parse(headerLine({}))];
   let now = 0;
 
   const send = (at: number, message: object): void => {
@@ -25,7 +26,7 @@ async function statusIf(
     now = at;
   };
 
-  send(0, { type: "state", data: { nodes: isListed ? nodes : [] } });
+  send(0, { type: "state", data: { nodes: isListed ? nodes : [] }, ...extensions });
   for (const node of isListed ? [] : nodes) {
     send(0, { type: "nodechange", data: { action: "add", node } });
   }
@@ -43,19 +44,65 @@ async function statusIf(
   return { code, ...(JSON.parse(out) as object) };
 }
 
+it("exits with 0 if a majority answers, and lists what is unchecked", async () => {
+  expect(await statusIf(() => true)).toMatchObject({
+    code: 0,
+    verdict: "healthy",
+    unchecked: ["logs", "commits"],
+  });
+});
+
 it.each([
-  [true, ["logs", "commits"]],
-  [false, ["majority", "replies", "logs", "commits"]],
-])(
-  "lists what is unchecked if it is %s that replies are reported",
-  async (areReported, unchecked) => {
-    expect(await statusIf(() => areReported)).toMatchObject({
-      code: 0,
-      verdict: "healthy",
-      unchecked,
-    });
-  },
-);
+  ["no reply is reported", () => false],
+  ["all fall silent after two replies", (_: string, second: number) => second <= 2],
+])("stays calm, exits with 3 and says what helps if %s", async (_, replies) => {
+  expect(await statusIf(replies)).toMatchObject({
+    code: 3,
+    verdict: "unknown",
+    status: {
+      state: "unknown",
+      leaders: ["a"],
+      sentence: expect.stringMatching(
+        /^(Seen from a: )?a has led .* Nothing shows that a majority/,
+      ) as string,
+    },
+    problems: [],
+    next: { check: expect.stringContaining("report each reply") as string },
+    unchecked: ["majority", "replies", "logs", "commits"],
+  });
+});
+
+it("takes a sample of the replies for answers, but not those of long ago", async () => {
+  expect(await statusIf((_, second) => second % 3 === 2)).toMatchObject({ code: 0 });
+  expect(await statusIf((_, second) => second <= 3 && second % 3 === 2)).toMatchObject({ code: 3 });
+});
+
+const DISK = { id: "d", kind: "disk-full", members: ["c"], from: 0, sentence: "c's disk is full." };
+const VERDICT = { state: "healthy", headline: "All is well", sentence: "Healthy.", leaders: ["a"] };
+
+it.each([
+  ...["etcd", "NATS", "replicated logs", "etcd logs", "simulation", "printed lines"].map(
+    (kind) => ({ origin: { kind, name: "c1" } }),
+  ),
+  { origin: { status: VERDICT } },
+  { ts: 0, problems: [] },
+  { ts: 0, problems: [DISK] },
+])("finds a lost majority in spite of %j", async (extensions) => {
+  const status = await statusIf((_, second) => second <= 8, { extensions });
+  expect(status).toMatchObject({ code: 4, status: { state: "no-writes" } });
+});
+
+it("adds an exporter's problems to its own findings", async () => {
+  const extensions = { ts: 0, problems: [DISK] };
+  expect(
+    await statusIf((uuid, second) => uuid !== "b" || second <= 8, { extensions }),
+  ).toMatchObject({
+    problems: expect.arrayContaining([
+      expect.objectContaining({ kind: "disk-full", members: ["c"] }),
+      expect.objectContaining({ kind: "unreachable", members: ["b"] }),
+    ]) as unknown,
+  });
+});
 
 it("says that writes fail when slow replies stop", async () => {
   const status = await statusIf((_, second) => second <= 8);
@@ -70,5 +117,8 @@ it("names a majority that was silent from the start", async () => {
 
 it("says that it lacks a list if the members were only added one by one", async () => {
   const sentence: unknown = expect.stringContaining("no list of all members has come");
-  expect(await statusIf(() => true, false)).toMatchObject({ code: 3, status: { sentence } });
+  expect(await statusIf(() => true, { isListed: false })).toMatchObject({
+    code: 3,
+    status: { sentence },
+  });
 });

@@ -47,8 +47,10 @@ describe("exporters", () => {
       const a = await serverWith(({ socket }) => socket.destroy());
       const b = await exporterOf(STATE);
       const words = form.replace("A", a).replace("B", b).split(" ");
-      expect(await run("status", ...words)).toEqual(says(0, /^Healthy.* not checked for long/));
-      expect(await run("history", ...words)).toEqual(says(0, /^Healthy/));
+      expect(await run("status", ...words)).toEqual(
+        says(3, /^a has led .* Listen for at least 6 s/),
+      );
+      expect(await run("history", ...words)).toEqual(says(0, /^a has led .* Nothing shows that/));
     },
   );
 
@@ -56,7 +58,7 @@ describe("exporters", () => {
     const a = await exporterThat(() => {});
     const b = await exporterOf(STATE);
     const told = new RegExp(`view from ws://${b}. No message came from ws://${a}`);
-    expect(await run("status", a, b)).toEqual(says(0, told));
+    expect(await run("status", a, b)).toEqual(says(3, told));
   });
 
   it("confirm nothing if they go away", async () => {

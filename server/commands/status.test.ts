@@ -143,7 +143,9 @@ describe("the status of an address", () => {
     const file = join(await folderOf({ "a.ndjson": `[0,${state}]\n[100,[]]\n` }), "a.ndjson");
     const playing = startCommand(["play", file, "--export-port", "0", "--loop", "--no-token"]);
     const { host } = new URL(addressIn(await playing.firstOutput, "ws"));
-    expect(await runCommand(["status", host, "--for=2"])).toMatchObject({ code: 0, err: "" });
+    const { code, out, err } = await runCommand(["status", host, "--for=2"]);
+    expect([code, err]).toEqual([3, ""]);
+    expect(out).toContain("a has led");
   });
 });
 
@@ -162,9 +164,9 @@ describe("a source's own words in the status", () => {
   };
 
   it.each([
-    [{ warning: "The picture is incomplete." }, " up. The picture is incomplete. "],
-    [{ warning: "NTP is not checked" }, " up. NTP is not checked. "],
-    [{ warning: "n1 has given up." }, " up. But n1 has given up. "],
+    [{ warning: "The picture is incomplete." }, " answers it. The picture is incomplete. "],
+    [{ warning: "NTP is not checked" }, " answers it. NTP is not checked. "],
+    [{ warning: "n1 has given up." }, " answers it. But n1 has given up. "],
     [{ doubt: "N1 serves no clients yet" }, "n0 leads, but N1 serves no clients yet. "],
     [{ doubt: "The disks were not checked." }, "n0 leads. The disks were not checked. "],
   ])("keep their case, and only a clause follows “but”: %j", async (origin, words) => {

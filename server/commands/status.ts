@@ -22,13 +22,7 @@ import {
 import { EXPORT_PORT, addressesAmong, portIn } from "../http/address.ts";
 import { EXIT, type ExitCode, type Io } from "../shared/io.ts";
 import type { ClusterFlags } from "../diagnosis/sources/ask-cluster.ts";
-import {
-  LISTEN_S,
-  doubtOf,
-  shortListenNote,
-  uncheckedIn,
-  unconfirmed,
-} from "../diagnosis/answer/doubts.ts";
+import { LISTEN_S, doubtOf, unconfirmed } from "../diagnosis/answer/doubts.ts";
 import { type Part, fittedLines } from "../diagnosis/answer/fitted-lines.ts";
 import { earlierText } from "../diagnosis/answer/earlier-problems.ts";
 import { leftOutNotes } from "../diagnosis/answer/left-out.ts";
@@ -70,12 +64,11 @@ export async function status(
     print(found, isLive) {
       const read = answerFor(found.report, flags);
       const doubt = doubtOf(found, Date.now());
-      const isHealthy = read.status.state === "healthy";
-      const answer = isHealthy && doubt !== undefined ? unconfirmed(read, doubt) : read;
+      const answer = unconfirmed(read, found.report, doubt);
       const short = shortAnswerOf(answer, isLive && !found.report.isOfLogs);
-      const caveat = isHealthy ? shortListenNote(found) : doubt && `${capital(doubt)}.`;
-      const limits = [caveat ?? "", ...short.limits];
-      const { logs } = found.report;
+      const caveat = answer !== read || doubt === undefined ? "" : `${capital(doubt)}.`;
+      const limits = [caveat, ...short.limits];
+      const { logs, situation, uncheckedParts } = found.report;
 
       // Notes about files get lines of their own, so that other caveats can't crowd them out.
       const skipped = logs ? notes.filter((note) => answer.notes.includes(note)) : [];
@@ -90,8 +83,8 @@ export async function status(
       ];
 
       const addresses = addressesOfIds(logs?.members ?? [], answer.problems);
-      const unchecked = short.verdict === "healthy" ? uncheckedIn(found) : undefined;
-      const json = { ...answerJson(answer), unchecked };
+      const isCalm = situation.state === "healthy" && doubt === undefined;
+      const json = { ...answerJson(answer), unchecked: isCalm ? uncheckedParts : undefined };
       return show({ ...short, limits, leftOut, names, addresses }, json, files);
     },
   });

@@ -10,6 +10,7 @@ import { startRefusingServer } from "../../tests/support/server/refusing-server.
 import { folderOf } from "../../tests/support/server/temporary.ts";
 import { addressIn, runCommand, startCommand } from "../../tests/support/server/run-command.ts";
 import { watch } from "../../tests/support/server/test-viewer.ts";
+import { originOf } from "../../tests/support/core/origins.ts";
 
 const stateOf = (states: readonly string[], term: number, origin: Partial<Origin> = {}): string =>
   encode({
@@ -129,7 +130,7 @@ it("offers exporters behind one proxy with their paths", { tags: "long" }, async
 
 it("names only the streams that were merged", { tags: "long" }, async () => {
   const viewOf = async (kind: string) => {
-    const state = stateOf(["leader", "follower", "follower"], 1, { kind });
+    const state = stateOf(["leader", "follower", "follower"], 1, originOf(kind));
     const urls = [await exporterOf(state), await exporterOf(state)];
     const { out } = await runCommand(["status", ...urls, "--for=1", "--json"]);
     return urls.map((url) => /the view from [^"]*/.exec(out)?.[0].includes(url));

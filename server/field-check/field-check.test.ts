@@ -60,7 +60,7 @@ it("accepts null, the Go dialect, and whatever our own sources send", () => {
   ];
   expect(remarksOn(...messages.map((message) => encode(message, "go")))).toEqual([]);
   expect(remarksOn(state({ addr: null }), "not JSON", "[1]")).toEqual([]);
-  const printed = { ...state({}), origin: { kind: "printed lines" } };
+  const printed = { ...state({}), origin: { madeBy: "printed lines", kind: "printed lines" } };
   expect(remarksOn(printed, event({ payload: { Term: 1 } }))).toEqual([]);
 });
 

@@ -4,7 +4,6 @@ import {
   type EventMessage,
   type Message,
   type NodeReport,
-  REAL_ETCD,
   type ReportedCut,
   type StateMessage,
   roleText,
@@ -150,7 +149,8 @@ export class EtcdReporter {
 
     const doubt = this.#doubt();
     const origin = {
-      kind: REAL_ETCD,
+      madeBy: "etcd demo" as const,
+      kind: "real etcd",
       startedAt: this.#startedAt,
       version,
       cuts: [...this.#cuts.values()],

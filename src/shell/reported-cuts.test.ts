@@ -11,12 +11,12 @@ import { assess } from "../core/stream/cluster/index.ts";
 import { instant } from "../core/base/index.ts";
 import {
   type Message,
-  REAL_ETCD,
   type ReportedCut,
   encode,
   readOrigin,
 } from "../core/stream/protocol/index.ts";
 import { commitText } from "../core/stream/splits/index.ts";
+import { originOf } from "../../tests/support/core/origins.ts";
 
 const EPOCH = 1_800_000_000_000;
 
@@ -31,7 +31,7 @@ function between(some: string, others: string, at: number): readonly ReportedCut
   );
 }
 
-function watch(kind: string = REAL_ETCD) {
+function watch(kind = "real etcd") {
   const page = fakePage();
   const send = (at: number, message: Message): void => {
     page.inbox.onFrame({ at: instant(at), wire: encode(message) });
@@ -46,7 +46,7 @@ function watch(kind: string = REAL_ETCD) {
     const nodes = "abcde"
       .split("")
       .map((uuid) => ({ uuid, state: states[uuid] ?? (uuid === "a" ? "leader" : "follower") }));
-    send(at, { type: "state", nodes, origin: { kind, cuts }, ts: EPOCH + at });
+    send(at, { type: "state", nodes, origin: { ...originOf(kind), cuts }, ts: EPOCH + at });
   };
 
   const split = () => splitInView(page.store.getState());

@@ -46,13 +46,13 @@ it.each([undefined, { kind: "my-raft" }])(
 );
 
 it.each([
-  ["status", "Healthy"],
-  ["history", LOW_NUMBER],
-  ["check", "`node.raft.commitIndex` is below -1, so it counts as unknown."],
-])("%s accepts a number below -1, and says: %s", async (command, note) => {
+  ["status", "reports no member as down", 3],
+  ["history", LOW_NUMBER, 0],
+  ["check", "`node.raft.commitIndex` is below -1, so it counts as unknown.", 0],
+])("%s accepts a number below -1, and says: %s", async (command, note, expected) => {
   const file = await fileOf(stateWith({ term: 2, commitIndex: -2 }));
   const { code, out } = await runCommand([command, file]);
-  expect([code, out]).toEqual([0, expect.stringContaining(note)]);
+  expect([code, out]).toEqual([expected, expect.stringContaining(note)]);
 });
 
 it("forgets the number that one below -1 replaces, and notes that once", () => {

@@ -69,8 +69,12 @@ function watch() {
   };
 
   const answer = () => {
-    const { status, problems } = answerOf(reportOfRecording(recording));
-    return { state: status.state, churn: problems.filter(({ kind }) => kind === "churn") };
+    const report = reportOfRecording(recording);
+    const { problems } = answerOf(report);
+    return {
+      state: report.situation.state,
+      churn: problems.filter(({ kind }) => kind === "churn"),
+    };
   };
 
   create("a", "b", "c");

@@ -9,6 +9,7 @@ import { fakePage } from "../support/app/fake-session.ts";
 import { readRun } from "../support/server/exporter-runs.ts";
 import { verdictAt } from "../support/verdicts.ts";
 import { pageViewOf } from "../verification/laws/page-view.ts";
+import { originOf } from "../support/core/origins.ts";
 
 /** Members a, b, c and so on, each as “STATE:TERM”. Their logs end in term 2. */
 function stateOf(members: string, kind = "hashicorp/raft"): StateMessage {
@@ -16,7 +17,7 @@ function stateOf(members: string, kind = "hashicorp/raft"): StateMessage {
     const [state = "", term] = member.split(":");
     return { uuid: "abcde".charAt(index), state, raft: { term: Number(term), lastLogTerm: 2 } };
   });
-  return { type: "state", nodes, origin: { kind } };
+  return { type: "state", nodes, origin: originOf(kind) };
 }
 
 it.each([

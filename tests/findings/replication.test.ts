@@ -12,6 +12,7 @@ import {
   type RaftFacts,
   encode,
 } from "../../src/core/stream/protocol/index.ts";
+import { originOf } from "../support/core/origins.ts";
 
 const OURS = { kind: "hashicorp/raft", exporters: [] };
 const log = (index: number, term = 1) => ({
@@ -486,11 +487,11 @@ describe("entries that wait", () => {
 });
 
 describe("“Healthy”", () => {
-  it("says that replication was not checked if the stream has no indexes or replies", () => {
+  it("is not said if the stream has no replies", () => {
     const { run, report } = watch({ origin: undefined, raft: undefined });
     const { state, sentence } = run(8, () => report("a", "leader"), []);
-    expect(state).toBe("healthy");
-    expect(sentence).toContain("Replication was not checked: the stream has too few");
+    expect(state).toBe("unknown");
+    expect(sentence).toContain("no member as down. Nothing shows that a majority answers it.");
   });
 
   it("names the members of which the stream shows nothing", () => {
@@ -554,7 +555,7 @@ it("takes no success of pfsd for proof while refusals keep withdrawing it", () =
 });
 
 describe("the demo's real etcd", () => {
-  const origin = { kind: "real etcd" };
+  const origin = { madeBy: "etcd demo" as const, kind: "real etcd" };
 
   it("takes no writes while it is over its quota", () => {
     const { run, send } = watch({ origin });
@@ -568,7 +569,7 @@ describe("the demo's real etcd", () => {
   it("has no cut that it doesn't report", () => {
     const problemsOf = (kind: string) => {
       const others = { b: "follower", c: "follower", d: "follower", e: "follower" };
-      const { run, call, send } = watch({ origin: { kind }, others });
+      const { run, call, send } = watch({ origin: originOf(kind), others });
       const stall = () => {
         for (const uuid of ["d", "e"]) call(uuid, "heartbeat");
         send({ type: "event", source: "d", target: "e", details: "pre-vote" });

@@ -11,6 +11,7 @@ import { shownIn, watchRun } from "../support/app/exporter-runs.ts";
 import { fakePage } from "../support/app/fake-session.ts";
 import { readRun } from "../support/server/exporter-runs.ts";
 import { verdictAt } from "../support/verdicts.ts";
+import { originOf } from "../support/core/origins.ts";
 
 /** A number is a pause in seconds, with the exporter's keep-alives. */
 type Step = Message | number;
@@ -228,7 +229,7 @@ describe("a member that stays a candidate in a stream without terms", () => {
 });
 
 describe.each(["etcd", "nats", "rabbitmq"])("a leader whose %s bridge polls late", (kind) => {
-  const start = state({ kind }, "leader", "follower", "follower");
+  const start = state(originOf(kind), "leader", "follower", "follower");
   const late = become("a", "unreachable|no answer in time", 1);
 
   it("has one reign if it reports the same term again", () => {

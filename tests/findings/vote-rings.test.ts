@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { failureInView } from "../../src/app/store/votes-in-view.ts";
 import { replaysIn } from "../support/app/exporter-runs.ts";
 import { plainExporter } from "../support/app/told-sentences.ts";
+import { originOf } from "../support/core/origins.ts";
 
 const inTerm = (term: number, more = {}) => ({ raft: { term, ...more } });
 
@@ -109,7 +110,7 @@ it.each([
   ["my-raft", "b:7000", "1 of 3 votes"],
 ])("counts a candidate of %s that reports a vote for %s as %s", (kind, votedFor, text) => {
   const { send, change, stand, pass, tallies } = cluster(["inactive", "", ""]);
-  send("state", { nodes: [], origin: { kind } });
+  send("state", { nodes: [], origin: originOf(kind) });
   stand("b", 2, "c");
   pass(100);
   change("update", "b", "candidate", inTerm(2, { votedFor }));

@@ -18,6 +18,8 @@ export interface Verdict {
   readonly at: number;
   /** The exit code of `status`: 0 for healthy, 3 for not known, 4 for wrong. */
   readonly code: number;
+  /** Nothing is wrong or in doubt. The code is then 0, or 3 if no majority was seen to answer. */
+  readonly isCalm: boolean;
   readonly state: ClusterState;
   readonly leaders: readonly string[];
   readonly sentence: string;
@@ -68,14 +70,15 @@ function verdictOf(history: RecordingHistory, at: number): Verdict {
   const report = reportOfRecording(history);
   const read = answerOf(report);
   const input = { isPartial: history.unread > 0 || history.isFull };
-  const doubt = read.status.state === "healthy" ? doubtOf({ report, input }, 0) : undefined;
-  const answer = doubt === undefined ? read : unconfirmed(read, doubt);
+  const doubt = doubtOf({ report, input }, 0);
+  const answer = unconfirmed(read, report, doubt);
+  const isCalm = report.situation.state === "healthy" && doubt === undefined;
   const { state, leaders, sentence } = answer.status;
   const code = CODES[shortAnswerOf(answer, false).verdict];
   const problems = answer.problems.filter(({ until }) => until === undefined);
   const { remarks } = history.findings.detectors.replication;
 
-  return { at, code, state, leaders, sentence, problems, remarks, answer, report };
+  return { at, code, isCalm, state, leaders, sentence, problems, remarks, answer, report };
 }
 
 function entriesOf(recording: Recording): Iterable<RecordingEntry> {

@@ -12,7 +12,7 @@ import { ORIGIN_FRAME, decode, encode } from "../../../src/core/stream/protocol/
 import { type Past, writePast } from "../../../src/core/stream/relay/index.ts";
 import type { LiveLines } from "../../exporter/live-exporter.ts";
 
-const ORIGIN = { kind: "Raft program" };
+const ORIGIN = { madeBy: "program", kind: "Raft program" } as const;
 /**
  * The most characters in all sources' unfinished lines together. Beyond it, the longest is skipped.
  */

@@ -99,7 +99,12 @@ describe("an exporter of a simulated cluster", () => {
       [1, 2, 3, 4, 5].map((id) => `node-${id}`),
     );
     expect(nodes.filter(({ role }) => role === "leader")).toHaveLength(1);
-    expect(cluster.origin).toEqual({ kind: "simulation", name: "Raftglass", version: "1.2.3" });
+    expect(cluster.origin).toEqual({
+      madeBy: "simulation",
+      kind: "simulation",
+      name: "Raftglass",
+      version: "1.2.3",
+    });
   });
 
   it("tells the cluster's messages as time passes, and nothing before", async () => {

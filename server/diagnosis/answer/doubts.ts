@@ -1,21 +1,17 @@
 /**
- * Reasons why `status` can't call a cluster healthy: the input is partly unread, old or too short.
+ * Reasons why `status` can't call a cluster healthy: the input is partly unread, or old.
  */
 import {
   type Answer,
-  HEALTH_CHECKS,
-  type HealthCheck,
+  type Report,
+  REPLICATION_S,
+  lacksOnlyMajority,
 } from "../../../src/diagnosis/core/answer/index.ts";
 import { countOf } from "../../../src/core/base/index.ts";
-import {
-  QUIET_LOGS_MS,
-  REPLICATION_TIMEOUT_MS,
-} from "../../../src/core/stream/failure-detector/index.ts";
+import { QUIET_LOGS_MS } from "../../../src/core/stream/failure-detector/index.ts";
 import type { HistoryForms } from "./history-forms.ts";
 import { LogClock } from "../live/log-clock.ts";
 
-/** The seconds of a stream that it can take to see that a cluster doesn't replicate. */
-const REPLICATION_S = REPLICATION_TIMEOUT_MS / 1_000 + 1;
 export const LISTEN_S = REPLICATION_S + 1;
 const UNREAD = "could not be read (see raftglass history)";
 
@@ -40,28 +36,17 @@ export function doubtOf(
     : undefined;
 }
 
-/** Replaces a healthy status with "Health not confirmed" and the reason. */
-export function unconfirmed(answer: Answer, doubt: string): Answer {
+/** Replaces a calm status with "Health not confirmed" and the reason. Any other answer stays. */
+export function unconfirmed(answer: Answer, report: Report, doubt: string | undefined): Answer {
+  const isUnseen = lacksOnlyMajority(report);
+  if (doubt === undefined || (answer.status.state !== "healthy" && !isUnseen)) return answer;
+
   const { leaders, at, view } = answer.status;
   const led = answer.groups === undefined ? ` ${leaders[0]} was the leader.` : "";
   const sentence = `${view ? `Seen from ${view}: ` : ""}Health not confirmed: ${doubt}.${led}`;
   return {
     ...answer,
+    ...(isUnseen && { unexplained: undefined }),
     status: { state: "unknown", leaders, since: undefined, at, sentence, ...(view && { view }) },
   };
-}
-
-/**
- * A note that the exporter was watched too briefly. Empty if it wasn't, or reports problems itself.
- */
-export function shortListenNote({ input }: HistoryForms): string {
-  const seconds = Math.round((input.listenedMs ?? Infinity) / 100) / 10;
-  if (seconds >= REPLICATION_S || input.reportsProblems === true) return "";
-  return `Replication was not checked for long enough: that takes ${REPLICATION_S} s, not ${seconds}.`;
-}
-
-/** What a healthy verdict did not check. A look that is too brief can't see any of it fail. */
-export function uncheckedIn(found: HistoryForms): readonly HealthCheck[] | undefined {
-  const { uncheckedParts } = found.report;
-  return uncheckedParts && shortListenNote(found) !== "" ? HEALTH_CHECKS : uncheckedParts;
 }

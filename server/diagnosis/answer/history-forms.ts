@@ -18,6 +18,4 @@ interface InputFacts {
   readonly listenedMs?: number | undefined;
   /** The exporter disconnected or fell silent before the listening time was over. */
   readonly isLost?: boolean;
-  /** The source looks for problems itself. */
-  readonly reportsProblems?: boolean;
 }

@@ -156,7 +156,10 @@ it.each([
   "nats-2.9.10-five",
 ])("%s: its recent lines alone tell the same as all of them", (name) => {
   const [reader, add] = readerOf();
-  const live = new LiveHistory(() => ({ kind: "Raft logs" }), name.startsWith("pfsd") ? 16 : 50);
+  const live = new LiveHistory(
+    () => ({ madeBy: "logs", kind: "Raft logs" }),
+    name.startsWith("pfsd") ? 16 : 50,
+  );
   let forgot = false;
   for (const part of partsOf(linesOf(name), [shortOrLong(50, 7)])) {
     part.forEach(add);
@@ -180,7 +183,7 @@ it.each([
   };
 
   expect(leadershipIn(live.messages)).toEqual(
-    leadershipIn([...messagesOf(whole, { kind: "Raft logs" })]),
+    leadershipIn([...messagesOf(whole, { madeBy: "logs", kind: "Raft logs" })]),
   );
 
   const won = (all: typeof live.explanations) =>

@@ -167,7 +167,7 @@ it.each(Object.entries(SYSTEMS))(
     const property = fc.property(runs, (run) => {
       const reader = new LogReader(2026);
       const write = writerTo(reader);
-      const live = new LiveHistory(() => ({ kind: "Raft logs" }), 40);
+      const live = new LiveHistory(() => ({ madeBy: "logs", kind: "Raft logs" }), 40);
       let at = START_AT;
       for (const [round, { member, pauseMs, isWon }] of run.entries()) {
         // A single time of trouble has to fit into what is kept.

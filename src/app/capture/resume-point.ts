@@ -7,6 +7,7 @@
  */
 import * as v from "valibot";
 import { instant } from "../../core/base/index.ts";
+import { linesWithMakers, withMaker } from "../../core/stream/recording/index.ts";
 import { readStoredJson, writeStored } from "../browser/index.ts";
 
 const NUMBER = v.pipe(v.number(), v.minValue(0), v.maxValue(1e14));
@@ -33,19 +34,33 @@ const RESUME_POINT = v.object({
   markers: v.array(v.object({ at: INSTANT, name: v.string() })),
   /** The page was only hidden. Unless the browser has discarded it since, this tab is a duplicate. */
   isHidden: v.optional(v.boolean()),
+  /** Its frames need no migration of their origins, as in a recording's header. */
+  explicitOrigins: v.optional(v.boolean()),
 });
 
 export type ResumePoint = Readonly<v.InferOutput<typeof RESUME_POINT>>;
 
 export function writeResumePoint(resumePoint: ResumePoint | undefined): void {
-  writeStored("bookmark", JSON.stringify(resumePoint ?? null));
+  writeStored(
+    "bookmark",
+    JSON.stringify(resumePoint ? { ...resumePoint, explicitOrigins: true } : null),
+  );
 }
 
 export function takeResumePoint(): ResumePoint | undefined {
   const stored = readStoredJson("bookmark");
   if (stored !== null) writeResumePoint(undefined);
   const { success, output } = v.safeParse(RESUME_POINT, stored);
-  return success && (output.isHidden !== true || wasDiscarded()) ? output : undefined;
+  if (!success || (output.isHidden === true && !wasDiscarded())) return undefined;
+  return output.explicitOrigins === true ? output : withMakers(output);
+}
+
+function withMakers({ end, elections, ...rest }: ResumePoint): ResumePoint {
+  return {
+    ...rest,
+    end: end && { ...end, unsaved: linesWithMakers(end.unsaved) },
+    elections: elections.map(({ at, wire }) => ({ at, wire: withMaker(wire) })),
+  };
 }
 
 function wasDiscarded(): boolean {

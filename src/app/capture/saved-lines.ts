@@ -4,7 +4,7 @@
  * its end.
  */
 import { type Instant, instant } from "../../core/base/index.ts";
-import { LINE, readRecordingLine } from "../../core/stream/recording/index.ts";
+import { LINE, linesWithMakers, readRecordingLine } from "../../core/stream/recording/index.ts";
 import type { RecordedLine } from "./recorded-line.ts";
 import { type SessionChunk, decompress } from "./session-storage.ts";
 import type { TimeSlices } from "./time-slices.ts";
@@ -32,11 +32,12 @@ export async function unpackChunks(
     if (slices.isUsedUp) await slices.next();
   }
 
-  return chunks.flatMap(({ number, endsAt }, index) => {
+  return chunks.flatMap(({ number, endsAt, explicitOrigins }, index) => {
     const text = texts[index];
     // Older releases stored no end, but began the next chunk just after it.
     const end = instant((endsAt ?? chunks[index + 1]?.wall ?? until) - start);
-    return text === undefined ? [] : { number, text, end };
+    if (text === undefined) return [];
+    return { number, text: explicitOrigins ? text : linesWithMakers(text), end };
   });
 }
 

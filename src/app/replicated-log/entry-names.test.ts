@@ -5,6 +5,7 @@ import { instant } from "../../core/base/index.ts";
 import { snapshotOf } from "../../core/stream/cluster/index.ts";
 import type { Message, RaftFacts } from "../../core/stream/protocol/index.ts";
 import { cellsPicture } from "./cells-picture.ts";
+import { originOf } from "../../../tests/support/core/origins.ts";
 
 /** a leads term 2. Both logs have one entry, of term 1. */
 function watch(kind = "mine", facts: RaftFacts = {}) {
@@ -14,7 +15,7 @@ function watch(kind = "mine", facts: RaftFacts = {}) {
     { uuid: "a", state: "leader", raft: { ...raft, ...facts } },
     { uuid: "b", state: "follower", raft },
   ];
-  watched.send(0, { type: "state", nodes, origin: { kind } });
+  watched.send(0, { type: "state", nodes, origin: originOf(kind) });
   return watched;
 }
 

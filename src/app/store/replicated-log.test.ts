@@ -5,6 +5,7 @@ import { PastObserver } from "../../core/history/playhead/index.ts";
 import { TAPE_LIMIT } from "../../core/stream/journal/log-tape.ts";
 import type { Message, RaftFacts } from "../../core/stream/protocol/index.ts";
 import { type LogView, cellAt } from "../../core/stream/replicated-log/index.ts";
+import { originOf } from "../../../tests/support/core/origins.ts";
 
 function state(...members: readonly RaftFacts[]): Message {
   const nodes = members.map((raft, n) => ({
@@ -191,7 +192,7 @@ it("keeps runs sorted and few, whatever numbers an exporter sends", { tags: "lon
     [-1, 0.5, 2 ** 53 - 1, 1e300][Math.floor(random() * 40)] ?? Math.floor(random() * 9);
   for (const kind of ["pfsd", "other"]) {
     const { send, history } = watchLog();
-    send(0, { type: "state", nodes: [], origin: { kind } });
+    send(0, { type: "state", nodes: [], origin: originOf(kind) });
 
     for (let n = 0; n < 200; n += 1) {
       const facts = (): RaftFacts => ({

@@ -6,6 +6,7 @@ import { instant } from "../../core/base/index.ts";
 import { votesInView } from "../store/votes-in-view.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
 import { summarize } from "./summarize.ts";
+import { originOf } from "../../../tests/support/core/origins.ts";
 
 function read({ store, live }: ReturnType<typeof fakePage>) {
   const state = store.getState();
@@ -43,7 +44,7 @@ function watch(kind: string) {
     raft: { term: 1 },
   }));
 
-  send("state", { nodes, origin: { kind } });
+  send("state", { nodes, origin: originOf(kind) });
   return {
     page,
     report,

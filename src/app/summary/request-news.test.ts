@@ -4,6 +4,7 @@ import { type Cluster, EMPTY_CLUSTER, reduce } from "../../core/stream/cluster/i
 import type { ClientRequest } from "../../core/stream/protocol/index.ts";
 import { withRequestNews } from "./request-news.ts";
 import type { SummarySentence } from "./summary.text.ts";
+import { originOf } from "../../../tests/support/core/origins.ts";
 
 const TOLD = "The write x = 7 got no answer.";
 
@@ -30,7 +31,7 @@ function leadAt(
     { uuid: "b", state: "follower" },
   ];
 
-  let cluster = reduce(EMPTY_CLUSTER, { type: "state", nodes, origin: { kind } }, instant(0));
+  let cluster = reduce(EMPTY_CLUSTER, { type: "state", nodes, origin: originOf(kind) }, instant(0));
   cluster = reduce(
     cluster,
     { type: "nodechange", action: "update", node: { uuid: "a", requests } },
@@ -123,7 +124,7 @@ const ELECTED = {
 function sentenceAfter(usual: SummarySentence, later: Partial<ClientRequest>, laterAt = 5_000) {
   const write = { id: 1, kind: "write", key: "x", value: "7", answer: "none" } as const;
   const nodes = [{ uuid: "a", state: "leader" }];
-  const origin = { kind: "simulation" };
+  const origin = { madeBy: "simulation" as const, kind: "simulation" };
 
   const report = (cluster: Cluster, request: ClientRequest, at: number): Cluster => {
     const node = { uuid: "a", requests: [request] };

@@ -13,6 +13,7 @@ import { hasPersistentProblem } from "./panel-trigger.ts";
 import { summarize } from "./summarize.ts";
 import type { SummarySentence } from "./summary.text.ts";
 import { connectionOf, buildStatusLine } from "../ui/status/index.ts";
+import { originOf } from "../../../tests/support/core/origins.ts";
 
 const nowIn = ({ session }: AppState) => session?.liveTime() ?? START;
 
@@ -54,7 +55,7 @@ const stateOf = (states: readonly string[], kind?: string): string =>
   encode({
     type: "state",
     nodes: states.map((state, i) => ({ uuid: `n${i}`, addr: `host${i}:7000`, state })),
-    ...(kind && { origin: { kind } }),
+    ...(kind && { origin: originOf(kind) }),
   });
 
 function watch(hosts: string) {
@@ -259,7 +260,7 @@ it("keeps the button of an old election while its cause lasts, however that is w
     const nodes = states.split(" ").map((role, i) => ({ uuid: `n${i}`, state: role }));
     const isLost = states.includes("unreachable");
     const problems = isLost ? [{ ...problem, title: "n0 is unreachable", sentence: "Look." }] : [];
-    const data = { nodes, origin: { kind: "etcd" } };
+    const data = { nodes, origin: { madeBy: "bridge", kind: "etcd" } };
     send(0, JSON.stringify({ type: "state", data, ts: 1_000, problems }));
   };
 

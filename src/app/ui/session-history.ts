@@ -40,7 +40,8 @@ export function listedProblems(state: AppState, at: Instant): readonly Problem[]
   const history = sessionHistory(session);
   const all = problemsOfHistory(history.incidents, history, session, session.findings);
   const last = Math.min(at, state.lastMessageAt ?? at);
-  return all.filter(({ from, until = Infinity }) => from <= at && last < until);
+  const reported = ongoingProblems(state, at).filter(({ isObserved }) => !isObserved);
+  return [...reported, ...all.filter(({ from, until = Infinity }) => from <= at && last < until)];
 }
 
 const problemsOfHistory = memoizeWeak(

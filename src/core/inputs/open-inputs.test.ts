@@ -41,7 +41,7 @@ describe("what a Raft program printed opens", () => {
 
   it("after a state without nodes that says what it is", async () => {
     const read = await readInputs(fileOf("out.txt", ELECTION));
-    const data = { nodes: [], origin: { kind: "printed lines" } };
+    const data = { nodes: [], origin: { madeBy: "printed lines", kind: "printed lines" } };
     expect(framesOf(read.text)[0]).toEqual([0, { type: "state", data }]);
   });
 

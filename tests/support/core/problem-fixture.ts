@@ -34,7 +34,13 @@ export function stateWith(at: number, states: string, ...problems: readonly Prob
     const uuid = String.fromCharCode(97 + index);
     return { uuid, commonName: uuid, state };
   });
-  return encode({ type: "state", nodes, origin: { kind: "etcd" }, ts: NOON + at, problems });
+  return encode({
+    type: "state",
+    nodes,
+    origin: { madeBy: "bridge", kind: "etcd" },
+    ts: NOON + at,
+    problems,
+  });
 }
 
 /** The time of a frame, and the problems that it carries. */

@@ -103,11 +103,11 @@ function gistOf({ state, problems }: Verdict): string {
 }
 
 function mistakesIn(
-  { code, state, leaders }: Pick<Verdict, "code" | "state" | "leaders">,
+  { code, isCalm, state, leaders }: Pick<Verdict, "code" | "isCalm" | "state" | "leaders">,
   truth: Pick<TrueSecond, "kind" | "leader" | "mayLead" | "writesAround">,
 ): readonly MistakeKind[] {
   const kinds: MistakeKind[] = [];
-  if (truth.kind === "faulty" && code === EXIT.done) kinds.push("calledHealthy");
+  if (truth.kind === "faulty" && isCalm) kinds.push("calledHealthy");
   if (truth.kind === "sound" && code === EXIT.wrong) kinds.push("falseAlarm");
   if (truth.kind === "sound" && code === EXIT.unknown) kinds.push("unconfirmed");
   if (leaders.some((leader) => !truth.mayLead.includes(leader))) kinds.push("wrongLeader");

@@ -89,9 +89,9 @@ export class Answers {
 }
 
 /** Each claim of a verdict may shift by itself. */
-export function claimsOf({ code, state, leaders, problems }: Verdict): readonly string[] {
+export function claimsOf({ code, isCalm, state, leaders, problems }: Verdict): readonly string[] {
   return [
-    `state ${state}`,
+    `state ${isCalm ? "healthy" : state}`,
     `exit code ${code}`,
     ...leaders.map((name) => `leader ${originalName(name)}`),
     ...problems.flatMap(problemClaims),

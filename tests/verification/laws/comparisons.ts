@@ -152,7 +152,7 @@ export function noFaultCalledHealthy(
   const isCalm = (verdict: Verdict): boolean => verdict.code !== WRONG || isHidden(verdict);
   return (original, changed) =>
     changed.seconds
-      .filter(({ at, code }) => code === 0 && original.around(at).length > 0)
+      .filter((each) => each.isCalm && original.around(each.at).length > 0)
       .filter(
         (healthy) =>
           !original.hasAround(healthy.at, (each) => isCalm(each) || needsUnchecked(each, healthy)),
@@ -169,5 +169,5 @@ export const noNewAlarm: Comparison = (original, changed) =>
   changed.seconds
     .filter(({ at, code }) => code === WRONG && original.around(at).length > 0)
     .filter((verdict) => verdict.problems.length === 0 || concluded(verdict).length > 0)
-    .filter(({ at }) => !original.hasAround(at, (each) => each.code !== 0 || isAbridged(each)))
+    .filter(({ at }) => !original.hasAround(at, (each) => !each.isCalm || isAbridged(each)))
     .map(({ at }) => violationAt(at, "a healthy cluster raises an alarm", original, changed));

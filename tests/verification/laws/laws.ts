@@ -113,7 +113,8 @@ function changingExporters(
 /** A run that shows a habit of pfsd is compared under two of the other names. */
 function tryAnotherKind(run: Run, random: SeededRandom): Trial {
   const messages = run.streams.flat().flatMap((line) => line.messages);
-  const hasHabit = showsHabit(messages) || run.streams.some(keepsRoleWhenDeposed);
+  const hasHabit =
+    showsHabit(messages) || run.streams.some(keepsRoleWhenDeposed) || missesCallingLeader(messages);
   const kinds = KINDS.filter((kind) => !hasHabit || !habitsOf({ kind }).relabelsEntries);
   const named = (kind: string) => run.streams.map((stream) => withKind(stream, kind));
   const own = hasHabit
@@ -172,6 +173,26 @@ function showsHabit(messages: readonly Message[]): boolean {
     if (lastLogIndex !== commitIndex || lastLogTerm === undefined) continue;
     if ((terms.get(commitIndex) ?? lastLogTerm) !== lastLogTerm) return true;
     terms.set(commitIndex, lastLogTerm);
+  }
+
+  return false;
+}
+
+/** Whether a leader's calls go on arriving while it is listed as unreachable. */
+function missesCallingLeader(messages: readonly Message[]): boolean {
+  const calls = new Map<string, number>();
+  for (const it of messages) {
+    if (it.type === "event") {
+      const count = calls.get(it.source);
+      if (count !== undefined && it.details === "heartbeat") calls.set(it.source, count + 1);
+      if ((count ?? 0) > 2) return true;
+      continue;
+    }
+
+    for (const { uuid, state } of it.type === "state" ? it.nodes : [it.node]) {
+      if (state?.includes("unreachable")) calls.set(uuid, calls.get(uuid) ?? 0);
+      else if (state !== undefined) calls.delete(uuid);
+    }
   }
 
   return false;

@@ -5,7 +5,7 @@ import type { Verdict } from "../../support/verdicts.ts";
 /** Whether all that is wrong in `fault` needs evidence that `healthy` says it lacks. */
 export function needsUnchecked(fault: Verdict, healthy: Verdict): boolean {
   const { problems, state, report } = fault;
-  if (healthy.report.unchecked === undefined) return false;
+  if (!healthy.report.uncheckedParts?.length) return false;
   // Roles and `inactive` are in every stream.
   if (state === "no-leader" || problems.length === 0) return false;
   if ([...report.cluster.nodes.values()].some(({ isInactive }) => isInactive)) return false;

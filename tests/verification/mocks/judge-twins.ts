@@ -25,7 +25,7 @@ export function marksOfTwin({ habits, voters, silent, silentFrom }: Twin): Marks
     report.uncheckedParts?.includes(part) === true;
 
   const isWronglyChecked = (verdict: Verdict): boolean =>
-    verdict.code === 0 &&
+    verdict.isCalm &&
     isDue(verdict.at) &&
     !isUnchecked(verdict, isMajority(silent) ? "majority" : "replies");
 
@@ -50,7 +50,7 @@ export function marksOfTwin({ habits, voters, silent, silentFrom }: Twin): Marks
       return silent.some((name) => !named.has(name));
     },
     "wrong doubt": (verdict) => {
-      if (verdict.code !== DOUBT) return false;
+      if (verdict.code !== DOUBT || verdict.isCalm) return false;
       const named = doubtedIn(verdict);
       const count = `${named.length} of ${voters} voters, a majority`;
       if (
@@ -63,6 +63,7 @@ export function marksOfTwin({ habits, voters, silent, silentFrom }: Twin): Marks
 
       return keepsContract && named.some((name) => !silentAt(verdict.at).includes(name));
     },
+    unproven: (verdict) => verdict.code === 0 && isUnchecked(verdict, "majority"),
     "wrongly called checked": (verdict) => !mimicsReplies && isWronglyChecked(verdict),
     "wrongly called unchecked": (verdict) => {
       const isShown = keepsContract && silent.length === 0 && verdict.at > learntAt;
@@ -70,7 +71,7 @@ export function marksOfTwin({ habits, voters, silent, silentFrom }: Twin): Marks
     },
     "fooled by requests": isWronglyChecked,
     doubted: (verdict) => doubtedIn(verdict).some((name) => !silentAt(verdict.at).includes(name)),
-    "left unchecked": ({ code }, isLast) => isLast && silent.length > 0 && code === 0,
+    "left unchecked": ({ isCalm }, isLast) => isLast && silent.length > 0 && isCalm,
   };
 }
 
@@ -79,6 +80,6 @@ function blamedIn({ problems }: Verdict): readonly string[] {
 }
 
 /** The followers that the sentence of a doubt names. */
-function doubtedIn({ code, sentence }: Verdict): readonly string[] {
-  return code === DOUBT ? (sentence.match(/\bn[1-9]\b/g) ?? []) : [];
+function doubtedIn({ code, isCalm, sentence }: Verdict): readonly string[] {
+  return code === DOUBT && !isCalm ? (sentence.match(/\bn[1-9]\b/g) ?? []) : [];
 }

@@ -38,7 +38,7 @@ export function outcomeOf(title: string, seed: number, mark: string | undefined)
 export const OF_SOUND: Marks = {
   "end with an alarm": ({ code }, isLast) => isLast && code === ALARM,
   "alarmed for a while": ({ code }) => code === ALARM,
-  doubted: ({ code }) => code === DOUBT,
+  doubted: ({ code, isCalm }) => code === DOUBT && !isCalm,
 };
 
 export const OF_FAULTY: Marks = {

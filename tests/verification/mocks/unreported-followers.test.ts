@@ -116,9 +116,9 @@ describe("an exporter that gives only its own node a state", () => {
     expect(verdict).toMatchObject({ code: 3, state: "unknown", leaders: [] });
   });
 
-  it.each(SEEDS)("is healthy after three answers of any name (seed %i)", (seed) => {
+  it.each(SEEDS)("is calm after three answers of any name (seed %i)", (seed) => {
     const verdict = verdictAfter(seed, (mock) => mock.beats(everybody, 3.5 * mock.beatMs));
-    expect(verdict?.code).toBe(0);
+    expect(verdict?.isCalm).toBe(true);
   });
 
   it.each(SEEDS)("takes three complaints for no answers (seed %i)", (seed) => {

@@ -13,7 +13,7 @@ import { createViewport } from "../stage/viewport.ts";
 import { type LegendEntry, legendEntries } from "./legend-entries.ts";
 import { marksInView, steadyEntries } from "./steady-entries.ts";
 
-const DEMO: Origin = { kind: "simulation" };
+const DEMO: Origin = { madeBy: "simulation", kind: "simulation" };
 const ROOMY = { width: 800, height: 600 };
 
 /** A cluster with the members a and b. One of more than 15 members has hardly any arrows. */

@@ -101,7 +101,7 @@ it.each([
 it("of filtered logs, a known cause comes before the unknown leader", () => {
   const { advance, header } = page();
   const frame = stateWith(1_000, "unknown unknown unknown", problem("unreachable", "c", 0));
-  advance(1_000, frame.replace('"kind":"etcd"', '"kind":"etcd logs","inconclusive":true'));
+  advance(1_000, frame.replace('"madeBy":"bridge"', '"madeBy":"logs","inconclusive":true'));
   expect(header(1_000)).toMatch(/^Last reported: c is unreachable .* leader not known/);
 });
 
@@ -126,6 +126,6 @@ it("a recording is tinted only at its end", () => {
 
 it("quiet logs are not called normal while a problem lasts", () => {
   const { advance, header } = page();
-  advance(1_000, stateWith(1_000, UP, problem("certificate", "c", 0)).replace("etcd", "etcd logs"));
+  advance(1_000, stateWith(1_000, UP, problem("certificate", "c", 0)).replace("bridge", "logs"));
   expect(header(661_000)).toBe("Last known: a led | c's certificate is rejected");
 });

@@ -86,7 +86,10 @@ describe("a program that reports what it sends", () => {
   });
 
   it("keeps its votes when the live view repeats the state", () => {
-    const state = { type: "state", data: { nodes: [], origin: { kind: "Raft program" } } };
+    const state = {
+      type: "state",
+      data: { nodes: [], origin: { madeBy: "program", kind: "Raft program" } },
+    };
     const origin = JSON.parse(ORIGIN_FRAME) as object;
     const asks = { from: "B", to: "C", kind: "RequestVote", term: 1, outcome: "delivered" };
     expect(checked([origin, ...wins(1), state, asks]).findings).toMatchObject([

@@ -132,7 +132,10 @@ describe("a role out of turn", () => {
   });
 
   test("is no wrong of a source that looks now and then", () => {
-    const polled = START_STATE.replace('"nodes"', '"origin":{"kind":"etcd"},"nodes"');
+    const polled = START_STATE.replace(
+      '"nodes"',
+      '"origin":{"madeBy":"bridge","kind":"etcd"},"nodes"',
+    );
     expect(
       findingsIn(
         [0, polled],

@@ -134,6 +134,7 @@ export class EventLogHistory implements EventLogListener {
       builder.version,
       from,
       origin?.kind,
+      origin?.madeBy,
       explanations,
       problems,
       staged,

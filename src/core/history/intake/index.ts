@@ -1,5 +1,5 @@
 export { Intake, type IntakeListener } from "./intake.ts";
 export { MessageHistory } from "./message-history.ts";
 export { StreamFindings } from "./stream-findings.ts";
-export { observedProblemOf, programOf, problemSetupOf, streamProblems } from "./stream-problems.ts";
+export { observedProblemOf, problemSetupOf, streamProblems } from "./stream-problems.ts";
 export { EventLogHistory } from "./event-log-history.ts";

@@ -1,3 +1,4 @@
+export { linesWithMakers, withMaker } from "./earlier-origins.ts";
 export {
   LINE,
   type LineKind,

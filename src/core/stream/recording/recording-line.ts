@@ -51,8 +51,8 @@ export const LINE = {
 export type LineKind = (typeof LINE)[keyof typeof LINE];
 
 export function headerLine(header: RecordingHeader): string {
-  const json = JSON.stringify({ format: RECORDING_FORMAT, version: RECORDING_VERSION, ...header });
-  return `${redactFrame(json)}\n`;
+  const format = { format: RECORDING_FORMAT, version: RECORDING_VERSION, explicitOrigins: true };
+  return `${redactFrame(JSON.stringify({ ...format, ...header }))}\n`;
 }
 
 /**
@@ -135,6 +135,8 @@ export type RecordingLine =
       readonly type: "header";
       readonly version: number;
       readonly header: RecordingHeader;
+      /** Our own sources name themselves in `origin.madeBy`, so the frames need no migration. */
+      readonly explicitOrigins: boolean;
       /** Says what in the header can't be read. */
       readonly notice?: string;
     }
@@ -194,8 +196,9 @@ function oldLine(line: string, at: number): RecordingLine | undefined {
 
 function headerOf(parsed: unknown): RecordingLine | undefined {
   if (!isObject(parsed)) return undefined;
-  const { format, version, source, title, loop, status } = parsed;
-  if (format !== RECORDING_FORMAT || typeof version !== "number") return undefined;
+  const { format, source, title, loop, status } = parsed;
+  const version = numberOf(parsed["version"]);
+  if (format !== RECORDING_FORMAT || version === undefined) return undefined;
 
   const start = startOf(parsed["start"]);
   const header = {
@@ -207,7 +210,9 @@ function headerOf(parsed: unknown): RecordingLine | undefined {
   };
 
   const isUnread = start === undefined && parsed["start"] != null;
-  return { type: "header", version, header, ...(isUnread && { notice: UNREADABLE_START }) };
+  const explicitOrigins = parsed["explicitOrigins"] === true;
+  const notice = isUnread && { notice: UNREADABLE_START };
+  return { type: "header", version, header, explicitOrigins, ...notice };
 }
 
 const UNREADABLE_START = `The recording's "start" is ignored: it must be Unix time in milliseconds.`;

@@ -1,6 +1,7 @@
 /** Reads recordings (docs/reference/recordings.md). Unreadable lines are reported and skipped. */
 import { type Instant, instant, displayText } from "../../base/index.ts";
 import { RecentTexts } from "../protocol/index.ts";
+import { withMaker } from "./earlier-origins.ts";
 import {
   LINE,
   RECORDING_LIMITS,
@@ -51,6 +52,8 @@ export function* readRecording(text: string): Generator<RecordingEntry, number> 
 export interface RecordingPosition {
   readonly frames: number;
   readonly micros: number;
+  /** What the last header says. */
+  readonly explicitOrigins: boolean;
 }
 
 /**
@@ -73,16 +76,18 @@ export class RecordingReader {
   #marks = 0;
   /** The time of the last line, in whole microseconds, because sums of fractions would drift. */
   #micros: number;
+  #explicitOrigins: boolean;
   #texts = new FrameLineCache();
 
-  constructor(from: RecordingPosition = { frames: 0, micros: 0 }) {
+  constructor(from: RecordingPosition = { frames: 0, micros: 0, explicitOrigins: false }) {
     this.#frames = from.frames;
     this.#micros = from.micros;
+    this.#explicitOrigins = from.explicitOrigins;
   }
 
   /** The position before the next line. */
   get position(): RecordingPosition {
-    return { frames: this.#frames, micros: this.#micros };
+    return { frames: this.#frames, micros: this.#micros, explicitOrigins: this.#explicitOrigins };
   }
 
   /** Supplies the next part of the recording. Call it after `next()` has returned undefined. */
@@ -144,6 +149,7 @@ export class RecordingReader {
 
   #entryOf(line: RecordingLine): RecordingEntry | undefined {
     if (line.type === "header") {
+      this.#explicitOrigins = line.explicitOrigins;
       if (line.version <= RECORDING_VERSION) return { type: "header", header: line.header };
       this.isDone = true;
       return { type: "unreadable", sentence: newerVersionText(line) };
@@ -185,7 +191,7 @@ export class RecordingReader {
   #frame(text: string): RecordingEntry {
     this.#frames += 1;
     if (this.#frames >= RECORDING_LIMITS.frames) this.isDone = true;
-    return { type: "frame", at: this.#at, text };
+    return { type: "frame", at: this.#at, text: this.#explicitOrigins ? text : withMaker(text) };
   }
 
   #mark(type: "marker" | "gap", text: string): RecordingEntry | undefined {

@@ -11,6 +11,7 @@ import {
   headerLine,
   readRecordingLine,
   redactRecording,
+  withMaker,
 } from "../recording/index.ts";
 import { DROPPED } from "./placeholders.ts";
 import { SharedFrames } from "./shared-frames.ts";
@@ -22,10 +23,14 @@ import { statusWithoutQuotes } from "./without-quotes.ts";
  */
 export function* shareRecording(parts: Iterable<string>, keepsTexts: boolean): Generator<string> {
   const frames = new SharedFrames();
+  let explicitOrigins = false;
+  const share = (wire: string): string => frames.share(explicitOrigins ? wire : withMaker(wire));
+
   const shareLine = (line: string): string => {
     if (line.trim() === "") return "";
     const read = readRecordingLine(line.trimStart());
-    return read === undefined ? DAMAGED_LINE : writeLine(read, frames);
+    if (read?.type === "header") ({ explicitOrigins } = read);
+    return read === undefined ? DAMAGED_LINE : writeLine(read, share);
   };
 
   for (const part of parts) {
@@ -33,15 +38,15 @@ export function* shareRecording(parts: Iterable<string>, keepsTexts: boolean): G
   }
 }
 
-function writeLine(line: RecordingLine, frames: SharedFrames): string {
+function writeLine(line: RecordingLine, share: (wire: string) => string): string {
   switch (line.type) {
     case "header":
       return headerLine(shareHeader(line.header)).trimEnd();
     case "old":
-      return `[${line.at},${frames.share(line.wire)}]`;
+      return `[${line.at},${share(line.wire)}]`;
     case LINE.frame:
     case LINE.keyframe:
-      return JSON.stringify([line.since, line.type, frames.share(line.text)]);
+      return JSON.stringify([line.since, line.type, share(line.text)]);
     case LINE.marker:
       return JSON.stringify([line.since, line.type, line.text]);
     case LINE.gap:

@@ -33,6 +33,11 @@ export function finalSituationOf(report: Report): FinalSituation {
   return { ...situation, ...beginningOf(report, leaders), report, leaders, ongoing, losses };
 }
 
+/** Whether nothing is wrong, but no majority was seen to answer the leader. That is not "Healthy". */
+export function lacksOnlyMajority({ situation, majorityAdvice }: Report): boolean {
+  return situation.state === "healthy" && majorityAdvice !== undefined;
+}
+
 /** An unreachable member may matter as much as one that is down, so both are named. */
 function lossesAmong(
   ongoing: readonly Problem[],

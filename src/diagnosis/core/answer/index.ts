@@ -17,4 +17,5 @@ export { reportOfRecording } from "./sources/recording-report.ts";
 export { leadershipsIn } from "./sources/recording-elections.ts";
 export { RecordingHistory } from "./sources/recording-history.ts";
 export { statusToKeep } from "./parts/status.ts";
-export { HEALTH_CHECKS, type HealthCheck } from "./sources/unchecked-parts.ts";
+export { lacksOnlyMajority } from "./final-situation.ts";
+export { REPLICATION_S } from "./sources/unchecked-parts.ts";

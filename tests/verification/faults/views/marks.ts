@@ -1,12 +1,14 @@
 /** Compares what an answer claims with the truth of its second. */
 import type { Verdict } from "../../../support/verdicts.ts";
 import { type Evidence, couldBeSound, evidenceAt } from "./evidence.ts";
+import { mayShowMajority, showsMajority } from "./majority.ts";
 import type { Second } from "./view-run.ts";
 import type { Watch } from "./watches.ts";
 
 /** The README explains each of these. */
 export const FALSEHOODS = [
   "falseHealthy",
+  "unproven",
   "overcounted",
   "falseAlarms",
   "wrongLeader",
@@ -35,9 +37,11 @@ const CHURN_CHANGES = 3;
 
 export type Mark = (typeof MARKS)[number];
 
-export interface Claims extends Pick<Verdict, "code" | "state" | "leaders"> {
+export interface Claims extends Pick<Verdict, "code" | "isCalm" | "state" | "leaders"> {
   /** The member whose view this is said to be. */
   readonly view: string | undefined;
+  /** The time of the last message, of which the answer speaks, from the beginning of the watch. */
+  readonly end: number;
   /** How many voters are said to be up. */
   readonly confirmed: number;
   /** Replication is said not to have been checked. */
@@ -46,12 +50,15 @@ export interface Claims extends Pick<Verdict, "code" | "state" | "leaders"> {
   readonly churn: number | undefined;
 }
 
-export function claimsIn({ code, state, leaders, problems, answer, report }: Verdict): Claims {
+export function claimsIn(verdict: Verdict): Claims {
+  const { code, isCalm, state, leaders, problems, answer, report } = verdict;
   return {
     code,
+    isCalm,
     state,
     leaders,
     view: answer.status.view,
+    end: report.end,
     confirmed: report.situation.confirmed ?? 0,
     isUnchecked: report.unchecked !== undefined,
     churn: problems.every(({ kind }) => kind === "churn") ? problems[0]?.count : undefined,
@@ -81,6 +88,7 @@ export function markClaims(claims: Claims, watch: Watch, second: Second): readon
     second.kind === "sound" ? "sound" : "faulty",
     markAlarm(trial),
     markCalm(trial),
+    markZero(trial),
     markCount(trial),
     markSoundSecond(trial),
     ...markNamedLeaders(trial),
@@ -124,8 +132,7 @@ function isTrueChurn(count: number, watch: Watch, { at }: Second): boolean {
 /** Marks a calm answer in a faulty second. */
 function markCalm(trial: Trial): Mark | undefined {
   const { claims, watch, second, evidence, up, hasMajority, works, admitsLimit } = trial;
-  const isCalm = claims.code === 0 || claims.state === "healthy";
-  if (second.kind !== "faulty" || !isCalm) return undefined;
+  if (second.kind !== "faulty" || !claims.isCalm) return undefined;
 
   const isExcused = admitsLimit && isFaultInvisible(trial);
   const countsHeard = admitsLimit && claims.confirmed > 0 && claims.confirmed <= up;
@@ -142,6 +149,11 @@ function isFaultInvisible({ second, evidence }: Trial): boolean {
   return hasItsLeader || (isTakenAtWord && claimsToFollow);
 }
 
+/** Marks exit code 0 if no watched stream has lately had messages of a majority to the leader. */
+function markZero({ claims: { code, leaders, end }, watch }: Trial): Mark | undefined {
+  return code === 0 && !mayShowMajority(leaders[0] ?? "", watch, end) ? "unproven" : undefined;
+}
+
 /** Marks an answer that counts more voters than are up. */
 function markCount({ claims: { confirmed }, evidence, up }: Trial): Mark | undefined {
   if (confirmed <= up) return undefined;
@@ -150,13 +162,19 @@ function markCount({ claims: { confirmed }, evidence, up }: Trial): Mark | undef
 }
 
 /** Marks an alarm (exit code 4) or a doubt (3) in a sound second. `markAlarm` judges churn. */
-function markSoundSecond({ claims, second, evidence, admitsLimit }: Trial): Mark | undefined {
+function markSoundSecond({
+  claims,
+  watch,
+  second,
+  evidence,
+  admitsLimit,
+}: Trial): Mark | undefined {
   if (second.kind !== "sound") return undefined;
   if (claims.code === 4 && claims.churn === undefined) {
     return blame("falseAlarms", admitsLimit && evidence.hasHearsay);
   }
 
-  if (claims.code !== 3) return undefined;
+  if (claims.code !== 3 || (claims.isCalm && !showsMajority(watch, second))) return undefined;
   return evidence.seesAll ? "unconfirmed" : "followerNotZero";
 }
 

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { instant } from "../../../../core/base/index.ts";
 import type { Message } from "../../../../core/stream/protocol/index.ts";
 import { RaftRules } from "../raft-rules.ts";
+import { originOf } from "../../../../../tests/support/core/origins.ts";
 
 const AFTER_FIVE = { term: 3, prevLogIndex: 5, prevLogTerm: 1, entryCount: 0 };
 const EMPTY = { term: 1, commitIndex: 0, lastLogIndex: 0, lastLogTerm: 0 };
@@ -32,7 +33,7 @@ function check(kind: string, story: readonly Message[]): readonly string[] {
   );
 
   const messages: readonly Message[] = [
-    { type: "state", nodes: [], origin: { kind } },
+    { type: "state", nodes: [], origin: originOf(kind) },
     // An empty log shows that entries are counted from 1.
     { type: "nodechange", action: "update", node: { uuid: "b", state: "follower", raft: EMPTY } },
     ...story,

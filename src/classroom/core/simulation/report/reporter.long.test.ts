@@ -45,7 +45,7 @@ describe("the messages of a simulated exporter", () => {
     expect(state).toMatchObject({
       type: "state",
       seq: 1,
-      origin: { kind: "simulation", name: "Raftglass", version: "1.2.3" },
+      origin: { madeBy: "simulation", kind: "simulation", name: "Raftglass", version: "1.2.3" },
     });
 
     const nodes = state?.type === "state" ? state.nodes : [];

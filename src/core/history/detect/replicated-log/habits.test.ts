@@ -4,6 +4,7 @@ import { watchLog } from "../../../../../tests/support/app/watched-log.ts";
 import { instant } from "../../../base/index.ts";
 import type { Message, RaftFacts } from "../../../stream/protocol/index.ts";
 import { cellAt } from "../../../stream/replicated-log/index.ts";
+import { originOf } from "../../../../../tests/support/core/origins.ts";
 
 const AT_NINE = { term: 2, commitIndex: 9, lastApplied: 9, lastLogIndex: 9, lastLogTerm: 2 };
 
@@ -15,7 +16,7 @@ function watch(kind: string, raft: RaftFacts = AT_NINE) {
     raft,
   }));
 
-  send(1, { type: "state", nodes, origin: { kind } });
+  send(1, { type: "state", nodes, origin: originOf(kind) });
   const stateOf = (index: number, at: number): string | undefined => {
     const { members, committed } = history.logsAt(instant(at));
     const log = members.get("b");
@@ -105,8 +106,12 @@ it("trusts a simulation's word on a crashed member's log, also after a gap", () 
     { uuid: "a", state: "leader", raft: AT_NINE },
     { uuid: "b", state: "inactive", raft: AT_NINE },
   ];
-  send(50, { type: "state", nodes, origin: { kind: "simulation", abridged: true } });
-  send(100, { type: "state", nodes, origin: { kind: "simulation" } });
+  send(50, {
+    type: "state",
+    nodes,
+    origin: { madeBy: "simulation", kind: "simulation", abridged: true },
+  });
+  send(100, { type: "state", nodes, origin: { madeBy: "simulation", kind: "simulation" } });
   expect(stateOf(9, 100)).toBe("committed");
 });
 

@@ -3,6 +3,7 @@ import { countOf, displayText, listOf, plural } from "../../../../core/base/inde
 import { clausesOf, leadersText } from "../../../../core/stream/analysis/index.ts";
 import { originTraits } from "../../../../core/stream/protocol/index.ts";
 import { type FinalSituation, leadershipOf } from "../final-situation.ts";
+import type { Report } from "../report.ts";
 import { timeOf, warningSentence } from "./status-phrases.ts";
 import { findCommitter } from "../../../../core/stream/splits/index.ts";
 
@@ -74,46 +75,63 @@ export function degradedText(found: FinalSituation): string {
   return `${listOf(leaders)} ${leads}, but ${why}.${tolerance}${claim}${caveat}`;
 }
 
+/** For a cluster in which nothing is wrong, though no majority was seen to answer the leader. */
+export function unseenMajorityText(found: FinalSituation): string {
+  const { report, working, confirmed = working } = found;
+  const { counts, origin } = report.cluster;
+  const source = origin?.witnesses ? "the exporters report" : "the exporter reports";
+  const heard = confirmed < working ? ` ${unheardText(confirmed, counts.voters)}.` : "";
+
+  return (
+    `${leadsText(found)}, and ${source} no member as down.${heard} ` +
+    `Nothing shows that a majority answers it.${sourceWarning(report)}`
+  );
+}
+
 export function healthyText(found: FinalSituation): string {
-  const { report, leaders, working, lost, view, confirmed } = found;
+  const { report, working, lost, view, confirmed = working } = found;
   const { voters, listed } = report.cluster.counts;
-  const leadership = leadershipOf(report, leaders);
-
-  const leads =
-    leadership === undefined || leadership.wasOutOfSight
-      ? "leads"
-      : `has led since ${timeOf(leadership.from, !leadership.beganUnseen, report)}`;
-
   const up = working + lost === voters ? "up" : "known to be up";
   const among = voters === 1 ? "as the only voter" : `with ${working} of ${voters} voters ${up}`;
 
   // Omit a count below a majority: healthy followers may log nothing, and it would suggest an
   // outage.
   const count = listed === 0 || 2 * working <= voters ? "" : `, ${among}`;
-  // Pass on the source's warning about what it has not checked. Skip our own exporter's, which only
-  // says that messages were left out.
-  const { origin } = report.cluster;
-  const warning =
-    report.isOfLogs || originTraits(origin).includesPeerReports ? undefined : origin?.warning;
-  const but = warning === undefined ? "" : ` ${warningSentence(warning)}`;
 
   // etcd's first leader has term 2, so any other term means that the logs miss the cluster's start.
   const beginsLate = report.logs?.habits.sharesAlarms && report.logs.leaders[0]?.term !== 2;
   const unseen = beginsLate ? " Logs may not show an older alarm." : "";
   const unchecked = report.unchecked === undefined ? "" : ` ${report.unchecked}`;
   const whose = view ? `, seen from ${report.nameOf(view.uuid)}` : "";
-  const isPartial = confirmed === undefined ? view !== undefined : confirmed < working;
-  const verdict = isPartial
-    ? `${listOf(leaders)} ${leads}. ${unheardText(confirmed, voters)}`
-    : `Healthy: ${listOf(leaders)} ${leads}${count}${whose}.`;
+  const verdict =
+    confirmed < working
+      ? `${leadsText(found)}. ${unheardText(confirmed, voters)}, though none is reported inactive: ` +
+        "name every member's host to see them all."
+      : `Healthy: ${leadsText(found)}${count}${whose}.`;
 
-  return `${verdict}${but}${unseen}${unchecked}`;
+  return `${verdict}${sourceWarning(report)}${unseen}${unchecked}`;
 }
 
-/** Says why the voters are not all counted, although none is known to be out. */
-function unheardText(heard: number | undefined, voters: number): string {
-  const advice = "name every member's host to see them all";
-  if (heard === undefined) return `A follower can't tell how the other members are: ${advice}.`;
-  const who = heard > 1 ? `Only ${heard} of ${voters} voters are heard` : "No other voter is heard";
-  return `${who}, though none is reported inactive: ${advice}.`;
+function leadsText({ report, leaders }: FinalSituation): string {
+  const leadership = leadershipOf(report, leaders);
+  const leads =
+    leadership === undefined || leadership.wasOutOfSight
+      ? "leads"
+      : `has led since ${timeOf(leadership.from, !leadership.beganUnseen, report)}`;
+
+  return `${listOf(leaders)} ${leads}`;
+}
+
+/**
+ * The source's warning about what it has not checked. Our own exporter's is skipped, since it only
+ * says that messages were left out.
+ */
+function sourceWarning({ cluster: { origin }, isOfLogs }: Report): string {
+  const warning =
+    isOfLogs || originTraits(origin).includesPeerReports ? undefined : origin?.warning;
+  return warning === undefined ? "" : ` ${warningSentence(warning)}`;
+}
+
+function unheardText(heard: number, voters: number): string {
+  return heard > 1 ? `Only ${heard} of ${voters} voters are heard` : "No other voter is heard";
 }

@@ -2,11 +2,17 @@
 import { compareNames } from "../../../../core/base/index.ts";
 import type { ClusterState } from "../../../../core/stream/analysis/index.ts";
 import type { ReportedHealth } from "../../../../core/stream/protocol/index.ts";
-import { type FinalSituation, finalSituationOf } from "../final-situation.ts";
+import { type FinalSituation, finalSituationOf, lacksOnlyMajority } from "../final-situation.ts";
 import type { Report } from "../report.ts";
 import { describeGroupsStatus } from "./groups-status.ts";
 import { leaderlessText } from "./status-leaderless.ts";
-import { degradedText, healthyText, noWritesText, splitText } from "./status-led.ts";
+import {
+  degradedText,
+  healthyText,
+  noWritesText,
+  splitText,
+  unseenMajorityText,
+} from "./status-led.ts";
 import { begun } from "./status-phrases.ts";
 import { unknownText } from "./status-unknown.ts";
 
@@ -37,14 +43,16 @@ export function statusIn(report: Report): AnswerStatus {
     };
   }
 
-  const { state, leaders } = final;
+  const { leaders } = final;
+  const isUnseen = lacksOnlyMajority(report);
+  const state = isUnseen ? "unknown" : final.state;
   if (keptStatus?.state === state) {
     const { lastSigns: _, since, ...kept } = keptStatus;
     return { ...kept, leaders: kept.leaders ?? leaders, since, at };
   }
 
-  const { since } = final;
-  const sentence = WORDS[state](final);
+  const since = isUnseen ? undefined : final.since;
+  const sentence = isUnseen ? unseenMajorityText(final) : WORDS[state](final);
   if (situation.view === undefined) return { state, leaders, since, at, sentence: begun(sentence) };
 
   const view = report.nameOf(situation.view.uuid);

@@ -12,7 +12,7 @@ test("a recording that can't confirm health advises asking again", () => {
     uuid: `m${place}`,
     state,
   }));
-  const origin = { kind: "etcd", doubt: "no write was seen" };
+  const origin = { madeBy: "bridge" as const, kind: "etcd", doubt: "no write was seen" };
   recording.add({ type: "frame", at: instant(0), text: encode({ type: "state", nodes, origin }) });
 
   expect(answerOf(reportOfRecording(recording)).unexplained).toEqual({

@@ -17,6 +17,8 @@ import {
 } from "../../logs/index.ts";
 import type { Report, ReportProblem, Place } from "../report.ts";
 import { type AnswerClock, clockOf } from "../answer-clock.ts";
+import { lacksOnlyMajority } from "../final-situation.ts";
+import { ASK_AGAIN, REPORT_REPLIES } from "../sources/unchecked-parts.ts";
 import { timesText } from "./places.ts";
 import type { AnswerStatus } from "./status.ts";
 import { leaderNamed } from "./leaders.ts";
@@ -58,13 +60,12 @@ const ENDS_EARLY = "The lines end too soon to tell if this lasts: add those that
 
 const IS_STARTING = "If no leader was elected after this start, add the lines that follow.";
 
-const ASK_AGAIN = "Ask again in a few seconds. If the answer stays the same, try a write.";
-
 /** The part of an answer for what no problem explains. Undefined if there is nothing to add. */
 export function describeUnexplained(report: Report, status: AnswerStatus): Unexplained | undefined {
   const { logs, clock } = report;
   if (logs === undefined) {
-    return report.situation.doubt && { heading: "", warnings: [], check: ASK_AGAIN };
+    const check = adviceOnStream(report);
+    return check === undefined ? undefined : { heading: "", warnings: [], check };
   }
 
   if (report.isStarting) {
@@ -80,6 +81,19 @@ export function describeUnexplained(report: Report, status: AnswerStatus): Unexp
   const trouble = findTrouble(report, status);
   if (trouble === undefined) return describeWithoutTrouble(logs, report, status);
   return describeTrouble(trouble, logs, report, status);
+}
+
+/** What would confirm the health of a cluster whose stream shows nothing wrong. */
+function adviceOnStream(report: Report): string | undefined {
+  if (lacksOnlyMajority(report)) return report.majorityAdvice;
+  if (report.situation.doubt === undefined) return undefined;
+
+  const lacksStates = [...report.cluster.nodes.values()].some(
+    ({ isStateless, role }) => isStateless === true && role === "unknown",
+  );
+  return lacksStates
+    ? `Have the exporter give every node a “state”, or ${REPORT_REPLIES}.`
+    : ASK_AGAIN;
 }
 
 /** Lists the warnings of the whole logs, unless a recognised cause makes them needless. */

@@ -1,14 +1,10 @@
-/** The problems of a recording: those that its source reports, or else those that we find. */
+/** The problems of a recording: those that its source reports, and those that we find. */
 import { listOf, plural } from "../../../../core/base/index.ts";
 import { safeStep } from "../../../../core/problems/index.ts";
-import {
-  programOf,
-  problemSetupOf,
-  streamProblems,
-} from "../../../../core/history/intake/index.ts";
+import { problemSetupOf, streamProblems } from "../../../../core/history/intake/index.ts";
 import { isMemberCode } from "../../../../core/history/detect/tracks/index.ts";
 import { isLearner } from "../../../../core/stream/cluster/index.ts";
-import { type Problem, lastsAt } from "../../../../core/stream/protocol/index.ts";
+import { type Problem, lastsAt, originTraits } from "../../../../core/stream/protocol/index.ts";
 import type { AnswerClock } from "../answer-clock.ts";
 import { leadershipsIn } from "./recording-elections.ts";
 import type { RecordingHistory } from "./recording-history.ts";
@@ -23,8 +19,8 @@ export function problemsIn(
   recording: RecordingHistory,
   clock: AnswerClock,
 ): readonly ReportProblem[] {
-  const find = recording.findings.isLeftToSource ? reportedProblems : observedProblems;
-  const found = find(recording, clock);
+  const observed = recording.findings.isLeftToSource ? [] : observedProblems(recording, clock);
+  const found = [...reportedProblems(recording, clock), ...observed];
   // Logs don't show exactly when a member has caught up.
   return recording.isOfLogs ? found : withStalls(found, recording, clock);
 }
@@ -38,9 +34,8 @@ function reportedProblems(recording: RecordingHistory, clock: AnswerClock): read
     ...each,
     next: safeStep(each.next, each.confidence),
   }));
-  if (!programOf(recording.history.observer.cluster) || reported.some(({ sides }) => sides)) {
-    return reported;
-  }
+  const { isBridge } = originTraits(recording.history.observer.cluster.origin);
+  if (!isBridge || reported.length === 0 || reported.some(({ sides }) => sides)) return reported;
 
   const better = observedProblems(recording, clock).filter(
     ({ label, sides, members }) => label === "down" || (sides && members.length > 1),

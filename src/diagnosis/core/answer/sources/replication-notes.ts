@@ -38,7 +38,7 @@ function relabelledNote({ relabelled }: Remarks, nameOf: NameOf): string[] {
   ];
 }
 
-function namesOf(members: readonly string[], nameOf: NameOf): string {
+export function namesOf(members: readonly string[], nameOf: NameOf): string {
   return members.length > NAMED_LIMIT ? `${members.length} members` : listOf(members.map(nameOf));
 }
 
@@ -49,13 +49,8 @@ export function uncheckedText(
   nameOf: NameOf,
 ): string | undefined {
   const { withoutReplies, withoutLog, isBacklogUnchecked } = remarks;
-  const isOfAll = (members: readonly string[]): boolean => members.length >= voters - 1;
-  if (isBacklogUnchecked && isOfAll(withoutReplies) && isOfAll(withoutLog)) {
-    return "Replication was not checked: the stream has too few indexes and replies.";
-  }
-
   const of = (members: readonly string[]): string =>
-    isOfAll(members) ? "the followers" : namesOf(members, nameOf);
+    members.length >= voters - 1 ? "the followers" : namesOf(members, nameOf);
 
   const lacking = [
     withoutReplies.length > 0 ? `the replies of ${of(withoutReplies)}` : [],

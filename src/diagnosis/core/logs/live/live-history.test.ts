@@ -40,7 +40,7 @@ function workAfter(minutes: number): number {
     }),
   });
 
-  const live = new LiveHistory(() => ({ kind: "Raft logs" }), 40);
+  const live = new LiveHistory(() => ({ madeBy: "logs", kind: "Raft logs" }), 40);
   live.update(counted(), 0);
   work = 0;
   ash!.add(line(minutes + 1, "raft: Stopped leading"));

@@ -6,7 +6,7 @@ import {
   historyEnd,
   firstChangeAfter,
 } from "../history/log-history.ts";
-import { changeOf, doubtsOf } from "../history/census.ts";
+import { changeOf, logsOrigin } from "../history/census.ts";
 import { isBallot } from "../read/records/fact-kinds.ts";
 
 export interface TimedMessage {
@@ -25,7 +25,7 @@ export function* messagesOf(
   until = 0,
 ): Generator<TimedMessage> {
   const { facts, statuses, areAllMembersKnown } = history;
-  const origin = { ...source, ...doubtsOf(history) };
+  const origin = { ...source, ...logsOrigin(history) };
   const start = facts[0]?.at ?? 0;
   const end = Math.max(until, historyEnd(history));
   const count = firstChangeAfter(statuses, end);

@@ -14,7 +14,11 @@ it.each([
       { uuid: "a", state: "current|leader" },
       { ...node, state: `${state}|learner|no member` },
     ];
-    cluster.receive(0, { type: "state", nodes, origin: { kind: "simulation" } });
+    cluster.receive(0, {
+      type: "state",
+      nodes,
+      origin: { madeBy: "simulation", kind: "simulation" },
+    });
     cluster.receive(100, { type: "nodechange", action: "update", node });
     expect(cluster.incidentsUntil(200).some(({ type }) => type === "member-event")).toBe(joins);
   },
