@@ -287,10 +287,11 @@ describe("exporters with a past", () => {
 
 describe("addresses", () => {
   it("that the page's daemon lists later get its token", () => {
-    const servedExporter = ["a", "b"].map((host) => `${urlOf(host)}?token=secret`).join();
-    const { send, socket } = watch([], { visit: { servedExporter, ownOrigin: "http://a:10100" } });
+    const { send, socket, environment } = watch(["a", "b"]);
     send("a", stateOf("a", ["b", "x"]));
-    expect(socket("x")?.url).toBe(`${urlOf("x")}?token=secret`);
+    expect(environment.peers).toContain(urlOf("x"));
+    // The token is added as the request leaves, so no address that the page keeps has it.
+    expect(socket("x")?.url).toBe(urlOf("x"));
   });
 
   it("that a lone daemon lists later take over when it dies", () => {
@@ -313,6 +314,7 @@ describe("addresses", () => {
     const relayed = watch(["a"], { visit });
     for (const { send } of [direct, relayed]) send("a", stateOf("a", ["x"]));
     expect([direct.socket("x")?.state, relayed.socket("x")]).toEqual(["connecting", undefined]);
+    expect(relayed.environment.peers).toEqual([]);
   });
 
   it.each([

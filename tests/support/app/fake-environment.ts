@@ -80,6 +80,8 @@ export class FakeEnvironment implements BrowserEnvironment {
   readonly timers = new Set<Timer>();
   readonly sleeps: Sleep[] = [];
   readonly probes: string[] = [];
+  /** The members to which the real environment would send the token of the page's server. */
+  peers: readonly string[] = [];
   /** Sockets that were opened while the page was hidden. */
   attemptsWhileHidden = 0;
   mostSocketsAtOnce = 0;
@@ -123,6 +125,10 @@ export class FakeEnvironment implements BrowserEnvironment {
     this.sockets.push(socket);
     this.mostSocketsAtOnce = Math.max(this.mostSocketsAtOnce, this.alive.length);
     return () => socket.drop();
+  }
+
+  addPeers(urls: readonly string[]): void {
+    this.peers = urls;
   }
 
   isOnline(): boolean {
