@@ -1,5 +1,5 @@
 /** Runs the built program as a user does, and ends it with Ctrl-C. */
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { text as textOf } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
@@ -66,6 +66,11 @@ export class Command {
     if (typeof out !== "string") throw new Error(`raftglass ${words.join(" ")} ended: ${talk}`);
 
     return new Command(child, exited, out);
+  }
+
+  /** The command line that every account of the machine can read. */
+  get processListing(): string {
+    return execFileSync("ps", ["-ww", "-o", "args=", "-p", `${this.#child.pid}`]).toString();
   }
 
   get line(): string {
