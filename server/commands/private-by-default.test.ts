@@ -185,6 +185,17 @@ describe("RAFTGLASS_TOKEN", () => {
     expect(await statusOf("/?facts", page)).toBe(401);
     expect(await factsAt(page + suffix + FIXED)).toMatchObject({ needsToken: true });
   });
+
+  it("is named to a command that got only the printed address", { tags: "long" }, async () => {
+    setVariable("RAFTGLASS_TOKEN", FIXED);
+    const { stream } = await start("relay", (await startExporter()).address, ...PORTS);
+    const status = async (): Promise<string> =>
+      (await runCommand(["status", stream, "--for=1"])).out.replaceAll(/\s+/g, " ");
+
+    expect(await status()).toMatch(/into RAFTGLASS_EXPORTER_TOKEN\..* has it in RAFTGLASS_TOKEN,/);
+    setVariable("RAFTGLASS_EXPORTER_TOKEN", FIXED);
+    expect(await status()).toContain("node-a");
+  });
 });
 
 describe("an exporter's token", () => {
@@ -237,7 +248,7 @@ describe("an exporter's token", () => {
   });
 
   it.each([
-    ["", "Put the exporter's token (pfsd: PFSD_EXPORT_TOKEN) into RAFTGLASS_EXPORTER_TOKEN"],
+    ["", "Put the exporter's token into RAFTGLASS_EXPORTER_TOKEN"],
     [FIXED, "It refused the token in RAFTGLASS_EXPORTER_TOKEN"],
   ])("is asked for by its variable, if that is %j", async (value, advice) => {
     const { address } = await startExporter(EXPORTERS_TOKEN);

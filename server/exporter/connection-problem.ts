@@ -2,6 +2,7 @@
 import type { IncomingMessage } from "node:http";
 import { TOKEN_PARAMETER, displayText, maskSecrets } from "../../src/core/base/index.ts";
 import { closeAdvice } from "../../src/core/stream/relay/index.ts";
+import { TOKEN_VARIABLE } from "../http/access-guard.ts";
 import { EXPORTER_TOKEN_VARIABLE, withExporterToken } from "./exporter-token.ts";
 
 export interface ConnectionProblem {
@@ -98,14 +99,14 @@ function reasonIn(response: IncomingMessage): Promise<string> {
 
 /** The advice for HTTP 401. It shows no example of a token, which would be masked as a secret. */
 function tokenAdvice(url: string): string {
-  const remedy = "the exporter's token (pfsd: PFSD_EXPORT_TOKEN)";
+  const which = `pfsd has it in PFSD_EXPORT_TOKEN. A raftglass command has it in ${TOKEN_VARIABLE}, or else prints a new one in its link at each start.`;
   if (new URL(url).searchParams.has(TOKEN_PARAMETER)) {
-    return `It refused the token in the address, or needs a login. Use the address that raftglass printed last, or put ${remedy} into ${EXPORTER_TOKEN_VARIABLE} instead.`;
+    return `It refused the token in the address, or needs a login. Leave it out, and put the exporter's token into ${EXPORTER_TOKEN_VARIABLE}. ${which}`;
   }
   if (withExporterToken(url) !== url) {
-    return `It refused the token in ${EXPORTER_TOKEN_VARIABLE}, or needs a login. Put ${remedy} there.`;
+    return `It refused the token in ${EXPORTER_TOKEN_VARIABLE}, or needs a login. Put the exporter's token there. ${which}`;
   }
-  return `It needs a token or a login. Put ${remedy} into ${EXPORTER_TOKEN_VARIABLE}, or use the whole address that raftglass printed.`;
+  return `It needs a token or a login. Put the exporter's token into ${EXPORTER_TOKEN_VARIABLE}. ${which}`;
 }
 
 function adviceOn(status: number, url: string): string {
