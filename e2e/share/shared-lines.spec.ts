@@ -78,16 +78,19 @@ for (const [name, file, words] of SOURCES) {
     await page.getByLabel(startText.recording.input).setInputFiles(file);
     const panel = await share(page);
     await panel.getByRole("button", { name: shareText.timeRange.titles.all, exact: true }).click();
-    await panel.getByText(/^Show \d+ quoted log line/).click();
-    await expect(panel.getByRole("list")).toContainText(words);
-    await expect(panel.getByRole("listitem").first()).toBeInViewport({ ratio: 0.9 });
-    await expectAccessible(page, 100, "the shared lines");
+    const quoted = panel.getByText(/^Show \d+ quoted log line/);
+    await expect(quoted).toHaveCount(0);
 
     const bare = await outputsOf(page);
     expect(bare.findIndex((text) => text.includes(words) || text.includes("MADEUPKEY"))).toBe(-1);
     expect(bare.findIndex((text) => !/crashed|disk is full/.test(text))).toBe(-1);
 
     await panel.getByRole("checkbox").check();
+    await quoted.click();
+    await expect(panel.getByRole("list")).toContainText(words);
+    await expect(panel.getByRole("listitem").first()).toBeInViewport({ ratio: 0.9 });
+    await expectAccessible(page, 100, "the shared lines");
+
     const outputs = await outputsOf(page);
     expect(outputs.findIndex((text) => /MADEUPKEY|_CMDLINE/.test(text))).toBe(-1);
     expect(outputs.slice(1).findIndex((text) => !text.includes(words))).toBe(-1);

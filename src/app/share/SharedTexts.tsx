@@ -39,7 +39,7 @@ export function SharedTexts({ session: { logs }, areIncluded, onChange }: Shared
         {text.include}
       </label>
       {areIncluded && <p className="small muted">{text.masked}</p>}
-      {lines.length > 0 && (
+      {areIncluded && lines.length > 0 && (
         <details
           className="small"
           onToggle={({ currentTarget }) =>
