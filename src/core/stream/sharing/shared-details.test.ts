@@ -56,6 +56,8 @@ function proofOf(event: EventMessage): unknown {
 it.each<[unknown, unknown]>([
   ["write-request db/primary FAKE-details", "write-request …"],
   ["mkdir /home/ann", "mkdir …"],
+  ["mkdir photos", "mkdir photos"],
+  ["set motd=hello", "set α…=β…"],
   [
     "append-entries prev=40/1 entries=[put y, put z]",
     "append-entries prev=40/1 entries=[… y, … z]",
