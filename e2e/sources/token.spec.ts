@@ -7,7 +7,7 @@ import { startStrictExporter } from "../../tests/support/server/strict-exporter.
 import { expectAccessible } from "../support/axe.ts";
 import { CAPTURE, Command } from "../support/command.ts";
 import { EmbeddingPage, pageServer } from "../support/embedding-page.ts";
-import { source } from "../support/find.ts";
+import { source, summary } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { httpServer } from "../support/servers.ts";
 import { firstMessage } from "../support/first-message.ts";
@@ -136,6 +136,19 @@ test("an exporter's token stays in the command, also across its restart", async 
   second.stop();
 });
 
+test("a token on the command line is masked in the list of processes", async ({ exporter }) => {
+  const first = await start("relay", exporter.address);
+  for (const words of [
+    ["relay", first.stream],
+    ["serve", `--exporter=${first.stream}`],
+    ["relay", `${first.exporter}?token=${first.token},${exporter.address}`],
+  ]) {
+    const { processListing } = await start(...words);
+    expect(processListing).toContain(first.exporter);
+    expect(processListing).not.toContain(first.token);
+  }
+});
+
 test("without the token the page asks for the link, readably on a phone", async ({
   page,
   raftglass,
@@ -208,6 +221,8 @@ for (const way of ["pasted", "opened in another tab", "pasted after a reload"] a
 
     const second = await restart(first, ...words);
     await expect(request(page, "again")).toBeVisible();
+    await expect(summary(page)).toContainText("has restarted with another token");
+    await expect(page.getByText(/^Try |opens no WebSocket/)).toHaveCount(0);
     if (way === "opened in another tab") {
       await (await context.newPage()).goto(second.page);
     } else if (way === "pasted") {
@@ -228,6 +243,20 @@ for (const way of ["pasted", "opened in another tab", "pasted after a reload"] a
     await expect(earlier).toHaveCount(1);
   });
 }
+
+test("a stream that the command passes on is said to need the new link", async ({ page }) => {
+  const guarded = await startStrictExporter({ admits: ({ url = "" }) => url.includes("secret") });
+  const address = `${guarded.address}?token=secret`;
+  const first = await start(address);
+  await page.goto(first.page);
+  await expect(summary(page)).toContainText("node-a");
+
+  await first.stop();
+  await startOn([`--port=${new URL(first.page).port}`], [address]);
+  await expect(request(page, "again")).toBeVisible();
+  await expect(summary(page)).toContainText("has restarted with another token");
+  guarded.stop();
+});
 
 test("a tab asks for the link of whatever has taken its server's place", async ({
   page,

@@ -1,7 +1,13 @@
 /** Decides when the page asks for the link with the token, and goes on once it has that. */
 import { createStore } from "zustand/vanilla";
 import { updateAddress } from "../browser/index.ts";
-import { type Admission, admitToken, recheckToken, serverAccess } from "../sources/index.ts";
+import {
+  type Admission,
+  admitToken,
+  hasNewToken,
+  recheckToken,
+  serverAccess,
+} from "../sources/index.ts";
 import type { Actions, AppStore } from "../store/index.ts";
 import { accessText } from "./access.text.ts";
 
@@ -44,8 +50,7 @@ export function watchAccess(
     if (session?.name === before.session?.name) return;
     // An embedding page may open something that needs no token.
     linkRequest.setState({ asks: undefined });
-    const { facts, isRefused } = serverAccess.getState();
-    if (isRefused && facts !== undefined && session?.name.type === "live") askAgain();
+    if (hasNewToken() && session?.name.type === "live") askAgain();
   });
 }
 

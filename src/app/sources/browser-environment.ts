@@ -19,8 +19,10 @@ import {
 import {
   addPeers,
   fetchFromServer,
+  hasNewToken,
   onSocketFailed,
   serverFacts,
+  takesServerToken,
   withServerToken,
 } from "./own-server.ts";
 import type { Close } from "./source.ts";
@@ -41,6 +43,7 @@ export function createBrowserEnvironment(mayPause = (): boolean => true): Browse
     openSocket,
     findProxy,
     addPeers,
+    lacksToken: (url, isProxied) => hasNewToken() && (isProxied || takesServerToken(url)),
     isOnline: () => navigator.onLine,
     isHidden: () => document.visibilityState === "hidden" && mayPause(),
     on,

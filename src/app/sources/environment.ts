@@ -89,6 +89,8 @@ export interface BrowserEnvironment {
   findProxy?(url: string): StreamProxy | undefined;
   /** Names further members of the daemon that served the page. They share its token. */
   addPeers?(urls: readonly string[]): void;
+  /** Whether the page's server has a new token, which this exporter or the way to it needs. */
+  lacksToken?(url: string, isProxied: boolean): boolean;
   isOnline(): boolean;
   /** The page is hidden and has no background work. */
   isHidden(): boolean;

@@ -17,6 +17,7 @@ export {
   type TokenStorage,
   admitToken,
   fetchFromServer,
+  hasNewToken,
   isServedFile,
   meetServer,
   recheckToken,

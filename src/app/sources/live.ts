@@ -216,7 +216,7 @@ class LiveConnection {
     if (phase.type === "diagnosing") {
       const probe = (answer: (hasAnswered: boolean) => void): Close => this.#probe(answer);
       this.#cancelCheck = diagnose(probe, this.#limits, this.#environment, (diagnosis) =>
-        this.#handle({ type: "diagnosed", ...diagnosis }),
+        this.#handle({ type: "diagnosed", ...diagnosis, lacksToken: this.#lacksToken(diagnosis) }),
       );
     } else if (phase.type === "ended") {
       this.#cancelCheck = watchForRestart(this.#route, this.#environment, this.retry);
@@ -226,6 +226,12 @@ class LiveConnection {
         (permission) => this.#handle({ type: "permission", permission }),
       );
     }
+  }
+
+  /** An exporter that doesn't answer is gone, whatever its token. Only a proxy may hide it. */
+  #lacksToken({ hasAnswered }: Diagnosis): boolean {
+    const { url, isProxied } = this.#route;
+    return (hasAnswered || isProxied) && this.#environment.lacksToken?.(url, isProxied) === true;
   }
 
   /** Finds out whether a server is there. The proxy also finds a lost one that answers no HTTP. */

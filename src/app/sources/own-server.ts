@@ -145,10 +145,20 @@ export function addPeers(urls: readonly string[]): void {
 /** Adds the token to a WebSocket's URL, if that is the server's stream or one of its peers. */
 export function withServerToken(url: string): string {
   const token = currentToken();
+  if (token === undefined || !takesServerToken(url)) return url;
+  return `${url}${url.includes("?") ? "&" : "?"}${TOKEN_PARAMETER}=${token}`;
+}
+
+export function takesServerToken(url: string): boolean {
   const { exporter, isOwn } = serverFacts();
   const members = isOwn === true ? [...exportersIn(exporter), ...peers] : [];
-  if (token === undefined || !isAmong(url, [...ownStreams(), ...members])) return url;
-  return `${url}${url.includes("?") ? "&" : "?"}${TOKEN_PARAMETER}=${token}`;
+  return isAmong(url, [...ownStreams(), ...members]);
+}
+
+/** Whether the server, which has admitted the page before, now wants another token. */
+export function hasNewToken(): boolean {
+  const { facts, isRefused } = serverAccess.getState();
+  return isRefused && facts !== undefined;
 }
 
 /** Browsers hide why a handshake failed. If the server's own did, it may have a new token. */

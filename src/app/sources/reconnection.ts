@@ -77,6 +77,7 @@ export type ConnectionEvent =
   | {
       readonly type: "diagnosed";
       readonly hasAnswered: boolean;
+      readonly lacksToken?: boolean;
       readonly permission: LocalNetworkPermission;
     }
   | { readonly type: "online" | "offline" | "visible" | "hidden" | "retry" };
@@ -175,6 +176,7 @@ const AFTER: { readonly [T in ConnectionPhase["type"]]: Next<ConnectionPhase & {
     if (event.type === "online") return connecting(1, context);
     if (event.type !== "diagnosed") return phase;
 
+    if (event.lacksToken === true) return offline("new-token", attempt, context);
     if (event.hasAnswered) {
       if (isFilePage) return offline("file-page", attempt, context);
       if (phase.isSecondTry) return offline("no-websocket", attempt, context);

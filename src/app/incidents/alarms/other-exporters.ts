@@ -1,7 +1,7 @@
 /** Describes how the cluster's other exporters are doing, and finds further ones to try. */
 import { nameOf } from "../../../core/stream/cluster/index.ts";
 import { originTraits } from "../../../core/stream/protocol/index.ts";
-import { hostAndPort, validExporters } from "../../sources/index.ts";
+import { hasNewToken, hostAndPort, validExporters } from "../../sources/index.ts";
 import { type AppState, watchedUrl } from "../../store/index.ts";
 import { otherExportersText } from "./alarms.text.ts";
 
@@ -22,6 +22,8 @@ export function offerExporters(state: AppState): readonly string[] {
   const { session, cluster } = state;
   const url = watchedUrl(state);
   if (url === undefined || session?.exporters === undefined) return [];
+  // The exporter is not gone then, and the page asks for the new link instead.
+  if (hasNewToken()) return [];
   const named = new Set([url, ...session.exporters.others().keys()].map(hostAndPort));
   const urls = validExporters(cluster.origin?.exporters ?? guessExporters(cluster, url));
   return urls.filter((other) => !named.has(hostAndPort(other))).slice(0, OFFERS_LIMIT);

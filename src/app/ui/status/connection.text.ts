@@ -125,6 +125,12 @@ const OFFLINE_TEXTS: Record<OfflineReason, OfflineTextOf> = {
       "The page was opened from a file, and pfsd refuses those with 403: open it from a web " +
       "server.",
   }),
+  "new-token": () => ({
+    state: "refused",
+    badge: "refused",
+    sentence: "The server has restarted with another token.",
+    advice: "Enter the new link to go on with this session.",
+  }),
   "http-page": (host, _, url) => ({
     ...mayBeBlocked(host),
     advice: `Chrome keeps public http:// pages from the local network. ${runLocally(url)}, or open this page over https://, enter the exporter's IP address, and allow local network access.`,
