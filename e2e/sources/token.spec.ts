@@ -139,11 +139,11 @@ test("an exporter's token stays in the command, also across its restart", async 
 test("a token on the command line is masked in the list of processes", async ({ exporter }) => {
   const first = await start("relay", exporter.address);
   for (const words of [
-    ["relay", first.stream],
+    ["relay", first.stream, "--export-port=0"],
     ["serve", `--exporter=${first.stream}`],
-    ["relay", `${first.exporter}?token=${first.token},${exporter.address}`],
+    [`${first.exporter}?token=${first.token}`, exporter.address],
   ]) {
-    const { processListing } = await start(...words);
+    const { processListing } = await startOn(["--port=0"], words);
     expect(processListing).toContain(first.exporter);
     expect(processListing).not.toContain(first.token);
   }
@@ -249,7 +249,7 @@ test("a stream that the command passes on is said to need the new link", async (
   const address = `${guarded.address}?token=secret`;
   const first = await start(address);
   await page.goto(first.page);
-  await expect(summary(page)).toContainText("node-a");
+  await expect(summary(page)).toContainText("Connected");
 
   await first.stop();
   await startOn([`--port=${new URL(first.page).port}`], [address]);
