@@ -205,7 +205,8 @@ async function serveFiles(
   );
 
   const recordings = new URLSearchParams([...files.keys()].map((path) => ["recording", path]));
-  const query = `?${recordings}`;
+  // The page would take a name's last dot for a full stop after the link.
+  const query = `?${recordings}`.replace(/\.$/, "%2E");
 
   const page = await openPage(flags, io, {
     guard,

@@ -22,6 +22,12 @@ describe("the exporter that a user writes", () => {
     ["host:1?token=t", "ws://host:1/?token=t"],
     ["host/?token=t", "ws://host:10100/?token=t"],
     ["  host:1  ", "ws://host:1"],
+    ["ws://host:1.", "ws://host:1"],
+    ["http://host:1/).", "ws://host:1"],
+    [`ws://host:1/?token=${"0f".repeat(16)}).`, `ws://host:1/?token=${"0f".repeat(16)}`],
+    ["ws://host:1/?token=s3cret.", "ws://host:1/?token=s3cret."],
+    ["host.example.", "ws://host.example.:10100"],
+    ["fe80::", "ws://[fe80::]:10100"],
   ])("%s means %s", (text, url) => {
     expect(exporterUrl(text)).toEqual({ ok: true, value: url });
   });

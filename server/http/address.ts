@@ -8,6 +8,7 @@ import {
   ok,
   parseAddresses,
   splitAddresses,
+  trimAddress,
 } from "../../src/core/base/index.ts";
 
 /** The Export API's default port. */
@@ -75,7 +76,7 @@ export function hideSecrets(text: string): string {
 
 /** Reads `host`, `host:port` or a URL, with any query, as a WebSocket URL, or says why it can't. */
 export function exporterUrl(text: string): Result<string, string> {
-  const written = text.trim();
+  const written = trimAddress(text);
   // Accept http(s):// too, because an exporter serves its page and its stream at the same address.
   if (/^(?:ws|http)s?:\/\//i.test(written)) return webSocketUrl(written.replace(/^http/i, "ws"));
 

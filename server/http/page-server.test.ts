@@ -161,6 +161,11 @@ describe("the page server", () => {
     expect(body).toBe("There is nothing here. The page is at /.\n");
   });
 
+  it.each([")", ").", ",", "]", ">"])("leads to the page from its link with %s", async (sign) => {
+    const page = `http://127.0.0.1:${(await open()).port}/`;
+    expect(await fetch(page + sign)).toMatchObject({ status: 200, url: page });
+  });
+
   it.each(["evil.example", "evil.example:10101", "localhost.evil.example"])(
     "does not answer to the name %s",
     async (host) => {

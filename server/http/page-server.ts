@@ -82,6 +82,8 @@ const HEADERS = {
 
 /** The paths that built files can have: no percent escapes, leading dots or empty segments. */
 const PLAIN_PATH = /^(?:\/[A-Za-z0-9_-][A-Za-z0-9_.-]*)+$/;
+/** The page's address with the end of the sentence that it was copied from. */
+const PUNCTUATION_PATH = /^\/(?:[.,;:)\]]|%3E|%5D|%7D)+$/i;
 /** Vite puts a hash of the content into these files' names. */
 const HASHED = "/assets/";
 const YEAR_S = 31_536_000;
@@ -123,6 +125,7 @@ export async function openPageServer(
       return void sendIndex(request, response, folder, embedFrom);
     }
 
+    if (PUNCTUATION_PATH.test(path)) return sendPlainResponse(response, TO_PAGE);
     if (!PLAIN_PATH.test(path)) return refuse(NOT_FOUND);
     return void sendBuilt(request, response, () => refuse(NOT_FOUND));
   };
@@ -226,6 +229,11 @@ const METHOD_NOT_ALLOWED: PlainResponse = {
 const NOT_FOUND: PlainResponse = {
   status: 404,
   sentence: "There is nothing here. The page is at /.",
+};
+const TO_PAGE: PlainResponse = {
+  status: 302,
+  sentence: "The page is at /.",
+  headers: { Location: "./" },
 };
 const NOT_BUILT: PlainResponse = {
   status: 503,

@@ -5,6 +5,7 @@
 import type { RunningApp } from "./create-app.ts";
 import {
   trackScreenHistory,
+  dropPunctuation,
   readAddress,
   setHash,
   showAddress,
@@ -195,6 +196,7 @@ export class ScreenNavigator {
 
   /** Handles a click on a link within the page, or an edit of the address after `#`. */
   #followLink(): void {
+    dropPunctuation();
     const { store } = this.#app;
     this.#reopening = undefined;
     store.getState().setListingLessons(false);

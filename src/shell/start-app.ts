@@ -14,6 +14,7 @@ import {
   announcesAlarms,
   createPreferences,
   asksForRecording,
+  dropPunctuation,
   readAddress,
   readMetaTag,
   readStored,
@@ -45,6 +46,7 @@ function completeAddress(savedPlace: string | undefined): void {
 
 /** Creates the store, and opens the source that the page was asked to show. */
 export async function startApp(): Promise<RunningApp> {
+  dropPunctuation();
   const savedPlace = readMetaTag("raftglass-classroom");
   if (savedPlace === undefined) await meetServer(takeLinkToken(), tokenStorage());
 

@@ -37,6 +37,11 @@ func (e *Exporter) servePage(w http.ResponseWriter, r *http.Request) {
 		http.Error(w, "This exporter was built without the page. Copy its files from Raftglass's dist/exporter, "+
 			"or run: raftglass "+r.Host, http.StatusServiceUnavailable)
 		return
+	} else if file == nil && strings.TrimRight(path, ".,;:)]}>") == "/" {
+		// The link was copied with the end of its sentence.
+		w.Header().Set("Location", "./")
+		w.WriteHeader(http.StatusFound)
+		return
 	} else if file == nil {
 		http.Error(w, "There is nothing here. The page is at /.", http.StatusNotFound)
 		return

@@ -170,6 +170,8 @@ func TestThePageLearnsItsExporterAndStrangersAreRefused(t *testing.T) {
 	_, unpacked := get(t, e, "pfsd-host:10100", http.Header{})
 	_, plain := get(t, e, "pfsd-host:10100", http.Header{"Accept-Encoding": {"identity"}})
 	expect(t, unpacked == plain, true)
+	_, afterSentence := getPath(t, e, "/).", "pfsd-host:10100", http.Header{})
+	expect(t, afterSentence == plain, true)
 	_, facts := getPath(t, e, "/?facts", "pfsd-host:10100", http.Header{})
 	expect(t, facts, `{"exporter":"ws://pfsd-host:10100/","isDirect":true,"isOwn":true,"needsToken":false}`+"\n")
 	_, proxied := getPath(t, e, "/?facts", "pfsd-host:10100", http.Header{"X-Forwarded-For": {"127.0.0.1"}})

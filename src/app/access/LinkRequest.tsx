@@ -1,6 +1,7 @@
 /** Asks for the link with the token, when the page's server refuses the page. */
 import { useId, useState } from "react";
 import { useStore } from "zustand";
+import { withoutPunctuation } from "../../core/base/index.ts";
 import { readAddress, readMetaTag } from "../browser/index.ts";
 import { isUrl } from "../sources/index.ts";
 import { Dialog } from "../ui/Dialog.tsx";
@@ -43,7 +44,7 @@ function LinkForm() {
   const hint = useId();
 
   const submit = async (): Promise<void> => {
-    const token = tokenIn(link.trim());
+    const token = tokenIn(withoutPunctuation(link.trim()));
     const admission = token === undefined ? "no-token" : await enterToken(token);
     setProblem(admission === "admitted" ? undefined : admission);
   };

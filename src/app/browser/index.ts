@@ -6,6 +6,7 @@ export {
   withParameters,
   asksForOperatorView,
   asksForRecording,
+  dropPunctuation,
   forgetOperatorView,
   readAddress,
   setHash,

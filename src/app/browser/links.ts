@@ -1,4 +1,5 @@
 /** Builds links to recordings, simulation runs and lectures. */
+import { withoutPunctuation } from "../../core/base/index.ts";
 import { serverFacts } from "../sources/index.ts";
 import {
   LECTURE_RUN,
@@ -65,7 +66,7 @@ export function withEachRun(href: string, rewrite: (text: string) => string): st
 
 /** Returns the encoded simulation run in a `#run=` or `#exercise=` link. */
 export function runInLink(link: string): string | undefined {
-  const [, run] = /#(?:run=|exercise=[^/]+\/)(.+)$/.exec(link.trim()) ?? [];
+  const [, run] = /#(?:run=|exercise=[^/]+\/)(.+)$/.exec(withoutPunctuation(link.trim())) ?? [];
   return run;
 }
 

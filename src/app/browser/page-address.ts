@@ -2,7 +2,7 @@
  * Reads and writes the page's URL. Only this folder knows its `?parameters` and the formats that
  * may follow `#`.
  */
-import { joinAddresses } from "../../core/base/index.ts";
+import { joinAddresses, withoutPunctuation } from "../../core/base/index.ts";
 import { exportersIn, withoutToken } from "../sources/index.ts";
 import type { LessonPlace } from "../store/index.ts";
 import { showAddress } from "./screen-history.ts";
@@ -49,12 +49,14 @@ export function readAddress(href = window.location.href) {
   const parameter = (name: Parameter): string | undefined => searchParams.get(name) ?? undefined;
   const inHash = (name: string): string | undefined =>
     hash.startsWith(`#${name}=`) ? hash.slice(name.length + 2) : undefined;
+  const token = parameter("token");
   const lesson = inHash("lesson")?.split("/");
   const [exercise, exerciseRun] = inHash("exercise")?.split("/") ?? [];
 
   return {
     exporter: parameter("exporter"),
-    token: parameter("token"),
+    /** Unlike an exporter's password, it never ends with punctuation. */
+    token: token && withoutPunctuation(token),
     /** The URLs of the files to open together. */
     recordings: searchParams.getAll("recording" satisfies Parameter).filter((url) => url !== ""),
     /** The log line to open at, counted from 1. */
@@ -89,6 +91,17 @@ export function readAddress(href = window.location.href) {
     /** The page is shown on a projector. */
     isProjected: parameter("projector") !== undefined,
   };
+}
+
+/**
+ * Drops the punctuation after a link that was copied from a sentence. Call it before the address of
+ * a new history entry is read. A search at the link's end stays as it is, since it may be any text.
+ */
+export function dropPunctuation(): void {
+  const { href } = window.location;
+  // An entry with a state has an address that the page has written.
+  if (window.history.state !== null || /[?&]find=[^&#]*$/.test(href)) return;
+  showAddress(withoutPunctuation(href));
 }
 
 /** Parses a log entry's index and term: "47-3" is entry 47 of term 3. */

@@ -1,5 +1,5 @@
 /** The text of the host field, which never shows a secret token. */
-import { splitAddresses } from "../../core/base/index.ts";
+import { splitAddresses, trimAddress } from "../../core/base/index.ts";
 import { hostAndPort, parseExporters, withoutToken } from "../sources/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 
@@ -18,7 +18,7 @@ export function listHosts(state: AppState): string | undefined {
 
 /** Adds the hidden tokens back to an edited list of hosts, for each address that was kept. */
 export function restoreTokens({ session }: AppState, typed: string): string {
-  const parsed = parseExporters(typed);
+  const parsed = parseExporters(trimAddress(typed));
   if (!parsed.ok) return typed;
   const named = session?.exporters?.named() ?? [];
   return splitAddresses(parsed.value)

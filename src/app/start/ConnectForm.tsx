@@ -1,6 +1,6 @@
 /** Connects to a host that the viewer enters, or to a recent one; says how to start an exporter. */
 import { useId, useRef, useState } from "react";
-import { displayText } from "../../core/base/index.ts";
+import { displayText, trimAddress } from "../../core/base/index.ts";
 import { startText } from "./start.text.ts";
 import { useActions, useAppStore } from "../ui/page/index.ts";
 import { Button, IconButton, MarkedText, AddressField } from "../ui/controls/index.ts";
@@ -27,7 +27,7 @@ export function ConnectForm({ onConnected }: { onConnected: () => void }) {
         noValidate
         onSubmit={(event) => {
           event.preventDefault();
-          connect(url);
+          connect(trimAddress(url));
         }}
       >
         <h3>

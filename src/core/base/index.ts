@@ -33,6 +33,7 @@ export {
   type ServerFacts,
   TOKEN_PARAMETER,
 } from "./server-facts.ts";
+export { trimAddress, withoutPunctuation } from "./link-end.ts";
 export { memoizeWeak } from "./memoize-weak.ts";
 export { cellsIn } from "./table-cells.ts";
 export { formatDuration, formatWholeSeconds } from "./format-duration.ts";

@@ -1,5 +1,5 @@
 /** Reads the address of a server as a user writes it: a URL, or host and port. */
-import { type Result, fail, ok } from "../../../../src/core/base/index.ts";
+import { type Result, fail, ok, trimAddress } from "../../../../src/core/base/index.ts";
 import { hideSecrets, listedAddresses } from "../../../http/address.ts";
 import type { TlsFlags } from "./credentials.ts";
 
@@ -34,7 +34,7 @@ export function parseEndpoint(
   isTls: boolean,
   { server, port: usualPort, hasPath, isOpen }: EndpointKind,
 ): Result<string, string> {
-  const text = written.trim();
+  const text = trimAddress(written);
   const shown = hideSecrets(text);
   const url = text.includes("://") ? text : `${isTls ? "https" : "http"}://${text}`;
   if (!URL.canParse(url)) return fail(`"${shown}" is not a URL. Use http://host:${usualPort}.`);

@@ -1,6 +1,7 @@
 /** Compares what other exporters report about the cluster; only for a live source. */
 import { type SubmitEvent, useEffect, useId, useMemo, useState } from "react";
 import { useStore } from "zustand";
+import { trimAddress } from "../../../core/base/index.ts";
 import { useAppStore } from "../../ui/page/index.ts";
 import { hostAndPort, withoutToken } from "../../sources/index.ts";
 import { exportersText } from "./exporters.text.ts";
@@ -82,7 +83,7 @@ function AddForm({ ownUrl }: { ownUrl: string }) {
 
   const submit = (event: SubmitEvent<HTMLFormElement>): void => {
     event.preventDefault();
-    const added = addExporter(text, ownUrl);
+    const added = addExporter(trimAddress(text), ownUrl);
     setErrorMessage(added.ok ? "" : added.error);
     if (added.ok) setText("");
   };
