@@ -11,6 +11,13 @@ const PLAIN = /^(?:\p{L}+(?:['’-]\p{L}+)*'?|\d+(?:[,:-]\d+)*(?:\.\d+)?|[…±%
 /** Splits off the punctuation around a word, which stays outside its code span. */
 const PARTS = /^([("“]*)(.*?)((?:'s)?[.,:;?)"”]{0,4})$/su;
 
+/** Like `PARTS`, but a word keeps the bracket that closes its own, as in `db (eu)`. */
+function splitPunctuation(text: string): readonly string[] {
+  const [, before = "", word = "", after = ""] = PARTS.exec(text) ?? [];
+  const own = word.lastIndexOf("(") > word.lastIndexOf(")") ? after.indexOf(")") + 1 : 0;
+  return [before, word + after.slice(0, own), after.slice(own)];
+}
+
 function oneLine(text: string): string {
   return displayText(text.replaceAll("\t", " "), TEXT_LIMIT);
 }
@@ -52,7 +59,7 @@ export function proseWith(names: readonly string[], files: readonly string[]): W
   let mostWords = 1;
   for (const words of [...names, ...files].map(wordsOf)) {
     if (words.length < 2 || words.length > NAME_WORDS) continue;
-    known.add(PARTS.exec(words.join(" "))?.[2] ?? "");
+    known.add(splitPunctuation(words.join(" "))[1] ?? "");
     mostWords = Math.max(mostWords, words.length);
   }
 
@@ -60,11 +67,11 @@ export function proseWith(names: readonly string[], files: readonly string[]): W
     const words = wordsOf(sentence);
     const written: string[] = [];
     for (let at = 0; at < words.length;) {
-      const partsOf = (count: number): string[] =>
-        PARTS.exec(words.slice(at, at + count).join(" ")) ?? [];
+      const partsOf = (count: number): readonly string[] =>
+        splitPunctuation(words.slice(at, at + count).join(" "));
       let count = mostWords;
-      while (count > 1 && !known.has(partsOf(count)[2] ?? "")) count -= 1;
-      const [, before = "", word = "", after = ""] = partsOf(count);
+      while (count > 1 && !known.has(partsOf(count)[1] ?? "")) count -= 1;
+      const [before = "", word = "", after = ""] = partsOf(count);
       written.push(`${before}${PLAIN.test(word) && !known.has(word) ? word : span(word)}${after}`);
       at += count;
     }

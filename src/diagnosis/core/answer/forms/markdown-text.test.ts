@@ -1,0 +1,11 @@
+import { expect, it } from "vitest";
+import { proseWith } from "./markdown-text.ts";
+
+it.each([
+  ["db (eu) leads.", "`db (eu)` leads."],
+  ["The leader (db (eu)) is down.", "The leader (`db (eu)`) is down."],
+  ["It follows m(1).", "It follows `m(1)`."],
+  ["db (eu)'s disk is full (see m1.log).", "`db (eu)`'s disk is full (see `m1.log`)."],
+])("a name keeps its own bracket in %j", (sentence, written) => {
+  expect(proseWith(["db (eu)", "m(1)"], [])(sentence)).toBe(written);
+});
