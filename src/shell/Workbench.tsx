@@ -1,5 +1,5 @@
 /** The page with a source: header, summary, picture, panel, and the time bar below both. */
-import { Activity, useCallback, useLayoutEffect, useState } from "react";
+import { Activity, Fragment, useCallback, useLayoutEffect, useState } from "react";
 import type { Stage } from "../app/graph/stage/index.ts";
 import type { RenderEvidence } from "../app/incidents/cards/CardEvidence.tsx";
 import { selectOpenedLogs } from "../diagnosis/app/opened-logs.ts";
@@ -10,7 +10,7 @@ import { useExplainedLine, ConnectionAdvice } from "../app/incidents/alarms/inde
 import { Header } from "../app/header/Header.tsx";
 import { passFocusOn } from "../app/ui/pass-focus-on.ts";
 import { useConnection, usePageKey, useReturnFocus, useAppStore } from "../app/ui/page/index.ts";
-import { allProblems } from "../app/store/index.ts";
+import { allProblems, sourceKey } from "../app/store/index.ts";
 import { StageView } from "../app/graph/StageView.tsx";
 import { EventsTab, MessageDialog } from "../app/panels/events/index.ts";
 import { IncidentsTab } from "../app/incidents/cards/IncidentsTab.tsx";
@@ -157,22 +157,27 @@ function Tabs({ stage }: { stage: Stage | undefined }) {
   );
 
   const isExercise = useAppStore((state) => state.exercise !== undefined);
+  const source = useAppStore(sourceKey);
   return (
     <Panel tab={tab}>
       {isExercise && <ExerciseBox isBrief />}
-      {tab === "incidents" && (
-        <IncidentsTab
-          above={logs && <LogGroups logs={logs} />}
-          below={logs && <GapNotes logs={logs} />}
-          renderEvidence={renderEvidence}
-        />
-      )}
-      {tab === "nodes" && <NodesTab />}
-      {tab === "events" && <EventsTab />}
-      {tab === "inspector" && <InspectorTab stage={stage} />}
-      {tab === "protocol" && <ProtocolTab comparison={<CompareExporters />} />}
-      {tab === "logs" && <LogsTab />}
-      {(tab === "nodes" || tab === "inspector") && <InspectorSwitch isOpen={tab === "inspector"} />}
+      <Fragment key={source}>
+        {tab === "incidents" && (
+          <IncidentsTab
+            above={logs && <LogGroups logs={logs} />}
+            below={logs && <GapNotes logs={logs} />}
+            renderEvidence={renderEvidence}
+          />
+        )}
+        {tab === "nodes" && <NodesTab />}
+        {tab === "events" && <EventsTab />}
+        {tab === "inspector" && <InspectorTab stage={stage} />}
+        {tab === "protocol" && <ProtocolTab comparison={<CompareExporters />} />}
+        {tab === "logs" && <LogsTab />}
+        {(tab === "nodes" || tab === "inspector") && (
+          <InspectorSwitch isOpen={tab === "inspector"} />
+        )}
+      </Fragment>
     </Panel>
   );
 }

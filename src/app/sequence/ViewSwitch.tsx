@@ -3,7 +3,8 @@ import { Fragment, type ReactNode, useEffect, useRef } from "react";
 import { shortcutOf } from "../keys/key-table.ts";
 import { PAGE_KEYS } from "../keys/keys.ts";
 import { sequenceText } from "./sequence.text.ts";
-import { usePageKey } from "../ui/page/index.ts";
+import { useAppStore, usePageKey } from "../ui/page/index.ts";
+import { sourceKey } from "../store/index.ts";
 import { lazyPart } from "../ui/lazy-part.tsx";
 import {
   VIEW_MODES,
@@ -29,6 +30,7 @@ interface ViewSwitchProps {
 
 export function ViewSwitch(props: ViewSwitchProps) {
   const viewMode = useSequenceSettings((state) => state.viewMode);
+  const source = useAppStore(sourceKey);
   const group = useRef<HTMLDivElement>(null);
 
   const switchTo = (mode: typeof viewMode): void => {
@@ -51,7 +53,7 @@ export function ViewSwitch(props: ViewSwitchProps) {
 
   return (
     <>
-      {viewMode !== "graph" && <SequenceView />}
+      {viewMode !== "graph" && <SequenceView key={source} />}
       <div
         ref={group}
         className="view-switch switch"

@@ -1,3 +1,3 @@
 export { type SequenceFormat, sequenceSaver } from "./sequence-saver.ts";
 export { ViewSwitch } from "./ViewSwitch.tsx";
-export { setViewMode, useSequenceSettings } from "./sequence-settings.ts";
+export { endSearchWithSource, setViewMode, useSequenceSettings } from "./sequence-settings.ts";

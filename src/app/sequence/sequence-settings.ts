@@ -4,7 +4,15 @@
  */
 import { useStore } from "zustand";
 import { createStore } from "zustand/vanilla";
-import { readAddress, readStored, updateAddress, writeStored } from "../browser/index.ts";
+import {
+  readAddress,
+  readStored,
+  showAddress,
+  updateAddress,
+  withParameters,
+  writeStored,
+} from "../browser/index.ts";
+import { type AppStore, sourceKey } from "../store/index.ts";
 
 /** Which pictures are shown. Links and stored settings call the sequence "diagram". */
 type ViewMode = "graph" | "diagram" | "both";
@@ -61,6 +69,22 @@ export function setSearchText(text: string): void {
   urlTimer = window.setTimeout(updateUrl, URL_DELAY_MS);
 }
 
+/** Ends the search with the source in which it was made. A link's search is for the first one. */
+export function endSearchWithSource(store: AppStore): void {
+  let searched = sourceKey(store.getState());
+  store.subscribe((state) => {
+    const source = sourceKey(state);
+    if (source === undefined || source === searched) return;
+
+    const isFirst = searched === undefined;
+    searched = source;
+    if (isFirst) return;
+
+    sequenceSettings.setState({ searchText: "" });
+    updateAddress({ find: undefined });
+  });
+}
+
 export function setOrientation(orientation: "across" | "down"): void {
   if (orientation === "across") setFolded(false);
   sequenceSettings.setState({ orientation });
@@ -74,9 +98,13 @@ export function setFolded(isFolded: boolean): void {
 /** Writes the settings into the URL, leaving out those that have their default value. */
 function updateUrl(): void {
   const { viewMode, searchText, isFolded } = sequenceSettings.getState();
-  updateAddress({
-    view: viewMode === "graph" ? undefined : viewMode,
-    find: searchText.trim() === "" ? undefined : searchText,
-    fold: isFolded ? undefined : "off",
-  });
+  // The view goes behind the search, whose end can't be told from a full stop after the link.
+  const address = withParameters(window.location.href, { view: undefined });
+  showAddress(
+    withParameters(address, {
+      find: searchText.trim() === "" ? undefined : searchText,
+      view: viewMode === "graph" ? undefined : viewMode,
+      fold: isFolded ? undefined : "off",
+    }),
+  );
 }

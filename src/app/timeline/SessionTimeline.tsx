@@ -4,7 +4,7 @@ import { duration } from "../../core/base/index.ts";
 import type { TimelineStage } from "./canvas/index.ts";
 import { shortcutOf } from "../keys/key-table.ts";
 import { TIMELINE_KEYS } from "../keys/keys.ts";
-import { type FormatInstant, type AppState, instantFormat } from "../store/index.ts";
+import { type FormatInstant, type AppState, instantFormat, sourceKey } from "../store/index.ts";
 import { timelineText } from "./time.text.ts";
 import { usePage, useAppStore } from "../ui/page/index.ts";
 import { Button, IconButton } from "../ui/controls/index.ts";
@@ -28,7 +28,15 @@ export function SessionTimeline(props: SessionTimelineProps) {
     [store, session, format],
   );
   if (session === undefined || source === undefined) return null;
-  return <MountedTimeline {...props} session={session} source={source} format={format} />;
+  return (
+    <MountedTimeline
+      key={sourceKey({ session })}
+      {...props}
+      session={session}
+      source={source}
+      format={format}
+    />
+  );
 }
 
 /**

@@ -65,12 +65,18 @@ export async function playLogs(
     const isStillWanted = (): boolean => store.getState().session?.name === name;
     const read = await reading.ask({ type: "choose", choice });
     if (!isStillWanted()) return;
-    if (read !== undefined) return show(read, choice, isStillWanted);
-    store.getState().showError(`${displayText(title, 80)} must be opened again to change that.`);
+    const { logLine, showLogLine, showError } = store.getState();
+    if (read === undefined) {
+      return showError(`${displayText(title, 80)} must be opened again to change that.`);
+    }
+
+    await show(read, choice, isStillWanted);
+    // The files are the same, so the line that was being read stays open.
+    if (isShown()) showLogLine(logLine);
   };
 
-  await show(first, {}, isWanted);
   const isShown = (): boolean => store.getState().session?.logs?.identity === lines;
+  await show(first, {}, isWanted);
   if (!isShown()) return reading.close();
 
   const stop = store.subscribe(() => {

@@ -56,7 +56,12 @@ export interface PanelActions {
 }
 
 /** What opening another source resets. */
-export const PANEL_RESET = { incidentAt: undefined, cardId: undefined, isSharing: false };
+export const PANEL_RESET = {
+  incidentAt: undefined,
+  cardId: undefined,
+  logLine: undefined,
+  isSharing: false,
+};
 
 /** The viewer's choice is remembered for each of these. A simulation counts as live. */
 type SourceKind = "live" | "files";
@@ -85,7 +90,6 @@ export function createPanelSlice(
     ...PANEL_RESET,
     tab: "incidents",
     panelOpen: false,
-    logLine: undefined,
     wholeSentence: undefined,
     setTab(tab) {
       isOpenedByPage = false;

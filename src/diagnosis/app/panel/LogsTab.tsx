@@ -23,7 +23,12 @@ export function LogsTab() {
 
 function LogLines({ logs }: { logs: OpenedLogs }) {
   const [text, setText] = useState("");
-  const [member, setMember] = useState("");
+  const names = logs.history.members
+    .filter(({ files }) => files.length > 0)
+    .map(({ name }) => name);
+  const [chosenMember, setMember] = useState("");
+  // Another Raft group of the same logs may not have that member.
+  const member = names.includes(chosenMember) ? chosenMember : "";
   const { lines, search } = useLines(logs, text.trim(), member);
   const chosen = useAppStore((state) => state.logLine);
   const actions = useActions();
@@ -39,9 +44,6 @@ function LogLines({ logs }: { logs: OpenedLogs }) {
 
   const isOpen =
     chosen !== undefined && logs.history.members.some(({ files }) => files.includes(chosen.file));
-  const names = logs.history.members
-    .filter(({ files }) => files.length > 0)
-    .map(({ name }) => name);
 
   return (
     <div className={`log-lines${isOpen ? " has-reader" : ""}`}>
