@@ -174,3 +174,8 @@ test.describe("on a projector", () => {
     await expect(sentence).toHaveCSS("font-size", size);
   });
 });
+
+test("slow motion's legend explains the vote request that flies", async ({ page, plain }) => {
+  await plain.visit("?election=pfsd");
+  await expect(page.locator(".legend-recent").getByText("request-vote")).toBeVisible();
+});

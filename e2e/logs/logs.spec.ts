@@ -315,3 +315,23 @@ test("of warnings alone the page claims as little as the terminal", async ({ pag
   await expect(card).toContainText("last seen running");
   await expect(card).not.toContainText(/no majority|no leader/i);
 });
+
+test("later lines are offered until the log's end", async ({ page, plain }) => {
+  const lines = [
+    "I | raft: a100000000a1 became leader at term 2",
+    ...Array<string>(60).fill("I | x"),
+  ];
+  const buffer = Buffer.from(lines.map((line) => `2026-01-05 10:00:00.000000 ${line}\n`).join(""));
+  await plain.open();
+  const input = page.getByLabel(startText.recording.input);
+  await input.setInputFiles({ name: "a.log", mimeType: "text/plain", buffer });
+  await plain.tab(pageText.panels.titles.logs);
+  await page.getByRole("list", { name: logsText.list }).getByRole("button").first().click();
+
+  const later = page.getByRole("button", { name: logsText.later });
+  await later.click();
+  await expect(
+    page.getByRole("region", { name: logsText.around }).getByRole("listitem"),
+  ).toHaveCount(61);
+  await expect(later).toHaveCount(0);
+});

@@ -3,7 +3,16 @@ import { axeFinds } from "../support/axe.ts";
 import { Exporter } from "../support/exporter.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { findIntersections, findLayoutFaults } from "../support/on-top.ts";
-import { FIVE, UUIDS, event, heartbeats, node, state } from "../support/wire.ts";
+import {
+  FIVE,
+  KEEP_ALIVE,
+  UUIDS,
+  event,
+  heartbeats,
+  node,
+  nodechange,
+  state,
+} from "../support/wire.ts";
 
 const [FIRST = "", SECOND = ""] = UUIDS;
 const GREETING = [state(...FIVE), event(SECOND, FIRST, "<b>write</b>"), ...heartbeats()];
@@ -92,4 +101,21 @@ test("a message that the merge wrote is not passed off as the exporter's", async
   await page.getByRole("region", { name: "Latest messages" }).getByText("from-afar").click();
   await expect(page.getByRole("dialog")).toContainText("may have written or changed");
   await other.kill();
+});
+
+test("the list counts only its rows, and offers a node that has left", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  exporter.greeting = [...GREETING, KEEP_ALIVE, nodechange("delete", { uuid: SECOND })];
+  await raftglass.open(exporter.address);
+  await page.getByRole("button", { name: "Messages", exact: true }).click();
+  await expect(raftglass.feed.first()).toContainText("node-2");
+  const count = page.locator(".feed-state p");
+  await expect(count).toHaveText(/^\d+ rows$/);
+
+  const all = await count.textContent();
+  await page.getByRole("combobox", { name: "Node" }).selectOption("node-2");
+  await expect(count).toHaveText(new RegExp(`^[1-9]\\d* of ${all}$`));
 });

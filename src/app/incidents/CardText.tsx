@@ -20,3 +20,16 @@ export const CardText = memo(function CardText({ text }: { text: string }) {
     </bdi>
   );
 });
+
+/** Matches a duration such as “4.1 s” or “1 min 3 s”. `split` returns it at the odd indexes. */
+const DURATION = /(\b\d[\d.]* (?:ms|s|min|h)\b(?: \d+ (?:s|min)\b)?)/;
+
+/** A title whose line doesn't break inside a duration. */
+export function CardTitle({ text }: { text: string }) {
+  return text.split(DURATION).map((part, index) => (
+    // oxlint-disable-next-line react/no-array-index-key -- the parts have no other identity
+    <span key={index} style={index % 2 === 1 ? { whiteSpace: "nowrap" } : undefined}>
+      <WholeNames text={part} />
+    </span>
+  ));
+}

@@ -14,12 +14,12 @@ import {
 import { SlowMotionButton, replayOf, watchElection } from "../../slow-motion/index.ts";
 import { type Actions, type Session, instantFormat } from "../../store/index.ts";
 import { CardEvidence } from "./CardEvidence.tsx";
-import { CardText } from "../CardText.tsx";
+import { CardText, CardTitle } from "../CardText.tsx";
 import { formatOffset, incidentsText } from "../incidents.text.ts";
 import { LogTime } from "../../ui/LogTime.tsx";
 import { usePassFocusOn } from "../../ui/pass-focus-on.ts";
 import { useActions, usePage, useAppStore } from "../../ui/page/index.ts";
-import { Button, StatusGlyph, WholeNames } from "../../ui/controls/index.ts";
+import { Button, StatusGlyph } from "../../ui/controls/index.ts";
 import { type IncidentCard, cardSteps } from "./incident-cards.ts";
 import { jumpToStart, timeRangeAround } from "../../ui/session-history.ts";
 import { ProblemDetails } from "../problems/ProblemDetails.tsx";
@@ -68,7 +68,7 @@ export const CardView = memo(function CardView(props: {
             onKeyDown={controls.moveFocus}
           >
             <bdi>
-              <WholeNames text={props.title} />
+              <CardTitle text={props.title} />
             </bdi>
           </Button>
         </h3>

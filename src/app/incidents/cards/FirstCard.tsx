@@ -27,9 +27,9 @@ import {
 } from "../../store/index.ts";
 import { type SessionLogs, needsAnswer } from "../../store/session-logs.ts";
 import { CardEvidence } from "./CardEvidence.tsx";
-import { CardText } from "../CardText.tsx";
+import { CardText, CardTitle } from "../CardText.tsx";
 import { dayOf, useActions, useSampled, useAppStore } from "../../ui/page/index.ts";
-import { Button, WholeNames, shortLabel } from "../../ui/controls/index.ts";
+import { Button, shortLabel } from "../../ui/controls/index.ts";
 import { cardSentence, chosenCard, incidentCards, isFirstCard } from "./incident-cards.ts";
 import { incidentsText } from "../incidents.text.ts";
 import { jumpToStart } from "../../ui/session-history.ts";
@@ -118,7 +118,7 @@ function Card({ session, isFolded }: { session: Session; isFolded: boolean }) {
       <header>
         <h3 id={id}>
           <bdi>
-            <WholeNames text={title} />
+            <CardTitle text={title} />
           </bdi>
         </h3>
         <time>

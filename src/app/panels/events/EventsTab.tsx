@@ -31,6 +31,8 @@ interface MessagesProps {
   readonly eventLog: EventLog;
 }
 
+const NO_FILTER: FeedFilter = { show: "all", node: undefined };
+
 function Messages(props: MessagesProps) {
   const { eventLog } = props;
   const actions = useActions();
@@ -40,17 +42,20 @@ function Messages(props: MessagesProps) {
   const { show } = choice;
   const node = choice.node === SELECTED_NODE ? selected : choice.node;
 
+  // Not every record of the event log is a row, so the rows are counted by an index of their own.
+  const all = useMemo(() => createFeedIndex(eventLog, NO_FILTER), [eventLog]);
   const index = useMemo(() => {
-    const filter: FeedFilter = { show, node, timeRange };
-    return createFeedIndex(eventLog, filter);
-  }, [eventLog, show, node, timeRange]);
+    const isFiltered = show !== "all" || node !== undefined || timeRange !== undefined;
+    return isFiltered ? createFeedIndex(eventLog, { show, node, timeRange }) : all;
+  }, [eventLog, all, show, node, timeRange]);
 
   // Adds new records to the index. That is idempotent, so it is safe while rendering.
+  all.catchUp(pausedAt);
   index.catchUp(pausedAt);
   return (
     <>
       <FeedFilters eventLog={eventLog} choice={choice} onChoice={actions.filterFeed} />
-      <ListState {...props} listed={index.records} />
+      <ListState {...props} listed={index.records} stored={all.records} />
       {choice.node === SELECTED_NODE && selected === undefined && (
         <p className="hint feed-hint">{eventsText.noSelection}</p>
       )}
@@ -66,15 +71,14 @@ function Messages(props: MessagesProps) {
  * The line above the list. It says what is listed, and has a button that pauses the list or, if the
  * list is limited to a time range, removes that limit.
  */
-function ListState(props: MessagesProps & { listed: number }) {
-  const { eventLog, listed } = props;
+function ListState(props: MessagesProps & { listed: number; stored: number }) {
+  const { eventLog, listed, stored } = props;
   const actions = useActions();
   const format = useAppStore(instantFormat);
   const { pausedAt, timeRange } = useAppStore((state) => state.feed);
   const isPaused = pausedAt !== undefined;
   const isTimeRange = timeRange !== undefined;
   const toggle = (): void => (isPaused ? actions.resumeFeed() : actions.pauseFeed(eventLog.next));
-  const stored = eventLog.next - eventLog.first;
 
   return (
     <div className="feed-state row muted small">
@@ -151,14 +155,13 @@ function kindOptions({ kinds }: EventLog): readonly Option[] {
 
 function useNodeOptions(chosen: FeedChoice["node"]): readonly Option[] {
   const cluster = useAppStore((state) => state.cluster);
-  const options = useMemo(
-    () =>
-      [...cluster.nodes.values()]
-        .slice(0, OPTIONS_LIMIT)
-        .map((node): Option => [nodeToOption(node.uuid), nameOf(node)])
-        .toSorted(([, a], [, b]) => compareNames(a, b)),
-    [cluster],
-  );
+  const options = useMemo(() => {
+    const { nodes, removed = [] } = cluster;
+    return [...nodes.values(), ...removed.filter(({ uuid }) => !nodes.has(uuid))]
+      .slice(0, OPTIONS_LIMIT)
+      .map((node): Option => [nodeToOption(node.uuid), nameOf(node)])
+      .toSorted(([, a], [, b]) => compareNames(a, b));
+  }, [cluster]);
 
   // A node that left the cluster stays chosen: its messages are still listed.
   const isGone =

@@ -18,7 +18,7 @@ const LENGTH = 4_000;
 export function LineReader({ logs, chosen }: { logs: OpenedLogs; chosen: LinePlace }) {
   const actions = useActions();
   const times = useMemo(() => new LineTimes(logs.history), [logs]);
-  const { lines, extend } = useLinesAround(logs, chosen);
+  const { lines, hasLater, extend } = useLinesAround(logs, chosen);
   const isObject = logs.history.objectFiles.has(chosen.file);
 
   const choose = (line: LogLine): void => {
@@ -64,9 +64,11 @@ export function LineReader({ logs, chosen }: { logs: OpenedLogs; chosen: LinePla
             );
           })}
         </ol>
-        <Button className="link small" onClick={() => extend(MORE)}>
-          {logsText.later}
-        </Button>
+        {hasLater && (
+          <Button className="link small" onClick={() => extend(MORE)}>
+            {logsText.later}
+          </Button>
+        )}
       </div>
     </div>
   );
@@ -78,6 +80,8 @@ function scrollTo(row: HTMLLIElement | null): void {
   if (row && scroller) scroller.scrollTop = row.offsetTop - scroller.clientHeight / 3;
 }
 
+const NO_LINES: readonly LogLine[] = [];
+
 interface LoadedLines {
   readonly from: number;
   readonly to: number;
@@ -85,7 +89,7 @@ interface LoadedLines {
 
 function useLinesAround(logs: OpenedLogs, { file, line }: LinePlace) {
   const [shown, setShown] = useState<LoadedLines>({ from: line - AROUND, to: line + AROUND });
-  const [lines, setLines] = useState<readonly LogLine[]>([]);
+  const [loaded, setLoaded] = useState({ lines: NO_LINES, hasLater: false });
 
   // If the chosen line is outside the loaded range, load the lines around it instead.
   if (line < shown.from || line > shown.to) setShown({ from: line - AROUND, to: line + AROUND });
@@ -94,8 +98,10 @@ function useLinesAround(logs: OpenedLogs, { file, line }: LinePlace) {
   useEffect(() => {
     let isWanted = true;
     const read = async (): Promise<void> => {
-      const next = await logs.lines(file, from, to);
-      if (isWanted) setLines(next);
+      // One line more tells whether the file goes on.
+      const found = await logs.lines(file, from, to + 1);
+      const lines = found.filter((each) => each.line <= to);
+      if (isWanted) setLoaded({ lines, hasLater: lines.length < found.length });
     };
     void read();
     return () => {
@@ -105,5 +111,5 @@ function useLinesAround(logs: OpenedLogs, { file, line }: LinePlace) {
 
   const extend = (by: number): void =>
     setShown(by < 0 ? { from: from + by, to } : { from, to: to + by });
-  return { lines, extend };
+  return { ...loaded, extend };
 }
