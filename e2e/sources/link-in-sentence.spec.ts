@@ -24,6 +24,7 @@ test("each kind of link opens", async ({ page, raftglass, exporter }) => {
     [SERVED, ").", leader],
     [`?exporter=${exporter.address}`, ",", leader],
     [`#run=${RUN}`, ")", playground],
+    [`${SERVED}&view=diagram`, ".", page.locator("#sequence")],
     ["#lesson=election/votes", ">", lesson],
     ["?lecture=election/votes", "]", lesson],
     ["#exercise=two-leaders", ".", page.getByRole("region", { name: exerciseText.label })],

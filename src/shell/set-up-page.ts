@@ -7,7 +7,6 @@ import {
   readMetaTag,
 } from "../app/browser/index.ts";
 import { followSideBySide } from "./side-by-side-apps.ts";
-import { endSearchWithSource } from "../app/sequence/index.ts";
 import { followReplayLinks } from "../app/slow-motion/index.ts";
 import { hostAndPort } from "../app/sources/index.ts";
 import { type AppState, watchedUrl } from "../app/store/index.ts";
@@ -31,8 +30,6 @@ export function setUpPage(app: RunningApp): void {
   // The comparison of exporters that the address asks for is in the Protocol tab.
   if (compare !== undefined) actions.setTab("protocol");
   followOperatorView(app);
-  // A frame's search is a setting of the page around it, whatever that loads.
-  if (!isEmbedded) endSearchWithSource(store);
   followReplayLinks(app);
   if (line !== undefined) actions.setTab("logs");
 

@@ -28,6 +28,7 @@ import {
   writeStored,
 } from "../app/browser/index.ts";
 import { watchAccess } from "../app/access/watch-access.ts";
+import { endSearchWithSource, rereadSequenceSettings } from "../app/sequence/index.ts";
 import { publishProbe } from "./probe.ts";
 import { ScreenNavigator } from "./screens.ts";
 import { setUpPage } from "./set-up-page.ts";
@@ -47,6 +48,8 @@ function completeAddress(savedPlace: string | undefined): void {
 /** Creates the store, and opens the source that the page was asked to show. */
 export async function startApp(): Promise<RunningApp> {
   dropPunctuation();
+  rereadSequenceSettings();
+
   const savedPlace = readMetaTag("raftglass-classroom");
   if (savedPlace === undefined) await meetServer(takeLinkToken(), tokenStorage());
 
@@ -119,5 +122,7 @@ export async function startApp(): Promise<RunningApp> {
   watchAccess(app, needsLink);
   publishProbe(app);
   setUpPage(app);
+  // A frame's search is a setting of the page around it, whatever that loads.
+  if (!address.isEmbedded) endSearchWithSource(app.store);
   return app;
 }

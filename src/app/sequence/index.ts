@@ -1,3 +1,8 @@
 export { type SequenceFormat, sequenceSaver } from "./sequence-saver.ts";
 export { ViewSwitch } from "./ViewSwitch.tsx";
-export { endSearchWithSource, setViewMode, useSequenceSettings } from "./sequence-settings.ts";
+export {
+  endSearchWithSource,
+  rereadSequenceSettings,
+  setViewMode,
+  useSequenceSettings,
+} from "./sequence-settings.ts";

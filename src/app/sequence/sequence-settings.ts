@@ -49,6 +49,11 @@ function initialSettings(): SequenceSettings {
 
 export const sequenceSettings = createStore<SequenceSettings>()(initialSettings);
 
+/** Reads the settings anew, for an address that was corrected after this module had loaded. */
+export function rereadSequenceSettings(): void {
+  sequenceSettings.setState(initialSettings());
+}
+
 export function useSequenceSettings<T>(selector: (settings: SequenceSettings) => T): T {
   return useStore(sequenceSettings, selector);
 }
