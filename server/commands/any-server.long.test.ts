@@ -34,7 +34,7 @@ it.each(REFUSALS)("status, doctor and relay drop a query that gets %s", async (r
     runCommand(["status", address]),
     runCommand(["doctor", address, "--wait", "2"]),
   ]);
-  expect(status).toMatchObject({ code: 0, out: expect.stringContaining("node-a") as string });
+  expect(status).toMatchObject({ code: 3, out: expect.stringContaining("node-a") as string });
   expect(doctor.out).toMatch(/Raftglass can show it\.$/);
   await expect.poll(() => viewer.texts.join("")).toContain("node-a");
 });

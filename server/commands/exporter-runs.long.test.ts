@@ -21,7 +21,11 @@ it.each([
   ["pfsd-deposed", undefined, /08:17:55\S+ host-5, the leader, was deposed: host-1 answered/],
   ["hashicorp-late-vote", undefined, /n3 won in term 4, with the votes of n1\./],
   ["removed-leader", undefined, /node-1 left the cluster while it was leader/],
-  ["three-crashes", undefined, /^Healthy(?!.*Check next).* Earlier: 1\. node-1, then the leader/],
+  [
+    "three-crashes",
+    undefined,
+    /^node-5 has led.* no member as down.* Earlier: 1\. node-1, then the leader/,
+  ],
   ["three-crashes", undefined, /unreachable from node-2 from 12:09:29 to 12:09:33\. /],
   ["pfsd-snapshot", undefined, /Leaders: host-1, term 1: .* host-2, term 3: .* last message$/],
   ["pfsd-five-host-1", "13:44:35", /The connection was lost after the last message/],

@@ -227,9 +227,9 @@ describe("a recording without problems has those that its roles show", () => {
   ];
 
   it.each<[string, readonly Report[], string]>([
-    ["healthy", [], ""],
+    ["unknown", [], ""],
     [
-      "healthy",
+      "unknown",
       [
         ["b", "inactive"],
         ["b", "follower"],

@@ -18,7 +18,8 @@ const RUNS = readdirSync(new URL("../../tests/fixtures/exporter-runs", import.me
 function answerTo(name: string, until?: string) {
   const recording = new RecordingHistory();
   for (const entry of readRecording(readRun(name, until).text)) recording.add(entry);
-  return answerOf(reportOfRecording(recording));
+  const report = reportOfRecording(recording);
+  return { ...answerOf(report), state: report.situation.state };
 }
 
 const kindsOf = (problems: readonly { kind: string }[]) =>
@@ -29,12 +30,12 @@ it.each(RUNS)("page and status agree at the last message of %s", (name) => {
   const last = entries.findLast(({ type }) => type === "f")?.at ?? 0;
   const until = new Date(Math.ceil(start + last)).toISOString().slice(11, 23);
   const { store, live } = watchRun(name, until);
-  const { status, problems } = answerTo(name, until);
+  const { state: assessed, problems } = answerTo(name, until);
   const state = store.getState();
   const now = live.liveTime();
 
   expect([describeHealth(state, now).state, kindsOf(listedProblems(state, now))]).toEqual([
-    status.state,
+    assessed,
     kindsOf(problems.filter((problem) => problem.until === undefined)),
   ]);
 });
@@ -47,7 +48,7 @@ it.each([
   "pfsd-without-replies",
   "pfsd-specification-only",
 ])("%s never has a problem", (name) => {
-  expect(answerTo(name)).toMatchObject({ status: { state: "healthy" }, problems: [] });
+  expect(answerTo(name)).toMatchObject({ state: "healthy", problems: [] });
 });
 
 it.each([

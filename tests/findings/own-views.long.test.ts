@@ -17,8 +17,8 @@ describe("real libraries", () => {
   it.each([
     ["cut-called-healed", 4, undefined, "py-1 and py-4 are cut off"],
     ["dead-counted-up", 4, undefined, "life-1 leads, but writes fail"],
-    ["follower-vouches", 0, "life-1", "A follower can't tell"],
-    ["former-leader-accused", 0, "py-2", "py-5 has led"],
+    ["follower-vouches", 3, "life-1", "Nothing shows that a majority answers it"],
+    ["former-leader-accused", 3, "py-2", "py-5 has led"],
     ["silent-majority", 4, "py-1", "py-1 leads, but writes fail"],
     ["view-taken-for-cluster", 4, "py-1", "may be cut off itself"],
   ])("%s exits with %i, seen from %s", (name, code, view, words) => {
@@ -40,14 +40,15 @@ describe("real libraries", () => {
 it.each([
   ["answer-taken-for-request", 4],
   ["one-report-ends-view", 4],
-  ["idle-after-writes", 0],
-  ["request-taken-for-answer", 0],
-  ["request-taken-for-reply", 0],
+  ["idle-after-writes", 3],
+  ["request-taken-for-answer", 3],
+  ["request-taken-for-reply", 3],
   ["sparse-calls-invent-silence", 0],
-  ["unanswered-heartbeats", 0],
+  ["unanswered-heartbeats", 3],
 ])("the written stream %s exits with %i", (name, code) => {
   const verdict = verdictOn(name);
   expect([verdict.code, verdict.answer.problems.length > 0]).toEqual([code, code === 4]);
+  expect(verdict.isCalm).toBe(code !== 4);
 });
 
 /** The verdicts on a, which leads b and c. `round` gives each second's events, as “a>b kind”. */
@@ -81,8 +82,9 @@ describe("mocks", () => {
     ["replies", [...BEATS, "b>a ack", "c>a ack"], "a"],
     ["a central exporter", BEATS, "b"],
   ])("are taken at their word: %s", (_, events, current) => {
-    for (const { sentence } of watch(30, () => events, current)) {
-      expect(sentence).toMatch(/^Healthy: .* 3 of 3 voters up/);
+    for (const { report, code } of watch(30, () => events, current)) {
+      expect(report.situation).toMatchObject({ state: "healthy", confirmed: 3 });
+      expect(code).toBe(events.includes("b>a ack") ? 0 : 3);
     }
   });
 

@@ -98,7 +98,9 @@ it("shrinks a failure to a few lines, on which status shows it", async () => {
   const { violations } = tryLaw(law, run, 1);
   const [told] = writeSmallest({ law, run, seed: 1, violations }, folder);
   expect(told).toMatch(/Shrunk from 403 lines to \d:/);
-  expect((await runCommand(["status", join(folder, "original.ndjson")])).code).toBe(0);
+  expect((await runCommand(["status", join(folder, "original.ndjson")])).out).toContain(
+    "no member as down",
+  );
   expect((await runCommand(["status", join(folder, "changed.ndjson")])).code).toBe(4);
 });
 

@@ -4,6 +4,7 @@ import { folderOf } from "../../../support/server/temporary.ts";
 import { CHOICES, type Habits, drawHabits } from "./habits.ts";
 import { recordOf } from "./host-record.ts";
 import { madeFalse } from "./laws.ts";
+import { showsMajority } from "./majority.ts";
 import { type Claims, type Mark, markClaims } from "./marks.ts";
 import { scoreReigns } from "./score.ts";
 import { simulatedViews } from "./simulated-views.ts";
@@ -12,9 +13,12 @@ import { type Watch, fromStart, watchesOf } from "./watches.ts";
 
 const REAL = readViewRun("tests/verification/faults/views/runs/pysyncobj-five");
 const SIMULATED = simulatedViews(1, { quirk: "none" });
-const HEALTHY: Claims = {
-  code: 0,
-  state: "healthy",
+/** Calm, and without the word that a majority answers. */
+const CALM: Claims = {
+  code: 3,
+  isCalm: true,
+  end: 0,
+  state: "unknown",
   leaders: ["py-1"],
   view: undefined,
   confirmed: 0,
@@ -33,14 +37,28 @@ it.each<[string, string, number, Partial<Claims>, Mark]>([
   ["a frozen follower", "py-1", 57, { view: "py-1" }, "missed"],
   ["voters that are not heard", "py-4", 57, { view: "py-4", confirmed: 5 }, "overcounted"],
   ["another leader", "py-4", 12, {}, "wrongLeader"],
-  ["an alarm", "py-3", 12, { code: 4, leaders: ["py-3"] }, "falseAlarms"],
-  ["churn without changes", "py-3", 12, { code: 4, leaders: ["py-3"], churn: 3 }, "falseAlarms"],
+  ["an alarm", "py-3", 12, { code: 4, isCalm: false, leaders: ["py-3"] }, "falseAlarms"],
+  [
+    "churn without changes",
+    "py-3",
+    12,
+    { code: 4, isCalm: false, leaders: ["py-3"], churn: 3 },
+    "falseAlarms",
+  ],
   ["a count of those that still answer", "py-1", 57, { view: "py-1", confirmed: 4 }, "missed"],
-  ["a doubt", "py-3", 12, { code: 3, leaders: ["py-3"] }, "unconfirmed"],
-  ["a cut-off host", "py-2", 150, { code: 3, state: "no-leader", leaders: [] }, "falseOutage"],
+  ["a doubt", "py-3", 12, { isCalm: false, leaders: ["py-3"] }, "unconfirmed"],
+  ["a 3 in spite of a majority's replies", "py-3", 12, { leaders: ["py-3"] }, "unconfirmed"],
+  ["a 0 at a follower", "py-4", 12, { code: 0, end: 12_000, leaders: ["py-3"] }, "unproven"],
+  [
+    "a cut-off host",
+    "py-2",
+    150,
+    { isCalm: false, state: "no-leader", leaders: [] },
+    "falseOutage",
+  ],
 ])("marks %s", (_, host, at, claims, mark) => {
   const second = REAL.seconds[at]!;
-  expect(markClaims({ ...HEALTHY, ...claims }, watchAt(REAL, host), second)).toEqual([
+  expect(markClaims({ ...CALM, ...claims }, watchAt(REAL, host), second)).toEqual([
     second.kind,
     mark,
   ]);
@@ -50,7 +68,11 @@ it("finds no fault with the truth", () => {
   for (const watch of [REAL, SIMULATED].flatMap((run) => watchesOf(run))) {
     for (const second of watch.seconds) {
       const isSound = second.kind === "sound";
-      const verdict = isSound ? HEALTHY : { ...HEALTHY, code: 4, state: "degraded" as const };
+      const end = second.at * 1_000 - watch.from;
+      const calm = showsMajority(watch, second) ? { ...CALM, code: 0, end } : CALM;
+      const verdict = isSound
+        ? calm
+        : { ...CALM, code: 4, isCalm: false, state: "degraded" as const };
       const claims = { ...verdict, leaders: second.claimToLead, confirmed: second.takePart.length };
       expect(markClaims(claims, watch, second)).toEqual(isSound ? ["sound"] : ["faulty", "caught"]);
     }
@@ -67,7 +89,7 @@ it.each<[Partial<Habits>, Mark]>([
     ({ kind, fault }) => kind === "faulty" && fault?.endsWith("follower"),
   )!;
   const leader = second.leader!;
-  const claims = { ...HEALTHY, leaders: [leader], view: leader };
+  const claims = { ...CALM, leaders: [leader], view: leader };
   expect(markClaims(claims, watchAt(run, leader), second)).toEqual(["faulty", mark]);
 });
 
@@ -82,7 +104,7 @@ it.each<[Partial<Habits>, number, readonly Mark[]]>([
   [{ events: "both", sample: "all" }, 2, ["missed"]],
 ])("with %o, a calm count of %i voters is %j", (habits, confirmed, marks) => {
   const run = TAKEN_OVER.withHabits!({ ...TAKEN_OVER.habits!, ...habits });
-  const claims = { ...HEALTHY, leaders: ["n1"], view: "n1", confirmed };
+  const claims = { ...CALM, leaders: ["n1"], view: "n1", confirmed };
   expect(markClaims(claims, watchAt(run, "n1"), run.seconds[92]!)).toEqual(["faulty", ...marks]);
 });
 
@@ -93,7 +115,7 @@ it("accepts no calm count once a member has answered and stopped", () => {
     ({ kind, fault }) => kind === "faulty" && fault?.endsWith("follower"),
   )!;
   const leader = second.leader!;
-  const claims = { ...HEALTHY, leaders: [leader], view: leader, confirmed: 2 };
+  const claims = { ...CALM, leaders: [leader], view: leader, confirmed: 2 };
   expect(markClaims(claims, watchAt(run, leader), second)).toEqual(["faulty", "missed"]);
 });
 
@@ -105,7 +127,7 @@ it.each<[number, number, readonly Mark[]]>([
 ])("holds a churn of %i, watched from %i, against three true changes", (churn, from, marks) => {
   const reigns = [0, 3, 6, 9, 20].map((at) => ({ name: "py-3", from: at, until: at + 2 }));
   const watch = { ...watchAt({ ...REAL, reigns }, "py-3"), from };
-  const claims = { ...HEALTHY, code: 4, leaders: ["py-3"], churn };
+  const claims = { ...CALM, code: 4, isCalm: false, leaders: ["py-3"], churn };
   expect(markClaims(claims, watch, REAL.seconds[12]!)).toEqual(["sound", ...marks]);
 });
 
