@@ -180,6 +180,37 @@ describe("rows", () => {
 });
 
 describe("the band", () => {
+  it.each([1, 20, 22])("names term %i for a leader of term 20 that has it after a gap", (term) => {
+    const fixture = createTimelineFixture();
+    const greet = (at: number, raft: { term: number }): void => {
+      const nodes = ["a", "b", "c"].map((uuid) => ({
+        uuid,
+        commonName: uuid,
+        state: uuid === "a" ? "leader" : "follower",
+        raft,
+      }));
+      fixture.receive({ at, message: { type: "state", nodes } });
+    };
+
+    greet(0, { term: 20 });
+    fixture.receive({ at: 20_000, connection: "lost" });
+    fixture.receive({ at: 30_000, connection: "open" });
+    greet(30_000, { term });
+    // A vote makes the history judge this instant, and the next change makes it do so again.
+    const vote = {
+      type: "event",
+      source: "c",
+      target: "a",
+      details: "request-vote-reply",
+    } as const;
+    fixture.receive({ at: 30_000, message: vote });
+    becomes(fixture, 30_000, "c", "candidate");
+    becomes(fixture, 60_000, "b", "follower");
+
+    const leaders = composed(fixture, 60_000).bars.filter(({ type }) => type === "leader");
+    expect(leaders.map(({ texts }) => texts[0])).toEqual(["a · term 20", `a · term ${term}`]);
+  });
+
   it("tells two leaders, none, no majority and no connection", () => {
     const fixture = createTimelineFixture();
     states(fixture, 0, { a: "leader", b: "follower", c: "follower" });

@@ -150,11 +150,22 @@ export class NodeTracks {
     if (sole === undefined) {
       this.leadership.add(at, LEADERS.none, undefined);
     } else if (second === undefined) {
-      this.leadership.add(at, LEADERS.one, sole);
+      this.leadership.add(at, LEADERS.one, sole, this.#leadsInOtherTerm(sole, at));
     } else {
       this.leadership.add(at, LEADERS.several, undefined);
     }
     this.version += 1;
+  }
+
+  /**
+   * Whether a leader has another term than when the segment before began, as after a gap in which it
+   * was elected again or the cluster restarted.
+   */
+  #leadsInOtherTerm(uuid: string, at: Instant): boolean {
+    const track = this.nodes.get(uuid)?.track;
+    const began = this.leadership.beginOf(this.leadership.lastBefore(at, 0));
+    const [before, now] = [began, at].map((each) => track?.factOf(track.indexAt(each)));
+    return before !== undefined && now !== undefined && before !== now;
   }
 
   /**

@@ -48,11 +48,14 @@ export class Track<Fact> {
     return this.#sums.union(this.#head + from, this.#head + to + 1);
   }
 
-  /** Begins a segment; an earlier one at the same instant is replaced. */
-  add(at: number, code: number, fact: Fact): void {
+  /**
+   * Begins a segment; an earlier one at the same instant is replaced. One that equals the last
+   * only continues it, unless `isNew`.
+   */
+  add(at: number, code: number, fact: Fact, isNew = false): void {
     if (this.length > 0 && this.beginOf(this.length - 1) >= at) this.#drop();
     const last = this.length - 1;
-    if (this.codeOf(last) === code && this.factOf(last) === fact) return;
+    if (!isNew && this.codeOf(last) === code && this.factOf(last) === fact) return;
     this.#begins.push(at);
     this.#codes.push(code);
     this.#facts.push(fact);
