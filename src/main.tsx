@@ -1,7 +1,7 @@
 /** The page's entry point. README.md in this folder follows a message from socket to screen. */
 import { StrictMode } from "react";
 import { createRoot } from "react-dom/client";
-import { reportFailure } from "./app/browser/index.ts";
+import { mergeDoubleClicks, reportFailure } from "./app/browser/index.ts";
 import { App } from "./shell/App.tsx";
 import { PageBoundary, PageFailure } from "./shell/PageBoundary.tsx";
 import { startApp } from "./shell/start-app.ts";
@@ -9,6 +9,7 @@ import { surviveTranslation } from "./shell/survive-translation.ts";
 
 const element = document.querySelector("#app") ?? document.body;
 surviveTranslation(element);
+mergeDoubleClicks();
 const root = createRoot(element);
 
 async function start(): Promise<void> {

@@ -22,3 +22,4 @@ export { readMetaTag } from "../sources/meta-tag.ts";
 export { describeFailure, reportFailure } from "./failure.ts";
 export { keepScreenAwake } from "./wake-lock.ts";
 export { onCanvasReset } from "./canvas-reset.ts";
+export { STEPPER, isExtraClick, isRepeatedClick, mergeDoubleClicks } from "./double-click.ts";

@@ -83,10 +83,7 @@ export function ActionButtons({ path }: { path: string }) {
         title={can(action) ? `${hint} (${shortcut})` : obstacleTo(action)}
         aria-label={object && `${verb} ${object}`}
         aria-disabled={!can(action)}
-        onClick={({ detail }) => {
-          // The first half of a double click may have put another button under the pointer.
-          if (detail < 2 || action === "write") press(action);
-        }}
+        onClick={() => press(action)}
       >
         <span>
           {verb} <span className="demo-object">{object}</span>

@@ -39,6 +39,7 @@ export const demoText = {
     retry: (write: string) => `Retry ${write}`,
   },
   theLeader: "the leader",
+  notLive: "Go back to live to act on the cluster.",
   unreachable: "The demo doesn't answer. Is it still running?",
   watch: (port: number) => `Watch port ${port}`,
   taken: (address: string) =>

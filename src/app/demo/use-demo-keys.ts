@@ -1,7 +1,8 @@
 /** The demo's keyboard shortcuts: one for each action, and Escape to clear the selection. */
 import type { DemoAction } from "../../core/stream/protocol/index.ts";
 import { DEMO_KEYS } from "../keys/keys.ts";
-import { TEXT_FIELDS, useActions, useKeyDown, useKeys } from "../ui/page/index.ts";
+import { TEXT_FIELDS, useActions, useKeyDown, useKeys, usePage } from "../ui/page/index.ts";
+import { demoText } from "./demo.text.ts";
 
 /** The bar of buttons while it acts on a selected member or link, and the table of requests. */
 const DESELECTING_CONTROLS = ".demo-actions.is-aimed, .request-table";
@@ -28,13 +29,22 @@ function useEscapeToDeselect(): void {
 
 /**
  * Calls `press` for an action's key, wherever the focus is, except in a text field. `useKeys` also
- * ignores all keys while a menu or a dialog is open.
+ * ignores all keys while a menu or a dialog is open. The actions change the live cluster, so their
+ * keys work only while that is in view.
  */
 export function useDemoKeys(press: (action: DemoAction) => void): void {
+  const { store } = usePage();
   useEscapeToDeselect();
   useKeys(DEMO_KEYS, isInScope, (action) => {
-    if (action === undefined) return false;
-    press(action);
+    const { slowMotion, time, showNotice } = store.getState();
+    if (action === undefined || slowMotion !== undefined) return false;
+
+    if (time === undefined) {
+      press(action);
+    } else {
+      showNotice(demoText.notLive);
+    }
+
     return true;
   });
 }

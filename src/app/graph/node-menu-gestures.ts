@@ -41,7 +41,8 @@ export function listenToNodeMenu(
   let hasOpened = false;
   const openFor = (selected: string | undefined): void => {
     const at = selected === undefined ? undefined : placeOf(selected);
-    if (at === undefined) return;
+    // The menu acts on the simulation, which slow motion hides.
+    if (at === undefined || store.getState().slowMotion !== undefined) return;
     store.getState().select(selected);
     hasOpened = true;
     open(at);

@@ -116,7 +116,8 @@ function keyActions(
     follow: () => sequence.follow(),
     seek() {
       const { selected } = sequence.viewState.getState();
-      if (selected !== undefined) actions.seek(selected.at);
+      // Slow motion hides the playhead.
+      if (selected !== undefined && !store.getState().slowMotion) actions.seek(selected.at);
     },
     deselect() {
       if (sequence.viewState.getState().selected === undefined) actions.select(undefined);

@@ -1,5 +1,6 @@
 /** The controls of slow motion, in the time bar's place. It also plays the steps. */
 import { useEffect } from "react";
+import { STEPPER } from "../browser/index.ts";
 import { SLOW_MOTION_KEYS } from "../keys/keys.ts";
 import { Button, Icon, IconButton } from "../ui/controls/index.ts";
 import { usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
@@ -51,6 +52,7 @@ export function StepDock() {
       <StepStrip {...slowMotion} />
       <IconButton
         icon="previous"
+        {...STEPPER}
         label={text.previous}
         aria-disabled={step === 0}
         onClick={() => move(-1)}
@@ -66,6 +68,7 @@ export function StepDock() {
       </Button>
       <IconButton
         icon="next"
+        {...STEPPER}
         label={text.next}
         aria-disabled={step === last}
         onClick={() => move(1)}

@@ -1,5 +1,6 @@
 /** The timeline of the open source: who led, and each node's role, over time. A click seeks. */
 import { useMemo } from "react";
+import { STEPPER } from "../browser/index.ts";
 import { duration } from "../../core/base/index.ts";
 import type { TimelineStage } from "./canvas/index.ts";
 import { shortcutOf } from "../keys/key-table.ts";
@@ -101,6 +102,7 @@ function ZoomButtons({ stage }: { stage: TimelineStage }) {
           icon={icon}
           label={timelineText[action]}
           keys={shortcutOf(TIMELINE_KEYS, action)}
+          {...STEPPER}
           onClick={() => stage.run({ type: "zoom", factor })}
         />
       ))}

@@ -20,19 +20,25 @@ export function TimeBar() {
   const [timeline, setTimeline] = useState<TimelineStage | undefined>(undefined);
   const controls = useTimeControls();
   const { setTimelineFolded } = useActions();
+  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
 
   // Only a live source starts folded, unless the viewer chose otherwise.
   const isFolded = useAppStore(
     (state) => state.isTimelineFolded ?? state.session?.name.type === "live",
   );
 
-  const focus = useCallback((target: HTMLElement) => {
-    if (["graph", "sequence", "groups"].includes(target.id)) return "picture";
-    // The demo's buttons are in the dock, but count as the picture: an arrow key on them must not
-    // seek into the past.
-    if (target.closest(".demo-actions") !== null) return "picture";
-    return bar.current?.contains(target) === true ? "controls" : undefined;
-  }, []);
+  const focus = useCallback(
+    (target: HTMLElement) => {
+      // Slow motion hides the playhead, so no key may move it.
+      if (isSlow) return undefined;
+      if (["graph", "sequence", "groups"].includes(target.id)) return "picture";
+      // The demo's buttons are in the dock, but count as the picture: an arrow key on them must not
+      // seek into the past.
+      if (target.closest(".demo-actions") !== null) return "picture";
+      return bar.current?.contains(target) === true ? "controls" : undefined;
+    },
+    [isSlow],
+  );
 
   useTimeKeys(focus, controls);
   useReceiveFocus();

@@ -1,5 +1,6 @@
 /** A modal dialog, built on the browser's `<dialog>` element. */
 import { type ReactNode, useId, useLayoutEffect, useRef } from "react";
+import { isRepeatedClick } from "../browser/index.ts";
 import { pageText } from "./page.text.ts";
 import { IconButton } from "./controls/index.ts";
 
@@ -34,7 +35,8 @@ export function Dialog(props: {
       aria-labelledby={title}
       onCancel={(event) => {
         event.preventDefault();
-        onClose();
+        // The second click of a double click that opened the dialog lands outside it.
+        if (!isRepeatedClick()) onClose();
       }}
       // A click outside the dialog closes it, in browsers that support `closedby`.
       closedby="any"

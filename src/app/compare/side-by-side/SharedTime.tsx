@@ -1,6 +1,7 @@
 /** The playback buttons, clock, keys and timeline that move both recordings together. */
 import { useCallback, useEffect, useMemo, useRef } from "react";
 import { useStore } from "zustand";
+import { STEPPER } from "../../browser/index.ts";
 import { displayText, requireValue } from "../../../core/base/index.ts";
 import { actionOf, shortcutOf } from "../../keys/key-table.ts";
 import { COMPARISON_KEYS, PLAYBACK_KEYS } from "../../keys/keys.ts";
@@ -158,7 +159,7 @@ export function StepButton(props: {
   const keys = shortcutOf([...COMPARISON_KEYS, ...PLAYBACK_KEYS], step);
   const title = `${sideBySideText[`${step}Hint`]} (${keys})`;
   return (
-    <Button aria-keyshortcuts={keys} title={title} onClick={onClick}>
+    <Button aria-keyshortcuts={keys} {...STEPPER} title={title} onClick={onClick}>
       {sideBySideText[step]}
     </Button>
   );

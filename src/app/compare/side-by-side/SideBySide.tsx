@@ -8,6 +8,7 @@ import {
   useMemo,
   useId,
 } from "react";
+import { STEPPER } from "../../browser/index.ts";
 import { requireValue } from "../../../core/base/index.ts";
 import { actionOf } from "../../keys/key-table.ts";
 import { PAGE_KEYS } from "../../keys/keys.ts";
@@ -183,7 +184,12 @@ function AlignmentControl({ pair }: { pair: RecordingPair }) {
       <p role="status">{alignmentText(alignment)}</p>
       <label htmlFor={field}>{sideBySideText.shift}</label>
       <span className="side-shift-field line">
-        <IconButton icon="minus" label={sideBySideText.earlier} onClick={nudge(-NUDGE_MS)} />
+        <IconButton
+          icon="minus"
+          {...STEPPER}
+          label={sideBySideText.earlier}
+          onClick={nudge(-NUDGE_MS)}
+        />
         <input
           id={field}
           className="field mono"
@@ -197,7 +203,12 @@ function AlignmentControl({ pair }: { pair: RecordingPair }) {
           onBlur={() => setDraft(undefined)}
         />
         <span>{sideBySideText.shiftUnit}</span>
-        <IconButton icon="plus" label={sideBySideText.later} onClick={nudge(NUDGE_MS)} />
+        <IconButton
+          icon="plus"
+          {...STEPPER}
+          label={sideBySideText.later}
+          onClick={nudge(NUDGE_MS)}
+        />
       </span>
       {by === "hand" && (
         <Button onClick={() => pair.shiftBy(undefined)}>{sideBySideText.alignAgain}</Button>

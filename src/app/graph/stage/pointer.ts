@@ -3,6 +3,7 @@
  * sequence and the timeline all use it. Positions are in units of the picture.
  */
 import { type Point, distance } from "../../../core/base/index.ts";
+import { isExtraClick } from "../../browser/index.ts";
 
 interface PointerPress {
   readonly isFinger: boolean;
@@ -75,7 +76,9 @@ export function listenToPointer(
     }
   });
 
-  on("pointerup", (event) => gesture.release(event.pointerId, pointOf(event)));
+  on("pointerup", (event) =>
+    gesture.release(event.pointerId, isExtraClick() ? undefined : pointOf(event)),
+  );
   on("pointercancel", (event) => gesture.release(event.pointerId, undefined));
   on("pointerleave", () => intents.hover(undefined));
   on("dblclick", (event) => {

@@ -35,7 +35,7 @@ function NodeTableRow({ row, rowIndex, columns, ...state }: NodeRowProps) {
       aria-rowindex={rowIndex}
       aria-current={isSelected ? "true" : undefined}
       className={`node-row${looks}${isOld ? " old" : ""}`}
-      onClick={() => actions.select(isSelected ? undefined : node.uuid)}
+      onClick={({ detail }) => detail < 2 && actions.select(isSelected ? undefined : node.uuid)}
       onKeyDown={walk}
     >
       {columns.map((name) => {

@@ -1,4 +1,5 @@
 /** The buttons that play and step. */
+import { STEPPER } from "../../browser/index.ts";
 import type { StepUnit } from "../../../core/history/playhead/index.ts";
 import { type KeyAction, shortcutOf } from "../../keys/key-table.ts";
 import { PLAYBACK_KEYS } from "../../keys/keys.ts";
@@ -44,6 +45,7 @@ export function TransportButtons(props: {
       <ToolButton
         icon={icon}
         label={label}
+        {...STEPPER}
         keys={shortcutOf(PLAYBACK_KEYS, action)}
         // Uses `aria-disabled`, so that the button keeps the focus on reaching the newest instant.
         aria-disabled={isDisabled}

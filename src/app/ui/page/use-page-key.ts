@@ -11,7 +11,7 @@ export function usePageKey(action: KeyAction<typeof PAGE_KEYS>, run: (() => void
     if (run === undefined || actionOf(PAGE_KEYS, event) !== action) return;
     if (hasModifier(event) || isTyping(event.target)) return;
     if (isDialogOrMenuOpen()) return;
-    run();
+    if (!event.repeat) run();
     event.preventDefault();
     event.stopPropagation();
   });

@@ -66,7 +66,7 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
       } else {
         return false;
       }
-    } else if (!canAct || state === undefined) {
+    } else if (!canAct || projector.isBlank || state === undefined) {
       return false;
     } else if (name === "more") {
       toggleSide("more");
@@ -81,7 +81,8 @@ export function usePlaygroundKeys(projector: ProjectorView, canAct: boolean) {
     } else if (name === "inspectMessage") {
       inspectMessage(store.getState());
     } else if (name !== "choose") {
-      makeMove(store.getState(), name);
+      // A key that is held down would crash and restart a server in turn.
+      if (!event.repeat) makeMove(store.getState(), name);
     } else if (target.matches(SCROLLED)) {
       return false;
     } else {

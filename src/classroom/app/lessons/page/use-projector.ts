@@ -13,6 +13,7 @@ export function useProjector() {
 
   return {
     isOn,
+    isBlank: isOn && isBlank,
     className: isOn ? `projected${isBlank ? " blank" : ""}` : "",
     toggle: () => {
       toggleProjector();

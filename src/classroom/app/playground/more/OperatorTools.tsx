@@ -53,16 +53,15 @@ export function OperatorTools() {
 
 /**
  * Lets a presenter's clicker (Page Up and Page Down) move through a lecture in the operator's view.
- * The arrow keys are left to the graph and the timeline.
+ * The arrow keys are left to the graph and the timeline. Slow motion takes the clicker for itself.
  */
 function useClicker(): void {
   const { goOn, goBack } = captionControls(usePage());
   const isLed = placeInLecture(useAppStore(({ lesson }) => lesson)).number > 0;
   const isFinished = useAppStore((state) => finishedStep(state) !== undefined);
-  useStepKeys(LESSON_KEYS, isLed ? { goOn, goBack } : isFinished ? { goBack } : {}, [
-    "PageDown",
-    "PageUp",
-  ]);
+  const isSlow = useAppStore((state) => state.slowMotion !== undefined);
+  const steps = isLed ? { goOn, goBack } : isFinished ? { goBack } : {};
+  useStepKeys(LESSON_KEYS, isSlow ? {} : steps, ["PageDown", "PageUp"]);
 }
 
 function leave(actions: Actions, side?: SideColumn): void {

@@ -1,5 +1,6 @@
 /** The pointer in the ring: a click selects a link, and a stroke across the cluster splits it. */
 import { type MouseEvent, type PointerEvent, useRef, useState } from "react";
+import { isRepeatedClick } from "../../../../app/browser/index.ts";
 import { type Point, distance } from "../../../../core/base/index.ts";
 import { hasSelection } from "../../../../app/store/index.ts";
 import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
@@ -51,6 +52,8 @@ export function useCutting(state: SimulationState, layout: RingLayout) {
     const ways = line ? linksAcross(state, layout, line) : [wayUnder(event) ?? []].flat();
     if (ways !== undefined) {
       const way = ways.find((each) => isOffered(toggleOf(state, each).type));
+      // The second click of a double click would deselect the link again.
+      if (line === undefined && isRepeatedClick()) return;
       actions.clickBesideNodes(way && { ends: [way.from.uuid, way.to.uuid], isOneWay: !way.both });
       return;
     }
