@@ -6,7 +6,10 @@ import { promisify } from "node:util";
 import type { Download, Page } from "@playwright/test";
 import { changeSource } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
-import { FIVE, UUIDS, event, nodechange, state } from "../support/wire.ts";
+import { FIVE, UUIDS, event, nodechange, state, takeover } from "../support/wire.ts";
+import { countSaved } from "../support/saved-sessions.ts";
+import { closeShare, share } from "../support/saving.ts";
+import { startText } from "../../src/app/start/start.text.ts";
 import { captureText } from "../../src/app/capture/capture.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { later } from "../support/page-clock.ts";
@@ -167,4 +170,85 @@ test("to a file of the viewer's it is written as it comes, and a crash loses lit
   await expect(page.getByText("Saved 2 frames")).toBeVisible();
   const { lines } = linesOf(await read());
   expect(lines.map(([, kind]) => kind)).toEqual(["k", "f", "f"]);
+});
+
+test.describe("a recording that is started in Share…", () => {
+  const { end } = captureText;
+  const dialogOf = (page: Page) => page.getByRole("dialog", { name: end.title });
+
+  async function savedText(page: Page, press: () => Promise<void>): Promise<string> {
+    const coming = page.waitForEvent("download");
+    await press();
+    return readFile(await (await coming).path(), "utf8");
+  }
+
+  const savedBy = (page: Page, name: string): Promise<string> =>
+    savedText(page, () => dialogOf(page).getByRole("button", { name }).click());
+
+  test.beforeEach(async ({ page, raftglass, exporter }) => {
+    await withoutPicker(page);
+    await raftglass.show(exporter.address);
+    const panel = await share(page);
+    await panel.getByRole("button", { name: captureText.record, exact: true }).click();
+    await expect(panel.getByRole("button", { name: STOP })).toBeVisible();
+    await closeShare(page);
+    exporter.send(...takeover());
+    await expect(raftglass.health).toContainText("node-2 leads");
+  });
+
+  test("goes on behind the playground", async ({ page, raftglass, exporter }) => {
+    await changeSource(page);
+    await page.getByRole("button", { name: startText.change.playground }).click();
+    await expect(page.locator(".playground-dock")).toBeVisible();
+    exporter.send(nodechange("update", { uuid: UUIDS[4] ?? "", commonName: "meanwhile" }));
+    await page.goBack();
+    await raftglass.tab(pageText.panels.titles.nodes);
+    await expect(raftglass.row("meanwhile")).toBeVisible();
+
+    const text = await readFile(await (await stopped(page)).path(), "utf8");
+    expect(framesOf(linesOf(text))).toHaveLength(4);
+    await expect(dialogOf(page)).toBeHidden();
+  });
+
+  test("ends with a word when the source is closed", async ({ page }) => {
+    await changeSource(page);
+    const text = await savedText(page, () =>
+      page.getByRole("button", { name: "Disconnect" }).click(),
+    );
+    await expect(dialogOf(page)).toContainText(end.sourceClosed);
+    expect(framesOf(linesOf(text))).toEqual(takeover());
+    expect(await savedBy(page, end.again)).toBe(text);
+  });
+
+  test("ends with a word when the exporter ends its stream", async ({ page, exporter }) => {
+    const text = await savedText(page, async () => exporter.dismiss(1000, "done"));
+    await expect(dialogOf(page)).toContainText(end.streamEnded);
+    expect(await savedBy(page, end.again)).toBe(text);
+  });
+
+  test("asks before a reload, and can be got back after it", async ({
+    page,
+    context,
+    exporter,
+  }) => {
+    exporter.send(later(3_000));
+    await expect.poll(() => countSaved(page, "chunks")).toBeGreaterThan(0);
+
+    const asked: string[] = [];
+    context.removeAllListeners("dialog");
+    page.on("dialog", (dialog) => {
+      asked.push(dialog.type());
+      void dialog.accept();
+    });
+
+    await page.reload();
+    expect(asked).toEqual(["beforeunload"]);
+    await expect(dialogOf(page)).toContainText(end.pageLeft);
+    const frames = framesOf(linesOf(await savedBy(page, end.saveSession)));
+    expect(frames).toEqual(expect.arrayContaining([...takeover()]));
+
+    await page.reload();
+    await expect(page.getByRole("button", { name: captureText.record, exact: true })).toBeVisible();
+    await expect(dialogOf(page)).toBeHidden();
+  });
 });

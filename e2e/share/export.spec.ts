@@ -66,14 +66,15 @@ test("an image shows the cluster with title, time of day and source below", asyn
   expect(parsed.caption[1]).toMatch(/^node-\d leads$|^No leader/);
   expect(parsed.caption[2]).toMatch(/^\d+:\d\d.* · five-nodes-three-crashes\.ndjson$/);
 
-  await test.step("that of an outage shows the outage, not the time before it", async () => {
+  await test.step("that of an outage shows the election that ended it, not the time before it", async () => {
     await closeShare(page);
     await plain.tab("Incidents");
     await page.getByRole("button", { name: /^No leader for 8\.2 s/ }).click();
     await expect(plain.health).toContainText("node-1 leads");
     const svg = (await saved(page, "image", image.graphSvg)).bytes.toString();
     expect(svg).toContain("node-1 went down: no leader for 8.2 s");
-    expect(svg).toContain("<desc>No leader for 4.1 s");
+    expect(svg).toContain("<desc>node-3 leads");
+    expect(svg.match(/class="edge"/g), "three answers to its request").toHaveLength(3);
   });
 });
 
@@ -151,6 +152,7 @@ test("a file replays a time range from the disk, without a server, again and aga
   await expect(replay.names).toHaveCount(5);
   const clock = playhead(replay.page);
   const before = await clock.textContent();
+  await replay.page.getByRole("button", { name: timeText.play, exact: true }).click();
   await expect(clock).not.toHaveText(before ?? "");
   await expect(replay.health).toContainText("leads");
 });

@@ -191,6 +191,10 @@ test("images of the sequence and of slow motion name messages by their kinds", a
   };
 
   const { sequenceSvg, graphSvg } = shareText.image;
+  const election = await svgOf(page, graphSvg);
+  expect(election).toContain(">aye<");
+  expect(election).not.toContain("FAKE");
+
   await expectKindsOnly(sequenceSvg);
   const fold = sequenceOf(page).fold;
   await fold.uncheck();

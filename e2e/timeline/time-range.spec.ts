@@ -30,7 +30,7 @@ test("a link carries title and time range, and plays it again and again elsewher
   await expect(page.getByRole("button", { name: captureText.record, exact: true })).toBeVisible();
 
   // A while of it, so that it can be seen again.
-  exporter.send(...calm(), ...takeover(), later(2_000), ...takeover().slice(-1));
+  exporter.send(...calm(), ...takeover(), later(1_500), ...takeover().slice(-1));
   await expect(raftglass.health).toContainText("node-2 leads");
   const panel = await share(page);
   await panel.getByRole("textbox", { name: shareText.name }).fill("node-2 took <over> 🎉");
@@ -46,7 +46,9 @@ test("a link carries title and time range, and plays it again and again elsewher
   await another.tab(pageText.panels.titles.nodes);
   await expect(another.names).toHaveCount(5);
 
-  // It begins anew after its end.
+  // It opens at the takeover, and once it plays, it begins anew after its end.
+  await expect(another.health).toContainText("node-2 leads");
+  await another.page.getByRole("button", { name: timeText.play, exact: true }).click();
   const clock = new PageClock(another.page);
   await clock.stop();
 

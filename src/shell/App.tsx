@@ -14,6 +14,7 @@ import { useSequenceSettings } from "../app/sequence/index.ts";
 import { StartPage } from "../app/start/index.ts";
 import { lazyPart } from "../app/ui/lazy-part.tsx";
 import { LinkRequest } from "../app/access/LinkRequest.tsx";
+import { RecordingEndDialog } from "../app/capture/RecordingEndDialog.tsx";
 import { DropTarget } from "../app/files/DropTarget.tsx";
 import { OpeningNotice } from "../app/files/LoadingBar.tsx";
 
@@ -96,6 +97,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
       {isHelpOpen && <HelpDialog screen={helpScreen} onClose={() => setHelpOpen(false)} />}
       {isSharing && (screen === "lesson" || screen === "playground") && <ClassroomShare />}
       <LinkRequest />
+      <RecordingEndDialog />
       <DropTarget />
       <OpeningNotice />
       {panes !== undefined && <SideBySide panes={panes} />}

@@ -10,6 +10,7 @@ import { followSideBySide } from "./side-by-side-apps.ts";
 import { followReplayLinks } from "../app/slow-motion/index.ts";
 import { hostAndPort } from "../app/sources/index.ts";
 import { type AppState, watchedUrl } from "../app/store/index.ts";
+import { openSharedAtIncident } from "../app/share/open-at-incident.ts";
 import { embed } from "../app/embed/embed.ts";
 import { cacheForOffline, openLaunchedFiles } from "../app/offline/offline.ts";
 
@@ -30,11 +31,14 @@ export function setUpPage(app: RunningApp): void {
   // The comparison of exporters that the address asks for is in the Protocol tab.
   if (compare !== undefined) actions.setTab("protocol");
   followOperatorView(app);
-  followReplayLinks(app);
   if (line !== undefined) actions.setTab("logs");
 
   // A page that was saved as a file holds its recording in a script element.
   const saved = document.querySelector<HTMLScriptElement>('script[type="application/x-ndjson"]');
+  followReplayLinks(app, saved?.dataset["query"]);
+  // An embedded page may have no button to play with.
+  if (!isEmbedded) openSharedAtIncident(store);
+
   if (saved !== null) {
     void actions.openRecording(saved.dataset["title"] ?? "a recording", saved.text);
   }

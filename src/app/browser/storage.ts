@@ -41,6 +41,8 @@ const STORAGE = {
    */
   agreed: "sessionStorage",
   "agreed.beside": "sessionStorage",
+  /** The recording that was being written when the tab's previous page went. */
+  recording: "sessionStorage",
   /** When the viewer last started afresh in this tab, for each exporter. */
   afresh: "sessionStorage",
   /** What the tab's next page needs to go on with the live session. */

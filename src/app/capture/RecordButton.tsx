@@ -2,30 +2,33 @@
  * The button that records a live stream to a file. It is mounted for every source, because mounting
  * it also starts the page's `Capture`.
  */
-import { useEffect } from "react";
 import { useStore } from "zustand";
-import { displayText } from "../../core/base/index.ts";
 import type { LiveRecorder } from "./recorder.ts";
 import { captureText } from "./capture.text.ts";
 import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
 import { Button } from "../ui/controls/index.ts";
 import { useCapture } from "./LastSession.tsx";
 import { mayHoldBackFiles } from "./file-output.ts";
-import { HeldRecording } from "./HeldRecording.tsx";
-
-const FILE_NAME_LENGTH = 80;
+import { showRecordingEnd } from "./recording-end.ts";
 
 /** The Record button, or Stop while recording. If `mayStart` is false, Record is not offered. */
 export function RecordButton(props: { className?: string; mayStart?: boolean }) {
   const { className = "button quiet", mayStart = true } = props;
+  const { store } = usePage();
   const capture = useCapture();
   const isLive = useAppStore(({ session }) => session?.name.type === "live");
   const { recorder, lastRecording } = useStore(capture.state);
-  useResultNotice();
 
-  if (lastRecording?.heldBack !== undefined) {
-    const { name, heldBack } = lastRecording;
-    return <HeldRecording className={className} name={name} file={heldBack} />;
+  if (lastRecording?.mayBeHeldBack === true) {
+    return (
+      <Button
+        className={className}
+        title={captureText.heldHint}
+        onClick={() => showRecordingEnd(store, { type: "finished", recording: lastRecording })}
+      >
+        {captureText.held}
+      </Button>
+    );
   }
 
   if (recorder !== undefined) {
@@ -60,23 +63,4 @@ function StopText({ recorder }: { recorder: LiveRecorder }) {
     return captureText.stop(`${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`);
   });
   return <span className="record-time">{text}</span>;
-}
-
-/** Shows a notice when a recording has been saved. `Capture` reports failures itself. */
-function useResultNotice(): void {
-  const { store } = usePage();
-  const capture = useCapture();
-
-  useEffect(
-    () =>
-      capture.state.subscribe(({ lastRecording }, before) => {
-        if (lastRecording === undefined || lastRecording === before.lastRecording) return;
-        const { frames, bytes, name, heldBack } = lastRecording;
-        if (heldBack !== undefined) return;
-        store
-          .getState()
-          .showNotice(captureText.saved(frames, bytes, displayText(name, FILE_NAME_LENGTH)));
-      }),
-    [store, capture],
-  );
 }

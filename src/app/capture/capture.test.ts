@@ -72,7 +72,17 @@ function watched(
     return recording.value;
   };
 
-  return { environment, store, capture, output, record, read, say, stand };
+  return {
+    environment,
+    store,
+    capture,
+    output,
+    record,
+    read,
+    say,
+    stand,
+    close: () => tap?.onClose?.(),
+  };
 }
 
 describe("a recording of a live stream", () => {
@@ -104,7 +114,7 @@ describe("a recording of a live stream", () => {
       { at: 1_250, text: "open" },
     ]);
 
-    expect(capture.state.getState().lastRecording).toMatchObject({ frames: 2, failure: undefined });
+    expect(capture.state.getState().lastRecording).toMatchObject({ frames: 2, endedBy: undefined });
   });
 
   it("that begins without a connection says so", async () => {
@@ -128,21 +138,21 @@ describe("a recording of a live stream", () => {
     expect(read().markers).toEqual([{ at: 400, text: "here" }]);
   });
 
-  it.each(["the source is left", "the stream ends"])("is finished when %s", async (how) => {
-    const { store, output, capture, record, say, stand } = watched();
+  it.each(["the source is closed", "the stream ends"])("is finished when %s", async (how) => {
+    const { output, capture, record, say, stand, close } = watched();
     say(FIVE);
     await record();
 
     if (how === "the stream ends") {
       stand("ended");
     } else {
-      store.getState().clearSession();
+      close();
     }
 
     await expect.poll(() => output.isClosed).toBe(true);
     expect(capture.state.getState()).toMatchObject({
       recorder: undefined,
-      lastRecording: { frames: 0 },
+      lastRecording: { frames: 0, endedBy: expect.stringMatching(/source|stream/) as string },
     });
   });
 

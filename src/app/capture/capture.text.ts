@@ -1,6 +1,8 @@
 /** Texts of the Record button, and of the offer to reopen the last session. */
-import { type Duration, formatDuration } from "../../core/base/index.ts";
+import { type Duration, displayText, formatDuration } from "../../core/base/index.ts";
 import { formatBytes, formatCount } from "../store/format.text.ts";
+
+const fileName = (name: string): string => displayText(name, 80);
 
 export const captureText = {
   record: "Record",
@@ -9,7 +11,29 @@ export const captureText = {
   stop: (time: string) => `Stop · ${time}`,
   stopHint: "Stop recording and save the file",
   saved: (frames: number, bytes: number, name: string) =>
-    `Saved ${formatCount(frames, "frame")}, ${formatBytes(bytes)}: ${name}`,
+    `Saved ${formatCount(frames, "frame")}, ${formatBytes(bytes)}: ${fileName(name)}`,
+  held: "Recording…",
+  heldHint: "The page still has your last recording",
+  end: {
+    title: "The recording has ended",
+    sourceClosed: "You disconnected, or opened another source.",
+    streamEnded: "The exporter ended its stream.",
+    pageLeft: "The page was reloaded or closed while it was recording.",
+    onDisk: (name: string) => `What was recorded is in ${fileName(name)}.`,
+    mostOnDisk: (name: string) => `All but its last seconds are in ${fileName(name)}.`,
+    notWritten: "Its file was not written.",
+    inSession: "The session that this browser saved holds the same messages.",
+    noSession: "This browser has no saved session with its messages.",
+    saveSession: "Save the session",
+    checkDownloads: "Check your downloads",
+    sent: (name: string, frames: number, bytes: number) =>
+      `Your browser was given ${fileName(name)}: ${formatCount(frames, "frame")}, ${formatBytes(bytes)}.`,
+    heldBack:
+      "It may hold the file back, because this page came over plain http. If it asks, choose Keep. " +
+      "The page keeps its own copy until you delete it or close the page.",
+    again: "Save again",
+    drop: "Delete the page’s copy",
+  },
   notSaved:
     "The browser's storage is full or blocked, so new messages may be lost when you reload the " +
     "page. Use “Record” to save them to a file.",

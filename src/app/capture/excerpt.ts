@@ -56,9 +56,7 @@ export async function excerptOf(
   const liveTime = session.liveTime();
   const to = instant(Math.min(options.to, liveTime));
   const wanted = instant(Math.max(0, options.from));
-  const recentLines = name.type === "live" ? recent.all() : undefined;
-  const oldest =
-    recentLines !== undefined && recent.isTruncated ? (recentLines[0]?.at ?? liveTime) : 0;
+  const { from: oldest = 0, lines: recentLines } = name.type === "live" ? recent.reaching(to) : {};
   const pastObserver = new PastObserver<SourceStatus>(session.journal);
   const from = instant(Math.min(to, Math.max(wanted, oldest, pastObserver.from)));
   const past = pastObserver.at(from);

@@ -8,8 +8,8 @@ export interface RecordingOutput {
   /** Makes what was written survive a crash of the page. */
   commit(): Promise<void>;
   close(): Promise<void>;
-  /** After `close`, returns the file if the browser may have blocked its download. */
-  heldBack?(): Blob | undefined;
+  /** After `close`, returns the file if it was downloaded, which the browser may have blocked. */
+  copy?(): Blob;
 }
 
 /** The largest recording on disk, in bytes. It must stay playable: see `RECORDING_LIMITS`. */
@@ -21,10 +21,11 @@ const MEMORY_LIMIT = 256_000_000;
  */
 const READ_WITHIN_MS = 60_000;
 
-function memoryOutput(name: string, save: typeof download = download): RecordingOutput {
+const TYPE = "application/x-ndjson";
+
+function memoryOutput(name: string): RecordingOutput {
   // Collect the bytes as blobs, which browsers keep outside the limited JavaScript heap.
   const parts: Blob[] = [];
-  const whole = (): Blob => new Blob(parts, { type: "application/x-ndjson" });
 
   return {
     name,
@@ -36,10 +37,10 @@ function memoryOutput(name: string, save: typeof download = download): Recording
     },
     commit: () => Promise.resolve(),
     close() {
-      save(name, whole());
+      downloadRecording(name, parts);
       return Promise.resolve();
     },
-    heldBack: () => (mayHoldBackFiles() ? whole() : undefined),
+    copy: () => new Blob(parts, { type: TYPE }),
   };
 }
 
@@ -50,6 +51,10 @@ function memoryOutput(name: string, save: typeof download = download): Recording
  */
 export function mayHoldBackFiles(): boolean {
   return "isSecureContext" in globalThis && !globalThis.isSecureContext;
+}
+
+export function downloadRecording(name: string, parts: BlobPart[]): void {
+  download(name, new Blob(parts, { type: TYPE }));
 }
 
 export function download(name: string, file: Blob): void {
@@ -97,7 +102,7 @@ export async function chooseOutput(name: string): Promise<RecordingOutput | unde
   if (typeof pick !== "function") return memoryOutput(name);
 
   try {
-    const types = [{ description: "Recording", accept: { "application/x-ndjson": [".ndjson"] } }];
+    const types = [{ description: "Recording", accept: { [TYPE]: [".ndjson"] } }];
     return await fileOutput(await (pick as SavePicker)({ suggestedName: name, types }));
   } catch (error) {
     const isRefused = error instanceof DOMException && error.name === "AbortError";

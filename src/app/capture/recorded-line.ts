@@ -77,14 +77,23 @@ function base64(data: ArrayBuffer): string {
 const LETTERS = 4_000_000;
 const OVERHEAD = 40;
 const SHRINK_AFTER = 4_096;
+/** A time range is kept with this much before and after it, which is more than is shared of it. */
+const KEPT_AROUND_MS = 5_000;
 const FORGOTTEN: RecordedLine = { at: START, kind: LINE.frame, text: "" };
 
-/** Keeps the last lines of a live source, up to a limit, for excerpts. */
+interface KeptLines {
+  /** The instant since which no line is missing. */
+  readonly from: number;
+  readonly lines: readonly RecordedLine[];
+}
+
+/** Keeps the last lines of a live source, up to a limit, and one older time range, for excerpts. */
 export class RecentFrames {
   readonly #limit: number;
   #lines: RecordedLine[] = [];
   #first = 0;
   #size = 0;
+  #kept: (KeptLines & { readonly begin: Instant; readonly to: number }) | undefined;
   /** True when lines before the oldest one are missing. */
   isTruncated: boolean;
 
@@ -114,12 +123,32 @@ export class RecentFrames {
 
   /** Drops the lines after that instant. */
   cut(at: Instant): void {
+    if (this.#kept !== undefined && this.#kept.to > at) this.#kept = undefined;
     while (this.#lines.length > this.#first && (this.#lines.at(-1)?.at ?? at) > at) {
       this.#size -= (this.#lines.pop()?.text.length ?? 0) + OVERHEAD;
     }
   }
 
+  /** Sets this time range aside in place of the last one, provided that its lines are still here. */
+  keep(begin: Instant, end: Instant): void {
+    const from = Math.max(begin - KEPT_AROUND_MS, this.#oldest);
+    const to = Math.min(end + KEPT_AROUND_MS, this.#lines.at(-1)?.at ?? end);
+    if (from > begin || (begin === this.#kept?.begin && to === this.#kept.to)) return;
+    this.#kept = { begin, from, to, lines: this.all().filter(({ at }) => from <= at && at <= to) };
+  }
+
+  /** The lines from which to cut a time range that ends at `to`. */
+  reaching(to: Instant): KeptLines {
+    const kept = this.#kept;
+    const isKept = kept !== undefined && kept.from < Math.min(to, this.#oldest) && to <= kept.to;
+    return isKept ? kept : { from: this.#oldest, lines: this.all() };
+  }
+
   all(): readonly RecordedLine[] {
     return this.#lines.slice(this.#first);
+  }
+
+  get #oldest(): number {
+    return this.isTruncated ? (this.#lines[this.#first]?.at ?? Infinity) : 0;
   }
 }

@@ -65,7 +65,9 @@ test("the file holds every line, counted from where the recording began", async 
   });
 
   const bytes = new TextEncoder().encode(output.text).length;
-  expect(ends).toEqual([{ name: "fake.ndjson", bytes, frames: 3, failure: undefined }]);
+  expect(ends).toEqual([
+    { name: "fake.ndjson", bytes, frames: 3, endedBy: undefined, mayBeHeldBack: false },
+  ]);
   expect(output.isClosed).toBe(true);
 });
 
@@ -90,7 +92,8 @@ test("a full disk ends it, in words, and what is there stays", async () => {
 
   expect(ends).toMatchObject([
     {
-      failure:
+      mayBeHeldBack: false,
+      endedBy:
         "The recording was stopped because the file couldn't be written: No space left on device.",
     },
   ]);
@@ -104,7 +107,7 @@ test("so does its limit, and the file holds every line before that", async () =>
   for (let count = 0; count < 12; count += 1) say(1_000 + count, "x".repeat(100_000));
   await pass(1_000);
   expect(ends).toHaveLength(1);
-  expect(ends[0]?.failure).toBe(
+  expect(ends[0]?.endedBy).toBe(
     "The recording was stopped and downloaded at 1 MB, which is the most that this page can hold.",
   );
   say(9_000);
@@ -122,7 +125,7 @@ test("a disk that can't keep up ends it before the memory is full", { tags: "lon
   for (let count = 0; count < 200; count += 1) say(1_000 + count, "x".repeat(500_000));
   go();
   await expect.poll(() => ends.length).toBe(1);
-  expect(ends[0]?.failure).toMatch(/^The recording was stopped because the disk can't keep up/);
+  expect(ends[0]?.endedBy).toMatch(/^The recording was stopped because the disk can't keep up/);
   expect(output.text.length).toBeLessThan(70_000_000);
   expect(parseRecording(output.text).ok).toBe(true);
 });

@@ -9,7 +9,7 @@ import {
 } from "../../core/stream/recording/index.ts";
 import type { BrowserEnvironment } from "../sources/index.ts";
 import type { RecordedLine } from "./recorded-line.ts";
-import type { RecordingOutput } from "./file-output.ts";
+import { type RecordingOutput, mayHoldBackFiles } from "./file-output.ts";
 
 /** Lines are written every `WRITE_MS`, and as soon as `WRITE_SIZE` characters are waiting. */
 const WRITE_MS = 1_000;
@@ -27,10 +27,12 @@ export interface FinishedRecording {
   readonly name: string;
   readonly bytes: number;
   readonly frames: number;
-  /** Why the recording ended early or could not be written, as a sentence; undefined on success. */
-  readonly failure: string | undefined;
-  /** The file's content, kept if the browser may have blocked its download. */
-  readonly heldBack: Blob | undefined;
+  /** Why the recording ended or could not be written, as a sentence; undefined after “Stop”. */
+  readonly endedBy: string | undefined;
+  /** The file's content, if it was downloaded. */
+  readonly copy: Blob | undefined;
+  /** The browser is likely to have blocked the download, so the copy may be the only one. */
+  readonly mayBeHeldBack: boolean;
 }
 
 interface LiveRecorderDeps {
@@ -52,6 +54,7 @@ interface NextSession {
 
 export class LiveRecorder {
   bytes = 0;
+  readonly name;
   readonly where;
   readonly startedAt;
   readonly #deps: LiveRecorderDeps;
@@ -73,12 +76,13 @@ export class LiveRecorder {
   #committedAt;
   #commitEvery = COMMIT_MS;
   #isOver = false;
-  #failure: string | undefined;
+  #endedBy: string | undefined;
   #dropTimer = (): void => {};
 
   constructor(deps: LiveRecorderDeps) {
     this.#deps = deps;
     this.#origin = deps.at;
+    this.name = deps.output.name;
     this.where = deps.output.where;
     this.startedAt = deps.clock.now();
     this.#committedAt = this.startedAt;
@@ -117,11 +121,11 @@ export class LiveRecorder {
     this.#hasSkipped = false;
   }
 
-  async stop(failure?: string): Promise<void> {
+  async stop(endedBy?: string): Promise<void> {
     if (this.#isOver) return;
     this.#endGap(Infinity);
     this.#isOver = true;
-    this.#failure = failure;
+    this.#endedBy = endedBy;
     this.#dropTimer();
     const { output, onEnd } = this.#deps;
     await this.#writing;
@@ -133,9 +137,15 @@ export class LiveRecorder {
       this.#fail(error);
     }
 
-    const { name } = output;
-    const heldBack = output.heldBack?.();
-    onEnd({ name, bytes: this.bytes, frames: this.#frames, failure: this.#failure, heldBack });
+    const copy = output.copy?.();
+    onEnd({
+      name: this.name,
+      bytes: this.bytes,
+      frames: this.#frames,
+      endedBy: this.#endedBy,
+      copy,
+      mayBeHeldBack: copy !== undefined && mayHoldBackFiles(),
+    });
   }
 
   #addFrame(time: number, wire: string): void {
@@ -209,13 +219,13 @@ export class LiveRecorder {
     } catch (error) {
       this.#waiting = [];
       this.#fail(error);
-      void this.stop(this.#failure);
+      void this.stop(this.#endedBy);
     }
   }
 
   #fail(error: unknown): void {
     const why = error instanceof Error ? `: ${error.message.replace(/\.$/, "")}` : "";
-    this.#failure = `The recording was stopped because the file couldn't be written${why}.`;
+    this.#endedBy = `The recording was stopped because the file couldn't be written${why}.`;
   }
 }
 

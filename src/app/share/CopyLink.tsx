@@ -15,7 +15,7 @@ import { type ExcerptLink, createExcerptLink } from "../capture/excerpt.ts";
 import { captureOf } from "../capture/capture.ts";
 import { forOthers } from "./for-others.ts";
 import type { ShareInput } from "./save-files.ts";
-import { replayParameters } from "../slow-motion/index.ts";
+import { sharedReplayParameters } from "../slow-motion/index.ts";
 import { type AppState, watchedUrl } from "../store/index.ts";
 import { type LinkPage, linkPage } from "./link-page.ts";
 import { ShareIcon } from "./ShareIcon.tsx";
@@ -200,7 +200,10 @@ export function useLink(
 
   return {
     ...link,
-    href: withParameters(link.href, replayParameters(store.getState(), link.from)),
+    href: withParameters(
+      link.href,
+      sharedReplayParameters(store.getState(), link.from ?? 0, timeRange.to),
+    ),
   };
 }
 

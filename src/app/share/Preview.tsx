@@ -5,7 +5,9 @@ import { onCanvasReset } from "../browser/index.ts";
 import { shareText } from "./export.text.ts";
 import { sequenceSaver } from "../sequence/index.ts";
 import type { Instant } from "../../core/base/index.ts";
-import { type TimeRange, type TimeRangeName, instantInIncident } from "./time-range.ts";
+import { electionImageState } from "./election-image.ts";
+import { settlingElection } from "./featured-incident.ts";
+import { instantInIncident } from "./time-range.ts";
 import type { AppState, AppStore } from "../store/index.ts";
 import { appStateAt } from "../playback/index.ts";
 import { usePage } from "../ui/page/index.ts";
@@ -64,24 +66,25 @@ export function Preview({ shared }: { shared: ShareInput }) {
 /**
  * Returns a function that gives the app's state at the instant that a shared image shows. That is
  * the instant in view if it is within the time range, and otherwise the range's end. For an
- * incident it is always within the incident itself, not in the seconds around it.
+ * incident it is always within the incident itself, not in the seconds around it. An election
+ * is pictured with its votes and its winner, unless the viewer has gone to an instant of it.
  */
-export function useImageState({ name, timeRange, goesOn }: ChosenTimeRange): () => AppState {
+export function useImageState(chosen: ChosenTimeRange): () => AppState {
   const { store } = usePage();
+  const { name, timeRange, goesOn, election } = chosen;
   const { from, to } = timeRange;
   return useMemo(
-    () => imageStateGetter(store, name, { from, to }, goesOn),
-    [store, name, from, to, goesOn],
+    () => imageStateGetter(store, { name, timeRange: { from, to }, goesOn, election }),
+    [store, name, from, to, goesOn, election],
   );
 }
 
-function imageStateGetter(
-  store: AppStore,
-  name: TimeRangeName,
-  { from, to }: TimeRange,
-  goesOn: boolean,
-): () => AppState {
+function imageStateGetter(store: AppStore, chosen: Omit<ChosenTimeRange, "names">): () => AppState {
+  const { name, timeRange, goesOn } = chosen;
+  const { from, to } = timeRange;
   let past: { readonly at: Instant; readonly state: AppState } | undefined;
+  let won: { readonly at: Instant; readonly state: AppState } | undefined;
+
   return () => {
     const state = store.getState();
     const { session } = state;
@@ -89,6 +92,18 @@ function imageStateGetter(
 
     const inView = session.playheadTime();
     const card = name === "incident" ? openedCard(state, session) : undefined;
+    const election = chosen.election ?? (card && settlingElection(card, to));
+
+    if (election?.to !== undefined) {
+      const isPausedInIt =
+        state.time?.playing === false && election.from < inView && inView < election.to;
+      if (isPausedInIt) return state;
+      if (won?.at !== election.to) {
+        won = { at: election.to, state: electionImageState(state, election) };
+      }
+      return won.state;
+    }
+
     const inTimeRange = goesOn || (from <= inView && inView <= to) ? inView : to;
     const at = card === undefined ? inTimeRange : instantInIncident(card, inView, to);
     if (at === inView) return state;

@@ -14,6 +14,7 @@ import { useMediaQuery } from "../ui/use-media-query.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
 import { instant, since } from "../../core/base/index.ts";
 import { mayHoldBackFiles } from "../capture/file-output.ts";
+import { RecordButton } from "../capture/RecordButton.tsx";
 import { CopyLink, useLink } from "./CopyLink.tsx";
 import { FileButtons } from "./FileButtons.tsx";
 import { Preview, useImageState } from "./Preview.tsx";
@@ -30,6 +31,7 @@ const TITLE_LENGTH = 200;
 export function SharePanel({ stage }: { stage: Stage | undefined }) {
   const { actions } = usePage();
   const session = useAppStore((state) => state.session);
+  const isLive = session?.name.type === "live";
 
   // Show notices here during slow motion, which hides the time bar that usually shows them.
   const notice = useAppStore((state) => state.slowMotion && state.notice);
@@ -56,7 +58,11 @@ export function SharePanel({ stage }: { stage: Stage | undefined }) {
     <aside ref={panel} className="panel share" aria-label={shareText.title} tabIndex={-1}>
       <div className="share-head">
         <h2>{shareText.title}</h2>
-        {notice !== undefined && (
+        {/* Record stands apart from the form, whose time range and choice of texts don't apply. */}
+        {isLive && <RecordButton className="button small" />}
+        {notice === undefined ? (
+          isLive && <p className="share-record small muted">{shareText.record}</p>
+        ) : (
           <p className="notice small ellipsis" role="status">
             {notice}
           </p>

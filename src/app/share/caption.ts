@@ -18,7 +18,8 @@ export function captionOf(appState: AppState, title: string, scene?: Scene): Ima
   const { slowMotion } = appState;
   const step = slowMotion?.replay.steps[slowMotion.step];
   if (slowMotion !== undefined && step !== undefined) {
-    const place = `slow motion, step ${slowMotion.step + 1} of ${slowMotion.replay.steps.length}`;
+    const { length } = slowMotion.replay.steps;
+    const place = length > 1 ? `slow motion, step ${slowMotion.step + 1} of ${length}` : "";
     const details = joined([timeText(appState, 1, step.at), place, sourceText(appState)]);
     const state = `${step.headline} ${step.explanation}`.trim();
     return { title, details, state, legend: legendOf(appState, scene) };

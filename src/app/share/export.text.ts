@@ -9,7 +9,13 @@ export const shareText = {
   name: "Title",
   timeRange: {
     name: "What to share",
-    titles: { marked: "Marked", incident: "Incident", recent: "Last 10 s", all: "All" },
+    titles: {
+      marked: "Marked",
+      incident: "Incident",
+      election: "Election",
+      recent: "Last 10 s",
+      all: "All",
+    },
     range: (from: string, to: string, length: Duration) =>
       `${from} to ${to} (${formatDuration(length)}).`,
     drag: "Drag its ends on the timeline.",
@@ -82,6 +88,7 @@ export const shareText = {
     recording: "Recording, NDJSON",
     running: "Writing the recording…",
   },
+  record: "For yourself, with message texts",
   progress: "Progress",
   stop: "Stop",
   saved: (name: string, bytes: number) => `Saved ${name}, ${formatBytes(bytes)}`,

@@ -28,6 +28,8 @@ export const CLASSROOM_FILE = "raftglass-classroom.html";
 export interface ReplayRecording {
   readonly title: string;
   readonly text: string;
+  /** The query of a link to the step of slow motion at which the file opens. */
+  readonly query?: string;
 }
 
 /** Returns the text of one of the page's files. An error's message is worded for the viewer. */
@@ -42,14 +44,15 @@ interface PageContent {
 }
 
 export async function createReplayPage(
-  { title, text }: ReplayRecording,
+  { title, text, query = "" }: ReplayRecording,
   load: LoadPageFile,
 ): Promise<Blob> {
   if (text.length > TEXT_LIMIT) {
     throw new Error(`The recording has more than ${TEXT_LIMIT / 1e6} million characters.`);
   }
   const attributes = `type="application/x-ndjson" data-title="${escapeHtml(title)}"`;
-  const opens = `<script ${attributes}>${escapeScriptText(text)}</script>`;
+  const place = query === "" ? "" : ` data-query="${escapeHtml(query)}"`;
+  const opens = `<script ${attributes}${place}>${escapeScriptText(text)}</script>`;
   return createPage({ title, hasSimulation: false, opens }, load);
 }
 

@@ -1,10 +1,10 @@
 /** Proposes a title for a shared time range: an incident in that range, or else who leads. */
 import { separateGaps } from "../../core/history/explain/index.ts";
-import { isOutage } from "../../core/history/tell/cards/index.ts";
 import { LOSS_TEXTS, type NameOfUuid } from "../../core/history/detect/incidents/index.ts";
 import { type IncidentCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
 import { type Session, type AppState, sessionHistory } from "../store/index.ts";
+import { featuredCard } from "./featured-incident.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import { leadershipSentence, describeHealth } from "../ui/status/index.ts";
@@ -35,8 +35,7 @@ export function incidentTitle(
   nameOf: NameOfUuid,
 ): string | undefined {
   const within = cards.filter(({ begin, end = Infinity }) => begin <= to && end >= from);
-  // Prefer an outage: it matters more than the failure of the node that caused it.
-  const card = within.findLast(isOutage) ?? within.at(-1);
+  const card = featuredCard(within);
   const [lost] =
     card?.incidents.flatMap((each) => (each.type === "leaderless" && each.lost) || []) ?? [];
   if (card === undefined || lost === undefined) return card?.title;

@@ -7,6 +7,8 @@ import { START, instant, rewriteJson } from "../../core/base/index.ts";
 import { reportCsv, reportJson } from "../../core/history/tell/report/report.ts";
 import type { Layout } from "../../core/picture/layout/index.ts";
 import type { ThemeName } from "../../core/picture/theme/index.ts";
+import { withParameters } from "../browser/index.ts";
+import { sharedReplayParameters } from "../slow-motion/index.ts";
 import { captureOf } from "../capture/capture.ts";
 import { type ImageComposer, createImageComposer } from "./image-scene.ts";
 import type { TimeRange, TimeRangeName } from "./time-range.ts";
@@ -78,9 +80,13 @@ export async function saveReplay(
   shared: ShareInput,
   control: JobControl,
 ): Promise<string | undefined> {
+  const state = shared.store.getState();
   const recording = await recordingOf(shared, control, true);
   if (recording === undefined || control.signal.aborted) return undefined;
-  const page = await createReplayPage(recording, pageFileLoader(control.signal));
+
+  const parameters = sharedReplayParameters(state, recording.from, timeRangeOf(shared).to);
+  const query = new URL(withParameters("file:///", parameters)).search;
+  const page = await createReplayPage({ ...recording, query }, pageFileLoader(control.signal));
   return control.signal.aborted ? undefined : saveFile("raftglass-replay.html", page, "text/html");
 }
 
@@ -129,7 +135,7 @@ async function recordingOf(
   shared: ShareInput,
   control: JobControl,
   loops: boolean,
-): Promise<ReplayRecording | undefined> {
+): Promise<(ReplayRecording & { readonly from: number }) | undefined> {
   const { store, session, title, name, keepsTexts } = shared;
   const timeRange = timeRangeOf(shared);
   const run = session.controls && (await storedRun(session.controls, control));
@@ -137,7 +143,8 @@ async function recordingOf(
 
   const stored = run ?? session.recording;
   if (name === "all" && stored !== undefined) {
-    return forOthers({ title, text: await stored.text() }, keepsTexts, control.signal);
+    const from = 0 - (run?.first ?? 0);
+    return forOthers({ title, from, text: await stored.text() }, keepsTexts, control.signal);
   }
 
   const excerpt = await captureOf(store).excerpt({ ...timeRange, title, loops }, run);

@@ -1,7 +1,7 @@
 /** Works out the time ranges that can be shared, and which of them to propose. */
 import { type Instant, clamp, instant } from "../../core/base/index.ts";
 import type { Episode } from "../../core/history/explain/index.ts";
-import { mainIncident } from "../../core/history/tell/cards/index.ts";
+import { middleOfIncident } from "./featured-incident.ts";
 
 export interface TimeRange {
   readonly from: Instant;
@@ -9,7 +9,7 @@ export interface TimeRange {
 }
 
 /** The kinds of time range, in order of preference: the first one that is available is proposed. */
-export const TIME_RANGE_NAMES = ["marked", "incident", "recent", "all"] as const;
+export const TIME_RANGE_NAMES = ["marked", "incident", "election", "recent", "all"] as const;
 export type TimeRangeName = (typeof TIME_RANGE_NAMES)[number];
 
 export type TimeRanges = { readonly recent: TimeRange; readonly all: TimeRange } & {
@@ -24,28 +24,29 @@ interface TimeRangeInput {
   readonly at: Instant;
   readonly loop: TimeRange | undefined;
   readonly incident: { readonly begin: Instant; readonly end: Instant | undefined } | undefined;
+  readonly election?: Interregnum | undefined;
 }
 
 const RECENT_MS = 10_000;
 const AROUND_INCIDENT_MS = 2_000;
 
-export function timeRangesOf({ first, last, at, loop, incident }: TimeRangeInput): TimeRanges {
+export function timeRangesOf(input: TimeRangeInput): TimeRanges {
+  const { first, last, at, loop, incident, election } = input;
   const within = (from: number, to: number): TimeRange => ({
     from: instant(clamp(from, first, Math.max(first, last))),
     to: instant(clamp(to, first, Math.max(first, last))),
   });
+
+  const around = ({ begin, end = last }: Interregnum): TimeRange =>
+    within(begin - AROUND_INCIDENT_MS, end + AROUND_INCIDENT_MS);
 
   // Near the beginning, too little precedes the instant in view, so take what follows it.
   const until = Math.max(at, first + RECENT_MS);
   return {
     // A loop without an end only repeats the recording: nobody has marked it.
     ...(loop !== undefined && loop.to !== Infinity && { marked: within(loop.from, loop.to) }),
-    ...(incident !== undefined && {
-      incident: within(
-        incident.begin - AROUND_INCIDENT_MS,
-        (incident.end ?? last) + AROUND_INCIDENT_MS,
-      ),
-    }),
+    ...(incident !== undefined && { incident: around(incident) }),
+    ...(election !== undefined && { election: around(election) }),
     recent: within(until - RECENT_MS, until),
     all: within(first, last),
   };
@@ -84,10 +85,8 @@ export function proposedTimeRange(timeRanges: TimeRanges): TimeRangeName {
  * otherwise the incident's middle, or `last` if it is still going on.
  */
 export function instantInIncident(group: Episode, at: Instant, last: Instant): Instant {
-  if (group.begin <= at && at < (group.end ?? Infinity)) return at;
-  // The title names the main incident, which may begin later than the group.
-  const { begin, end } = mainIncident(group, last) ?? group;
-  return end === undefined ? last : instant((begin + end) / 2);
+  const isWithin = group.begin <= at && at < (group.end ?? Infinity);
+  return isWithin ? at : middleOfIncident(group, last);
 }
 
 export function isSameTimeRange(a: TimeRange | undefined, b: TimeRange | undefined): boolean {

@@ -6,6 +6,7 @@
  */
 import { useCallback, useLayoutEffect, useState } from "react";
 import { type Instant, instant } from "../../core/base/index.ts";
+import type { Election } from "../../core/history/explain/index.ts";
 import {
   type Interregnum,
   TIME_RANGE_NAMES,
@@ -20,6 +21,10 @@ import {
 import { type Session, type AppState, sessionHistory } from "../store/index.ts";
 import { type IncidentCard, chosenCard, incidentCards } from "../incidents/cards/incident-cards.ts";
 import { usePage, useSampled, useAppStore } from "../ui/page/index.ts";
+import { lineWithCause } from "../incidents/alarms/index.ts";
+import { latestElection } from "../slow-motion/index.ts";
+import { summarize } from "../summary/summarize.ts";
+import { connectionOf } from "../ui/status/index.ts";
 import { nodeLabel } from "../ui/controls/index.ts";
 
 export interface ChosenTimeRange {
@@ -29,6 +34,8 @@ export interface ChosenTimeRange {
   readonly timeRange: TimeRange;
   /** The time range reaches up to now, so it changes every second. */
   readonly goesOn: boolean;
+  /** The election, if that is what was chosen. */
+  readonly election: Election | undefined;
 }
 
 export interface SharedTimeRange extends ChosenTimeRange {
@@ -84,7 +91,7 @@ export function useTimeRange(session: Session): SharedTimeRange {
   const isRecentOfLive = (): boolean => name === "recent" && isLiveView(store.getState(), session);
 
   const keepForTitle = (): void => {
-    if (goesOn) {
+    if (goesOn && name !== "election") {
       mark(timeRange);
     } else if (isRecentOfLive()) {
       setChoice({ ...choice, madeAt: timeRange.to, hasTitle: true });
@@ -94,9 +101,12 @@ export function useTimeRange(session: Session): SharedTimeRange {
   return {
     ...chosen,
     ofImage,
-    choose: (next) => setChoice({ ...choice, name: next, madeAt: session.liveTime() }),
+    choose: (next) => {
+      const election = next === "election" ? offeredElection(store.getState()) : undefined;
+      setChoice({ ...choice, name: next, madeAt: session.liveTime(), election });
+    },
     hold: () => {
-      if (goesOn || isRecentOfLive()) mark(timeRange);
+      if ((goesOn && name !== "election") || isRecentOfLive()) mark(timeRange);
     },
     keepForTitle,
   };
@@ -112,15 +122,35 @@ interface Choice {
   readonly madeAt: Instant | undefined;
   /** The viewer has typed a title for the last 10 s, so not even an election moves them. */
   readonly hasTitle?: boolean;
+  /** The election that was chosen. It stays until it is chosen again, whatever happens since. */
+  readonly election?: Election | undefined;
 }
 
 function firstChoice(state: AppState, session: Session): Choice {
   const marked = state.slowMotion ? undefined : (state.timeRange ?? state.time?.loop);
   const madeAt = session.liveTime();
-  const proposed = proposedTimeRange(currentTimeRanges(state, session, { marked, madeAt }));
+  const { election: offered, ...others } = currentTimeRanges(state, session, { marked, madeAt });
+  const isNews =
+    offered !== undefined && isLiveView(state, session) && tellsOfElection(state, madeAt);
+  const proposed = proposedTimeRange(isNews ? { ...others, election: offered } : others);
+  const election = proposed === "election" ? offeredElection(state) : undefined;
   // For log files propose everything, because usually nothing happened in their last seconds.
   const isLogged = session.name.type === "recording" && session.name.isLogged === true;
-  return { name: isLogged && proposed === "recent" ? "all" : proposed, marked, madeAt };
+  return { name: isLogged && proposed === "recent" ? "all" : proposed, marked, madeAt, election };
+}
+
+/** Whether the sentence above the picture begins with the last election. */
+function tellsOfElection(state: AppState, now: Instant): boolean {
+  const connection = connectionOf(state, now);
+  const line = lineWithCause(state, now, connection);
+  return summarize(state, now, line, connection).election === "first";
+}
+
+/** The last election, unless slow motion offers its own, or the page has forgotten its messages. */
+function offeredElection(state: AppState): Election | undefined {
+  const election = state.slowMotion === undefined ? latestElection(state) : undefined;
+  const first = state.session?.fullEventLog.from ?? Infinity;
+  return election?.to !== undefined && election.to >= first ? election : undefined;
 }
 
 function chosenTimeRange(state: AppState, session: Session, choice: Choice): ChosenTimeRange {
@@ -134,6 +164,7 @@ function chosenTimeRange(state: AppState, session: Session, choice: Choice): Cho
     name,
     timeRange: timeRange ?? timeRanges.recent,
     goesOn: isLive && name !== "marked" && timeRange?.to === timeRanges.all.to,
+    election: name === "election" ? choice.election : undefined,
   };
 }
 
@@ -164,6 +195,7 @@ function currentTimeRanges(
     end: instant(Math.max(...times)),
   };
 
+  const election = choice.election ?? offeredElection(state);
   const heldAt = isLiveView(state, session) ? heldEnd(session, choice) : undefined;
   return timeRangesOf({
     first: state.time?.from ?? session.fullEventLog.from,
@@ -171,6 +203,7 @@ function currentTimeRanges(
     at: heldAt ?? session.playheadTime(),
     loop: choice.marked,
     incident: replayed ?? openedCard(state, session),
+    election: election && { begin: election.from, end: election.to },
   });
 }
 
@@ -201,5 +234,5 @@ const nothing = (): undefined => undefined;
 function isSameChoice(a: ChosenTimeRange, b: ChosenTimeRange): boolean {
   const isSame =
     a.name === b.name && a.goesOn === b.goesOn && isSameTimeRange(a.timeRange, b.timeRange);
-  return isSame && a.names.join(" ") === b.names.join(" ");
+  return isSame && a.election === b.election && a.names.join(" ") === b.names.join(" ");
 }

@@ -1,6 +1,6 @@
 /** The buttons that start slow motion: for an election of the open source, and for the samples. */
 import type { ComponentProps } from "react";
-import type { Election } from "../../core/history/explain/index.ts";
+import { type Election, wasWatched } from "../../core/history/explain/index.ts";
 import { Button, ChoiceButton, Icon } from "../ui/controls/index.ts";
 import { usePage, useSampled } from "../ui/page/index.ts";
 import { type AppState, sessionHistory } from "../store/index.ts";
@@ -30,7 +30,17 @@ export function latestElection({ session }: AppState): Election | undefined {
   return isOutdated ? undefined : span;
 }
 
-const hasElection = (state: AppState): boolean => latestElection(state) !== undefined;
+/** The election that a shared time range is about. Its button stays throughout the loop. */
+export function sharedElection({ session }: AppState): Election | undefined {
+  if (session?.recording?.loops !== true) return undefined;
+  return sessionElections(session).findLast(
+    (each) => each.winner !== undefined && wasWatched(each),
+  );
+}
+
+const watchedElection = (state: AppState): Election | undefined =>
+  latestElection(state) ?? sharedElection(state);
+const hasElection = (state: AppState): boolean => watchedElection(state) !== undefined;
 const clusterOf = (state: AppState): unknown => state.tableCluster;
 
 /**
@@ -53,7 +63,7 @@ export function WatchButton({ label }: { label?: WatchLabel | undefined }) {
     isShown && (
       <SlowMotionButton
         label={label}
-        onClick={() => watchElection(store, latestElection(store.getState()))}
+        onClick={() => watchElection(store, watchedElection(store.getState()))}
       />
     )
   );

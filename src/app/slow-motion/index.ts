@@ -1,7 +1,13 @@
 export { StepDock } from "./StepDock.tsx";
 export { SlowMotionBadge, StepSentence } from "./StepSentence.tsx";
-export { SampleButtons, SlowMotionButton, WatchButton } from "./WatchButton.tsx";
-export { replayParameters, followReplayLinks } from "./replay-links.ts";
+export {
+  SampleButtons,
+  SlowMotionButton,
+  WatchButton,
+  latestElection,
+  sharedElection,
+} from "./WatchButton.tsx";
+export { followReplayLinks, sharedReplayParameters, whenRead } from "./replay-links.ts";
 export { findLogNews } from "./log-news.ts";
 export { findUncommittedWrite } from "./uncommitted-write.ts";
 export { replayOf, sessionElections, watchElection, watchWrite } from "./slow-motion.ts";

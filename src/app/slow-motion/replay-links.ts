@@ -1,5 +1,5 @@
 /** Writes the current replay and its step into the URL, and opens the replay that a link names. */
-import { instant } from "../../core/base/index.ts";
+import { type Instant, instant } from "../../core/base/index.ts";
 import type { Election } from "../../core/history/explain/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
@@ -9,6 +9,7 @@ import {
   SAMPLE_PARTITION,
   readAddress,
   updateAddress,
+  withSavedPlace,
 } from "../browser/index.ts";
 import { pageText } from "../ui/page.text.ts";
 import type { Actions, Session, AppState, AppStore } from "../store/index.ts";
@@ -39,7 +40,7 @@ const NO_REPLAY = { election: undefined, write: undefined, step: undefined };
  * The URL parameters of the current replay. A write is identified by its entry, and an election by
  * when it ended. `start` is the instant at which the linked recording begins.
  */
-export function replayParameters({ session, slowMotion }: AppState, start = 0) {
+function replayParameters({ session, slowMotion }: AppState, start = 0) {
   if (session === undefined || slowMotion === undefined) return NO_REPLAY;
   const { replay } = slowMotion;
   const clock = linkClock(session, start);
@@ -51,13 +52,20 @@ export function replayParameters({ session, slowMotion }: AppState, start = 0) {
   return { ...NO_REPLAY, election: `${clock(to)}`, step };
 }
 
-export function followReplayLinks(page: LinkedPage): void {
+/** The same for a shared time range. There are none if that leaves out the step in view. */
+export function sharedReplayParameters(state: AppState, from: number, to: Instant) {
+  const at = state.slowMotion?.replay.steps[state.slowMotion.step]?.at;
+  return at !== undefined && from <= at && at <= to ? replayParameters(state, from) : NO_REPLAY;
+}
+
+/** `savedQuery` names the replay in which a replay file was saved. */
+export function followReplayLinks(page: LinkedPage, savedQuery = ""): void {
   const { store } = page;
   let stopWaiting: (() => void) | undefined;
 
-  const openLinked = (): void => {
+  const openLinked = (href: string): void => {
     stopWaiting?.();
-    const address = readAddress();
+    const address = readAddress(href);
     const { election, write, step } = address;
     const { slowMotion, session } = store.getState();
     if (slowMotion !== undefined) return;
@@ -89,8 +97,8 @@ export function followReplayLinks(page: LinkedPage): void {
     });
   });
 
-  window.addEventListener("popstate", openLinked);
-  openLinked();
+  window.addEventListener("popstate", () => openLinked(window.location.href));
+  openLinked(withSavedPlace(window.location.href, savedQuery));
 }
 
 interface ReplayLink {
@@ -177,7 +185,7 @@ function watchLinkedWrite(store: AppStore, entry: EntryId, step: StepLink | unde
 }
 
 /** Once the source has been read, calls `open` until it returns true. Returns a way to stop. */
-function whenRead(store: AppStore, open: (session: Session) => boolean): () => void {
+export function whenRead(store: AppStore, open: (session: Session) => boolean): () => void {
   let name = store.getState().session?.name;
   const look = (): void => {
     const { session } = store.getState();
