@@ -3,7 +3,7 @@ import { expect, test } from "../support/fixtures.ts";
 import { FIVE, KEEP_ALIVE, node, state, takeover } from "../support/wire.ts";
 
 const HALF_AN_HOUR = 1_800_000;
-const SLEPT = "This device seems to have slept, and nothing has arrived since.";
+const SLEPT = "This device or tab seems to have slept, and nothing has arrived since.";
 
 test.beforeEach(async ({ raftglass, exporter }) => {
   await raftglass.open(exporter.address);

@@ -12,7 +12,7 @@ const IN_DOUBT = {
   pill: "No data",
   headline: "Last known: a led",
   sentence:
-    "This device seems to have slept, and nothing has arrived since. The connection may be dead.",
+    "This device or tab seems to have slept, and nothing has arrived since. The connection may be dead.",
   offersReconnect: true,
 };
 
@@ -38,11 +38,18 @@ describe("sound inputs cast no doubt:", () => {
     expect(seen()).toMatchObject(LIVE);
   });
 
-  it.each(["visible", "hidden"])("a %s tab whose timers stop for half an hour", (tab) => {
+  it("a stall of less than 30 s", () => {
     const { environment, seen } = watchQuiet();
-    environment.show(tab === "visible");
+    environment.time += 29_000;
+    environment.pass(10_000);
+
+    expect(seen()).toMatchObject(LIVE);
+  });
+
+  it("a long stall after which a frame is read before any timer fires", () => {
+    const { environment, change, seen } = watchQuiet();
     environment.time += HALF_AN_HOUR;
-    environment.show(true);
+    change("b", "follower");
     environment.pass(10_000);
 
     expect(seen()).toMatchObject(LIVE);
@@ -118,6 +125,20 @@ describe("if nothing arrives after a sleep", () => {
     expect(state().isLastKnown).toBe(true);
     expect(confirmedTime(session())).toBe(60_000);
     expect(appStateAt(state(), instant(50_000)).isLastKnown).toBe(false);
+  });
+
+  it.each([31_000, HALF_AN_HOUR])("so it is if the page's clock ran on for %i ms", (ms) => {
+    const { environment, change, seen } = watchQuiet();
+    environment.time += ms;
+    environment.pass(2_000);
+    expect(seen()).toMatchObject(LIVE);
+
+    environment.pass(3_000);
+    expect(seen()).toMatchObject(IN_DOUBT);
+
+    change("b", "follower");
+    environment.pass(300);
+    expect(seen()).toMatchObject(LIVE);
   });
 
   it("the page gives the same reason for an exporter with heartbeats", () => {

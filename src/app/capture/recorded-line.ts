@@ -38,6 +38,7 @@ export function createTap(
         onLine({ at, kind: LINE.binary, text: base64(data) });
       }
     },
+    onRemark: (at, sentence) => onLine({ at, kind: LINE.marker, text: sentence }),
     onStatus(next) {
       const before = last;
       last = next;

@@ -14,8 +14,6 @@ export const incidentsText = {
     count === 1
       ? `This includes a gap of ${total} without a connection, in which nothing was seen.`
       : `This includes ${count} gaps without a connection, ${total} in all, in which nothing was seen.`,
-  heardLate: (silence: string) =>
-    `This was heard after ${silence} without data, so its times and order are uncertain.`,
   undated: "?",
   since: (time: string) => `since ${time}`,
   later: "after this moment",

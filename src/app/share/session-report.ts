@@ -4,7 +4,7 @@ import { nameOf } from "../../core/stream/cluster/index.ts";
 import { explanationWithoutQuotes, problemWithoutQuotes } from "../../core/stream/sharing/index.ts";
 import type { Incident } from "../../core/history/detect/incidents/index.ts";
 import type { IncidentExport } from "../../core/history/tell/report/report.ts";
-import { type Session, sessionHistory } from "../store/index.ts";
+import { type Session, confirmedTime, sessionHistory } from "../store/index.ts";
 import { sessionTitle } from "../store/session-title.ts";
 import type { TimeRange } from "./time-range.ts";
 
@@ -22,7 +22,9 @@ export function incidentExportOf(session: Session, timeRange: TimeRange): Incide
     source: sessionTitle(session),
     from: instant(Math.max(from, covered.from)),
     until: covered.to,
-    incidents: incidents.filter((incident) => isWithin(incident, covered, until)),
+    incidents: [...incidents, ...silencesOf(session)]
+      .filter((incident) => isWithin(incident, covered, until))
+      .toSorted((a, b) => a.begin - b.begin),
     leaderships: leaderships.filter((leadership) => isWithin(leadership, covered, until)),
     nameOf: (uuid) => {
       const node = cluster.nodes.get(uuid);
@@ -35,6 +37,21 @@ export function incidentExportOf(session: Session, timeRange: TimeRange): Incide
       return unixTime === undefined ? undefined : new Date(unixTime).toISOString();
     },
   };
+}
+
+/** The times in which the connection was open but nothing was heard on time, including the present. */
+function silencesOf(session: Session): readonly Incident[] {
+  const { gaps } = sessionHistory(session).silences;
+  const now = session.liveTime();
+  const behindSince = session.behindSince?.();
+  const begin = behindSince ?? confirmedTime(session, now);
+  if (begin >= now || session.journal.observer.status?.type !== "open") return gaps;
+
+  const lasting = { type: "gap", begin, wasConnected: true } as const;
+  return [
+    ...gaps.filter((gap) => gap.begin < begin),
+    behindSince === undefined ? lasting : { ...lasting, wasBehind: true },
+  ];
 }
 
 /** Takes the quotes out of the incidents, from which the report's sentences are then made. */

@@ -65,6 +65,26 @@ test("time in which only the time of day went on counts as sleep, and is never t
   expect(environment.sleeps.slice(earlier)).toEqual([{ from: start, to: start + 35_000 }]);
 });
 
+test("a hidden page has slept if its timer is later than throttling explains", () => {
+  vi.useFakeTimers({ toFake: ["setInterval", "clearInterval"] });
+  let time = 2_000_000;
+  vi.stubGlobal("location", { protocol: "http:", hostname: "127.0.0.1" });
+  vi.stubGlobal("document", Object.assign(new EventTarget(), { visibilityState: "hidden" }));
+  vi.stubGlobal("performance", { now: () => time });
+  const environment = createBrowserEnvironment();
+  const stop = environment.measureDelay();
+  const earlier = environment.sleeps.length;
+
+  for (const ms of [61_000, 1_800_000]) {
+    time += ms;
+    vi.advanceTimersToNextTimer();
+  }
+
+  const lengths = environment.sleeps.slice(earlier).map(({ from, to }) => Math.round(to - from));
+  expect(lengths).toEqual([1_800_000]);
+  stop();
+});
+
 test("the time for which a hidden page was suspended is a delay", () => {
   vi.useFakeTimers({ toFake: ["Date"] });
   const page = Object.assign(new EventTarget(), { visibilityState: "hidden" });

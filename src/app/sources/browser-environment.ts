@@ -12,8 +12,8 @@ import {
   PROBE_MS,
   type StreamProxy,
   type RelayMemory,
-  type Sleep,
   type SocketHandlers,
+  type TimeSpan,
   binaryFrameError,
 } from "./environment.ts";
 import {
@@ -25,6 +25,8 @@ import {
 } from "./own-server.ts";
 import type { Close } from "./source.ts";
 import { RelayedSocket } from "./relayed-socket.ts";
+import { SleepClock } from "./sleep-clock.ts";
+import { SocketLoad } from "./socket-load.ts";
 
 /** Creates the real environment. `mayPause` says whether a hidden page may stop reconnecting. */
 export function createBrowserEnvironment(mayPause = (): boolean => true): BrowserEnvironment {
@@ -38,6 +40,7 @@ export function createBrowserEnvironment(mayPause = (): boolean => true): Browse
     timer,
     delay,
     measureDelay,
+    findOverload,
     openSocket,
     findProxy,
     addPeers,
@@ -49,40 +52,26 @@ export function createBrowserEnvironment(mayPause = (): boolean => true): Browse
   };
 }
 
-/** If the time of day jumps ahead of the page's own clock by more than this, the machine slept. */
-const SLEEP_MS = 5_000;
-const sleeps: Sleep[] = [];
-let sleptMs = 0;
-/** The time of day minus the page's own clock, when `now` was last called. */
-let lastOffset = Infinity;
-
-/**
- * Returns monotonic time that includes the machine's sleep. On some systems `performance.now`
- * stands still during sleep, while the cluster goes on. For example, if it has advanced by 1 s and
- * the time of day by 61 s, the machine slept for 60 s. Where that clock runs on during sleep, no
- * sleep is noticed.
- */
-function now(): number {
-  const awake = performance.now();
-  const offset = Date.now() - awake;
-  const jump = offset - lastOffset;
-  lastOffset = offset;
-
-  if (jump > SLEEP_MS) {
-    const from = awake + sleptMs;
-    sleeps.push({ from, to: from + jump });
-    sleptMs += jump;
-  }
-
-  return awake + sleptMs;
-}
-
+const clock = new SleepClock(
+  () => performance.now(),
+  () => Date.now(),
+);
+const { now, sleeps } = clock;
 const delay = new OwnDelay(now);
+
+/** A hidden page's timers may fire only once a minute. This is half a minute more. */
+const HIDDEN_STALL_MS = 90_000;
 
 /** Measures how late the page's timers fire, which shows for how long the page was stalled. */
 function measureDelay(): Close {
+  let firedAt = now();
   const id = setInterval(() => {
     if (document.visibilityState === "visible") delay.tick();
+
+    // A locked screen hides the page, and on Windows its clock then runs on through a sleep.
+    const from = firedAt;
+    firedAt = now();
+    if (firedAt - from >= HIDDEN_STALL_MS) sleeps.push({ from, to: firedAt });
   }, DELAY_TICK_MS);
   const stopListening = on("hidden", () => delay.pause());
 
@@ -164,24 +153,52 @@ function openSocket(address: string, handlers: SocketHandlers, memory: RelayMemo
   return () => end();
 }
 
+/** The load of each open socket. */
+const loads = new Set<SocketLoad>();
+
+function findOverload(): TimeSpan | undefined {
+  return [...loads].flatMap((load) => load.overload ?? []).toSorted((a, b) => a.from - b.from)[0];
+}
+
+/** Unlike a timer, a message is neither held back for 4 ms nor throttled in a hidden tab. */
+function afterTurn(call: () => void): void {
+  const { port1, port2 } = new MessageChannel();
+  port1.addEventListener("message", () => {
+    port1.close();
+    call();
+  });
+  port1.start();
+  port2.postMessage(undefined);
+}
+
 /** Opens a WebSocket, and returns the function that closes it. Throws if the URL is blocked. */
 function openWebSocket(url: string, handlers: SocketHandlers, protocols: string[] = []): Close {
   const socket = new WebSocket(withServerToken(url), protocols);
   socket.binaryType = "arraybuffer";
   const listening = new AbortController();
   const { signal } = listening;
+  const load = new SocketLoad(now, afterTurn);
   let isOpen = false;
 
+  loads.add(load);
+  signal.addEventListener("abort", () => loads.delete(load));
+
   // Called tens of thousands of times a second: do nothing else here.
+  const onText = (text: string): void => {
+    clock.noteFrame(text);
+    load.noteFrame(text.length);
+    handlers.onText(text);
+  };
+
   const onMessage = ({ data }: MessageEvent<unknown>): void => {
     if (typeof data === "string") {
-      handlers.onText(data);
+      onText(data);
     } else if (data instanceof ArrayBuffer) {
       const text = binaryFrameText(new Uint8Array(data));
       if (text === undefined) {
         handlers.onRefusal(binaryFrameError(data), data.byteLength, data);
       } else {
-        handlers.onText(text);
+        onText(text);
       }
     }
   };

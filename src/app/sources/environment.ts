@@ -62,8 +62,8 @@ export interface StreamProxy {
   open(handlers: SocketHandlers, asksPast: boolean): Close;
 }
 
-/** A time in which the machine slept, on the clock of `BrowserEnvironment.now`. */
-export interface Sleep {
+/** A stretch of time on the clock of `BrowserEnvironment.now`. */
+export interface TimeSpan {
   readonly from: number;
   readonly to: number;
 }
@@ -72,8 +72,8 @@ export interface BrowserEnvironment {
   readonly page: PageLocation;
   /** Monotonic time in milliseconds. It includes the time in which the machine slept. */
   now(): number;
-  /** The sleeps that `now` has noticed, oldest first. It grows in place. */
-  readonly sleeps: readonly Sleep[];
+  /** The times in which the machine or a hidden page slept. It grows in place. */
+  readonly sleeps: readonly TimeSpan[];
   /** Milliseconds since 1970, by the machine's own clock, which can be corrected. */
   unixTime(): number;
   /** A number in [0, 1). */
@@ -83,6 +83,8 @@ export interface BrowserEnvironment {
   readonly delay: OwnDelay;
   /** Keeps `delay` up to date while the page is visible. */
   measureDelay(): Close;
+  /** For how long a socket has brought all that the page can read, unless it has caught up since. */
+  findOverload?(): TimeSpan | undefined;
   /** Opens a WebSocket, and returns the function that closes it. Throws if the URL is blocked. */
   openSocket(url: string, handlers: SocketHandlers, memory: RelayMemory): Close;
   /** Undefined unless the exporter is on the command line of the page's server. */

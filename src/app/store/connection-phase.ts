@@ -24,7 +24,7 @@ export type ConnectionFacts = Pick<
   };
 
 /** To describe an earlier instant, or an exporter that isn't watched, give only the name. */
-type SessionFacts = Pick<Session, "name" | "waited" | "unansweredSleep"> &
+type SessionFacts = Pick<Session, "name" | "waited" | "unansweredSleep" | "behindSince"> &
   Partial<Pick<Session, "journal">>;
 
 /**
@@ -39,6 +39,8 @@ export interface OpenPhase {
   readonly type: "waiting" | "never-understood" | "receiving" | "unread" | "behind" | "logs";
   readonly freshness: Freshness;
   readonly from: Instant;
+  /** The page has been behind since `from`, and nothing says by how much. */
+  readonly isOverloaded?: true;
 }
 
 /** Whether the picture is greyed out. At an earlier instant, whether it was then. */
@@ -87,6 +89,11 @@ function receivingPhase(
   from: Instant,
   now: Instant,
 ): OpenPhase {
+  const behindSince = session?.behindSince?.();
+  if (behindSince !== undefined) {
+    return { type: "behind", freshness: "live", from: behindSince, isOverloaded: true };
+  }
+
   const age = since(from, now);
   const stillSends = freshnessOf(since(lastFrameAt ?? from, now), usualPause) === "live";
 

@@ -6,7 +6,7 @@ import { type Instant, instant } from "../../core/base/index.ts";
 import type { Intake } from "../../core/history/intake/index.ts";
 import { CATCH_UP_MS } from "../../core/stream/observer/index.ts";
 import type { DecodeResult, Frame } from "../../core/stream/protocol/index.ts";
-import type { SourceStatus } from "../sources/index.ts";
+import type { BrowserEnvironment, SourceStatus } from "../sources/index.ts";
 import type { SourceClock } from "./source-clock.ts";
 
 /**
@@ -17,16 +17,41 @@ const BEHIND_MS = 5_000;
 /** Adding up the stalls is too slow for every frame. */
 const REVIEW_MS = 250;
 
+/** How long ago the sockets began to bring more than the page reads, if that has lasted. */
+export function overloadMsOf(environment: BrowserEnvironment): number | undefined {
+  const overload = environment.findOverload?.();
+  if (overload === undefined || overload.to - overload.from < BEHIND_MS) return undefined;
+  return environment.now() - overload.from;
+}
+
+/** Is told when the page is found to be behind, and again when it has caught up. */
+type OnLag = (since: Instant, at: Instant, isOver: boolean) => void;
+
 export class LateFrames {
   readonly #clock: SourceClock;
   readonly #intake: Intake<SourceStatus>;
   /** When the last gap ended, while the frames that waited in it are being read. */
   #wokeAt: Instant | undefined;
   #reviewedAt = -Infinity;
+  readonly #onLag: OnLag;
+  /** The time in which frames have come faster than they were read, up to the last of them. */
+  #lag: { readonly since: Instant; until: Instant } | undefined;
 
-  constructor(clock: SourceClock, intake: Intake<SourceStatus>) {
+  constructor(clock: SourceClock, intake: Intake<SourceStatus>, onLag: OnLag) {
     this.#clock = clock;
     this.#intake = intake;
+    this.#onLag = onLag;
+  }
+
+  /** Since when the page has been behind, if nothing says by how much. */
+  get behindSince(): Instant | undefined {
+    return this.#clock.overloadMs() === undefined ? undefined : this.#lag?.since;
+  }
+
+  /** Call this before the connection changes. */
+  endLag(): void {
+    if (this.#lag !== undefined) this.#onLag(this.#lag.since, this.#lag.until, true);
+    this.#lag = undefined;
   }
 
   date(arrived: Frame, messages: readonly DecodeResult[]): Frame {
@@ -37,20 +62,37 @@ export class LateFrames {
     // Local views are merged in the order in which their sockets are read, which no `ts` can undo.
     const hasMergedViews = observer.known.origin?.witnesses !== undefined;
     const gapSince = this.#gapBefore(at);
+    const isReviewDue = at - this.#reviewedAt >= REVIEW_MS;
     if (hasMergedViews && gapSince !== undefined) clock.restart(at);
     const frame = clock.date(arrived, messages);
     const goesByArrival = hasMergedViews || !clock.isDated;
+    if (isReviewDue) this.#reviewLag(goesByArrival, frame.at);
     if (goesByArrival && gapSince !== undefined && messages.some(({ ok }) => ok)) {
       this.#intake.noteStall(gapSince, frame.at);
       this.#wokeAt = frame.at;
     }
 
-    if (at - this.#reviewedAt < REVIEW_MS) return frame;
+    if (isReviewDue) this.#prolongCatchingUp(frame.at);
+    if (this.#lag !== undefined) {
+      this.#lag.until = frame.at;
+      this.#intake.noteLag(this.#lag.since, frame.at);
+    }
+
+    if (!isReviewDue) return frame;
     this.#reviewedAt = at;
-    this.#prolongCatchingUp(frame.at);
     findings.setBehind(goesByArrival && this.#isBehind(at - frame.at), frame.at);
 
     return frame;
+  }
+
+  #reviewLag(goesByArrival: boolean, at: Instant): void {
+    const overloadMs = goesByArrival ? this.#clock.overloadMs() : undefined;
+    if (overloadMs === undefined) {
+      this.endLag();
+    } else if (this.#lag === undefined) {
+      this.#lag = { since: instant(at - overloadMs), until: at };
+      this.#onLag(this.#lag.since, at, false);
+    }
   }
 
   /** If the page has just been stalled for long, returns since when it has read nothing. */
@@ -63,6 +105,7 @@ export class LateFrames {
 
   /** Whether the page reads old frames, or has lately been stalled for half of the time. */
   #isBehind(lateMs: number): boolean {
+    if (this.#lag !== undefined) return true;
     return lateMs >= BEHIND_MS || this.#clock.lostWithin(2 * BEHIND_MS) >= BEHIND_MS;
   }
 

@@ -2,6 +2,7 @@
 import { type Duration, duration, formatDuration } from "../../core/base/index.ts";
 
 export const silenceText = {
+  isBehind: (span: Duration) => `This page has been behind for ${inSeconds(span)}`,
   wasBehind: (span: Duration) => `This page was behind for ${inSeconds(span)}`,
   nothingCame: (age: Duration) => `Nothing came for ${inSeconds(age)}`,
 };

@@ -1,6 +1,7 @@
 /**
  * Notices that nothing has arrived since the machine slept. A socket can die during a sleep without
  * closing, and since the page never sends, it then looks like that of an idle exporter for hours.
+ * On some systems the page's clock runs on in a sleep, so a long stall counts as one too.
  */
 import { type Instant, instant } from "../../core/base/index.ts";
 import type { BrowserEnvironment, SourceStatus } from "../sources/index.ts";
@@ -18,19 +19,18 @@ type Machine = Pick<BrowserEnvironment, "now" | "sleeps" | "delay">;
 
 export class SleepWatch {
   readonly #machine: Machine;
-  /** The number of sleeps before the last arrival. */
-  #answered: number;
+  #arrivedAt: number;
   /** The result of `unansweredSleep`, which stays the same until something arrives. */
   #sleptAt: Instant | undefined;
 
   constructor(machine: Machine) {
     this.#machine = machine;
-    this.#answered = machine.sleeps.length;
+    this.#arrivedAt = machine.now();
   }
 
   /** Call this for each frame, and each change of the connection. */
   noteArrival(): void {
-    this.#answered = this.#machine.sleeps.length;
+    this.#arrivedAt = this.#machine.now();
     this.#sleptAt = undefined;
   }
 
@@ -48,7 +48,10 @@ export class SleepWatch {
 
   #findSleep(now: Instant): Instant | undefined {
     const { sleeps, delay } = this.#machine;
-    const sleep = sleeps.slice(this.#answered).find(({ from, to }) => to - from >= LONG_SLEEP_MS);
+    const stalls = delay.stalls.map(({ begin, end }) => ({ from: begin, to: end }));
+    const sleep = [...sleeps, ...stalls]
+      .map(({ from, to }) => ({ from: Math.max(from, this.#arrivedAt), to }))
+      .find(({ from, to }) => to - from >= LONG_SLEEP_MS);
     if (sleep === undefined) return undefined;
 
     // A machine is busy when it wakes, and frames may be waiting for the page to read them.

@@ -41,7 +41,11 @@ export class SourceClock {
   /** The offset of the first frame after the last long pause. */
   #resumedOffset = Infinity;
 
-  constructor(unixTime: () => number, delay?: OwnDelay) {
+  /** How long ago the page began to fall behind its sockets. Undefined while it keeps up. */
+  readonly overloadMs: () => number | undefined;
+
+  constructor(unixTime: () => number, delay?: OwnDelay, overloadMs?: () => number | undefined) {
+    this.overloadMs = overloadMs ?? (() => undefined);
     this.#delay = delay;
     this.#unixTime = unixTime;
   }

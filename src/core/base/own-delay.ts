@@ -50,6 +50,11 @@ export class OwnDelay {
     return lost;
   }
 
+  /** The stalls that have ended, oldest first. */
+  get stalls(): readonly { readonly begin: number; readonly end: number }[] {
+    return this.#stalls;
+  }
+
   /** How long ago the last stall began, if it reaches into the last `milliseconds`. Otherwise 0. */
   ageOfStall(milliseconds: number): number {
     const now = this.#now();

@@ -5,8 +5,8 @@ import type { PageLocation } from "../../../src/app/sources/address-space.ts";
 import {
   type BrowserEnvironment,
   type LocalNetworkPermission,
-  type Sleep,
   type SocketHandlers,
+  type TimeSpan,
   binaryFrameError,
 } from "../../../src/app/sources/environment.ts";
 import type { Close } from "../../../src/app/sources/source.ts";
@@ -78,7 +78,9 @@ export class FakeEnvironment implements BrowserEnvironment {
   throws = false;
   readonly sockets: FakeSocket[] = [];
   readonly timers = new Set<Timer>();
-  readonly sleeps: Sleep[] = [];
+  readonly sleeps: TimeSpan[] = [];
+  /** Frames have come faster than the page reads them since this time. */
+  overloadedSince: number | undefined;
   readonly probes: string[] = [];
   /** Sockets that were opened while the page was hidden. */
   attemptsWhileHidden = 0;
@@ -114,6 +116,11 @@ export class FakeEnvironment implements BrowserEnvironment {
     };
     if (this.measuresDelay) tick();
     return () => cancel?.();
+  }
+
+  findOverload(): TimeSpan | undefined {
+    const from = this.overloadedSince;
+    return from === undefined ? undefined : { from, to: this.time };
   }
 
   openSocket(url: string, handlers: SocketHandlers): Close {

@@ -2,7 +2,7 @@
 import { type Duration, displayText, maskSecrets } from "../../../core/base/index.ts";
 import { closeAdvice, shellAddress } from "../../../core/stream/relay/index.ts";
 import type { BlockedReason, OfflineReason, SourceStatus } from "../../sources/index.ts";
-import { inSeconds } from "../../store/silence.text.ts";
+import { inSeconds, silenceText } from "../../store/silence.text.ts";
 import type { Connection } from "../../store/index.ts";
 
 const STREAM_TAKEN =
@@ -34,6 +34,7 @@ export const connectionText = {
   seeProtocol: "The Protocol panel shows what came, and why it was refused.",
   quiet: (age: Duration) => `Nothing for ${inSeconds(age)}, longer than usual.`,
   behind: (age: Duration) => `This page is ${inSeconds(age)} behind.`,
+  overloaded: (span: Duration) => `${silenceText.isBehind(span)}.`,
   notKeepingUp: "The browser or its network is not keeping up.",
   noChange: (age: string) => `no change for ${age}`,
   mayElect: "Still connected. A cluster that is electing a leader may send nothing.",
@@ -44,8 +45,8 @@ export const connectionText = {
   mayBeDown: "It may be down or frozen.",
   nothingMore: (age: Duration) => `Nothing more has been reported for ${inSeconds(age)}.`,
   mayHangToo: "The exporter has sent nothing since. It may hang, or serve another viewer.",
-  // A page can't tell a sleep from a clock that was set forward.
-  nothingSinceSleep: "This device seems to have slept, and nothing has arrived since.",
+  // A page can't tell a sleep from a long stall, or from a clock that was set forward.
+  nothingSinceSleep: "This device or tab seems to have slept, and nothing has arrived since.",
   mayBeDead: "The connection may be dead.",
   quietLogs: "No new lines. That is normal for a healthy cluster, and for one that is all down.",
   stopped: (host: string) => `${host} has stopped sending.`,

@@ -12,7 +12,7 @@ export interface DescribedHealth extends Health {
   readonly situation: Situation;
   /** No message confirms the situation any more. */
   readonly isLastKnown: boolean;
-  /** How long ago this was true: “14.0 s”. Empty while messages confirm it. */
+  /** How long ago this was true: “14.0 s”. Empty while messages confirm it, or if that is unknown. */
   readonly age: string;
 }
 
@@ -43,7 +43,10 @@ export function describeHealth(
   const situation = situationInView(state, now);
   const health = { ...describeSituation(situation, write), situation };
   if (lastConfirmation(state, now) === undefined) return { ...health, isLastKnown: false, age: "" };
-  return { ...health, ...UNCONFIRMED, age: formatDuration(since(situation.at, now)) };
+
+  const isAgeKnown = state.session?.behindSince?.() === undefined;
+  const age = isAgeKnown ? formatDuration(since(situation.at, now)) : "";
+  return { ...health, ...UNCONFIRMED, age };
 }
 
 const UNCONFIRMED = {

@@ -8,7 +8,7 @@ export const statusLineText = {
     /** The headline for a state that no message confirms any more. */
     lastKnown: (state: string) => `Last known: ${state}`,
     asOf: (age: string) => `as of ${age} ago`,
-    lastKnownAgo: (age: string, state: string) => `Last known, ${age} ago: ${state}`,
+    lastKnownAgo: (age: string, state: string) => `Last known${age && `, ${age} ago`}: ${state}`,
     onlyCommitter: (leader: string) => `only ${leader} can commit`,
     asSeenBy: (node: string) => `as ${node} sees it`,
     quiet: "Longer than usual. An election may be under way.",

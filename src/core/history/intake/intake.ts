@@ -128,6 +128,13 @@ export class Intake<Status extends ConnectionStatus = ConnectionStatus> {
     this.#listener.onSilence?.(since, at, "gap");
   }
 
+  /** The caller has been behind since `since`, so the next frame is older than its time, `at`. */
+  noteLag(since: Instant, at: Instant): void {
+    this.observer.resumedAt = at;
+    this.observer.noteGap(at);
+    this.findings.noteLag(since, at);
+  }
+
   /**
    * Removes a `ts` that can't be a time in milliseconds, such as one in seconds. It would stop the
    * clock by which the cluster's health is judged.

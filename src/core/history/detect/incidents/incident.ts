@@ -21,6 +21,8 @@ export interface IncidentBase {
   readonly unwatched?: TimeSpan;
   /** Set if `begin` is only when we heard of it: the length of the silence before that. */
   readonly heardAfter?: Duration;
+  /** Messages did come in that silence, or in this gap, but the page was behind in reading them. */
+  readonly wasBehind?: true;
   /** The source's own explanations, such as reasons from logs, timed on the same clock. */
   readonly explanations?: readonly Explanation[];
 }

@@ -36,6 +36,7 @@ export {
   type Bound,
   CAUSE_UNKNOWN,
   boundOf,
+  heardLateText,
   lengthText,
   namesText,
   roundsToZero,

@@ -1,5 +1,11 @@
 /** Phrases that the kinds of incident share. */
-import { type Duration, type Instant, listOf, formatDuration } from "../../../base/index.ts";
+import {
+  type Duration,
+  type Instant,
+  listOf,
+  formatDuration,
+  formatWholeSeconds,
+} from "../../../base/index.ts";
 import type { IncidentBase, MessageLosses, RankedStep, SentenceContext } from "./incident.ts";
 
 export const CAUSE_UNKNOWN = "The cause is unknown.";
@@ -26,6 +32,15 @@ export function lengthText(lasted: Duration, bound: Bound): string {
 /** Whether the duration would be written as “0 ms”. */
 export function roundsToZero(span: Duration): boolean {
   return Math.round(span) === 0;
+}
+
+/** The caveat for an incident whose beginning was heard late. Empty for any other. */
+export function heardLateText({ heardAfter, wasBehind }: IncidentBase): string {
+  if (heardAfter === undefined) return "";
+  if (wasBehind) return "This was read while the page was behind, so its times are uncertain.";
+
+  const silence = formatWholeSeconds(heardAfter) || formatDuration(heardAfter);
+  return `This was heard after ${silence} without data, so its times and order are uncertain.`;
 }
 
 const NAMES = 4;

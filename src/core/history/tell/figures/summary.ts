@@ -35,7 +35,8 @@ export function summaryOf(
 ): SummaryFigures {
   const { from, leaderships } = history;
   const list = history.incidents.filter(({ begin }) => begin <= now);
-  const incidents = incidentFigures(list, from, now);
+  const silences = history.silences.gaps.filter(({ begin }) => begin <= now);
+  const incidents = incidentFigures([...list, ...silences], from, now);
 
   // The times that are known to have had no leader. A lost majority doesn't count if only one node
   // reports it: that node may be cut off while the others have a leader.
@@ -44,11 +45,10 @@ export function summaryOf(
       one.type === "leaderless" || (one.type === "quorum-lost" && one.exporter === undefined),
   );
 
-  const led = coveredDuration(leaderships, from, now);
-  // An outage may go on through a gap, but a reign never does, so gaps count for neither.
-  const gaps = list.flatMap((each) => (each.type === "gap" ? each : (each.unwatched ?? [])));
-  const unledMs =
-    coveredDuration([...unled, ...gaps], from, now) - coveredDuration(gaps, from, now);
+  // An outage may go on through a gap, and a reign through a lag, but gaps count for neither.
+  const gaps = gapsOf([...list, ...silences]);
+  const led = durationOutside(leaderships, gaps, from, now);
+  const unledMs = durationOutside(unled, gaps, from, now);
   const known = led + unledMs;
 
   // The time before the first leadership or incident is normally left out of the figures.
@@ -56,8 +56,9 @@ export function summaryOf(
   // If no time without a leader was seen, count from the first reported role instead. Otherwise we
   // would claim a leader "all the time" although the first one was awaited for a while.
   const countedFrom = led === known ? firstRoleAt(history, firstAt) : firstAt;
-  const watched = incidents.watched - (countedFrom - from) + (silentUntil - now);
-  const leadership = leadershipFigures(leaderships, now, incidents.watched);
+  const silentMs = coveredDuration(silences, from, now) + (silentUntil - now);
+  const watched = incidents.watched - (countedFrom - from) + silentMs;
+  const leadership = leadershipFigures(leaderships, now, incidents.watched, silences);
 
   // True if a leader was lost, but we don't know how long the cluster was without one.
   const isUntimed =
@@ -84,7 +85,7 @@ function firstRoleAt({ eventLog, from }: EventLogHistory, latest: number): numbe
 }
 
 interface IncidentFigures {
-  /** How long there was a connection to the source. */
+  /** How long the source was heard, and on time. */
   readonly watched: Duration;
   readonly leaderless: {
     readonly total: Duration;
@@ -105,17 +106,23 @@ export function incidentFigures(
   from: Instant,
   now: Instant,
 ): IncidentFigures {
-  // A pause that may have hidden a leader is no time without one.
-  const lengthOf = ({ begin, end = now, unwatched }: IncidentBase): Duration =>
-    duration(Math.max(0, end - Math.max(begin, from) - (unwatched ? lengthOf(unwatched) : 0)));
-  const gaps = incidents.filter(({ type }) => type === "gap");
-  const without = sumOf(gaps.map(lengthOf));
-  const watched = duration(Math.max(0, since(from, now) - without));
+  const gaps = incidents.filter((each) => each.type === "gap");
+  const silences = gaps.filter(({ wasConnected }) => wasConnected);
+
+  // A silence may have hidden a leader, so it is no time without one.
+  const lengthOf = (incident: Incident): Duration => {
+    const { begin, end = now } = incident;
+    const within = silences.filter((gap) => gap.begin < end && (gap.end ?? now) > begin);
+    return durationOutside([incident], gapsOf([incident, ...within]), from, end);
+  };
+
+  const watched = duration(Math.max(0, since(from, now) - coveredDuration(gaps, from, now)));
   const leaderless = incidents.filter(({ type }) => type === "leaderless");
   const spans = leaderless.map(lengthOf);
   const elections = incidents.filter((incident) => "winner" in incident);
   const complete = leaderless.filter(
-    ({ end, cutOff, unwatched }) => end !== undefined && !cutOff && !unwatched,
+    ({ end, cutOff, unwatched, heardAfter }) =>
+      end !== undefined && !cutOff && !unwatched && !heardAfter && !findSilenceAt(end, silences),
   );
   const usual = median(complete.map(lengthOf));
 
@@ -141,16 +148,37 @@ interface LeadershipFigures {
   readonly longest?: Duration;
 }
 
-/** The time that the spans cover; where two overlap, it counts once. */
-function coveredDuration(
-  spans: readonly Pick<Leadership, "begin" | "end">[],
+type Span = Pick<IncidentBase, "begin" | "end">;
+
+function gapsOf(incidents: readonly Incident[]): readonly Span[] {
+  return incidents.flatMap((each) => (each.type === "gap" ? each : (each.unwatched ?? [])));
+}
+
+/** Finds the gap of an open connection in which this instant lies. What came then is dated late. */
+export function findSilenceAt(at: Instant, incidents: readonly Incident[]): Span | undefined {
+  return incidents.find(
+    (each) =>
+      each.type === "gap" && each.wasConnected && each.begin < at && at <= (each.end ?? Infinity),
+  );
+}
+
+function durationOutside(
+  spans: readonly Span[],
+  gaps: readonly Span[],
   from: Instant,
   now: Instant,
 ): Duration {
+  return duration(
+    coveredDuration([...spans, ...gaps], from, now) - coveredDuration(gaps, from, now),
+  );
+}
+
+/** The time that the spans cover; where two overlap, it counts once. */
+function coveredDuration(spans: readonly Span[], from: Instant, now: Instant): Duration {
   let covered = 0;
   let until: number = from;
   for (const { begin, end = now } of spans.toSorted((a, b) => a.begin - b.begin)) {
-    covered += Math.max(0, end - Math.max(begin, until));
+    covered += Math.max(0, Math.min(end, now) - Math.max(begin, until));
     until = Math.max(until, end);
   }
   return duration(covered);
@@ -161,13 +189,18 @@ export function leadershipFigures(
   leaderships: readonly Leadership[],
   now: Instant,
   watched: Duration,
+  silences: readonly Incident[] = [],
 ): LeadershipFigures {
-  const lengthOf = ({ begin, end }: Leadership): Duration => since(begin, end ?? now);
+  // A leadership whose end was heard late may have ended as the silence began.
+  const lengthOf = ({ begin, end = now }: Leadership): Duration =>
+    duration(Math.max(0, (findSilenceAt(end, silences)?.begin ?? end) - begin));
   const byBegin = leaderships.toSorted((a, b) => a.begin - b.begin);
   const changes = byBegin.filter(
     ({ uuid }, place) => place > 0 && uuid !== byBegin[place - 1]?.uuid,
   ).length;
-  const complete = leaderships.filter(({ end, cutOff }) => end !== undefined && !cutOff);
+  const complete = leaderships.filter(
+    ({ end, cutOff }) => end !== undefined && !cutOff && !findSilenceAt(end, silences),
+  );
   const usual = median(complete.map(lengthOf));
 
   const longest = leaderships

@@ -4,11 +4,11 @@ import {
   type GroupContext,
   type Incident,
   type NameOfUuid,
-  incidentDuration,
+  heardLateText,
 } from "../../detect/incidents/index.ts";
 import { type Episode, episodesOf } from "../../explain/index.ts";
 import { episodeSentence, incidentRow } from "../cards/index.ts";
-import { incidentFigures, leadershipFigures } from "../figures/index.ts";
+import { findSilenceAt, incidentFigures, leadershipFigures } from "../figures/index.ts";
 import type { Leadership } from "../../detect/tracks/index.ts";
 
 export interface IncidentExport {
@@ -16,6 +16,7 @@ export interface IncidentExport {
   /** The start of the reported time. Nothing is known of the time before it. */
   readonly from: Instant;
   readonly until: Instant;
+  /** They include the gaps in which the connection was open, but nothing was heard on time. */
   readonly incidents: readonly Incident[];
   readonly leaderships: readonly Leadership[];
   readonly nameOf: NameOfUuid;
@@ -42,21 +43,22 @@ const COLUMNS = [
 export function reportCsv(report: IncidentExport): string {
   const { incidents, leaderships, until, nameOf } = report;
   const causes = causesOf(report);
+  const gaps = incidents.filter(({ type }) => type === "gap");
 
   const rows = [
     ...incidents.map((incident) => ({
       begin: incident.begin,
       end: incident.end,
       type: incident.type,
-      lasted: incidentDuration(incident, until),
-      ...incidentRow(incident, { ...report, now: until }),
+      lasted: lengthOf(incident, incident.type === "gap" ? [] : gaps, until),
+      ...rowOf(incident, report),
       cause: causes.get(incident) ?? "",
     })),
     ...leaderships.map(({ uuid, begin, end }) => ({
       begin,
       end,
       type: "tenure",
-      lasted: (end ?? until) - begin,
+      lasted: lengthOf({ begin, end }, gaps, until),
       title: `${nameOf(uuid)} led`,
       sentence: "",
       cause: "",
@@ -68,7 +70,7 @@ export function reportCsv(report: IncidentExport): string {
       type,
       ms(begin),
       end === undefined ? "" : ms(end),
-      ms(span),
+      span === undefined ? "" : ms(span),
       cell(title),
       cell(sentence),
       report.dateAt(begin) ?? "",
@@ -82,6 +84,7 @@ export function reportCsv(report: IncidentExport): string {
 export function reportJson(report: IncidentExport): string {
   const { source, from, until, incidents, leaderships, nameOf } = report;
   const figures = incidentFigures(incidents, from, until);
+  const gaps = incidents.filter(({ type }) => type === "gap");
   const causes = causesOf(report);
 
   const json = {
@@ -91,14 +94,14 @@ export function reportJson(report: IncidentExport): string {
     observed: true,
     fromMs: round(from),
     untilMs: round(until),
-    figures: { ...figures, tenures: leadershipFigures(leaderships, until, figures.watched) },
+    figures: { ...figures, tenures: leadershipFigures(leaderships, until, figures.watched, gaps) },
     episodes: incidents.map((incident) => ({
       ...incident,
       // Leave out these fields: `seq` means nothing to a reader, and `cause` sums up the others.
       seq: undefined,
       explanations: undefined,
       violation: undefined,
-      ...incidentRow(incident, { ...report, now: until }),
+      ...rowOf(incident, report),
       beginTime: report.dateAt(incident.begin),
       cause: causes.get(incident),
     })),
@@ -114,6 +117,26 @@ export function reportJson(report: IncidentExport): string {
   return `${JSON.stringify(json, undefined, 2)}\n`;
 }
 
+/** How long something was seen to last. Undefined if its end was heard late. */
+function lengthOf(
+  { begin, end }: { readonly begin: Instant; readonly end?: Instant | undefined },
+  gaps: readonly Incident[],
+  until: Instant,
+): number | undefined {
+  const silence = findSilenceAt(end ?? until, gaps);
+  if (silence === undefined) return Math.max(0, (end ?? until) - begin);
+  return end === undefined && begin < silence.begin ? silence.begin - begin : undefined;
+}
+
+function rowOf(incident: Incident, report: IncidentExport): { title: string; sentence: string } {
+  const { title, sentence } = incidentRow(incident, { ...report, now: report.until });
+  return { title, sentence: withCaveat(sentence, incident) };
+}
+
+function withCaveat(sentence: string, incident: Incident): string {
+  return `${sentence} ${heardLateText(incident)}`.trim();
+}
+
 /** Maps each incident to the sentence on its episode's card, which is exported as its cause. */
 function causesOf({
   incidents,
@@ -124,7 +147,7 @@ function causesOf({
 }: IncidentExport) {
   const causes = new Map<Incident, string>();
   for (const episode of episodes) {
-    const sentence = episodeSentence(episode, { now, nameOf, lossesOf });
+    const sentence = withCaveat(episodeSentence(episode, { now, nameOf, lossesOf }), episode.cause);
     for (const incident of episode.incidents) causes.set(incident, sentence);
   }
   return causes;

@@ -1,0 +1,172 @@
+/** A page that reads an exporter without `ts` late says so, and so do the data that it exports. */
+import { describe, expect, it } from "vitest";
+import { watchExporter } from "../../tests/support/app/watched-exporter.ts";
+import { cardSentence } from "../app/incidents/cards/incident-cards.ts";
+import { incidentExportOf } from "../app/share/session-report.ts";
+import { sessionHistory } from "../app/store/index.ts";
+import { START } from "../core/base/index.ts";
+import { summaryOf } from "../core/history/tell/figures/index.ts";
+import { reportCsv, reportJson } from "../core/history/tell/report/report.ts";
+
+const READ_BEHIND = "This was read while the page was behind, so its times are uncertain.";
+
+interface ExportedFigures {
+  readonly watched: number;
+  readonly leaderless: object;
+  readonly tenures: object;
+}
+
+/** The page has kept up for 20 s. */
+function watch(hasTimestamps = false) {
+  const watched = watchExporter({ hasTimestamps });
+  const { environment, session, send, cards } = watched;
+  const remarks: string[] = [];
+  const ignore = (): void => {};
+  const onRemark = (_: number, sentence: string): void => void remarks.push(sentence);
+  session().setTap({ onFrame: ignore, onRefusal: ignore, onStatus: ignore, onRemark });
+  watched.beat(20);
+
+  const write = (ms: number): void => {
+    for (let gone = 0; gone < ms; gone += 100) {
+      environment.pass(100);
+      send("event", { source: "id-c", target: "id-b", details: "write-request" });
+    }
+  };
+
+  const exported = () => {
+    const report = incidentExportOf(session(), { from: START, to: session().liveTime() });
+    const lines = reportCsv(report).split("\r\n").slice(1, -1);
+    const { figures } = JSON.parse(reportJson(report)) as { readonly figures: ExportedFigures };
+    return { lines, rows: lines.map((line) => line.split(",").slice(0, 4).join(",")), figures };
+  };
+
+  const told = () =>
+    cards().map((card) => ({
+      title: card.title,
+      sentence: cardSentence(session(), card, (uuid) => uuid.replace("id-", "")),
+    }));
+
+  return { ...watched, remarks, write, exported, told };
+}
+
+describe("a page that reads more slowly than frames come", () => {
+  /** The leader's loss is read `lostMs` into the overload, and the win `outageMs` later. */
+  function fallBehind(lostMs: number, outageMs: number) {
+    const watched = watch();
+    const { environment, write, change } = watched;
+    environment.overloadedSince = environment.time;
+    write(lostMs);
+    watched.callFollowers("a", "heartbeat");
+    change("a", "inactive");
+    write(outageMs - 500);
+    change("b", "candidate");
+    write(500);
+    change("b", "leader");
+    return watched;
+  }
+
+  it("says so after 5 s, until it has caught up", () => {
+    const { environment, write, seen, remarks } = watch();
+    environment.overloadedSince = environment.time;
+    write(4_500);
+    expect(seen().pill).toBe("Live");
+
+    write(3_500);
+    expect(seen()).toMatchObject({ pill: "Behind", headline: "Last known: a led" });
+    expect(seen().sentence).toContain("This page has been behind for 8 s.");
+    expect(seen().line.age).toBe("");
+
+    environment.overloadedSince = undefined;
+    environment.pass(1_000);
+    expect(seen()).toMatchObject({ pill: "Live", headline: "a leads" });
+
+    write(100);
+    expect(remarks).toEqual(["This page has been behind for 5 s", "This page was behind for 8 s"]);
+  });
+
+  it("is live while the messages' own times say that it is", () => {
+    const { environment, write, seen } = watch(true);
+    environment.overloadedSince = environment.time;
+    write(8_000);
+
+    expect(seen().pill).toBe("Live");
+  });
+
+  it.each([
+    ["after it noticed", 8_000, 10_000],
+    ["while it noticed", 3_000, 10_000],
+    ["before it noticed", 1_000, 3_000],
+  ])("gives no length for an outage that it read %s", (_, lostMs, outageMs) => {
+    const { environment, session, write, told, exported } = fallBehind(lostMs, outageMs);
+    write(30_000 - lostMs - outageMs);
+    environment.overloadedSince = undefined;
+    write(10_000);
+
+    const outage = told().find(({ title }) => title.startsWith("No leader"));
+    expect(outage?.title).toBe("No leader");
+    expect(outage?.sentence).toContain(READ_BEHIND);
+
+    const { lines, rows, figures } = exported();
+    const [lostAt, wonAt] = [20_000 + lostMs, 20_000 + lostMs + outageMs];
+    expect(rows).toContain(`leaderless,${lostAt},${wonAt},`);
+    expect(rows).toContain(`tenure,0,${lostAt},`);
+    expect(rows.filter((row) => row.startsWith("gap"))).toEqual([
+      expect.stringMatching(/^gap,20000,50\d\d\d,30\d\d\d$/),
+    ]);
+
+    expect(lines.join("")).not.toMatch(/after \d/);
+    expect(figures.watched).toBeCloseTo(30_000, -3);
+    expect(figures.leaderless).toEqual({ total: 0, longest: 0, times: 1 });
+    expect(summaryOf(sessionHistory(session()), session().liveTime()).ledPart).toBeUndefined();
+  });
+
+  it("exports a gap that lasts, while it is still behind", () => {
+    const { write, exported } = fallBehind(8_000, 10_000);
+    write(2_000);
+    const { rows, figures } = exported();
+
+    expect(rows.filter((row) => row.startsWith("gap"))).toEqual(["gap,20000,,20000.001"]);
+    expect(rows).toContain("tenure,38000,,");
+    expect(figures.watched).toBe(20_000);
+  });
+
+  it("times an outage again once it has caught up", () => {
+    const { environment, write, change, told } = fallBehind(8_000, 10_000);
+    change("a", "follower");
+    environment.overloadedSince = undefined;
+    write(60_000);
+    change("b", "inactive");
+    write(1_000);
+    change("a", "leader");
+    write(1_000);
+
+    expect(told().map(({ title }) => title)).toContain("No leader for 1.0 s");
+  });
+});
+
+it("exports a stall as a gap, and no length for the outage in it", () => {
+  const { environment, change, write, exported, remarks } = watch();
+  environment.time += 32_000;
+  for (const [name, state] of [
+    ["a", "inactive"],
+    ["b", "candidate"],
+    ["b", "leader"],
+  ] as const) {
+    environment.time += 2;
+    change(name, state);
+  }
+
+  write(8_000);
+  const { lines, rows, figures } = exported();
+
+  expect(rows).toContain("gap,20000,52006,32006");
+  expect(rows).toContain("leaderless,52002,52006,");
+  expect(lines.find((line) => line.startsWith("leaderless"))).toContain(
+    "b started an election; b won in the first round that was seen. This was heard after 32 s without data",
+  );
+
+  expect(figures.watched).toBeCloseTo(28_000);
+  expect(figures.leaderless).toEqual({ total: 0, longest: 0, times: 1 });
+  expect(figures.tenures).not.toHaveProperty("median");
+  expect(remarks).toEqual(["This page was behind for 32 s"]);
+});
