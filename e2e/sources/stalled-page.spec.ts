@@ -4,7 +4,7 @@ import { expect, test } from "@playwright/test";
 import { DELAY_TICK_MS } from "../../src/core/base/index.ts";
 import { Command } from "../support/command.ts";
 import { Exporter } from "../support/exporter.ts";
-import { FIVE, heartbeats, node, nodechange } from "../support/wire.ts";
+import { FIVE, event, heartbeats, node, nodechange } from "../support/wire.ts";
 
 test("a stalled page is behind, and reports a silence only once it has listened", async ({
   page,
@@ -97,6 +97,58 @@ test("a page whose scripts were paused gives bounds for what it missed", async (
     await page.getByRole("tab", { name: "Incidents" }).click();
     await card.locator(".card-button").click();
     await expect(page.getByText("No data for this moment.").first()).toBeVisible();
+  } finally {
+    await command.stop();
+    await exporter.kill();
+  }
+});
+
+test("a page that reads more slowly than frames come is behind, and times nothing", async ({
+  page,
+  context,
+}) => {
+  await context.addInitScript(() => {
+    localStorage.setItem("raftglass.panel.live", "true");
+    const pace = { frameMs: 0.2 };
+
+    class SlowSocket extends WebSocket {
+      constructor(url: string, protocols?: string[]) {
+        super(url, protocols);
+        this.addEventListener("message", () => {
+          const end = performance.now() + pace.frameMs;
+          while (performance.now() < end);
+        });
+      }
+    }
+
+    Object.assign(globalThis, { pace, WebSocket: SlowSocket });
+  });
+
+  const exporter = await Exporter.open();
+  const command = await Command.start("show", exporter.address, "--port=0", "--export-port=0");
+  const flood = (count: number): void => {
+    for (let sent = 0; sent < count; sent += 1)
+      exporter.send(event(node(3).uuid, node(4).uuid, "write-request"));
+  };
+
+  try {
+    await page.goto(command.page);
+    await expect(page.getByRole("banner")).toContainText("leads");
+
+    flood(40_000);
+    exporter.send(nodechange("update", node(1, "inactive")));
+    flood(5_000);
+    exporter.send(nodechange("update", node(2, "leader")));
+    await expect(page.getByText(/^This page has been behind for/).first()).toBeVisible({
+      timeout: 60_000,
+    });
+    await expect(page.locator(".pill")).toContainText("Behind");
+
+    await page.evaluate("pace.frameMs = 0");
+    await expect(page.getByRole("banner")).toContainText("node-2 leads", { timeout: 60_000 });
+    await expect(page.locator(".pill")).toContainText("Live");
+    const card = page.locator(".card", { hasText: "while the page was behind" }).first();
+    await expect(card.getByRole("heading")).toHaveText("No leader");
   } finally {
     await command.stop();
     await exporter.kill();
