@@ -84,6 +84,8 @@ const FRAME_BYTES_LIMIT = 67_108_864;
  * The delay of TCP keep-alive, which detects a vanished host. pfsd never answers WebSocket pings.
  */
 const KEEP_ALIVE_MS = 15_000;
+/** A process that was suspended reads all pings at once, and `ws` would hang up after 60. */
+const PENDING_PONGS_LIMIT = 100_000;
 
 /**
  * Connects to a WebSocket URL, which must come from the command line, as it gets the user's token.
@@ -95,7 +97,7 @@ export function connectToExporter(
   options: ExporterConnectionOptions = {},
 ): () => void {
   const where = baseUrlOf(url);
-  const socket = new WebSocket(withExporterToken(url), {
+  const wanted = {
     // The Go exporter refuses connections without an origin.
     origin: options.origin ?? pageOriginOf(url),
     ...(options.rawLines === true && { headers: { [LINES_HEADER]: LINES_VERSION } }),
@@ -103,8 +105,10 @@ export function connectToExporter(
     // One frame of invalid UTF-8 must not end the connection.
     skipUTF8Validation: true,
     perMessageDeflate: false,
-  });
+    maxPendingAutoPongs: PENDING_PONGS_LIMIT,
+  };
 
+  const socket = new WebSocket(withExporterToken(url), wanted);
   let frames: FrameLimit | undefined;
   let lines = false;
   let failure: Error | undefined;

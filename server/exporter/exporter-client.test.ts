@@ -1,0 +1,34 @@
+import { once } from "node:events";
+import type { AddressInfo } from "node:net";
+import { expect, it, onTestFinished } from "vitest";
+import { WebSocketServer } from "ws";
+import { connectToExporter } from "./exporter-client.ts";
+
+it("stays connected when it reads many pings at once, as after it was suspended", async () => {
+  const server = new WebSocketServer({ host: "127.0.0.1", port: 0 });
+  onTestFinished(() => server.close());
+  await once(server, "listening");
+
+  server.on("connection", (viewer) => {
+    let pongs = 0;
+    viewer.on("pong", () => {
+      pongs += 1;
+      if (pongs === 1_000) viewer.send("all answered");
+    });
+    for (let ping = 0; ping < 1_000; ping += 1) viewer.ping();
+  });
+
+  const { port } = server.address() as AddressInfo;
+  const first = await new Promise<string>((resolve) => {
+    const close = connectToExporter(`ws://127.0.0.1:${port}/`, {
+      onOpen() {},
+      onText: resolve,
+      onBinary() {},
+      onTooLong() {},
+      onClose: ({ why }) => resolve(why),
+    });
+    onTestFinished(close);
+  });
+
+  expect(first).toBe("all answered");
+});
