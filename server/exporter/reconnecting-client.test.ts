@@ -41,3 +41,39 @@ it("drops a refused query at once, waits after any other end, and stops when clo
   expect(asked).toEqual([withPast(url), url, withPast(url)]);
   expect(waits).toEqual([2_000, 2_000]);
 });
+
+it.each([
+  ["a state", '{"type":"state","data":{"nodes":[]}}', 1_000],
+  ["no message", "{}", 15_000],
+])("backs off from an exporter that sends %s and closes", (_, wire, longestMs) => {
+  const clock = createManualClock();
+  const waits: number[] = [];
+  let attempt: ExporterHandlers | undefined;
+
+  const connect = (_address: string, handlers: ExporterHandlers) => {
+    attempt = handlers;
+    return () => {};
+  };
+
+  const client = new ReconnectingClient(
+    { url: "ws://a/", connect, clock, random: () => 0.999_999 },
+    {
+      onOpen() {},
+      onText() {},
+      onBinary() {},
+      onTooLong() {},
+      onClose: (_end, waitMs) => waits.push(Math.ceil(waitMs)),
+    },
+  );
+
+  for (let flap = 0; flap < 10; flap += 1) {
+    attempt?.onOpen(false);
+    attempt?.onText(wire);
+    clock.advance(1_200);
+    attempt?.onClose(brokenEnd("reset"));
+    clock.advance(waits.at(-1) ?? 0);
+  }
+
+  client.close();
+  expect(waits.at(-1)).toBe(longestMs);
+});

@@ -1,6 +1,6 @@
 /** Stays connected to one exporter, for the relay, the recorder and `status`. */
 import { backoffDelay } from "../../src/core/base/index.ts";
-import { FIRST_MESSAGE_TIMEOUT_MS } from "../../src/core/stream/relay/index.ts";
+import { failuresAfter, holdsState } from "../../src/core/stream/relay/index.ts";
 import type { ProcessClock } from "../shared/clock.ts";
 import { attemptsWith } from "./attempts.ts";
 import type { ConnectExporter, ConnectionEnd, ExporterHandlers } from "./exporter-client.ts";
@@ -27,6 +27,7 @@ export class ReconnectingClient {
   readonly #dial: ConnectExporter;
   #failures = 0;
   #openedAt: number | undefined;
+  #hasState = false;
   /** Ends the connection, or the wait for the next. */
   #stop = (): void => {};
 
@@ -52,29 +53,27 @@ export class ReconnectingClient {
     const { url, clock } = this.#options;
     const handlers = this.#handlers;
     this.#openedAt = undefined;
+    this.#hasState = false;
 
     this.#stop = this.#dial(url, {
       onOpen: (lines) => {
         this.#openedAt = clock.now();
         handlers.onOpen(lines);
       },
-      onText: (text) => handlers.onText(text),
+      onText: (text) => {
+        this.#hasState ||= holdsState(text);
+        handlers.onText(text);
+      },
       onBinary: (bytes) => handlers.onBinary(bytes),
       onTooLong: (bytes) => handlers.onTooLong(bytes),
       onClose: (end) => handlers.onClose(end, this.#retryLater()),
     });
   }
 
-  #hasLasted(): boolean {
-    return (
-      this.#openedAt !== undefined &&
-      this.#options.clock.now() - this.#openedAt >= FIRST_MESSAGE_TIMEOUT_MS
-    );
-  }
-
   #retryLater(): number {
     const { clock, random, minRetryMs = 0 } = this.#options;
-    this.#failures = this.#hasLasted() ? 1 : this.#failures + 1;
+    const lastedMs = clock.now() - (this.#openedAt ?? Infinity);
+    this.#failures = failuresAfter(this.#failures + 1, lastedMs, this.#hasState);
     const waitMs = Math.max(minRetryMs, backoffDelay(this.#failures, random()));
     this.#stop = clock.after(waitMs, () => this.#connect());
     return waitMs;

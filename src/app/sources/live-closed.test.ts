@@ -83,4 +83,21 @@ describe("a connection that ends", () => {
 
     expect(waits).toEqual(backoffDelays(8));
   });
+
+  test("is opened again within a second as long as each connection brings a state", () => {
+    const { environment, sink } = connectLiveSource();
+    const state = JSON.stringify({ type: "state", data: { nodes: [{ uuid: "a" }] } });
+    const waits = [...Array.from({ length: 30 }, () => state), '"state"', "{}"].map((wire) => {
+      environment.socket.send(wire);
+      environment.pass(1_200);
+      environment.socket.close();
+      const wait = retryDelay(sink);
+      environment.pass(wait);
+      environment.socket.accept();
+      return wait;
+    });
+
+    expect(Math.max(...waits.slice(0, 30))).toBeLessThanOrEqual(1_000);
+    expect(waits.slice(30)).toEqual(backoffDelays(4).slice(2));
+  });
 });

@@ -1,6 +1,6 @@
 /** The live source: one WebSocket to an exporter at a time, opened again when it breaks. */
 import { type Instant, duration, instant } from "../../core/base/index.ts";
-import { type ExporterLink, RELAY_PARAMETER } from "../../core/stream/relay/index.ts";
+import { type ExporterLink, RELAY_PARAMETER, holdsState } from "../../core/stream/relay/index.ts";
 import { type ConnectionLimits, connectionLimitsOf } from "./address-space.ts";
 import type { BrowserEnvironment, LocalNetworkPermission } from "./environment.ts";
 import {
@@ -50,6 +50,7 @@ class LiveConnection {
   #phase: ConnectionPhase;
   #isClosed = false;
   #hasOpened = false;
+  #hasState = false;
   #lastFrameAt: Instant | undefined;
   #lastStatus: SourceStatus | undefined;
   #closeSocket = noop;
@@ -104,6 +105,7 @@ class LiveConnection {
       hidden: this.#environment.isHidden(),
       online: this.#environment.isOnline(),
       lastFrameAt: this.#lastFrameAt,
+      hasState: this.#hasState,
       chance: this.#environment.random(),
       limits: this.#limits,
     };
@@ -243,6 +245,7 @@ class LiveConnection {
 
   #connect(phase: ConnectionPhase): void {
     const sink = this.#sink;
+    this.#hasState = false;
     try {
       const handlers: AttemptHandlers = {
         onOpen: (link) => this.#onOpen(link),
@@ -250,6 +253,7 @@ class LiveConnection {
         onText: (wire) => {
           const at = this.now();
           this.#lastFrameAt = at;
+          this.#hasState ||= holdsState(wire);
           sink.onFrame({ at, wire });
         },
         onRefusal: (refusal, bytes, data) => {

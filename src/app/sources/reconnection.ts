@@ -3,7 +3,7 @@
  * `backoff.ts` in core/base says how long to wait.
  */
 import { type Instant, backoffDelay, duration, later, since } from "../../core/base/index.ts";
-import { FIRST_MESSAGE_TIMEOUT_MS } from "../../core/stream/relay/index.ts";
+import { failuresAfter } from "../../core/stream/relay/index.ts";
 import type { ConnectionLimits } from "./address-space.ts";
 import type { LocalNetworkPermission, SocketClosed } from "./environment.ts";
 import type { BlockedReason, OfflineReason, SourceStatus } from "./source.ts";
@@ -87,6 +87,8 @@ export interface ConnectionContext {
   readonly hidden: boolean;
   readonly online: boolean;
   readonly lastFrameAt: Instant | undefined;
+  /** The latest attempt has brought a valid `state`. */
+  readonly hasState: boolean;
   /** A random number in [0, 1), which varies the wait before the next attempt. */
   readonly chance: number;
   readonly limits: ConnectionLimits;
@@ -304,7 +306,7 @@ function afterClose(
     return { type: "ended", since: context.now, attempt, closeText };
   }
 
-  const failures = since(openedAt, context.now) >= FIRST_MESSAGE_TIMEOUT_MS ? 1 : attempt;
+  const failures = failuresAfter(attempt, since(openedAt, context.now), context.hasState);
   if (!isClean) return offline("lost", failures, context);
 
   const details: CloseDetails = code === NO_CODE ? {} : { code };

@@ -11,9 +11,24 @@ import { looksLikePast } from "./past.ts";
 
 /**
  * An exporter sends its state at once. This leaves time for a long one on a slow network. A
- * connection that closes sooner counts as a failure, so that the back-off keeps growing.
+ * connection that closes sooner counts as a failure.
  */
 export const FIRST_MESSAGE_TIMEOUT_MS = 5_000;
+
+/** An exporter that keeps closing after its `state` is worth watching: this waits up to a second. */
+const FLAPPING_FAILURES_LIMIT = 2;
+
+/** How many failures the back-off counts, once the connection of this attempt has closed. */
+export function failuresAfter(attempt: number, lastedMs: number, broughtState: boolean): number {
+  if (lastedMs >= FIRST_MESSAGE_TIMEOUT_MS) return 1;
+  return broughtState ? Math.min(attempt, FLAPPING_FAILURES_LIMIT) : attempt;
+}
+
+export function holdsState(wire: string): boolean {
+  return (
+    wire.includes('"state"') && decode(wire).some((each) => each.ok && each.value.type === "state")
+  );
+}
 
 type Stop = () => void;
 

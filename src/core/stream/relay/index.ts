@@ -31,5 +31,7 @@ export {
   type AttemptMemory,
   type AttemptOwner,
   FIRST_MESSAGE_TIMEOUT_MS,
+  failuresAfter,
+  holdsState,
   type SocketEvents,
 } from "./attempt.ts";
