@@ -45,3 +45,4 @@ export { isOneChange } from "./kinds/two-leaders.ts";
 export { beganWithClaimant } from "./kinds/leaderless.ts";
 export { settledAbsences } from "./settled-absences.ts";
 export type { LeaderLoss, LossRule, RoleEnd } from "./role-end.ts";
+export { quorumAsTold } from "./kinds/quorum.ts";

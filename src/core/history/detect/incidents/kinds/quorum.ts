@@ -24,6 +24,8 @@ export interface QuorumIncident extends IncidentBase {
   /** The number of active voters at the incident's worst moment, out of `voters`. */
   readonly active: number;
   readonly voters: number;
+  /** The voters as they are now, if it lasts and its worst moment was earlier. */
+  readonly present?: Voters | undefined;
   /** The active voters when it ended; absent if that is not known. */
   readonly activeAfter?: number;
   /** Set if the incident ended only because a report left it unknown whether it still held. */
@@ -41,6 +43,14 @@ export interface QuorumIncident extends IncidentBase {
   readonly isOwnView?: true;
 }
 
+type Voters = Pick<QuorumIncident, "voters" | "active" | "lost" | "unknown">;
+
+/** The incident as it is told: in its present state while it lasts, and afterwards at its worst. */
+export function quorumAsTold(incident: QuorumIncident): QuorumIncident {
+  const { present, end, unknown: _, ...others } = incident;
+  return present === undefined || end !== undefined ? incident : { ...others, ...present };
+}
+
 declare module "../incident.ts" {
   interface IncidentsByType {
     "quorum-lost": QuorumIncident;
@@ -54,7 +64,7 @@ const ALARM_AFTER_MS = 2_000;
 export const QUORUM_LOST: IncidentKind<QuorumIncident> = {
   severity: "outage",
   title: ({ isOwnView }, span) => `No majority${isOwnView ? " in reach" : ""}${span}`,
-  sentence,
+  sentence: (incident, story) => sentence(quorumAsTold(incident), story),
   steps: (incident, { nameOf }) => quorumSteps(incident, true, nameOf),
   band: ({ exporter }) => ({
     look: "quorum-lost",
@@ -65,16 +75,18 @@ export const QUORUM_LOST: IncidentKind<QuorumIncident> = {
     brief: () => "no majority",
     afterMs: () => ALARM_AFTER_MS,
     isUrgent: () => true,
-    text: lostAlarm,
+    text: (incident, span, nameOf) => lostAlarm(quorumAsTold(incident), span, nameOf),
   },
 };
 
 export const QUORUM_AT_RISK: IncidentKind<QuorumIncident> = {
   severity: "risk",
   detector,
-  title: ({ voters, active, lost }, span) =>
-    `${voters - active} of ${voters} voters ${howLost(lost)}${span}`,
-  sentence,
+  title(incident, span) {
+    const { voters, active, lost } = quorumAsTold(incident);
+    return `${voters - active} of ${voters} voters ${howLost(lost)}${span}`;
+  },
+  sentence: (incident, story) => sentence(quorumAsTold(incident), story),
   steps: (incident, { group, nameOf }) =>
     quorumSteps(incident, incident === group.incidents[0], nameOf),
   alarm: {
@@ -82,7 +94,7 @@ export const QUORUM_AT_RISK: IncidentKind<QuorumIncident> = {
     afterMs: () => ALARM_AFTER_MS,
     key: ({ spare }) => `${spare}`,
     isUrgent: ({ spare }) => spare === 0,
-    text: atRiskAlarm,
+    text: (incident) => atRiskAlarm(quorumAsTold(incident)),
   },
 };
 
@@ -105,8 +117,9 @@ function detector(
       const isLate = changes.some(isSeenLate);
       if (open !== undefined && !(open.type === problem?.type && open.spare === problem.spare)) {
         const { up } = members.counts;
+        const { present: _, ...ended } = open;
         onIncident({
-          ...open,
+          ...ended,
           end: at,
           ...(isLate && { endedUnseen: true }),
           ...(isKnown(open, last) ? { activeAfter: up } : { cutOff: true, endsInDoubt: true }),
@@ -115,17 +128,18 @@ function detector(
       }
 
       if (problem === undefined) return;
-      const { voters, up } = members.counts;
       const { exporter } = members;
 
       // The incident keeps its worst moment.
-      const worst = open !== undefined && open.active <= up ? open : votersOf(members);
+      const present = votersOf(members);
+      const worst = open !== undefined && open.active <= present.active ? open : present;
+      const hasChanged = keyOf(worst) !== keyOf(present);
       const beganUnseen =
         open === undefined ? isLate || !isKnown(problem, before) : open.beganUnseen;
 
       open = {
-        voters,
         ...worst,
+        present: hasChanged ? present : undefined,
         ...problem,
         seq: open?.seq ?? seq,
         begin: open?.begin ?? at,
@@ -174,10 +188,15 @@ function problemOf(
   return isLess ? { type: "quorum-at-risk", spare } : undefined;
 }
 
-function votersOf(members: MemberRoles): Pick<QuorumIncident, "active" | "lost" | "unknown"> {
+function votersOf(members: MemberRoles): Voters {
   const lost = members.findLostVoters(LOST_LIMIT);
   const unknown = members.findUnknownVoters(LOST_LIMIT);
-  return { active: members.counts.up, lost, ...(unknown.length > 0 && { unknown }) };
+  const { voters, up } = members.counts;
+  return { voters, active: up, lost, ...(unknown.length > 0 && { unknown }) };
+}
+
+function keyOf({ voters, active, lost }: Voters): string {
+  return JSON.stringify([voters, active, lost.map(({ uuid }) => uuid)]);
 }
 
 /** Whether the assessment can tell if this type of problem exists, either way. */
