@@ -236,14 +236,44 @@ describe("a recording", () => {
     );
   });
 
-  it("is read up to 10,000 leaders, with a note", { tags: "long" }, async () => {
+  it("is read up to 10,000 leaders, where the state is last known", { tags: "long" }, async () => {
     const terms = Array.from({ length: 10_050 }, (_, index) => change("a", "leader", index + 1));
-    const { out, err } = await piped(linesOf(terms), "--json");
-    expect(err).toContain("left out");
-    expect((JSON.parse(out) as History).leaders.at(-1)).toMatchObject({
-      term: 10_000,
-      lastSeen: true,
+    const input = HEADER + linesOf([LED, change("c", "inactive", 1), ...terms]);
+    const { status, problems, leaders } = JSON.parse((await piped(input, "--json")).out) as Record<
+      "status",
+      object
+    > &
+      Record<"problems" | "leaders", readonly Record<string, unknown>[]>;
+
+    expect(status).toMatchObject({
+      state: "unknown",
+      leaders: [],
+      sentence:
+        "Reading stopped at 12:46:41 UTC on 2026-01-05, at the limit of 10,000 leaders. " +
+        "Last known: a led. What came later is not known.",
     });
+
+    expect(problems.map(({ until }) => until)).toContain("2026-01-05T12:46:41.000Z");
+    expect(problems.filter(({ until }) => until === undefined)).toEqual([]);
+    expect(leaders.at(-1)).toMatchObject({ term: 10_000, lastSeen: true });
+  });
+
+  it.each([
+    ["markers", '[0,"m","here"]\n'.repeat(10_001), "Only the first 10,000 markers and gaps"],
+    ["a batch", linesOf([Array.from({ length: 200_000 }, () => 0)]), "The batch has 200000"],
+  ])("has the limit on %s named by history and status", async (_, lines, named) => {
+    const file = join(await folderOf({ "run.ndjson": linesOf([LED]) + lines }), "run.ndjson");
+    for (const command of ["history", "status"]) {
+      expect(unwrapped((await runCommand([command, file])).out)).toContain(named);
+    }
+  });
+
+  it("has today's count of voters while there is no majority", async () => {
+    const added = ["d", "e"].map((uuid) => change(uuid, "inactive", 1));
+    const lost = [change("b", "inactive", 1), change("c", "inactive", 1)];
+    const { out } = await piped(linesOf([LED, ...lost, ...added]));
+
+    expect(unwrapped(out)).toContain("A leader needs 3 of the 5 voters");
   });
 
   it("that -o packs has the elections of its logs", async () => {

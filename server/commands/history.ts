@@ -135,7 +135,7 @@ export async function withHistory(
     if (group !== undefined) return exitWith(io, ONLY_LOGS);
     // Ctrl-C ends the listening, and the history is still printed.
     const stop = isLive ? undefined : io.stop;
-    return await finish(await analyseRecording(targets[0] ?? "", input, stop, notesIo));
+    return await finish(await analyseRecording(targets[0] ?? "", input, stop));
   } finally {
     input.recording.close();
   }
@@ -293,22 +293,20 @@ async function analyseRecording(
     isBrokenOff = false,
   }: OpenedBytes,
   stop: AbortSignal | undefined,
-  io: Io,
 ): Promise<Result<HistoryForms, string>> {
   const stream = new RecordingHistory();
   const read = await readEntries(name, stored, stop, (entry) => stream.add(entry));
   if (!read.ok) return read;
-  if (stream.messages === 0) return fail("No message can be read. raftglass check says why.");
-
-  if (stream.isFull) {
-    io.err("There is too much for one history: some elections or reasons are left out.");
+  if (stream.messages === 0) {
+    return fail(`No message can be read. ${stream.limitNote ?? "raftglass check says why."}`);
   }
 
   const report = reportOfRecording(stream);
   return ok({
     report: { ...report, notes: [...report.notes, ...notes] },
     input: {
-      isPartial: isPartial || stream.unread > 0 || stream.isFull,
+      isPartial: isPartial || stream.unread > 0,
+      limitNote: stream.limitNote,
       listenedMs,
       isLost: isBrokenOff || hasFallenSilent(stream, stoppedAt),
       reportsProblems: stream.findings.isLeftToSource,

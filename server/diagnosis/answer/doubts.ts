@@ -25,6 +25,10 @@ export function doubtOf(
   now: number,
 ): string | undefined {
   const { isPartial, unreadLines = 0, listenedMs, isLost } = input;
+  if (input.limitNote !== undefined) {
+    return `part of the input was left out. ${input.limitNote.replace(/\.$/, "")}`;
+  }
+
   if (isPartial) return `part of the input ${UNREAD}`;
   if (unreadLines > 0) return `${countOf(unreadLines, "line")} about Raft ${UNREAD}`;
   if (listenedMs === undefined) return undefined;

@@ -12,6 +12,8 @@ export interface HistoryForms {
 /** How much of the source the report has seen. */
 interface InputFacts {
   readonly isPartial: boolean;
+  /** A sentence on a limit that is the reason for that. */
+  readonly limitNote?: string | undefined;
   /** How many lines about Raft could not be read. Set only for logs. */
   readonly unreadLines?: number;
   /** How long we listened. Set only for an exporter. */

@@ -13,6 +13,7 @@ export {
   type RecordingEntry,
   type RecordingPosition,
   RecordingReader,
+  limitText,
   linesOf,
   readRecording,
 } from "./recording.ts";

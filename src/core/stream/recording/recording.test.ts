@@ -163,7 +163,7 @@ describe("a recording", () => {
     expect(marks(RECORDING_LIMITS.marks).complaints).toEqual([]);
     const { frames, markers, complaints } = marks(RECORDING_LIMITS.marks + 3);
     expect([frames.length, markers.length]).toEqual([2, RECORDING_LIMITS.marks]);
-    expect(complaints).toEqual(["Only the first 10000 markers and gaps are read."]);
+    expect(complaints).toEqual(["Only the first 10,000 markers and gaps are read."]);
   });
 
   it("complains a bounded number of times, in words fit to be shown", () => {

@@ -32,10 +32,15 @@ export type RecordingEntry =
   | { readonly type: "header"; readonly header: RecordingHeader }
   /** `IDLE_LINES` lines gave no entry. */
   | { readonly type: "idle" }
-  /** A line was skipped, or reading stops here. */
-  | { readonly type: "complaint" | "end"; readonly sentence: string }
+  /** A line was skipped, or reading stops here. `limit` names one that is the reason. */
+  | { readonly type: "complaint" | "end"; readonly sentence: string; readonly limit?: string }
   /** The file is no recording. */
   | { readonly type: "unreadable"; readonly sentence: string };
+
+/** Names a limit, as in “10,000 leaders”. */
+export function limitText(count: number, what: string): string {
+  return `${count.toLocaleString("en")} ${what}`;
+}
 
 /** Reads all entries, then returns the number of skipped lines. */
 export function* readRecording(text: string): Generator<RecordingEntry, number> {
@@ -139,7 +144,8 @@ export class RecordingReader {
 
   #tooMany(): RecordingEntry | undefined {
     if (this.#frames < RECORDING_LIMITS.frames) return undefined;
-    return { type: "end", sentence: `Only the first ${RECORDING_LIMITS.frames} frames are read.` };
+    const limit = limitText(RECORDING_LIMITS.frames, "frames");
+    return { type: "end", sentence: `Only the first ${limit} are read.`, limit };
   }
 
   #entryOf(line: RecordingLine): RecordingEntry | undefined {
@@ -178,7 +184,8 @@ export class RecordingReader {
   #giveUp(): RecordingEntry {
     this.isDone = true;
     const sentence = `It is read no further: ${SKIPPED_LIMIT} of its lines are no frames.`;
-    if (this.#frames > 0) return { type: "end", sentence };
+    const limit = limitText(SKIPPED_LIMIT, "unreadable lines");
+    if (this.#frames > 0) return { type: "end", sentence, limit };
     return { type: "unreadable", sentence: `${sentence} ${this.#firstComplaint}` };
   }
 
@@ -193,7 +200,9 @@ export class RecordingReader {
     const { marks } = RECORDING_LIMITS;
     if (this.#marks <= marks) return { type, at: this.#at, text };
     if (this.#marks > marks + 1) return undefined;
-    return { type: "complaint", sentence: `Only the first ${marks} markers and gaps are read.` };
+
+    const limit = limitText(marks, "markers and gaps");
+    return { type: "complaint", sentence: `Only the first ${limit} are read.`, limit };
   }
 
   get #at(): Instant {

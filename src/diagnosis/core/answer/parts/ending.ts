@@ -14,7 +14,7 @@ export function describeEnding(
   status: AnswerStatus,
   followsHeadline: boolean,
 ): string {
-  if (status.at === undefined) return "";
+  if (status.at === undefined || report.stoppedBy !== undefined) return "";
 
   const { end, clock, isOfLogs, logs } = report;
   if (isOfLogs && logs !== undefined && isUndated(end)) {

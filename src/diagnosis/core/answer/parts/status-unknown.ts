@@ -74,6 +74,14 @@ function linesToAdd({ coverage, elections }: LogHistory): string {
   return ` Add earlier lines of ${listOf(late)}.`;
 }
 
+/** The headline for a source that was not read to its end. */
+export function stoppedText(limit: string, { report, leaders, state }: FinalSituation): string {
+  const stopped = `Reading stopped at ${report.clock.dated(report.end)}, at the limit of ${limit}.`;
+  const led = leaders.length > 0 ? ` Last known: ${listOf(leaders)} led.` : "";
+  const known = state === "no-leader" ? " Last known: no leader." : led;
+  return `${stopped}${known} What came later is not known.`;
+}
+
 export function unknownText({
   report,
   leaders,

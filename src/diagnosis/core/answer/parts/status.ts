@@ -8,7 +8,7 @@ import { describeGroupsStatus } from "./groups-status.ts";
 import { leaderlessText } from "./status-leaderless.ts";
 import { degradedText, healthyText, noWritesText, splitText } from "./status-led.ts";
 import { begun } from "./status-phrases.ts";
-import { unknownText } from "./status-unknown.ts";
+import { stoppedText, unknownText } from "./status-unknown.ts";
 
 export interface AnswerStatus extends Pick<ReportedHealth, "state" | "headline" | "trouble"> {
   readonly leaders: readonly string[];
@@ -25,6 +25,11 @@ export function statusIn(report: Report): AnswerStatus {
   const { situation, groups, cluster, keptStatus, clock } = report;
   const final = finalSituationOf(report);
   const at = report.isOfLogs && report.system === undefined ? undefined : report.end;
+  if (report.stoppedBy !== undefined) {
+    const sentence = stoppedText(report.stoppedBy, final);
+    return { state: "unknown", leaders: [], since: undefined, at, sentence };
+  }
+
   if (groups !== undefined) {
     const { state, since, tally } = groups;
     const leaders = [...tally.led.keys()].toSorted(compareNames);

@@ -11,6 +11,7 @@ import { MessageHistory } from "../../../../core/history/intake/index.ts";
 import { isLeading, majorityOf } from "../../../../core/stream/cluster/index.ts";
 import { EXPLANATIONS_LIMIT } from "../../../../core/stream/observer/index.ts";
 import {
+  type DecodeError,
   type DecodeResult,
   type EventMessage,
   type Message,
@@ -19,12 +20,14 @@ import {
   isVoteGranted,
   LATE_REPORT_MS,
 } from "../../../../core/stream/protocol/index.ts";
-import type { RecordingEntry } from "../../../../core/stream/recording/index.ts";
+import { type RecordingEntry, limitText } from "../../../../core/stream/recording/index.ts";
 import type { Vote } from "../report.ts";
 
 /** Reading stops at this many nodes or votes, or when the history reaches one of its own limits. */
 const NODES_LIMIT = 10_000;
 const VOTES_LIMIT = 200_000;
+
+const OVER_LIMIT = new Set<DecodeError["reason"]>(["too-long", "batch-too-long", "too-many-nodes"]);
 
 export class RecordingHistory {
   /** Unix time of the instant 0, if the recording says it. */
@@ -34,7 +37,10 @@ export class RecordingHistory {
   isOfLogs = false;
   messages = 0;
   unread = 0;
-  isFull = false;
+  /** The limit at which reading stopped before the end, such as “10,000 leaders”. */
+  stoppedBy: string | undefined;
+  /** A sentence on the first line or frame that was left out because it is beyond a limit. */
+  limitNote: string | undefined;
   /** The finished incidents that concern elections, their causes, or changes of membership. */
   readonly outages: Incident[] = [];
   readonly history = new MessageHistory((incident) => this.#addIncident(incident), {
@@ -55,34 +61,45 @@ export class RecordingHistory {
     this.history.builder.tracks.nodes.get(uuid)?.name ?? displayText(uuid);
 
   add(entry: RecordingEntry): void {
-    if (this.isFull) return;
+    if (this.stoppedBy !== undefined) return;
+    const limit = entry.type === "end" ? entry.limit : entry.type === "frame" && this.#findLimit();
+    if (limit) {
+      this.stoppedBy = limit;
+      this.history.connection(this.#at, "ended");
+      return;
+    }
+
     if (entry.type === "header") {
       this.start ??= entry.header.start;
       this.headerStatus ??= entry.header.status;
-    } else if (entry.type === "complaint" || entry.type === "end") {
+    } else if (entry.type === "complaint") {
       this.unread += 1;
+      if (entry.limit !== undefined) this.limitNote ??= entry.sentence;
     } else if (entry.type === "gap") {
       if (!this.isOfLogs) this.#at = entry.at;
       this.history.connection(this.#at, entry.text === "lost" ? "lost" : "open");
     } else if (entry.type === "frame") {
       this.#addFrame(decode(entry.text), entry.at);
     }
+  }
 
+  #findLimit(): string | undefined {
     const { leaderships, tracks } = this.history.builder;
-    this.isFull =
-      leaderships.count >= LEADERSHIPS_LIMIT - 1 ||
-      this.outages.length >= INCIDENTS_LIMIT ||
-      this.explanations.size >= EXPLANATIONS_LIMIT ||
-      tracks.nodes.size >= NODES_LIMIT ||
-      this.votes.size >= VOTES_LIMIT;
+    if (leaderships.count >= LEADERSHIPS_LIMIT - 1) return limitText(LEADERSHIPS_LIMIT, "leaders");
+    if (this.outages.length >= INCIDENTS_LIMIT) return limitText(INCIDENTS_LIMIT, "incidents");
+    if (this.explanations.size >= EXPLANATIONS_LIMIT) {
+      return limitText(EXPLANATIONS_LIMIT, "reasons");
+    }
 
-    if (this.isFull) this.history.connection(this.#at, "ended");
+    if (tracks.nodes.size >= NODES_LIMIT) return limitText(NODES_LIMIT, "members");
+    return this.votes.size >= VOTES_LIMIT ? limitText(VOTES_LIMIT, "votes") : undefined;
   }
 
   #addFrame(frame: readonly DecodeResult[], arrivedAt: Instant): void {
     for (const decoded of frame) {
       if (!decoded.ok) {
         this.unread += 1;
+        if (OVER_LIMIT.has(decoded.error.reason)) this.limitNote ??= decoded.error.sentence;
       } else if (decoded.value.type === "state") {
         this.isOfLogs ||= originTraits(decoded.value.origin).isLogs;
       }
