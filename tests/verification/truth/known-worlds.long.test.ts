@@ -13,6 +13,7 @@ it.each<[string, number, string, Statement, number]>([
   ["a follower names a leader of the past", 4_557, "etcd bridge", "tolerates N failures", 13_000],
   ["only that follower names a leader", 7_716, "etcd bridge, closed", "claims to lead", 3_000],
   ["a server that we can't ask only asks for votes", 35, "NATS", "tolerates N failures", 13_000],
+  ["a follower reaches only another follower", 134, "relay that", "tolerates N failures", 3_000],
   ["a server that is cut off lists old members", 282, "NATS bridge", "no majority", 3_000],
 ])("%s", (_what, seed, observer, statement, longestMs) => {
   const scores = watchWorld(seed, observersNamed(observer));

@@ -1,4 +1,4 @@
-/** An exporter that sees every node, behind the real relay: its stream ends, and may restart. */
+/** An exporter that sees every node and link, behind the real relay: its stream ends, and may restart. */
 import type { ExporterHandlers } from "../../../server/exporter/exporter-client.ts";
 import { RelayFeed } from "../../../server/relay/feed.ts";
 import { RelayHub } from "../../../server/relay/relay-hub.ts";
@@ -29,9 +29,10 @@ export class RelayView implements ClusterObserver {
   readonly viewer = undefined;
   readonly #faults: RelayFaults;
   readonly #clock = new WorldClock();
-  readonly #reporter = new ClusterReporter();
+  readonly #reporter = new ClusterReporter({ reportsCuts: true });
   /** The last report of each node, as text. */
   #sent: ReadonlyMap<string, string> = new Map();
+  #sentCuts = "";
   #connection: ExporterHandlers | undefined;
   #isOpen = false;
 
@@ -87,13 +88,16 @@ export class RelayView implements ClusterObserver {
   }
 
   #messagesAt(world: World, ms: number): readonly Message[] {
-    const { nodes } = this.#reporter.state(world);
+    const { nodes, origin: { cuts = [] } = {} } = this.#reporter.state(world);
+    const hasNewCuts = JSON.stringify(cuts) !== this.#sentCuts;
+    this.#sentCuts = JSON.stringify(cuts);
+
     const before = this.#sent;
     this.#sent = new Map(nodes.map(({ uuid, state, raft }) => [uuid, `${state} ${raft?.term}`]));
 
     if (!this.#isOpen) {
       const isEmpty = this.#faults.restartsEmpty && ms >= this.#faults.endsAtMs;
-      return [{ type: "state", nodes: isEmpty ? [] : nodes }];
+      return [{ type: "state", nodes: isEmpty ? [] : nodes, origin: { cuts } }];
     }
 
     const changed = nodes.filter(({ uuid }) => this.#sent.get(uuid) !== before.get(uuid));
@@ -102,6 +106,10 @@ export class RelayView implements ClusterObserver {
     // A change without fields is a sign of life.
     const reports = changed.length > 0 ? changed : nodes.slice(0, 1).map(({ uuid }) => ({ uuid }));
     return [
+      // A node that still reaches one possible leader is not `isolated`, so only its cuts show it.
+      ...(hasNewCuts
+        ? [{ type: "state", nodes: [], partial: true, origin: { cuts } } as const]
+        : []),
       ...reports.map((node) => ({ type: "nodechange", action: "update", node }) as const),
       ...removed.map((uuid) => ({ type: "nodechange", action: "delete", node: { uuid } }) as const),
     ];

@@ -2,6 +2,7 @@
  * Assesses a cluster: who leads, whether there is a majority, and how many more voters may fail.
  * The header, graph, tables, exports and history all use this one assessment.
  */
+import { entryOf } from "../../base/index.ts";
 import { type Origin, originTraits } from "../protocol/index.ts";
 import { type ClusterNode, isLeading, isCutOff, isLearner } from "./cluster-node.ts";
 import { type Cluster, type KnownNodes, LOCAL_VIEW_NODES_LIMIT, leadersOf } from "./cluster.ts";
@@ -33,7 +34,30 @@ export interface Assessment {
 export function assess(cluster: Cluster): Assessment {
   const claimants = leadersOf(cluster);
   const counted = assessCounts(cluster.counts, claimants.length);
-  return { ...withIndirectVotes(counted, cluster.nodes, cluster.origin), claimants };
+  const assessed = { ...withIndirectVotes(counted, cluster.nodes, cluster.origin), claimants };
+  const isOvercounted = (assessed.spare ?? 0) > 0 && hasVoterOnFringe(cluster);
+  return isOvercounted ? { ...assessed, spare: undefined } : assessed;
+}
+
+/**
+ * Whether a voter counts as up, although the reported cuts keep it from a majority. It takes part
+ * only if one of its few neighbours leads, so it can't make up for a failure.
+ */
+function hasVoterOnFringe({ cuts, nodes, counts }: Cluster): boolean {
+  if (cuts === undefined) return false;
+  const isUp = (uuid: string): boolean => {
+    const node = nodes.get(uuid);
+    return node !== undefined && !isLearner(node) && isTakingPart(node) === "yes";
+  };
+
+  const missed = new Map<string, Set<string>>();
+  for (const { from, to } of cuts) {
+    if (!isUp(from) || !isUp(to)) continue;
+    entryOf(missed, from, () => new Set()).add(to);
+    entryOf(missed, to, () => new Set()).add(from);
+  }
+
+  return [...missed.values()].some(({ size }) => counts.up - size < majorityOf(counts));
 }
 
 /**

@@ -2,6 +2,7 @@
 import { describe, expect, it, test } from "vitest";
 import { instant } from "../../base/index.ts";
 import type { Message } from "../protocol/index.ts";
+import { assess } from "./assessment.ts";
 import { type Cluster, EMPTY_CLUSTER } from "./cluster.ts";
 import { markStale } from "./stale.ts";
 import { reduce } from "./reduce.ts";
@@ -111,4 +112,16 @@ test.each([
   [["current", "", "inactive", "inactive"], false],
 ])("the unseen members of %j may have a leader: %s", (states, expected) => {
   expect(mayHaveUnseenMajority(clusterOf(...states).counts)).toBe(expected);
+});
+
+it.each([
+  ["the leader", ["0"], 2],
+  ["all but one follower", ["0", "1", "2"], undefined],
+])("counts spare voters only if each reaches a majority: one is cut from %s", (_, ends, spare) => {
+  const nodes = nodesOf(["leader", "follower", "follower", "follower", "follower"]);
+  const origin = { cuts: ends.map((to) => ({ from: "4", to })) };
+
+  expect(assess(reduce(EMPTY_CLUSTER, { type: "state", nodes, origin }, instant(0))).spare).toBe(
+    spare,
+  );
 });
