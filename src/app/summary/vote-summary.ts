@@ -11,6 +11,7 @@ import {
   isLearner,
   majorityOf,
 } from "../../core/stream/cluster/index.ts";
+import { silenceLimits } from "../../core/stream/failure-detector/index.ts";
 import { LATE_REPORT_MS, originTraits } from "../../core/stream/protocol/index.ts";
 import type { ExplainedLine } from "../incidents/alarms/index.ts";
 import type { AppState } from "../store/index.ts";
@@ -145,10 +146,17 @@ function contenders(state: AppState, situation: Situation): readonly ClusterNode
   if (candidates.length === 0) return [];
   const out = new Set([...membersApart(situation), ...votesInView(state).beaten]);
   const ledTerm = Math.max(0, ...claimants.map(({ raft }) => raft?.term ?? 0));
-  return candidates.filter(({ uuid, role, raft }) => {
-    const wanted = (raft?.term ?? Infinity) + Number(role === "pre-candidate");
-    return wanted > ledTerm && !out.has(uuid);
+  return candidates.filter((node) => {
+    const wanted = (node.raft?.term ?? Infinity) + Number(node.role === "pre-candidate");
+    return wanted > ledTerm && !out.has(node.uuid) && !mayBeFrozen(node, state, situation.at);
   });
+}
+
+/** Among daemons' own views, a frozen candidate keeps its role, as nobody else reports on it. */
+function mayBeFrozen(node: ClusterNode, { cluster, session }: AppState, at: number): boolean {
+  if (cluster.origin?.witnesses === undefined) return false;
+  const { aliveAt = -Infinity } = session?.journal.observer.contacts.of(node.uuid) ?? {};
+  return at - Math.max(aliveAt, node.changedAt ?? -Infinity) >= silenceLimits(undefined).quiet;
 }
 
 /** The members that are cut off from any majority. */

@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { SentenceTeller } from "../../../src/app/summary/sentence-teller.ts";
 import type { SummarySentence } from "../../../src/app/summary/summary.text.ts";
 import { judge } from "./judge.ts";
+import { lectureTrial } from "./lectured.ts";
 import { writtenTrial } from "./written.ts";
 
 /** Keeps each sentence for 3 s, whatever happens. */
@@ -26,4 +27,11 @@ it("finds each kind of stale claim in a sentence that is held regardless", { tag
   expect(found.flat()).toEqual(
     expect.arrayContaining([...kinds, "asking", "voting again", "no answer"]),
   );
+});
+
+it.for([
+  ["a handover is over within 100 ms", 42_425_386],
+  ["a candidate freezes among daemons' own views", 42_425_393],
+] as const)("finds no false claim if %s", { tags: "long", timeout: 120_000 }, ([, seed]) => {
+  expect(judge(lectureTrial(seed, false)).mistakes).toEqual(new Map());
 });

@@ -21,7 +21,7 @@ export function lectureTrial(seed: number, isSound: boolean): Trial {
   const { truth, delayMs, viewers } = play(drawLecture(seed, plan));
   const everAway = new Set<string>();
 
-  const moments = truth.moments.map((moment): Moment => {
+  const moments = truth.moments.map((moment, index): Moment => {
     const { at, voters, running, claimants, lingering = [] } = moment;
     const away = [...moment.terms.keys()].filter(
       (name) => !running.includes(name) || voters.some((other) => !isLinked(moment, name, other)),
@@ -36,12 +36,22 @@ export function lectureTrial(seed: number, isSound: boolean): Trial {
       away,
       everAway: [...everAway],
       claimants: [...claimants, ...lingering],
-      canCommit: claimants.some((name) => canCommit(moment, name)),
+      canCommit: hasKeptCommitting(moment, truth.moments[index - 1]),
       candidates: running.filter((name) => mayBeAsking(name, moment, truth.events)),
     };
   });
 
   return { stream: viewers[0]!.stream, moments, delayMs };
+}
+
+/**
+ * A handover may fit between two moments. Its votes stop the old leader before they elect the new
+ * one, so for an instant nobody could commit.
+ */
+function hasKeptCommitting(moment: TrueMoment, before = moment): boolean {
+  return moment.claimants.some(
+    (name) => canCommit(moment, name) && before.claimants.includes(name),
+  );
 }
 
 /** A change of members counts from its proposal. */
