@@ -127,8 +127,9 @@ test("a page that reads more slowly than frames come is behind, and times nothin
   const exporter = await Exporter.open();
   const command = await Command.start("show", exporter.address, "--port=0", "--export-port=0");
   const flood = (count: number): void => {
-    for (let sent = 0; sent < count; sent += 1)
+    for (let sent = 0; sent < count; sent += 1) {
       exporter.send(event(node(3).uuid, node(4).uuid, "write-request"));
+    }
   };
 
   try {
