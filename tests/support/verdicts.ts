@@ -67,7 +67,7 @@ export function verdictAt(recording: Recording, at: number = Infinity): Verdict 
 function verdictOf(history: RecordingHistory, at: number): Verdict {
   const report = reportOfRecording(history);
   const read = answerOf(report);
-  const input = { isPartial: history.unread > 0 || history.isFull };
+  const input = { isPartial: history.unread > 0 };
   const doubt = read.status.state === "healthy" ? doubtOf({ report, input }, 0) : undefined;
   const answer = doubt === undefined ? read : unconfirmed(read, doubt);
   const { state, leaders, sentence } = answer.status;
