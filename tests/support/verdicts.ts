@@ -69,7 +69,7 @@ export function verdictAt(recording: Recording, at: number = Infinity): Verdict 
 function verdictOf(history: RecordingHistory, at: number): Verdict {
   const report = reportOfRecording(history);
   const read = answerOf(report);
-  const input = { isPartial: history.unread > 0 || history.isFull };
+  const input = { isPartial: history.unread > 0 };
   const doubt = doubtOf({ report, input }, 0);
   const answer = unconfirmed(read, report, doubt);
   const isCalm = report.situation.state === "healthy" && doubt === undefined;

@@ -14,6 +14,7 @@ export {
   type RecordingEntry,
   type RecordingPosition,
   RecordingReader,
+  limitText,
   linesOf,
   readRecording,
 } from "./recording.ts";

@@ -36,6 +36,7 @@ export {
   type Bound,
   CAUSE_UNKNOWN,
   boundOf,
+  heardLateText,
   lengthText,
   namesText,
   roundsToZero,
@@ -44,3 +45,4 @@ export { isOneChange } from "./kinds/two-leaders.ts";
 export { beganWithClaimant } from "./kinds/leaderless.ts";
 export { settledAbsences } from "./settled-absences.ts";
 export type { LeaderLoss, LossRule, RoleEnd } from "./role-end.ts";
+export { quorumAsTold } from "./kinds/quorum.ts";
