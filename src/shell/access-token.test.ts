@@ -40,14 +40,14 @@ it("an exporter is connected to with its token, which is neither stored nor show
   expect(environment.socket.url).toBe(`${FAR}?token=secret`);
   const { recent, session } = app.store.getState();
   expect([recent, agreed, session?.name]).toEqual([[FAR], [FAR], { type: "live", url: FAR }]);
-  expect(preferences.loadRecent()).toEqual([FAR]);
+  expect(preferences.recent.read()).toEqual([FAR]);
   expect([...items.values()].join(" ")).not.toContain("secret");
   app.close();
 });
 
 it("a URL that was stored with a token is read without it", () => {
   const getItem = (): string => JSON.stringify([`${FAR}?token=secret`, FAR]);
-  expect(createPreferences({ localStorage: { getItem, setItem: () => {} } }).loadRecent()).toEqual([
-    FAR,
-  ]);
+  expect(createPreferences({ localStorage: { getItem, setItem: () => {} } }).recent.read()).toEqual(
+    [FAR],
+  );
 });

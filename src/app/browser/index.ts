@@ -15,7 +15,8 @@ export {
 } from "./page-address.ts";
 export { trackScreenHistory, showAddress } from "./screen-history.ts";
 export { type Preferences, announcesAlarms, createPreferences } from "./preferences.ts";
-export { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";
+export { type Storages, followStored, readStored, readStoredJson, writeStored } from "./storage.ts";
+export { createStoredValue } from "./stored-value.ts";
 export { takeLinkToken, tokenStorage } from "./stored-token.ts";
 export { withoutAliases } from "./exporter-aliases.ts";
 export { readMetaTag } from "../sources/meta-tag.ts";

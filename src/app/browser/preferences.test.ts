@@ -25,12 +25,12 @@ describe("preferences", () => {
     const localStorage = storage();
     const preferences = createPreferences({ localStorage });
     preferences.saveTheme("dark");
-    preferences.saveRecent(["ws://a/", "ws://b/"]);
+    preferences.recent.update(() => ["ws://a/", "ws://b/"]);
     preferences.savePositions(LIVE, POSITIONS);
     preferences.savePositions({ type: "recording", title: "x" }, new Map());
     const next = createPreferences({ localStorage });
     expect(next.loadTheme()).toBe("dark");
-    expect(next.loadRecent()).toEqual(["ws://a/", "ws://b/"]);
+    expect(next.recent.read()).toEqual(["ws://a/", "ws://b/"]);
     expect(next.loadPositions(LIVE)).toEqual(POSITIONS);
     expect(next.loadPositions({ type: "live", url: "ws://other/" })).toEqual(new Map());
     expect(next.loadPositions({ type: "recording", title: "x" })).toEqual(new Map());
@@ -65,7 +65,8 @@ describe("preferences", () => {
   });
 
   it("is bounded: clusters, nodes, recent exporters, long names", () => {
-    const preferences = createPreferences({ localStorage: storage() });
+    const localStorage = storage();
+    const preferences = createPreferences({ localStorage });
     for (let n = 0; n < 30; n++) {
       preferences.savePositions({ type: "live", url: `ws://host-${n}/` }, POSITIONS);
       // The one that is looked at again and again is never the oldest.
@@ -90,8 +91,41 @@ describe("preferences", () => {
     const loaded = preferences.loadPositions(LIVE);
     expect([loaded.size, loaded.has("n5999"), loaded.has("n0")]).toEqual([5_000, true, false]);
 
-    preferences.saveRecent(Array.from({ length: 40 }, (_, n) => `ws://host-${n}/`));
-    expect(preferences.loadRecent()).toHaveLength(RECENT_LIMIT);
+    preferences.recent.update(() => Array.from({ length: 40 }, (_, n) => `ws://host-${n}/`));
+    expect(createPreferences({ localStorage }).recent.read()).toHaveLength(RECENT_LIMIT);
+  });
+});
+
+describe("two tabs", () => {
+  const pin = (x: number): NodePosition => ({ x, y: 0, pinned: true });
+  function twoTabs() {
+    const localStorage = storage();
+    const open = () => createPreferences({ localStorage });
+    return { one: open(), other: open(), open };
+  }
+
+  it("add to one list of exporters, and a forgotten one stays forgotten", () => {
+    const { one, other, open } = twoTabs();
+    one.recent.update((recent) => ["ws://a/", ...recent]);
+    other.recent.update((recent) => ["ws://b/", ...recent]);
+    one.recent.update((recent) => recent.filter((url) => url !== "ws://a/"));
+    other.recent.update((recent) => ["ws://c/", ...recent]);
+    expect(open().recent.read()).toEqual(["ws://c/", "ws://b/"]);
+  });
+
+  it("keep each other's pins, and a pin that was removed stays removed", () => {
+    const { one, other, open } = twoTabs();
+    const stored = () => Object.fromEntries(open().loadPositions(LIVE));
+    one.savePositions(LIVE, new Map([["a", pin(1)]]));
+    const loaded = other.loadPositions(LIVE);
+
+    one.savePositions(LIVE, new Map([["a", pin(2)]]));
+    other.savePositions(LIVE, new Map([...loaded, ["b", pin(3)]]));
+    expect(stored()).toEqual({ a: pin(2), b: pin(3) });
+
+    one.savePositions(LIVE, new Map());
+    other.savePositions(LIVE, loaded);
+    expect(stored()).toEqual({});
   });
 });
 
@@ -102,7 +136,7 @@ describe("storage that is broken", () => {
       localStorage: storage(Object.fromEntries(keys.map((key) => [key, text]))),
     });
     expect(["system", "light", "dark"]).toContain(preferences.loadTheme());
-    const recent = preferences.loadRecent();
+    const recent = preferences.recent.read();
     expect(recent.length).toBeLessThanOrEqual(RECENT_LIMIT);
     expect(new Set(recent).size).toBe(recent.length);
     for (const item of recent) expect(parseExporter(item)).toEqual({ ok: true, value: item });
@@ -146,15 +180,15 @@ describe("storage that is broken", () => {
         },
       },
     ],
-  ])("keeps nothing and says nothing when it %s", (_, localStorage) => {
+  ])("keeps only the open page's list of exporters when it %s", (_, localStorage) => {
     const preferences = createPreferences(localStorage && { localStorage });
     preferences.saveTheme("light");
-    preferences.saveRecent(["ws://a/"]);
+    preferences.recent.update(() => ["ws://a/"]);
     preferences.savePositions(LIVE, POSITIONS);
     expect([
       preferences.loadTheme(),
-      preferences.loadRecent(),
+      preferences.recent.read(),
       preferences.loadPositions(LIVE).size,
-    ]).toEqual(["system", [], 0]);
+    ]).toEqual(["system", ["ws://a/"], 0]);
   });
 });

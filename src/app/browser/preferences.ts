@@ -3,6 +3,7 @@ import type { NodePosition } from "../../core/base/index.ts";
 import { parseExporters, withoutToken } from "../sources/index.ts";
 import { type SourceName, type PreferenceStorage, RECENT_LIMIT } from "../store/index.ts";
 import { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";
+import { createStoredValue } from "./stored-value.ts";
 
 type Positions = ReadonlyMap<string, NodePosition>;
 
@@ -11,7 +12,7 @@ export interface Preferences extends PreferenceStorage {
   savePositions(name: SourceName, positions: Positions): void;
 }
 
-type PreferenceKey = "theme" | "clock" | "recent" | "places" | `panel.${"live" | "files"}`;
+type PreferenceKey = "theme" | "clock" | "places" | `panel.${"live" | "files"}`;
 
 /** Node positions are stored for at most this many clusters, and this many nodes of each. */
 const CLUSTERS = 6;
@@ -25,6 +26,8 @@ export function createPreferences(storages?: Storages): Preferences {
   const read = (key: PreferenceKey): unknown => readStoredJson(key, storages);
   const write = (key: PreferenceKey, value: unknown): void =>
     writeStored(key, JSON.stringify(value), storages);
+  /** The positions in each cluster, as this tab last loaded or saved them. */
+  const ownPositions = new Map<string, Positions>();
 
   return {
     loadTheme() {
@@ -50,23 +53,23 @@ export function createPreferences(storages?: Storages): Preferences {
       writeStored("timeline", isFolded ? "folded" : "unfolded", storages),
     loadPlotsShown: () => readStored("plots", storages) === "shown",
     savePlotsShown: (areShown) => writeStored("plots", areShown ? "shown" : "hidden", storages),
-    loadRecent() {
-      const urls = new Set<string>();
-      for (const item of listOf(read("recent"))) {
-        const parsed = typeof item === "string" ? parseExporters(item) : undefined;
-        if (parsed?.ok === true) urls.add(withoutToken(parsed.value));
-      }
-      return [...urls].slice(0, RECENT_LIMIT);
+    recent: createStoredValue("recent", { parse: parseRecent }, storages),
+    loadPositions(name) {
+      const positions = positionsOf(entriesOf(read("places")).get(keyOf(name)));
+      ownPositions.set(keyOf(name), positions);
+      return positions;
     },
-    saveRecent: (recent) => write("recent", recent.slice(0, RECENT_LIMIT)),
-    loadPositions: (name) => positionsOf(entriesOf(read("places")).get(keyOf(name))),
     savePositions(name, positions) {
-      if (positions.size === 0) return;
-      const all = entriesOf(read("places"));
       const key = keyOf(name);
+      const before = ownPositions.get(key) ?? new Map();
+      if (positions.size === 0 && before.size === 0) return;
+      ownPositions.set(key, positions);
+
+      const all = entriesOf(read("places"));
+      const merged = withChanges(positionsOf(all.get(key)), before, positions);
       // Move this cluster to the end of the list, because the oldest ones are dropped first.
       all.delete(key);
-      all.set(key, rowsOf(positions));
+      if (merged.size > 0) all.set(key, rowsOf(merged));
       write("places", [...all].slice(-CLUSTERS));
     },
   };
@@ -77,6 +80,27 @@ export function announcesAlarms(storages?: Storages): boolean {
   const settings = readStoredJson("alarms", storages);
   if (typeof settings !== "object" || settings === null) return false;
   return Reflect.get(settings, "notify") === true || Reflect.get(settings, "sound") === true;
+}
+
+function parseRecent(json: unknown): readonly string[] {
+  const urls = new Set<string>();
+  for (const item of listOf(json)) {
+    const parsed = typeof item === "string" ? parseExporters(item) : undefined;
+    if (parsed?.ok === true) urls.add(withoutToken(parsed.value));
+  }
+  return [...urls].slice(0, RECENT_LIMIT);
+}
+
+/** Applies to `stored` only what this tab has changed, so that other tabs' changes stay. */
+function withChanges(stored: Positions, before: Positions, now: Positions): Positions {
+  const merged = new Map([...stored].filter(([uuid]) => now.has(uuid) || !before.has(uuid)));
+  for (const [uuid, position] of now) {
+    const { x, y, pinned } = before.get(uuid) ?? {};
+    if (x === position.x && y === position.y && pinned === position.pinned) continue;
+    merged.delete(uuid);
+    merged.set(uuid, position);
+  }
+  return merged;
 }
 
 function keyOf(name: SourceName): string {

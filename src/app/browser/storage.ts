@@ -47,7 +47,7 @@ const STORAGE = {
   bookmark: "sessionStorage",
 } as const;
 
-type StorageKey = keyof typeof STORAGE;
+export type StorageKey = keyof typeof STORAGE;
 
 export type Storages = {
   readonly [name in (typeof STORAGE)[StorageKey]]?: Pick<Storage, "getItem" | "setItem">;
@@ -80,4 +80,16 @@ export function writeStored(key: StorageKey, text: string, storages?: Storages):
   } catch {
     // The storage is full or blocked, so the value is not saved.
   }
+}
+
+/** Calls `listener` whenever another tab may have changed the stored text. */
+export function followStored(key: StorageKey, listener: () => void): void {
+  globalThis.addEventListener?.("storage", (event) => {
+    // The key is null when the whole storage was cleared.
+    if (event.key === null || event.key === `raftglass.${key}`) listener();
+  });
+  // A page in the back/forward cache gets no `storage` events.
+  globalThis.addEventListener?.("pageshow", ({ persisted }) => {
+    if (persisted) listener();
+  });
 }

@@ -6,6 +6,7 @@ export type Theme = "system" | "light" | "dark";
 export type TimeFormat = "local" | "utc" | "elapsed";
 
 export const RECENT_LIMIT = 8;
+type Recent = readonly string[];
 
 export interface PreferenceStorage {
   loadTheme(): Theme;
@@ -19,8 +20,12 @@ export interface PreferenceStorage {
   saveTimelineFolded(isFolded: boolean): void;
   loadPlotsShown(): boolean;
   savePlotsShown(areShown: boolean): void;
-  loadRecent(): readonly string[];
-  saveRecent(recent: readonly string[]): void;
+  /** All tabs share this list. */
+  readonly recent: {
+    read(): Recent;
+    update(change: (recent: Recent) => Recent): void;
+    subscribe(listener: (recent: Recent) => void): unknown;
+  };
 }
 
 export interface PreferencesState {
@@ -30,7 +35,7 @@ export interface PreferencesState {
   readonly isTimelineFolded: boolean | undefined;
   readonly showsPlots: boolean;
   /** Exporters opened before, newest first. */
-  readonly recent: readonly string[];
+  readonly recent: Recent;
 }
 
 export interface PreferencesActions {
@@ -47,37 +52,37 @@ export interface PreferencesActions {
 export function createPreferencesSlice(
   storage?: PreferenceStorage,
 ): Slice<PreferencesState & PreferencesActions> {
-  return (set, get) => ({
-    theme: storage?.loadTheme() ?? "system",
-    timeFormat: storage?.loadTimeFormat() ?? "local",
-    isTimelineFolded: storage?.loadTimelineFolded(),
-    showsPlots: storage?.loadPlotsShown() ?? false,
-    recent: storage?.loadRecent() ?? [],
-    setTheme(theme) {
-      set({ theme });
-      storage?.saveTheme(theme);
-    },
-    inheritTheme: (theme) => set({ theme }),
-    setTimeFormat(timeFormat) {
-      set({ timeFormat });
-      storage?.saveTimeFormat(timeFormat);
-    },
-    setTimelineFolded(isTimelineFolded) {
-      set({ isTimelineFolded });
-      storage?.saveTimelineFolded(isTimelineFolded);
-    },
-    togglePlots() {
-      set({ showsPlots: !get().showsPlots });
-      storage?.savePlotsShown(get().showsPlots);
-    },
-    addRecent(url) {
-      const others = get().recent.filter((other) => other !== url);
-      set({ recent: [url, ...others].slice(0, RECENT_LIMIT) });
-      storage?.saveRecent(get().recent);
-    },
-    forgetRecent(url) {
-      set({ recent: get().recent.filter((other) => other !== url) });
-      storage?.saveRecent(get().recent);
-    },
-  });
+  return (set, get) => {
+    storage?.recent.subscribe((recent) => set({ recent }));
+    const changeRecent = (change: (recent: Recent) => Recent): void =>
+      storage === undefined ? set({ recent: change(get().recent) }) : storage.recent.update(change);
+
+    return {
+      theme: storage?.loadTheme() ?? "system",
+      timeFormat: storage?.loadTimeFormat() ?? "local",
+      isTimelineFolded: storage?.loadTimelineFolded(),
+      showsPlots: storage?.loadPlotsShown() ?? false,
+      recent: storage?.recent.read() ?? [],
+      setTheme(theme) {
+        set({ theme });
+        storage?.saveTheme(theme);
+      },
+      inheritTheme: (theme) => set({ theme }),
+      setTimeFormat(timeFormat) {
+        set({ timeFormat });
+        storage?.saveTimeFormat(timeFormat);
+      },
+      setTimelineFolded(isTimelineFolded) {
+        set({ isTimelineFolded });
+        storage?.saveTimelineFolded(isTimelineFolded);
+      },
+      togglePlots() {
+        set({ showsPlots: !get().showsPlots });
+        storage?.savePlotsShown(get().showsPlots);
+      },
+      addRecent: (url) =>
+        changeRecent((recent) => [...new Set([url, ...recent])].slice(0, RECENT_LIMIT)),
+      forgetRecent: (url) => changeRecent((recent) => recent.filter((other) => other !== url)),
+    };
+  };
 }
