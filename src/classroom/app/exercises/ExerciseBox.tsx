@@ -1,5 +1,5 @@
 /** The task of the open exercise, whether the run has solved it, and the link to hand in. */
-import { useEffect, useMemo, useRef, useState } from "react";
+import { useEffect, useMemo, useState } from "react";
 import {
   type GoalCondition,
   EXERCISES,
@@ -15,6 +15,7 @@ import { withRun } from "../../../app/browser/links.ts";
 import { Button, IconButton } from "../../../app/ui/controls/index.ts";
 import { CopyButton } from "../../../app/ui/CopyButton.tsx";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
+import type { SourceName } from "../../../app/store/index.ts";
 import { exerciseText } from "./exercises.text.ts";
 import { markSolved } from "./solved-exercises.ts";
 import "./exercises.css";
@@ -117,19 +118,23 @@ interface ExerciseProgress {
 /** How many events are judged in one batch. Between batches the page can handle input. */
 const EVENTS_AT_ONCE = 300;
 
+/** The simulations whose latest judgement was “not yet”, even if another screen has been open since. */
+const unsolvedRuns = new WeakSet<SourceName>();
+
 /** Judges the open run of an exercise while it goes on. */
 function useJudgement(exercise: Exercise, runText: string | undefined): ExerciseProgress {
+  const { store } = usePage();
   const [judge] = useState(() => new Judge(exercise));
   const [progress, setProgress] = useState<ExerciseProgress>({
     judgement: undefined,
     conditions: [],
   });
 
-  const wasOpen = useRef(false);
+  const source = useAppStore(({ session }) => session?.name);
   const run = useMemo(() => (runText === undefined ? undefined : decodeRun(runText)), [runText]);
 
   useEffect(() => {
-    if (run?.ok !== true) return undefined;
+    if (run?.ok !== true || source === undefined) return undefined;
     let timer: number | undefined;
 
     const goOn = (): void => {
@@ -144,13 +149,18 @@ function useJudgement(exercise: Exercise, runText: string | undefined): Exercise
 
       // Count the exercise as solved only if it was unsolved here before. Opening somebody else's
       // solution doesn't count.
-      if (next?.type === "open") wasOpen.current = true;
-      if (next?.type === "done" && wasOpen.current) markSolved(exercise.id);
+      if (next?.type === "open") unsolvedRuns.add(source);
+      if (next?.type === "done" && unsolvedRuns.delete(source)) {
+        markSolved(exercise.id);
+        // While a run merely plays on, its address lags, and would not hold the solution yet.
+        const isLive = store.getState().session?.playhead === undefined;
+        if (isLive) setHash({ run: runText, exercise: exercise.id });
+      }
     };
 
     goOn();
     return () => window.clearTimeout(timer);
-  }, [exercise, judge, run]);
+  }, [exercise, judge, run, runText, source, store]);
 
   if (run?.ok === true) return progress;
   const reason = run?.error ?? exerciseText.tooLong;

@@ -3,5 +3,6 @@ export { placeInLecture } from "./lesson-plans.ts";
 export { LessonDriver, finishedStep } from "./open-step.ts";
 export { LessonList } from "./list/LessonList.tsx";
 export { LessonPage } from "./page/LessonPage.tsx";
+export { ignoreSecondClick } from "./page/one-press.ts";
 export { StepQuestion } from "./page/StepWords.tsx";
 export { type ProjectorView, useProjector } from "./page/use-projector.ts";

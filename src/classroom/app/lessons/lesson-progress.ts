@@ -1,6 +1,6 @@
 /** The finished steps and the user's predictions, in the browser's storage. */
-import { create } from "zustand";
-import { readStoredJson, writeStored } from "../../../app/browser/index.ts";
+import { useStore } from "zustand";
+import { createStoredValue } from "../../../app/browser/index.ts";
 import { isObject } from "../../../core/base/index.ts";
 import { LESSONS, type Lesson, type LessonStep } from "../../core/lessons/index.ts";
 import type { LessonPlace } from "../../../app/store/index.ts";
@@ -9,6 +9,7 @@ import type { LessonPlace } from "../../../app/store/index.ts";
 interface LessonProgress {
   /** The finished steps, in the order in which they were finished. */
   readonly finished: readonly string[];
+  /** The chosen answers. That of a finished step is final, because its solution has been shown. */
   readonly predicted: Readonly<Record<string, number>>;
 }
 
@@ -16,21 +17,49 @@ const STEPS = new Map<string, LessonStep>(
   LESSONS.flatMap(({ id, steps }) => steps.map((step) => [`${id}/${step.id}`, step] as const)),
 );
 
-export const useLessonProgress = create<LessonProgress>()(() =>
-  parseProgress(readStoredJson("lessons")),
-);
+export const lessonProgress = createStoredValue("lessons", {
+  parse: parseProgress,
+  toJson: storedProgress,
+});
 
-useLessonProgress.subscribe((state) =>
-  writeStored("lessons", JSON.stringify(storedProgress(state))),
-);
-
-export function markFinished(key: string): void {
-  const { finished } = useLessonProgress.getState();
-  if (!finished.includes(key)) useLessonProgress.setState({ finished: [...finished, key] });
+export function useLessonProgress(): LessonProgress {
+  return useStore(lessonProgress);
 }
 
+/** Finishes a step, with the answer that counts. A step that is finished already stays as it is. */
+export function markFinished(key: string, choice?: number): void {
+  lessonProgress.update((progress) => {
+    if (progress.finished.includes(key)) return progress;
+    const { [key]: _, ...others } = progress.predicted;
+    const predicted = choice === undefined ? others : { ...others, [key]: choice };
+    return { finished: [...progress.finished, key], predicted };
+  });
+}
+
+/** Saves a choice that has not been checked yet. */
 export function savePrediction(key: string, choice: number): void {
-  useLessonProgress.setState(({ predicted }) => ({ predicted: { ...predicted, [key]: choice } }));
+  lessonProgress.update((progress) =>
+    progress.finished.includes(key)
+      ? progress
+      : { ...progress, predicted: { ...progress.predicted, [key]: choice } },
+  );
+}
+
+/** Deletes the progress in one lesson. Returns a function that brings it back. */
+export function clearLesson(id: string): () => void {
+  const isOwn = (key: string): boolean => key.startsWith(`${id}/`);
+  const replaceWith = (own: LessonProgress): void =>
+    lessonProgress.update(({ finished, predicted }) => ({
+      finished: [...finished.filter((key) => !isOwn(key)), ...own.finished.filter(isOwn)],
+      predicted: Object.fromEntries([
+        ...Object.entries(predicted).filter(([key]) => !isOwn(key)),
+        ...Object.entries(own.predicted).filter(([key]) => isOwn(key)),
+      ]),
+    }));
+
+  const before = lessonProgress.read();
+  replaceWith({ finished: [], predicted: {} });
+  return () => replaceWith(before);
 }
 
 export function countFinished({ finished }: LessonProgress, lesson: string): number {
@@ -46,7 +75,7 @@ export function countRight({ predicted }: LessonProgress, { id, steps }: Lesson)
 }
 
 /** The first unfinished step of a lesson, or its first step if all are finished. */
-export function stepToGoOn(id: string, { finished } = useLessonProgress.getState()): LessonPlace {
+export function stepToGoOn(id: string, { finished } = lessonProgress.read()): LessonPlace {
   const steps = LESSONS.find((lesson) => lesson.id === id)?.steps ?? [];
   const next = steps.find((step) => !finished.includes(`${id}/${step.id}`));
   return { id, step: (next ?? steps[0])?.id ?? "" };

@@ -10,10 +10,14 @@ import {
   navigationOf,
 } from "./lesson-plans.ts";
 import {
+  clearLesson,
   countFinished,
   countRight,
+  lessonProgress,
+  markFinished,
   parseProgress,
   placeToGoOn,
+  savePrediction,
   storedProgress,
 } from "./lesson-progress.ts";
 
@@ -103,6 +107,29 @@ describe("the stored progress", () => {
   test.each([null, "", 7, [], { finished: {}, predicted: [] }])("%j is nothing", (json) => {
     expect(parseProgress(json)).toEqual({ finished: [], predicted: {} });
   });
+});
+
+test("the first checked answer counts, until its lesson is cleared", () => {
+  savePrediction("election/waiting", 0);
+  markFinished("election/waiting", 1);
+  savePrediction("election/votes", 1);
+  markFinished("election/votes");
+  markFinished("partition/cut", 0);
+  const first = lessonProgress.read();
+  expect(first.predicted).toEqual({ "election/waiting": 1, "partition/cut": 0 });
+
+  savePrediction("election/waiting", 2);
+  markFinished("election/votes", 1);
+  expect(lessonProgress.read()).toBe(first);
+
+  const restore = clearLesson("election");
+  expect(lessonProgress.read()).toEqual({
+    finished: ["partition/cut"],
+    predicted: { "partition/cut": 0 },
+  });
+  restore();
+  expect(lessonProgress.read().predicted).toEqual(first.predicted);
+  expect(countFinished(lessonProgress.read(), "election")).toBe(2);
 });
 
 describe("the list of lessons", () => {

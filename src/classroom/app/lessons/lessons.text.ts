@@ -31,6 +31,7 @@ export const lessonText = {
   },
   rightAnswer: "✓ correct",
   wrongAnswer: "✗ your answer",
+  firstCounts: "Only your first try counts for the score.",
 
   termWord: "term",
   members: {
@@ -140,6 +141,14 @@ export const lessonListText = {
   length: (minutes: number, steps: number) => `${minutes} min · ${steps} steps`,
   progress: (done: number, steps: number) => `${done} of ${steps} steps`,
   finished: "✓ done",
+  afresh: "Start afresh",
+  restore: "Restore progress",
+  notSaved: "The browser's storage is full or blocked, so your progress is lost when you reload.",
+  ofFile: {
+    untitled: "Your teacher’s lesson",
+    lecture: "Your teacher’s lecture",
+    text: "Saved in this file",
+  },
   lecture: {
     make: "Make a lecture",
     hint: "Choose steps and runs in the order of your lecture. One link leads through them.",
@@ -155,6 +164,7 @@ export const lessonListText = {
     },
     isLong: (characters: number) =>
       `This link has ${formatCount(characters, "character")}, more than many web servers accept.`,
+    clear: "Clear",
     copy: "Copy the link",
     start: "Start the lecture",
   },

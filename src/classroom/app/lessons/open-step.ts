@@ -7,8 +7,8 @@
  *
  * 1. `LessonDriver` sees the new place, and `openStep` notes it as `requested`.
  * 2. `openCluster` opens an empty simulation, and notes it as `session`. Later steps reuse it.
- * 3. `openStep` notes that simulation's state as `previousState`, and loads the step's run into it.
- * 4. The simulation publishes another state. That is the step's, so `useIsStepOpen` turns true.
+ * 3. `openStep` loads the step's run into that simulation.
+ * 4. The simulation publishes the step's state. `isOpen` turns true, and with it `useIsStepOpen`.
  *
  * During each wait the user may choose another step or source, so each is followed by a check.
  */
@@ -26,33 +26,33 @@ import { LECTURE_RUN, readAddress } from "../../../app/browser/index.ts";
 import { type PageContextValue, usePage, useAppStore } from "../../../app/ui/page/index.ts";
 import type { LessonPlace, Session, AppState, AppStore } from "../../../app/store/index.ts";
 import { lessonText } from "./lessons.text.ts";
-import { type SimulationState, controlsOf, simulationOf } from "../simulation-view.ts";
-import { findStep, instantOfPlace, needsNoSimulation, missingStepText } from "./lesson-plans.ts";
+import { controlsOf, simulationOf } from "../simulation-view.ts";
+import {
+  findStep,
+  hasReached,
+  instantOfPlace,
+  needsNoSimulation,
+  missingStepText,
+} from "./lesson-plans.ts";
 
 interface OpenStepState {
   /** The simulation that was opened for lessons. */
   readonly session: Session | undefined;
   /** The newest request: results of older ones are ignored. */
   readonly requested: LessonPlace | undefined;
-  /** The state before the step was opened; "unknown" while the simulation itself is opening. */
-  readonly previousState: SimulationState | undefined | "unknown";
+  /** Whether the simulation has reached the requested place. */
+  readonly isOpen: boolean;
 }
 
 const CLOSED: OpenStepState = {
   session: undefined,
   requested: undefined,
-  previousState: "unknown",
+  isOpen: false,
 };
 const openStepState = createStore<OpenStepState>()(() => CLOSED);
 
-export function useIsStepOpen(place: LessonPlace, state: SimulationState | undefined): boolean {
-  const { requested, previousState } = useStore(openStepState);
-  return (
-    requested === place &&
-    previousState !== "unknown" &&
-    state !== undefined &&
-    state !== previousState
-  );
+export function useIsStepOpen(place: LessonPlace): boolean {
+  return useStore(openStepState, ({ requested, isOpen }) => requested === place && isOpen);
 }
 
 /** Whether `session` is the simulation that was opened for lessons. */
@@ -91,20 +91,33 @@ async function openStep(requested: LessonPlace, page: PageContextValue): Promise
   const found = findStep(requested);
   if (found === undefined) return failWith(missingStepText(requested), page);
 
-  const isOpen = isOwn(store.getState().session);
-  openStepState.setState({ requested, previousState: "unknown" });
-  if (!isOpen && !(await openCluster(found.plan.lesson.setup, requested, page))) return false;
+  const hasCluster = isOwn(store.getState().session);
+  openStepState.setState({ requested, isOpen: false });
+  if (!hasCluster && !(await openCluster(found.plan.lesson.setup, requested, page))) return false;
 
   // Return to the live view first. That publishes a state, which must not be taken for the step's.
   store.getState().session?.playhead?.pauseLive();
-  openStepState.setState({ previousState: simulationOf(store.getState())?.state });
+  const { session } = store.getState();
+  const before = simulationOf(store.getState())?.state;
   const { run, step } = found.planned;
-  const controls = controlsOf(store.getState().session);
+  const at = instantOfPlace(found.planned, requested);
+  const controls = controlsOf(session);
   controls?.setSpeed(step.speed ?? 1);
-  controls?.openRun(encodeRun(run), instantOfPlace(found.planned, requested));
+  controls?.openRun(encodeRun(run), at);
 
   // Start paused. `useStep` decides when the step plays.
   controls?.pause();
+
+  // After quick presses, the states of the places in between arrive first.
+  await waitInSession(session, store, (now) => {
+    const view = simulationOf(now);
+    if (openStepState.getState().requested !== requested) return true;
+    if (view === undefined || view.state === before) return false;
+    const isThere = hasReached(view.state.at, at) && hasReached(at, view.state.at);
+    return isThere && view.script.until === run.until;
+  });
+
+  if (openStepState.getState().requested === requested) openStepState.setState({ isOpen: true });
   return true;
 }
 

@@ -12,15 +12,18 @@ function written() {
   };
 }
 
-it("shows the first run at once, the last one soon, and few in between", () => {
+it("shows a few changes at once, and of a long series the last one soon", () => {
   const { environment, addresses: runs, address } = written();
-  for (let n = 0; n <= 1_000; n += 10) {
+  for (const text of ["a", "b", "c"]) address.update(text);
+  expect(runs).toEqual(["a", "b", "c"]);
+
+  for (let n = 0; n <= 30_000; n += 10) {
     address.update(`${n}`);
     environment.pass(10);
   }
-  environment.pass(1_000);
-  expect([runs[0], runs.at(-1)]).toEqual(["0", "1000"]);
-  expect(runs.length).toBeLessThan(5);
+  environment.pass(400);
+  expect(runs.at(-1)).toBe("30000");
+  expect(runs.length).toBeLessThan(90);
 });
 
 it("writes nothing for an unchanged run, one that is too long, or after closing", () => {
@@ -30,11 +33,12 @@ it("writes nothing for an unchanged run, one that is too long, or after closing"
   address.update("a");
   address.update(undefined);
   environment.pass(1_000);
-  address.update("b");
-  address.update("c");
+  expect(runs).toEqual(["a"]);
+
+  for (let n = 0; n < 20; n += 1) address.update(`${n}`);
   address.close();
   environment.pass(1_000);
-  expect(runs).toEqual(["a", "b"]);
+  expect(runs.at(-1)).toBe("9");
   expect(environment.timers.size).toBe(0);
 });
 

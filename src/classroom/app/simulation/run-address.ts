@@ -1,8 +1,12 @@
 /** Keeps the current run in the page's address, with a delay when it changes often. */
 import type { Close, BrowserEnvironment } from "../../../app/sources/index.ts";
 
-/** The shortest time between changes of the address. Browsers allow about a hundred in 30 s. */
+/**
+ * Browsers allow about a hundred changes of the address in 30 s. So the first `BURST` changes are
+ * made at once, and a longer series gets one every `EVERY_MS`.
+ */
 const EVERY_MS = 400;
+const BURST = 10;
 /**
  * The time between changes while the run merely plays on. Each change is costly for the browser.
  */
@@ -15,6 +19,8 @@ export function runAddress(
   let latest: string | undefined;
   let written: string | undefined;
   let writtenAt = -Infinity;
+  /** When the changes so far would end if each took `EVERY_MS`. */
+  let busyUntil = -Infinity;
   let dropTimer: Close | undefined;
 
   const show = (): void => {
@@ -22,6 +28,7 @@ export function runAddress(
     if (latest === undefined || latest === written) return;
     written = latest;
     writtenAt = environment.now();
+    busyUntil = Math.max(busyUntil, writtenAt) + EVERY_MS;
     writeRun(latest);
   };
 
@@ -30,11 +37,12 @@ export function runAddress(
     update(text: string | undefined, isPlaying = false): void {
       // Every action makes the text longer, so the same length means that only time has passed.
       const isOnlyLater = isPlaying && text?.length === latest?.length;
+      latest = text;
       if (isOnlyLater && environment.now() < writtenAt + WHILE_PLAYING_MS) return;
 
-      latest = text;
-      const left = writtenAt + EVERY_MS - environment.now();
+      const left = busyUntil - (BURST - 1) * EVERY_MS - environment.now();
       if (left <= 0) {
+        dropTimer?.();
         show();
       } else {
         dropTimer ??= environment.timer(left, show);

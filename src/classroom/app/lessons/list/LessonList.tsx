@@ -11,12 +11,16 @@ import { ExerciseList } from "../../exercises/index.ts";
 import { lessonListText, lessonSheetText, lessonText } from "../lessons.text.ts";
 import { INTRODUCTION, lessonNumber, sheetPlaceOf } from "../lesson-plans.ts";
 import {
+  clearLesson,
   countFinished,
   countRight,
+  lessonProgress,
   placeToGoOn,
   stepToGoOn,
   useLessonProgress,
 } from "../lesson-progress.ts";
+import { ignoreSecondClick } from "../page/one-press.ts";
+import { FileLesson } from "./FileLesson.tsx";
 import { LectureMaker } from "./LectureMaker.tsx";
 import { LessonSign } from "./LessonSign.tsx";
 import { setPictureColors } from "../../picture/index.ts";
@@ -26,9 +30,10 @@ setPictureColors();
 
 export function LessonList() {
   const actions = useActions();
-  const goOn = placeToGoOn(useLessonProgress());
+  const progress = useLessonProgress();
+  const goOn = placeToGoOn(progress);
   const [isMakingLecture, setMakingLecture] = useState(false);
-  const isNewcomer = useLessonProgress(({ finished }) => finished.length === 0);
+  const isNewcomer = progress.finished.length === 0;
   const close = (): void => actions.setListingLessons(false);
 
   const openPlayground = (): void => {
@@ -68,6 +73,12 @@ export function LessonList() {
         <LectureMaker />
       ) : (
         <>
+          {!lessonProgress.isSaved() && (
+            <p className="problem" role="alert">
+              {lessonListText.notSaved}
+            </p>
+          )}
+          <FileLesson onChosen={close} />
           <div className="lesson-starts">
             <Start place={isNewcomer ? INTRODUCTION : goOn} onOpen={open} />
             <ChoiceButton icon="wave" choice={lessonListText.playground} onClick={openPlayground} />
@@ -140,7 +151,44 @@ function LessonCard({ lesson, onChoose }: { lesson: Lesson; onChoose: () => void
           </span>
         </span>
       </Button>
+      <AfreshButton lesson={lesson} onCleared={onChoose} />
     </li>
+  );
+}
+
+/** For each lesson that was started afresh during this visit, the function that undoes that. */
+const restorers = new Map<string, () => void>();
+
+/** Starts a lesson afresh. Until a question of it is answered again, it offers the old progress. */
+function AfreshButton({ lesson, onCleared }: { lesson: Lesson; onCleared: () => void }) {
+  const { id, title, steps } = lesson;
+  const progress = useLessonProgress();
+  const hasAnswer = steps.some(
+    (step) => step.prediction !== undefined && progress.finished.includes(`${id}/${step.id}`),
+  );
+  const restore = hasAnswer ? undefined : restorers.get(id);
+  if (restore === undefined && countFinished(progress, id) === 0) return null;
+
+  const press = (): void => {
+    if (restore === undefined) {
+      restorers.set(id, clearLesson(id));
+      onCleared();
+    } else {
+      restorers.delete(id);
+      restore();
+    }
+  };
+
+  const label = restore === undefined ? lessonListText.afresh : lessonListText.restore;
+  return (
+    <Button
+      className="button small quiet lesson-afresh"
+      aria-label={`${label}: ${title}`}
+      onClickCapture={ignoreSecondClick}
+      onClick={press}
+    >
+      {label}
+    </Button>
   );
 }
 

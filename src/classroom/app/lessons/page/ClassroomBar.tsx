@@ -25,6 +25,7 @@ import {
   navigationOf,
 } from "../lesson-plans.ts";
 import { useLessonProgress } from "../lesson-progress.ts";
+import { ignoreSecondClick } from "./one-press.ts";
 
 export function ClassroomBar(props: {
   /** The screen's title, and any buttons that only this screen has. */
@@ -112,7 +113,7 @@ function focusTitle(title: HTMLHeadingElement | null): void {
 function StepChoice({ found }: { found: StepInLesson }) {
   const { steps, number } = navigationOf(found);
   const actions = useActions();
-  const finished = useLessonProgress((state) => state.finished);
+  const { finished } = useLessonProgress();
   const isFinished = ({ id, step }: LessonPlace): boolean => finished.includes(`${id}/${step}`);
 
   return (
@@ -148,7 +149,11 @@ export function LectureRun() {
   };
 
   return (
-    <section className="lecture-run line" aria-label={lessonText.lecture.label}>
+    <section
+      className="lecture-run line"
+      aria-label={lessonText.lecture.label}
+      onClickCapture={ignoreSecondClick}
+    >
       <span className="muted">{lessonText.stepOf(number, count)}</span>
       {before !== undefined && (
         <Button className="button quiet" onClick={() => actions.setLesson(before)}>

@@ -16,7 +16,7 @@ import {
   findStep,
   needsNoSimulation,
 } from "../lesson-plans.ts";
-import { savePrediction } from "../lesson-progress.ts";
+import { ignoreSecondClick } from "./one-press.ts";
 import { LessonBar } from "./ClassroomBar.tsx";
 import { StepPicture } from "./StepPicture.tsx";
 import { StepWords } from "./StepWords.tsx";
@@ -38,7 +38,7 @@ export function LessonPage() {
 
   const found = findStep(place);
   return (
-    <main>
+    <main onClickCapture={ignoreSecondClick}>
       {isIntroduction && <Introduction projector={projector} />}
       {found && <Lesson place={place} found={found} projector={projector} />}
     </main>
@@ -80,7 +80,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
     choose(key) {
       const choice = Number(key) - 1;
       if (open.state !== "asking" || step.prediction?.choices[choice] === undefined) return;
-      savePrediction(`${place.id}/${step.id}`, choice);
+      open.choose(choice);
     },
   });
 

@@ -5,7 +5,7 @@ import { readAddress } from "../../../../app/browser/index.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { lessonText } from "../lessons.text.ts";
 import { type StepInLesson, figurePartOf, navigationOf } from "../lesson-plans.ts";
-import { savePrediction, useLessonProgress } from "../lesson-progress.ts";
+import { useLessonProgress } from "../lesson-progress.ts";
 import { PlayButton, TryButton } from "./StepButtons.tsx";
 import { RichText } from "./RichText.tsx";
 import { KEY_POPOVER } from "./StepPicture.tsx";
@@ -17,9 +17,10 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: b
   const { isEmbedded } = readAddress();
   const way = navigationOf(found);
   const { step } = planned;
-  const { state, paragraphs } = open;
+  const { state, paragraphs, chosen } = open;
   const key = `${plan.lesson.id}/${step.id}`;
-  const chosen = useLessonProgress(({ predicted }) => predicted[key]);
+  const { finished, predicted } = useLessonProgress();
+  const isRetried = finished.includes(key) && chosen !== predicted[key];
   const isAnswered =
     state === "answered" || (state === "finished" && step.prediction !== undefined);
   const isAsked = state === "asking" || isAnswered;
@@ -49,9 +50,10 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: b
             part={figurePartOf(planned)}
             chosen={chosen}
             isAnswered={isAnswered}
-            onChoose={(choice) => savePrediction(key, choice)}
+            onChoose={open.choose}
           />
         )}
+        {isAnswered && isRetried && <p className="muted small">{lessonText.firstCounts}</p>}
       </div>
       <footer className="lesson-go">
         <span className="lesson-count">{lessonText.stepOf(way.number, way.steps.length)}</span>

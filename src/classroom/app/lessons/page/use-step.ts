@@ -2,7 +2,7 @@
  * Controls the open step: plays it up to its question, plays the rest after the answer, and moves
  * to the next or previous step.
  */
-import { useEffect, useEffectEvent, useState } from "react";
+import { useEffect, useEffectEvent, useMemo, useState } from "react";
 import { type Instant, duration, since } from "../../../../core/base/index.ts";
 import { setHash } from "../../../../app/browser/index.ts";
 import type { LessonPlace, AppState } from "../../../../app/store/index.ts";
@@ -14,6 +14,7 @@ import {
   type StepState,
   type StopPlace,
   earliestStop,
+  findStep,
   hasReached,
   instantInStep,
   instantOfPlace,
@@ -23,7 +24,7 @@ import {
   stepStateOf,
   navigationOf,
 } from "../lesson-plans.ts";
-import { markFinished } from "../lesson-progress.ts";
+import { lessonProgress, markFinished, savePrediction } from "../lesson-progress.ts";
 import { useIsStepOpen } from "../open-step.ts";
 
 export interface OpenStep {
@@ -35,6 +36,9 @@ export interface OpenStep {
   readonly simulation: SimulationState | undefined;
   /** The text in view. */
   readonly paragraphs: readonly string[];
+  /** The answer that is chosen in this tab. */
+  readonly chosen: number | undefined;
+  readonly choose: (choice: number) => void;
   readonly goOn: () => void;
   readonly goBack: () => void;
   readonly replay: () => void;
@@ -50,13 +54,16 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
   const { store } = usePage();
   const actions = useActions();
   const simulation = useAppStore((appState) => simulationOf(appState)?.state);
-  const isOpen = useIsStepOpen(place, simulation);
+  const isOpen = useIsStepOpen(place);
+  // Next always leads to the same object for a step, but each visit must begin unanswered.
+  const visit = useMemo(() => ({ ...place }), [place]);
   const [answered, setAnswered] = useState<LessonPlace | undefined>(undefined);
-  const isAnswered = place.part === "end" || answered === place;
+  const hasJustAnswered = answered === visit;
+  const isAnswered = place.part === "end" || hasJustAnswered;
   const at = isOpen && simulation !== undefined ? simulation.at : instantOfPlace(planned, place);
   const last = lastStop(planned);
   const earliest = earliestStop(planned, screen);
-  const [stop, playToStop] = useStop(place, earliest, last);
+  const [stop, playToStop] = useStop(visit, earliest, last);
   const stopsAt = instantOfStop(planned, stop);
   const state =
     stop < last && hasReached(at, stopsAt) ? "reading" : stepStateOf(planned, at, isAnswered);
@@ -65,15 +72,23 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
   const hasQuestion = planned.step.prediction !== undefined;
   const key = `${place.id}/${planned.step.id}`;
 
+  const [chosen, choose] = useChoice(visit, key);
+
+  const playsTo = isAnswered ? endsAt : stopsAt;
   const playOn = useEffectEvent((end: Instant): void => {
-    if (place.part === undefined && place.isSteered !== true) playTo(store.getState(), end);
+    const playsByItself = place.part === undefined && place.isSteered !== true;
+    if (playsByItself || hasJustAnswered) playTo(store.getState(), end);
   });
   useEffect(() => {
-    if (isOpen) playOn(stopsAt);
-  }, [isOpen, stopsAt]);
+    if (isOpen) playOn(playsTo);
+  }, [isOpen, playsTo]);
+
+  // A step with a question is finished by its answer, and any other by watching it to its end or
+  // skipping there. Arriving at a step's end by Back or by a link finishes nothing.
+  const isWatched = isOpen && state === "finished" && !hasQuestion && place.part !== "end";
   useEffect(() => {
-    if (isOpen && state === "finished") markFinished(key);
-  }, [isOpen, state, key]);
+    if (isWatched) markFinished(key);
+  }, [isWatched, key]);
 
   const open = (part: LessonPlace["part"]): void =>
     actions.setLesson({ ...found.place, ...(part && { part }) });
@@ -82,19 +97,22 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
     const target: StopPlace = { ...found.place, stop: next };
     if (next < last) {
       actions.setLesson(target);
+    } else if (hasQuestion) {
+      open("question");
     } else {
-      open(hasQuestion ? "question" : "end");
+      markFinished(key);
+      open("end");
     }
   };
 
   const answer = (): void => {
-    setAnswered(place);
+    markFinished(key, chosen);
+    setAnswered(visit);
     // Note the answer in the address, so that it is still shown after a reload.
     setHash({ lesson: { ...found.place, part: "end" } });
-    playTo(store.getState(), endsAt);
   };
 
-  const pause = usePause(place, isOpen ? state : undefined, isAnswered ? endsAt : stopsAt);
+  const pause = usePause(visit, isOpen ? state : undefined, playsTo);
   return {
     ...pause,
     state,
@@ -102,6 +120,8 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
     at,
     simulation,
     paragraphs: screen === "projector" ? paragraphs.slice(-1) : paragraphs,
+    chosen,
+    choose,
     goOn() {
       if (state === "asking") {
         answer();
@@ -110,6 +130,7 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
       } else if (state === "playing") {
         openStop(stop);
       } else {
+        if (!hasQuestion) markFinished(key);
         actions.setLesson(navigationOf(found).next);
       }
     },
@@ -119,7 +140,7 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
       } else if (stop > earliest) {
         openStop(stop - 1);
       } else {
-        actions.setLesson(navigationOf(found).before);
+        actions.setLesson(withoutSolution(navigationOf(found).before));
       }
     },
     replay: () => open(undefined),
@@ -131,6 +152,33 @@ export function useStep(place: StopPlace, found: StepInLesson, screen: StepScree
       }
     },
   };
+}
+
+/** Back leads to the end of the step before, or to its question if that is still unanswered. */
+function withoutSolution(before: LessonPlace): LessonPlace {
+  const isUnanswered =
+    findStep(before)?.planned.step.prediction !== undefined &&
+    !lessonProgress.read().finished.includes(`${before.id}/${before.step}`);
+  return before.part === "end" && isUnanswered ? { ...before, part: "question" } : before;
+}
+
+/**
+ * Returns the chosen answer, and a function that changes it. It begins as the stored one. A finished
+ * question can be tried again, but that choice is not stored.
+ */
+function useChoice(place: StopPlace, key: string) {
+  const stored = useMemo(
+    () => ({ place, choice: lessonProgress.getState().predicted[key] }),
+    [place, key],
+  );
+  const [own, setOwn] = useState(stored);
+
+  const choose = (choice: number): void => {
+    setOwn({ place, choice });
+    savePrediction(key, choice);
+  };
+
+  return [(own.place === place ? own : stored).choice, choose] as const;
 }
 
 function playTo(state: AppState, end: Instant): void {
