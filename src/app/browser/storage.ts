@@ -27,11 +27,18 @@ const STORAGE = {
   plots: "localStorage",
   memory: "localStorage",
   keep: "localStorage",
+  /** The ids of the saved sessions that were deleted last, and of the one that has ended last. */
+  "sessions.deleted": "localStorage",
+  "sessions.ended": "localStorage",
   offline: "localStorage",
   /** The viewer's progress in the lessons, and their answers to the questions. */
   lessons: "localStorage",
   /** The exercises that the viewer has solved. */
   exercises: "localStorage",
+  /** The questions that a teacher has begun to type, but not finished. */
+  questions: "localStorage",
+  /** The steps and runs that are chosen for a lecture. */
+  lecture: "sessionStorage",
   /** The tokens of the servers that have served this page; a frame's last only as long as the tab. */
   tokens: "localStorage",
   "tokens.frame": "sessionStorage",

@@ -1,8 +1,9 @@
 /** Opens or deletes the live sessions that the browser has saved. */
-import { useEffect, useMemo, useRef } from "react";
+import { useEffect, useMemo, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { duration, displayText } from "../../core/base/index.ts";
 import { type Capture, captureOf } from "./capture.ts";
+import { KEPT_BYTES } from "./closed-sessions.ts";
 import type { SavedSession } from "./session-storage.ts";
 import { hostAndPort } from "../sources/index.ts";
 import { captureText } from "./capture.text.ts";
@@ -23,7 +24,16 @@ export function LastSession({ onOpened }: { onOpened: () => void }) {
   const capture = useCapture();
   const { sessions, savesSessions } = useStore(capture.state);
   const [last, ...older] = sessions;
-  useEffect(() => void capture.listSessions(), [capture]);
+
+  useEffect(() => {
+    const list = (): void => void capture.listSessions();
+    list();
+    // A tab that was closed meanwhile has left a session, and could not tell of it.
+    window.addEventListener("focus", list);
+    return () => window.removeEventListener("focus", list);
+  }, [capture]);
+
+  if (capture.savedSessions.isBlocked) return <p className="muted small">{text.blocked}</p>;
 
   return (
     <div className="keep-last muted small">
@@ -36,6 +46,7 @@ export function LastSession({ onOpened }: { onOpened: () => void }) {
         />{" "}
         {text.save}
       </label>
+      {last !== undefined && <span>{text.room(KEPT_BYTES)}</span>}
     </div>
   );
 }
@@ -49,6 +60,7 @@ function SessionOffers(props: {
   const capture = useCapture();
   const { actions } = usePage();
   const offers = useRef<HTMLDivElement>(null);
+  const [showsOlder, setShowsOlder] = useState(false);
 
   // Pass the focus on, because these buttons disappear before the opened session is shown.
   usePassFocusOn(offers);
@@ -78,22 +90,24 @@ function SessionOffers(props: {
         </Button>
       </div>
       {older.length > 0 && (
-        <details>
+        <details onToggle={({ currentTarget }) => setShowsOlder(currentTarget.open)}>
           <summary>{text.older(older.length)}</summary>
           <ul className="older-sessions">
-            {older.map((session) => (
-              <li key={session.id}>
-                <p id={`session-${session.id}`}>
-                  <SessionName {...session} />
-                </p>
-                <Button
-                  aria-describedby={`session-${session.id}`}
-                  onClick={() => void open(session)}
-                >
-                  {text.open}
-                </Button>
-              </li>
-            ))}
+            {/* There may be thousands, so they are rendered only on demand. */}
+            {showsOlder &&
+              older.map((session) => (
+                <li key={session.id}>
+                  <p id={`session-${session.id}`}>
+                    <SessionName {...session} />
+                  </p>
+                  <Button
+                    aria-describedby={`session-${session.id}`}
+                    onClick={() => void open(session)}
+                  >
+                    {text.open}
+                  </Button>
+                </li>
+              ))}
           </ul>
         </details>
       )}
@@ -109,8 +123,8 @@ function SessionName({ source, from, until }: SavedSession) {
         {displayText(hostAndPort(source), HOST_LENGTH)}
       </bdi>
       {text.until(duration(until - from))}
-      <time dateTime={when.toISOString()} title={when.toLocaleString()}>
-        {when.toLocaleTimeString([], { hour: "2-digit", minute: "2-digit" })}
+      <time dateTime={when.toISOString()}>
+        {when.toLocaleString([], { dateStyle: "medium", timeStyle: "short" })}
       </time>
     </>
   );

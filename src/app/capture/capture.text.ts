@@ -29,5 +29,8 @@ export const captureText = {
     forget: "Delete",
     forgetAll: "Delete all",
     save: "Keep recent live sessions in this browser, so that I can reopen them",
+    room: (bytes: number) =>
+      `Beyond ${bytes / 1e6} MB, the oldest are deleted. Turning this off deletes all of them.`,
+    blocked: "The browser's storage is blocked, so no session can be kept.",
   },
 };

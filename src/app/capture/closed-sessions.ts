@@ -10,8 +10,8 @@ import { type SavedSession, type SessionStorage, sizeOfChunk } from "./session-s
 import type { SessionEnd } from "./session-writer.ts";
 import { TimeSlices } from "./time-slices.ts";
 
-/** Closed sessions are kept within these limits, since their tabs may return. */
-const KEPT = { ms: 86_400_000, bytes: 64_000_000 } as const;
+/** The room for all closed sessions together. */
+export const KEPT_BYTES = 64_000_000;
 
 export interface SessionRecording {
   readonly title: string;
@@ -21,13 +21,12 @@ export interface SessionRecording {
 }
 
 /**
- * Returns the sessions that are not `open`, the newest first. Deletes those beyond the limits, except
+ * Returns the sessions that are not `open`, the newest first. Deletes those that have no room, except
  * the newest, the `spared` ones, and the one that each open tab has ended last.
  */
 export async function keepClosedSessions(
   storage: SessionStorage,
   open: ReadonlySet<unknown>,
-  now: number,
   spared: readonly (string | undefined)[] = [],
 ): Promise<readonly SavedSession[]> {
   const closed = (await storage.sessions()).filter(({ id }) => !open.has(id));
@@ -36,11 +35,10 @@ export async function keepClosedSessions(
   const kept: SavedSession[] = [];
   let total = 0;
   for (const session of closed.toSorted((a, b) => b.until - a.until)) {
-    const { id, until, bytes } = session;
+    const { id, bytes } = session;
     total += bytes ?? sumOf((await storage.chunks(id)).map(sizeOfChunk));
-    const isWithin = now - until <= KEPT.ms && total <= KEPT.bytes;
     const isSpared = spared.includes(id) || open.has(endedMark(id));
-    if (isWithin || kept.length === 0 || isSpared) {
+    if (total <= KEPT_BYTES || kept.length === 0 || isSpared) {
       kept.push(session);
     } else {
       await storage.remove(id);

@@ -112,17 +112,17 @@ it("keeps the end of a long session, within its bounds", { tags: "long" }, async
 
 it.each([
   ["within the limits", [1, 2, 23], 20, ["1", "2", "23"]],
-  ["older than a day", [1, 25], 1, ["1"]],
-  ["the newest, however old", [900, 901], 1, ["900"]],
+  ["however old", [1, 25, 9_000], 1, ["1", "25", "9000"]],
+  ["the newest, however large", [900, 901], 65, ["900"]],
   ["too large together", [1, 2, 3], 25, ["1", "2"]],
-  ["named by the resume point", [1, 48], 1, ["1", "48"]],
+  ["named by the resume point", [1, 48], 40, ["1", "48"]],
 ])("keeps or deletes closed sessions: %s", async (_, hoursAgo, megabytes, kept) => {
   const shelf = new MemoryStorage();
   const chunk = { number: 0, packed: new Uint8Array(megabytes * 1e6) };
   for (const hours of [...hoursAgo, 99]) {
     await shelf.add({ id: `${hours}`, source: SOURCE, from: 0, until: -hours * 3.6e6 }, chunk, []);
   }
-  const listed = await keepClosedSessions(shelf, new Set(["99"]), 0, ["48"]);
+  const listed = await keepClosedSessions(shelf, new Set(["99"]), ["48"]);
   expect(listed.map(({ id }) => id)).toEqual(kept);
   expect((await shelf.sessions()).map(({ id }) => id)).toEqual([...kept, "99"]);
 });
