@@ -11,7 +11,7 @@ import { type ScreenName, selectScreen } from "./select-screen.ts";
 import { Workbench } from "./Workbench.tsx";
 import { HelpDialog, type HelpScreen } from "../app/help/HelpDialog.tsx";
 import { useSequenceSettings } from "../app/sequence/index.ts";
-import { StartPage } from "../app/start/index.ts";
+import { ClosedFiles, StartPage } from "../app/start/index.ts";
 import { lazyPart } from "../app/ui/lazy-part.tsx";
 import { LinkRequest } from "../app/access/LinkRequest.tsx";
 import { DropTarget } from "../app/files/DropTarget.tsx";
@@ -95,6 +95,7 @@ function PageContent({ mountStage }: Pick<AppProps, "mountStage">) {
       {isListingLessons && <LessonList />}
       {isHelpOpen && <HelpDialog screen={helpScreen} onClose={() => setHelpOpen(false)} />}
       {isSharing && (screen === "lesson" || screen === "playground") && <ClassroomShare />}
+      <ClosedFiles />
       <LinkRequest />
       <DropTarget />
       <OpeningNotice />

@@ -9,6 +9,7 @@ import {
   setHash,
   showAddress,
   updateAddress,
+  writeNote,
 } from "../app/browser/index.ts";
 import type { SourceName, AppState, Session } from "../app/store/index.ts";
 
@@ -24,9 +25,16 @@ const layersOf = (state: AppState) => ({
   isSlowMotion: state.slowMotion !== undefined,
 });
 
+interface ScreenSource {
+  readonly type: SourceName["type"];
+  readonly id: string;
+  /** The names of the viewer's files, which can only be chosen anew after a reload. */
+  readonly files?: readonly string[] | undefined;
+}
+
 interface ScreenPlace {
   /** The open source; undefined on the start page. */
-  readonly source: { readonly type: SourceName["type"]; readonly id: string } | undefined;
+  readonly source: ScreenSource | undefined;
   /** A step of a lesson, which opens its own simulation. */
   readonly step: string | undefined;
   readonly layers: ReturnType<typeof layersOf>;
@@ -59,6 +67,7 @@ export class ScreenNavigator {
     const reloaded = window.history.state as Screen | null;
     this.#reopening = reloaded?.source;
     this.#home = reloaded?.home;
+    if (reloaded?.source?.files !== undefined) writeNote("closedFiles", reloaded.source.files);
 
     const onChange = trackScreenHistory<Screen>(
       {
@@ -96,7 +105,8 @@ export class ScreenNavigator {
   #recordScreen(): Screen {
     const state = this.#app.store.getState();
     const { session, lesson, reopen } = state;
-    const source = session && { type: session.name.type, id: this.#identify(session) };
+    const files = session?.name.type === "recording" ? session.name.files : undefined;
+    const source = session && { type: session.name.type, id: this.#identify(session), files };
 
     const place = {
       source,
@@ -189,8 +199,13 @@ export class ScreenNavigator {
     showAddress(href);
 
     const reopen = this.#openers.get(source.id);
+    if (reopen !== undefined) return reopen();
+
     // After a reload the way to reopen the source is lost, so load the page from its address.
-    return reopen === undefined ? window.setTimeout(() => window.location.reload()) : reopen();
+    return window.setTimeout(() => {
+      writeNote("closedFiles", source.files);
+      window.location.reload();
+    });
   }
 
   /** Handles a click on a link within the page, or an edit of the address after `#`. */

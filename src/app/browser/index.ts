@@ -13,7 +13,13 @@ export {
   withSavedPlace,
   withSource,
 } from "./page-address.ts";
-export { trackScreenHistory, showAddress } from "./screen-history.ts";
+export {
+  keepForBack,
+  readNote,
+  showAddress,
+  trackScreenHistory,
+  writeNote,
+} from "./screen-history.ts";
 export { type Preferences, announcesAlarms, createPreferences } from "./preferences.ts";
 export { type Storages, followStored, readStored, readStoredJson, writeStored } from "./storage.ts";
 export { createStoredValue } from "./stored-value.ts";

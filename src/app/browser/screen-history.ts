@@ -2,7 +2,18 @@
  * Makes the browser's Back and Forward buttons work. A click, key or drop that leads to another
  * screen adds one history entry. Any other change of the screen or the URL, such as loading,
  * updates the current entry.
+ *
+ * An entry also holds *notes*: small facts that are not for a link, but must outlast a reload.
  */
+import { isObject } from "../../core/base/index.ts";
+
+type NoteName =
+  /** The names of the files that a reload has closed. */
+  | "closedFiles"
+  /** The caption in view, and the chosen answers. */
+  | "caption"
+  /** The run as it was before captions were removed from it. */
+  | "lostCaptions";
 
 const GESTURES = ["click", "keydown", "change", "submit", "drop", "paste"];
 
@@ -18,6 +29,7 @@ interface Screens<Screen> {
 }
 
 let onAddressChange: (() => void) | undefined;
+let addsEntries = false;
 
 /** Replaces the URL in the address bar, without adding a history entry. */
 export function showAddress(address: string): void {
@@ -26,16 +38,51 @@ export function showAddress(address: string): void {
   onAddressChange?.();
 }
 
+/** The browser's state of the current entry is the fields of its screen, and `notes`. */
+function readEntry(): {
+  readonly notes: Readonly<Record<string, unknown>>;
+  readonly screen: object;
+} {
+  const state: unknown = window.history.state;
+  const { notes, ...screen } = isObject(state) ? state : {};
+  return { notes: isObject(notes) ? notes : {}, screen };
+}
+
+/** Callers must validate a note, because another release may have written it. */
+export function readNote(name: NoteName): unknown {
+  return readEntry().notes[name];
+}
+
+export function writeNote(name: NoteName, note: unknown): void {
+  const { notes, screen } = readEntry();
+  if (JSON.stringify(note) === JSON.stringify(notes[name])) return;
+  window.history.replaceState({ ...screen, notes: { ...notes, [name]: note } }, "");
+}
+
+/**
+ * Adds a history entry although the screen stays the same. Back then opens `address` like a link,
+ * with the notes as they are now.
+ */
+export function keepForBack(address: string): void {
+  if (!addsEntries) return;
+  const { history, location } = window;
+  const { href } = location;
+  const state: unknown = history.state;
+  history.replaceState({ notes: readEntry().notes }, "", address);
+  history.pushState(state, "", href);
+}
+
 /**
  * Starts keeping the browser's history in step with the screen. Returns a function that must be
  * called whenever the screen may have changed.
  */
-export function trackScreenHistory<Screen>(
+export function trackScreenHistory<Screen extends object>(
   screens: Screens<Screen>,
   mayAddEntries: boolean,
 ): () => void {
   const { history, location } = window;
   const read = () => ({ screen: screens.current(), href: location.href, title: document.title });
+  const withNotes = (screen: Screen) => ({ ...screen, notes: readEntry().notes });
   let entry = read();
   let hasActed = false;
   let isDue = false;
@@ -45,12 +92,14 @@ export function trackScreenHistory<Screen>(
     const before = entry;
     entry = read();
     if (screens.isSame(before.screen, entry.screen)) return;
-    if (!hasActed || !mayAddEntries) return history.replaceState(entry.screen, "");
+    if (!hasActed) return history.replaceState(withNotes(entry.screen), "");
 
     hasActed = false;
+    if (!mayAddEntries) return history.replaceState(entry.screen, "");
+
     // The new screen has already overwritten the old entry's URL and title. Restore them, and then
     // add the new entry.
-    history.replaceState(before.screen, "", before.href);
+    history.replaceState(withNotes(before.screen), "", before.href);
     document.title = before.title;
     history.pushState(entry.screen, "", entry.href);
     document.title = entry.title;
@@ -72,13 +121,15 @@ export function trackScreenHistory<Screen>(
     );
   }
 
-  window.addEventListener("popstate", ({ state }) => {
+  window.addEventListener("popstate", () => {
     hasActed = false;
-    screens.show((state as Screen | null) ?? undefined);
+    const { screen } = readEntry();
+    screens.show(Object.keys(screen).length === 0 ? undefined : (screen as Screen));
     settleSoon();
   });
 
-  history.replaceState(entry.screen, "");
+  history.replaceState(withNotes(entry.screen), "");
+  addsEntries = mayAddEntries;
   onAddressChange = settleSoon;
   return settleSoon;
 }

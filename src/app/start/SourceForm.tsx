@@ -95,7 +95,7 @@ function SourceBox(props: {
 }
 
 /** Opens the files that the viewer chooses, whatever their names end in. */
-export function RecordingPicker({ onOpened }: { onOpened: () => void }) {
+export function RecordingPicker({ onOpened, isMain }: { onOpened: () => void; isMain?: true }) {
   const input = useRef<HTMLInputElement>(null);
   const actions = useActions();
 
@@ -108,7 +108,11 @@ export function RecordingPicker({ onOpened }: { onOpened: () => void }) {
 
   return (
     <>
-      <Button className="button" onClick={() => input.current?.click()}>
+      <Button
+        className={isMain ? "button primary" : "button"}
+        data-focus-first={isMain}
+        onClick={() => input.current?.click()}
+      >
         {startText.recording.choose}
       </Button>
       <input

@@ -30,6 +30,11 @@ export const startText = {
     /** Code is between backticks. */
     terminal: "In a terminal: `raftglass *.log`",
   },
+  closedFiles: {
+    title: (count: number) => `The reload closed ${count === 1 ? "this file" : "these files"}`,
+    more: (count: number) => `and ${count} more`,
+    why: "The page keeps no copy of your files. Choose or drop them again to go on.",
+  },
   simulation: {
     title: "Playground",
     text: "Five simulated servers to crash, cut off and write to.",

@@ -84,8 +84,12 @@ export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpene
 
   return {
     async openFile(title, opened) {
+      const files = fileNamesIn(opened);
+      const playOwn: FileOpenerDeps["play"] = (named, input) =>
+        playFrom(named, { ...input, ...(files && { files }) });
+
       await openData(
-        { store, environment, openFiles, play: playFrom, isWanted: wantedCheck(store) },
+        { store, environment, openFiles, play: playOwn, isWanted: wantedCheck(store) },
         title,
         opened,
       );
@@ -128,6 +132,13 @@ export function createRecordingOpener(deps: RecordingOpenerDeps): RecordingOpene
       );
     },
   };
+}
+
+function fileNamesIn(data: OpenedData): readonly string[] | undefined {
+  if (data instanceof File) return [data.name];
+  return typeof data === "string" || data instanceof Blob
+    ? undefined
+    : data.map(({ name }) => name);
 }
 
 /** Joins the URLs with spaces, which a URL never contains. */

@@ -32,6 +32,8 @@ export interface RecordingInput {
   readonly loading?: LoadingTask;
   /** The log files that the recording was converted from, if any. */
   readonly logs?: SessionLogs;
+  /** The names of its files, if they are from the viewer's computer. */
+  readonly files?: readonly string[];
   /** False once the viewer has opened something else. */
   readonly isWanted: () => boolean;
 }
@@ -78,6 +80,7 @@ export function createRecordingPlayer({
     const name: SourceName = {
       type: "recording",
       title,
+      ...(input.files && { files: input.files }),
       ...isLogged,
       ...(runs && { isPrinted: true }),
     };
