@@ -14,6 +14,8 @@ import { Progress } from "../../../app/share/Progress.tsx";
 import { type JobControl, useJobs } from "../../../app/share/use-job.ts";
 import { mayHoldBackFiles } from "../../../app/capture/file-output.ts";
 import { pageFileLoader, recordedRun, saveFile } from "../../../app/share/saving.ts";
+import { captionText } from "../playground/captions/captions.text.ts";
+import { useFirstUnfinished } from "../playground/captions/unfinished-questions.ts";
 import "../../../app/share/share.css";
 import "./classroom-share.css";
 
@@ -71,6 +73,12 @@ function frameWarning(link: string): string | undefined {
 export function LocalLinkWarning() {
   const beginning = localPrefixOf(window.location.href);
   return beginning === undefined ? null : <Warning text={text.link.isLocal(beginning)} />;
+}
+
+/** Warns if the open run has a question that its link lacks. Otherwise it renders nothing. */
+export function UnfinishedWarning() {
+  const at = useFirstUnfinished();
+  return at === undefined ? null : <Warning text={captionText.notShared(at)} role="alert" />;
 }
 
 function Warning(props: { text: string; role?: "alert" }) {
@@ -149,6 +157,7 @@ export function ClassroomShare() {
       className="classroom-share"
       onClose={() => actions.setSharing(false)}
     >
+      <UnfinishedWarning />
       {hasLink ? (
         <>
           <ShareOption hint={isAuthor ? text.link.forStudents : text.link.text}>

@@ -3,5 +3,6 @@ export {
   EmbedButton,
   LocalLinkWarning,
   SaveClassroom,
+  UnfinishedWarning,
   studentsLink,
 } from "./ClassroomShare.tsx";

@@ -1,13 +1,21 @@
 /** Chooses steps of lessons, and runs, for a lecture: a link that leads from one to the next. */
 import { type ReactNode, useState } from "react";
+import * as v from "valibot";
+import { useStore } from "zustand";
 import { instant } from "../../../../core/base/index.ts";
 import { LESSONS } from "../../../core/lessons/index.ts";
 import { decodeRun, inMilliseconds } from "../../../core/simulation/index.ts";
+import { createStoredValue } from "../../../../app/browser/index.ts";
 import { type LectureItem, addressOfLecture, runInLink } from "../../../../app/browser/links.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { CopyButton } from "../../../../app/ui/CopyButton.tsx";
 import { usePage } from "../../../../app/ui/page/index.ts";
-import { LocalLinkWarning, SaveClassroom, studentsLink } from "../../class-share/index.ts";
+import {
+  LocalLinkWarning,
+  SaveClassroom,
+  UnfinishedWarning,
+  studentsLink,
+} from "../../class-share/index.ts";
 import { lessonListText } from "../lessons.text.ts";
 import { lessonNumber, titleOfRun } from "../lesson-plans.ts";
 
@@ -19,16 +27,29 @@ const { lecture: text } = lessonListText;
  */
 const LONG_LINK = 8_000;
 
+const ITEMS = v.array(v.union([v.string(), v.object({ run: v.string() })]));
+
+/** The items of the lecture, in the order in which they were chosen. They last as long as the tab. */
+const chosenItems = createStoredValue<readonly LectureItem[]>("lecture", {
+  parse: (json) => v.parse(v.fallback(ITEMS, []), json),
+});
+
+const keyOf = (item: LectureItem): string => (typeof item === "string" ? item : item.run);
+
+function toggle(item: LectureItem): void {
+  chosenItems.update((chosen) => {
+    const others = chosen.filter((other) => keyOf(other) !== keyOf(item));
+    return others.length < chosen.length ? others : [...chosen, item];
+  });
+}
+
 export function LectureMaker() {
-  /** The items of the lecture, in the order in which they were chosen. */
-  const [chosen, setChosen] = useState<readonly LectureItem[]>([]);
-  const toggle = (item: LectureItem): void =>
-    setChosen(chosen.includes(item) ? chosen.filter((other) => other !== item) : [...chosen, item]);
+  const chosen = useStore(chosenItems);
 
   const choiceOf = (item: LectureItem, title: string): ReactNode => {
-    const at = chosen.indexOf(item) + 1;
+    const at = chosen.map(keyOf).indexOf(keyOf(item)) + 1;
     return (
-      <label key={typeof item === "string" ? item : item.run} className="line">
+      <label key={keyOf(item)} className="line">
         <input type="checkbox" checked={at > 0} onChange={() => toggle(item)} />
         <span className="numeral">{at > 0 && at}</span>
         {title}
@@ -41,7 +62,7 @@ export function LectureMaker() {
     <section className="lecture-maker" aria-label={text.make}>
       <p>{text.hint}</p>
       <div className="lecture-lessons">
-        <LectureRuns choiceOf={choiceOf} onToggle={toggle} />
+        <LectureRuns choiceOf={choiceOf} />
         {LESSONS.map(({ id, title, steps }) => (
           <fieldset key={id} className="lesson-box">
             <legend>{`${lessonNumber(id)}. ${title}`}</legend>
@@ -59,6 +80,9 @@ export function LectureMaker() {
             <a className="button primary" href={address}>
               {text.start}
             </a>
+            <Button className="button quiet" onClick={() => chosenItems.update(() => [])}>
+              {text.clear}
+            </Button>
             <LocalLinkWarning />
           </>
         )}
@@ -82,15 +106,13 @@ function offer(runText: string): OfferedRun | string {
   return { item: { run: runText }, title };
 }
 
-/** The runs for a lecture: the one that is open, and those whose links are pasted. */
-function LectureRuns(props: {
-  choiceOf: (item: LectureItem, title: string) => ReactNode;
-  onToggle: (item: LectureItem) => void;
-}) {
+/** The runs for a lecture: the open one, the chosen ones, and those whose links are pasted. */
+function LectureRuns(props: { choiceOf: (item: LectureItem, title: string) => ReactNode }) {
   const { store } = usePage();
   const [runs, setRuns] = useState<readonly OfferedRun[]>(() => {
-    const open = offer(store.getState().simulation?.runText ?? "");
-    return typeof open === "string" ? [] : [open];
+    const chosen = chosenItems.read().flatMap((item) => (typeof item === "string" ? [] : item.run));
+    const texts = new Set([store.getState().simulation?.runText ?? "", ...chosen]);
+    return [...texts].map(offer).filter((offered) => typeof offered !== "string");
   });
 
   const [refusal, setRefusal] = useState("");
@@ -103,13 +125,14 @@ function LectureRuns(props: {
     setRefusal("");
     if (runs.some(({ item }) => item.run === offered.item.run)) return;
     setRuns([...runs, offered]);
-    props.onToggle(offered.item);
+    toggle(offered.item);
   };
 
   return (
     <fieldset className="lesson-box">
       <legend>{text.runs.title}</legend>
       {runs.map(({ item, title }) => props.choiceOf(item, title))}
+      <UnfinishedWarning />
       <form className="lecture-link" action={add}>
         <input name="link" type="text" aria-label={text.runs.link} placeholder={text.runs.link} />
         <Button type="submit">{text.runs.add}</Button>

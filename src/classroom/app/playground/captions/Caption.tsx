@@ -5,7 +5,7 @@ import { Button } from "../../../../app/ui/controls/index.ts";
 import { passFocusOn } from "../../../../app/ui/pass-focus-on.ts";
 import { usePage, useReturnFocus, useAppStore } from "../../../../app/ui/page/index.ts";
 import { lessonText } from "../../lessons/lessons.text.ts";
-import { StepQuestion, placeInLecture } from "../../lessons/index.ts";
+import { StepQuestion, ignoreSecondClick, placeInLecture } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { simulatedTimeOf } from "../../simulation/index.ts";
 import { usePlayground } from "../playground-state.ts";
@@ -14,6 +14,7 @@ import {
   useCaptionState,
   editableOf,
   isStudentsView,
+  mustChoose,
   stopOf,
   useCaptionStop,
   putQuestionAside,
@@ -78,8 +79,9 @@ export function CaptionQuestion() {
   const { choose } = captionControls(usePage());
   const caption = useCaptionStop((stop) => stop?.caption);
   const isAnswered = useCaptionStop((stop) => stop?.state === "answered");
-  const chosen = useCaptionState((state) => caption && state.chosen[caption.at]);
-  const mustChoose = useAppStore(isStudentsView) && chosen === undefined && !isAnswered;
+  const state = useCaptionState();
+  const chosen = caption && state.chosen[caption.at];
+  const isWaiting = useAppStore((appState) => mustChoose(appState, state));
   if (caption?.question === undefined) return null;
 
   const { onward } = lessonText;
@@ -98,7 +100,7 @@ export function CaptionQuestion() {
         <Button className="button quiet lesson-try" onClick={() => putQuestionAside(caption.at)}>
           {lessonText.tryItShort}
         </Button>
-        {mustChoose ? (
+        {isWaiting ? (
           <Button className="button caption-onward" disabled>
             {captionText.choose}
           </Button>
@@ -127,7 +129,11 @@ function Onward({ label }: { label: string }) {
 
   return (
     leadsOn && (
-      <Button className="button primary caption-onward" onClick={goOn}>
+      <Button
+        className="button primary caption-onward"
+        onClickCapture={ignoreSecondClick}
+        onClick={goOn}
+      >
         {label}{" "}
         <kbd translate="no" aria-hidden="true">
           →

@@ -13,6 +13,7 @@ import { type Draft, draftOf, questionOf, withDraft } from "./caption-draft.ts";
 import { lessonTitleOf, useCaptionState, markAnswered } from "./caption-state.ts";
 import { stepText } from "./caption-stops.ts";
 import { captionText as text } from "./captions.text.ts";
+import { keepUnfinished, unfinishedAt } from "./unfinished-questions.ts";
 
 export function CaptionEditor() {
   const at = useCaptionState(({ editedAt }) => editedAt);
@@ -22,15 +23,20 @@ export function CaptionEditor() {
 function CaptionForm({ at }: { at: Microseconds }) {
   const { store } = usePage();
   const script = () => simulationOf(store.getState())?.script;
-  const [draft, setDraft] = useState(() => draftOf(script()?.captions.find((c) => c.at === at)));
+  const [draft, setDraft] = useState((): Draft => ({
+    ...draftOf(script()?.captions.find((caption) => caption.at === at)),
+    ...unfinishedAt(store.getState(), at),
+  }));
   const [refusal, setRefusal] = useState<string | undefined>(undefined);
   const runText = useAppStore(({ simulation }) => simulation?.runText);
 
   const change = (changes: Partial<Draft>): void => {
-    const captions = withDraft(script()?.captions ?? [], at, { ...draft, ...changes });
+    const changed = { ...draft, ...changes };
+    const captions = withDraft(script()?.captions ?? [], at, changed);
     if (captions.length > CAPTION_LIMITS.captions) return setRefusal(text.tooMany);
     setRefusal(undefined);
-    setDraft({ ...draft, ...changes });
+    setDraft(changed);
+    keepUnfinished(store.getState(), at, changed);
     controlsOf(store.getState().session)?.setCaptions(captions);
   };
 
@@ -41,6 +47,11 @@ function CaptionForm({ at }: { at: Microseconds }) {
     // buttons.
     markAnswered({ at, lastActionAt: script()?.lastActionAt });
     closeSide();
+  };
+
+  const stepLink = (): string | undefined => {
+    if (!questionOf(draft).ok) setRefusal(text.notShared(at));
+    return runText && addressOfRun(stepText(runText, at));
   };
 
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -82,7 +93,7 @@ function CaptionForm({ at }: { at: Microseconds }) {
         <p role="alert">{refusal ?? text.tooLong}</p>
       )}
       <footer className="buttons">
-        <EmbedButton link={() => runText && addressOfRun(stepText(runText, at))} />
+        <EmbedButton link={stepLink} />
         <Button className="button primary" onClick={finish}>
           {text.done}
         </Button>
@@ -122,6 +133,7 @@ function remove(store: AppStore, at: Microseconds): void {
     closeSide();
   });
 
+  keepUnfinished(store.getState(), at, draftOf());
   controlsOf(store.getState().session)?.setCaptions(withDraft(all(), at, draftOf()));
   store.getState().removeMarker(instantOf(at));
 }

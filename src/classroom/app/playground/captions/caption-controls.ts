@@ -3,7 +3,7 @@
  * continue to the neighbouring items.
  */
 import { duration, since } from "../../../../core/base/index.ts";
-import { decodeRun } from "../../../core/simulation/index.ts";
+import { type Microseconds, decodeRun } from "../../../core/simulation/index.ts";
 import { readAddress } from "../../../../app/browser/index.ts";
 import type { AppState } from "../../../../app/store/index.ts";
 import type { PageContextValue } from "../../../../app/ui/page/index.ts";
@@ -17,6 +17,7 @@ import {
   isStudentsView,
   stopOf,
   markAnswered,
+  mustChoose,
   reopenQuestion,
   saveChoice,
   startEditing,
@@ -58,8 +59,24 @@ export function captionControls({ store, actions }: PageContextValue) {
     }
   };
 
+  /** Opens the editor at `editedAt`. */
+  const editAt = (editedAt: Microseconds): void => {
+    controls()?.pause();
+    const now = store.getState().session?.playheadTime();
+    if (now !== undefined && editedAt !== simulatedTimeOf(now)) {
+      controls()?.seek(instantOf(editedAt));
+    }
+
+    startEditing(editedAt);
+    actions.setSharing(false);
+    openSide("caption");
+  };
+
   return {
-    goOn: () => go(onwardMove, "next"),
+    editAt,
+    goOn: (): void => {
+      if (!mustChoose(store.getState())) go(onwardMove, "next");
+    },
     goBack: () => go(backwardMove, "before"),
     choose: (choice: number): void => {
       const stop = stopOf(store.getState());
@@ -75,15 +92,8 @@ export function captionControls({ store, actions }: PageContextValue) {
       if (now === undefined) return;
 
       const editedAt = caption?.at ?? simulatedTimeOf(now);
-      if (caption === undefined) {
-        addMarker(store, instantOf(editedAt));
-      } else if (editedAt !== simulatedTimeOf(now)) {
-        controls()?.seek(instantOf(editedAt));
-      }
-
-      startEditing(editedAt);
-      actions.setSharing(false);
-      openSide("caption");
+      if (caption === undefined) addMarker(store, instantOf(editedAt));
+      editAt(editedAt);
     },
   };
 }
@@ -110,7 +120,7 @@ function backwardMove(state: AppState): CaptionMove {
 export function showAnswer(store: PageContextValue["store"]): void {
   const stop = stopOf(store.getState());
   const lastActionAt = simulationOf(store.getState())?.script.lastActionAt;
-  if (stop?.state !== "asking") return;
+  if (stop?.state !== "asking" || mustChoose(store.getState())) return;
   markAnswered({ at: stop.caption.at, lastActionAt });
 }
 

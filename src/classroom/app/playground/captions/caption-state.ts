@@ -45,6 +45,10 @@ export function reopenQuestion(): void {
   useCaptionState.setState({ answered: undefined, triedAt: undefined });
 }
 
+export function restoreChoices(chosen: CaptionState["chosen"]): void {
+  useCaptionState.setState({ chosen });
+}
+
 export function resetCaptions(): void {
   useCaptionState.setState(useCaptionState.getInitialState());
 }
@@ -61,6 +65,13 @@ export function stopOf(
 
 export function isStudentsView(state: AppState): boolean {
   return simulationOf(state)?.script.cover?.isForStudents === true;
+}
+
+/** Whether the question in view waits for a student's choice, before which no answer is shown. */
+export function mustChoose(appState: AppState, state = useCaptionState.getState()): boolean {
+  const stop = stopOf(appState, state);
+  const isOpen = stop?.state === "asking" && state.chosen[stop.caption.at] === undefined;
+  return isOpen && isStudentsView(appState);
 }
 
 /** The title that the teacher gave the run, or "" if there is none. */

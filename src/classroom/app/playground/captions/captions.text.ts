@@ -2,15 +2,21 @@
 import { countOf } from "../../../../core/base/index.ts";
 import { CAPTION_LIMITS, type Microseconds } from "../../../core/simulation/index.ts";
 
+const inSeconds = (at: Microseconds): string => `${(Math.floor(at / 100_000) / 10).toFixed(1)} s`;
+
 export const captionText = {
   add: "Add a caption",
   edit: "Edit the caption",
-  caption: (at: Microseconds) => `Caption at ${(Math.floor(at / 100_000) / 10).toFixed(1)} s`,
+  caption: (at: Microseconds) => `Caption at ${inSeconds(at)}`,
   title: "Title of the lesson",
   untitled: "Lesson",
   choose: "Choose an answer",
   lost: (count: number) => `${countOf(count, "caption")} removed`,
   undo: "Undo",
+  unfinished: "A question is unfinished",
+  finish: "Finish it",
+  notShared: (at: Microseconds) =>
+    `The question at ${inSeconds(at)} is unfinished, so it is not in any link or file yet.`,
   dismiss: "Dismiss",
   question: "Question",
   optional: "(optional)",

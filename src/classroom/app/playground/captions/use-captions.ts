@@ -6,12 +6,14 @@ import { useEffect } from "react";
 import { LESSON_KEYS } from "../../../../app/keys/keys.ts";
 import { setLectureRun } from "../../../../app/browser/links.ts";
 import { usePage, useAppStore, useStepKeys } from "../../../../app/ui/page/index.ts";
-import type { AppState, AppStore } from "../../../../app/store/index.ts";
+import type { AppState, AppStore, LessonPlace } from "../../../../app/store/index.ts";
 import { type ProjectorView, finishedStep } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
-import { instantOf } from "../../simulation/index.ts";
-import { playground, usePlayground, closeSide } from "../playground-state.ts";
+import { createBrowserEnvironment } from "../../../../app/sources/index.ts";
+import { instantOf, runAddress } from "../../simulation/index.ts";
+import { type SideColumn, playground, usePlayground, closeSide } from "../playground-state.ts";
 import { captionControls, showAnswer } from "./caption-controls.ts";
+import { keepCaptionPlace } from "./caption-place.ts";
 import { useCaptionStop, resetCaptions } from "./caption-state.ts";
 
 /**
@@ -50,16 +52,8 @@ export function useCaptions(projector: ProjectorView) {
     });
   }, [store, name]);
 
-  // A lecture's runs are stored in its address, so update the address when the editor closes.
-  useEffect(
-    () =>
-      playground.subscribe(({ side }, before) => {
-        const { lesson, simulation } = store.getState();
-        if (before.side !== "caption" || side === "caption" || lesson === undefined) return;
-        if (simulation?.runText !== undefined) setLectureRun(lesson.step, simulation.runText);
-      }),
-    [store],
-  );
+  useEffect(() => name && keepCaptionPlace(store), [store, name]);
+  useEffect(() => place && keepEditsInLecture(store, place), [store, place]);
 
   const state = useCaptionStop((stop) => stop?.state);
   const hasSide = usePlayground(({ side }) => side !== undefined);
@@ -67,6 +61,24 @@ export function useCaptions(projector: ProjectorView) {
   const hasQuestion = isQuestionOpen || (state === "answered" && !hasSide);
 
   return { isCaptioned, hasCaption: state !== undefined, hasQuestion, isQuestionOpen };
+}
+
+/** A lecture's runs are stored in its address, which must follow what is typed into the editor. */
+function keepEditsInLecture(store: AppStore, place: LessonPlace): () => void {
+  const address = runAddress(createBrowserEnvironment(), (text) => setLectureRun(place.step, text));
+  const save = (side: SideColumn | undefined): void => {
+    const { lesson, simulation } = store.getState();
+    if (side === "caption" && lesson === place) address.update(simulation?.runText);
+  };
+
+  const stops = [
+    store.subscribe(() => save(playground.getState().side)),
+    playground.subscribe((_, before) => save(before.side)),
+    () => address.close(),
+  ];
+  return () => {
+    for (const stop of stops) stop();
+  };
 }
 
 function captionsOf(state: AppState) {

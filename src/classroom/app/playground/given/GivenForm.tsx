@@ -1,5 +1,5 @@
 /** The form that starts a cluster from a table of logs. */
-import { type SubmitEvent, useId, useState } from "react";
+import { type SubmitEvent, useId } from "react";
 import { briskCluster } from "../../../core/exercises/index.ts";
 import {
   type TimedAction,
@@ -9,7 +9,7 @@ import {
 } from "../../../core/simulation/index.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { useActions } from "../../../../app/ui/page/index.ts";
-import { closeSide, useStateBy } from "../playground-state.ts";
+import { closeSide, setTypedLogs, usePlayground, useStateBy } from "../playground-state.ts";
 import { namedLogsOf } from "./given-answers.ts";
 import { givenText as text } from "./given.text.ts";
 
@@ -19,7 +19,8 @@ export function GivenForm() {
   const actions = useActions();
   const id = useId();
   const state = useStateBy(({ setup }) => setup.logs);
-  const [typed, setTyped] = useState(state ? writeLogTable(namedLogsOf(state)) : "");
+  const draft = usePlayground(({ typedLogs }) => typedLogs);
+  const typed = draft ?? (state ? writeLogTable(namedLogsOf(state)) : "");
   const table = readLogTable(typed);
   const isWrong = !table.ok && typed.trim() !== "";
 
@@ -33,6 +34,11 @@ export function GivenForm() {
       action: { type: "crash", node: server + 1 },
     }));
     void actions.openPlayground({ run: encodeRun({ setup, actions: crashes, until: 0 }) });
+  };
+
+  const cancel = (): void => {
+    closeSide();
+    setTypedLogs(undefined);
   };
 
   return (
@@ -51,7 +57,7 @@ export function GivenForm() {
         value={typed}
         aria-invalid={isWrong}
         aria-describedby={`${id}-read`}
-        onChange={({ target }) => setTyped(target.value)}
+        onChange={({ target }) => setTypedLogs(target.value)}
       />
       <p id={`${id}-read`} className={isWrong ? "problem" : "muted"} aria-live="polite">
         {table.ok ? text.read(table.value.names) : table.error}{" "}
@@ -61,7 +67,7 @@ export function GivenForm() {
         <Button type="submit" className="button primary" disabled={!table.ok}>
           {text.start}
         </Button>
-        <Button onClick={closeSide}>{text.cancel}</Button>
+        <Button onClick={cancel}>{text.cancel}</Button>
       </div>
       <p className="hint">{text.limits}</p>
     </form>

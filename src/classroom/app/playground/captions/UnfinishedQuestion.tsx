@@ -1,0 +1,29 @@
+/** Says that a question is unfinished, with a button that opens it in the editor. */
+import { useState } from "react";
+import { Button, IconButton } from "../../../../app/ui/controls/index.ts";
+import { usePage } from "../../../../app/ui/page/index.ts";
+import type { Microseconds } from "../../../core/simulation/index.ts";
+import { usePlayground } from "../playground-state.ts";
+import { captionControls } from "./caption-controls.ts";
+import { captionText as text } from "./captions.text.ts";
+import { useFirstUnfinished } from "./unfinished-questions.ts";
+import "./lost-captions.css";
+
+export function UnfinishedQuestion() {
+  const { editAt } = captionControls(usePage());
+  const at = useFirstUnfinished();
+  const isEditing = usePlayground(({ side }) => side === "caption");
+  const [dismissed, setDismissed] = useState<Microseconds | undefined>(undefined);
+  if (isEditing && dismissed !== undefined) setDismissed(undefined);
+  if (at === undefined || at === dismissed || isEditing) return null;
+
+  return (
+    <div className="lost-captions">
+      <span role="alert">{text.unfinished}</span>
+      <Button className="button" onClick={() => editAt(at)}>
+        {text.finish}
+      </Button>
+      <IconButton icon="close" label={text.dismiss} onClick={() => setDismissed(at)} />
+    </div>
+  );
+}

@@ -1,0 +1,121 @@
+/**
+ * Notices when captions are removed from the run, as by an action before them. Undo and the
+ * browser's Back then both lead to the run as it was, even after a reload.
+ */
+import * as v from "valibot";
+import { type StoreApi, createStore } from "zustand/vanilla";
+import { type Instant, instant } from "../../../../core/base/index.ts";
+import { keepForBack, readNote, writeNote } from "../../../../app/browser/index.ts";
+import { setLectureRun, withRun } from "../../../../app/browser/links.ts";
+import type { AppState, AppStore } from "../../../../app/store/index.ts";
+import { type SimulationView, controlsOf, simulationOf } from "../../simulation-view.ts";
+import { playground } from "../playground-state.ts";
+
+interface CaptionLoss {
+  readonly count: number;
+  /** The run with all its captions; undefined if it is too long for a link. */
+  readonly runText: string | undefined;
+  readonly at: Instant;
+  /** The last view of that run. A reload loses it. */
+  readonly view?: SimulationView;
+}
+
+const NOTE = v.object({
+  count: v.number(),
+  runText: v.string(),
+  at: v.pipe(v.number(), v.transform(instant)),
+});
+
+type LossStore = StoreApi<CaptionLoss | undefined>;
+
+/** Returns the latest loss that is neither undone nor dismissed. The first call starts watching. */
+export function captionLossOf(store: AppStore): LossStore {
+  return store.attachments.getOrCreate(watchCaptions, store);
+}
+
+export function dismissLoss(store: AppStore): void {
+  if (captionLossOf(store).getState() === undefined) return;
+  captionLossOf(store).setState(undefined, true);
+  writeNote("lostCaptions", undefined);
+}
+
+export function undoLoss(store: AppStore): void {
+  const loss = captionLossOf(store).getState();
+  dismissLoss(store);
+  if (loss !== undefined) restore(store.getState(), loss);
+}
+
+function watchCaptions(store: AppStore): LossStore {
+  const losses: LossStore = createStore(() => undefined);
+  let before: SimulationView | undefined;
+
+  const compare = (): void => {
+    const now = simulationOf(store.getState());
+    if (now === undefined || before === undefined) {
+      // Another source is opening, or has just opened.
+      const noted = now && v.safeParse(NOTE, readNote("lostCaptions"));
+      losses.setState(noted?.success === true ? noted.output : undefined, true);
+    } else if (playground.getState().side === "caption") {
+      // Postpone the comparison. Also drop any earlier loss, since its Undo would discard the edit.
+      return dismissLoss(store);
+    } else if (now !== before) {
+      const loss = findLoss(before, now, losses.getState());
+      if (loss !== undefined) {
+        keepInHistory(loss, before, store.getState());
+        losses.setState(loss, true);
+      }
+    }
+
+    before = now;
+  };
+
+  store.subscribe(compare);
+  playground.subscribe(compare);
+  compare();
+  return losses;
+}
+
+/** A second loss adds to the `earlier` one, so that one Undo brings back all captions. */
+function findLoss(
+  before: SimulationView,
+  now: SimulationView,
+  earlier: CaptionLoss | undefined,
+): CaptionLoss | undefined {
+  const kept = new Set(now.script.captions.map(({ at }) => at));
+  const count = before.script.captions.filter(({ at }) => !kept.has(at)).length;
+  if (count === 0) return undefined;
+  if (earlier?.runText !== undefined) return { ...earlier, count: earlier.count + count };
+  return { count, runText: before.runText, at: before.state.at, view: before };
+}
+
+/** A lecture needs no history entry, because an action doesn't change its address. */
+function keepInHistory(
+  loss: CaptionLoss,
+  before: SimulationView,
+  { lesson, exercise }: AppState,
+): void {
+  if (lesson !== undefined || before.runText === undefined) return;
+  keepForBack(withRun(window.location.href, before.runText, exercise));
+  const { count, runText, at } = loss;
+  writeNote("lostCaptions", { count, runText, at });
+}
+
+function restore({ session, simulation, lesson }: AppState, loss: CaptionLoss): void {
+  const { runText, at, view } = loss;
+  const controls = controlsOf(session);
+  if (runText !== undefined) {
+    controls?.openRun(runText, at);
+    controls?.pause();
+    if (lesson !== undefined) setLectureRun(lesson.step, runText);
+    return;
+  }
+
+  // The run was too long for a link, so its text is unavailable. If it was replaced, open the saved
+  // copy. Otherwise only captions were removed, so put them back.
+  const saved = simulation?.savedRuns[0];
+  if (saved !== undefined && saved !== view?.savedRuns[0]) {
+    controls?.openSavedRun(saved.id);
+  } else {
+    controls?.setCaptions(view?.script.captions ?? []);
+  }
+}
