@@ -58,3 +58,16 @@ test("the links of 0.1.0-c show their caption and their problem", async ({ page,
   await follow(plain, "../0.1.0-c/link-with-problems.txt");
   await expect(page.locator("body")).toContainText("disk is full");
 });
+
+test("its chosen answer is remembered, and counts once it is checked", async ({ page, plain }) => {
+  const stored = JSON.parse(await sample("local-storage.json")) as Record<string, string>;
+  const key = "raftglass.lessons";
+  await page.addInitScript(
+    `if (location.host) localStorage["${key}"] ??= ${JSON.stringify(stored[key])}`,
+  );
+  await plain.visit("#lesson=election/votes/question");
+  await page.getByRole("button", { name: lessonText.onward.chosen }).click();
+  await page.reload();
+  await expect(page.getByRole("radio", { checked: true })).toHaveAccessibleName(/2 votes/);
+  await expect(page.getByRole("option").nth(1)).toContainText("✓");
+});

@@ -75,6 +75,7 @@ test("a student sees an answer only after choosing, and keeps the choice", async
 test("an unfinished question is named, and waits through More and a reload", async ({ plain }) => {
   const { page } = plain;
   await plain.visit(`#run=${SETUP},5000000e`);
+  await expect(button(page, "Crash node-1")).toBeVisible();
   await page.getByRole("button", { name: captionText.add }).click();
   await field(page, /^Question/).fill("Who leads?");
   await field(page, captionText.answer(1)).fill("S1");
@@ -98,6 +99,7 @@ test("an unfinished question is named, and waits through More and a reload", asy
 test("a caption in a lecture is in the address while it is typed", async ({ plain }) => {
   const { page } = plain;
   await plain.visit(`?lecture=run/1&run=${encodeURIComponent(LESSON)}`);
+  await expect(said(page, "First")).toBeVisible();
   await page.getByRole("button", { name: captionText.edit }).click();
   await field(page, /^Caption at/).fill("Changed");
   await expect(page).toHaveURL(/Changed/);

@@ -53,7 +53,7 @@ export function StepWords(props: { found: StepInLesson; open: OpenStep; isLow: b
             onChoose={open.choose}
           />
         )}
-        {isAnswered && isRetried && <p className="muted small">{lessonText.firstCounts}</p>}
+        {isAnswered && isRetried && <p className="muted first-counts">{lessonText.firstCounts}</p>}
       </div>
       <footer className="lesson-go">
         <span className="lesson-count">{lessonText.stepOf(way.number, way.steps.length)}</span>

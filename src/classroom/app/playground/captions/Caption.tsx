@@ -30,6 +30,7 @@ export function CaptionButton({ className }: { className: string }) {
   const { edit } = captionControls(usePage());
   const state = useCaptionState();
   const hasCaption = useAppStore((appState) => editableOf(appState, state) !== undefined);
+  const isOpening = useAppStore(({ simulation }) => simulation === undefined);
 
   useReturnFocus(
     usePlayground(({ side }) => side === "caption"),
@@ -38,7 +39,7 @@ export function CaptionButton({ className }: { className: string }) {
 
   if (useAppStore(isStudentsView)) return null;
   return (
-    <Button className={className} onClick={edit}>
+    <Button className={className} disabled={isOpening} onClick={edit}>
       {hasCaption ? captionText.edit : captionText.add}{" "}
       <kbd translate="no">{shortcutOf(PLAYBACK_KEYS, "mark")}</kbd>
     </Button>

@@ -85,7 +85,8 @@ export function captionControls({ store, actions }: PageContextValue) {
     },
     /** Opens the editor for the caption at this instant, or for a new caption if there is none. */
     edit: (): void => {
-      if (isStudentsView(store.getState())) return;
+      // Until a run has opened, its time is 0.
+      if (simulationOf(store.getState()) === undefined || isStudentsView(store.getState())) return;
       const caption = editableOf(store.getState());
       controls()?.pause();
       const now = store.getState().session?.playheadTime();

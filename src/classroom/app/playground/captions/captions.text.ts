@@ -13,7 +13,7 @@ export const captionText = {
   choose: "Choose an answer",
   lost: (count: number) => `${countOf(count, "caption")} removed`,
   undo: "Undo",
-  unfinished: "A question is unfinished",
+  unfinished: "Unfinished question",
   finish: "Finish it",
   notShared: (at: Microseconds) =>
     `The question at ${inSeconds(at)} is unfinished, so it is not in any link or file yet.`,
