@@ -138,8 +138,10 @@ test("after a reload the page names the files that were open, and stores only th
   );
   expect(stored).not.toContain(readFileSync(files[0] ?? "", "utf8").slice(0, 19));
 
+  const choose = dialog.getByRole("button", { name: startText.recording.choose });
   const chooser = page.waitForEvent("filechooser");
-  await page.keyboard.press("Enter");
+  await expect(choose).toBeFocused();
+  await choose.click();
   await (await chooser).setFiles(files);
   await expect(page).toHaveTitle(/and 2 more/);
   await expect(dialog).toBeHidden();

@@ -261,7 +261,7 @@ test("an embedded page goes on reporting and obeying with another cluster", asyn
   await site.close();
 });
 
-test("an offered session outlasts the limit on age, whichever tab tidies up", async ({
+test("an offered session stays for days, whichever tab tidies up", async ({
   page,
   context,
   cluster,

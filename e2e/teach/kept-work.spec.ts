@@ -96,7 +96,9 @@ test("an unfinished question is named, and waits through More and a reload", asy
   await expect(page.getByRole("alert")).toHaveCount(0);
 });
 
-test("a caption in a lecture is in the address while it is typed", async ({ plain }) => {
+test("a caption in a lecture is in the address while it is typed, and Back undoes a Write", async ({
+  plain,
+}) => {
   const { page } = plain;
   await plain.visit(`?lecture=run/1&run=${encodeURIComponent(LESSON)}`);
   await expect(said(page, "First")).toBeVisible();
@@ -105,6 +107,30 @@ test("a caption in a lecture is in the address while it is typed", async ({ plai
   await expect(page).toHaveURL(/Changed/);
   await page.reload();
   await expect(said(page, "Changed")).toBeVisible();
+
+  await page.getByRole("button", { name: /^Write/ }).click();
+  await expect(page.getByRole("alert")).toHaveText(captionText.lost(3));
+  await page.keyboard.press("m");
+  await field(page, /^Caption at/).fill("Shortened");
+  await expect(page).not.toHaveURL(/Last/);
+  await page.goBack();
+  await expect(said(page, "(1/4)")).toBeVisible();
+  await expect(page).toHaveURL(/Changed.*Last/);
+});
+
+test("Next in a lecture leaves the next run alone, although the editor is open", async ({
+  plain,
+}) => {
+  const { page } = plain;
+  const runs = [LESSON, LESSON.replace("First", "Other")].map(encodeURIComponent);
+  await plain.visit(`?lecture=run/1,run/2&run=${runs.join("&run=")}`);
+  await expect(said(page, "First")).toBeVisible();
+  await page.getByRole("button", { name: captionText.edit }).click();
+  await field(page, /^Caption at/).fill("Changed");
+  await expect(page).toHaveURL(/Changed/);
+  await page.locator(".lecture-run").getByRole("button", { name: lessonText.onward.next }).click();
+  await expect(said(page, "Other")).toBeVisible();
+  await expect(page).toHaveURL(/Changed.*&run=.*Other/);
 });
 
 test("the steps of a lecture and typed logs outlast their panels", async ({ plain }) => {

@@ -40,8 +40,11 @@ export function addressOfLecture(href: string, items: readonly LectureItem[]): s
 
 /** Replaces a run in the address of the open lecture; `number` counts from 1. */
 export function setLectureRun(number: string, text: string): void {
-  const runs = readAddress().lectureRuns.with(Number(number) - 1, text);
-  showAddress(withLectureRuns(window.location.href, runs));
+  showAddress(withLectureRun(window.location.href, number, text));
+}
+
+export function withLectureRun(href: string, number: string, text: string): string {
+  return withLectureRuns(href, readAddress(href).lectureRuns.with(Number(number) - 1, text));
 }
 
 function withLectureRuns(href: string, runs: readonly string[]): string {

@@ -3,6 +3,7 @@ import fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { instant } from "../../core/base/index.ts";
 import { MemoryStorage } from "./memory-storage.ts";
+import { endedMark } from "./open-sessions.ts";
 import { keepClosedSessions, readSession } from "./closed-sessions.ts";
 import { SessionWriter } from "./session-writer.ts";
 import { parseRecording } from "../../../tests/support/core/parse-recording.ts";
@@ -115,6 +116,7 @@ it.each([
   ["however old", [1, 25, 9_000], 1, ["1", "25", "9000"]],
   ["the newest, however large", [900, 901], 65, ["900"]],
   ["too large together", [1, 2, 3], 25, ["1", "2"]],
+  ["ended last by an open tab", [1, 7], 40, ["1", "7"]],
   ["named by the resume point", [1, 48], 40, ["1", "48"]],
 ])("keeps or deletes closed sessions: %s", async (_, hoursAgo, megabytes, kept) => {
   const shelf = new MemoryStorage();
@@ -122,7 +124,7 @@ it.each([
   for (const hours of [...hoursAgo, 99]) {
     await shelf.add({ id: `${hours}`, source: SOURCE, from: 0, until: -hours * 3.6e6 }, chunk, []);
   }
-  const listed = await keepClosedSessions(shelf, new Set(["99"]), ["48"]);
+  const listed = await keepClosedSessions(shelf, new Set(["99", endedMark("7")]), ["48"]);
   expect(listed.map(({ id }) => id)).toEqual(kept);
   expect((await shelf.sessions()).map(({ id }) => id)).toEqual([...kept, "99"]);
 });

@@ -1,6 +1,8 @@
 import fc from "fast-check";
 import { afterEach, describe, expect, it, test, vi } from "vitest";
 import { MIN_LEADERLESS_MS, MAX_LEADERLESS_MS } from "../../../core/history/tell/alarms/index.ts";
+import { createAppStore } from "../../store/index.ts";
+import { AlarmMonitor } from "./alarm-monitor.ts";
 import { isAllowedThreshold, loadSettings, saveSettings, parseSettings } from "./alarm-settings.ts";
 
 const FIRST = { notify: false, sound: false };
@@ -18,6 +20,15 @@ function stored(text: string | null) {
 afterEach(() => vi.unstubAllGlobals());
 
 describe("the alarm settings", () => {
+  it("keep what each of two tabs has changed", () => {
+    stored(null);
+    const one = new AlarmMonitor(createAppStore());
+    const other = new AlarmMonitor(createAppStore());
+    one.changeSettings({ sound: true });
+    other.changeSettings({ patienceMs: 12_500 });
+    expect(loadSettings()).toEqual({ patienceMs: 12_500, notify: false, sound: true });
+  });
+
   it("are read as they were saved", () => {
     stored(null);
     expect(loadSettings()).toEqual(FIRST);

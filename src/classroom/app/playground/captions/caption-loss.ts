@@ -6,7 +6,7 @@ import * as v from "valibot";
 import { type StoreApi, createStore } from "zustand/vanilla";
 import { type Instant, instant } from "../../../../core/base/index.ts";
 import { keepForBack, readNote, writeNote } from "../../../../app/browser/index.ts";
-import { setLectureRun, withRun } from "../../../../app/browser/links.ts";
+import { setLectureRun, withLectureRun, withRun } from "../../../../app/browser/links.ts";
 import type { AppState, AppStore } from "../../../../app/store/index.ts";
 import { type SimulationView, controlsOf, simulationOf } from "../../simulation-view.ts";
 import { playground } from "../playground-state.ts";
@@ -88,14 +88,14 @@ function findLoss(
   return { count, runText: before.runText, at: before.state.at, view: before };
 }
 
-/** A lecture needs no history entry, because an action doesn't change its address. */
-function keepInHistory(
-  loss: CaptionLoss,
-  before: SimulationView,
-  { lesson, exercise }: AppState,
-): void {
-  if (lesson !== undefined || before.runText === undefined) return;
-  keepForBack(withRun(window.location.href, before.runText, exercise));
+function keepInHistory(loss: CaptionLoss, before: SimulationView, state: AppState): void {
+  const { lesson, exercise } = state;
+  const { href } = window.location;
+  if (before.runText === undefined) return;
+  // A lecture needs no note: an action doesn't change its address, so a reload brings the run back.
+  if (lesson !== undefined) return keepForBack(withLectureRun(href, lesson.step, before.runText));
+
+  keepForBack(withRun(href, before.runText, exercise));
   const { count, runText, at } = loss;
   writeNote("lostCaptions", { count, runText, at });
 }

@@ -67,8 +67,10 @@ export function useCaptions(projector: ProjectorView) {
 function keepEditsInLecture(store: AppStore, place: LessonPlace): () => void {
   const address = runAddress(createBrowserEnvironment(), (text) => setLectureRun(place.step, text));
   const save = (side: SideColumn | undefined): void => {
-    const { lesson, simulation } = store.getState();
-    if (side === "caption" && lesson === place) address.update(simulation?.runText);
+    const { lesson, openedStep, simulation } = store.getState();
+    // Until this item has opened, the editor and the run in view are those of the item before.
+    const isOpen = lesson === place && openedStep === place;
+    if (side === "caption" && isOpen) address.update(simulation?.runText);
   };
 
   const stops = [
