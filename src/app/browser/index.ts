@@ -14,9 +14,16 @@ export {
   withSavedPlace,
   withSource,
 } from "./page-address.ts";
-export { trackScreenHistory, showAddress } from "./screen-history.ts";
+export {
+  keepForBack,
+  readNote,
+  showAddress,
+  trackScreenHistory,
+  writeNote,
+} from "./screen-history.ts";
 export { type Preferences, announcesAlarms, createPreferences } from "./preferences.ts";
-export { type Storages, readStored, readStoredJson, writeStored } from "./storage.ts";
+export { type Storages, followStored, readStored, readStoredJson, writeStored } from "./storage.ts";
+export { createStoredValue } from "./stored-value.ts";
 export { takeLinkToken, tokenStorage } from "./stored-token.ts";
 export { withoutAliases } from "./exporter-aliases.ts";
 export { readMetaTag } from "../sources/meta-tag.ts";

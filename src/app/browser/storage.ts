@@ -27,11 +27,18 @@ const STORAGE = {
   plots: "localStorage",
   memory: "localStorage",
   keep: "localStorage",
+  /** The ids of the saved sessions that were deleted last, and of the one that has ended last. */
+  "sessions.deleted": "localStorage",
+  "sessions.ended": "localStorage",
   offline: "localStorage",
   /** The viewer's progress in the lessons, and their answers to the questions. */
   lessons: "localStorage",
   /** The exercises that the viewer has solved. */
   exercises: "localStorage",
+  /** The questions that a teacher has begun to type, but not finished. */
+  questions: "localStorage",
+  /** The steps and runs that are chosen for a lecture. */
+  lecture: "sessionStorage",
   /** The tokens of the servers that have served this page; a frame's last only as long as the tab. */
   tokens: "localStorage",
   "tokens.frame": "sessionStorage",
@@ -49,7 +56,7 @@ const STORAGE = {
   bookmark: "sessionStorage",
 } as const;
 
-type StorageKey = keyof typeof STORAGE;
+export type StorageKey = keyof typeof STORAGE;
 
 export type Storages = {
   readonly [name in (typeof STORAGE)[StorageKey]]?: Pick<Storage, "getItem" | "setItem">;
@@ -82,4 +89,16 @@ export function writeStored(key: StorageKey, text: string, storages?: Storages):
   } catch {
     // The storage is full or blocked, so the value is not saved.
   }
+}
+
+/** Calls `listener` whenever another tab may have changed the stored text. */
+export function followStored(key: StorageKey, listener: () => void): void {
+  globalThis.addEventListener?.("storage", (event) => {
+    // The key is null when the whole storage was cleared.
+    if (event.key === null || event.key === `raftglass.${key}`) listener();
+  });
+  // A page in the back/forward cache gets no `storage` events.
+  globalThis.addEventListener?.("pageshow", ({ persisted }) => {
+    if (persisted) listener();
+  });
 }

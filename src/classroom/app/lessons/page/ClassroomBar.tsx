@@ -112,7 +112,7 @@ function focusTitle(title: HTMLHeadingElement | null): void {
 function StepChoice({ found }: { found: StepInLesson }) {
   const { steps, number } = navigationOf(found);
   const actions = useActions();
-  const finished = useLessonProgress((state) => state.finished);
+  const { finished } = useLessonProgress();
   const isFinished = ({ id, step }: LessonPlace): boolean => finished.includes(`${id}/${step}`);
 
   return (

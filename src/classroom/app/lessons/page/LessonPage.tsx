@@ -16,7 +16,6 @@ import {
   findStep,
   needsNoSimulation,
 } from "../lesson-plans.ts";
-import { savePrediction } from "../lesson-progress.ts";
 import { LessonBar } from "./ClassroomBar.tsx";
 import { StepPicture } from "./StepPicture.tsx";
 import { StepWords } from "./StepWords.tsx";
@@ -80,7 +79,7 @@ function Lesson(props: { place: LessonPlace; found: StepInLesson; projector: Pro
     choose(key) {
       const choice = Number(key) - 1;
       if (open.state !== "asking" || step.prediction?.choices[choice] === undefined) return;
-      savePrediction(`${place.id}/${step.id}`, choice);
+      open.choose(choice);
     },
   });
 

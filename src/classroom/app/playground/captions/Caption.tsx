@@ -14,6 +14,7 @@ import {
   useCaptionState,
   editableOf,
   isStudentsView,
+  mustChoose,
   stopOf,
   useCaptionStop,
   putQuestionAside,
@@ -29,6 +30,7 @@ export function CaptionButton({ className }: { className: string }) {
   const { edit } = captionControls(usePage());
   const state = useCaptionState();
   const hasCaption = useAppStore((appState) => editableOf(appState, state) !== undefined);
+  const isOpening = useAppStore(({ simulation }) => simulation === undefined);
 
   useReturnFocus(
     usePlayground(({ side }) => side === "caption"),
@@ -37,7 +39,7 @@ export function CaptionButton({ className }: { className: string }) {
 
   if (useAppStore(isStudentsView)) return null;
   return (
-    <Button className={className} onClick={edit}>
+    <Button className={className} disabled={isOpening} onClick={edit}>
       {hasCaption ? captionText.edit : captionText.add}{" "}
       <kbd translate="no">{shortcutOf(PLAYBACK_KEYS, "mark")}</kbd>
     </Button>
@@ -78,8 +80,9 @@ export function CaptionQuestion() {
   const { choose } = captionControls(usePage());
   const caption = useCaptionStop((stop) => stop?.caption);
   const isAnswered = useCaptionStop((stop) => stop?.state === "answered");
-  const chosen = useCaptionState((state) => caption && state.chosen[caption.at]);
-  const mustChoose = useAppStore(isStudentsView) && chosen === undefined && !isAnswered;
+  const state = useCaptionState();
+  const chosen = caption && state.chosen[caption.at];
+  const isWaiting = useAppStore((appState) => mustChoose(appState, state));
   if (caption?.question === undefined) return null;
 
   const { onward } = lessonText;
@@ -98,7 +101,7 @@ export function CaptionQuestion() {
         <Button className="button quiet lesson-try" onClick={() => putQuestionAside(caption.at)}>
           {lessonText.tryItShort}
         </Button>
-        {mustChoose ? (
+        {isWaiting ? (
           <Button className="button caption-onward" disabled>
             {captionText.choose}
           </Button>
@@ -127,7 +130,11 @@ function Onward({ label }: { label: string }) {
 
   return (
     leadsOn && (
-      <Button className="button primary caption-onward" onClick={goOn}>
+      <Button
+        className="button primary caption-onward"
+
+        onClick={goOn}
+      >
         {label}{" "}
         <kbd translate="no" aria-hidden="true">
           →
