@@ -1,8 +1,10 @@
 /** The steps of an election, on written messages: their order, and whose votes count. */
 import { expect, it } from "vitest";
 import { watchLog } from "../../../../../tests/support/app/watched-log.ts";
+import { split } from "../../../../../tests/support/core/rule-examples/example.ts";
 import { instant } from "../../../base/index.ts";
 import type { Message } from "../../../stream/protocol/index.ts";
+import type { Election } from "../../explain/index.ts";
 import type { ElectionReplay, ReplayStep } from "./replay.ts";
 import { replayElection } from "./replay-election.ts";
 import { EventLogHistory } from "../../intake/index.ts";
@@ -28,6 +30,7 @@ function replayOf(
   others: Record<string, string>,
   messages: readonly Message[],
   winner?: string,
+  splits: Election["splits"] = [],
 ): ElectionReplay | undefined {
   const { inbox, eventLog, send } = watchLog();
   const members = Object.entries({ a: "leader", ...others });
@@ -42,7 +45,7 @@ function replayOf(
     until: eventLog.next,
   }).elections;
 
-  const span = { ...election!, splits: [], after: 0, from: instant(2_000), to, winner };
+  const span = { ...election!, splits, after: 0, from: instant(2_000), to, winner };
   return replayElection(eventLog, inbox.journal.observer.cluster, span, String);
 }
 
@@ -69,6 +72,24 @@ it("needs three votes of four, so a third that is reported late still comes befo
     "With its own vote, b has 3 of 4: a majority.",
     "c and d voted for it.",
   ]);
+});
+
+it("blames a split for a failed round, unless an answer has crossed it", () => {
+  const cut = split(0, 10) as Election["splits"][number];
+  const sides = [["b"], ["a", "c", "d"]];
+  const splits = [{ ...cut, problem: { ...cut.problem, sides, confidence: "proven" as const } }];
+  const asked = [role("b", "candidate"), ask("b", "c"), ask("b", "d")];
+  const sequel = [role("c", "candidate", 3), role("c", "leader", 3)];
+
+  const told = (answers: readonly Message[]): string | undefined =>
+    replayOf(FOUR, [...asked, ...answers, ...sequel], "c", splits)
+      ?.folded.map(({ explanation }) => explanation)
+      .join(" ");
+
+  expect(told([])).toContain("had split into 2 sides");
+  expect(told([vote("c", "b", false), vote("d", "b", false)])).toMatch(
+    /^(?!.*split).*did not get the 3 votes/,
+  );
 });
 
 it("draws a member that answers as running, unless it has only just gone down", () => {

@@ -229,11 +229,14 @@ function explainShortage(term: number, { state, span }: WordingContext): string 
   const inReachOf = (campaign: Campaign): string[] => [...(state.inReach.get(campaign) ?? [])];
 
   const lacksMajority = (split: Election["splits"][number], campaign: Campaign): boolean => {
-    const { node, first } = campaign;
+    const { node, first, answers } = campaign;
     if (first.at < split.begin || first.at >= (split.end ?? Infinity)) return false;
-    // The larger side has no majority either, once too many of its members are away.
     const { sides } = split.problem;
     const beyond = new Set(sides.filter((side) => !side.includes(node)).flat());
+    // A split is seen to end a moment after it has healed. An answer that crosses it knows better.
+    if (answers.some(({ reply }) => !reply.isLost && beyond.has(reply.source))) return false;
+
+    // The larger side has no majority either, once too many of its members are away.
     const left = inReachOf(campaign).filter((voter) => !beyond.has(voter));
     const isOnSide = sides.flat().includes(node);
     return isInMinority(split, node) || (counts.listed > 0 && isOnSide && left.length < needed);
