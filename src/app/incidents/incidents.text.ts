@@ -18,6 +18,7 @@ export const incidentsText = {
     `This was heard after ${silence} without data, so its times and order are uncertain.`,
   undated: "?",
   since: (time: string) => `since ${time}`,
+  until: (time: string) => `until ${time}`,
   later: "after this moment",
   now: "now",
   steps: "What happened",

@@ -116,8 +116,9 @@ const isReading = ({ session }: AppState): boolean =>
 const viewedSession = ({ session, time }: AppState): unknown => time ?? session;
 
 function timeOf(card: IncidentCard, format: FormatInstant, session: Session): string {
-  const at = card.since ?? card.titleAt;
+  const at = card.since ?? card.until ?? card.titleAt;
   const time = `${dayOf(format, at, session)}${format(at)}`;
+  if (card.until !== undefined) return incidentsText.until(time);
   if (card.cause.heardAfter !== undefined) return incidentsText.by(time);
   return card.since === undefined ? time : incidentsText.since(time);
 }

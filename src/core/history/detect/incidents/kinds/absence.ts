@@ -14,6 +14,8 @@ export interface Absence extends IncidentBase {
   readonly wasLeader: boolean;
   /** Only a follower's list says so, which may be out of date. */
   readonly isHearsay: boolean;
+  /** The exporter's own member, if it had then lost sight of its leader and of all others. */
+  readonly loneMember?: string;
   /** It lasted until the connection was lost, and nothing newer is known. */
   readonly isLastKnown?: true;
   /** Set once a leader that was frozen or unreachable is back, and follows in a newer term. */
@@ -59,8 +61,15 @@ function namesOf(all: readonly Absence[], nameOf: NameOfUuid): string {
   return namesText(all.map(({ uuid }) => nameOf(uuid)).toSorted(compareNames));
 }
 
+/** If one member misses all others at once, the fault is more likely its own. */
+function loneMemberOf(all: readonly Absence[]): string | undefined {
+  return all.length > 1 ? all.find(({ loneMember }) => loneMember)?.loneMember : undefined;
+}
+
 /** The title for members that went away together, and in the same way. */
 export function absenceTitle(all: readonly Absence[], span: string, nameOf: NameOfUuid): string {
+  const lone = loneMemberOf(all);
+  if (lone !== undefined) return `${nameOf(lone)} probably cut off${span}`;
   const who = all.length > 2 ? `${all.length} members` : namesOf(all, nameOf);
   return `${who} ${all[0]?.how}${span}`;
 }
@@ -68,6 +77,12 @@ export function absenceTitle(all: readonly Absence[], span: string, nameOf: Name
 export function absenceSentence(all: readonly Absence[], nameOf: NameOfUuid): string {
   const away = all.filter(({ end }) => end === undefined);
   const lasts = away.length === all.length;
+
+  const lone = loneMemberOf(all);
+  if (lone !== undefined) {
+    const [reaches, is] = lasts ? ["reaches", "is"] : ["reached", "was"];
+    return `${nameOf(lone)} ${reaches} no other member. It ${is} cut off, unless they all froze.`;
+  }
 
   const rest =
     lasts || away.length === 0
