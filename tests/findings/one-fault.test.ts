@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { gunzipSync } from "node:zlib";
 import { expect, it } from "vitest";
 import { mergeRun } from "../support/pfsd-runs.ts";
+import { readRun } from "../support/server/exporter-runs.ts";
 import { verdictAt } from "../support/verdicts.ts";
 import {
   RecordingHistory,
@@ -51,7 +52,18 @@ it("calls a dead leader that had a successor a former one, and counts the dead f
 
 it("begins a partition when the last of its members was lost", () => {
   const split = finding(["d", "e"], 20_000, { sides: SIDES });
-  expect(beginsOf([split], [loss("d", 1_000, 19_000), loss("e", 9_000, 19_000)])).toEqual([9_000]);
+  expect(beginsOf([split], [loss("d", 1_000, 19_000), loss("e", 15_000, 19_000)])).toEqual([
+    15_000,
+  ]);
+});
+
+it("doesn't date a partition by members that were unheard for so long that they may have been frozen", () => {
+  const split = finding(["d", "e"], 20_000, { sides: SIDES });
+  const losses = [loss("d", 1_000, 19_000), loss("e", 1_000, 19_000)];
+  expect(withoutDuplicateFindings([split], losses, losses)).toMatchObject([
+    { from: 20_000, began: { earliest: -Infinity } },
+    ...losses,
+  ]);
 });
 
 it("doesn't date a partition by one member's freeze, or by a loss that was long over", () => {
@@ -63,6 +75,23 @@ it("doesn't date a partition by one member's freeze, or by a loss that was long 
 it("joins a silence to the loss of the member's reports", () => {
   const silence = finding(["d"], 9_000, { detail: "no replies", others: ["a"] });
   expect(beginsOf([], [loss("d", 1_000, 9_000), silence])).toEqual([1_000]);
+});
+
+it("lets only one silence continue a loss, and only if its leader led all the time", () => {
+  const silence = finding(["d"], 9_000, { detail: "no replies", others: ["a"], until: 10_500 });
+  const next = { ...silence, from: 11_000, until: 15_000 };
+  expect(beginsOf([], [loss("d", 1_000, 9_000), silence, next])).toEqual([1_000, 11_000]);
+
+  const underB = { ...loss("d", 1_000, 9_000), ledBy: ["b"] };
+  expect(beginsOf([], [underB, silence])).toEqual([1_000, 9_000]);
+});
+
+it("lists a real freeze once, and not under a leader that was elected during it", () => {
+  const { report } = verdictAt(readRun("../lectures/pfsd-frozen-through-election").text)!;
+  const sentences = report.problems.map(({ sentence }) => sentence);
+  expect(sentences.filter((each) => /^host-5 .* from 21:14:1/.test(each))).toEqual([
+    "host-5 was unreachable from host-1 from 21:14:15 to 21:14:34.",
+  ]);
 });
 
 it("drops a silence of under a second, unless it continues a loss", () => {

@@ -110,6 +110,8 @@ export interface Occurrence extends Particulars {
 
   /** When a member that was out of reach logged its start. */
   readonly startedAt?: number | undefined;
+  /** Who claimed to lead for all the time in which a member's reports were missing. */
+  readonly ledBy?: readonly string[];
   /** The address that a silent member had until its silence began. */
   readonly formerAddress?: string;
   /** Whether a member that was down is connected again, but no line shows that it serves. */

@@ -2,6 +2,7 @@
 import { changeBetween, changeBy } from "../../../problems/index.ts";
 import {
   type ClusterChange,
+  type ClusterNode,
   type KnownNodes,
   isLeading,
   isUnreachable,
@@ -23,10 +24,11 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
   /** The uuid of the member whose exporter we watch. It may be the one that is cut off. */
   #viewer: string | undefined;
 
-  onChange({ at, before, after, isPast }: ClusterChange, { counts }: KnownNodes): void {
+  onChange({ at, before, after, isPast }: ClusterChange, { counts, nodes }: KnownNodes): void {
     const uuid = (after ?? before)?.uuid ?? "";
     const isLate = after?.isFirstSight === true && after.changedAt === at;
     if (after?.isExporter === true && uuid !== this.#viewer) this.#watch(uuid, at);
+    this.#followReign(before, after);
 
     // A member that turns out to be down, or of which nothing is known any more, has not returned.
     if (
@@ -44,6 +46,9 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
     const { since: from, isLastLeader } = after.absence;
     const isSilent = after.flags.includes("silent");
     const wasSeen = before?.isStale === false;
+    const leaders = [...nodes.values()].filter(
+      (node) => isLeading(node) || node.absence?.isLastLeader,
+    );
 
     this.put(uuid, {
       ...FINDING_DEFAULTS,
@@ -59,8 +64,20 @@ export class UnreachableMembers extends Findings<"unreachable"> implements Detec
       began: changeBy(from, wasSeen && !isLate),
       // One that has a successor only claimed to lead.
       wasLeader: isLastLeader && counts.leaders === 0,
+      ledBy: leaders.map((leader) => leader.uuid),
       ...(isSilent && { lastSigns: [{ member: uuid, at: from }] }),
     });
+  }
+
+  /** Strikes a leader that is seen to lose its role from the open findings. */
+  #followReign(before: ClusterNode | undefined, after: ClusterNode | undefined): void {
+    if (before?.role !== "leader" || after?.role === "leader" || after?.absence) return;
+    for (const [uuid, finding] of this.open) {
+      this.put(uuid, {
+        ...finding,
+        ledBy: (finding.ledBy ?? []).filter((each) => each !== before.uuid),
+      });
+    }
   }
 
   /** A `state` may name a new exporter only after the members that this one misses. */

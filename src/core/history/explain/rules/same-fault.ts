@@ -5,7 +5,7 @@
  * the later finding replaces the earlier one, and takes over its beginning.
  */
 import { groupBy } from "../../../base/index.ts";
-import { LATE_REPORT_MS, STAGGER_MS } from "../../../stream/protocol/index.ts";
+import { LATE_REPORT_MS, REACTION_MS, STAGGER_MS } from "../../../stream/protocol/index.ts";
 import { type StreamFinding, changeBy } from "../../../problems/index.ts";
 import { type Absence, LATE_ROLE_MS } from "../../detect/incidents/index.ts";
 
@@ -229,7 +229,10 @@ function backdated(
   continued: Set<StreamFinding>,
 ): StreamFinding {
   const earlier = members.flatMap(
-    (uuid) => lossesOf.get(uuid)?.findLast((loss) => isContinuedBy(loss, finding)) ?? [],
+    (uuid) =>
+      lossesOf
+        .get(uuid)
+        ?.findLast((loss) => !continued.has(loss) && isContinuedBy(loss, finding)) ?? [],
   );
   const last = earlier.toSorted((a, b) => a.from - b.from).at(-1);
   if (last === undefined || earlier.length < members.length) return finding;
@@ -246,16 +249,24 @@ function backdated(
     return finding;
   }
 
+  // A viewer soon hears of the far side of a partition. Members that it long missed may have been
+  // frozen, unless that time is from a past, in which it had yet to ask them.
+  const wasLongMissed = last.ended === undefined && finding.from - last.from > REACTION_MS;
+  if (finding.sides !== undefined && wasLongMissed) {
+    return { ...finding, began: changeBy(finding.from) };
+  }
+
   for (const loss of earlier) continued.add(loss);
   return { ...finding, from: last.from, began: last.began };
 }
 
 /** Whether `later` is the same failure as `loss`, the finding that a member's reports stopped. */
 function isContinuedBy(loss: StreamFinding, later: StreamFinding): boolean {
-  // If the lost member was the leader, only a partition continues the loss. A "no replies" finding
-  // can't date from then, because there was no other leader to reply to until one was elected.
-  if (loss.wasLeader === true && later.sides === undefined) return false;
-  return leadsInto(loss, later);
+  if (later.sides !== undefined) return leadsInto(loss, later);
+
+  // A "no replies" finding can't date from before the election of the leader that it names.
+  const hasSameLeader = loss.ledBy?.includes(later.others?.[0] ?? "") ?? true;
+  return loss.wasLeader !== true && hasSameLeader && leadsInto(loss, later);
 }
 
 function leadsInto(loss: StreamFinding, later: StreamFinding): boolean {
@@ -285,13 +296,14 @@ function isPartOf(split: StreamFinding, finding: StreamFinding): boolean {
     from < (split.until ?? Infinity) &&
     (until === undefined ? split.until === undefined : until > split.from);
 
-  // Keep the finding if a member of the largest side stops reporting well after the partition
-  // began. That is a new failure, whichever exporter is watched.
-  const fellOutLater = detail === "no reports" && !isApart && from > split.from + 2 * STAGGER_MS;
+  // Keep the finding if a member of the largest side stops reporting well before or after the
+  // partition began. That is another failure, whichever exporter is watched.
+  const isAtOtherTime = from < split.from - STAGGER_MS || from > split.from + 2 * STAGGER_MS;
+  const isOtherFailure = detail === "no reports" && !isApart && isAtOtherTime;
   const endedInIt =
     detail === "no replies" &&
     from < split.from - STAGGER_MS &&
     (until ?? Infinity) < split.from + STAGGER_MS;
 
-  return (isApart || isBeyond) && overlaps && !fellOutLater && !endedInIt;
+  return (isApart || isBeyond) && overlaps && !isOtherFailure && !endedInIt;
 }
