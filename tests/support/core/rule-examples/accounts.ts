@@ -139,6 +139,22 @@ export const ACCOUNTS: Examples = {
       account(rules, [memberEvent("c", "removed", 5), memberEvent("c", "added", 5.1)]).incidents,
     expected: [],
   },
+  withoutBlink: {
+    resultWith: (rules) =>
+      account(rules, [
+        leaderless(10, 19.9, { lost: { uuid: "a", how: "stopped answering" }, winner: "a" }),
+        B_WINS,
+      ]).incidents,
+    expected: [leaderless(10, 25, { lost: { uuid: "a", how: "stopped answering" }, winner: "b" })],
+  },
+  withLateNews: {
+    resultWith: (rules) =>
+      account(rules, [memberEvent("d", "added", 12), memberEvent("e", "added", 15.5)], {
+        origin: { exporters: [] },
+        absences: [away("c", "unreachable", 5, 15)],
+      }).incidents.map(({ beganUnseen }) => beganUnseen),
+    expected: [undefined, true],
+  },
   withSharedPauses: {
     resultWith: (rules) => {
       const outage = leaderless(20, 45, { unwatched: span(21, 44), endedUnseen: true });

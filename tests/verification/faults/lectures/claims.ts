@@ -147,7 +147,8 @@ export function claimsOfIncident(incident: Incident): readonly Claim[] {
     incident.type === "member-event" &&
     (incident.event === "added" || incident.event === "removed")
   ) {
-    return [{ type: incident.event, members: [incident.uuid ?? incident.node], from }];
+    const members = [incident.uuid ?? incident.node] as const;
+    return [{ type: incident.event, members, from, mayBeginEarlier: span.mayBeginEarlier }];
   }
 
   return [];

@@ -29,7 +29,9 @@ it("lets the old list of a lone survivor undo no change of members", () => {
 
 it("tells of no election when a frozen leader wakes as its successor crashes", () => {
   const { cards } = shownIn(watch(91_019).page);
-  expect(cards.map(({ text }) => text).join("\n")).toMatch(/Then n\d led\./);
+  expect(cards.at(-1)!.text).toBe(
+    "No leader for 2.9 s: n3 went down while it was leader. n1 asked for votes and was elected.",
+  );
 });
 
 it("blames no split for what a freeze had caused before it", () => {

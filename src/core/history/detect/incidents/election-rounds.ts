@@ -107,7 +107,9 @@ export class ElectionRounds {
       this.terms.push({ term, at });
     }
 
-    if (!isFound && this.#stands.size < CANDIDACIES_LIMIT) {
+    // With no leader's term to compare, one that keeps its term may only be sounding the others out.
+    const isRound = !isFound && (this.#ledTerm > 0 || candidacy.term !== undefined);
+    if (isRound && this.#stands.size < CANDIDACIES_LIMIT) {
       this.#stands.set(`${term} ${uuid}`, { uuid, term });
     }
 

@@ -6,6 +6,7 @@ import {
   isIsolated,
   isTakingPart,
   isUnreachable,
+  majorityOf,
   seesOnlyMinority,
   isFrozen,
 } from "../../../stream/cluster/index.ts";
@@ -13,6 +14,7 @@ import {
   type Origin,
   habitsOf,
   originTraits,
+  IN_FLIGHT_MS,
   LATE_REPORT_MS,
   REACTION_MS,
   STAGGER_MS,
@@ -65,6 +67,8 @@ export class LastLoss {
   #minority: { readonly from: Instant; readonly until?: Instant } | undefined;
   /** The member that still claims to lead, although another was seen to win after it. */
   #overtaken: string | undefined;
+  /** When the leader was first seen to lead. */
+  #foundAt = -Infinity;
 
   constructor(rule: LossRule) {
     this.#rule = rule;
@@ -75,7 +79,10 @@ export class LastLoss {
     const { at, members } = update;
     if (members.counts.members > 0) this.#firstAt ??= at;
     if (this.transfer && hasLapsed(this.transfer, update)) this.transfer = undefined;
-    if (leader === undefined) return;
+    if (leader === undefined) {
+      this.#foundAt = at;
+      return;
+    }
 
     const leads = members.leaders.has(leader);
     const wasOvertaken = this.#overtaken === leader;
@@ -86,7 +93,8 @@ export class LastLoss {
     this.#last = lost && { lost: this.#rule({ lost, minority, update }) ?? lost, at };
 
     // It was no longer the leader, so its end explains nothing.
-    if (wasOvertaken) this.#last = undefined;
+    const wokeReplaced = at - this.#foundAt <= IN_FLIGHT_MS && hasOverslept(leader, update);
+    if (wasOvertaken || wokeReplaced) this.#last = undefined;
     if (lost !== undefined) {
       this.#minority = undefined;
     } else if (seesOnlyMinority(members.counts)) {
@@ -151,6 +159,17 @@ function isOvertaken(leader: string, { changes, members }: ClusterUpdate): boole
     const wasInSight = isTakingPart(before) === "yes" && !before.hearsay && !after?.isFirstSight;
     return wasInSight && (before.role === "follower" || isCandidate(before));
   });
+}
+
+/** Whether the exporter's own member finds a majority in a later term than the one that it led. */
+function hasOverslept(leader: string, { changes, members }: ClusterUpdate): boolean {
+  if (members.get(leader)?.isExporter !== true) return false;
+  const term =
+    changes.find(({ before }) => before?.uuid === leader)?.before?.raft?.term ?? Infinity;
+  const ahead = [...members.nodes.values()].filter(
+    ({ uuid, raft }) => uuid !== leader && (raft?.term ?? 0) > term,
+  );
+  return ahead.length >= majorityOf(members.counts);
 }
 
 /** How a leader was lost. Its calls may date that, unless it handed over or was deposed. */

@@ -235,7 +235,11 @@ export class Leaderships {
   }
 
   /** Whether a new leader may have led before this update, without being seen to. */
-  #mayHaveLedEarlier(uuid: string, hasReturned: boolean, { at, changes }: ClusterUpdate): boolean {
+  #mayHaveLedEarlier(
+    uuid: string,
+    hasReturned: boolean,
+    { at, changes, origin }: ClusterUpdate,
+  ): boolean {
     if (hasReturned && this.#wasBlind) return true;
     if (findNodeBefore(uuid, changes)?.isStale === true) return true;
 
@@ -244,8 +248,14 @@ export class Leaderships {
     if (promotion === undefined) return !hasReturned && this.#foundClaiming.has(uuid);
 
     const { before, after } = promotion;
+    // In merged local views, a role without a term was only another member's word.
+    const wasHearsay =
+      origin?.witnesses !== undefined && !before?.raft && after?.raft !== undefined;
     const wasUnknown =
-      before === undefined || before.role === "unknown" || after?.isFirstSight === true;
+      before === undefined ||
+      before.role === "unknown" ||
+      after?.isFirstSight === true ||
+      wasHearsay;
     return wasUnknown && !this.#wasInSight(uuid, before, at);
   }
 

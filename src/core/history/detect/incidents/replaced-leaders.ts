@@ -1,8 +1,7 @@
 /**
- * Remembers who still claimed to lead when the leader of a newer term went down, left or became
- * unreachable. A majority knows that term, so such a member doesn't get the lead back.
+ * Remembers who still claimed to lead when the leader of a newer term was lost. A majority knows that
+ * term, so such a member doesn't get the lead back.
  */
-import { isUnreachable } from "../../../stream/cluster/index.ts";
 import { originTraits } from "../../../stream/protocol/index.ts";
 import type { ClusterUpdate } from "./incident-detector.ts";
 
@@ -20,9 +19,9 @@ export class ReplacedLeaders {
     }
 
     if (!originTraits(origin).isDirect) return;
-    for (const { before, after } of changes) {
+    for (const { before } of changes) {
       if (before?.role !== "leader" || before.isInactive || before.isStale) continue;
-      if (after !== undefined && !after.isInactive && !isUnreachable(after)) continue;
+      if (members.leaders.has(before.uuid)) continue;
       for (const uuid of members.leaders) {
         if (termOf(uuid) < (before.raft?.term ?? 0)) this.#terms.set(uuid, termOf(uuid));
       }

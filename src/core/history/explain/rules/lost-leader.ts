@@ -10,6 +10,7 @@ import {
   countBefore,
   isInMinority,
   leaderLossOf,
+  meet,
 } from "../subjects.ts";
 
 export interface LossEvidence {
@@ -39,9 +40,10 @@ export function sawOnlyMinority({ lost, minority, update }: RoleEnd): LeaderLoss
   const { at, members } = update;
   if (how !== "stepped down" && how !== "was deposed") return undefined;
   if (minority === undefined || at - minority.until > REACTION_MS) return undefined;
-  // One that is deposed during an election has not been replaced.
+  // One that is deposed during an election has not been replaced, unless by a member that is away.
   const node = members.get(uuid);
-  if (node !== undefined && isDeposed(node) && members.leaders.size === 0) return undefined;
+  const isElection = members.leaders.size === 0 && members.votersUp === members.counts.voters;
+  if (node !== undefined && isDeposed(node) && isElection) return undefined;
   return { uuid, how: "lost contact with the majority", at: minority.from };
 }
 
@@ -151,7 +153,7 @@ function wasMissedBy(uuid: string, incident: ElectionIncident): boolean {
 /** A leader that steps down while too few voters are left has led nobody since they went. */
 export function tooFewVoters(
   incident: ElectionIncident,
-  { before, shortages }: LossEvidence,
+  { before, shortages, lacks }: LossEvidence,
 ): LeaderLoss | undefined {
   if (incident.type !== "leaderless" || incident.exporter !== undefined) return undefined;
   const { lost, begin } = incident;
@@ -161,11 +163,16 @@ export function tooFewVoters(
   if (shortage === undefined || shortage.begin < before.begin) return undefined;
   if (lost.transferredTo !== undefined || (shortage.end ?? Infinity) < begin) return undefined;
 
+  // Too few may have answered it even before.
+  const lackedBefore = lacks.some(
+    (lack) => lack.begin < shortage.begin - VOTING_MS && meet(lack, shortage, VOTING_MS),
+  );
+
   return {
     uuid: lost.uuid,
     how: "lost contact with the majority",
     at: shortage.begin,
-    ...(shortage.beganUnseen && { isLate: true }),
+    ...((shortage.beganUnseen ?? lackedBefore) && { isLate: true }),
   };
 }
 

@@ -1,5 +1,5 @@
 /** What only seemed so, because of the order in which reports came? */
-import { REACTION_MS } from "../../../stream/protocol/index.ts";
+import { REACTION_MS, REVISION_MS, STAGGER_MS } from "../../../stream/protocol/index.ts";
 import {
   type Incident,
   LATE_ROLE_MS,
@@ -8,7 +8,7 @@ import {
   type TimeSpan,
   withUnwatched,
 } from "../../detect/incidents/index.ts";
-import { TOGETHER_MS, countBefore } from "../subjects.ts";
+import { TOGETHER_MS, countBefore, isAbout, isSplit } from "../subjects.ts";
 
 /** A member that leaves and joins in the same moment has only been missing from an outdated list. */
 export function withoutFlicker(incidents: readonly Incident[]): readonly Incident[] {
@@ -26,6 +26,57 @@ export function withoutFlicker(incidents: readonly Incident[]): readonly Inciden
   return incidents.filter((each) => !withdrawn.has(each));
 }
 
+/**
+ * A lost leader may seem to lead again for a moment, as when it wakes up only to step down. The time
+ * without a leader then goes on.
+ */
+export function withoutBlink(incidents: readonly Incident[]): readonly Incident[] {
+  const joined: Incident[] = [];
+  let lastIndex = -1;
+  for (const incident of incidents) {
+    const last = joined[lastIndex];
+    if (incident.type !== "leaderless") {
+      joined.push(incident);
+    } else if (last?.type === "leaderless" && isBlinkBetween(last, incident)) {
+      joined[lastIndex] = asOneOutage(last, incident);
+    } else {
+      lastIndex = joined.push(incident) - 1;
+    }
+  }
+
+  return joined;
+}
+
+function isBlinkBetween(first: LeaderlessIncident, next: LeaderlessIncident): boolean {
+  const { lost, end = -Infinity, cutOff, winner, wasOutOfSight, candidacies } = first;
+  if (cutOff || Math.abs(next.begin - end) >= REVISION_MS) return false;
+  const isFormerLeader =
+    wasOutOfSight === true || lost === undefined || lost.uuid === (winner ?? next.lost?.uuid);
+  return isFormerLeader && !candidacies.some(({ uuid }) => uuid === winner);
+}
+
+function asOneOutage(first: LeaderlessIncident, next: LeaderlessIncident): LeaderlessIncident {
+  const {
+    end: _end,
+    winner: _winner,
+    hasReturned: _back,
+    wasOutOfSight: _unseen,
+    ...start
+  } = first;
+  const { lost: _lost, beganUnseen: _late, seq: _seq, ...rest } = next;
+  const isNew = ({ at }: { at: number }): boolean => at >= next.begin;
+
+  return {
+    ...start,
+    ...rest,
+    begin: first.begin,
+    candidacies: [...first.candidacies, ...next.candidacies.filter(isNew)],
+    rounds: Math.max(first.rounds, next.rounds),
+    votesAsked: first.votesAsked + next.votesAsked,
+    votesAnswered: first.votesAnswered + next.votesAnswered,
+  };
+}
+
 /** If a pause may have hidden a whole reign, it may have hidden the return of the majority too. */
 export function withSharedPauses(incidents: readonly Incident[]): readonly Incident[] {
   const pauses = incidents.flatMap(({ type, unwatched }) =>
@@ -39,6 +90,23 @@ export function withSharedPauses(incidents: readonly Incident[]): readonly Incid
     const pause = type === "quorum-lost" ? pauses.find(isWithin) : undefined;
     return pause === undefined ? each : withUnwatched(each, pause);
   });
+}
+
+/**
+ * An exporter hears of a change of members from its peers. The news may be old if it comes during a
+ * partition, or with a member that is back.
+ */
+export function withLateNews(incident: Incident, faults: readonly Incident[]): Incident {
+  if (incident.type !== "member-event" || incident.explanations !== undefined) return incident;
+  const { begin: at, uuid } = incident;
+
+  const mayHaveHidden = (fault: Incident): boolean => {
+    const sinceEnd = at - (fault.end ?? Infinity);
+    if (at - fault.begin < STAGGER_MS || sinceEnd > TOGETHER_MS) return false;
+    return isSplit(fault) || (sinceEnd > -TOGETHER_MS && !isAbout(fault, uuid));
+  };
+
+  return faults.some(mayHaveHidden) ? { ...incident, beganUnseen: true } : incident;
 }
 
 /** A leader whose calls had only rested was not lost with the last of them, but as it was replaced. */

@@ -40,9 +40,12 @@ export const MEMBER_EVENT: IncidentKind<MemberIncident> = {
   title: (incident, _, names) => `${nameIn(incident, names)} ${WORDS[incident.event][0]}`,
   sentence(incident, story) {
     const { event, begin, end = begin } = incident;
+    const name = nameIn(incident, story.nameOf);
+    if (incident.beganUnseen) return `${name} had ${WORDS[event][1]} by then.`;
+
     const lasts = event === "lost-contact" && end > begin;
     const span = lasts ? ` for ${formatDuration(duration(end - begin))}` : "";
-    return `${nameIn(incident, story.nameOf)} ${WORDS[event][1]}${span}.`;
+    return `${name} ${WORDS[event][1]}${span}.`;
   },
 };
 
