@@ -14,6 +14,7 @@ const CASES: readonly (readonly [Claim["type"], string, number, Viewer["name"]])
   ["won", "an old leader's exporter is first reached as it wakes", 771_349_466, "late"],
   ["lost", "the successor has died out of sight", 771_349_570, "late"],
   ["lost", "the successor steps down first", 771_349_459, "first"],
+  ["lost", "a frozen leader is crashed, and restarted", 587_532_069, "first"],
   ["lost", "two leaders step down at once", 771_349_475, "first"],
   ["lost", "the watched leader wakes after its successor's death", 771_349_825, "reloaded"],
   ["lost", "a replaced leader wakes during an election", 771_349_898, "first"],
