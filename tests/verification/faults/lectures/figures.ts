@@ -25,6 +25,7 @@ export function figuresOf(lectures: readonly JudgedLecture[]): readonly Figure[]
       what: "overlapping: final cards with a wrong claim",
       ...wrongCards(overlapping),
       limit: atMost(2.5),
+      aim: atMost(0.3),
     },
     {
       what: "overlapping, the demo: final cards with a wrong claim",
