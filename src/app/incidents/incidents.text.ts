@@ -16,6 +16,7 @@ export const incidentsText = {
       : `This includes ${count} gaps without a connection, ${total} in all, in which nothing was seen.`,
   undated: "?",
   since: (time: string) => `since ${time}`,
+  until: (time: string) => `until ${time}`,
   later: "after this moment",
   now: "now",
   steps: "What happened",
