@@ -25,9 +25,16 @@ export function showsMajority(watch: Watch, { at, leader: name }: Second): boole
   );
 }
 
-/** Some watched stream has messages of a majority to this leader shortly before the watch's `end`. */
+/** Shortly before the watch's `end`, a stream has a new commit, or a majority's messages to the leader. */
 export function mayShowMajority(leader: string, watch: Watch, end: number): boolean {
   const lately = { from: watch.from + end - LATELY_MS.may, until: watch.from + end };
+  const commitAt = (at: number): number =>
+    Math.max(
+      0,
+      ...watch.hosts.flatMap((host) => host.nodesAt(at).map(({ raft }) => raft?.commitIndex ?? 0)),
+    );
+  if (commitAt(lately.until) > commitAt(Math.max(watch.from, lately.from))) return true;
+
   return isMajorityWith(leader, watch, (member) =>
     watch.hosts.some((host) => host.timesOf(member, leader, lately).length > 0),
   );
