@@ -1,4 +1,5 @@
 /** A sentence that is too long for its row keeps its size, and leaves the rest to a card. */
+import { headerText } from "../../src/app/header/header.text.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { later } from "../support/page-clock.ts";
@@ -50,7 +51,7 @@ for (const { width, height, mode } of WINDOWS) {
     await page.setViewportSize({ width, height });
     exporter.greeting = [calm()];
     await raftglass.visit(`?exporter=${encodeURIComponent(exporter.address)}&${mode}`);
-    await expect(sentence).toContainText("Connected.");
+    await expect(sentence).toContainText(mode === "projector" ? "leads." : "Connected.");
     await clock.stop();
     const before = await measures();
 
@@ -62,6 +63,10 @@ for (const { width, height, mode } of WINDOWS) {
     );
     expect(await measures()).toEqual({ ...before, isCutOff: false });
 
+    if (mode === "projector") {
+      await page.getByRole("banner").getByRole("button", { name: headerText.more.name }).click();
+      await page.getByRole("menuitem", { name: pageText.panels.titles.incidents }).click();
+    }
     await raftglass.tab(pageText.panels.titles.incidents);
     await expect(card).toContainText(
       `is down too. The cluster tolerates no more failures. ${WARNING}`,

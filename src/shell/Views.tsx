@@ -11,6 +11,7 @@ import { writeInView } from "../app/store/index.ts";
 import { Button } from "../app/ui/controls/index.ts";
 import { pageText } from "../app/ui/page.text.ts";
 import { useAppStore, usePage } from "../app/ui/page/index.ts";
+import { useIsProjected } from "../app/ui/projector.ts";
 import { LogPane } from "../app/replicated-log/LogPane.tsx";
 import { ErrorBoundary } from "../app/ui/ErrorBoundary.tsx";
 
@@ -21,7 +22,10 @@ export function Views() {
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   const view = useSequenceSettings(({ viewMode }) => viewMode);
   const log = useLogVisibility(view);
-  const latest = useLatestPane(!log.isAvailable && !log.isSmall && view === "graph");
+  const isProjected = useIsProjected();
+  const latest = useLatestPane(
+    !log.isAvailable && !log.isSmall && view === "graph" && !isProjected,
+  );
 
   const toggle = (): void => {
     setLogFolded(log.isShown);

@@ -9,7 +9,13 @@ import { StepSummary, Summary } from "../app/summary/Summary.tsx";
 import { useExplainedLine, ConnectionAdvice } from "../app/incidents/alarms/index.ts";
 import { Header } from "../app/header/Header.tsx";
 import { passFocusOn } from "../app/ui/pass-focus-on.ts";
-import { useConnection, usePageKey, useReturnFocus, useAppStore } from "../app/ui/page/index.ts";
+import {
+  useActions,
+  useConnection,
+  usePageKey,
+  useReturnFocus,
+  useAppStore,
+} from "../app/ui/page/index.ts";
 import { allProblems, sourceKey } from "../app/store/index.ts";
 import { StageView } from "../app/graph/StageView.tsx";
 import { EventsTab, MessageDialog } from "../app/panels/events/index.ts";
@@ -25,6 +31,7 @@ import { TimeBar } from "../app/timeline/TimeBar.tsx";
 import { Views } from "./Views.tsx";
 import { DemoSkipLink } from "../app/demo/DemoButtons.tsx";
 import { StepDock, useFocusAfterReplay } from "../app/slow-motion/index.ts";
+import { BlankScreen, ClickerSwitch, NextStop, useClicker } from "../app/clicker/index.ts";
 import { FirstCard } from "../app/incidents/cards/FirstCard.tsx";
 import { ErrorBoundary } from "../app/ui/ErrorBoundary.tsx";
 import { lazyPart } from "../app/ui/lazy-part.tsx";
@@ -65,6 +72,9 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
   const isSharing = useAppStore((state) => state.isSharing) && !stageOnly;
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
   const isProjected = useProjectedScreen();
+  const clicker = useClicker();
+  const nextStop = clicker && <NextStop clicker={clicker} />;
+  usePanelAway(isProjected);
   usePageKey("toggleProjector", toggleProjector);
   useReturnFocus(isSharing, passFocusOn);
   useFocusAfterReplay();
@@ -110,7 +120,10 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
       {isSharing && <SharePanel stage={stage} />}
       <div id="dock" className="time-bar">
         <ErrorBoundary>
-          {isSlow && <StepDock />}
+          {isSlow && <StepDock clicker={clicker}>{nextStop}</StepDock>}
+          {isProjected && !isSlow && (
+            <ClickerSwitch isOn={clicker !== undefined}>{nextStop}</ClickerSwitch>
+          )}
           {/* It stays mounted, with its zoom and a recording that runs. */}
           <div hidden={isSlow}>
             <TimeBar />
@@ -118,10 +131,21 @@ export function Workbench(props: { mountStage: (host: HTMLElement) => Stage; onH
         </ErrorBoundary>
       </div>
       <MessageDialog />
+      {isProjected && <BlankScreen />}
       {isChoosing && <SourceDialog onClose={() => setChoosing(false)} />}
       {urlToConfirm !== undefined && <LinkQuestionDialog url={urlToConfirm} />}
     </div>
   );
+}
+
+/** The panel is for operators, so a projector shows it only when asked to. */
+function usePanelAway(isAway: boolean): void {
+  const { setPanelAway } = useActions();
+  useLayoutEffect(() => {
+    if (!isAway) return undefined;
+    setPanelAway(true);
+    return () => setPanelAway(false);
+  }, [setPanelAway, isAway]);
 }
 
 /** Renders the header and the summary from one status line, so that their times agree. */

@@ -90,6 +90,8 @@ export function readAddress(href = window.location.href) {
     rules: decisionIn(parameter("rules")),
     /** The page is shown on a projector. */
     isProjected: parameter("projector") !== undefined,
+    /** There, each election and write opens in slow motion. */
+    waitsForClicker: parameter("projector") === "wait",
   };
 }
 

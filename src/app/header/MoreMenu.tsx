@@ -13,7 +13,7 @@ import { Icon } from "../ui/controls/index.ts";
 import { pictureText } from "../graph/picture.text.ts";
 import { hiddenActions } from "../ui/OverflowButton.tsx";
 import { projectorItem, themeGroup } from "./look-items.ts";
-import { toggleProjector } from "../ui/projector.ts";
+import { isProjected, toggleProjector } from "../ui/projector.ts";
 
 const text = headerText.more;
 
@@ -43,11 +43,11 @@ export function MoreMenu(props: MoreMenuProps) {
 
 /** The actions whose own buttons have no room on a narrow page. */
 function overflowGroups(store: AppStore): readonly MenuGroup[] {
-  // The buttons for the incidents and the timeline make room for the demo's buttons. If they are
-  // hidden for another reason, such as slow motion, their actions don't apply.
-  const showsDemoButtons = isVisible(document.querySelector(".demo-actions"));
+  // The buttons for the incidents and the timeline make room for the demo's buttons, and leave a
+  // projector. If they are hidden for another reason, such as slow motion, their actions don't apply.
+  const haveMadeRoom = isVisible(document.querySelector(isProjected() ? ".time" : ".demo-actions"));
   const items = hiddenActions(store).filter(
-    ({ id }) => showsDemoButtons || (id !== "incidents" && id !== "timeline"),
+    ({ id }) => haveMadeRoom || (id !== "incidents" && id !== "timeline"),
   );
   return items.length === 0 ? [] : [{ items }];
 }

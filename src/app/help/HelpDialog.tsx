@@ -1,6 +1,7 @@
 /** The help dialog, which explains the keys, the pointer, and the mark “observed”. */
 import type { KeyTable } from "../keys/key-table.ts";
 import {
+  CLICKER_KEYS,
   GRAPH_KEYS,
   PAGE_KEYS,
   COMPARISON_KEYS,
@@ -32,6 +33,7 @@ const TABLES = {
   page: PAGE_KEYS,
   demo: DEMO_KEYS,
   slowMotion: SLOW_MOTION_KEYS,
+  projector: CLICKER_KEYS,
   simulation: SIMULATION_KEYS,
   playground: PLAYGROUND_KEYS,
   lesson: LESSON_KEYS,

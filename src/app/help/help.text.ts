@@ -9,6 +9,7 @@ export const helpText = {
     seek: "When a button above the timeline has the focus",
     demo: "In the demo",
     slowMotion: "In slow motion",
+    projector: "In the projector view of a cluster",
     playground: "In the playground",
     ownRaft: "In the picture of a test",
     simulation: "In a simulation, when the graph, the timeline or its buttons have the focus",

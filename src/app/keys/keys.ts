@@ -255,6 +255,21 @@ export const SLOW_MOTION_KEYS = [
   [["Esc"], "Leave slow motion", { Escape: "leave" }],
 ] as const satisfies KeyTable;
 
+/** The keys of a presentation remote, in the projector view of a cluster, wherever the focus is. */
+export const CLICKER_KEYS = [
+  [
+    ["→", "↓", "Page Down"],
+    "With “Wait for clicker”: the next step, the next election or write, or back to live",
+    { ArrowRight: "goOn", ArrowDown: "goOn", PageDown: "goOn" },
+  ],
+  [
+    ["←", "↑", "Page Up"],
+    "Go back the same way",
+    { ArrowLeft: "goBack", ArrowUp: "goBack", PageUp: "goBack" },
+  ],
+  [["B", "."], "Blank the screen", { b: "blank", ".": "blank" }],
+] as const satisfies KeyTable;
+
 /** The keys for two recordings side by side. `PLAYBACK_KEYS` work there too. */
 export const COMPARISON_KEYS = [
   [

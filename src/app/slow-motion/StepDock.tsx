@@ -1,12 +1,13 @@
 /** The controls of slow motion, in the time bar's place. It also plays the steps. */
-import { useEffect } from "react";
+import { type ReactNode, useEffect } from "react";
 import { STEPPER } from "../browser/index.ts";
 import { SLOW_MOTION_KEYS } from "../keys/keys.ts";
-import { Button, Icon, IconButton } from "../ui/controls/index.ts";
+import { Button, Icon, IconButton, StepDots } from "../ui/controls/index.ts";
 import { usePage, useStepKeys, useAppStore } from "../ui/page/index.ts";
 import { type SlowMotion, instantFormat } from "../store/index.ts";
 import { ELECTION_SAMPLE, PARTITION_SAMPLE, isSample } from "./samples.ts";
 import { foldingOf, unfoldedStepIndex, toggleFolding } from "./folding.ts";
+import { SlowMotionBadge } from "./StepSentence.tsx";
 import { StepStrip } from "./StepStrip.tsx";
 import { slowMotionText as text } from "./slow-motion.text.ts";
 import { leaveSlowMotion, updateReplay } from "./slow-motion.ts";
@@ -15,7 +16,12 @@ const STEP_MS = 2_500;
 /** An unfinished replay is rebuilt at this interval, to add the steps that have arrived since. */
 const UPDATE_MS = 500;
 
-export function StepDock() {
+export function StepDock(props: {
+  /** Takes over the keys and buttons that step, and leads on beyond both ends. */
+  clicker: { goOn(): void; goBack(): void } | undefined;
+  children: ReactNode;
+}) {
+  const { clicker } = props;
   const { store, actions } = usePage();
   const slowMotion = useAppStore((state) => state.slowMotion);
 
@@ -34,8 +40,7 @@ export function StepDock() {
   const last = (slowMotion?.replay.steps.length ?? 0) - 1;
 
   useStepKeys(SLOW_MOTION_KEYS, {
-    next: () => move(1),
-    previous: () => move(-1),
+    ...(!clicker && { next: () => move(1), previous: () => move(-1) }),
     first: () => actions.showStep(0),
     last: () => actions.showStep(last),
     toggle: actions.toggleSlowMotion,
@@ -50,12 +55,13 @@ export function StepDock() {
   return (
     <section className="step-dock" aria-label={text.name}>
       <StepStrip {...slowMotion} />
+      <SlowMotionBadge />
       <IconButton
         icon="previous"
         {...STEPPER}
         label={text.previous}
-        aria-disabled={step === 0}
-        onClick={() => move(-1)}
+        aria-disabled={step === 0 && !clicker}
+        onClick={() => (clicker ? clicker.goBack() : move(-1))}
       />
       <Button
         ref={takeFocus}
@@ -70,10 +76,11 @@ export function StepDock() {
         icon="next"
         {...STEPPER}
         label={text.next}
-        aria-disabled={step === last}
-        onClick={() => move(1)}
+        aria-disabled={step === last && !clicker}
+        onClick={() => (clicker ? clicker.goOn() : move(1))}
       />
       <Progress {...slowMotion} />
+      {props.children}
       {slowMotion.replay.type === "election" && <FoldButton {...slowMotion} />}
       <Button
         className={`button step-leave${isLive ? " to-live" : ""}`}
@@ -161,6 +168,7 @@ function Progress({ replay, step }: SlowMotion) {
         <time>{steps[0] && format(steps[0].at)} · </time>
         {details.filter(Boolean).join(" · ")}
       </p>
+      <StepDots count={steps.length} current={step} />
       {notes.length > 0 && <p className="step-notes small muted">{notes.join(" ")}</p>}
     </div>
   );

@@ -9,6 +9,13 @@ export {
 } from "./WatchButton.tsx";
 export { followReplayLinks, sharedReplayParameters, whenRead } from "./replay-links.ts";
 export { findLogNews } from "./log-news.ts";
-export { findUncommittedWrite } from "./uncommitted-write.ts";
-export { replayOf, sessionElections, watchElection, watchWrite } from "./slow-motion.ts";
+export { findUncommittedWrite, isClientWrite } from "./uncommitted-write.ts";
+export {
+  leaveSlowMotion,
+  replayOf,
+  sessionElections,
+  watchElection,
+  watchWrite,
+  withWrites,
+} from "./slow-motion.ts";
 export { useFocusAfterReplay } from "./use-focus-after-replay.ts";

@@ -1,7 +1,7 @@
 /** Finds a write that a leader has accepted during a split, and can't commit without a majority. */
 import type { Instant } from "../../core/base/index.ts";
 import type { ClusterNode } from "../../core/stream/cluster/index.ts";
-import type { EntryId } from "../../core/stream/replicated-log/index.ts";
+import type { EntryId, TermRun, WriteFacts } from "../../core/stream/replicated-log/index.ts";
 import type { SplitLeaders } from "../../core/stream/splits/index.ts";
 import type { Session } from "../store/index.ts";
 import { replicatedLogOf } from "../store/replicated-log.ts";
@@ -10,6 +10,14 @@ interface UncommittedWrite {
   readonly entry: EntryId;
   /** The leader on the majority's side has accepted a write too. */
   readonly hasRival: boolean;
+}
+
+/** If the source doesn't say what an entry is, only the first of its term's run may be a no-op. */
+export function isClientWrite(
+  { index, kind, request }: EntryId & Partial<WriteFacts>,
+  run: TermRun,
+): boolean {
+  return kind ? kind === "write" : request !== undefined || index > run.first;
 }
 
 /** Finds the first uncommitted write of the leader on the side without a majority. */
@@ -29,17 +37,13 @@ export function findUncommittedWrite(
     const run = members.get(uuid)?.runs.at(-1);
     if (run === undefined || run.term !== raft?.term) return undefined;
 
-    const isClientWrite = (entry: EntryId): boolean => {
-      const { kind, request } = history.write(entry) ?? {};
-      // If the source doesn't say what an entry is, only the term's first may be a no-op.
-      return kind ? kind === "write" : request !== undefined || entry.index > run.first;
-    };
-
     // A term may begin with a no-op, so two entries are tried.
     const first = Math.max(from, run.first);
     return [first, first + 1]
       .map((index) => ({ index, term: run.term }))
-      .find((entry) => entry.index <= run.last && isClientWrite(entry));
+      .find(
+        (entry) => entry.index <= run.last && isClientWrite(history.write(entry) ?? entry, run),
+      );
   };
 
   // The logs may show a commit that the leader has not reported, or the other way round.

@@ -13,19 +13,28 @@ import { SessionTimeline } from "./SessionTimeline.tsx";
 import { useTimeKeys } from "./transport/time-keys.ts";
 import { SourceTransport } from "./transport/SourceTransport.tsx";
 import { useTimeControls } from "./transport/time-controls.ts";
+import { useIsProjected } from "../ui/projector.ts";
 import { OverflowButton } from "../ui/OverflowButton.tsx";
+
+/**
+ * Only a live source starts folded, unless the viewer chose otherwise. A projector always starts
+ * folded, and leaves that choice alone.
+ */
+function useFolding(): readonly [isFolded: boolean, setFolded: (isFolded: boolean) => void] {
+  const { setTimelineFolded } = useActions();
+  const onProjector = useState(true);
+  const isFolded = useAppStore(
+    (state) => state.isTimelineFolded ?? state.session?.name.type === "live",
+  );
+  return useIsProjected() ? onProjector : [isFolded, setTimelineFolded];
+}
 
 export function TimeBar() {
   const bar = useRef<HTMLElement>(null);
   const [timeline, setTimeline] = useState<TimelineStage | undefined>(undefined);
   const controls = useTimeControls();
-  const { setTimelineFolded } = useActions();
   const isSlow = useAppStore((state) => state.slowMotion !== undefined);
-
-  // Only a live source starts folded, unless the viewer chose otherwise.
-  const isFolded = useAppStore(
-    (state) => state.isTimelineFolded ?? state.session?.name.type === "live",
-  );
+  const [isFolded, setTimelineFolded] = useFolding();
 
   const focus = useCallback(
     (target: HTMLElement) => {

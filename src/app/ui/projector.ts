@@ -9,8 +9,20 @@ export function isProjected(): boolean {
 }
 
 export function toggleProjector(): void {
-  updateAddress({ projector: isProjected() ? undefined : "" });
+  setProjector(isProjected() ? undefined : "");
+}
+
+export function setWaitsForClicker(isOn: boolean): void {
+  setProjector(isOn ? "wait" : "");
+}
+
+function setProjector(projector: "" | "wait" | undefined): void {
+  updateAddress({ projector });
   for (const listener of listeners) listener();
+}
+
+export function useWaitsForClicker(): boolean {
+  return useSyncExternalStore(subscribe, () => readAddress().waitsForClicker);
 }
 
 export function useIsProjected(): boolean {

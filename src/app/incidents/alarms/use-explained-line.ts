@@ -15,6 +15,8 @@ import type { StatusLine } from "../../ui/status/index.ts";
 export interface ExplainedLine extends StatusLine {
   /** The title of a warning about recurring trouble, such as a node that keeps going down. */
   readonly alarm?: string | undefined;
+  /** The page is on a projector, where the header doesn't show this line. */
+  readonly isProjected?: boolean;
 }
 
 export function useExplainedLine(): ExplainedLine {

@@ -8,6 +8,8 @@
  * - A problem that lasts opens it (`suggestPanel`).
  * - If the page opened it, the page closes it when the replicated log needs the room
  *   (`holdPanelBack`).
+ *
+ * A projector closes the panel whatever the choice, until the viewer opens it there (`setPanelAway`).
  */
 import type { Instant } from "../../../core/base/index.ts";
 import type { LogLinePlace } from "../session-logs.ts";
@@ -46,6 +48,8 @@ export interface PanelActions {
   suggestPanel: () => void;
   /** Keeps the panel from opening by itself, while the replicated log needs the room. */
   holdPanelBack: (isHeld: boolean) => void;
+  /** Closes the panel and keeps it from opening by itself, or gives it back as it was. */
+  setPanelAway: (isAway: boolean) => void;
   /** Opens the panel for files and closes it otherwise, unless the viewer chose differently. */
   fitPanelTo: (source: SourceName) => void;
   /** Opens the card with that id, or else the one at that instant; `undefined` closes it. */
@@ -85,6 +89,8 @@ export function createPanelSlice(
   let isOpenedByPage = false;
   /** The panel was closed until a node's details were shown. */
   let isOnlyForInspector = false;
+  /** Present while the panel is put away. */
+  let away: { readonly wasOpen: boolean } | undefined;
 
   return (set, get) => ({
     ...PANEL_RESET,
@@ -113,6 +119,7 @@ export function createPanelSlice(
 
       wantsOpen[sourceKind ?? "live"] = panelOpen;
       storage?.savePanelOpen(sourceKind ?? "live", panelOpen);
+      away &&= { wasOpen: panelOpen };
       set({ panelOpen });
     },
     suggestPanel() {
@@ -120,13 +127,18 @@ export function createPanelSlice(
 
       // An exercise's task is in the panel, so opening an exercise counts as asking for the panel.
       isOpenedByPage = get().exercise === undefined;
-      const isHeldBack = isOpenedByPage && isRoomNeeded;
+      const isHeldBack = isOpenedByPage && (isRoomNeeded || away !== undefined);
       if (!isHeldBack) set({ tab: "incidents", panelOpen: true });
     },
     holdPanelBack(isHeld) {
       isRoomNeeded = isHeld;
       const isCardOpen = get().incidentAt !== undefined;
       if (isHeld && isOpenedByPage && !isCardOpen) set({ panelOpen: false });
+    },
+    setPanelAway(isAway) {
+      const panelOpen = !isAway && (get().panelOpen || away?.wasOpen === true);
+      away = isAway ? { wasOpen: get().panelOpen } : undefined;
+      set({ panelOpen });
     },
     fitPanelTo(source) {
       const kind = source.type === "recording" ? "files" : "live";
@@ -138,7 +150,9 @@ export function createPanelSlice(
       isOpenedByPage = !isOpenedByLink && wantsOpen[kind] === undefined;
 
       const isOpenByDefault = kind === "files";
-      set({ panelOpen: isOpenedByLink || (wantsOpen[kind] ?? isOpenByDefault) });
+      const isWanted = wantsOpen[kind] ?? isOpenByDefault;
+      away &&= { wasOpen: isWanted };
+      set({ panelOpen: isOpenedByLink || (isWanted && away === undefined) });
     },
     openIncident(incidentAt, cardId) {
       if (incidentAt === undefined) {

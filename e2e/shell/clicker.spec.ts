@@ -1,0 +1,252 @@
+/** A lecture in the projector view with a clicker's keys: the picture waits at elections and writes. */
+import type { Page } from "@playwright/test";
+import { clickerText } from "../../src/app/clicker/clicker.text.ts";
+import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
+import { readRun } from "../../tests/support/server/exporter-runs.ts";
+import { axeFinds } from "../support/axe.ts";
+import { Elections } from "../support/elections.ts";
+import type { Exporter } from "../support/exporter.ts";
+import { expect, test } from "../support/fixtures.ts";
+import { overflowOf } from "../support/overflow.ts";
+import { later } from "../support/page-clock.ts";
+
+test.use({ viewport: { width: 1_280, height: 720 } });
+
+const PFSD = "../lectures/pfsd-writes-and-restarts";
+
+class Hall {
+  readonly #page: Page;
+  readonly toggle;
+  readonly dock;
+  readonly next;
+  readonly sentence;
+
+  constructor(page: Page) {
+    this.#page = page;
+    this.toggle = page.getByRole("switch", { name: clickerText.name });
+    this.dock = page.getByRole("region", { name: slowMotionText.name });
+    this.next = page.locator(".next-stop");
+    this.sentence = page.locator(".summary p");
+  }
+
+  async expectStop(title: string, step: "first" | "last" = "first"): Promise<void> {
+    await expect(this.dock.getByRole("heading")).toHaveText(title);
+    await expect(this.dock.locator(`.pips > :${step}-child`)).toHaveClass("now");
+  }
+
+  /** Clicks from the first step of this stop to beyond its last. */
+  async walk(title: string, key = "PageDown"): Promise<void> {
+    await this.expectStop(title);
+    await this.#expectLittleElse();
+    while ((await this.dock.locator(".pips > .now:last-child").count()) === 0) {
+      await this.#page.keyboard.press(key);
+      await this.#expectLittleElse();
+    }
+    await this.#page.keyboard.press(key);
+  }
+
+  async expectLive(sentence: string | RegExp): Promise<void> {
+    await expect(this.dock).toHaveCount(0);
+    await expect(this.sentence).toContainText(sentence);
+    await expect(this.sentence).toHaveCSS("font-size", "30px");
+    await this.#expectLittleElse();
+  }
+
+  /** Counts what is around the graph and the logs. The sentence has the rest of 40 words. */
+  async #expectLittleElse(): Promise<void> {
+    const controls = this.#page.locator("button, input, [role=slider]").filter({ visible: true });
+    const cells = controls.and(this.#page.locator(".log-pane *"));
+    expect((await controls.count()) - (await cells.count())).toBeLessThanOrEqual(8);
+    const words = (await this.#page.locator("#dock").innerText()).match(/\S*\w\S*/g) ?? [];
+    expect(words.length).toBeLessThanOrEqual(20);
+  }
+}
+
+/** Sends the real lecture piece by piece, each up to a time of day. */
+function pfsdLecture(exporter: Exporter): (until: string) => void {
+  const { entries } = readRun(PFSD);
+  exporter.greeting = [entries[0]?.text ?? ""];
+  let sent = 1;
+
+  return (until) => {
+    for (const end = readRun(PFSD, until).entries.length; sent < end; sent += 1) {
+      const [before, { at = 0, text = "" } = {}] = [entries[sent - 1], entries[sent]];
+      exporter.send(later(at - (before?.at ?? 0)), text);
+    }
+  };
+}
+
+const linkTo = ({ address }: Exporter, projector = "projector=wait"): string =>
+  `?${projector}&exporter=${encodeURIComponent(address)}`;
+
+test("a clicker alone gives a lecture on five pfsd daemons", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  test.slow();
+  const hall = new Hall(page);
+  const sendUntil = pfsdLecture(exporter);
+  await raftglass.visit(linkTo(exporter));
+  await hall.expectLive("host-1 leads.");
+  const picture = await page.locator("#graph").boundingBox();
+
+  sendUntil("21:04:12");
+  await hall.expectStop("How host-4 was elected");
+  expect(await page.locator("#graph").boundingBox()).toEqual(picture);
+  await hall.walk("How host-4 was elected");
+  await hall.expectLive("host-4 was elected");
+
+  sendUntil("21:06:31");
+  await hall.walk("How entry 10 was committed", "ArrowRight");
+  await hall.expectLive(/\w/);
+
+  // Four elections follow freezes and cuts, and wait for each other.
+  sendUntil("21:11:02");
+  await expect(hall.next).toHaveText("Next: host-4’s election (+2)");
+  for (const winner of [5, 4, 5, 4]) await hall.walk(`How host-${winner} was elected`);
+  await hall.expectLive(/\w/);
+
+  sendUntil("21:11:14");
+  await expect(hall.next).toHaveText("Next: a write, entry 11");
+  await hall.walk("How host-3 was elected");
+  await hall.walk("How entry 11 was committed");
+  await hall.expectLive(/host-3/);
+
+  sendUntil("21:11:19");
+  await hall.walk("How entry 11 of term 15 was lost");
+  await hall.expectLive("lost");
+});
+
+test.describe("on an exporter without extensions", () => {
+  const plain = new Elections(5, false);
+  const win = (winner: number, old: number): readonly string[] => [
+    later(5_000),
+    plain.become(old, "inactive"),
+    later(2_000),
+    ...plain.stand(winner),
+    ...plain.grant(4, winner),
+    ...plain.grant(5, winner),
+    plain.become(winner, "leader"),
+    ...plain.wait(),
+  ];
+
+  test.beforeEach(({ exporter }) => {
+    exporter.greeting = [plain.calm()];
+  });
+
+  test("the switch is off at first, and earlier elections are no stops", async ({
+    page,
+    raftglass,
+    exporter,
+  }) => {
+    const hall = new Hall(page);
+    await raftglass.visit(linkTo(exporter, "projector"));
+    await hall.expectLive("node-1 leads.");
+    await expect(hall.toggle).not.toBeChecked();
+    exporter.send(...win(2, 1));
+    await hall.expectLive("node-2 was elected");
+
+    await hall.toggle.click();
+    await expect(page).toHaveURL(/projector=wait/);
+    expect(await axeFinds(page)).toEqual([]);
+    exporter.send(...win(3, 2));
+    await hall.expectStop("How node-3 was elected");
+    expect(await axeFinds(page)).toEqual([]);
+    await hall.walk("How node-3 was elected", "ArrowDown");
+    await hall.expectLive("node-3 was elected");
+
+    await page.reload();
+    await expect(hall.toggle).toBeChecked();
+    await page.keyboard.press("Shift+P");
+    await expect(hall.toggle).toHaveCount(0);
+    await expect(page.getByRole("tablist")).toBeVisible();
+  });
+
+  test("the clicker goes back the same way, and Esc puts off what waits", async ({
+    page,
+    raftglass,
+    exporter,
+  }) => {
+    const hall = new Hall(page);
+    await raftglass.visit(linkTo(exporter));
+    await hall.expectLive("node-1 leads.");
+
+    // In the graph, these keys would otherwise pause the picture.
+    await page.locator("#graph").focus();
+    for (const key of ["PageUp", "PageDown"]) await page.keyboard.press(key);
+    await expect(page.locator(".is-past")).toHaveCount(0);
+
+    exporter.send(...win(2, 1), ...win(3, 2));
+    await expect(hall.next).toHaveText("Next: node-3’s election");
+    await hall.walk("How node-2 was elected");
+    await hall.expectStop("How node-3 was elected");
+    await page.keyboard.press("PageUp");
+    await hall.expectStop("How node-2 was elected", "last");
+
+    await page.keyboard.press("Escape");
+    await hall.expectLive("node-3 was elected");
+    await expect(hall.next).toHaveText("Next: node-3’s election");
+    await page.setViewportSize({ width: 390, height: 664 });
+    await expect.poll(async () => (await overflowOf(page))[0]).toBe(0);
+    await page.setViewportSize({ width: 1_280, height: 720 });
+    await page.keyboard.press("PageDown");
+    await hall.walk("How node-3 was elected");
+    await page.keyboard.press("ArrowLeft");
+    await hall.expectStop("How node-3 was elected", "last");
+  });
+
+  test("B and . blank the screen, and an election waits behind it", async ({
+    page,
+    raftglass,
+    exporter,
+  }) => {
+    const hall = new Hall(page);
+    const blank = page.getByRole("button", { name: clickerText.show });
+    await raftglass.visit(linkTo(exporter));
+    await hall.expectLive("node-1 leads.");
+
+    await page.keyboard.press("b");
+    await expect(blank).toHaveCSS("background-color", "rgb(0, 0, 0)");
+    expect(await blank.boundingBox()).toEqual({ x: 0, y: 0, width: 1_280, height: 720 });
+    exporter.send(...win(2, 1));
+    await expect(page.locator(".step-dock")).toHaveCount(1);
+    await page.keyboard.press("PageDown");
+    await page.keyboard.press(".");
+    await expect(blank).toBeHidden();
+    await hall.expectStop("How node-2 was elected");
+  });
+});
+
+test("a recording waits too, and plays on after the last step", async ({
+  page,
+  raftglass,
+  clock,
+}) => {
+  const hall = new Hall(page);
+  await page.route("**/lecture.ndjson", (route) =>
+    route.fulfill({ body: readRun(PFSD, "21:06:40").text }),
+  );
+  await raftglass.visit("?projector=wait&recording=lecture.ndjson");
+  await hall.expectLive("host-1 leads.");
+
+  await clock.pass(40_000);
+  await hall.walk("How host-4 was elected");
+  await hall.expectLive("host-4");
+  await clock.pass(137_000);
+  await hall.expectStop("How entry 10 was committed");
+});
+
+test("who leads is said once, also without a projector", async ({ page, raftglass }) => {
+  const headline = page.locator(".status-headline");
+  await page.route("**/lecture.ndjson", (route) =>
+    route.fulfill({ body: readRun(PFSD, "21:04:00").text }),
+  );
+  await raftglass.visit("?recording=lecture.ndjson");
+  await expect(new Hall(page).sentence).toHaveText("host-1 leads.");
+  await expect(headline).toHaveCSS("clip-path", "inset(50%)");
+
+  await page.keyboard.press("s");
+  await expect(headline).toHaveCSS("clip-path", "none");
+  await expect(headline).toHaveText("host-1 leads");
+});

@@ -1,0 +1,142 @@
+/** Opens each stop in slow motion, and leads through the stops as a clicker leads through slides. */
+import { createStore } from "zustand/vanilla";
+import type { Instant } from "../../core/base/index.ts";
+import {
+  leaveSlowMotion,
+  sessionElections,
+  watchElection,
+  watchWrite,
+  withWrites,
+} from "../slow-motion/index.ts";
+import type { AppStore, Session, SlowMotion } from "../store/index.ts";
+import { type Stop, StopFinder, isSameWin } from "./stops.ts";
+
+/** A recording that is this far ahead of where its speed would have brought it was sought. */
+const SEEK_MS = 1_000;
+
+interface Stops {
+  /** The stops that were opened, the latest last. */
+  readonly shown: readonly Stop[];
+  readonly waiting: readonly Stop[];
+}
+
+const NO_STOPS: Stops = { shown: [], waiting: [] };
+
+export class Clicker {
+  readonly stops = createStore<Stops>(() => NO_STOPS);
+  readonly #store: AppStore;
+  #finder: StopFinder | undefined;
+  #lastLook = { at: 0, wall: 0, speed: 1 };
+
+  constructor(store: AppStore) {
+    this.#store = store;
+  }
+
+  /** Looks for new stops. `wall` is the real time. */
+  look(wall: number): void {
+    const { session, time, slowMotion, isSharing } = this.#store.getState();
+    if (session === undefined || session.isReplaying?.()) return;
+    if (!session.journal.observer.cluster.isDescribed) return;
+
+    const isRecording = session.name.type === "recording";
+    const at = isRecording ? session.playheadTime() : session.liveTime();
+    const look = { at, wall, speed: time?.speed ?? 1 };
+    if (this.#finder === undefined || this.#wasSought(session, look)) {
+      this.#finder = new StopFinder(session, at);
+      this.stops.setState(NO_STOPS);
+    }
+    this.#lastLook = look;
+
+    const found = this.#finder.take(session, at);
+    if (found.length === 0) return;
+
+    // Stops that still wait in a running picture were put off, so the new ones come first.
+    const isRunning = !slowMotion && !isSharing && (isRecording ? time?.playing : !time);
+    const { waiting } = this.stops.getState();
+    this.stops.setState({ waiting: isRunning ? [...found, ...waiting] : [...waiting, ...found] });
+    if (isRunning) this.#openNext();
+  }
+
+  /** Goes to the next step, or else to the next stop, or else lets the picture run. */
+  goOn(): void {
+    const { slowMotion, showStep } = this.#store.getState();
+    if (slowMotion && slowMotion.step < slowMotion.replay.steps.length - 1) {
+      showStep(slowMotion.step + 1);
+    } else if (this.stops.getState().waiting.length > 0) {
+      this.#openNext();
+    } else {
+      this.#resume();
+    }
+  }
+
+  /** Goes to the previous step, or else to the last step of the previous stop. */
+  goBack(): void {
+    const { slowMotion, showStep } = this.#store.getState();
+    if (slowMotion && slowMotion.step > 0) return showStep(slowMotion.step - 1);
+
+    const { shown, waiting } = this.stops.getState();
+    const latest = shown.at(-1);
+    const inView = latest && slowMotion && isReplayOf(latest, slowMotion) ? [latest] : [];
+    const earlier = shown.slice(0, shown.length - inView.length);
+    const previous = earlier.at(-1);
+    if (previous === undefined) return;
+
+    this.stops.setState({ shown: earlier, waiting: [...inView, ...waiting] });
+    this.#open(previous, "last");
+  }
+
+  #wasSought({ name }: Session, look: { at: Instant; wall: number; speed: number }): boolean {
+    const last = this.#lastLook;
+    if (name.type !== "recording") return name.type === "simulation" && look.at < last.at;
+    const played = (look.wall - last.wall) * Math.max(look.speed, last.speed);
+    return look.at < last.at || look.at > last.at + played + SEEK_MS;
+  }
+
+  #openNext(): void {
+    const { shown, waiting } = this.stops.getState();
+    const [next, ...rest] = waiting;
+    if (next === undefined) return;
+    this.stops.setState({ shown: [...shown, next], waiting: rest });
+    this.#open(next, "first");
+  }
+
+  #open(stop: Stop, end: "first" | "last"): void {
+    const store = this.#store;
+    const pause = (): void => {
+      const { slowMotion, showStep } = store.getState();
+      if (slowMotion === undefined || !isReplayOf(stop, slowMotion)) return;
+      showStep(end === "first" ? 0 : slowMotion.replay.steps.length - 1);
+    };
+
+    if (stop.type === "election") {
+      const { session } = store.getState();
+      const all = session ? sessionElections(session) : [];
+      watchElection(store, all.findLast((each) => isSameWin(each, stop.election)) ?? stop.election);
+      pause();
+    } else {
+      withWrites(store, () => {
+        watchWrite(store, stop.entry);
+        pause();
+      });
+    }
+  }
+
+  #resume(): void {
+    leaveSlowMotion(this.#store);
+    const { session } = this.#store.getState();
+    if (session?.name.type !== "recording") {
+      session?.playhead?.goLive();
+      session?.controls?.play();
+    } else if (session.playheadTime() < session.liveTime()) {
+      session.playhead?.play();
+    }
+  }
+}
+
+function isReplayOf(stop: Stop, { replay }: SlowMotion): boolean {
+  if (stop.type === "election") {
+    return replay.type === "election" && isSameWin(replay.span, stop.election);
+  }
+  const { index, term } = stop.entry;
+  return replay.type === "write" && replay.entry.index === index && replay.entry.term === term;
+}

@@ -1,0 +1,130 @@
+/**
+ * Chooses the *stops*: the elections and writes at which the picture waits for the lecturer.
+ *
+ * - An election is a stop once it has a winner. So failed rounds, and the campaigns of a minority,
+ *   are none of their own.
+ * - A client's write is a stop once it is committed, unless it continues a burst.
+ * - A lost write is a stop once it is overwritten, and conflicts with a committed entry.
+ *
+ * Writes are stops only while the logs are drawn as cells, which those of a busy cluster are not.
+ */
+import type { Instant } from "../../core/base/index.ts";
+import { type Election, wasWatched } from "../../core/history/explain/index.ts";
+import { LATE_REPORT_MS } from "../../core/stream/protocol/index.ts";
+import type { EntryId, TermRun, WriteFacts } from "../../core/stream/replicated-log/index.ts";
+import { isClientWrite, replayOf, sessionElections } from "../slow-motion/index.ts";
+import { type Session, sessionHistory } from "../store/index.ts";
+import { replicatedLogOf } from "../store/replicated-log.ts";
+
+/** `at` is when the outcome showed. */
+export type Stop =
+  | { readonly type: "election"; readonly at: Instant; readonly election: Election }
+  | { readonly type: "write" | "lost write"; readonly at: Instant; readonly entry: EntryId };
+
+/** A write that comes within this time of the one before continues a burst. */
+const BURST_MS = 3_000;
+/** A write is looked for among this many entries, since a no-op or a new member may come first. */
+const TRIED_ENTRIES = 4;
+
+export class StopFinder {
+  /** Only what comes after this instant is a stop. */
+  readonly #since: Instant;
+  readonly #wins: Election[] = [];
+  readonly #termsWithLoss = new Set<number>();
+  #commitIndex: number;
+  #lastWriteAt: number;
+
+  constructor(session: Session, since: Instant) {
+    const newest = replicatedLogOf(session).logsAt(since).committed.at(-1);
+    const write = newest && findWrite(session, newest, newest.last);
+    this.#since = since;
+    this.#commitIndex = newest?.last ?? 0;
+    this.#lastWriteAt = write?.committed?.at ?? -Infinity;
+  }
+
+  /** The stops up to `now` that no earlier call has returned, the oldest first. */
+  take(session: Session, now: Instant): readonly Stop[] {
+    const writes = [...this.#takeLoss(session, now), ...this.#takeCommit(session, now)];
+    return [...this.#takeElections(session, now), ...writes].toSorted((a, b) => a.at - b.at);
+  }
+
+  #takeElections(session: Session, now: Instant): readonly Stop[] {
+    return sessionElections(session).flatMap((election): readonly Stop[] => {
+      const { winner, to: at } = election;
+      if (winner === undefined || at === undefined || at <= this.#since || at > now) return [];
+      if (!wasWatched(election) || this.#wins.some((each) => isSameWin(each, election))) return [];
+
+      this.#wins.push(election);
+      return replayOf(session, election) ? [{ type: "election", at, election }] : [];
+    });
+  }
+
+  #takeCommit(session: Session, now: Instant): readonly Stop[] {
+    const view = replicatedLogOf(session).viewAt(now);
+    const before = this.#commitIndex;
+    if (view.type === "bars") this.#commitIndex = view.commitIndex ?? view.head;
+    if (view.type !== "cells") return [];
+
+    this.#commitIndex = view.committed.at(-1)?.last ?? before;
+    if (this.#commitIndex <= before) return [];
+
+    const isInBurst = now - this.#lastWriteAt < BURST_MS;
+    const write = isInBurst
+      ? undefined
+      : view.committed.map((run) => findWrite(session, run, before + 1)).find(Boolean);
+    if (isInBurst || write) this.#lastWriteAt = now;
+
+    const at = write?.committed?.at;
+    return write && at !== undefined && at > this.#since ? [stopOf("write", write, at)] : [];
+  }
+
+  /** The lost writes of a term are the end of its leader's log, and so one stop. */
+  #takeLoss(session: Session, now: Instant): readonly Stop[] {
+    const history = replicatedLogOf(session);
+    const lost = history.viewAt(now).type === "cells" ? history.lastLostWrite(now) : undefined;
+    if (lost === undefined || this.#termsWithLoss.has(lost.term)) return [];
+    this.#termsWithLoss.add(lost.term);
+
+    const { index, last, term, at } = lost;
+    // The term's run begins before its lost entries if any of it was committed.
+    const { first = index } = history.logsAt(now).committed.find((run) => run.term === term) ?? {};
+    const write = clientWritesIn(session, { first, last, term }, index)[0];
+    return write && at > this.#since ? [stopOf("lost write", write, at)] : [];
+  }
+}
+
+/** Late reports may add an election's term, or move its end. */
+export function isSameWin(one: Election, other: Election): boolean {
+  if (one.winner !== other.winner) return false;
+  const [term, otherTerm] = [one.leadership?.term, other.leadership?.term];
+  if (term !== undefined && otherTerm !== undefined) return term === otherTerm;
+  return Math.abs((one.to ?? Infinity) - (other.to ?? Infinity)) < LATE_REPORT_MS;
+}
+
+function stopOf(type: "write" | "lost write", { index, term }: EntryId, at: Instant): Stop {
+  return { type, at, entry: { index, term } };
+}
+
+/** The first client's write from index `from` on that was seen on its way. */
+function findWrite(session: Session, run: TermRun, from: number): WriteFacts | undefined {
+  return clientWritesIn(session, run, from).find(({ appended, sends }) => appended ?? sends[0]);
+}
+
+/** The clients' writes among the first entries of a run from index `from` on. */
+function clientWritesIn(session: Session, run: TermRun, from: number): readonly WriteFacts[] {
+  const history = replicatedLogOf(session);
+  const { term } = run;
+  const first = Math.max(from, run.first);
+  const length = Math.min(TRIED_ENTRIES, run.last - first + 1);
+
+  return Array.from({ length }, (_, n) => history.write({ index: first + n, term }))
+    .filter((facts) => facts !== undefined)
+    .filter((facts) => isClientWrite(facts, run) || isTooLateForNoOp(session, facts));
+}
+
+/** A leader appends its no-op as it wins, so a later entry of an unknown kind is a write. */
+function isTooLateForNoOp(session: Session, { kind, term, appended }: WriteFacts): boolean {
+  if (kind !== undefined || appended === undefined) return false;
+  const won = sessionHistory(session).leaderships.find((each) => each.term === term);
+  return won !== undefined && appended.at - won.begin > LATE_REPORT_MS;
+}

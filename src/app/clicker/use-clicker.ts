@@ -1,0 +1,33 @@
+/** Runs a `Clicker` for the open source while the projector's switch is on, and gives it the keys. */
+import { useEffect, useMemo } from "react";
+import { CLICKER_KEYS } from "../keys/keys.ts";
+import { useAppStore, usePage, useStepKeys } from "../ui/page/index.ts";
+import { useWaitsForClicker } from "../ui/projector.ts";
+import { Clicker } from "./clicker.ts";
+
+const LOOK_EVERY_MS = 250;
+
+export function useClicker(): Clicker | undefined {
+  const { store } = usePage();
+  const isOn = useWaitsForClicker();
+  const source = useAppStore(({ session }) => session?.name);
+  const isDescribed = useAppStore(({ cluster }) => cluster.isDescribed);
+  const clicker = useMemo(
+    () => (isOn && source ? new Clicker(store) : undefined),
+    [store, isOn, source],
+  );
+
+  useEffect(() => {
+    if (clicker === undefined || !isDescribed) return undefined;
+    const look = (): void => clicker.look(performance.now());
+    look();
+    const timer = window.setInterval(look, LOOK_EVERY_MS);
+    return () => window.clearInterval(timer);
+  }, [clicker, isDescribed]);
+
+  useStepKeys(
+    CLICKER_KEYS,
+    clicker ? { goOn: () => clicker.goOn(), goBack: () => clicker.goBack() } : {},
+  );
+  return clicker;
+}
