@@ -1,5 +1,7 @@
 /** A lecture in the projector view with a clicker's keys: the picture waits at elections and writes. */
 import type { Page } from "@playwright/test";
+import { afreshText } from "../../src/app/afresh/afresh.text.ts";
+import { headerText } from "../../src/app/header/header.text.ts";
 import { clickerText } from "../../src/app/clicker/clicker.text.ts";
 import { slowMotionText } from "../../src/app/slow-motion/slow-motion.text.ts";
 import { readRun } from "../../tests/support/server/exporter-runs.ts";
@@ -83,12 +85,14 @@ test("a clicker alone gives a lecture on five pfsd daemons", async ({
   page,
   raftglass,
   exporter,
+  clock,
 }) => {
   test.slow();
   const hall = new Hall(page);
   const sendUntil = pfsdLecture(exporter);
   await raftglass.visit(linkTo(exporter));
   await hall.expectLive("host-1 leads.");
+  await clock.stop();
   const picture = await page.locator("#graph").boundingBox();
 
   sendUntil("21:04:12");
@@ -99,13 +103,13 @@ test("a clicker alone gives a lecture on five pfsd daemons", async ({
 
   sendUntil("21:06:31");
   await hall.walk("How entry 10 was committed", "ArrowRight");
-  await hall.expectLive(/\w/);
+  await hall.expectLive(/host-\d/);
 
   // Four elections follow freezes and cuts, and wait for each other.
   sendUntil("21:11:02");
   await expect(hall.next).toHaveText("Next: host-4’s election (+2)");
   for (const winner of [5, 4, 5, 4]) await hall.walk(`How host-${winner} was elected`);
-  await hall.expectLive(/\w/);
+  await hall.expectLive("host-4");
 
   sendUntil("21:11:14");
   await expect(hall.next).toHaveText("Next: a write, entry 11");
@@ -194,6 +198,14 @@ test.describe("on an exporter without extensions", () => {
     await hall.walk("How node-3 was elected");
     await page.keyboard.press("ArrowLeft");
     await hall.expectStop("How node-3 was elected", "last");
+
+    await page.keyboard.press("Home");
+    await page.keyboard.press("ArrowUp");
+    await expect(hall.next).toHaveText("Next: node-3’s election");
+    await page.getByRole("banner").getByRole("button", { name: headerText.more.name }).click();
+    await page.getByRole("menuitem", { name: afreshText.name }).click();
+    await expect(hall.dock).toHaveCount(0);
+    await expect(hall.next).toBeEmpty();
   });
 
   test("B and . blank the screen, and an election waits behind it", async ({

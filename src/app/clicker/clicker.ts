@@ -1,5 +1,6 @@
 /** Opens each stop in slow motion, and leads through the stops as a clicker leads through slides. */
 import { createStore } from "zustand/vanilla";
+import type { EventLogHistory } from "../../core/history/intake/index.ts";
 import type { Instant } from "../../core/base/index.ts";
 import {
   leaveSlowMotion,
@@ -8,7 +9,7 @@ import {
   watchWrite,
   withWrites,
 } from "../slow-motion/index.ts";
-import type { AppStore, Session, SlowMotion } from "../store/index.ts";
+import { type AppStore, type Session, type SlowMotion, sessionHistory } from "../store/index.ts";
 import { type Stop, StopFinder, isSameWin } from "./stops.ts";
 
 /** A recording that is this far ahead of where its speed would have brought it was sought. */
@@ -26,6 +27,8 @@ export class Clicker {
   readonly stops = createStore<Stops>(() => NO_STOPS);
   readonly #store: AppStore;
   #finder: StopFinder | undefined;
+  /** “Start afresh” replaces the history, and its stops go with it. */
+  #history: EventLogHistory | undefined;
   #lastLook = { at: 0, wall: 0, speed: 1 };
 
   constructor(store: AppStore) {
@@ -41,7 +44,9 @@ export class Clicker {
     const isRecording = session.name.type === "recording";
     const at = isRecording ? session.playheadTime() : session.liveTime();
     const look = { at, wall, speed: time?.speed ?? 1 };
-    if (this.#finder === undefined || this.#wasSought(session, look)) {
+    const history = sessionHistory(session);
+    if (!this.#finder || history !== this.#history || this.#wasSought(session, look)) {
+      this.#history = history;
       this.#finder = new StopFinder(session, at);
       this.stops.setState(NO_STOPS);
     }
