@@ -55,7 +55,9 @@ test("after a student's Write, Undo outlasts a reload, and Back brings the lesso
   await expect(page.getByRole("alert")).toHaveCount(0);
 });
 
-test("a student sees an answer only after choosing, and keeps the choice", async ({ plain }) => {
+test("a student sees an answer only after choosing, and keeps choice and verdict", async ({
+  plain,
+}) => {
   const { page } = plain;
   await plain.visit(`#run=${FOR_STUDENTS}`);
   await expect(said(page, "First")).toBeVisible();
@@ -69,6 +71,12 @@ test("a student sees an answer only after choosing, and keeps the choice", async
   await expect(page.getByRole("radio").last()).toBeChecked();
   await button(page, lessonText.onward.chosen).dblclick();
   await expect(said(page, "It won.")).toBeVisible();
+
+  for (let reloads = 0; reloads < 2; reloads += 1) {
+    await page.reload();
+    await expect(page.getByText(lessonText.wrongAnswer)).toBeVisible();
+    await expect(button(page, lessonText.onward.chosen)).toHaveCount(0);
+  }
   await goOnTo(page, "Last");
 });
 
@@ -94,6 +102,91 @@ test("an unfinished question is named, and waits through More and a reload", asy
   await button(page, captionText.done).click();
   await expect(page).toHaveURL(/'Who_leads%3F',!'S1','S2'\*,0,/);
   await expect(page.getByRole("alert")).toHaveCount(0);
+});
+
+test("each tab keeps its own unfinished question, and a new tab finds the last", async ({
+  plain,
+  context,
+}) => {
+  const { page } = plain;
+  const expectDraft = async (tab: Page, question: string, why: string): Promise<void> => {
+    await button(tab, captionText.finish).click();
+    await expect(field(tab, /^Question/)).toHaveValue(question);
+    await expect(field(tab, captionText.reason)).toHaveValue(why);
+  };
+
+  await plain.visit(`#run=${SETUP},5000000e`);
+  await expect(button(page, "Crash node-1")).toBeVisible();
+  await page.keyboard.press("m");
+  await field(page, /^Caption at/).fill("Look");
+  await field(page, /^Question/).fill("Of A?");
+  await field(page, captionText.answer(1)).fill("S1");
+  await expect(page).toHaveURL(/Look/);
+  const link = page.url();
+
+  const other = await context.newPage();
+  await other.goto(link);
+  await expectDraft(other, "Of A?", "");
+  await field(other, /^Question/).fill("Of B?");
+  await field(page, captionText.reason).fill("Because");
+  for (const tab of [page, other]) await tab.reload();
+  await expectDraft(page, "Of A?", "Because");
+  await expectDraft(other, "Of B?", "");
+
+  // Finishing one draft leaves the other, and that one doesn't cover the finished question.
+  await field(other, captionText.answer(2)).fill("S2");
+  await other.getByLabel(captionText.isRight(1)).check();
+  await button(other, captionText.done).click();
+  await page.reload();
+  await expectDraft(page, "Of A?", "Because");
+  await field(page, captionText.reason).fill("Later");
+  await other.reload();
+  await expect(other.getByRole("alert")).toHaveCount(0);
+  await other.getByRole("button", { name: captionText.edit }).click();
+  await expect(field(other, /^Question/)).toHaveValue("Of B?");
+
+  const third = await context.newPage();
+  await third.goto(link);
+  await expectDraft(third, "Of A?", "Later");
+});
+
+test("a lesson that was left is offered by a new playground, and listed under More", async ({
+  plain,
+}) => {
+  const { page } = plain;
+  const { left } = captionText;
+  const listed = page.getByRole("list", { name: left.list }).getByRole("listitem");
+  const learn = async (name: string | RegExp): Promise<void> => {
+    await button(page, lessonListText.title).click();
+    await page.getByRole("button", { name }).click();
+  };
+
+  await plain.visit(`#run=${LESSON}`);
+  await expect(said(page, "First")).toBeVisible();
+  await page.keyboard.press("m");
+  await field(page, captionText.title).fill("Week 4");
+  await expect(page.getByRole("heading", { name: "Week 4" })).toBeVisible();
+  await learn(/^3\. /);
+  await expect(page.getByRole("heading", { name: "Lesson 3" })).toBeVisible();
+  await learn(lessonListText.playground.text);
+  await expect(said(page, left.name("Week 4"))).toBeVisible();
+  expect(await axeFinds(page)).toEqual([]);
+  await button(page, left.open).click();
+  await expect(said(page, "First")).toBeVisible();
+  await expect(page).toHaveURL(/Who_leads.*Last.*Week_4/);
+
+  // The offer ends with the first action. The list outlasts a reload, and has the lesson once.
+  await learn(lessonListText.playground.text);
+  await expect(button(page, left.open)).toBeVisible();
+  await page.getByRole("button", { name: /^Write/ }).click();
+  await expect(button(page, left.open)).toBeHidden();
+  await page.reload();
+  await openGroup(page, "run");
+  await expect(listed).toContainText([left.name("Week 4")]);
+  await expect(listed).toHaveCount(1);
+  await listed.getByRole("button").click();
+  await expect(page.getByRole("heading", { name: "Week 4" })).toBeVisible();
+  await goOnTo(page, "Second");
 });
 
 test("a caption in a lecture is in the address while it is typed, and Back undoes a Write", async ({

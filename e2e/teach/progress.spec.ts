@@ -182,6 +182,40 @@ test("exercises that two tabs solve stay solved, and a reload keeps “Done”",
   ]);
 });
 
+test("a solution comes back, in any tab, and an exercise that was done without one stays done", async ({
+  page,
+  context,
+  server,
+}) => {
+  const verdict = (tab: Page): Locator => tab.locator(".exercise-verdict");
+  const solution = page.getByRole("status").filter({ hasText: "Done at" });
+  await page.goto(`${server.page}#exercise=another-leader`);
+  await page.evaluate(() => localStorage.setItem("raftglass.exercises", '["another-leader"]'));
+  await page.reload();
+  await expect(verdict(page)).toContainText(exerciseText.noSolution);
+
+  await button(page, "Choose S3").click();
+  await button(page, "Time out S3").click();
+  await playButton(page).click();
+  const done = await solution.innerText();
+  await button(page, exerciseText.leave).click();
+
+  const other = await context.newPage();
+  await other.goto(`${server.page}#lesson=election`);
+  for (const tab of [page, other]) {
+    await openList(tab);
+    await button(tab, `Another leader ${exerciseText.solved}`).click();
+    await expect(verdict(tab)).toContainText(done);
+    await expect(button(tab, exerciseText.handIn)).toBeVisible();
+  }
+
+  await button(other, exerciseText.beginAgain).click();
+  await expect(verdict(other)).toContainText("Not yet");
+  await expect(verdict(other)).not.toContainText(exerciseText.noSolution);
+  await button(other, exerciseText.solution).click();
+  await expect(verdict(other)).toContainText(done);
+});
+
 test("the list says so if progress can't be saved, and keeps it for the visit", async ({
   page,
   server,

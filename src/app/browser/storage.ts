@@ -35,8 +35,13 @@ const STORAGE = {
   lessons: "localStorage",
   /** The exercises that the viewer has solved. */
   exercises: "localStorage",
-  /** The questions that a teacher has begun to type, but not finished. */
+  /** The run with which the viewer has last solved each exercise. */
+  solutions: "localStorage",
+  /** The questions that a teacher has begun to type, but not finished: in any tab, and in this one. */
   questions: "localStorage",
+  "questions.own": "sessionStorage",
+  /** The runs with captions that this tab has left for something else. */
+  "lessons.left": "sessionStorage",
   /** The steps and runs that are chosen for a lecture. */
   lecture: "sessionStorage",
   /** The tokens of the servers that have served this page; a frame's last only as long as the tab. */

@@ -17,7 +17,7 @@ import { CopyButton } from "../../../app/ui/CopyButton.tsx";
 import { usePage, useAppStore } from "../../../app/ui/page/index.ts";
 import type { SourceName } from "../../../app/store/index.ts";
 import { exerciseText } from "./exercises.text.ts";
-import { markSolved } from "./solved-exercises.ts";
+import { keepSolution, markSolved, useSolutions, useSolvedExercises } from "./solved-exercises.ts";
 import "./exercises.css";
 
 function useExercise(): Exercise | undefined {
@@ -50,6 +50,8 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
   const { judgement, conditions } = useJudgement(exercise, runText);
   const isPaused = useAppStore(({ simulation }) => simulation?.playing === false);
   const isDone = judgement?.type === "done";
+  const solution = useSolutions()[id];
+  const lacksSolution = useSolvedExercises().includes(id) && solution === undefined;
 
   /** The link to hand in. Its run ends at `at`, so that it opens at the moment of the solution. */
   const link = (at: Microseconds): string =>
@@ -85,6 +87,9 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
           ))}
         </ul>
         {judgement?.type === "open" && isPaused && !isBrief && <p> {exerciseText.paused}</p>}
+        {judgement?.type === "open" && lacksSolution && !isBrief && (
+          <p> {exerciseText.noSolution}</p>
+        )}
         {isDone && <CopyButton label={exerciseText.handIn} text={() => link(judgement.at)} />}
       </div>
       <div className="exercise-hints" aria-live="polite">
@@ -104,6 +109,11 @@ function OpenExercise(props: { exercise: Exercise; isBrief: boolean; isBand: boo
         <Button className="button" onClick={() => void actions.openExercise(id)}>
           {exerciseText.beginAgain}
         </Button>
+        {solution !== undefined && !isDone && (
+          <Button className="button" onClick={() => void actions.openExercise(id, solution)}>
+            {exerciseText.solution}
+          </Button>
+        )}
       </div>
     </section>
   );
@@ -120,6 +130,9 @@ const EVENTS_AT_ONCE = 300;
 
 /** The simulations whose latest judgement was “not yet”, even if another screen has been open since. */
 const unsolvedRuns = new WeakSet<SourceName>();
+
+/** Whether each simulation was a solution when it opened, which may be somebody else's. */
+const openedSolved = new WeakMap<SourceName, boolean>();
 
 /** Judges the open run of an exercise while it goes on. */
 function useJudgement(exercise: Exercise, runText: string | undefined): ExerciseProgress {
@@ -147,11 +160,17 @@ function useJudgement(exercise: Exercise, runText: string | undefined): Exercise
         setProgress((old) => (JSON.stringify(old) === JSON.stringify(latest) ? old : latest));
       }
 
+      if (next && !openedSolved.has(source)) openedSolved.set(source, next.type === "done");
+
       // Count the exercise as solved only if it was unsolved here before. Opening somebody else's
       // solution doesn't count.
       if (next?.type === "open") unsolvedRuns.add(source);
       if (next?.type === "done" && unsolvedRuns.delete(source)) {
         markSolved(exercise.id);
+        if (openedSolved.get(source) === false) {
+          keepSolution(exercise.id, runTextUntil(runText ?? "", next.at));
+        }
+
         // While a run merely plays on, its address lags, and would not hold the solution yet.
         const isLive = store.getState().session?.playhead === undefined;
         if (isLive) setHash({ run: runText, exercise: exercise.id });

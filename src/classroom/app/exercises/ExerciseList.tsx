@@ -1,16 +1,17 @@
-/** All exercises, from easy to hard, with those that the user has solved. */
+/** All exercises, from easy to hard, with those that the user has solved. These open at their solution. */
 import { EXERCISES } from "../../core/exercises/index.ts";
 import { forgetOperatorView } from "../../../app/browser/index.ts";
 import { exerciseText } from "./exercises.text.ts";
 import { useActions } from "../../../app/ui/page/index.ts";
 import { Button } from "../../../app/ui/controls/index.ts";
-import { useSolvedExercises } from "./solved-exercises.ts";
+import { useSolutions, useSolvedExercises } from "./solved-exercises.ts";
 import "./exercises.css";
 
 /** `onChosen` is called before the exercise opens, so that a surrounding dialog can close. */
 export function ExerciseList({ onChosen }: { onChosen?: () => void }) {
   const actions = useActions();
   const solved = useSolvedExercises();
+  const solutions = useSolutions();
 
   return (
     <section className="exercise-list" aria-label={exerciseText.list}>
@@ -24,7 +25,7 @@ export function ExerciseList({ onChosen }: { onChosen?: () => void }) {
               onClick={() => {
                 onChosen?.();
                 forgetOperatorView();
-                void actions.openExercise(id);
+                void actions.openExercise(id, solutions[id]);
               }}
             >
               <b>{title}</b>{" "}

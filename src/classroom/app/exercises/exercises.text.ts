@@ -21,5 +21,7 @@ export const exerciseText = {
     shown === 0 ? "Hint" : shown < count ? "Next hint" : "Hide hints",
   hintOf: (number: number, count: number) => `Hint ${number} of ${count}.`,
   beginAgain: "Begin again",
+  solution: "Your solution",
+  noSolution: "Done before, but that run wasn’t kept. Solve it again to hand it in.",
   handIn: "Copy link to hand in",
 };

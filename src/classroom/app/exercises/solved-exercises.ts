@@ -1,9 +1,25 @@
-/** The exercises that the user has solved, in the browser's storage. */
+/** The exercises that the user has solved, and their solutions, in the browser's storage. */
+import * as v from "valibot";
 import { useStore } from "zustand";
 import { EXERCISES } from "../../core/exercises/index.ts";
 import { createStoredValue } from "../../../app/browser/index.ts";
 
 const solvedExercises = createStoredValue("exercises", { parse: parseSolved });
+
+/** The text of a run for each exercise's id. Earlier releases kept none. */
+type Solutions = Readonly<Record<string, string>>;
+
+const solutions = createStoredValue("solutions", {
+  parse: (json): Solutions => v.parse(v.fallback(v.record(v.string(), v.string()), {}), json),
+});
+
+export function useSolutions(): Solutions {
+  return useStore(solutions);
+}
+
+export function keepSolution(id: string, runText: string): void {
+  solutions.update((all) => ({ ...all, [id]: runText }));
+}
 
 /** Returns the ids of the solved exercises. */
 export function useSolvedExercises(): readonly string[] {

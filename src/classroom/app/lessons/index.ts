@@ -1,5 +1,5 @@
 export { ClassroomBar, LectureRun } from "./page/ClassroomBar.tsx";
-export { placeInLecture } from "./lesson-plans.ts";
+export { placeInLecture, titleOfRun } from "./lesson-plans.ts";
 export { LessonDriver, finishedStep } from "./open-step.ts";
 export { LessonList } from "./list/LessonList.tsx";
 export { LessonPage } from "./page/LessonPage.tsx";

@@ -3,6 +3,7 @@ import { useStore } from "zustand";
 import { IconButton } from "../../../../app/ui/controls/index.ts";
 import { usePage } from "../../../../app/ui/page/index.ts";
 import { OneTimeButton } from "../../../../app/timeline/transport/Forks.tsx";
+import { LeftLessonOffer } from "./LeftLessons.tsx";
 import { UnfinishedQuestion } from "./UnfinishedQuestion.tsx";
 import { captionLossOf, dismissLoss, undoLoss } from "./caption-loss.ts";
 import { captionText as text } from "./captions.text.ts";
@@ -12,7 +13,7 @@ export function LostCaptions() {
   const { store } = usePage();
   const loss = useStore(captionLossOf(store));
   // The line has room for only one notice.
-  if (loss === undefined) return <UnfinishedQuestion />;
+  if (loss === undefined) return <UnfinishedQuestion otherwise={<LeftLessonOffer />} />;
 
   return (
     <div className="lost-captions">

@@ -1,5 +1,5 @@
 /** Says that a question is unfinished, with a button that opens it in the editor. */
-import { useState } from "react";
+import { type ReactNode, useState } from "react";
 import { Button, IconButton } from "../../../../app/ui/controls/index.ts";
 import { usePage } from "../../../../app/ui/page/index.ts";
 import type { Microseconds } from "../../../core/simulation/index.ts";
@@ -9,13 +9,14 @@ import { captionText as text } from "./captions.text.ts";
 import { useFirstUnfinished } from "./unfinished-questions.ts";
 import "./lost-captions.css";
 
-export function UnfinishedQuestion() {
+/** `otherwise` is shown while there is nothing to say. */
+export function UnfinishedQuestion({ otherwise }: { otherwise: ReactNode }) {
   const { editAt } = captionControls(usePage());
   const at = useFirstUnfinished();
   const isEditing = usePlayground(({ side }) => side === "caption");
   const [dismissed, setDismissed] = useState<Microseconds | undefined>(undefined);
   if (isEditing && dismissed !== undefined) setDismissed(undefined);
-  if (at === undefined || at === dismissed || isEditing) return null;
+  if (at === undefined || at === dismissed || isEditing) return otherwise;
 
   return (
     <div className="lost-captions">

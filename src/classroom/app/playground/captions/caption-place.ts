@@ -1,15 +1,18 @@
-/** Notes the caption in view and the chosen answers, so that a reload or Back returns to them. */
+/** Notes the caption in view, its verdict and the choices, so that a reload or Back returns to them. */
 import * as v from "valibot";
 import { readNote, writeNote } from "../../../../app/browser/index.ts";
 import type { AppStore } from "../../../../app/store/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
-import { restoreChoices, stopOf, useCaptionState } from "./caption-state.ts";
+import { markAnswered, restoreChoices, stopOf, useCaptionState } from "./caption-state.ts";
+import { endOfAnswer } from "./caption-stops.ts";
 
 const PLACE = v.object({
   /** The times of all captions, which tell the run from others. */
   times: v.string(),
   at: v.number(),
+  /** Whether the choice at that caption has got its verdict. */
+  isChecked: v.optional(v.boolean(), false),
   chosen: v.record(v.string(), v.number()),
 });
 
@@ -20,23 +23,31 @@ export function keepCaptionPlace(store: AppStore): () => void {
 
   const follow = (): void => {
     const state = store.getState();
-    const captions = simulationOf(state)?.script.captions ?? [];
-    if (state.session?.name !== name || captions.length === 0) return;
+    const script = simulationOf(state)?.script;
+    if (state.session?.name !== name || script?.captions[0] === undefined) return;
 
-    const times = captions.map(({ at }) => at).join();
+    const times = script.captions.map(({ at }) => at).join();
     if (hasReturned) {
-      const at = stopOf(state)?.caption.at;
+      const stop = stopOf(state);
       const { chosen } = useCaptionState.getState();
-      if (at !== undefined) writeNote("caption", { times, at, chosen });
+      if (stop === undefined) return;
+
+      const { at } = stop.caption;
+      const isChecked = stop.state === "answered" && at in chosen;
+      writeNote("caption", { times, at, isChecked, chosen });
       return;
     }
 
     hasReturned = true;
     const { success, output: place } = v.safeParse(PLACE, readNote("caption"));
     if (!success || place.times !== times) return;
-    restoreChoices(place.chosen);
+    const { at, isChecked, chosen } = place;
+    restoreChoices(chosen);
+    if (isChecked) markAnswered({ at, lastActionAt: script.lastActionAt });
+
+    const to = isChecked ? endOfAnswer(script, at) : at;
     // Wait until the player has finished publishing this state.
-    queueMicrotask(() => controlsOf(state.session)?.seek(instantOf(place.at)));
+    queueMicrotask(() => controlsOf(state.session)?.seek(instantOf(to)));
   };
 
   const stops = [store.subscribe(follow), useCaptionState.subscribe(follow)];

@@ -54,17 +54,21 @@ export type CaptionMove =
   | { readonly type: "answer" | "play" | "seek"; readonly to: Microseconds }
   | undefined;
 
+/** An answer plays until just before the next caption, to leave time for reading the explanation. */
+export function endOfAnswer({ captions, until }: RunScript, at: Microseconds): Microseconds {
+  const next = captions.find((each) => each.at > at);
+  return next === undefined ? until : next.at - 1;
+}
+
 export function moveOn(
-  { captions, until }: RunScript,
+  script: RunScript,
   at: Microseconds,
   stop: CaptionStop | undefined,
   isPlaying: boolean,
 ): CaptionMove {
+  const { captions, until } = script;
   const next = captions.find((each) => each.at > at)?.at;
-  // After an answer, stop just before the next caption, to leave time for reading the explanation.
-  if (stop?.state === "asking") {
-    return { type: "answer", to: next === undefined ? until : next - 1 };
-  }
+  if (stop?.state === "asking") return { type: "answer", to: endOfAnswer(script, at) };
 
   const isSkipped = isPlaying || stop?.state === "answered";
   if (next !== undefined) return { type: isSkipped ? "seek" : "play", to: next };

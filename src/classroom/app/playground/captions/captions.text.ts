@@ -1,5 +1,5 @@
 /** The words of a teacher's own lesson and its editor. */
-import { countOf } from "../../../../core/base/index.ts";
+import { countOf, displayText } from "../../../../core/base/index.ts";
 import { CAPTION_LIMITS, type Microseconds } from "../../../core/simulation/index.ts";
 
 const inSeconds = (at: Microseconds): string => `${(Math.floor(at / 100_000) / 10).toFixed(1)} s`;
@@ -17,6 +17,12 @@ export const captionText = {
   finish: "Finish it",
   notShared: (at: Microseconds) =>
     `The question at ${inSeconds(at)} is unfinished, so it is not in any link or file yet.`,
+  left: {
+    list: "Earlier lessons, newest first",
+    name: (title: string | undefined) =>
+      title === undefined ? "Earlier lesson" : `Earlier lesson: ${displayText(title, 40)}`,
+    open: "Reopen",
+  },
   dismiss: "Dismiss",
   question: "Question",
   optional: "(optional)",

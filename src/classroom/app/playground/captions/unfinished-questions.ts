@@ -1,6 +1,9 @@
 /**
  * The questions that a teacher has begun to type. A run can hold only a complete question, so these
  * wait in the browser's storage. Each belongs to a moment: all that happened in a run until then.
+ *
+ * Like the run itself, a draft is its tab's own. Only a tab that has typed nothing at a moment shows
+ * what another has typed there last, so that closing a tab loses nothing.
  */
 import * as v from "valibot";
 import { useStore } from "zustand";
@@ -17,23 +20,27 @@ import { simulationOf } from "../../simulation-view.ts";
 import { type Draft, questionOf } from "./caption-draft.ts";
 import { isStudentsView } from "./caption-state.ts";
 
-const UNFINISHED = v.array(
-  v.object({
-    at: v.number(),
-    moment: v.string(),
-    question: v.object({
+const ENTRY = v.object({
+  at: v.number(),
+  moment: v.string(),
+  /** Missing once the question is finished or removed. */
+  question: v.optional(
+    v.object({
       question: v.string(),
       choices: v.pipe(v.array(v.string()), v.length(CAPTION_LIMITS.answers), v.readonly()),
       answer: v.number(),
       because: v.string(),
     }),
-  }),
-);
-
-/** The newest comes last. */
-const unfinished = createStoredValue("questions", {
-  parse: (json) => v.parse(v.fallback(UNFINISHED, []), json),
+  ),
 });
+
+type Entry = v.InferOutput<typeof ENTRY>;
+
+const parse = (json: unknown): readonly Entry[] => v.parse(v.fallback(v.array(ENTRY), []), json);
+
+// The newest comes last.
+const ofAllTabs = createStoredValue("questions", { parse });
+const ofThisTab = createStoredValue("questions.own", { parse });
 
 /** Names the moment `at` of a run. It is empty if the run is too long for a link. */
 function momentOf(runText: string | undefined, at: Microseconds): string {
@@ -45,29 +52,44 @@ function momentOf(runText: string | undefined, at: Microseconds): string {
 
 /** Keeps the draft's question if it is unfinished, and otherwise forgets the one at that moment. */
 export function keepUnfinished(state: AppState, at: Microseconds, draft: Draft): void {
+  const isFinished = questionOf(draft).ok;
+  if (isFinished && unfinishedAt(state, at) === undefined) return;
+
   const moment = momentOf(state.simulation?.runText, at);
   const { text: _, ...question } = draft;
-  unfinished.update((all) => {
+  const put = (all: readonly Entry[], ...added: Entry[]): Entry[] => {
     const others = all.filter((each) => each.at !== at || each.moment !== moment);
-    if (questionOf(draft).ok) return others.length === all.length ? all : others;
-    return [...others, { at, moment, question }].slice(-CAPTION_LIMITS.captions);
-  });
+    return [...others, ...added].slice(-CAPTION_LIMITS.captions);
+  };
+
+  const entry = { at, moment, ...(!isFinished && { question }) };
+  ofThisTab.update((all) => put(all, entry));
+  ofAllTabs.update((all) => (isFinished ? put(all) : put(all, entry)));
 }
 
 export function unfinishedAt(state: AppState, at: Microseconds): Omit<Draft, "text"> | undefined {
   const moment = momentOf(state.simulation?.runText, at);
-  return unfinished.read().find((each) => each.at === at && each.moment === moment)?.question;
+  const all = [...ofThisTab.read(), ...ofAllTabs.read()];
+  return all.find((each) => each.at === at && each.moment === moment)?.question;
 }
 
 /** Returns the instant of the open run's first unfinished question, if it has any. */
+export function firstUnfinished(
+  state: AppState,
+  all: readonly Entry[] = [...ofThisTab.read(), ...ofAllTabs.read()],
+): Microseconds | undefined {
+  const simulation = simulationOf(state);
+  if (simulation === undefined || isStudentsView(state)) return undefined;
+  const { runText, script } = simulation;
+  const ofRun = all.filter(
+    ({ at, moment }) => at <= script.until && moment === momentOf(runText, at),
+  );
+  return ofRun
+    .filter((entry) => entry.question && entry === ofRun.find(({ at }) => at === entry.at))
+    .toSorted((a, b) => a.at - b.at)[0]?.at;
+}
+
 export function useFirstUnfinished(): Microseconds | undefined {
-  const all = useStore(unfinished);
-  return useAppStore((state) => {
-    const simulation = simulationOf(state);
-    if (simulation === undefined || isStudentsView(state)) return undefined;
-    const { runText, script } = simulation;
-    return all
-      .filter(({ at, moment }) => at <= script.until && moment === momentOf(runText, at))
-      .toSorted((a, b) => a.at - b.at)[0]?.at;
-  });
+  const all = [...useStore(ofThisTab), ...useStore(ofAllTabs)];
+  return useAppStore((state) => firstUnfinished(state, all));
 }

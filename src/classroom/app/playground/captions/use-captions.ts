@@ -15,6 +15,7 @@ import { type SideColumn, playground, usePlayground, closeSide } from "../playgr
 import { captionControls, showAnswer } from "./caption-controls.ts";
 import { keepCaptionPlace } from "./caption-place.ts";
 import { useCaptionStop, resetCaptions } from "./caption-state.ts";
+import { keepLeftLessons } from "./left-lessons.ts";
 
 /**
  * Runs the captions, and returns what is in view. While `isQuestionOpen`, the playground hides the
@@ -52,6 +53,7 @@ export function useCaptions(projector: ProjectorView) {
     });
   }, [store, name]);
 
+  useEffect(() => keepLeftLessons(store), [store]);
   useEffect(() => name && keepCaptionPlace(store), [store, name]);
   useEffect(() => place && keepEditsInLecture(store, place), [store, place]);
 

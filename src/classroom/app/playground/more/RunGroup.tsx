@@ -7,6 +7,7 @@ import { useActions, useAppStore } from "../../../../app/ui/page/index.ts";
 import type { JobEvent } from "../../../../app/store/index.ts";
 import type { RunHash, SimulationControls } from "../../simulation-view.ts";
 import { runText as text } from "../../simulation.text.ts";
+import { LeftLessonList } from "../captions/LeftLessons.tsx";
 import type { OpenSimulation } from "../use-simulation.ts";
 
 export function RunGroup({ simulation, controls }: OpenSimulation) {
@@ -38,6 +39,7 @@ export function RunGroup({ simulation, controls }: OpenSimulation) {
           ))}
         </ul>
       )}
+      <LeftLessonList />
       {/* The key resets the hash when an action changes the run. */}
       {run.ok && (
         <RunTrace key={encodeRun({ ...run.value, until: 0 })} run={run.value} controls={controls} />
