@@ -200,6 +200,7 @@ test.describe("a recording that is started in Share…", () => {
     await changeSource(page);
     await page.getByRole("button", { name: startText.change.playground }).click();
     await expect(page.locator(".playground-dock")).toBeVisible();
+    await expect(page.getByRole("button", { name: STOP })).toBeVisible();
     exporter.send(nodechange("update", { uuid: UUIDS[4] ?? "", commonName: "meanwhile" }));
     await page.goBack();
     await raftglass.tab(pageText.panels.titles.nodes);
@@ -208,6 +209,15 @@ test.describe("a recording that is started in Share…", () => {
     const text = await readFile(await (await stopped(page)).path(), "utf8");
     expect(framesOf(linesOf(text))).toHaveLength(4);
     await expect(dialogOf(page)).toBeHidden();
+  });
+
+  test("can be stopped in a lesson", async ({ page }) => {
+    await page.getByRole("button", { name: "Learn Raft", exact: true }).click();
+    await page.getByRole("button", { name: /^1\. Election/ }).click();
+    await expect(page.getByRole("heading", { name: "Lesson 1" })).toBeVisible();
+    const text = await savedText(page, () => page.getByRole("button", { name: STOP }).click());
+    expect(framesOf(linesOf(text))).toEqual(takeover());
+    await expect(page.getByRole("button", { name: STOP })).toBeHidden();
   });
 
   test("ends with a word when the source is closed", async ({ page }) => {
@@ -246,6 +256,7 @@ test.describe("a recording that is started in Share…", () => {
     await expect(dialogOf(page)).toContainText(end.pageLeft);
     const frames = framesOf(linesOf(await savedBy(page, end.saveSession)));
     expect(frames).toEqual(expect.arrayContaining([...takeover()]));
+    await expect(dialogOf(page).getByRole("status")).toContainText("Saved as");
 
     await page.reload();
     await expect(page.getByRole("button", { name: captureText.record, exact: true })).toBeVisible();

@@ -31,19 +31,7 @@ export function RecordButton(props: { className?: string; mayStart?: boolean }) 
     );
   }
 
-  if (recorder !== undefined) {
-    return (
-      <Button
-        className={`${className} recording`}
-        title={captureText.stopHint}
-        onClick={() => void capture.stop()}
-      >
-        <span className="record-dot" aria-hidden="true" />
-        <StopText recorder={recorder} />
-      </Button>
-    );
-  }
-
+  if (recorder !== undefined) return <StopButton className={className} />;
   if (!isLive || !mayStart) return null;
   return (
     <Button
@@ -53,6 +41,24 @@ export function RecordButton(props: { className?: string; mayStart?: boolean }) 
     >
       <span className="record-dot" aria-hidden="true" />
       {captureText.record}
+    </Button>
+  );
+}
+
+/** Shows that a recording is being written, and stops it. Otherwise it renders nothing. */
+export function StopButton({ className }: { className: string }) {
+  const capture = useCapture();
+  const recorder = useStore(capture.state, (state) => state.recorder);
+  if (recorder === undefined) return null;
+
+  return (
+    <Button
+      className={`${className} recording`}
+      title={captureText.stopHint}
+      onClick={() => void capture.stop()}
+    >
+      <span className="record-dot" aria-hidden="true" />
+      <StopText recorder={recorder} />
     </Button>
   );
 }

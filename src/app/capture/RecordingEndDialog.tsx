@@ -64,6 +64,7 @@ function Interrupted(props: { recording: InterruptedRecording; onClose: () => vo
   const { name, where, sessionId } = props.recording;
   const capture = useCapture();
   const [isSaved, setSaved] = useState<boolean | undefined>(undefined);
+  const [isSent, setSent] = useState(false);
 
   useEffect(() => {
     void capture.findSession(sessionId).then((session) => setSaved(session !== undefined));
@@ -74,6 +75,7 @@ function Interrupted(props: { recording: InterruptedRecording; onClose: () => vo
     const recording = session && (await capture.savedSessions.read(session));
     if (recording === undefined) return setSaved(false);
     downloadRecording(name, [recording.text]);
+    setSent(true);
   };
 
   if (isSaved === undefined) return null;
@@ -81,7 +83,9 @@ function Interrupted(props: { recording: InterruptedRecording; onClose: () => vo
     <Dialog title={text.title} onClose={props.onClose}>
       <p>{text.pageLeft}</p>
       <p className="wrap">{where === "disk" ? text.mostOnDisk(name) : text.notWritten}</p>
-      <p>{isSaved ? text.inSession : text.noSession}</p>
+      <p className="wrap" role="status">
+        {isSent ? text.sessionSent(name) : isSaved ? text.inSession : text.noSession}
+      </p>
       {isSaved && (
         <div className="buttons">
           <Button className="button primary" onClick={() => void save()}>

@@ -25,6 +25,7 @@ export const captureText = {
     inSession: "The session that this browser saved holds the same messages.",
     noSession: "This browser has no saved session with its messages.",
     saveSession: "Save the session",
+    sessionSent: (name: string) => `Saved as ${fileName(name)}. Look in your browser's downloads.`,
     checkDownloads: "Check your downloads",
     sent: (name: string, frames: number, bytes: number) =>
       `Your browser was given ${fileName(name)}: ${formatCount(frames, "frame")}, ${formatBytes(bytes)}.`,
@@ -52,6 +53,11 @@ export const captureText = {
     open: "Open",
     forget: "Delete",
     forgetAll: "Delete all",
+    ask: (count: number) =>
+      count === 1 ? "Delete the saved session?" : `Delete ${formatCount(count, "saved session")}?`,
+    noUndo: "This can't be undone.",
+    keep: "Keep",
+    confirm: "Delete for good",
     save: "Keep recent live sessions in this browser, so that I can reopen them",
     room: (bytes: number) =>
       `Beyond ${bytes / 1e6} MB, the oldest are deleted. Turning this off deletes all of them.`,

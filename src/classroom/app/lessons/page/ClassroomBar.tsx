@@ -1,6 +1,7 @@
 /** The top bar of lessons and the playground, with the controls for moving between steps. */
 import type { ReactNode } from "react";
 import { updateAddress } from "../../../../app/browser/index.ts";
+import { StopButton } from "../../../../app/capture/RecordButton.tsx";
 import { headerText } from "../../../../app/header/header.text.ts";
 import { projectorItem, themeGroup } from "../../../../app/header/look-items.ts";
 import { MenuButton } from "../../../../app/ui/MenuButton.tsx";
@@ -48,6 +49,7 @@ export function ClassroomBar(props: {
         <b translate="no">{pageText.name}</b>
       </Button>
       {props.children}
+      <StopButton className="button quiet brief-stop" />
       <Button className="button quiet wide-only" onClick={list}>
         {lessonListText.title}
       </Button>
