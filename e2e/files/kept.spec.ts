@@ -2,12 +2,14 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "@playwright/test";
 import { captureText } from "../../src/app/capture/capture.text.ts";
+import { openFileText } from "../../src/app/files/open-file.text.ts";
 import { startText } from "../../src/app/start/start.text.ts";
 import { headerText } from "../../src/app/header/header.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { changeSource, health, sourceMenu } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { countSaved, storeSaved } from "../support/saved-sessions.ts";
+import { A, B, open as compare } from "../support/side-by-side.ts";
 import { takeover } from "../support/wire.ts";
 
 const { lastSession } = captureText;
@@ -22,7 +24,11 @@ async function connect(page: Page, address: string): Promise<void> {
 test.describe("saved sessions", () => {
   test.use({ locale: "en-GB", timezoneId: "UTC" });
 
-  test("stay however old they are, and show their dates", async ({ page, plain, site }) => {
+  test("stay however old they are, show their dates, and go only after a question", async ({
+    page,
+    plain,
+    site,
+  }) => {
     const sessions = ["2024-03-01T09:30Z", "2020-12-24T18:00Z"].map((date) => {
       const until = Date.parse(date);
       return { id: date, source: "ws://host:10100/", from: until - 60_000, until, bytes: 1_000 };
@@ -35,6 +41,24 @@ test.describe("saved sessions", () => {
     await expect(page.getByText(lastSession.room(64e6))).toBeVisible();
     expect(await countSaved(page, "sessions")).toBe(2);
     expect(await axeFinds(page)).toEqual([]);
+
+    const question = page.getByRole("dialog", { name: lastSession.ask(2) });
+    for (const control of [
+      button(page, lastSession.forgetAll),
+      page.getByLabel(lastSession.save),
+    ]) {
+      await control.click();
+      await expect(question).toBeVisible();
+      await page.keyboard.press("Enter");
+      await expect(question).toBeHidden();
+    }
+    await expect(page.getByLabel(lastSession.save)).toBeChecked();
+    expect(await countSaved(page, "sessions")).toBe(2);
+
+    await button(page, lastSession.forgetAll).dblclick();
+    expect(await axeFinds(page)).toEqual([]);
+    await button(page, lastSession.confirm).click();
+    await expect.poll(() => countSaved(page, "sessions")).toBe(0);
   });
 });
 
@@ -56,6 +80,7 @@ test("other tabs follow the lists of sessions and hosts", async ({
   await page.getByRole("menuitem", { name: headerText.source.disconnect }).click();
   await expect(page.getByText(lastSession.title)).toBeVisible();
   await button(other, lastSession.forget).click();
+  await button(other, lastSession.confirm).click();
   await expect(page.getByText(lastSession.title)).toBeHidden();
 
   await other.getByRole("button", { name: /^Forget / }).click();
@@ -83,6 +108,7 @@ test("a session that another tab has deleted doesn't return with its own tab", a
   const other = await context.newPage();
   await other.goto(start);
   await button(other, lastSession.forget).click();
+  await button(other, lastSession.confirm).click();
   await expect
     .poll(() => other.evaluate(() => localStorage["raftglass.sessions.deleted"] as unknown))
     .toBeDefined();
@@ -151,4 +177,27 @@ test("after a reload the page names the files that were open, and stores only th
   await page.reload();
   await expect(raftglass.header).toBeVisible();
   await expect(dialog).toBeHidden();
+});
+
+test("after a reload the page names both recordings of a comparison", async ({ page, plain }) => {
+  await plain.open();
+  await compare(page, A, B);
+  await page.reload();
+  await expect(page.getByRole("dialog").getByRole("listitem")).toHaveText([A.name, B.name]);
+  await expect(page.getByText(startText.closedFiles.beside(B.name))).toBeVisible();
+});
+
+test("after a reload the page says that pasted logs are closed", async ({ page, plain }) => {
+  await plain.open();
+  await page.evaluate(
+    (text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", text);
+      document.body.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true }));
+    },
+    readFileSync("samples/election/etcd-a.log", "utf8"),
+  );
+  await expect(page).toHaveTitle(new RegExp(openFileText.pastedTitle));
+  await page.reload();
+  await expect(page.getByRole("dialog").getByRole("listitem")).toHaveText(openFileText.pastedTitle);
 });

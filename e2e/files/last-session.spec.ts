@@ -59,6 +59,7 @@ test("the last session can be deleted, and saving it switched off", async ({
   await page.goto(start);
   await expect(offer(page)).toBeVisible();
   await page.getByRole("button", { name: lastSession.forget, exact: true }).press("Enter");
+  await page.getByRole("button", { name: lastSession.confirm }).press("Enter");
   await expect(offer(page)).toBeHidden();
   await expect(choice(page)).toBeFocused();
   await expect.poll(() => chunks(page)).toBe(0);

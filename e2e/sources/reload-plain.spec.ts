@@ -283,7 +283,7 @@ test("an offered session stays for days, whichever tab tidies up", async ({
 });
 
 test("every saved session can be opened, and all are deleted", async ({ page, cluster }) => {
-  const { open, older, forgetAll } = captureText.lastSession;
+  const { open, older, forgetAll, confirm } = captureText.lastSession;
   await cluster.open(page);
   await cluster.elect(page);
   await button(page, "Start afresh").click();
@@ -291,10 +291,14 @@ test("every saved session can be opened, and all are deleted", async ({ page, cl
   await expect(health(page)).toContainText("prod-1 leads");
   await changeSource(page);
   await page.getByText(older(1)).click();
-  await button(page, open).last().click();
+  await page.locator(".older-sessions").getByRole("button", { name: open }).click();
   await expectRecordedElection(page);
   await changeSource(page);
+  // Esc closes only the question.
   await button(page, forgetAll).click();
+  await page.keyboard.press("Escape");
+  await button(page, forgetAll).click();
+  await button(page, confirm).click();
   await expect.poll(() => countSaved(page, "chunks")).toBe(0);
 });
 

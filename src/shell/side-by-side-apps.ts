@@ -9,6 +9,7 @@ import {
   readAddress,
   readStored,
   updateAddress,
+  writeNote,
   writeStored,
 } from "../app/browser/index.ts";
 import { addressOfRecording } from "../app/browser/links.ts";
@@ -33,7 +34,12 @@ export function followSideBySide({ store }: RunningApp): void {
       const [left, right] = apps;
       left.store.getState().setMarkers(markers);
       if (second && third !== undefined) warnAboutThird(right);
-      close = () => apps.forEach(closePaneApp);
+      const stopNoting = noteFiles(right);
+      close = () => {
+        stopNoting();
+        writeNote("closedBeside", undefined);
+        apps.forEach(closePaneApp);
+      };
       session?.playhead?.pause();
       store.getState().showPanes(apps);
       for (const app of apps) app.store.getState().inheritTheme(theme);
@@ -53,6 +59,14 @@ export function followSideBySide({ store }: RunningApp): void {
   });
 
   followAddress({ store });
+}
+
+/** Notes the names of the second recording's files, so that the page can name them after a reload. */
+function noteFiles({ store }: RunningApp): () => void {
+  return store.subscribe(({ session }, before) => {
+    if (session?.name === before.session?.name) return;
+    writeNote("closedBeside", session?.name.type === "recording" ? session.name.files : undefined);
+  });
 }
 
 function followAddress({ store }: Pick<RunningApp, "store">): void {

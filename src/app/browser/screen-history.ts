@@ -10,7 +10,9 @@ import { isObject } from "../../core/base/index.ts";
 type NoteName =
   /** The names of the files that a reload has closed. */
   | "closedFiles"
-  /** The caption in view, and the chosen answers. */
+  /** The same for the second recording of a comparison. */
+  | "closedBeside"
+  /** The caption in view, whether its answer is checked, and the chosen answers. */
   | "caption"
   /** The run as it was before captions were removed from it. */
   | "lostCaptions";

@@ -1,5 +1,6 @@
 /** Opens or deletes the live sessions that the browser has saved. */
 import { useEffect, useMemo, useRef, useState } from "react";
+import { flushSync } from "react-dom";
 import { useStore } from "zustand";
 import { duration, displayText } from "../../core/base/index.ts";
 import { type Capture, captureOf } from "./capture.ts";
@@ -9,6 +10,7 @@ import { hostAndPort } from "../sources/index.ts";
 import { captureText } from "./capture.text.ts";
 import { usePassFocusOn } from "../ui/pass-focus-on.ts";
 import { usePage } from "../ui/page/index.ts";
+import { Dialog } from "../ui/Dialog.tsx";
 import { Button } from "../ui/controls/index.ts";
 
 const text = captureText.lastSession;
@@ -24,6 +26,8 @@ export function LastSession({ onOpened }: { onOpened: () => void }) {
   const capture = useCapture();
   const { sessions, savesSessions } = useStore(capture.state);
   const [last, ...older] = sessions;
+  const checkbox = useRef<HTMLInputElement>(null);
+  const [asked, setAsked] = useState<"delete" | "turnOff" | undefined>(undefined);
 
   useEffect(() => {
     const list = (): void => void capture.listSessions();
@@ -35,19 +39,66 @@ export function LastSession({ onOpened }: { onOpened: () => void }) {
 
   if (capture.savedSessions.isBlocked) return <p className="muted small">{text.blocked}</p>;
 
+  const choose = (isOn: boolean): void => {
+    if (!isOn && last !== undefined) return setAsked("turnOff");
+    void capture.setSavesSessions(isOn);
+  };
+
+  const deleteAll = (): void => {
+    // The Delete button is about to disappear, so move the focus to the checkbox, once the dialog
+    // lets it go. The usual target, the play button, doesn't exist on the start page.
+    flushSync(() => setAsked(undefined));
+    checkbox.current?.focus();
+    void (asked === "turnOff" ? capture.setSavesSessions(false) : capture.deleteSessions());
+  };
+
   return (
-    <div className="keep-last muted small">
-      {last !== undefined && <SessionOffers last={last} older={older} onOpened={onOpened} />}
-      <label>
-        <input
-          type="checkbox"
-          checked={savesSessions}
-          onChange={(event) => void capture.setSavesSessions(event.target.checked)}
-        />{" "}
-        {text.save}
-      </label>
-      {last !== undefined && <span>{text.room(KEPT_BYTES)}</span>}
-    </div>
+    <>
+      <div className="keep-last muted small">
+        {last !== undefined && (
+          <SessionOffers
+            last={last}
+            older={older}
+            onOpened={onOpened}
+            onDelete={() => setAsked("delete")}
+          />
+        )}
+        <label>
+          <input
+            ref={checkbox}
+            type="checkbox"
+            checked={savesSessions}
+            onChange={(event) => choose(event.target.checked)}
+          />{" "}
+          {text.save}
+        </label>
+        {last !== undefined && <span>{text.room(KEPT_BYTES)}</span>}
+      </div>
+      {asked !== undefined && (
+        <DeleteQuestion
+          count={sessions.length}
+          onDelete={deleteAll}
+          onKeep={() => setAsked(undefined)}
+        />
+      )}
+    </>
+  );
+}
+
+function DeleteQuestion(props: { count: number; onDelete: () => void; onKeep: () => void }) {
+  const { count, onDelete, onKeep } = props;
+  return (
+    <Dialog title={text.ask(count)} onClose={onKeep}>
+      <p>{text.noUndo}</p>
+      <div className="buttons">
+        <Button className="button primary" data-focus-first onClick={onKeep}>
+          {text.keep}
+        </Button>
+        <Button className="button" onClick={onDelete}>
+          {text.confirm}
+        </Button>
+      </div>
+    </Dialog>
   );
 }
 
@@ -55,6 +106,7 @@ function SessionOffers(props: {
   last: SavedSession;
   older: readonly SavedSession[];
   onOpened: () => void;
+  onDelete: () => void;
 }) {
   const { last, older } = props;
   const capture = useCapture();
@@ -77,15 +129,7 @@ function SessionOffers(props: {
       </p>
       <div className="buttons">
         <Button onClick={() => void open(last)}>{text.open}</Button>
-        <Button
-          className="button small quiet"
-          onClick={({ currentTarget }) => {
-            // This button is about to disappear, so move the focus to the checkbox. The usual
-            // target, the play button, doesn't exist on the start page.
-            currentTarget.closest(".keep-last")?.querySelector("input")?.focus();
-            void capture.deleteSessions();
-          }}
-        >
+        <Button className="button small quiet" onClick={props.onDelete}>
           {older.length === 0 ? text.forget : text.forgetAll}
         </Button>
       </div>

@@ -12,7 +12,7 @@ import { type PageContextValue, usePage } from "../ui/page/index.ts";
 function open(
   { store, actions }: PageContextValue,
   title: string,
-  data: string | readonly OpenedFile[],
+  data: readonly OpenedFile[],
 ): void {
   const [, second] = store.getState().sideBySide?.panes ?? [];
   if (second === undefined) {
@@ -71,7 +71,8 @@ export function DropTarget() {
       if (files.length > 0) {
         openFiles(files);
       } else if (text.trim() !== "") {
-        open(page, openFileText.pastedTitle, text);
+        const name = openFileText.pastedTitle;
+        open(page, name, [{ name, data: new Blob([text]) }]);
       }
     };
 

@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { displayText } from "../../core/base/index.ts";
 import { readNote, writeNote } from "../browser/index.ts";
+import { openFileText } from "../files/open-file.text.ts";
 import { Dialog } from "../ui/Dialog.tsx";
 import { Button } from "../ui/controls/index.ts";
 import { useAppStore } from "../ui/page/index.ts";
@@ -12,18 +13,25 @@ const text = startText.closedFiles;
 const SHOWN_NAMES = 8;
 const NAME_LENGTH = 120;
 
+/** The files of the source, and those of the recording that it was compared with. */
+type Closed = Readonly<Record<"own" | "beside", readonly string[]>>;
+
+const NONE: Closed = { own: [], beside: [] };
+
 export function ClosedFiles() {
-  const [names, setNames] = useState(readNames);
+  const [{ own, beside }, setClosed] = useState(readClosed);
   // Dropped files open too, while the dialog is there.
   const hasFiles = useAppStore(
     ({ session }) => session?.name.type === "recording" && session.name.files !== undefined,
   );
-  if (hasFiles && names.length > 0) setNames([]);
+  const names = [...new Set([...own, ...beside])];
+  if (hasFiles && names.length > 0) setClosed(NONE);
   if (names.length === 0) return null;
 
   const close = (): void => {
     writeNote("closedFiles", undefined);
-    setNames([]);
+    writeNote("closedBeside", undefined);
+    setClosed(NONE);
   };
 
   return (
@@ -36,9 +44,14 @@ export function ClosedFiles() {
         ))}
         {names.length > SHOWN_NAMES && <li>{text.more(names.length - SHOWN_NAMES)}</li>}
       </ul>
-      <p className="muted">{text.why}</p>
+      {own.length > 0 && <p className="muted">{text.why}</p>}
+      {beside[0] !== undefined && (
+        <p className="muted wrap">
+          {text.beside(openFileText.titleOf(displayText(beside[0], NAME_LENGTH), beside.length))}
+        </p>
+      )}
       <div className="buttons">
-        <RecordingPicker isMain onOpened={close} />
+        {own.length > 0 && <RecordingPicker isMain onOpened={close} />}
         <Button className="button quiet" onClick={close}>
           {startText.link.decline}
         </Button>
@@ -47,8 +60,11 @@ export function ClosedFiles() {
   );
 }
 
-function readNames(): readonly string[] {
-  const note = readNote("closedFiles");
+function readClosed(): Closed {
+  return { own: namesIn(readNote("closedFiles")), beside: namesIn(readNote("closedBeside")) };
+}
+
+function namesIn(note: unknown): readonly string[] {
   const names: readonly unknown[] = Array.isArray(note) ? note : [];
-  return [...new Set(names.filter((name) => typeof name === "string"))];
+  return names.filter((name) => typeof name === "string");
 }

@@ -33,7 +33,9 @@ export const startText = {
   closedFiles: {
     title: (count: number) => `The reload closed ${count === 1 ? "this file" : "these files"}`,
     more: (count: number) => `and ${count} more`,
-    why: "The page keeps no copy of your files. Choose or drop them again to go on.",
+    beside: (name: string) =>
+      `${name} was the second recording. Open it again with “Compare with another recording…”.`,
+    why: "The page keeps no copy of your files. Choose, drop or paste them again to go on.",
   },
   simulation: {
     title: "Playground",

@@ -35,6 +35,8 @@ export function Dialog(props: {
       aria-labelledby={title}
       onCancel={(event) => {
         event.preventDefault();
+        // React would pass the event on to a dialog that this one was opened from.
+        event.stopPropagation();
         // The second click of a double click that opened the dialog lands outside it.
         if (!isRepeatedClick()) onClose();
       }}
