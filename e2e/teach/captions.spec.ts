@@ -6,7 +6,7 @@ import { playhead } from "../support/find.ts";
 import { expect, test } from "../support/fixtures.ts";
 import { pageText } from "../../src/app/ui/page.text.ts";
 import { lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { captionText } from "../../src/classroom/app/playground/captions/captions.text.ts";
+import { captionText } from "../../src/classroom/app/captions.text.ts";
 import { moreText } from "../../src/classroom/app/simulation.text.ts";
 
 const SETUP = "!2,('pace':'classroom'),!!0,'time-out-now',1*";

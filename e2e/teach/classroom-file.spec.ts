@@ -9,7 +9,7 @@ import { PAGE, SUB_FOLDER, httpServer, staticServer } from "../support/servers.t
 import { headerText } from "../../src/app/header/header.text.ts";
 import { classroomShareText as text, shareText } from "../../src/app/share/export.text.ts";
 import { lessonListText } from "../../src/classroom/app/lessons/lessons.text.ts";
-import { captionText } from "../../src/classroom/app/playground/captions/captions.text.ts";
+import { captionText } from "../../src/classroom/app/captions.text.ts";
 
 test.use({ permissions: ["clipboard-read", "clipboard-write"], expected: /blocked by CORS/ });
 

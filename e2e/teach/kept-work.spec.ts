@@ -4,7 +4,7 @@ import { headerText } from "../../src/app/header/header.text.ts";
 import { classroomShareText } from "../../src/app/share/export.text.ts";
 import { lessonListText, lessonText } from "../../src/classroom/app/lessons/lessons.text.ts";
 import { givenText } from "../../src/classroom/app/playground/given/given.text.ts";
-import { captionText } from "../../src/classroom/app/playground/captions/captions.text.ts";
+import { captionText } from "../../src/classroom/app/captions.text.ts";
 import { axeFinds } from "../support/axe.ts";
 import { moreButton, openGroup, press } from "../support/classroom.ts";
 import { expect, test } from "../support/fixtures.ts";

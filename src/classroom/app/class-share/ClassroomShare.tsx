@@ -14,8 +14,8 @@ import { Progress } from "../../../app/share/Progress.tsx";
 import { type JobControl, useJobs } from "../../../app/share/use-job.ts";
 import { mayHoldBackFiles } from "../../../app/capture/file-output.ts";
 import { pageFileLoader, recordedRun, saveFile } from "../../../app/share/saving.ts";
-import { captionText } from "../playground/captions/captions.text.ts";
-import { useFirstUnfinished } from "../playground/captions/unfinished-questions.ts";
+import { captionText } from "../captions.text.ts";
+import { useFirstUnfinished } from "./unfinished-questions.ts";
 import "../../../app/share/share.css";
 import "./classroom-share.css";
 

@@ -6,3 +6,9 @@ export {
   UnfinishedWarning,
   studentsLink,
 } from "./ClassroomShare.tsx";
+export {
+  firstUnfinished,
+  keepUnfinished,
+  unfinishedAt,
+  useFirstUnfinished,
+} from "./unfinished-questions.ts";

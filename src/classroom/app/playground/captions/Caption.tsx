@@ -6,21 +6,20 @@ import { passFocusOn } from "../../../../app/ui/pass-focus-on.ts";
 import { usePage, useReturnFocus, useAppStore } from "../../../../app/ui/page/index.ts";
 import { lessonText } from "../../lessons/lessons.text.ts";
 import { StepQuestion, placeInLecture } from "../../lessons/index.ts";
-import { simulationOf } from "../../simulation-view.ts";
+import { isStudentsView, simulationOf } from "../../simulation-view.ts";
 import { simulatedTimeOf } from "../../simulation/index.ts";
 import { usePlayground } from "../playground-state.ts";
 import { captionControls } from "./caption-controls.ts";
 import {
   useCaptionState,
   editableOf,
-  isStudentsView,
   mustChoose,
   stopOf,
   useCaptionStop,
   putQuestionAside,
 } from "./caption-state.ts";
 import { moveOn } from "./caption-stops.ts";
-import { captionText } from "./captions.text.ts";
+import { captionText } from "../../captions.text.ts";
 import "./captions.css";
 
 /** The most characters of a caption that fit the sentence's usual space at every window size. */

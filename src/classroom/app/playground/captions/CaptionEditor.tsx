@@ -4,7 +4,6 @@ import { CAPTION_LIMITS, type Microseconds, captionLine } from "../../../core/si
 import { addressOfRun } from "../../../../app/browser/links.ts";
 import { Button } from "../../../../app/ui/controls/index.ts";
 import { usePage, useAppStore } from "../../../../app/ui/page/index.ts";
-import { EmbedButton } from "../../class-share/index.ts";
 import type { AppStore } from "../../../../app/store/index.ts";
 import { controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf } from "../../simulation/index.ts";
@@ -12,8 +11,8 @@ import { closeSide } from "../playground-state.ts";
 import { type Draft, draftOf, questionOf, withDraft } from "./caption-draft.ts";
 import { lessonTitleOf, useCaptionState, markAnswered } from "./caption-state.ts";
 import { stepText } from "./caption-stops.ts";
-import { captionText as text } from "./captions.text.ts";
-import { keepUnfinished, unfinishedAt } from "./unfinished-questions.ts";
+import { captionText as text } from "../../captions.text.ts";
+import { EmbedButton, keepUnfinished, unfinishedAt } from "../../class-share/index.ts";
 
 export function CaptionEditor() {
   const at = useCaptionState(({ editedAt }) => editedAt);
@@ -36,7 +35,8 @@ function CaptionForm({ at }: { at: Microseconds }) {
     if (captions.length > CAPTION_LIMITS.captions) return setRefusal(text.tooMany);
     setRefusal(undefined);
     setDraft(changed);
-    keepUnfinished(store.getState(), at, changed);
+    const { text: _, ...question } = changed;
+    keepUnfinished(store.getState(), at, questionOf(changed).ok ? undefined : question);
     controlsOf(store.getState().session)?.setCaptions(captions);
   };
 
@@ -133,7 +133,7 @@ function remove(store: AppStore, at: Microseconds): void {
     closeSide();
   });
 
-  keepUnfinished(store.getState(), at, draftOf());
+  keepUnfinished(store.getState(), at);
   controlsOf(store.getState().session)?.setCaptions(withDraft(all(), at, draftOf()));
   store.getState().removeMarker(instantOf(at));
 }

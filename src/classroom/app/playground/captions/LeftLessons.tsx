@@ -6,7 +6,7 @@ import { titleOfRun } from "../../lessons/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
 import { endOfSetup } from "../open-playground.ts";
 import { openSide, usePlayground } from "../playground-state.ts";
-import { captionText as text } from "./captions.text.ts";
+import { captionText as text } from "../../captions.text.ts";
 import { useLeftLessons } from "./left-lessons.ts";
 import "./lost-captions.css";
 

@@ -6,7 +6,7 @@ import { OneTimeButton } from "../../../../app/timeline/transport/Forks.tsx";
 import { LeftLessonOffer } from "./LeftLessons.tsx";
 import { UnfinishedQuestion } from "./UnfinishedQuestion.tsx";
 import { captionLossOf, dismissLoss, undoLoss } from "./caption-loss.ts";
-import { captionText as text } from "./captions.text.ts";
+import { captionText as text } from "../../captions.text.ts";
 import "./lost-captions.css";
 
 export function LostCaptions() {

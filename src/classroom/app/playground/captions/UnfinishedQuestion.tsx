@@ -5,8 +5,8 @@ import { usePage } from "../../../../app/ui/page/index.ts";
 import type { Microseconds } from "../../../core/simulation/index.ts";
 import { usePlayground } from "../playground-state.ts";
 import { captionControls } from "./caption-controls.ts";
-import { captionText as text } from "./captions.text.ts";
-import { useFirstUnfinished } from "./unfinished-questions.ts";
+import { captionText as text } from "../../captions.text.ts";
+import { useFirstUnfinished } from "../../class-share/index.ts";
 import "./lost-captions.css";
 
 /** `otherwise` is shown while there is nothing to say. */

@@ -9,12 +9,11 @@ import type { AppState } from "../../../../app/store/index.ts";
 import type { PageContextValue } from "../../../../app/ui/page/index.ts";
 import { addMarker } from "../../../../app/timeline/transport/time-controls.ts";
 import { finishedStep, placeInLecture } from "../../lessons/index.ts";
-import { controlsOf, simulationOf } from "../../simulation-view.ts";
+import { isStudentsView, controlsOf, simulationOf } from "../../simulation-view.ts";
 import { instantOf, simulatedTimeOf } from "../../simulation/index.ts";
 import { openSide } from "../playground-state.ts";
 import {
   editableOf,
-  isStudentsView,
   stopOf,
   markAnswered,
   mustChoose,

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { draftOf, questionOf, withDraft } from "./caption-draft.ts";
-import { captionText } from "./captions.text.ts";
+import { captionText } from "../../captions.text.ts";
 
 const DRAFT = { ...draftOf(), question: "Who?", choices: ["", "S1", " ", "S2\n"], answer: 3 };
 

@@ -7,7 +7,7 @@ import {
   type Question,
   captionLine,
 } from "../../../core/simulation/index.ts";
-import { captionText } from "./captions.text.ts";
+import { captionText } from "../../captions.text.ts";
 
 /** A draft has a field for every possible answer; `answer` is -1 while none is marked. */
 export type Draft = Question & { readonly text: string };

@@ -3,7 +3,7 @@ import { create } from "zustand";
 import type { Caption, Microseconds } from "../../../core/simulation/index.ts";
 import { useAppStore } from "../../../../app/ui/page/index.ts";
 import type { AppState } from "../../../../app/store/index.ts";
-import { simulationOf } from "../../simulation-view.ts";
+import { isStudentsView, simulationOf } from "../../simulation-view.ts";
 import { simulatedTimeOf } from "../../simulation/index.ts";
 import { usePlayground } from "../playground-state.ts";
 import { type Answered, type CaptionStop, captionToEdit, stopAt } from "./caption-stops.ts";
@@ -61,10 +61,6 @@ export function stopOf(
   const stop =
     simulation && stopAt(simulation.script, simulatedTimeOf(simulation.state.at), state.answered);
   return stop && stop.caption.at === state.triedAt ? { ...stop, state: "reading" } : stop;
-}
-
-export function isStudentsView(state: AppState): boolean {
-  return simulationOf(state)?.script.cover?.isForStudents === true;
 }
 
 /** Whether the question in view waits for a student's choice, before which no answer is shown. */

@@ -6,7 +6,7 @@ import type { AppState, AppStore } from "../../../../app/store/index.ts";
 import { useAppStore } from "../../../../app/ui/page/index.ts";
 import { decodeRun } from "../../../core/simulation/index.ts";
 import { simulationOf } from "../../simulation-view.ts";
-import { firstUnfinished } from "./unfinished-questions.ts";
+import { firstUnfinished } from "../../class-share/index.ts";
 
 const LIMIT = 10;
 

@@ -7,18 +7,16 @@
  */
 import * as v from "valibot";
 import { useStore } from "zustand";
-import { createStoredValue } from "../../../../app/browser/index.ts";
-import type { AppState } from "../../../../app/store/index.ts";
-import { useAppStore } from "../../../../app/ui/page/index.ts";
+import { createStoredValue } from "../../../app/browser/index.ts";
+import type { AppState } from "../../../app/store/index.ts";
+import { useAppStore } from "../../../app/ui/page/index.ts";
 import {
   CAPTION_LIMITS,
   type Microseconds,
   decodeRun,
   encodeRun,
-} from "../../../core/simulation/index.ts";
-import { simulationOf } from "../../simulation-view.ts";
-import { type Draft, questionOf } from "./caption-draft.ts";
-import { isStudentsView } from "./caption-state.ts";
+} from "../../core/simulation/index.ts";
+import { isStudentsView, simulationOf } from "../simulation-view.ts";
 
 const ENTRY = v.object({
   at: v.number(),
@@ -35,6 +33,7 @@ const ENTRY = v.object({
 });
 
 type Entry = v.InferOutput<typeof ENTRY>;
+type Question = Entry["question"];
 
 const parse = (json: unknown): readonly Entry[] => v.parse(v.fallback(v.array(ENTRY), []), json);
 
@@ -50,13 +49,12 @@ function momentOf(runText: string | undefined, at: Microseconds): string {
   return encodeRun({ setup, actions: actions.filter((action) => action.at < at), until: at });
 }
 
-/** Keeps the draft's question if it is unfinished, and otherwise forgets the one at that moment. */
-export function keepUnfinished(state: AppState, at: Microseconds, draft: Draft): void {
-  const isFinished = questionOf(draft).ok;
+/** Keeps an unfinished question. Without one, it forgets the one at that moment. */
+export function keepUnfinished(state: AppState, at: Microseconds, question?: Question): void {
+  const isFinished = question === undefined;
   if (isFinished && unfinishedAt(state, at) === undefined) return;
 
   const moment = momentOf(state.simulation?.runText, at);
-  const { text: _, ...question } = draft;
   const put = (all: readonly Entry[], ...added: Entry[]): Entry[] => {
     const others = all.filter((each) => each.at !== at || each.moment !== moment);
     return [...others, ...added].slice(-CAPTION_LIMITS.captions);
@@ -67,7 +65,7 @@ export function keepUnfinished(state: AppState, at: Microseconds, draft: Draft):
   ofAllTabs.update((all) => (isFinished ? put(all) : put(all, entry)));
 }
 
-export function unfinishedAt(state: AppState, at: Microseconds): Omit<Draft, "text"> | undefined {
+export function unfinishedAt(state: AppState, at: Microseconds): Question {
   const moment = momentOf(state.simulation?.runText, at);
   const all = [...ofThisTab.read(), ...ofAllTabs.read()];
   return all.find((each) => each.at === at && each.moment === moment)?.question;
