@@ -1,7 +1,8 @@
 /**
  * Measures what most people watch for hours: five nodes with heartbeats once a second, the whole
  * page open, and the playground with the same. Beside them force-graph with the same messages, and
- * a page that only receives them. A scene with a write each second measures the replicated log.
+ * a page that only receives them. A scene with a write each second measures the replicated log,
+ * and one like pfsd's the election timers.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { briskCluster } from "../src/classroom/core/exercises/index.ts";
@@ -28,6 +29,8 @@ const WARM_UP_S = sized({ tiny: 0, full: 3 });
 /** From the last message until its packet has landed and all figures are at rest. */
 const REST_MS = sized({ tiny: 100, full: 2_500 });
 const WATCHED_MS = sized({ tiny: 200, short: 3_000, full: 5_000 });
+const SECONDS = sized({ tiny: 1, short: 4, full: 10 });
+const RUNS = sized({ tiny: 1, short: 1, full: 5 });
 
 /** Processor milliseconds of all of the browser's processes, for each second of that. */
 async function costOf(chromium: MeasuredBrowser, watched: Promise<unknown>): Promise<number> {
@@ -112,6 +115,39 @@ function writeCosts(chromium: MeasuredBrowser, sites: Sites, seconds: number, ha
   });
 }
 
+interface Timed {
+  readonly cost: number;
+  /** Painted while only heartbeats came. */
+  readonly frames: number;
+}
+
+function timerCosts(chromium: MeasuredBrowser, sites: Sites, seconds: number): Promise<Timed> {
+  return withViewer(chromium, sites, "ours", async (page, exporter) => {
+    // The nodes make room for the rings, and the log appears.
+    await exporter.send({ type: "pfsd", seconds: 3 + WARM_UP_S });
+    await page.until(() => document.querySelectorAll(".election-timer").length === 4);
+
+    const painted = () => page.evaluate(() => window.raftglass.frames);
+    const before = await painted();
+    const cost = await costOf(chromium, exporter.send({ type: "pfsd", seconds }));
+    return { cost, frames: (await painted()) - before };
+  });
+}
+
+function judgeTimers(timed: readonly Timed[], peer: readonly number[]): void {
+  judgeRatio(
+    "live, with pfsd's timers",
+    [median(timed.map(({ cost }) => cost)), "ms/s"],
+    [median(peer), "force-graph"],
+    ["≤", TARGETS.live],
+  );
+  judgeAmount(
+    "painted while timers run",
+    [median(timed.map(({ frames }) => frames)), "frames"],
+    ["≤", 0],
+  );
+}
+
 /** Runs in the page. */
 function countLogChanges(ms: number): Promise<number> {
   let changes = 0;
@@ -146,23 +182,43 @@ async function playgroundCost(chromium: MeasuredBrowser, sites: Sites, seconds: 
   return cost;
 }
 
+/** Only the rows of the timers. */
+export async function benchEverydayTimers(sites: Sites): Promise<void> {
+  const timed: Timed[] = [];
+  const peer: number[] = [];
+  for (let run = 0; run < RUNS; run++) {
+    const chromium = await openWarmChromium(sites);
+    peer.push(await otherCost(chromium, sites, "events", SECONDS));
+    timed.push(await timerCosts(chromium, sites, SECONDS));
+    await chromium.close();
+  }
+
+  judgeTimers(timed, peer);
+}
+
+/** A new browser has much to do: the page that is measured last must not gain by it. */
+async function openWarmChromium(sites: Sites): Promise<MeasuredBrowser> {
+  const chromium = await openChromium({ uncapped: false });
+  await otherCost(chromium, sites, "bare", sized({ tiny: 0, full: 1 }));
+  return chromium;
+}
+
 export async function benchEveryday(sites: Sites): Promise<void> {
+  const timed: Timed[] = [];
   const ours: (Ours & { readonly playground: number })[] = [];
   const peer: number[] = [];
   const writes: { cost: number; changes: number; folded: number }[] = [];
   const empty: number[] = [];
-  const seconds = sized({ tiny: 1, short: 4, full: 10 });
-  for (let run = 0; run < sized({ tiny: 1, short: 1, full: 5 }); run++) {
-    const chromium = await openChromium({ uncapped: false });
-    // A new browser has much to do: the page that is measured last must not gain by it.
-    await otherCost(chromium, sites, "bare", sized({ tiny: 0, full: 1 }));
-    peer.push(await otherCost(chromium, sites, "events", seconds));
-    const watching = await ourCosts(chromium, sites, seconds);
-    ours.push({ ...watching, playground: await playgroundCost(chromium, sites, seconds) });
-    const folded = await writeCosts(chromium, sites, seconds, false);
-    writes.push({ ...(await writeCosts(chromium, sites, seconds, true)), folded: folded.cost });
+  for (let run = 0; run < RUNS; run++) {
+    const chromium = await openWarmChromium(sites);
+    peer.push(await otherCost(chromium, sites, "events", SECONDS));
+    const watching = await ourCosts(chromium, sites, SECONDS);
+    ours.push({ ...watching, playground: await playgroundCost(chromium, sites, SECONDS) });
+    const folded = await writeCosts(chromium, sites, SECONDS, false);
+    writes.push({ ...(await writeCosts(chromium, sites, SECONDS, true)), folded: folded.cost });
+    timed.push(await timerCosts(chromium, sites, SECONDS));
     empty.push(
-      await otherCost(chromium, sites, "bare", sized({ tiny: 1, short: 1, full: seconds })),
+      await otherCost(chromium, sites, "bare", sized({ tiny: 1, short: 1, full: SECONDS })),
     );
     await chromium.close();
   }
@@ -177,6 +233,8 @@ export async function benchEveryday(sites: Sites): Promise<void> {
     [median(ours.map(({ frames }) => frames)), "frames"],
     ["≤", 0],
   );
+
+  judgeTimers(timed, peer);
 
   const of = (name: keyof (typeof writes)[number]): number =>
     median(writes.map((run) => run[name]));

@@ -16,7 +16,9 @@ export type ExporterRequest =
   /** One write a second, with the indexes of all nodes. */
   | { readonly type: "writes"; readonly seconds: number }
   /** As pfsd does: each second the leader asks the four others, which answer. */
-  | { readonly type: "heartbeats"; readonly seconds: number };
+  | { readonly type: "heartbeats"; readonly seconds: number }
+  /** The same as pfsd's exporter sends them, so that the followers get election timers. */
+  | { readonly type: "pfsd"; readonly seconds: number };
 
 export interface Sent {
   /** Unix milliseconds before the first byte and after the last. */

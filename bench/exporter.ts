@@ -8,6 +8,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { WebSocketServer } from "ws";
 import { blockOf, piecesOf } from "./block.ts";
 import { type Answer, type ExporterRequest, type Sent, now } from "./exporter-requests.ts";
+import { pfsdTexts } from "./pfsd-stream.ts";
 import {
   NODES,
   type AnnouncedNode,
@@ -32,6 +33,7 @@ const REPLY_MS = 2;
 
 const members = Number(process.argv[2]);
 let lastIndex = 0;
+let pfsdSeconds = 0;
 let stream: Duplex | undefined;
 const server = new WebSocketServer({ host: "127.0.0.1", port: 0, perMessageDeflate: false });
 server.on("connection", (socket, request) => {
@@ -67,6 +69,7 @@ function send(request: ExporterRequest): Promise<Sent> {
     });
   }
 
+  if (request.type === "pfsd") return eachSecond(request.seconds, () => pfsdTexts(pfsdSeconds++));
   return eachSecond(request.seconds, heartbeatTexts);
 }
 

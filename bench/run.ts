@@ -6,7 +6,7 @@ import { version } from "../package.json";
 import { benchSequence } from "./sequence.ts";
 import { benchDrawing } from "./drawing.ts";
 import { benchEtcdPuts } from "./etcd-puts.ts";
-import { benchEveryday } from "./everyday.ts";
+import { benchEveryday, benchEverydayTimers } from "./everyday.ts";
 import { benchExporterCost } from "./exporter-cost.ts";
 import { servePages } from "./pages-server.ts";
 import { startCommand, startExporter } from "./processes.ts";
@@ -66,7 +66,10 @@ const BENCHES: Readonly<Record<string, () => Promise<void> | void>> = {
   "fan-out": benchFanOut,
   "slow-viewers": benchSlowViewers,
   "large-frames": benchLargeFrames,
+  "everyday-timers": () => startSites().then(benchEverydayTimers),
 };
+/** These repeat some rows of another, so they run only if they are named. */
+const EXCERPTS = new Set(["everyday-timers"]);
 const ALIASES = new Map([
   ["tape", "timeline"],
   ["diagram", "sequence"],
@@ -174,7 +177,8 @@ const known = Object.keys(BENCHES);
 const words = process.argv.slice(2).filter((word) => word !== `--${FORM}`);
 const againstAt = words.indexOf("--against");
 const against = againstAt === -1 ? undefined : (words.splice(againstAt, 2)[1] ?? "");
-const named = words.length > 0 ? words.map((name) => ALIASES.get(name) ?? name) : known;
+const all = known.filter((name) => !EXCERPTS.has(name));
+const named = words.length > 0 ? words.map((name) => ALIASES.get(name) ?? name) : all;
 const unknown = named.find((name) => !known.includes(name));
 if (unknown !== undefined) {
   refuse(

@@ -4,7 +4,7 @@ import { expect, test } from "../support/fixtures.ts";
 import { distance } from "../support/raftglass.ts";
 import { UUIDS } from "../support/wire.ts";
 
-const [, FOLLOWER = ""] = UUIDS;
+const [LEADER = "", FOLLOWER = ""] = UUIDS;
 /** Long enough for a slow machine to look at it. */
 const TIMEOUT_MS = 600_000;
 
@@ -70,4 +70,30 @@ test("with reduced motion a ring doesn't turn, and it goes when the stream ends"
   await exporter.kill();
   await expect(page.locator(".election-timer")).toHaveCount(0);
   await expect.poll(() => page.evaluate(() => document.getAnimations().length)).toBe(0);
+});
+
+test("a range of timeouts gives a ring with a dashed stretch, which only a reply fills", async ({
+  page,
+  raftglass,
+  exporter,
+}) => {
+  const send = (type: string, data: object) => exporter.send(JSON.stringify({ type, data }));
+  await raftglass.showAtRest(exporter.address);
+  const raft = { electionTimeoutMinMs: TIMEOUT_MS / 2, electionTimeoutMaxMs: TIMEOUT_MS };
+  send("nodechange", { action: "update", node: { uuid: FOLLOWER, raft } });
+  send("event", { source: LEADER, target: FOLLOWER, details: "heartbeat" });
+  await expect(page.getByText("dashed: may run out")).toBeVisible();
+  await expect(page.locator(".election-timer")).toHaveCount(0);
+
+  send("event", { source: FOLLOWER, target: LEADER, details: "heartbeat-reply" });
+  await expect.poll(() => ringOf(page)).toBe("running 100");
+
+  // The gaps cover the right half, which runs down last.
+  const ring = await page.locator(".election-timer").boundingBox();
+  const gaps = await page.locator(".election-timer path").evaluate((path: SVGPathElement) => {
+    const { x, width } = path.getBBox();
+    return { x, width };
+  });
+  expect(gaps.x / ring!.width).toBeCloseTo(0.5, 1);
+  expect(gaps.width / ring!.width).toBeCloseTo(0.5, 1);
 });

@@ -58,6 +58,9 @@ type Facts struct {
 	LogTerms string `json:"logTerms,omitempty"`
 	// SnapshotIndex is the last entry that its snapshot holds, or 0 if it has none.
 	SnapshotIndex uint64 `json:"snapshotIndex,omitempty"`
+	// How soon and how late a follower stands for election after its last contact; 0 if unknown.
+	ElectionTimeoutMinMs int64 `json:"electionTimeoutMinMs,omitempty"`
+	ElectionTimeoutMaxMs int64 `json:"electionTimeoutMaxMs,omitempty"`
 	// These two are set by the exporter: for how long Node's VerifyLeader has not returned, and for
 	// how long its CallLeader has failed although that leader is heard.
 	StalledMs           int64 `json:"stalledMs,omitempty"`

@@ -4,6 +4,7 @@ import {
   type ElectionReplay,
   type Replay,
   replayElection,
+  withTimerStep,
 } from "../../core/history/tell/election-replay/index.ts";
 import type { EntryId } from "../../core/stream/replicated-log/index.ts";
 import type { StepLink } from "../browser/index.ts";
@@ -21,7 +22,9 @@ export function sessionElections(session: Session): readonly Election[] {
 
 export function replayOf(session: Session, span: Election): ElectionReplay | undefined {
   const { cluster } = session.journal.observer;
-  return replayElection(session.fullEventLog, cluster, span, memberNames(session, cluster));
+  const nameOf = memberNames(session, cluster);
+  const replay = replayElection(session.fullEventLog, cluster, span, nameOf);
+  return replay && session.timers ? withTimerStep(replay, session.timers, nameOf) : replay;
 }
 
 /**

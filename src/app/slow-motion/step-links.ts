@@ -22,13 +22,13 @@ export function linkClock(session: Session | undefined, start = 0): LinkClock {
  * Describes each message and change of role in a step, and last the step as a whole. The term tells
  * an election's rounds apart, since a live page's clock may be off by seconds.
  */
-function actsOf({ write, messages, changes, cluster }: ReplayStep): readonly string[] {
+function actsOf({ write, messages, changes, timedOut, cluster }: ReplayStep): readonly string[] {
   const acts = [
     ...messages.map(({ source, target, details }) => [source, target, details]),
     // Older links name a message by its label, which a shared recording no longer has whole.
     ...messages.flatMap(({ source, target, label }) => (label ? [[source, target, label]] : [])),
     ...changes.map(({ node, status }) => [node, status]),
-    [],
+    timedOut === undefined ? [] : [timedOut, "timed out"],
   ];
   return acts.map((act) =>
     [write?.phase ?? cluster.nodes.get(act[0] ?? "")?.raft?.term, ...act].join(),

@@ -46,6 +46,7 @@ export function fakePage(name: SourceName = LIVE, capacity = 1_024, clock?: Sour
     explanations: inbox.explanations,
     problems: inbox.problems,
     findings: inbox.findings,
+    timers: inbox.timers,
   };
 
   store.getState().showSession(live);

@@ -133,7 +133,7 @@ function checkReplays(frames: Frames, truth: ElectionTruth): number {
     for (const step of steps) {
       count += 1;
       const { messages, changes, requests, tallies, explanation } = step;
-      check(step, "rests on a record", messages.length + changes.length > 0 || step.kind === "gap");
+      check(step, "rests on a record", restsOnRecord(step));
 
       check(
         step,
@@ -198,3 +198,8 @@ test("the replays of real recordings are true, also when disturbed", () => {
 
   expect(steps).toBeGreaterThan(1_000);
 });
+
+/** A timer's step rests on the candidacy after it, and `verify -- timers` judges it. */
+function restsOnRecord({ kind, messages, changes, timedOut }: ReplayStep): boolean {
+  return messages.length + changes.length > 0 || kind === "gap" || timedOut !== undefined;
+}

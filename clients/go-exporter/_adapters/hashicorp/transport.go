@@ -20,7 +20,11 @@ type Transport struct {
 	raft.Transport
 	Exporter *Exporter
 	// Logs may be set before Export, so that viewers get the terms of the last entries.
-	Logs        raft.LogStore
+	Logs raft.LogStore
+	// HeartbeatTimeout may be set before Export, so that viewers get election timers from a version of
+	// hashicorp/raft whose ReloadableConfig lacks it.
+	HeartbeatTimeout time.Duration
+
 	id          string
 	hasPreVote  bool
 	isPreVoting int32
@@ -127,6 +131,9 @@ func (t *Transport) readState(node *raft.Raft) (state State) {
 	}
 	state.Facts = Facts{Term: number("term"), CommitIndex: number("commit_index"), LastApplied: number("applied_index"),
 		LastLogIndex: number(last + "_index"), LastLogTerm: number(last + "_term"), SnapshotIndex: number("last_snapshot_index")}
+	// A follower checks its last contact every one to two timeouts, and stands if that is one timeout old.
+	timeout := t.heartbeatTimeoutOf(node).Milliseconds()
+	state.Facts.ElectionTimeoutMinMs, state.Facts.ElectionTimeoutMaxMs = timeout, 3*timeout
 	if state.Role = hashicorpRoles[stats["state"]]; state.Role == Candidate && atomic.LoadInt32(&t.isPreVoting) == 1 {
 		state.Role = PreCandidate
 	}
@@ -134,6 +141,16 @@ func (t *Transport) readState(node *raft.Raft) (state State) {
 		state.LastContact, state.Leader = node.LastContact(), leaderOf(node, state.Members)
 	}
 	return state
+}
+
+// heartbeatTimeoutOf asks the node if it can, because newer versions let the timeout change.
+func (t *Transport) heartbeatTimeoutOf(node any) time.Duration {
+	if method := reflect.ValueOf(node).MethodByName("ReloadableConfig"); method.IsValid() {
+		if field := method.Call(nil)[0].FieldByName("HeartbeatTimeout"); field.IsValid() {
+			return time.Duration(field.Int())
+		}
+	}
+	return t.HeartbeatTimeout
 }
 
 func leaderOf(node *raft.Raft, members []Member) string {

@@ -22,6 +22,7 @@ func TestThreeNodesInOneProcess(t *testing.T) {
 		tcp, err := raft.NewTCPTransport("127.0.0.1:0", nil, 3, time.Second, io.Discard)
 		expect(t, err, nil)
 		wrapped = WrapTransport(id, tcp)
+		wrapped.HeartbeatTimeout = config.HeartbeatTimeout
 		store := raft.NewInmemStore()
 		node, err = raft.NewRaft(config, &raft.MockFSM{}, store, store, raft.NewInmemSnapshotStore(), wrapped)
 		expect(t, err, nil)
@@ -39,6 +40,18 @@ func TestThreeNodesInOneProcess(t *testing.T) {
 	for _, part := range []string{`"granted":true`, `leader"`, `"state":"follower"`, "heartbeat-reply"} {
 		await(t, socket, part)
 	}
+	await(t, watch(t, wrapped.Exporter), `"electionTimeoutMinMs":1000,"electionTimeoutMaxMs":3000`)
+}
+
+// reloading stands for a node of a newer version than Debian has.
+type reloading struct{ HeartbeatTimeout time.Duration }
+
+func (node reloading) ReloadableConfig() reloading { return node }
+
+func TestTheNodesOwnHeartbeatTimeoutWins(t *testing.T) {
+	wrapped := WrapTransport("a", nil)
+	wrapped.HeartbeatTimeout = time.Second
+	expect(t, wrapped.heartbeatTimeoutOf(reloading{5 * time.Second}), 5*time.Second)
 }
 
 type movedTo raft.ServerAddress

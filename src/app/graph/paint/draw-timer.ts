@@ -1,7 +1,7 @@
 /** Draws an election timer's ring into a raster, as it is at one instant. */
 import { clamp } from "../../../core/base/index.ts";
 import type { PaintedTimer } from "../../../core/picture/scene/scene.ts";
-import { type Palette, timerColors } from "../../../core/picture/theme/index.ts";
+import { type Palette, timerColors, timerGaps } from "../../../core/picture/theme/index.ts";
 import { type Raster, mixPixels, pixelOf } from "./raster.ts";
 import { markTiles } from "./tiles.ts";
 
@@ -54,10 +54,12 @@ export function drawTimer(
   const colors = timerColors(palette);
   const left = pixelOf(colors.left);
   const track = pixelOf(colors.track);
+  const gaps = timerGaps(timer.doubt);
   markTiles(raster.tiles, x - outer, y - outer, x + outer, y + outer);
 
   for (const { dx, dy, cover, turn } of ringPixels(outer, Math.round(timer.width * ratio))) {
     if (x + dx < 0 || x + dx >= width || y + dy < 0 || y + dy >= height) continue;
+    if (gaps.some(([from, to]) => from <= turn && turn < to)) continue;
     const at = (y + dy) * width + x + dx;
     const color = turn < timer.share ? left : track;
     pixels[at] = cover === 1 ? color : mixPixels(color, pixels[at] ?? 0, cover);

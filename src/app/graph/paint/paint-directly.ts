@@ -5,7 +5,12 @@
 import { CIRCLE_LIMIT } from "../../../core/picture/layout/index.ts";
 import { strokesOf } from "../../../core/picture/pen/pen.ts";
 import { type Scene, packetSize } from "../../../core/picture/scene/index.ts";
-import { NODE_STATUSES, PALETTES, timerColors } from "../../../core/picture/theme/index.ts";
+import {
+  NODE_STATUSES,
+  PALETTES,
+  timerColors,
+  timerGaps,
+} from "../../../core/picture/theme/index.ts";
 import { canvasPen, measuredWidth } from "./canvas-pen.ts";
 import { paintSceneLines } from "./draw-backdrop.ts";
 import { isForemost } from "./draw-sprites.ts";
@@ -67,6 +72,10 @@ export function paintDirectly(
     context.lineWidth = timer.width;
     strokeArc(context, timer.radius, [0, timer.share], left);
     strokeArc(context, timer.radius, [timer.share, 1], track);
+    context.lineWidth = timer.width + 1;
+    for (const gap of timerGaps(timer.doubt)) {
+      strokeArc(context, timer.radius, gap, palette.background);
+    }
   }
 
   for (const { x, y, kind, direction } of scene.crosses) {

@@ -103,7 +103,8 @@ export function stageSession(
         hiddenKinds: state.hiddenKinds,
         isPaused,
         standsStill: isPaused || moment.step !== undefined,
-        hasTimers: (session.timers?.byMember.size ?? 0) > 0,
+        hasTimers: session.timers?.hasRings ?? false,
+        timers: session.timers,
       };
 
       const composed = compose(picture);

@@ -58,6 +58,8 @@ export const inspectorText = {
       lastLogTerm: "Last log term",
       matchIndex: "Replicated up to",
       electionTimeoutMs: "Election timeout",
+      electionTimeoutMinMs: "Shortest election timeout",
+      electionTimeoutMaxMs: "Longest election timeout",
       stalledMs: "Stuck for",
       leaderUnreachableMs: "Unable to call the leader for",
       leaderChanges: "Leader changes seen",

@@ -75,6 +75,8 @@ interface LabelInput {
   readonly isLastKnown?: boolean;
   readonly step?: ReplayStep | undefined;
   readonly problems?: { readonly lines: ReadonlyMap<string, ProblemLine> } | undefined;
+  /** The words of the followers whose heartbeat is overdue, by uuid. */
+  readonly overdue?: ReadonlyMap<string, string>;
 }
 
 /** What all labels of one scene have in common. */
@@ -224,7 +226,7 @@ function createRequest(
     node: i,
     name: nodes.name[i] ?? "",
     problem: problemText ?? "",
-    detail: writeDetail(context, i, node, role, problemText),
+    detail: writeDetail(context, i, node, withTimerWords(role, node, input), problemText),
     shortDetail: shortRole === "" || shortRole === problemText ? undefined : shortRole,
     leastDetail: nodes.status[i] === LEADER ? statusText("leader", isOld) : keptRole,
     term: showsRole ? knownTermOf(node, isOld) : undefined,
@@ -251,6 +253,16 @@ function describeRole(
   const status = detailOf(node, cluster, step ? undefined : at, isOld);
   const [role = "", remark] = status.split(", ");
   return remark === problemText ? role : status;
+}
+
+/** What is known of a follower's timer replaces the plain word for its role, which its shape shows. */
+function withTimerWords(
+  role: string,
+  { uuid }: ClusterNode,
+  { step, overdue }: LabelInput,
+): string {
+  if (step?.timedOut === uuid) return "timer runs out";
+  return (role === statusText("follower") && overdue?.get(uuid)) || role;
 }
 
 /** Writes the whole line under the name, such as “follower · current”. */

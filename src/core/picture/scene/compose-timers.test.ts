@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createPictureFixture } from "../../../../tests/support/core/picture-fixture.ts";
 import { instant } from "../../base/index.ts";
-import { ElectionTimers } from "../../stream/observer/index.ts";
+import { ElectionTimers, Observer } from "../../stream/observer/index.ts";
 import { decode } from "../../stream/protocol/index.ts";
 import { type PictureInput, createSceneComposer } from "./compose-scene.ts";
 import { composeTimers } from "./compose-timers.ts";
@@ -29,7 +29,7 @@ function cluster(names = "abc") {
     ) => {
       const data = { action: "update", node: { uuid, electionTimer } };
       for (const decoded of decode(JSON.stringify({ type: "nodechange", data }))) {
-        if (decoded.ok) timers.add(decoded.value, instant(at));
+        if (decoded.ok) timers.add(decoded.value, instant(at), new Observer());
       }
     },
   };
@@ -81,7 +81,7 @@ describe("an election timer", () => {
   ])("is not guessed from %j", (timer) => {
     const { report, timers } = cluster();
     report(0, "a", timer);
-    expect(timers.byMember.size).toBe(0);
+    expect(timers.hasRings).toBe(false);
   });
 
   it("is forgotten with the time that is cut off, and beyond 32 members", () => {
@@ -90,7 +90,9 @@ describe("an election timer", () => {
     report(2_000, "a");
     timers.cut(instant(1_000));
     expect(sharesAt(3_000)).toEqual(["a 0.25"]);
-    for (let n = 0; n < 40; n++) report(3_000, `${n}`);
-    expect(timers.byMember.size).toBe(32);
+    for (let n = 0; n < 31; n++) report(3_000, `${n}`);
+    expect(sharesAt(3_000)).toEqual(["a 0.25"]);
+    report(3_000, "one more");
+    expect(sharesAt(3_000)).toEqual([]);
   });
 });

@@ -1,21 +1,21 @@
 /**
- * Composes the rings of the election timers. A ring shows only what the source has reported, and
- * only for as long as that report holds.
+ * Composes the rings of the election timers. A ring shows only what is known of a timer, and only
+ * for as long as that holds.
  */
-import { firstIndexWhere } from "../../base/index.ts";
-import type { ClusterNode } from "../../stream/cluster/index.ts";
-import type { ElectionTimers, ReportedTimer } from "../../stream/observer/index.ts";
+import type { ElectionTimers, KnownTimer } from "../../stream/observer/index.ts";
 import type { TimerRing } from "../theme/index.ts";
 import { timerRingOf } from "./compose-nodes.ts";
 import type { PictureInput } from "./compose-scene.ts";
 import type { Scene } from "./scene.ts";
 
-export interface SceneTimer extends TimerRing, ReportedTimer {
+export interface SceneTimer extends TimerRing, KnownTimer {
   readonly uuid: string;
   readonly x: number;
   readonly y: number;
   /** The part of the timeout that is left, from 0 to 1. */
   readonly share: number;
+  /** The last part of the timeout, in which the timer may run out. It is 0 if its end is known. */
+  readonly doubt: number;
 }
 
 interface ComposedTimers {
@@ -31,6 +31,11 @@ interface ComposedTimers {
 const EMPTY_MS = 500;
 /** If motion is reduced, a ring runs down in this many steps. */
 const STEPS = 4;
+/**
+ * A ring with a range moves in this many ticks, and is rounded down. Such rings are on screen for
+ * hours, and between two ticks the browser has nothing to draw.
+ */
+export const TICKS = 48;
 
 /**
  * Returns the timer rings at the picture's instant. Call it after the scene has been composed from
@@ -51,30 +56,26 @@ export function composeTimers(
   for (const [i, uuid] of layout.uuids.entries()) {
     const node = cluster.nodes.get(uuid);
     const ring = timerRingOf(nodes, i);
-    const timer = node && timerAt(timers, node, at);
-    if (ring === undefined || timer === undefined) continue;
+    const timer = node && timers.timerAt(node, cluster, at);
+    if (ring === undefined || timer === undefined || at >= timer.endsAt + EMPTY_MS) continue;
 
-    const { endsAt, timeoutMs } = timer;
-    const exact = Math.max(0, (endsAt - at) / timeoutMs);
-    const share = isStepped ? Math.ceil(exact * STEPS) / STEPS : exact;
-    const stepsAt = endsAt - (share - 1 / STEPS) * timeoutMs;
-    nextAt = Math.min(nextAt, isStepped && share > 0 ? stepsAt : endsAt + EMPTY_MS);
+    const { endsAt, timeoutMs, bound } = timer;
+    const doubt = bound === undefined ? 0 : 1 - bound.minMs / timeoutMs;
+    const exact = step?.timedOut === uuid ? 0 : Math.max(0, (endsAt - at) / timeoutMs);
+
+    // A ring with a range is rounded down, so that it promises no time that may be gone.
+    const upper = Math.ceil(exact * STEPS) / STEPS;
+    const lower = Math.max(0, upper - 1 / STEPS);
+    const stepped = bound === undefined ? upper : lower;
+    const share = isStepped ? stepped : exact;
+    nextAt = Math.min(
+      nextAt,
+      isStepped && share > 0 ? endsAt - lower * timeoutMs : endsAt + EMPTY_MS,
+    );
+
     const size = voteRings.get(i)?.timer ?? ring;
-    rings.push({ ...size, ...timer, uuid, x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0, share });
+    rings.push({ ...size, ...timer, uuid, x: nodes.x[i] ?? 0, y: nodes.y[i] ?? 0, share, doubt });
   }
 
   return { rings, nextAt: step === undefined ? nextAt : Infinity };
-}
-
-/**
- * The election timer that the node last reported before `at`. Undefined if the node has changed its
- * role since, or if the timer has run out.
- */
-function timerAt(timers: ElectionTimers, node: ClusterNode, at: number): ReportedTimer | undefined {
-  const reports = timers.byMember.get(node.uuid) ?? [];
-  const end = firstIndexWhere(0, reports.length, (n) => (reports[n]?.reportedAt ?? 0) > at);
-  const timer = reports[end - 1];
-  if (timer === undefined || node.isStale) return undefined;
-  const isOutdated = timer.reportedAt < (node.changedAt ?? -Infinity);
-  return isOutdated || at >= timer.endsAt + EMPTY_MS ? undefined : timer;
 }

@@ -138,8 +138,13 @@ export interface LinkTag extends SceneStamp {
   readonly lines: readonly string[];
 }
 
-/** The ring of an election timer. `share` is the part of the timeout that is left, from 0 to 1. */
-export type PaintedTimer = Readonly<Record<"x" | "y" | "radius" | "width" | "share", number>>;
+/**
+ * The ring of an election timer. `share` is the part of the timeout that is left, and `doubt` the
+ * last part, in which it may run out. Both go from 0 to 1.
+ */
+export type PaintedTimer = Readonly<
+  Record<"x" | "y" | "radius" | "width" | "share" | "doubt", number>
+>;
 
 /** The connections that fail, with the functions that paint them. */
 export interface FailingLinks {

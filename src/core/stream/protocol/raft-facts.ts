@@ -18,6 +18,9 @@ export const RAFT_NUMBERS = [
   // The highest index that the leader knows to be replicated on this node.
   "matchIndex",
   "electionTimeoutMs",
+  // How soon and how late a follower stands for election after its timer was restarted.
+  "electionTimeoutMinMs",
+  "electionTimeoutMaxMs",
   // For how long a leader has taken no work, and a follower has heard a leader that it can't call.
   "stalledMs",
   "leaderUnreachableMs",

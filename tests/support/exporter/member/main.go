@@ -51,6 +51,7 @@ func main() {
 	links := &network{Listener: listener}
 	tcp := raft.NewNetworkTransport(links, 3, 10*time.Second, io.Discard)
 	wrapped := exportapi.WrapTransport(config.LocalID, tcp)
+	wrapped.HeartbeatTimeout = config.HeartbeatTimeout
 	wrapped.Exporter.DialWith(links.dialContext)
 	var transport raft.Transport = wrapped
 	isOff := len(os.Args) > 2

@@ -117,6 +117,7 @@ func startNode(id, folder string, links *network, store *journalStore) (*raft.Ra
 	must(err)
 	transport := exportapi.WrapTransport(config.LocalID, raft.NewNetworkTransport(links, 3, 10*time.Second, io.Discard))
 	transport.Logs = store
+	transport.HeartbeatTimeout = config.HeartbeatTimeout
 	transport.Exporter.DialWith(links.dialContext)
 	hasState, err := raft.HasExistingState(store, store, snapshots)
 	must(err)

@@ -11,6 +11,7 @@ export {
   formatExactOffset,
 } from "./replay.ts";
 export { replayElection } from "./replay-election.ts";
+export { withTimerStep } from "./timer-step.ts";
 export { type LiveVotes, LiveVoteCounter, NO_VOTES } from "./live-votes.ts";
 export type { RoundFailure, RoundScope } from "./failed-rounds.ts";
 export { describeFailedRound } from "./live-vote-text.ts";

@@ -71,6 +71,7 @@ export function replayElection(
   const context = { state: new ElectionState(records, drafts, cluster, eventLog), span, nameOf };
   const first = firstRecord(shown[0]) as TimedRecord;
   const cause = createCause(drafts, first, context);
+  const clusterBefore = clusterAt(first.at, context.state);
   const start = timeOf(first) - (first.at - (cause ?? first).at);
   const { steps, phases } = createSteps(drafts, shown, (record) => timeOf(record) - start, context);
   const undecided = span.to === undefined ? "The election so far" : "An election without a winner";
@@ -80,6 +81,7 @@ export function replayElection(
   return {
     type: "election",
     span,
+    clusterBefore,
     title: winner === undefined ? undecided : `How ${nameOf(winner)} was elected`,
     isComplete: eventLog.lastAt >= (span.to ?? Infinity) + LATE_REPORT_MS,
     steps,

@@ -104,6 +104,8 @@ export interface ReplayStep {
   /** Links by number skip this step, because the releases that made them did not have it. */
   readonly isUnnumbered?: boolean;
   readonly write?: WriteView;
+  /** The follower whose election timer runs out in this step. */
+  readonly timedOut?: string;
   /** When the page received the step's first record. */
   readonly at: Instant;
   /** Milliseconds since the first step. Clocks differ, so this can fall from step to step. */
@@ -158,6 +160,8 @@ export type Replay = ElectionReplay | WriteReplay;
 export interface ElectionReplay extends ReplaySteps {
   readonly type: "election";
   readonly span: Election;
+  /** The members before the first step. */
+  readonly clusterBefore: Cluster;
   /** The election summed up in about five steps, which the player can show instead of `steps`. */
   readonly folded: readonly ReplayStep[];
   readonly sections: readonly ReplaySection[];

@@ -1,0 +1,49 @@
+/** Words how long a follower without a ring has gone without a heartbeat, once one is overdue. */
+import type { Instant } from "../../base/index.ts";
+import type { ReplayStep } from "../../history/tell/election-replay/index.ts";
+import type { Cluster } from "../../stream/cluster/index.ts";
+import type { ElectionTimers } from "../../stream/observer/index.ts";
+import { CIRCLE_LIMIT } from "../layout/index.ts";
+
+interface OverdueInput {
+  readonly cluster: Cluster;
+  readonly at: Instant;
+  readonly greyed: boolean;
+  readonly isLastKnown?: boolean;
+  readonly step?: ReplayStep | undefined;
+  readonly timers?: ElectionTimers | undefined;
+}
+
+export interface OverdueHeartbeats {
+  /** The line under each such follower's name, by uuid. */
+  readonly texts: ReadonlyMap<string, string>;
+  /** When a line next appears, changes or goes, unless a heartbeat comes. */
+  readonly nextAt: number;
+}
+
+const SECOND = 1_000;
+
+export function findOverdueHeartbeats(picture: OverdueInput): OverdueHeartbeats {
+  const { timers, cluster, at, step, greyed, isLastKnown } = picture;
+  const texts = new Map<string, string>();
+  let nextAt = Infinity;
+  const isHidden = greyed || isLastKnown === true || step !== undefined;
+  if (timers === undefined || isHidden || cluster.nodes.size > CIRCLE_LIMIT) {
+    return { texts, nextAt };
+  }
+
+  for (const node of cluster.nodes.values()) {
+    const last = timers.heartbeatAt(node, cluster, at);
+    if (last === undefined) continue;
+
+    if (at < last.overdueAt) {
+      nextAt = Math.min(nextAt, last.overdueAt);
+    } else {
+      const seconds = Math.floor((at - last.reportedAt) / SECOND);
+      texts.set(node.uuid, `no heartbeat seen for ${seconds}\u00a0s`);
+      nextAt = Math.min(nextAt, last.reportedAt + (seconds + 1) * SECOND);
+    }
+  }
+
+  return { texts, nextAt };
+}

@@ -1,0 +1,58 @@
+/** Notes when a leader's call to each member was last reported, and when the next is overdue. */
+import type { Instant } from "../../base/index.ts";
+import { Calls } from "../failure-detector/index.ts";
+import type { EventMessage } from "../protocol/index.ts";
+import { type DatedRecord, MemberRecords } from "./member-records.ts";
+
+export interface LastHeartbeat extends DatedRecord {
+  readonly caller: string;
+  /** Infinity while the calls are not regular. */
+  readonly overdueAt: number;
+}
+
+interface Series {
+  readonly caller: string;
+  readonly calls: Calls;
+  /** How long a pause may be, and when that was worked out. */
+  patienceMs: number;
+  judgedAt: number;
+}
+
+/** A heartbeat is overdue after this many usual pauses, and at least `minMs`. */
+const OVERDUE = { pauses: 2, minMs: 1_000 };
+/** The pace is judged, and a record is kept, at most this often. */
+const GRAIN_MS = 250;
+const SERIES_LIMIT = 64;
+
+export class HeartbeatRecords extends MemberRecords<LastHeartbeat> {
+  readonly #series = new Map<string, Series>();
+
+  /** `isExpected` says that the source has been seen to keep sending. */
+  addCall({ source, target, details }: EventMessage, at: Instant, isExpected: boolean): void {
+    const series = this.#seriesOf(source, target, at);
+    const { calls } = series;
+    calls.add(details, at, -Infinity);
+
+    if (at - series.judgedAt >= GRAIN_MS) {
+      series.judgedAt = at;
+      series.patienceMs =
+        isExpected && calls.areRegular
+          ? Math.max(OVERDUE.minMs, OVERDUE.pauses * calls.expectedPauseMs)
+          : Infinity;
+    }
+
+    const overdueAt = at + series.patienceMs;
+    this.add(target, { reportedAt: at, caller: source, overdueAt }, GRAIN_MS);
+  }
+
+  #seriesOf(caller: string, member: string, at: Instant): Series {
+    const last = this.#series.get(member);
+    if (last?.caller === caller) return last;
+
+    if (this.#series.size >= SERIES_LIMIT) this.#series.clear();
+    const calls = new Calls(at, 0, (last?.patienceMs ?? Infinity) < Infinity);
+    const series = { caller, calls, patienceMs: Infinity, judgedAt: at };
+    this.#series.set(member, series);
+    return series;
+  }
+}

@@ -1,0 +1,78 @@
+/** Holds the rings, the words for an overdue heartbeat and the timer's step against the truth. */
+import { sessionElections } from "../../../src/app/slow-motion/index.ts";
+import { instant } from "../../../src/core/base/index.ts";
+import { findOverdueHeartbeats } from "../../../src/core/picture/scene/overdue-heartbeats.ts";
+import { ViewedPage } from "../faults/lectures/surfaces.ts";
+import type { Trial } from "./trial.ts";
+
+export interface Verdict {
+  /** How many claims of each kind were read. */
+  readonly read: { rings: number; words: number; steps: number };
+  /** The first false claim of each kind. */
+  readonly mistakes: Map<string, string>;
+}
+
+const LOOK_MS = 200;
+const HEARTBEAT_MS = 500;
+/** The simulated exporters send every 50 ms, and a message travels for up to 12 ms. */
+const SLACK_MS = 70;
+/** They poll roles every 250 ms. */
+const POLL_MS = 250 + SLACK_MS;
+
+export function judge({ stream, truth, isSound, mayOmitCalls }: Trial): Verdict {
+  const viewed = new ViewedPage(stream);
+  const { store, live, inbox } = viewed.page;
+  const { timers } = inbox;
+  const read = { rings: 0, words: 0, steps: 0 };
+  const mistakes = new Map<string, string>();
+
+  const check = (isTrue: boolean, mistake: string, uuid: string, at: number): void => {
+    if (!isTrue && !mistakes.has(mistake)) mistakes.set(mistake, `${uuid} at ${Math.round(at)} ms`);
+  };
+
+  const end = stream.findLast(({ at }) => at < Infinity)?.at ?? 0;
+  for (let now = 0; now <= end; now += LOOK_MS) {
+    viewed.show(now);
+    const { cluster, greyed, isLastKnown } = store.getState();
+    if (greyed || isLastKnown) continue;
+
+    for (const node of cluster.nodes.values()) {
+      const { bound, endsAt = 0 } = timers.timerAt(node, cluster, now) ?? {};
+      if (bound === undefined || now >= endsAt) continue;
+
+      read.rings += 1;
+      const { restarts, timeouts } = truth.get(node.uuid)!;
+      const from = bound.restart.at;
+      const wasRestarted = hasAny(restarts, from - SLACK_MS, now + SLACK_MS);
+      check(wasRestarted, "a ring was refilled, and the timer was not", node.uuid, now);
+      const isEarly = hasAny(timeouts, from + SLACK_MS, from + bound.minMs - SLACK_MS);
+      check(!isEarly, "a timer ran out before the marked stretch", node.uuid, now);
+    }
+
+    const { texts } = findOverdueHeartbeats({ timers, cluster, greyed, at: instant(now) });
+    for (const [uuid, text] of texts) {
+      read.words += 1;
+      const silentMs = Number(/\d+/.exec(text)?.[0]) * 1_000;
+      // A source that samples its events may have left out the last heartbeats before the silence.
+      const from = now - (mayOmitCalls ? HEARTBEAT_MS + SLACK_MS : silentMs - SLACK_MS);
+      const hasCall = hasAny(truth.get(uuid)!.calls, from, now - SLACK_MS);
+      check(!hasCall, "a follower got the heartbeat that it is said to miss", uuid, now);
+      check(!isSound, "a heartbeat is overdue in a sound cluster", uuid, now);
+    }
+  }
+
+  for (const election of sessionElections(live)) {
+    for (const { timedOut, at } of viewed.replayOf(election)?.steps ?? []) {
+      if (timedOut === undefined) continue;
+      read.steps += 1;
+      const hasRunOut = hasAny(truth.get(timedOut)!.timeouts, at - POLL_MS, at + SLACK_MS);
+      check(hasRunOut, "the step's timer did not run out then", timedOut, at);
+    }
+  }
+
+  return { read, mistakes };
+}
+
+function hasAny(instants: readonly number[], from: number, until: number): boolean {
+  return instants.some((at) => from <= at && at <= until);
+}
